@@ -17,16 +17,16 @@ ProgressPrinter = Callable[[str], None]
 
 @dataclass(frozen=True, slots=True)
 class Effort:
-    """How much to measure: at most `most` rounds of each measurement, or only two with `quick`, as a short trial."""
+    """How much to measure: at most `max_rounds` rounds of each measurement, or only two with `quick`, as a short trial."""
 
     quick: bool = False
-    most: int = 1_000
+    max_rounds: int = 1_000
 
     def rounds(self, full: int) -> int:
         """The number of rounds to run, where a complete measurement has `full`."""
-        return min(full, 2 if self.quick else self.most)
+        return min(full, 2 if self.quick else self.max_rounds)
 
 
-def names() -> tuple[str, ...]:
+def list_benchmarks() -> tuple[str, ...]:
     """The names of all benchmarks."""
     return tuple(sorted(module.name for module in iter_modules(__path__) if not module.name.startswith("_")))

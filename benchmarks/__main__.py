@@ -15,9 +15,9 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any, NoReturn
 
-from benchmarks import Effort, names
+from benchmarks import Effort, list_benchmarks
 from benchmarks._figures import Result, replace_tables, table_as_markdown, table_as_text
-from benchmarks._machine import describe_machine, summarise_machine
+from benchmarks._machine import describe_machine, summarize_machine
 from bot.core.errors import suggest_name
 
 
@@ -34,30 +34,32 @@ class Outcome:
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    given = _parse_arguments(argv)
-    if given.list:
-        print("\n".join(f"{name:10} {import_module(f'benchmarks.{name}').TITLE}" for name in names()))
+    args = _parse_arguments(argv)
+    if args.list:
+        print("\n".join(f"{name:10} {import_module(f'benchmarks.{name}').TITLE}" for name in list_benchmarks()))
         return 0
-    unknown = [name for name in given.names if name not in names()]
-    page = _read_page(given.update)
+    unknown = [name for name in args.names if name not in list_benchmarks()]
+    page = _read_page(args.update)
     if unknown or page is None:
         for name in unknown:
-            print(f"no benchmark {name!r}{suggest_name(name, names())}; `--list` shows all", file=sys.stderr)
+            print(f"no benchmark {name!r}{suggest_name(name, list_benchmarks())}; `--list` shows all", file=sys.stderr)
         return 2
     signal.signal(signal.SIGTERM, _exit_normally)
-    about, begun = describe_machine(), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
-    show: Callable[[Outcome], str] = _outcome_as_markdown if given.markdown else _outcome_as_text
-    print(_format_machine(about, as_markdown=given.markdown), flush=True)
-    done = []
-    for name in given.names or names():
-        done.append(_run_benchmark(name, Effort(given.quick, given.rounds)))
-        print(f"\n{show(done[-1])}", flush=True)
-        if given.json:
-            given.json.write_text(json.dumps(_results_document(about, begun, given.quick, done), indent=1) + "\n")
-        if given.update:
-            few = "; quick run" if given.quick else ""
-            _update_page(given.update, done[-1], f"Measured on {begun[:10]}: {summarise_machine(about)}{few}.")
-    return int(any(one.failed for one in done) or not any(one.result.tables for one in done))
+    machine, started = describe_machine(), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    show: Callable[[Outcome], str] = _outcome_as_markdown if args.markdown else _outcome_as_text
+    print(_format_machine(machine, as_markdown=args.markdown), flush=True)
+    outcomes = []
+    for name in args.names or list_benchmarks():
+        outcomes.append(_run_benchmark(name, Effort(args.quick, args.rounds)))
+        print(f"\n{show(outcomes[-1])}", flush=True)
+        if args.json:
+            args.json.write_text(json.dumps(_results_document(machine, started, args.quick, outcomes), indent=1) + "\n")
+        if args.update:
+            quick_note = "; quick run" if args.quick else ""
+            _update_page(
+                args.update, outcomes[-1], f"Measured on {started[:10]}: {summarize_machine(machine)}{quick_note}."
+            )
+    return int(any(outcome.failed for outcome in outcomes) or not any(outcome.result.tables for outcome in outcomes))
 
 
 def _exit_normally(*_signal: object) -> NoReturn:
@@ -67,21 +69,23 @@ def _exit_normally(*_signal: object) -> NoReturn:
 
 
 def _parse_arguments(argv: Sequence[str] | None) -> argparse.Namespace:
-    ask = argparse.ArgumentParser(
+    parser = argparse.ArgumentParser(
         "python -m benchmarks", description="Compare the cost of netdiag with that of other tools."
     )
-    ask.add_argument("names", nargs="*", metavar="NAME", help=f"benchmarks to run (default: all): {', '.join(names())}")
-    ask.add_argument("--quick", action="store_true", help="run two rounds with small sizes, to see that it works")
-    ask.add_argument(
+    parser.add_argument(
+        "names", nargs="*", metavar="NAME", help=f"benchmarks to run (default: all): {', '.join(list_benchmarks())}"
+    )
+    parser.add_argument("--quick", action="store_true", help="run two rounds with small sizes, to see that it works")
+    parser.add_argument(
         "--rounds", type=_parse_rounds, default=1_000, metavar="N", help="run at most N rounds of each measurement"
     )
-    ask.add_argument("--json", type=Path, metavar="FILE", help="write every measurement to this file")
-    ask.add_argument("--markdown", action="store_true", help="print the tables as Markdown")
-    ask.add_argument(
+    parser.add_argument("--json", type=Path, metavar="FILE", help="write every measurement to this file")
+    parser.add_argument("--markdown", action="store_true", help="print the tables as Markdown")
+    parser.add_argument(
         "--update", type=Path, metavar="FILE", help="replace the tables in this page (between its `figures` marks)"
     )
-    ask.add_argument("--list", action="store_true", help="list the benchmarks")
-    return ask.parse_args(argv)
+    parser.add_argument("--list", action="store_true", help="list the benchmarks")
+    return parser.parse_args(argv)
 
 
 def _parse_rounds(word: str) -> int:
@@ -101,68 +105,76 @@ def _read_page(path: Path | None) -> str | None:
 
 def _run_benchmark(name: str, effort: Effort) -> Outcome:
     module = import_module(f"benchmarks.{name}")
-    began = time.monotonic()
+    started = time.monotonic()
 
-    def say(words: str) -> None:
-        print(f"[{time.monotonic() - began:5.0f} s] {name}: {words}", file=sys.stderr, flush=True)
+    def on_progress(text: str) -> None:
+        print(f"[{time.monotonic() - started:5.0f} s] {name}: {text}", file=sys.stderr, flush=True)
 
     reason = module.missing()
     if reason:
         return Outcome(name, module.TITLE, skipped=reason)
     try:
-        result = module.measure(effort, say)
+        result = module.measure(effort, on_progress)
     except Exception as error:  # the other benchmarks still run, and the result names this one
-        say(f"failed: {error!r}")
-        return Outcome(name, module.TITLE, time.monotonic() - began, failed=f"{type(error).__name__}: {error}")
-    return Outcome(name, module.TITLE, time.monotonic() - began, result)
+        on_progress(f"failed: {error!r}")
+        return Outcome(name, module.TITLE, time.monotonic() - started, failed=f"{type(error).__name__}: {error}")
+    return Outcome(name, module.TITLE, time.monotonic() - started, result)
 
 
-def _format_machine(about: Mapping[str, str], *, as_markdown: bool) -> str:
-    return "\n".join(f"- {name}: {words}" if as_markdown else f"{name:12} {words}" for name, words in about.items())
+def _format_machine(machine: Mapping[str, str], *, as_markdown: bool) -> str:
+    return "\n".join(f"- {name}: {text}" if as_markdown else f"{name:12} {text}" for name, text in machine.items())
 
 
-def _outcome_as_text(done: Outcome) -> str:
+def _outcome_as_text(outcome: Outcome) -> str:
     return "\n\n".join(
-        [f"== {done.name}: {done.title}", *map(table_as_text, done.result.tables), *_format_omissions(done)]
+        [f"== {outcome.name}: {outcome.title}", *map(table_as_text, outcome.result.tables), *_format_omissions(outcome)]
     )
 
 
-def _outcome_as_markdown(done: Outcome) -> str:
+def _outcome_as_markdown(outcome: Outcome) -> str:
     return "\n\n".join(
-        [f"## {done.name}: {done.title}", *map(table_as_markdown, done.result.tables), *_format_omissions(done)]
+        [
+            f"## {outcome.name}: {outcome.title}",
+            *map(table_as_markdown, outcome.result.tables),
+            *_format_omissions(outcome),
+        ]
     )
 
 
-def _format_omissions(done: Outcome) -> list[str]:
-    told = [f"Failed: {done.failed}"] if done.failed else []
-    return told + [f"Skipped: {reason}" for reason in ([done.skipped] if done.skipped else done.result.skipped)]
+def _format_omissions(outcome: Outcome) -> list[str]:
+    lines = [f"Failed: {outcome.failed}"] if outcome.failed else []
+    return lines + [
+        f"Skipped: {reason}" for reason in ([outcome.skipped] if outcome.skipped else outcome.result.skipped)
+    ]
 
 
-def _results_document(about: Mapping[str, str], begun: str, quick: bool, done: Sequence[Outcome]) -> dict[str, Any]:
+def _results_document(
+    machine: Mapping[str, str], started: str, quick: bool, outcomes: Sequence[Outcome]
+) -> dict[str, Any]:
     return {
         "schema": "netdiag.benchmarks/1",
-        "started": begun,
+        "started": started,
         "quick": quick,
-        "machine": dict(about),
+        "machine": dict(machine),
         "benchmarks": {
-            one.name: {
-                "title": one.title,
-                "seconds": round(one.seconds, 1),
-                "failed": one.failed or None,
-                "skipped_because": one.skipped or None,
-                **one.result.document(),
+            outcome.name: {
+                "title": outcome.title,
+                "seconds": round(outcome.seconds, 1),
+                "failed": outcome.failed or None,
+                "skipped_because": outcome.skipped or None,
+                **outcome.result.to_json(),
             }
-            for one in done
+            for outcome in outcomes
         },
     }
 
 
-def _update_page(path: Path, one: Outcome, origin: str) -> None:
-    if not one.result.tables:
-        print(f"{path}: the tables of {one.name} were not updated", file=sys.stderr)
+def _update_page(path: Path, outcome: Outcome, origin: str) -> None:
+    if not outcome.result.tables:
+        print(f"{path}: the tables of {outcome.name} were not updated", file=sys.stderr)
         return
     try:
-        path.write_text(replace_tables(path.read_text(encoding="utf-8"), one.name, one.result.tables, origin))
+        path.write_text(replace_tables(path.read_text(encoding="utf-8"), outcome.name, outcome.result.tables, origin))
     except ValueError as error:
         print(f"{path}: {error}", file=sys.stderr)
 

@@ -32,7 +32,7 @@ class Result:
     samples: Mapping[str, Any] = field(default_factory=dict)
     skipped: tuple[str, ...] = ()
 
-    def document(self) -> dict[str, Any]:
+    def to_json(self) -> dict[str, Any]:
         """As JSON."""
         return asdict(self)
 
@@ -57,8 +57,8 @@ def pair_ratios(theirs: Sequence[float], ours: Sequence[float]) -> list[float]:
 
 def format_ratios(theirs: Sequence[float], ours: Sequence[float]) -> str:
     """Format the ratios of theirs to ours: the median, with minimum and maximum."""
-    found = pair_ratios(theirs, ours)
-    return f"{format_number(median(found))}x ({format_number(min(found))}-{format_number(max(found))})"
+    ratios = pair_ratios(theirs, ours)
+    return f"{format_number(median(ratios))}x ({format_number(min(ratios))}-{format_number(max(ratios))})"
 
 
 def table_as_text(table: Table) -> str:

@@ -26,30 +26,30 @@ def describe_machine() -> Mapping[str, str]:
         "sh": Path(shutil.which("sh") or "sh").resolve().name,
         **{name: found for name in VERSIONS if (found := _package_version(name))},
     }
-    return {name: words for name, words in facts.items() if words}
+    return {name: text for name, text in facts.items() if text}
 
 
-def summarise_machine(facts: Mapping[str, str]) -> str:
+def summarize_machine(facts: Mapping[str, str]) -> str:
     """The most important of these facts in one line, for a page."""
     wanted = {"cores": "{} cores", "processor": "{}", "kernel": "{}", "load before": "load {}"}
     return ", ".join(form.format(facts[name]) for name, form in wanted.items() if name in facts)
 
 
-def _read_field(path: str, name: str, mark: str = ":") -> str:
+def _read_field(path: str, name: str, separator: str = ":") -> str:
     try:
         text = Path(path).read_text(errors="replace")
     except OSError:
         return ""
-    found = re.search(rf"^{re.escape(name)}\s*{mark}\s*(.+)$", text, re.MULTILINE)
+    found = re.search(rf"^{re.escape(name)}\s*{separator}\s*(.+)$", text, re.MULTILINE)
     return found[1].strip() if found else ""
 
 
 def _openssh_version() -> str:
     try:
-        done = subprocess.run(["ssh", "-V"], capture_output=True, text=True, timeout=10, check=False)
+        result = subprocess.run(["ssh", "-V"], capture_output=True, text=True, timeout=10, check=False)
     except OSError:
         return ""
-    return done.stderr.strip().partition(",")[0]
+    return result.stderr.strip().partition(",")[0]
 
 
 def _package_version(package: str) -> str:

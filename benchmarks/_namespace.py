@@ -25,18 +25,18 @@ def missing_requirement(tools: Mapping[str, str] | None = None) -> str | None:
     if os.geteuid() != 0:
         return "needs root, to create namespaces"
     wanted = {**_TOOLS, **(tools or {})}
-    lacking = {name: package for name, package in wanted.items() if shutil.which(name, path=_search_path()) is None}
-    if lacking:
-        return f"{', '.join(lacking)} missing; install: {' '.join(sorted(set(lacking.values())))}"
-    tried = subprocess.run([*_UNSHARE, "true"], capture_output=True, text=True, timeout=30, check=False)
-    return f"this machine does not allow new namespaces: {tried.stderr.strip()[-200:]}" if tried.returncode else None
+    missing = {name: package for name, package in wanted.items() if shutil.which(name, path=_search_path()) is None}
+    if missing:
+        return f"{', '.join(missing)} missing; install: {' '.join(sorted(set(missing.values())))}"
+    result = subprocess.run([*_UNSHARE, "true"], capture_output=True, text=True, timeout=30, check=False)
+    return f"this machine does not allow new namespaces: {result.stderr.strip()[-200:]}" if result.returncode else None
 
 
 @contextmanager
-def run_in_namespaces(module: str, *words: str) -> Iterator["NamespaceProcess"]:
+def run_in_namespaces(module: str, *args: str) -> Iterator["NamespaceProcess"]:
     """Run `python -m MODULE WORDS…` as process 1 of new pid, network and mount namespaces while the block runs."""
     process = subprocess.Popen(
-        ["setpriv", "--pdeathsig", "KILL", "--", *_UNSHARE, sys.executable, "-m", module, *words],
+        ["setpriv", "--pdeathsig", "KILL", "--", *_UNSHARE, sys.executable, "-m", module, *args],
         stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
         cwd=ROOT, env={**os.environ, "PATH": _search_path(), "LC_ALL": "C"},
     )  # fmt: skip
@@ -56,12 +56,12 @@ class NamespaceProcess:
     def __init__(self, process: "subprocess.Popen[str]") -> None:
         self._process = process
 
-    def ask(self, **order: Any) -> Any:
+    def request(self, **fields: Any) -> Any:
         """Send a request and wait for the answer. Raises RuntimeError if the process ended instead."""
         assert self._process.stdin is not None
         assert self._process.stdout is not None
         try:
-            self._process.stdin.write(json.dumps(order) + "\n")
+            self._process.stdin.write(json.dumps(fields) + "\n")
             self._process.stdin.flush()
             line = self._process.stdout.readline()
         except BrokenPipeError:

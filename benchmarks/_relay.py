@@ -20,10 +20,10 @@ CHUNK = 65_536
 
 @dataclass(frozen=True, slots=True)
 class TrafficCount:
-    """Counters: connections (`logins`), round trips (`turns`), and bytes to and from the host."""
+    """Counters: connections (`logins`), round trips (`round_trips`), and bytes to and from the host."""
 
     logins: int = 0
-    turns: int = 0
+    round_trips: int = 0
     sent: int = 0
     received: int = 0
 
@@ -31,7 +31,7 @@ class TrafficCount:
         """The difference to an earlier tally."""
         return TrafficCount(
             self.logins - before.logins,
-            self.turns - before.turns,
+            self.round_trips - before.round_trips,
             self.sent - before.sent,
             self.received - before.received,
         )
@@ -45,17 +45,17 @@ class Relay:
     host_port: int
     port: int = 0
     logins: int = 0
-    turns: int = 0
+    round_trips: int = 0
     sent: int = 0
     received: int = 0
     _open: set[asyncio.StreamWriter] = field(default_factory=set)
 
     @property
-    def tally(self) -> TrafficCount:
+    def counts(self) -> TrafficCount:
         """The counters now."""
-        return TrafficCount(self.logins, self.turns, self.sent, self.received)
+        return TrafficCount(self.logins, self.round_trips, self.sent, self.received)
 
-    def cut(self) -> None:
+    def abort_connections(self) -> None:
         """Break every connection, as a restarted firewall does."""
         for writer in tuple(self._open):
             writer.transport.abort()
@@ -69,25 +69,25 @@ class Relay:
             yield self
         finally:
             server.close()
-            self.cut()
+            self.abort_connections()
 
     async def _relay_connection(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         self.logins += 1
-        there_reader, there = await asyncio.open_connection(self.address, self.host_port)
-        ends = {writer, there}
-        self._open |= ends
-        speaking = ""
+        host_reader, host_writer = await asyncio.open_connection(self.address, self.host_port)
+        writers = {writer, host_writer}
+        self._open |= writers
+        last_sender = ""
 
         async def pump(source: asyncio.StreamReader, sink: asyncio.StreamWriter, name: str) -> None:
-            nonlocal speaking
+            nonlocal last_sender
             try:
                 while data := await source.read(CHUNK):
                     if name == "bot":
-                        self.turns += speaking != name
+                        self.round_trips += last_sender != name
                         self.sent += len(data)
                     else:
                         self.received += len(data)
-                    speaking = name
+                    last_sender = name
                     sink.write(data)
                     await sink.drain()
             except OSError:
@@ -97,10 +97,10 @@ class Relay:
 
         try:
             async with asyncio.TaskGroup() as pumps:
-                pumps.create_task(pump(reader, there, "bot"))
-                pumps.create_task(pump(there_reader, writer, "host"))
+                pumps.create_task(pump(reader, host_writer, "bot"))
+                pumps.create_task(pump(host_reader, writer, "host"))
         finally:
-            self._open -= ends
+            self._open -= writers
 
 
 @asynccontextmanager
@@ -111,9 +111,11 @@ async def start_relays(hosts: Mapping[str, Host], inventory: Path) -> AsyncItera
             name: await stack.enter_async_context(Relay(host.address, host.port).listening())
             for name, host in hosts.items()
         }
-        known = inventory / "known_hosts"
-        keys = {line.split()[0].split(",")[0]: line.split(maxsplit=1)[1] for line in known.read_text().splitlines()}
-        known.write_text("".join(f"[127.0.0.1]:{relays[name].port} {keys[name]}\n" for name in hosts))
+        known_hosts = inventory / "known_hosts"
+        keys = {
+            line.split()[0].split(",")[0]: line.split(maxsplit=1)[1] for line in known_hosts.read_text().splitlines()
+        }
+        known_hosts.write_text("".join(f"[127.0.0.1]:{relays[name].port} {keys[name]}\n" for name in hosts))
         path = inventory / "hosts.yaml"
         document = yaml.safe_load(path.read_text())
         for name, entry in document["hosts"].items():

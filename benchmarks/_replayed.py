@@ -37,20 +37,20 @@ from bot.core.visit.snapshot import VisitResult
 from bot.engine.diagnosis.run import PlannedRun, plan_run, read_hosts, record_run
 from bot.engine.ports.hosts import ProgramOutput, Shell
 from bot.engine.sweep.claimed_run import claim_manual_run
-from bot.engine.sweep.no_chat import NoSweepMessages
+from bot.engine.sweep.no_chat import NullNotifier
 from bot.engine.sweep.sweeper import Sweeper
 from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
 from netdiag_demo.fleet.replay import RECORDINGS
 
-LOAD, JUDGE, COMPARE = "load the inventory", "parse and judge", "compare hosts"
+LOAD, EVALUATE, COMPARE = "load the inventory", "parse and judge", "compare hosts"
 FIRST, SECOND = "store the first run", "store the second run, with its digest"
 STATES = {"healthy": ("node-1", "node-2"), "faulty": ("node-3", "node-4")}
 """The recordings that the hosts replay in turn."""
 HOSTS_PER_NETWORK, HOSTS_PER_GROUP = 200, 40
-SAME = frozenset({"coverage", "settings", "id", "playbook", "title", "unit", "limit", "notable", "at_limit"})
+SHARED_FIELDS = frozenset({"coverage", "settings", "id", "playbook", "title", "unit", "limit", "notable", "at_limit"})
 """The fields of a report, a finding and a measure that do not depend on the host."""
 LONG_NUMBER = re.compile(r"\b\d{3,}\b")
-JUDGED_FAULTY = 20
+EVALUATED_FAULTY_HOSTS = 20
 """Faulty hosts that are judged. The other reports are copies of theirs: judging is measured with healthy hosts."""
 SWEEP = Sweep("fleet", IntervalSchedule(900), "all")
 PEAK_RESET = Path("/proc/self/clear_refs")
@@ -60,25 +60,25 @@ PEAK_RESET = Path("/proc/self/clear_refs")
 class Meter:
     """Measures one part after the other."""
 
-    found: dict[str, dict[str, float]] = field(default_factory=dict)
+    costs: dict[str, dict[str, float]] = field(default_factory=dict)
     _part: str = ""
-    _begun: float = 0.0
+    _started: float = 0.0
 
     def begin(self, part: str) -> None:
         """End the part before, and begin another one. "": only end it."""
-        spent = time.process_time() - self._begun
+        spent = time.process_time() - self._started
         if self._part:
-            self.found[self._part] = {"cpu": round(spent, 3), "peak": round(read_peak(os.getpid()), 1)}
+            self.costs[self._part] = {"cpu": round(spent, 3), "peak": round(read_peak(os.getpid()), 1)}
         gc.collect()
         PEAK_RESET.write_text("5")
-        self._part, self._begun = part, time.process_time()
+        self._part, self._started = part, time.process_time()
 
     @contextmanager
     def pause(self) -> Iterator[None]:
         """Do not count the CPU time of something."""
         before = time.process_time()
         yield
-        self._begun += time.process_time() - before
+        self._started += time.process_time() - before
 
 
 def read_peak(pid: int) -> float:
@@ -88,10 +88,10 @@ def read_peak(pid: int) -> float:
 
 
 @dataclass(frozen=True)
-class OwnAddresses:
+class ReaddressingShell:
     """Replays hosts with the addresses that the inventory gives them, instead of those that were recorded."""
 
-    real: Shell
+    inner: Shell
     meter: Meter
 
     async def run(
@@ -99,11 +99,13 @@ class OwnAddresses:
     ) -> ProgramOutput | HostFailure:
         del fresh, silence  # a recording has no connection
         with self.meter.pause():
-            done = await self.real.run(host, program, deadline=deadline, max_bytes=max_bytes)
-            return done if isinstance(done, HostFailure) else replace(done, stdout=_readdress(done.stdout, host))
+            result = await self.inner.run(host, program, deadline=deadline, max_bytes=max_bytes)
+            return (
+                result if isinstance(result, HostFailure) else replace(result, stdout=_readdress(result.stdout, host))
+            )
 
     async def close(self) -> None:
-        await self.real.close()
+        await self.inner.close()
 
 
 def _readdress(output: bytes, host: Host) -> bytes:
@@ -121,63 +123,63 @@ def _readdress(output: bytes, host: Host) -> bytes:
     return output
 
 
-def write_inventory(folder: Path, size: int, state: str) -> None:
+def write_inventory(directory: Path, size: int, state: str) -> None:
     """Write an inventory of so many hosts, in networks and groups as a data center has them."""
     hosts: dict[str, Any] = {}
     groups: dict[str, Any] = {}
     for number in range(size):
-        network, place = divmod(number, HOSTS_PER_NETWORK)
+        network, index = divmod(number, HOSTS_PER_NETWORK)
         name = f"host-{number + 1:05}"
         hosts[name] = {
-            "address": f"10.{network // 250}.{network % 250}.{place + 20}",
+            "address": f"10.{network // 250}.{network % 250}.{index + 20}",
             "transport": "replay",
             "recording": str(RECORDINGS / f"{STATES[state][number % 2]}.yaml"),
             "labels": {"role": "web"},
         }
         groups.setdefault(f"rack-{number // HOSTS_PER_GROUP + 1}", {"hosts": []})["hosts"].append(name)
-    folder.mkdir()
+    directory.mkdir()
     document = yaml.dump({"hosts": hosts, "groups": groups}, Dumper=getattr(yaml, "CSafeDumper", yaml.SafeDumper))
-    (folder / "hosts.yaml").write_text(document, encoding="utf-8")
+    (directory / "hosts.yaml").write_text(document, encoding="utf-8")
 
 
-async def measure(size: int, state: str, folder: Path, meter: Meter) -> None:
+async def measure(size: int, state: str, directory: Path, meter: Meter) -> None:
     """Measure all parts with a fleet of this size."""
-    write_inventory(folder / "inventory", size, state)
+    write_inventory(directory / "inventory", size, state)
     if state == "healthy":
         meter.begin(LOAD)
-        load_inventory(folder / "inventory")
+        load_inventory(directory / "inventory")
         meter.begin("")
-    given = {"inventory": folder / "inventory", "state": folder / "state", "playbooks": CHECKED_OUT_PLAYBOOKS}
-    async with open_app(load_settings(given, {})) as app:
+    overrides = {"inventory": directory / "inventory", "state": directory / "state", "playbooks": CHECKED_OUT_PLAYBOOKS}
+    async with open_app(load_settings(overrides, {})) as app:
         task = _plan(app, "all")
         if state == "healthy":
             hosts = await _read(app, task, meter)
         else:
-            few = _plan(app, ",".join(host.name for host in task.hosts[:JUDGED_FAULTY]))
-            hosts = _copy_reports(await _read(app, few, Meter()), task.hosts)
+            sample_run = _plan(app, ",".join(host.name for host in task.hosts[:EVALUATED_FAULTY_HOSTS]))
+            hosts = _copy_reports(await _read(app, sample_run, Meter()), task.hosts)
         for part in (FIRST, SECOND):
             await _store(app, task, hosts, partial(meter.begin, part))
             meter.begin("")
 
 
 def _plan(app: App, target: str) -> PlannedRun:
-    ask = RunRequest(Actor("schedule", SWEEP.name), target)
-    return plan_run(app.inventory, app.desk.playbooks, ask, "r1", app.clock.now())
+    request = RunRequest(Actor("schedule", SWEEP.name), target)
+    return plan_run(app.inventory, app.operations.playbooks, request, "r1", app.clock.now())
 
 
 async def _read(app: App, task: PlannedRun, meter: Meter) -> Sequence[HostReport]:
-    observer = replace(app.desk.observer, shell=OwnAddresses(app.shell, meter))
-    left = len(task.hosts)
+    observer = replace(app.operations.observer, shell=ReaddressingShell(app.shell, meter))
+    remaining = len(task.hosts)
 
-    async def each(_host: Host, _seen: VisitResult, report: HostReport) -> HostReport:
-        nonlocal left
-        left -= 1
-        if not left:
+    async def each(_host: Host, _visit: VisitResult, report: HostReport) -> HostReport:
+        nonlocal remaining
+        remaining -= 1
+        if not remaining:
             meter.begin(COMPARE)
         return report
 
-    meter.begin(JUDGE)
-    hosts = await read_hosts(observer, task, lambda _: None, at_once=app.settings.concurrency, each=each)
+    meter.begin(EVALUATE)
+    hosts = await read_hosts(observer, task, lambda _: None, concurrency=app.settings.concurrency, on_report=each)
     meter.begin("")
     return hosts
 
@@ -190,42 +192,42 @@ def _copy_reports(read: Sequence[HostReport], hosts: Sequence[Host]) -> Sequence
     ]
 
 
-def _renumber(value: Any, by: int) -> Any:
+def _renumber(value: Any, offset: int) -> Any:
     """Make a value anew, as if the same fault was found with other process ids, rates and counts."""
     if isinstance(value, BaseModel | Measure):
         names = type(value).model_fields if isinstance(value, BaseModel) else value.__slots__
         parts = ((name, getattr(value, name)) for name in names)
-        return type(value)(**{name: part if name in SAME else _renumber(part, by) for name, part in parts})
+        return type(value)(**{name: part if name in SHARED_FIELDS else _renumber(part, offset) for name, part in parts})
     if isinstance(value, Mapping):
-        return {key: _renumber(part, by) for key, part in value.items()}
+        return {key: _renumber(part, offset) for key, part in value.items()}
     if isinstance(value, list | tuple):
-        return type(value)(_renumber(part, by) for part in value)
+        return type(value)(_renumber(part, offset) for part in value)
     if isinstance(value, str) and not isinstance(value, StrEnum):
-        return LONG_NUMBER.sub(lambda found: str(int(found[0]) + by), value)
+        return LONG_NUMBER.sub(lambda found: str(int(found[0]) + offset), value)
     if isinstance(value, int | float) and not isinstance(value, bool):
-        return value + (by / 1e6 if isinstance(value, float) else by)
+        return value + (offset / 1e6 if isinstance(value, float) else offset)
     return value
 
 
 async def _store(app: App, task: PlannedRun, hosts: Sequence[HostReport], begin: partial[None]) -> None:
     """Do what follows the reading in each run of a sweep."""
-    context = app.sweeping(NoSweepMessages())
-    sweeper = context.runs
+    context = app.create_sweep_context(NullNotifier())
+    sweeper = context.runner
     assert isinstance(sweeper, Sweeper)
-    fire = await claim_manual_run(context, SWEEP)
+    sweep_run = await claim_manual_run(context, SWEEP)
     begin()
-    stored, report = await sweeper.judge.judged(SWEEP, replace(fire, run=task.run), task, hosts, {})
+    stored, report = await sweeper.evaluator.evaluate(SWEEP, replace(sweep_run, run=task.run), task, hosts, {})
     assert stored is not None, "no other process runs this sweep"
-    await record_run(app.journal, task.ask, report)
-    await sweeper.retell(SWEEP, stored)
+    await record_run(app.store, task.request, report)
+    await sweeper.repost_digest(SWEEP, stored)
 
 
 def main() -> None:
     """Measure the fleet that the arguments name."""
     meter = Meter()
-    with tempfile.TemporaryDirectory(prefix="netdiag-fleet-") as folder:
-        asyncio.run(measure(int(sys.argv[1]), sys.argv[2], Path(folder), meter))
-    print(json.dumps(meter.found))
+    with tempfile.TemporaryDirectory(prefix="netdiag-fleet-") as directory:
+        asyncio.run(measure(int(sys.argv[1]), sys.argv[2], Path(directory), meter))
+    print(json.dumps(meter.costs))
 
 
 if __name__ == "__main__":

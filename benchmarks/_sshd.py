@@ -14,7 +14,7 @@ import time
 from pathlib import Path
 from typing import Any
 
-from benchmarks._crowd import bring_up_loopback
+from benchmarks._busy_host import bring_up_loopback
 
 SSHD = "/usr/sbin/sshd"
 PORT = 2222
@@ -35,7 +35,7 @@ MaxStartups 1000
 PermitUserRC no
 PerSourcePenalties no
 """
-_PATIENCE = 10.0
+_START_TIMEOUT = 10.0
 
 
 def host_address(number: int) -> str:
@@ -57,49 +57,51 @@ def hide_startup_files() -> None:
 class SshdFleet:
     """The sshd and the running clients."""
 
-    def __init__(self, place: Path, most: int, group: Path | None) -> None:
-        self.place = place
+    def __init__(self, directory: Path, max_hosts: int, group: Path | None) -> None:
+        self.directory = directory
         self._group = group
         self._peers: dict[str, subprocess.Popen[str]] = {}
         for name in ("host", "id"):
-            subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", place / name], check=True)
-        key = " ".join((place / "host.pub").read_text().split()[:2])
-        known = "".join(f"[{host_address(number)}]:{PORT} {key}\n" for number in range(most))
-        (place / "known_hosts").write_text(known)
+            subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", directory / name], check=True)
+        key = " ".join((directory / "host.pub").read_text().split()[:2])
+        known_hosts = "".join(f"[{host_address(number)}]:{PORT} {key}\n" for number in range(max_hosts))
+        (directory / "known_hosts").write_text(known_hosts)
         self._start_sshd()
 
     def _start_sshd(self) -> None:
-        config = _CONFIG.format(port=PORT, place=self.place)
-        (self.place / "config").write_text(config)
-        tried = subprocess.run([SSHD, "-t", "-f", self.place / "config"], capture_output=True, text=True, check=False)
-        if "PerSourcePenalties" in tried.stderr:  # sshd before 9.8 does not know this option
-            (self.place / "config").write_text(config.replace("PerSourcePenalties no\n", ""))
+        config = _CONFIG.format(port=PORT, place=self.directory)
+        (self.directory / "config").write_text(config)
+        result = subprocess.run(
+            [SSHD, "-t", "-f", self.directory / "config"], capture_output=True, text=True, check=False
+        )
+        if "PerSourcePenalties" in result.stderr:  # sshd before 9.8 does not know this option
+            (self.directory / "config").write_text(config.replace("PerSourcePenalties no\n", ""))
         join = f'echo $$ >{self._group}/cgroup.procs; exec "$@"' if self._group else 'exec "$@"'
-        log = (self.place / "log").open("wb")
+        log = (self.directory / "log").open("wb")
         server = subprocess.Popen(
-            ["sh", "-c", join, "sh", SSHD, "-D", "-e", "-f", self.place / "config"],
+            ["sh", "-c", join, "sh", SSHD, "-D", "-e", "-f", self.directory / "config"],
             stderr=log,
             stdin=subprocess.DEVNULL,
         )
-        until = time.monotonic() + _PATIENCE
+        deadline = time.monotonic() + _START_TIMEOUT
         while True:
             try:
                 socket.create_connection((host_address(0), PORT), 1.0).close()
             except OSError:
-                if server.poll() is not None or time.monotonic() > until:
-                    raise SystemExit(f"sshd did not start: {(self.place / 'log').read_text()}") from None
+                if server.poll() is not None or time.monotonic() > deadline:
+                    raise SystemExit(f"sshd did not start: {(self.directory / 'log').read_text()}") from None
                 time.sleep(0.02)
             else:
                 return
 
     def start(self, peer: str, count: int) -> None:
         """Start a client for `count` hosts."""
-        place = self.place / peer.replace(", ", "-")
-        shutil.rmtree(place, ignore_errors=True)
-        place.mkdir()
+        directory = self.directory / peer.replace(", ", "-")
+        shutil.rmtree(directory, ignore_errors=True)
+        directory.mkdir()
         for name in ("id", "known_hosts"):
-            shutil.copy(self.place / name, place / name)
-        argv = [sys.executable, "-m", "benchmarks._peers", peer, str(place), str(count)]
+            shutil.copy(self.directory / name, directory / name)
+        argv = [sys.executable, "-m", "benchmarks._ssh_clients", peer, str(directory), str(count)]
         self._peers[peer] = subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
     def round(self, peer: str, mode: str, program: str) -> dict[str, float]:
@@ -110,8 +112,8 @@ class SshdFleet:
         before = self._cpu_used()
         process.stdin.write(json.dumps({"mode": mode, "program": program}) + "\n")
         process.stdin.flush()
-        told: dict[str, float] = json.loads(process.stdout.readline())
-        return {**told, "hosts": self._cpu_used() - before}
+        sample: dict[str, float] = json.loads(process.stdout.readline())
+        return {**sample, "hosts": self._cpu_used() - before}
 
     def stop(self) -> None:
         """Stop all clients."""
@@ -132,11 +134,11 @@ def main() -> None:
     bring_up_loopback()
     hide_startup_files()
     Path("/run/sshd").mkdir(exist_ok=True)
-    place, most, group = sys.argv[1:]
-    fleet = SshdFleet(Path(place), int(most), Path(group) if group else None)
+    directory, max_hosts, group = sys.argv[1:]
+    fleet = SshdFleet(Path(directory), int(max_hosts), Path(group) if group else None)
     for line in sys.stdin:
-        order: dict[str, Any] = json.loads(line)
-        print(json.dumps(getattr(fleet, order.pop("do"))(**order)), flush=True)
+        request: dict[str, Any] = json.loads(line)
+        print(json.dumps(getattr(fleet, request.pop("do"))(**request)), flush=True)
 
 
 if __name__ == "__main__":

@@ -16,7 +16,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
-from benchmarks._replayed import Meter, OwnAddresses
+from benchmarks._replayed import Meter, ReaddressingShell
 from bot.adapters.workers.worker import work
 from bot.app import App, open_app
 from bot.core.hosts.host import Host, HostFailure
@@ -24,7 +24,7 @@ from bot.core.sweep.sweep import IntervalSchedule, Sweep
 from bot.engine.diagnosis.batch import BatchReader
 from bot.engine.ports.hosts import ProgramOutput, Shell
 from bot.engine.sweep.claimed_run import claim_manual_run
-from bot.engine.sweep.no_chat import NoSweepMessages
+from bot.engine.sweep.no_chat import NullNotifier
 from bot.engine.sweep.sweeper import Sweeper
 from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
 
@@ -34,50 +34,52 @@ SWEEP = Sweep("fleet", IntervalSchedule(900), "all", timeout=1_800)
 
 
 @dataclass(frozen=True)
-class Waiting:
+class DelayedShell:
     """Replays hosts that take their time, and writes down each visit when it begins."""
 
-    real: Shell
+    inner: Shell
     visits: Path
 
     async def run(self, host: Host, program: str, **limits: Any) -> ProgramOutput | HostFailure:
         with self.visits.open("a") as file:
             file.write(f"{os.getpid()} {host.name}\n")
         await asyncio.sleep(ANSWER_TIME)
-        return await self.real.run(host, program, **limits)
+        return await self.inner.run(host, program, **limits)
 
     async def close(self) -> None:
-        await self.real.close()
+        await self.inner.close()
 
 
-async def take_part(role: str, folder: Path, url: str) -> None:
+async def run_role(role: str, directory: Path, url: str) -> None:
     """Lead a sweep to its end, or work until killed."""
-    places = {"inventory": folder / "inventory", "state": folder / "state", "playbooks": CHECKED_OUT_PLAYBOOKS}
-    async with open_app(load_settings(places | {"store": url}, {})) as app:
-        observer: Any = replace(app.desk.observer, shell=Waiting(OwnAddresses(app.shell, Meter()), folder / "visits"))
+    paths = {"inventory": directory / "inventory", "state": directory / "state", "playbooks": CHECKED_OUT_PLAYBOOKS}
+    async with open_app(load_settings(paths | {"store": url}, {})) as app:
+        observer: Any = replace(
+            app.operations.observer, shell=DelayedShell(ReaddressingShell(app.shell, Meter()), directory / "visits")
+        )
         if role == "work":
-            journal, at_once = app.journal, app.settings.concurrency
-            reader = BatchReader(app.inventory, app.desk.playbooks, observer, journal, journal.history, at_once)
+            store, concurrency = app.store, app.settings.concurrency
+            reader = BatchReader(app.inventory, app.operations.playbooks, observer, store, store.history, concurrency)
             await work(url, reader, "bench")
         print(json.dumps(await _lead(app, observer)))
 
 
 async def _lead(app: App, observer: Any) -> dict[str, Any]:
-    context = app.sweeping(NoSweepMessages())
-    sweeper = context.runs
+    context = app.create_sweep_context(NullNotifier())
+    sweeper = context.runner
     assert isinstance(sweeper, Sweeper)
     sweeper.observer = observer
-    fire = await claim_manual_run(context, SWEEP)
-    begun, spent = time.monotonic(), time.process_time()
-    told = await sweeper.run(SWEEP, fire)
-    assert told.digest is not None
+    sweep_run = await claim_manual_run(context, SWEEP)
+    started, cpu_before = time.monotonic(), time.process_time()
+    finished_run = await sweeper.run(SWEEP, sweep_run)
+    assert finished_run.digest is not None
     return {
-        "seconds": round(time.monotonic() - begun, 1),
-        "cpu": round(time.process_time() - spent, 1),
-        "phase": told.phase,
-        "hosts": told.digest.hosts,
+        "seconds": round(time.monotonic() - started, 1),
+        "cpu": round(time.process_time() - cpu_before, 1),
+        "phase": finished_run.phase,
+        "hosts": finished_run.digest.hosts,
     }
 
 
 if __name__ == "__main__":
-    asyncio.run(take_part(sys.argv[1], Path(sys.argv[2]), sys.argv[3]))
+    asyncio.run(run_role(sys.argv[1], Path(sys.argv[2]), sys.argv[3]))

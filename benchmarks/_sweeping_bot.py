@@ -15,7 +15,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from benchmarks._replayed import Meter, OwnAddresses, write_inventory
+from benchmarks._replayed import Meter, ReaddressingShell, write_inventory
 from bot.adapters.ssh.replay import HOST_KEY
 from bot.app import open_app
 from bot.app.serve import run_bot
@@ -36,7 +36,7 @@ ANSWER_TIME = 3.0
 class RecordedHosts:
     """Answers for every host from its recording, after the time that a real one takes."""
 
-    real: Shell
+    inner: Shell
 
     async def run(
         self, host: Host, program: str, *, deadline: float, max_bytes: int, fresh: bool = False, silence: float = 0
@@ -49,23 +49,25 @@ class RecordedHosts:
             print(FIRST_VISIT, flush=True)
         await asyncio.sleep(ANSWER_TIME)
         recorded = host.model_copy(update={"transport": Transport.REPLAY})
-        return await self.real.run(recorded, program, deadline=deadline, max_bytes=max_bytes)
+        return await self.inner.run(recorded, program, deadline=deadline, max_bytes=max_bytes)
 
     async def close(self) -> None:
-        await self.real.close()
+        await self.inner.close()
 
 
-def write_fleet(folder: Path, size: int, sick: Sequence[str], people: Mapping[str, str], channel: str) -> None:
+def write_fleet(
+    directory: Path, size: int, faulty_hosts: Sequence[str], people: Mapping[str, str], channel: str
+) -> None:
     """Write the inventory of a bot that sweeps so many healthy hosts without a break, and may change the sick ones."""
-    write_inventory(folder / "fleet", size, "healthy")
-    own = folder / "own"
-    own.mkdir()
+    write_inventory(directory / "fleet", size, "healthy")
+    config_dir = directory / "own"
+    config_dir.mkdir()
     hosts = {
         name: {"address": f"127.0.100.{number}", "recording": str(RECORDINGS / "node-3.yaml"), "labels": {"role": "db"}}
-        for number, name in enumerate(sick, 1)
+        for number, name in enumerate(faulty_hosts, 1)
     }
-    write_yaml(own / "hosts.yaml", {"hosts": hosts})
-    write_policy(own, {name: {"slack": user} for name, user in people.items()}, "never")
+    write_yaml(config_dir / "hosts.yaml", {"hosts": hosts})
+    write_policy(config_dir, {name: {"slack": user} for name, user in people.items()}, "never")
     sweep = {
         "every": "1m",
         "timeout": "20m",
@@ -74,25 +76,27 @@ def write_fleet(folder: Path, size: int, sick: Sequence[str], people: Mapping[st
         "channel": channel,
         "quiet": "line",
     }
-    write_yaml(own / "sweeps.yaml", {"sweeps": {"fleet": sweep}})
+    write_yaml(config_dir / "sweeps.yaml", {"sweeps": {"fleet": sweep}})
 
 
-async def serve(folder: Path) -> None:
+async def serve(directory: Path) -> None:
     """Run the bot until SIGTERM."""
-    given = {
-        "inventory": f"{folder / 'own'},{folder / 'fleet'}",
-        "config": folder / "own",
-        "state": folder / "state",
+    overrides = {
+        "inventory": f"{directory / 'own'},{directory / 'fleet'}",
+        "config": directory / "own",
+        "state": directory / "state",
         "playbooks": CHECKED_OUT_PLAYBOOKS,
     }
     stop = asyncio.Event()
     asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, stop.set)
-    async with open_app(load_settings(given, os.environ), service=True) as app:
-        shell = RecordedHosts(OwnAddresses(app.shell, Meter()))
-        observer = replace(app.desk.observer, shell=shell)
-        app.remedy.shell, app.remedy.observer = shell, observer
-        app.files.begin()
-        await run_bot(replace(app, desk=replace(app.desk, observer=observer)), stop=stop, ready=asyncio.Event())
+    async with open_app(load_settings(overrides, os.environ), is_service=True) as app:
+        shell = RecordedHosts(ReaddressingShell(app.shell, Meter()))
+        observer = replace(app.operations.observer, shell=shell)
+        app.change_service.shell, app.change_service.observer = shell, observer
+        app.file_watcher.start()
+        await run_bot(
+            replace(app, operations=replace(app.operations, observer=observer)), stop=stop, ready=asyncio.Event()
+        )
 
 
 if __name__ == "__main__":

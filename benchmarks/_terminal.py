@@ -9,7 +9,7 @@ import sys
 import time
 from pathlib import Path
 
-from benchmarks._crowd import bring_up_loopback
+from benchmarks._busy_host import bring_up_loopback
 from benchmarks._sshd import PORT, SshdFleet, hide_startup_files, host_address
 
 
@@ -21,13 +21,13 @@ def time_run(place: Path, window: float, *, bare: bool) -> dict[str, float]:
     command = [sys.executable, "-m", "bot", "run", "web-1", f"--window={window}", "--state=state", "-i", "hosts.yaml"]
     if bare:
         command = [sys.executable, "-m", "benchmarks._bare_run", host_address(0), str(PORT), str(window)]
-    before, begun = resource.getrusage(resource.RUSAGE_CHILDREN), time.monotonic()
+    before, started = resource.getrusage(resource.RUSAGE_CHILDREN), time.monotonic()
     with subprocess.Popen(command, cwd=place, env=environment, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None
         report = process.stdout.read(1)
-        printed = time.monotonic() - begun
+        printed = time.monotonic() - started
         report += process.stdout.read()
-    exited, after = time.monotonic() - begun, resource.getrusage(resource.RUSAGE_CHILDREN)
+    exited, after = time.monotonic() - started, resource.getrusage(resource.RUSAGE_CHILDREN)
     if "checks" not in report:
         raise RuntimeError(f"the host was not diagnosed: {report}")
     cpu = after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
@@ -38,13 +38,13 @@ def main() -> None:
     bring_up_loopback()
     hide_startup_files()
     Path("/run/sshd").mkdir(exist_ok=True)
-    place = Path(sys.argv[1])
-    SshdFleet(place, 1, None)
+    directory = Path(sys.argv[1])
+    SshdFleet(directory, 1, None)
     host = {"address": host_address(0), "port": PORT, "user": getpass.getuser(), "sudo": False}
-    host |= {"key": str(place / "id"), "known_hosts": str(place / "known_hosts")}
-    (place / "hosts.yaml").write_text(json.dumps({"hosts": {"web-1": host}}))
+    host |= {"key": str(directory / "id"), "known_hosts": str(directory / "known_hosts")}
+    (directory / "hosts.yaml").write_text(json.dumps({"hosts": {"web-1": host}}))
     for line in sys.stdin:
-        print(json.dumps(time_run(place, **json.loads(line))), flush=True)
+        print(json.dumps(time_run(directory, **json.loads(line))), flush=True)
 
 
 if __name__ == "__main__":

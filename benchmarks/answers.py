@@ -26,10 +26,10 @@ from netdiag_demo.slack.outcome import Outcome
 TITLE = "Slack response time during a sweep, on an overloaded machine"
 SIZE, QUICK_SIZE = 1_000, 100
 ROUNDS = 15
-ASKER, APPROVER, ROOM, SWEEP_ROOM = "alice", "bob", "#netops", "#netdiag-audit"
+REQUESTER, APPROVER, CHANNEL, SWEEP_CHANNEL = "alice", "bob", "#netops", "#netdiag-audit"
 LOAD = 9
 """Processes that compete for the processors, at least."""
-PATIENCE = 300.0
+TIMEOUT = 300.0
 """Seconds to wait for anything."""
 GRACE = 3.0
 """Seconds that a process has to end by itself."""
@@ -37,7 +37,7 @@ ROOT = Path(__file__).parents[1]
 
 
 @dataclass(frozen=True, slots=True)
-class Wait:
+class Latency:
     """Seconds until the acknowledgement, and until the first answer. Not `taken`: Slack showed a failure."""
 
     acknowledged: float
@@ -53,90 +53,98 @@ def missing() -> str | None:
     return None
 
 
-def measure(effort: Effort, say: ProgressPrinter) -> Result:
+def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Ask and approve in turns."""
-    return asyncio.run(_measure_waits(effort, say))
+    return asyncio.run(_measure_waits(effort, on_progress))
 
 
-async def _measure_waits(effort: Effort, say: ProgressPrinter) -> Result:
+async def _measure_waits(effort: Effort, on_progress: ProgressPrinter) -> Result:
     rounds, size = effort.rounds(ROUNDS), QUICK_SIZE if effort.quick else SIZE
-    found: dict[str, list[Wait]] = {"`/netdiag db-1`": [], "*Approve*": []}
+    samples: dict[str, list[Latency]] = {"`/netdiag db-1`": [], "*Approve*": []}
     loads = []
-    with tempfile.TemporaryDirectory(prefix="netdiag-answers-") as folder:
+    with tempfile.TemporaryDirectory(prefix="netdiag-answers-") as directory:
         async with await LocalSlack.start() as slack:
-            with run_bot(slack, Path(folder), size, rounds) as bot:
-                await slack.until(lambda: bot.poll() is not None or slack.messages(SWEEP_ROOM), PATIENCE)
+            with run_bot(slack, Path(directory), size, rounds) as bot:
+                await slack.wait_until(lambda: bot.poll() is not None or slack.messages(SWEEP_CHANNEL), TIMEOUT)
                 if bot.poll() is not None:
-                    raise RuntimeError(f"the bot ended: {(Path(folder) / 'log').read_text(errors='replace')[-600:]}")
-                with _keep_busy(), _go_first():
+                    raise RuntimeError(f"the bot ended: {(Path(directory) / 'log').read_text(errors='replace')[-600:]}")
+                with _keep_busy(), _raised_priority():
                     for number in range(rounds):
-                        waits = await ask_and_approve(slack, f"db-{number + 1}")
+                        waits = await diagnose_and_approve(slack, f"db-{number + 1}")
                         loads.append(os.getloadavg()[0])
-                        for what, wait in zip(found, waits, strict=True):
-                            found[what].append(wait)
-                        say(f"load {loads[-1]:.0f}, acknowledged and answered: {', '.join(map(str, waits))}")
-    rows = tuple(_result_row(what, waits) for what, waits in found.items())
+                        for action, wait in zip(samples, waits, strict=True):
+                            samples[action].append(wait)
+                        on_progress(f"load {loads[-1]:.0f}, acknowledged and answered: {', '.join(map(str, waits))}")
+    rows = tuple(_result_row(action, waits) for action, waits in samples.items())
     head = ("Action", "Acknowledged (s)", "First answer (s)", "Not acknowledged within 3 s")
     table = Table("", head, rows, f"The load average was {format_spread(loads, 0)}.")
-    return Result((table,), {what: [asdict(wait) for wait in waits] for what, waits in found.items()})
+    return Result((table,), {action: [asdict(wait) for wait in waits] for action, waits in samples.items()})
 
 
-def _result_row(what: str, waits: Sequence[Wait]) -> tuple[str, ...]:
+def _result_row(action: str, waits: Sequence[Latency]) -> tuple[str, ...]:
     acknowledged, first = [wait.acknowledged for wait in waits], [wait.first for wait in waits]
     failed = sum(not wait.taken for wait in waits)
-    return what, format_spread(acknowledged, 2), format_spread(first, 2), str(failed)
+    return action, format_spread(acknowledged, 2), format_spread(first, 2), str(failed)
 
 
-async def ask_and_approve(slack: LocalSlack, host: str) -> tuple[Wait, Wait]:
+async def diagnose_and_approve(slack: LocalSlack, host: str) -> tuple[Latency, Latency]:
     """Ask about a sick host, and approve the change that is proposed for it."""
-    before = len(slack.messages(ROOM))
-    asked = await _wait_for(
-        slack, lambda: slack.command(ASKER, ROOM, f"/netdiag {host}"), lambda: len(slack.messages(ROOM)) > before
+    before = len(slack.messages(CHANNEL))
+    command_latency = await _wait_for(
+        slack,
+        lambda: slack.command(REQUESTER, CHANNEL, f"/netdiag {host}"),
+        lambda: len(slack.messages(CHANNEL)) > before,
     )
 
     def find_card() -> StoredMessage | None:
-        replies = (reply for parent in slack.messages(ROOM)[before:] for reply in slack.thread(ROOM, parent.ts))
+        replies = (reply for parent in slack.messages(CHANNEL)[before:] for reply in slack.thread(CHANNEL, parent.ts))
         return next((reply for reply in replies if "change.approve" in str(reply.blocks)), None)
 
-    await slack.until(find_card, PATIENCE)
+    await slack.wait_until(find_card, TIMEOUT)
     card = find_card()
     assert card is not None
-    return asked, await _wait_for(
+    return command_latency, await _wait_for(
         slack,
-        lambda: slack.click(APPROVER, ROOM, card.ts, "change.approve"),
-        lambda: slack.message(ROOM, card.ts).blocks != card.blocks,
+        lambda: slack.click(APPROVER, CHANNEL, card.ts, "change.approve"),
+        lambda: slack.message(CHANNEL, card.ts).blocks != card.blocks,
     )
 
 
-async def _wait_for(slack: LocalSlack, act: Callable[[], Awaitable[Outcome]], answered: Callable[[], bool]) -> Wait:
+async def _wait_for(slack: LocalSlack, act: Callable[[], Awaitable[Outcome]], answered: Callable[[], bool]) -> Latency:
     now = asyncio.get_running_loop().time
-    begun = now()
+    started = now()
     outcome = await act()
-    acknowledged = now() - begun
+    acknowledged = now() - started
     if outcome.ok:
-        await slack.until(answered, PATIENCE)
-    return Wait(round(acknowledged, 3), round(now() - begun, 3), outcome.ok)
+        await slack.wait_until(answered, TIMEOUT)
+    return Latency(round(acknowledged, 3), round(now() - started, 3), outcome.ok)
 
 
 @contextmanager
 def run_bot(
-    slack: LocalSlack, folder: Path, size: int, sick: int, **settings: str
+    slack: LocalSlack, directory: Path, size: int, faulty_count: int, **settings: str
 ) -> Iterator["subprocess.Popen[bytes]"]:
     """Run the bot beside the local Slack. It begins with a sweep."""
-    people = {name: f"{slack.team_id}:{slack.people[name]}" for name in (ASKER, APPROVER)}
-    write_fleet(folder, size, [f"db-{number + 1}" for number in range(sick)], people, slack.channels[SWEEP_ROOM[1:]])
+    people = {name: f"{slack.team_id}:{slack.people[name]}" for name in (REQUESTER, APPROVER)}
+    write_fleet(
+        directory,
+        size,
+        [f"db-{number + 1}" for number in range(faulty_count)],
+        people,
+        slack.channels[SWEEP_CHANNEL[1:]],
+    )
     tokens = {"BOT_TOKEN": slack.bot_token, "APP_TOKEN": slack.app_token, "API_URL": slack.api_url}
     environment = os.environ | {f"NETDIAG_SLACK_{name}": value for name, value in tokens.items()}
     environment |= {f"NETDIAG_{name.upper()}": value for name, value in settings.items()}
-    command = [sys.executable, "-m", "benchmarks._sweeping_bot", str(folder)]
-    with (folder / "log").open("wb") as log:
+    command = [sys.executable, "-m", "benchmarks._sweeping_bot", str(directory)]
+    with (directory / "log").open("wb") as log:
         bot = subprocess.Popen(command, cwd=ROOT, env=environment, stdout=log, stderr=log)
-    with _end(bot):
+    with _terminate_on_exit(bot):
         yield bot
 
 
 @contextmanager
-def _go_first() -> Iterator[None]:
+def _raised_priority() -> Iterator[None]:
     """Give this process a higher priority than those that it has started, where that is allowed."""
     before = os.getpriority(os.PRIO_PROCESS, 0)
     with suppress(PermissionError):
@@ -152,12 +160,12 @@ def _keep_busy() -> Iterator[None]:
     """Add processes that take all the time they get, unless the load is high enough already."""
     with ExitStack() as stack:
         for _ in range(LOAD - int(os.getloadavg()[0])):
-            stack.enter_context(_end(subprocess.Popen([sys.executable, "-c", "while True: pass"])))
+            stack.enter_context(_terminate_on_exit(subprocess.Popen([sys.executable, "-c", "while True: pass"])))
         yield
 
 
 @contextmanager
-def _end(process: "subprocess.Popen[bytes]") -> Iterator[None]:
+def _terminate_on_exit(process: "subprocess.Popen[bytes]") -> Iterator[None]:
     try:
         yield
     finally:

@@ -20,7 +20,7 @@ from typing import Any
 from benchmarks import Effort, ProgressPrinter
 from benchmarks._figures import Result, Table, format_number, format_ratios, format_spread
 from benchmarks._namespace import NamespaceProcess, missing_requirement, run_in_namespaces
-from benchmarks._peers import END_MARK
+from benchmarks._ssh_clients import END_MARK
 from bot import actions, probes
 from bot.adapters.files.playbooks.load import load_playbooks
 from bot.core.playbook.playbook import required_by_playbooks
@@ -37,7 +37,7 @@ SHORT = (
 takes longer than all the rest, whoever asks."""
 WARM = ("netdiag", "parallel-ssh", "ssh, ControlMaster")
 COLD = ("netdiag", "parallel-ssh", "ssh")
-MOST_SSH = 64
+MAX_SSH_HOSTS = 64
 """Most hosts for `ssh` itself: each login costs it a tenth of a second of CPU, and more of them show nothing new."""
 CGROUP_PREFIX = "netdiag-bench-"
 
@@ -54,10 +54,10 @@ class Comparison:
     @property
     def peers(self) -> Sequence[str]:
         """The clients to compare."""
-        lacking = {"parallel-ssh"} if find_spec("pssh") is None else set()
-        if self.hosts > MOST_SSH:
-            lacking |= {"ssh", "ssh, ControlMaster"}
-        return [peer for peer in (WARM if self.mode == "warm" else COLD) if peer not in lacking]
+        excluded = {"parallel-ssh"} if find_spec("pssh") is None else set()
+        if self.hosts > MAX_SSH_HOSTS:
+            excluded |= {"ssh", "ssh, ControlMaster"}
+        return [peer for peer in (WARM if self.mode == "warm" else COLD) if peer not in excluded]
 
 
 COMPARISONS = (
@@ -80,32 +80,34 @@ def missing() -> str | None:
     )
 
 
-def measure(effort: Effort, say: ProgressPrinter) -> Result:
+def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Measure every scene, with the clients in turns."""
-    scenes = QUICK_COMPARISONS if effort.quick else COMPARISONS
+    comparisons = QUICK_COMPARISONS if effort.quick else COMPARISONS
     programs = {"short command": f"{SHORT}\necho {END_MARK.decode()}\n", "visit": _compose_visit()}
     skipped = [] if find_spec("pssh") else ["parallel-ssh: not installed here (pip install parallel-ssh)"]
     rows: list[tuple[str, ...]] = []
     samples: dict[str, Any] = {}
-    most = str(max(scene.hosts for scene in scenes))
-    with tempfile.TemporaryDirectory(prefix="netdiag-fanout-") as place, _create_cgroup() as group:
+    max_hosts = str(max(comparison.hosts for comparison in comparisons))
+    with tempfile.TemporaryDirectory(prefix="netdiag-fanout-") as directory, _create_cgroup() as group:
         if group is None:
             skipped.append("CPU of the hosts' side: there is no writable cgroup v2 tree")
-        with run_in_namespaces("benchmarks._sshd", place, most, str(group or "")) as fleet:
-            for scene in scenes:
-                found = _run_rounds(fleet, scene, programs[scene.program], effort.rounds(scene.rounds), say)
-                samples[f"{scene.program}, {scene.mode}, {scene.hosts} hosts"] = found
-                rows += _result_rows(scene, found, told=group is not None)
+        with run_in_namespaces("benchmarks._sshd", directory, max_hosts, str(group or "")) as fleet:
+            for comparison in comparisons:
+                by_client = _run_rounds(
+                    fleet, comparison, programs[comparison.program], effort.rounds(comparison.rounds), on_progress
+                )
+                samples[f"{comparison.program}, {comparison.mode}, {comparison.hosts} hosts"] = by_client
+                rows += _result_rows(comparison, by_client, has_host_cpu=group is not None)
     head = ("Program", "Client", "Seconds", "Relative to netdiag", "Client CPU (ms/host)", "Host CPU (ms/host)")
     return Result((Table("", head, tuple(rows)),), samples, tuple(skipped))
 
 
 def _compose_visit() -> str:
     """The program of a real visit for all playbooks of netdiag."""
-    known = probes.catalog()
-    books = load_playbooks(CHECKED_OUT_PLAYBOOKS, known, actions.catalog())
+    probe_catalog = probes.catalog()
+    playbooks = load_playbooks(CHECKED_OUT_PLAYBOOKS, probe_catalog, actions.catalog())
     program = compose_program(
-        with_dependencies(required_by_playbooks(tuple(books.values())), known),
+        with_dependencies(required_by_playbooks(tuple(playbooks.values())), probe_catalog),
         nonce=secrets.token_hex(16),
         window=WINDOW,
     )
@@ -113,39 +115,43 @@ def _compose_visit() -> str:
 
 
 def _run_rounds(
-    fleet: NamespaceProcess, scene: Comparison, program: str, rounds: int, say: ProgressPrinter
+    fleet: NamespaceProcess, comparison: Comparison, program: str, rounds: int, on_progress: ProgressPrinter
 ) -> Mapping[str, list[dict[str, float]]]:
     """Run the rounds of all clients in turns. The first round, with connections and imports, is not counted."""
-    peers = list(scene.peers)
-    found: dict[str, list[dict[str, float]]] = {peer: [] for peer in peers}
+    peers = list(comparison.peers)
+    by_client: dict[str, list[dict[str, float]]] = {peer: [] for peer in peers}
     for peer in peers:
-        fleet.ask(do="start", peer=peer, count=scene.hosts)
-    for turn in range(rounds + 1):
-        for peer in peers[turn % len(peers) :] + peers[: turn % len(peers)]:
-            told = fleet.ask(do="round", peer=peer, mode=scene.mode, program=program)
-            if turn:
-                found[peer].append(told)
-        if turn:
-            walls = ", ".join(f"{peer} {told[-1]['wall']:.2f} s" for peer, told in found.items())
-            say(f"{scene.program}, {scene.mode}, {scene.hosts} hosts, round {turn} of {rounds}: {walls}")
-    fleet.ask(do="stop")
-    return found
+        fleet.request(do="start", peer=peer, count=comparison.hosts)
+    for round_number in range(rounds + 1):
+        for peer in peers[round_number % len(peers) :] + peers[: round_number % len(peers)]:
+            measured = fleet.request(do="round", peer=peer, mode=comparison.mode, program=program)
+            if round_number:
+                by_client[peer].append(measured)
+        if round_number:
+            walls = ", ".join(f"{peer} {measured[-1]['wall']:.2f} s" for peer, measured in by_client.items())
+            on_progress(
+                f"{comparison.program}, {comparison.mode}, {comparison.hosts} hosts, round {round_number} of {rounds}: {walls}"
+            )
+    fleet.request(do="stop")
+    return by_client
 
 
 def _result_rows(
-    scene: Comparison, found: Mapping[str, list[dict[str, float]]], *, told: bool
+    comparison: Comparison, by_client: Mapping[str, list[dict[str, float]]], *, has_host_cpu: bool
 ) -> Iterator[tuple[str, ...]]:
-    ours = found["netdiag"]
-    for peer, theirs in found.items():
-        answered = min(one["good"] for one in [*theirs, *ours])
+    ours = by_client["netdiag"]
+    for peer, theirs in by_client.items():
+        answered = min(sample["good"] for sample in [*theirs, *ours])
         ratio = "1" if peer == "netdiag" else format_ratios([r["wall"] for r in theirs], [r["wall"] for r in ours])
         yield (
-            f"{scene.program}, {scene.hosts} hosts, {scene.mode}",
+            f"{comparison.program}, {comparison.hosts} hosts, {comparison.mode}",
             peer,
-            format_spread([one["wall"] for one in theirs], 2),
-            ratio if answered == scene.hosts else f"only {answered:.0f} answered",
-            format_number(median(one["cpu"] for one in theirs) * 1000 / scene.hosts),
-            format_number(median(one["hosts"] for one in theirs) * 1000 / scene.hosts) if told else "-",
+            format_spread([sample["wall"] for sample in theirs], 2),
+            ratio if answered == comparison.hosts else f"only {answered:.0f} answered",
+            format_number(median(sample["cpu"] for sample in theirs) * 1000 / comparison.hosts),
+            format_number(median(sample["hosts"] for sample in theirs) * 1000 / comparison.hosts)
+            if has_host_cpu
+            else "-",
         )
 
 

@@ -28,36 +28,38 @@ def missing() -> str | None:
     return None if Path("/proc/self/clear_refs").exists() else "peak memory needs Linux's /proc"
 
 
-def measure(effort: Effort, say: ProgressPrinter) -> Result:
+def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Measure every part with a fleet of each size, and how much more the largest one costs than the one before."""
     sizes = QUICK if effort.quick else SIZES
     runs: dict[int, list[Figures]] = {size: [] for size in sizes}
     for _ in range(effort.rounds(ROUNDS)):
         for size in sizes:
-            runs[size].append(_measure_size(size, say))
-    found = {size: _summarize(runs[size]) for size in sizes}
+            runs[size].append(_measure_size(size, on_progress))
+    figures = {size: _summarize(runs[size]) for size in sizes}
     before, last = sizes[-2:]
     rows = tuple(
         (
             part,
-            *(_format_costs(found[size][part]) for size in sizes),
-            f"{format_number(found[last][part]['cpu'] / max(found[before][part]['cpu'], 1e-3))}x",
+            *(_format_costs(figures[size][part]) for size in sizes),
+            f"{format_number(figures[last][part]['cpu'] / max(figures[before][part]['cpu'], 1e-3))}x",
         )
-        for part in found[last]
+        for part in figures[last]
     )
     head = ("Phase", *(f"{size:,} hosts (CPU s / peak MB)" for size in sizes), "CPU growth")
-    return Result((Table("", head, rows),), {str(size): found[size] for size in sizes})
+    return Result((Table("", head, rows),), {str(size): figures[size] for size in sizes})
 
 
-def _measure_size(size: int, say: ProgressPrinter) -> Figures:
+def _measure_size(size: int, on_progress: ProgressPrinter) -> Figures:
     """The figures of a healthy fleet of this size, and of a faulty one."""
-    found: dict[str, Mapping[str, float]] = {}
+    figures: dict[str, Mapping[str, float]] = {}
     for state in STATES:
         measured = _measure_fleet(size, state)
-        every = "" if state == "healthy" else f", every host {state}"
-        found |= {f"{part}{every}": costs for part, costs in measured.items()}
-        say(f"{size:,} {state} hosts: " + ", ".join(f"{part} {costs['cpu']} s" for part, costs in measured.items()))
-    return found
+        suffix = "" if state == "healthy" else f", every host {state}"
+        figures |= {f"{part}{suffix}": costs for part, costs in measured.items()}
+        on_progress(
+            f"{size:,} {state} hosts: " + ", ".join(f"{part} {costs['cpu']} s" for part, costs in measured.items())
+        )
+    return figures
 
 
 def _summarize(runs: Sequence[Figures]) -> Figures:
@@ -65,11 +67,11 @@ def _summarize(runs: Sequence[Figures]) -> Figures:
 
 
 def _measure_fleet(size: int, state: str) -> Figures:
-    asked = [sys.executable, "-m", "benchmarks._replayed", str(size), state]
-    done = subprocess.run(asked, cwd=ROOT, capture_output=True, text=True, check=False)
-    if done.returncode:
-        raise RuntimeError(f"{size:,} {state} hosts: {done.stderr.strip()[-600:]}")
-    figures: Figures = json.loads(done.stdout.splitlines()[-1])
+    argv = [sys.executable, "-m", "benchmarks._replayed", str(size), state]
+    result = subprocess.run(argv, cwd=ROOT, capture_output=True, text=True, check=False)
+    if result.returncode:
+        raise RuntimeError(f"{size:,} {state} hosts: {result.stderr.strip()[-600:]}")
+    figures: Figures = json.loads(result.stdout.splitlines()[-1])
     return figures
 
 

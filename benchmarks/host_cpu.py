@@ -11,7 +11,7 @@ from shutil import which
 from typing import Any
 
 from benchmarks import Effort, ProgressPrinter
-from benchmarks._crowd import HostSize
+from benchmarks._busy_host import HostSize
 from benchmarks._figures import Result, Table, format_spread, pair_ratios
 from benchmarks._namespace import NamespaceProcess, missing_requirement, run_in_namespaces
 from bot import actions, probes
@@ -43,7 +43,7 @@ def missing() -> str | None:
     return missing_requirement({"ping": "iputils-ping"})
 
 
-def measure(effort: Effort, say: ProgressPrinter) -> Result:
+def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Measure the loop and a visit with all default playbooks, alternately, on hosts of several sizes."""
     playbooks = load_playbooks(CHECKED_OUT_PLAYBOOKS, probes.catalog(), actions.catalog())
     names = [name for name, playbook in playbooks.items() if not playbook.on_request]
@@ -53,25 +53,27 @@ def measure(effort: Effort, say: ProgressPrinter) -> Result:
     gate_rows: list[tuple[str, ...]] = []
     samples: dict[str, Any] = {}
     for size in (TYPICAL,) if effort.quick else SIZES:
-        say(f"creating a host: {size}")
+        on_progress(f"creating a host: {size}")
         shells = installed if size == TYPICAL else ["sh"]
         modes = [*shells, *(shell + GATE for shell in shells if size == TYPICAL)]
         rounds = effort.rounds(ROUNDS_BIG if size.processes > BIG else ROUNDS)
-        with run_in_namespaces("benchmarks._inside", json.dumps(asdict(size))) as host:
-            found = _measure_rounds(host, names, modes, rounds, say)
-            samples[str(size)] = {"there": host.ask(do="counted"), **found}
-        loops = [run["cpu"] for run in found["loop"]]
+        with run_in_namespaces("benchmarks._cpu_meter", json.dumps(asdict(size))) as host:
+            by_mode = _measure_rounds(host, names, modes, rounds, on_progress)
+            samples[str(size)] = {"there": host.request(do="counted"), **by_mode}
+        loops = [run["cpu"] for run in by_mode["loop"]]
         for shell in shells:
-            visits = [run["cpu"] for run in found[shell]]
+            visits = [run["cpu"] for run in by_mode[shell]]
             label = str(size) if shell == "sh" else f"The same, with `{shell}`"
             share = format_spread(pair_ratios(visits, loops), 2)
             rows.append((label, format_spread(loops, 0), format_spread(visits, 0), share))
-            if gated := [run["cpu"] for run in found.get(shell + GATE, ())]:
+            if gated := [run["cpu"] for run in by_mode.get(shell + GATE, ())]:
                 ratio = format_spread(pair_ratios(gated, visits), 2)
                 gate_rows.append((f"`{shell}`", format_spread(visits, 0), format_spread(gated, 0), ratio))
         # a visit in which a probe failed looks cheaper than it is
         skipped += [
-            f"{probe} failed on {size}: {why}" for mode in modes for probe, why in found[mode][-1]["unknown"].items()
+            f"{probe} failed on {size}: {reason}"
+            for mode in modes
+            for probe, reason in by_mode[mode][-1]["unknown"].items()
         ]
     head = ("Host", "Loop (ms)", "Visit (ms)", "Visit / loop")
     gate_head = ("Shell", "Root mode (ms)", "Gate (ms)", "Gate / root mode")
@@ -83,14 +85,14 @@ def measure(effort: Effort, say: ProgressPrinter) -> Result:
 
 
 def _measure_rounds(
-    host: NamespaceProcess, playbooks: Sequence[str], shells: Sequence[str], rounds: int, say: ProgressPrinter
+    host: NamespaceProcess, playbooks: Sequence[str], shells: Sequence[str], rounds: int, on_progress: ProgressPrinter
 ) -> Samples:
     """Run the loop and each visit, in reverse order in every second round."""
-    found: Samples = {name: [] for name in ("loop", *shells)}
-    host.ask(do="visit", playbooks=playbooks)  # fills the kernel's cache of /proc entries
-    for turn in range(rounds):
-        for name in reversed(found) if turn % 2 else found:
+    by_mode: Samples = {name: [] for name in ("loop", *shells)}
+    host.request(do="visit", playbooks=playbooks)  # fills the kernel's cache of /proc entries
+    for round_number in range(rounds):
+        for name in reversed(by_mode) if round_number % 2 else by_mode:
             visit = {"playbooks": playbooks, "shell": name.removesuffix(GATE), "gate": name.endswith(GATE)}
-            found[name].append(host.ask(do="loop") if name == "loop" else host.ask(do="visit", **visit))
-        say(", ".join(f"{name} {runs[-1]['cpu']:.0f} ms" for name, runs in found.items()))
-    return found
+            by_mode[name].append(host.request(do="loop") if name == "loop" else host.request(do="visit", **visit))
+        on_progress(", ".join(f"{name} {runs[-1]['cpu']:.0f} ms" for name, runs in by_mode.items()))
+    return by_mode

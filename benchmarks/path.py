@@ -19,7 +19,7 @@ from bot.core.hosts.host import Host, HostFailure, Inventory
 from bot.core.path.question import parse_question
 from bot.core.people import Actor
 from bot.core.report.request import RunProgress
-from bot.engine.path.addresses import AddressBook
+from bot.engine.path.addresses import AddressCache
 from bot.engine.path.service import PathService
 from bot.engine.ports.hosts import ProgramOutput, Shell
 from bot.settings import CHECKED_OUT_PLAYBOOKS
@@ -60,15 +60,15 @@ NO_RESOLVER = "mount -t tmpfs none /mnt; echo nameserver 127.0.0.1 >/mnt/r; moun
 
 @dataclass(frozen=True)
 class _SerialShell:
-    real: Shell
+    inner: Shell
     locks: defaultdict[str, asyncio.Lock] = field(default_factory=lambda: defaultdict(asyncio.Lock))
 
     async def run(self, host: Host, program: str, **limits: Any) -> ProgramOutput | HostFailure:
         async with self.locks[host.name]:
-            return await self.real.run(host, program, **limits)
+            return await self.inner.run(host, program, **limits)
 
     async def close(self) -> None:
-        await self.real.close()
+        await self.inner.close()
 
 
 def missing() -> str | None:
@@ -76,12 +76,12 @@ def missing() -> str | None:
     return missing_requirement({"ip": "iproute2", "iptables-legacy": "iptables", "nsenter": "util-linux"})
 
 
-def measure(effort: Effort, say: ProgressPrinter) -> Result:
+def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Trace the path with each fault."""
-    return asyncio.run(_measure(effort.rounds(ROUNDS), say))
+    return asyncio.run(_measure(effort.rounds(ROUNDS), on_progress))
 
 
-async def _measure(rounds: int, say: ProgressPrinter) -> Result:
+async def _measure(rounds: int, on_progress: ProgressPrinter) -> Result:
     playbooks = load_playbooks(CHECKED_OUT_PLAYBOOKS, probes.catalog(), actions.catalog())
     samples: dict[str, list[dict[str, Any]]] = {}
     for fault, scripts in FAULTS.items():
@@ -90,13 +90,15 @@ async def _measure(rounds: int, say: ProgressPrinter) -> Result:
                 net.run(host, f"{NO_RESOLVER}\n{scripts.get(host, '')}")
             service = net.service()
             observer = replace(service.observer, shell=_SerialShell(service.observer.shell))
-            inventory = Inventory(hosts={name: Host(name=name, address=one) for name, one in ADDRESSES.items()})
+            inventory = Inventory(hosts={name: Host(name=name, address=address) for name, address in ADDRESSES.items()})
             service = replace(service, inventory=inventory, playbooks=playbooks, observer=observer)
-            to = "10.96.0.1:80" if SERVICES in scripts.values() else "10.66.3.2:8080"
-            to = "shop.example.test:8080" if fault.startswith("By name") else to
+            destination = "10.96.0.1:80" if SERVICES in scripts.values() else "10.66.3.2:8080"
+            destination = "shop.example.test:8080" if fault.startswith("By name") else destination
             # each command at the terminal starts without known addresses
-            samples[fault] = [await _trace(replace(service, book=AddressBook()), to) for _ in range(rounds)]
-        say(f"{fault}: {samples[fault][-1]}")
+            samples[fault] = [
+                await _trace(replace(service, address_cache=AddressCache()), destination) for _ in range(rounds)
+            ]
+        on_progress(f"{fault}: {samples[fault][-1]}")
     rows = tuple(
         (fault, *(format_spread([run[key] for run in runs]) for key in ("hops", "seconds", "cpu")))
         for fault, runs in samples.items()
@@ -105,19 +107,19 @@ async def _measure(rounds: int, say: ProgressPrinter) -> Result:
     return Result((Table("", head, rows),), samples)
 
 
-async def _trace(service: PathService, to: str) -> dict[str, Any]:
-    before, begun = resource.getrusage(resource.RUSAGE_CHILDREN), time.monotonic()
+async def _trace(service: PathService, destination: str) -> dict[str, Any]:
+    before, started = resource.getrusage(resource.RUSAGE_CHILDREN), time.monotonic()
     shown: dict[int, float] = {}
 
     def on_progress(step: RunProgress) -> None:
-        shown.setdefault(len(step.hops or ()), time.monotonic() - begun)
+        shown.setdefault(len(step.hops or ()), time.monotonic() - started)
 
-    question = parse_question("client", to)
+    question = parse_question("client", destination)
     report = await service.trace(question, Actor("terminal", "root"), on_progress, may_leave=lambda: True)
     after = resource.getrusage(resource.RUSAGE_CHILDREN)
     return {
         "hops": shown[max(shown)],
-        "seconds": time.monotonic() - begun,
+        "seconds": time.monotonic() - started,
         "cpu": after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime,
         "cause": report.cause and report.cause.id,
     }

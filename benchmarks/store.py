@@ -12,7 +12,7 @@ from tempfile import TemporaryDirectory
 from benchmarks import Effort, ProgressPrinter
 from benchmarks._figures import Result, Table
 from bot.adapters.store.store import Store
-from bot.app.this_machine import SystemClock
+from bot.app.system import SystemClock
 from bot.core.report.measure import Measure
 from bot.core.report.report import HostReport, Status
 from bot.engine.ports.store import VisitResults
@@ -38,39 +38,39 @@ def missing() -> str | None:
     return None
 
 
-def measure(effort: Effort, say: ProgressPrinter) -> Result:
+def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Store the node's sweeps, and downsample once a day."""
     days = QUICK_DAYS if effort.quick else DAYS
     with TemporaryDirectory() as state:
-        size = asyncio.run(_simulate(Path(state), days, say))
+        size = asyncio.run(_simulate(Path(state), days, on_progress))
     row = (str(days), f"{size / 1e6:.1f}", f"{size * FLEET / 1e9:.2f}")
     table = Table("", ("Days", "One node (MB)", f"{FLEET} nodes (GB)"), (row,), "The size includes free pages.")
     return Result((table,), {"bytes": size})
 
 
-async def _simulate(state: Path, days: int, say: ProgressPrinter) -> int:
+async def _simulate(state: Path, days: int, on_progress: ProgressPrinter) -> int:
     """The growth of the database in bytes."""
     store = await Store.open(state, SystemClock())
-    empty, values = _read_size(state), random.Random(1)
+    empty, rng = _read_size(state), random.Random(1)
     try:
         for day in range(days):
             first, count = day * SWEEPS_PER_DAY, SWEEPS_PER_DAY if day >= days - DETAILED_DAYS else 1
             for sweep in range(first, first + count):
-                report = HostReport(host="node-123", status=Status.OK, measures=tuple(_list_measures(sweep, values)))
-                run = f"r{values.getrandbits(40):010x}"
-                await store.history.visited(VisitResults(START + sweep * INTERVAL, run, [report], sweep="fleet"))
-            while any((await store.history.thin(START + timedelta(days=day + 1))).values()):
+                report = HostReport(host="node-123", status=Status.OK, measures=tuple(_list_measures(sweep, rng)))
+                run = f"r{rng.getrandbits(40):010x}"
+                await store.history.save_results(VisitResults(START + sweep * INTERVAL, run, [report], sweep="fleet"))
+            while any((await store.history.prune(START + timedelta(days=day + 1))).values()):
                 pass
             if day % 10 == 0:
-                say(f"day {day}: {(_read_size(state) - empty) / 1e6:.1f} MB")
+                on_progress(f"day {day}: {(_read_size(state) - empty) / 1e6:.1f} MB")
         return _read_size(state) - empty
     finally:
         await store.close()
 
 
-def _list_measures(sweep: int, values: random.Random) -> Iterator[Measure]:
+def _list_measures(sweep: int, rng: random.Random) -> Iterator[Measure]:
     def make(name: str, limit: int | None = None, **scope: str) -> Measure:
-        value = 0 if name == "listen-overflows" else values.randrange(300)
+        value = 0 if name == "listen-overflows" else rng.randrange(300)
         return Measure(id=name, playbook="simulated", scope=scope, value=value, limit=limit)
 
     pods = [f"shop/app{slot}-7d9f8b6c5-{(sweep + 31 * slot) // life:05x}" for slot, life in enumerate(POD_LIFETIMES)]

@@ -33,7 +33,7 @@ from netdiag_demo.slack import LocalSlack
 from netdiag_demo.slack.model import Json
 
 TITLE = "response time in Slack"
-ROOM, ASKER = "#netops", "alice"
+CHANNEL, REQUESTER = "#netops", "alice"
 ROUNDS = 7
 TIMEOUT = 60.0
 # The command, its hosts, and whether a proposal must follow.
@@ -65,47 +65,52 @@ def missing() -> str | None:
     return fleet_unavailable_reason()
 
 
-def measure(effort: Effort, say: ProgressPrinter) -> Result:
+def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Measure every command in turns, without (cold) and with (warm) an open connection to the hosts."""
     structlog.configure(
         wrapper_class=structlog.make_filtering_bound_logger(logging.ERROR),
         logger_factory=structlog.PrintLoggerFactory(sys.stderr),
     )
     logging.basicConfig(level=logging.ERROR)
-    return asyncio.run(_measure_commands(effort, say))
+    return asyncio.run(_measure_commands(effort, on_progress))
 
 
-async def _measure_commands(effort: Effort, say: ProgressPrinter) -> Result:
-    found: dict[tuple[str, str], list[CommandTimes]] = {}
+async def _measure_commands(effort: Effort, on_progress: ProgressPrinter) -> Result:
+    by_command: dict[tuple[str, str], list[CommandTimes]] = {}
     async with _run_slack_and_bot() as (page, relays, app):
-        say(f"the bot is connected; {len(relays)} hosts are up; window {app.settings.window} s")
+        on_progress(f"the bot is connected; {len(relays)} hosts are up; window {app.settings.window} s")
         await _run_command(
             page, relays, COMMANDS[-1]
         )  # warm-up, not counted: imports, first logins, first use of the store
-        for turn in range(effort.rounds(ROUNDS)):
-            for scene in COMMANDS:
-                for way in ("cold", "warm"):
-                    if way == "cold":
+        for round_number in range(effort.rounds(ROUNDS)):
+            for command in COMMANDS:
+                for connection in ("cold", "warm"):
+                    if connection == "cold":
                         for relay in relays.values():
-                            relay.cut()
+                            relay.abort_connections()
                     await _deny_open_changes(page, app)
-                    told = await _run_command(page, relays, scene)
-                    found.setdefault((scene[0], way), []).append(told)
-                    say(f"round {turn + 1}: {scene[0]}, {way}: verdict after {told.verdict:.2f} s, {told.trips} trips")
-    rows = tuple(_result_row(scene, way, told) for (scene, way), told in found.items())
+                    times = await _run_command(page, relays, command)
+                    by_command.setdefault((command[0], connection), []).append(times)
+                    on_progress(
+                        f"round {round_number + 1}: {command[0]}, {connection}: verdict after {times.verdict:.2f} s, {times.trips} trips"
+                    )
+    rows = tuple(_result_row(command, connection, times) for (command, connection), times in by_command.items())
     head = ("Command", "Connection", "First reply (s)", "Result (s)", "Round trips", "kB sent / received")
-    samples = {f"{scene}, {way}": [asdict(told) for told in every] for (scene, way), every in found.items()}
+    samples = {
+        f"{command}, {connection}": [asdict(times) for times in runs]
+        for (command, connection), runs in by_command.items()
+    }
     return Result((Table("", head, rows),), samples)
 
 
-def _result_row(scene: str, way: str, told: Sequence[CommandTimes]) -> tuple[str, ...]:
+def _result_row(command: str, connection: str, times: Sequence[CommandTimes]) -> tuple[str, ...]:
     return (
-        f"`{scene}`",
-        way,
-        format_spread([one.first for one in told], 2),
-        format_spread([one.verdict for one in told], 2),
-        _format_range([one.trips for one in told]),
-        f"{max(one.sent for one in told) / 1000:.0f} / {max(one.received for one in told) / 1000:.0f}",
+        f"`{command}`",
+        connection,
+        format_spread([time.first for time in times], 2),
+        format_spread([time.verdict for time in times], 2),
+        _format_range([time.trips for time in times]),
+        f"{max(time.sent for time in times) / 1000:.0f} / {max(time.received for time in times) / 1000:.0f}",
     )
 
 
@@ -118,41 +123,41 @@ class _RequesterPage:
 
     def __init__(self, slack: LocalSlack) -> None:
         self.slack = slack
-        self.heard: list[tuple[float, Json]] = []
+        self.received: list[tuple[float, Json]] = []
 
     async def listen(self, person: str) -> None:
         """Collect messages until cancelled."""
-        desk = self.slack.desk
-        with desk.listening(self.slack.people[person]) as news:
+        state = self.slack.state
+        with state.listening(self.slack.people[person]) as updates:
             while True:
-                one = await news.get()
-                if one.kind == "message":
-                    self.heard.append((desk.mint.now(), one.data["message"]))
+                update = await updates.get()
+                if update.kind == "message":
+                    self.received.append((state.ids.now(), update.data["message"]))
 
-    async def first(self, start: int, fits: Callable[[Json], object]) -> tuple[float, Json]:
+    async def wait_for_message(self, start: int, matches: Callable[[Json], object]) -> tuple[float, Json]:
         """Wait for the first message that fits, after the first `start` ones. Raises TimeoutError."""
 
-        def found() -> tuple[float, Json] | None:
-            return next((one for one in self.heard[start:] if fits(one[1])), None)
+        def find_match() -> tuple[float, Json] | None:
+            return next((item for item in self.received[start:] if matches(item[1])), None)
 
-        await self.slack.until(found, TIMEOUT)
-        heard = found()
-        assert heard is not None
-        return heard
+        await self.slack.wait_until(find_match, TIMEOUT)
+        received = find_match()
+        assert received is not None
+        return received
 
 
 @asynccontextmanager
 async def _run_slack_and_bot() -> AsyncIterator[tuple[_RequesterPage, Mapping[str, Relay], App]]:
     """Run a local Slack, demo hosts behind relays, and the bot."""
     async with AsyncExitStack() as stack:
-        place = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="netdiag-story-")))
+        directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="netdiag-story-")))
         slack = await stack.enter_async_context(await LocalSlack.start())
         people = {name: {"slack": slack.people[name]} for name in ("alice", "bob", "carol")}
-        fleet = await stack.enter_async_context(Fleet.up(place / "fleet", people=people))
+        fleet = await stack.enter_async_context(Fleet.up(directory / "fleet", people=people))
         hosts = load_inventory(fleet.inventory_dir).hosts
         relays = await stack.enter_async_context(start_relays(hosts, fleet.inventory_dir))
         settings = Settings(
-            state=place / "store",
+            state=directory / "store",
             inventory=fleet.inventory_dir,
             playbooks=CHECKED_OUT_PLAYBOOKS,
             slack_bot_token=SecretStr(slack.bot_token),
@@ -164,7 +169,7 @@ async def _run_slack_and_bot() -> AsyncIterator[tuple[_RequesterPage, Mapping[st
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(run_bot(app, stop=stop, ready=ready))
             page = _RequesterPage(slack)
-            listening = tasks.create_task(page.listen(ASKER))
+            listening = tasks.create_task(page.listen(REQUESTER))
             try:
                 async with asyncio.timeout(TIMEOUT):
                     await ready.wait()
@@ -176,44 +181,48 @@ async def _run_slack_and_bot() -> AsyncIterator[tuple[_RequesterPage, Mapping[st
 
 async def _deny_open_changes(page: _RequesterPage, app: App) -> None:
     """Close the proposals of earlier commands, because a fix that is already proposed gets no new card."""
-    standing = await app.directory.standing(f"slack:T0LOCAL:{page.slack.people['bob']}")
-    for record in await app.remedy.journal.list(states=[ChangeState.PENDING]):
-        await app.desk.deny(record.change.id, standing, "benchmark")
+    account = await app.directory.get_account(f"slack:T0LOCAL:{page.slack.people['bob']}")
+    for record in await app.change_service.store.list(states=[ChangeState.PENDING]):
+        await app.operations.deny(record.change.id, account, "benchmark")
     await _wait_until_quiet(page.slack)
 
 
 async def _run_command(
-    page: _RequesterPage, relays: Mapping[str, Relay], scene: tuple[str, tuple[str, ...], bool]
+    page: _RequesterPage, relays: Mapping[str, Relay], command: tuple[str, tuple[str, ...], bool]
 ) -> CommandTimes:
     """Type a command as a person does, and wait until the bot has posted everything."""
-    typed, hosts, proposes = scene
-    slack, start = page.slack, len(page.heard)
-    before = {name: relays[name].tally for name in hosts}
-    at = slack.desk.mint.now()
-    outcome = await slack.command(ASKER, ROOM, typed)
-    acknowledged = slack.desk.mint.now()
+    typed, hosts, proposes = command
+    slack, start = page.slack, len(page.received)
+    before = {name: relays[name].counts for name in hosts}
+    started = slack.state.ids.now()
+    outcome = await slack.command(REQUESTER, CHANNEL, typed)
+    acknowledged = slack.state.ids.now()
     if not outcome.ok:
         raise RuntimeError(f"{typed} was refused: {outcome.notice}")
-    first, parent = await page.first(start, lambda message: not message.get("thread_ts"))
+    first, parent = await page.wait_for_message(start, lambda message: not message.get("thread_ts"))
     # the result of a long run is a new message; an older one may be edited meanwhile
-    verdict, answer = await page.first(
+    verdict, answer = await page.wait_for_message(
         start, lambda message: float(message["ts"]) >= float(parent["ts"]) and _shows_result(message)
     )
-    used = [relays[name].tally.since(before[name]) for name in hosts]
+    used = [relays[name].counts.since(before[name]) for name in hosts]
     if "no answer" in answer["text"]:
         raise RuntimeError(f"{typed}: {answer['text']}")
-    card = (await page.first(start, lambda message: _is_proposal_card(message, answer["ts"])))[0] if proposes else None
+    card = (
+        (await page.wait_for_message(start, lambda message: _is_proposal_card(message, answer["ts"])))[0]
+        if proposes
+        else None
+    )
     await _wait_until_quiet(slack)
-    most = max(used, key=lambda tally: tally.turns, default=TrafficCount())
+    busiest = max(used, key=lambda tally: tally.round_trips, default=TrafficCount())
     return CommandTimes(
-        acknowledged=acknowledged - at,
-        first=first - at,
-        verdict=verdict - at,
-        card=card - at if card else 0.0,
-        logins=most.logins,
-        trips=most.turns,
-        sent=most.sent,
-        received=most.received,
+        acknowledged=acknowledged - started,
+        first=first - started,
+        verdict=verdict - started,
+        card=card - started if card else 0.0,
+        logins=busiest.logins,
+        trips=busiest.round_trips,
+        sent=busiest.sent,
+        received=busiest.received,
     )
 
 
@@ -221,7 +230,7 @@ def _shows_result(message: Json) -> bool:
     """Whether the message shows the result. Progress is one line, with at most a button to cancel the run."""
     top_level = message.get("thread_ts") in (None, message["ts"])
     buttons = [
-        one["action_id"] for block in message["blocks"] if block["type"] == "actions" for one in block["elements"]
+        item["action_id"] for block in message["blocks"] if block["type"] == "actions" for item in block["elements"]
     ]
     return top_level and len(message["blocks"]) > 1 and CANCEL_RUN not in buttons
 

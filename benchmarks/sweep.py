@@ -14,12 +14,12 @@ from benchmarks import Effort, ProgressPrinter
 from benchmarks._figures import Result, Table, format_number, format_spread
 from benchmarks._replayed import read_peak
 from benchmarks._sweeping_bot import FIRST_VISIT
-from benchmarks.answers import ask_and_approve, run_bot
+from benchmarks.answers import diagnose_and_approve, run_bot
 from netdiag_demo.slack import LocalSlack
 
 TITLE = "a sweep of 10,000 hosts by one bot"
 HOSTS, QUICK_HOSTS, BASELINE_HOSTS = 10_000, 1_000, 512
-QUESTIONS, PAUSE = 15, 5.0
+MAX_DIAGNOSES, PAUSE = 15, 5.0
 """The most diagnoses that are requested during a sweep, and the seconds between them."""
 TIMEOUT = 1_200
 
@@ -41,10 +41,10 @@ def missing() -> str | None:
     return None if Path("/proc/self/status").exists() else "peak memory needs Linux's /proc"
 
 
-def measure(effort: Effort, say: ProgressPrinter) -> Result:
+def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Sweep once with each setting."""
-    baseline = asyncio.run(_sweep(BASELINE_HOSTS, say, concurrency="64"))
-    sweeps = {"64": baseline, "default": asyncio.run(_sweep(QUICK_HOSTS if effort.quick else HOSTS, say))}
+    baseline = asyncio.run(_sweep(BASELINE_HOSTS, on_progress, concurrency="64"))
+    sweeps = {"64": baseline, "default": asyncio.run(_sweep(QUICK_HOSTS if effort.quick else HOSTS, on_progress))}
     rows = tuple(
         (
             name,
@@ -60,29 +60,29 @@ def measure(effort: Effort, say: ProgressPrinter) -> Result:
     return Result((Table("", head, rows),), {name: asdict(sweep) for name, sweep in sweeps.items()})
 
 
-async def _sweep(hosts: int, say: ProgressPrinter, **settings: str) -> _Sweep:
+async def _sweep(hosts: int, on_progress: ProgressPrinter, **settings: str) -> _Sweep:
     answers: list[float] = []
-    with tempfile.TemporaryDirectory(prefix="netdiag-sweep-") as folder:
+    with tempfile.TemporaryDirectory(prefix="netdiag-sweep-") as directory:
         async with await LocalSlack.start() as slack, asyncio.timeout(TIMEOUT):
-            with run_bot(slack, Path(folder), hosts, QUESTIONS, **settings) as bot:
+            with run_bot(slack, Path(directory), hosts, MAX_DIAGNOSES, **settings) as bot:
 
                 async def wait_for(event: str) -> float:
-                    while event not in (log := (Path(folder) / "log").read_text(errors="replace")):
+                    while event not in (log := (Path(directory) / "log").read_text(errors="replace")):
                         if bot.poll() is not None:
                             raise RuntimeError(f"the bot exited: {log[-600:]}")
                         await asyncio.sleep(0.2)
                     return time.monotonic()
 
-                async def ask() -> None:
-                    for number in range(1, QUESTIONS + 1):
+                async def request_diagnoses() -> None:
+                    for number in range(1, MAX_DIAGNOSES + 1):
                         await asyncio.sleep(PAUSE)
-                        asked, _approved = await ask_and_approve(slack, f"db-{number}")
-                        answers.append(asked.first)
-                        say(f"{hosts:,} hosts: first answer after {asked.first:.2f} s")
+                        latency, _approved = await diagnose_and_approve(slack, f"db-{number}")
+                        answers.append(latency.first)
+                        on_progress(f"{hosts:,} hosts: first answer after {latency.first:.2f} s")
 
-                begun = await wait_for(FIRST_VISIT)
+                started = await wait_for(FIRST_VISIT)
                 async with asyncio.TaskGroup() as tasks:
-                    asking = tasks.create_task(ask())
-                    seconds = await wait_for("sweep.told") - begun
-                    asking.cancel()
+                    request_task = tasks.create_task(request_diagnoses())
+                    seconds = await wait_for("sweep.told") - started
+                    request_task.cancel()
                 return _Sweep(hosts, seconds, read_peak(bot.pid), answers)

@@ -18,21 +18,21 @@ def missing() -> str | None:
     return missing_requirement({"sshd": "openssh-server"})
 
 
-def measure(effort: Effort, say: ProgressPrinter) -> Result:
+def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """The first round is not counted: it creates the store and compiles the bytecode."""
     runs: dict[str, list[dict[str, float]]] = {label: [] for label in PROGRAMS}
     with (
-        tempfile.TemporaryDirectory(prefix="netdiag-terminal-") as place,
-        run_in_namespaces("benchmarks._terminal", place) as machine,
+        tempfile.TemporaryDirectory(prefix="netdiag-terminal-") as directory,
+        run_in_namespaces("benchmarks._terminal", directory) as machine,
     ):
         for bare in PROGRAMS.values():
-            machine.ask(window=0.2, bare=bare)
+            machine.request(window=0.2, bare=bare)
         for _ in range(effort.rounds(ROUNDS)):
             for label, bare in PROGRAMS.items():
-                runs[label].append(machine.ask(window=WINDOW, bare=bare))
-                say(f"{label}: {runs[label][-1]['printed']:.2f} s")
+                runs[label].append(machine.request(window=WINDOW, bare=bare))
+                on_progress(f"{label}: {runs[label][-1]['printed']:.2f} s")
     head = ("Program", "Until the report (s)", "Report / window", "Exit / window", "CPU (s)")
-    return Result((Table("", head, tuple(_format_row(label, found) for label, found in runs.items())),), runs)
+    return Result((Table("", head, tuple(_format_row(label, samples) for label, samples in runs.items())),), runs)
 
 
 def _format_row(label: str, runs: list[dict[str, float]]) -> tuple[str, ...]:

@@ -34,7 +34,7 @@ class _Sweep:
     seconds: float
     leader_cpu: float
     read: int
-    twice: int
+    read_twice: int
 
 
 def missing() -> str | None:
@@ -44,46 +44,46 @@ def missing() -> str | None:
     return databases.missing() or None
 
 
-def measure(effort: Effort, say: ProgressPrinter) -> Result:
+def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Sweep with four workers, and with one."""
     rows: list[tuple[str, ...]] = []
     samples = {}
     for workers, part, kill in RUNS:
-        done = _sweep(workers, int((QUICK if effort.quick else HOSTS) * part), kill=kill)
-        say(f"{workers} workers: {done}")
-        rate = done.hosts / done.seconds
+        result = _sweep(workers, int((QUICK if effort.quick else HOSTS) * part), kill=kill)
+        on_progress(f"{workers} workers: {result}")
+        rate = result.hosts / result.seconds
         rows.insert(
             0,
             (
                 f"{workers}, one of them killed" if kill else str(workers),
-                f"{done.hosts:,}",
-                format_number(done.seconds),
+                f"{result.hosts:,}",
+                format_number(result.seconds),
                 format_number(rate),
-                f"{done.read:,}",
-                str(done.twice),
-                format_number(1_000 * done.leader_cpu / done.hosts),
+                f"{result.read:,}",
+                str(result.read_twice),
+                format_number(1_000 * result.leader_cpu / result.hosts),
             ),
         )
-        samples[str(workers)] = {"hosts": done.hosts, "seconds": done.seconds, "twice": done.twice}
+        samples[str(workers)] = {"hosts": result.hosts, "seconds": result.seconds, "twice": result.read_twice}
     head = ("Workers", "Hosts", "Seconds", "Hosts/s", "Hosts read", "Read twice", "Leader CPU (ms/host)")
     return Result((Table("", head, tuple(rows)),), samples)
 
 
 def _sweep(workers: int, hosts: int, *, kill: bool) -> _Sweep:
     with ExitStack() as stack:
-        folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="netdiag-workers-")))
+        directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="netdiag-workers-")))
         url = stack.enter_context(databases.cluster())
-        write_inventory(folder / "inventory", hosts, "healthy")
-        visits = folder / "visits"
+        write_inventory(directory / "inventory", hosts, "healthy")
+        visits = directory / "visits"
         visits.touch()
-        logs = [folder / f"worker-{number}.log" for number in range(workers)]
-        running = [_start("work", folder, url, log) for log in logs]
+        logs = [directory / f"worker-{number}.log" for number in range(workers)]
+        running = [_start("work", directory, url, log) for log in logs]
         for process in running:
-            stack.callback(_end, process)
+            stack.callback(_kill, process)
         for process, log in zip(running, logs, strict=True):
             _wait_for(log, "worker.ready", process)
-        leader = _start("lead", folder, url, folder / "leader.log")
-        stack.callback(_end, leader)
+        leader = _start("lead", directory, url, directory / "leader.log")
+        stack.callback(_kill, leader)
         while kill and leader.poll() is None:
             time.sleep(0.5)
             if len(visits.read_text().splitlines()) > hosts / 2:
@@ -91,18 +91,24 @@ def _sweep(workers: int, hosts: int, *, kill: bool) -> _Sweep:
                 break
         answer, _ = leader.communicate()
         if leader.returncode:
-            raise RuntimeError((folder / "leader.log").read_text()[-2_000:])
-        told: dict[str, Any] = json.loads(answer.splitlines()[-1])
-        seen = Counter(line.split()[1] for line in visits.read_text().splitlines())
-        assert told["phase"] == "told"
-        assert sum(told["hosts"].values()) == hosts
-        return _Sweep(hosts, told["seconds"], told["cpu"], len(seen), sum(times - 1 for times in seen.values()))
+            raise RuntimeError((directory / "leader.log").read_text()[-2_000:])
+        summary: dict[str, Any] = json.loads(answer.splitlines()[-1])
+        visit_counts = Counter(line.split()[1] for line in visits.read_text().splitlines())
+        assert summary["phase"] == "told"
+        assert sum(summary["hosts"].values()) == hosts
+        return _Sweep(
+            hosts,
+            summary["seconds"],
+            summary["cpu"],
+            len(visit_counts),
+            sum(times - 1 for times in visit_counts.values()),
+        )
 
 
-def _start(role: str, folder: Path, url: str, log: Path) -> "subprocess.Popen[str]":
+def _start(role: str, directory: Path, url: str, log: Path) -> "subprocess.Popen[str]":
     with log.open("w") as errors:
         return subprocess.Popen(
-            [sys.executable, "-m", "benchmarks._sweeping", role, str(folder), url],
+            [sys.executable, "-m", "benchmarks._sweeping", role, str(directory), url],
             cwd=ROOT,
             stdout=subprocess.PIPE if role == "lead" else errors,
             stderr=errors,
@@ -110,7 +116,7 @@ def _start(role: str, folder: Path, url: str, log: Path) -> "subprocess.Popen[st
         )
 
 
-def _end(process: "subprocess.Popen[str]") -> None:
+def _kill(process: "subprocess.Popen[str]") -> None:
     process.kill()
     process.wait()
 

@@ -18,7 +18,7 @@ from bot.core.hosts.selector import select_hosts
 from bot.core.report.report import Finding, HostReport, Proposal, Report, Risk, Severity, Status
 from bot.core.report.request import RunProgress, RunRequest
 from bot.core.visit.probe import (
-    NONE,
+    NULL_MEANS_ABSENT,
     Cost,
     Facts,
     Gather,
@@ -36,18 +36,18 @@ from bot.core.visit.probe import (
 from bot.core.visit.snapshot import Snapshot
 from bot.core.visit.unprivileged import UNPRIVILEGED, split_not_read
 from bot.probes._text import (
-    BARRED,
-    explain_barred,
+    REPORT_INACCESSIBLE,
+    elapsed_seconds,
+    explain_inaccessible,
     get_known_facts,
-    measure_seconds,
     parse_number,
     require_evidence,
     require_tools,
-    split_barred,
+    split_inaccessible,
 )
 
 if TYPE_CHECKING:
-    from bot.app.this_machine import terminal_actor
+    from bot.app.system import terminal_actor
     from bot.app.wiring import App, open_app
     from bot.cli import cli
     from bot.cli.options import InventoryOption, command_settings, run_coroutine
@@ -55,7 +55,7 @@ if TYPE_CHECKING:
     from bot.settings import Settings, load_settings
 
 _ON_FIRST_USE = {
-    "terminal_actor": "bot.app.this_machine",
+    "terminal_actor": "bot.app.system",
     "App": "bot.app.wiring",
     "open_app": "bot.app.wiring",
     "cli": "bot.cli",
@@ -68,8 +68,8 @@ _ON_FIRST_USE = {
 }
 
 __all__ = [
-    "BARRED",
-    "NONE",
+    "NULL_MEANS_ABSENT",
+    "REPORT_INACCESSIBLE",
     "UNPRIVILEGED",
     "Action",
     "App",
@@ -116,11 +116,11 @@ __all__ = [
     "check_same_process",
     "cli",
     "command_settings",
+    "elapsed_seconds",
     "enter_namespace",
-    "explain_barred",
+    "explain_inaccessible",
     "get_known_facts",
     "load_settings",
-    "measure_seconds",
     "open_app",
     "parse_number",
     "print_line",
@@ -130,7 +130,7 @@ __all__ = [
     "require_tools",
     "run_coroutine",
     "select_hosts",
-    "split_barred",
+    "split_inaccessible",
     "split_not_read",
     "terminal_actor",
 ]

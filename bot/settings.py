@@ -4,7 +4,7 @@ An environment variable is `NETDIAG_` plus the key in upper case, and overrides 
 `file:/run/secrets/token` is read from that file, which keeps secrets out of both.
 
 The bot, cron jobs and terminal users must share one store. Neither cron nor sudo passes on the bot's environment, so
-all of them default to the system-wide file, `MACHINE_FILE`.
+all of them default to the system-wide file, `SYSTEM_CONFIG_FILE`.
 """
 
 import os
@@ -24,25 +24,25 @@ from pydantic import (
 )
 
 from bot.adapters.files.limited import decode_text, parse_toml, read_limited
-from bot.adapters.files.playbooks.folders import (
+from bot.adapters.files.playbooks.directories import (
     CHECKED_OUT_PLAYBOOKS,
     PACKAGED_PLAYBOOKS,
-    PlaybookFolders,
+    PlaybookDirectories,
     find_packaged_playbooks,
-    is_same_folder,
+    is_same_directory,
 )
 from bot.adapters.ssh.capacity import default_concurrency
 from bot.core.durations import parse_duration, parse_seconds
 from bot.core.errors import ConfigError, RequestError, suggest_name
-from bot.core.trends.forecast import LOOK_BACK
+from bot.core.trends.forecast import HISTORY_WINDOW
 from bot.core.trends.retention import DAY, Retention
 
 __all__ = ["CHECKED_OUT_PLAYBOOKS", "PACKAGED_PLAYBOOKS", "Settings", "load_settings"]
 
 LOCAL_FILE = Path("netdiag.toml")
-MACHINE_FILE = Path("/etc/netdiag/netdiag.toml")
+SYSTEM_CONFIG_FILE = Path("/etc/netdiag/netdiag.toml")
 """The system-wide settings, used when no file is specified and the working directory has none."""
-MACHINE_STATE = Path("/var/lib/netdiag")
+SYSTEM_STATE_DIR = Path("/var/lib/netdiag")
 MIN_FAULT_DAYS = 30
 """Sweeps need resolved findings for this many days to report a recurrence."""
 MAX_DAYS = 36_500
@@ -63,7 +63,7 @@ class Settings(BaseModel):
     """Inventory file or directory. Separate several with commas."""
     config: Path | None = None
     """Directory with policy.yaml, oncall.yaml, sweeps.yaml and alerts.yaml. Defaults to the inventory's."""
-    playbooks: Path | PlaybookFolders
+    playbooks: Path | PlaybookDirectories
     """Playbook directory, or several, where later ones override earlier ones."""
     ssh_config: str | None = None
     """SSH configuration file to use instead of `~/.ssh/config`, as with `ssh -F`. Set `none` to use none."""
@@ -98,9 +98,9 @@ class Settings(BaseModel):
     """API token that `netdiag mcp --url` sends to the bot. The bot's policy.yaml must list its SHA-256."""
     retention_raw: int = Field(default=7, ge=1, le=MAX_DAYS)
     """Days to keep raw measurements. Older ones are downsampled to one point per hour."""
-    retention_hourly: int = Field(default=90, ge=LOOK_BACK.days, le=MAX_DAYS, validate_default=True)
+    retention_hourly: int = Field(default=90, ge=HISTORY_WINDOW.days, le=MAX_DAYS, validate_default=True)
     """Days to keep hourly points before downsampling to one per day. Forecasts need more than a week."""
-    retention_daily: int = Field(default=730, ge=LOOK_BACK.days, le=MAX_DAYS, validate_default=True)
+    retention_daily: int = Field(default=730, ge=HISTORY_WINDOW.days, le=MAX_DAYS, validate_default=True)
     """Days to keep daily points."""
     retention_statuses: int = Field(default=90, ge=1, le=MAX_DAYS)
     """Days to keep host statuses and sweep digests."""
@@ -140,7 +140,7 @@ class Settings(BaseModel):
     def denied(self) -> Sequence[str]:
         return self._denied
 
-    def trace(self, origins: Mapping[str, str], unread: Mapping[str, str], denied: Sequence[str] = ()) -> Self:
+    def set_origins(self, origins: Mapping[str, str], unread: Mapping[str, str], denied: Sequence[str] = ()) -> Self:
         self._origins, self._unread, self._denied = origins, unread, denied
         return self
 
@@ -149,45 +149,47 @@ class Settings(BaseModel):
         "retention_runs", mode="before",
     )  # fmt: skip
     @classmethod
-    def _read_days(cls, given: Any) -> Any:
+    def _read_days(cls, value: Any) -> Any:
         """Parse a duration such as `90d`. A bare number means days."""
-        if not isinstance(given, str) or given.strip().isdecimal():
-            return given
+        if not isinstance(value, str) or value.strip().isdecimal():
+            return value
         try:
-            days, rest = divmod(parse_duration(given), DAY)
+            days, rest = divmod(parse_duration(value), DAY)
         except RequestError as error:
             raise ValueError(str(error)) from None
-        return given if rest else int(days)
+        return value if rest else int(days)
 
     @field_validator("window", mode="before")
     @classmethod
-    def _read_seconds(cls, given: Any) -> Any:
+    def _read_seconds(cls, value: Any) -> Any:
         try:
-            return parse_seconds(given) if isinstance(given, str) else given
+            return parse_seconds(value) if isinstance(value, str) else value
         except RequestError as error:
             raise ValueError(str(error)) from None
 
     @field_validator("log_format", "log_level", mode="before")
     @classmethod
-    def _ignore_case(cls, given: Any) -> Any:
-        word = str(given).strip().lower()
+    def _ignore_case(cls, value: Any) -> Any:
+        word = str(value).strip().lower()
         return "warning" if word == "warn" else word
 
     @field_validator("retention_hourly", "retention_daily")
     @classmethod
-    def _check_order(cls, days: int, known: ValidationInfo) -> int:
+    def _check_order(cls, days: int, info: ValidationInfo) -> int:
         """Require ascending retention periods, so that points are aggregated before they are deleted."""
-        before = {"retention_hourly": "retention_raw", "retention_daily": "retention_hourly"}[str(known.field_name)]
-        least = known.data.get(before, days)
-        if days < least:
-            raise ValueError(f"{days} days, but {before} is {least}: set it to {least} or more")
+        previous_key = {"retention_hourly": "retention_raw", "retention_daily": "retention_hourly"}[
+            str(info.field_name)
+        ]
+        minimum = info.data.get(previous_key, days)
+        if days < minimum:
+            raise ValueError(f"{days} days, but {previous_key} is {minimum}: set it to {minimum} or more")
         return days
 
     @field_validator("inventory", mode="before")
     @classmethod
-    def _join_inventories(cls, given: Any) -> Any:
+    def _join_inventories(cls, value: Any) -> Any:
         """Join a list into one comma-separated path, the form that the rest of the code expects."""
-        return ",".join(map(str, given)) if isinstance(given, list | tuple) else given
+        return ",".join(map(str, value)) if isinstance(value, list | tuple) else value
 
     @property
     def own_files(self) -> Path:
@@ -197,7 +199,7 @@ class Settings(BaseModel):
     @property
     def retention(self) -> Retention:
         # A period that the user has set applies to all measurements, including those of workloads.
-        chosen = {
+        overrides = {
             f"workload_{name}": getattr(self, f"retention_{name}") * DAY
             for name in ("raw", "hourly", "daily")
             if f"retention_{name}" in self.model_fields_set
@@ -210,14 +212,14 @@ class Settings(BaseModel):
             faults=self.retention_faults * DAY,
             fires=self.retention_runs * DAY,
             removed=self.retention_removed * DAY,
-            **chosen,
+            **overrides,
         )
 
 
 SECRETS = frozenset(key for key, field in Settings.model_fields.items() if SecretStr in get_args(field.annotation))
 
 
-class Given(NamedTuple):
+class SourcedValue(NamedTuple):
     """A setting's value and its origin."""
 
     value: Any
@@ -228,7 +230,7 @@ def load_settings(
     overrides: Mapping[str, Any] | None = None,
     environ: Mapping[str, str] | None = None,
     *,
-    shared: bool = True,
+    use_system_file: bool = True,
     lenient: bool = False,
 ) -> Settings:
     """Load the settings from the defaults, the file, the environment and `overrides`; later sources win.
@@ -239,60 +241,66 @@ def load_settings(
     """
     env = os.environ if environ is None else environ
     options = {key: value for key, value in (overrides or {}).items() if value is not None}
-    named = Given(options.pop("config"), "--config") if "config" in options else None
-    if named is None and env.get("NETDIAG_CONFIG"):
-        named = Given(env["NETDIAG_CONFIG"], "NETDIAG_CONFIG")
-    file = _choose_file(named, (LOCAL_FILE, MACHINE_FILE) if shared else (LOCAL_FILE,))
-    given = {
+    explicit = SourcedValue(options.pop("config"), "--config") if "config" in options else None
+    if explicit is None and env.get("NETDIAG_CONFIG"):
+        explicit = SourcedValue(env["NETDIAG_CONFIG"], "NETDIAG_CONFIG")
+    file = _choose_file(explicit, (LOCAL_FILE, SYSTEM_CONFIG_FILE) if use_system_file else (LOCAL_FILE,))
+    sourced = {
         **({} if file is None else _read_file(file)),
         **_read_environment(env),
-        **{key: Given(value, f"--{key}") for key, value in options.items()},
+        **{key: SourcedValue(value, f"--{key}") for key, value in options.items()},
     }
-    if named and os.path.isdir(named.value):
-        given["config"] = Given(Path(named.value), named.origin)
+    if explicit and os.path.isdir(explicit.value):
+        sourced["config"] = SourcedValue(Path(explicit.value), explicit.origin)
     values, unread, denied = _default_values(env, file), {}, []
-    for key, (value, origin) in given.items():
+    for key, (value, origin) in sourced.items():
         try:
             values[key] = _expand_paths(key, _resolve_value(value), origin) if key in _PATHS else _resolve_value(value)
         except OSError as error:
-            why = f"cannot read {error.filename}: {error.strerror}"
+            reason = f"cannot read {error.filename}: {error.strerror}"
             if key not in SECRETS or not (lenient or origin.startswith(f"{file}:")):
-                raise ConfigError(f"setting {key}: {why}") from None
-            unread[key] = f"{origin}: {why}"  # only the bot needs it, and systemd provides it there
+                raise ConfigError(f"setting {key}: {reason}") from None
+            unread[key] = f"{origin}: {reason}"  # only the bot needs it, and systemd provides it there
             if isinstance(error, PermissionError):
                 denied.append(key)
-    values["playbooks"] = _find_playbooks(values["playbooks"], Path(values["state"]), alone="playbooks" in options)
+    values["playbooks"] = _find_playbooks(
+        values["playbooks"], Path(values["state"]), without_builtin="playbooks" in options
+    )
     try:
-        return Settings(**values).trace({key: origin for key, (_, origin) in given.items()}, unread, tuple(denied))
+        return Settings(**values).set_origins(
+            {key: origin for key, (_, origin) in sourced.items()}, unread, tuple(denied)
+        )
     except ValidationError as error:
-        origins = {key: f"{origin}: " for key, (_, origin) in given.items()}
-        faults = ((str(fault["loc"][0]), fault["msg"].removeprefix("Value error, ")) for fault in error.errors())
-        raise ConfigError(*(f"{origins.get(key, '')}setting {key}: {what}" for key, what in faults)) from None
+        origins = {key: f"{origin}: " for key, (_, origin) in sourced.items()}
+        problems = (
+            (str(problem["loc"][0]), problem["msg"].removeprefix("Value error, ")) for problem in error.errors()
+        )
+        raise ConfigError(*(f"{origins.get(key, '')}setting {key}: {message}" for key, message in problems)) from None
 
 
 def _expand_paths(key: str, value: Any, origin: str) -> Any:
     """Expand `~` in a path or a list of paths, since no shell does that in a file. Raises ConfigError."""
     if isinstance(value, list | tuple) and key in ("inventory", "playbooks"):
-        return [_expand_paths(key, one, origin) for one in value]
+        return [_expand_paths(key, item, origin) for item in value]
     if not isinstance(value, str | Path) or "\0" in str(value):
         raise ConfigError(f'{origin}: setting {key}: must be a path in quotes, such as "/etc/netdiag"')
     return os.path.expanduser(value) if str(value).startswith("~") else value
 
 
-def _choose_file(named: Given | None, usual: Sequence[Path]) -> Path | None:
-    if named is None:
-        return next((file for file in usual if _is_there(file)), None)
-    path = Path(named.value)
+def _choose_file(explicit: SourcedValue | None, defaults: Sequence[Path]) -> Path | None:
+    if explicit is None:
+        return next((file for file in defaults if _exists(file)), None)
+    path = Path(explicit.value)
     file = path / LOCAL_FILE if os.path.isdir(path) else path
-    if _is_there(file):
+    if _exists(file):
         return file
     if os.path.isdir(path):
         return None
-    remedy = "create it (`netdiag manual netdiag.toml` prints an example), or specify another path"
-    raise ConfigError(f"NETDIAG_CONFIG or --config: {path} does not exist; {remedy}")
+    advice = "create it (`netdiag manual netdiag.toml` prints an example), or specify another path"
+    raise ConfigError(f"NETDIAG_CONFIG or --config: {path} does not exist; {advice}")
 
 
-def _is_there(file: Path) -> bool:
+def _exists(file: Path) -> bool:
     """Whether the file exists. `sudo -u netdiag` may start in a directory that the bot's user cannot enter."""
     try:
         return file.is_file()
@@ -304,27 +312,33 @@ def _default_values(env: Mapping[str, str], file: Path | None) -> dict[str, Any]
     """With the system-wide file, the defaults must not depend on the user or working directory."""
     home = Path(env.get("HOME") or "/")
     state_home = Path(env.get("XDG_STATE_HOME") or home / ".local" / "state")
-    shared = file == MACHINE_FILE
-    playbooks = MACHINE_FILE.parent / "playbooks" if shared else Path("playbooks")
+    is_system = file == SYSTEM_CONFIG_FILE
+    playbooks = SYSTEM_CONFIG_FILE.parent / "playbooks" if is_system else Path("playbooks")
     return {
-        "state": MACHINE_STATE if shared else state_home / "netdiag",
-        "inventory": MACHINE_FILE.parent if shared else Path("inventory"),
+        "state": SYSTEM_STATE_DIR if is_system else state_home / "netdiag",
+        "inventory": SYSTEM_CONFIG_FILE.parent if is_system else Path("inventory"),
         "playbooks": playbooks if os.path.isdir(playbooks) else (),
     }
 
 
-def _find_playbooks(named: Any, state: Path, *, alone: bool) -> PlaybookFolders:
-    """Layer the configured directories on top of the built-in playbooks. `alone` omits the built-in ones."""
+def _find_playbooks(configured: Any, state: Path, *, without_builtin: bool) -> PlaybookDirectories:
+    """Layer the configured directories on top of the built-in playbooks. `without_builtin` omits the built-in ones."""
     packaged = find_packaged_playbooks()
-    parts = named if isinstance(named, list | tuple) else [named] if Path(named).exists() else str(named).split(",")
-    folders = [Path(str(part).strip()) for part in parts]
-    above = [packaged if is_same_folder(folder, packaged) else folder for folder in folders]
-    below = [] if alone else [packaged]
-    return PlaybookFolders(tuple(dict.fromkeys([*below, *above])), packaged, state / "packs")
+    parts = (
+        configured
+        if isinstance(configured, list | tuple)
+        else [configured]
+        if Path(configured).exists()
+        else str(configured).split(",")
+    )
+    directories = [Path(str(part).strip()) for part in parts]
+    custom = [packaged if is_same_directory(directory, packaged) else directory for directory in directories]
+    builtin = [] if without_builtin else [packaged]
+    return PlaybookDirectories(tuple(dict.fromkeys([*builtin, *custom])), packaged, state / "packs")
 
 
-def _read_environment(env: Mapping[str, str]) -> dict[str, Given]:
-    found = {}
+def _read_environment(env: Mapping[str, str]) -> dict[str, SourcedValue]:
+    values = {}
     for variable, value in env.items():
         key = variable.removeprefix("NETDIAG_").lower()
         if not variable.startswith("NETDIAG_") or key in {"config", "demo"}:
@@ -332,27 +346,29 @@ def _read_environment(env: Mapping[str, str]) -> dict[str, Given]:
         if key not in Settings.model_fields:
             raise ConfigError(f"{variable}: no such setting{suggest_name(key, Settings.model_fields)}")
         if value:
-            found[key] = Given(value, variable)
-    for key, usual in (("slack_bot_token", "SLACK_BOT_TOKEN"), ("slack_app_token", "SLACK_APP_TOKEN")):
-        if key not in found and env.get(usual):
-            found[key] = Given(env[usual], usual)
-    return found
+            values[key] = SourcedValue(value, variable)
+    for key, alias in (("slack_bot_token", "SLACK_BOT_TOKEN"), ("slack_app_token", "SLACK_APP_TOKEN")):
+        if key not in values and env.get(alias):
+            values[key] = SourcedValue(env[alias], alias)
+    return values
 
 
-def _read_file(path: Path) -> dict[str, Given]:
+def _read_file(path: Path) -> dict[str, SourcedValue]:
     try:
         text = decode_text(read_limited(path))
     except OSError as error:
-        remedy = "run this as the bot's user (sudo -u netdiag netdiag …), or point NETDIAG_CONFIG at another file"
-        raise ConfigError(f"{path}: cannot be read ({error.strerror}); {remedy}") from None
-    found: dict[str, Any] = {}
+        advice = "run this as the bot's user (sudo -u netdiag netdiag …), or point NETDIAG_CONFIG at another file"
+        raise ConfigError(f"{path}: cannot be read ({error.strerror}); {advice}") from None
+    values: dict[str, Any] = {}
     for key, value in parse_toml(text, path).items():
-        found.update({f"{key}_{sub}": item for sub, item in value.items()} if isinstance(value, dict) else {key: value})
-    lines = {key: f"{path}:{_find_line(text, key)}" for key in found}
-    for key, place in lines.items():
+        values.update(
+            {f"{key}_{sub}": item for sub, item in value.items()} if isinstance(value, dict) else {key: value}
+        )
+    lines = {key: f"{path}:{_find_line(text, key)}" for key in values}
+    for key, location in lines.items():
         if key not in Settings.model_fields:
-            raise ConfigError(f"{place}: no such setting {key!r}{suggest_name(key, Settings.model_fields)}")
-    return {key: Given(value, lines[key]) for key, value in found.items()}
+            raise ConfigError(f"{location}: no such setting {key!r}{suggest_name(key, Settings.model_fields)}")
+    return {key: SourcedValue(value, lines[key]) for key, value in values.items()}
 
 
 def _find_line(text: str, key: str) -> int:

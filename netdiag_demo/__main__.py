@@ -27,29 +27,29 @@ START_TIMEOUT: Final = 120.0  # seconds
 
 async def run_fleet(directory: Path, hosts: int, parts: list[str]) -> None:
     """Run a fleet until SIGINT or SIGTERM."""
-    over = asyncio.Event()
+    stop = asyncio.Event()
     for number in (signal.SIGINT, signal.SIGTERM):
-        asyncio.get_running_loop().add_signal_handler(number, over.set)
+        asyncio.get_running_loop().add_signal_handler(number, stop.set)
     async with Fleet.up(directory, hosts=hosts, parts=parts) as fleet, control.serve_requests(fleet):
         for name, node in fleet.hosts.items():
             print(f"{name:10} {node.address:15} {node.role.labels['role']}")
-        for word in fleet.weak:
-            print(f"limitation on this machine: {word}")
+        for limitation in fleet.weak:
+            print(f"limitation on this machine: {limitation}")
         options = f"-i {fleet.inventory_dir}/id_ed25519 -o UserKnownHostsFile={fleet.inventory_dir}/known_hosts"
         print(f"ssh {options} netdiag@{next(iter(fleet.hosts.values())).address}")
         print("Press Ctrl-C to stop the fleet.", flush=True)
-        await over.wait()
+        await stop.wait()
 
 
-def start_fleet(given: Arguments) -> None:
+def start_fleet(args: Arguments) -> None:
     """Start a fleet and write its inventory to a directory. Does nothing if one is already running there."""
-    there = [each for each in control.list_running_fleets() if each.directory == given.directory.resolve()]
-    if there:
-        print(f"a fleet is already running in {given.directory} (process {there[0].owner})")
-    elif given.detach:
-        start_detached(given.directory)
+    running = [fleet for fleet in control.list_running_fleets() if fleet.directory == args.directory.resolve()]
+    if running:
+        print(f"a fleet is already running in {args.directory} (process {running[0].owner})")
+    elif args.detach:
+        start_detached(args.directory)
     else:
-        asyncio.run(run_fleet(given.directory, given.hosts, [part for part in given.parts.split(",") if part]))
+        asyncio.run(run_fleet(args.directory, args.hosts, [part for part in args.parts.split(",") if part]))
 
 
 def start_detached(directory: Path) -> None:
@@ -61,7 +61,7 @@ def start_detached(directory: Path) -> None:
         process = subprocess.Popen(argv, stdin=subprocess.DEVNULL, stdout=text, stderr=text, start_new_session=True)
     deadline = time.monotonic() + START_TIMEOUT
     while process.poll() is None and time.monotonic() < deadline:
-        if any(each.owner == process.pid for each in control.list_running_fleets()):
+        if any(fleet.owner == process.pid for fleet in control.list_running_fleets()):
             print(log.read_text(), end="")
             return
         time.sleep(0.1)
@@ -70,47 +70,47 @@ def start_detached(directory: Path) -> None:
     raise FleetError(log.read_text().strip() or f"the fleet did not start within {START_TIMEOUT:.0f} s")
 
 
-def send_request(given: Arguments, **what: Any) -> dict[str, Any]:
+def send_request(args: Arguments, **fields: Any) -> dict[str, Any]:
     """Send a request to the selected fleet."""
-    return asyncio.run(control.send_request(control.select_fleet(given.directory), **what))
+    return asyncio.run(control.send_request(control.select_fleet(args.directory), **fields))
 
 
-def break_fleet(given: Arguments) -> None:
+def break_fleet(args: Arguments) -> None:
     """Inject a fault. `list` shows all faults."""
-    send_request(given, do="break", fault=given.fault)
-    print(f"{FAULTS[given.fault].host}: {FAULTS[given.fault].shows}")
+    send_request(args, do="break", fault=args.fault)
+    print(f"{FAULTS[args.fault].host}: {FAULTS[args.fault].symptoms}")
 
 
-def heal_fleet(given: Arguments) -> None:
+def heal_fleet(args: Arguments) -> None:
     """Remove a fault, or all faults."""
-    send_request(given, do="heal", fault=given.fault)
+    send_request(args, do="heal", fault=args.fault)
 
 
-def run_on_host(given: Arguments) -> None:
+def run_on_host(args: Arguments) -> None:
     """Run a command on a host as root, without SSH."""
     stdin = "" if sys.stdin.isatty() else sys.stdin.read()
-    done = send_request(given, do="exec", host=given.host, argv=given.words, stdin=stdin, within=given.within)
-    sys.stdout.write(done["out"])  # noqa: TID251 - as the command wrote it
-    sys.stderr.write(done["err"])  # noqa: TID251
-    sys.exit(done["code"])
+    result = send_request(args, do="exec", host=args.host, argv=args.words, stdin=stdin, within=args.within)
+    sys.stdout.write(result["out"])  # noqa: TID251 - as the command wrote it
+    sys.stderr.write(result["err"])  # noqa: TID251
+    sys.exit(result["code"])
 
 
-def stop_fleets(given: Arguments) -> None:
+def stop_fleets(args: Arguments) -> None:
     """Stop the selected fleet, or all fleets."""
-    for each in control.list_running_fleets():
-        if given.directory is None or each.directory == given.directory.resolve():
-            control.stop_fleet(each)
+    for fleet in control.list_running_fleets():
+        if args.directory is None or fleet.directory == args.directory.resolve():
+            control.stop_fleet(fleet)
 
 
-def list_fleets(given: Arguments) -> None:
+def list_fleets(args: Arguments) -> None:
     """List all faults, the running fleets and their active faults."""
     for fault in FAULTS.values():
         kind = "harmless" if fault.harmless else ""
-        print(f"{fault.name:28} {fault.part:7} {fault.host:9} {kind:8}  {fault.shows}")
-    for each in control.list_running_fleets():
-        if given.directory is None or each.directory == given.directory.resolve():
-            state = asyncio.run(control.send_request(each, do="list"))
-            print(f"\nfleet in {each.directory}; active faults: {', '.join(state['broken']) or 'none'}")
+        print(f"{fault.name:28} {fault.part:7} {fault.host:9} {kind:8}  {fault.symptoms}")
+    for fleet in control.list_running_fleets():
+        if args.directory is None or fleet.directory == args.directory.resolve():
+            state = asyncio.run(control.send_request(fleet, do="list"))
+            print(f"\nfleet in {fleet.directory}; active faults: {', '.join(state['broken']) or 'none'}")
             for name, (address, role) in state["hosts"].items():
                 print(f"  {name:10} {address:15} {role}")
 
@@ -136,23 +136,25 @@ COMMANDS: Final[Mapping[str, Callable[[Arguments], None]]] = {
 def parse_arguments() -> Arguments:
     """Parse the command line."""
     parser = argparse.ArgumentParser(prog="python -m netdiag_demo", description=__doc__)
-    words = parser.add_subparsers(required=True, dest="word")
-    made = {name: words.add_parser(name, help=word.__doc__) for name, word in COMMANDS.items()}
-    made["up"].add_argument("directory", type=Path, help="directory for the inventory")
-    made["up"].add_argument("--hosts", type=int, default=4, help="number of hosts (default: %(default)s)")
-    made["up"].add_argument(
+    subparsers = parser.add_subparsers(required=True, dest="word")
+    parsers = {name: subparsers.add_parser(name, help=word.__doc__) for name, word in COMMANDS.items()}
+    parsers["up"].add_argument("directory", type=Path, help="directory for the inventory")
+    parsers["up"].add_argument("--hosts", type=int, default=4, help="number of hosts (default: %(default)s)")
+    parsers["up"].add_argument(
         "--parts", default="", help="additional groups of hosts, separated by commas: " + ", ".join(PARTS)
     )
-    made["up"].add_argument(
+    parsers["up"].add_argument(
         "--detach", action="store_true", help="run the fleet in the background and return once it is running"
     )
-    made["break"].add_argument("fault", choices=list(FAULTS), metavar="FAULT", help="`list` shows all faults")
-    made["heal"].add_argument("fault", choices=list(FAULTS), metavar="FAULT", nargs="?", help="default: all faults")
-    made["exec"].add_argument("--within", type=float, default=60.0, metavar="SECONDS", help="time limit (default: 60)")
-    made["exec"].add_argument("host", help="name of the host")
-    made["exec"].add_argument("words", nargs="+", metavar="WORD", help="the command, after --")
+    parsers["break"].add_argument("fault", choices=list(FAULTS), metavar="FAULT", help="`list` shows all faults")
+    parsers["heal"].add_argument("fault", choices=list(FAULTS), metavar="FAULT", nargs="?", help="default: all faults")
+    parsers["exec"].add_argument(
+        "--within", type=float, default=60.0, metavar="SECONDS", help="time limit (default: 60)"
+    )
+    parsers["exec"].add_argument("host", help="name of the host")
+    parsers["exec"].add_argument("words", nargs="+", metavar="WORD", help="the command, after --")
     for name in ("break", "heal", "exec", "list", "down"):
-        made[name].add_argument(
+        parsers[name].add_argument(
             "--in", dest="directory", type=Path, metavar="DIR", help="directory of the fleet, if several are running"
         )
     return parser.parse_args()
@@ -162,9 +164,9 @@ def main() -> None:
     """Run the command that the arguments select."""
     if os.environ.get("PYTHONPATH") is None:  # a detached fleet imports the same code
         os.environ["PYTHONPATH"] = str(Path(__file__).parents[1])
-    given = parse_arguments()
+    args = parse_arguments()
     try:
-        COMMANDS[given.word](given)
+        COMMANDS[args.word](args)
     except (FleetError, ValueError) as error:
         sys.exit(f"netdiag demo: {error}")
 

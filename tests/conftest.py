@@ -30,11 +30,13 @@ from netdiag_demo.slack import local as local_slack
 
 # What a busy machine is slow at is no fault of the example. Each run tries the same examples;
 # `HYPOTHESIS_PROFILE=thorough` tries many others.
-CALM = [hypothesis.HealthCheck.too_slow]
+SUPPRESSED_CHECKS = [hypothesis.HealthCheck.too_slow]
 hypothesis.settings.register_profile(
-    "netdiag", deadline=None, suppress_health_check=CALM, max_examples=25, derandomize=True
+    "netdiag", deadline=None, suppress_health_check=SUPPRESSED_CHECKS, max_examples=25, derandomize=True
 )
-hypothesis.settings.register_profile("thorough", deadline=None, suppress_health_check=CALM, max_examples=1_000)
+hypothesis.settings.register_profile(
+    "thorough", deadline=None, suppress_health_check=SUPPRESSED_CHECKS, max_examples=1_000
+)
 hypothesis.settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE", "netdiag"))
 
 for number in (signal.SIGHUP, signal.SIGINT, signal.SIGQUIT):
@@ -61,12 +63,12 @@ SHORTEST_SHIPPED = 5
 """Probes with a shorter limit are made by tests, which wait for it to pass."""
 program.section_seconds = output.section_seconds = _limit_in_tests
 # At the lowest priority, a visit would not end while other tests keep the machine busy.
-program.HEAD = program.HEAD.replace("renice -n 19", "renice -n 0")
+program.RUN_VISIT = program.RUN_VISIT.replace("renice -n 19", "renice -n 0")
 # A busy machine can pause a test for longer than Slack's three seconds. Tests of the deadlines set their own.
 local_slack.DEFAULT_TIMING = DeliveryTiming(ack=30, trigger=30)
-accept.PATIENCE = 20.0
+accept.STORE_WAIT_SECONDS = 20.0
 
-WAITING = (
+IO_BOUND_TESTS = (
     ("lab/", "machines/"),
     (
         "e2e/", "demo/", "engine/path/", "adapters/ssh/", "adapters/http/test_restart.py", "cli/test_sweep.py",
@@ -75,7 +77,7 @@ WAITING = (
     ),
 )  # fmt: skip
 """Tests that mostly wait: for whole kernels, and for other hosts or a limit of time."""
-LONGEST = (
+SLOWEST_FILES = (
     "incident_ipvs", "month", "lifecycle", "text_stays_text", "field", "incident_vrrp", "incident_starved",
     "promises_of_undoing", "incident_memory", "visit", "fleet", "promises", "host_program", "openssh", "flows",
     "terminal", "incident_accept", "kernel", "demo", "story", "year", "history", "url_credentials", "name_collisions",
@@ -85,7 +87,7 @@ CLONE_NEWNET = 0x40000000
 
 
 @functools.cache
-def _waits(path: Path, kinds: tuple[str, ...]) -> bool:
+def _is_io_bound(path: Path, kinds: tuple[str, ...]) -> bool:
     return path.relative_to(Path(__file__).parent).as_posix().startswith(kinds)
 
 
@@ -95,7 +97,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
         if item.path.parent.name == "slow":
             item.add_marker("slow")
-    ranks = {f"test_{name}": rank for rank, name in enumerate(LONGEST)}
+    ranks = {f"test_{name}": rank for rank, name in enumerate(SLOWEST_FILES)}
     items.sort(key=lambda item: ranks.get(item.path.stem, len(ranks)))
 
 
@@ -116,7 +118,7 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
     The difference is small, so that the others go on as well.
     """
     if os.geteuid() == 0:  # others may not raise their priority again
-        kernels, hosts = (_waits(item.path, kinds) for kinds in WAITING)
+        kernels, hosts = (_is_io_bound(item.path, kinds) for kinds in IO_BOUND_TESTS)
         with contextlib.suppress(PermissionError):  # below 0 in a container
             os.setpriority(os.PRIO_PROCESS, 0, -2 if kernels else 0 if hosts else 2)
 
@@ -150,21 +152,21 @@ def restored_logs() -> Iterator[None]:
 
 
 @pytest.fixture
-def shots() -> Path | None:
+def screenshot_dir() -> Path | None:
     """Where screenshots go, for people to look at: taken only when STORY_SHOTS names a directory."""
     if not (name := os.environ.get("STORY_SHOTS")):
         return None
-    place = Path(name)
-    place.mkdir(parents=True, exist_ok=True)
-    return place
+    directory = Path(name)
+    directory.mkdir(parents=True, exist_ok=True)
+    return directory
 
 
 def find_chromium() -> str:
     """The path of a browser; the test is skipped without one. The headless shell takes half of the processor time."""
-    found = filter(
+    paths = filter(
         None, map(shutil.which, ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"))
     )
-    return next(found, None) or pytest.skip("no chromium on PATH (Debian: apt-get install chromium-headless-shell)")
+    return next(paths, None) or pytest.skip("no chromium on PATH (Debian: apt-get install chromium-headless-shell)")
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")

@@ -33,7 +33,7 @@ PROGRAMS = {"buildah": "buildah", "mmdebstrap": "mmdebstrap", "unshare": "util-l
 """Programs that are needed, and their Debian packages."""
 REGISTRIES = ("/etc/apt", "/etc/pip.conf", "/etc/xdg/pip", "/etc/ssl/certs")
 """How this machine reaches its package registries. The build reaches them in the same way."""
-PATIENCE = 120.0
+HEALTH_TIMEOUT = 120.0
 """Seconds until the bot is healthy, on a busy machine. The limit for its end is that of compose.yaml."""
 CONTAINER = """
 set -eu
@@ -49,56 +49,56 @@ exec chroot --userspec="$user" --groups= "$root" "$@"
 """
 
 
-def find_obstacle() -> str:
+def unavailable_reason() -> str:
     """Why no image can be built here; "" if one can."""
     if os.geteuid() != 0:
         return "it needs root"
-    lacking = " ".join(sorted({package for program, package in PROGRAMS.items() if shutil.which(program) is None}))
-    return f"not installed: {lacking} (Debian: apt-get install {lacking})" if lacking else ""
+    missing = " ".join(sorted({package for program, package in PROGRAMS.items() if shutil.which(program) is None}))
+    return f"not installed: {missing} (Debian: apt-get install {missing})" if missing else ""
 
 
 class Builder:
     """Runs buildah with a storage of its own, which goes with its folder."""
 
-    def __init__(self, place: Path) -> None:
-        storage = ["--root", str(place / "images"), "--runroot", str(place / "run"), "--storage-driver", "vfs"]
+    def __init__(self, directory: Path) -> None:
+        storage = ["--root", str(directory / "images"), "--runroot", str(directory / "run"), "--storage-driver", "vfs"]
         self.argv = ["buildah", *storage]
 
-    def __call__(self, *words: str | Path) -> str:
+    def __call__(self, *args: str | Path) -> str:
         """Run a command of buildah, and return what it prints."""
-        return subprocess.run([*self.argv, *map(str, words)], check=True, stdout=subprocess.PIPE, text=True).stdout
+        return subprocess.run([*self.argv, *map(str, args)], check=True, stdout=subprocess.PIPE, text=True).stdout
 
-    def make_base(self, name: str, packed: Path) -> None:
+    def make_base(self, name: str, tarball: Path) -> None:
         """Make an image of Debian with `python` and `pip`, as the official ones have them."""
-        box = self("from", "scratch").strip()
-        self("add", "--quiet", box, packed, "/")
+        container = self("from", "scratch").strip()
+        self("add", "--quiet", container, tarball, "/")
         for file in filter(os.path.exists, REGISTRIES):
-            self("copy", "--quiet", box, file, file)
-        self("run", "--isolation", "chroot", box, "--", "python3", "-m", "venv", "/usr/local")
-        self("config", "--env", "PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", box)
-        self("commit", "--quiet", "--rm", box, f"docker.io/library/{name}")
+            self("copy", "--quiet", container, file, file)
+        self("run", "--isolation", "chroot", container, "--", "python3", "-m", "venv", "/usr/local")
+        self("config", "--env", "PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", container)
+        self("commit", "--quiet", "--rm", container, f"docker.io/library/{name}")
 
     @contextmanager
     def unpacked(self, image: str) -> Iterator[tuple[Path, Mapping[str, Any]]]:
         """The files of an image, and its configuration."""
-        box = self("from", "--pull-never", image).strip()
+        container = self("from", "--pull-never", image).strip()
         try:
-            yield Path(self("mount", box).strip()), json.loads(self("inspect", box))["Docker"]["config"]
+            yield Path(self("mount", container).strip()), json.loads(self("inspect", container))["Docker"]["config"]
         finally:
-            self("rm", box)
+            self("rm", container)
 
 
-def build(place: Path, packed: Path | None) -> Builder:
+def build(directory: Path, tarball: Path | None) -> Builder:
     """Build the base and the image."""
     bases = re.findall(r"^FROM (\S+)", (ROOT / "Dockerfile").read_text(), re.MULTILINE)
-    builder = Builder(place)
-    if packed is None:
-        packed = place / "base.tar"
+    builder = Builder(directory)
+    if tarball is None:
+        tarball = directory / "base.tar"
         suite = bases[0].rpartition("-")[2]
         packages = "--include=python3,python3-venv,ca-certificates"
-        subprocess.run(["mmdebstrap", "--quiet", "--variant=minbase", packages, suite, packed], check=True)
+        subprocess.run(["mmdebstrap", "--quiet", "--variant=minbase", packages, suite, tarball], check=True)
     for base in sorted(set(bases)):
-        builder.make_base(base, packed)
+        builder.make_base(base, tarball)
     builder("bud", "--quiet", "--isolation", "chroot", "--format", "docker", "--pull-never", "-t", IMAGE, ROOT)
     return builder
 
@@ -118,10 +118,10 @@ async def serve(root: Path, config: Mapping[str, Any]) -> list[str]:
             "NETDIAG_SLACK_API_URL": slack.api_url,
             "NETDIAG_HTTP_LISTEN": f"127.0.0.1:{port}",
         }
-        within = ["unshare", "--mount", "sh", "-c", CONTAINER, "sh", str(root), config["User"]]
-        bot = await asyncio.create_subprocess_exec(*within, *config["Entrypoint"], *config["Cmd"], env=env)
+        prefix = ["unshare", "--mount", "sh", "-c", CONTAINER, "sh", str(root), config["User"]]
+        bot = await asyncio.create_subprocess_exec(*prefix, *config["Entrypoint"], *config["Cmd"], env=env)
         try:
-            return await watch(bot, [*within, *config["Healthcheck"]["Test"][1:]], env)
+            return await watch(bot, [*prefix, *config["Healthcheck"]["Test"][1:]], env)
         finally:
             if bot.returncode is None:
                 bot.kill()
@@ -130,21 +130,21 @@ async def serve(root: Path, config: Mapping[str, Any]) -> list[str]:
 
 async def watch(bot: asyncio.subprocess.Process, check: list[str], env: Mapping[str, str]) -> list[str]:
     """Ask the health check until it is content, then stop the bot."""
-    begun, healthy = time.monotonic(), False
-    while not healthy and bot.returncode is None and time.monotonic() - begun < PATIENCE:
-        asked = await asyncio.create_subprocess_exec(*check, env=env, stderr=subprocess.DEVNULL)
-        healthy = await asked.wait() == 0
+    started, healthy = time.monotonic(), False
+    while not healthy and bot.returncode is None and time.monotonic() - started < HEALTH_TIMEOUT:
+        process = await asyncio.create_subprocess_exec(*check, env=env, stderr=subprocess.DEVNULL)
+        healthy = await process.wait() == 0
     if not healthy:
-        return [f"not healthy after {time.monotonic() - begun:.0f} s: {shlex.join(check[-3:])}"]
-    print(f"healthy after {time.monotonic() - begun:.1f} s", flush=True)
-    begun = time.monotonic()
+        return [f"not healthy after {time.monotonic() - started:.0f} s: {shlex.join(check[-3:])}"]
+    print(f"healthy after {time.monotonic() - started:.1f} s", flush=True)
+    started = time.monotonic()
     bot.terminate()
     try:
         async with asyncio.timeout(45):
             status = await bot.wait()
     except TimeoutError:
         return ["still running 45 s after SIGTERM"]
-    print(f"ended {time.monotonic() - begun:.1f} s after SIGTERM with status {status}", flush=True)
+    print(f"ended {time.monotonic() - started:.1f} s after SIGTERM with status {status}", flush=True)
     return [] if status == 0 else [f"exit status {status}"]
 
 
@@ -152,23 +152,23 @@ def main() -> int:
     """Build and try the image."""
     parser = argparse.ArgumentParser(prog="python -m tests.image", description=__doc__.partition("\n")[0])
     parser.add_argument("--base", type=Path, metavar="FILE.tar", help="Debian with Python, if there is one already")
-    asked = parser.parse_args()
-    if reason := find_obstacle():
+    args = parser.parse_args()
+    if reason := unavailable_reason():
         print(f"skipped: {reason}")
         return 0
-    with tempfile.TemporaryDirectory(prefix="netdiag-image-") as place:
-        begun = time.monotonic()
+    with tempfile.TemporaryDirectory(prefix="netdiag-image-") as directory:
+        started = time.monotonic()
         try:
-            builder = build(Path(place), asked.base)
+            builder = build(Path(directory), args.base)
         except subprocess.CalledProcessError as error:
             print(f"wrong: {shlex.join(map(str, error.cmd))} ended with {error.returncode}")
             return 1
-        print(f"built in {time.monotonic() - begun:.0f} s", flush=True)
+        print(f"built in {time.monotonic() - started:.0f} s", flush=True)
         with builder.unpacked(IMAGE) as (root, config):
-            wrong = asyncio.run(serve(root, config))
-    for fault in wrong:
-        print(f"wrong: {fault}")
-    return 1 if wrong else 0
+            problems = asyncio.run(serve(root, config))
+    for problem in problems:
+        print(f"wrong: {problem}")
+    return 1 if problems else 0
 
 
 if __name__ == "__main__":

@@ -26,6 +26,6 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
 def on_post_build(config: MkDocsConfig) -> None:
     """Redirect FINDINGS_URL/ID.md, the form of the bot's links, to the finding's page."""
     for page in Path(config.site_dir, "findings").glob("*.html"):
-        folder = page.with_suffix(".md")
-        folder.mkdir(exist_ok=True)
-        (folder / "index.html").write_text(f'<meta http-equiv="refresh" content="0; url=../{page.name}">\n')
+        directory = page.with_suffix(".md")
+        directory.mkdir(exist_ok=True)
+        (directory / "index.html").write_text(f'<meta http-equiv="refresh" content="0; url=../{page.name}">\n')

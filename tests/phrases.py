@@ -9,12 +9,12 @@ from collections.abc import Callable
 
 import pytest
 
-from bot.core.change.policy import Policy, PolicyDenial, find_eligible_voter, why_not_allowed_to_silence
+from bot.core.change.policy import Policy, PolicyDenial, explain_silence_denial, find_eligible_voter
 from bot.core.durations import parse_duration
 from bot.core.errors import RequestError, suggest_name
 from bot.core.hosts.host import Inventory
 from bot.core.hosts.selector import ALL_HOSTS, select_hosts
-from bot.core.people import Actor, Standing
+from bot.core.people import AccountStatus, Actor
 
 # Slack
 FIX_AWAITS_APPROVAL = "A fix needs approval"
@@ -81,15 +81,15 @@ def invalid_duration(text: str) -> str:
     return error_of(parse_duration, text)
 
 
-def unknown_target(term: str, meant: str = "") -> str:
-    """The error for a name or label that matches no host, with the suggestion `meant`."""
+def unknown_target(term: str, suggestion: str = "") -> str:
+    """The error for a name or label that matches no host, with the suggestion `suggestion`."""
     error = error_of(select_hosts, Inventory(hosts={}), term).removesuffix(suggest_name(term, [ALL_HOSTS]))
-    return error + (suggest_name(term, [meant]) if meant else "")
+    return error + (suggest_name(term, [suggestion]) if suggestion else "")
 
 
-def unknown_voter(standing: Standing) -> str:
+def unknown_voter(account: AccountStatus) -> str:
     """The refusal of a decision by a user who is not in the policy."""
-    denial = find_eligible_voter(Policy(), (), standing)
+    denial = find_eligible_voter(Policy(), (), account)
     assert isinstance(denial, PolicyDenial)
     return denial.reason
 
@@ -97,6 +97,6 @@ def unknown_voter(standing: Standing) -> str:
 def may_not_silence(*people: str) -> str:
     """The refusal of a silence or a pause by an unknown Slack user, under a policy that lists only `people`."""
     policy = Policy(people={name: frozenset({f"terminal:{name}"}) for name in people})
-    reason = why_not_allowed_to_silence(policy, Standing(Actor("slack", "T0TEAM:U0UNKNOWN")))
+    reason = explain_silence_denial(policy, AccountStatus(Actor("slack", "T0TEAM:U0UNKNOWN")))
     assert reason
     return reason

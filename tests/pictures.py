@@ -23,25 +23,25 @@ PICTURES = {
     ),
 }
 """By name in docs/images: the test that shows it, and the name of its screenshot."""
-COLOURS = 128  # a quarter of the size, and nobody sees a difference
+COLORS = 128  # a quarter of the size, and nobody sees a difference
 
 
 def main() -> None:
     """Run the tests, and keep their screenshots with fewer colours."""
     with tempfile.TemporaryDirectory() as shots:
         tests = [test for test, _ in PICTURES.values()]
-        done = subprocess.run(
+        result = subprocess.run(
             [sys.executable, "-m", "pytest", "-q", *tests],
             cwd=ROOT,
             env={**os.environ, "STORY_SHOTS": shots},
             check=False,
         )
-        if done.returncode:
-            sys.exit(done.returncode)
+        if result.returncode:
+            sys.exit(result.returncode)
         for name, (_, shot) in PICTURES.items():
             with Image.open(Path(shots) / shot) as picture:
-                few = picture.convert("RGB").quantize(COLOURS, dither=Image.Dither.NONE)
-                few.save(ROOT / "docs/images" / name, optimize=True)
+                quantized = picture.convert("RGB").quantize(COLORS, dither=Image.Dither.NONE)
+                quantized.save(ROOT / "docs/images" / name, optimize=True)
 
 
 if __name__ == "__main__":

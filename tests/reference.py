@@ -54,14 +54,14 @@ def list_commands(name: str, command: Any) -> Iterator[tuple[str, Any]]:
 
 
 def describe_command(name: str, command: Any) -> Iterator[str]:
-    about, *examples = re.split(r"\bExamples?:", Text.from_markup(command.help).plain, maxsplit=1)  # noqa: TID251
+    description, *examples = re.split(r"\bExamples?:", Text.from_markup(command.help).plain, maxsplit=1)  # noqa: TID251
     arguments = [name_argument(param) for param in command.params if param.param_type_name == "argument"]
     yield from (
         f"### netdiag {name}",
         "",
         *([f"Arguments: {format_code(' '.join(arguments))}", ""] if arguments else []),
     )
-    yield from write_paragraphs(f"{about}\n\n{command.epilog or ''}")
+    yield from write_paragraphs(f"{description}\n\n{command.epilog or ''}")
     yield from describe_options(param for param in command.params if param.opts[0] not in SHARED_OPTIONS)
     for text in examples:
         lines, _, rest = text.strip().partition("\n\n")
@@ -82,9 +82,9 @@ def describe_options(params: Iterable[Any]) -> Iterator[str]:
             kind = param.type_descriptor.annotation
             value = param.metavar or ("|".join(kind) if isinstance(kind, EnumType) else param.name.upper())
             name = ", ".join(param.opts) + ("" if param.is_flag else f" {value}")
-        about = Text.from_markup(param.help or "").plain  # noqa: TID251 - help texts are rich markup
+        description = Text.from_markup(param.help or "").plain  # noqa: TID251 - help texts are rich markup
         default = f" Default: {format_code(str(param.default))}." if param.default and not param.required else ""
-        rows.append((format_code(name), format_prose(about) + default))
+        rows.append((format_code(name), format_prose(description) + default))
     if rows:
         yield from (*format_table(("Argument or option", "Description"), rows), "")
 
@@ -111,15 +111,27 @@ def describe_settings() -> Iterator[str]:
 
 
 def describe_actions() -> Iterator[str]:
-    known = [describe_action(action) for _, action in sorted(actions.catalog().items())]
-    rows = [(f"[`{one.action}`](#{one.action.replace('.', '')})", format_prose(one.title)) for one in known]
+    described = [describe_action(action) for _, action in sorted(actions.catalog().items())]
+    rows = [
+        (f"[`{action_help.action}`](#{action_help.action.replace('.', '')})", format_prose(action_help.title))
+        for action_help in described
+    ]
     yield from (*format_table(("Action", "Purpose"), rows), "")
-    for one in known:
-        yield from (f"## {one.action}", "", *write_paragraphs(one.about))
-        yield from (f"- **Risk:** {format_prose(one.risk)}", f"- **Rollback:** {format_prose(one.undo)}", "")
-        yield from (*format_table(("Parameter", "Description", "Values"), map(describe_parameter, one.parameters)), "")
+    for action_help in described:
+        yield from (f"## {action_help.action}", "", *write_paragraphs(action_help.about))
         yield from (
-            *format_code_block([f"netdiag propose HOST {one.action} {' '.join(one.example)} --reason TEXT"]),
+            f"- **Risk:** {format_prose(action_help.risk)}",
+            f"- **Rollback:** {format_prose(action_help.undo)}",
+            "",
+        )
+        yield from (
+            *format_table(("Parameter", "Description", "Values"), map(describe_parameter, action_help.parameters)),
+            "",
+        )
+        yield from (
+            *format_code_block(
+                [f"netdiag propose HOST {action_help.action} {' '.join(action_help.example)} --reason TEXT"]
+            ),
             "",
         )
 
@@ -133,8 +145,8 @@ def describe_parameter(parameter: ParameterHelp) -> tuple[str, str, str]:
 def describe_transitions() -> Iterator[str]:
     rows = (
         (start.value if start else "", act.value, end.value, format_code(event))
-        for (start, act), ends in TRANSITIONS.items()
-        for end, event in ends.items()
+        for (start, act), targets in TRANSITIONS.items()
+        for end, event in targets.items()
     )
     yield from format_table(("From", "Request", "To", "Audit event"), rows)
 

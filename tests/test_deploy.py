@@ -24,12 +24,12 @@ import yaml
 
 from bot import __version__
 from bot.adapters.http.metrics import COUNTERS, GAUGES, HISTOGRAMS
-from bot.app.upkeep import find_other_version
-from bot.app.watchdog import report_life
+from bot.app.maintenance import find_pending_version
+from bot.app.watchdog import ping_watchdog
 from bot.cli import EXIT_USAGE
-from bot.core.upkeep import Need
-from bot.settings import MACHINE_FILE, Settings, load_settings
-from tests.image import find_obstacle
+from bot.core.maintenance import MaintenanceKind
+from bot.settings import SYSTEM_CONFIG_FILE, Settings, load_settings
+from tests.image import unavailable_reason
 
 ROOT = Path(__file__).parents[1]
 UNIT = ROOT / "deploy" / "netdiag.service"
@@ -59,43 +59,45 @@ def last_stage() -> list[tuple[str, str]]:
     return known[begin:]
 
 
-def words(name: str, stage: list[tuple[str, str]] | None = None) -> list[str]:
-    return [said for kind, said in (instructions() if stage is None else stage) if kind == name]
+def instruction_args(name: str, stage: list[tuple[str, str]] | None = None) -> list[str]:
+    return [arguments for kind, arguments in (instructions() if stage is None else stage) if kind == name]
 
 
 def environment() -> dict[str, str]:
-    return dict(pair.split("=", 1) for said in words("ENV", last_stage()) for pair in shlex.split(said))
+    return dict(
+        pair.split("=", 1) for arguments in instruction_args("ENV", last_stage()) for pair in shlex.split(arguments)
+    )
 
 
-def test_every_base_has_a_version() -> None:
-    bases = [said.split()[0] for said in words("FROM")]
+def test_base_images_are_pinned_to_one_version() -> None:
+    bases = [arguments.split()[0] for arguments in instruction_args("FROM")]
     assert len(bases) == 2
     assert all(re.fullmatch(r"python:3\.\d+-slim-\w+", base) for base in bases)
     assert len(set(bases)) == 1  # what was built for one interpreter runs on it
 
 
-def test_the_last_stage_runs_as_nobody_in_particular() -> None:
+def test_image_runs_as_a_numeric_non_root_user() -> None:
     kinds = [kind for kind, _ in last_stage()]
-    (user,) = words("USER", last_stage())
+    (user,) = instruction_args("USER", last_stage())
     assert re.fullmatch(r"[1-9]\d{3,}:[1-9]\d{3,}", user)  # by number: an orchestrator can see that it is not root
     assert not set(kinds[kinds.index("USER") :]) & {"RUN", "COPY", "ADD"}
 
 
 def test_nothing_is_built_or_fetched_in_the_last_stage() -> None:
-    said = " ".join(words("RUN", last_stage()))
-    assert "pip uninstall -y pip" in said
-    assert not re.search(r"pip install|apt-get|curl|wget|gcc|git ", said)
+    arguments = " ".join(instruction_args("RUN", last_stage()))
+    assert "pip uninstall -y pip" in arguments
+    assert not re.search(r"pip install|apt-get|curl|wget|gcc|git ", arguments)
     fonts = "/usr/share/fonts/truetype/wqy"
-    assert words("COPY", last_stage()) == [f"--from=build {fonts} {fonts}", "--from=build /venv /venv"]
+    assert instruction_args("COPY", last_stage()) == [f"--from=build {fonts} {fonts}", "--from=build /venv /venv"]
 
 
-def test_what_is_installed_is_what_was_locked() -> None:
-    installs = [said for said in words("RUN") if "pip install" in said]
+def test_image_installs_only_locked_dependencies() -> None:
+    installs = [arguments for arguments in instruction_args("RUN") if "pip install" in arguments]
     assert "--require-hashes -r requirements.lock" in installs[0]
-    assert all("--no-deps" in said for said in installs)
-    assert "/venv/bin/pip check" in " ".join(words("RUN"))
-    assert "/venv/bin/pip uninstall -y pip" in " ".join(words("RUN"))
-    assert not words("ADD")
+    assert all("--no-deps" in arguments for arguments in installs)
+    assert "/venv/bin/pip check" in " ".join(instruction_args("RUN"))
+    assert "/venv/bin/pip uninstall -y pip" in " ".join(instruction_args("RUN"))
+    assert not instruction_args("ADD")
     locked = set(re.findall(r"^([\w-]+)==", (ROOT / "requirements.lock").read_text(), re.MULTILINE))
     assert locked >= {"asyncpg", "procrastinate", "psycopg-binary"}, "nobody can add them to the image later"
 
@@ -104,26 +106,26 @@ def test_the_image_names_no_secret_and_only_settings_that_exist() -> None:
     given = environment()
     assert {name for name in given if name.startswith("NETDIAG_")} <= SETTINGS
     assert not set(given) & SECRETS
-    assert not words("ARG")
+    assert not instruction_args("ARG")
     load_settings(environ={name: value for name, value in given.items() if name != "PATH"})
 
 
-def test_nothing_is_written_but_to_state_and_tmp() -> None:
+def test_image_writes_only_to_state_and_tmp() -> None:
     given = environment()
     assert given["NETDIAG_STATE"] == "/state"
     assert given["MPLCONFIGDIR"].startswith("/tmp/")
-    assert words("VOLUME", last_stage()) == ["/state"]
+    assert instruction_args("VOLUME", last_stage()) == ["/state"]
 
 
-def test_signals_reach_the_bot_itself() -> None:
-    assert words("ENTRYPOINT", last_stage()) == ['["netdiag"]']  # no shell between
-    assert words("CMD", last_stage()) == ['["serve"]']
+def test_entrypoint_runs_netdiag_without_a_shell() -> None:
+    assert instruction_args("ENTRYPOINT", last_stage()) == ['["netdiag"]']  # no shell between
+    assert instruction_args("CMD", last_stage()) == ['["serve"]']
 
 
 @pytest.mark.parametrize(("status", "well"), [(200, True), (503, False)])
-def test_the_health_check_asks_the_bot(status: int, well: bool) -> None:
-    (said,) = words("HEALTHCHECK", last_stage())
-    command = json.loads(said[said.index("[") :])
+def test_image_health_check_requests_healthz(status: int, well: bool) -> None:
+    (arguments,) = instruction_args("HEALTHCHECK", last_stage())
+    command = json.loads(arguments[arguments.index("[") :])
     asked: list[str] = []
 
     class Answer(BaseHTTPRequestHandler):
@@ -145,10 +147,10 @@ def test_the_health_check_asks_the_bot(status: int, well: bool) -> None:
     assert (done.returncode == 0, asked) == (well, ["/healthz"])
 
 
-def test_who_cannot_build_the_image_is_told_what_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_missing_buildah_is_reported_with_an_install_command(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 0)
     monkeypatch.setenv("PATH", "")
-    assert "apt-get install buildah" in find_obstacle()
+    assert "apt-get install buildah" in unavailable_reason()
 
 
 # --- compose ---------------------------------------------------------------------------------------------------------
@@ -158,12 +160,12 @@ def service() -> dict[str, Any]:
     return yaml.safe_load((ROOT / "compose.yaml").read_text())["services"]["netdiag"]
 
 
-def test_compose_takes_everything_away_that_is_not_needed() -> None:
+def test_compose_drops_privileges_and_is_read_only() -> None:
     bot = service()
     assert bot["read_only"] is True
     assert bot["cap_drop"] == ["ALL"]
     assert bot["security_opt"] == ["no-new-privileges:true"]
-    assert bot["user"] == words("USER", last_stage())[0]
+    assert bot["user"] == instruction_args("USER", last_stage())[0]
     assert not {"privileged", "cap_add", "network_mode", "pid", "ports", "devices"} & set(bot)
     writable = [volume.split(":")[1] for volume in bot["volumes"] if not volume.endswith(":ro")]
     writable += [mount.split(":")[0] for mount in bot["tmpfs"]]
@@ -178,18 +180,18 @@ def test_compose_gives_secrets_by_file_alone(tmp_path: Path) -> None:
     for name in GIVEN:
         assert given[name].removeprefix("file:/run/secrets/") in bot["secrets"]
     assert set(bot["secrets"]) == set(whole["secrets"])
-    assert all(list(one) == ["file"] for one in whole["secrets"].values())
+    assert all(list(item) == ["file"] for item in whole["secrets"].values())
 
 
-def test_a_container_that_is_made_anew_is_the_same_bot() -> None:
+def test_compose_sets_a_fixed_hostname() -> None:
     assert service()["hostname"], "else it is that of the container's id"
 
 
-def test_a_container_has_the_time_to_bring_what_it_does_to_an_end() -> None:
-    from bot.engine.change.worker import SHUTDOWN_GRACE
+def test_stop_timeouts_exceed_the_shutdown_grace_period() -> None:
+    from bot.engine.change.worker import SHUTDOWN_GRACE_SECONDS
 
-    assert int(service()["stop_grace_period"].removesuffix("s")) > SHUTDOWN_GRACE
-    assert float(re.findall(r"^TimeoutStopSec=(\d+)$", UNIT.read_text(), re.MULTILINE)[0]) > SHUTDOWN_GRACE
+    assert int(service()["stop_grace_period"].removesuffix("s")) > SHUTDOWN_GRACE_SECONDS
+    assert float(re.findall(r"^TimeoutStopSec=(\d+)$", UNIT.read_text(), re.MULTILINE)[0]) > SHUTDOWN_GRACE_SECONDS
 
 
 # --- installing and upgrading ----------------------------------------------------------------------------------------
@@ -215,7 +217,7 @@ def install(at: Path, *packages: str, pip: int = 0) -> tuple[int, str]:
     return done.returncode, place.readlink().name if place.is_symlink() else "a folder"
 
 
-def test_a_version_is_installed_beside_the_one_that_runs_and_then_takes_its_place(tmp_path: Path) -> None:
+def test_installer_switches_versions_only_after_a_successful_install(tmp_path: Path) -> None:
     (tmp_path / "netdiag" / "bin").mkdir(parents=True)  # as 0.1.0 was installed
     ours = f"netdiag-{__version__}"
     assert install(tmp_path, pip=1) == (1, "a folder")
@@ -239,12 +241,12 @@ def test_a_bot_that_was_not_restarted_after_an_upgrade_is_found(tmp_path: Path) 
         (tmp_path / version / package).write_text(f'__version__ = "{version}"\n')
     running = tmp_path / __version__
     place.symlink_to(running)
-    assert find_other_version(place / "bin" / "netdiag", running / package, running) == ""
+    assert find_pending_version(place / "bin" / "netdiag", running / package, running) == ""
     place.unlink()
     place.symlink_to(tmp_path / "9.9.0")  # deploy/install.sh
-    assert find_other_version(place / "bin" / "netdiag", running / package, running) == "9.9.0"
+    assert find_pending_version(place / "bin" / "netdiag", running / package, running) == "9.9.0"
     (running / package).write_text('__version__ = "9.9.1"\n')  # pipx and uv replace the files
-    assert find_other_version(running / "bin" / "netdiag", running / package, running) == "9.9.1"
+    assert find_pending_version(running / "bin" / "netdiag", running / package, running) == "9.9.1"
 
 
 def test_the_changelog_begins_with_this_version() -> None:
@@ -268,10 +270,10 @@ def test_the_unit_gives_only_settings_that_exist_and_secrets_as_credentials() ->
 
 
 def test_the_unit_reads_the_settings_that_every_command_finds(tmp_path: Path) -> None:
-    assert f"\nEnvironment=NETDIAG_CONFIG={MACHINE_FILE}\n" in UNIT.read_text()
-    shipped = (ROOT / "deploy" / MACHINE_FILE.name).read_text()
-    file = tmp_path / MACHINE_FILE.name
-    file.write_text(shipped.replace(str(MACHINE_FILE.parent), str(tmp_path)))
+    assert f"\nEnvironment=NETDIAG_CONFIG={SYSTEM_CONFIG_FILE}\n" in UNIT.read_text()
+    shipped = (ROOT / "deploy" / SYSTEM_CONFIG_FILE.name).read_text()
+    file = tmp_path / SYSTEM_CONFIG_FILE.name
+    file.write_text(shipped.replace(str(SYSTEM_CONFIG_FILE.parent), str(tmp_path)))
     found = load_settings(environ={"NETDIAG_CONFIG": str(file)})
     assert {f"NETDIAG_{key.upper()}" for key in found.unread} == GIVEN
     assert f"\nStateDirectory={found.state.name}\n" in UNIT.read_text()
@@ -279,23 +281,23 @@ def test_the_unit_reads_the_settings_that_every_command_finds(tmp_path: Path) ->
     assert set(re.findall(r"file:([^\"]+)", shipped)) <= set(loaded)
 
 
-def test_the_unit_starts_the_bot_again_whatever_ended_it_but_wrong_settings() -> None:
+def test_unit_always_restarts_except_after_a_usage_error() -> None:
     given = dict(re.findall(r"^(\w+)=(.*)$", UNIT.read_text(), re.MULTILINE))
     assert (given["Restart"], given["StartLimitIntervalSec"]) == ("always", "0")
     assert given["RestartPreventExitStatus"] == str(EXIT_USAGE)
 
 
-async def test_a_bot_that_works_says_so_to_systemd(tmp_path: Path) -> None:
+async def test_bot_sends_systemd_watchdog_notifications(tmp_path: Path) -> None:
     place = str(tmp_path / "notify")
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
         manager.bind(place)
         manager.setblocking(False)
         async with asyncio.timeout(60), asyncio.TaskGroup() as tasks:
-            life = tasks.create_task(report_life({"NOTIFY_SOCKET": place, "WATCHDOG_USEC": "30000"}))
-            told = [await asyncio.get_running_loop().sock_recv(manager, 100) for _ in range(3)]
+            life = tasks.create_task(ping_watchdog({"NOTIFY_SOCKET": place, "WATCHDOG_USEC": "30000"}))
+            messages = [await asyncio.get_running_loop().sock_recv(manager, 100) for _ in range(3)]
             life.cancel()
-    assert told == [b"WATCHDOG=1"] * 3
-    await report_life({"NOTIFY_SOCKET": place})  # nobody asks for it
+    assert messages == [b"WATCHDOG=1"] * 3
+    await ping_watchdog({"NOTIFY_SOCKET": place})  # nobody asks for it
 
 
 @pytest.fixture
@@ -306,18 +308,18 @@ def unit(tmp_path: Path) -> Path:
     return copy
 
 
-def analyze(*words: str) -> "subprocess.CompletedProcess[str]":
+def analyze(*args: str) -> "subprocess.CompletedProcess[str]":
     if shutil.which("systemd-analyze") is None:
         pytest.skip("no systemd-analyze on PATH (Debian: apt-get install systemd)")
-    return subprocess.run(["systemd-analyze", *words], check=False, capture_output=True, text=True)
+    return subprocess.run(["systemd-analyze", *args], check=False, capture_output=True, text=True)
 
 
-def test_systemd_understands_every_line_of_the_unit(unit: Path) -> None:
+def test_unit_passes_systemd_analyze_verify(unit: Path) -> None:
     done = analyze("verify", "--man=no", str(unit))
     assert (done.returncode, done.stderr.strip()) == (0, "")
 
 
-def test_systemd_finds_little_that_the_unit_leaves_open(unit: Path) -> None:
+def test_unit_has_a_low_systemd_exposure_score(unit: Path) -> None:
     done = analyze("security", "--offline=true", "--no-pager", str(unit))
     found = re.search(r"Overall exposure level for \S+: ([\d.]+)", done.stdout)
     assert found, done.stderr
@@ -329,7 +331,7 @@ def test_systemd_finds_little_that_the_unit_leaves_open(unit: Path) -> None:
 RULES = yaml.safe_load((ROOT / "deploy" / "prometheus-rules.yaml").read_text())["groups"]
 
 
-def figures() -> dict[str, set[str]]:
+def list_metrics() -> dict[str, set[str]]:
     """Every figure that can be read, with its labels."""
     known = {f"netdiag_{name}_total": set(labels) for name, (_, labels) in COUNTERS.items()}
     known |= {f"netdiag_{name}": set(labels) for name, (_, labels) in GAUGES.items()}
@@ -339,8 +341,8 @@ def figures() -> dict[str, set[str]]:
 
 
 @pytest.mark.parametrize("rule", [rule for group in RULES for rule in group["rules"]], ids=lambda rule: rule["alert"])
-def test_a_rule_asks_for_figures_and_labels_that_exist(rule: dict[str, Any]) -> None:
-    known = figures()
+def test_alert_rules_use_existing_metrics_and_labels(rule: dict[str, Any]) -> None:
+    known = list_metrics()
     assert set(rule) <= {"alert", "expr", "for", "labels", "annotations"}
     for name, _, matchers in re.findall(r"\b(netdiag_\w+)(\{([^}]*)\})?", rule["expr"]):
         assert name in known
@@ -351,27 +353,30 @@ def test_a_rule_asks_for_figures_and_labels_that_exist(rule: dict[str, Any]) -> 
     assert rule["labels"]["severity"] in ("critical", "warning")
 
 
-def test_the_rules_fire_when_they_should_and_say_what_to_do() -> None:
+def test_alert_rules_pass_their_promtool_tests() -> None:
     if shutil.which("promtool") is None:
         pytest.skip("no promtool on PATH (Debian: apt-get install prometheus)")
-    told = ["promtool", "test", "rules", str(ROOT / "tests" / "prometheus_rules.yaml")]
-    done = subprocess.run(told, check=False, capture_output=True, text=True)
+    messages = ["promtool", "test", "rules", str(ROOT / "tests" / "prometheus_rules.yaml")]
+    done = subprocess.run(messages, check=False, capture_output=True, text=True)
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def test_every_need_of_netdiag_is_explained_and_has_a_rule() -> None:
+def test_every_reminder_kind_is_documented_and_has_an_alert_rule() -> None:
     page = (ROOT / "docs" / "reference" / "monitoring.md").read_text()
     table = page.partition("## Reminders")[2].partition("##")[0]
-    assert set(re.findall(r"`(\w+)`", "".join(re.findall(r"^\| (`.+?) \|", table, re.MULTILINE)))) == {"need", *Need}
+    assert set(re.findall(r"`(\w+)`", "".join(re.findall(r"^\| (`.+?) \|", table, re.MULTILINE)))) == {
+        "need",
+        *MaintenanceKind,
+    }
     ruled = set(re.findall(r'need="(\w+)"', str(RULES)))
-    assert ruled == {*Need} - {Need.FILE}  # netdiag_ready tells of it
+    assert ruled == {*MaintenanceKind} - {MaintenanceKind.FILE}  # netdiag_ready tells of it
 
 
-def test_every_figure_is_explained_on_the_page_about_monitoring() -> None:
+def test_every_metric_is_documented() -> None:
     page = (ROOT / "docs" / "reference" / "monitoring.md").read_text()
-    told = set(re.findall(r"`(netdiag_\w+)`", page))
+    messages = set(re.findall(r"`(netdiag_\w+)`", page))
     ours = {f"netdiag_{name}{'_total' if name in COUNTERS else ''}" for name in (*COUNTERS, *GAUGES, *HISTOGRAMS)}
-    assert told == ours
+    assert messages == ours
 
 
 # --- the log ---------------------------------------------------------------------------------------------------------
@@ -397,7 +402,7 @@ def events() -> dict[str, str]:
     return found
 
 
-def test_every_line_of_the_log_is_a_named_fact_and_no_prose() -> None:
+def test_log_events_have_dotted_names() -> None:
     found = events()
     odd = {where: event for where, event in found.items() if not re.fullmatch(r"[a-z]+(\.[a-z_]+)+", str(event))}
     assert len(found) > 40

@@ -54,12 +54,12 @@ def run(checkout: Path, words: Sequence[str]) -> subprocess.CompletedProcess[str
     return subprocess.run(words, cwd=checkout, env=environment, capture_output=True, text=True, check=False)
 
 
-def test_the_examples_are_what_the_page_promises() -> None:
-    folders = {name.rpartition("/")[0] for name in EXAMPLES}
-    assert folders >= {"bot/probes", "bot/actions", "bot/cli/look", "playbooks"}
+def test_examples_cover_probes_actions_commands_and_playbooks() -> None:
+    directories = {name.rpartition("/")[0] for name in EXAMPLES}
+    assert directories >= {"bot/probes", "bot/actions", "bot/cli/diagnosis", "playbooks"}
 
 
-def test_the_examples_have_the_style_of_the_code(checkout: Path) -> None:
+def test_examples_pass_ruff(checkout: Path) -> None:
     files = [name for name in EXAMPLES if name.endswith(".py")]
     for check in (["check"], ["format", "--check"]):
         done = run(checkout, [sys.executable, "-m", "ruff", *check, *files])
@@ -73,7 +73,7 @@ def test_the_cases_of_the_probe_and_the_action_are_found_and_pass(checkout: Path
     assert {"default_ttl-usual", "ttl.restore-lowered"} <= set(re.findall(r"\[([\w.-]+)\]", done.stdout))
 
 
-def test_the_playbook_is_sound_and_its_case_passes(checkout: Path) -> None:
+def test_example_playbook_passes_lint_and_its_case(checkout: Path) -> None:
     alone = checkout / "alone"
     for name in (name for name in EXAMPLES if name.startswith("playbooks/")):
         (alone / name).parent.mkdir(parents=True, exist_ok=True)

@@ -83,7 +83,7 @@ def parse(command: str) -> None:
         at.make_context(at.name, arguments)
 
 
-def test_every_command_line_shown_is_one() -> None:
+def test_every_documented_command_line_parses() -> None:
     wrong = []
     for name, command in ((page, shown) for page in NAMES for shown in shown_commands(page)):
         try:
@@ -97,7 +97,7 @@ def test_every_command_line_shown_is_one() -> None:
     "command",
     ["netdiag audit rewrite", "netdiag deny c0ffee --because x", "netdiag run --format text", "netdiag changes 1"],
 )
-def test_what_is_no_command_line_is_noticed(command: str) -> None:
+def test_invalid_command_line_fails_the_check(command: str) -> None:
     with pytest.raises((USAGE, AssertionError)):
         parse(command)
 
@@ -127,7 +127,7 @@ def shown_files(name: str, language: str) -> list[str]:
 
 
 @pytest.mark.parametrize("name", ["docs/inventory.md", "docs/approval.md"])
-def test_every_inventory_and_policy_shown_is_one(name: str, tmp_path: Path) -> None:
+def test_every_documented_inventory_and_policy_is_valid(name: str, tmp_path: Path) -> None:
     seen = 0
     for content in shown_files(name, "yaml"):
         if content.startswith("#cloud-config"):
@@ -139,12 +139,12 @@ def test_every_inventory_and_policy_shown_is_one(name: str, tmp_path: Path) -> N
             assert read_on_call(content.encode(), name, "1", load_policy(ROOT / "inventory")).on_call
         else:
             policy = read_policy(content.encode(), name, "1")
-            assert policy.rules or policy.empty
+            assert policy.rules or policy.empty_reason
         seen += 1
     assert seen
 
 
-def test_every_file_of_alerts_shown_is_one() -> None:
+def test_documented_and_shipped_alert_files_are_valid() -> None:
     (shown,) = [content for content in shown_files("docs/alerts.md", "yaml") if "channel:" in content]
     assert read_alerts(shown.encode(), "docs/alerts.md", "1").routes
     shipped = ROOT / "inventory" / "alerts.yaml"
@@ -155,20 +155,20 @@ def test_every_file_of_alerts_shown_is_one() -> None:
     assert not list(find_unknown_names(routing, known))
 
 
-def test_every_settings_file_shown_is_one(tmp_path: Path) -> None:
+def test_documented_settings_file_is_valid(tmp_path: Path) -> None:
     (shown,) = shown_files("docs/reference/settings.md", "toml")
     file = tmp_path / "netdiag.toml"
     file.write_text(re.sub(r"file:[^\"]+", f"file:{file}", shown))
     assert load_settings(environ={"NETDIAG_CONFIG": str(file)}).slack_app_token is not None
 
 
-def between(page: str, name: str) -> str:
+def read_marked_section(page: str, name: str) -> str:
     found = re.search(rf"<!-- {name} -->\n(.*?)<!-- /{name} -->", page, re.DOTALL)
     assert found, f"no marks for {name}"
     return found[1].strip()
 
 
-def logged() -> set[str]:
+def list_event_kinds() -> set[str]:
     """Every kind of event that the code can write."""
     kinds = {kind for ends in TRANSITIONS.values() for kind in ends.values()} | set(REFUSAL_EVENTS.values())
     for file in (ROOT / "bot").rglob("*.py"):
@@ -177,9 +177,9 @@ def logged() -> set[str]:
     return kinds
 
 
-def test_every_entry_that_the_log_may_hold_is_explained() -> None:
-    told = set(re.findall(r"`([A-Z]\w+)`", between(text("docs/reference/audit-events.md"), "events")))
-    assert told == logged()
+def test_every_audit_event_kind_is_documented() -> None:
+    documented = set(re.findall(r"`([A-Z]\w+)`", read_marked_section(text("docs/reference/audit-events.md"), "events")))
+    assert documented == list_event_kinds()
 
 
 @pytest.mark.parametrize("page", reference.PAGES)

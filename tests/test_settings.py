@@ -9,7 +9,7 @@ import pytest
 from typer.testing import CliRunner
 
 from bot import settings
-from bot.adapters.files.playbooks.folders import PlaybookFolders
+from bot.adapters.files.playbooks.directories import PlaybookDirectories
 from bot.adapters.store.connect import connect_database
 from bot.app import open_app
 from bot.cli import cli, commands
@@ -19,16 +19,16 @@ from bot.core.report.report import Severity
 from bot.core.trends.retention import DAY, Retention
 from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
 from tests import phrases
-from tests.fakes.places import let_others_in
+from tests.fakes.permissions import make_world_readable
 
 assert commands.__all__, "importing them registers them"
 
 
-def test_by_default_the_past_is_kept_as_long_as_the_store_keeps_it_by_itself() -> None:
+def test_default_retention_matches_the_store_default() -> None:
     assert load_settings(environ={}).retention == Retention()
 
 
-def test_every_age_is_set_in_days_in_the_file_or_the_environment(tmp_path: Path) -> None:
+def test_retention_is_set_in_days_by_file_or_environment(tmp_path: Path) -> None:
     file = tmp_path / "netdiag.toml"
     file.write_text("[retention]\nraw = 2\nhourly = 30\nstatuses = 14\n")
     environ = {
@@ -55,16 +55,18 @@ WRONG = [
 ]
 
 
-@pytest.mark.parametrize(("environ", "said"), WRONG, ids=[next(iter(environ)) for environ, _ in WRONG])
-def test_an_age_that_cannot_be_is_told_with_what_can(environ: dict[str, str], said: str) -> None:
-    with pytest.raises(ConfigError, match=said):
+@pytest.mark.parametrize(("environ", "expected"), WRONG, ids=[next(iter(environ)) for environ, _ in WRONG])
+def test_invalid_retention_is_rejected_with_advice(environ: dict[str, str], expected: str) -> None:
+    with pytest.raises(ConfigError, match=expected):
         load_settings(environ=environ)
 
 
-def test_playbooks_are_layers_and_those_of_an_option_are_alone(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_configured_playbooks_add_layers_and_the_option_replaces_them(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     def layers(*named: Path, **environ: str) -> list[str]:
         found = load_settings({"playbooks": list(named) or None}, environ)
-        assert isinstance(found.playbooks, PlaybookFolders)
+        assert isinstance(found.playbooks, PlaybookDirectories)
         return ["netdiag" if layer == CHECKED_OUT_PLAYBOOKS else str(layer) for layer in found.playbooks.layers]
 
     monkeypatch.chdir(tmp_path)
@@ -79,14 +81,12 @@ def test_playbooks_are_layers_and_those_of_an_option_are_alone(tmp_path: Path, m
     assert layers() == ["netdiag", "a", "b"]
 
 
-def test_whoever_names_no_file_gets_the_settings_of_the_machine(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_machine_wide_settings_file_is_the_fallback(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Neither cron nor sudo hands over the environment of the bot, and both must find its store."""
     machine = tmp_path / "etc" / "netdiag.toml"
     machine.parent.mkdir()
     machine.write_text('state = "/srv/state"\nwindow = 5\n')
-    monkeypatch.setattr(settings, "MACHINE_FILE", machine)
+    monkeypatch.setattr(settings, "SYSTEM_CONFIG_FILE", machine)
     monkeypatch.chdir(tmp_path)
     (tmp_path / "playbooks").mkdir()  # what lies around in a working directory changes nothing
     found = load_settings(environ={"NETDIAG_WINDOW": "4"})
@@ -97,7 +97,7 @@ def test_whoever_names_no_file_gets_the_settings_of_the_machine(
     assert found.origins == {
         "state": f"{machine}:1", "window": "NETDIAG_WINDOW"
     }  # fmt: skip
-    assert load_settings(environ={}, shared=False).state != found.state
+    assert load_settings(environ={}, use_system_file=False).state != found.state
     assert load_settings({"state": Path("x")}, {}).origins["state"] == "--state"
     (tmp_path / "own.toml").write_text("window = 6")
     assert load_settings(environ={"NETDIAG_CONFIG": "own.toml"}).state != found.state
@@ -107,26 +107,26 @@ def test_whoever_names_no_file_gets_the_settings_of_the_machine(
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as another user")
-def test_the_user_of_the_bot_may_stand_in_a_closed_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_settings_load_from_an_inaccessible_working_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """`sudo -u netdiag netdiag doctor` is typed in root's own folder."""
-    let_others_in(tmp_path)
+    make_world_readable(tmp_path)
     closed, machine = tmp_path / "root", tmp_path / "etc" / "netdiag.toml"
     closed.mkdir(0o700)
     machine.parent.mkdir()
     machine.write_text("window = 5\n")
-    monkeypatch.setattr(settings, "MACHINE_FILE", machine)
+    monkeypatch.setattr(settings, "SYSTEM_CONFIG_FILE", machine)
     monkeypatch.chdir(closed)
     os.seteuid(54322)
     try:
         assert load_settings(environ={}).window == 5
-        monkeypatch.setattr(settings, "MACHINE_FILE", closed / "netdiag.toml")
+        monkeypatch.setattr(settings, "SYSTEM_CONFIG_FILE", closed / "netdiag.toml")
         with pytest.raises(ConfigError, match="run this as the bot's user"):
             load_settings(environ={})
     finally:
         os.seteuid(0)
 
 
-def test_a_secret_that_cannot_be_read_is_missed_by_nobody_but_the_bot(
+def test_unreadable_slack_secret_is_tolerated_but_an_unreadable_store_url_is_not(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file, url = tmp_path / "netdiag.toml", tmp_path / "url"
@@ -154,7 +154,7 @@ def test_a_secret_that_cannot_be_read_is_missed_by_nobody_but_the_bot(
         load_settings(environ={"NETDIAG_CONFIG": str(file)})
 
 
-async def test_the_store_that_is_opened_keeps_what_is_set(tmp_path: Path) -> None:
+async def test_store_uses_the_configured_retention(tmp_path: Path) -> None:
     (tmp_path / "hosts.yaml").write_text("hosts: {here: {address: localhost, transport: local}}\n")
     for days, kept in ((60, 1), (30, 0)):
         chosen = load_settings(
@@ -174,6 +174,6 @@ async def test_the_store_that_is_opened_keeps_what_is_set(tmp_path: Path) -> Non
                 since=past,
                 last=past,
             )
-            await app.journal.history.put_faults([fault])
-            await app.journal.history.thin(now)
-            assert len(await app.journal.history.faults(since=past - timedelta(days=1))) == kept
+            await app.store.history.put_faults([fault])
+            await app.store.history.prune(now)
+            assert len(await app.store.history.faults(since=past - timedelta(days=1))) == kept

@@ -9,26 +9,26 @@ from typing import Any
 
 from bot import probes
 from bot.core.change.action import Action
-from bot.probes._packages import ACTIONS, describe_shadowed, load_parts
+from bot.probes._packages import ACTIONS_GROUP, describe_shadowed, load_plugins
 
 _NAME = re.compile(r"[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)+")
 
 
 def catalog() -> "MappingProxyType[str, Action[Any]]":
     """Every action by ID; a plugin's wins. Raises ValueError if a module is not named after its action."""
-    return MappingProxyType({**_load_own(), **_load_foreign()[0]})
+    return MappingProxyType({**_load_builtin(), **_load_plugins()[0]})
 
 
 def list_broken_packages() -> Sequence[str]:
-    return _load_foreign()[1]
+    return _load_plugins()[1]
 
 
 def list_shadowed() -> Sequence[str]:
-    return describe_shadowed("action", _load_own(), _load_foreign()[0])
+    return describe_shadowed("action", _load_builtin(), _load_plugins()[0])
 
 
-def _load_own() -> Mapping[str, Action[Any]]:
-    found: dict[str, Action[Any]] = {}
+def _load_builtin() -> Mapping[str, Action[Any]]:
+    actions: dict[str, Action[Any]] = {}
     for module in sorted(iter_modules(__path__), key=lambda m: m.name):
         if module.name.startswith("_"):
             continue
@@ -37,18 +37,18 @@ def _load_own() -> Mapping[str, Action[Any]]:
             raise ValueError(
                 f"actions/{module.name}.py defines the action {action.name!r}: rename one to match the other"
             )
-        found[action.name] = action
-    return found
+        actions[action.name] = action
+    return actions
 
 
-def _load_foreign() -> tuple[Mapping[str, Action[Any]], Sequence[str]]:
-    def list_faults(action: Action[Any]) -> Iterator[str]:
+def _load_plugins() -> tuple[Mapping[str, Action[Any]], Sequence[str]]:
+    def list_problems(action: Action[Any]) -> Iterator[str]:
         if not _NAME.fullmatch(action.name):
             yield "its name must have a dot, as in service.reload"
         if not action.title:
             yield "it has no `title`"
-        known = probes.catalog()
+        probe_catalog = probes.catalog()
         reads = (*action.reads, *action.reads_late)
-        yield from (f'it reads "{name}", which is no probe' for name in reads if name not in known)
+        yield from (f'it reads "{name}", which is no probe' for name in reads if name not in probe_catalog)
 
-    return load_parts(ACTIONS, Action, (), list_faults)
+    return load_plugins(ACTIONS_GROUP, Action, (), list_problems)

@@ -38,9 +38,9 @@ class _Process(Protocol):
     def start_time(self) -> int: ...
 
 
-def add_start_time(typed: Mapping[str, Any], processes: Iterable[_Process]) -> Mapping[str, Any]:
-    began = next((one.start_time for one in processes if str(one.pid) == str(typed["pid"])), None)
-    return {"start_time": began, **typed} if began else typed
+def add_start_time(raw_params: Mapping[str, Any], processes: Iterable[_Process]) -> Mapping[str, Any]:
+    start_time = next((process.start_time for process in processes if str(process.pid) == str(raw_params["pid"])), None)
+    return {"start_time": start_time, **raw_params} if start_time else raw_params
 
 
 class NamespaceParams(Params):
@@ -66,57 +66,60 @@ def check_same_process(pid: int, start_time: int) -> HostCheck:
     )
 
 
-def find_namespace(facts: NetnsFacts, wanted: str) -> Namespace | None:
+def find_namespace(facts: NetnsFacts, netns: str) -> Namespace | None:
     """The network namespace with this inode, or the host's own for "host"."""
-    if wanted == "host":
-        return next((space for space in facts.namespaces.values() if space.host), None)
-    return facts.namespaces.get(wanted)
+    if netns == "host":
+        return next((namespace for namespace in facts.namespaces.values() if namespace.host), None)
+    return facts.namespaces.get(netns)
 
 
 def require_facts_of_namespace(
     snapshot: Snapshot, netns: str, probe: str, kind: type[F]
 ) -> tuple[Namespace, F] | Refused:
-    spaces, facts = require_facts(snapshot, "netns", NetnsFacts), require_facts(snapshot, probe, kind)
-    if isinstance(spaces, Refused):
-        return spaces
+    netns_facts, facts = require_facts(snapshot, "netns", NetnsFacts), require_facts(snapshot, probe, kind)
+    if isinstance(netns_facts, Refused):
+        return netns_facts
     if isinstance(facts, Refused):
         return facts
-    space = find_namespace(spaces, netns)
-    return (space, facts) if space else Refused(f"there is no network namespace {netns} on this host")
+    namespace = find_namespace(netns_facts, netns)
+    return (namespace, facts) if namespace else Refused(f"there is no network namespace {netns} on this host")
 
 
-def describe_place(label: str, netns: str = "") -> str:
+def describe_namespace(label: str, netns: str = "") -> str:
     """Where something is, for a sentence: "on the host", or "in shop (net:[4026532414])"."""
     return "on the host" if label == "host" else f"in {label}" + (f" (net:[{netns}])" if netns else "")
 
 
-def name_owner(space: Namespace, snapshot: Snapshot) -> str:
+def format_owner(namespace: Namespace, snapshot: Snapshot) -> str:
     """The short name ("shop" for pod web/shop-6d4cf56db6-x7k2p) unless it is ambiguous; "" for the host."""
-    if space.host:
+    if namespace.host:
         return ""
     facts = snapshot.facts("netns")
-    known = facts.namespaces.values() if isinstance(facts, NetnsFacts) else ()
-    short = _shorten_label(space)
-    same_label = [other for other in known if other.id != space.id and _shorten_label(other) == short]
-    return space.label if same_label else short
+    namespaces = facts.namespaces.values() if isinstance(facts, NetnsFacts) else ()
+    short = _shorten_label(namespace)
+    same_label = [other for other in namespaces if other.id != namespace.id and _shorten_label(other) == short]
+    return namespace.label if same_label else short
 
 
-def _shorten_label(space: Namespace) -> str:
-    if space.pod and space.label == space.pod:
-        return POD_SUFFIX.sub("", space.pod.rpartition("/")[2]) or space.label
-    return name_service(space.label)
+def _shorten_label(namespace: Namespace) -> str:
+    if namespace.pod and namespace.label == namespace.pod:
+        return POD_SUFFIX.sub("", namespace.pod.rpartition("/")[2]) or namespace.label
+    return strip_service_suffix(namespace.label)
 
 
-def name_service(unit: str) -> str:
+def strip_service_suffix(unit: str) -> str:
     return unit.removesuffix(".service")
 
 
-def enter_namespace(space: Namespace) -> tuple[Argv, tuple[HostCheck, ...]]:
+def enter_namespace(namespace: Namespace) -> tuple[Argv, tuple[HostCheck, ...]]:
     """The prefix that runs a command in this namespace, and the checks that it is still the same namespace."""
-    if space.host:
-        return (), (check_in_namespace("self", space.id, "the host"),)
-    here = check_in_namespace(str(space.pid), space.id, space.label), check_same_process(space.pid, space.start_time)
-    return ("nsenter", "-t", str(space.pid), "-n"), here
+    if namespace.host:
+        return (), (check_in_namespace("self", namespace.id, "the host"),)
+    checks = (
+        check_in_namespace(str(namespace.pid), namespace.id, namespace.label),
+        check_same_process(namespace.pid, namespace.start_time),
+    )
+    return ("nsenter", "-t", str(namespace.pid), "-n"), checks
 
 
 def check_in_namespace(pid: str, namespace: str, label: str) -> HostCheck:
@@ -125,11 +128,11 @@ def check_in_namespace(pid: str, namespace: str, label: str) -> HostCheck:
     )
 
 
-def check_main_process(service: str, seen: str, compare: CompareMode = CompareMode.EQUALS) -> HostCheck:
+def check_main_process(service: str, invocation: str, compare: CompareMode = CompareMode.EQUALS) -> HostCheck:
     return HostCheck(
         about=f"main process of {service}",
         argv=(MAIN_PROCESS_COMMAND, service),
-        expect=seen,
+        expect=invocation,
         compare=compare,
     )
 

@@ -4,7 +4,7 @@ import re
 import shlex
 from collections.abc import Sequence
 
-from bot.actions._way_in import read_way_in, reason_to_keep_host_network, reason_to_keep_process
+from bot.actions._ssh_protection import read_ssh_connection, reason_to_keep_host_network, reason_to_keep_process
 from bot.core.change.action import Refused
 from bot.core.change.change import Argv, HostCheck, Plan
 from bot.core.change.command import Command, write_script_call
@@ -15,7 +15,7 @@ from bot.probes.socket_fds import SocketFdsFacts
 
 WATCH_SECONDS = 5
 """Seconds that the container must stay up after the restart."""
-STEP_SECONDS = 300
+STEP_TIMEOUT_SECONDS = 300
 """The container's own stop timeout applies, which can be minutes for a database."""
 MAX_DEPENDENTS = 8
 _MIN_ID_DIGITS = 12
@@ -73,38 +73,48 @@ RESTART = {
 """sh: restarts that container, and fails unless it stays up for $3 seconds."""
 
 
-def find_container(wanted: str, facts: ContainerEngineFacts) -> Container | Refused:
+def find_container(name_or_id: str, facts: ContainerEngineFacts) -> Container | Refused:
     """The container with this name or ID. Only root's are found by ID, because a user can forge their own."""
-    is_id = len(wanted) >= _MIN_ID_DIGITS
-    named = [one for one in facts.containers if one.label == wanted]
-    found = named or [one for one in facts.containers if is_id and not one.user and one.id.startswith(wanted)]
-    if len(found) == 1:
-        return found[0]
-    similar = [one.label for one in facts.containers if wanted in (one.name, one.service) or one.id.startswith(wanted)]
+    is_id = len(name_or_id) >= _MIN_ID_DIGITS
+    named = [container for container in facts.containers if container.label == name_or_id]
+    matches = named or [
+        container
+        for container in facts.containers
+        if is_id and not container.user and container.id.startswith(name_or_id)
+    ]
+    if len(matches) == 1:
+        return matches[0]
+    similar = [
+        container.label
+        for container in facts.containers
+        if name_or_id in (container.name, container.service) or container.id.startswith(name_or_id)
+    ]
     hint = f"did you mean {' or '.join(similar[:3])}?" if similar else "; ".join(facts.unseen[:3])
-    return Refused(f"this host has no Docker or Podman container {wanted}" + (hint and f": {hint}"))
+    return Refused(f"this host has no Docker or Podman container {name_or_id}" + (hint and f": {hint}"))
 
 
-def plan_restart(wanted: str, facts: ContainerEngineFacts, snapshot: Snapshot) -> Plan | Refused:
-    container = find_container(wanted, facts)
+def plan_restart(name_or_id: str, facts: ContainerEngineFacts, snapshot: Snapshot) -> Plan | Refused:
+    container = find_container(name_or_id, facts)
     if isinstance(container, Refused):
         return container
     # These would be left behind in the old network namespace, without an interface.
-    dependents = [one for one in facts.containers if one.state == "running" and _shares_network(one, container)]
+    dependents = [other for other in facts.containers if other.state == "running" and _shares_network(other, container)]
     if len(dependents) > MAX_DEPENDENTS:
         return Refused(f"{len(dependents)} containers share the network of {container.label}", final=True)
     affected = [container, *dependents]
-    if why := next(filter(None, (_reason_to_refuse(one, facts, snapshot) for one in affected)), ""):
-        return Refused(why, final=True)
+    if reason := next(filter(None, (_reason_to_refuse(container, facts, snapshot) for container in affected)), ""):
+        return Refused(reason, final=True)
     return _build_plan(container, dependents)
 
 
-def _shares_network(one: Container, owner: Container) -> bool:
-    return (one.engine, one.user, one.shares_network_of) == (owner.engine, owner.user, owner.id)
+def _shares_network(container: Container, owner: Container) -> bool:
+    return (container.engine, container.user, container.shares_network_of) == (owner.engine, owner.user, owner.id)
 
 
 def _reason_to_refuse(container: Container, facts: ContainerEngineFacts, snapshot: Snapshot) -> str:
-    states = [one.state for one in facts.engines if (one.engine, one.user) == (container.engine, container.user)]
+    states = [
+        engine.state for engine in facts.engines if (engine.engine, engine.user) == (container.engine, container.user)
+    ]
     if states != ["ok"]:
         return f"the engine of {container.label} could not be read: {'; '.join(facts.unseen[:3])}"
     if container.state != "running":
@@ -113,26 +123,28 @@ def _reason_to_refuse(container: Container, facts: ContainerEngineFacts, snapsho
         return f"{container.label} is managed by {orchestrator}, so it must be restarted there"
     if container.user and not re.fullmatch(_TYPES["user"], container.user):
         return f"the owner of {container.label} has no user name"
-    way_in, sockets = read_way_in(snapshot), snapshot.facts("socket_fds")
+    ssh_connection, sockets = read_ssh_connection(snapshot), snapshot.facts("socket_fds")
     processes = sockets.processes if isinstance(sockets, SocketFdsFacts) else ()
     reasons = [
-        reason_to_keep_process(one.pid, one.process, way_in) for one in processes if one.container == container.label
+        reason_to_keep_process(process.pid, process.process, ssh_connection)
+        for process in processes
+        if process.container == container.label
     ]
     if container.network_mode == "host" and not container.user:
-        reasons.append(reason_to_keep_host_network(container.label, way_in))
+        reasons.append(reason_to_keep_host_network(container.label, ssh_connection))
     return next(filter(None, reasons), "")
 
 
 def _build_plan(container: Container, dependents: Sequence[Container]) -> Plan:
     affected = [container, *dependents]
-    names = ", ".join(one.label for one in affected)
+    names = ", ".join(target.label for target in affected)
     return Plan(
-        steps=tuple((*_call(RESTART, one), str(WATCH_SECONDS)) for one in affected),
-        told=tuple(_describe_step(one, container) for one in affected),
+        steps=tuple((*_build_script_call(RESTART, target), str(WATCH_SECONDS)) for target in affected),
+        told=tuple(_describe_step(target, container) for target in affected),
         takes=WATCH_SECONDS * len(affected),
-        step_limit=STEP_SECONDS,
-        precondition=tuple(_check_state(one, "unchanged") for one in affected),
-        verify=tuple(_check_state(one, "restarted") for one in affected),
+        step_limit=STEP_TIMEOUT_SECONDS,
+        precondition=tuple(_check_state(target, "unchanged") for target in affected),
+        verify=tuple(_check_state(target, "restarted") for target in affected),
         risk=Risk.HIGH,
         summary=f"restart {container.engine.capitalize()} container{'s' if dependents else ''} {names}",
         title=f"restart {names}",
@@ -143,7 +155,7 @@ def _build_plan(container: Container, dependents: Sequence[Container]) -> Plan:
     )
 
 
-def _call(scripts: dict[str, str], container: Container) -> Argv:
+def _build_script_call(scripts: dict[str, str], container: Container) -> Argv:
     arguments = container.name, str(container.pid)
     if container.user:
         return ("sh", "-c", scripts["rootless"], "sh", container.user, *arguments)
@@ -151,14 +163,14 @@ def _call(scripts: dict[str, str], container: Container) -> Argv:
 
 
 def _check_state(container: Container, state: str) -> HostCheck:
-    return HostCheck(about=f"container {container.label}", argv=_call(READ_STATE, container), expect=state)
+    return HostCheck(about=f"container {container.label}", argv=_build_script_call(READ_STATE, container), expect=state)
 
 
 def _describe_step(container: Container, first: Container) -> str:
     owner = f" as {container.user}" if container.user else ""
     unit = ", or restarts its systemd unit if it has one" if container.engine == "podman" else ""
-    why = "" if container is first else f" It uses the network namespace of {first.label}."
-    return f"Runs `{container.engine} restart {container.name}`{owner}{unit}.{why}"
+    reason = "" if container is first else f" It uses the network namespace of {first.label}."
+    return f"Runs `{container.engine} restart {container.name}`{owner}{unit}.{reason}"
 
 
 def _describe_network(container: Container) -> str:

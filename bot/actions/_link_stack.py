@@ -5,8 +5,8 @@ The kernel lowers the MTU of a VLAN or macvlan with that of its parent, but does
 
 from collections.abc import Mapping
 
-from bot.actions._common import describe_place, enter_namespace
-from bot.actions._net_config import READS_LATE, Place
+from bot.actions._common import describe_namespace, enter_namespace
+from bot.actions._net_config import READS_LATE, NamespaceConfig
 from bot.core.change.action import Refused
 from bot.core.change.change import Argv, HostCheck, Plan
 from bot.core.visit.snapshot import Snapshot
@@ -31,32 +31,38 @@ MAX_STACKED = 40
 
 def list_upper_links(links: Mapping[str, str], dev: str) -> list[str]:
     """The interface and all that depend on it, lowest first: its bridge or bond, its VLANs, and so on."""
-    found = [dev]
-    for lower in found:
+    names = [dev]
+    for lower in names:
         children = [key.removesuffix(" parent") for key in links if key.endswith(" parent") and links[key] == lower]
-        found += [name for name in (links.get(f"{lower} master"), *children) if name and name not in found]
-    return found
+        names += [name for name in (links.get(f"{lower} master"), *children) if name and name not in names]
+    return names
 
 
-def restore_stacked(plan: Plan, place: Place, mtu: tuple[str, int], read: Argv, snapshot: Snapshot) -> Plan | Refused:
-    """Extend the rollback of setting `mtu` (interface, value). `read` prints an attribute of an interface."""
-    (dev, new), links = mtu, place.parts["link"]
-    if new > int(links[f"{dev} mtu"]):
+def restore_stacked(
+    plan: Plan, netns_config: NamespaceConfig, mtu: tuple[str, int], read_argv: Argv, snapshot: Snapshot
+) -> Plan | Refused:
+    """Extend the rollback of setting `mtu` (interface, value). `read_argv` prints an attribute of an interface."""
+    (dev, new_mtu), links = mtu, netns_config.parts["link"]
+    if new_mtu > int(links[f"{dev} mtu"]):
         return plan
     uppers = list_upper_links(links, dev)
-    if other := _find_elsewhere(place, uppers, new, snapshot):
+    if other := _find_in_other_netns(netns_config, uppers, new_mtu, snapshot):
         return Refused(f"{other} may be stacked on {dev}, and a rollback could not restore its MTU")
-    lowered = {name: links[f"{name} mtu"] for name in uppers[1:] if _is_lowered(links, name, new)}
+    lowered = {name: links[f"{name} mtu"] for name in uppers[1:] if _is_lowered(links, name, new_mtu)}
     if len(lowered) > MAX_STACKED:
         return Refused(f"{len(lowered)} interfaces are stacked on {dev}, and a rollback can restore {MAX_STACKED}")
     if not lowered:
         return plan
-    enter, _ = enter_namespace(place.space)
+    nsenter, _ = enter_namespace(netns_config.namespace)
     checks = [
-        HostCheck(about=f"mtu of {name} in {place.space.label}", argv=(*enter, *read, name, "mtu"), expect=old)
+        HostCheck(
+            about=f"mtu of {name} in {netns_config.namespace.label}",
+            argv=(*nsenter, *read_argv, name, "mtu"),
+            expect=old,
+        )
         for name, old in lowered.items()
     ]
-    restores = [(*enter, "sh", "-c", RESTORE_STACKED, "sh", dev, name, old) for name, old in lowered.items()]
+    restores = [(*nsenter, "sh", "-c", RESTORE_STACKED, "sh", dev, name, old) for name, old in lowered.items()]
     assert plan.undo is not None
     names = ", ".join(lowered)
     return plan.model_copy(
@@ -69,23 +75,27 @@ def restore_stacked(plan: Plan, place: Place, mtu: tuple[str, int], read: Argv, 
     )
 
 
-def _is_lowered(links: Mapping[str, str], name: str, new: int) -> bool:
-    most = new - MACSEC_OVERHEAD * (links.get(name) == "macsec")
-    return links.get(name) in FOLLOWS_PARENT and int(links.get(f"{name} mtu", 0)) > most
+def _is_lowered(links: Mapping[str, str], name: str, new_mtu: int) -> bool:
+    max_mtu = new_mtu - MACSEC_OVERHEAD * (links.get(name) == "macsec")
+    return links.get(name) in FOLLOWS_PARENT and int(links.get(f"{name} mtu", 0)) > max_mtu
 
 
-def _find_elsewhere(place: Place, uppers: list[str], new: int, snapshot: Snapshot) -> str:
+def _find_in_other_netns(netns_config: NamespaceConfig, uppers: list[str], new_mtu: int, snapshot: Snapshot) -> str:
     """An interface in another namespace that would be lowered too. `ip` names its parent only by index, as "if5"."""
-    config, spaces, host = (snapshot.facts(name) for name in (READS_LATE[0], "netns", "links"))
-    if not place.space.host or not isinstance(config, NetConfigFacts) or not isinstance(spaces, NetnsFacts):
+    config, netns_facts, host = (snapshot.facts(name) for name in (READS_LATE[0], "netns", "links"))
+    if (
+        not netns_config.namespace.host
+        or not isinstance(config, NetConfigFacts)
+        or not isinstance(netns_facts, NetnsFacts)
+    ):
         return ""
     indexes = {f"if{link.index}": link.name for link in host.links} if isinstance(host, LinksFacts) else {}
     for netns, parts in config.namespaces.items():
-        links = parts.get("link", {}) if netns != place.space.id else {}
+        links = parts.get("link", {}) if netns != netns_config.namespace.id else {}
         for name in links:
             parent = links.get(f"{name} parent")
             is_foreign = parent is not None and parent not in links
-            if is_foreign and indexes.get(str(parent), uppers[0]) in uppers and _is_lowered(links, name, new):
-                label = spaces.namespaces[netns].label if netns in spaces.namespaces else netns
-                return f"{name} {describe_place(label)}"
+            if is_foreign and indexes.get(str(parent), uppers[0]) in uppers and _is_lowered(links, name, new_mtu):
+                label = netns_facts.namespaces[netns].label if netns in netns_facts.namespaces else netns
+                return f"{name} {describe_namespace(label)}"
     return ""

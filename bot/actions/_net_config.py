@@ -6,15 +6,21 @@ from typing import Annotated
 
 from pydantic import Field
 
-from bot.actions._common import describe_place, enter_namespace, name_owner, require_facts, require_facts_of_namespace
-from bot.actions._way_in import read_way_in
+from bot.actions._common import (
+    describe_namespace,
+    enter_namespace,
+    format_owner,
+    require_facts,
+    require_facts_of_namespace,
+)
+from bot.actions._ssh_protection import read_ssh_connection
 from bot.core.change.action import Refused
 from bot.core.change.change import Argv, HostCheck, Plan, Undo
 from bot.core.change.command import Command
 from bot.core.change.traffic import TRAFFIC_COMMAND, WATCH_SECONDS
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
-from bot.probes._way_in import WayIn
+from bot.probes._ssh_connection import SshConnection
 from bot.probes.logins import LoginsFacts
 from bot.probes.net_config import NetConfigFacts
 from bot.probes.netns import Namespace
@@ -26,22 +32,22 @@ WATCH_TRAFFIC = Command("read", f"{TRAFFIC_COMMAND} <verb>", netns=True, types={
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
+class ConfigStep:
     """One direction of a change: its command, what the check prints afterwards, and its description."""
 
     argv: Argv
-    result: str
+    expected_output: str
     title: str
-    done: str
-    does: str
+    done_title: str
+    effect: str
     impact: str
     risk: Risk = Risk.MEDIUM
-    drops: bool = False
+    drops_traffic: bool = False
     """Whether its purpose is to drop traffic. Only SSH sessions must then keep working."""
 
 
 @dataclass(frozen=True, slots=True)
-class Session:
+class SshSession:
     """An SSH connection that no change may cut off. netdiag's own has no `source` and no `via`."""
 
     peer: str
@@ -53,79 +59,94 @@ class Session:
         """Whether a route keeps it working. Another gateway will do only for netdiag, which tests it by logging in."""
         return device == self.device and self.via in (None, via)
 
-    def refuse_cutting(self, what: str) -> Refused:
-        own = self.via is None
-        victim = "netdiag's own connection to this host" if own else f"an administrator's SSH session from {self.peer}"
-        return Refused(f"{what} could cut {victim}. Make the change from the console")
+    def refuse_cutting(self, operation: str) -> Refused:
+        is_netdiag_session = self.via is None
+        victim = (
+            "netdiag's own connection to this host"
+            if is_netdiag_session
+            else f"an administrator's SSH session from {self.peer}"
+        )
+        return Refused(f"{operation} could cut {victim}. Make the change from the console")
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class NamespaceConfig:
     """A namespace with its configuration. `sessions` are the SSH connections that end in it."""
 
-    space: Namespace
+    namespace: Namespace
     owner: str
     parts: Mapping[str, Mapping[str, str]]
-    sessions: tuple[Session, ...]
+    sessions: tuple[SshSession, ...]
 
-    def plan(self, about: str, read: Argv, forth: Step, back: Step) -> Plan:
-        """Plan `forth`, with `back` as its rollback. `read` prints the state."""
-        enter, same = enter_namespace(self.space)
-        label = self.space.label
-        check = HostCheck(about=f"{about} in {label}", argv=(*enter, *read), expect=back.result, namespace=label)
-        where, owner = describe_place(label, self.space.id), f" in {self.owner}" * bool(self.owner)
-        step, watch = (*enter, *forth.argv), (*enter, TRAFFIC_COMMAND)
-        watched = "SSH sessions" if forth.drops else "connections"
+    def plan(self, subject: str, read_argv: Argv, forward: ConfigStep, rollback: ConfigStep) -> Plan:
+        """Plan `forward`, with `rollback` as its rollback. `read_argv` prints the state."""
+        nsenter, identity_checks = enter_namespace(self.namespace)
+        label = self.namespace.label
+        check = HostCheck(
+            about=f"{subject} in {label}", argv=(*nsenter, *read_argv), expect=rollback.expected_output, namespace=label
+        )
+        where, owner = describe_namespace(label, self.namespace.id), f" in {self.owner}" * bool(self.owner)
+        step, watch = (*nsenter, *forward.argv), (*nsenter, TRAFFIC_COMMAND)
+        watched = "SSH sessions" if forward.drops_traffic else "connections"
         return Plan(
-            steps=((*watch, "note"), step, (*watch, "check-logins" if forth.drops else "check")),
+            steps=((*watch, "note"), step, (*watch, "check-logins" if forward.drops_traffic else "check")),
             told=(
                 f"Notes the working {watched}.",
                 " ".join(step),
                 f"Watches them for {WATCH_SECONDS} s, and rolls back if they break.",
             ),
-            precondition=(*same, check),
-            inverse=((*enter, *back.argv),),
-            verify=(*same, check.model_copy(update={"expect": forth.result})),
-            risk=forth.risk,
-            summary=f"{forth.title} {where}".replace("→", "->"),
-            title=forth.title + owner,
-            done=forth.done + owner,
-            does=forth.does,
-            impact=forth.impact,
+            precondition=(*identity_checks, check),
+            inverse=((*nsenter, *rollback.argv),),
+            verify=(*identity_checks, check.model_copy(update={"expect": forward.expected_output})),
+            risk=forward.risk,
+            summary=f"{forward.title} {where}".replace("→", "->"),
+            title=forward.title + owner,
+            done=forward.done_title + owner,
+            does=forward.effect,
+            impact=forward.impact,
             keep=f"It is lost when {self.owner} is replaced."
             if self.owner
             else "It is lost at the next reboot, and the host's network manager may revert it sooner.",
             undo=Undo(
-                summary=f"{back.title} {where}".replace("→", "->"),
-                title=back.title + owner,
-                done=back.done + owner,
-                does=back.does,
-                impact=back.impact,
-                risk=back.risk,
+                summary=f"{rollback.title} {where}".replace("→", "->"),
+                title=rollback.title + owner,
+                done=rollback.done_title + owner,
+                does=rollback.effect,
+                impact=rollback.impact,
+                risk=rollback.risk,
             ),
         )
 
 
-def find_place(snapshot: Snapshot, netns: str, *needed: str) -> Place | Refused:
-    found, way = require_facts_of_namespace(snapshot, netns, READS_LATE[0], NetConfigFacts), read_way_in(snapshot)
-    if isinstance(found, Refused):
-        return found
-    if isinstance(way, Refused):
-        return way
-    space, parts = found[0], found[1].namespaces.get(found[0].id, {})
-    if missing := next((part for part in needed if part not in parts), ""):
-        return Refused(f"the {missing}s {describe_place(space.label)} could not be read, or there are too many")
-    here = way.netns == space.id or (not way.netns and space.host)
-    sessions = _list_sessions(way, snapshot) if here else ()
-    return sessions if isinstance(sessions, Refused) else Place(space, name_owner(space, snapshot), parts, sessions)
+def find_namespace_config(snapshot: Snapshot, netns: str, *required_parts: str) -> NamespaceConfig | Refused:
+    result, ssh_connection = (
+        require_facts_of_namespace(snapshot, netns, READS_LATE[0], NetConfigFacts),
+        read_ssh_connection(snapshot),
+    )
+    if isinstance(result, Refused):
+        return result
+    if isinstance(ssh_connection, Refused):
+        return ssh_connection
+    namespace, parts = result[0], result[1].namespaces.get(result[0].id, {})
+    if missing := next((part for part in required_parts if part not in parts), ""):
+        return Refused(f"the {missing}s {describe_namespace(namespace.label)} could not be read, or there are too many")
+    is_ssh_netns = ssh_connection.netns == namespace.id or (not ssh_connection.netns and namespace.host)
+    sessions = _list_sessions(ssh_connection, snapshot) if is_ssh_netns else ()
+    return (
+        sessions
+        if isinstance(sessions, Refused)
+        else NamespaceConfig(namespace, format_owner(namespace, snapshot), parts, sessions)
+    )
 
 
-def _list_sessions(way: WayIn, snapshot: Snapshot) -> tuple[Session, ...] | Refused:
-    if way.port != 0 and not (way.peer and way.device):
+def _list_sessions(ssh_connection: SshConnection, snapshot: Snapshot) -> tuple[SshSession, ...] | Refused:
+    if ssh_connection.port != 0 and not (ssh_connection.peer and ssh_connection.device):
         return Refused("netdiag could not determine the route of its own SSH connection, so the change might cut it")
     facts = require_facts(snapshot, "logins", LoginsFacts)
     if isinstance(facts, Refused):
         return facts
-    own = [Session(way.peer, way.device)] if way.port != 0 else []
-    others = [one for one in facts.logins if (one.peer, one.device) != (way.peer, way.device)]
-    return (*own, *(Session(one.peer, one.device, one.source, one.via) for one in others))
+    netdiag_sessions = [SshSession(ssh_connection.peer, ssh_connection.device)] if ssh_connection.port != 0 else []
+    others = [
+        login for login in facts.logins if (login.peer, login.device) != (ssh_connection.peer, ssh_connection.device)
+    ]
+    return (*netdiag_sessions, *(SshSession(other.peer, other.device, other.source, other.via) for other in others))

@@ -54,7 +54,7 @@ class Flush:
     commands: tuple[str, ...]
     before: tuple[str, ...]
     after: tuple[str, ...]
-    keeps: int = 0
+    remaining_packets: int = 0
     """Packets that may remain: the lowest limit is 1."""
     caveat: str = ""
     script: str = RUN_TC
@@ -71,7 +71,7 @@ def plan_flushes(device: str, queues: Sequence[Qdisc], default_kind: str) -> lis
 def _replace_defaults(device: str, queues: Sequence[Qdisc], default_kind: str) -> Flush:
     """Replace the kernel's own root qdisc, or its mq with all children, which `tc` cannot address one by one."""
     kind, root = queues[0].kind, f"dev {device} root"
-    before = tuple(_show(queue) for queue in queues)
+    before = tuple(_format_show_prefix(queue) for queue in queues)
     if kind == default_kind:
         return Flush((f"qdisc replace {root} pfifo", f"qdisc del {root}"), before, before)
     # Deleting the root would attach net.core.default_qdisc, which has changed since the interface came up.
@@ -84,28 +84,35 @@ def _replace_defaults(device: str, queues: Sequence[Qdisc], default_kind: str) -
 
 
 def _flush_leaf(device: str, queue: Qdisc) -> Flush | None:
-    place, shown = f"dev {device} {_position(queue)}", _show(queue)
+    selector, show_prefix = f"dev {device} {_position(queue)}", _format_show_prefix(queue)
     if queue.handle == DEFAULT_HANDLE:
         after = (f"qdisc {queue.kind} ",)
-        return Flush((f"qdisc replace {place} {queue.kind}",), (shown,), after, caveat="the qdiscs may get new handles")
-    same = f"{place} handle {queue.handle} {queue.kind}"
+        return Flush(
+            (f"qdisc replace {selector} {queue.kind}",), (show_prefix,), after, caveat="the qdiscs may get new handles"
+        )
+    qdisc_spec = f"{selector} handle {queue.handle} {queue.kind}"
     if queue.kind in TRIMMED_KINDS and queue.limit:
-        limited = (f"{shown}limit {queue.limit}p ",)
-        return Flush((f"qdisc change {same} limit 1", f"qdisc change {same} limit {queue.limit}"), limited, limited, 1)
+        limited = (f"{show_prefix}limit {queue.limit}p ",)
+        return Flush(
+            (f"qdisc change {qdisc_spec} limit 1", f"qdisc change {qdisc_spec} limit {queue.limit}"),
+            limited,
+            limited,
+            1,
+        )
     if queue.kind in RECREATED_KINDS and QDISC_OPTIONS.fullmatch(queue.spec):
         # A replacement of the same kind would only change the options, so another kind goes in between.
-        between = "bfifo" if queue.kind == "pfifo" else "pfifo"
+        temporary_kind = "bfifo" if queue.kind == "pfifo" else "pfifo"
         options = f"limit {queue.limit}" if queue.kind == "pfifo" else queue.spec
-        commands = (f"qdisc replace {place} {between}", f"qdisc replace {same} {options}".strip())
-        configured = (shown + queue.spec,)
+        commands = (f"qdisc replace {selector} {temporary_kind}", f"qdisc replace {qdisc_spec} {options}".strip())
+        configured = (show_prefix + queue.spec,)
         return Flush(commands, configured, configured)
     if queue.kind == "tbf" and queue.parent == "root" and QDISC_OPTIONS.fullmatch(queue.spec):
         options = re.sub(r" (lat|limit) \S+", "", queue.spec)
-        commands = (f"qdisc replace {place} pfifo", f"qdisc replace {same} {options}")
+        commands = (f"qdisc replace {selector} pfifo", f"qdisc replace {qdisc_spec} {options}")
         caveat = "the rate and burst of tbf are restored as tc prints them, which may be rounded"
-        return Flush(commands, (shown + queue.spec,), (shown,), caveat=caveat, script=RECREATE_TBF)
+        return Flush(commands, (show_prefix + queue.spec,), (show_prefix,), caveat=caveat, script=RECREATE_TBF)
     if queue.kind == "htb":
-        return Flush((), (shown,), (shown,), script=REPLACE_HTB_QUEUES)
+        return Flush((), (show_prefix,), (show_prefix,), script=REPLACE_HTB_QUEUES)
     return None
 
 
@@ -113,5 +120,5 @@ def _position(queue: Qdisc) -> str:
     return "root" if queue.parent == "root" else f"parent {queue.parent}"
 
 
-def _show(queue: Qdisc) -> str:
+def _format_show_prefix(queue: Qdisc) -> str:
     return f"qdisc {queue.kind} {queue.handle} {_position(queue)} "

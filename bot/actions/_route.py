@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 from pydantic import AfterValidator, Field, ValidationError
 
 from bot.actions._common import NamespaceParams
-from bot.actions._net_config import WATCH_TRAFFIC, Name, Place, Session, Step, find_place
+from bot.actions._net_config import WATCH_TRAFFIC, ConfigStep, Name, NamespaceConfig, SshSession, find_namespace_config
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
 from bot.core.change.command import ADDRESS, NAME, Command, write_script_call
@@ -27,7 +27,7 @@ READ_ROUTE = (
 IPV6_METRIC = 1024
 
 
-def _normalise_network(text: str) -> str:
+def _normalize_network(text: str) -> str:
     """Format it as `ip` does: a single address has no prefix length."""
     if not text:
         return text
@@ -35,7 +35,7 @@ def _normalise_network(text: str) -> str:
     return str(network.network_address if network.num_addresses == 1 else network)
 
 
-Network = Annotated[str, Field(max_length=50), AfterValidator(_normalise_network)]
+Network = Annotated[str, Field(max_length=50), AfterValidator(_normalize_network)]
 Address = Annotated[
     str, Field(max_length=45), AfterValidator(lambda text: text and str(ip_address(text.replace("%", " "))))
 ]
@@ -84,16 +84,16 @@ class Route(RouteKey):
     scope: Literal["", "link", "host"] = ""
     """The scope, if the kernel should not choose it."""
 
-    def list_words(self, *names: str) -> list[str]:
+    def list_arguments(self, *names: str) -> list[str]:
         return [word for name in names if (value := getattr(self, name)) for word in (name, str(value))]
 
-    def build_step(self, verb: str, *, was: str = "") -> Step:
-        words = self.list_words("via", "dev", "src", "mtu", "proto", "scope") + ["onlink"] * self.onlink
+    def build_step(self, verb: str, *, old_target: str = "") -> ConfigStep:
+        arguments = self.list_arguments("via", "dev", "src", "mtu", "proto", "scope") + ["onlink"] * self.onlink
         key = (self.to, "table", self.table, "metric", self.priority)
-        argv = ("ip", f"-{self.family[-1]}", "route", verb, self.type, *key, *words)
+        argv = ("ip", f"-{self.family[-1]}", "route", verb, self.type, *key, *arguments)
         risk = Risk.HIGH if self.to.endswith("/0") else Risk.MEDIUM
-        name = f"route {self.key}: {was} → {self.target}" if was else f"route {self.key} {self.target}"
-        done = name + {"add": " added", "delete": " deleted"}.get(verb, "")
+        name = f"route {self.key}: {old_target} → {self.target}" if old_target else f"route {self.key} {self.target}"
+        done_title = name + {"add": " added", "delete": " deleted"}.get(verb, "")
         state = " ".join(filter(None, (self.type, self.via, self.dev, self.src, str(self.mtu or ""))))
         effect, impact = f"goes {self.target}", f"open connections also go {self.target}"
         if verb == "delete":
@@ -101,37 +101,39 @@ class Route(RouteKey):
         elif self.type != "unicast":
             effect, impact, risk = "is dropped", f"open connections to {self.to} fail too", Risk.HIGH
         drops = verb != "delete" and self.type != "unicast"
-        return Step(argv, state, f"{verb} {name}", done, f"Traffic to {self.to} {effect}.", impact, risk, drops)
+        return ConfigStep(
+            argv, state, f"{verb} {name}", done_title, f"Traffic to {self.to} {effect}.", impact, risk, drops
+        )
 
     @property
     def target(self) -> str:
-        return " ".join(self.list_words("via", "dev", "src", "mtu")) if self.type == "unicast" else f"({self.type})"
+        return " ".join(self.list_arguments("via", "dev", "src", "mtu")) if self.type == "unicast" else f"({self.type})"
 
 
 def plan_route(key: RouteKey, new: Route | None, snapshot: Snapshot, *, exists: bool) -> Plan | Refused:
     """Plan to turn the route at `key`, which must exist or must not, into `new`. None deletes it."""
-    place = find_place(snapshot, key.netns, "link", f"{key.family} route", f"{key.family} rule")
-    if isinstance(place, Refused):
-        return place
-    current = place.parts[f"{key.family} route"].get(key.key)
+    netns_config = find_namespace_config(snapshot, key.netns, "link", f"{key.family} route", f"{key.family} rule")
+    if isinstance(netns_config, Refused):
+        return netns_config
+    current = netns_config.parts[f"{key.family} route"].get(key.key)
     if exists != (current is not None):
         return Refused(f"there is no route {key.key}" if exists else f"the route {key.key} already exists: {current}")
     old = _read_route(key, current) if current is not None else None
     if isinstance(old, Refused):
         return old
-    if refused := _check_route(place, new) or _check_sessions(place, key, old, new):
+    if refused := _check_route(netns_config, new) or _check_sessions(netns_config, key, old, new):
         return refused
     if old and new:
-        forth = new.build_step("replace", was=old.target)
-        back = old.build_step("replace", was=new.target)
+        forward = new.build_step("replace", old_target=old.target)
+        rollback = old.build_step("replace", old_target=new.target)
     else:
         route = new or old
         assert route is not None
-        forth, back = (route.build_step(verb) for verb in (("add", "delete") if new else ("delete", "add")))
-    if forth.result == back.result:
+        forward, rollback = (route.build_step(verb) for verb in (("add", "delete") if new else ("delete", "add")))
+    if forward.expected_output == rollback.expected_output:
         return Refused(f"nothing to do: the route {key.key} is already {current}")
-    read = ("sh", "-c", READ_ROUTE, "sh", f"-{key.family[-1]}", key.to, key.table, key.priority)
-    return place.plan(f"route {key.key}", read, forth, back)
+    read_command = ("sh", "-c", READ_ROUTE, "sh", f"-{key.family[-1]}", key.to, key.table, key.priority)
+    return netns_config.plan(f"route {key.key}", read_command, forward, rollback)
 
 
 def _read_route(key: RouteKey, current: str) -> Route | Refused:
@@ -144,59 +146,66 @@ def _read_route(key: RouteKey, current: str) -> Route | Refused:
         )
 
 
-def _check_route(place: Place, route: Route | None) -> Refused | None:
+def _check_route(netns_config: NamespaceConfig, route: Route | None) -> Refused | None:
     if route is None:
         return None
-    faults = (
+    problems = (
         (route.table in ("local", "255"), "the table local belongs to the kernel"),
         (route.type != "unicast" and route.via + route.dev, f"a {route.type} route has no via or dev"),
         (route.type == "unicast" and not route.dev, "the route needs dev, its outgoing interface"),
-        (route.dev and route.dev not in place.parts["link"], f"there is no interface {route.dev}"),
+        (route.dev and route.dev not in netns_config.parts["link"], f"there is no interface {route.dev}"),
         (
-            any(one and (":" in one) != (":" in route.to) for one in (route.via, route.src)),
+            any(item and (":" in item) != (":" in route.to) for item in (route.via, route.src)),
             f"via and src must be of the same address family as {route.to}",
         ),
     )
-    return next((Refused(why) for applies, why in faults if applies), None)
+    return next((Refused(reason) for applies, reason in problems if applies), None)
 
 
-def _check_sessions(place: Place, key: RouteKey, old: Route | None, new: Route | None) -> Refused | None:
+def _check_sessions(
+    netns_config: NamespaceConfig, key: RouteKey, old: Route | None, new: Route | None
+) -> Refused | None:
     """Refuse to remove the route of an SSH session, or to divert it."""
-    rules = [(at, line) for at, text in place.parts[f"{key.family} rule"].items() for line in text.split("\n")]
-    for session in place.sessions:
+    rules = [
+        (priority, line)
+        for priority, text in netns_config.parts[f"{key.family} rule"].items()
+        for line in text.split("\n")
+    ]
+    for session in netns_config.sessions:
         length = match_prefix(key.to, session.peer)
         consulted = any(
-            f" lookup {key.table} " in f"{line} " and selects_session(place, session, parse_rule(at, line) or {})
-            for at, line in rules
+            f" lookup {key.table} " in f"{line} "
+            and selects_session(netns_config, session, parse_rule(priority, line) or {})
+            for priority, line in rules
         )
-        if length < 0 or not consulted or find_route_to_peer(place, session.peer, key.table)[0] > length:
+        if length < 0 or not consulted or find_route_to_peer(netns_config, session.peer, key.table)[0] > length:
             continue
-        leaves = old is not None and old.dev == session.device
-        if leaves or (new is not None and not session.is_served_by(new.dev, new.via)):
+        removes_session_route = old is not None and old.dev == session.device
+        if removes_session_route or (new is not None and not session.is_served_by(new.dev, new.via)):
             return session.refuse_cutting(f"changing the route {key.key}")
     return None
 
 
-def selects_session(place: Place, session: Session, rule: Mapping[str, str]) -> bool:
+def selects_session(netns_config: NamespaceConfig, session: SshSession, rule: Mapping[str, str]) -> bool:
     """Whether a routing rule with these fields may apply to the packets that the host sends in this session."""
     if rule.get("iif", "lo") != "lo" or rule.get("oif"):
         return False
-    own = place.parts.get("ipv6 address" if ":" in session.peer else "ipv4 address", {})
-    sources = [session.source] if session.source else [address.partition("/")[0].split()[0] for address in own]
+    addresses = netns_config.parts.get("ipv6 address" if ":" in session.peer else "ipv4 address", {})
+    sources = [session.source] if session.source else [address.partition("/")[0].split()[0] for address in addresses]
     return ("to" not in rule or match_prefix(rule["to"], session.peer) >= 0) and (
         "src" not in rule or any(match_prefix(rule["src"], source) >= 0 for source in sources)
     )
 
 
-def find_route_to_peer(place: Place, peer: str, table: str) -> tuple[int, str]:
+def find_route_to_peer(netns_config: NamespaceConfig, peer: str, table: str) -> tuple[int, str]:
     """The prefix length and the next hop of the most specific route to `peer` in a table. (-1, "") without one."""
-    found = [
+    matches = [
         (length, value)
-        for key, value in place.parts.get("ipv6 route" if ":" in peer else "ipv4 route", {}).items()
+        for key, value in netns_config.parts.get("ipv6 route" if ":" in peer else "ipv4 route", {}).items()
         if (parse_route(key, "") or {}).get("table", "main") == table
         and (length := match_prefix(key.split()[0], peer)) >= 0
     ]
-    return max(found, key=lambda route: route[0], default=(-1, ""))
+    return max(matches, key=lambda route: route[0], default=(-1, ""))
 
 
 TYPES = {
@@ -211,16 +220,16 @@ TYPES = {
 
 
 def declare_commands(verb: str, inverse: str) -> tuple[Command, ...]:
-    read = write_script_call(READ_ROUTE, "<family> <to> <table> <metric>")
+    read_command = write_script_call(READ_ROUTE, "<family> <to> <table> <metric>")
     command = partial(Command, netns=True, types=TYPES)
     route = "<type> <to> table <table> metric <metric> <via:via> <dev:dev> <src:src> <mtu:mtu> <proto:proto>"
 
     def declare(role: Literal["change", "undo"], word: str) -> Command:
-        proof = read, "absent" if word == "delete" else "<type> <via> <dev> <src> <mtu>"
+        proof = read_command, "absent" if word == "delete" else "<type> <via> <dev> <src> <mtu>"
         template = f"ip <family> route {word} {route} <scope:scope> <onlink>"
         if verb == "replace":  # only its rollback has another next hop
             return command(role, template, "<to> <table>", "<via> <dev> <type>", proof)
         return command(role, template, "<to> <table> <via> <dev> <type>", proof=proof)
 
     undo = (declare("undo", inverse),) if inverse != verb else ()
-    return (WATCH_TRAFFIC, command("read", read), declare("change", verb), *undo)
+    return (WATCH_TRAFFIC, command("read", read_command), declare("change", verb), *undo)

@@ -7,12 +7,12 @@ from typing import Literal
 from pydantic import Field
 
 from bot.actions._common import NamespaceParams
-from bot.actions._net_config import WATCH_TRAFFIC, Name, Place, Session, Step, find_place
+from bot.actions._net_config import WATCH_TRAFFIC, ConfigStep, Name, NamespaceConfig, SshSession, find_namespace_config
 from bot.actions._route import TYPES, Network, find_route_to_peer, selects_session
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
 from bot.core.change.command import Command, write_script_call
-from bot.core.hosts.routing import RULE_WORDS, Fields, parse_rule
+from bot.core.hosts.routing import RULE_KEYWORDS, Fields, parse_rule
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
 
@@ -52,41 +52,59 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
     if bool(rule.table) == bool(rule.type):
         return Refused("a rule needs either table or type")
     family = "6" if rule.ipv6 or ":" in rule.src + rule.to else "4"
-    place = find_place(snapshot, rule.netns, f"ipv{family} rule", f"ipv{family} route")
-    if isinstance(place, Refused):
-        return place
-    given = {name: value for name in RULE_WORDS.values() if (value := getattr(rule, name)) and not value.endswith("/0")}
-    words = [part for word, name in RULE_WORDS.items() if name in given for part in (word, given[name])]
-    at = len(words) - 2 * bool(rule.proto)
-    words = ["from", "all"] * ("src" not in given) + words[:at] + [rule.type] * bool(rule.type) + words[at:]
-    text, existing = " ".join(words), place.parts[f"ipv{family} rule"].get(str(rule.priority), "").splitlines()
+    netns_config = find_namespace_config(snapshot, rule.netns, f"ipv{family} rule", f"ipv{family} route")
+    if isinstance(netns_config, Refused):
+        return netns_config
+    selectors = {
+        name: value for name in RULE_KEYWORDS.values() if (value := getattr(rule, name)) and not value.endswith("/0")
+    }
+    words = [part for word, name in RULE_KEYWORDS.items() if name in selectors for part in (word, selectors[name])]
+    type_index = len(words) - 2 * bool(rule.proto)
+    words = (
+        ["from", "all"] * ("src" not in selectors)
+        + words[:type_index]
+        + [rule.type] * bool(rule.type)
+        + words[type_index:]
+    )
+    text, existing = " ".join(words), netns_config.parts[f"ipv{family} rule"].get(str(rule.priority), "").splitlines()
     name = f"{'IPv6 ' * (family == '6')}rule {rule.priority}: {text}"
     if (text in existing) == add:
-        there = f". Priority {rule.priority} has: {'; '.join(existing)}" if existing else ""
-        return Refused(f"nothing to do: {name} already exists" if add else f"there is no {name}{there}")
+        existing_note = f". Priority {rule.priority} has: {'; '.join(existing)}" if existing else ""
+        return Refused(f"nothing to do: {name} already exists" if add else f"there is no {name}{existing_note}")
     if len([line for line in existing if set(words) - {"from", "all"} <= set(line.split())]) > (not add):
         return Refused(f"`ip rule delete` could not distinguish {name} from another rule with that priority")
-    for session in place.sessions:
-        if _affects_session(place, session, parse_rule("", text) or {}, family, add=add):
+    for session in netns_config.sessions:
+        if _affects_session(netns_config, session, parse_rule("", text) or {}, family, add=add):
             return session.refuse_cutting(f"changing {name}")
-    risk = Risk.MEDIUM if given.keys() - {"table", "proto"} else Risk.HIGH
+    risk = Risk.MEDIUM if selectors.keys() - {"table", "proto"} else Risk.HIGH
     ip, spec = ("ip", f"-{family}", "rule"), ("priority", str(rule.priority), *words)
-    does = f"Matching packets are {f'routed by table {rule.table}' if rule.table else 'dropped'}."
-    later, impact = "Matching packets are routed by the later rules.", "open connections that match are rerouted too"
-    add_risk, loss = Risk.HIGH if rule.type else risk, "without a later route, their connections fail"
-    adding = Step((*ip, "add", *spec), "1", f"add {name}", f"{name} added", does, impact, add_risk, bool(rule.type))
-    deleting = Step((*ip, "delete", *spec), "0", f"delete {name}", f"{name} deleted", later, loss, risk)
-    read = ("sh", "-c", COUNT_RULES, "sh", f"-{family}", f"{rule.priority}: {text}")
-    return place.plan(f"number of {name}", read, *((adding, deleting) if add else (deleting, adding)))
+    add_effect = f"Matching packets are {f'routed by table {rule.table}' if rule.table else 'dropped'}."
+    delete_effect, impact = (
+        "Matching packets are routed by the later rules.",
+        "open connections that match are rerouted too",
+    )
+    add_risk, delete_impact = Risk.HIGH if rule.type else risk, "without a later route, their connections fail"
+    add_step = ConfigStep(
+        (*ip, "add", *spec), "1", f"add {name}", f"{name} added", add_effect, impact, add_risk, bool(rule.type)
+    )
+    delete_step = ConfigStep(
+        (*ip, "delete", *spec), "0", f"delete {name}", f"{name} deleted", delete_effect, delete_impact, risk
+    )
+    read_argv = ("sh", "-c", COUNT_RULES, "sh", f"-{family}", f"{rule.priority}: {text}")
+    return netns_config.plan(
+        f"number of {name}", read_argv, *((add_step, delete_step) if add else (delete_step, add_step))
+    )
 
 
-def _affects_session(place: Place, session: Session, rule: Fields, family: str, *, add: bool) -> bool:
+def _affects_session(
+    netns_config: NamespaceConfig, session: SshSession, rule: Fields, family: str, *, add: bool
+) -> bool:
     """Whether the new rule would divert the session, or the old one may be what routes it."""
-    if (":" in session.peer) != (family == "6") or not selects_session(place, session, rule):
+    if (":" in session.peer) != (family == "6") or not selects_session(netns_config, session, rule):
         return False
     if "fwmark" in rule:  # SSH packets are rarely marked; if they are, the automatic rollback applies
         return False
-    route = find_route_to_peer(place, session.peer, rule["table"])[1] if "table" in rule else rule["type"]
+    route = find_route_to_peer(netns_config, session.peer, rule["table"])[1] if "table" in rule else rule["type"]
     next_hops = re.findall(r"(?:\bvia (\S+) )?dev (\S+)", route)
     return bool(route) and any(session.is_served_by(device, via) for via, device in next_hops) != add
 

@@ -9,10 +9,10 @@ from bot.actions._common import (
     check_main_process,
     check_same_process,
     check_unit_property,
-    name_service,
     require_facts,
+    strip_service_suffix,
 )
-from bot.actions._way_in import read_way_in, reason_to_keep_service
+from bot.actions._ssh_protection import read_ssh_connection, reason_to_keep_service
 from bot.core.change.action import Params, Refused
 from bot.core.change.change import Argv, CompareMode, HostCheck
 from bot.core.change.command import Command
@@ -22,10 +22,10 @@ from bot.core.change.pid_files import MAIN_PROCESS_COMMAND
 from bot.core.errors import suggest_name
 from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
-from bot.probes.unit_details import NAME, UnitDetailsFacts, ask_for_units
+from bot.probes.unit_details import NAME, UnitDetailsFacts, build_units_probe
 from bot.probes.units import Unit, UnitsFacts
 
-SLOW_SECONDS = 180
+RESTART_TIMEOUT_SECONDS = 180
 """Seconds that a restart may take: systemd waits 90 s for a service to stop, and again for its start."""
 
 MANAGER_COMMANDS = {
@@ -43,13 +43,13 @@ class ServiceParams(Params):
     socket unit, such as "app.socket"."""
 
 
-def read_services(changes: Sequence[ServiceParams]) -> Probe[UnitDetailsFacts]:
-    return ask_for_units(params.unit for params in changes)
+def build_services_probe(changes: Sequence[ServiceParams]) -> Probe[UnitDetailsFacts]:
+    return build_units_probe(params.unit for params in changes)
 
 
-def complete_unit(typed: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
-    facts, unit = snapshot.facts("units"), f"{typed['unit']}.service"
-    return {**typed, "unit": unit} if isinstance(facts, UnitsFacts) and unit in facts.units else typed
+def complete_unit(raw_params: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
+    facts, unit = snapshot.facts("units"), f"{raw_params['unit']}.service"
+    return {**raw_params, "unit": unit} if isinstance(facts, UnitsFacts) and unit in facts.units else raw_params
 
 
 def list_services(snapshot: Snapshot) -> Sequence[Target]:
@@ -58,7 +58,7 @@ def list_services(snapshot: Snapshot) -> Sequence[Target]:
     return [Target({"unit": unit.name}, "runs") for unit in units if unit.active and unit.main_pid]
 
 
-def guide_service(risk: str) -> Guide:
+def build_service_guide(risk: str) -> Guide:
     return Guide(risk=risk, example={"unit": "nginx"}, complete=complete_unit, list_targets=list_services)
 
 
@@ -74,8 +74,8 @@ def require_services(snapshot: Snapshot) -> UnitsFacts | Refused:
 
 
 def refuse_unknown_service(name: str, facts: UnitsFacts, kind: str = "service") -> Refused:
-    known = map(name_service, facts.units)
-    return Refused(f"there is no {kind} {name!r} on this host{suggest_name(name, known)}")
+    service_names = map(strip_service_suffix, facts.units)
+    return Refused(f"there is no {kind} {name!r} on this host{suggest_name(name, service_names)}")
 
 
 def find_running_service(params: ServiceParams, snapshot: Snapshot) -> tuple[str, Unit] | Refused:
@@ -85,8 +85,8 @@ def find_running_service(params: ServiceParams, snapshot: Snapshot) -> tuple[str
     unit = facts.units.get(params.unit)
     if unit is None or not NAME.fullmatch(params.unit):
         return refuse_unknown_service(params.unit, facts, "running service")
-    if why := reason_to_keep_service(unit.name, facts, read_way_in(snapshot)):
-        return Refused(why, final=True)
+    if reason := reason_to_keep_service(unit.name, facts, read_ssh_connection(snapshot)):
+        return Refused(reason, final=True)
     # systemd tracks no main process for a unit that wraps an init script, but its cgroup has processes.
     if not unit.active or not (unit.main_pid or unit.name in facts.of_pid.values()):
         return Refused(f"{unit.name} has no running process")

@@ -1,17 +1,17 @@
 """Adds to a restart or reload what makes it safe: a configuration test, and warnings about what else it affects."""
 
-from bot.actions._way_in import read_way_in, reason_to_keep_service
+from bot.actions._ssh_protection import read_ssh_connection, reason_to_keep_service
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
-from bot.core.change.config_test import TEST_CONFIG_COMMAND, TESTS
+from bot.core.change.config_test import CONFIG_TESTS, TEST_CONFIG_COMMAND
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.unit_details import UnitDetails, UnitDetailsFacts
 from bot.probes.units import UnitsFacts
 
-MAX_NAMED = 8
+MAX_LISTED_UNITS = 8
 
-_UNTESTABLE = {
+_UNTESTABLE_REASONS = {
     "untrusted": "another user can modify the program or a file that it loads",
     "script": "it loads scripts",
     "isolated": "netdiag cannot reproduce the user or sandbox that it starts with",
@@ -29,14 +29,14 @@ def add_config_test(plan: Plan, name: str, snapshot: Snapshot) -> Plan:
     facts, details = snapshot.facts("unit_details"), find_details(name, snapshot)
     if isinstance(facts, Unknown) and "unit_details" in snapshot.outcomes:
         return _add_note(plan, f"its configuration and dependent units were not checked ({facts.reason})")
-    if details is None or details.software not in TESTS:
+    if details is None or details.software not in CONFIG_TESTS:
         return plan
     if details.untestable:
-        why = _UNTESTABLE.get(details.untestable, "its files could not all be identified")
-        return _add_note(plan, f"its configuration is not tested first, because {why}")
+        reason = _UNTESTABLE_REASONS.get(details.untestable, "its files could not all be identified")
+        return _add_note(plan, f"its configuration is not tested first, because {reason}")
     # The host's limits know the service by its own name, not by an alias.
     service = details.server if details.name.endswith(".socket") else details.name
-    test = f"Tests the configuration ({TESTS[details.software]}), and stops if it has an error."
+    test = f"Tests the configuration ({CONFIG_TESTS[details.software]}), and stops if it has an error."
     return plan.model_copy(
         update={
             "steps": ((TEST_CONFIG_COMMAND, service), *plan.steps),
@@ -45,30 +45,36 @@ def add_config_test(plan: Plan, name: str, snapshot: Snapshot) -> Plan:
     )
 
 
-def add_data_loss(plan: Plan, details: UnitDetails | None) -> Plan:
+def add_data_loss_warning(plan: Plan, details: UnitDetails | None) -> Plan:
     if details is None:
         return plan
     if details.software == "memcached":
-        return _warn_first(plan, "memcached loses all its data, which is only in memory")
+        return _prepend_warning(plan, "memcached loses all its data, which is only in memory")
     if details.software != "redis" or details.persists:
         return plan
     if details.persists is None:
-        return _warn_first(plan, "Redis loses all its data unless it uses RDB or AOF, which netdiag could not check")
-    return _warn_first(plan, "Redis loses all its data: persistence is off (no `save`, no `appendonly`)")
+        return _prepend_warning(
+            plan, "Redis loses all its data unless it uses RDB or AOF, which netdiag could not check"
+        )
+    return _prepend_warning(plan, "Redis loses all its data: persistence is off (no `save`, no `appendonly`)")
 
 
-def add_other_units(plan: Plan, units: list[str], effect: str, facts: UnitsFacts, snapshot: Snapshot) -> Plan | Refused:
+def add_affected_units(
+    plan: Plan, units: list[str], effect: str, facts: UnitsFacts, snapshot: Snapshot
+) -> Plan | Refused:
     """Name the units that systemd stops too, or refuse if netdiag would not touch one of them."""
     for unit in units:
-        if why := reason_to_keep_service(unit.removesuffix(".socket"), facts, read_way_in(snapshot)):
-            return Refused(f"systemd would also stop {unit}, and {why}", final=True)
-    more = f" and {len(units) - MAX_NAMED} more" if len(units) > MAX_NAMED else ""
-    return _warn_first(plan, f"systemd also {effect} {', '.join(units[:MAX_NAMED])}{more}") if units else plan
+        if reason := reason_to_keep_service(unit.removesuffix(".socket"), facts, read_ssh_connection(snapshot)):
+            return Refused(f"systemd would also stop {unit}, and {reason}", final=True)
+    more = f" and {len(units) - MAX_LISTED_UNITS} more" if len(units) > MAX_LISTED_UNITS else ""
+    return (
+        _prepend_warning(plan, f"systemd also {effect} {', '.join(units[:MAX_LISTED_UNITS])}{more}") if units else plan
+    )
 
 
 def _add_note(plan: Plan, text: str) -> Plan:
     return plan.model_copy(update={"impact": f"{plan.impact}; {text}"})
 
 
-def _warn_first(plan: Plan, text: str) -> Plan:
+def _prepend_warning(plan: Plan, text: str) -> Plan:
     return plan.model_copy(update={"impact": f"{text}; {plan.impact}"})

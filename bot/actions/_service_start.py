@@ -1,7 +1,7 @@
 """Plans `service.restart` for a service that has failed or was stopped."""
 
-from bot.actions._common import check_unit_property, name_service
-from bot.actions._service import SLOW_SECONDS, manager_command
+from bot.actions._common import check_unit_property, strip_service_suffix
+from bot.actions._service import RESTART_TIMEOUT_SECONDS, manager_command
 from bot.core.change.action import Refused
 from bot.core.change.change import CompareMode, HostCheck, Plan
 from bot.core.change.pid_files import MAIN_PROCESS_COMMAND, NOT_RUNNING
@@ -10,24 +10,24 @@ from bot.probes.unit_details import UnitDetails
 
 
 def plan_start(manager: str, unit: UnitDetails) -> Plan | Refused:
-    if why := _explain_refusal(unit):
-        return Refused(why)
+    if reason := _explain_refusal(unit):
+        return Refused(reason)
     # Without this, systemd refuses a unit that has reached its start limit. It would delete a transient unit.
-    resets = unit.state == "failed" and not unit.transient
-    reset = [("systemctl", "reset-failed", unit.name)] if resets else []
+    needs_reset = unit.state == "failed" and not unit.transient
+    reset = [("systemctl", "reset-failed", unit.name)] if needs_reset else []
     before, after = _check_down_and_up(manager, unit)
-    on_purpose = "" if unit.result else "; someone may have stopped it on purpose"
+    stopped_note = "" if unit.result else "; someone may have stopped it on purpose"
     return Plan(
         steps=(*reset, manager_command(manager, unit.name, "restart")),
         precondition=(before,),
         verify=(after,),
         risk=Risk.HIGH,
-        step_limit=SLOW_SECONDS,
+        step_limit=RESTART_TIMEOUT_SECONDS,
         summary=f"start {unit.name} ({_describe_state(unit)})",
-        title=f"start {name_service(unit.name)}",
+        title=f"start {strip_service_suffix(unit.name)}",
         done=f"{unit.name} started",
         does=f"It {_describe_state(unit)}.",
-        impact=f"the service starts with its current configuration{on_purpose}",
+        impact=f"the service starts with its current configuration{stopped_note}",
         not_fixed="the reason why it stopped",
     )
 

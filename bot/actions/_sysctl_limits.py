@@ -53,114 +53,114 @@ RISKS: tuple[tuple[str, Risk, str], ...] = (
 
 
 @dataclass(frozen=True, slots=True)
-class Range:
-    """The safe range of one number. `less` and `more` describe the effect of a lower or a much higher value."""
+class SafeRange:
+    """The safe range of one number. `impact_if_lower` and `impact_if_higher` describe the effect of a lower or a much higher value."""
 
     key: str
-    least: int
+    minimum: int
     """netdiag never lowers it below this."""
-    most: int
+    maximum: int
     """Above this, the risk is high."""
-    less: str
-    more: str
-    size: int = 0
+    impact_if_lower: str
+    impact_if_higher: str
+    bytes_per_unit: int = 0
     """Maximum bytes of memory per unit; 0 if negligible."""
     unit: str = ""
     """What the number counts, if it takes memory."""
 
 
-RANGES: tuple[Range, ...] = (
-    Range(
+SAFE_RANGES: tuple[SafeRange, ...] = (
+    SafeRange(
         "net.core.somaxconn", 128, 65_535,
         "a burst of more than {new} connections overflows a new listener's queue",
         "clients may time out while they wait in a queue of {new}",
     ),
-    Range(
+    SafeRange(
         "net.core.netdev_budget", 128, 10_000,
         "a CPU may drop packets during bursts",
         "processes on the same CPU are starved for longer",
     ),
-    Range(
+    SafeRange(
         "net.core.netdev_budget_usecs", 1_000, 50_000,
         "a CPU may drop packets during bursts",
         "processes on the same CPU are starved for longer",
     ),
-    Range(
+    SafeRange(
         "net.core.netdev_max_backlog", 1_000, 250_000,
         "packets are dropped once {new} are queued",
         "a queue that long adds latency",
-        size=2_048, unit="packets per CPU",
+        bytes_per_unit=2_048, unit="packets per CPU",
     ),
-    Range(
+    SafeRange(
         "net.core.[rw]mem_max", 131_072, 536_870_912,
         "applications that request larger buffers drop more packets",
         "a single socket may take that much memory",
     ),
-    Range(
+    SafeRange(
         "net.ipv4.tcp_fin_timeout", 15, 300,
         "a slower peer gets a reset",
         "closed connections take memory for longer",
     ),
-    Range(
+    SafeRange(
         "net.ipv4.tcp_keepalive_time", 60, 32_767,
         "silent peers are cut off sooner",
         "connections to dead peers linger, and firewalls expire idle ones",
     ),
-    Range(
+    SafeRange(
         "net.ipv4.tcp_keepalive_intvl", 10, 300,
         "a short outage cuts idle connections sooner",
         "connections to dead peers linger",
     ),
-    Range(
+    SafeRange(
         "net.ipv4.tcp_keepalive_probes", 3, 50,
         "a short outage cuts idle connections sooner",
         "connections to dead peers linger",
     ),
-    Range(
+    SafeRange(
         "net.ipv4.tcp_max_orphans", 4_096, 1_048_576,
         "connections beyond {new} are reset, and their last data is lost",
         "each can take up to 64 kB of memory",
     ),
-    Range(
+    SafeRange(
         "net.ipv4.tcp_max_syn_backlog", 128, 262_144,
         "without SYN cookies, SYNs are dropped as a queue approaches {new}",
         "a SYN flood takes more memory",
-        size=304, unit="half-open connections per listener",
+        bytes_per_unit=304, unit="half-open connections per listener",
     ),
-    Range(
+    SafeRange(
         "net.ipv4.tcp_max_tw_buckets", 4_096, 4_194_304,
         "connections beyond {new} skip TIME_WAIT, and delayed packets can corrupt new ones",
         "TIME_WAIT sockets take more memory",
-        size=256, unit="connections in TIME_WAIT",
+        bytes_per_unit=256, unit="connections in TIME_WAIT",
     ),
-    Range(
+    SafeRange(
         "net.ipv[46].neigh.default.gc_thresh[123]", 128, 1_048_576,
         "with more than {new} neighbours, some cannot be reached",
         "a scan fills more memory",
-        size=1_024, unit="neighbours",
+        bytes_per_unit=1_024, unit="neighbours",
     ),
-    Range(
+    SafeRange(
         "net.netfilter.nf_conntrack_max", 16_384, 16_777_216,
         "new connections beyond {new} are dropped",
         "connections take more memory",
-        size=320, unit="conntrack entries",
+        bytes_per_unit=320, unit="conntrack entries",
     ),
-    Range(
+    SafeRange(
         "net.netfilter.nf_conntrack_buckets", 1_024, 4_194_304,
         "each conntrack lookup takes longer",
         "the table is locked while it is rehashed",
     ),
 )  # fmt: skip
 
-STRICT_FILTER = ("net.ipv4.conf.*.rp_filter", "1")
-MIN_PORTS, FIRST_USUAL_PORT = 10_000, 32_768
+STRICT_RP_FILTER = ("net.ipv4.conf.*.rp_filter", "1")
+MIN_PORTS, FIRST_EPHEMERAL_PORT = 10_000, 32_768
 MIN_BUFFERS = (4_096, 16_384, 262_144)
 """The lowest values of tcp_rmem and tcp_wmem in bytes. The last limits throughput to 42 Mbit/s at an RTT of 50 ms."""
 MAX_BUFFERS = (1_048_576, 16_777_216, 536_870_912)
 """Above one of these, the risk is high."""
 MAX_NUMBER = 2_147_483_647
 MAX_RAISE_FACTOR = 2
-MEMORY_PARTS = 4
+MAX_MEMORY_DIVISOR = 4
 """The new limit may be at most the host's memory divided by this."""
-MIN_MEMORY_PARTS = 64
+MIN_MEMORY_DIVISOR = 64
 """No limit is lowered below the host's memory divided by this. The kernel's own limits are 5 to 10 % of the memory."""

@@ -60,7 +60,7 @@ def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
     if obstacle := _find_obstacle(boot, path, key, value):
         return Refused(f"{key} cannot be made persistent: {obstacle}")
     old = next((f"{key} = {file.assignments[0].value}" for file in boot.drop_ins if file.path == path), "")
-    read = HostCheck(about=path, argv=("sh", "-c", READ_FILE, "sh", path), expect=old or "absent")
+    check = HostCheck(about=path, argv=("sh", "-c", READ_FILE, "sh", path), expect=old or "absent")
     reload = find_reload_source(boot, key)
     caveat = f"{reload} if someone runs `sysctl -p` or `sysctl --system`" if reload and reload.value != value else ""
     return DropIn(
@@ -69,8 +69,8 @@ def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
         restore=(
             ("sh", "-c", REPLACE_FILE, "sh", path, old, line) if old else ("sh", "-c", REMOVE_FILE, "sh", path, line)
         ),
-        before=read,
-        after=read.model_copy(update={"expect": line}),
+        before=check,
+        after=check.model_copy(update={"expect": line}),
         is_new=not old,
         caveat="; ".join(filter(None, (caveat, _describe_kube_proxy(key, snapshot)))),
     )
@@ -78,8 +78,10 @@ def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
 
 def _describe_kube_proxy(key: str, snapshot: Snapshot) -> str:
     """Empty unless the host runs pods, and kube-proxy would overwrite the value."""
-    spaces = snapshot.facts("netns")
-    is_node = isinstance(spaces, NetnsFacts) and any(space.pod for space in spaces.namespaces.values())
+    netns_facts = snapshot.facts("netns")
+    is_node = isinstance(netns_facts, NetnsFacts) and any(
+        namespace.pod for namespace in netns_facts.namespaces.values()
+    )
     if not is_node or key not in _KUBE_PROXY_SETTINGS:
         return ""
     return f"kube-proxy can overwrite it at each start, so set {_KUBE_PROXY_SETTINGS[key]} in its configuration"
@@ -88,8 +90,11 @@ def _describe_kube_proxy(key: str, snapshot: Snapshot) -> str:
 def _find_obstacle(boot: SysctlBootFacts, path: str, key: str, value: str) -> str:
     if not boot.writable:
         return "/etc/sysctl.d is missing or read-only"
-    own = next((file for file in boot.drop_ins if file.path == path), None)
-    if own and (own.lines != 1 or [one.key for one in own.assignments if one.value] != [key.replace(".", "/")]):
+    netdiag_file = next((file for file in boot.drop_ins if file.path == path), None)
+    if netdiag_file and (
+        netdiag_file.lines != 1
+        or [assignment.key for assignment in netdiag_file.assignments if assignment.value] != [key.replace(".", "/")]
+    ):
         return f"{path} has been edited. Set the value there, or remove the file"
     if module := find_late_module(boot, key):
         return f"it does not exist at boot until {module} is loaded. Add {module} to /etc/modules-load.d first"
@@ -105,14 +110,14 @@ def is_set_at_boot(key: str, value: str, snapshot: Snapshot) -> bool:
     return source is not None and source.value == value
 
 
-def describe_reset(key: str, value: str, space: Namespace, owner: str, snapshot: Snapshot) -> str:
+def describe_reset(key: str, value: str, namespace: Namespace, owner: str, snapshot: Snapshot) -> str:
     """What resets a value that is not persistent. Empty if the host sets the same value at boot."""
     setting = f"{key}={value}"
-    if space.pod and not space.host:
+    if namespace.pod and not namespace.host:
         return _advise_pod(key, value)
-    if not space.host:
-        event = "restarts" if space.engine else "is replaced"
-        return f"The value is lost when {owner} {event}. {_advise_owner(setting, space, owner)}"
+    if not namespace.host:
+        event = "restarts" if namespace.engine else "is replaced"
+        return f"The value is lost when {owner} {event}. {_advise_owner(setting, namespace, owner)}"
     if overwritten := _describe_kube_proxy(key, snapshot):
         return f"{overwritten}."
     return _describe_boot(key, value, snapshot)
@@ -134,9 +139,9 @@ def _advise_pod(key: str, value: str) -> str:
     return f"It is lost if the pod is recreated. Set {key}={value} in securityContext.sysctls{kubelet}."
 
 
-def _advise_owner(setting: str, space: Namespace, owner: str) -> str:
-    if space.compose_service:
-        return f"Add `sysctls: [{setting}]` to the Compose service {space.compose_service}."
-    if space.container or space.engine:
+def _advise_owner(setting: str, namespace: Namespace, owner: str) -> str:
+    if namespace.compose_service:
+        return f"Add `sysctls: [{setting}]` to the Compose service {namespace.compose_service}."
+    if namespace.container or namespace.engine:
         return f"Start the container with --sysctl {shlex.quote(setting)}."
     return f"Set {setting} wherever {owner} is created."

@@ -5,29 +5,29 @@ from collections.abc import Mapping, Sequence
 from fnmatch import fnmatchcase
 
 from bot.actions._sysctl_limits import (
-    FIRST_USUAL_PORT,
+    FIRST_EPHEMERAL_PORT,
     FORBIDDEN_CHANGES,
     MAX_BUFFERS,
+    MAX_MEMORY_DIVISOR,
     MAX_NUMBER,
     MAX_RAISE_FACTOR,
-    MEMORY_PARTS,
     MIN_BUFFERS,
-    MIN_MEMORY_PARTS,
+    MIN_MEMORY_DIVISOR,
     MIN_PORTS,
-    RANGES,
     RISKS,
-    STRICT_FILTER,
-    Range,
+    SAFE_RANGES,
+    STRICT_RP_FILTER,
+    SafeRange,
     lowers_value,
 )
-from bot.actions._sysctl_words import (
+from bot.actions._sysctl_text import (
     BUFFER_SIZES,
     MEMORY_LIMITS,
     PORT_RANGE,
-    Value,
+    ValueText,
     describe_choice,
     find_memory_limit,
-    find_values,
+    find_value_texts,
     format_size,
 )
 from bot.core.report.report import Risk
@@ -39,50 +39,52 @@ NUMBER = re.compile(r"0|[1-9][0-9]{0,18}")
 """The kernel also parses 010 and 0x8 as 8, so such a value could bypass a limit."""
 
 _NO_EFFECT = (Risk.LOW, "no traffic is interrupted")
-_OPEN_STAY = "no traffic is interrupted; open connections are not affected"
+_CONNECTIONS_UNAFFECTED = "no traffic is interrupted; open connections are not affected"
 
-CLEARLY_LESS = 0.95
+SIGNIFICANT_DECREASE_RATIO = 0.95
 _MB = 1_000_000
 _TRIPLE = 3
 
 
 def has_safe_range(key: str) -> bool:
     """Whether netdiag knows the valid values of this key and their effects. Any other key is high risk."""
-    return key in KEYS or bool(find_values(key))
+    return key in KEYS or bool(find_value_texts(key))
 
 
 def check_forbidden(key: str, old: str, new: str) -> str:
     """Why netdiag refuses this change on any host; empty if it is allowed. `old` is empty if unknown."""
     if is_secret(key):
         return f"netdiag never reads or sets {key}, because it may be a secret"
-    for pattern, applies, why in FORBIDDEN_CHANGES:
+    for pattern, applies, reason in FORBIDDEN_CHANGES:
         if fnmatchcase(key, pattern) and applies(old, new):
-            nearest = f". {old} or more is allowed" if applies is lowers_value else ""
-            return f"netdiag never sets {key} = {new}: {why}{nearest}"
+            hint = f". {old} or more is allowed" if applies is lowers_value else ""
+            return f"netdiag never sets {key} = {new}: {reason}{hint}"
     return ""
 
 
-def check_value(key: str, old: str, new: str, sockets: SockstatFacts | None) -> str:
+def check_value(key: str, old: str, new: str, sockstat: SockstatFacts | None) -> str:
     """Why this value is unsafe on this machine; empty if it may be set."""
-    if choices := find_values(key):
+    if choices := find_value_texts(key):
         return _check_choice(key, new, choices)
-    numbers, before = parse_numbers(new), parse_numbers(old)
+    numbers, old_numbers = parse_numbers(new), parse_numbers(old)
     if not _is_numeric(key):
         return ""
-    if not numbers or len(numbers) != len(before):
-        count = {0: "a number", 1: "one number", 2: "two numbers"}.get(len(before), f"{len(before)} numbers")
-        wanted = "three numbers of pages: low, pressure, high" if key in MEMORY_LIMITS else count
-        return f"{key} needs {wanted}, without leading zeros, not {new!r}"
-    return _check_numbers(key, before, numbers, sockets)
+    if not numbers or len(numbers) != len(old_numbers):
+        count = {0: "a number", 1: "one number", 2: "two numbers"}.get(len(old_numbers), f"{len(old_numbers)} numbers")
+        expected = "three numbers of pages: low, pressure, high" if key in MEMORY_LIMITS else count
+        return f"{key} needs {expected}, without leading zeros, not {new!r}"
+    return _check_numbers(key, old_numbers, numbers, sockstat)
 
 
 def describe_limits(key: str) -> str:
-    if choices := find_values(key):
+    if choices := find_value_texts(key):
         return " or ".join(
-            one for one in choices if not (check_forbidden(key, "", one) or _check_choice(key, one, choices))
+            choice
+            for choice in choices
+            if not (check_forbidden(key, "", choice) or _check_choice(key, choice, choices))
         )
-    if span := _find_range(key):
-        return f"{span.least:,} or more; above {span.most:,} the risk is high"
+    if safe_range := _find_range(key):
+        return f"{safe_range.minimum:,} or more; above {safe_range.maximum:,} the risk is high"
     if key in MEMORY_LIMITS:
         return "three numbers of pages: low, pressure, high"
     if key in BUFFER_SIZES:
@@ -90,45 +92,45 @@ def describe_limits(key: str) -> str:
     return "the first and the last port" if key == PORT_RANGE else ""
 
 
-def describe_effect(key: str, old: str, new: str, sockets: SockstatFacts | None) -> tuple[Risk, str]:
+def describe_effect(key: str, old: str, new: str, sockstat: SockstatFacts | None) -> tuple[Risk, str]:
     if not has_safe_range(key):
         return (
             Risk.HIGH,
             f"netdiag does not know the effect of {new or 'an empty value'}; see the kernel's documentation",
         )
-    risk, impact = next(((risk, why) for pattern, risk, why in RISKS if fnmatchcase(key, pattern)), _NO_EFFECT)
-    if choice := find_values(key).get(new):
+    risk, impact = next(((risk, reason) for pattern, risk, reason in RISKS if fnmatchcase(key, pattern)), _NO_EFFECT)
+    if choice := find_value_texts(key).get(new):
         return risk, describe_choice(key, choice.impact)
-    numbers, before = parse_numbers(new), parse_numbers(old)
-    if not _is_numeric(key) or not numbers or len(numbers) != len(before):
+    numbers, old_numbers = parse_numbers(new), parse_numbers(old)
+    if not _is_numeric(key) or not numbers or len(numbers) != len(old_numbers):
         return risk, impact
-    return _describe_numbers(key, before, numbers, sockets)
+    return _describe_numbers(key, old_numbers, numbers, sockstat)
 
 
-def _check_numbers(key: str, old: Sequence[int], new: Sequence[int], sockets: SockstatFacts | None) -> str:
+def _check_numbers(key: str, old: Sequence[int], new: Sequence[int], sockstat: SockstatFacts | None) -> str:
     if max(new) > MAX_NUMBER:
         return f"{key} can be at most {MAX_NUMBER}: the kernel rejects larger values"
-    if span := _find_range(key):
-        return _check_range(key, span, old[0], new[0], sockets)
+    if safe_range := _find_range(key):
+        return _check_range(key, safe_range, old[0], new[0], sockstat)
     if key in MEMORY_LIMITS:
-        return _check_memory(key, old, new, sockets)
+        return _check_memory(key, old, new, sockstat)
     return _check_buffers(key, old, new) if key in BUFFER_SIZES else _check_ports(old, new)
 
 
 def _describe_numbers(
-    key: str, old: Sequence[int], new: Sequence[int], sockets: SockstatFacts | None
+    key: str, old: Sequence[int], new: Sequence[int], sockstat: SockstatFacts | None
 ) -> tuple[Risk, str]:
-    if span := _find_range(key):
-        return _describe_range(span, old[0], new[0], sockets)
+    if safe_range := _find_range(key):
+        return _describe_range(safe_range, old[0], new[0], sockstat)
     if key in MEMORY_LIMITS:
-        return _describe_memory(key, old, new, sockets)
+        return _describe_memory(key, old, new, sockstat)
     return _describe_buffers(old, new) if key in BUFFER_SIZES else _describe_ports(old, new)
 
 
-def _check_choice(key: str, new: str, choices: Mapping[str, Value]) -> str:
+def _check_choice(key: str, new: str, choices: Mapping[str, ValueText]) -> str:
     if new not in choices:
         return f"{key} can be {' or '.join(choices)}, not {new}"
-    if fnmatchcase(key, STRICT_FILTER[0]) and new == STRICT_FILTER[1]:
+    if fnmatchcase(key, STRICT_RP_FILTER[0]) and new == STRICT_RP_FILTER[1]:
         return (
             f"netdiag never makes {key} strict: connections with asymmetric routes would break,"
             " perhaps netdiag's own. 2 (loose) is allowed. Set 1 manually, from the console"
@@ -136,55 +138,59 @@ def _check_choice(key: str, new: str, choices: Mapping[str, Value]) -> str:
     return ""
 
 
-def _check_range(key: str, span: Range, old: int, new: int, sockets: SockstatFacts | None) -> str:
-    if new < min(span.least, old):
-        return f"netdiag never sets {key} below {span.least}: {_format_words(span.less, new)}"
-    memory = sockets.limits.memory if sockets and sockets.limits else 0
-    if memory and new > old and new * span.size > memory:
+def _check_range(key: str, safe_range: SafeRange, old: int, new: int, sockstat: SockstatFacts | None) -> str:
+    if new < min(safe_range.minimum, old):
+        return f"netdiag never sets {key} below {safe_range.minimum}: {_format_impact(safe_range.impact_if_lower, new)}"
+    memory = sockstat.limits.memory if sockstat and sockstat.limits else 0
+    if memory and new > old and new * safe_range.bytes_per_unit > memory:
         return (
-            f"{new:,} {span.unit} can take {format_size(new * span.size)}, more than this host has"
-            f" ({format_size(memory)}). Up to {memory // MEMORY_PARTS // span.size} would use at most a quarter of it"
+            f"{new:,} {safe_range.unit} can take {format_size(new * safe_range.bytes_per_unit)}, more than this host has"
+            f" ({format_size(memory)}). Up to {memory // MAX_MEMORY_DIVISOR // safe_range.bytes_per_unit} would use at most a quarter of it"
         )
     return ""
 
 
-def _describe_range(span: Range, old: int, new: int, sockets: SockstatFacts | None) -> tuple[Risk, str]:
+def _describe_range(safe_range: SafeRange, old: int, new: int, sockstat: SockstatFacts | None) -> tuple[Risk, str]:
     if new < old:
-        return Risk.HIGH if new < span.least else Risk.MEDIUM, _format_words(span.less, new)
-    memory = sockets.limits.memory if sockets and sockets.limits else 0
-    needs = new * span.size
-    of = f" of this host's {format_size(memory)}" if memory else " of memory"
-    words = f"; {new:,} {span.unit} use up to {format_size(needs)}{of}" if span.size else ""
-    if new > span.most or (memory and needs * MEMORY_PARTS > memory):
-        return Risk.HIGH, _format_words(span.more, new) + words
-    return Risk.LOW, f"no traffic is interrupted{words}"
+        return Risk.HIGH if new < safe_range.minimum else Risk.MEDIUM, _format_impact(safe_range.impact_if_lower, new)
+    memory = sockstat.limits.memory if sockstat and sockstat.limits else 0
+    needed_bytes = new * safe_range.bytes_per_unit
+    memory_suffix = f" of this host's {format_size(memory)}" if memory else " of memory"
+    memory_note = (
+        f"; {new:,} {safe_range.unit} use up to {format_size(needed_bytes)}{memory_suffix}"
+        if safe_range.bytes_per_unit
+        else ""
+    )
+    if new > safe_range.maximum or (memory and needed_bytes * MAX_MEMORY_DIVISOR > memory):
+        return Risk.HIGH, _format_impact(safe_range.impact_if_higher, new) + memory_note
+    return Risk.LOW, f"no traffic is interrupted{memory_note}"
 
 
-def _format_words(words: str, new: int) -> str:
-    return words.format(new=f"{new:,}")
+def _format_impact(template: str, new: int) -> str:
+    return template.format(new=f"{new:,}")
 
 
-def _check_memory(key: str, old: Sequence[int], new: Sequence[int], sockets: SockstatFacts | None) -> str:
+def _check_memory(key: str, old: Sequence[int], new: Sequence[int], sockstat: SockstatFacts | None) -> str:
     if len(old) != _TRIPLE:
         return f"{key} needs three numbers of pages: low, pressure, high"
-    low, pressure, most = new
-    limits = sockets.limits if sockets else None
-    if not limits or not sockets:
+    low, pressure, maximum = new
+    limits = sockstat.limits if sockstat else None
+    if not limits or not sockstat:
         return f"{key} can only be set in the host's own namespace"
     page, memory = limits.page_size, limits.memory
-    used = sockets.tcp_mem_pages if key == MEMORY_LIMITS[0] else sockets.udp_mem_pages
-    floor = memory // page // MIN_MEMORY_PARTS
-    lowered = [now for now, was in zip(new, old, strict=True) if now < was]
+    used = sockstat.tcp_mem_pages if key == MEMORY_LIMITS[0] else sockstat.udp_mem_pages
+    floor = memory // page // MIN_MEMORY_DIVISOR
+    lowered = [new_value for new_value, old_value in zip(new, old, strict=True) if new_value < old_value]
     protocol = key.removeprefix("net.ipv4.").partition("_")[0].upper()
     bounds = (
-        (0 < low <= pressure <= most, f"the three numbers of {key} must not decrease: low, pressure, high"),
+        (0 < low <= pressure <= maximum, f"the three numbers of {key} must not decrease: low, pressure, high"),
         (
-            most <= MAX_RAISE_FACTOR * old[2],
+            maximum <= MAX_RAISE_FACTOR * old[2],
             f"the limit can only be doubled at a time, to {MAX_RAISE_FACTOR * old[2]} pages",
         ),
         (
-            most <= old[2] or most * page * MEMORY_PARTS <= memory,
-            f"{most} pages are more than a quarter of the memory: at most {memory // page // MEMORY_PARTS} are allowed",
+            maximum <= old[2] or maximum * page * MAX_MEMORY_DIVISOR <= memory,
+            f"{maximum} pages are more than a quarter of the memory: at most {memory // page // MAX_MEMORY_DIVISOR} are allowed",
         ),
         (
             all(pages >= floor for pages in lowered),
@@ -195,44 +201,50 @@ def _check_memory(key: str, old: Sequence[int], new: Sequence[int], sockets: Soc
             f"{protocol} uses {used} pages now: the second number must be higher, or all connections slow down at once",
         ),
     )
-    return next((fault for holds, fault in bounds if not holds), "")
+    return next((problem for is_valid, problem in bounds if not is_valid), "")
 
 
 def _describe_memory(
-    key: str, old: Sequence[int], new: Sequence[int], sockets: SockstatFacts | None
+    key: str, old: Sequence[int], new: Sequence[int], sockstat: SockstatFacts | None
 ) -> tuple[Risk, str]:
-    page = sockets.limits.page_size if sockets and sockets.limits else 4_096
+    page = sockstat.limits.page_size if sockstat and sockstat.limits else 4_096
     limit, old_limit = find_memory_limit(key, new), find_memory_limit(key, old)
-    if key == MEMORY_LIMITS[1] and limit < old_limit * CLEARLY_LESS:
+    if key == MEMORY_LIMITS[1] and limit < old_limit * SIGNIFICANT_DECREASE_RATIO:
         return Risk.HIGH, f"UDP drops datagrams once {format_size(limit * page)} are queued"
-    if key == MEMORY_LIMITS[0] and any(now < was * CLEARLY_LESS for now, was in zip(new[1:], old[1:], strict=True)):
-        slow, most = (format_size(pages * page) for pages in new[1:])
-        return Risk.HIGH, f"TCP comes under memory pressure at {slow}, and drops packets at {most}"
+    if key == MEMORY_LIMITS[0] and any(
+        new_value < old_value * SIGNIFICANT_DECREASE_RATIO
+        for new_value, old_value in zip(new[1:], old[1:], strict=True)
+    ):
+        pressure, maximum = (format_size(pages * page) for pages in new[1:])
+        return Risk.HIGH, f"TCP comes under memory pressure at {pressure}, and drops packets at {maximum}"
     if limit <= old_limit:
         return Risk.MEDIUM, "no traffic is interrupted"
-    whole = f": this host has {format_size(sockets.limits.memory)}" if sockets and sockets.limits else ""
-    return Risk.MEDIUM, f"less memory is left for applications{whole}"
+    memory_note = f": this host has {format_size(sockstat.limits.memory)}" if sockstat and sockstat.limits else ""
+    return Risk.MEDIUM, f"less memory is left for applications{memory_note}"
 
 
 def _check_buffers(key: str, old: Sequence[int], new: Sequence[int]) -> str:
     if len(old) != _TRIPLE or list(new) != sorted(new):
         return f"the three numbers of {key} must not decrease: minimum, default and maximum buffer size"
-    short = next((pair for pair in zip(new, old, MIN_BUFFERS, strict=True) if pair[0] < min(pair[1:])), None)
-    if short is None:
+    too_small = next((pair for pair in zip(new, old, MIN_BUFFERS, strict=True) if pair[0] < min(pair[1:])), None)
+    if too_small is None:
         return ""
-    return (
-        f"netdiag never sets a buffer of {key} below {short[2]} bytes: with {short[0]}, connections would be very slow"
-    )
+    return f"netdiag never sets a buffer of {key} below {too_small[2]} bytes: with {too_small[0]}, connections would be very slow"
 
 
 def _describe_buffers(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:
-    if any(now < was for now, was in zip(new, old, strict=True)):
-        below = any(now < min(was, least) for now, was, least in zip(new, old, MIN_BUFFERS, strict=True))
+    if any(new_value < old_value for new_value, old_value in zip(new, old, strict=True)):
+        below = any(
+            new_value < min(old_value, minimum)
+            for new_value, old_value, minimum in zip(new, old, MIN_BUFFERS, strict=True)
+        )
         speed = f"{new[2] * 8 * 20 / _MB:.0f} Mbit/s at an RTT of 50 ms"
         return Risk.HIGH if below else Risk.MEDIUM, f"a new connection reaches at most {speed}"
-    if any(now > max(was, most) for now, was, most in zip(new, old, MAX_BUFFERS, strict=True)):
+    if any(
+        new_value > max(old_value, maximum) for new_value, old_value, maximum in zip(new, old, MAX_BUFFERS, strict=True)
+    ):
         return Risk.HIGH, f"each new connection starts with {new[1]:,} bytes, so many of them can exhaust memory"
-    return Risk.LOW, _OPEN_STAY
+    return Risk.LOW, _CONNECTIONS_UNAFFECTED
 
 
 def _check_ports(old: Sequence[int], new: Sequence[int]) -> str:
@@ -252,18 +264,18 @@ def _describe_ports(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:
     ports = new[1] - new[0] + 1
     if ports < old[1] - old[0] + 1:
         return Risk.HIGH if ports < MIN_PORTS else Risk.MEDIUM, "new connections may fail; open ones are not affected"
-    if new[0] < min(FIRST_USUAL_PORT, old[0]):
-        taken = f"{new[0]} to {min(FIRST_USUAL_PORT, old[0]) - 1}"
-        return Risk.MEDIUM, f"a service that starts later may find its port taken ({taken})"
-    return Risk.LOW, _OPEN_STAY
+    if new[0] < min(FIRST_EPHEMERAL_PORT, old[0]):
+        port_range = f"{new[0]} to {min(FIRST_EPHEMERAL_PORT, old[0]) - 1}"
+        return Risk.MEDIUM, f"a service that starts later may find its port taken ({port_range})"
+    return Risk.LOW, _CONNECTIONS_UNAFFECTED
 
 
 def _is_numeric(key: str) -> bool:
     return bool(_find_range(key)) or key in (*MEMORY_LIMITS, *BUFFER_SIZES, PORT_RANGE)
 
 
-def _find_range(key: str) -> Range | None:
-    return next((span for span in RANGES if fnmatchcase(key, span.key)), None)
+def _find_range(key: str) -> SafeRange | None:
+    return next((safe_range for safe_range in SAFE_RANGES if fnmatchcase(key, safe_range.key)), None)
 
 
 def parse_numbers(value: str) -> list[int]:

@@ -10,7 +10,7 @@ from pydantic import Field
 
 from bot.actions import _engine_restart
 from bot.actions._common import check_same_process, require_facts
-from bot.actions._way_in import read_way_in, reason_to_keep_process
+from bot.actions._ssh_protection import read_ssh_connection, reason_to_keep_process
 from bot.core.change.action import Action, Params, Refused
 from bot.core.change.change import Argv, HostCheck, Plan
 from bot.core.change.command import Command, write_script_call
@@ -23,7 +23,7 @@ from bot.probes.socket_fds import ProcessSockets, SocketFdsFacts
 
 GRACE_SECONDS = 30
 """Seconds between SIGTERM and SIGKILL. This is the default of Kubernetes."""
-START_SECONDS = 120
+START_TIMEOUT_SECONDS = 120
 """Seconds that the kubelet gets to start the container. It backs off if the container was restarted recently."""
 
 STOP_WITH_CURL = (
@@ -75,43 +75,52 @@ def _plan_in_pod(params: ContainerRestart, snapshot: Snapshot) -> Plan | Refused
     if isinstance(sockets, Refused):
         return sockets
     wanted = params.pod, params.container
-    inside = [one for one in sockets.processes if one.container_id and (one.pod, one.container) == wanted]
-    if not inside:
+    processes = [
+        process for process in sockets.processes if process.container_id and (process.pod, process.container) == wanted
+    ]
+    if not processes:
         return Refused(f"no container {params.container} of pod {params.pod} has open sockets on this node")
-    way_in = read_way_in(snapshot)
-    if why := next(filter(None, (reason_to_keep_process(one.pid, one.process, way_in) for one in inside)), ""):
-        return Refused(why, final=True)
+    ssh_connection = read_ssh_connection(snapshot)
+    if reason := next(
+        filter(None, (reason_to_keep_process(process.pid, process.process, ssh_connection) for process in processes)),
+        "",
+    ):
+        return Refused(reason, final=True)
     runtime = require_facts(snapshot, "container_runtime", ContainerRuntimeFacts)
     if isinstance(runtime, Refused):
         return runtime
     if not runtime.socket or not runtime.client:
-        lacking = "neither crictl nor a curl with HTTP/2" if runtime.socket else "no CRI socket in a usual place"
-        return Refused(f"the container cannot be restarted: this node has {lacking}")
-    return _build_plan(min(inside, key=lambda one: (one.start_time, one.pid)), runtime)
+        missing = "neither crictl nor a curl with HTTP/2" if runtime.socket else "no CRI socket in a usual place"
+        return Refused(f"the container cannot be restarted: this node has {missing}")
+    return _build_plan(min(processes, key=lambda process: (process.start_time, process.pid)), runtime)
 
 
 def _build_plan(process: ProcessSockets, runtime: ContainerRuntimeFacts) -> Plan:
     namespace, _, pod = process.pod.partition("/")
     names = f"{pod}_{namespace}_{process.container}", process.container_id
-    deaf = process.pid in runtime.ignoring_sigterm
-    grace = 1 if deaf else GRACE_SECONDS
-    signals = f"{process.process} is PID 1 and ignores SIGTERM, so it is killed" if deaf else f"SIGKILL after {grace} s"
-    read = HostCheck(
+    ignores_sigterm = process.pid in runtime.ignoring_sigterm
+    grace = 1 if ignores_sigterm else GRACE_SECONDS
+    signals = (
+        f"{process.process} is PID 1 and ignores SIGTERM, so it is killed"
+        if ignores_sigterm
+        else f"SIGKILL after {grace} s"
+    )
+    check = HostCheck(
         about=f"container {process.container}", argv=("sh", "-c", READ_STATE, "sh", *names), expect="restarted"
     )
     return Plan(
         steps=(
-            _stop(runtime, process.container_id, grace),
-            ("sh", "-c", WAIT_FOR_START, "sh", *names, str(START_SECONDS)),
+            _stop_command(runtime, process.container_id, grace),
+            ("sh", "-c", WAIT_FOR_START, "sh", *names, str(START_TIMEOUT_SECONDS)),
         ),
         told=(
             f"Stops container {process.container} ({process.container_id[:12]}) through the CRI: {signals}.",
-            f"Waits up to {START_SECONDS} s for the kubelet to start it again.",
+            f"Waits up to {START_TIMEOUT_SECONDS} s for the kubelet to start it again.",
         ),
-        takes=START_SECONDS,
-        step_limit=START_SECONDS + 60,
+        takes=START_TIMEOUT_SECONDS,
+        step_limit=START_TIMEOUT_SECONDS + 60,
         precondition=(check_same_process(process.pid, process.start_time),),
-        verify=(read,),
+        verify=(check,),
         risk=Risk.HIGH,
         summary=f"restart container {process.container} of pod {process.pod}",
         title=f"restart {process.pod} ({process.container})",
@@ -122,7 +131,7 @@ def _build_plan(process: ProcessSockets, runtime: ContainerRuntimeFacts) -> Plan
     )
 
 
-def _stop(runtime: ContainerRuntimeFacts, container: str, seconds: int) -> Argv:
+def _stop_command(runtime: ContainerRuntimeFacts, container: str, seconds: int) -> Argv:
     if runtime.client == "curl":
         return ("sh", "-c", STOP_WITH_CURL, "sh", runtime.socket, container, str(seconds))
     return (runtime.client, f"--runtime-endpoint=unix://{runtime.socket}", "stop", f"--timeout={seconds}", container)
@@ -131,22 +140,31 @@ def _stop(runtime: ContainerRuntimeFacts, container: str, seconds: int) -> Argv:
 def list_containers(snapshot: Snapshot) -> Sequence[Target]:
     facts = snapshot.facts("socket_fds")
     processes = facts.processes if isinstance(facts, SocketFdsFacts) else ()
-    found = {(one.pod, one.container): one.process for one in processes if one.container_id}
-    in_pods = [Target({"pod": pod, "container": name}, process) for (pod, name), process in found.items()]
+    process_by_container = {
+        (process.pod, process.container): process.process for process in processes if process.container_id
+    }
+    in_pods = [
+        Target({"pod": pod, "container": name}, process) for (pod, name), process in process_by_container.items()
+    ]
     engines = snapshot.facts("container_engine")
     containers = engines.containers if isinstance(engines, ContainerEngineFacts) else ()
-    running = (one for one in containers if one.state == "running" and not one.find_orchestrator())
-    others = [Target({"container": one.label}, f"{one.engine}, restart policy {one.restart_policy}") for one in running]
+    running = (
+        container for container in containers if container.state == "running" and not container.find_orchestrator()
+    )
+    others = [
+        Target({"container": container.label}, f"{container.engine}, restart policy {container.restart_policy}")
+        for container in running
+    ]
     return [*in_pods, *others]
 
 
-def complete_container(typed: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
+def complete_container(raw_params: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
     """Replace an ID with the container's name, which is what findings offer and the audit log shows."""
     engines = snapshot.facts("container_engine")
-    if typed.get("pod") or not isinstance(engines, ContainerEngineFacts):
-        return typed
-    found = _engine_restart.find_container(str(typed["container"]), engines)
-    return typed if isinstance(found, Refused) else {**typed, "container": found.label}
+    if raw_params.get("pod") or not isinstance(engines, ContainerEngineFacts):
+        return raw_params
+    container = _engine_restart.find_container(str(raw_params["container"]), engines)
+    return raw_params if isinstance(container, Refused) else {**raw_params, "container": container.label}
 
 
 _TYPES = {

@@ -30,30 +30,30 @@ def plan(params: FlowDelete, snapshot: Snapshot) -> Plan | Refused:
     if isinstance(facts, Refused):
         return facts
     wanted = params.service, params.backend
-    group = next((one for one in facts.translated if (one.service, one.backend) == wanted), None)
+    group = next((flows for flows in facts.translated if (flows.service, flows.backend) == wanted), None)
     if group is None:
         return Refused(f"no active conntrack entry maps {params.service} to {params.backend}")
     if not group.stale:
         return Refused(f"a NAT rule still points to {group.backend_address}, so new flows may be sent there too")
     if not facts.command:
         return Refused("`conntrack` is not installed on the host: install it (package conntrack or conntrack-tools)")
-    which = _select_flows(group)
-    read = HostCheck(
+    selector = _select_flows(group)
+    check = HostCheck(
         about=f"UDP flows from {group.service} to {group.backend}",
-        argv=("sh", "-c", READ_ANY_FLOW, "sh", *which),
+        argv=("sh", "-c", READ_ANY_FLOW, "sh", *selector),
         expect="some",
     )
-    whose = f"the flow of {group.client}" if group.flows == 1 else f"{group.flows:,} flows"
+    flows_label = f"the flow of {group.client}" if group.flows == 1 else f"{group.flows:,} flows"
     return Plan(
-        steps=(("conntrack", "-D", *which),),
-        precondition=(read,),
-        verify=(read.model_copy(update={"expect": "none"}),),
+        steps=(("conntrack", "-D", *selector),),
+        precondition=(check,),
+        verify=(check.model_copy(update={"expect": "none"}),),
         risk=Risk.LOW,
-        summary=f"delete {whose} to {group.service} (UDP), still sent to {group.backend}",
+        summary=f"delete {flows_label} to {group.service} (UDP), still sent to {group.backend}",
         title=f"delete {format_count(group.flows, 'stale UDP flow')} to {group.service}",
         done=f"{format_count(group.flows, 'stale UDP flow')} to {group.service} deleted",
         does=f"The next packet follows the current NAT rules instead of going to {group.backend}.",
-        told=(f"Deletes {whose} to {group.service} from the conntrack table.",),
+        told=(f"Deletes {flows_label} to {group.service} from the conntrack table.",),
         impact="other flows and connections are not affected",
         not_fixed="the next rule change may leave stale conntrack entries again",
     )

@@ -15,7 +15,7 @@ from pydantic import Field
 
 from bot.actions._common import (
     NamespaceParams,
-    describe_place,
+    describe_namespace,
     enter_namespace,
     require_facts_of_namespace,
 )
@@ -23,7 +23,7 @@ from bot.core.change.action import Action, Refused
 from bot.core.change.change import Argv, HostCheck, Plan, Undo
 from bot.core.change.command import Command, write_script_call
 from bot.core.change.guide import Guide, Target
-from bot.core.hosts.expected import normalise_ipvs
+from bot.core.hosts.expected import normalize_ipvs
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.endpoints import EndpointsFacts
@@ -39,19 +39,19 @@ changes, so the result says whether a sync happened."""
 UNCHANGED_SECONDS = 60
 """A server must be unchanged this long before its removal, because somebody may just have added it."""
 
-FORWARD = {"Masq": "-m", "Route": "-g"}
+FORWARD_FLAGS = {"Masq": "-m", "Route": "-g"}
 """Every command needs this option. Without it, `ipvsadm -e` changes NAT to direct routing without a warning."""
-PROTOCOL = {"tcp": "-t", "udp": "-u", "sctp": "--sctp-service"}
+PROTOCOL_FLAGS = {"tcp": "-t", "udp": "-u", "sctp": "--sctp-service"}
 SYNCING_OWNERS = ("kube-proxy", "kube-router")
 
-COMES_BACK = {
+RE_ADD_WARNINGS = {
     "kube-proxy": "kube-proxy adds it again at its next sync if it is an endpoint",
     "kube-router": "kube-router should have removed it, and may add it again",
     "keepalived": "if its configuration defines the server, keepalived adds it again on restart",
     "ldirectord": "ldirectord adds it again",
 }
 """What may re-add the server, by the table's owner."""
-KEEPING = {
+PERSISTENCE_ADVICE = {
     "kube-proxy": "Restart kube-proxy on this node if it is not syncing.",
     "kube-router": "Check the kube-router log for why it did not remove the server.",
     "keepalived": "Remove the server from keepalived's configuration, and reload keepalived.",
@@ -116,23 +116,23 @@ class IpvsPrune(NamespaceParams):
     """Address and port of the real server: "172.26.6.185:80"."""
 
 
-def complete_service(typed: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
+def complete_service(raw_params: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
     """Add the protocol of the virtual service, if only one fits: people type "10.108.152.210:6379"."""
     facts = snapshot.facts("ipvs")
-    known = {server.service for server in facts.real_servers} if isinstance(facts, IpvsFacts) else set()
-    fitting = [service for service in known if service.rpartition("/")[0] == typed["service"]]
-    return {**typed, "service": fitting[0]} if len(fitting) == 1 else typed
+    services = {server.service for server in facts.real_servers} if isinstance(facts, IpvsFacts) else set()
+    matches = [service for service in services if service.rpartition("/")[0] == raw_params["service"]]
+    return {**raw_params, "service": matches[0]} if len(matches) == 1 else raw_params
 
 
 def list_real_servers(snapshot: Snapshot) -> Sequence[Target]:
-    facts, spaces = snapshot.facts("ipvs"), snapshot.facts("netns")
-    if not isinstance(facts, IpvsFacts) or not isinstance(spaces, NetnsFacts):
+    facts, netns_facts = snapshot.facts("ipvs"), snapshot.facts("netns")
+    if not isinstance(facts, IpvsFacts) or not isinstance(netns_facts, NetnsFacts):
         return ()
-    own = {space.id for space in spaces.namespaces.values() if space.host}
+    host_netns_ids = {namespace.id for namespace in netns_facts.namespaces.values() if namespace.host}
     return [
         Target(
             {"service": server.service, "real_server": server.address}
-            | ({} if server.netns in own else {"netns": server.netns}),
+            | ({} if server.netns in host_netns_ids else {"netns": server.netns}),
             f"weight {server.weight}, {server.established} open",
         )
         for server in sorted(facts.real_servers, key=lambda server: (server.accepted > 0, server.service))
@@ -141,19 +141,23 @@ def list_real_servers(snapshot: Snapshot) -> Sequence[Target]:
 
 def plan(params: IpvsPrune, snapshot: Snapshot) -> Plan | Refused:
     """Plan to drain, wait and delete. With open connections, only drain. With weight 0, wait and delete."""
-    found = require_facts_of_namespace(snapshot, params.netns, "ipvs", IpvsFacts)
-    if isinstance(found, Refused):
-        return found
-    space, facts = found
-    wanted = (space.id, params.service, params.real_server)
-    server = next((one for one in facts.real_servers if (one.netns, one.service, one.address) == wanted), None)
+    result = require_facts_of_namespace(snapshot, params.netns, "ipvs", IpvsFacts)
+    if isinstance(result, Refused):
+        return result
+    namespace, facts = result
+    wanted = (namespace.id, params.service, params.real_server)
+    server = next(
+        (server for server in facts.real_servers if (server.netns, server.service, server.address) == wanted), None
+    )
     if server is None:
-        return Refused(f"{params.service} has no real server {params.real_server} {describe_place(space.label)}")
-    fault = _reason_to_refuse(server, snapshot)
-    if fault:
-        return Refused(fault)
-    table = facts.tables[space.id]
-    removal = _build_plan(server, space, table)
+        return Refused(
+            f"{params.service} has no real server {params.real_server} {describe_namespace(namespace.label)}"
+        )
+    refusal = _reason_to_refuse(server, snapshot)
+    if refusal:
+        return Refused(refusal)
+    table = facts.tables[namespace.id]
+    removal = _build_plan(server, namespace, table)
     if table.owner not in SYNCING_OWNERS:
         return removal
     return removal.model_copy(update={"does": f"{removal.does} {_describe_comparison(server, snapshot)}"})
@@ -162,122 +166,130 @@ def plan(params: IpvsPrune, snapshot: Snapshot) -> Plan | Refused:
 def _describe_comparison(server: RealServer, snapshot: Snapshot) -> str:
     kubernetes = snapshot.facts("endpoints")
     if not isinstance(kubernetes, EndpointsFacts) or not kubernetes.asked:
-        why = f" ({kubernetes.why})" if isinstance(kubernetes, EndpointsFacts) and kubernetes.why else ""
-        return f"Kubernetes was not consulted{why}, so it may be a current endpoint."
+        reason = f" ({kubernetes.why})" if isinstance(kubernetes, EndpointsFacts) and kubernetes.why else ""
+        return f"Kubernetes was not consulted{reason}, so it may be a current endpoint."
     name = kubernetes.names.get(server.service)
     return f"It is not in the EndpointSlices of Service {name}." if name else "Kubernetes has no such Service."
 
 
-def judge_watch(params: IpvsPrune, snapshot: Snapshot) -> str:
+def evaluate_watch(params: IpvsPrune, snapshot: Snapshot) -> str:
     """Say whether kube-proxy has synced since the removal. Otherwise the watch has proved nothing."""
-    found, proxy = require_facts_of_namespace(snapshot, params.netns, "ipvs", IpvsFacts), snapshot.facts("kube_proxy")
-    if isinstance(found, Refused):
-        return f"It is unknown whether the removal holds: {found.reason}"
-    space, facts = found
-    if space.id not in facts.tables or facts.tables[space.id].owner != "kube-proxy":
+    result, proxy = require_facts_of_namespace(snapshot, params.netns, "ipvs", IpvsFacts), snapshot.facts("kube_proxy")
+    if isinstance(result, Refused):
+        return f"It is unknown whether the removal holds: {result.reason}"
+    namespace, facts = result
+    if namespace.id not in facts.tables or facts.tables[namespace.id].owner != "kube-proxy":
         return ""
-    if (space.id, params.service, params.real_server) in {(s.netns, s.service, s.address) for s in facts.real_servers}:
+    if (namespace.id, params.service, params.real_server) in {
+        (s.netns, s.service, s.address) for s in facts.real_servers
+    }:
         return f"kube-proxy has added {params.real_server} again"
     if isinstance(proxy, KubeProxyFacts) and proxy.synced_ago is not None and proxy.synced_ago < 2 * SYNC_SECONDS:
         return "kube-proxy has synced since the removal, and did not add the server again"
-    why = f" ({proxy.stalled})" if isinstance(proxy, KubeProxyFacts) and proxy.stalled else ""
-    return f"No sync of kube-proxy was seen{why}, so the watch proves nothing: the next sync may add the server again"
+    reason = f" ({proxy.stalled})" if isinstance(proxy, KubeProxyFacts) and proxy.stalled else ""
+    return (
+        f"No sync of kube-proxy was seen{reason}, so the watch proves nothing: the next sync may add the server again"
+    )
 
 
 def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str:
     try:
-        expected = normalise_ipvs(snapshot.expect.get("ipvs", {})).get(server.service, ())
+        expected = normalize_ipvs(snapshot.expect.get("ipvs", {})).get(server.service, ())
     except ValueError as error:
         return f"the value of expect in the inventory is not valid: {error}"
-    here, service = server.address, server.service
+    address, service = server.address, server.service
     kubernetes = snapshot.facts("endpoints")
-    named = kubernetes.services.get(service, []) if isinstance(kubernetes, EndpointsFacts) else []
+    endpoints = kubernetes.services.get(service, []) if isinstance(kubernetes, EndpointsFacts) else []
     reasons = (
         (
             service.startswith("mark "),
             "a service with a firewall mark may cover many addresses: its servers are never removed",
         ),
-        (here in expected, f"the inventory lists {here} for {service}: repair the server, or correct the inventory"),
-        (here in named, f"Kubernetes lists {here} as an endpoint of {service}: it is not stale"),
+        (
+            address in expected,
+            f"the inventory lists {address} for {service}: repair the server, or correct the inventory",
+        ),
+        (address in endpoints, f"Kubernetes lists {address} as an endpoint of {service}: it is not stale"),
         (server.left_alone, f"kube-proxy is configured to ignore {service} (excludeCIDRs)"),
-        (server.appeared, f"{here} was added during the visit: another program is updating the table"),
+        (server.appeared, f"{address} was added during the visit: another program is updating the table"),
         (
             server.weight == 0 and server.established > 0,
-            f"{here} gets no new connections (weight 0), but has {server.established} open ones: wait until they end",
+            f"{address} gets no new connections (weight 0), but has {server.established} open ones: wait until they end",
         ),
-        (not server.others_weighted, f"{here} is the last real server of {service} with a weight above 0"),
-        (server.accepted > 0, f"{here} accepted a connection from the director: it is not stale"),
+        (not server.others_weighted, f"{address} is the last real server of {service} with a weight above 0"),
+        (server.accepted > 0, f"{address} accepted a connection from the director: it is not stale"),
         (
-            server.forward not in FORWARD,
-            f"{here} uses the forwarding method {server.forward}, which a rollback could not restore",
+            server.forward not in FORWARD_FLAGS,
+            f"{address} uses the forwarding method {server.forward}, which a rollback could not restore",
         ),
     )
-    return next((reason for holds, reason in reasons if holds), "")
+    return next((reason for applies, reason in reasons if applies), "")
 
 
-def _build_plan(server: RealServer, space: Namespace, table: Table) -> Plan:
-    enter, target = enter_namespace(space)
-    place, _, protocol = server.service.rpartition("/")
-    kind, flag = PROTOCOL[protocol], FORWARD[server.forward]
+def _build_plan(server: RealServer, namespace: Namespace, table: Table) -> Plan:
+    nsenter, identity_checks = enter_namespace(namespace)
+    vip, _, protocol = server.service.rpartition("/")
+    kind, flag = PROTOCOL_FLAGS[protocol], FORWARD_FLAGS[server.forward]
 
     def ipvsadm(verb: str, *weight: str) -> Argv:
-        return (*enter, "ipvsadm", verb, kind, place, "-r", server.address, *weight)
+        return (*nsenter, "ipvsadm", verb, kind, vip, "-r", server.address, *weight)
 
-    def script(text: str, *more: str) -> Argv:
-        return (*enter, "sh", "-c", text, "sh", kind, place, server.address, *more)
+    def script(text: str, *args: str) -> Argv:
+        return (*nsenter, "sh", "-c", text, "sh", kind, vip, server.address, *args)
 
     weight = str(server.weight)
-    read = HostCheck(
+    check = HostCheck(
         about=f"{server.address} in {server.service}",
         argv=script(READ_SERVER),
         expect=f"{flag} -w {weight} 0 0, others yes",
     )
-    drain, back = ipvsadm("-e", flag, "-w", "0"), ipvsadm("-e", flag, "-w", weight)
-    remove, put_in = ipvsadm("-d"), ipvsadm("-a", flag, "-w", weight)
+    drain, undrain = ipvsadm("-e", flag, "-w", "0"), ipvsadm("-e", flag, "-w", weight)
+    remove, add = ipvsadm("-d"), ipvsadm("-a", flag, "-w", weight)
     # With inhibit_on_failure, keepalived adds a deleted server again with weight 0 as soon as its check fails.
     only_drain = server.established > 0 or (server.inhibit_on_failure and server.weight > 0)
     watcher, periods = _choose_watch(server, table.owner, only_drain=only_drain)
     watch = (script(WATCH_ABSENCE, str(SYNC_SECONDS)),) * periods
     drain_seconds = SHORT_DRAIN_SECONDS if periods > 1 else DRAIN_SECONDS
     wait = script(WAIT_FOR_ESTABLISHED if server.syn_recv else WAIT_FOR_DRAIN, str(drain_seconds))
-    after = f"{flag} -w 0 0 0, others yes" if only_drain else "absent, others yes"
-    before = (drain,) if only_drain else (wait, remove) if server.weight == 0 else (drain, wait, remove)
-    words = {
+    expected = f"{flag} -w 0 0 0, others yes" if only_drain else "absent, others yes"
+    change_steps = (drain,) if only_drain else (wait, remove) if server.weight == 0 else (drain, wait, remove)
+    descriptions = {
         drain: f"Sets the weight of {server.address} to 0, so it gets no new connections.",
         wait: f"Waits up to {drain_seconds} seconds for its connections to end, and rolls back if they do not.",
         remove: "Deletes it from the IPVS table.",
     }
-    watched = (
+    watch_descriptions = (
         f"Watches for {SYNC_SECONDS} seconds, and fails if {watcher} puts it back into service.",
         f"Watches for another {SYNC_SECONDS} seconds.",
     )
-    comes_back, keep = _describe_persistence(server, table)
-    stays = ["the server stays in the table with weight 0"] if only_drain else []
-    opened = f" Its {server.established:,} open connections continue." if server.established else ""
+    re_add_warning, persistence_advice = _describe_persistence(server, table)
+    drain_notes = ["the server stays in the table with weight 0"] if only_drain else []
+    connections_note = f" Its {server.established:,} open connections continue." if server.established else ""
     return Plan(
-        steps=(*before, *watch),
-        precondition=(*target, read),
-        inverse=(back,) if only_drain else (put_in, back),
-        verify=(*target, read.model_copy(update={"expect": after})),
+        steps=(*change_steps, *watch),
+        precondition=(*identity_checks, check),
+        inverse=(undrain,) if only_drain else (add, undrain),
+        verify=(*identity_checks, check.model_copy(update={"expect": expected})),
         risk=Risk.MEDIUM,
-        summary=_describe_change(server, space, only_drain=only_drain),
+        summary=_describe_change(server, namespace, only_drain=only_drain),
         title=(
             f"drain {server.address} (weight {weight} → 0)"
             if only_drain
-            else f"remove {server.address} from {_name(server)}"
+            else f"remove {server.address} from {_service_label(server)}"
         ),
-        done=f"{server.address} " + (f"weight {weight} → 0" if only_drain else f"removed from {_name(server)}"),
-        does=f"IPVS stops sending new connections to {server.address}.{opened}",
-        told=(*(words[step] for step in before), *watched[:periods]),
+        done=f"{server.address} "
+        + (f"weight {weight} → 0" if only_drain else f"removed from {_service_label(server)}"),
+        does=f"IPVS stops sending new connections to {server.address}.{connections_note}",
+        told=(*(descriptions[step] for step in change_steps), *watch_descriptions[:periods]),
         impact=(
             "connections to the other servers are not affected; runs only if the server is unchanged for"
             f" {UNCHANGED_SECONDS} seconds"
         ),
-        not_fixed="; ".join([*stays, comes_back]),
-        keep=keep,
+        not_fixed="; ".join([*drain_notes, re_add_warning]),
+        keep=persistence_advice,
         rests=UNCHANGED_SECONDS,
-        takes=drain_seconds * (wait in before) + SYNC_SECONDS * periods,
-        undo=_describe_undo(server, space, only_drain=only_drain),
+        takes=drain_seconds * (wait in change_steps) + SYNC_SECONDS * periods,
+        undo=_describe_undo(server, namespace, only_drain=only_drain),
     )
 
 
@@ -300,51 +312,52 @@ def _describe_persistence(server: RealServer, table: Table) -> tuple[str, str]:
     if table.owner == "keepalived" and table.keepalived_config_complete:
         return f"whatever added the server may add it again; it is not in {table.keepalived_config} or its includes", ""
     return (
-        COMES_BACK.get(table.owner, "a saved table that is loaded at boot brings the server back"),
-        KEEPING.get(table.owner, "Save the table again, if it is loaded from a file at boot."),
+        RE_ADD_WARNINGS.get(table.owner, "a saved table that is loaded at boot brings the server back"),
+        PERSISTENCE_ADVICE.get(table.owner, "Save the table again, if it is loaded from a file at boot."),
     )
 
 
-def _describe_change(server: RealServer, space: Namespace, *, only_drain: bool) -> str:
-    what = (
+def _describe_change(server: RealServer, namespace: Namespace, *, only_drain: bool) -> str:
+    effect = (
         "gets no new connections (weight 0)"
         if only_drain
         else "is removed once it has no active connections"
         if server.weight == 0
         else "gets no new connections, and is removed once it has no active one"
     )
-    return f"{server.address} of {server.service}{_describe_place(space)} {what}"
+    return f"{server.address} of {server.service}{_namespace_suffix(namespace)} {effect}"
 
 
-def _describe_undo(server: RealServer, space: Namespace, *, only_drain: bool) -> Undo:
-    back = "gets new connections again" if only_drain else "is put back and gets new connections again"
-    does, impact = "New clients are sent there as before.", "they cannot connect if it is still down"
+def _describe_undo(server: RealServer, namespace: Namespace, *, only_drain: bool) -> Undo:
+    outcome = "gets new connections again" if only_drain else "is put back and gets new connections again"
+    effect, impact = "New clients are sent there as before.", "they cannot connect if it is still down"
     if server.weight == 0:
-        back = "is put back, and gets no new connections"
-        does, impact = "It gets no clients until its weight is raised.", "no traffic is interrupted"
+        outcome = "is put back, and gets no new connections"
+        effect, impact = "It gets no clients until its weight is raised.", "no traffic is interrupted"
     return Undo(
-        summary=f"{server.address} of {server.service}{_describe_place(space)} {back} (weight {server.weight})",
+        summary=f"{server.address} of {server.service}{_namespace_suffix(namespace)} {outcome} (weight {server.weight})",
         title=(
             f"undrain {server.address} (weight 0 → {server.weight})"
             if only_drain
-            else f"add {server.address} to {_name(server)} again"
+            else f"add {server.address} to {_service_label(server)} again"
         ),
-        done=f"{server.address} " + (f"weight 0 → {server.weight}" if only_drain else f"back in {_name(server)}"),
-        does=does,
+        done=f"{server.address} "
+        + (f"weight 0 → {server.weight}" if only_drain else f"back in {_service_label(server)}"),
+        does=effect,
         impact=impact,
         not_fixed="the reason why the server was stale",
     )
 
 
-def _describe_place(space: Namespace) -> str:
-    return "" if space.host else f" {describe_place(space.label, space.id)}"
+def _namespace_suffix(namespace: Namespace) -> str:
+    return "" if namespace.host else f" {describe_namespace(namespace.label, namespace.id)}"
 
 
-def _name(server: RealServer) -> str:
+def _service_label(server: RealServer) -> str:
     return server.service.removesuffix("/tcp")
 
 
-_TYPES = {"kind": "|".join(PROTOCOL.values()), "forward": "|".join(FORWARD.values())}
+_TYPES = {"kind": "|".join(PROTOCOL_FLAGS.values()), "forward": "|".join(FORWARD_FLAGS.values())}
 _TYPES |= dict.fromkeys(("service", "server"), r"([0-9.]+|\[[0-9a-f:.]+\]):[0-9]+")
 _command = partial(Command, netns=True, types=_TYPES)
 _TARGET, _SERVER = "<service> <server>", "<kind> <service> -r <server>"
@@ -370,7 +383,7 @@ ACTION = Action(
     may_read=("endpoints",),
     reads_late=("kube_proxy",),
     plan=plan,
-    judge_result=judge_watch,
+    evaluate_result=evaluate_watch,
     guide=Guide(
         risk="medium",
         undo="the server with its weight",

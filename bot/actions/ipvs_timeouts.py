@@ -6,7 +6,7 @@ from pydantic import Field
 
 from bot.actions._common import (
     NamespaceParams,
-    describe_place,
+    describe_namespace,
     enter_namespace,
     require_facts_of_namespace,
 )
@@ -34,9 +34,9 @@ class IpvsTimeouts(NamespaceParams):
 MIN_SECONDS = {"tcp": 60, "tcpfin": 10, "udp": 10}
 """The shortest values allowed. With less, entries expire while their connections are still in use."""
 
-WHAT = {"tcp": "idle TCP connections", "tcpfin": "connections in FIN_WAIT", "udp": "idle UDP flows"}
+TIMEOUT_SUBJECTS = {"tcp": "idle TCP connections", "tcpfin": "connections in FIN_WAIT", "udp": "idle UDP flows"}
 
-SHORTER = {
+IMPACT_IF_SHORTER = {
     "tcp": "an open TCP connection that sends nothing for {new:,} seconds breaks",
     "tcpfin": "no open connection is interrupted",
     "udp": "a UDP client that sends nothing for {new:,} seconds may get another real server",
@@ -44,91 +44,108 @@ SHORTER = {
 
 
 def list_tables(snapshot: Snapshot) -> Sequence[Target]:
-    spaces, facts = snapshot.facts("netns"), snapshot.facts("ipvs")
-    if not isinstance(spaces, NetnsFacts) or not isinstance(facts, IpvsFacts):
+    netns_facts, facts = snapshot.facts("netns"), snapshot.facts("ipvs")
+    if not isinstance(netns_facts, NetnsFacts) or not isinstance(facts, IpvsFacts):
         return ()
-    tables = [(spaces.namespaces[netns], table) for netns, table in facts.tables.items() if netns in spaces.namespaces]
+    tables = [
+        (netns_facts.namespaces[netns], table)
+        for netns, table in facts.tables.items()
+        if netns in netns_facts.namespaces
+    ]
     return [
         Target(
-            {"netns": "host" if space.host else space.id},
-            f"tcp {table.tcp}, tcpfin {table.tcpfin}, udp {table.udp} {describe_place(space.label)}",
+            {"netns": "host" if namespace.host else namespace.id},
+            f"tcp {table.tcp}, tcpfin {table.tcpfin}, udp {table.udp} {describe_namespace(namespace.label)}",
         )
-        for space, table in tables
+        for namespace, table in tables
         if table.tcp is not None
     ]
 
 
 def plan(params: IpvsTimeouts, snapshot: Snapshot) -> Plan | Refused:
-    found = require_facts_of_namespace(snapshot, params.netns, "ipvs", IpvsFacts)
-    if isinstance(found, Refused):
-        return found
-    space, facts = found
-    if (table := facts.tables.get(space.id)) is None:
+    result = require_facts_of_namespace(snapshot, params.netns, "ipvs", IpvsFacts)
+    if isinstance(result, Refused):
+        return result
+    namespace, facts = result
+    if (table := facts.tables.get(namespace.id)) is None:
         return Refused(f"there is no IPVS table in network namespace {params.netns}")
     old = (table.tcp, table.tcpfin, table.udp)
-    asked = (params.tcp, params.tcpfin, params.udp)
-    new = tuple(wanted or (before or 0) for wanted, before in zip(asked, old, strict=True))
-    short = [name for name, least in MIN_SECONDS.items() if 0 < getattr(params, name) < least]
+    requested = (params.tcp, params.tcpfin, params.udp)
+    new = tuple(wanted or (before or 0) for wanted, before in zip(requested, old, strict=True))
+    too_short = [name for name, minimum in MIN_SECONDS.items() if 0 < getattr(params, name) < minimum]
     reasons = (
-        (None in old, f"the IPVS timeouts {describe_place(space.label)} could not be read: {table.unread}"),
-        (bool(short), f"too short: {_describe_minimum(short)}; with less, connections end while they are in use"),
-        (new == old, f"nothing to do: the IPVS timeouts {describe_place(space.label)} are already {_join_values(old)}"),
+        (None in old, f"the IPVS timeouts {describe_namespace(namespace.label)} could not be read: {table.unread}"),
+        (
+            bool(too_short),
+            f"too short: {_describe_minimum(too_short)}; with less, connections end while they are in use",
+        ),
+        (
+            new == old,
+            f"nothing to do: the IPVS timeouts {describe_namespace(namespace.label)} are already {_join_values(old)}",
+        ),
     )
-    fault = next((reason for holds, reason in reasons if holds), "")
-    return Refused(fault) if fault else _build_plan(space, table, new)
+    refusal = next((reason for applies, reason in reasons if applies), "")
+    return Refused(refusal) if refusal else _build_plan(namespace, table, new)
 
 
-def _build_plan(space: Namespace, table: Table, new: tuple[int, ...]) -> Plan:
-    enter, target = enter_namespace(space)
+def _build_plan(namespace: Namespace, table: Table, new: tuple[int, ...]) -> Plan:
+    nsenter, identity_checks = enter_namespace(namespace)
     old = tuple(seconds or 0 for seconds in (table.tcp, table.tcpfin, table.udp))
-    where = describe_place(space.label, space.id)
+    where = describe_namespace(namespace.label, namespace.id)
     risk, impact = _describe_effect(old, new)
-    back_risk, back = _describe_effect(new, old)
-    read = HostCheck(
-        about=f"IPVS timeouts {describe_place(space.label)}",
-        argv=(*enter, "ipvsadm", "-Ln", "--timeout"),
+    undo_risk, undo_impact = _describe_effect(new, old)
+    check = HostCheck(
+        about=f"IPVS timeouts {describe_namespace(namespace.label)}",
+        argv=(*nsenter, "ipvsadm", "-Ln", "--timeout"),
         expect=f"Timeout (tcp tcpfin udp): {_join_values(old)}",
     )
-    lost, keep = _describe_persistence(table, new)
-    done, does = _describe_change(old, new)
-    back_done, back_does = _describe_change(new, old)
+    reset_warning, persistence_advice = _describe_persistence(table, new)
+    done_title, effect = _describe_change(old, new)
+    undo_title, undo_effect = _describe_change(new, old)
     return Plan(
-        steps=((*enter, "ipvsadm", "--set", *map(str, new)),),
-        precondition=(*target, read),
-        inverse=((*enter, "ipvsadm", "--set", *map(str, old)),),
-        verify=(*target, read.model_copy(update={"expect": f"Timeout (tcp tcpfin udp): {_join_values(new)}"})),
+        steps=((*nsenter, "ipvsadm", "--set", *map(str, new)),),
+        precondition=(*identity_checks, check),
+        inverse=((*nsenter, "ipvsadm", "--set", *map(str, old)),),
+        verify=(
+            *identity_checks,
+            check.model_copy(update={"expect": f"Timeout (tcp tcpfin udp): {_join_values(new)}"}),
+        ),
         risk=risk,
         summary=f"IPVS timeouts (tcp tcpfin udp) {_join_values(old)} -> {_join_values(new)} {where}",
-        title=f"set {done}",
-        done=done,
-        does=does,
+        title=f"set {done_title}",
+        done=done_title,
+        does=effect,
         impact=impact,
-        not_fixed=f"existing entries keep the old timeout until their next packet; {lost}",
-        keep=keep,
+        not_fixed=f"existing entries keep the old timeout until their next packet; {reset_warning}",
+        keep=persistence_advice,
         undo=Undo(
             summary=f"IPVS timeouts (tcp tcpfin udp) {_join_values(new)} -> {_join_values(old)} {where}",
-            title=f"set {back_done}",
-            done=back_done,
-            does=back_does,
-            impact=back,
+            title=f"set {undo_title}",
+            done=undo_title,
+            does=undo_effect,
+            impact=undo_impact,
             not_fixed="connections whose entries have expired stay broken",
-            risk=back_risk,
+            risk=undo_risk,
         ),
     )
 
 
 def _describe_change(old: Sequence[int], new: Sequence[int]) -> tuple[str, str]:
-    moved = [(name, was, now) for name, was, now in zip(WHAT, old, new, strict=True) if was != now]
-    values = ", ".join(f"{name} {was} → {now} s" for name, was, now in moved)
-    expires = " and ".join(f"{WHAT[name]} after {now:,} seconds" for name, _, now in moved)
+    changed = [
+        (name, old_value, new_value)
+        for name, old_value, new_value in zip(TIMEOUT_SUBJECTS, old, new, strict=True)
+        if old_value != new_value
+    ]
+    values = ", ".join(f"{name} {old_value} → {new_value} s" for name, old_value, new_value in changed)
+    expires = " and ".join(f"{TIMEOUT_SUBJECTS[name]} after {new_value:,} seconds" for name, _, new_value in changed)
     return f"IPVS timeout {values}", f"IPVS expires {expires}."
 
 
 def _describe_persistence(table: Table, new: Sequence[int]) -> tuple[str, str]:
     """Return what resets the timeouts, and how to prevent that."""
-    named = list(zip(WHAT, new, strict=True))
+    timeouts = list(zip(TIMEOUT_SUBJECTS, new, strict=True))
     # All three are named, because keepalived resets those that the line omits.
-    line = "lvs_timeouts " + " ".join(f"{name} {seconds}" for name, seconds in named)
+    line = "lvs_timeouts " + " ".join(f"{name} {seconds}" for name, seconds in timeouts)
     if table.timeouts_configured_at:
         return (
             f"keepalived resets the timeouts on reload or restart (lvs_timeouts at {table.timeouts_configured_at})",
@@ -148,17 +165,23 @@ def _describe_persistence(table: Table, new: Sequence[int]) -> tuple[str, str]:
 
 
 def _describe_effect(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:
-    lower = {name: (was, now) for name, was, now in zip(SHORTER, old, new, strict=True) if now < was}
+    lower = {
+        name: (old_value, new_value)
+        for name, old_value, new_value in zip(IMPACT_IF_SHORTER, old, new, strict=True)
+        if new_value < old_value
+    }
     if not lower:
         return Risk.LOW, "no connection is interrupted; IPVS needs a little more memory"
-    words = "; ".join(SHORTER[name].format(new=now) for name, (_, now) in lower.items())
-    return (Risk.LOW if set(lower) == {"tcpfin"} else Risk.MEDIUM), words
+    impact = "; ".join(IMPACT_IF_SHORTER[name].format(new=new_value) for name, (_, new_value) in lower.items())
+    return (Risk.LOW if set(lower) == {"tcpfin"} else Risk.MEDIUM), impact
 
 
-def judge_undo(_params: IpvsTimeouts, done: Plan) -> Refused | None:
-    old = done.precondition[-1].expect.split()[-3:]
-    short = [name for (name, least), was in zip(MIN_SECONDS.items(), old, strict=True) if int(was) < least]
-    return Refused(f"the old timeouts were too short: {_describe_minimum(short)}") if short else None
+def evaluate_undo(_params: IpvsTimeouts, applied_plan: Plan) -> Refused | None:
+    old = applied_plan.precondition[-1].expect.split()[-3:]
+    too_short = [
+        name for (name, minimum), old_value in zip(MIN_SECONDS.items(), old, strict=True) if int(old_value) < minimum
+    ]
+    return Refused(f"the old timeouts were too short: {_describe_minimum(too_short)}") if too_short else None
 
 
 def _describe_minimum(names: Sequence[str]) -> str:
@@ -181,12 +204,12 @@ ACTION = Action(
     params=IpvsTimeouts,
     reads=("netns", "ipvs"),
     plan=plan,
-    judge_undo=judge_undo,
+    evaluate_undo=evaluate_undo,
     guide=Guide(
         risk="low; medium if tcp or udp gets shorter",
         undo="the old timeouts",
         example={"tcpfin": "30"},
-        sets=frozenset({"tcp", "tcpfin", "udp"}),
+        value_params=frozenset({"tcp", "tcpfin", "udp"}),
         list_targets=list_tables,
     ),
     commands=COMMANDS,

@@ -6,7 +6,16 @@ from pydantic import ConfigDict, Field
 
 from bot.actions._common import NamespaceParams
 from bot.actions._link_stack import RESTORE_STACKED, list_upper_links, restore_stacked
-from bot.actions._net_config import READS, READS_LATE, WATCH_TRAFFIC, Name, Place, Session, Step, find_place
+from bot.actions._net_config import (
+    READS,
+    READS_LATE,
+    WATCH_TRAFFIC,
+    ConfigStep,
+    Name,
+    NamespaceConfig,
+    SshSession,
+    find_namespace_config,
+)
 from bot.core.change.action import Action, Refused
 from bot.core.change.change import Argv, Plan
 from bot.core.change.command import NAME, Command, write_script_call
@@ -14,7 +23,7 @@ from bot.core.change.guide import Guide
 from bot.core.errors import suggest_name
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
-from bot.probes.net_config.normalise import OFFLOADS
+from bot.probes.net_config.normalize import OFFLOADS
 
 READ_LINK = (
     'found=$(ip -o -d link show dev "$1") || exit; case $2 in state) case $found in *[\\<,]UP[,\\>]*) echo up ;;'
@@ -52,73 +61,83 @@ class LinkSet(NamespaceParams):
 def plan(params: LinkSet, snapshot: Snapshot) -> Plan | Refused:
     dev, attribute, new = params.dev, params.attribute, params.value
     feature = next((long for long, short in OFFLOADS.items() if short == attribute), "")
-    place = find_place(snapshot, params.netns, "link", *["offload"] * bool(feature))
-    if isinstance(place, Refused):
-        return place
-    if dev not in (links := place.parts["link"]):
+    netns_config = find_namespace_config(snapshot, params.netns, "link", *["offload"] * bool(feature))
+    if isinstance(netns_config, Refused):
+        return netns_config
+    if dev not in (links := netns_config.parts["link"]):
         return Refused(f"there is no interface {dev}{suggest_name(dev, [name for name in links if ' ' not in name])}")
-    old = place.parts["offload" if feature else "link"].get(f"{dev} {attribute}")
+    old = netns_config.parts["offload" if feature else "link"].get(f"{dev} {attribute}")
     if old is None:
         return Refused(f"{attribute} of {dev} is fixed by its driver" if feature else f"{dev} is not a bridge port")
     if old == new:
         return Refused(f"nothing to do: {attribute} of {dev} is already {new}")
-    if refused := _check_value(attribute, old, new) or _check_safety(place, params):
+    if refused := _check_value(attribute, old, new) or _check_safety(netns_config, params):
         return refused
-    read = ("sh", "-c", READ_OFFLOAD, "sh", dev, feature) if feature else ("sh", "-c", READ_LINK, "sh", dev, attribute)
-    forth, back = (_build_step(place, params, *values) for values in ((old, new), (new, old)))
-    change = place.plan(f"{attribute} of {dev}", read, forth, back)
-    return restore_stacked(change, place, (dev, int(new)), read[:-2], snapshot) if attribute == "mtu" else change
+    read_command = (
+        ("sh", "-c", READ_OFFLOAD, "sh", dev, feature) if feature else ("sh", "-c", READ_LINK, "sh", dev, attribute)
+    )
+    forward, rollback = (_build_step(netns_config, params, *values) for values in ((old, new), (new, old)))
+    change = netns_config.plan(f"{attribute} of {dev}", read_command, forward, rollback)
+    return (
+        restore_stacked(change, netns_config, (dev, int(new)), read_command[:-2], snapshot)
+        if attribute == "mtu"
+        else change
+    )
 
 
 def _check_value(attribute: str, old: str, new: str) -> Refused | None:
     if attribute == "mtu":
-        least = min(MIN_MTU, int(old)) if old.isdecimal() else MIN_MTU
-        valid, allowed = new.isdecimal() and least <= int(new) <= MAX_MTU, f"{least} to {MAX_MTU}"
+        minimum = min(MIN_MTU, int(old)) if old.isdecimal() else MIN_MTU
+        valid, allowed = new.isdecimal() and minimum <= int(new) <= MAX_MTU, f"{minimum} to {MAX_MTU}"
     else:
         choices = ("up", "down") if attribute == "state" else ("on", "off")
         valid, allowed = new in choices, " or ".join(choices)
     return None if valid else Refused(f"{attribute} can be {allowed}, not {new}")
 
 
-def _find_session(place: Place, dev: str) -> Session | None:
+def _find_session(netns_config: NamespaceConfig, dev: str) -> SshSession | None:
     """An SSH session whose route or address is on the interface, or on a bridge, bond or VLAN on top of it."""
-    uppers = list_upper_links(place.parts["link"], dev)
-    addresses = {**place.parts.get("ipv4 address", {}), **place.parts.get("ipv6 address", {})}
-    sources = {key.partition("/")[0].split()[0] for key, at in addresses.items() if at.removeprefix("dev ") in uppers}
-    return next((one for one in place.sessions if one.device in uppers or one.source in sources), None)
+    uppers = list_upper_links(netns_config.parts["link"], dev)
+    addresses = {**netns_config.parts.get("ipv4 address", {}), **netns_config.parts.get("ipv6 address", {})}
+    sources = {
+        key.partition("/")[0].split()[0] for key, device in addresses.items() if device.removeprefix("dev ") in uppers
+    }
+    return next(
+        (session for session in netns_config.sessions if session.device in uppers or session.source in sources), None
+    )
 
 
-def _check_safety(place: Place, params: LinkSet) -> Refused | None:
-    cuts = params.value == "down" or (params.attribute, params.value) in (("isolated", "on"), ("flood", "off"))
-    if cuts and (session := _find_session(place, params.dev)):
+def _check_safety(netns_config: NamespaceConfig, params: LinkSet) -> Refused | None:
+    cuts_traffic = params.value == "down" or (params.attribute, params.value) in (("isolated", "on"), ("flood", "off"))
+    if cuts_traffic and (session := _find_session(netns_config, params.dev)):
         return session.refuse_cutting(f"setting {params.attribute} of {params.dev} to {params.value}")
     if params.value != "down":
         return None
     for part in ("ipv4 route", "ipv6 route", "ipv6 address"):
-        for key, value in place.parts.get(part, {"that could not be read": f"dev {params.dev}"}).items():
+        for key, value in netns_config.parts.get(part, {"that could not be read": f"dev {params.dev}"}).items():
             if f" dev {params.dev} " in f" {' '.join(value.split())} " and "proto kernel" not in value:
                 return Refused(f"{params.dev} would lose the {part} {key}, and a rollback could not restore it")
     return None
 
 
-def _build_step(place: Place, params: LinkSet, old: str, new: str) -> Step:
+def _build_step(netns_config: NamespaceConfig, params: LinkSet, old: str, new: str) -> ConfigStep:
     dev, attribute = params.dev, params.attribute
     argv: Argv = ("ip", "link", "set", "dev", dev)
     impact = f"some NICs reset their link for a few seconds when {attribute} changes to {new}"
     if attribute == "state":
-        argv, does = (*argv, new), f"Brings {dev} {new}."
+        argv, effect = (*argv, new), f"Brings {dev} {new}."
         impact = "all its traffic stops" if new == "down" else "its addresses and connected routes become active"
     elif attribute == "mtu":
-        argv, does = (*argv, "mtu", new), f"Allows packets of up to {new} bytes on {dev}."
+        argv, effect = (*argv, "mtu", new), f"Allows packets of up to {new} bytes on {dev}."
         impact = f"large packets are lost if its neighbours use another MTU; {impact}"
     elif attribute in PORT_FLAGS:
-        argv, does = (*argv, "type", "bridge_slave", attribute, new), f"Changes how the bridge forwards for {dev}."
+        argv, effect = (*argv, "type", "bridge_slave", attribute, new), f"Changes how the bridge forwards for {dev}."
         impact = PORT_FLAGS[attribute][new == "off"]
     else:
-        argv, does = ("ethtool", "-K", dev, attribute, new), f"Turns the offload {new}, with those that depend on it."
-    risk = Risk.HIGH if new == "down" or _find_session(place, dev) else Risk.MEDIUM
-    done = f"{dev} {attribute} {old} → {new}"
-    return Step(argv, new, f"set {done}", done, does, impact, risk)
+        argv, effect = ("ethtool", "-K", dev, attribute, new), f"Turns the offload {new}, with those that depend on it."
+    risk = Risk.HIGH if new == "down" or _find_session(netns_config, dev) else Risk.MEDIUM
+    done_title = f"{dev} {attribute} {old} → {new}"
+    return ConfigStep(argv, new, f"set {done_title}", done_title, effect, impact, risk)
 
 
 _TYPES = {"dev": NAME, "upper": NAME, "state": "up|down", "switch": "on|off", "flag": "|".join(PORT_FLAGS)}
@@ -126,8 +145,8 @@ _TYPES |= {"attribute": "|".join(("mtu", "state", *PORT_FLAGS)), "feature": "|".
 
 
 def _declare(template: str, attribute: str, value: str, feature: str = "") -> Command:
-    read = write_script_call(READ_OFFLOAD if feature else READ_LINK, f"<dev> {feature or attribute}")
-    return Command("change", template, f"<dev> {attribute}", value, (read, value), netns=True, types=_TYPES)
+    read_command = write_script_call(READ_OFFLOAD if feature else READ_LINK, f"<dev> {feature or attribute}")
+    return Command("change", template, f"<dev> {attribute}", value, (read_command, value), netns=True, types=_TYPES)
 
 
 COMMANDS = (
@@ -151,7 +170,7 @@ GUIDE = Guide(
     risk="medium; high for `down`, and for the interface of an SSH session",
     example={"dev": "eth1", "attribute": "mtu", "value": "1450"},
     undo="the old value",
-    sets=frozenset({"value"}),
+    value_params=frozenset({"value"}),
 )
 ACTION = Action(
     "link.set",

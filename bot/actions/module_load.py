@@ -21,16 +21,16 @@ Module = Literal["vhost_net", "br_netfilter", "tcp_bbr", "sch_fq", "8021q", "bon
 class ModuleEffect:
     """A module's effect, its impact on traffic, and what it does not fix."""
 
-    does: str
+    effect: str
     impact: str = "no traffic is interrupted"
-    rest: str = ""
+    not_fixed: str = ""
     risk: Risk = Risk.LOW
 
 
 EFFECTS: dict[str, ModuleEffect] = {
     "vhost_net": ModuleEffect(
         "New virtual machines can use in-kernel virtio networking, which is faster.",
-        rest="running virtual machines stay slow until they are restarted",
+        not_fixed="running virtual machines stay slow until they are restarted",
     ),
     "br_netfilter": ModuleEffect(
         "The host's firewall and NAT also apply to bridged packets.",
@@ -48,14 +48,14 @@ EFFECTS: dict[str, ModuleEffect] = {
     "8021q": ModuleEffect("Interfaces can have VLANs."),
 }
 
-WITHOUT = {
+UNLOAD_EFFECTS = {
     "vhost_net": ("New virtual machines use slower userspace networking.", "no traffic is interrupted"),
     "br_netfilter": (
         "Bridged packets bypass the host's firewall and NAT.",
         "previously blocked traffic gets through, and Kubernetes Services may fail",
     ),
 }
-_GONE = ("The module's features are no longer available.", "no traffic is interrupted")
+_DEFAULT_UNLOAD_EFFECT = ("The module's features are no longer available.", "no traffic is interrupted")
 
 UNLOAD_UNUSED = {
     "bonding": (
@@ -88,43 +88,43 @@ class ModuleLoad(Params):
 
 
 def plan(params: ModuleLoad, snapshot: Snapshot) -> Plan | Refused:
-    machine = require_facts(snapshot, "identity", IdentityFacts)
-    if isinstance(machine, Refused):
-        return machine
-    if machine.uid != 0:
+    identity = require_facts(snapshot, "identity", IdentityFacts)
+    if isinstance(identity, Refused):
+        return identity
+    if identity.uid != 0:
         return Refused("loading a module needs root, but the visit did not run as root")
     modules = snapshot.facts("kernel_modules")
     if isinstance(modules, KernelModulesFacts) and (obstacle := _OBSTACLES.get(modules.states[params.module])):
         return Refused(obstacle.format(module=params.module))
     effect = EFFECTS[params.module]
-    without, after = WITHOUT.get(params.module, _GONE)
-    read = HostCheck(
+    unload_effect, unload_impact = UNLOAD_EFFECTS.get(params.module, _DEFAULT_UNLOAD_EFFECT)
+    check = HostCheck(
         about=f"module {params.module}", argv=("sh", "-c", READ_MODULE_STATE, "sh", params.module), expect="absent"
     )
     return Plan(
         steps=(("modprobe", params.module),),
-        precondition=(read,),
+        precondition=(check,),
         # modprobe -r would also remove modules that were loaded before
         inverse=(
             ("sh", "-c", UNLOAD_UNUSED[params.module]) if params.module in UNLOAD_UNUSED else ("rmmod", params.module),
         ),
-        verify=(read.model_copy(update={"expect": "loaded"}),),
+        verify=(check.model_copy(update={"expect": "loaded"}),),
         risk=effect.risk,
         summary=f"load the kernel module {params.module}",
         title=f"load the kernel module {params.module}",
         done=f"kernel module {params.module} loaded",
-        does=effect.does,
+        does=effect.effect,
         impact=effect.impact,
         not_fixed="; ".join(
-            filter(None, (effect.rest, "lost after a reboot, unless it is listed in /etc/modules-load.d"))
+            filter(None, (effect.not_fixed, "lost after a reboot, unless it is listed in /etc/modules-load.d"))
         ),
         keep=f"Add a file with the line {params.module} to /etc/modules-load.d.",
         undo=Undo(
             summary=f"unload the kernel module {params.module}",
             title=f"unload the kernel module {params.module}",
             done=f"kernel module {params.module} unloaded",
-            does=without,
-            impact=f"{after}; the rollback fails if the module is in use",
+            does=unload_effect,
+            impact=f"{unload_impact}; the rollback fails if the module is in use",
             not_fixed="its dependencies stay loaded, which is harmless",
         ),
     )

@@ -8,7 +8,7 @@ from bot.actions._common import (
     ProcessParams,
     add_start_time,
     check_same_process,
-    describe_place,
+    describe_namespace,
     require_facts,
 )
 from bot.core.change.action import Action, Refused
@@ -46,7 +46,7 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
     facts = require_facts(snapshot, "keepalived", KeepalivedFacts)
     if isinstance(facts, Refused):
         return facts
-    router = next((one for one in facts.instances if one.pid == params.pid), None)
+    router = next((instance for instance in facts.instances if instance.pid == params.pid), None)
     if router is None:
         return Refused(f"process {params.pid} is not a VRRP process of keepalived: only those can be made real-time")
     if router.start_time != params.start_time:
@@ -56,16 +56,16 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
     if reason := _reason_to_refuse(router):
         return Refused(reason)
     pid = str(router.pid)
-    where = describe_place(next((name for name in (router.unit, router.container) if name), router.netns_label))
-    same = check_same_process(router.pid, router.start_time)
+    where = describe_namespace(next((name for name in (router.unit, router.container) if name), router.netns_label))
+    identity_check = check_same_process(router.pid, router.start_time)
     return Plan(
         steps=(
             ("chrt", "--reset-on-fork", "--rr", "--pid", str(PRIORITY), pid),
             ("sh", "-c", WATCH_CPU_WAIT, "sh", pid, str(WATCH_SECONDS)),
         ),
-        precondition=(same, _check_scheduling(router.pid, POLICY_NUMBERS[router.policy], 0)),
+        precondition=(identity_check, _check_scheduling(router.pid, POLICY_NUMBERS[router.policy], 0)),
         inverse=(("chrt", f"--{router.policy}", "--pid", "0", pid),),
-        verify=(same, _check_scheduling(router.pid, 2, PRIORITY)),
+        verify=(identity_check, _check_scheduling(router.pid, 2, PRIORITY)),
         risk=Risk.MEDIUM,
         summary=f"keepalived[{pid}] {where}: scheduling {router.policy} -> rr, real-time priority {PRIORITY}",
         title=f"set keepalived scheduling SCHED_{router.policy.upper()} → SCHED_RR (real-time)",
@@ -114,9 +114,9 @@ def _check_scheduling(pid: int, policy: int, priority: int) -> HostCheck:
     )
 
 
-def complete_process(typed: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
+def complete_process(raw_params: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
     facts = snapshot.facts("keepalived")
-    return add_start_time(typed, facts.instances if isinstance(facts, KeepalivedFacts) else ())
+    return add_start_time(raw_params, facts.instances if isinstance(facts, KeepalivedFacts) else ())
 
 
 _READ = f"awk {quote(READ_SCHEDULING)} /proc/<process>/stat"
@@ -139,7 +139,7 @@ ACTION = Action(
         risk="medium",
         undo="the old scheduling policy",
         example={"pid": "4711"},
-        finds=frozenset({"start_time"}),
+        discovered_params=frozenset({"start_time"}),
         complete=complete_process,
     ),
     commands=COMMANDS,

@@ -9,10 +9,10 @@ from bot.actions._common import (
     ProcessParams,
     add_start_time,
     check_same_process,
-    describe_place,
+    describe_namespace,
     require_facts,
 )
-from bot.actions._way_in import read_way_in, reason_to_keep_process, reason_to_keep_service
+from bot.actions._ssh_protection import read_ssh_connection, reason_to_keep_process, reason_to_keep_service
 from bot.core.change.action import Action, Refused
 from bot.core.change.change import HostCheck, Plan
 from bot.core.change.command import Command, write_script_call
@@ -62,52 +62,58 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
     process = next((process for process in facts.processes if process.pid == params.pid), None)
     if process is None or process.start_time != params.start_time:
         return Refused(f"process {params.pid} has exited, or its pid has been reused")
-    if why := _reason_to_refuse(process, units, snapshot):
-        return Refused(why)
-    pid, began = str(process.pid), str(process.start_time)
-    about = f"whether {process.process}[{pid}] runs"
-    where = describe_place(process.pod or process.container or process.netns_label)
+    if reason := _reason_to_refuse(process, units, snapshot):
+        return Refused(reason)
+    pid, start_time = str(process.pid), str(process.start_time)
+    subject = f"whether {process.process}[{pid}] runs"
+    where = describe_namespace(process.pod or process.container or process.netns_label)
     kill_after = params.kill_after if isinstance(params, ProcessTerminate) else None
     runtime = snapshot.facts("container_runtime")
     if not kill_after and isinstance(runtime, ContainerRuntimeFacts) and process.pid in runtime.ignoring_sigterm:
         pod = f"pod={process.pod} " if process.container_id else ""
-        instead = f"container.restart {pod}container={process.container}"
-        advice = f"request {instead}" if process.container_id or process.engine else "add kill_after=1 to send SIGKILL"
+        alternative = f"container.restart {pod}container={process.container}"
+        advice = (
+            f"request {alternative}" if process.container_id or process.engine else "add kill_after=1 to send SIGKILL"
+        )
         return Refused(f"{process.process} is PID 1 of its container and ignores SIGTERM: {advice}")
-    wait = kill_after or WAIT_SECONDS
-    then = f"SIGKILL if it is still running after {wait} s" if kill_after else f"waits up to {wait} s for it to exit"
+    wait_seconds = kill_after or WAIT_SECONDS
+    wait_note = (
+        f"SIGKILL if it is still running after {wait_seconds} s"
+        if kill_after
+        else f"waits up to {wait_seconds} s for it to exit"
+    )
     return Plan(
-        steps=(("sh", "-c", TERMINATE_OR_KILL if kill_after else TERMINATE, "sh", pid, began, str(wait)),),
-        takes=wait,
-        step_limit=wait + 30,
+        steps=(("sh", "-c", TERMINATE_OR_KILL if kill_after else TERMINATE, "sh", pid, start_time, str(wait_seconds)),),
+        takes=wait_seconds,
+        step_limit=wait_seconds + 30,
         precondition=(check_same_process(process.pid, process.start_time),),
-        verify=(HostCheck(about=about, argv=("sh", "-c", READ_STATE, "sh", pid, began), expect="ended"),),
+        verify=(HostCheck(about=subject, argv=("sh", "-c", READ_STATE, "sh", pid, start_time), expect="ended"),),
         risk=Risk.HIGH,
         summary=f"terminate {process.process}[{pid}] {where}",
         title=f"terminate {process.process}",
         done=f"{process.process} terminated",
         does="Frees its memory, its connections and its file descriptors.",
-        told=(f"Sends SIGTERM to {process.process} (pid {pid}), and {then}.",),
+        told=(f"Sends SIGTERM to {process.process} (pid {pid}), and {wait_note}.",),
         impact="all its connections drop, and it stays down unless something starts it again",
         not_fixed="the bug in the application, which will leak again after a restart",
     )
 
 
 def _reason_to_refuse(process: ProcessSockets, units: UnitsFacts, snapshot: Snapshot) -> str:
-    ssh_connection = read_way_in(snapshot)
-    if why := reason_to_keep_process(process.pid, process.process, ssh_connection):
-        return why
+    ssh_connection = read_ssh_connection(snapshot)
+    if reason := reason_to_keep_process(process.pid, process.process, ssh_connection):
+        return reason
     if not process.unit:
         return ""
-    instead = reason_to_keep_service(process.unit, units, ssh_connection)
-    if process.survives_restart and not instead:
+    service_refusal = reason_to_keep_service(process.unit, units, ssh_connection)
+    if process.survives_restart and not service_refusal:
         return ""
-    return f"{process.process} belongs to {process.unit}: {instead or 'restart that service instead'}"
+    return f"{process.process} belongs to {process.unit}: {service_refusal or 'restart that service instead'}"
 
 
-def complete_process(typed: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
+def complete_process(raw_params: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
     facts = snapshot.facts("socket_fds")
-    return add_start_time(typed, facts.processes if isinstance(facts, SocketFdsFacts) else ())
+    return add_start_time(raw_params, facts.processes if isinstance(facts, SocketFdsFacts) else ())
 
 
 _TYPES = {"process": "[2-9]|[1-9][0-9]+"}  # kill treats 0 as the whole process group
@@ -125,6 +131,8 @@ ACTION = Action(
     reads=("socket_fds", "units"),
     reads_late=("container_runtime",),
     plan=plan,
-    guide=Guide(risk="high", example={"pid": "4711"}, finds=frozenset({"start_time"}), complete=complete_process),
+    guide=Guide(
+        risk="high", example={"pid": "4711"}, discovered_params=frozenset({"start_time"}), complete=complete_process
+    ),
     commands=COMMANDS,
 )

@@ -13,9 +13,9 @@ from pydantic import Field
 
 from bot.actions._common import (
     NamespaceParams,
-    describe_place,
+    describe_namespace,
     enter_namespace,
-    name_owner,
+    format_owner,
     require_facts,
     require_facts_of_namespace,
 )
@@ -29,7 +29,7 @@ from bot.actions._qdisc_flush import (
     TRIMMED_KINDS,
     plan_flushes,
 )
-from bot.actions._way_in import carries_way_in, read_way_in
+from bot.actions._ssh_protection import carries_ssh_connection, read_ssh_connection
 from bot.core.change.action import Action, Refused
 from bot.core.change.change import Argv, CompareMode, HostCheck, Plan, Undo
 from bot.core.change.command import NAME, Command, write_script_call
@@ -82,46 +82,46 @@ class QdiscReset(NamespaceParams):
 def plan(params: QdiscReset, snapshot: Snapshot) -> Plan | Refused:
     if not DEVICE.fullmatch(params.device):
         return Refused(f"{params.device!r} is not a valid interface name")
-    found = require_facts_of_namespace(snapshot, params.netns, "qdisc", QdiscFacts)
-    if isinstance(found, Refused):
-        return found
-    space, facts = found
-    queues = [queue for queue in facts.queues if queue.netns == space.id and queue.device == params.device]
+    result = require_facts_of_namespace(snapshot, params.netns, "qdisc", QdiscFacts)
+    if isinstance(result, Refused):
+        return result
+    namespace, facts = result
+    queues = [queue for queue in facts.queues if queue.netns == namespace.id and queue.device == params.device]
     if not queues:
-        return Refused(f"no queue of {params.device} was seen {describe_place(space.label)}")
-    own = carries_way_in(params.device, space.id, read_way_in(snapshot))
+        return Refused(f"no queue of {params.device} was seen {describe_namespace(namespace.label)}")
+    carries_ssh = carries_ssh_connection(params.device, namespace.id, read_ssh_connection(snapshot))
     if params.how == "flush":
-        return _plan_flush(params.device, space, queues, facts.default_kind, snapshot, own=own)
-    return _plan_default(params.device, space, queues, name_owner(space, snapshot), own=own)
+        return _plan_flush(params.device, namespace, queues, facts.default_kind, snapshot, carries_ssh=carries_ssh)
+    return _plan_default(params.device, namespace, queues, format_owner(namespace, snapshot), carries_ssh=carries_ssh)
 
 
 def _plan_flush(
-    device: str, space: Namespace, queues: list[Qdisc], default_kind: str, snapshot: Snapshot, *, own: bool
+    device: str, namespace: Namespace, queues: list[Qdisc], default_kind: str, snapshot: Snapshot, *, carries_ssh: bool
 ) -> Plan | Refused:
     """Plan to empty the queues. The packets are lost, so there is no inverse, although all settings stay."""
     links = require_facts(snapshot, "links", LinksFacts)
     if isinstance(links, Refused):
         return links
     link = next((link for link in links.links if link.name == device), None)
-    if not space.host or link is None:
+    if not namespace.host or link is None:
         return Refused(
             f"the queue length of {device} was not read: only interfaces in the host's own namespace can be flushed"
         )
-    _, target = enter_namespace(space)
-    index = HostCheck(
+    _, identity_checks = enter_namespace(namespace)
+    index_check = HostCheck(
         about=f"index of {device}", argv=("cat", f"/sys/class/net/{device}/ifindex"), expect=str(link.index)
     )
-    length = HostCheck(
+    length_check = HostCheck(
         about=f"txqueuelen of {device}",
         argv=("cat", f"/sys/class/net/{device}/tx_queue_len"),
         expect=str(link.tx_queue_len),
     )
-    waiting = sum(queue.qlen for queue in queues)
-    if not waiting:
+    queued_packets = sum(queue.qlen for queue in queues)
+    if not queued_packets:
         return Refused(f"the transmit queues of {device} are already empty")
     flushes = plan_flushes(device, queues, default_kind)
     # Traffic refills the queues at once, so an empty one cannot be required.
-    allowed = max(waiting // 2, sum(flush.keeps for flush in flushes))
+    max_backlog = max(queued_packets // 2, sum(flush.remaining_packets for flush in flushes))
     steps: dict[Argv, str] = {
         ("sh", "-c", CHANGE_AND_RESTORE, "sh", device, str(link.tx_queue_len + 1), str(link.tx_queue_len)): (
             f"Changes the txqueuelen of {device} and restores it, which empties its queues before Linux 7.1."
@@ -129,7 +129,7 @@ def _plan_flush(
     }
     for script in dict.fromkeys(flush.script for flush in flushes):
         commands = [command for flush in flushes if flush.script == script for command in flush.commands]
-        steps["sh", "-c", script, "sh", device, str(allowed), *commands] = (
+        steps["sh", "-c", script, "sh", device, str(max_backlog), *commands] = (
             "If the backlog remains, empties the qdiscs with tc and keeps their settings."
         )
     if not flushes and _keeps_backlog(snapshot):
@@ -139,22 +139,22 @@ def _plan_flush(
         )
     backlog = HostCheck(
         about=f"backlog of {device}",
-        argv=("sh", "-c", READ_BACKLOG, "sh", device, str(allowed)),
-        expect=f"at most {allowed} packets",
+        argv=("sh", "-c", READ_BACKLOG, "sh", device, str(max_backlog)),
+        expect=f"at most {max_backlog} packets",
     )
-    seen = (*target, index, length)
+    link_checks = (*identity_checks, index_check, length_check)
     caveats = "".join(dict.fromkeys(f"; {flush.caveat}" for flush in flushes if flush.caveat))
     return Plan(
         steps=tuple(steps),
-        precondition=(*seen, *_check_qdiscs(device, [text for flush in flushes for text in flush.before])),
-        verify=(*seen, *_check_qdiscs(device, [text for flush in flushes for text in flush.after]), backlog),
+        precondition=(*link_checks, *_check_qdiscs(device, [text for flush in flushes for text in flush.before])),
+        verify=(*link_checks, *_check_qdiscs(device, [text for flush in flushes for text in flush.after]), backlog),
         risk=Risk.MEDIUM,
-        summary=f"empty the transmit queues of {device} {describe_place(space.label)}",
+        summary=f"empty the transmit queues of {device} {describe_namespace(namespace.label)}",
         title=f"flush the transmit queues of {device}",
         done=f"transmit queues of {device} flushed",
         does="Frees the sockets that the queued packets are holding.",
         told=tuple(steps.values()),
-        impact=f"{_describe_loss(waiting)}; {device} stays up{caveats}{_describe_pause(device, own=own)}",
+        impact=f"{_describe_loss(queued_packets)}; {device} stays up{caveats}{_describe_pause(device, carries_ssh=carries_ssh)}",
         not_fixed="the cause of the stall: packets may pile up again until the driver is reset",
     )
 
@@ -165,59 +165,61 @@ def _keeps_backlog(snapshot: Snapshot) -> bool:
     return release is not None and (int(release[1]), int(release[2])) >= KEEPS_BACKLOG_SINCE
 
 
-def _check_qdiscs(device: str, shown: list[str]) -> tuple[HostCheck, ...]:
-    argv = ("sh", "-c", FIND_QDISCS, "sh", device, *shown)
-    return (HostCheck(about=f"qdiscs of {device}", argv=argv, expect="unchanged"),) if shown else ()
+def _check_qdiscs(device: str, expected_texts: list[str]) -> tuple[HostCheck, ...]:
+    argv = ("sh", "-c", FIND_QDISCS, "sh", device, *expected_texts)
+    return (HostCheck(about=f"qdiscs of {device}", argv=argv, expect="unchanged"),) if expected_texts else ()
 
 
-def _describe_loss(waiting: int) -> str:
-    return f"the queued packets are dropped ({waiting:,} at the time of the check)"
+def _describe_loss(queued_packets: int) -> str:
+    return f"the queued packets are dropped ({queued_packets:,} at the time of the check)"
 
 
-def _describe_pause(device: str, *, own: bool) -> str:
-    return f"; connections over {device} may stall briefly, including netdiag's own" if own else ""
+def _describe_pause(device: str, *, carries_ssh: bool) -> str:
+    return f"; connections over {device} may stall briefly, including netdiag's own" if carries_ssh else ""
 
 
-def _plan_default(device: str, space: Namespace, queues: list[Qdisc], owner: str, *, own: bool) -> Plan | Refused:
+def _plan_default(
+    device: str, namespace: Namespace, queues: list[Qdisc], owner: str, *, carries_ssh: bool
+) -> Plan | Refused:
     root = queues[0]
     if len(queues) > 1 or root.parent != "root":
         return Refused(f"{device} has a qdisc hierarchy, which a rollback could not restore")
     if root.kind not in RESTORABLE_SHAPERS or root.handle == "0:" or not QDISC_OPTIONS.fullmatch(root.spec):
         return Refused(f"the qdisc of {device} ({root.kind}) is not a shaper that a rollback could restore")
-    enter, target = enter_namespace(space)
-    where, inside = describe_place(space.label, space.id), f" in {owner}" if owner else ""
-    seen = f"qdisc {root.kind} {root.handle} root {root.spec}"
+    nsenter, identity_checks = enter_namespace(namespace)
+    where, owner_suffix = describe_namespace(namespace.label, namespace.id), f" in {owner}" if owner else ""
+    current_qdisc = f"qdisc {root.kind} {root.handle} root {root.spec}"
     shaper = HostCheck(
         about=f"queue discipline of {device}",
-        argv=(*enter, "sh", "-c", READ_ROOT_QDISC, "sh", device, seen),
-        expect=seen,
+        argv=(*nsenter, "sh", "-c", READ_ROOT_QDISC, "sh", device, current_qdisc),
+        expect=current_qdisc,
     )
-    again = ("tc", "qdisc", "replace", "dev", device, "root", "handle", root.handle, root.kind, *root.spec.split())
+    restore = ("tc", "qdisc", "replace", "dev", device, "root", "handle", root.handle, root.kind, *root.spec.split())
     return Plan(
-        steps=((*enter, "tc", "qdisc", "del", "dev", device, "root"),),
-        precondition=(*target, shaper),
-        inverse=((*enter, *again),),
-        verify=(*target, shaper.model_copy(update={"compare": CompareMode.DIFFERS})),
+        steps=((*nsenter, "tc", "qdisc", "del", "dev", device, "root"),),
+        precondition=(*identity_checks, shaper),
+        inverse=((*nsenter, *restore),),
+        verify=(*identity_checks, shaper.model_copy(update={"compare": CompareMode.DIFFERS})),
         risk=Risk.MEDIUM,
         summary=f"remove the shaper of {device} {where}: {root.kind} {root.spec}",
-        title=f"remove the tbf shaper from {device}{inside}",
-        done=f"tbf shaper removed from {device}{inside}",
+        title=f"remove the tbf shaper from {device}{owner_suffix}",
+        done=f"tbf shaper removed from {device}{owner_suffix}",
         does="The interface is no longer rate-limited.",
-        impact=f"{_describe_loss(root.qlen)}{_describe_pause(device, own=own)}",
+        impact=f"{_describe_loss(root.qlen)}{_describe_pause(device, carries_ssh=carries_ssh)}",
         not_fixed="whatever configured the shaper may add it again",
         undo=Undo(
             summary=f"shape {device} {where} again: {root.kind} {root.spec}",
-            title=f"restore the tbf shaper on {device}{inside}",
-            done=f"tbf shaper restored on {device}{inside}",
+            title=f"restore the tbf shaper on {device}{owner_suffix}",
+            done=f"tbf shaper restored on {device}{owner_suffix}",
             does="The interface is rate-limited again.",
             impact="packets are queued or dropped again"
             + (
                 "; netdiag's own connection uses this interface and may become too slow for further changes"
-                if own
+                if carries_ssh
                 else ""
             ),
             not_fixed="the exact latency and burst, which tc prints rounded; the packets that were lost",
-            risk=Risk.HIGH if own else None,
+            risk=Risk.HIGH if carries_ssh else None,
         ),
     )
 
@@ -258,7 +260,7 @@ ACTION = Action(
         risk="medium; flush counts as high, because it cannot be rolled back",
         undo="default: the shaper, with rounded numbers; flush: none",
         example={"device": "eth0", "how": "flush"},
-        sets=frozenset({"how"}),
+        value_params=frozenset({"how"}),
     ),
     commands=COMMANDS,
 )

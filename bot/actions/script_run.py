@@ -24,7 +24,7 @@ from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.scripts import SCRIPT_NAME, Script, ScriptsFacts
 
-STEP_MARGIN = 30
+STEP_MARGIN_SECONDS = 30
 """Seconds that a step gets beyond the script's own limit, so that it is the script's limit that ends it."""
 
 
@@ -38,9 +38,11 @@ class ScriptRun(Params):
 
     @model_validator(mode="before")
     @classmethod
-    def _write_as_text(cls, given: Mapping[str, Any]) -> Mapping[str, str]:
+    def _stringify_values(cls, raw_params: Mapping[str, Any]) -> Mapping[str, str]:
         """A playbook's 80 and a typed "80" are the same argument."""
-        return {name: str(value).lower() if isinstance(value, bool) else str(value) for name, value in given.items()}
+        return {
+            name: str(value).lower() if isinstance(value, bool) else str(value) for name, value in raw_params.items()
+        }
 
 
 def plan(params: ScriptRun, snapshot: Snapshot) -> Plan | Refused:
@@ -53,20 +55,20 @@ def plan(params: ScriptRun, snapshot: Snapshot) -> Plan | Refused:
     call = (name, *(f"{key}={arguments[key]}" for key in script.parameters))
     command, label = fill_command(script.command, arguments), " ".join(call)
     state = HostCheck(about=f"state of script {name}", argv=(SCRIPT_COMMAND, "state", *call), expect="not-applied")
-    unchanged = _check_digests(name, script)
+    digest_checks = _check_digests(name, script)
     return Plan(
         steps=((SCRIPT_COMMAND, "run", *call),),
         runs=command,
-        precondition=(*unchanged, state),
+        precondition=(*digest_checks, state),
         inverse=((SCRIPT_COMMAND, "rollback", *call),) if script.rollback else (),
-        verify=(*unchanged, state.model_copy(update={"expect": "applied"})),
+        verify=(*digest_checks, state.model_copy(update={"expect": "applied"})),
         risk=Risk(script.risk),
         summary=_summarize(command, script, "command"),
         title=f"run {label}",
         done=f"{label} completed",
         does=f"Script {name} is declared in {RUNBOOKS}.",
         impact=f"{script.description.rstrip('.')}. {_describe_limits(script)}",
-        step_limit=script.timeout + STEP_MARGIN,
+        step_limit=script.timeout + STEP_MARGIN_SECONDS,
         undo=_describe_rollback(label, script, arguments) if script.rollback else None,
     )
 
@@ -77,8 +79,8 @@ def _find_script(name: str, snapshot: Snapshot) -> Script | Refused:
         reason = facts.reason if isinstance(facts, Unknown) else "unexpected facts"
         return Refused(f"no script can run on {snapshot.host}: {reason}", final=True)
     if (script := facts.declared.get(name)) is None:
-        known = f"; it declares {format_first_names(list(facts.declared))}" if facts.declared else ""
-        hint = suggest_name(name, facts.declared) or known
+        declared_hint = f"; it declares {format_first_names(list(facts.declared))}" if facts.declared else ""
+        hint = suggest_name(name, facts.declared) or declared_hint
         return Refused(
             f'{RUNBOOKS} on {snapshot.host} declares no script "{sanitize_text(name, 60)}"{hint}', final=True
         )
@@ -131,7 +133,7 @@ def _describe_rollback(label: str, script: Script, arguments: Mapping[str, str])
     )
 
 
-def judge_params(params: Mapping[str, Any]) -> Mapping[str, str]:
+def validate_params(params: Mapping[str, Any]) -> Mapping[str, str]:
     problems = {
         name: f'"{sanitize_text(name, 60)}" is not a valid parameter name: use lower-case letters, digits and _'
         for name in params
@@ -172,7 +174,7 @@ ACTION = Action(
     may_read=("scripts",),
     reads_late=("scripts",),
     plan=plan,
-    judge_params=judge_params,
+    validate_params=validate_params,
     guide=Guide(
         risk="as the host declares it",
         undo="runs the rollback script, if the host declares one",

@@ -1,14 +1,14 @@
 """Reloads a service's configuration without restarting it."""
 
-from bot.actions._common import check_unit_property, name_service
+from bot.actions._common import check_unit_property, strip_service_suffix
 from bot.actions._service import (
     ServiceParams,
+    build_service_guide,
+    build_services_probe,
     check_not_restarted,
     declare_commands,
     find_running_service,
-    guide_service,
     manager_command,
-    read_services,
 )
 from bot.actions._service_effects import add_config_test
 from bot.core.change.action import Action, Refused
@@ -18,21 +18,21 @@ from bot.core.visit.snapshot import Snapshot
 
 
 def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
-    found = find_running_service(params, snapshot)
-    if isinstance(found, Refused):
-        return found
-    manager, unit = found
+    result = find_running_service(params, snapshot)
+    if isinstance(result, Refused):
+        return result
+    manager, unit = result
     if unit.can_reload is False:
         return Refused(f"{unit.name} does not support reloading (CanReload=no): restart it instead", final=True)
-    seen = check_not_restarted(manager, unit)
-    able = (check_unit_property(unit.name, "CanReload", "yes"),) if manager == "systemd" else ()
+    not_restarted_checks = check_not_restarted(manager, unit)
+    can_reload_checks = (check_unit_property(unit.name, "CanReload", "yes"),) if manager == "systemd" else ()
     reload = Plan(
         steps=(manager_command(manager, unit.name, "reload"),),
-        precondition=(*able, *seen),
-        verify=seen,
+        precondition=(*can_reload_checks, *not_restarted_checks),
+        verify=not_restarted_checks,
         risk=Risk.MEDIUM,
         summary=f"reload {unit.name} (main process {unit.main_pid})",
-        title=f"reload {name_service(unit.name)}",
+        title=f"reload {strip_service_suffix(unit.name)}",
         done=f"{unit.name} reloaded",
         does="It rereads its configuration without interrupting service.",
         impact="connections stay open; any pending configuration edits take effect",
@@ -47,8 +47,8 @@ ACTION = Action(
     params=ServiceParams,
     reads=("units",),
     plan=plan,
-    guide=guide_service("medium; it counts as high, because it cannot be rolled back"),
-    completes=True,
+    guide=build_service_guide("medium; it counts as high, because it cannot be rolled back"),
+    activates_settings=True,
     commands=declare_commands("reload"),
-    reads_target=read_services,
+    reads_target=build_services_probe,
 )

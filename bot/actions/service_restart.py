@@ -1,25 +1,25 @@
 """Restarts a service, starts one that is down, or restarts a socket unit together with its service."""
 
-from bot.actions._common import check_unit_property, name_service, require_facts
+from bot.actions._common import check_unit_property, require_facts, strip_service_suffix
 from bot.actions._service import (
-    SLOW_SECONDS,
+    RESTART_TIMEOUT_SECONDS,
     SYSTEMD_UNIT,
     UNIT,
     ServiceParams,
+    build_service_guide,
+    build_services_probe,
     check_not_restarted,
     check_restarted,
     check_start_time,
     declare_commands,
     find_running_service,
-    guide_service,
     manager_command,
-    read_services,
     refuse_unknown_service,
     require_services,
 )
-from bot.actions._service_effects import add_config_test, add_data_loss, add_other_units, find_details
+from bot.actions._service_effects import add_affected_units, add_config_test, add_data_loss_warning, find_details
 from bot.actions._service_start import plan_start
-from bot.actions._way_in import read_way_in, reason_to_keep_service
+from bot.actions._ssh_protection import read_ssh_connection, reason_to_keep_service
 from bot.core.change.action import Action, Refused
 from bot.core.change.change import CompareMode, Plan
 from bot.core.change.command import Command, write_script_call
@@ -52,52 +52,54 @@ def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
     elif name in facts.units and facts.units[name].active:
         restart = _plan_restart(name, snapshot)
         if details and isinstance(restart, Plan):
-            restart = add_other_units(restart, details.dependents, "restarts", facts, snapshot)
+            restart = add_affected_units(restart, details.dependents, "restarts", facts, snapshot)
     else:
         return _plan_start(params.unit, details, facts, snapshot)
     if isinstance(restart, Refused):
         return restart
-    return add_config_test(add_data_loss(restart, details), params.unit, snapshot)
+    return add_config_test(add_data_loss_warning(restart, details), params.unit, snapshot)
 
 
-def _plan_start(asked: str, details: UnitDetails | None, facts: UnitsFacts, snapshot: Snapshot) -> Plan | Refused:
-    name = details.name if details else asked
-    if why := reason_to_keep_service(name.removesuffix(".socket"), facts, read_way_in(snapshot)):
-        return Refused(why, final=True)
-    if isinstance(unread := require_facts(snapshot, "unit_details", UnitDetailsFacts), Refused):
-        return Refused(f"no service {name!r} is running on this host, and {unread.reason}")
+def _plan_start(
+    requested_name: str, details: UnitDetails | None, facts: UnitsFacts, snapshot: Snapshot
+) -> Plan | Refused:
+    name = details.name if details else requested_name
+    if reason := reason_to_keep_service(name.removesuffix(".socket"), facts, read_ssh_connection(snapshot)):
+        return Refused(reason, final=True)
+    if isinstance(details_result := require_facts(snapshot, "unit_details", UnitDetailsFacts), Refused):
+        return Refused(f"no service {name!r} is running on this host, and {details_result.reason}")
     if details is None or details.load_state == "not-found":
-        return refuse_unknown_service(asked, facts)
+        return refuse_unknown_service(requested_name, facts)
     start = plan_start(facts.manager, details)
     if isinstance(start, Plan):
-        start = add_other_units(start, details.dependents, "restarts", facts, snapshot)
+        start = add_affected_units(start, details.dependents, "restarts", facts, snapshot)
     if isinstance(start, Plan):
-        start = add_other_units(start, details.conflicts, "stops", facts, snapshot)
-    return start if isinstance(start, Refused) else _fit_to_service(start, details)
+        start = add_affected_units(start, details.conflicts, "stops", facts, snapshot)
+    return start if isinstance(start, Refused) else _adapt_to_service(start, details)
 
 
 def _plan_restart(name: str, snapshot: Snapshot) -> Plan | Refused:
-    found = find_running_service(ServiceParams(unit=name), snapshot)
-    if isinstance(found, Refused):
-        return found
-    manager, unit = found
+    result = find_running_service(ServiceParams(unit=name), snapshot)
+    if isinstance(result, Refused):
+        return result
+    manager, unit = result
     restart = Plan(
         steps=(manager_command(manager, unit.name, "restart"),),
         precondition=check_not_restarted(manager, unit),
         verify=check_restarted(manager, unit),
         risk=Risk.HIGH,
-        step_limit=SLOW_SECONDS,
+        step_limit=RESTART_TIMEOUT_SECONDS,
         summary=f"restart {unit.name}" + (f" (main process {unit.main_pid})" if unit.main_pid else ""),
-        title=f"restart {name_service(unit.name)}",
+        title=f"restart {strip_service_suffix(unit.name)}",
         done=f"{unit.name} restarted",
         does="It starts with new processes and new sockets.",
         impact=_IMPACT,
         not_fixed=_NOT_FIXED,
     )
-    return _fit_to_service(restart, unit)
+    return _adapt_to_service(restart, unit)
 
 
-def _fit_to_service(restart: Plan, unit: Unit | UnitDetails) -> Plan | Refused:
+def _adapt_to_service(restart: Plan, unit: Unit | UnitDetails) -> Plan | Refused:
     """Refuse what systemd would refuse, and watch a service whose start systemd does not check."""
     if unit.refuses_restart:
         return Refused(f"systemd refuses to restart {unit.name} (RefuseManualStart or RefuseManualStop)", final=True)
@@ -111,18 +113,18 @@ def _fit_to_service(restart: Plan, unit: Unit | UnitDetails) -> Plan | Refused:
 def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> Plan | Refused:
     """Plan to close and reopen the socket. systemd refuses to do that while the activated service is running."""
     for name in (socket.name.removesuffix(".socket"), socket.service):
-        if why := name and reason_to_keep_service(name, facts, read_way_in(snapshot)):
-            return Refused(why, final=True)
+        if reason := name and reason_to_keep_service(name, facts, read_ssh_connection(snapshot)):
+            return Refused(reason, final=True)
     service = facts.units.get(socket.service)
     running = [service] if service and service.active else []
     # Any of its other sockets could activate the service again before this one is listening.
-    siblings = [one.name for one in facts.sockets.values() if socket.service and one.service == socket.service]
+    siblings = [unit.name for unit in facts.sockets.values() if socket.service and unit.service == socket.service]
     sockets = siblings or [socket.name]
     # The sockets stop first, or a waiting client would activate the service again. A plain stop would also stop the
     # units that require these, and the start would not bring them back.
     stop = ("systemctl", "stop", "--job-mode=ignore-requirements")
     stops = [(*stop, *sockets), *([(*stop, socket.service)] if socket.service else [])]
-    started = (*sockets, *(one.name for one in running))
+    started = (*sockets, *(unit.name for unit in running))
     restart = Plan(
         steps=(*stops, ("systemctl", "start", *started)),
         # A check that is in both lists must also hold between the steps, where the socket is stopped.
@@ -133,18 +135,18 @@ def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> P
         verify=(
             check_unit_property(socket.name, "ActiveState", "active"),
             check_start_time(socket.name, socket.started, CompareMode.DIFFERS),
-            *(check for one in running for check in check_restarted("systemd", one)),
+            *(check for unit in running for check in check_restarted("systemd", unit)),
         ),
         risk=Risk.HIGH,
-        step_limit=SLOW_SECONDS,
+        step_limit=RESTART_TIMEOUT_SECONDS,
         summary=f"restart {', '.join(started)}",
-        title=f"restart {socket.name}" + "".join(f" and {name_service(one.name)}" for one in running),
-        done=f"{' and '.join((socket.name, *(one.name for one in running)))} restarted",
+        title=f"restart {socket.name}" + "".join(f" and {strip_service_suffix(unit.name)}" for unit in running),
+        done=f"{' and '.join((socket.name, *(unit.name for unit in running)))} restarted",
         does="The socket is closed and reopened.",
         impact=_IMPACT,
         not_fixed=_NOT_FIXED,
     )
-    return _fit_to_service(restart, running[0]) if running else restart
+    return _adapt_to_service(restart, running[0]) if running else restart
 
 
 _TYPES = {"unit": SYSTEMD_UNIT, "units...": f"{SYSTEMD_UNIT}(;{SYSTEMD_UNIT})*"}
@@ -162,7 +164,7 @@ ACTION = Action(
     params=ServiceParams,
     reads=("units",),
     plan=plan,
-    guide=guide_service("high"),
+    guide=build_service_guide("high"),
     commands=COMMANDS,
-    reads_target=read_services,
+    reads_target=build_services_probe,
 )

@@ -7,12 +7,17 @@ from pydantic import Field
 
 from bot.actions._common import (
     NamespaceParams,
-    describe_place,
+    describe_namespace,
     enter_namespace,
-    name_owner,
+    format_owner,
     require_facts_of_namespace,
 )
-from bot.actions._way_in import READ_LOGIN_SERVER, check_no_login_server, read_way_in, reason_to_keep_connections
+from bot.actions._ssh_protection import (
+    READ_LOGIN_SERVER,
+    check_no_login_server,
+    read_ssh_connection,
+    reason_to_keep_connections,
+)
 from bot.core.change.action import Action, Refused
 from bot.core.change.change import HostCheck, Plan
 from bot.core.change.command import Command, write_script_call
@@ -49,7 +54,7 @@ KILL = (
 READ_SURVIVORS = f'[ -f "$3" ] || exit; {_FIND_SURVIVORS} && echo some || echo none'
 """sh: prints "some" if a connection that is listed in the file $3 is still open, else "none"."""
 
-WORDS = {
+STATE_DESCRIPTIONS = {
     "close-wait": (
         "the CLOSE_WAIT connections",
         "Resets the connections that their clients have closed.",
@@ -82,47 +87,47 @@ class SocketsKill(NamespaceParams):
 
 
 def plan(params: SocketsKill, snapshot: Snapshot) -> Plan | Refused:
-    found = require_facts_of_namespace(snapshot, params.netns, "netns", NetnsFacts)
-    if isinstance(found, Refused):
-        return found
-    space, _ = found
-    enter, target = enter_namespace(space)
+    result = require_facts_of_namespace(snapshot, params.netns, "netns", NetnsFacts)
+    if isinstance(result, Refused):
+        return result
+    namespace, _ = result
+    nsenter, guards = enter_namespace(namespace)
     if params.state == "established":
-        if why := reason_to_keep_connections(space.id, params.port, read_way_in(snapshot)):
-            return Refused(why)
-        target = (*target, check_no_login_server(enter, params.port, space.label))
+        if reason := reason_to_keep_connections(namespace.id, params.port, read_ssh_connection(snapshot)):
+            return Refused(reason)
+        guards = (*guards, check_no_login_server(nsenter, params.port, namespace.label))
     port = str(params.port)
-    which, does, impact, rest = WORDS[params.state]
-    owner = name_owner(space, snapshot)
-    read = HostCheck(
-        about=f"connections in state {params.state} on port {port} {describe_place(space.label)}",
-        argv=(*enter, "sh", "-c", READ_ANY_CONNECTION, "sh", params.state, port),
+    connections, effect, impact, not_fixed = STATE_DESCRIPTIONS[params.state]
+    owner = format_owner(namespace, snapshot)
+    check = HostCheck(
+        about=f"connections in state {params.state} on port {port} {describe_namespace(namespace.label)}",
+        argv=(*nsenter, "sh", "-c", READ_ANY_CONNECTION, "sh", params.state, port),
         expect="some",
     )
     survivors = HostCheck(
-        about=f"earlier {read.about}",
-        argv=(*enter, "sh", "-c", READ_SURVIVORS, "sh", params.state, port, KILLED_FILE),
+        about=f"earlier {check.about}",
+        argv=(*nsenter, "sh", "-c", READ_SURVIVORS, "sh", params.state, port, KILLED_FILE),
         expect="none",
     )
     return Plan(
-        steps=((*enter, "sh", "-c", KILL, "sh", params.state, port, KILLED_FILE),),
-        precondition=(*target, read),
-        verify=(*target, survivors),
+        steps=((*nsenter, "sh", "-c", KILL, "sh", params.state, port, KILLED_FILE),),
+        precondition=(*guards, check),
+        verify=(*guards, survivors),
         risk=Risk.HIGH,
         summary=(
             f"close all TCP connections in state {params.state} on local port {port}"
-            f" {describe_place(space.label, space.id)}"
+            f" {describe_namespace(namespace.label, namespace.id)}"
         ),
-        title=f"close {which} on port {port}{f' of {owner}' if owner else ''}",
-        done=f"{which.removeprefix('the ')} on port {port}{f' of {owner}' if owner else ''} closed",
-        does=does,
+        title=f"close {connections} on port {port}{f' of {owner}' if owner else ''}",
+        done=f"{connections.removeprefix('the ')} on port {port}{f' of {owner}' if owner else ''} closed",
+        does=effect,
         told=(f"Lists the connections in {KILLED_FILE}, and closes them with ss -K.",),
         impact=impact,
-        not_fixed=rest,
+        not_fixed=not_fixed,
     )
 
 
-_command = partial(Command, netns=True, types={"state": "|".join(WORDS)})
+_command = partial(Command, netns=True, types={"state": "|".join(STATE_DESCRIPTIONS)})
 COMMANDS = (
     _command("read", write_script_call(READ_LOGIN_SERVER, "<port>")),
     _command("read", write_script_call(READ_ANY_CONNECTION, "<state> <port>")),

@@ -11,13 +11,12 @@ from pydantic import Field
 
 from bot.actions._common import (
     NamespaceParams,
-    describe_place,
+    describe_namespace,
     enter_namespace,
-    name_owner,
+    format_owner,
     require_facts,
     require_facts_of_namespace,
 )
-from bot.actions._sysctl_offer import judge_offered_setting, judge_setting
 from bot.actions._sysctl_persist import (
     DROP_IN,
     IN_HOST_NETNS,
@@ -30,6 +29,8 @@ from bot.actions._sysctl_persist import (
     is_set_at_boot,
     plan_drop_in,
 )
+from bot.actions._sysctl_text import MEMORY_LIMITS, SOMAXCONN, SysctlChange, describe_setting
+from bot.actions._sysctl_validation import validate_offered_setting, validate_setting
 from bot.actions._sysctl_values import (
     check_forbidden,
     check_value,
@@ -38,10 +39,9 @@ from bot.actions._sysctl_values import (
     has_safe_range,
     parse_numbers,
 )
-from bot.actions._sysctl_words import MEMORY_LIMITS, SOMAXCONN, Setting, describe_setting
 from bot.core.change.action import Action, Refused
 from bot.core.change.change import Argv, HostCheck, Plan, Undo
-from bot.core.change.command import CONFIDENTIAL, Command, write_script_call
+from bot.core.change.command import SECRET_SYSCTL_PATTERN, Command, write_script_call
 from bot.core.change.guide import Guide, Target
 from bot.core.change.host_program import collapse_blanks
 from bot.core.errors import RequestError, suggest_name
@@ -52,7 +52,7 @@ from bot.probes.net_config import NetConfigFacts
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.rp_filter import RpFilterFacts
 from bot.probes.sockstat import SockstatFacts
-from bot.probes.sysctl_keys import FILE_MAX, KEY, SysctlKeysFacts, ask_for_keys
+from bot.probes.sysctl_keys import FILE_MAX, KEY, SysctlKeysFacts, build_sysctl_probe
 from bot.probes.sysctl_net import KEYS, SysctlFacts
 
 VALUE = re.compile(r"[A-Za-z0-9_+.,:-]{1,64}( [A-Za-z0-9_+.,:-]{1,64}){0,7}")
@@ -85,7 +85,7 @@ TAKES_EFFECT_LATER: tuple[tuple[str, str], ...] = (
 
 EMPTY = "(empty)"
 
-COUNTS = frozenset({"net.netfilter.nf_conntrack_count"})
+COUNTER_KEYS = frozenset({"net.netfilter.nf_conntrack_count"})
 """Keys that are counters, not settings."""
 
 NOT_FIXED: tuple[tuple[str, str], ...] = (
@@ -104,56 +104,56 @@ NOT_FIXED: tuple[tuple[str, str], ...] = (
 """(key pattern, text): the causes that the change does not address."""
 
 
-def read_typed(typed: Mapping[str, Any]) -> Mapping[str, Any]:
+def parse_raw_params(raw_params: Mapping[str, Any]) -> Mapping[str, Any]:
     """Parse the usual form, `net.ipv4.tcp_fin_timeout=30`. Raises RequestError for more than one setting."""
-    keys = [name for name in typed if "." in name]
+    keys = [name for name in raw_params if "." in name]
     if len(keys) > 1:
         raise RequestError(f"a change sets one key: request {keys[0]} first, then the others")
-    rest = {name: value for name, value in typed.items() if name not in keys}
-    return {**rest, "key": keys[0], "value": typed[keys[0]]} if keys else typed
+    rest = {name: value for name, value in raw_params.items() if name not in keys}
+    return {**rest, "key": keys[0], "value": raw_params[keys[0]]} if keys else raw_params
 
 
 def list_settings(snapshot: Snapshot) -> Sequence[Target]:
-    spaces, values = snapshot.facts("netns"), snapshot.facts("sysctl_net")
-    if not isinstance(spaces, NetnsFacts) or not isinstance(values, SysctlFacts):
+    netns_facts, values = snapshot.facts("netns"), snapshot.facts("sysctl_net")
+    if not isinstance(netns_facts, NetnsFacts) or not isinstance(values, SysctlFacts):
         return ()
-    known = [space for space in spaces.namespaces.values() if space.id in values.namespaces]
+    namespaces = [namespace for namespace in netns_facts.namespaces.values() if namespace.id in values.namespaces]
     return [
         Target({"key": key}, value)
-        if space.host
-        else Target({"key": key, "netns": space.id}, f"{value} in {space.label}")
-        for space in sorted(known, key=lambda space: not space.host)
-        for key, value in sorted(values.namespaces[space.id].items())
-        if key not in COUNTS
+        if namespace.host
+        else Target({"key": key, "netns": namespace.id}, f"{value} in {namespace.label}")
+        for namespace in sorted(namespaces, key=lambda namespace: not namespace.host)
+        for key, value in sorted(values.namespaces[namespace.id].items())
+        if key not in COUNTER_KEYS
     ]
 
 
 def plan(params: SysctlSet, snapshot: Snapshot) -> Plan | Refused:
     value = collapse_blanks(params.value)
-    fault = _check_syntax(params.key, value) or check_forbidden(params.key, "", value)
-    if fault:
-        return Refused(fault)
-    found = require_facts_of_namespace(snapshot, params.netns, "sysctl_net", SysctlFacts)
-    if isinstance(found, Refused):
-        return found
-    space, values = found
+    problem = _check_syntax(params.key, value) or check_forbidden(params.key, "", value)
+    if problem:
+        return Refused(problem)
+    result = require_facts_of_namespace(snapshot, params.netns, "sysctl_net", SysctlFacts)
+    if isinstance(result, Refused):
+        return result
+    namespace, values = result
     if has_safe_range(params.key):
-        old = _read_known_key(params.key, space, values, snapshot)
+        old = _read_known_key(params.key, namespace, values, snapshot)
     else:
-        old = _read_other_key(params.key, space, snapshot)
+        old = _read_other_key(params.key, namespace, snapshot)
     if isinstance(old, Refused):
         return old
     sockets = require_facts(snapshot, "sockstat", SockstatFacts)
     if isinstance(sockets, Refused) and params.key in MEMORY_LIMITS:
         return sockets
-    known = None if isinstance(sockets, Refused) else sockets
+    sockstat = None if isinstance(sockets, Refused) else sockets
     old = collapse_blanks(old)
-    fault = (
-        _check_useful(params, space, (old, value), snapshot)
+    problem = (
+        _check_useful(params, namespace, (old, value), snapshot)
         or check_forbidden(params.key, old, value)
-        or check_value(params.key, old, value, known)
+        or check_value(params.key, old, value, sockstat)
     )
-    return Refused(fault) if fault else _build_plan(params, space, (old, value), known, snapshot)
+    return Refused(problem) if problem else _build_plan(params, namespace, (old, value), sockstat, snapshot)
 
 
 def _check_syntax(key: str, value: str) -> str:
@@ -164,46 +164,48 @@ def _check_syntax(key: str, value: str) -> str:
     return ""
 
 
-def _check_useful(params: SysctlSet, space: Namespace, values: tuple[str, str], snapshot: Snapshot) -> str:
+def _check_useful(params: SysctlSet, namespace: Namespace, values: tuple[str, str], snapshot: Snapshot) -> str:
     old, value = values
-    if old == value and (not params.persist or (space.host and is_set_at_boot(params.key, value, snapshot))):
-        also = ", and is set at boot" if params.persist else ""
-        return f"nothing to do: {params.key} is already {value} {describe_place(space.label)}{also}"
-    if params.persist and not space.host:
+    if old == value and (not params.persist or (namespace.host and is_set_at_boot(params.key, value, snapshot))):
+        boot_note = ", and is set at boot" if params.persist else ""
+        return f"nothing to do: {params.key} is already {value} {describe_namespace(namespace.label)}{boot_note}"
+    if params.persist and not namespace.host:
         return (
-            f"{params.key} cannot be made persistent in {space.label}: its values are lost with the namespace; "
+            f"{params.key} cannot be made persistent in {namespace.label}: its values are lost with the namespace; "
             "set it where the namespace is created (a pod's securityContext.sysctls, a container's --sysctl, a unit)"
         )
     return ""
 
 
-def ask_for_other_keys(changes: Sequence[SysctlSet]) -> Probe[SysctlKeysFacts] | None:
+def build_other_keys_probe(changes: Sequence[SysctlSet]) -> Probe[SysctlKeysFacts] | None:
     others = [change for change in changes if not has_safe_range(change.key)]
     if changes and not others:
         return None
-    return ask_for_keys((change.key for change in others), (change.netns for change in others))
+    return build_sysctl_probe((change.key for change in others), (change.netns for change in others))
 
 
-def _read_other_key(key: str, space: Namespace, snapshot: Snapshot) -> str | Refused:
-    if key == FILE_MAX and not space.host:
-        return Refused(f"{key} applies to the whole host, so it cannot be set in {space.label}")
+def _read_other_key(key: str, namespace: Namespace, snapshot: Snapshot) -> str | Refused:
+    if key == FILE_MAX and not namespace.host:
+        return Refused(f"{key} applies to the whole host, so it cannot be set in {namespace.label}")
     facts = require_facts(snapshot, "sysctl_keys", SysctlKeysFacts)
     if isinstance(facts, Refused):
         return facts
-    old = facts.namespaces.get(space.id, {}).get(key)
+    old = facts.namespaces.get(namespace.id, {}).get(key)
     if old is None:
-        return Refused(f"{key} does not exist {describe_place(space.label)}, or is read-only{suggest_name(key, KEYS)}")
+        return Refused(
+            f"{key} does not exist {describe_namespace(namespace.label)}, or is read-only{suggest_name(key, KEYS)}"
+        )
     if old and not VALUE.fullmatch(old):
         return Refused(f"{key} could not be rolled back: its current value is too long, or has special characters")
     return old
 
 
-def _read_known_key(key: str, space: Namespace, values: SysctlFacts, snapshot: Snapshot) -> str | Refused:
-    old = _current_value(values, snapshot, space.id, key)
+def _read_known_key(key: str, namespace: Namespace, values: SysctlFacts, snapshot: Snapshot) -> str | Refused:
+    old = _current_value(values, snapshot, namespace.id, key)
     if old is None:
         return Refused(
-            f"{key} was not read {describe_place(space.label)}: the network namespace does not have it, or"
-            f" netdiag does not read it{suggest_name(key, values.namespaces.get(space.id, {}))}"
+            f"{key} was not read {describe_namespace(namespace.label)}: the network namespace does not have it, or"
+            f" netdiag does not read it{suggest_name(key, values.namespaces.get(namespace.id, {}))}"
         )
     return old
 
@@ -221,81 +223,87 @@ def _current_value(values: SysctlFacts, snapshot: Snapshot, netns: str, key: str
     parts = config.namespaces.get(netns, {}) if isinstance(config, NetConfigFacts) else {}
     if value := (parts.get("sysctl", {}) | parts.get("tuning", {})).get(key):
         return value
-    if name := RP_FILTER_KEY.fullmatch(key):
+    if match := RP_FILTER_KEY.fullmatch(key):
         filters = snapshot.facts("rp_filter")
-        here = filters.namespaces.get(netns) if isinstance(filters, RpFilterFacts) else None
-        return str(here.interfaces[name[1]]) if here and name[1] in here.interfaces else None
-    if name := FORWARDING_KEY.fullmatch(key):
+        netns_filters = filters.namespaces.get(netns) if isinstance(filters, RpFilterFacts) else None
+        return (
+            str(netns_filters.interfaces[match[1]]) if netns_filters and match[1] in netns_filters.interfaces else None
+        )
+    if match := FORWARDING_KEY.fullmatch(key):
         forwarding = snapshot.facts("forwarding")
         router = forwarding.routers.get(netns) if isinstance(forwarding, ForwardingFacts) else None
         if router is not None:
-            return str(int(router.forwards4)) if name[1] is None else "0" if name[1] in router.closed else None
+            return str(int(router.forwards4)) if match[1] is None else "0" if match[1] in router.closed else None
     return None
 
 
 def _build_plan(
-    params: SysctlSet, space: Namespace, values: tuple[str, str], sockets: SockstatFacts | None, snapshot: Snapshot
+    params: SysctlSet, namespace: Namespace, values: tuple[str, str], sockets: SockstatFacts | None, snapshot: Snapshot
 ) -> Plan | Refused:
-    kind = "pod" if space.pod else "container" if space.container else "namespace"
-    key, (old, value), owner = params.key, values, "" if space.host else f"the {name_owner(space, snapshot)} {kind}"
-    enter, target = ((), (IN_HOST_NETNS,)) if params.persist else enter_namespace(space)
-    read = HostCheck(
-        about=f"{key} in {space.label}", argv=(*enter, "sysctl", "-n", key), expect=old, namespace=space.label
+    kind = "pod" if namespace.pod else "container" if namespace.container else "namespace"
+    key, (old, value), owner = (
+        params.key,
+        values,
+        "" if namespace.host else f"the {format_owner(namespace, snapshot)} {kind}",
     )
-    where = describe_place(space.label, space.id)
+    nsenter, identity_checks = ((), (IN_HOST_NETNS,)) if params.persist else enter_namespace(namespace)
+    check = HostCheck(
+        about=f"{key} in {namespace.label}", argv=(*nsenter, "sysctl", "-n", key), expect=old, namespace=namespace.label
+    )
+    where = describe_namespace(namespace.label, namespace.id)
     risk, impact = describe_effect(key, old, value, sockets)
-    verb, done, does = _describe(key, old, value, sockets, owner)
-    runtime = Plan(
-        steps=((*enter, *_write_command(key, value)),),
-        precondition=(*target, read),
-        inverse=((*enter, *_write_command(key, old)),),
-        verify=(*target, read.model_copy(update={"expect": value})),
+    verb, done_title, effect = _describe(key, old, value, sockets, owner)
+    runtime_plan = Plan(
+        steps=((*nsenter, *_write_command(key, value)),),
+        precondition=(*identity_checks, check),
+        inverse=((*nsenter, *_write_command(key, old)),),
+        verify=(*identity_checks, check.model_copy(update={"expect": value})),
         risk=risk,
         summary=f"{key} {old or EMPTY} -> {value} {where}",
-        title=f"{verb} {done}",
-        done=done,
-        does=does,
+        title=f"{verb} {done_title}",
+        done=done_title,
+        does=effect,
         impact=impact,
-        not_fixed="; ".join(_list_limits(key, old, value)),
+        not_fixed="; ".join(_list_caveats(key, old, value)),
         undo=_describe_undo(key, (value, old), where, sockets, owner),
         other_sysctl="" if has_safe_range(key) else key,
     )
     if not params.persist:
-        return runtime.model_copy(update={"keep": describe_reset(key, value, space, owner, snapshot)})
+        return runtime_plan.model_copy(update={"keep": describe_reset(key, value, namespace, owner, snapshot)})
     file = plan_drop_in(key, value, snapshot)
     if isinstance(file, Refused):
         return file
-    return _persist_only(runtime, file, key, value) if old == value else _add_file(runtime, file)
+    return _persist_only(runtime_plan, file, key, value) if old == value else _add_file(runtime_plan, file)
 
 
-def _add_file(runtime: Plan, file: DropIn) -> Plan:
+def _add_file(runtime_plan: Plan, file: DropIn) -> Plan:
     """The file is written after the confirmation, so a host that the value cuts off comes back without it."""
-    assert runtime.undo is not None
-    undone = f"{runtime.undo.summary}, and {file.path} is {'removed' if file.is_new else 'restored'}"
-    return runtime.model_copy(
+    assert runtime_plan.undo is not None
+    undo_summary = f"{runtime_plan.undo.summary}, and {file.path} is {'removed' if file.is_new else 'restored'}"
+    return runtime_plan.model_copy(
         update={
-            "precondition": (*runtime.precondition, file.before),
-            "inverse": (*runtime.inverse, file.restore),
+            "precondition": (*runtime_plan.precondition, file.before),
+            "inverse": (*runtime_plan.inverse, file.restore),
             "lasting": (file.write,),
             "lasts": (file.after,),
-            "summary": f"{runtime.summary}, also after a reboot ({file.path})",
-            "not_fixed": "; ".join(filter(None, (runtime.not_fixed, file.caveat))),
-            "undo": runtime.undo.model_copy(update={"summary": undone}),
+            "summary": f"{runtime_plan.summary}, also after a reboot ({file.path})",
+            "not_fixed": "; ".join(filter(None, (runtime_plan.not_fixed, file.caveat))),
+            "undo": runtime_plan.undo.model_copy(update={"summary": undo_summary}),
         }
     )
 
 
-def _persist_only(runtime: Plan, file: DropIn, key: str, value: str) -> Plan:
+def _persist_only(runtime_plan: Plan, file: DropIn, key: str, value: str) -> Plan:
     """The value is already active, usually from an earlier fix, so writing the file is the whole change."""
     setting = f"{key.rpartition('.')[2]} {value}"
     return Plan(
         steps=(file.write,),
         told=(f"Writes {key} = {value} to {file.path}.",),
-        precondition=(*runtime.precondition, file.before),
+        precondition=(*runtime_plan.precondition, file.before),
         inverse=(file.restore,),
-        verify=(*runtime.precondition, file.after),
-        risk=runtime.risk,
-        other_sysctl=runtime.other_sysctl,
+        verify=(*runtime_plan.precondition, file.after),
+        risk=runtime_plan.risk,
+        other_sysctl=runtime_plan.other_sysctl,
         summary=f"{key} stays {value} after a reboot ({file.path})",
         title=f"persist {setting}",
         done=f"{setting} persisted",
@@ -314,26 +322,26 @@ def _persist_only(runtime: Plan, file: DropIn, key: str, value: str) -> Plan:
 def _describe(key: str, old: str, new: str, sockets: SockstatFacts | None, owner: str) -> tuple[str, str, str]:
     page = sockets.limits.page_size if sockets and sockets.limits else 4_096
     return describe_setting(
-        Setting(key, old or EMPTY, new or EMPTY, owner, (parse_numbers(old), parse_numbers(new)), page)
+        SysctlChange(key, old or EMPTY, new or EMPTY, owner, (parse_numbers(old), parse_numbers(new)), page)
     )
 
 
 def _describe_undo(key: str, values: tuple[str, str], where: str, sockets: SockstatFacts | None, owner: str) -> Undo:
     old, new = values
     risk, impact = describe_effect(key, old, new, sockets)
-    verb, done, does = _describe(key, old, new, sockets, owner)
+    verb, done_title, effect = _describe(key, old, new, sockets, owner)
     return Undo(
         summary=f"{key} {old} -> {new or EMPTY} {where}",
-        title=f"{verb} {done}",
-        done=done,
-        does=does,
+        title=f"{verb} {done_title}",
+        done=done_title,
+        does=effect,
         impact=impact,
         not_fixed="; ".join(_list_texts(TAKES_EFFECT_LATER, key)),
         risk=risk,
     )
 
 
-def _list_limits(key: str, old: str, new: str) -> list[str]:
+def _list_caveats(key: str, old: str, new: str) -> list[str]:
     if key == SOMAXCONN and int(new) > int(old):
         return ["servers that are already listening keep their current backlog until they are restarted"]
     if not has_safe_range(key):
@@ -345,15 +353,15 @@ def _list_texts(table: tuple[tuple[str, str], ...], key: str) -> list[str]:
     return [text for pattern, text in table if fnmatchcase(key, pattern)]
 
 
-def judge_undo(params: SysctlSet, done: Plan) -> Refused | None:
-    reads = {check.argv[-1]: check.expect for check in done.precondition}
-    why = check_forbidden(params.key, "", reads.get(params.key, ""))
-    return Refused(why) if why else None
+def evaluate_undo(params: SysctlSet, applied_plan: Plan) -> Refused | None:
+    old_values = {check.argv[-1]: check.expect for check in applied_plan.precondition}
+    reason = check_forbidden(params.key, "", old_values.get(params.key, ""))
+    return Refused(reason) if reason else None
 
 
 _TYPES = dict.fromkeys(("value", "old"), "[A-Za-z0-9_+.,:-]+( [A-Za-z0-9_+.,:-]+)*")
 # Given a directory, sysctl prints every key below it, so the directories that contain a secret are rejected too.
-_NET_KEY = f"net([.][A-Za-z0-9_-]+)+!{CONFIDENTIAL}|^net[.](core|ipv4|ipv6([.]conf([.][^.]+)?)?)$"
+_NET_KEY = f"net([.][A-Za-z0-9_-]+)+!{SECRET_SYSCTL_PATTERN}|^net[.](core|ipv4|ipv6([.]conf([.][^.]+)?)?)$"
 _PATH = DROP_IN.format("<key>")
 _READ, _READ_FILE, _LINE = "sysctl -n <key>", write_script_call(READ_FILE, _PATH), "<key> = <value>"
 
@@ -388,20 +396,20 @@ ACTION = Action(
     params=SysctlSet,
     reads=("netns", "sysctl_net"),
     plan=plan,
-    judge_undo=judge_undo,
+    evaluate_undo=evaluate_undo,
     may_read=("sockstat", "rp_filter", "forwarding"),
     reads_late=("sysctl_boot", "net_config_full"),
-    judge_params=judge_setting,
-    judge_offer=judge_offered_setting,
+    validate_params=validate_setting,
+    validate_offer=validate_offered_setting,
     guide=Guide(
         risk="low, medium or high, by the value",
         undo="the old value",
         example={"key": "net.ipv4.tcp_fin_timeout", "value": "30"},
-        sets=frozenset({"value", "persist"}),
-        known={"key": {key: limits for key in KEYS if (limits := describe_limits(key))}},
-        read=read_typed,
+        value_params=frozenset({"value", "persist"}),
+        known_values={"key": {key: limits for key in KEYS if (limits := describe_limits(key))}},
+        expand_shorthand=parse_raw_params,
         list_targets=list_settings,
     ),
     commands=COMMANDS,
-    reads_target=ask_for_other_keys,
+    reads_target=build_other_keys_probe,
 )

@@ -17,9 +17,9 @@ PAGE_SIZE = 500
 
 @dataclass(frozen=True, slots=True)
 class KubernetesClient:
-    """Serves `KubernetesApi`. `runs_commands` allows a kubeconfig whose login runs a program, such as `aws eks`."""
+    """Serves `KubernetesApi`. `allow_exec_login` allows a kubeconfig whose login runs a program, such as `aws eks`."""
 
-    runs_commands: bool
+    allow_exec_login: bool
     seconds: float = 10.0
     """The limit for a whole list."""
 
@@ -51,7 +51,7 @@ class KubernetesClient:
         if file is None:
             raise ConfigError(f"{cluster.kubeconfig} is missing or empty")
         loader = kube_config.KubeConfigLoader(file, cluster.context or None, config_base_path=None)
-        if not self.runs_commands and _runs_login_program(file, loader.current_context):
+        if not self.allow_exec_login and _runs_login_program(file, loader.current_context):
             raise ConfigError(f"the bot does not run the login program that {cluster.kubeconfig} names; use a token")
         await loader.load_and_set(settings)
         # kubectl ignores the line break at the end of a `tokenFile`, but the library would send it in the header.
@@ -71,14 +71,14 @@ async def _read_pages(api: Any, path: str) -> Sequence[Mapping[str, Any]] | Unkn
     query: dict[str, object] = {"limit": PAGE_SIZE}
     while True:
         # Plain JSON is many times faster to load than the library's models.
-        answer = await api.call_api(
+        response = await api.call_api(
             path, "GET", query_params=list(query.items()), auth_settings=["BearerToken"], _preload_content=False
         )
-        async with answer:
-            if answer.status != HTTPStatus.OK:
-                advice = "; apply deploy/kubernetes-rbac.yaml" if answer.status == HTTPStatus.FORBIDDEN else ""
-                return Unknown(f"the Kubernetes API answered HTTP {answer.status} for {path}{advice}")
-            page = await answer.json()
+        async with response:
+            if response.status != HTTPStatus.OK:
+                advice = "; apply deploy/kubernetes-rbac.yaml" if response.status == HTTPStatus.FORBIDDEN else ""
+                return Unknown(f"the Kubernetes API answered HTTP {response.status} for {path}{advice}")
+            page = await response.json()
         items += page["items"]
         query["continue"] = page["metadata"].get("continue")
         if not query["continue"]:

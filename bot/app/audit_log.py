@@ -7,13 +7,13 @@ from dataclasses import dataclass
 from bot.adapters.files.policy import FilePolicy
 from bot.adapters.store import Store
 from bot.app.existing_store import open_existing_store
-from bot.app.this_machine import SystemClock
+from bot.app.system import SystemClock
 from bot.core import audit
 from bot.core.audit import AuditEvent
 from bot.core.people import Actor
 from bot.core.timestamps import format_timestamp
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 from bot.settings import Settings
 
 
@@ -21,30 +21,30 @@ from bot.settings import Settings
 class AuditLog:
     """A store's audit log, and the policy that supplies user names."""
 
-    journal: Store
+    store: Store
     policy: FilePolicy
     clock: Clock
 
-    async def export(self, first: int) -> str:
-        lines = [audit.format_entry(entry) async for entry in self.journal.entries(first=first)]
-        lines += [head.line() for head in await self.journal.heads() if head.seq >= first]
+    async def export(self, first_seq: int) -> str:
+        lines = [audit.format_entry(entry) async for entry in self.store.entries(first=first_seq)]
+        lines += [checkpoint.format_line() for checkpoint in await self.store.heads() if checkpoint.seq >= first_seq]
         return "".join(line + "\n" for line in lines)
 
-    async def log_read(self, actor: Actor, what: str) -> str:
-        return await log_read(self.journal, self.clock, actor, what)
+    async def log_read(self, actor: Actor, subject: str) -> str:
+        return await log_read(self.store, self.clock, actor, subject)
 
 
 @asynccontextmanager
 async def open_audit_log(settings: Settings) -> AsyncIterator[AuditLog]:
-    """Open the log of an existing store. Raises ConfigError or JournalDown."""
-    async with await open_existing_store(settings) as journal:
-        yield AuditLog(journal, FilePolicy(settings.own_files), SystemClock())
+    """Open the log of an existing store. Raises ConfigError or StoreUnavailable."""
+    async with await open_existing_store(settings) as store:
+        yield AuditLog(store, FilePolicy(settings.own_files), SystemClock())
 
 
-async def log_read(journal: Store, clock: Clock, actor: Actor, what: str) -> str:
+async def log_read(store: Store, clock: Clock, actor: Actor, subject: str) -> str:
     """Record a read of the audit log. Returns any error as text: an unwritable store must not prevent reading."""
     try:
-        await journal.append([AuditEvent("LogRead", actor.key, format_timestamp(clock.now()), None, {"what": what})])
-    except JournalDown as error:
+        await store.append([AuditEvent("LogRead", actor.key, format_timestamp(clock.now()), None, {"what": subject})])
+    except StoreUnavailable as error:
         return str(error)
     return ""

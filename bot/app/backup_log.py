@@ -15,33 +15,33 @@ from bot.adapters.store import (
     restore_to_database,
 )
 from bot.adapters.store.tables import SCHEMA
-from bot.adapters.store.transfer import Tell
+from bot.adapters.store.transfer import OnProgress
 from bot.app import SystemClock, terminal_actor
-from bot.app.existing_store import refuse_leftover
+from bot.app.existing_store import reject_stray_store
 from bot.core.audit import AuditEvent
 from bot.core.errors import ConfigError, NetdiagError
 from bot.core.timestamps import format_timestamp
 from bot.engine.ports import value_kinds
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 from bot.settings import Settings
 
-LAST_BACKUP = (value_kinds.BACKUP, "last")
+LAST_BACKUP_KEY = (value_kinds.BACKUP, "last")
 
 
-async def back_up_and_log(settings: Settings, file: Path, *, key: bool) -> tuple[Backup, str]:
+async def back_up_and_log(settings: Settings, file: Path, *, include_key: bool) -> tuple[Backup, str]:
     """Back up the store. Also returns the reason this could not be logged, or "". Raises ConfigError."""
     now = format_timestamp(SystemClock().now())
-    refuse_leftover(settings)
+    reject_stray_store(settings)
     if settings.store:
-        made = await create_database_backup(settings.store, settings.state, file, key=key, made=now)
+        backup = await create_database_backup(settings.store, settings.state, file, key=include_key, created_at=now)
     else:
-        made = create_backup(settings.state, file, key=key, made=now)
-    if made.store.schema != SCHEMA:
+        backup = create_backup(settings.state, file, key=include_key, created_at=now)
+    if backup.store.schema != SCHEMA:
         # Opening the store would upgrade it, and a backup made before an upgrade must not start that upgrade.
-        return made, f"the store has schema {made.store.schema}, and writing to it would upgrade it"
-    data = {"file": str(file), "entries": made.store.entries, "key": key}
+        return backup, f"the store has schema {backup.store.schema}, and writing to it would upgrade it"
+    data = {"file": str(file), "entries": backup.store.entries, "key": include_key}
     event = AuditEvent("StoreBackedUp", terminal_actor().key, now, data=data)
-    return made, await _log_event(settings, event, {"at": now, **data})
+    return backup, await _log_event(settings, event, {"at": now, **data})
 
 
 async def restore_and_log(settings: Settings, file: Path, *, force: bool) -> tuple[RestoreResult, str]:
@@ -49,36 +49,38 @@ async def restore_and_log(settings: Settings, file: Path, *, force: bool) -> tup
     now = SystemClock().now()
     name = f"replaced-{now:%Y%m%dT%H%M%SZ}"
     if settings.store:
-        done = await restore_to_database(file, settings.store, settings.state, force=force, name=name)
+        result = await restore_to_database(file, settings.store, settings.state, force=force, name=name)
     else:
-        done = restore_backup(file, settings.state, force=force, name=name)
-    replaced = str(done.replaced) if done.replaced else ""
-    data = {"file": str(file), "entries": done.store.entries, "replaced": replaced}
+        result = restore_backup(file, settings.state, force=force, name=name)
+    replaced = str(result.replaced) if result.replaced else ""
+    data = {"file": str(file), "entries": result.store.entries, "replaced": replaced}
     event = AuditEvent("StoreRestored", terminal_actor().key, format_timestamp(now), data=data)
-    return done, await _log_event(settings, event)
+    return result, await _log_event(settings, event)
 
 
-async def move_and_log(settings: Settings, target: str | None, tell: Tell) -> tuple[MoveResult, str]:
+async def move_and_log(settings: Settings, target: str | None, on_progress: OnProgress) -> tuple[MoveResult, str]:
     """Move the store (None: to SQLite). Also returns the reason this could not be logged, or "". Raises ConfigError."""
-    old = None if settings.store == target else settings.store  # the settings may already point to the new database
-    if old == target:
+    source_url = (
+        None if settings.store == target else settings.store
+    )  # the settings may already point to the new database
+    if source_url == target:
         raise ConfigError(f"{settings.state}: the store is already in SQLite; specify the database to move it to")
-    store = await Store.open(settings.state, SystemClock(), url=old, create=False)  # upgrades an older schema
+    store = await Store.open(settings.state, SystemClock(), url=source_url, create=False)  # upgrades an older schema
     await store.close()
-    if store.outdated:
-        raise ConfigError(store.outdated)
-    moved = await move_store(settings.state, old, target, tell)
-    data = {"to": moved.where, "entries": moved.checked.checked}
+    if store.outdated_reason:
+        raise ConfigError(store.outdated_reason)
+    result = await move_store(settings.state, source_url, target, on_progress)
+    data = {"to": result.location, "entries": result.verification.checked}
     event = AuditEvent("StoreMoved", terminal_actor().key, format_timestamp(SystemClock().now()), data=data)
-    return moved, await _log_event(settings.model_copy(update={"store": target}), event)
+    return result, await _log_event(settings.model_copy(update={"store": target}), event)
 
 
-async def _log_event(settings: Settings, event: AuditEvent, last: Mapping[str, object] | None = None) -> str:
+async def _log_event(settings: Settings, event: AuditEvent, last_backup: Mapping[str, object] | None = None) -> str:
     try:
         async with await Store.open(settings.state, SystemClock(), url=settings.store, create=False) as store:
             await store.append([event])
-            if last is not None:
-                await store.replace(*LAST_BACKUP, last)
-    except (JournalDown, NetdiagError) as error:
+            if last_backup is not None:
+                await store.put_value(*LAST_BACKUP_KEY, last_backup)
+    except (StoreUnavailable, NetdiagError) as error:
         return str(error)
     return ""

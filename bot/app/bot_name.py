@@ -18,17 +18,17 @@ def hold_bot_name(state: Path) -> Iterator[str]:
     It comes from a locked file, and the kernel releases the lock when the process exits. The file's mtime distinguishes
     containers on different machines that share a host name.
     """
-    machine = socket.gethostname()
-    with ExitStack() as held:
-        name = f"{machine}:{os.getpid()}:{os.urandom(8).hex()}"
+    hostname = socket.gethostname()
+    with ExitStack() as stack:
+        name = f"{hostname}:{os.getpid()}:{os.urandom(8).hex()}"
         # Without a writable directory or file locks, the bot gets a new name at each start.
         with suppress(OSError):
             for number in count(1):
-                handle = open_or_create(state / f"bot-{number}.lock", os.O_RDONLY, 0o600)
-                held.callback(os.close, handle)
+                fd = open_or_create(state / f"bot-{number}.lock", os.O_RDONLY, 0o600)
+                stack.callback(os.close, fd)
                 with suppress(BlockingIOError):  # another bot has this name
-                    fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
-                    file = os.fstat(handle)
-                    name = f"{machine}:{file.st_ino}:{file.st_mtime_ns}"
+                    fcntl.flock(fd, fcntl.LOCK_EX | fcntl.LOCK_NB)
+                    stat = os.fstat(fd)
+                    name = f"{hostname}:{stat.st_ino}:{stat.st_mtime_ns}"
                     break
         yield name

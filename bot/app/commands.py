@@ -13,68 +13,68 @@ from bot.adapters.ssh import HostShell
 from bot.adapters.store import Store, read_public_key
 from bot.app.existing_store import open_existing_store
 from bot.app.hosts import add_hosts_of_target, load_hosts
-from bot.app.this_machine import Accounts, SystemClock, terminal_actor
+from bot.app.system import AccountDirectory, SystemClock, terminal_actor
 from bot.core import audit
 from bot.core.audit import AuditEntry, ChainHead, Verification
-from bot.core.change.kill_switch import KillSwitchDecision, Standstill
+from bot.core.change.kill_switch import HaltStatus, KillSwitchDecision
 from bot.core.errors import ConfigError
 from bot.core.hosts.selector import select_hosts
-from bot.core.playbook.expects import InventoryFault, find_misfits
+from bot.core.playbook.expects import InventoryProblem, find_inventory_problems
 from bot.core.trends.history import HostHistory
-from bot.engine.change.kill_switch import clear_kill_switch, read_standstill, set_kill_switch
+from bot.engine.change.kill_switch import clear_kill_switch, read_halt_status, set_kill_switch
 from bot.engine.diagnosis.check_access import AccessResult, OnHostChecked, check_access
 from bot.settings import Settings
 
 log = structlog.get_logger()
 
 
-async def operate_kill_switch(settings: Settings, reason: str | None = None) -> tuple[KillSwitchDecision, str]:
+async def set_or_clear_kill_switch(settings: Settings, reason: str | None = None) -> tuple[KillSwitchDecision, str]:
     """Set the kill switch (with a reason) or vote to clear it (without one), as the current Unix user.
 
-    Also returns the reason changes are now stopped, or "". Raises ConfigError or JournalDown.
+    Also returns the reason changes are now stopped, or "". Raises ConfigError or StoreUnavailable.
     """
     clock, policy = SystemClock(), FilePolicy(settings.own_files)
-    standing = await Accounts().standing(terminal_actor().key)
-    async with await open_existing_store(settings) as journal:
+    account = await AccountDirectory().get_account(terminal_actor().key)
+    async with await open_existing_store(settings) as store:
         if reason is None:
-            done = await clear_kill_switch(journal, policy, clock, standing)
+            decision = await clear_kill_switch(store, policy, clock, account)
         else:
-            done = await set_kill_switch(journal, policy, clock, standing, reason)
-        return done, await journal.halted()
+            decision = await set_kill_switch(store, policy, clock, account, reason)
+        return decision, await store.read_halt_reason()
 
 
 async def create_store(settings: Settings) -> None:
-    """Raises ConfigError or JournalDown."""
+    """Raises ConfigError or StoreUnavailable."""
     async with await Store.open(settings.state, SystemClock(), url=settings.store):
         pass
 
 
-async def read_kill_switch(settings: Settings) -> Standstill:
-    """Whether changes are stopped, and which will run once they resume. Raises ConfigError or JournalDown."""
-    async with await open_existing_store(settings) as journal:
-        return await read_standstill(journal, FilePolicy(settings.own_files), SystemClock())
+async def read_kill_switch(settings: Settings) -> HaltStatus:
+    """Whether changes are stopped, and which will run once they resume. Raises ConfigError or StoreUnavailable."""
+    async with await open_existing_store(settings) as store:
+        return await read_halt_status(store, FilePolicy(settings.own_files), SystemClock())
 
 
-async def draw_history(past: HostHistory, zone: str = "UTC") -> bytes | None:
+async def draw_history(history: HostHistory, zone: str = "UTC") -> bytes | None:
     """Draw a host's history as a PNG. None if there is no data or drawing fails (the log says why)."""
     from bot.adapters.chart import ChartPainter  # noqa: PLC0415 - drawing is loaded only when needed
 
-    picture = await ChartPainter().history(past, zone=zone)
-    return picture.png if picture else None
+    chart = await ChartPainter().draw_history(history, zone=zone)
+    return chart.png if chart else None
 
 
 async def verify_audit_log(
-    settings: Settings, *, file: Path | None, anchors: Path | None, key: Path | None, first: int
+    settings: Settings, *, file: Path | None, anchors: Path | None, key: Path | None, first_seq: int
 ) -> Verification:
     """Verify the stored log, or an export. Raises ConfigError for files that cannot be read."""
-    outside = audit.find_anchors(_read_text(anchors)) if anchors else ()
-    public = read_public_key(key) if key else None
+    external_checkpoints = audit.find_anchors(_read_text(anchors)) if anchors else ()
+    public_key = read_public_key(key) if key else None
     if file is not None:
-        entries, heads = read_audit_export(file)
-        asked = dropwhile(lambda entry: entry.seq < first, entries)
-        return audit.verify_log(asked, heads, public, outside, first=first)
-    async with await open_existing_store(settings) as journal:
-        return await journal.verify(outside, first=first, key=public)
+        entries, checkpoints = read_audit_export(file)
+        selected = dropwhile(lambda entry: entry.seq < first_seq, entries)
+        return audit.verify_log(selected, checkpoints, public_key, external_checkpoints, first=first_seq)
+    async with await open_existing_store(settings) as store:
+        return await store.verify(external_checkpoints, first=first_seq, key=public_key)
 
 
 def read_audit_export(file: Path) -> tuple[list[AuditEntry], Sequence[ChainHead]]:
@@ -99,7 +99,7 @@ def _read_text(path: Path) -> str:
         raise ConfigError(f"{path}: cannot be read ({error.strerror})") from None
 
 
-def check_expected(settings: Settings, target: str) -> Sequence[InventoryFault]:
+def check_expectations(settings: Settings, target: str) -> Sequence[InventoryProblem]:
     inventory = load_hosts(settings, target)
     hosts = inventory.hosts.values()
     if not inventory.expect and not any(host.expect or host.labels for host in hosts):
@@ -107,17 +107,23 @@ def check_expected(settings: Settings, target: str) -> Sequence[InventoryFault]:
     try:
         playbooks = load_playbooks(settings.playbooks, probes.catalog(), actions.catalog())
     except ConfigError:
-        what = "the inventory could not be checked against the playbooks, because they have errors"
-        return (InventoryFault(what, "run `netdiag playbooks lint`", wrong=False),)
-    return find_misfits(inventory, playbooks.values())
+        problem = "the inventory could not be checked against the playbooks, because they have errors"
+        return (InventoryProblem(problem, "run `netdiag playbooks lint`", is_error=False),)
+    return find_inventory_problems(inventory, playbooks.values())
 
 
-async def check_hosts(settings: Settings, target: str, tell: OnHostChecked) -> Sequence[tuple[str, AccessResult]]:
+async def check_hosts(
+    settings: Settings, target: str, on_progress: OnHostChecked
+) -> Sequence[tuple[str, AccessResult]]:
     inventory = add_hosts_of_target(load_hosts(settings, target), settings, target)
     shell = HostShell(inventory, settings.ssh_config, trusts_inventory=True)
     try:
         return await check_access(
-            shell, select_hosts(inventory, target), SystemClock(), at_once=settings.concurrency, tell=tell
+            shell,
+            select_hosts(inventory, target),
+            SystemClock(),
+            concurrency=settings.concurrency,
+            on_progress=on_progress,
         )
     finally:
         await shell.close()

@@ -4,54 +4,56 @@ from collections.abc import Iterable, Iterator
 
 from bot import actions, probes
 from bot.app.doctor_finding import DoctorFinding
-from bot.core.change.host_preflight import AtLogout
-from bot.core.change.host_session import KILLED_AT_LOGOUT, SPARE_USER
-from bot.core.change.host_tools import name_tools
-from bot.core.gate.requests import REINSTALL, name_probe_file
-from bot.core.gate.table import name_command
+from bot.core.change.host_preflight import LogoutBehavior
+from bot.core.change.host_session import EXCLUDE_USER_ADVICE, KILLED_AT_LOGOUT
+from bot.core.change.host_tools import describe_tools
+from bot.core.gate.requests import REINSTALL_ADVICE, probe_file_name
+from bot.core.gate.table import command_id
 from bot.core.playbook.playbook import Playbook
 from bot.core.text import format_first_names
 from bot.core.visit.program import with_dependencies
 from bot.core.visit.unprivileged import LIMITS
 from bot.engine.diagnosis.check_access import OPTIONAL_TOOLS, GateAccess, HostAccess
 
-FIRST_WITH_INVOCATION_ID = 232
-_AT_LOGOUT = {
-    AtLogout.SPARED: "the rollback survives logout",
-    AtLogout.ESCAPED: "logind kills processes at logout, so the rollback runs in its own scope",
+MIN_SYSTEMD_FOR_INVOCATION_ID = 232
+_LOGOUT_NOTES = {
+    LogoutBehavior.SPARED: "the rollback survives logout",
+    LogoutBehavior.ESCAPED: "logind kills processes at logout, so the rollback runs in its own scope",
 }
 
 
 def list_needed_files(playbooks: Iterable[Playbook]) -> dict[str, set[str]]:
     """The probe files and commands that each playbook and action needs on a gate host."""
-    known = probes.catalog()
-    needs = {book.name: set(map(name_probe_file, with_dependencies(book.probes, known))) for book in playbooks}
+    catalog = probes.catalog()
+    needed_files = {
+        playbook.name: set(map(probe_file_name, with_dependencies(playbook.probes, catalog))) for playbook in playbooks
+    }
     for name, action in actions.catalog().items():
-        needs[name] = {name_command(name, command) for command in action.commands}
-        needs[name] |= set(map(name_probe_file, with_dependencies((*action.reads, *action.reads_late), known)))
+        needed_files[name] = {command_id(name, command) for command in action.commands}
+        needed_files[name] |= set(map(probe_file_name, with_dependencies((*action.reads, *action.reads_late), catalog)))
         if action.reads_target and (probe := action.reads_target(())):
-            needs[name].add(name_probe_file(probe))
-    return needs
+            needed_files[name].add(probe_file_name(probe))
+    return needed_files
 
 
-def check_gate(name: str, gate: GateAccess, needs: dict[str, set[str]]) -> Iterator[DoctorFinding]:
+def check_gate(name: str, gate: GateAccess, needed_files: dict[str, set[str]]) -> Iterator[DoctorFinding]:
     if gate.grants_shell:
-        remedy = f"remove the key's unrestricted line from authorized_keys, or {REINSTALL}"
-        yield DoctorFinding(name, "fault", "this key also opens a shell, so the gate does not protect the host", remedy)
+        advice = f"remove the key's unrestricted line from authorized_keys, or {REINSTALL_ADVICE}"
+        yield DoctorFinding(name, "fault", "this key also opens a shell, so the gate does not protect the host", advice)
     if gate.error or "read" not in gate.rules:
         detail = f"the gate is refusing all requests: {gate.error or f'{LIMITS} lacks `allow read`'}"
         yield DoctorFinding(name, "fault", detail, "correct the file; see `netdiag manual gate`")
-    if outdated := [user for user, files in needs.items() if not files <= gate.installed]:
+    if outdated := [dependent for dependent, files in needed_files.items() if not files <= gate.installed]:
         detail = f"the gate has files of another release for {format_first_names(outdated, 60)}"
-        yield DoctorFinding(name, "unknown", detail, REINSTALL)
+        yield DoctorFinding(name, "unknown", detail, REINSTALL_ADVICE)
 
 
-def check_changes(name: str, access: HostAccess, summary: str) -> Iterator[DoctorFinding]:
+def check_change_support(name: str, access: HostAccess, summary: str) -> Iterator[DoctorFinding]:
     if access.missing_tools:
-        remedy = "install them; until then, checks that need them are unknown and changes are refused"
-        yield DoctorFinding(name, "unknown", f"missing: {name_tools(access.missing_tools)}", remedy)
-    if access.at_logout is AtLogout.KILLED:
-        yield DoctorFinding(name, "fault", KILLED_AT_LOGOUT, SPARE_USER.format(user=access.killed_user))
+        advice = "install them; until then, checks that need them are unknown and changes are refused"
+        yield DoctorFinding(name, "unknown", f"missing: {describe_tools(access.missing_tools)}", advice)
+    if access.at_logout is LogoutBehavior.KILLED:
+        yield DoctorFinding(name, "fault", KILLED_AT_LOGOUT, EXCLUDE_USER_ADVICE.format(user=access.killed_user))
     elif not access.missing_tools:
         allowed = dict.fromkeys(rule.split()[0] for rule in access.gate.rules if rule != "read") if access.gate else {}
         mode = "gate" if allowed else "gate, read-only" if access.gate else "this key is root"
@@ -68,10 +70,12 @@ def _list_notes(access: HostAccess) -> Iterator[str]:
     if access.systemd is None:
         yield "no systemd"
         return
-    old = access.systemd < FIRST_WITH_INVOCATION_ID
-    yield f"systemd {access.systemd}" + (" has no InvocationID, so restarts are verified by start time" if old else "")
+    is_old = access.systemd < MIN_SYSTEMD_FOR_INVOCATION_ID
+    yield f"systemd {access.systemd}" + (
+        " has no InvocationID, so restarts are verified by start time" if is_old else ""
+    )
     if access.cannot_reload:
         yield f"{format_first_names(access.cannot_reload)} cannot reload, only restart"
     else:
         yield "every listening service can reload"
-    yield _AT_LOGOUT[access.at_logout]
+    yield _LOGOUT_NOTES[access.at_logout]

@@ -12,7 +12,7 @@ from bot import actions, probes
 from bot.adapters.files.alerts import AlertReferences, FileAlerts, find_unknown_names
 from bot.adapters.files.inventory import load_inventory
 from bot.adapters.files.on_call import FileOnCall
-from bot.adapters.files.playbooks.folders import PlaybookFolders
+from bot.adapters.files.playbooks.directories import PlaybookDirectories
 from bot.adapters.files.playbooks.load import load_playbooks
 from bot.adapters.files.playbooks.packs import describe_origin, read_layers
 from bot.adapters.files.policy import FilePolicy
@@ -20,40 +20,40 @@ from bot.adapters.files.source import PartlyValid, list_names
 from bot.adapters.files.sweeps import FILE as SWEEPS
 from bot.adapters.files.sweeps import FileSweepConfig
 from bot.app import check_hosts
-from bot.app.doctor_changes import check_changes, check_gate, list_needed_files
+from bot.app.doctor_changes import check_change_support, check_gate, list_needed_files
 from bot.app.doctor_finding import (
     DoctorFinding,
     DoctorState,
-    convert_row,
-    describe_forbidden,
-    is_forbidden,
-    name_command,
-    name_user,
+    describe_permission_error,
+    finding_from_row,
+    format_command,
+    get_username,
+    is_permission_error,
 )
 from bot.app.doctor_running import check_bot
-from bot.app.doctor_store import AUDIT_STATES, GIGA, LOW_DISK_SPACE, MEGA, check_store
+from bot.app.doctor_store import AUDIT_STATES, GIGA, MEGA, MIN_FREE_BYTES, check_store
 from bot.app.on_call import check_on_call, connect_pagerduty
-from bot.app.people import list_gaps
+from bot.app.people import list_approval_gaps
 from bot.core.change.notices import NoticeRules, OnCallKind
 from bot.core.change.policy import Policy, unmatched_terms
 from bot.core.errors import ConfigError, NetdiagError
 from bot.core.hosts.host import HostFailure, Inventory
 from bot.core.path.expected import read_expected_paths
-from bot.core.playbook.expects import find_misfits
+from bot.core.playbook.expects import find_inventory_problems
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.order import describe_packs
 from bot.core.sweep.sweep import SweepConfig
 from bot.core.text import format_count
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 from bot.settings import Settings
 
 __all__ = [
     "AUDIT_STATES",
     "CHECKS",
     "GIGA",
-    "LOW_DISK_SPACE",
+    "MAX_CLOCK_SKEW_SECONDS",
     "MEGA",
-    "SKEW_ALLOWED",
+    "MIN_FREE_BYTES",
     "DoctorCheck",
     "DoctorFinding",
     "DoctorState",
@@ -61,14 +61,16 @@ __all__ = [
     "run_checks",
 ]
 
-SKEW_ALLOWED = 5.0  # seconds: a host compares the deadline of a change, set by the bot's clock, with its own clock
+MAX_CLOCK_SKEW_SECONDS = (
+    5.0  # seconds: a host compares the deadline of a change, set by the bot's clock, with its own clock
+)
 
 
 class Installation:
     """What is checked. Each file is read once, for all checks that need it. Reading one raises ConfigError."""
 
-    def __init__(self, settings: Settings, target: str = "none", *, running: bool = False) -> None:
-        self.settings, self.target, self.running = settings, target, running
+    def __init__(self, settings: Settings, target: str = "none", *, compare_running: bool = False) -> None:
+        self.settings, self.target, self.compare_running = settings, target, compare_running
 
     @cached_property
     def inventory(self) -> Inventory:
@@ -96,167 +98,181 @@ class Installation:
 DoctorCheck = Callable[[Installation], AsyncIterator[DoctorFinding]]
 
 
-async def run_checks(settings: Settings, target: str, *, running: bool = False) -> list[DoctorFinding]:
-    """Run all checks; one that fails becomes a finding. `running` also compares the files with the running bot's."""
-    place = Installation(settings, target, running=running)
-    found: list[DoctorFinding] = []
-    for name, subject in CHECKS.items():
+async def run_checks(settings: Settings, target: str, *, compare_running: bool = False) -> list[DoctorFinding]:
+    """Run all checks; one that fails becomes a finding. `compare_running` also compares the files with the running bot's."""
+    installation = Installation(settings, target, compare_running=compare_running)
+    findings: list[DoctorFinding] = []
+    for name, check in CHECKS.items():
         try:
-            async for item in subject(place):
-                found.append(replace(item, check=name))  # noqa: PERF401 - what was found before an error counts
-        except (NetdiagError, JournalDown, OSError) as error:
-            found.append(replace(_describe_failure(name, error, found, settings), check=name))
-    return found
+            async for finding in check(installation):
+                findings.append(replace(finding, check=name))  # noqa: PERF401 - what was found before an error counts
+        except (NetdiagError, StoreUnavailable, OSError) as error:
+            findings.append(replace(_describe_failure(name, error, findings, settings), check=name))
+    return findings
 
 
 def _describe_failure(
-    name: str, error: Exception, before: Sequence[DoctorFinding], settings: Settings
+    name: str, error: Exception, earlier_findings: Sequence[DoctorFinding], settings: Settings
 ) -> DoctorFinding:
-    what = f"{error.filename}: {error.strerror}" if isinstance(error, OSError) and error.filename else str(error)
-    problem = error.parts[0] if isinstance(error, NetdiagError) and error.parts else what
-    if told := next((item for item in before if item.detail in (what, problem)), None):
-        return DoctorFinding(name, "unknown", f"not checked because of the error in {told.about}")
-    if is_forbidden(error):
-        return describe_forbidden(name, problem, settings)
-    return DoctorFinding(name, "fault", what, error.instead if isinstance(error, PartlyValid) else "")
+    message = f"{error.filename}: {error.strerror}" if isinstance(error, OSError) and error.filename else str(error)
+    problem = error.parts[0] if isinstance(error, NetdiagError) and error.parts else message
+    if duplicate := next((finding for finding in earlier_findings if finding.detail in (message, problem)), None):
+        return DoctorFinding(name, "unknown", f"not checked because of the error in {duplicate.about}")
+    if is_permission_error(error):
+        return describe_permission_error(name, problem, settings)
+    return DoctorFinding(name, "fault", message, error.consequence if isinstance(error, PartlyValid) else "")
 
 
-async def _check_settings(place: Installation) -> AsyncIterator[DoctorFinding]:
-    unread = place.settings.unread
-    closed = place.settings.denied if os.geteuid() else ()
-    if closed:
-        told = f"{', '.join(closed)}: {name_user(os.geteuid())} may not read them"
-        remedy = "the bot receives them from its systemd unit; to check them, run as root"
-        yield DoctorFinding("secrets", "unknown", told, remedy, name_command(place.settings, "sudo netdiag doctor"))
-    for name, why in unread.items():
-        if name not in closed:
-            yield DoctorFinding("secrets", "fault", why, "create the file, or remove the setting")
+async def _check_settings(installation: Installation) -> AsyncIterator[DoctorFinding]:
+    unreadable = installation.settings.unread
+    denied = installation.settings.denied if os.geteuid() else ()
+    if denied:
+        detail = f"{', '.join(denied)}: {get_username(os.geteuid())} may not read them"
+        advice = "the bot receives them from its systemd unit; to check them, run as root"
+        yield DoctorFinding(
+            "secrets", "unknown", detail, advice, format_command(installation.settings, "sudo netdiag doctor")
+        )
+    for name, reason in unreadable.items():
+        if name not in denied:
+            yield DoctorFinding("secrets", "fault", reason, "create the file, or remove the setting")
 
 
-async def _check_files(place: Installation) -> AsyncIterator[DoctorFinding]:
-    settings, inventory = place.settings, place.inventory
+async def _check_inventory(installation: Installation) -> AsyncIterator[DoctorFinding]:
+    settings, inventory = installation.settings, installation.inventory
     paths = sum(map(len, read_expected_paths(inventory).values()))
     expected = f", {format_count(paths, 'expected path')}" if inventory.expect else ""
     yield DoctorFinding(
         "inventory", "ok", f"{format_count(len(inventory.hosts), 'host')}{expected} in {settings.inventory}"
     )
     if inventory.notes:
-        told = (
+        detail = (
             f"{format_count(len(inventory.notes), 'note')} about ignored content, starting with: {inventory.notes[0]}"
         )
-        yield DoctorFinding("inventory", "skipped", told, "list them all", "netdiag hosts")
+        yield DoctorFinding("inventory", "skipped", detail, "list them all", "netdiag hosts")
     with suppress(ConfigError):  # the check of the playbooks reports it
-        for fault in find_misfits(inventory, place.playbooks.values()):
-            yield DoctorFinding("inventory", "fault" if fault.wrong else "skipped", fault.what, fault.remedy)
+        for problem in find_inventory_problems(inventory, installation.playbooks.values()):
+            yield DoctorFinding(
+                "inventory", "fault" if problem.is_error else "skipped", problem.message, problem.advice
+            )
 
 
-async def _check_playbooks(place: Installation) -> AsyncIterator[DoctorFinding]:
-    for broken in (*probes.list_broken_packages(), *actions.list_broken_packages()):
-        yield DoctorFinding("packages", "fault", broken, "correct or remove the package; the rest of netdiag works")
+async def _check_playbooks(installation: Installation) -> AsyncIterator[DoctorFinding]:
+    for error in (*probes.list_broken_packages(), *actions.list_broken_packages()):
+        yield DoctorFinding("packages", "fault", error, "correct or remove the package; the rest of netdiag works")
     for note in (*probes.list_shadowed(), *actions.list_shadowed()):
         yield DoctorFinding("packages", "skipped", note, "rename it in the package to use both")
-    folders, playbooks = PlaybookFolders.of(place.settings.playbooks), place.playbooks.values()
-    origins = Counter(describe_origin(Path(playbook.file), folders) for playbook in playbooks)
-    told = [", ".join(f"{count} of {origin}" for origin, count in origins.items())]
+    directories, playbooks = PlaybookDirectories.of(installation.settings.playbooks), installation.playbooks.values()
+    origins = Counter(describe_origin(Path(playbook.file), directories) for playbook in playbooks)
+    details = [", ".join(f"{count} of {origin}" for origin, count in origins.items())]
     shadowed = {name for playbook in playbooks for name in playbook.shadowed}
-    told += describe_packs(
+    details += describe_packs(
         [*(playbook.name for playbook in playbooks if playbook.replaces), *sorted(shadowed)],
         {name: value for playbook in playbooks for name, value in playbook.tuned.items()},
     )
-    yield DoctorFinding("playbooks", "ok", "; ".join([*told, *read_layers(folders).notes()]))
+    yield DoctorFinding("playbooks", "ok", "; ".join([*details, *read_layers(directories).notes()]))
 
 
-async def _check_policy(place: Installation) -> AsyncIterator[DoctorFinding]:
-    policy = place.policy.policy()
-    if policy.empty:
-        if any(one.exists() for one in place.policy.files()):  # never a command that replaces what somebody wrote
-            yield DoctorFinding("policy", "fault", policy.empty, "`netdiag manual approval` explains the file")
+async def _check_policy(installation: Installation) -> AsyncIterator[DoctorFinding]:
+    policy = installation.policy.policy()
+    if policy.empty_reason:
+        if any(
+            file.exists() for file in installation.policy.files()
+        ):  # never a command that replaces what somebody wrote
+            yield DoctorFinding("policy", "fault", policy.empty_reason, "`netdiag manual approval` explains the file")
             return
-        command = name_command(place.settings, "netdiag init")
-        yield DoctorFinding("policy", "fault", policy.empty, "create it interactively", command)
+        command = format_command(installation.settings, "netdiag init")
+        yield DoctorFinding("policy", "fault", policy.empty_reason, "create it interactively", command)
         return
     yield DoctorFinding("policy", "ok", f"people: {len(policy.people)}, rules: {len(policy.rules)}")
-    for gap in dict.fromkeys(list_gaps(policy)):
+    for gap in dict.fromkeys(list_approval_gaps(policy)):
         yield DoctorFinding("policy", "skipped", gap, "add a user with `netdiag people add`")
-    remedy = "correct the selector: as written, it neither selects nor excludes any host"
+    advice = "correct the selector: as written, it neither selects nor excludes any host"
     with suppress(ConfigError):  # the check of the inventory reports it
-        for term in unmatched_terms(policy, place.inventory):
-            yield DoctorFinding("policy", "fault", term, remedy)
+        for term in unmatched_terms(policy, installation.inventory):
+            yield DoctorFinding("policy", "fault", term, advice)
 
 
-async def _check_notices(place: Installation) -> AsyncIterator[DoctorFinding]:
-    settings, policy = place.settings, place.policy
+async def _check_on_call(installation: Installation) -> AsyncIterator[DoctorFinding]:
+    settings, policy = installation.settings, installation.policy
     rules = FileOnCall(settings.own_files, policy.policy).load()
     if not rules.on_call:
-        said = "not configured: the first three members of a rule's group are asked to approve, then the next three"
-        yield DoctorFinding("on call", "skipped", said, "write `on_call` in oncall.yaml; see `netdiag manual approval`")
+        detail = "not configured: the first three members of a rule's group are asked to approve, then the next three"
+        yield DoctorFinding(
+            "on call", "skipped", detail, "write `on_call` in oncall.yaml; see `netdiag manual approval`"
+        )
         return
     yield DoctorFinding("on call", "ok", f"{format_count(len(rules.on_call), 'group')} in {settings.own_files}")
     has_slack = settings.slack_bot_token is not None and settings.slack_app_token is not None
     kinds = [OnCallKind.PAGERDUTY, *([] if has_slack else [OnCallKind.SLACK])]
     for kind in kinds:
         async for row in check_on_call(rules, policy.policy(), kind, connect_pagerduty(settings).get(kind)):
-            yield convert_row(row)
+            yield finding_from_row(row)
 
 
-async def _check_sweeps(place: Installation) -> AsyncIterator[DoctorFinding]:
-    there = any(file.exists() for file in list_names(place.settings.own_files, SWEEPS))
-    plan = place.sweeps.load() if there else SweepConfig()  # without the file, it needs no inventory
-    if not plan.sweeps:
-        remedy = "to diagnose hosts on a schedule, create sweeps.yaml; see `netdiag manual sweeps`"
-        yield DoctorFinding("sweeps", "skipped", "none configured", remedy)
+async def _check_sweeps(installation: Installation) -> AsyncIterator[DoctorFinding]:
+    has_file = any(file.exists() for file in list_names(installation.settings.own_files, SWEEPS))
+    config = installation.sweeps.load() if has_file else SweepConfig()  # without the file, it needs no inventory
+    if not config.sweeps:
+        advice = "to diagnose hosts on a schedule, create sweeps.yaml; see `netdiag manual sweeps`"
+        yield DoctorFinding("sweeps", "skipped", "none configured", advice)
         return
-    mute = [name for name, sweep in plan.sweeps.items() if not sweep.channel]
-    posted = f", {len(mute)} of them without a channel ({', '.join(mute)})" if mute else ""
-    yield DoctorFinding("sweeps", "ok", f"{len(plan.sweeps)} in {place.settings.own_files}{posted}")
+    without_channel = [name for name, sweep in config.sweeps.items() if not sweep.channel]
+    channel_note = (
+        f", {len(without_channel)} of them without a channel ({', '.join(without_channel)})" if without_channel else ""
+    )
+    yield DoctorFinding("sweeps", "ok", f"{len(config.sweeps)} in {installation.settings.own_files}{channel_note}")
 
 
-async def _check_hosts(place: Installation) -> AsyncIterator[DoctorFinding]:
-    if place.target == "none":
+async def _check_hosts(installation: Installation) -> AsyncIterator[DoctorFinding]:
+    if installation.target == "none":
         yield DoctorFinding("hosts", "skipped", "not checked, because the target is none")
         return
-    for name, result in await check_hosts(place.settings, place.target, lambda _done, _total, _host: None):
+    for name, result in await check_hosts(
+        installation.settings, installation.target, lambda _done, _total, _host: None
+    ):
         if isinstance(result, HostFailure):
             yield DoctorFinding(name, "unknown", f"{result.cause}: {result.reason}", result.remedy)
         elif not result.root:
             yield DoctorFinding(name, "fault", f"no root: {result.root_reason}", result.root_remedy)
-        elif abs(result.clock_skew) > SKEW_ALLOWED:
-            remedy = "synchronise its clock (chrony, systemd-timesyncd); until then the host may refuse changes"
-            yield DoctorFinding(name, "fault", f"clock is off by {result.clock_skew:+.1f} s", remedy)
+        elif abs(result.clock_skew) > MAX_CLOCK_SKEW_SECONDS:
+            advice = "synchronise its clock (chrony, systemd-timesyncd); until then the host may refuse changes"
+            yield DoctorFinding(name, "fault", f"clock is off by {result.clock_skew:+.1f} s", advice)
         else:
             summary = f"round trip {result.warm * 1000:.0f} ms, clock offset {result.clock_skew:+.2f} s"
-            problems = list(check_gate(name, result.gate, place.gate_files)) if result.gate else []
-            broken = any(finding.state == "fault" for finding in problems)
-            for finding in (*problems, *(() if broken else check_changes(name, result, summary))):
+            problems = list(check_gate(name, result.gate, installation.gate_files)) if result.gate else []
+            is_broken = any(finding.state == "fault" for finding in problems)
+            for finding in (*problems, *(() if is_broken else check_change_support(name, result, summary))):
                 yield finding
 
 
-async def _check_slack(place: Installation) -> AsyncIterator[DoctorFinding]:
-    settings = place.settings
+async def _check_slack(installation: Installation) -> AsyncIterator[DoctorFinding]:
+    settings = installation.settings
     missing = [name for name in ("slack_bot_token", "slack_app_token") if getattr(settings, name) is None]
     if missing:
         if missing[0] not in settings.unread:
-            remedy = "set it to use netdiag in Slack; see `netdiag manual setup`"
-            yield DoctorFinding("slack", "skipped", f"NETDIAG_{missing[0].upper()} is not set", remedy)
+            advice = "set it to use netdiag in Slack; see `netdiag manual setup`"
+            yield DoctorFinding("slack", "skipped", f"NETDIAG_{missing[0].upper()} is not set", advice)
         return
     from bot.app.doctor_slack import check_slack  # noqa: PLC0415 - Slack's libraries load only when needed
 
     try:
-        policy = place.policy.policy()
-        rules = FileOnCall(settings.own_files, place.policy.policy).load()
+        policy = installation.policy.policy()
+        rules = FileOnCall(settings.own_files, installation.policy.policy).load()
     except ConfigError:  # their own checks report it
         policy, rules = Policy(), NoticeRules()
-    async for finding in check_slack(settings, policy, rules, {**_sweep_channels(place), **_alert_channels(settings)}):
+    async for finding in check_slack(
+        settings, policy, rules, {**_sweep_channels(installation), **_alert_channels(settings)}
+    ):
         yield finding
 
 
-def _sweep_channels(place: Installation) -> Mapping[str, str]:
+def _sweep_channels(installation: Installation) -> Mapping[str, str]:
     try:
-        plan = place.sweeps.load()
+        config = installation.sweeps.load()
     except ConfigError:
         return {}
-    first = {sweep.channel: sweep.name for sweep in reversed(list(plan.sweeps.values())) if sweep.channel}
-    return {f"channel of sweep {name}": channel for channel, name in first.items()}
+    name_by_channel = {sweep.channel: sweep.name for sweep in reversed(list(config.sweeps.values())) if sweep.channel}
+    return {f"channel of sweep {name}": channel for channel, name in name_by_channel.items()}
 
 
 def _alert_channels(settings: Settings) -> Mapping[str, str]:
@@ -266,60 +282,64 @@ def _alert_channels(settings: Settings) -> Mapping[str, str]:
         routes = FileAlerts(settings.own_files).routing().routes
     except ConfigError:
         return {}
-    first = {route.channel: route.name for route in reversed(routes)}
-    return {f"channel of alerts ({name})": channel for channel, name in first.items()}
+    name_by_channel = {route.channel: route.name for route in reversed(routes)}
+    return {f"channel of alerts ({name})": channel for channel, name in name_by_channel.items()}
 
 
-async def _check_http(place: Installation) -> AsyncIterator[DoctorFinding]:
+async def _check_http(installation: Installation) -> AsyncIterator[DoctorFinding]:
     from bot.adapters.http import parse_address  # noqa: PLC0415 - a server's libraries load only when needed
 
-    settings = place.settings
+    settings = installation.settings
     if settings.http_listen is None:
-        remedy = "set http_listen, for example to 127.0.0.1:9180; see `netdiag manual monitoring`"
+        advice = "set http_listen, for example to 127.0.0.1:9180; see `netdiag manual monitoring`"
         state: DoctorState = "fault" if settings.alerts_token is not None else "skipped"
-        unheard = "; alerts.yaml has no effect" if FileAlerts(settings.own_files).there else ""
-        yield DoctorFinding("http", state, f"no HTTP address is set for alerts, metrics and health{unheard}", remedy)
+        alerts_note = "; alerts.yaml has no effect" if FileAlerts(settings.own_files).exists else ""
+        yield DoctorFinding(
+            "http", state, f"no HTTP address is set for alerts, metrics and health{alerts_note}", advice
+        )
         return
     host, port = parse_address(settings.http_listen)
-    everybody = host not in ("127.0.0.1", "::1", "localhost") and settings.metrics_token is None
-    note = "; anyone who can connect can read the metrics (metrics_token is not set)" if everybody else ""
+    is_public = host not in ("127.0.0.1", "::1", "localhost") and settings.metrics_token is None
+    note = "; anyone who can connect can read the metrics (metrics_token is not set)" if is_public else ""
     yield DoctorFinding("http", "ok", f"{host} port {port}{note}")
 
 
-async def _check_alerts(place: Installation) -> AsyncIterator[DoctorFinding]:
-    settings = place.settings
+async def _check_alerts(installation: Installation) -> AsyncIterator[DoctorFinding]:
+    settings = installation.settings
     routes = FileAlerts(settings.own_files)
     routing = routes.routing()
-    if not routes.there:
+    if not routes.exists:
         # The shipped settings have a token, so a token does not show that anybody wants alerts.
-        remedy = "write alerts.yaml to receive alerts; see `netdiag manual alerts`"
-        yield DoctorFinding("alerts", "skipped", "no alerts.yaml in the inventory directory", remedy)
+        advice = "write alerts.yaml to receive alerts; see `netdiag manual alerts`"
+        yield DoctorFinding("alerts", "skipped", "no alerts.yaml in the inventory directory", advice)
         return
     if settings.alerts_token is None and settings.http_listen is not None and "alerts_token" not in settings.unread:
         yield DoctorFinding(
             "alerts", "fault", "alerts_token is not set: every alert is refused", "set it; see `netdiag manual alerts`"
         )
-    faults = list(find_unknown_names(routing, AlertReferences(place.policy.policy().people, place.playbooks)))
-    for fault in faults:
+    problems = list(
+        find_unknown_names(routing, AlertReferences(installation.policy.policy().people, installation.playbooks))
+    )
+    for problem in problems:
         yield DoctorFinding(
             "alerts",
             "fault",
-            fault,
+            problem,
             "correct the name: until then, these alerts are not diagnosed or their fixes cannot be approved",
         )
-    if not faults:
+    if not problems:
         yield DoctorFinding("alerts", "ok", format_count(len(routing.routes), "route"))
 
 
 CHECKS: dict[str, DoctorCheck] = {
     "settings": _check_settings,
-    "inventory": _check_files,
+    "inventory": _check_inventory,
     "playbooks": _check_playbooks,
     "policy": _check_policy,
-    "on call": _check_notices,
+    "on call": _check_on_call,
     "sweeps": _check_sweeps,
-    "store": lambda place: check_store(place.settings),
-    "bot": lambda place: check_bot(place.settings, compare=place.running),
+    "store": lambda installation: check_store(installation.settings),
+    "bot": lambda installation: check_bot(installation.settings, compare=installation.compare_running),
     "http": _check_http,
     "alerts": _check_alerts,
     "slack": _check_slack,

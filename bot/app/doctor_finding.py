@@ -10,7 +10,7 @@ from bot.settings import Settings
 
 DoctorState = Literal["ok", "fault", "unknown", "skipped"]
 
-USUAL_USER = "netdiag"
+DEFAULT_BOT_USER = "netdiag"
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,12 +27,12 @@ class DoctorFinding:
     """For a working host: "gate", "gate, read-only", "this key is root" or "no SSH key"."""
 
 
-def convert_row(row: tuple[str, bool | None, str, str]) -> DoctorFinding:
-    about, fault, detail, remedy = row
-    return DoctorFinding(about, "unknown" if fault is None else "fault" if fault else "ok", detail, remedy)
+def finding_from_row(row: tuple[str, bool | None, str, str]) -> DoctorFinding:
+    subject, failed, detail, advice = row
+    return DoctorFinding(subject, "unknown" if failed is None else "fault" if failed else "ok", detail, advice)
 
 
-def is_forbidden(error: BaseException | None) -> bool:
+def is_permission_error(error: BaseException | None) -> bool:
     while error is not None:
         if isinstance(error, PermissionError):
             return True
@@ -40,33 +40,39 @@ def is_forbidden(error: BaseException | None) -> bool:
     return False
 
 
-def describe_forbidden(about: str, what: str, settings: Settings) -> DoctorFinding:
-    me, user = name_user(os.geteuid()), find_bot_user(settings)
-    if me == user:
-        return DoctorFinding(about, "fault", what, f"netdiag runs as {user}: let {user} read it (chown, chmod)")
-    remedy = f"you are {me}, but the bot runs as {user}: run the check as {user}"
-    return DoctorFinding(about, "unknown", what, remedy, name_command(settings, f"sudo -u {user} netdiag doctor"))
+def describe_permission_error(subject: str, problem: str, settings: Settings) -> DoctorFinding:
+    current_user, bot_user = get_username(os.geteuid()), find_bot_user(settings)
+    if current_user == bot_user:
+        return DoctorFinding(
+            subject, "fault", problem, f"netdiag runs as {bot_user}: let {bot_user} read it (chown, chmod)"
+        )
+    advice = f"you are {current_user}, but the bot runs as {bot_user}: run the check as {bot_user}"
+    return DoctorFinding(
+        subject, "unknown", problem, advice, format_command(settings, f"sudo -u {bot_user} netdiag doctor")
+    )
 
 
-def name_command(settings: Settings, words: str) -> str:
+def format_command(settings: Settings, command: str) -> str:
     """The command with the path options that this run was given. Under sudo, that includes environment variables."""
     origins = settings.origins
-    named = ("--", "NETDIAG_") if words.startswith("sudo") else ("--",)
-    places = {"state": os.path.abspath(settings.state), "inventory": settings.inventory, "config": settings.config}
-    given = {name: value for name, value in places.items() if value and origins.get(name, "").startswith(named)}
-    return " ".join([words, *(f"--{name} {shlex.quote(str(at))}" for name, at in given.items())])
+    origin_prefixes = ("--", "NETDIAG_") if command.startswith("sudo") else ("--",)
+    paths = {"state": os.path.abspath(settings.state), "inventory": settings.inventory, "config": settings.config}
+    options = {
+        name: value for name, value in paths.items() if value and origins.get(name, "").startswith(origin_prefixes)
+    }
+    return " ".join([command, *(f"--{name} {shlex.quote(str(path))}" for name, path in options.items())])
 
 
 def find_bot_user(settings: Settings) -> str:
     try:
-        return name_user(settings.state.stat().st_uid)
+        return get_username(settings.state.stat().st_uid)
     except OSError:  # there is none yet, or a directory above it is closed
-        return USUAL_USER
+        return DEFAULT_BOT_USER
 
 
-def name_user(number: int) -> str:
+def get_username(uid: int) -> str:
     """The name of a user, or `#1000` as sudo takes it."""
     try:
-        return pwd.getpwuid(number).pw_name
+        return pwd.getpwuid(uid).pw_name
     except KeyError:
-        return f"#{number}"
+        return f"#{uid}"

@@ -20,57 +20,61 @@ from bot.adapters.files.sweeps import FileSweepConfig
 from bot.adapters.store import Store
 from bot.app.doctor_finding import DoctorFinding
 from bot.app.hosts import load_hosts
-from bot.app.running import RUNNING_KEY, RunningBot, mark_settings, name_origins, name_places
-from bot.app.this_machine import SystemClock
+from bot.app.running import RUNNING_KEY, RunningBot, get_config_paths, get_setting_origins, hash_settings
+from bot.app.system import SystemClock
 from bot.core.errors import ConfigError, NoStore, Unavailable
-from bot.core.sweep.next_run import LEASE
+from bot.core.sweep.next_run import LEASE_SECONDS
 from bot.core.text import format_first_names
 from bot.core.timestamps import parse_timestamp
-from bot.engine.change.worker import ALIVE_SECONDS, HEARTBEAT_KEY
+from bot.engine.change.worker import HEARTBEAT_KEY, HEARTBEAT_TIMEOUT_SECONDS
 from bot.engine.ports import value_kinds
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 from bot.settings import Settings
 
-RESTART, RELOAD, START = "systemctl restart netdiag", "systemctl reload netdiag", "systemctl start netdiag"
-NOTICED_WITHIN = timedelta(seconds=10)
+RESTART_COMMAND, RELOAD_COMMAND, START_COMMAND = (
+    "systemctl restart netdiag",
+    "systemctl reload netdiag",
+    "systemctl start netdiag",
+)
+MAX_RELOAD_DELAY = timedelta(seconds=10)
 """A running bot has noticed a changed file after this time."""
-OF_THIS_VERSION = ("inventory", "playbooks")
+VERSION_DEPENDENT_FILES = ("inventory", "playbooks")
 """Files whose hashes cover the parsed content, and so are only comparable within one version of netdiag."""
 
 
 async def check_bot(settings: Settings, *, compare: bool = False) -> AsyncIterator[DoctorFinding]:
-    """Report whether a bot is running and, with `compare`, its configuration. Raises ConfigError, JournalDown."""
+    """Report whether a bot is running and, with `compare`, its configuration. Raises ConfigError, StoreUnavailable."""
     now = SystemClock().now()
     try:
-        bot, beat, shared = await _read_bot(settings)
+        bot, heartbeat_at, is_shared = await _read_bot(settings)
     except NoStore:  # its own check tells it
-        bot, beat, shared = None, "", False
-    except (Unavailable, JournalDown):
+        bot, heartbeat_at, is_shared = None, "", False
+    except (Unavailable, StoreUnavailable):
         if not compare or settings.http_listen is None:
             raise
-        for finding in await ask_bot(settings.http_listen):
+        for finding in await query_bot(settings.http_listen):
             yield finding
         return
     if bot is None:
-        if _is_fresh(beat, now):
+        if _is_fresh(heartbeat_at, now):
             yield DoctorFinding(
                 "bot",
                 "unknown",
                 "it is running, but its version is too old to report its configuration",
                 "restart it",
-                RESTART,
+                RESTART_COMMAND,
             )
         elif compare:
-            yield DoctorFinding("bot", "fault", "no bot has run with this store", "start it", START)
+            yield DoctorFinding("bot", "fault", "no bot has run with this store", "start it", START_COMMAND)
         return
-    life = _describe_life(bot, beat, now, shared=shared)
-    alive = life.state == "ok"
-    yield life if alive or not compare else replace(life, state="fault")
+    liveness = _describe_liveness(bot, heartbeat_at, now, is_shared=is_shared)
+    alive = liveness.state == "ok"
+    yield liveness if alive or not compare else replace(liveness, state="fault")
     if alive and compare:
         async for finding in compare_bot(bot, settings, now):
             yield finding
     elif alive:
-        for finding in tell_refused(bot, settings, now):
+        for finding in report_rejected_files(bot, settings, now):
             yield finding
 
 
@@ -87,79 +91,98 @@ async def compare_bot(bot: RunningBot, settings: Settings, now: datetime) -> Asy
             "fault",
             f"the bot is running {bot.version}, but {__version__} is installed",
             "restart it",
-            RESTART,
+            RESTART_COMMAND,
         )
-    if moved := find_moved(bot, settings):
-        here = name_places(settings)
-        told = "; ".join(f"the bot uses {bot.places[name]}, but this command uses {here[name]}" for name in moved)
+    if differing := find_differing_paths(bot, settings):
+        local_paths = get_config_paths(settings)
+        detail = "; ".join(
+            f"the bot uses {bot.places[name]}, but this command uses {local_paths[name]}" for name in differing
+        )
         options = f"--inventory {quote(bot.places['inventory'])} --config {quote(bot.places['own_files'])}"
         yield DoctorFinding(
-            "files", "unknown", f"not compared: {told}", "check the bot's files", f"netdiag doctor --running {options}"
+            "files",
+            "unknown",
+            f"not compared: {detail}",
+            "check the bot's files",
+            f"netdiag doctor --running {options}",
         )
         return
     for finding in (*compare_files(bot, open_sources(settings), now), *compare_settings(bot, settings)):
         yield finding
 
 
-def tell_refused(bot: RunningBot, settings: Settings, now: datetime) -> list[DoctorFinding]:
-    if bot.stopped or not any(file.refused for file in bot.files.values()) or find_moved(bot, settings):
+def report_rejected_files(bot: RunningBot, settings: Settings, now: datetime) -> list[DoctorFinding]:
+    if bot.stopped or not any(file.refused for file in bot.files.values()) or find_differing_paths(bot, settings):
         return []
     return [finding for finding in compare_files(bot, open_sources(settings), now) if finding.state == "fault"]
 
 
-def find_moved(bot: RunningBot, settings: Settings) -> list[str]:
-    here = name_places(settings)
-    return [name for name in here if here[name] != bot.places.get(name, here[name])]
+def find_differing_paths(bot: RunningBot, settings: Settings) -> list[str]:
+    local_paths = get_config_paths(settings)
+    return [name for name in local_paths if local_paths[name] != bot.places.get(name, local_paths[name])]
 
 
 async def _read_bot(settings: Settings) -> tuple[RunningBot | None, str, bool]:
     """The report of the bot with these settings, the last heartbeat or "", and whether another bot gave that."""
-    async with await Store.look(settings.state, SystemClock(), url=settings.store) as journal:
-        said, heart = await journal.recall(*RUNNING_KEY), await journal.recall(*HEARTBEAT_KEY) or {}
-        alive = await journal.recent(value_kinds.RUNNING_EACH, since=SystemClock().now() - timedelta(seconds=LEASE))
-    here = socket.gethostname(), settings.http_listen or ""
+    async with await Store.open_read_only(settings.state, SystemClock(), url=settings.store) as store:
+        latest, heartbeat = await store.get_value(*RUNNING_KEY), await store.get_value(*HEARTBEAT_KEY) or {}
+        recent_reports = await store.list_recent_values(
+            value_kinds.RUNNING_BOTS, since=SystemClock().now() - timedelta(seconds=LEASE_SECONDS)
+        )
+    local_identity = socket.gethostname(), settings.http_listen or ""
     bot = max(
-        (RunningBot.model_validate(one) for one in (said, *alive) if one),
-        key=lambda one: (not one.stopped, one.machine == here[0], one.http == here[1], one.started),
+        (RunningBot.model_validate(report) for report in (latest, *recent_reports) if report),
+        key=lambda report: (
+            not report.stopped,
+            report.machine == local_identity[0],
+            report.http == local_identity[1],
+            report.started,
+        ),
         default=None,
     )
-    beat = str(heart.get("at") or "")
-    if bot is None or heart.get("owner") == bot.owner:
-        return bot, beat, False
-    return (bot, beat, True) if beat > bot.started else (bot, bot.started, False)  # it has just started
+    heartbeat_at = str(heartbeat.get("at") or "")
+    if bot is None or heartbeat.get("owner") == bot.owner:
+        return bot, heartbeat_at, False
+    return (bot, heartbeat_at, True) if heartbeat_at > bot.started else (bot, bot.started, False)  # it has just started
 
 
-def _is_fresh(beat: str, now: datetime) -> bool:
-    return bool(beat) and abs(now - parse_timestamp(beat)) < timedelta(seconds=ALIVE_SECONDS)
+def _is_fresh(heartbeat_at: str, now: datetime) -> bool:
+    return bool(heartbeat_at) and abs(now - parse_timestamp(heartbeat_at)) < timedelta(
+        seconds=HEARTBEAT_TIMEOUT_SECONDS
+    )
 
 
-def _describe_life(bot: RunningBot, beat: str, now: datetime, *, shared: bool) -> DoctorFinding:
-    who = f"netdiag {bot.version} on {bot.machine}, as {bot.user},"
-    if shared and _is_fresh(beat, now):
+def _describe_liveness(bot: RunningBot, heartbeat_at: str, now: datetime, *, is_shared: bool) -> DoctorFinding:
+    bot_label = f"netdiag {bot.version} on {bot.machine}, as {bot.user},"
+    if is_shared and _is_fresh(heartbeat_at, now):
         return DoctorFinding(
-            "bot", "ok", f"several bots share this store, and at least one is running; {who} started at {bot.started}"
+            "bot",
+            "ok",
+            f"several bots share this store, and at least one is running; {bot_label} started at {bot.started}",
         )
     if bot.stopped:
         return DoctorFinding(
-            "bot", "skipped", f"no bot is running: {who} was stopped at {bot.stopped}", "start it", START
+            "bot", "skipped", f"no bot is running: {bot_label} was stopped at {bot.stopped}", "start it", START_COMMAND
         )
-    if _is_fresh(beat, now):
-        return DoctorFinding("bot", "ok", f"{who} has been running since {bot.started}")
-    silent = f"{who} has sent no heartbeat since {beat or bot.started}: it was killed or cannot write to the store"
-    return DoctorFinding("bot", "fault", silent, "read its log (`journalctl -u netdiag -n 50`), and start it", RESTART)
+    if _is_fresh(heartbeat_at, now):
+        return DoctorFinding("bot", "ok", f"{bot_label} has been running since {bot.started}")
+    detail = f"{bot_label} has sent no heartbeat since {heartbeat_at or bot.started}: it was killed or cannot write to the store"
+    return DoctorFinding(
+        "bot", "fault", detail, "read its log (`journalctl -u netdiag -n 50`), and start it", RESTART_COMMAND
+    )
 
 
-async def ask_bot(listen: str) -> list[DoctorFinding]:
-    from bot.adapters.http.readiness import ask_readiness  # noqa: PLC0415 - a client's libraries load only when needed
+async def query_bot(listen: str) -> list[DoctorFinding]:
+    from bot.adapters.http.readiness import read_readiness  # noqa: PLC0415 - a client's libraries load only when needed
 
     try:
-        parts = await ask_readiness(listen)
+        components = await read_readiness(listen)
     except ConfigError as error:
-        silent = f"its state is unknown because the store is unavailable, and {error}"
-        return [DoctorFinding("bot", "unknown", silent, "check whether it is running", "systemctl status netdiag")]
+        detail = f"its state is unknown because the store is unavailable, and {error}"
+        return [DoctorFinding("bot", "unknown", detail, "check whether it is running", "systemctl status netdiag")]
     return [
         DoctorFinding("bot", "ok", f"it is running and responding at {listen}"),
-        _describe_readiness(parts),
+        _describe_readiness(components),
         DoctorFinding(
             "files", "unknown", "not compared: the active versions are recorded in the store, which is unavailable"
         ),
@@ -167,56 +190,70 @@ async def ask_bot(listen: str) -> list[DoctorFinding]:
 
 
 async def check_readiness(bot: RunningBot) -> DoctorFinding:
-    from bot.adapters.http.readiness import ask_readiness  # noqa: PLC0415 - a client's libraries load only when needed
+    from bot.adapters.http.readiness import read_readiness  # noqa: PLC0415 - a client's libraries load only when needed
 
     if bot.http and bot.machine == socket.gethostname() and not bot.checks.get("http"):  # else another one answers
         try:
-            parts = await ask_readiness(bot.http)
+            components = await read_readiness(bot.http)
         except ConfigError as error:
             return DoctorFinding("ready", "fault", str(error), "read its log: `journalctl -u netdiag -n 50`")
     else:
-        parts = bot.checks
+        components = bot.checks
     files = {name.replace(" ", "_"): file for name, file in bot.files.items()}
     return _describe_readiness(
-        {name: why for name, why in parts.items() if name not in files or (why and not files[name].refused)}
+        {
+            name: reason
+            for name, reason in components.items()
+            if name not in files or (reason and not files[name].refused)
+        }
     )
 
 
-def _describe_readiness(parts: Mapping[str, str]) -> DoctorFinding:
-    if wrong := [f"{name}: {why}" for name, why in parts.items() if why]:
+def _describe_readiness(components: Mapping[str, str]) -> DoctorFinding:
+    if problems := [f"{name}: {reason}" for name, reason in components.items() if reason]:
         return DoctorFinding(
-            "ready", "fault", "\n".join(wrong), "the bot retries automatically; a restart fixes none of these"
+            "ready", "fault", "\n".join(problems), "the bot retries automatically; a restart fixes none of these"
         )
-    return DoctorFinding("ready", "ok", f"ready: {', '.join(parts)}")
+    return DoctorFinding("ready", "ok", f"ready: {', '.join(components)}")
 
 
 def compare_files(bot: RunningBot, sources: Sequence[FileSource[Any]], now: datetime) -> Iterator[DoctorFinding]:
-    same = []
+    unchanged = []
     for source in sources:
-        theirs = bot.files.get(source.name)
-        if theirs is None or (bot.version != __version__ and source.name in OF_THIS_VERSION):
+        active = bot.files.get(source.name)
+        if active is None or (bot.version != __version__ and source.name in VERSION_DEPENDENT_FILES):
             continue
-        found = source.read()
-        source.take(found)
-        about = f"active {source.name}"
-        if theirs.refused:
-            known = isinstance(found, ConfigError) and str(found) == theirs.error  # its own check reports it
-            detail = theirs.consequence + ("" if known else f" ({theirs.error})") if theirs.error else theirs.refused
-            yield DoctorFinding(about, "fault", detail, "the bot reloads the corrected file automatically")
-        elif isinstance(found, ConfigError) or source.version() != theirs.version:
-            late = now - find_last_change(source) > NOTICED_WITHIN
-            told = f"the version from {theirs.since or 'startup'} differs from the one on disk"
-            if late:
-                yield DoctorFinding(about, "fault", f"{told}: the bot has not reloaded it", "reload the bot", RELOAD)
+        loaded = source.read()
+        source.activate(loaded)
+        subject = f"active {source.name}"
+        if active.refused:
+            already_reported = (
+                isinstance(loaded, ConfigError) and str(loaded) == active.error
+            )  # its own check reports it
+            detail = (
+                active.consequence + ("" if already_reported else f" ({active.error})")
+                if active.error
+                else active.refused
+            )
+            yield DoctorFinding(subject, "fault", detail, "the bot reloads the corrected file automatically")
+        elif isinstance(loaded, ConfigError) or source.version() != active.version:
+            is_overdue = now - find_last_modified(source) > MAX_RELOAD_DELAY
+            description = f"the version from {active.since or 'startup'} differs from the one on disk"
+            if is_overdue:
+                yield DoctorFinding(
+                    subject, "fault", f"{description}: the bot has not reloaded it", "reload the bot", RELOAD_COMMAND
+                )
             else:
-                yield DoctorFinding(about, "unknown", f"{told}: it has just changed", "check again in a few seconds")
+                yield DoctorFinding(
+                    subject, "unknown", f"{description}: it has just changed", "check again in a few seconds"
+                )
         else:
-            same.append(source.name)
-    if same:
-        yield DoctorFinding("active files", "ok", f"same as on disk: {', '.join(same)}")
+            unchanged.append(source.name)
+    if unchanged:
+        yield DoctorFinding("active files", "ok", f"same as on disk: {', '.join(unchanged)}")
 
 
-def find_last_change(source: FileSource[Any]) -> datetime:
+def find_last_modified(source: FileSource[Any]) -> datetime:
     times = []
     for file in source.files():
         for path in (file, file.parent):
@@ -226,32 +263,34 @@ def find_last_change(source: FileSource[Any]) -> datetime:
 
 
 def compare_settings(bot: RunningBot, settings: Settings) -> Iterator[DoctorFinding]:
-    marks, here = mark_settings(settings, bot.owner), set(name_origins(settings, ()).values())
-    gone = [name for name in bot.settings if name not in marks and name not in settings.unread]
+    hashes, local_origins = hash_settings(settings, bot.owner), set(get_setting_origins(settings, ()).values())
+    missing = [name for name in bot.settings if name not in hashes and name not in settings.unread]
     # in the bot's environment, this command sees the other variables of the bot, too
-    removed = [name for name in gone if here & _list_places_beside(bot, name)]
-    changed = [name for name, mark in marks.items() if bot.settings.get(name) != mark]
+    removed = [name for name in missing if local_origins & _list_related_origins(bot, name)]
+    changed = [name for name, digest in hashes.items() if bot.settings.get(name) != digest]
     if changed or removed:
-        told = f"{format_first_names([*changed, *removed], 12)}: changed since the bot started"
-        yield DoctorFinding("settings", "fault", told, "restart the bot to apply them", RESTART)
-    if unseen := [name for name in gone if name not in removed]:
-        told = f"{format_first_names(unseen, 12)}: not compared, because they are only set in the bot's environment"
-        yield DoctorFinding("settings", "skipped", told)
+        detail = f"{format_first_names([*changed, *removed], 12)}: changed since the bot started"
+        yield DoctorFinding("settings", "fault", detail, "restart the bot to apply them", RESTART_COMMAND)
+    if not_compared := [name for name in missing if name not in removed]:
+        detail = (
+            f"{format_first_names(not_compared, 12)}: not compared, because they are only set in the bot's environment"
+        )
+        yield DoctorFinding("settings", "skipped", detail)
 
 
-def _list_places_beside(bot: RunningBot, name: str) -> set[str]:
+def _list_related_origins(bot: RunningBot, name: str) -> set[str]:
     """Where a command finds a setting of the bot, if it is still there: its file, or the variables beside its own."""
-    place = bot.origins.get(name, "")
-    return {place} if "/" in place else {other for other in bot.origins.values() if "/" not in other}
+    origin = bot.origins.get(name, "")
+    return {origin} if "/" in origin else {other for other in bot.origins.values() if "/" not in other}
 
 
 def open_sources(settings: Settings) -> list[FileSource[Any]]:
     hosts = FileInventory(locate_inventory(settings.inventory), lambda: load_hosts(settings))
-    books = FilePlaybooks(
+    playbooks = FilePlaybooks(
         settings.playbooks, lambda: load_playbooks(settings.playbooks, probes.catalog(), actions.catalog())
     )
     policy = FilePolicy(settings.own_files)
-    sources: list[FileSource[Any]] = [hosts, books, policy]
+    sources: list[FileSource[Any]] = [hosts, playbooks, policy]
     with suppress(ConfigError):  # without hosts or playbooks, nobody can tell what is wrong with the sweeps
-        sources.append(FileSweepConfig(settings.own_files, hosts.live(), books.live(), policy.policy))
+        sources.append(FileSweepConfig(settings.own_files, hosts.live(), playbooks.live(), policy.policy))
     return [*sources, FileAlerts(settings.own_files), FileOnCall(settings.own_files, policy.policy)]

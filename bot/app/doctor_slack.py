@@ -8,7 +8,7 @@ from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.on_call import SlackUsergroups
 from bot.adapters.slack.preflight import check_workspace, read_own_messages
 from bot.app.approvers import check_people
-from bot.app.doctor_finding import DoctorFinding, convert_row
+from bot.app.doctor_finding import DoctorFinding, finding_from_row
 from bot.app.doctor_store import check_anchors
 from bot.app.on_call import check_on_call
 from bot.core.change.notices import NoticeRules, OnCallKind
@@ -23,16 +23,16 @@ async def check_slack(
     """Check the workspace read-only, until a token is rejected. `channels` maps each purpose to a channel ID."""
     assert settings.slack_bot_token is not None
     assert settings.slack_app_token is not None
-    found: list[DoctorFinding] = []
+    findings: list[DoctorFinding] = []
 
-    async def look_further(api: SlackApi) -> None:
-        found.extend([convert_row(row) async for row in check_people(api, policy)])
+    async def run_extra_checks(api: SlackApi) -> None:
+        findings.extend([finding_from_row(row) async for row in check_people(api, policy)])
         on_call = check_on_call(rules, policy, OnCallKind.SLACK, SlackUsergroups(api))
-        found.extend([convert_row(row) async for row in on_call])
+        findings.extend([finding_from_row(row) async for row in on_call])
         if settings.slack_audit_channel:
             with suppress(NoStore):  # its own check tells it
-                said = await read_own_messages(api, settings.slack_audit_channel)
-                found.extend(await check_anchors(settings, said))
+                channel_text = await read_own_messages(api, settings.slack_audit_channel)
+                findings.extend(await check_anchors(settings, channel_text))
 
     async for row in check_workspace(
         settings.slack_bot_token.get_secret_value(),
@@ -40,9 +40,9 @@ async def check_slack(
         settings.slack_api_url,
         settings.slack_audit_channel,
         channels,
-        then=look_further,
+        extra_checks=run_extra_checks,
     ):
-        finding = convert_row(row)
+        finding = finding_from_row(row)
         yield replace(finding, about=f"slack {finding.about}")
-    for finding in found:
+    for finding in findings:
         yield finding

@@ -9,10 +9,10 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
 from bot import probes
-from bot.adapters.files.playbooks.folders import PlaybookFolders
+from bot.adapters.files.playbooks.directories import PlaybookDirectories
 from bot.adapters.ssh import HostShell
 from bot.app.hosts import add_hosts_of_target, load_hosts
-from bot.app.this_machine import SystemClock
+from bot.app.system import SystemClock
 from bot.core.errors import NetdiagError
 from bot.core.hosts.host import Host, HostFailure, Inventory
 from bot.core.hosts.selector import select_hosts
@@ -26,37 +26,39 @@ from bot.settings import Settings
 if TYPE_CHECKING:
     from bot.core.playbook.playbook import Playbook
 
-SEND_SECONDS = 0.1
+SEND_WAIT_SECONDS = 0.1
 """The progress bar waits this long, so that a nearby host gets its program first."""
-LOGIN_SECONDS = 0.6
+LOGIN_WAIT_SECONDS = 0.6
 """The rest waits this much longer, because loading it would slow down the logins."""
 
 
 @dataclass(frozen=True, slots=True)
 class EarlyVisits:
-    """What `open_app` takes over. `listed` is the inventory without the hosts that only the target names."""
+    """What `open_app` takes over. `base_inventory` is the inventory without the hosts that only the target names."""
 
-    listed: Inventory
+    base_inventory: Inventory
     shell: HostShell
-    begun: datetime
+    started: datetime
     visits: dict[str, asyncio.Task[RawVisit]] = field(default_factory=dict)
 
 
 @asynccontextmanager
-async def start_visits(settings: Settings, ask: RunRequest) -> AsyncIterator[EarlyVisits]:
+async def start_visits(settings: Settings, request: RunRequest) -> AsyncIterator[EarlyVisits]:
     """Log in and start the visits if all hosts can be read at once. Raises ConfigError."""
-    clock, listed = SystemClock(), load_hosts(settings, ask.target)
-    inventory = add_hosts_of_target(listed, settings, ask.target)
+    clock, base_inventory = SystemClock(), load_hosts(settings, request.target)
+    inventory = add_hosts_of_target(base_inventory, settings, request.target)
     hosts: Sequence[Host] = ()
     with suppress(NetdiagError):  # the run itself reports the error, or resolves a target that is a pod
-        hosts = select_hosts(inventory, ask.target)
+        hosts = select_hosts(inventory, request.target)
     shell = HostShell(inventory, settings.ssh_config, trusts_inventory=True)
-    early = EarlyVisits(listed, shell, clock.now())
+    early = EarlyVisits(base_inventory, shell, clock.now())
 
-    async def visit(host: Host, login: Awaitable[HostFailure | None], chosen: Sequence[Probe[Any]]) -> RawVisit:
+    async def visit(
+        host: Host, login: Awaitable[HostFailure | None], selected_probes: Sequence[Probe[Any]]
+    ) -> RawVisit:
         if failure := await login:  # a second attempt would double the wait, and the failed logins that the host counts
-            return chosen, "", early.begun, failure
-        return await run_visit(shell, clock, host, chosen, settings.window)
+            return selected_probes, "", early.started, failure
+        return await run_visit(shell, clock, host, selected_probes, settings.window)
 
     async with AsyncExitStack() as stack:
         stack.push_async_callback(shell.close)
@@ -64,16 +66,18 @@ async def start_visits(settings: Settings, ask: RunRequest) -> AsyncIterator[Ear
         if 0 < len(hosts) <= settings.concurrency:
             logins = [(host, group.create_task(shell.connect(host))) for host in hosts]
             await asyncio.sleep(0)  # lets the logins send their first packets before the probes compete for the CPU
-            if chosen := await asyncio.to_thread(_choose_probes, settings, inventory, ask):
-                early.visits.update({host.name: group.create_task(visit(host, one, chosen)) for host, one in logins})
-                await asyncio.wait(early.visits.values(), timeout=SEND_SECONDS)
+            if selected_probes := await asyncio.to_thread(_choose_probes, settings, inventory, request):
+                early.visits.update(
+                    {host.name: group.create_task(visit(host, login, selected_probes)) for host, login in logins}
+                )
+                await asyncio.wait(early.visits.values(), timeout=SEND_WAIT_SECONDS)
         yield early
 
 
 async def load_application(early: EarlyVisits, window: float) -> None:
     """Import the store and the engine in a thread, while the event loop keeps reading the visits' output."""
     if early.visits:
-        await asyncio.wait(early.visits.values(), timeout=min(LOGIN_SECONDS, window / 4))
+        await asyncio.wait(early.visits.values(), timeout=min(LOGIN_WAIT_SECONDS, window / 4))
     await asyncio.to_thread(import_module, "bot.app.wiring")
 
 
@@ -92,20 +96,24 @@ async def prepare_diagnosis(early: EarlyVisits, playbooks: Mapping[str, "Playboo
         await asyncio.sleep(0)
 
 
-def _choose_probes(settings: Settings, inventory: Inventory, ask: RunRequest) -> Sequence[Probe[Any]]:
+def _choose_probes(settings: Settings, inventory: Inventory, request: RunRequest) -> Sequence[Probe[Any]]:
     """The probes of the run. Those of a default run are known without reading the playbooks."""
     with suppress(NetdiagError, KeyError):  # the run itself reports the error
-        folders = PlaybookFolders.of(settings.playbooks)
-        expects = inventory.expect or any(host.expect for host in inventory.hosts.values())
-        is_default = folders.layers == (folders.packaged,) and not (expects or ask.playbooks or ask.params)
+        directories = PlaybookDirectories.of(settings.playbooks)
+        has_expectations = inventory.expect or any(host.expect for host in inventory.hosts.values())
+        is_default = directories.layers == (directories.packaged,) and not (
+            has_expectations or request.playbooks or request.params
+        )
         if is_default and (default := probes.load_default_visit()):
             return with_dependencies(default, default)
-        names = [name for name in _list_probes(folders, inventory, ask) if name != "expected_paths"]  # its own visit
+        names = [
+            name for name in _list_probes(directories, inventory, request) if name != "expected_paths"
+        ]  # its own visit
         return with_dependencies(names, probes.catalog())
     return ()
 
 
-def _list_probes(folders: PlaybookFolders, inventory: Inventory, ask: RunRequest) -> Sequence[str]:
+def _list_probes(directories: PlaybookDirectories, inventory: Inventory, request: RunRequest) -> Sequence[str]:
     from bot import actions  # noqa: PLC0415 - a default run loads these during the sampling window
     from bot.adapters.files.playbooks.load import read_specs  # noqa: PLC0415
     from bot.core.playbook.lint import outline_playbook  # noqa: PLC0415
@@ -113,5 +121,5 @@ def _list_probes(folders: PlaybookFolders, inventory: Inventory, ask: RunRequest
     from bot.engine.diagnosis.run import plan_run  # noqa: PLC0415
 
     catalog, action_catalog = probes.catalog(), actions.catalog()
-    books = {spec.name: outline_playbook(spec, catalog, action_catalog) for spec in read_specs(folders)}
-    return list_visit_probes(plan_run(inventory, books, ask, "", SystemClock().now()).playbooks)
+    playbooks = {spec.name: outline_playbook(spec, catalog, action_catalog) for spec in read_specs(directories)}
+    return list_visit_probes(plan_run(inventory, playbooks, request, "", SystemClock().now()).playbooks)

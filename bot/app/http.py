@@ -14,10 +14,10 @@ from bot.adapters.slack import SlackFront
 from bot.adapters.store.state_dir import DATABASE
 from bot.app.wiring import App
 from bot.engine.alert.worker import AlertWorker
-from bot.engine.comeback import Comeback
+from bot.engine.maintenance import MaintenanceService
 from bot.engine.metrics.gauges import GaugeUpdater
-from bot.engine.ports.store import JournalDown
-from bot.engine.upkeep import UpkeepService
+from bot.engine.ports.store import StoreUnavailable
+from bot.engine.retry import RetryUntilAvailable
 from bot.settings import Settings
 
 log = structlog.get_logger()
@@ -27,69 +27,71 @@ log = structlog.get_logger()
 async def serve_http(  # noqa: PLR0917 - a released signature
     app: App,
     policy: FilePolicy,  # noqa: ARG001 - a released signature
-    front: SlackFront,
-    intake: AlertWorker,
+    frontend: SlackFront,
+    alert_worker: AlertWorker,
     checks: Mapping[str, ReadinessCheck] | None = None,
-    comeback: Comeback | None = None,
+    retry: RetryUntilAvailable | None = None,
     *,
-    upkeep: UpkeepService | None = None,
+    maintenance: MaintenanceService | None = None,
 ) -> AsyncIterator[None]:
     """Serve HTTP if an address is set, retrying in the background while it is in use. Raises ConfigError if invalid."""
-    comeback = comeback or Comeback("http")
+    retry = retry or RetryUntilAvailable("http")
     async with asyncio.TaskGroup() as tasks:
-        serving = tasks.create_task(_serve_routes(app, front, intake, checks or {}, comeback, upkeep=upkeep))
-        await comeback.tried.wait()
+        server_task = tasks.create_task(
+            _serve_routes(app, frontend, alert_worker, checks or {}, retry, maintenance=maintenance)
+        )
+        await retry.attempted.wait()
         yield
-        serving.cancel()
+        server_task.cancel()
 
 
 async def _serve_routes(
     app: App,
-    front: SlackFront,
-    intake: AlertWorker,
+    frontend: SlackFront,
+    alert_worker: AlertWorker,
     checks: Mapping[str, ReadinessCheck],
-    comeback: Comeback,
+    retry: RetryUntilAvailable,
     *,
-    upkeep: UpkeepService | None,
+    maintenance: MaintenanceService | None,
 ) -> None:
     from bot.adapters import http  # noqa: PLC0415 - loaded only if used
 
     settings, meter = app.settings, app.meter
     if settings.http_listen is None or not isinstance(meter, http.Metrics):
-        comeback.tried.set()
+        retry.attempted.set()
         return
-    levels = GaugeUpdater(
+    gauges = GaugeUpdater(
         meter,
-        app.journal,
+        app.store,
         app.clock,
-        head=app.journal.head,
+        checkpoint=app.store.head,
         size=lambda: _store_size(settings),
         queues={
-            "slack": lambda: front.waiting,
-            "slack_calls": lambda: front.unsent,
-            "alerts": lambda: intake.intake.waiting,
-            "alert_groups": lambda: intake.intake.open,
+            "slack": lambda: frontend.waiting,
+            "slack_calls": lambda: frontend.unsent,
+            "alerts": lambda: alert_worker.inbox.queued_count,
+            "alert_groups": lambda: alert_worker.inbox.open_group_count,
         },
         checks={name: partial(run_check, name, check) for name, check in checks.items()},
-        history=app.journal.history,
-        sweeps=lambda: app.plans.plan().sweeps,
-        upkeep=lambda: upkeep.due if upkeep is not None else (),
+        history=app.store.history,
+        sweeps=lambda: app.sweep_config.get_config().sweeps,
+        maintenance=lambda: maintenance.due if maintenance is not None else (),
     )
-    alive, is_ready = http.health_handlers(checks)
+    liveness_handler, readiness_handler = http.health_handlers(checks)
     routes = {
         ("POST", "/alerts"): http.alerts_handler(
-            reveal_secret(settings.alerts_token), intake.take, there=lambda: app.alerts.there
+            reveal_secret(settings.alerts_token), alert_worker.enqueue, is_configured=lambda: app.alerts.exists
         ),
-        ("GET", "/metrics"): http.metrics_handler(meter, reveal_secret(settings.metrics_token), levels.refresh),
-        ("GET", "/healthz"): alive,
-        ("GET", "/readyz"): is_ready,
-        **http.api_routes(app.assistants().find_caller, app.assistants().answer),
+        ("GET", "/metrics"): http.metrics_handler(meter, reveal_secret(settings.metrics_token), gauges.refresh),
+        ("GET", "/healthz"): liveness_handler,
+        ("GET", "/readyz"): readiness_handler,
+        **http.api_routes(app.assistant_service().find_caller, app.assistant_service().call_as_json),
     }
-    with suppress(JournalDown):  # `/readyz` reports it, and counters start from the first readable values
-        await levels.begin()
+    with suppress(StoreUnavailable):  # `/readyz` reports it, and counters start from the first readable values
+        await gauges.start()
     server, listen = AsyncExitStack(), settings.http_listen
     async with server:
-        port = await comeback.wait_for(lambda: server.enter_async_context(http.serve_http(listen, routes, meter)))
+        port = await retry.wait_for(lambda: server.enter_async_context(http.serve_http(listen, routes, meter)))
         log.info("http.listening", listen=listen, port=port)
         await asyncio.Event().wait()
 

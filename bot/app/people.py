@@ -10,49 +10,49 @@ from bot.adapters.files.people import PeopleFiles
 from bot.adapters.files.policy import load_policy, read_policy
 from bot.adapters.files.write_files import FileChange
 from bot.adapters.store import Store
-from bot.app.this_machine import SystemClock
+from bot.app.system import SystemClock
 from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.change.policy import Policy, approver_groups, find_person, may_approve_own
 from bot.core.errors import NetdiagError, NoStore
 from bot.core.report.report import Risk
 from bot.core.text import format_count, format_first_names
 from bot.core.timestamps import format_utc
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 from bot.settings import Settings
 
-OPEN = (ChangeState.PENDING, ChangeState.APPROVED, ChangeState.CLAIMED)
+OPEN_STATES = (ChangeState.PENDING, ChangeState.APPROVED, ChangeState.CLAIMED)
 
 
 def read_policy_after(files: PeopleFiles, changes: Sequence[FileChange]) -> Policy:
     path = files.paths[policy_file.FILE]
-    changed = next((change.after for change in changes if change.path == path), None)
-    return load_policy(path.parent) if changed is None else read_policy(changed, str(path), "")
+    new_content = next((change.after for change in changes if change.path == path), None)
+    return load_policy(path.parent) if new_content is None else read_policy(new_content, str(path), "")
 
 
-def list_gaps(policy: Policy) -> Iterator[str]:
+def list_approval_gaps(policy: Policy) -> Iterator[str]:
     """Approvals that become impossible because a valid policy has too few users."""
     for rule in policy.rules:
         groups = [policy.groups[name] for name in rule.approve.groups] if rule.approve else []
         if rule.approve is None or any(group.slack_usergroup for group in groups):
             continue
         members = sorted({name for group in groups for name in group.people})
-        if len(members) == rule.approve.people and not all(may_approve_own(policy, risk) for risk in rule.risks):
+        if len(members) == rule.approve.quorum and not all(may_approve_own(policy, risk) for risk in rule.risks):
             risks = " and ".join(risk for risk in Risk if risk in rule.risks)
             yield (
-                f"the rule for {risks} risk ({rule.hosts}) needs {format_count(rule.approve.people, 'approval')}, "
+                f"the rule for {risks} risk ({rule.hosts}) needs {format_count(rule.approve.quorum, 'approval')}, "
                 f"and only {format_first_names(members)} can approve: a change requested by one of them could "
                 "never be approved"
             )
-    deciding = [policy.groups[name] for name in approver_groups(policy)]
-    people = {name for group in deciding for name in group.people}
-    if people and len(people) < policy.unhalt and not any(group.slack_usergroup for group in deciding):
+    approving_groups = [policy.groups[name] for name in approver_groups(policy)]
+    people = {name for group in approving_groups for name in group.people}
+    if people and len(people) < policy.resume_quorum and not any(group.slack_usergroup for group in approving_groups):
         yield (
-            f"clearing the kill switch needs {policy.unhalt} people, but only "
+            f"clearing the kill switch needs {policy.resume_quorum} people, but only "
             f"{format_first_names(sorted(people))} can do so: set `halt: {{people: {len(people)}}}` in policy.yaml"
         )
 
 
-def list_accounts(settings: Settings, policy: Policy, person: str) -> Iterator[str]:
+def describe_remaining_accounts(settings: Settings, policy: Policy, person: str) -> Iterator[str]:
     for key in sorted(policy.people.get(person, ())):
         kind, _, name = key.partition(":")
         with suppress(KeyError):
@@ -64,37 +64,37 @@ def list_accounts(settings: Settings, policy: Policy, person: str) -> Iterator[s
 
 def _find_shared_group(settings: Settings, account: pwd.struct_passwd) -> str:
     with suppress(OSError, KeyError):
-        seen = settings.state.stat()
-        group = grp.getgrgid(seen.st_gid)
-        if seen.st_mode & 0o020 and (account.pw_gid == group.gr_gid or account.pw_name in group.gr_mem):
+        stat = settings.state.stat()
+        group = grp.getgrgid(stat.st_gid)
+        if stat.st_mode & 0o020 and (account.pw_gid == group.gr_gid or account.pw_name in group.gr_mem):
             return group.gr_name
     return ""
 
 
-async def list_open_business(settings: Settings, policy: Policy, person: str) -> list[str]:
+async def list_open_items(settings: Settings, policy: Policy, person: str) -> list[str]:
     """List a departing user's open changes, approvals, silences and pauses, without modifying them."""
     clock = SystemClock()
     try:
-        async with await Store.look(settings.state, clock, url=settings.store) as journal:
-            changes = await journal.list(states=OPEN)
-            silences = await journal.history.silences(now=clock.now())
-            pauses = await journal.history.pauses(now=clock.now())
+        async with await Store.open_read_only(settings.state, clock, url=settings.store) as store:
+            changes = await store.list(states=OPEN_STATES)
+            silences = await store.history.silences(now=clock.now())
+            pauses = await store.history.pauses(now=clock.now())
     except NoStore:
         return []
-    except (NetdiagError, JournalDown) as error:
+    except (NetdiagError, StoreUnavailable) as error:
         return [f"could not read open changes and silences: {error}"]
-    told = [line for record in changes for line in _describe_change(record, person)]
-    told += [
-        f"their silence {one.id} on {one.hosts} lasts until {format_utc(one.until)}: netdiag silence end {one.id}"
-        if not one.is_expected
-        else f"their expected finding {one.id} on {one.hosts} has no end: netdiag expected remove {one.id}"
-        for one in silences
-        if find_person(policy, one.owner) == person
+    lines = [line for record in changes for line in _describe_change(record, person)]
+    lines += [
+        f"their silence {silence.id} on {silence.hosts} lasts until {format_utc(silence.until)}: netdiag silence end {silence.id}"
+        if not silence.is_expected
+        else f"their expected finding {silence.id} on {silence.hosts} has no end: netdiag expected remove {silence.id}"
+        for silence in silences
+        if find_person(policy, silence.owner) == person
     ]
-    return told + [
-        f"their pause of sweep {one.sweep} lasts until {format_utc(one.until)}: netdiag sweep {one.sweep} --resume"
-        for one in pauses
-        if find_person(policy, one.by) == person
+    return lines + [
+        f"their pause of sweep {pause.sweep} lasts until {format_utc(pause.until)}: netdiag sweep {pause.sweep} --resume"
+        for pause in pauses
+        if find_person(policy, pause.by) == person
     ]
 
 

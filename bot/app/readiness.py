@@ -9,13 +9,13 @@ from bot.adapters.http.health import ReadinessCheck
 from bot.core.timestamps import format_timestamp
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.store import Journal, JournalDown
+from bot.engine.ports.store import StorePort, StoreUnavailable
 
 
 def describe_file_error(source: FileSource[Any]) -> str:
     """Report an error without its text, which can name hosts and users: `/readyz` requires no token."""
     subject = "the policy" if source.name == "policy" else f"the {source.name} configuration"
-    return f"{subject} has an error: see `netdiag doctor`" if source.fault else ""
+    return f"{subject} has an error: see `netdiag doctor`" if source.load_error else ""
 
 
 def file_checks(sources: Iterable[FileSource[Any]]) -> Mapping[str, ReadinessCheck]:
@@ -26,9 +26,9 @@ def file_checks(sources: Iterable[FileSource[Any]]) -> Mapping[str, ReadinessChe
     return {source.name.replace(" ", "_"): partial(check, source) for source in sources}
 
 
-async def find_store_trouble(journal: Journal, clock: Clock) -> str:
+async def find_store_error(store: StorePort, clock: Clock) -> str:
     try:
-        await journal.replace(value_kinds.HEALTH, "written", {"at": format_timestamp(clock.now())})
-    except JournalDown as error:
+        await store.put_value(value_kinds.HEALTH, "written", {"at": format_timestamp(clock.now())})
+    except StoreUnavailable as error:
         return str(error)
     return ""

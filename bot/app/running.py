@@ -14,23 +14,23 @@ from pydantic import BaseModel, ConfigDict, Field, SecretStr
 from bot import __version__
 from bot.adapters.files.source import FileSource
 from bot.adapters.http.health import ReadinessCheck, run_checks
-from bot.app.this_machine import terminal_actor
+from bot.app.system import terminal_actor
 from bot.app.wiring import App
 from bot.core.text import escape_lines
 from bot.core.timestamps import format_timestamp
-from bot.engine.lease import RENEWAL
+from bot.engine.lease import RENEWAL_SECONDS
 from bot.engine.ports import value_kinds
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 from bot.settings import Settings
 
 RUNNING_KEY = (value_kinds.RUNNING, "bot")
-INTERVAL = 2.0
-CHECK_INTERVAL = 5.0
-LEFT_OUT = frozenset({"state", "inventory", "config", "playbooks", "api_token", "log_format", "log_level"})
+PUBLISH_INTERVAL_SECONDS = 2.0
+CHECK_INTERVAL_SECONDS = 5.0
+EXCLUDED_SETTINGS = frozenset({"state", "inventory", "config", "playbooks", "api_token", "log_format", "log_level"})
 """Settings that are compared by their content instead, or that do not affect the bot's behaviour."""
 
 
-class FileInForce(BaseModel):
+class ActiveFile(BaseModel):
     """A loaded file: its hash and load time. `refused` is `error` plus `consequence`, which 0.2.0 does not report."""
 
     model_config = ConfigDict(frozen=True, extra="ignore")
@@ -56,76 +56,78 @@ class RunningBot(BaseModel):
     user: str = ""
     places: Mapping[str, str] = Field(default_factory=dict)
     http: str = ""
-    files: Mapping[str, FileInForce] = Field(default_factory=dict)
+    files: Mapping[str, ActiveFile] = Field(default_factory=dict)
     settings: Mapping[str, str] = Field(default_factory=dict)
     origins: Mapping[str, str] = Field(default_factory=dict)
     checks: Mapping[str, str] = Field(default_factory=dict)
     """The reason each other component is not ready, or ""."""
 
 
-def mark_settings(settings: Settings, salt: str) -> Mapping[str, str]:
+def hash_settings(settings: Settings, salt: str) -> Mapping[str, str]:
     """A two-byte hash of each explicit setting: enough to detect a change, too little to reveal a secret."""
-    marks = {}
-    for name in sorted(settings.model_fields_set - LEFT_OUT):
+    hashes = {}
+    for name in sorted(settings.model_fields_set - EXCLUDED_SETTINGS):
         value = getattr(settings, name)
         text = value.get_secret_value() if isinstance(value, SecretStr) else str(value)
-        marks[name] = hashlib.sha256(f"{salt} {name} {text}".encode()).hexdigest()[:4]
-    return marks
+        hashes[name] = hashlib.sha256(f"{salt} {name} {text}".encode()).hexdigest()[:4]
+    return hashes
 
 
-def name_origins(settings: Settings, left_out: Collection[str] = LEFT_OUT) -> Mapping[str, str]:
+def get_setting_origins(settings: Settings, excluded: Collection[str] = EXCLUDED_SETTINGS) -> Mapping[str, str]:
     return {
-        name: os.path.abspath(place.rpartition(":")[0]) if ":" in place else place
-        for name, place in settings.origins.items()
-        if name not in left_out
+        name: os.path.abspath(origin.rpartition(":")[0]) if ":" in origin else origin
+        for name, origin in settings.origins.items()
+        if name not in excluded
     }
 
 
-def name_places(settings: Settings) -> Mapping[str, str]:
+def get_config_paths(settings: Settings) -> Mapping[str, str]:
     parts = [os.path.abspath(part.strip()) for part in str(settings.inventory).split(",")]
     return {"inventory": ",".join(parts), "own_files": str(settings.own_files.absolute())}
 
 
-def describe_source(source: FileSource[Any]) -> FileInForce:
+def describe_source(source: FileSource[Any]) -> ActiveFile:
     """A file's current state. The error is escaped, since it may contain file names that the store would reject."""
-    since = format_timestamp(source.since) if source.since else ""
-    refused, error, consequence = map(escape_lines, (source.trouble, str(source.fault or ""), source.consequence))
-    return FileInForce(version=source.version(), since=since, refused=refused, error=error, consequence=consequence)
+    since = format_timestamp(source.loaded_at) if source.loaded_at else ""
+    refused, error, consequence = map(
+        escape_lines, (source.error_message, str(source.load_error or ""), source.consequence)
+    )
+    return ActiveFile(version=source.version(), since=since, refused=refused, error=error, consequence=consequence)
 
 
-async def report_running(app: App, checks: Mapping[str, ReadinessCheck]) -> None:
+async def publish_bot_state(app: App, checks: Mapping[str, ReadinessCheck]) -> None:
     """Publish the bot's state until cancelled. The store's check is skipped: a successful write implies it."""
-    others = {name: check for name, check in checks.items() if name != "store"}
-    settings, owner = app.settings, app.remedy.owner
+    other_checks = {name: check for name, check in checks.items() if name != "store"}
+    settings, owner = app.settings, app.change_service.owner
     bot = RunningBot(
         owner=owner,
         started=format_timestamp(app.clock.now()),
         version=__version__,
         machine=socket.gethostname(),
         user=terminal_actor().id,
-        places=name_places(settings),
+        places=get_config_paths(settings),
         http=settings.http_listen or "",
-        settings=mark_settings(settings, owner),
-        origins=name_origins(settings),
+        settings=hash_settings(settings, owner),
+        origins=get_setting_origins(settings),
     )
-    stored, checked, renewed = None, -CHECK_INTERVAL, 0.0
+    stored, checked_at, renewed_at = None, -CHECK_INTERVAL_SECONDS, 0.0
     try:
         while True:
-            if time.monotonic() - checked >= CHECK_INTERVAL:
-                told = await run_checks(others)
-                bot, checked = bot.model_copy(update={"checks": told}), time.monotonic()
-            files = {source.name: describe_source(source) for source in app.files.sources}
+            if time.monotonic() - checked_at >= CHECK_INTERVAL_SECONDS:
+                results = await run_checks(other_checks)
+                bot, checked_at = bot.model_copy(update={"checks": results}), time.monotonic()
+            files = {source.name: describe_source(source) for source in app.file_watcher.sources}
             bot = bot.model_copy(update={"files": files})
-            if bot != stored or time.monotonic() - renewed >= RENEWAL:
-                with suppress(JournalDown):  # `/readyz` and the log report it, and the next pass retries
-                    await app.journal.replace(*RUNNING_KEY, bot.model_dump())
-                    await app.journal.replace(value_kinds.RUNNING_EACH, owner, bot.model_dump())
-                    stored, renewed = bot, time.monotonic()
-            await asyncio.sleep(INTERVAL)
+            if bot != stored or time.monotonic() - renewed_at >= RENEWAL_SECONDS:
+                with suppress(StoreUnavailable):  # `/readyz` and the log report it, and the next pass retries
+                    await app.store.put_value(*RUNNING_KEY, bot.model_dump())
+                    await app.store.put_value(value_kinds.RUNNING_BOTS, owner, bot.model_dump())
+                    stored, renewed_at = bot, time.monotonic()
+            await asyncio.sleep(PUBLISH_INTERVAL_SECONDS)
     finally:
-        with suppress(JournalDown):
-            await app.journal.replace(value_kinds.RUNNING_EACH, owner, {})
-            known = await app.journal.recall(*RUNNING_KEY) or {}
-            if known.get("owner") == owner:  # otherwise the next bot has already started
+        with suppress(StoreUnavailable):
+            await app.store.put_value(value_kinds.RUNNING_BOTS, owner, {})
+            latest = await app.store.get_value(*RUNNING_KEY) or {}
+            if latest.get("owner") == owner:  # otherwise the next bot has already started
                 stopped = bot.model_copy(update={"stopped": format_timestamp(app.clock.now())})
-                await app.journal.replace(*RUNNING_KEY, stopped.model_dump())
+                await app.store.put_value(*RUNNING_KEY, stopped.model_dump())

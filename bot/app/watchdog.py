@@ -6,18 +6,18 @@ import socket
 from collections.abc import Mapping
 from contextlib import suppress
 
-ALIVE = b"WATCHDOG=1"
+WATCHDOG_PING = b"WATCHDOG=1"
 
 
-async def report_life(environ: Mapping[str, str] = os.environ) -> None:
+async def ping_watchdog(environ: Mapping[str, str] = os.environ) -> None:
     """Ping until cancelled, if systemd requests it (sd_notify(3)). The pings stop if the event loop hangs."""
-    address, limit = environ.get("NOTIFY_SOCKET", ""), environ.get("WATCHDOG_USEC", "")
-    if not address or not limit.isdecimal() or environ.get("WATCHDOG_PID", str(os.getpid())) != str(os.getpid()):
+    address, timeout_usec = environ.get("NOTIFY_SOCKET", ""), environ.get("WATCHDOG_USEC", "")
+    if not address or not timeout_usec.isdecimal() or environ.get("WATCHDOG_PID", str(os.getpid())) != str(os.getpid()):
         return
-    place = f"\0{address[1:]}" if address.startswith("@") else address
-    with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
-        manager.setblocking(False)
+    socket_path = f"\0{address[1:]}" if address.startswith("@") else address
+    with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as sock:
+        sock.setblocking(False)
         while True:
             with suppress(OSError):  # the next ping may succeed
-                manager.sendto(ALIVE, place)
-            await asyncio.sleep(int(limit) / 1e6 / 3)
+                sock.sendto(WATCHDOG_PING, socket_path)
+            await asyncio.sleep(int(timeout_usec) / 1e6 / 3)

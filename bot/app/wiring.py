@@ -24,9 +24,9 @@ from bot.adapters.store import Store
 from bot.adapters.workers.leader import Workers
 from bot.app.audit_log import AuditLog, log_read
 from bot.app.early_visits import EarlyVisits
-from bot.app.existing_store import refuse_leftover
+from bot.app.existing_store import reject_stray_store
 from bot.app.hosts import add_hosts_of_target, load_hosts, load_valid_hosts
-from bot.app.this_machine import Accounts, SystemClock
+from bot.app.system import AccountDirectory, SystemClock
 from bot.core.change.action import Action
 from bot.core.change.approval import ChangeState
 from bot.core.errors import RequestError, Unavailable
@@ -39,18 +39,18 @@ from bot.core.trends.config_changes import ConfigDiff
 from bot.core.visit.probe import Probe
 from bot.engine.assistant.service import AssistantService
 from bot.engine.change.service import ChangeService
-from bot.engine.comeback import Comeback
-from bot.engine.desk import DeskService
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.faults.history import FaultHistory
 from bot.engine.faults.silences import SilenceService
 from bot.engine.kubernetes import Kubernetes
 from bot.engine.metrics.counting_shell import CountingShell
 from bot.engine.metrics.port import Meter, NoMeter
+from bot.engine.operations import OperationsService
 from bot.engine.path.service import PathService
-from bot.engine.ports.chat import Painter, SweepMessages
-from bot.engine.ports.readers import NO_READERS, Readers
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.chat import ChartRenderer, Notifier
+from bot.engine.ports.readers import NO_WORKERS, WorkerPool
+from bot.engine.ports.store import StoreUnavailable
+from bot.engine.retry import RetryUntilAvailable
 from bot.engine.sweep.claimed_run import SweepContext
 from bot.engine.sweep.sweeper import Sweeper
 from bot.engine.timeline import TimelineReader
@@ -69,132 +69,138 @@ class App:
 
     settings: Settings
     inventory: Inventory
-    desk: DeskService
-    remedy: ChangeService
-    journal: Store
-    directory: Accounts
+    operations: OperationsService
+    change_service: ChangeService
+    store: Store
+    directory: AccountDirectory
     shell: HostShell
     clock: SystemClock
     meter: Meter
     policy: FilePolicy
-    plans: FileSweepConfig
-    annals: FaultHistory
+    sweep_config: FileSweepConfig
+    fault_history: FaultHistory
     on_call: FileOnCall
     alerts: FileAlerts
-    files: FileWatcher
+    file_watcher: FileWatcher
     """All files that may change while the bot runs."""
 
     @property
-    def readers(self) -> Readers:
+    def readers(self) -> WorkerPool:
         store = self.settings.store
-        if store is None or not uses_server(self.settings) or find_spec(QUEUE_LIBRARY) is None:
-            return NO_READERS
-        return Workers(store, self.inventory, self.desk.observer.probes, self.settings.concurrency)
+        if store is None or not uses_postgres(self.settings) or find_spec(QUEUE_LIBRARY) is None:
+            return NO_WORKERS
+        return Workers(store, self.inventory, self.operations.observer.probes, self.settings.concurrency)
 
-    def sweeping(self, herald: SweepMessages, painter: Painter | None = None) -> SweepContext:
-        """What running sweeps needs. `herald` posts their digests, `painter` draws the pictures in them."""
-        runs = Sweeper(
+    def create_sweep_context(self, notifier: Notifier, chart_renderer: ChartRenderer | None = None) -> SweepContext:
+        """What running sweeps needs. `notifier` posts their digests, `chart_renderer` draws the pictures in them."""
+        sweeper = Sweeper(
             inventory=self.inventory,
-            playbooks=self.desk.playbooks,
-            observer=self.desk.observer,
-            journal=self.journal,
+            playbooks=self.operations.playbooks,
+            observer=self.operations.observer,
+            store=self.store,
             clock=self.clock,
-            annals=self.annals,
-            remedy=self.remedy,
-            herald=herald,
-            painter=painter,
+            fault_history=self.fault_history,
+            change_service=self.change_service,
+            notifier=notifier,
+            chart_renderer=chart_renderer,
             concurrency=self.settings.concurrency,
-            readers=self.readers,
+            workers=self.readers,
         )
         return SweepContext(
-            plans=self.plans,
-            history=self.journal.history,
-            runs=runs,
-            journal=self.journal,
+            sweep_config=self.sweep_config,
+            history=self.store.history,
+            runner=sweeper,
+            store=self.store,
             policy=self.policy,
             clock=self.clock,
-            owner=self.remedy.owner,
-            herald=herald,
+            owner=self.change_service.owner,
+            notifier=notifier,
         )
 
-    def silences(self) -> SilenceService:
+    def silence_service(self) -> SilenceService:
         return SilenceService(
-            self.journal.history, self.journal, self.policy, self.clock, self.inventory, self.desk.playbooks
+            self.store.history, self.store, self.policy, self.clock, self.inventory, self.operations.playbooks
         )
 
-    def assistants(self) -> AssistantService:
-        return AssistantService(self.desk, self.journal.history, self.policy, self.plans)
+    def assistant_service(self) -> AssistantService:
+        return AssistantService(self.operations, self.store.history, self.policy, self.sweep_config)
 
-    def timelines(self) -> TimelineReader:
+    def timeline_reader(self) -> TimelineReader:
         return TimelineReader(
-            self.journal, self.journal.history, self.policy, self.plans, self.clock, self.settings.retention
+            self.store, self.store.history, self.policy, self.sweep_config, self.clock, self.settings.retention
         )
 
     async def read_diff(self, target: str, since: str, actor: Actor) -> ConfigDiff:
-        """Read one host, and return its configuration changes. Raises RequestError, JournalDown."""
+        """Read one host, and return its configuration changes. Raises RequestError, StoreUnavailable."""
         host, *others = select_hosts(self.inventory, target)
         if others:
             raise RequestError(
                 f"diff takes one host, and this target has {len(others) + 1}; use `timeline` for several"
             )
-        configs = ConfigHistory(self.desk.observer, self.journal.history, self.journal)
+        configs = ConfigHistory(self.operations.observer, self.store.history, self.store)
         return await configs.diff(host, parse_moment(since, self.clock.now()), actor)
 
-    async def log_read(self, actor: Actor, what: str) -> str:
+    async def log_read(self, actor: Actor, subject: str) -> str:
         """Record in the audit log that somebody reads it. Returns why that failed, or ""."""
-        return await log_read(self.journal, self.clock, actor, what)
+        return await log_read(self.store, self.clock, actor, subject)
 
-    async def export_audit(self, first: int) -> str:
-        return await AuditLog(self.journal, self.policy, self.clock).export(first)
+    async def export_audit(self, first_seq: int) -> str:
+        return await AuditLog(self.store, self.policy, self.clock).export(first_seq)
 
-    async def status(self) -> Sequence[tuple[str, str]]:
-        waiting = len(await self.journal.list(states=[ChangeState.PENDING]))
-        stopped = "; ".join(filter(None, (self.journal.unsigned, self.remedy.trouble)))
+    async def read_status(self) -> Sequence[tuple[str, str]]:
+        pending_count = len(await self.store.list(states=[ChangeState.PENDING]))
+        errors = "; ".join(filter(None, (self.store.unsigned_reason, self.change_service.error_summary)))
         workers = await self.readers.list_names()
         return (
-            ("Hosts", f"{len(self.inventory.hosts)} in the inventory, {len(self.desk.playbooks)} playbooks"),
-            ("Changes", f"{waiting} waiting for approval" + (f"; {stopped}" if stopped else "")),
-            ("Sweeps", f"{len(self.plans.plan().sweeps)} configured"),
+            ("Hosts", f"{len(self.inventory.hosts)} in the inventory, {len(self.operations.playbooks)} playbooks"),
+            ("Changes", f"{pending_count} waiting for approval" + (f"; {errors}" if errors else "")),
+            ("Sweeps", f"{len(self.sweep_config.get_config().sweeps)} configured"),
             *([("Workers", ", ".join(workers))] if workers else []),
-            ("Files", describe_files(self.files.sources)),
-            *((f"Refused: {source.name}", source.trouble) for source in self.files.sources if source.trouble),
+            ("Files", describe_files(self.file_watcher.sources)),
+            *(
+                (f"Refused: {source.name}", source.error_message)
+                for source in self.file_watcher.sources
+                if source.error_message
+            ),
         )
 
 
 def describe_files(sources: Sequence[FileSource[Any]]) -> str:
-    read: dict[str, list[str]] = {}
+    versions_by_time: dict[str, list[str]] = {}
     for source in sources:
-        if source.since is not None and source.version() != NO_FILE:
-            read.setdefault(f"{source.since:%b %d %H:%M} UTC", []).append(f"{source.name} {source.version()[:8]}")
-    return "; ".join(f"{', '.join(versions)} since {when}" for when, versions in read.items())
+        if source.loaded_at is not None and source.version() != NO_FILE:
+            versions_by_time.setdefault(f"{source.loaded_at:%b %d %H:%M} UTC", []).append(
+                f"{source.name} {source.version()[:8]}"
+            )
+    return "; ".join(f"{', '.join(versions)} since {loaded_at}" for loaded_at, versions in versions_by_time.items())
 
 
-async def _open_store(settings: Settings, clock: SystemClock, *, patient: bool, create: bool = True) -> Store:
-    """Open the store. One that is away is returned all the same if the caller is `patient`; `keep_store` opens it."""
-    where: dict[str, Any] = {"url": settings.store, "retention": settings.retention}
+async def _open_store(settings: Settings, clock: SystemClock, *, allow_unavailable: bool, create: bool = True) -> Store:
+    """Open the store. One that is away is returned all the same if the caller is `allow_unavailable`; `reconnect_store` opens it."""
+    options: dict[str, Any] = {"url": settings.store, "retention": settings.retention}
     try:
-        return await Store.open(settings.state, clock, create=create, **where)
-    except (Unavailable, JournalDown) as error:
-        if not patient:
+        return await Store.open(settings.state, clock, create=create, **options)
+    except (Unavailable, StoreUnavailable) as error:
+        if not allow_unavailable:
             raise
-        return Store.expect(settings.state, clock, str(error), **where)
+        return Store.placeholder(settings.state, clock, str(error), **options)
 
 
-async def keep_store(app: App, comeback: Comeback) -> None:
+async def reconnect_store(app: App, retry: RetryUntilAvailable) -> None:
     """Retry a store that was unavailable or read-only at startup. Raises ConfigError if it is incompatible."""
 
-    async def open_again() -> None:
-        found = await _open_store(app.settings, app.clock, patient=True)
-        hindrance = found.hindrance
-        if app.journal.is_open and hindrance:
-            await found.close()
+    async def reopen() -> None:
+        reopened = await _open_store(app.settings, app.clock, allow_unavailable=True)
+        reopen_reason = reopened.reopen_reason
+        if app.store.is_open and reopen_reason:
+            await reopened.close()
         else:
-            await app.journal.replace_with(found)
-        if hindrance:
-            raise Unavailable(hindrance)
+            await app.store.replace_with(reopened)
+        if reopen_reason:
+            raise Unavailable(reopen_reason)
 
-    if app.journal.hindrance:
-        await comeback.wait_for(open_again)
+    if app.store.reopen_reason:
+        await retry.wait_for(reopen)
 
 
 def create_meter(settings: Settings) -> Meter:
@@ -205,81 +211,83 @@ def create_meter(settings: Settings) -> Meter:
     return Metrics()
 
 
-def uses_server(settings: Settings) -> bool:
+def uses_postgres(settings: Settings) -> bool:
     return (settings.store or "").startswith("postgres")
 
 
 def open_fleet_files(
     settings: Settings,
     catalog: Mapping[str, Probe[Any]],
-    deeds: Mapping[str, Action[Any]],
+    action_catalog: Mapping[str, Action[Any]],
     *,
-    service: bool,
-    typed: str = "",
+    is_service: bool,
+    target: str = "",
 ) -> tuple[FileInventory, FilePlaybooks]:
     def read_hosts() -> Inventory:
-        found = load_hosts(settings, typed)
-        if service and found.notes:
-            log.warning("inventory.left_out", lines=len(found.notes), first=found.notes[:5])
-        return found
+        inventory = load_hosts(settings, target)
+        if is_service and inventory.notes:
+            log.warning("inventory.left_out", lines=len(inventory.notes), first=inventory.notes[:5])
+        return inventory
 
-    hosts = FileInventory(
+    inventory_source = FileInventory(
         locate_inventory(settings.inventory),
         read_hosts,
-        (lambda error: load_valid_hosts(settings, error)) if service else None,
+        (lambda error: load_valid_hosts(settings, error)) if is_service else None,
     )
-    books = FilePlaybooks(
+    playbook_source = FilePlaybooks(
         settings.playbooks,
-        lambda: load_playbooks(settings.playbooks, catalog, deeds),
-        (lambda _error: load_valid_playbooks(settings.playbooks, catalog, deeds)) if service else None,
+        lambda: load_playbooks(settings.playbooks, catalog, action_catalog),
+        (lambda _error: load_valid_playbooks(settings.playbooks, catalog, action_catalog)) if is_service else None,
     )
-    return hosts, books
+    return inventory_source, playbook_source
 
 
 @asynccontextmanager
 async def open_app(
     settings: Settings,
     *,
-    service: bool = False,
-    typed: str = "",
+    is_service: bool = False,
+    target: str = "",
     create: bool = True,
-    looks: bool = False,
+    read_only: bool = False,
     early: EarlyVisits | None = None,
 ) -> AsyncIterator[App]:
     """Open the application. Closes connections and the store at the end. Raises ConfigError.
 
-    `typed` is the target of a command at the terminal, which may name hosts outside the inventory. They can be read,
+    `target` is the target of a command at the terminal, which may name hosts outside the inventory. They can be read,
     and not changed. It also works while the store is away: the network may be why.
 
-    A `service` does not run the commands that an inventory names to connect with: others may have written it. It also
+    A `is_service` does not run the commands that an inventory names to connect with: others may have written it. It also
     opens with errors in files, and while the store is away: these stop only what depends on them.
 
     Without `create`, it raises NoStore if there is no store yet: who looks into an empty one learns nothing.
 
-    For a command that only `looks`, an error in policy.yaml is no obstacle: that file decides about changes.
+    For a command that only `read_only`, an error in policy.yaml is no obstacle: that file decides about changes.
 
     Errors in playbooks are raised when they are first used: many commands need none.
     """
     clock = SystemClock()
     if not create:
-        refuse_leftover(settings)
+        reject_stray_store(settings)
     catalog, action_catalog = LazyMapping(probes.catalog), LazyMapping(actions.catalog)
-    hosts, books = open_fleet_files(settings, catalog, action_catalog, service=service, typed=typed)
+    inventory_source, playbook_source = open_fleet_files(
+        settings, catalog, action_catalog, is_service=is_service, target=target
+    )
     policy = FilePolicy(settings.own_files)
-    if service:
-        hosts.begin()
-    listed, playbooks = early.listed if early else hosts.live(), books.live()
-    inventory = add_hosts_of_target(listed, settings, typed) if typed else listed
-    if not (service or looks):
+    if is_service:
+        inventory_source.start()
+    base_inventory, playbooks = early.base_inventory if early else inventory_source.live(), playbook_source.live()
+    inventory = add_hosts_of_target(base_inventory, settings, target) if target else base_inventory
+    if not (is_service or read_only):
         policy.policy()  # reports an error in policy.yaml now, and not when somebody first approves a change
-    journal = await _open_store(settings, clock, patient=service or bool(typed), create=create)
-    shell = early.shell if early else HostShell(inventory, settings.ssh_config, trusts_inventory=not service)
+    store = await _open_store(settings, clock, allow_unavailable=is_service or bool(target), create=create)
+    shell = early.shell if early else HostShell(inventory, settings.ssh_config, trusts_inventory=not is_service)
     meter = create_meter(settings)
-    directory = Accounts()
-    visits = CountingShell(shell, meter, "visit")
-    clusters = Kubernetes(inventory, KubernetesClient(runs_commands=not service), clock)
+    directory = AccountDirectory()
+    visit_shell = CountingShell(shell, meter, "visit")
+    clusters = Kubernetes(inventory, KubernetesClient(allow_exec_login=not is_service), clock)
     observer = Observer(
-        visits,
+        visit_shell,
         clock,
         catalog,
         settings.window,
@@ -287,44 +295,46 @@ async def open_app(
         inventory.expect_at,
         kubernetes=clusters,
         test_connections=settings.test_connections,
-        started=early.visits if early else {},
+        early_visits=early.visits if early else {},
     )
-    remedy = ChangeService(
-        journal=journal,
+    change_service = ChangeService(
+        store=store,
         policy=policy,
         directory=directory,
         shell=CountingShell(shell, meter, "change"),
         clock=clock,
-        inventory=listed,
+        inventory=base_inventory,
         actions=action_catalog,
         playbooks=playbooks,
         observer=observer,
         kubernetes=clusters,
-        history=journal.history,
-        paths=PathService(listed, playbooks, observer, clock, settings.concurrency),
+        history=store.history,
+        paths=PathService(base_inventory, playbooks, observer, clock, settings.concurrency),
     )
-    plans = FileSweepConfig(settings.own_files, inventory, playbooks, policy.policy)
-    fault_history = FaultHistory(journal.history, clock, plans)
-    desk = DeskService(inventory, playbooks, observer, journal, remedy, clock, settings.concurrency, fault_history)
+    sweep_config = FileSweepConfig(settings.own_files, inventory, playbooks, policy.policy)
+    fault_history = FaultHistory(store.history, clock, sweep_config)
+    operations = OperationsService(
+        inventory, playbooks, observer, store, change_service, clock, settings.concurrency, fault_history
+    )
     alerts, on_call = FileAlerts(settings.own_files), FileOnCall(settings.own_files, policy.policy)
     try:
         yield App(
             settings,
             inventory,
-            desk,
-            remedy,
-            journal,
+            operations,
+            change_service,
+            store,
             directory,
             shell,
             clock,
             meter,
             policy,
-            plans,
+            sweep_config,
             fault_history,
             on_call,
             alerts,
-            FileWatcher([hosts, books, policy, plans, alerts, on_call]),
+            FileWatcher([inventory_source, playbook_source, policy, sweep_config, alerts, on_call]),
         )
     finally:
         await shell.close()
-        await journal.close()
+        await store.close()

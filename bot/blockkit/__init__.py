@@ -13,20 +13,20 @@ from bot.blockkit.blocks import ATTACHMENT, BLOCK, HOME, METADATA, MODAL
 from bot.blockkit.rules import Violation, check_size, violated_constraint
 
 __all__ = [
-    "HOME_BLOCKS",
-    "MESSAGE_BLOCKS",
+    "MAX_MESSAGE_BLOCKS",
+    "MAX_VIEW_BLOCKS",
+    "MAX_VIEW_BYTES",
     "TEXT_BUDGET",
     "TEXT_MAX",
     "UPDATE_TEXT_MAX",
-    "VIEW_BYTES",
     "Violation",
     "find_violations",
     "text_length",
 ]
 
-MESSAGE_BLOCKS = 50
+MAX_MESSAGE_BLOCKS = 50
 """Blocks in a message."""
-HOME_BLOCKS = 100
+MAX_VIEW_BLOCKS = 100
 """Blocks in a modal or a Home view."""
 TEXT_BUDGET = 12_000
 """Characters in all blocks of a message. Slack's undocumented limit (`msg_blocks_too_long`) is a little higher."""
@@ -34,12 +34,12 @@ TEXT_MAX = 40_000
 """Characters in a message's `text`. Slack cuts a longer text."""
 UPDATE_TEXT_MAX = 4_000
 """Characters in `text` for chat.update. Slack rejects a longer text (`msg_too_long`)."""
-VIEW_BYTES = 250_000
+MAX_VIEW_BYTES = 250_000
 """Bytes of a view's JSON. Slack rejects a larger one (`view_too_large`)."""
 ATTACHMENTS_MAX = 100
 TABLES_MAX = 1
 
-_COUNTED = frozenset({"text", "alt_text", "title", "caption", "url"})
+_COUNTED_KEYS = frozenset({"text", "alt_text", "title", "caption", "url"})
 """Slack does not document whether URLs count towards its limit, so they are counted to be safe."""
 
 
@@ -53,14 +53,15 @@ def find_violations(value: Sequence[object] | Mapping[str, Any]) -> list[Violati
         if value.get("type") in ("modal", "home"):
             return list(_check_view(value))
         return list(_check_message(value))
-    return list(_check_blocks(value, "", MESSAGE_BLOCKS)) + list(_check_text_budget(value, ""))
+    return list(_check_blocks(value, "", MAX_MESSAGE_BLOCKS)) + list(_check_text_budget(value, ""))
 
 
 def text_length(value: object) -> int:
     """Characters that count towards :data:`TEXT_BUDGET`: every text, title, alt text and URL, at any depth."""
     if isinstance(value, Mapping):
         return sum(
-            len(part) if isinstance(part, str) and key in _COUNTED else text_length(part) for key, part in value.items()
+            len(part) if isinstance(part, str) and key in _COUNTED_KEYS else text_length(part)
+            for key, part in value.items()
         )
     if isinstance(value, list | tuple):
         return sum(text_length(part) for part in value)
@@ -70,8 +71,8 @@ def text_length(value: object) -> int:
 def _check_text_budget(blocks: object, pointer: str) -> Iterator[Violation]:
     length = text_length(blocks)
     if length > TEXT_BUDGET:
-        said = f"{length} characters of text in all blocks; at most {TEXT_BUDGET} are allowed"
-        yield Violation(pointer, said, {"type": "max_length", "expected": TEXT_BUDGET}, code="msg_blocks_too_long")
+        message = f"{length} characters of text in all blocks; at most {TEXT_BUDGET} are allowed"
+        yield Violation(pointer, message, {"type": "max_length", "expected": TEXT_BUDGET}, code="msg_blocks_too_long")
 
 
 def _check_blocks(blocks: object, pointer: str, limit: int) -> Iterator[Violation]:
@@ -86,8 +87,8 @@ def _check_blocks(blocks: object, pointer: str, limit: int) -> Iterator[Violatio
         index for index, block in enumerate(blocks) if isinstance(block, Mapping) and block.get("type") == "table"
     ]
     if len(tables) > TABLES_MAX:
-        said = "only one table is allowed in a message"
-        yield violated_constraint(f"{pointer}/{tables[1]}", "max_items", TABLES_MAX, said)
+        message = "only one table is allowed in a message"
+        yield violated_constraint(f"{pointer}/{tables[1]}", "max_items", TABLES_MAX, message)
 
 
 def _check_unique_ids(blocks: Sequence[object], pointer: str) -> Iterator[Violation]:
@@ -103,8 +104,8 @@ def _check_unique(items: Sequence[object], key: str, pointer: str, scope: str) -
     for index, item in enumerate(items):
         if isinstance(item, Mapping) and isinstance(name := item.get(key), str):
             if name in seen:
-                said = f"{key} {name!r} already exists{scope}"
-                yield violated_constraint(f"{pointer}/{index}/{key}", "unique", name, said)
+                message = f"{key} {name!r} already exists{scope}"
+                yield violated_constraint(f"{pointer}/{index}/{key}", "unique", name, message)
             seen.add(name)
 
 
@@ -113,17 +114,17 @@ def _check_view(view: Mapping[str, Any]) -> Iterator[Violation]:
     yield from (MODAL if modal else HOME)(view, "")
     blocks = view.get("blocks")
     if blocks is not None:
-        yield from _check_blocks(blocks, "/blocks", HOME_BLOCKS)
+        yield from _check_blocks(blocks, "/blocks", MAX_VIEW_BLOCKS)
     if modal and "submit" not in view and isinstance(blocks, list | tuple):
         for index, block in enumerate(blocks):
             if isinstance(block, Mapping) and block.get("type") == "input":
-                said = f"a modal with an input block (/blocks/{index}) needs submit"
-                yield violated_constraint("/submit", "required", "submit", said)
+                message = f"a modal with an input block (/blocks/{index}) needs submit"
+                yield violated_constraint("/submit", "required", "submit", message)
                 break
     size = len(json.dumps(view, ensure_ascii=False, default=str).encode())
-    if size > VIEW_BYTES:
-        said = f"the view has {size} bytes; at most {VIEW_BYTES} are allowed"
-        yield Violation("", said, {"type": "max_length", "expected": VIEW_BYTES}, code="view_too_large")
+    if size > MAX_VIEW_BYTES:
+        message = f"the view has {size} bytes; at most {MAX_VIEW_BYTES} are allowed"
+        yield Violation("", message, {"type": "max_length", "expected": MAX_VIEW_BYTES}, code="view_too_large")
 
 
 def _check_message(message: Mapping[str, Any]) -> Iterator[Violation]:
@@ -135,7 +136,7 @@ def _check_message(message: Mapping[str, Any]) -> Iterator[Violation]:
     elif text is not None:
         yield from check_size(len(text), TEXT_MAX, "characters", "/text")
     if blocks is not None:
-        yield from _check_blocks(blocks, "/blocks", MESSAGE_BLOCKS)
+        yield from _check_blocks(blocks, "/blocks", MAX_MESSAGE_BLOCKS)
         yield from _check_text_budget(blocks, "/blocks")
     if message.get("metadata") is not None:
         yield from METADATA(message["metadata"], "/metadata")
@@ -151,5 +152,5 @@ def _check_attachments(attachments: object) -> Iterator[Violation]:
     for index, attachment in enumerate(attachments):
         yield from ATTACHMENT(attachment, f"/attachments/{index}")
         if isinstance(attachment, Mapping) and attachment.get("blocks") is not None:
-            yield from _check_blocks(attachment["blocks"], f"/attachments/{index}/blocks", MESSAGE_BLOCKS)
+            yield from _check_blocks(attachment["blocks"], f"/attachments/{index}/blocks", MAX_MESSAGE_BLOCKS)
             yield from _check_text_budget(attachment["blocks"], f"/attachments/{index}/blocks")

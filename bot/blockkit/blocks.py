@@ -40,7 +40,7 @@ _CELL = variant(
 )
 _COLUMN = Shape({}, {"align": enum("left", "center", "right"), "is_wrapped": boolean})
 
-TABLE_CHARACTERS = 10_000
+MAX_TABLE_CHARACTERS = 10_000
 """Characters in all cells of a table."""
 
 
@@ -51,11 +51,11 @@ def _check_table_length(value: object, pointer: str) -> Iterator[Violation]:
         return sum(map(count, part)) if isinstance(part, list | tuple) else 0
 
     size = count(value)
-    if size > TABLE_CHARACTERS:
-        yield violated_constraint(pointer, "max_length", TABLE_CHARACTERS, f"{size} characters in the table")
+    if size > MAX_TABLE_CHARACTERS:
+        yield violated_constraint(pointer, "max_length", MAX_TABLE_CHARACTERS, f"{size} characters in the table")
 
 
-_UNCHECKED = Shape(TYPE, BLOCK_ID, open=True)
+_UNCHECKED = Shape(TYPE, BLOCK_ID, allow_extra=True)
 """New blocks of 2026. Only their type and block_id are checked."""
 
 _BLOCKS: Mapping[str, Shape] = {
@@ -146,6 +146,6 @@ MODAL = Shape(
     },
 )
 """A modal without its blocks."""
-ATTACHMENT = Shape(open=True)
+ATTACHMENT = Shape(allow_extra=True)
 """A classic attachment. Only its blocks are checked."""
-METADATA = Shape({"event_type": string(255), "event_payload": Shape(open=True)}, {"entities": anything})
+METADATA = Shape({"event_type": string(255), "event_payload": Shape(allow_extra=True)}, {"entities": anything})

@@ -21,11 +21,11 @@ BLOCK_ID: dict[str, Rule] = {"block_id": string(255, 0)}
 TYPE = {"type": anything}  # variant() has already checked it
 
 
-def text_object(most: int, *kinds: str, least: int = 1) -> Rule:
-    words = string(most, least)
+def text_object(max_length: int, *kinds: str, min_length: int = 1) -> Rule:
+    text_rule = string(max_length, min_length)
     shapes = {
-        "plain_text": Shape(TYPE | {"text": words}, {"emoji": boolean}),
-        "mrkdwn": Shape(TYPE | {"text": words}, {"verbatim": boolean}),
+        "plain_text": Shape(TYPE | {"text": text_rule}, {"emoji": boolean}),
+        "mrkdwn": Shape(TYPE | {"text": text_rule}, {"verbatim": boolean}),
     }
     return variant({kind: shapes[kind] for kind in kinds or ("plain_text",)})
 
@@ -74,7 +74,7 @@ def _picker_shapes(kind: str, initial: str) -> dict[str, Shape]:
 _RESPONSE: dict[str, Rule] = {
     "response_url_enabled": boolean,
     "default_to_current_conversation": boolean,
-    "filter": Shape({}, {}, open=True),
+    "filter": Shape({}, {}, allow_extra=True),
 }
 
 _BUTTON: dict[str, Rule] = {
@@ -104,9 +104,11 @@ INTERACTIVE: Mapping[str, Shape] = {
     "datetimepicker": Shape(TYPE, _CHOICES | {"initial_date_time": integer(1_000_000_000, 9_999_999_999)}),
     "checkboxes": Shape(TYPE | {"options": array(_OPTION, 10)}, _CHOICES | {"initial_options": array(_OPTION, 10)}),
     "radio_buttons": Shape(TYPE | {"options": array(_OPTION, 10)}, _CHOICES | {"initial_option": _OPTION}),
-    "workflow_button": Shape(TYPE | {"text": text_object(75), "workflow": Shape(open=True)}, _ACTION_ID | _BUTTON),
+    "workflow_button": Shape(
+        TYPE | {"text": text_object(75), "workflow": Shape(allow_extra=True)}, _ACTION_ID | _BUTTON
+    ),
     "feedback_buttons": Shape(
-        TYPE | {"positive_button": Shape(open=True), "negative_button": Shape(open=True)}, _ACTION_ID
+        TYPE | {"positive_button": Shape(allow_extra=True), "negative_button": Shape(allow_extra=True)}, _ACTION_ID
     ),
     "icon_button": Shape(
         TYPE | {"icon": string(), "text": text_object(75)},
@@ -133,7 +135,7 @@ INPUTS: Mapping[str, Shape] = {
     ),
     "email_text_input": Shape(TYPE, _INPUT | {"initial_value": string()}),
     "url_text_input": Shape(TYPE, _INPUT | {"initial_value": string()}),
-    "rich_text_input": Shape(TYPE, _INPUT | {"initial_value": Shape(open=True)}),
+    "rich_text_input": Shape(TYPE, _INPUT | {"initial_value": Shape(allow_extra=True)}),
     "file_input": Shape(TYPE, _ACTION_ID | {"filetypes": array(string(), None), "max_files": integer(1, 10)}),
 }
 

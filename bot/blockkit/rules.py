@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-CODE = "failed_constraint"
+DEFAULT_CODE = "failed_constraint"
 
 
 @dataclass(frozen=True, slots=True)
@@ -14,7 +14,7 @@ class Violation:
     pointer: str
     message: str
     constraint: Mapping[str, Any]
-    code: str = CODE
+    code: str = DEFAULT_CODE
 
     def document(self) -> dict[str, Any]:
         """The violation as Slack writes it in `errors[]`."""
@@ -37,35 +37,35 @@ def violated_constraint(pointer: str, kind: str, expected: object, message: str)
     return Violation(pointer, message, {"type": kind, "expected": expected})
 
 
-def check_size(size: int, most: int | None, unit: str, pointer: str) -> Iterator[Violation]:
-    if most is not None and size > most:
+def check_size(size: int, maximum: int | None, unit: str, pointer: str) -> Iterator[Violation]:
+    if maximum is not None and size > maximum:
         kind = "max_length" if unit == "characters" else "max_items"
-        yield violated_constraint(pointer, kind, most, f"{size} {unit}; at most {most} are allowed")
+        yield violated_constraint(pointer, kind, maximum, f"{size} {unit}; at most {maximum} are allowed")
 
 
 def anything(_value: object, _pointer: str) -> Iterator[Violation]:
     return iter(())
 
 
-def string(most: int | None = None, least: int = 1) -> Rule:
+def string(maximum: int | None = None, minimum: int = 1) -> Rule:
     def check(value: object, pointer: str) -> Iterator[Violation]:
         if not isinstance(value, str):
             yield violated_constraint(pointer, "type", "string", f"must be a string, not {type(value).__name__}")
-        elif len(value) < least:
-            yield violated_constraint(pointer, "min_length", least, f"must be at least {least} characters")
+        elif len(value) < minimum:
+            yield violated_constraint(pointer, "min_length", minimum, f"must be at least {minimum} characters")
         else:
-            yield from check_size(len(value), most, "characters", pointer)
+            yield from check_size(len(value), maximum, "characters", pointer)
 
     return check
 
 
-def url(most: int = 3000) -> Rule:
-    within = string(most)
+def url(maximum: int = 3000) -> Rule:
+    check_length = string(maximum)
 
     def check(value: object, pointer: str) -> Iterator[Violation]:
-        wrong = list(within(value, pointer))
-        yield from wrong
-        if not wrong and not str(value).lower().startswith(("http://", "https://", "mailto:", "slack://")):
+        violations = list(check_length(value, pointer))
+        yield from violations
+        if not violations and not str(value).lower().startswith(("http://", "https://", "mailto:", "slack://")):
             yield violated_constraint(pointer, "format", "url", "must be an absolute http(s) address")
 
     return check
@@ -84,24 +84,28 @@ def boolean(value: object, pointer: str) -> Iterator[Violation]:
         yield violated_constraint(pointer, "type", "boolean", f"must be a boolean, not {type(value).__name__}")
 
 
-def integer(least: int, most: int) -> Rule:
+def integer(minimum: int, maximum: int) -> Rule:
     def check(value: object, pointer: str) -> Iterator[Violation]:
         if not isinstance(value, int) or isinstance(value, bool):
             yield violated_constraint(pointer, "type", "integer", f"must be an integer, not {type(value).__name__}")
-        elif not least <= value <= most:
-            yield violated_constraint(pointer, "range", [least, most], f"{value} is not between {least} and {most}")
+        elif not minimum <= value <= maximum:
+            yield violated_constraint(
+                pointer, "range", [minimum, maximum], f"{value} is not between {minimum} and {maximum}"
+            )
 
     return check
 
 
-def array(rule: Rule, most: int | None, least: int = 1) -> Rule:
+def array(rule: Rule, maximum: int | None, minimum: int = 1) -> Rule:
     def check(value: object, pointer: str) -> Iterator[Violation]:
         if not isinstance(value, list | tuple):
             yield violated_constraint(pointer, "type", "array", f"must be an array, not {type(value).__name__}")
             return
-        if len(value) < least:
-            yield violated_constraint(pointer, "min_items", least, f"{len(value)} items; at least {least} are needed")
-        yield from check_size(len(value), most, "items", pointer)
+        if len(value) < minimum:
+            yield violated_constraint(
+                pointer, "min_items", minimum, f"{len(value)} items; at least {minimum} are needed"
+            )
+        yield from check_size(len(value), maximum, "items", pointer)
         for index, item in enumerate(value):
             yield from rule(item, f"{pointer}/{index}")
 
@@ -113,13 +117,13 @@ class Shape:
     """An object with required and optional fields, and rules for the object as a whole.
 
     A field that is in neither table is rejected, as Slack does ("invalid additional property"), unless the shape is
-    `open`. An optional field may be null.
+    `allow_extra`. An optional field may be null.
     """
 
     required: Mapping[str, Rule] = field(default_factory=dict)
     optional: Mapping[str, Rule] = field(default_factory=dict)
-    also: tuple[Rule, ...] = ()
-    open: bool = False
+    object_rules: tuple[Rule, ...] = ()
+    allow_extra: bool = False
 
     def __call__(self, value: object, pointer: str) -> Iterator[Violation]:
         if not isinstance(value, Mapping):
@@ -133,10 +137,10 @@ class Shape:
         for name, part in value.items():
             if name in self.optional and part is not None:
                 yield from self.optional[name](part, f"{pointer}/{name}")
-            elif name not in self.required and name not in self.optional and not self.open:
-                said = f"invalid additional property: {name}"
-                yield violated_constraint(f"{pointer}/{name}", "additional_property", name, said)
-        for rule in self.also:
+            elif name not in self.required and name not in self.optional and not self.allow_extra:
+                message = f"invalid additional property: {name}"
+                yield violated_constraint(f"{pointer}/{name}", "additional_property", name, message)
+        for rule in self.object_rules:
             yield from rule(value, pointer)
 
 

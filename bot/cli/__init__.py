@@ -21,13 +21,13 @@ import typer
 from typer.core import TyperArgument, TyperGroup, TyperOption
 
 from bot import __version__
-from bot.cli.encoding import accept_all_text
+from bot.cli.encoding import enable_encoding_fallback
 from bot.core.errors import NetdiagError, RequestError
 
-config_folder: ContextVar[Path | None] = ContextVar("config_folder", default=None)
+config_directory: ContextVar[Path | None] = ContextVar("config_folder", default=None)
 
 HELP_OPTIONS = ["-h", "--help"]
-SLACK_WORDS = {
+SLACK_ALIASES = {
     "status": ("doctor",),
     "undo": ("rollback",),
     "unsilence": ("silence", "end"),
@@ -49,19 +49,19 @@ class _Commands(TyperGroup):
                 command.params.append(_make_config_option())
             _describe_arguments(command)
         for command in (*self.commands.values(), *_list_commands(self)):
-            _name_values(command.get_params(typer.Context(command, help_option_names=HELP_OPTIONS)))
+            _set_metavars(command.get_params(typer.Context(command, help_option_names=HELP_OPTIONS)))
 
     def get_params(self, ctx: Any) -> Any:
         """Typer adds the completion options after the constructor has run."""
-        return _name_values(super().get_params(ctx))
+        return _set_metavars(super().get_params(ctx))
 
     def resolve_command(self, context: Any, words: list[str]) -> Any:
         """Suggest `diagnose` for a word that is not a command or a misspelling of one: it is probably a host."""
-        words = [*SLACK_WORDS.get(words[0], words[:1]), *words[1:]]
+        words = [*SLACK_ALIASES.get(words[0], words[:1]), *words[1:]]
         if words[0] not in self.commands and not context.resilient_parsing and not words[0].startswith("-"):
             close = get_close_matches(words[0], self.commands, n=1, cutoff=0.75)
-            meant, run = shlex.join([*close, *words[1:]]), shlex.join(["diagnose", *words])
-            hint = f"Did you mean: netdiag {meant}" if close else f"To diagnose a host: netdiag {run}"
+            suggestion, run = shlex.join([*close, *words[1:]]), shlex.join(["diagnose", *words])
+            hint = f"Did you mean: netdiag {suggestion}" if close else f"To diagnose a host: netdiag {run}"
             raise RequestError(f'no such command "{words[0]}". {hint}')
         return super().resolve_command(context, words)
 
@@ -77,14 +77,14 @@ def _list_commands(group: TyperGroup) -> Iterator[Any]:
 def _describe_arguments(command: Any) -> None:
     """Describe the arguments in the help text, because typer's own panel labels them with Python types."""
     paragraphs = command.help.split("\n\n")
-    for place, argument in enumerate((one for one in command.params if isinstance(one, TyperArgument)), 1):
+    for index, argument in enumerate((param for param in command.params if isinstance(param, TyperArgument)), 1):
         default = f" Default: {argument.default}" if argument.default else ""
-        paragraphs.insert(place, f"{(argument.metavar or '').strip('[.]').replace('[', '')}: {argument.help}{default}")
+        paragraphs.insert(index, f"{(argument.metavar or '').strip('[.]').replace('[', '')}: {argument.help}{default}")
         argument.hidden = True
     command.help = "\n\n".join(paragraphs)
 
 
-def _name_values(parameters: list[Any]) -> list[Any]:
+def _set_metavars(parameters: list[Any]) -> list[Any]:
     """Give each option a placeholder, because the help would otherwise show its Python type."""
     for option in parameters:
         if isinstance(option, TyperOption) and option.metavar is None:
@@ -94,7 +94,7 @@ def _name_values(parameters: list[Any]) -> list[Any]:
 
 
 def _make_config_option() -> Any:
-    """Build the option through typer. Its value goes to `config_folder` instead of to the command."""
+    """Build the option through typer. Its value goes to `config_directory` instead of to the command."""
     example = typer.Typer(add_completion=False)
 
     @example.command()
@@ -110,7 +110,7 @@ def _make_config_option() -> Any:
 
     option: Any = typer.main.get_command(example).params[0]
     option.expose_value = False
-    option.callback = lambda _context, _option, value: config_folder.set(Path(value) if value else None)
+    option.callback = lambda _context, _option, value: config_directory.set(Path(value) if value else None)
     return option
 
 
@@ -130,7 +130,7 @@ cli = typer.Typer(
     epilog="Aliases: run (diagnose), revert and undo (rollback), inventory list (hosts), status (doctor).",
 )
 
-FOLDERS = ("look", "change", "operate")
+COMMAND_PACKAGES = ("diagnosis", "change", "operate")
 """The packages of the commands, which are also the groups in the help, in order."""
 
 EXIT_USAGE = 2
@@ -156,10 +156,10 @@ def _import_command(words: Sequence[str]) -> None:
     """Import only the module of the given command. Any other first word, such as `--help`, needs all of them."""
     if words and words[0].isidentifier():
         module = "run" if words[0] == "diagnose" else words[0]
-        for folder in FOLDERS:
+        for directory in COMMAND_PACKAGES:
             # not `find_spec`, which also finds the placeholders that `bot.compat` has for moved modules
-            if Path(__file__).with_name(folder).joinpath(f"{module}.py").is_file():
-                import_module(f"bot.cli.{folder}.{module}")
+            if Path(__file__).with_name(directory).joinpath(f"{module}.py").is_file():
+                import_module(f"bot.cli.{directory}.{module}")
                 return
     import_module("bot.cli.commands")
 
@@ -168,7 +168,7 @@ def main() -> None:
     """Run `netdiag`. An expected error is printed without a traceback and exits with status 2."""
     gc.set_threshold(50_000)  # startup creates many long-lived objects, and rescanning them costs a tenth of its time
     atexit.register(gc.freeze)  # the final garbage collection would only delay the exit
-    accept_all_text()
+    enable_encoding_fallback()
     _import_command(sys.argv[1:])
     try:
         cli()

@@ -6,16 +6,18 @@ from pkgutil import iter_modules
 from bot import cli
 
 _found = [
-    (folder, one.name) for folder in cli.FOLDERS for one in iter_modules(import_module(f"bot.cli.{folder}").__path__)
+    (directory, item.name)
+    for directory in cli.COMMAND_PACKAGES
+    for item in iter_modules(import_module(f"bot.cli.{directory}").__path__)
 ]
 __all__ = [name for _, name in _found]
 
-for folder, name in _found:
-    import_module(f"bot.cli.{folder}.{name}")
+for directory, name in _found:
+    import_module(f"bot.cli.{directory}.{name}")
 
 cli.cli.registered_commands.sort(  # `run` comes first, because it is the command that new users need
     key=lambda command: (
-        cli.FOLDERS.index(str(command.rich_help_panel).lower()),
+        cli.COMMAND_PACKAGES.index(str(command.rich_help_panel).lower()),
         getattr(command.callback, "__name__", "") != "run",
     )
 )

@@ -31,7 +31,7 @@ def complete_parameter(context: typer.Context, incomplete: str) -> Iterator[str]
     action = catalog().get(str(context.params.get("action")))
     if action is None:
         return
-    known = action.guide.known if action.guide else {}
+    known = action.guide.known_values if action.guide else {}
     words = [f"{key}=" for key in known.get("key", ())]
     for parameter in describe_parameters(action):
         values = parameter.choices or known.get(parameter.name, ())

@@ -15,20 +15,20 @@ class Dialogue:
     """Takes answers from options, or asks for them. With `yes`, nothing is asked."""
 
     yes: bool
-    asked: int = 0
+    question_count: int = 0
 
     def answer(
-        self, given: str | None, question: str, hints: Sequence[str], option: str, read: Callable[[str], T]
+        self, option_value: str | None, question: str, hints: Sequence[str], option: str, parse: Callable[[str], T]
     ) -> T:
-        """The answer, as `read` understands it. A wrong one is asked again; a wrong option raises RequestError."""
-        if given is not None or self.yes:
-            return read(given or "")
+        """The answer, as `parse` understands it. A wrong one is asked again; a wrong option raises RequestError."""
+        if option_value is not None or self.yes:
+            return parse(option_value or "")
         if not terminal.is_interactive():
             raise RequestError(f"{question} Cannot prompt without a terminal: pass {option}")
-        self.asked += 1
-        terminal.print_note("\n".join(["", f"{self.asked}. {question}", *(f"   {hint}" for hint in hints)]))
+        self.question_count += 1
+        terminal.print_note("\n".join(["", f"{self.question_count}. {question}", *(f"   {hint}" for hint in hints)]))
         while True:
             try:
-                return read(terminal.ask_text("  >"))
+                return parse(terminal.prompt("  >"))
             except RequestError as error:
                 terminal.print_error(str(error))

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 import typer
 from rich.text import Text
 
-from bot.adapters.files.write_files import FileChange, explain_obstacle, find_checkout, write_together
+from bot.adapters.files.write_files import FileChange, explain_unwritable, find_checkout, write_atomically
 from bot.cli import terminal
 from bot.cli.options import EXIT_NOT_DONE
 
@@ -23,17 +23,17 @@ def show_changes(changes: Sequence[FileChange]) -> None:
 
 
 def write_changes(changes: Sequence[FileChange], *, yes: bool) -> None:
-    obstacles = [f"{change.path}: {why}" for change in changes if (why := explain_obstacle(change))]
+    obstacles = [f"{change.path}: {reason}" for change in changes if (reason := explain_unwritable(change))]
     if obstacles:
-        remedy = "nothing was changed: apply the patch above to the source of these files, for example with `patch -p1`"
-        terminal.print_error("\n".join([*obstacles, remedy]))
+        advice = "nothing was changed: apply the patch above to the source of these files, for example with `patch -p1`"
+        terminal.print_error("\n".join([*obstacles, advice]))
         raise typer.Exit(EXIT_NOT_DONE)
     if not yes and not terminal.is_interactive():
         terminal.print_error("nothing was changed: cannot prompt without a terminal; add --yes to write these changes")
         raise typer.Exit(EXIT_NOT_DONE)
-    if not yes and not terminal.ask("Write these changes?"):
+    if not yes and not terminal.confirm("Write these changes?"):
         raise typer.Exit(EXIT_NOT_DONE)
-    write_together(changes)
+    write_atomically(changes)
     for checkout in dict.fromkeys(map(find_checkout, [change.path for change in changes])):
         if checkout is not None:
             terminal.print_note(

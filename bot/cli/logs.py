@@ -24,12 +24,12 @@ _QUIET_LIBRARIES = (
 
 def configure_logging(settings: Settings) -> None:
     """Set up logging as the settings say. A later call replaces an earlier one."""
-    people = settings.log_format == "console"
+    is_console = settings.log_format == "console"
     shared: list[Processor] = [
         structlog.contextvars.merge_contextvars,
         structlog.stdlib.add_log_level,
         structlog.processors.TimeStamper(fmt="iso", utc=True),
-        _neutralise_event,
+        _sanitize_event,
     ]
     structlog.configure(
         processors=[*shared, structlog.stdlib.ProcessorFormatter.wrap_for_formatter],
@@ -37,10 +37,10 @@ def configure_logging(settings: Settings) -> None:
         logger_factory=structlog.stdlib.LoggerFactory(),
         cache_logger_on_first_use=False,
     )
-    colour = sys.stderr.isatty() and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
+    color = sys.stderr.isatty() and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
     last: list[Processor] = (
-        [structlog.dev.ConsoleRenderer(colors=colour, exception_formatter=_write_traceback)]
-        if people
+        [structlog.dev.ConsoleRenderer(colors=color, exception_formatter=_write_traceback)]
+        if is_console
         else [structlog.processors.ExceptionRenderer(_format_traceback), structlog.processors.JSONRenderer()]
     )
     handler = logging.StreamHandler(sys.stderr)
@@ -66,7 +66,7 @@ def _format_traceback(exc_info: ExcInfo) -> str:
     return hide_credentials("".join(traceback.format_exception(*exc_info)).removesuffix("\n"))
 
 
-def _neutralise_event(_logger: Any, _method: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
+def _sanitize_event(_logger: Any, _method: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
     for key, value in event.items():
         if isinstance(value, str):
             event[key] = sanitize_text(value, _MAX_LENGTH)

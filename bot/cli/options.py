@@ -9,11 +9,11 @@ from typing import TYPE_CHECKING, Annotated, Any, TypeVar
 
 import typer
 
-from bot.cli import config_folder
+from bot.cli import config_directory
 from bot.cli.completion import complete_action, complete_host
 from bot.core.durations import parse_seconds
 from bot.core.errors import ConfigError
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 from bot.settings import Settings, load_settings
 
 if TYPE_CHECKING:
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 
-UserWork = Callable[["App", Standing], Awaitable[T]]
+UserWork = Callable[["App", AccountStatus], Awaitable[T]]
 
 EXIT_NOT_DONE = 1
 
@@ -84,13 +84,13 @@ ActionArgument = Annotated[
 def command_settings(**overrides: Any) -> Settings:
     from bot.cli.logs import configure_logging  # noqa: PLC0415 - `run` loads structlog during the sampling window
 
-    chosen = read_settings(**overrides)
-    configure_logging(chosen)
-    return chosen
+    settings = read_settings(**overrides)
+    configure_logging(settings)
+    return settings
 
 
 def read_settings(**overrides: Any) -> Settings:
-    return load_settings({"config": config_folder.get(), **overrides})
+    return load_settings({"config": config_directory.get(), **overrides})
 
 
 def prepare_file(file: Path | None) -> None:
@@ -99,11 +99,11 @@ def prepare_file(file: Path | None) -> None:
         return
     try:
         file.parent.mkdir(parents=True, exist_ok=True)
-        why = "it is a directory" if file.is_dir() else ""
+        reason = "it is a directory" if file.is_dir() else ""
     except OSError as error:
-        why = error.strerror or "its directory cannot be created"
-    if why or not os.access(file if file.exists() else file.parent, os.W_OK):
-        raise ConfigError(f"{file}: cannot be written ({why or 'no permission'}); choose another file")
+        reason = error.strerror or "its directory cannot be created"
+    if reason or not os.access(file if file.exists() else file.parent, os.W_OK):
+        raise ConfigError(f"{file}: cannot be written ({reason or 'no permission'}); choose another file")
 
 
 def run_coroutine(work: Callable[[], Coroutine[Any, Any, T]]) -> T:
@@ -112,33 +112,33 @@ def run_coroutine(work: Callable[[], Coroutine[Any, Any, T]]) -> T:
         return asyncio.run(work())
     except Exception as error:
         from bot.cli import terminal  # noqa: PLC0415 - `run` loads these during the sampling window
-        from bot.engine.ports.store import JournalDown  # noqa: PLC0415
+        from bot.engine.ports.store import StoreUnavailable  # noqa: PLC0415
 
-        if not isinstance(error, ExceptionGroup | JournalDown):
+        if not isinstance(error, ExceptionGroup | StoreUnavailable):
             raise
         inner: BaseException = error
         while isinstance(inner, ExceptionGroup) and len(inner.exceptions) == 1:
             inner = inner.exceptions[0]
-        if not isinstance(inner, JournalDown):
+        if not isinstance(inner, StoreUnavailable):
             raise inner from None
         terminal.print_error(str(inner))
         raise typer.Exit(EXIT_NOT_DONE) from None
 
 
-def run_as_user(work: UserWork[T], **places: Path | Sequence[Path] | None) -> T:
-    return run_in_app(work, command_settings(**places), create=True)
+def run_as_user(work: UserWork[T], **paths: Path | Sequence[Path] | None) -> T:
+    return run_in_app(work, command_settings(**paths), create=True)
 
 
-def run_on_store(work: UserWork[T], **places: Path | Sequence[Path] | None) -> T:
+def run_on_store(work: UserWork[T], **paths: Path | Sequence[Path] | None) -> T:
     """Like `run_as_user`, but raises NoStore instead of creating a store."""
-    return run_in_app(work, command_settings(**places), create=False)
+    return run_in_app(work, command_settings(**paths), create=False)
 
 
-def run_in_app(work: UserWork[T], settings: Settings, **how: Any) -> T:
+def run_in_app(work: UserWork[T], settings: Settings, **options: Any) -> T:
     from bot.app import open_app, terminal_actor  # noqa: PLC0415 - asyncssh and SQLAlchemy load only when needed
 
     async def run() -> T:
-        async with open_app(settings, **how) as app:
-            return await work(app, await app.directory.standing(terminal_actor().key))
+        async with open_app(settings, **options) as app:
+            return await work(app, await app.directory.get_account(terminal_actor().key))
 
     return run_coroutine(run)

@@ -13,7 +13,7 @@ from bot.core.report.request import RunProgress
 
 
 @contextmanager
-def show_hosts_done(doing: str) -> Iterator[Callable[[int, int, str], None]]:
+def show_hosts_done(label: str) -> Iterator[Callable[[int, int, str], None]]:
     """Show the progress on standard error, if that is a terminal. Yields the function that updates it."""
     bar = Progress(
         TextColumn("{task.description}", markup=False),
@@ -24,7 +24,7 @@ def show_hosts_done(doing: str) -> Iterator[Callable[[int, int, str], None]]:
         disable=not sys.stderr.isatty(),
     )
     with bar:
-        task = bar.add_task(doing, total=None)
+        task = bar.add_task(label, total=None)
         yield lambda done, total, host: bar.update(task, completed=done, total=total, description=host)
 
 
@@ -57,6 +57,6 @@ def show_progress() -> Iterator[Callable[[RunProgress], None]]:
 
         def update(step: RunProgress) -> None:
             bar.hops = step.hops or ()
-            bar.update(task, completed=step.done, total=step.total, description=step.say)
+            bar.update(task, completed=step.done, total=step.total, description=step.message)
 
         yield update

@@ -49,8 +49,8 @@ STATUS_STYLES: Mapping[str, tuple[str, str]] = {
 class PlainConsole(Console):
     """A console that prints strings literally and escapes control characters. Only `Text` objects have styles."""
 
-    def render_str(self, text: str, **how: Any) -> Text:
-        return super().render_str(_make_safe(text), **how | {"markup": False, "emoji": False})
+    def render_str(self, text: str, **kwargs: Any) -> Text:
+        return super().render_str(_make_safe(text), **kwargs | {"markup": False, "emoji": False})
 
     def render(self, renderable: RenderableType, options: ConsoleOptions | None = None) -> Iterator[Segment]:
         """Render with control characters escaped and trailing spaces removed."""
@@ -59,8 +59,8 @@ class PlainConsole(Console):
             shown = shown.renderable
         yield from _trim_lines(map(_escape_segment, super().render(shown, options)))
 
-    def status(self, status: RenderableType, **how: Any) -> Spinner:
-        slow = {"refresh_per_second": REFRESHES_PER_SECOND} | how
+    def status(self, status: RenderableType, **kwargs: Any) -> Spinner:
+        slow = {"refresh_per_second": REFRESHES_PER_SECOND} | kwargs
         return super().status(self.render_str(status) if isinstance(status, str) else status, **slow)
 
 
@@ -111,14 +111,14 @@ Cell = RenderableType | list[str] | tuple[str, ...] | None
 class Table(RichTable):
     """A table with sanitized cells, in which only the last column wraps so that no name or id is broken.
 
-    If the terminal is too narrow, the first `lead` columns move to their own line. If that is still not enough, each
+    If the terminal is too narrow, the first `key_columns` columns move to their own line. If that is still not enough, each
     row becomes a paragraph of labelled values.
     """
 
-    lead = 1
+    key_columns = 1
 
-    def add_row(self, *cells: Cell, **how: Any) -> None:
-        super().add_row(*map(make_cell, cells), **how)
+    def add_row(self, *cells: Cell, **kwargs: Any) -> None:
+        super().add_row(*map(make_cell, cells), **kwargs)
 
     def __rich_console__(self, console: Console, options: ConsoleOptions) -> RenderResult:
         if not self.show_header:
@@ -134,7 +134,7 @@ class Table(RichTable):
             return
         headings = [column.header for column in self.columns]
         rows = [headings, *zip(*[column.cells for column in self.columns], strict=True)]
-        if _fit(widths[self.lead :], options.max_width - 2):
+        if _fit(widths[self.key_columns :], options.max_width - 2):
             yield from self._stack_rows(rows, widths)
         else:
             yield from map(self._make_paragraph, rows[1:])
@@ -142,16 +142,16 @@ class Table(RichTable):
     def _stack_rows(self, rows: Sequence[Sequence[RenderableType]], widths: Sequence[int]) -> Iterator[RenderableType]:
         """Each row as two lines: its name, and its values aligned across all rows."""
         for number, cells in enumerate(rows):
-            names = Text("  ").join(map(_to_text, cells[: self.lead]))
+            names = Text("  ").join(map(_to_text, cells[: self.key_columns]))
             names.stylize("bold" if number else "dim")
             below = RichTable.grid(padding=self.padding)
-            for column, width in zip(self.columns[self.lead : -1], widths[self.lead :], strict=False):
+            for column, width in zip(self.columns[self.key_columns : -1], widths[self.key_columns :], strict=False):
                 below.add_column(width=width - sum(self.padding[1::2]), no_wrap=True, justify=column.justify)
             if widths[-1] <= MIN_LAST_COLUMN:
                 below.add_column(justify=self.columns[-1].justify, width=widths[-1] - sum(self.padding[1::2]))
             else:
                 below.add_column()
-            below.add_row(*cells[self.lead :], style="" if number else "dim")
+            below.add_row(*cells[self.key_columns :], style="" if number else "dim")
             yield Group(names, indent_lines(below))
 
     def _make_paragraph(self, cells: Sequence[RenderableType]) -> RenderableType:
@@ -166,8 +166,8 @@ class Table(RichTable):
         return Group(first, indent_lines(joined))
 
 
-def _fit(widths: Sequence[int], room: int) -> bool:
-    return sum(widths[:-1]) + min(widths[-1], MIN_LAST_COLUMN) <= room
+def _fit(widths: Sequence[int], max_width: int) -> bool:
+    return sum(widths[:-1]) + min(widths[-1], MIN_LAST_COLUMN) <= max_width
 
 
 def _to_text(cell: RenderableType) -> Text:
@@ -220,10 +220,10 @@ def print_error(text: str) -> None:
     sys.stderr.write(f"netdiag: {_make_safe(text)}\n")
 
 
-def warn_unlogged(why: str) -> None:
-    """Report that the audit log could not record this command, unless `why` is empty."""
-    if why:
-        print_error(f"not recorded in the audit log: {sanitize_text(why, 400)}")
+def warn_unlogged(reason: str) -> None:
+    """Report that the audit log could not record this command, unless `reason` is empty."""
+    if reason:
+        print_error(f"not recorded in the audit log: {sanitize_text(reason, 400)}")
 
 
 def print_note(text: str) -> None:
@@ -264,11 +264,11 @@ def today() -> datetime | None:
     return datetime.now(UTC) if sys.stdout.isatty() else None
 
 
-def ask(question: str) -> bool:
+def confirm(question: str) -> bool:
     return bool(typer.confirm(escape_lines(question), default=False, err=True))
 
 
-def ask_text(question: str) -> str:
+def prompt(question: str) -> str:
     answer: str = typer.prompt(escape_lines(question), default="", show_default=False, prompt_suffix=" ", err=True)
     return answer.strip()
 

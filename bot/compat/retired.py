@@ -18,8 +18,8 @@ import asyncssh
 from pydantic import AfterValidator, BaseModel
 from rich.text import Text
 
-from bot.actions import _sysctl_words
-from bot.actions._way_in import VITAL
+from bot.actions import _sysctl_text
+from bot.actions._ssh_protection import PROTECTED_PROCESSES
 from bot.adapters.files.inventory.ansible import read_ansible
 from bot.adapters.files.inventory.ansible_data import parse_json
 from bot.adapters.files.inventory.ansible_groups import AnsibleTree, ReportError
@@ -28,9 +28,9 @@ from bot.adapters.files.inventory.draft import InventoryDraft
 from bot.adapters.files.inventory.sources import Kind, SourceFile
 from bot.adapters.files.playbooks.load import _format_notes
 from bot.adapters.files.strict_yaml import Document
-from bot.core.cel.operations import Undecided
-from bot.core.cel.values import MAX_TEXT, MAX_WEIGHT, check_plain_value
-from bot.core.cel.variables import Computed, VariableValues
+from bot.core.cel.operations import NeedsLibrary
+from bot.core.cel.values import MAX_TEXT_LENGTH, MAX_VALUE_ITEMS, check_plain_value
+from bot.core.cel.variables import LetExpression, VariableValues
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
 from bot.core.change.change import Change
 from bot.core.diagnosis.checks import PlainFacts, bind_items
@@ -41,7 +41,7 @@ from bot.core.playbook.playbook import FindingCheck, MeasureRule, Playbook, requ
 from bot.core.report.report import Finding, HostReport
 from bot.core.status.change import _EFFECTS, ACTIVE, Phase, find_phase
 from bot.core.sweep.digest_input import DigestInput
-from bot.core.sweep.news import FaultKey, is_covered_by_cause, is_reported
+from bot.core.sweep.updates import FaultKey, is_covered_by_cause, is_reported
 from bot.core.text import sanitize_text
 from bot.core.timestamps import parse_timestamp
 from bot.core.trends.drift import AppliedSetting
@@ -49,10 +49,10 @@ from bot.core.trends.findings import _compare_hosts
 from bot.core.trends.history import Baseline, TrendHistory
 from bot.core.trends.outliers import HostFinding, compare_measures
 from bot.core.visit.probe import Facts, ParseError, Reading, Unknown
-from bot.engine.change.offers import MAX_RECORDS, WaitingProposals, _offer_key
+from bot.engine.change.offers import MAX_RECORDS, PendingProposals, _offer_key
 from bot.engine.change.propose import proposal_of_record
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.store import Journal
+from bot.engine.ports.store import StorePort
 from bot.probes._text import parse_numbers
 
 PASSWORD = re.compile(r"(://[^:/@]*:).*(?=@)|([?&]password=)[^&]*")
@@ -110,20 +110,22 @@ class Choice:
     impact: str = "no traffic is interrupted"
 
 
-def _list_choices(key: str, values: Mapping[str, _sysctl_words.Value]) -> dict[str, Choice]:
+def _list_choices(key: str, values: Mapping[str, _sysctl_text.ValueText]) -> dict[str, Choice]:
     name = key.rpartition(".")[2]
     return {
-        value: Choice(f"set {name} to {value}", *(text.format(interface="{card}") for text in (one.does, one.impact)))
-        for value, one in values.items()
+        value: Choice(
+            f"set {name} to {value}", *(text.format(interface="{card}") for text in (other.effect, other.impact))
+        )
+        for value, other in values.items()
     }
 
 
-LIMITS = tuple(Limit(key, key.rpartition(".")[2], does) for key, does in _sysctl_words.NUMBER_EFFECTS.items())
-CHOICES = tuple((key, _list_choices(key, values)) for key, values in _sysctl_words.VALUES.items())
+LIMITS = tuple(Limit(key, key.rpartition(".")[2], does) for key, does in _sysctl_text.NUMBER_EFFECTS.items())
+CHOICES = tuple((key, _list_choices(key, values)) for key, values in _sysctl_text.VALUE_TEXTS.items())
 
 
 def find_choices(key: str) -> dict[str, Choice]:
-    return _list_choices(key, _sysctl_words.find_values(key))
+    return _list_choices(key, _sysctl_text.find_value_texts(key))
 
 
 # The batch compiler. Its callers evaluate whatever it leaves undecided, which is now everything.
@@ -199,21 +201,21 @@ class Let(NamedTuple):
 def take_list(items: Any) -> Any:
     if type(items) is list:
         return items
-    raise Undecided
+    raise NeedsLibrary
 
 
 def take_pairs(items: Any) -> Any:
     if type(items) is dict:
         return items.items()
-    raise Undecided
+    raise NeedsLibrary
 
 
 def limit_size(value: Any) -> Any:
     kind = type(value)
-    if kind is int or (kind is float and isfinite(value)) or (kind is str and len(value) <= MAX_TEXT):
+    if kind is int or (kind is float and isfinite(value)) or (kind is str and len(value) <= MAX_TEXT_LENGTH):
         return value
-    if isinstance(check_plain_value(value, MAX_WEIGHT), Unknown):
-        raise Undecided
+    if isinstance(check_plain_value(value, MAX_VALUE_ITEMS), Unknown):
+        raise NeedsLibrary
     return value
 
 
@@ -393,10 +395,10 @@ def make_reader(values: Mapping[str, Any], missing: Mapping[str, Unknown]) -> Ca
 
 def list_items(check: FindingCheck | MeasureRule, world: VariableValues) -> Iterator[Mapping[str, Any] | Unknown]:
     for here in bind_items(check, world):
-        yield here if isinstance(here, Unknown) else {name: here.values[name] for name in check.names}
+        yield here if isinstance(here, Unknown) else {name: here.values[name] for name in check.item_names}
 
 
-def bind_lets(lets: Mapping[str, Computed], world: VariableValues) -> VariableValues:
+def bind_lets(lets: Mapping[str, LetExpression], world: VariableValues) -> VariableValues:
     return world.bind({}, lets)
 
 
@@ -414,7 +416,7 @@ def find_trends(
     ahead: Mapping[str, Sequence[Finding]] = MappingProxyType({}),
 ) -> Mapping[str, tuple[Finding, ...]]:
     told = _compare_hosts(hosts, past, roles, now, horizon, by_netdiag, ahead)
-    found = {name: tuple(one for one in parts if isinstance(one, Finding)) for name, parts in told.items()}
+    found = {name: tuple(part for part in parts if isinstance(part, Finding)) for name, parts in told.items()}
     return {name: findings for name, findings in found.items() if findings}
 
 
@@ -427,7 +429,7 @@ def find_outliers(role: str, group: Sequence[HostReport], norms: Sequence[Baseli
 # Changes
 
 
-async def load_waiting_proposals(journal: Journal, clock: Clock) -> WaitingProposals:
+async def load_waiting_proposals(journal: StorePort, clock: Clock) -> PendingProposals:
     """The pending and approved changes, except rollbacks, by host, fault, action and parameters."""
     records = await journal.list(states=[ChangeState.PENDING, ChangeState.APPROVED], limit=MAX_RECORDS)
     return {
@@ -437,7 +439,7 @@ async def load_waiting_proposals(journal: Journal, clock: Clock) -> WaitingPropo
     }
 
 
-PROTECTED_PROGRAMS = frozenset(program for vital in VITAL for program in vital.programs)
+PROTECTED_PROGRAMS = frozenset(program for vital in PROTECTED_PROCESSES for program in vital.programs)
 
 
 # Helpers of probes

@@ -19,7 +19,7 @@ from bot.engine.path.hops import InspectedHop, list_results, summarize_hop
 from bot.engine.path.inspector import HopInspector
 from bot.engine.path.network_path import FindOwner, LookUpRoute, NatEndpoint, NetworkPath, RouteStep, follow_nat
 from bot.engine.path.owners import NamespaceRef
-from bot.probes.flow_attempts import KNOCKS, FlowAttemptsFacts
+from bot.probes.flow_attempts import BURST_SIZE, FlowAttemptsFacts
 from bot.probes.flow_route import FlowRouteFacts
 
 NAME_ELSEWHERE = "path-name-elsewhere"
@@ -38,7 +38,7 @@ class FlowReader(HopInspector):
         return await self.look_up_route(spot, flow)
 
     def recall(self, step: RouteStep, told: FlowAttemptsFacts | Unknown, *, judge: bool = True) -> InspectedHop:
-        return self.build_hop(step, told, judge=judge)
+        return self.build_hop(step, told, evaluate=judge)
 
     async def look(self, stops: Sequence[InspectedHop]) -> list[InspectedHop]:
         return await self.inspect(stops)
@@ -58,7 +58,7 @@ async def explain_attempts(
     *,
     whole: bool = False,
 ) -> tuple[NetworkPath, Sequence[PathHop]]:
-    path, hops = await investigate(reader, search, way, told, inspect_all=whole, budget=KNOCKS + 2)
+    path, hops = await investigate(reader, search, way, told, inspect_all=whole, budget=BURST_SIZE + 2)
     return path, [hop.result for hop in hops]
 
 

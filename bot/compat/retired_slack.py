@@ -6,15 +6,15 @@ from bot.adapters.slack.command import CommandWord
 from bot.adapters.slack.command_spec import Access, JobKind
 from bot.adapters.slack.command_table import COMMANDS
 from bot.adapters.slack.syntax import ChangeSyntax
+from bot.adapters.slack.typed_changes import TypedChange, parse_typed_change
 from bot.adapters.slack.typed_names import TypedNames
-from bot.adapters.slack.typed_wishes import TypedWish, read_typed_wish
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import LINE_MAX, Element, Message, context_block, text_run
 from bot.adapters.slack.views.digest import digest_footer, digest_verdict, split_digest
 from bot.adapters.slack.views.report import build_run_footer
 from bot.adapters.slack.views.verdict import verdict_message
-from bot.core.audit import AuditEntry, collect_names, write_sentence
-from bot.core.people import name_actor
+from bot.core.audit import AuditEntry, collect_names, format_sentence
+from bot.core.people import format_actor
 from bot.core.report.order import sort_worst_first
 from bot.core.report.report import SEVERITY_RANK, Finding, HostReport, Report
 from bot.core.report.verdict import build_verdict
@@ -30,12 +30,12 @@ CHANGE_WORDS = frozenset({CommandWord.AUDIT, CommandWord.UNDO, CommandWord.APPRO
 URGENT = sum(spec.essential for spec in COMMANDS)
 
 
-def read_wish_text(verb: str, text: str, names: TypedNames, split: Callable[[str], Sequence[str]]) -> TypedWish:
-    return read_typed_wish(VERBS[verb], text, names, split)
+def read_wish_text(verb: str, text: str, names: TypedNames, split: Callable[[str], Sequence[str]]) -> TypedChange:
+    return parse_typed_change(VERBS[verb], text, names, split)
 
 
 def quoted_text(text: str, most: int = LINE_MAX) -> Element:
-    return {"type": "rich_text_quote", "elements": [text_run(text, most=most)]}
+    return {"type": "rich_text_quote", "elements": [text_run(text, max_length=most)]}
 
 
 def digest_messages(sweep: Sweep, digest: Digest, key: str, changes: int = 0) -> tuple[Message, ...]:
@@ -66,5 +66,5 @@ def severe_causes(report: Report) -> Iterator[tuple[HostReport, Finding]]:
 def list_log_entries(entries: Sequence[AuditEntry]) -> Message:
     events = [entry.event() for entry in entries]
     names = collect_names(events)
-    lines = [write_sentence(event, names, name_actor) for event in events]
+    lines = [format_sentence(event, names, format_actor) for event in events]
     return short_answer("Audit log", *lines, *(f"Checkpoint: {head.seq} {head.hash}" for head in entries[:1]))

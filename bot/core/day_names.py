@@ -9,9 +9,12 @@ LONG_MONTHS = (
     "january", "february", "march", "april", "may", "june",
     "july", "august", "september", "october", "november", "december",
 )  # fmt: skip
-_SHORTEST = 3
+_MIN_PREFIX_LENGTH = 3
 
 
-def find_name(word: str, names: Sequence[str]) -> int | None:
-    short = word.lower()
-    return next((at for at, name in enumerate(names) if len(short) >= _SHORTEST and name.startswith(short)), None)
+def find_name_index(word: str, names: Sequence[str]) -> int | None:
+    prefix = word.lower()
+    return next(
+        (index for index, name in enumerate(names) if len(prefix) >= _MIN_PREFIX_LENGTH and name.startswith(prefix)),
+        None,
+    )

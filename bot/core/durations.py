@@ -7,11 +7,11 @@ from bot.core.errors import RequestError
 from bot.core.text import sanitize_text
 
 MINUTE, HOUR, DAY, WEEK = 60, 3_600, 86_400, 604_800
-LONGEST_DURATION = 36_500 * DAY
+MAX_DURATION_SECONDS = 36_500 * DAY
 """The longest accepted duration in seconds. Much longer ones would overflow a date."""
 
 _SECONDS = {"us": 1e-6, "ms": 1e-3, "s": 1, "m": MINUTE, "h": HOUR, "d": DAY, "w": WEEK}
-_BARE = re.compile(r"\s*[0-9]+(\.[0-9]+)?\s*")
+_BARE_NUMBER = re.compile(r"\s*[0-9]+(\.[0-9]+)?\s*")
 _PART = re.compile(
     r"\s*([0-9]{1,12}(?:\.[0-9]{1,12})?)\s*"
     r"(?:(us|ms)|(s)(?:ec(?:ond)?s?)?|(m)(?:in(?:ute)?s?)?|(h)(?:(?:ou)?rs?)?|(d)(?:ays?)?|(w)(?:(?:ee)?ks?)?)(?![a-z])",
@@ -28,26 +28,26 @@ _ROUNDED_FROM = 5
 
 def parse_duration(text: str) -> float:
     """Parse `90s`, `5m`, `1h30m`, `2d`, `90 min`, `3 days` or `500ms` as seconds. Raises RequestError."""
-    found, at = 0.0, 0
-    while (part := _PART.match(text, at)) is not None:
+    seconds, offset = 0.0, 0
+    while (part := _PART.match(text, offset)) is not None:
         unit = next(unit for unit in part.groups()[1:] if unit).lower()
-        found += float(part[1]) * _SECONDS[unit]
-        at = part.end()
-    if at == 0 or text[at:].strip():
+        seconds += float(part[1]) * _SECONDS[unit]
+        offset = part.end()
+    if offset == 0 or text[offset:].strip():
         raise RequestError(f'"{sanitize_text(text, 40)}" is not a duration; use 90s, 30m, 1h30m or 2d')
-    if found > LONGEST_DURATION:
-        raise RequestError(f'"{sanitize_text(text, 40)}" exceeds the limit of {LONGEST_DURATION // DAY} days')
-    return int(found) if found == int(found) else found
+    if seconds > MAX_DURATION_SECONDS:
+        raise RequestError(f'"{sanitize_text(text, 40)}" exceeds the limit of {MAX_DURATION_SECONDS // DAY} days')
+    return int(seconds) if seconds == int(seconds) else seconds
 
 
 def parse_seconds(text: str) -> float:
     """Parse a duration, or a bare number of seconds. Raises RequestError."""
-    return float(text) if _BARE.fullmatch(text) else float(parse_duration(text))
+    return float(text) if _BARE_NUMBER.fullmatch(text) else float(parse_duration(text))
 
 
 def format_duration(seconds: float) -> str:
     """A measured duration, rounded: `40 s`, `25 min`, `1.5 h`, `2 days`."""
-    size, name = next((size, name) for size, name, most in _UNITS if seconds < most)
+    size, name = next((size, name) for size, name, upper_bound in _UNITS if seconds < upper_bound)
     value = seconds / size
     return f"{f'{value:.1f}'.removesuffix('.0') if value < _ROUNDED_FROM else round(value)} {name}"
 

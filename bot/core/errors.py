@@ -23,16 +23,16 @@ class NetdiagError(Exception):
         return "\n".join(self.lines)
 
     @classmethod
-    def with_remedy(cls, problem: str, remedy: str, separator: str = "; ") -> Self:
-        error = cls(f"{problem}{separator}{remedy}")
-        error.parts = hide_credentials(problem), hide_credentials(remedy)
+    def with_advice(cls, problem: str, advice: str, separator: str = "; ") -> Self:
+        error = cls(f"{problem}{separator}{advice}")
+        error.parts = hide_credentials(problem), hide_credentials(advice)
         return error
 
 
 class RequestError(NetdiagError):
     """The request cannot be planned: unknown target, playbook or parameter."""
 
-    without_host = ""
+    message_without_host_text = ""
     """The message to use where host text must be kept separate. Empty if the message contains no host text."""
 
 
@@ -66,14 +66,14 @@ def suggest_name(name: str, valid: Iterable[str]) -> str:
     """A hint for a misspelt name: `; did you mean "x"?`, or the valid names if they are few, or nothing."""
     names = sorted(set(valid))
     close = closest_name(name, names)
-    return f'; did you mean "{close}"?' if close else list_names(names)
+    return f'; did you mean "{close}"?' if close else format_valid_names(names)
 
 
 def closest_name(name: str, valid: Iterable[str]) -> str:
     return next(iter(get_close_matches(name, list(valid), n=1, cutoff=0.6)), "")
 
 
-def list_names(valid: Iterable[str]) -> str:
+def format_valid_names(valid: Iterable[str]) -> str:
     """The valid names if there are few. Unlike `suggest_name` it guesses nothing, which suits approver groups."""
     names = sorted(set(valid))
     return f"; known: {', '.join(names)}" if 0 < len(names) <= 12 else ""  # noqa: PLR2004 - a longer list is no help

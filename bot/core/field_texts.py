@@ -13,10 +13,10 @@ from pydantic import BaseModel
 def read_field_texts(model: type[BaseModel]) -> Mapping[str, str]:
     descriptions = {name: field.description for name, field in model.model_fields.items()}
     descriptions |= {name: field.description for name, field in model.model_computed_fields.items()}
-    texts = {name: inspect.cleandoc(about) for name, about in descriptions.items() if about}
-    for kind in reversed(model.__mro__):
-        if issubclass(kind, BaseModel) and kind is not BaseModel:
-            texts |= _read_module(kind.__module__).get(kind.__name__, {})
+    texts = {name: inspect.cleandoc(description) for name, description in descriptions.items() if description}
+    for base in reversed(model.__mro__):
+        if issubclass(base, BaseModel) and base is not BaseModel:
+            texts |= _read_module(base.__module__).get(base.__name__, {})
     return texts
 
 
@@ -29,10 +29,10 @@ def _read_module(name: str) -> Mapping[str, Mapping[str, str]]:
     return {part.name: _read_class(part) for part in ast.parse(source).body if isinstance(part, ast.ClassDef)}
 
 
-def _read_class(written: ast.ClassDef) -> Mapping[str, str]:
-    found: dict[str, str] = {}
-    for field, text in pairwise(written.body):
+def _read_class(class_node: ast.ClassDef) -> Mapping[str, str]:
+    docstrings: dict[str, str] = {}
+    for field, text in pairwise(class_node.body):
         match field, text:
-            case ast.AnnAssign(target=ast.Name(id=name)), ast.Expr(value=ast.Constant(value=str(about))):
-                found[name] = inspect.cleandoc(about)
-    return found
+            case ast.AnnAssign(target=ast.Name(id=name)), ast.Expr(value=ast.Constant(value=str(description))):
+                docstrings[name] = inspect.cleandoc(description)
+    return docstrings

@@ -4,9 +4,9 @@ from collections.abc import Callable, Iterable
 
 
 def find_reachable(starts: Iterable[str], successors: Callable[[str], Iterable[str]]) -> set[str]:
-    found, todo = set[str](), list(starts)
+    reached, todo = set[str](), list(starts)
     while todo:
-        if (node := todo.pop()) not in found:
-            found.add(node)
+        if (node := todo.pop()) not in reached:
+            reached.add(node)
             todo.extend(successors(node))
-    return found
+    return reached

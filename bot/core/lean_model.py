@@ -18,25 +18,25 @@ class ModelMethods:
 
     @classmethod
     def model_validate(cls, value: Any, **options: Any) -> Self:
-        return _adapt(cls).validate_python(value, **options)  # type: ignore[no-any-return]
+        return _get_adapter(cls).validate_python(value, **options)  # type: ignore[no-any-return]
 
     @classmethod
     def model_validate_json(cls, text: str | bytes, **options: Any) -> Self:
-        return _adapt(cls).validate_json(text, **options)  # type: ignore[no-any-return]
+        return _get_adapter(cls).validate_json(text, **options)  # type: ignore[no-any-return]
 
     @classmethod
     def model_construct(cls, **values: Any) -> Self:
         """Construct without validation. Every field must be given."""
-        made = object.__new__(cls)
+        instance = object.__new__(cls)
         for name, value in values.items():
-            object.__setattr__(made, name, value)
-        return made
+            object.__setattr__(instance, name, value)
+        return instance
 
     def model_dump(self, **options: Any) -> dict[str, Any]:
-        return _adapt(type(self)).dump_python(self, **options)  # type: ignore[no-any-return]
+        return _get_adapter(type(self)).dump_python(self, **options)  # type: ignore[no-any-return]
 
     def model_dump_json(self, **options: Any) -> str:
-        return _adapt(type(self)).dump_json(self, **options).decode()
+        return _get_adapter(type(self)).dump_json(self, **options).decode()
 
     def model_copy(self, *, update: Mapping[str, Any] | None = None, deep: bool = False) -> Self:
         return replace(deepcopy(self) if deep else self, **(update or {}))  # type: ignore[type-var]
@@ -45,11 +45,11 @@ class ModelMethods:
 _ADAPTERS: dict[Any, TypeAdapter[Any]] = {}
 
 
-def _adapt(kind: Any) -> TypeAdapter[Any]:
+def _get_adapter(kind: Any) -> TypeAdapter[Any]:
     return _ADAPTERS.get(kind) or _ADAPTERS.setdefault(kind, TypeAdapter(kind))
 
 
-def share_equal(value: _Value) -> _Value:
+def intern_value(value: _Value) -> _Value:
     """Intern a value that most hosts of a fleet have in common. Callers must not modify the result."""
     try:
         if isinstance(value, dict):
@@ -69,10 +69,10 @@ def _share_hashable(value: Hashable) -> Hashable:
     return value
 
 
-SHARED = AfterValidator(share_equal)
+INTERNED = AfterValidator(intern_value)
 
-_NOTHING: Mapping[str, Any] = {}
+_EMPTY: Mapping[str, Any] = {}
 
 
-def share_nothing() -> Mapping[str, Any]:
-    return _NOTHING
+def empty_mapping() -> Mapping[str, Any]:
+    return _EMPTY

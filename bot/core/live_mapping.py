@@ -11,27 +11,27 @@ V = TypeVar("V")
 
 @dataclass(frozen=True, eq=False)
 class LiveMapping(Mapping[K, V]):
-    """A mapping that calls `now` on every access. Code that awaits between accesses must `pin` it."""
+    """A mapping that calls `get_current` on every access. Code that awaits between accesses must `pin` it."""
 
-    now: Callable[[], Mapping[K, V]]
+    get_current: Callable[[], Mapping[K, V]]
 
     def __getitem__(self, key: K) -> V:
-        return self.now()[key]
+        return self.get_current()[key]
 
     def __iter__(self) -> Iterator[K]:
-        return iter(self.now())
+        return iter(self.get_current())
 
     def __len__(self) -> int:
-        return len(self.now())
+        return len(self.get_current())
 
     def keys(self) -> KeysView[K]:
-        return self.now().keys()
+        return self.get_current().keys()
 
     def values(self) -> ValuesView[V]:
-        return self.now().values()
+        return self.get_current().values()
 
     def items(self) -> ItemsView[K, V]:
-        return self.now().items()
+        return self.get_current().items()
 
 
 class LazyMapping(LiveMapping[K, V]):
@@ -45,4 +45,4 @@ class LazyMapping(LiveMapping[K, V]):
 
 
 def pin(mapping: Mapping[K, V]) -> Mapping[K, V]:
-    return mapping.now() if isinstance(mapping, LiveMapping) else mapping
+    return mapping.get_current() if isinstance(mapping, LiveMapping) else mapping

@@ -8,6 +8,6 @@ def is_nested_deeper(value: Any, limit: int) -> bool:
     """Whether `value` has more than `limit` levels of lists and mappings, counting itself."""
     level = [value]
     for _ in range(limit):
-        containers = (one.values() if isinstance(one, Mapping) else one for one in level)
+        containers = (container.values() if isinstance(container, Mapping) else container for container in level)
         level = [item for items in containers for item in items if isinstance(item, Mapping | list | tuple)]
     return bool(level)

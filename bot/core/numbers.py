@@ -2,33 +2,33 @@
 
 import math
 
-_PER = ((1, "s"), (60, "min"), (3_600, "h"), (86_400, "day"))
-_WHOLE_FROM = 10
+_RATE_UNITS = ((1, "s"), (60, "min"), (3_600, "h"), (86_400, "day"))
+_MIN_ROUNDED = 10
 
 
 def format_number(value: float) -> str:
     """A number: `48210`, `3.4`, `0.02`. Whole numbers are plain, small ones have two significant digits."""
-    return str(round(value)) if abs(value) >= _WHOLE_FROM or value == int(value) else f"{value:.2g}"
+    return str(round(value)) if abs(value) >= _MIN_ROUNDED or value == int(value) else f"{value:.2g}"
 
 
 def format_rate(rate: float) -> str:
     """A rate per second, in the first unit in which it is at least 1: 3.1 per minute is `3.1/min`."""
-    size, name = next(((size, name) for size, name in _PER if abs(rate) * size >= 1), _PER[-1])
+    size, name = next(((size, name) for size, name in _RATE_UNITS if abs(rate) * size >= 1), _RATE_UNITS[-1])
     return f"{format_number(rate * size)}/{name}"
 
 
 _ROUND_STEPS = (1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 7, 8, 9, 10)
-_EXACT, _THOUSAND = 20, 1_000
+_MAX_EXACT, _THOUSAND = 20, 1_000
 
 
-def round_as_spoken(number: float) -> str:
+def format_approximate(number: float) -> str:
     """Round to a memorable figure: 496 becomes "about 500". Small integers are unchanged."""
     size = abs(number)
-    if size < _EXACT and number == int(number):
+    if size < _MAX_EXACT and number == int(number):
         return str(int(number))
     if size < 1:
         return "less than 1"
     power = 10 ** int(math.log10(size))
     steps = _ROUND_STEPS if size < _THOUSAND else [tenths / 10 for tenths in range(10, 101)]
-    near = round(math.copysign(min(steps, key=lambda step: abs(step * power - size)) * power, number))
-    return f"{near:,}" if near == number else f"about {near:,}"
+    rounded = round(math.copysign(min(steps, key=lambda step: abs(step * power - size)) * power, number))
+    return f"{rounded:,}" if rounded == number else f"about {rounded:,}"

@@ -27,15 +27,15 @@ class Actor:
 
 
 @dataclass(frozen=True, slots=True)
-class Standing:
+class AccountStatus:
     """The current status of an actor (Slack: users.info; terminal: the operating system), never cached.
 
-    `fault` is empty for an active full member. Otherwise it says why the actor may not vote (deactivated, guest, other
+    `ineligible_reason` is empty for an active full member. Otherwise it says why the actor may not vote (deactivated, guest, other
     workspace, bot, lookup failed). `usergroups` holds the actor's Slack user groups that the policy uses.
     """
 
     actor: Actor
-    fault: str = ""
+    ineligible_reason: str = ""
     usergroups: frozenset[str] = frozenset()
     lookup_error: str = ""
 
@@ -54,11 +54,11 @@ def actor_of_key(key: str) -> Actor:
 _KINDS = {"slack": "Slack user ", "schedule": "sweep ", "alert": "alert route ", "terminal": ""}
 
 
-def is_program(key: str) -> bool:
+def is_automated(key: str) -> bool:
     return key.partition(":")[0] in ("assistant", "schedule", "alert")
 
 
-def name_actor(key: str) -> str:
+def format_actor(key: str) -> str:
     kind, _, ident = key.partition(":")
     if kind == "system":
         return "netdiag"

@@ -36,19 +36,19 @@ def is_sqlite_file(url: str) -> bool:
 
 def parse_store_url(url: str) -> StoreUrl:
     """Parse the URL of a database server. Raises ConfigError, which never quotes any part of it."""
-    found = _URL.fullmatch(url.strip())
-    if found is None or int(found["port"] or 0) > _MAX_PORT:
-        remedy = "expected postgresql://user:password@host:5432/netdiag, with a port from 1 to 65535"
-        raise ConfigError.with_remedy("NETDIAG_STORE: not a database URL", remedy)
+    match = _URL.fullmatch(url.strip())
+    if match is None or int(match["port"] or 0) > _MAX_PORT:
+        advice = "expected postgresql://user:password@host:5432/netdiag, with a port from 1 to 65535"
+        raise ConfigError.with_advice("NETDIAG_STORE: not a database URL", advice)
     options: dict[str, list[str]] = {}
-    for name, value in parse_qsl(found["query"] or ""):
+    for name, value in parse_qsl(match["query"] or ""):
         options.setdefault(name, []).append(value)
     user, password, host, database = (
-        unquote(found[part] or "") or None for part in ("user", "password", "host", "database")
+        unquote(match[part] or "") or None for part in ("user", "password", "host", "database")
     )
     password = options.pop("password")[-1] if "password" in options else password
-    scheme = re.sub(r"^postgres\b", "postgresql", found["scheme"])
-    port = int(found["port"] or 0) or None
+    scheme = re.sub(r"^postgres\b", "postgresql", match["scheme"])
+    port = int(match["port"] or 0) or None
     return StoreUrl(scheme, user, password, host and host.strip("[]"), port, database, options)
 
 

@@ -6,7 +6,7 @@ Such text is never markup. Terminal control, bidirectional and invisible charact
 - `sanitize_text` returns one line of limited length, without the credentials of URLs. Apply it wherever text enters a
   displayed value. `escape_line` keeps the credentials, for a command that must be shown exactly as it will run.
 - `escape_lines` keeps the full text and its line breaks, and `escape_json` preserves a JSON document's meaning.
-- `keep_one_line_per_break` is applied to what a host prints, before a parser sees it.
+- `escape_false_breaks` is applied to what a host prints, before a parser sees it.
 
 Front ends still escape their own markup.
 """
@@ -16,7 +16,7 @@ import re
 import unicodedata
 from collections.abc import Sequence
 
-from bot.core.url_credentials import MAX_CREDENTIALS, hide_credentials
+from bot.core.url_credentials import MAX_CREDENTIAL_LENGTH, hide_credentials
 
 _DANGEROUS = frozenset({"Cc", "Cf", "Cs", "Co", "Cn", "Zl", "Zp"})
 _OTHER_THAN_ASCII_AND_BREAKS = re.compile(r"[^\x20-\x7e\n]")
@@ -29,8 +29,8 @@ _ASCII_BREAKS = "\r\x0b\x0c\x1c\x1d\x1e\x1f"
 
 def sanitize_text(text: str, limit: int = 200) -> str:
     """Hide the credentials of URLs, and then apply `escape_line`, which could cut a URL in the middle of them."""
-    searched = limit * 4 + 2 * MAX_CREDENTIALS
-    return escape_line(hide_credentials(text[:searched]), limit)
+    search_length = limit * 4 + 2 * MAX_CREDENTIAL_LENGTH
+    return escape_line(hide_credentials(text[:search_length]), limit)
 
 
 def escape_line(text: str, limit: int) -> str:
@@ -54,48 +54,48 @@ def escape_line(text: str, limit: int) -> str:
 def escape_lines(text: str) -> str:
     """Escape dangerous characters but keep line breaks. Tabs become spaces."""
     return _OTHER_THAN_ASCII_AND_BREAKS.sub(
-        lambda found: " " if found[0] == "\t" else _escape_character(found[0]), text.replace("\r\n", "\n")
+        lambda match: " " if match[0] == "\t" else _escape_character(match[0]), text.replace("\r\n", "\n")
     )
 
 
 def escape_json(document: str, *, ascii_only: bool = False) -> str:
     """JSON-escape every dangerous character in a document or, with `ascii_only`, every non-ASCII character."""
     return _OTHER_THAN_ASCII_AND_BREAKS.sub(
-        lambda found: json.dumps(found[0])[1:-1] if ascii_only or _is_dangerous(found[0]) else found[0], document
+        lambda match: json.dumps(match[0])[1:-1] if ascii_only or _is_dangerous(match[0]) else match[0], document
     )
 
 
-def keep_one_line_per_break(text: str) -> str:
+def escape_false_breaks(text: str) -> str:
     r"""Escape false line breaks and spaces (`\u2028`), so that names stay intact.
 
     A process or file name may contain such a character, and Python would split the line or word there.
     """
     if text.isascii() and not any(map(text.__contains__, _ASCII_BREAKS)):
         return text
-    return _FALSE_BREAKS.sub(lambda found: write_code(found[0]), text)
+    return _FALSE_BREAKS.sub(lambda match: format_escape(match[0]), text)
 
 
-def write_code(char: str) -> str:
+def format_escape(char: str) -> str:
     code = ord(char)
     return f"\\x{code:02x}" if code <= 0xFF else f"\\u{code:04x}" if code <= 0xFFFF else f"\\U{code:08x}"  # noqa: PLR2004 - one byte, two bytes
 
 
 def _escape_character(char: str) -> str:
-    return write_code(char) if _is_dangerous(char) else char
+    return format_escape(char) if _is_dangerous(char) else char
 
 
 def _is_dangerous(char: str) -> bool:
     return unicodedata.category(char) in _DANGEROUS
 
 
-def format_first_names(names: Sequence[str], most: int = 6) -> str:
-    shown = ", ".join(names[:most])
-    return shown if len(names) <= most else f"{shown} and {len(names) - most} more"
+def format_first_names(names: Sequence[str], limit: int = 6) -> str:
+    listed = ", ".join(names[:limit])
+    return listed if len(names) <= limit else f"{listed} and {len(names) - limit} more"
 
 
-def format_first_reasons(reasons: Sequence[str], most: int) -> str:
-    shown = "; ".join(reasons[:most])
-    return shown if len(reasons) <= most else f"{shown}; and {len(reasons) - most} more"
+def format_first_reasons(reasons: Sequence[str], limit: int) -> str:
+    listed = "; ".join(reasons[:limit])
+    return listed if len(reasons) <= limit else f"{listed}; and {len(reasons) - limit} more"
 
 
 def format_count(number: int, word: str) -> str:

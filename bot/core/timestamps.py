@@ -18,17 +18,17 @@ def parse_timestamp(text: str) -> datetime:
 
 def format_utc(moment: datetime, now: datetime | None = None) -> str:
     """The terminal form: `2030-05-13 15:44 UTC`, or `15:44 UTC` on the day of `now`."""
-    here = moment.astimezone(UTC)
-    today = now is not None and now.astimezone(UTC).date() == here.date()
-    return f"{here:%H:%M} UTC" if today else f"{here:%Y-%m-%d %H:%M} UTC"
+    utc = moment.astimezone(UTC)
+    today = now is not None and now.astimezone(UTC).date() == utc.date()
+    return f"{utc:%H:%M} UTC" if today else f"{utc:%Y-%m-%d %H:%M} UTC"
 
 
-def format_stamp(text: str, now: datetime | None = None) -> str:
+def format_stored_time(text: str, now: datetime | None = None) -> str:
     try:
         return format_utc(parse_timestamp(text), now)
     except ValueError:
         return text
 
 
-def spell_times(text: str, now: datetime | None = None) -> str:
-    return _STAMP.sub(lambda found: format_stamp(found[0], now), text)
+def humanize_timestamps(text: str, now: datetime | None = None) -> str:
+    return _STAMP.sub(lambda match: format_stored_time(match[0], now), text)

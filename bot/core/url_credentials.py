@@ -8,10 +8,10 @@ import re
 from urllib.parse import quote
 
 HIDDEN = "***"
-MAX_CREDENTIALS = 1_024
+MAX_CREDENTIAL_LENGTH = 1_024
 """The longest user name or password that is recognized. The limit keeps the search linear in the length of the text."""
 
-_LIMIT = f"{{0,{MAX_CREDENTIALS}}}"
+_LIMIT = f"{{0,{MAX_CREDENTIAL_LENGTH}}}"
 _NO_OTHER_URL = r"(?!://)"
 # People do not percent-encode passwords, so one may contain any character, and ends at the last "@".
 _LOGIN = re.compile(
@@ -28,7 +28,7 @@ _LOGIN = re.compile(
 _PROXY_WITHOUT_SCHEME = re.compile(
     rf"(?<![^\s'\"(=])(?://)?[\w.%-]{_LIMIT}+:(?!//)\S{_LIMIT}@(?=[\w.-]+:[0-9]{{1,5}}\b)"
 )
-_NAMES_AN_ACCOUNT = re.compile(r"postgres|ssh", re.IGNORECASE)
+_SCHEMES_WITH_USERNAME = re.compile(r"postgres|ssh", re.IGNORECASE)
 """Schemes whose user name helps to find a mistake. In all others it may be a token."""
 
 # An unescaped "&" may be part of a password, so the rest of the query is hidden too.
@@ -70,9 +70,9 @@ def normalize_proxy_url(url: str) -> str:
     return f"{scheme[0] if scheme else 'http://'}{encoded}@{address}"
 
 
-def _hide_login(found: re.Match[str]) -> str:
-    scheme = found["scheme"]
-    if not _NAMES_AN_ACCOUNT.search(scheme):
+def _hide_login(match: re.Match[str]) -> str:
+    scheme = match["scheme"]
+    if not _SCHEMES_WITH_USERNAME.search(scheme):
         return f"{scheme}://{HIDDEN}@"
-    user, colon, _password = found["login"].partition(":")
-    return f"{scheme}://{user}:{HIDDEN}@" if colon else found[0]
+    user, colon, _password = match["login"].partition(":")
+    return f"{scheme}://{user}:{HIDDEN}@" if colon else match[0]

@@ -9,54 +9,59 @@ from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from datetime import datetime
 
-from bot.core.sweep.next_run import LEASE
+from bot.core.sweep.next_run import LEASE_SECONDS
 from bot.core.sweep.run import MAX_CLOCK_SKEW
 from bot.core.timestamps import parse_timestamp
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 
-RENEWAL = LEASE / 4
+RENEWAL_SECONDS = LEASE_SECONDS / 4
 """Seconds between heartbeats."""
-GONE = ""
+SHUTDOWN_HEARTBEAT = ""
 """The heartbeat that a bot writes on shutdown, so that others need not wait for its lease."""
 
-IsMine = Callable[[], Awaitable[bool]]
-"""Whether some work still belongs to this bot. May raise JournalDown."""
-_is_mine: ContextVar[IsMine | None] = ContextVar("is_mine", default=None)
+OwnershipCheck = Callable[[], Awaitable[bool]]
+"""Whether some work still belongs to this bot. May raise StoreUnavailable."""
+_ownership_check: ContextVar[OwnershipCheck | None] = ContextVar("is_mine", default=None)
 
 
-class WorkLost(Exception):
+class LeaseLost(Exception):
     """Another bot took over this work while this one sent no heartbeat."""
 
 
 @contextmanager
-def work_while(is_mine: IsMine) -> Iterator[None]:
-    """Set the ownership check that `confirm_work` uses in this block and in the tasks started from it."""
-    before = _is_mine.set(is_mine)
+def ownership_scope(is_owner: OwnershipCheck) -> Iterator[None]:
+    """Set the ownership check that `require_ownership` uses in this block and in the tasks started from it."""
+    token = _ownership_check.set(is_owner)
     try:
         yield
     finally:
-        _is_mine.reset(before)
+        _ownership_check.reset(token)
 
 
-async def confirm_work() -> None:
-    """Raise WorkLost if another bot has taken over this task's work. A store outage does not count as a loss."""
-    is_mine = _is_mine.get()
-    if is_mine is None:
+async def require_ownership() -> None:
+    """Raise LeaseLost if another bot has taken over this task's work. A store outage does not count as a loss."""
+    is_owner = _ownership_check.get()
+    if is_owner is None:
         return
-    with suppress(JournalDown):
-        if not await is_mine():
-            raise WorkLost
+    with suppress(StoreUnavailable):
+        if not await is_owner():
+            raise LeaseLost
 
 
-def is_gone(seen: str, now: datetime) -> bool:
+def is_lease_expired(heartbeat: str, now: datetime) -> bool:
     """Whether a bot has shut down or its lease has expired. A heartbeat far in the future also counts as expired."""
-    return seen == GONE or not -MAX_CLOCK_SKEW <= (now - parse_timestamp(seen)).total_seconds() <= LEASE
+    return (
+        heartbeat == SHUTDOWN_HEARTBEAT
+        or not -MAX_CLOCK_SKEW <= (now - parse_timestamp(heartbeat)).total_seconds() <= LEASE_SECONDS
+    )
 
 
-def is_doubtful(known: datetime, now: datetime) -> bool:
-    """Whether work that was this bot's at `known` may have been taken over, or soon will be."""
-    return not 0 <= (now - known).total_seconds() < LEASE / 2
+def is_lease_uncertain(confirmed_at: datetime, now: datetime) -> bool:
+    """Whether work that was this bot's at `confirmed_at` may have been taken over, or soon will be."""
+    return not 0 <= (now - confirmed_at).total_seconds() < LEASE_SECONDS / 2
 
 
-def is_renewal_due(seen: str, now: datetime) -> bool:
-    return seen == GONE or not 0 <= (now - parse_timestamp(seen)).total_seconds() < RENEWAL
+def is_renewal_due(heartbeat: str, now: datetime) -> bool:
+    return (
+        heartbeat == SHUTDOWN_HEARTBEAT or not 0 <= (now - parse_timestamp(heartbeat)).total_seconds() < RENEWAL_SECONDS
+    )

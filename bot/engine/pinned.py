@@ -24,7 +24,9 @@ S = TypeVar("S", bound=_Service)
 
 def pin_inventory(inventory: Inventory) -> Inventory:
     fields = {name: getattr(inventory, name) for name in Inventory.model_fields}
-    return inventory.model_copy(update={name: pin(at) for name, at in fields.items() if isinstance(at, Mapping)})
+    return inventory.model_copy(
+        update={name: pin(value) for name, value in fields.items() if isinstance(value, Mapping)}
+    )
 
 
 def pin_files(service: S) -> S:

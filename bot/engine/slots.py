@@ -4,44 +4,44 @@ import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
-ASIDE = 4
+OVERFLOW_FACTOR = 4
 """Maximum number of slow tasks without a slot, as a multiple of the number of slots."""
 
 
 class Slots:
-    """`at_once` slots. After `late` seconds, a task gives up its slot and continues, as far as `ASIDE` allows."""
+    """`concurrency` slots. After `slow_after` seconds, a task gives up its slot and continues, as far as `OVERFLOW_FACTOR` allows."""
 
-    def __init__(self, at_once: int, late: float) -> None:
-        self._places = asyncio.Semaphore(at_once)
-        self._room_aside = at_once * ASIDE
-        self._late = late
+    def __init__(self, concurrency: int, slow_after: float) -> None:
+        self._semaphore = asyncio.Semaphore(concurrency)
+        self._overflow_capacity = concurrency * OVERFLOW_FACTOR
+        self._slow_after = slow_after
         self._timers: dict[object, asyncio.TimerHandle] = {}
 
     @property
-    def full(self) -> bool:
-        return self._places.locked()
+    def is_full(self) -> bool:
+        return self._semaphore.locked()
 
     @asynccontextmanager
-    async def take(self) -> AsyncIterator[None]:
-        await self._places.acquire()
-        me = object()
-        self._look_later(me)
+    async def acquire(self) -> AsyncIterator[None]:
+        await self._semaphore.acquire()
+        holder = object()
+        self._schedule_release(holder)
         try:
             yield
         finally:
-            if timer := self._timers.pop(me, None):
+            if timer := self._timers.pop(holder, None):
                 timer.cancel()
-                self._places.release()
+                self._semaphore.release()
             else:
-                self._room_aside += 1
+                self._overflow_capacity += 1
 
-    def _look_later(self, who: object) -> None:
-        self._timers[who] = asyncio.get_running_loop().call_later(self._late, self._step_aside, who)
+    def _schedule_release(self, holder: object) -> None:
+        self._timers[holder] = asyncio.get_running_loop().call_later(self._slow_after, self._release_slow_task, holder)
 
-    def _step_aside(self, who: object) -> None:
-        if not self._room_aside:
-            self._look_later(who)
+    def _release_slow_task(self, holder: object) -> None:
+        if not self._overflow_capacity:
+            self._schedule_release(holder)
             return
-        del self._timers[who]
-        self._room_aside -= 1
-        self._places.release()
+        del self._timers[holder]
+        self._overflow_capacity -= 1
+        self._semaphore.release()

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from bot.core.alert.group import AlertGroup
-from bot.core.audit import AuditEvent, LogNames, collect_names, name_change, name_findings
+from bot.core.audit import AuditEvent, LogNames, collect_names, describe_finding_pattern, format_change_name
 from bot.core.audit.sentences import choose_label
 from bot.core.change.approval import ChangeState
 from bot.core.change.change import Change
@@ -15,7 +15,7 @@ from bot.core.change.wording import label_steps
 from bot.core.errors import ConfigError
 from bot.core.hosts.host import Host
 from bot.core.hosts.selector import selector_includes
-from bot.core.people import name_actor
+from bot.core.people import format_actor
 from bot.core.status.change import NOT_STARTED, find_phase
 from bot.core.status.finding import FindingState
 from bot.core.sweep.run import RunPhase
@@ -23,18 +23,18 @@ from bot.core.text import format_first_names
 from bot.core.timeline import events as timeline_events
 from bot.core.timeline.events import TimelineEvent
 from bot.core.timeline.timeline import Timeline
-from bot.core.timestamps import format_utc, parse_timestamp, spell_times
+from bot.core.timestamps import format_utc, humanize_timestamps, parse_timestamp
 from bot.core.trends.retention import Retention
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import PolicySource, SweepConfigSource
-from bot.engine.ports.store import FleetHistory, Journal
+from bot.engine.ports.store import FleetHistory, StorePort
 from bot.engine.status import read_findings
 from bot.engine.trends.config_history import load_changes
 
-LATE = timedelta(hours=1)
+MAX_LOGGING_DELAY = timedelta(hours=1)
 """The maximum delay between an event and its audit entry: a run is logged when it ends."""
-HELD_PHASES = (RunPhase.MISSED, RunPhase.FAILED)
+NOT_RUN_PHASES = (RunPhase.MISSED, RunPhase.FAILED)
 WAITING_STATES = (ChangeState.PENDING, ChangeState.APPROVED)
 MAX_RUNS = 2_000
 MAX_NAMES = 12
@@ -44,58 +44,77 @@ MAX_NAMES = 12
 class TimelineReader:
     """Reads timelines. `retention` says what the store has deleted."""
 
-    journal: Journal
+    store: StorePort
     history: FleetHistory
     policy: PolicySource
-    plans: SweepConfigSource
+    sweep_config: SweepConfigSource
     clock: Clock
     retention: Retention
 
     async def read(self, hosts: Sequence[Host], since: datetime, until: datetime | None = None) -> Timeline:
-        """Raises JournalDown."""
+        """Raises StoreUnavailable."""
         now = self.clock.now()
-        end, known = min(until or now, now), {host.name: host for host in hosts}
-        findings = await read_findings(self.history, self.journal, list(known), since)
-        faults = [one.fault for one in findings if one.fault]
-        logged, begins = await self._read_log(since, end)
+        end, hosts_by_name = min(until or now, now), {host.name: host for host in hosts}
+        findings = await read_findings(self.history, self.store, list(hosts_by_name), since)
+        faults = [status.fault for status in findings if status.fault]
+        logged, log_start = await self._read_log(since, end)
         groups = [
-            AlertGroup.model_validate(kept) for kept in await self.journal.recent(value_kinds.ALERT_GROUP, since=since)
+            AlertGroup.model_validate(stored)
+            for stored in await self.store.list_recent_values(value_kinds.ALERT_GROUP, since=since)
         ]
-        held = await self.history.fires(phases=HELD_PHASES, since=since, limit=MAX_RUNS)
+        missed_runs = await self.history.list_runs(phases=NOT_RUN_PHASES, since=since, limit=MAX_RUNS)
         stored = await self._read_changes(logged)
-        names = _name_changes(logged, stored, alone=len(known) == 1)
-        policy, fault = self._read_policy()
-        names = replace(names, findings={fault.id: fault.title for fault in faults})
-        courses = [event for fault in faults for event in timeline_events.tell_fault(fault, since, end)]
-        past = await self.history.events(list(known), since=since)
-        changes = await load_changes(self.history, self.journal, list(known), since)
+        names = _name_changes(logged, stored, is_single_host=len(hosts_by_name) == 1)
+        policy, problem = self._read_policy()
+        names = replace(names, findings={problem.id: problem.title for problem in faults})
+        fault_events = [event for problem in faults for event in timeline_events.list_fault_events(problem, since, end)]
+        past_events = await self.history.events(list(hosts_by_name), since=since)
+        changes = await load_changes(self.history, self.store, list(hosts_by_name), since)
         fixes = [change for change in stored if change.later]
         events: list[TimelineEvent] = [
             *(
                 event
-                for host, found in changes.items()
-                for event in timeline_events.list_config_events(host, found, end)
+                for host, items in changes.items()
+                for event in timeline_events.list_config_events(host, items, end)
             ),
-            *courses,
-            *(event for host, found in past.items() for event in timeline_events.list_past_events(host, found, end)),
-            *timeline_events.tell_alerts(groups, known, since, end),
-            *timeline_events.tell_gaps([run for run in held if self._swept(run.sweep, hosts)], end),
-            *timeline_events.tell_log(logged, known, names, lambda key: _name_person(policy, key), fixes),
+            *fault_events,
+            *(
+                event
+                for host, items in past_events.items()
+                for event in timeline_events.list_past_events(host, items, end)
+            ),
+            *timeline_events.list_alert_events(groups, hosts_by_name, since, end),
+            *timeline_events.list_gap_events([run for run in missed_runs if self._sweep_covers(run.sweep, hosts)], end),
+            *timeline_events.list_audit_events(
+                logged, hosts_by_name, names, lambda key: _name_person(policy, key), fixes
+            ),
         ]
         read = {name for event in logged if event.kind == "HostsRead" for name in event.data.get("hosts") or ()}
-        in_short = any("all_hosts" in event.data for event in logged)  # a large run names only those that are not ok
-        unread = [] if in_short else [host for host in hosts if host.name not in read]
-        missing = (*self._list_forgotten(since, now, begins), *_describe_unread(unread), *fault)
+        is_abridged = any("all_hosts" in event.data for event in logged)  # a large run names only those that are not ok
+        unread = [] if is_abridged else [host for host in hosts if host.name not in read]
+        missing = (*self._describe_retention_gaps(since, now, log_start), *_describe_unread(unread), *problem)
         fixed = {
-            ((one.fault.host,), one.fault.fingerprint)
-            for one in findings
-            if one.fault and one.state is FindingState.FIXED and one.fixes[0].at <= end
+            ((status.fault.host,), status.fault.fingerprint)
+            for status in findings
+            if status.fault and status.state is FindingState.FIXED and status.fixes[0].at <= end
         }
-        left = [event for event in timeline_events.list_open_faults(courses) if (event.hosts, event.key) not in fixed]
-        still = timeline_events.merge_events(left, known)
-        holds = [line async for line in self._describe_current_state(known, policy, names, now)] if end == now else []
+        unfixed = [
+            event for event in timeline_events.list_open_faults(fault_events) if (event.hosts, event.key) not in fixed
+        ]
+        still_open = timeline_events.merge_events(unfixed, hosts_by_name)
+        current_state = (
+            [line async for line in self._describe_current_state(hosts_by_name, policy, names, now)]
+            if end == now
+            else []
+        )
         return Timeline(
-            tuple(known), since, end, timeline_events.merge_events(events, known), still, tuple(holds), missing
+            tuple(hosts_by_name),
+            since,
+            end,
+            timeline_events.merge_events(events, hosts_by_name),
+            still_open,
+            tuple(current_state),
+            missing,
         )
 
     def _read_policy(self) -> tuple[Policy, Sequence[str]]:
@@ -108,42 +127,42 @@ class TimelineReader:
     async def _describe_current_state(
         self, hosts: Mapping[str, Host], policy: Policy, names: LogNames, now: datetime
     ) -> AsyncIterator[str]:
-        if reason := await self.journal.halted():
-            yield f"all changes are stopped: {spell_times(reason, now)}"
-        for record in await self.journal.list(states=WAITING_STATES):
-            change, over = record.change, parse_timestamp(record.change.expires)
+        if reason := await self.store.read_halt_reason():
+            yield f"all changes are stopped: {humanize_timestamps(reason, now)}"
+        for record in await self.store.list(states=WAITING_STATES):
+            change, expires = record.change, parse_timestamp(record.change.expires)
             if change.host in hosts and (phase := find_phase(record, now)) in NOT_STARTED:
-                name = name_change(label_steps(change), change.host)
-                yield f"{name} is {phase.label}; it expires at {format_utc(over, now)} (change {change.id})"
+                name = format_change_name(label_steps(change), change.host)
+                yield f"{name} is {phase.label}; it expires at {format_utc(expires, now)} (change {change.id})"
         for silence in await self.history.silences(now=now):
             if any(selector_includes(silence.hosts, host) for host in hosts.values()):
-                who = _name_person(policy, silence.owner)
-                what = f"{name_findings(silence.findings, names)} on {silence.hosts}"
+                owner = _name_person(policy, silence.owner)
+                subject = f"{describe_finding_pattern(silence.findings, names)} on {silence.hosts}"
                 state = (
                     "marked as expected" if silence.is_expected else f"silenced until {format_utc(silence.until, now)}"
                 )
-                told = f"{what} is {state}"
-                yield f"{told} by {who}: {silence.why}"
+                description = f"{subject} is {state}"
+                yield f"{description} by {owner}: {silence.why}"
         for pause in await self.history.pauses(now=now):
-            if self._swept(pause.sweep, tuple(hosts.values())):
+            if self._sweep_covers(pause.sweep, tuple(hosts.values())):
                 until = format_utc(pause.until, now)
                 yield f"sweep {pause.sweep} is paused until {until} by {pause.by}: {pause.why}"
 
     async def _read_log(self, since: datetime, until: datetime) -> tuple[list[AuditEvent], datetime | None]:
-        first = await self._find_entry(since - LATE)
-        found = []
-        async with aclosing(self.journal.entries(first=first)) as entries:  # type: ignore[type-var]
+        first = await self._find_entry(since - MAX_LOGGING_DELAY)
+        events = []
+        async with aclosing(self.store.entries(first=first)) as entries:  # type: ignore[type-var]
             async for entry in entries:
                 try:
                     event = entry.event()
                     at = parse_timestamp(event.at)
                 except (ValueError, KeyError):
                     continue  # `netdiag audit verify` reports damaged entries
-                if at > until + LATE:
+                if at > until + MAX_LOGGING_DELAY:
                     break
                 if since <= at <= until:
-                    found.append(event)
-        return found, await self._time_of(1)
+                    events.append(event)
+        return events, await self._time_of(1)
 
     async def _find_entry(self, since: datetime) -> int:
         """Binary search for the first entry logged at or after this time."""
@@ -157,7 +176,7 @@ class TimelineReader:
         return low
 
     async def _time_of(self, seq: int) -> datetime | None:
-        async with aclosing(self.journal.entries(first=seq)) as entries:  # type: ignore[type-var]
+        async with aclosing(self.store.entries(first=seq)) as entries:  # type: ignore[type-var]
             async for entry in entries:
                 try:
                     return parse_timestamp(entry.event().at)
@@ -167,37 +186,37 @@ class TimelineReader:
 
     async def _read_changes(self, logged: Sequence[AuditEvent]) -> list[Change]:
         idents = dict.fromkeys(event.change for event in logged if event.change)
-        return [record.change for ident in idents if (record := await self.journal.get(ident))]
+        return [record.change for change_id in idents if (record := await self.store.get(change_id))]
 
-    def _swept(self, sweep: str, hosts: Sequence[Host]) -> bool:
-        known = self.plans.plan().sweeps.get(sweep)
-        return known is not None and any(selector_includes(known.target, host) for host in hosts)
+    def _sweep_covers(self, sweep: str, hosts: Sequence[Host]) -> bool:
+        config = self.sweep_config.get_config().sweeps.get(sweep)
+        return config is not None and any(selector_includes(config.target, host) for host in hosts)
 
-    def _list_forgotten(self, since: datetime, now: datetime, begins: datetime | None) -> Iterator[str]:
-        if begins is not None and begins > since:
-            yield f"the audit log starts at {format_utc(begins)}; there is no earlier data"
-        kept: Mapping[str, int] = {
+    def _describe_retention_gaps(self, since: datetime, now: datetime, log_start: datetime | None) -> Iterator[str]:
+        if log_start is not None and log_start > since:
+            yield f"the audit log starts at {format_utc(log_start)}; there is no earlier data"
+        retention: Mapping[str, int] = {
             "resolved faults": self.retention.faults,
             "events": self.retention.visits,
             "alerts": self.retention.fires,
         }
-        for what, seconds in kept.items():
+        for subject, seconds in retention.items():
             if since < (end := now - timedelta(seconds=seconds)):
-                yield f"{what} from before {format_utc(end)} are no longer stored"
+                yield f"{subject} from before {format_utc(end)} are no longer stored"
 
 
-def _name_changes(logged: Sequence[AuditEvent], stored: Sequence[Change], *, alone: bool) -> LogNames:
+def _name_changes(logged: Sequence[AuditEvent], stored: Sequence[Change], *, is_single_host: bool) -> LogNames:
     """The names from the log, plus those of earlier changes. With a single host, titles omit the host."""
     names = collect_names(logged)
     changes = dict(names.changes)
     for change in stored:
         label = choose_label(change.plan.title or change.plan.summary, change.plan.done)
-        changes[change.id] = name_change(label, "" if alone else change.host)
+        changes[change.id] = format_change_name(label, "" if is_single_host else change.host)
     return LogNames(names.people, changes)
 
 
 def _name_person(policy: Policy, key: str) -> str:
-    return find_person(policy, key) or name_actor(key)
+    return find_person(policy, key) or format_actor(key)
 
 
 def _describe_unread(hosts: Sequence[Host]) -> Iterator[str]:

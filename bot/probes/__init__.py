@@ -14,8 +14,8 @@ from types import MappingProxyType
 from typing import Any, NoReturn
 
 from bot.core.visit.probe import JoinedFacts, NoEvidence, Probe, Reading
-from bot.core.visit.probe_rules import list_probe_faults
-from bot.probes._packages import PROBES, describe_shadowed, has_parts, load_parts
+from bot.core.visit.probe_rules import list_probe_problems
+from bot.probes._packages import PROBES_GROUP, describe_shadowed, has_plugins, load_plugins
 
 ON_DEMAND = frozenset({
     "container_runtime", "flow_arp", "flow_attempts", "flow_capture", "flow_config", "flow_counters", "flow_dns",
@@ -31,61 +31,61 @@ def catalog() -> "MappingProxyType[str, Probe[Any]]":
 
     Raises ValueError when a module and its probe have different names.
     """
-    own = _load_own()
-    plugins = _load_foreign(own)[0]
-    found = {**own, **plugins}
-    if shadowed := {name: probe.package for name, probe in plugins.items() if name in own}:
-        found = {name: _detach(probe, shadowed) for name, probe in found.items()}
-    return MappingProxyType(found)
+    builtin = _load_builtin()
+    plugins = _load_plugins(builtin)[0]
+    probes = {**builtin, **plugins}
+    if shadowed := {name: probe.package for name, probe in plugins.items() if name in builtin}:
+        probes = {name: _detach(probe, shadowed) for name, probe in probes.items()}
+    return MappingProxyType(probes)
 
 
 def load_default_visit() -> Mapping[str, Probe[Any]]:
     """The probes of a default run's first visit, without importing the others. Empty if a package brings probes."""
-    return {} if has_parts(PROBES) else _load_own(skipped=ON_DEMAND | {"expected_paths"})
+    return {} if has_plugins(PROBES_GROUP) else _load_builtin(skipped=ON_DEMAND | {"expected_paths"})
 
 
 def list_shadowed() -> Sequence[str]:
-    own = _load_own()
-    return describe_shadowed("probe", own, _load_foreign(own)[0])
+    builtin = _load_builtin()
+    return describe_shadowed("probe", builtin, _load_plugins(builtin)[0])
 
 
 def list_broken_packages() -> Sequence[str]:
     """The probes of other packages that are left out, each with its package and why."""
-    return _load_foreign(_load_own())[1]
+    return _load_plugins(_load_builtin())[1]
 
 
 def _detach(probe: Probe[Any], shadowed: Mapping[str, str]) -> Probe[Any]:
     """The probe without its links to shadowed ones, whose facts it would misread. If it needs one, it is unknown."""
     needed = next((name for name in probe.after if name in shadowed), None)
     if needed is None:
-        return replace(probe, beside=tuple(name for name in probe.beside if name not in shadowed))
-    parse = _refuse(f"it needs netdiag's probe {needed}, which {shadowed[needed]} replaces")
+        return replace(probe, optional_after=tuple(name for name in probe.optional_after if name not in shadowed))
+    parse = _failing_parser(f"it needs netdiag's probe {needed}, which {shadowed[needed]} replaces")
     return Probe(probe.name, probe.question, ":", parse, probe.facts, sampling=probe.sampling, package=probe.package)
 
 
 @cache  # the same function each time, so that catalogs compare equal
-def _refuse(reason: str) -> Callable[[Sequence[Reading], JoinedFacts], NoReturn]:
-    def parse(_readings: Sequence[Reading], _seen: JoinedFacts) -> NoReturn:
+def _failing_parser(reason: str) -> Callable[[Sequence[Reading], JoinedFacts], NoReturn]:
+    def parse(_readings: Sequence[Reading], _other_facts: JoinedFacts) -> NoReturn:
         raise NoEvidence(reason)
 
     return parse
 
 
-def _load_own(skipped: Container[str] = ()) -> Mapping[str, Probe[Any]]:
-    found: dict[str, Probe[Any]] = {}
+def _load_builtin(skipped: Container[str] = ()) -> Mapping[str, Probe[Any]]:
+    probes: dict[str, Probe[Any]] = {}
     for module in sorted(iter_modules(__path__), key=lambda m: m.name):
         if module.name.startswith("_") or module.name in skipped:
             continue
         probe = import_module(f"{__name__}.{module.name}").PROBE
         if probe.name != module.name:
             raise ValueError(f"probes/{module.name}.py defines the probe {probe.name!r}: both names must be the same")
-        found[probe.name] = probe
-    return found
+        probes[probe.name] = probe
+    return probes
 
 
-def _load_foreign(own: Mapping[str, Probe[Any]]) -> tuple[Mapping[str, Probe[Any]], Sequence[str]]:
-    def list_faults(probe: Probe[Any]) -> Iterator[str]:
-        yield from list_probe_faults(probe)
-        yield from (f'it needs "{name}", which is no probe of netdiag' for name in probe.after if name not in own)
+def _load_plugins(builtin: Mapping[str, Probe[Any]]) -> tuple[Mapping[str, Probe[Any]], Sequence[str]]:
+    def list_problems(probe: Probe[Any]) -> Iterator[str]:
+        yield from list_probe_problems(probe)
+        yield from (f'it needs "{name}", which is no probe of netdiag' for name in probe.after if name not in builtin)
 
-    return load_parts(PROBES, Probe, (), list_faults)
+    return load_plugins(PROBES_GROUP, Probe, (), list_problems)

@@ -8,10 +8,10 @@ from typing import Annotated
 from bot.core.firewall.decision import decide
 from bot.core.firewall.packet import Packet, Route
 from bot.core.firewall.rules import Limit, Rule, Ruleset
-from bot.core.firewall.walk import TooComplexError, Walk
+from bot.core.firewall.walk import PacketTraversal, TooComplexError
 from bot.core.path.internal import is_internal
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import NONE, Facts, JoinedFacts
+from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts, JoinedFacts
 from bot.probes._text import get_known_facts
 from bot.probes.listen_queues import ListenFacts
 from bot.probes.netns import NetnsFacts
@@ -37,13 +37,13 @@ class BlockedListener(Facts):
     """The program that wrote the rule, as in `flow_filter`."""
     rejects: bool
     """Whether clients get an error."""
-    packets: Annotated[int | None, NONE]
+    packets: Annotated[int | None, NULL_MEANS_ABSENT]
     """Packets that the rule denied in `seconds` of the probe; null if it has no counter."""
     limited: bool
     """Whether the rule is a rate limit. Otherwise it denies every client of the address."""
-    count: Annotated[int | None, NONE]
+    count: Annotated[int | None, NULL_MEANS_ABSENT]
     """Packets or connections at which a rate limit begins to deny."""
-    seconds: Annotated[int | None, NONE]
+    seconds: Annotated[int | None, NULL_MEANS_ABSENT]
     """The period of `count`; null for a limit on concurrent connections."""
     clients: list[str]
     """Private addresses that have reached the rate limit, at most 10. Only the `recent` module lists its clients."""
@@ -60,82 +60,88 @@ def list_reachable_denials(ruleset: Ruleset, families: Sequence[str]) -> list[Ru
         for iif in ("", None)
     ]
     try:
-        rules = [outcome.rule for packet in packets for outcome in Walk(ruleset, {}).send(packet)]
+        rules = [outcome.rule for packet in packets for outcome in PacketTraversal(ruleset, {}).send(packet)]
     except TooComplexError:
         return []
-    return list(dict.fromkeys(name_rule(rule) for rule in reversed(rules) if rule))
+    return list(dict.fromkeys(rule_key(rule) for rule in reversed(rules) if rule))
 
 
 def list_neighbor_denials(ruleset: Ruleset, interfaces: Mapping[str, str]) -> list[RuleKey]:
     """Return the rules that certainly deny IPv6 neighbor discovery, unless they are meant to deny all of IPv6."""
-    found = []
-    for text in [one for one in interfaces if ":" in one and not one.startswith("fe80:")][:MAX_TARGETS]:
+    results = []
+    for text in [interface for interface in interfaces if ":" in interface and not interface.startswith("fe80:")][
+        :MAX_TARGETS
+    ]:
         address = ip_address(text)
         any_tcp = Packet("ip6", "tcp", None, address, None, None, interfaces[text], state=None)
         packets = any_tcp, replace(any_tcp, protocol="icmpv6", state="untracked")
-        tcp, neighbor = (decide(Walk(ruleset, {address: Route("local", "lo")}), one).request for one in packets)
+        tcp, neighbor = (
+            decide(PacketTraversal(ruleset, {address: Route("local", "lo")}), packet).request for packet in packets
+        )
         if tcp.kind in ("accept", "unknown") and neighbor.kind != "unknown":
-            found += [name_rule(one.rule) for one in neighbor.denials if one.rule]
-    return found
+            results += [rule_key(denial.rule) for denial in neighbor.denials if denial.rule]
+    return results
 
 
 def find_blocked_listeners(
     ruleset: Ruleset,
-    growth: Mapping[RuleKey, int | None],
+    counter_deltas: Mapping[RuleKey, int | None],
     interfaces: Mapping[str, str],
-    recent: Mapping[str, int],
-    seen: JoinedFacts,
+    recent_hits: Mapping[str, int],
+    other_facts: JoinedFacts,
 ) -> list[BlockedListener]:
     """Find denials that were not meant for closed ports.
 
-    `growth` has the rules whose counter rose or that have none, `interfaces` the interface of each local address, and
-    `recent` the hits of each client that a rate limit has just seen.
+    `counter_deltas` has the rules whose counter rose or that have none, `interfaces` the interface of each local address, and
+    `recent_hits` the hits of each client that a rate limit has just seen.
     """
-    sockets, spaces = get_known_facts(seen, "listen_queues"), get_known_facts(seen, "netns")
-    if not growth or not isinstance(sockets, ListenFacts) or not isinstance(spaces, NetnsFacts):
+    sockets, netns_facts = get_known_facts(other_facts, "listen_queues"), get_known_facts(other_facts, "netns")
+    if not counter_deltas or not isinstance(sockets, ListenFacts) or not isinstance(netns_facts, NetnsFacts):
         return []
-    own = {name for name, space in spaces.namespaces.items() if space.host}
+    host_netns = {name for name, namespace in netns_facts.namespaces.items() if namespace.host}
     targets = {
         (address, listener.port): listener.process
         for address in interfaces
         for listener in sockets.listeners
-        if listener.netns in own and not address.startswith("fe80:")
+        if listener.netns in host_netns and not address.startswith("fe80:")
         if listener.address.strip("[]") in (address, "*", "::" if ":" in address else "0.0.0.0")  # noqa: S104
     }
     routes = {ip_address(address): Route("local", "lo") for address in interfaces}
-    found: dict[tuple[Rule, int], BlockedListener] = {}
+    results: dict[tuple[Rule, int], BlockedListener] = {}
     for (address, port), process in list(targets.items())[:MAX_TARGETS]:
         packet = Packet(
             "ip6" if ":" in address else "ip", "tcp", None, ip_address(address), port, iif=interfaces[address]
         )
-        decision = decide(Walk(ruleset, routes), packet)
+        decision = decide(PacketTraversal(ruleset, routes), packet)
         denials: list[tuple[Rule, Limit | None, str, RuleKey]] = [
             (rule, limit, denial.verdict, key)
             for rule, limit, denial in decision.rate_limits
-            if denial.rule and growth.get(key := name_rule(rule if limit.above else denial.rule))
+            if denial.rule and counter_deltas.get(key := rule_key(rule if limit.above else denial.rule))
         ]
         # Rules that close a port are intended. keepalived closes a whole address, often without anyone knowing.
         denials += [
-            (one.rule, None, one.verdict, key)
-            for one in decision.request.denials
-            if one.rule and one.rule.owner == "keepalived" and (key := name_rule(one.rule)) in growth
+            (denial.rule, None, denial.verdict, key)
+            for denial in decision.request.denials
+            if denial.rule and denial.rule.owner == "keepalived" and (key := rule_key(denial.rule)) in counter_deltas
             if decision.request.kind != "unknown"
         ]
         for rule, limit, verdict, key in denials:
-            listed = limit is not None and "--hitcount" in rule.text
-            clients = [one for one, hits in recent.items() if limit and listed and hits >= (limit.count or 0)]
-            private = [str(ip_address(one)) for one in clients if is_internal(one)]
-            table, chain, text = name_rule(rule)
+            lists_clients = limit is not None and "--hitcount" in rule.text
+            clients = [
+                item for item, hits in recent_hits.items() if limit and lists_clients and hits >= (limit.count or 0)
+            ]
+            private = [str(ip_address(client)) for client in clients if is_internal(client)]
+            table, chain, text = rule_key(rule)
             blocked = BlockedListener(
                 address=address, port=port, process=process, chain=f"{table} {chain}", rule=text,
-                owner=rule.owner, rejects=verdict == "reject", packets=growth[key], limited=limit is not None,
+                owner=rule.owner, rejects=verdict == "reject", packets=counter_deltas[key], limited=limit is not None,
                 count=limit.count if limit else None, seconds=limit.seconds if limit else None, clients=private[:10],
-                strangers_only=listed and not private,
+                strangers_only=lists_clients and not private,
             )  # fmt: skip
-            found.setdefault((rule, port), blocked)
-    return list(found.values())
+            results.setdefault((rule, port), blocked)
+    return list(results.values())
 
 
-def name_rule(rule: Rule) -> RuleKey:
+def rule_key(rule: Rule) -> RuleKey:
     """The table, chain and text of a rule, as a `Denial` has them."""
     return sanitize_text(rule.table, 80), sanitize_text(rule.chain, 80), sanitize_text(rule.text, 200)

@@ -18,16 +18,21 @@ _DELEGATED = re.compile(r"user|user\.slice|lxc|lxc\.payload.*|.*\.(?:service|sco
 # With the cgroupfs driver, these create the cgroups of containers below their own.
 _RUNTIME_UNIT = re.compile(r"(?:containerd|docker|crio|kubelet|k3s|k3s-agent|rke2-agent|rke2-server)\.service")
 _USER_SLICE = re.compile(r"/user\.slice/user-([0-9]{1,10})\.slice/")
-SHORT_ID = 12
+SHORT_ID_LENGTH = 12
 _RUNTIMES = {"cri-containerd": "containerd", "crio": "cri-o", "libpod": "podman"}
-_BY_PATH = ((":cri-containerd:", "containerd"), ("/docker/", "docker"), ("/kubepods", "kubernetes"), ("/ecs/", "ecs"))
+_RUNTIME_BY_PATH = (
+    (":cri-containerd:", "containerd"),
+    ("/docker/", "docker"),
+    ("/kubepods", "kubernetes"),
+    ("/ecs/", "ecs"),
+)
 # Runtimes mount files over /etc/hostname and similar. The source path (field 4 of mountinfo) contains the container id.
-_ETC = re.compile(
+_ETC_MOUNT = re.compile(
     r"([/-](?:containers|sandboxes)/([0-9a-f]{64})|/pods/([0-9a-f-]{36}))/\S{1,60} /etc/(?:hosts|hostname|resolv)"
 )
-_MOUNTED_BY = (("sandboxes", "containerd"), ("/containers", "docker"), ("-containers", "podman"))
+_RUNTIME_BY_MOUNT = (("sandboxes", "containerd"), ("/containers", "docker"), ("-containers", "podman"))
 # cgroup v2 first, then the v1 hierarchies that every runtime uses
-_PREFERRED = ("", "name=systemd", "memory", "pids", "cpu")
+_PREFERRED_CONTROLLERS = ("", "name=systemd", "memory", "pids", "cpu")
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,31 +52,31 @@ class Membership:
 
 def parse_cgroup(lines: Iterable[str]) -> Membership:
     """Parse the lines of /proc/PID/cgroup. Lines without useful content are ignored; it never raises."""
-    found = Membership()
+    membership = Membership()
     for path in _sort_paths("\n".join(lines).split("\n")):
-        here = _parse_path(path)
-        found = Membership(
-            found.container or here.container,
-            found.runtime or here.runtime,
-            found.pod or here.pod,
-            found.unit or here.unit,
-            found.uid or here.uid,
+        parsed = _parse_path(path)
+        membership = Membership(
+            membership.container or parsed.container,
+            membership.runtime or parsed.runtime,
+            membership.pod or parsed.pod,
+            membership.unit or parsed.unit,
+            membership.uid or parsed.uid,
         )
-        if found.container:
+        if membership.container:
             break
     # A container below a unit's cgroup (…/containerd.service/kubepods…) does not belong to that unit.
-    return replace(found, unit="") if found.container else found
+    return replace(membership, unit="") if membership.container else membership
 
 
 def parse_mountinfo(lines: Iterable[str]) -> Membership:
     """Parse lines of /proc/PID/mountinfo instead, for a process whose cgroup namespace hides its cgroup path."""
     container = runtime = pod = ""
     for line in lines:
-        if found := _ETC.search(line[:1000]):
-            container, pod = container or found[2] or "", pod or found[3] or ""
-            runtime = runtime or next((name for part, name in _MOUNTED_BY if found[2] and part in found[1]), "")
+        if match := _ETC_MOUNT.search(line[:1000]):
+            container, pod = container or match[2] or "", pod or match[3] or ""
+            runtime = runtime or next((name for part, name in _RUNTIME_BY_MOUNT if match[2] and part in match[1]), "")
     # CRI-O and podman share their storage; a pod of the kubelet is CRI-O's
-    return Membership(container[:SHORT_ID], "cri-o" if pod and runtime == "podman" else runtime, pod)
+    return Membership(container[:SHORT_ID_LENGTH], "cri-o" if pod and runtime == "podman" else runtime, pod)
 
 
 def _sort_paths(lines: Iterable[str]) -> list[str]:
@@ -80,20 +85,23 @@ def _sort_paths(lines: Iterable[str]) -> list[str]:
         parts = line.strip().split(":", 2)
         if len(parts) == 3:  # noqa: PLR2004 - id:controllers:path
             controllers = parts[1].split(",")
-            rank = min((_PREFERRED.index(c) for c in controllers if c in _PREFERRED), default=len(_PREFERRED))
+            rank = min(
+                (_PREFERRED_CONTROLLERS.index(c) for c in controllers if c in _PREFERRED_CONTROLLERS),
+                default=len(_PREFERRED_CONTROLLERS),
+            )
             ranked.append((rank, parts[2]))
     return [path for _, path in sorted(ranked, key=lambda pair: pair[0])]
 
 
 def _parse_path(path: str) -> Membership:
     managed, delegated = _split_at_delegation(path)
-    found = _parse_managed_path(managed)
-    if found != Membership():
-        return found
+    membership = _parse_managed_path(managed)
+    if membership != Membership():
+        return membership
     # This may be a rootless container, or an imitation. A short id is a label, and matches no container of a pod.
     inner = _parse_managed_path(delegated)
     user = _USER_SLICE.match(path)
-    return Membership(inner.container[:SHORT_ID], inner.runtime, uid=user[1] if user else "")
+    return Membership(inner.container[:SHORT_ID_LENGTH], inner.runtime, uid=user[1] if user else "")
 
 
 def _split_at_delegation(path: str) -> tuple[str, str]:
@@ -111,8 +119,8 @@ def _parse_managed_path(path: str) -> Membership:
     container = _CONTAINER.search(path)
     runtime = ""
     if container is not None:
-        named = container[1] or ""
-        runtime = _RUNTIMES.get(named, named) or next((name for part, name in _BY_PATH if part in path), "")
+        prefix = container[1] or ""
+        runtime = _RUNTIMES.get(prefix, prefix) or next((name for part, name in _RUNTIME_BY_PATH if part in path), "")
     return Membership(
         container=container[2] if container is not None else "",
         runtime=runtime,

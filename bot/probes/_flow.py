@@ -30,5 +30,5 @@ def require_address(text: str) -> str:
 
 def parse_hex_address(text: str) -> str:
     """Parse an address of /proc/net/ip_vs or ip_vs_conn. Raises ValueError or ParseError."""
-    plain = text.strip("[]")
-    return require_address(str(ipaddress.ip_address(plain if ":" in plain else bytes.fromhex(plain))))
+    unbracketed = text.strip("[]")
+    return require_address(str(ipaddress.ip_address(unbracketed if ":" in unbracketed else bytes.fromhex(unbracketed))))

@@ -27,7 +27,7 @@ MAX_FILES = 1_000
 """Maximum number of files, and of lines that include files. Each such line is compared with every file name."""
 SELECT_LINES = read_script(__name__, "_keepalived_files.select_lines.awk")
 _VARIABLE = re.compile(r"\$\{?([A-Za-z_][A-Za-z0-9_]{0,63})\}?")
-_DEFINED = re.compile(r"\$([A-Za-z_][A-Za-z0-9_]{0,63})=(.{0,200})")
+_DEFINITION = re.compile(r"\$([A-Za-z_][A-Za-z0-9_]{0,63})=(.{0,200})")
 
 
 def define_readers(awk_filter: str, max_bytes: int) -> str:
@@ -70,17 +70,17 @@ def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str, b
     if len(files) > MAX_FILES:
         raise ParseError(f"{len(files)} configuration files, more than the limit of {MAX_FILES}")
     variables: dict[str, str] = {}
-    includes = MAX_FILES
+    includes_left = MAX_FILES
     names = sorted(files, reverse=True)
     name_characters = sum(map(len, names))
-    split: dict[str, list[tuple[int, str]]] = {}
+    split_files: dict[str, list[tuple[int, str]]] = {}
 
-    def opened(name: str) -> tuple[str, Iterator[tuple[int, str]]]:
-        if name not in split:
-            split[name] = _split_at_braces(files.get(name, ()))
-        return name, iter(split[name])
+    def open_file(name: str) -> tuple[str, Iterator[tuple[int, str]]]:
+        if name not in split_files:
+            split_files[name] = _split_at_braces(files.get(name, ()))
+        return name, iter(split_files[name])
 
-    stack = [opened(main)]
+    stack = [open_file(main)]
     while stack:
         path, lines = stack[-1]
         number, line = next(lines, (0, None))
@@ -91,8 +91,8 @@ def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str, b
         if line is None:
             stack.pop()
             continue
-        if defined := _DEFINED.fullmatch(line):
-            variables[defined[1]] = defined[2].strip()
+        if definition := _DEFINITION.fullmatch(line):
+            variables[definition[1]] = definition[2].strip()
             continue
         expanded = _expand_variables(line, variables)
         words = expanded.split()
@@ -102,15 +102,15 @@ def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str, b
         if not words:
             continue
         if words[0].startswith("include") and len(words) > 1 and len(stack) < MAX_DEPTH:
-            includes -= 1
-            if includes < 0:
+            includes_left -= 1
+            if includes_left < 0:
                 raise ParseError(f"more than {MAX_FILES} `include` lines in the configuration")
             directory = re.sub(r"[*?[]", r"[\g<0>]", path.rpartition("/")[0])  # its name is not a pattern
             pattern = words[1] if words[1].startswith("/") else f"{directory}/{words[1]}"
             if "*" in pattern:
                 budget.lines -= len(pattern) * name_characters // _LINE_COMPARISONS
-            under = {at for at, _ in stack}
-            stack += [opened(name) for name in names if name not in under and fnmatchcase(name, pattern)]
+            open_paths = {open_path for open_path, _ in stack}
+            stack += [open_file(name) for name in names if name not in open_paths and fnmatchcase(name, pattern)]
             continue
         yield Statement(words, path, number)
 

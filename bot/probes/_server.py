@@ -59,7 +59,7 @@ class _Software:
     process: str
     setting: str
     default: int | None = None
-    backlogs: tuple[str, ...] = ()
+    backlog_patterns: tuple[str, ...] = ()
     """Patterns whose group is the backlog, the strongest first."""
     listen: str = ""
     """A pattern whose group lists addresses. Without one, the backlog applies to all sockets of the server."""
@@ -83,7 +83,7 @@ _SOFTWARE = (
     _Software(
         "haproxy",
         "backlog in its frontend",
-        backlogs=(r"bind .* backlog +(\d+)", r"backlog +(\d+)", r"bind .* maxconn +(\d+)", r"maxconn +(\d+)"),
+        backlog_patterns=(r"bind .* backlog +(\d+)", r"backlog +(\d+)", r"bind .* maxconn +(\d+)", r"maxconn +(\d+)"),
         listen=r"bind +(\S+)",
         section="frontend|listen|backend|defaults|global|peers|log-forward|ring",
         has_defaults=True,
@@ -138,19 +138,19 @@ def split_server_configs(text: str) -> tuple[str, ServerConfigs]:
 
 
 def describe_server(
-    owner: Mapping[str, Any], local: str, space: Namespace | None, configs: ServerConfigs, seen: JoinedFacts
+    owner: Mapping[str, Any], local: str, namespace: Namespace | None, configs: ServerConfigs, other_facts: JoinedFacts
 ) -> dict[str, Any]:
     """Add `server` to a listener's owner. If only systemd holds the socket, the activated service is the owner."""
-    units, pid = get_known_facts(seen, "units"), owner.get("pid", 0)
-    on_host = space is not None and space.host
+    units, pid = get_known_facts(other_facts, "units"), owner.get("pid", 0)
+    on_host = namespace is not None and namespace.host
     socket = find_socket_unit(units, local) if on_host and isinstance(units, UnitsFacts) else None
-    found = dict(owner)
+    fields = dict(owner)
     if socket is not None and pid <= 1:
-        found |= {"pid": 0, "process": (socket.service or socket.name).rpartition(".")[0], "unit": socket.service}
-    process, unit = found.get("process", ""), found.get("unit", "")
-    software = next((one for one in _SOFTWARE if re.fullmatch(one.process, process)), _UNKNOWN_SOFTWARE)
+        fields |= {"pid": 0, "process": (socket.service or socket.name).rpartition(".")[0], "unit": socket.service}
+    process, unit = fields.get("process", ""), fields.get("unit", "")
+    software = next((software for software in _SOFTWARE if re.fullmatch(software.process, process)), _UNKNOWN_SOFTWARE)
     if socket is not None and not software.listens_again:
-        return found | {"server": _describe_socket_unit(socket)}
+        return fields | {"server": _describe_socket_unit(socket)}
     statements = configs.get(pid, ())
     backlog, source = _find_backlog(software, statements, local)
     server = Server(
@@ -159,12 +159,12 @@ def describe_server(
         setting=software.setting,
         socket_unit=socket.name if socket else "",
         restart=unit,
-        loses_netns=space is not None and _dies_with_server(space, pid, unit),
-        engine=space.engine if space else "",
-        compose_service=space.compose_service if space else "",
-        not_read=next((one.text for one in statements if one.line == _NOT_READ_LINE), ""),
+        loses_netns=namespace is not None and _dies_with_server(namespace, pid, unit),
+        engine=namespace.engine if namespace else "",
+        compose_service=namespace.compose_service if namespace else "",
+        not_read=next((statement.text for statement in statements if statement.line == _NOT_READ_LINE), ""),
     )
-    return found | {"server": server}
+    return fields | {"server": server}
 
 
 def _describe_socket_unit(socket: SocketUnit) -> Server:
@@ -179,21 +179,21 @@ def _describe_socket_unit(socket: SocketUnit) -> Server:
     )
 
 
-def _dies_with_server(space: Namespace, pid: int, unit: str) -> bool:
+def _dies_with_server(namespace: Namespace, pid: int, unit: str) -> bool:
     """Whether nothing else keeps the namespace alive: a mount, or another process such as a pod's pause container."""
-    if space.host:
+    if namespace.host:
         return False
     # Docker and Podman mount a container's namespace, but remove the mount when the container stops.
-    if space.engine or (space.container and not space.pod):
+    if namespace.engine or (namespace.container and not namespace.pod):
         return True
-    return not space.mounted and (space.pid == pid or bool(unit and space.unit == unit))
+    return not namespace.mounted and (namespace.pid == pid or bool(unit and namespace.unit == unit))
 
 
 def _find_backlog(software: _Software, statements: Sequence[Statement], local: str) -> tuple[int | None, str]:
     """Return the backlog that the configuration sets for this socket, and where it is set."""
     for statement in statements:
-        if not statement.file and (given := re.fullmatch(r"--backlog (\d{1,9})", statement.text)):
-            return int(given[1]), "its command line"
+        if not statement.file and (option := re.fullmatch(r"--backlog (\d{1,9})", statement.text)):
+            return int(option[1]), "its command line"
     if Statement("", 0, "files") not in statements or len(statements) >= MAX_STATEMENTS:
         return None, ""
     relevant = list(statements)
@@ -201,13 +201,13 @@ def _find_backlog(software: _Software, statements: Sequence[Statement], local: s
         sections = _split_sections(software, statements)
         if software.has_defaults:
             sections = _inherit_defaults(sections)
-        relevant = [one for section in sections if _listens_at(software, section, local) for one in section]
+        relevant = [statement for section in sections if _listens_at(software, section, local) for statement in section]
     if any(statement.text == _UNKNOWN_VALUE for statement in relevant):
         return None, ""
-    for pattern in software.backlogs:
+    for pattern in software.backlog_patterns:
         for statement in reversed(relevant):  # a later statement overrides an earlier one
-            if found := re.match(pattern, statement.text):
-                value = int(found[1])
+            if match := re.match(pattern, statement.text):
+                value = int(match[1])
                 return value if 0 <= value < UNLIMITED else UNLIMITED, f"{statement.file}:{statement.line}"
     return (software.default, "its default") if relevant and software.default else (None, "")
 
@@ -215,8 +215,8 @@ def _find_backlog(software: _Software, statements: Sequence[Statement], local: s
 def _split_sections(software: _Software, statements: Sequence[Statement]) -> Iterator[Sequence[Statement]]:
     section: list[Statement] = []
     for statement in statements:
-        starts = software.section and re.match(software.section, statement.text)
-        if section and (starts or statement.file != section[-1].file):
+        starts_section = software.section and re.match(software.section, statement.text)
+        if section and (starts_section or statement.file != section[-1].file):
             yield section
             section = []
         section.append(statement)
@@ -225,25 +225,25 @@ def _split_sections(software: _Software, statements: Sequence[Statement]) -> Ite
 
 def _inherit_defaults(sections: Iterable[Sequence[Statement]]) -> Iterator[Sequence[Statement]]:
     """Put before each section the statements that it inherits: from the `defaults` that it names, or the last one."""
-    named: dict[str, Sequence[Statement]] = {}
+    defaults_by_name: dict[str, Sequence[Statement]] = {}
     latest: Sequence[Statement] = ()
     for section in filter(None, sections):
         kind, *words = section[0].text.split()
         inherited: Sequence[Statement] = ()
         if words[-2:-1] == ["from"]:
-            inherited = named.get(words[-1], [Statement("", 0, _UNKNOWN_VALUE)])
+            inherited = defaults_by_name.get(words[-1], [Statement("", 0, _UNKNOWN_VALUE)])
         elif kind in ("frontend", "listen"):
             inherited = latest
         combined = [*inherited, *section]
         if kind == "defaults":
             latest = combined
-            named.update(dict.fromkeys(words[:1], combined))
+            defaults_by_name.update(dict.fromkeys(words[:1], combined))
         yield combined
 
 
 def _listens_at(software: _Software, section: Sequence[Statement], local: str) -> bool:
-    found = (re.match(software.listen, statement.text) for statement in section)
-    addresses = [address for one in found if one for address in one[1].split(",")]
+    matches = (re.match(software.listen, statement.text) for statement in section)
+    addresses = [address for match in matches if match for address in match[1].split(",")]
     # In nginx, `listen 80` is IPv4 only. For Redis, a bare port covers both families.
     return any(_is_same_socket(address, local, bare_is_ipv4=software.process == "nginx") for address in addresses)
 

@@ -49,9 +49,11 @@ def parse_group(words: Sequence[str]) -> SocketGroup:
         case ["unanswered" | "half-open" | "stalled" | "waiting" as kind, inbound, peer, port, local, size, *rest] if (
             len(rest) == 4  # noqa: PLR2004
         ):
-            ends = "" if kind == "waiting" else parse_ip(peer), parse_number(port), parse_ip(local)
+            endpoints = "" if kind == "waiting" else parse_ip(peer), parse_number(port), parse_ip(local)
             times = parse_seconds(rest[0]), parse_seconds(rest[1])
-            return SocketGroup(kind, inbound == "1", *ends, parse_number(size), *times, *map(parse_number, rest[2:]))
+            return SocketGroup(
+                kind, inbound == "1", *endpoints, parse_number(size), *times, *map(parse_number, rest[2:])
+            )
     raise ParseError(f"expected a group of connections, got {' '.join(words)[:60]!r}")
 
 
@@ -63,7 +65,7 @@ def parse_ip(text: str) -> str:
 def parse_socket_address(text: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address:
     """Parse the 8 or 32 hex digits of an address in /proc/net/tcp, which are little-endian words."""
     packed = bytes.fromhex(text)
-    address = ipaddress.ip_address(b"".join(packed[at : at + 4][::-1] for at in range(0, len(packed), 4)))
+    address = ipaddress.ip_address(b"".join(packed[offset : offset + 4][::-1] for offset in range(0, len(packed), 4)))
     return getattr(address, "ipv4_mapped", None) or address
 
 

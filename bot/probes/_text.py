@@ -58,15 +58,15 @@ ADDRESS_ROWS = "^[0-9]+: .* inet6? .* scope "
 FIND_RULE_SAVERS = read_script(__name__, "_text.find_rule_savers.sh")
 """Shell functions. Each variant of `iptables-save` lists only its own backend, and the nft one would load nf_tables."""
 
-BARRED = read_script(__name__, "_text.report_barred.sh")
-"""Shell function for scripts that enter namespaces. :func:`split_barred` extracts its output."""
+REPORT_INACCESSIBLE = read_script(__name__, "_text.report_barred.sh")
+"""Shell function for scripts that enter namespaces. :func:`split_inaccessible` extracts its output."""
 
-_BARRED = re.compile(r"^barred (\d{1,20})(?:\n|\Z)", re.MULTILINE)
+_INACCESSIBLE_LINE = re.compile(r"^barred (\d{1,20})(?:\n|\Z)", re.MULTILINE)
 
 
-def split_barred(text: str) -> tuple[str, list[str]]:
-    """Remove the lines that :data:`BARRED` printed. Return the remaining text and the namespace ids."""
-    return _BARRED.sub("", text), list(dict.fromkeys(_BARRED.findall(text)))
+def split_inaccessible(text: str) -> tuple[str, list[str]]:
+    """Remove the lines that :data:`REPORT_INACCESSIBLE` printed. Return the remaining text and the namespace ids."""
+    return _INACCESSIBLE_LINE.sub("", text), list(dict.fromkeys(_INACCESSIBLE_LINE.findall(text)))
 
 
 _IDLE = re.compile(r"^idle (\d{1,20})\n", re.MULTILINE)
@@ -77,12 +77,12 @@ def split_idle(text: str) -> tuple[str, list[str]]:
     return _IDLE.sub("", text), _IDLE.findall(text)
 
 
-def explain_barred(what: str, namespaces: Sequence[str], labels: Mapping[str, str]) -> list[str]:
+def explain_inaccessible(subject: str, namespaces: Sequence[str], labels: Mapping[str, str]) -> list[str]:
     """Describe the data that is missing because these namespaces could not be entered."""
     if not namespaces:
         return []
     names = format_first_names([labels.get(inode, f"net:[{inode}]") for inode in namespaces], 3)
-    return [f"{what} of {names} cannot be read: {DENIED}"]
+    return [f"{subject} of {names} cannot be read: {DENIED}"]
 
 
 _ROW = re.compile(r"(\d{1,20}) (\d{1,10})(?: \d{1,10})?")
@@ -93,9 +93,9 @@ def split_netns(text: str) -> tuple[Mapping[int, str], str]:
 
     Return the namespace id by pid, and the remaining text. Raises ParseError when those lines are missing.
     """
-    head, gap, body = text.partition("\n\n")
+    head, separator, body = text.partition("\n\n")
     rows = [_ROW.fullmatch(line) for line in head.splitlines()]
-    if not gap or not rows or not all(rows):
+    if not separator or not rows or not all(rows):
         raise ParseError(f"expected lines of namespace and pid, got {head[:60]!r}")
     return {int(row[2]): row[1] for row in rows if row}, body
 
@@ -105,13 +105,13 @@ def split_by_namespace(text: str, expected: str) -> dict[str, str]:
     head, *parts = f"\n{text.removesuffix(chr(10))}".split("\nin ")
     if head.strip():
         raise ParseError(f"expected {expected}, got {head[1:].partition(chr(10))[0][:60]!r}")
-    found: dict[str, str] = {}
+    sections: dict[str, str] = {}
     for part in parts:
         netns, _, lines = part.partition("\n")
         if not _NETNS.fullmatch(netns):
             raise ParseError(f"expected {expected}, got {f'in {netns}'[:60]!r}")
-        found[netns] = f"{found[netns]}\n{lines}" if found.get(netns) else lines
-    return found
+        sections[netns] = f"{sections[netns]}\n{lines}" if sections.get(netns) else lines
+    return sections
 
 
 _NETNS = re.compile(r"\d{1,20}")
@@ -120,10 +120,10 @@ _PROC = re.compile(r"/proc/(\d{1,10})/([\w/.-]{1,60}):(.*)", re.DOTALL)
 
 def parse_process_line(line: str) -> tuple[int, str, str]:
     """Split a line of `grep -H` into PID, path below /proc/PID, and content. Raises ParseError."""
-    found = _PROC.fullmatch(line)
-    if found is None:
+    match = _PROC.fullmatch(line)
+    if match is None:
         raise ParseError(f"expected /proc/PID/FILE:LINE, got {line[:60]!r}")
-    return int(found[1]), found[2], found[3]
+    return int(match[1]), match[2], match[3]
 
 
 def parse_process_lines(lines: Iterable[str]) -> Iterator[tuple[int, str, str]]:
@@ -165,15 +165,15 @@ def parse_number_row(text: str) -> list[int]:
 
 def decode_address(word: str) -> IPv4Address | IPv6Address:
     """Decode an address from /proc/net: 32-bit words in the host's byte order, assumed to be little-endian."""
-    return ip_address(b"".join(bytes.fromhex(word[at : at + 8])[::-1] for at in range(0, len(word), 8)))
+    return ip_address(b"".join(bytes.fromhex(word[offset : offset + 8])[::-1] for offset in range(0, len(word), 8)))
 
 
 def decode_socket(word: str) -> tuple[IPv4Address | IPv6Address, int]:
     """Decode `0100007F:0035` from /proc/net. An IPv4-mapped address is returned as IPv4. Raises ParseError."""
-    found = re.fullmatch(r"(?:0{16}F{4}0{4})?([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})", word)
-    if found is None:
+    match = re.fullmatch(r"(?:0{16}F{4}0{4})?([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})", word)
+    if match is None:
         raise ParseError(f"expected ADDRESS:PORT in hexadecimal, got {word[:50]!r}")
-    return decode_address(found[1]), int(found[2], 16)
+    return decode_address(match[1]), int(match[2], 16)
 
 
 def format_socket(address: object, port: int | str) -> str:
@@ -185,21 +185,21 @@ _ADDRESS_ROW = re.compile(r"\d{1,9}:\s+(\S{1,60})\s+inet6?\s+(\S{1,60})\s.*")
 
 def parse_address_row(line: str) -> tuple[str, str] | None:
     """Parse a row of `ip -o addr` into interface and CIDR address, or None for other rows. Raises ParseError."""
-    found = _ADDRESS_ROW.fullmatch(line)
-    if found is None:
+    match = _ADDRESS_ROW.fullmatch(line)
+    if match is None:
         return None
     try:
-        return found[1].partition("@")[0], str(ip_interface(found[2]))
+        return match[1].partition("@")[0], str(ip_interface(match[2]))
     except ValueError:
-        raise ParseError(f"expected an address, got {found[2][:60]!r}") from None
+        raise ParseError(f"expected an address, got {match[2][:60]!r}") from None
 
 
 def parse_process_stat(line: str) -> tuple[int, str, list[str]]:
     """Split /proc/PID/stat into PID, command (which may contain `)`), and fields 3 onward. Raises ParseError."""
     head, _, tail = line.rpartition(")")
-    pid, opened, command = head.partition(" (")
+    pid, separator, command = head.partition(" (")
     fields = tail.split()
-    if not opened or len(fields) < 20 or not pid.isdecimal():  # noqa: PLR2004 - starttime is the 20th from there
+    if not separator or len(fields) < 20 or not pid.isdecimal():  # noqa: PLR2004 - starttime is the 20th from there
         raise ParseError(f"expected the fields of /proc/PID/stat, got {line[:60]!r}")
     return parse_number(pid), command, fields
 
@@ -225,29 +225,29 @@ def get_namespace_id(pids: Mapping[int, str], pid: int) -> str:
 def parse_process_files(lines: Iterable[str]) -> tuple[dict[int, tuple[str, int]], dict[int, list[str]]]:
     """Parse lines of /proc/PID/stat and cgroup into command and start time, and cgroup lines, both by pid."""
     stats: dict[int, tuple[str, int]] = {}
-    groups: dict[int, list[str]] = {}
+    cgroups: dict[int, list[str]] = {}
     for pid, file, text in parse_process_lines(lines):
         if file == "stat":
             stats[pid] = parse_process_start(text)[1:]
         elif file != "limits":
-            groups.setdefault(pid, []).append(text)
-    return stats, groups
+            cgroups.setdefault(pid, []).append(text)
+    return stats, cgroups
 
 
-def get_known_facts(seen: JoinedFacts, probe: str) -> Facts | None:
+def get_known_facts(other_facts: JoinedFacts, probe: str) -> Facts | None:
     """Return the facts of another probe, or None when it did not run or is unknown."""
-    facts = seen.get(probe)
+    facts = other_facts.get(probe)
     return None if facts is None or isinstance(facts, Unknown) else facts
 
 
-def require_evidence(seen: JoinedFacts, probe: str) -> None:
+def require_evidence(other_facts: JoinedFacts, probe: str) -> None:
     """Raise NoEvidence when a probe that this one depends on ran and is unknown."""
-    facts = seen.get(probe)
+    facts = other_facts.get(probe)
     if isinstance(facts, Unknown):
         raise NoEvidence(f"{probe} is unknown: {facts.reason}")
 
 
-def measure_seconds(readings: Sequence[Reading]) -> float:
+def elapsed_seconds(readings: Sequence[Reading]) -> float:
     """Return the seconds between the first and the last reading. Raises ParseError when no time has passed."""
     seconds = readings[-1].uptime - readings[0].uptime
     if seconds <= 0:
@@ -257,7 +257,7 @@ def measure_seconds(readings: Sequence[Reading]) -> float:
 
 def keep_complete(namespaces: Mapping[str, T], check: Callable[[T], None]) -> dict[str, T]:
     """Drop the namespaces whose process exited mid-read, for which `check` raises ParseError. Raise it if all do."""
-    found: dict[str, T] = {}
+    complete: dict[str, T] = {}
     error = None
     for inode, counts in namespaces.items():
         try:
@@ -265,14 +265,14 @@ def keep_complete(namespaces: Mapping[str, T], check: Callable[[T], None]) -> di
         except ParseError as reason:
             error = reason
         else:
-            found[inode] = counts
-    if error is not None and not found:
+            complete[inode] = counts
+    if error is not None and not complete:
         raise error
-    return found
+    return complete
 
 
-def require_keys(mapping: Mapping[str, object], *wanted: str) -> None:
+def require_keys(mapping: Mapping[str, object], *required: str) -> None:
     """Raise ParseError unless every wanted key is present. A missing number must not be read as 0."""
-    for name in wanted:
+    for name in required:
         if name not in mapping:
             raise ParseError(f"no {name} among {', '.join(list(mapping)[:8])}")

@@ -9,21 +9,21 @@ from typing import Annotated
 
 from bot.core.firewall.packet import Address, Packet, Route
 from bot.core.firewall.rules import Action, Match, Rule, Ruleset, Step
-from bot.core.firewall.walk import Outcome, TooComplexError, Walk
-from bot.core.visit.probe import NONE, Facts, JoinedFacts
-from bot.probes._blocked import RuleKey, name_rule
+from bot.core.firewall.walk import Outcome, PacketTraversal, TooComplexError
+from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts, JoinedFacts
+from bot.probes._blocked import RuleKey, rule_key
 from bot.probes._sockets import parse_ip, parse_socket_address
 from bot.probes.container_engine.facts import ContainerEngineFacts
 from bot.probes.listen_queues import ListenFacts
 
 MAX_CLIENTS = 12
 """Rules that name more sources than this select their clients on purpose."""
-MAX_ENTRANCES = 4
+MAX_INGRESS_ADDRESSES = 4
 MAX_PORTS = 4
-_STRANGERS = {4: ip_address("203.0.113.255"), 6: ip_address("2001:db8:ffff::1")}
+_EXTERNAL_CLIENTS = {4: ip_address("203.0.113.255"), 6: ip_address("2001:db8:ffff::1")}
 _GUEST_BRIDGES = ("docker", "br-", "podman", "cni", "virbr", "lxdbr", "lxcbr", "veth")
-_HOLDS = re.compile(r"holds (\d{1,10}) ([\d.]{7,15}|[\da-f]{32})")
-_SERVES = re.compile(r"serves (\d{1,10}) ([\dA-F]{8}|[\dA-F]{32}):([\dA-F]{4})")
+_ADDRESS_LINE = re.compile(r"holds (\d{1,10}) ([\d.]{7,15}|[\da-f]{32})")
+_LISTENER_LINE = re.compile(r"serves (\d{1,10}) ([\dA-F]{8}|[\dA-F]{32}):([\dA-F]{4})")
 
 Interface = IPv4Interface | IPv6Interface
 Target = tuple[Address, int]
@@ -50,7 +50,7 @@ class BlockedForward(Facts):
     """Whether clients get an error."""
     forwarded: bool
     """Whether the listener is in a container. Otherwise it is the host's own."""
-    packets: Annotated[int | None, NONE]
+    packets: Annotated[int | None, NULL_MEANS_ABSENT]
     """Packets that the rule denied in `seconds` of the probe; null if it has no counter."""
     owner: str = ""
     """The program that wrote that rule or set that policy; empty if its names do not show that."""
@@ -66,22 +66,23 @@ class BlockedForward(Facts):
 
 def parse_guest_listeners(lines: Sequence[str]) -> set[Target]:
     """The addresses and ports at which guests accept connections. Raises ParseError."""
-    held = [
+    addresses = [
         (row[1], ip_address(parse_ip(row[2])) if "." in row[2] else IPv6Address(int(row[2], 16)))
-        for row in filter(None, map(_HOLDS.fullmatch, lines))
+        for row in filter(None, map(_ADDRESS_LINE.fullmatch, lines))
     ]
-    served = [
-        (row[1], parse_socket_address(row[2]), int(row[3], 16)) for row in filter(None, map(_SERVES.fullmatch, lines))
+    listeners = [
+        (row[1], parse_socket_address(row[2]), int(row[3], 16))
+        for row in filter(None, map(_LISTENER_LINE.fullmatch, lines))
     ]
     return {
         (address, port)
-        for (holder, address), (server, bound, port) in product(held, served)
+        for (holder, address), (server, bound, port) in product(addresses, listeners)
         if server == holder and (bound == address or bound.is_unspecified)
     }
 
 
-def list_own_listeners(networks: Collection[Interface], seen: JoinedFacts) -> set[Target]:
-    sockets = seen.get("listen_queues")
+def list_host_listeners(networks: Collection[Interface], other_facts: JoinedFacts) -> set[Target]:
+    sockets = other_facts.get("listen_queues")
     listeners = sockets.listeners if isinstance(sockets, ListenFacts) else []
     return {
         (network.ip, listener.port)
@@ -92,54 +93,69 @@ def list_own_listeners(networks: Collection[Interface], seen: JoinedFacts) -> se
 
 def find_blocked_forwards(
     ruleset: Ruleset,
-    growth: Mapping[RuleKey, int | None],
+    counter_deltas: Mapping[RuleKey, int | None],
     networks: Mapping[Interface, str],
     listening: Collection[Target],
 ) -> list[BlockedForward]:
-    """`growth` has the rules whose counter rose or that have none, and `networks` the interface of each address."""
-    if not growth or not listening or ruleset.unread:
+    """`counter_deltas` has the rules whose counter rose or that have none, and `networks` the interface of each address."""
+    if not counter_deltas or not listening or ruleset.unread:
         return []
-    own = {network.ip for network in networks}
-    routes = {address: Route("local", "lo") for address in own}
+    host_addresses = {network.ip for network in networks}
+    routes = {address: Route("local", "lo") for address in host_addresses}
     for (address, _), (network, interface) in product(listening, networks.items()):
         if address in network.network:
             routes.setdefault(address, Route("unicast", interface))
     guests = {route.interface for route in routes.values() if route.kind == "unicast"}
-    inside = [network for network, name in networks.items() if name in guests or name.startswith(_GUEST_BRIDGES)]
-    fates: dict[Target, list[Outcome]] = {}
+    guest_networks = [
+        network for network, name in networks.items() if name in guests or name.startswith(_GUEST_BRIDGES)
+    ]
+    outcomes_by_target: dict[Target, list[Outcome]] = {}
     translations: dict[Target, Outcome] = {}
     try:
-        for packet in _list_packets(ruleset, networks, inside, _list_ports(ruleset, listening)):
-            back = {packet.source: Route("unicast", packet.iif or "", packet.destination)} if packet.source else {}
-            walk = Walk(ruleset, back | routes)
+        for packet in _list_packets(ruleset, networks, guest_networks, _list_ports(ruleset, listening)):
+            return_route = (
+                {packet.source: Route("unicast", packet.iif or "", packet.destination)} if packet.source else {}
+            )
+            walk = PacketTraversal(ruleset, return_route | routes)
             for outcome in walk.send(packet):
                 if target := _find_target(outcome, listening):
-                    fates.setdefault(target, []).append(outcome)
-            translations |= {target: one for one in walk.translated if (target := _find_target(one, listening))}
+                    outcomes_by_target.setdefault(target, []).append(outcome)
+            translations |= {
+                target: outcome for outcome in walk.translated if (target := _find_target(outcome, listening))
+            }
     except TooComplexError:
         return []
-    found = []
-    for (address, port), outcomes in fates.items():
+    results = []
+    for (address, port), outcomes in outcomes_by_target.items():
         nat = translations[address, port].rule
-        rising = [(one.verdict, name_rule(one.rule), one.rule) for one in outcomes if one.rule]
-        rising = [denial for denial in rising if denial[1] in growth]
-        if rising and nat and nat.packets != 0 and all(one.verdict in ("drop", "reject") for one in outcomes):
-            verdict, key, rule = rising[0]
+        active_denials = [
+            (outcome.verdict, rule_key(outcome.rule), outcome.rule) for outcome in outcomes if outcome.rule
+        ]
+        active_denials = [denial for denial in active_denials if denial[1] in counter_deltas]
+        if (
+            active_denials
+            and nat
+            and nat.packets != 0
+            and all(outcome.verdict in ("drop", "reject") for outcome in outcomes)
+        ):
+            verdict, key, rule = active_denials[0]
             blocked = BlockedForward(
-                address=str(address), port=port, nat_rule=name_rule(nat)[2], tool=rule.tool, table=key[0],
-                chain=key[1], rule=key[2], rejects=verdict == "reject", forwarded=address not in own,
-                packets=growth[key], owner=_find_owner(rule, nat),
+                address=str(address), port=port, nat_rule=rule_key(nat)[2], tool=rule.tool, table=key[0],
+                chain=key[1], rule=key[2], rejects=verdict == "reject", forwarded=address not in host_addresses,
+                packets=counter_deltas[key], owner=_find_owner(rule, nat),
                 interface=routes[address].interface if address in routes else "",
             )  # fmt: skip
-            found.append(blocked)
-    return found
+            results.append(blocked)
+    return results
 
 
-def name_container(forward: BlockedForward, engines: ContainerEngineFacts) -> BlockedForward:
+def add_container(forward: BlockedForward, engines: ContainerEngineFacts) -> BlockedForward:
     """Add the container that publishes the port. Rootless ones are not behind NAT, and could claim any address."""
-    for container in (one for one in engines.containers if not one.user and one.state == "running"):
-        has_address = any(forward.address in one.addresses for one in container.networks)
-        ports = [one.port for one in container.ports if (one.target_port, one.protocol) == (forward.port, "tcp")]
+    for container in (
+        container for container in engines.containers if not container.user and container.state == "running"
+    ):
+        has_address = any(forward.address in network.addresses for network in container.networks)
+        ports = [port.port for port in container.ports if (port.target_port, port.protocol) == (forward.port, "tcp")]
         if has_address and ports:
             names = {"container": container.label, "engine": container.engine, "published_port": ports[0]}
             return forward.model_copy(update=names)
@@ -160,8 +176,8 @@ def _find_target(outcome: Outcome, listening: Collection[Target]) -> Target | No
 
 def _list_ports(ruleset: Ruleset, listening: Collection[Target]) -> Sequence[int | None]:
     """None stands for any port, which is enough unless a NAT rule changes only the address."""
-    bare = {step.target for step in _list_steps(ruleset) if isinstance(step, Action) and step.kind == "dnat"}
-    return [None, *sorted({port for address, port in listening if str(address) in bare})[:MAX_PORTS]]
+    dnat_targets = {step.target for step in _list_steps(ruleset) if isinstance(step, Action) and step.kind == "dnat"}
+    return [None, *sorted({port for address, port in listening if str(address) in dnat_targets})[:MAX_PORTS]]
 
 
 def _list_steps(ruleset: Ruleset) -> Iterator[Step]:
@@ -169,25 +185,35 @@ def _list_steps(ruleset: Ruleset) -> Iterator[Step]:
 
 
 def _list_packets(
-    ruleset: Ruleset, networks: Mapping[Interface, str], inside: Sequence[Interface], ports: Sequence[int | None]
+    ruleset: Ruleset,
+    networks: Mapping[Interface, str],
+    guest_networks: Sequence[Interface],
+    ports: Sequence[int | None],
 ) -> Iterator[Packet]:
-    """SYNs to the host, from a stranger and from each source that a rule names, except those `inside`."""
-    entrances = [network for network in networks if network not in inside and not network.ip.is_link_local]
-    named = [client for client in _list_named_clients(ruleset) if not any(client in one.network for one in inside)]
-    if len(named) > MAX_CLIENTS or len(entrances) > MAX_ENTRANCES:
+    """SYNs to the host, from a stranger and from each source that a rule names, except those `guest_networks`."""
+    ingresses = [network for network in networks if network not in guest_networks and not network.ip.is_link_local]
+    rule_clients = [
+        client
+        for client in _list_named_clients(ruleset)
+        if not any(client in network.network for network in guest_networks)
+    ]
+    if len(rule_clients) > MAX_CLIENTS or len(ingresses) > MAX_INGRESS_ADDRESSES:
         return
-    for entrance in entrances:
-        family = "ip" if isinstance(entrance, IPv4Interface) else "ip6"
-        for client in (_STRANGERS[entrance.version], *(one for one in named if one.version == entrance.version)):
-            yield from (Packet(family, "tcp", client, entrance.ip, port, iif=networks[entrance]) for port in ports)
+    for ingress in ingresses:
+        family = "ip" if isinstance(ingress, IPv4Interface) else "ip6"
+        for client in (
+            _EXTERNAL_CLIENTS[ingress.version],
+            *(client for client in rule_clients if client.version == ingress.version),
+        ):
+            yield from (Packet(family, "tcp", client, ingress.ip, port, iif=networks[ingress]) for port in ports)
 
 
 def _list_named_clients(ruleset: Ruleset) -> Sequence[Address]:
     """One address of each source that a rule tests for."""
-    found: dict[Address, None] = {}
+    results: dict[Address, None] = {}
     for match in (step for step in _list_steps(ruleset) if isinstance(step, Match)):
         for value in match.values or ():
             for text in (text for key, text in zip(match.keys, value, strict=False) if key.endswith("saddr")):
                 with suppress(ValueError):  # a value that cannot be read makes the verdict unknown anyway
-                    found[ip_network(text.partition("-")[0], strict=False)[0]] = None
-    return [one for one in found if not (one.is_loopback or one.is_link_local or one.is_unspecified)]
+                    results[ip_network(text.partition("-")[0], strict=False)[0]] = None
+    return [result for result in results if not (result.is_loopback or result.is_link_local or result.is_unspecified)]

@@ -2,7 +2,7 @@
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import JoinedFacts
-from bot.probes._cgroup import SHORT_ID, Membership
+from bot.probes._cgroup import SHORT_ID_LENGTH, Membership
 from bot.probes._text import InNamespace
 from bot.probes.netns import get_namespaces, label_container, label_namespaces
 
@@ -18,18 +18,18 @@ class InWorkload(InNamespace):
     """Its service unit; empty when there is none."""
 
 
-def describe_workload(netns: str, member: Membership, unit: str, seen: JoinedFacts) -> dict[str, str]:
+def describe_workload(netns: str, membership: Membership, unit: str, other_facts: JoinedFacts) -> dict[str, str]:
     """Return the fields of `InWorkload`. The namespace's names are preferred, because a cgroup has only ids."""
-    space = get_namespaces(seen).get(netns)
-    container, pod = (space.container, space.pod) if space is not None and not space.host else ("", "")
-    own = label_container(member, seen)
+    namespace = get_namespaces(other_facts).get(netns)
+    container, pod = (namespace.container, namespace.pod) if namespace is not None and not namespace.host else ("", "")
+    own_container = label_container(membership, other_facts)
     # Containers can share a namespace, which is named after only one of them.
-    if not container or (not pod and own != member.container[:SHORT_ID]):
-        container = own
+    if not container or (not pod and own_container != membership.container[:SHORT_ID_LENGTH]):
+        container = own_container
     return {
         "netns": sanitize_text(netns, 20),
-        "netns_label": label_namespaces(seen)[sanitize_text(netns, 20)],
+        "netns_label": label_namespaces(other_facts)[sanitize_text(netns, 20)],
         "container": container,
-        "pod": pod or member.pod,
+        "pod": pod or membership.pod,
         "unit": sanitize_text(unit, 128),
     }

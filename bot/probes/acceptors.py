@@ -24,7 +24,7 @@ from bot.probes._text import (
 from bot.probes.listen_queues import ListenFacts
 from bot.probes.socket_fds import parse_open_file_limit
 
-LOOKS = 3
+SAMPLE_COUNT = 3
 
 
 class Acceptor(Facts):
@@ -81,73 +81,79 @@ class _Process:
     throttled: list[int] = field(default_factory=list)
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> AcceptorsFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFacts:
     """Parse the processes with the socket open, then the state of their threads. Raises ParseError."""
     text, unseen = split_not_read(readings[-1].text)
-    unseen += _explain_unowned(_UNOWNED.findall(text), _seen)
+    unseen += _explain_unowned(_UNOWNED.findall(text), _other_facts)
     text = _UNOWNED.sub("", text)
     if text.strip() == "none":
         return AcceptorsFacts(acceptors=[], unseen=unseen)
-    held: list[tuple[int, int, int]] = []
-    looks: list[dict[int, dict[str, list[str]]]] = []
+    holders: list[tuple[int, int, int]] = []
+    samples: list[dict[int, dict[str, list[str]]]] = []
     processes: defaultdict[int, _Process] = defaultdict(_Process)
     for line in text.splitlines():
         match line.split():
             case ["holds", holder, inode, count]:
-                held.append((parse_number(holder), parse_number(inode), parse_number(count)))
-            case ["throttled", slowed, periods]:
-                processes[parse_number(slowed)].throttled.append(parse_number(periods))
+                holders.append((parse_number(holder), parse_number(inode), parse_number(count)))
+            case ["throttled", throttled_pid, periods]:
+                processes[parse_number(throttled_pid)].throttled.append(parse_number(periods))
             case ["look", _]:
-                looks.append({})
+                samples.append({})
             case _ if line:
                 pid, file, rest = parse_process_line(line)
                 if file == "comm":
                     processes[pid].name = sanitize_text(rest, 64)
                 elif file == "limits":
                     processes[pid].fd_limit = parse_open_file_limit(rest)
-                elif (task := _TASK.fullmatch(file)) and looks:
-                    place = 0 if task[2] == "stat" else 1
-                    thread = looks[-1].setdefault(pid, {}).setdefault(task[1], ["", ""])
-                    thread[place] = parse_process_stat(rest)[2][0] if place == 0 else rest.strip()
+                elif (task := _TASK.fullmatch(file)) and samples:
+                    index = 0 if task[2] == "stat" else 1
+                    thread = samples[-1].setdefault(pid, {}).setdefault(task[1], ["", ""])
+                    thread[index] = parse_process_stat(rest)[2][0] if index == 0 else rest.strip()
                 else:
                     raise ParseError(f"expected the state of a thread, got {line[:60]!r}")
-    if not held or len(looks) != LOOKS:
-        raise ParseError(f"expected processes and {LOOKS} readings of them, got {len(held)} and {len(looks)}")
+    if not holders or len(samples) != SAMPLE_COUNT:
+        raise ParseError(
+            f"expected processes and {SAMPLE_COUNT} readings of them, got {len(holders)} and {len(samples)}"
+        )
     return AcceptorsFacts(
         acceptors=[
-            _build_acceptor(pid, inode, count, processes[pid], [look.get(pid, {}) for look in looks])
-            for pid, inode, count in held
-            if any(pid in look for look in looks)
+            _build_acceptor(pid, inode, count, processes[pid], [sample.get(pid, {}) for sample in samples])
+            for pid, inode, count in holders
+            if any(pid in sample for sample in samples)
         ],
         unseen=unseen,
     )
 
 
-def _explain_unowned(inodes: Sequence[str], seen: JoinedFacts) -> list[str]:
+def _explain_unowned(inodes: Sequence[str], other_facts: JoinedFacts) -> list[str]:
     if not inodes:
         return []
-    queues = seen.get("listen_queues")
-    places = {str(q.inode): q.local for q in queues.listeners} if isinstance(queues, ListenFacts) else {}
-    names = format_first_names([places.get(inode, f"socket {inode}") for inode in sorted(inodes)], 3)
+    queues = other_facts.get("listen_queues")
+    addresses = {str(q.inode): q.local for q in queues.listeners} if isinstance(queues, ListenFacts) else {}
+    names = format_first_names([addresses.get(inode, f"socket {inode}") for inode in sorted(inodes)], 3)
     return [f"the process listening on {names} is not visible: {DENIED}"]
 
 
 def _build_acceptor(
-    pid: int, inode: int, count: int, process: _Process, looks: Sequence[Mapping[str, list[str]]]
+    pid: int, inode: int, count: int, process: _Process, samples: Sequence[Mapping[str, list[str]]]
 ) -> Acceptor:
-    always = set.intersection(*(set(look) for look in looks))
-    blocked = [tid for tid in sorted(always, key=int) if all(look[tid][0] == "D" for look in looks)]
-    still = [tid for tid in always if all(look[tid][0] in ("T", "t") or look[tid][1] in _FROZEN for look in looks)]
+    stable_threads = set.intersection(*(set(sample) for sample in samples))
+    blocked = [tid for tid in sorted(stable_threads, key=int) if all(sample[tid][0] == "D" for sample in samples)]
+    stopped = [
+        tid
+        for tid in stable_threads
+        if all(sample[tid][0] in ("T", "t") or sample[tid][1] in _FROZEN for sample in samples)
+    ]
     return Acceptor(
         inode=inode,
         pid=pid,
         process=process.name,
-        threads=len(looks[-1]) or len(looks[0]),
-        blocked=len([tid for tid in blocked if tid not in still]),
+        threads=len(samples[-1]) or len(samples[0]),
+        blocked=len([tid for tid in blocked if tid not in stopped]),
         blocked_in=next(
-            (where for tid in blocked if (where := sanitize_text(looks[-1][tid][1], 64)) not in ("", "0")), ""
+            (wchan for tid in blocked if (wchan := sanitize_text(samples[-1][tid][1], 64)) not in ("", "0")), ""
         ),
-        stopped=bool(always) and len(still) == len(always),
+        stopped=bool(stable_threads) and len(stopped) == len(stable_threads),
         descriptors=count,
         fd_limit=process.fd_limit,
         throttled=max(0, process.throttled[-1] - process.throttled[0]) if process.throttled else 0,

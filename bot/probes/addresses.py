@@ -69,54 +69,54 @@ GATHER = Gather((), awk=read_script(__name__, "addresses.gather.awk"))
 
 SCRIPT = require_tools("grep", "ip") + read_script(__name__, "addresses.read_gateway.sh")
 
-_FAILED = re.compile(r"([0-9a-f]{32}) [0-9a-f]{1,8} [0-9a-f]{1,4} [0-9a-f]{1,4} ([0-9a-f]{1,4}) +(\S{1,60})")
-_VIA = re.compile(r"via (\S{1,60}) ([0-9A-F]{8})(?: ([0-9a-f:]{0,59}))?")
-_NEIGHBOURS = 200
+_IF_INET6_ROW = re.compile(r"([0-9a-f]{32}) [0-9a-f]{1,8} [0-9a-f]{1,4} [0-9a-f]{1,4} ([0-9a-f]{1,4}) +(\S{1,60})")
+_GATEWAY_LINE = re.compile(r"via (\S{1,60}) ([0-9A-F]{8})(?: ([0-9a-f:]{0,59}))?")
+_MAX_NEIGHBORS = 200
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> AddressesFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> AddressesFacts:
     """Parse the failed addresses, the default route, its ARP entry and its addresses. Raises ParseError."""
-    require_evidence(seen, "netns")
+    require_evidence(other_facts, "netns")
     pids, body = split_netns(readings[-1].text)
-    flags, gap, rest = f"\n{body}".partition("\n\n")
-    if not gap:
+    flags, separator, rest = f"\n{body}".partition("\n\n")
+    if not separator:
         raise ParseError(f"expected the default route, got {body[:60]!r}")
-    labels = label_namespaces(seen)
+    labels = label_namespaces(other_facts)
     failed = []
     rows = [row for row in flags.splitlines() if row]
     for pid, _, line in parse_process_lines(row for row in rows if not row.endswith("if_inet6:")):
-        found = _FAILED.fullmatch(line.strip())
-        if found is None or pid not in pids:
+        match = _IF_INET6_ROW.fullmatch(line.strip())
+        if match is None or pid not in pids:
             raise ParseError(f"expected a row of if_inet6, got {line[:60]!r}")
-        if int(found[2], 16) & _DAD_FAILED:
-            inode, address = pids[pid], str(ipaddress.IPv6Address(int(found[1], 16)))
-            interface = sanitize_text(found[3], 40)
+        if int(match[2], 16) & _DAD_FAILED:
+            inode, address = pids[pid], str(ipaddress.IPv6Address(int(match[1], 16)))
+            interface = sanitize_text(match[3], 40)
             failed.append(FailedAddress(netns=inode, netns_label=labels[inode], interface=interface, address=address))
     head, _, rest = rest.partition("\n")
     if not head.strip():
         return AddressesFacts(gateway="", gateway_mac="", uplink=[], ipv6=bool(rows), failed=failed)
-    if (via := _VIA.fullmatch(head)) is None:
+    if (via := _GATEWAY_LINE.fullmatch(head)) is None:
         raise ParseError(f"expected the default route, got {head[:60]!r}")
     gateway = str(ipaddress.IPv4Address(bytes.fromhex(via[2])[::-1]))
-    neighbours, _, listed = f"\n{rest}".partition("\n\n")
-    rows4 = [words for line in neighbours.splitlines() if len(words := line.split()) > 4]  # noqa: PLR2004
-    macs = {words[0]: sanitize_text(words[3], 40) for words in rows4 if set(words[3]) - set("0:")}
+    neighbors, _, address_rows = f"\n{rest}".partition("\n\n")
+    arp_rows = [words for line in neighbors.splitlines() if len(words := line.split()) > 4]  # noqa: PLR2004
+    macs = {words[0]: sanitize_text(words[3], 40) for words in arp_rows if set(words[3]) - set("0:")}
     return AddressesFacts(
         gateway=gateway,
         gateway_mac=macs.get(gateway, ""),
         mac=via[3] or "",
-        neighbours={sanitize_text(address, 40): mac for address, mac in list(macs.items())[:_NEIGHBOURS]},
-        uplink=[_build_uplink_address(*row) for line in listed.splitlines() if (row := parse_address_row(line))],
+        neighbours={sanitize_text(address, 40): mac for address, mac in list(macs.items())[:_MAX_NEIGHBORS]},
+        uplink=[_build_uplink_address(*row) for line in address_rows.splitlines() if (row := parse_address_row(line))],
         ipv6=bool(rows),
         failed=failed,
     )
 
 
-def _build_uplink_address(interface: str, found: str) -> UplinkAddress:
+def _build_uplink_address(interface: str, cidr: str) -> UplinkAddress:
     return UplinkAddress(
         interface=sanitize_text(interface, 40),
-        address=found.partition("/")[0],
-        network=str(ipaddress.ip_network(found, strict=False)),
+        address=cidr.partition("/")[0],
+        network=str(ipaddress.ip_network(cidr, strict=False)),
     )
 
 

@@ -73,43 +73,45 @@ class BondingFacts(Facts):
 GATHER = Gather(("net/bonding/*",), awk=read_script(__name__, "bonding.gather.awk"))
 
 _LINE = re.compile(r"/proc/(\d{1,10})/net/bonding/([^/:\s]{1,60}):(.{0,400})")
-_ZEROS = "00:00:00:00:00:00"
-_CARRIES = 0x08 | 0x10 | 0x20
+_ZERO_MAC = "00:00:00:00:00:00"
+_ACTIVE_PORT_STATE = 0x08 | 0x10 | 0x20
 """Bits of an LACP port state: synchronized, collecting, distributing."""
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> BondingFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> BondingFacts:
     """Parse every bond, and compare its failure counts with the first reading. Raises ParseError."""
     if readings[-1].text.strip() == "none":
         return BondingFacts(bonds=[])
-    require_evidence(seen, "netns")
-    labels = label_namespaces(seen)
+    require_evidence(other_facts, "netns")
+    labels = label_namespaces(other_facts)
     first, last = (_parse_bonds(reading.text, labels) for reading in (readings[0], readings[-1]))
-    before = {(one.netns, one.name, member.name): member for one in first for member in one.legs}
-    return BondingFacts(bonds=[_compare_bond(one, before) for one in last])
+    before = {(bond.netns, bond.name, member.name): member for bond in first for member in bond.legs}
+    return BondingFacts(bonds=[_compare_bond(bond, before) for bond in last])
 
 
-def _compare_bond(one: Bond, before: Mapping[tuple[str, str, str], BondLeg]) -> Bond:
+def _compare_bond(bond: Bond, before: Mapping[tuple[str, str, str], BondLeg]) -> Bond:
     """Count each member's new failures. LACP takes a moment to synchronize, so both samples must be out of sync."""
-    legs = []
-    for member in one.legs:
-        was = before.get((one.netns, one.name, member.name), member)
-        failures, stuck = max(0, member.failures - was.failures), member.out_of_step and was.out_of_step
-        legs.append(member.model_copy(update={"failed_now": failures, "out_of_step": stuck}))
-    waiting = [member.name for member in legs if member.up and member.out_of_step and member.name not in one.apart]
-    return one.model_copy(update={"legs": legs, "out_of_step": waiting})
+    members = []
+    for member in bond.legs:
+        previous = before.get((bond.netns, bond.name, member.name), member)
+        failures, stuck = max(0, member.failures - previous.failures), member.out_of_step and previous.out_of_step
+        members.append(member.model_copy(update={"failed_now": failures, "out_of_step": stuck}))
+    out_of_sync = [
+        member.name for member in members if member.up and member.out_of_step and member.name not in bond.apart
+    ]
+    return bond.model_copy(update={"legs": members, "out_of_step": out_of_sync})
 
 
 def _parse_bonds(text: str, labels: Mapping[str, str]) -> list[Bond]:
     if text.strip() == "none":
         return []
-    spaces, body = split_netns(text)
+    netns_by_pid, body = split_netns(text)
     files: dict[tuple[str, str], list[str]] = {}
     for line in body.splitlines():
-        found = _LINE.fullmatch(line)
-        if found is None or int(found[1]) not in spaces:
+        match = _LINE.fullmatch(line)
+        if match is None or int(match[1]) not in netns_by_pid:
             raise ParseError(f"expected a line of a bond, got {line[:60]!r}")
-        files.setdefault((spaces[int(found[1])], found[2]), []).append(found[3])
+        files.setdefault((netns_by_pid[int(match[1])], match[2]), []).append(match[3])
     if not files:
         raise ParseError(f"expected namespaces and bonds, got {text[:60]!r}")
     return [
@@ -120,23 +122,23 @@ def _parse_bonds(text: str, labels: Mapping[str, str]) -> list[Bond]:
 def parse_bond(lines: Sequence[str], *, name: str, netns: str = "", label: str = "") -> Bond:
     """Parse a file in /proc/net/bonding. Raises ParseError if the bond or a member has no state."""
     parts: list[dict[str, str]] = [{}]
-    inside = ""
+    section = ""
     for line in lines:
         key, colon, value = line.strip().partition(":")
         if key == "Slave Interface":
             parts.append({})
         if key == "Slave Interface" or not line[:1].isspace():
-            inside = ""
+            section = ""
         if key.startswith("details "):
-            inside = key  # the partner's LACP fields have the same names as the port's own
-        if colon and (not inside or key == "port state"):
-            parts[-1].setdefault(f"{inside} {key}".strip(), value.strip())
+            section = key  # the partner's LACP fields have the same names as the port's own
+        if colon and (not section or key == "port state"):
+            parts[-1].setdefault(f"{section} {key}".strip(), value.strip())
     head, *rows = parts
     mode = head.get("Bonding Mode")
     if mode is None or "MII Status" not in head:
         raise ParseError(f"{sanitize_text(name, 40)}: no bonding mode and state in {lines[0][:40] if lines else ''!r}")
     lacp = "802.3ad" in mode
-    legs = [_parse_member(row, lacp=lacp) for row in rows]
+    members = [_parse_member(row, lacp=lacp) for row in rows]
     active = parse_optional_number(head.get("Aggregator ID"))
     partner = head.get("Partner Mac Address", "") if lacp else ""
     return Bond(
@@ -149,11 +151,13 @@ def parse_bond(lines: Sequence[str], *, name: str, netns: str = "", label: str =
         monitored=head.get("MII Polling Interval (ms)", "0") != "0" or "ARP Polling Interval (ms)" in head,
         active=sanitize_text(head.get("Currently Active Slave", "").removeprefix("None"), 40),
         partner=sanitize_text(partner, 40),
-        partner_missing=partner == _ZEROS,
-        legs=legs,
-        down=[member.name for member in legs if not member.up],
+        partner_missing=partner == _ZERO_MAC,
+        legs=members,
+        down=[member.name for member in members if not member.up],
         apart=[
-            member.name for member in legs if lacp and active is not None and member.up and member.aggregator != active
+            member.name
+            for member in members
+            if lacp and active is not None and member.up and member.aggregator != active
         ],
         out_of_step=[],
     )
@@ -176,7 +180,8 @@ def _parse_member(row: Mapping[str, str], *, lacp: bool) -> BondLeg:
         failed_now=0,
         aggregator=parse_optional_number(row.get("Aggregator ID")),
         churned=churned,
-        out_of_step=lacp and (any(state & _CARRIES != _CARRIES for state in states) if states else churned),
+        out_of_step=lacp
+        and (any(state & _ACTIVE_PORT_STATE != _ACTIVE_PORT_STATE for state in states) if states else churned),
     )
 
 

@@ -15,7 +15,7 @@ from bot.core.visit.units import Days
 from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.probes._text import parse_number
 
-MOST = 4
+MAX_LISTENERS = 4
 """Maximum number of listeners to check. The lowest ports are chosen."""
 
 
@@ -51,8 +51,8 @@ class CertificatesFacts(Facts):
 
 GATHER = Gather(
     ("/proc/stat",),
-    skips="^(intr|softirq) ",
-    awk=read_script(__name__, "certificates.gather.awk", CERTIFICATES_MAX_LISTENERS=MOST),
+    skip_pattern="^(intr|softirq) ",
+    awk=read_script(__name__, "certificates.gather.awk", CERTIFICATES_MAX_LISTENERS=MAX_LISTENERS),
 )
 
 SCRIPT = UNPRIVILEGED + read_script(__name__, "certificates.fetch.sh")
@@ -60,43 +60,54 @@ SCRIPT = UNPRIVILEGED + read_script(__name__, "certificates.fetch.sh")
 _LISTENER = re.compile(r"listener (\d{1,5}) (\S{1,80})")
 _ANSWER = re.compile(r"(certificate|silent|none) (\d{1,5})((?: [A-Za-z0-9+/=]{1,80}){0,400})")
 _GARBLED = re.compile(r"certificate (\d{1,5}) ")
-_WHY = {
+_UNREAD_REASONS = {
     "silent": "no response within 2 s",
     "none": "the server presents no certificate without SNI",
 }
-_NOTHING = {"name": "", "issuer": "", "self_signed": False, "ends": "", "days_left": None, "days": 0.0, "unread": ""}
-_DAY = 86_400
+_EMPTY_CERTIFICATE = {
+    "name": "",
+    "issuer": "",
+    "self_signed": False,
+    "ends": "",
+    "days_left": None,
+    "days": 0.0,
+    "unread": "",
+}
+_SECONDS_PER_DAY = 86_400
 _NO_TOOL = "openssl or timeout is not installed"
-_NOT_ASKED = "skipped because another listener did not respond"
+_SKIPPED_REASON = "skipped because another listener did not respond"
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> CertificatesFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> CertificatesFacts:
     """Match the certificates with their listeners. Raises ParseError."""
     head, *lines = readings[-1].text.splitlines() or [""]
     if not head.startswith("now "):
         raise ParseError(f"expected the host's time, got {head[:60]!r}")
     now = parse_number(head.removeprefix("now "))
-    locals_: dict[str, str] = {}
+    addresses: dict[str, str] = {}
     answers: dict[str, tuple[str, str]] = {}
-    lacks = "lacks openssl" in lines
+    lacks_openssl = "lacks openssl" in lines
     for line in lines:
         if listener := _LISTENER.fullmatch(line):
-            locals_[listener[1]] = sanitize_text(listener[2], 80)
+            addresses[listener[1]] = sanitize_text(listener[2], 80)
         elif answer := _ANSWER.fullmatch(line):
             answers[answer[2]] = answer[1], answer[3]
         elif garbled := _GARBLED.match(line):  # one server's answer must not hide the other certificates
             answers[garbled[1]] = "certificate", ""
         elif line != "lacks openssl":
             raise ParseError(f"expected a listener or its certificate, got {line[:60]!r}")
-    found = []
-    for port, local in list(locals_.items())[:MOST]:
+    listeners = []
+    for port, local in list(addresses.items())[:MAX_LISTENERS]:
         kind, text = answers.get(port, ("unasked", ""))
         if kind == "certificate":
             certificate = read_certificate(text, now)
         else:
-            certificate = {"state": kind, "unread": _WHY.get(kind, _NO_TOOL if lacks else _NOT_ASKED)}
-        found.append(TlsListener.model_validate({**_NOTHING, **certificate, "local": local}))
-    return CertificatesFacts(listeners=found)
+            certificate = {
+                "state": kind,
+                "unread": _UNREAD_REASONS.get(kind, _NO_TOOL if lacks_openssl else _SKIPPED_REASON),
+            }
+        listeners.append(TlsListener.model_validate({**_EMPTY_CERTIFICATE, **certificate, "local": local}))
+    return CertificatesFacts(listeners=listeners)
 
 
 def read_certificate(text: str, now: float) -> Mapping[str, object]:
@@ -105,24 +116,24 @@ def read_certificate(text: str, now: float) -> Mapping[str, object]:
 
     pem = f"-----BEGIN CERTIFICATE-----\n{text.replace(' ', chr(10)).strip()}\n-----END CERTIFICATE-----\n"
     try:
-        found = x509.load_pem_x509_certificate(pem.encode())
-        begins, ends = found.not_valid_before_utc, found.not_valid_after_utc
-        subject, issuer = found.subject, found.issuer
+        certificate = x509.load_pem_x509_certificate(pem.encode())
+        valid_from, valid_until = certificate.not_valid_before_utc, certificate.not_valid_after_utc
+        subject, issuer = certificate.subject, certificate.issuer
         names = [str(part.value) for part in subject.get_attributes_for_oid(x509.NameOID.COMMON_NAME)]
         if not names:
-            more = found.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
-            names = [str(name) for name in more.get_values_for_type(x509.DNSName)]
+            alt_names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+            names = [str(name) for name in alt_names.get_values_for_type(x509.DNSName)]
     except Exception as error:
         return {"state": "unasked", "unread": f"its certificate cannot be read: {sanitize_text(str(error), 80)}"}
-    left = (ends - datetime.fromtimestamp(now, UTC)).total_seconds() / _DAY
+    days_left = (valid_until - datetime.fromtimestamp(now, UTC)).total_seconds() / _SECONDS_PER_DAY
     return {
         "state": "read",
         "name": sanitize_text(names[0] if names else subject.rfc4514_string(), 80),
         "issuer": sanitize_text(issuer.rfc4514_string(), 120),
         "self_signed": subject == issuer,
-        "ends": f"{ends:%Y-%m-%d %H:%M}",
-        "days_left": round(left, 2),
-        "days": round((ends - begins).total_seconds() / _DAY, 2),
+        "ends": f"{valid_until:%Y-%m-%d %H:%M}",
+        "days_left": round(days_left, 2),
+        "days": round((valid_until - valid_from).total_seconds() / _SECONDS_PER_DAY, 2),
     }
 
 

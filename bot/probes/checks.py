@@ -7,19 +7,19 @@ from typing import Annotated
 
 from bot.core.runbooks.host_programs import MAX_CHECK_SECONDS, READ_DECLARATIONS
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import NONE, Cost, Facts, JoinedFacts, NoEvidence, ParseError, Probe, Reading
+from bot.core.visit.probe import NULL_MEANS_ABSENT, Cost, Facts, JoinedFacts, NoEvidence, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Measured
 from bot.probes._text import require_tools
 
-MAX_OUTPUT = 65_536
+MAX_OUTPUT_BYTES = 65_536
 MAX_METRICS = 100
 STATUSES = {"0": "ok", "1": "warning", "2": "critical"}
 _FAILURES = {
     "3": "it reported UNKNOWN",
     "126": "its user may not execute it",
     "127": "it, or a program that it needs, was not found",
-    "141": f"it printed more than {MAX_OUTPUT // 1024} KiB",
+    "141": f"it printed more than {MAX_OUTPUT_BYTES // 1024} KiB",
 }
 _RESULT = re.compile(r"check ([a-z][a-z0-9_-]{0,39}) (refused|(?:timeout:)?[0-9]{1,3}) (.*)")
 _NUMBER = r"[-+]?(?:[0-9]{1,30}(?:[.,][0-9]{0,30})?|[.,][0-9]{1,30})(?:[eE][-+]?[0-9]{1,3})?"
@@ -39,9 +39,9 @@ class Metric(Facts):
     """The plugin's warning range, such as "10" or "5:20". Empty if it has none."""
     critical: str
     """The plugin's critical range."""
-    min: Annotated[Measured[float | None], NONE]
+    min: Annotated[Measured[float | None], NULL_MEANS_ABSENT]
     """The smallest possible value; null if the plugin gives none."""
-    max: Annotated[Measured[float | None], NONE]
+    max: Annotated[Measured[float | None], NULL_MEANS_ABSENT]
     """The largest possible value; null if the plugin gives none."""
 
 
@@ -65,19 +65,19 @@ class ChecksFacts(Facts):
 
     results: dict[str, CheckResult]
     """The result of each check that has one, by name."""
-    unknown: Annotated[dict[str, str], NONE]
+    unknown: Annotated[dict[str, str], NULL_MEANS_ABSENT]
     """Why each of the other checks has no result, by name."""
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> ChecksFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ChecksFacts:
     """Parse one line for each check. Raises ParseError, or NoEvidence if the declarations cannot be used."""
     results, unknown = {}, {}
     for line in readings[-1].text.splitlines():
         if line.startswith("error "):
             raise NoEvidence(sanitize_text(line.removeprefix("error "), 400))
-        if not (found := _RESULT.fullmatch(line)):
+        if not (match := _RESULT.fullmatch(line)):
             raise ParseError(f"expected a check and its result, got {line[:60]!r}")
-        name, code, text = found.groups()
+        name, code, text = match.groups()
         first_line, _, data = text.partition("|")
         output = sanitize_text(first_line.strip(" ;"), 300)
         if code == "refused":
@@ -101,15 +101,15 @@ def _read_metrics(data: str) -> dict[str, Metric]:
     """Malformed items and the value "U" are left out, so an expression that needs them is unknown."""
     metrics = {}
     for quoted, plain, number, unit, rest in _METRIC.findall(data)[:MAX_METRICS]:
-        warning, critical, least, most = f"{rest};;;;".split(";")[1:5]
+        warning, critical, minimum, maximum = f"{rest};;;;".split(";")[1:5]
         if (value := _read_number(number)) is not None:
             metrics[sanitize_text(plain or quoted.replace("''", "'"))] = Metric(
                 value=value,
                 unit=sanitize_text(unit),
                 warning=sanitize_text(warning),
                 critical=sanitize_text(critical),
-                min=_read_number(least),
-                max=_read_number(most),
+                min=_read_number(minimum),
+                max=_read_number(maximum),
             )
     return metrics
 
@@ -122,7 +122,7 @@ def _read_number(text: str) -> float | None:
 _RUN = read_script(
     __name__,
     "checks.run.sh",
-    SUPERVISE_CHECK=read_script(__name__, "checks.supervise.sh", MAX_OUTPUT=MAX_OUTPUT),
+    SUPERVISE_CHECK=read_script(__name__, "checks.supervise.sh", MAX_OUTPUT=MAX_OUTPUT_BYTES),
     REDUCE_CHECK=read_script(__name__, "checks.reduce.awk"),
 )
 PROBE = Probe(

@@ -51,20 +51,20 @@ _PEER = re.compile(
 )
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> ClockFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ClockFacts:
     """Parse the clock source and the daemon's answer. Raises ParseError."""
-    text, ahead, within = _compare_clocks(readings[-1])
-    head, _, said = text.partition("daemon ")
+    text, ahead, margin = _compare_clocks(readings[-1])
+    head, _, output = text.partition("daemon ")
     if head and not head.startswith("clocksource "):
         raise ParseError(f"expected the clock source, got {head[:60]!r}")
-    daemon, _, rest = said.partition("\n")
+    daemon, _, rest = output.partition("\n")
     clocksource = sanitize_text(head.removeprefix("clocksource ").strip(), 40)
-    reader = {"chrony": chrony, "ntp": ntp, "timesyncd": timesyncd}.get(daemon)
+    reader = {"chrony": parse_chrony, "ntp": parse_ntp, "timesyncd": parse_timesyncd}.get(daemon)
     if reader is None and daemon != "none":
-        raise ParseError(f"expected the time daemon, got {said[:60]!r}")
+        raise ParseError(f"expected the time daemon, got {output[:60]!r}")
     reported = reader(rest.splitlines()) if reader else _UNREPORTED
     return ClockFacts(
-        daemon="" if daemon == "none" else daemon, ahead=ahead, within=within, clocksource=clocksource, **reported
+        daemon="" if daemon == "none" else daemon, ahead=ahead, within=margin, clocksource=clocksource, **reported
     )
 
 
@@ -73,24 +73,24 @@ def _compare_clocks(reading: Reading) -> tuple[str, float | None, float | None]:
     now, _, rest = reading.text.partition("\n")
     if not now.startswith("now "):
         return reading.text, None, None  # an old recording, without the host's time
-    theirs = parse_number(now.removeprefix("now "))
+    host_time = parse_number(now.removeprefix("now "))
     if reading.asked is None:
         return rest, None, None
-    least, most = theirs - reading.asked[1], theirs + 1 - reading.asked[0]
-    return rest, round((least + most) / 2, 2), round((most - least) / 2, 2)
+    min_offset, max_offset = host_time - reading.asked[1], host_time + 1 - reading.asked[0]
+    return rest, round((min_offset + max_offset) / 2, 2), round((max_offset - min_offset) / 2, 2)
 
 
 def _parse_fields(lines: Sequence[str]) -> Mapping[str, str]:
     return {key.strip(): value.strip() for key, colon, value in (line.partition(":") for line in lines) if colon}
 
 
-def chrony(lines: Sequence[str]) -> dict[str, object]:
+def parse_chrony(lines: Sequence[str]) -> dict[str, object]:
     """Parse `chronyc tracking`. Raises NoEvidence when the daemon did not answer."""
     fields = _parse_fields(lines)
     if "Leap status" not in fields:
-        said = sanitize_text(" ".join(dict.fromkeys(lines)), 80)
+        output = sanitize_text(" ".join(dict.fromkeys(lines)), 80)
         raise NoEvidence(
-            f"chronyd did not answer on its loopback port (is `cmdport 0` set?): {said}".removesuffix(": ")
+            f"chronyd did not answer on its loopback port (is `cmdport 0` set?): {output}".removesuffix(": ")
         )
     synchronized = fields["Leap status"] != "Not synchronised"
     time = _CHRONY_TIME.match(fields.get("System time", ""))
@@ -106,11 +106,11 @@ def chrony(lines: Sequence[str]) -> dict[str, object]:
     }
 
 
-def ntp(lines: Sequence[str]) -> dict[str, object]:
+def parse_ntp(lines: Sequence[str]) -> dict[str, object]:
     """Parse `ntpq -pn`. The peer marked with `*` or `o` is the current source. Raises ParseError for other output."""
     if not any(line.split()[:2] == ["remote", "refid"] for line in lines):
         raise ParseError(f"expected the peers of ntpd, got {' '.join(lines)[:60]!r}")
-    peer = next((found for line in lines if (found := _PEER.match(line.strip()))), None)
+    peer = next((match for line in lines if (match := _PEER.match(line.strip()))), None)
     try:
         # ntpq prints the peer's clock minus the host's, in milliseconds
         offset = -float(peer[4]) / 1000 if peer else None
@@ -125,7 +125,7 @@ def ntp(lines: Sequence[str]) -> dict[str, object]:
     }
 
 
-def timesyncd(lines: Sequence[str]) -> dict[str, object]:
+def parse_timesyncd(lines: Sequence[str]) -> dict[str, object]:
     """Parse `timedatectl timesync-status`. A preceding line "synchronized" means that the clock was set since boot.
 
     Before systemd 239, only plain `timedatectl` is available, without the server or offset. Raises ParseError.

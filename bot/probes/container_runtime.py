@@ -21,18 +21,18 @@ class ContainerRuntimeFacts(Facts):
 _LINE = re.compile(r"(socket|client) ([\w./-]{1,100})|deaf (\d{1,10})")
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> ContainerRuntimeFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ContainerRuntimeFacts:
     """Parse the socket, the first client and the pids. Raises ParseError."""
-    named: dict[str, str] = {}
+    fields: dict[str, str] = {}
     pids = []
     for line in readings[-1].text.splitlines():
-        if (found := _LINE.fullmatch(line)) is None:
+        if (match := _LINE.fullmatch(line)) is None:
             raise ParseError(f"expected a socket, a client or a pid, got {line[:60]!r}")
-        if found[3]:
-            pids.append(int(found[3]))
+        if match[3]:
+            pids.append(int(match[3]))
         else:
-            named.setdefault(found[1], found[2])
-    return ContainerRuntimeFacts(**named, ignoring_sigterm=pids)
+            fields.setdefault(match[1], match[2])
+    return ContainerRuntimeFacts(**fields, ignoring_sigterm=pids)
 
 
 PROBE = Probe(

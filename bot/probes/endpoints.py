@@ -42,7 +42,7 @@ class EndpointsFacts(Facts):
     """The Service as "namespace/name", by the same keys."""
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> EndpointsFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> EndpointsFacts:
     """Match endpoints with services by service name and port name. Raises ParseError."""
     head, _, rest = readings[-1].text.partition("\n")
     if head.startswith("unasked "):
@@ -53,22 +53,22 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> EndpointsFacts:
         raise ParseError(f"expected a line 'asked' or 'unasked', got {head[:60]!r}")
     services, _, slices = rest.partition("\n")
     try:
-        found = match_endpoints(_parse_items(services, "ServiceList"), _parse_items(slices, "EndpointSliceList"))
+        cluster = match_endpoints(_parse_items(services, "ServiceList"), _parse_items(slices, "EndpointSliceList"))
     except MALFORMED as error:
         raise ParseError(f"expected services and endpoint slices: {error}"[:200]) from None
-    ipvs = _seen.get("ipvs")
-    here = [one.service for one in ipvs.services] if isinstance(ipvs, IpvsFacts) else []
-    keys = [*here, *(key for key in found.services if not key.startswith(":"))]
-    return select_services(found, keys).model_copy(update={"source": sanitize_text(head.removeprefix("asked "), 120)})
+    ipvs = _other_facts.get("ipvs")
+    local_services = [service.service for service in ipvs.services] if isinstance(ipvs, IpvsFacts) else []
+    keys = [*local_services, *(key for key in cluster.services if not key.startswith(":"))]
+    return select_services(cluster, keys).model_copy(update={"source": sanitize_text(head.removeprefix("asked "), 120)})
 
 
 def select_services(cluster: EndpointsFacts, services: Iterable[str]) -> EndpointsFacts:
     """Keep only these virtual services. One on a node address is matched by its NodePort."""
-    keys = {one: one if one in cluster.services else one[one.rfind(":") :] for one in services}
-    known = {one: key for one, key in keys.items() if key in cluster.services}
-    endpoints = {one: cluster.services[key] for one, key in known.items()}
+    keys = {service: service if service in cluster.services else service[service.rfind(":") :] for service in services}
+    matched = {service: key for service, key in keys.items() if key in cluster.services}
+    endpoints = {service: cluster.services[key] for service, key in matched.items()}
     return cluster.model_copy(
-        update={"services": endpoints, "names": {one: cluster.names[known[one]] for one in known}}
+        update={"services": endpoints, "names": {service: cluster.names[matched[service]] for service in matched}}
     )
 
 
@@ -76,8 +76,8 @@ def _parse_items(text: str, kind: str) -> list[Mapping[str, Any]]:
     try:
         document = json.loads(text)
     except (ValueError, RecursionError) as error:
-        cut = f" (cut off after {MAX_LIST_BYTES} bytes)" if len(text) >= MAX_LIST_BYTES else ""
-        raise ParseError(f"expected a {kind}{cut}: {error}"[:200]) from None
+        truncation_note = f" (cut off after {MAX_LIST_BYTES} bytes)" if len(text) >= MAX_LIST_BYTES else ""
+        raise ParseError(f"expected a {kind}{truncation_note}: {error}"[:200]) from None
     if not isinstance(document, dict) or document.get("kind") != kind or not isinstance(document.get("items"), list):
         raise ParseError(f"expected a {kind}, got {text[:60]!r}")
     items: list[Mapping[str, Any]] = document["items"]
@@ -90,21 +90,23 @@ _PortKey = tuple[str, str, str, str]
 
 def match_endpoints(services: Iterable[Mapping[str, Any]], slices: Iterable[Mapping[str, Any]]) -> EndpointsFacts:
     """Join Services and EndpointSlices. A NodePort has a key without an address. Raises one of `MALFORMED`."""
-    behind: dict[_PortKey, set[str]] = {}
-    unexpanded = MAX_ENDPOINTS
-    for one in slices:
-        metadata = one["metadata"]
+    endpoints_by_port: dict[_PortKey, set[str]] = {}
+    slice_budget = MAX_ENDPOINTS
+    for endpoint_slice in slices:
+        metadata = endpoint_slice["metadata"]
         owner = (metadata.get("labels") or {}).get("kubernetes.io/service-name", "")
-        for port in one.get("ports") or ():
+        for port in endpoint_slice.get("ports") or ():
             if owner and port.get("port") is not None:
-                unexpanded -= sum(len(endpoint.get("addresses") or ()) for endpoint in one.get("endpoints") or ())
-                if unexpanded < 0:
+                slice_budget -= sum(
+                    len(endpoint.get("addresses") or ()) for endpoint in endpoint_slice.get("endpoints") or ()
+                )
+                if slice_budget < 0:
                     raise ValueError(f"more than {MAX_ENDPOINTS} endpoints over all services")
-                places = behind.setdefault((metadata["namespace"], owner, *_get_port_name(port)), set())
-                places.update(_list_endpoints(one.get("endpoints") or (), int(port["port"])))
-    found: dict[str, list[str]] = {}
+                backends = endpoints_by_port.setdefault((metadata["namespace"], owner, *_get_port_name(port)), set())
+                backends.update(_list_endpoints(endpoint_slice.get("endpoints") or (), int(port["port"])))
+    by_service: dict[str, list[str]] = {}
     names: dict[str, str] = {}
-    left = MAX_ENDPOINTS
+    service_budget = MAX_ENDPOINTS
     for service in services:
         metadata, spec = service["metadata"], service["spec"]
         for host in (*_list_service_hosts(spec, service.get("status") or {}), ""):
@@ -112,16 +114,16 @@ def match_endpoints(services: Iterable[Mapping[str, Any]], slices: Iterable[Mapp
                 if not host and not port.get("nodePort"):
                     continue
                 name, protocol = _get_port_name(port)
-                places = behind.get((metadata["namespace"], metadata["name"], name, protocol), set())
+                backends = endpoints_by_port.get((metadata["namespace"], metadata["name"], name, protocol), set())
                 key = f"{host}:{int(port['port' if host else 'nodePort'])}/{protocol}"
-                left -= len(places) + 1
-                if left < 0:
+                service_budget -= len(backends) + 1
+                if service_budget < 0:
                     raise ValueError(f"more than {MAX_ENDPOINTS} endpoints over all services")
-                found[key] = sorted(
-                    place for place in places if not host or place.startswith("[") == host.startswith("[")
+                by_service[key] = sorted(
+                    backend for backend in backends if not host or backend.startswith("[") == host.startswith("[")
                 )
                 names[key] = sanitize_text(f"{metadata['namespace']}/{metadata['name']}", 130)
-    return EndpointsFacts(asked=True, why="", source="the inventory", services=found, names=names)
+    return EndpointsFacts(asked=True, why="", source="the inventory", services=by_service, names=names)
 
 
 def _get_port_name(port: Mapping[str, Any]) -> tuple[str, str]:

@@ -9,17 +9,17 @@ from dataclasses import replace
 from statistics import median_high
 from typing import Annotated, Any
 
-from bot.core.path.verdict import OUTCOME_TEXTS, REACHED, SLOW_MS
+from bot.core.path.verdict import OUTCOME_TEXTS, REACHED_OUTCOMES, SLOW_MS
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import NONE, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
-from bot.core.visit.program import give_parameters
+from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
+from bot.core.visit.program import with_parameters
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Milliseconds
 from bot.probes import flow_attempts
 
 ATTEMPTS = 4
 """Attempts per destination. Four detect that half of the backends are down with a probability of 94%."""
-AT_ONCE = 8
+MAX_CONCURRENT = 8
 """Number of destinations that a host tests in parallel."""
 UNRESOLVED = "the name does not resolve"
 
@@ -37,11 +37,11 @@ class ExpectedPath(Facts):
     """Attempts that failed. Unanswered UDP datagrams count only if others got a reply."""
     late: int
     """Attempts that took 0.9 s or more, which suggests that the first packet was lost."""
-    milliseconds: Milliseconds[Annotated[float | None, NONE]]
+    milliseconds: Milliseconds[Annotated[float | None, NULL_MEANS_ABSENT]]
     """Median connect time in milliseconds; null if no attempt succeeded."""
     why: str
     """Reason for the first failure; empty if no attempt failed."""
-    usual: Milliseconds[Annotated[float | None, NONE]] = None
+    usual: Milliseconds[Annotated[float | None, NULL_MEANS_ABSENT]] = None
     """Usual connect time in milliseconds, from netdiag's history; null if there is no history yet."""
 
 
@@ -52,44 +52,48 @@ class ExpectedPathsFacts(Facts):
     """Results by destination."""
 
 
-SCRIPT = flow_attempts.DEFINE_ATTEMPT + read_script(__name__, "expected_paths.connect.sh", AT_ONCE=AT_ONCE)
+SCRIPT = flow_attempts.DEFINE_ATTEMPT + read_script(__name__, "expected_paths.connect.sh", AT_ONCE=MAX_CONCURRENT)
 _PATH = re.compile(r"^path (\S{1,300})\n", re.MULTILINE)
 
 
-def ask_for_paths(probe: Probe[Any], places: Iterable[tuple[str, str, int, str]]) -> Probe[Any]:
-    """Return the probe, set up to test `places`: the label, address, port and protocol of each destination."""
-    words = " ".join(str(word) for place in places for word in place)
-    return give_parameters(probe, expected_paths=words, flow_attempts=ATTEMPTS, flow_pid=0)
+def with_destinations(probe: Probe[Any], destinations: Iterable[tuple[str, str, int, str]]) -> Probe[Any]:
+    """Return the probe, set up to test `destinations`: the label, address, port and protocol of each destination."""
+    words = " ".join(str(word) for destination in destinations for word in destination)
+    return with_parameters(probe, expected_paths=words, flow_attempts=ATTEMPTS, flow_pid=0)
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> ExpectedPathsFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ExpectedPathsFacts:
     """Parse the attempts. Raises ParseError, NoEvidence without a tool, or NotApplicable without a destination."""
     reading = readings[-1]
     if reading.text.strip() == "unasked":
         raise NotApplicable("no expected paths are configured")
-    before, *sections = _PATH.split(reading.text)
-    if before.strip() or not sections:
+    preamble, *sections = _PATH.split(reading.text)
+    if preamble.strip() or not sections:
         raise ParseError(f"expected the attempts for each path, got {reading.text[:60]!r}")
     paths = zip(sections[::2], sections[1::2], strict=True)
     return ExpectedPathsFacts(
-        paths=[_parse_path(sanitize_text(to, 300), replace(reading, text=text), seen) for to, text in paths]
+        paths=[_parse_path(sanitize_text(to, 300), replace(reading, text=text), other_facts) for to, text in paths]
     )
 
 
-def _parse_path(to: str, reading: Reading, seen: JoinedFacts) -> ExpectedPath:
+def _parse_path(to: str, reading: Reading, other_facts: JoinedFacts) -> ExpectedPath:
     if reading.text.strip() == "unresolved":
         return ExpectedPath(to=to, sent=1, reached=0, failed=1, late=0, milliseconds=None, why=UNRESOLVED)
-    tried = flow_attempts.parse([reading], seen).attempts
-    good = [one.milliseconds for one in tried if one.outcome in REACHED]
-    bad = [one.outcome for one in tried if one.outcome not in REACHED and (good or one.outcome != "sent")]
+    attempts = flow_attempts.parse([reading], other_facts).attempts
+    durations = [attempt.milliseconds for attempt in attempts if attempt.outcome in REACHED_OUTCOMES]
+    failures = [
+        attempt.outcome
+        for attempt in attempts
+        if attempt.outcome not in REACHED_OUTCOMES and (durations or attempt.outcome != "sent")
+    ]
     return ExpectedPath(
         to=to,
-        sent=len(tried),
-        reached=len(good),
-        failed=len(bad),
-        late=sum(took >= SLOW_MS for took in good),
-        milliseconds=median_high(good) if good else None,
-        why=OUTCOME_TEXTS.get(bad[0], bad[0]) if bad else "",
+        sent=len(attempts),
+        reached=len(durations),
+        failed=len(failures),
+        late=sum(duration >= SLOW_MS for duration in durations),
+        milliseconds=median_high(durations) if durations else None,
+        why=OUTCOME_TEXTS.get(failures[0], failures[0]) if failures else "",
     )
 
 

@@ -38,7 +38,7 @@ SCRIPT = (
 _REPLY = re.compile(r"reply ([0-9a-f]{2}(?::[0-9a-f]{2}){5})")
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowArpFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowArpFacts:
     """Parse the replies. Raises ParseError, NoEvidence without a tool, or NotApplicable if nothing was sent."""
     first, *lines = readings[-1].text.strip().splitlines() or [""]
     if first == "unasked":

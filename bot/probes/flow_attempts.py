@@ -10,15 +10,24 @@ from typing import Annotated, Any
 from pydantic import Field
 
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import NONE, Facts, JoinedFacts, NoEvidence, NotApplicable, ParseError, Probe, Reading
-from bot.core.visit.program import give_parameters
+from bot.core.visit.probe import (
+    NULL_MEANS_ABSENT,
+    Facts,
+    JoinedFacts,
+    NoEvidence,
+    NotApplicable,
+    ParseError,
+    Probe,
+    Reading,
+)
+from bot.core.visit.program import with_parameters
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes, Megabits, Milliseconds
 from bot.probes._flow import ENTER_FLOW
 
-DEADLINE = 4
+ATTEMPT_TIMEOUT_SECONDS = 4
 """Timeout of one attempt in seconds. The kernel takes 3 s to give up on an unresponsive next hop."""
-KNOCKS = 20
+BURST_SIZE = 20
 """Connections whose packets are counted along the path. Few rules drop that many unrelated packets in 0.5 s."""
 
 
@@ -48,7 +57,7 @@ class Comparison(Facts):
     """How existing connections are failing, as in `failing_flows.flows[].kind`; empty if a user requested the test."""
     next_host: str = ""
     """The next host on the path that netdiag can read; empty when there is none."""
-    arrives: Annotated[bool | None, NONE] = None
+    arrives: Annotated[bool | None, NULL_MEANS_ABSENT] = None
     """Whether the connection shows up on `next_host`; null if that host would have no trace of it."""
     next_listens: bool = False
     """Whether `next_host` is the server, listens on the port, and has a firewall that accepts the connection."""
@@ -60,9 +69,9 @@ class Comparison(Facts):
     """The client's or server's address, if a WireGuard interface here assigns it to no peer or to the wrong one."""
     from_container: bool = False
     """Whether the connection comes from a container of this host."""
-    host_connects: Annotated[bool | None, NONE] = None
+    host_connects: Annotated[bool | None, NULL_MEANS_ABSENT] = None
     """Whether this host itself can connect to the destination; null if that was not tried."""
-    sibling_connects: Annotated[bool | None, NONE] = None
+    sibling_connects: Annotated[bool | None, NULL_MEANS_ABSENT] = None
     """Whether another container of this host can; null if that was not tried."""
     working_address: str = ""
     """Another address of the destination's name, to which the client can connect; empty when none is known."""
@@ -118,29 +127,35 @@ class FlowAttemptsFacts(Facts):
     """Where this host delayed or lost the test traffic. netdiag adds them by comparing counters."""
 
 
-_TRY = read_script(__name__, "flow_attempts.ping.py.txt") + read_script(__name__, "flow_attempts.connect.py.txt")
-_DIAL = read_script(__name__, "flow_attempts.connect_with_bash.sh")
+_PYTHON_CLIENT = read_script(__name__, "flow_attempts.ping.py.txt") + read_script(
+    __name__, "flow_attempts.connect.py.txt"
+)
+_BASH_CLIENT = read_script(__name__, "flow_attempts.connect_with_bash.sh")
 SCRIPT = ENTER_FLOW + read_script(
-    __name__, "flow_attempts.connect.sh", DEADLINE=DEADLINE, PYTHON_CLIENT=_TRY, BASH_CLIENT=_DIAL
+    __name__,
+    "flow_attempts.connect.sh",
+    DEADLINE=ATTEMPT_TIMEOUT_SECONDS,
+    PYTHON_CLIENT=_PYTHON_CLIENT,
+    BASH_CLIENT=_BASH_CLIENT,
 )
 
 DEFINE_ATTEMPT = f"attempt() {{\n{SCRIPT}}}\n"
 """`SCRIPT` as the shell function `attempt`. Call it in a subshell, because it may exit."""
 
-_WORD = r"answered|connected|sent|closed|mute|refused|unreachable|silent|no-port|forbidden|E[A-Z0-9]{2,15}|\?"
+_OUTCOME = r"answered|connected|sent|closed|mute|refused|unreachable|silent|no-port|forbidden|E[A-Z0-9]{2,15}|\?"
 _TIME = r"\d{1,6}(?:\.\d+)?"
 _DETAIL = rf"(?P<wait>{_TIME})|(?P<closed_by>fin|declined)|-"
-_LINE = re.compile(rf"try (\d{{1,3}}) ({_WORD}) ({_TIME}) (\S{{1,60}})(?: (\d{{1,5}}))?(?: (?:{_DETAIL}))?")
+_LINE = re.compile(rf"try (\d{{1,3}}) ({_OUTCOME}) ({_TIME}) (\S{{1,60}})(?: (\d{{1,5}}))?(?: (?:{_DETAIL}))?")
 _LARGE_RESULTS = {"passed": "passed", "too-big": "passed", "lost": "lost", "swallowed": "lost", "-": ""}
 _LARGE = re.compile(rf"^large (\d{{1,5}}) ({'|'.join(_LARGE_RESULTS)})(?:\nlearned (\d{{1,5}}))?\n?", re.MULTILINE)
 
 
-def ask_for_handshakes(probe: Probe[Any]) -> Probe[Any]:
+def with_handshakes_only(probe: Probe[Any]) -> Probe[Any]:
     """The probe without its own request, for a port on which a URL is requested afterwards."""
-    return give_parameters(probe, flow_only_handshake=1)
+    return with_parameters(probe, flow_only_handshake=1)
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowAttemptsFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowAttemptsFacts:
     """Parse the attempts. Raises ParseError, NoEvidence without a tool, or NotApplicable if no test was requested."""
     text = readings[-1].text
     if text.strip() == "unasked":
@@ -148,10 +163,10 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowAttemptsFacts:
     if text.strip() == "no tool":
         raise NoEvidence("testing a connection needs python3, or bash and timeout, on the host")
     large = _LARGE.search(text)
-    found = [_LINE.fullmatch(line) for line in _LARGE.sub("", text).splitlines()]
-    if not found or not all(found):
+    matches = [_LINE.fullmatch(line) for line in _LARGE.sub("", text).splitlines()]
+    if not matches or not all(matches):
         raise ParseError(f"expected the result of each attempt, got {text[:60]!r}")
-    rows = sorted((row for row in found if row), key=lambda row: int(row[1]))
+    rows = sorted((row for row in matches if row), key=lambda row: int(row[1]))
     return FlowAttemptsFacts(
         attempts=[
             Attempt(

@@ -10,20 +10,29 @@ from typing import Annotated, Any
 
 from bot.core.path import packet_filter
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import NONE, Facts, JoinedFacts, NoEvidence, NotApplicable, ParseError, Probe, Reading
-from bot.core.visit.program import give_parameters
+from bot.core.visit.probe import (
+    NULL_MEANS_ABSENT,
+    Facts,
+    JoinedFacts,
+    NoEvidence,
+    NotApplicable,
+    ParseError,
+    Probe,
+    Reading,
+)
+from bot.core.visit.program import with_parameters
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Nanoseconds, Seconds
 from bot.probes import flow_attempts
 from bot.probes._text import parse_number
 
-SECONDS = 9
+MAX_CAPTURE_SECONDS = 9
 """Maximum duration of a capture."""
-QUIET = 3
+IDLE_SECONDS = 3
 """Idle seconds after which a capture ends. This covers the first two SYN retransmissions."""
-LEAD = 2
+LEAD_SECONDS = 2
 """Seconds until the connection is tested, so that the other hosts are capturing by then."""
-MOST = 1_000
+MAX_PACKETS = 1_000
 """Maximum packets per namespace. The second half is reserved for those that open, close or reject a connection."""
 
 
@@ -72,7 +81,7 @@ class FlowCaptureFacts(Facts):
     """The capture period of each network namespace."""
     clock: Seconds[int]
     """The host's clock at the end, in Unix seconds."""
-    heard: Seconds[Annotated[float | None, NONE]]
+    heard: Seconds[Annotated[float | None, NULL_MEANS_ABSENT]]
     """The bot's clock when the output arrived, in Unix seconds; null for a recording."""
 
 
@@ -84,12 +93,12 @@ SCRIPT = flow_attempts.DEFINE_ATTEMPT + read_script(
     "flow_capture.capture.sh",
     CAPTURE=CAPTURE,
     BUILD_FILTERS=read_script(packet_filter.__name__, "packet_filter.py") + _PRINT_FILTERS,
-    MAX_SECONDS=SECONDS,
-    QUIET_SECONDS=QUIET,
-    MAX_PACKETS=MOST,
-    LEAD_SECONDS=LEAD,
+    MAX_SECONDS=MAX_CAPTURE_SECONDS,
+    QUIET_SECONDS=IDLE_SECONDS,
+    MAX_PACKETS=MAX_PACKETS,
+    LEAD_SECONDS=LEAD_SECONDS,
 )
-_WHY = {
+_FAILURE_REASONS = {
     "no tool": "packet capture needs python3 on the host; install it",
     "no sockets": "the af_packet kernel module is not loaded, and a capture would load it",
 }
@@ -99,27 +108,29 @@ _PACKET = re.compile(
 _END = re.compile(r"end (\d{1,10}) (\d{1,20}) (\d{1,20}) (\d{1,20}) (\d{1,10})")
 
 
-def ask_for_capture(
+def build_capture_probe(
     pids: Iterable[int], protocol: str, legs: Iterable[packet_filter.Leg], hops: Iterable[str]
 ) -> Probe[Any]:
     """The probe that captures these connections and next hops, in the network namespaces of `pids`."""
     lists = {"pids": pids, "protocol": [protocol], "legs": chain(*legs), "hops": hops}
-    return give_parameters(PROBE, **{f"capture_{name}": " ".join(map(str, words)) for name, words in lists.items()})
+    return with_parameters(PROBE, **{f"capture_{name}": " ".join(map(str, words)) for name, words in lists.items()})
 
 
-def ask_for_headers(probe: Probe[Any], pids: Iterable[int], filters: Sequence[Sequence[Sequence[int]]]) -> Probe[Any]:
+def with_filters(probe: Probe[Any], pids: Iterable[int], filters: Sequence[Sequence[Sequence[int]]]) -> Probe[Any]:
     """The probe with ready-made filters for all packets and for rare ones. The gate refuses it."""
-    every, rare = (" ".join(str(number) for one in code for number in one) for code in filters)
-    return give_parameters(probe, capture_pids=" ".join(map(str, pids)), capture_filters=f"{every};{rare}")
+    all_packets, rare_packets = (" ".join(str(number) for item in code for number in item) for code in filters)
+    return with_parameters(
+        probe, capture_pids=" ".join(map(str, pids)), capture_filters=f"{all_packets};{rare_packets}"
+    )
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowCaptureFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowCaptureFacts:
     """Parse the packets. Raises ParseError, NoEvidence if capturing failed, or NotApplicable if not requested."""
     reading = readings[-1]
     if reading.text.strip() == "unasked":
         raise NotApplicable("no capture was requested")
-    if why := _WHY.get(reading.text.strip()):
-        raise NoEvidence(why)
+    if reason := _FAILURE_REASONS.get(reading.text.strip()):
+        raise NoEvidence(reason)
     packets: list[CapturedHeaders] = []
     spans: list[CaptureSpan] = []
     clock = ""
@@ -129,14 +140,14 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowCaptureFacts:
         if packet := _PACKET.fullmatch(line):
             packets.append(_parse_packet(packet))
         elif end := _END.fullmatch(line):
-            pid, begun, busy, ended, missed = map(int, end.groups())
-            spans.append(CaptureSpan(pid=pid, begun=begun, busy=busy, ended=ended, missed=missed))
+            pid, started, busy, ended, missed = map(int, end.groups())
+            spans.append(CaptureSpan(pid=pid, begun=started, busy=busy, ended=ended, missed=missed))
         elif line.startswith("clock "):
             clock = line.removeprefix("clock ")
         else:
             raise ParseError(f"expected the headers of a packet, got {line[:60]!r}")
-    heard = reading.asked[1] if reading.asked else None
-    return FlowCaptureFacts(packets=packets, spans=spans, clock=parse_number(clock), heard=heard)
+    received_at = reading.asked[1] if reading.asked else None
+    return FlowCaptureFacts(packets=packets, spans=spans, clock=parse_number(clock), heard=received_at)
 
 
 def _parse_packet(row: re.Match[str]) -> CapturedHeaders:

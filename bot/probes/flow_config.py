@@ -145,7 +145,7 @@ class FlowConfigFacts(Facts):
 
 SCRIPT = ENTER_FLOW + require_tools("ip") + RESOLVE + read_script(__name__, "flow_config.list.sh", MAX_ROWS=MAX_ROWS)
 
-_ROWS = frozenset(
+_ROW_KINDS = frozenset(
     {"family", "link", "address", "route", "rule", "neighbor", "socket", "sysctl", "resolver", "unread", "read", "fdb"}
 )
 _DISCARDING = ("blackhole", "unreachable", "prohibit")
@@ -153,7 +153,7 @@ _ADDRESS = re.compile(r"\d+: (\S+) +inet6? (\S+)(?: peer \S+)? .*?scope global")
 _PLAIN_RULE = re.compile(r"\d+:\s+from \S+(?: to \S+)? (?:lookup \S+|blackhole|unreachable|prohibit)(?: proto \S+)?")
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowConfigFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowConfigFacts:
     """Parse the configuration. Raises ParseError, or NotApplicable if no connection was specified."""
     text = readings[-1].text
     if text.strip() == "unasked":
@@ -161,7 +161,7 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowConfigFacts:
     rows: dict[str, list[str]] = defaultdict(list)
     for line in text.splitlines():
         word, _, rest = line.partition(" ")
-        if word not in _ROWS or not rest.strip():
+        if word not in _ROW_KINDS or not rest.strip():
             raise ParseError(f"expected a link, address or route, got {line[:60]!r}")
         rows[word].append(rest.strip())
     if not rows["link"]:
@@ -187,11 +187,11 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowConfigFacts:
 
 def _parse_addresses(rows: Sequence[str]) -> Mapping[str, list[str]]:
     addresses = defaultdict(list)
-    for found in filter(None, map(_ADDRESS.match, rows)):
+    for match in filter(None, map(_ADDRESS.match, rows)):
         try:
-            addresses[found[1]].append(str(ip_interface(found[2])))
+            addresses[match[1]].append(str(ip_interface(match[2])))
         except ValueError:
-            raise ParseError(f"expected an address, got {found[2][:60]!r}") from None
+            raise ParseError(f"expected an address, got {match[2][:60]!r}") from None
     return addresses
 
 
@@ -201,7 +201,7 @@ def _parse_link(row: str, addresses: Mapping[str, list[str]]) -> ConfiguredLink:
         raise ParseError(f"expected an interface, got {row[:60]!r}")
     flags = header["flags"].split(",")
     # The name may be a keyword, and the first occurrence of a keyword counts.
-    after = dict(reversed(list(pairwise(row[header.end() :].split()))))
+    attributes = dict(reversed(list(pairwise(row[header.end() :].split()))))
     kind = LINK_KIND.search(row)
     vni = re.search(r"\\ +vxlan id (\d+) ", row)
     return ConfiguredLink(
@@ -209,43 +209,43 @@ def _parse_link(row: str, addresses: Mapping[str, list[str]]) -> ConfiguredLink:
         up="UP" in flags,
         carrier="UP" in flags and "NO-CARRIER" not in flags,
         kind=kind[1] if kind else "",
-        mtu=_pick_number(after.get("mtu", "")),
-        mac=sanitize_text(after.get("link/ether", ""), 20),
-        master=sanitize_text(after.get("master", ""), 40),
+        mtu=_pick_number(attributes.get("mtu", "")),
+        mac=sanitize_text(attributes.get("link/ether", ""), 20),
+        master=sanitize_text(attributes.get("master", ""), 40),
         parent=sanitize_text(header["parent"] or "", 40),
-        tunnel_local=_pick_address(after.get("local", "")),
-        tunnel_remote=_pick_address(after.get("remote", "")),
+        tunnel_local=_pick_address(attributes.get("local", "")),
+        tunnel_remote=_pick_address(attributes.get("remote", "")),
         addresses=addresses.get(header["name"], []),
         vni=_pick_number(vni[1]) if vni else 0,
-        tunnel_port=_pick_number(after.get("dstport", "")),
+        tunnel_port=_pick_number(attributes.get("dstport", "")),
     )
 
 
 def _parse_route(words: Sequence[str], default: str) -> ConfiguredRoute:
-    typed = words[0] in (*_DISCARDING, "throw")
-    network = " ".join(words[1:2]) if typed else words[0]
-    after = dict(reversed(list(pairwise(words))))
+    has_type = words[0] in (*_DISCARDING, "throw")
+    network = " ".join(words[1:2]) if has_type else words[0]
+    attributes = dict(reversed(list(pairwise(words))))
     return ConfiguredRoute(
         network=_parse_network(default if network == "default" else network),
-        kind=words[0] if typed else "unicast",
-        table=sanitize_text(after.get("table", "main"), 40),
+        kind=words[0] if has_type else "unicast",
+        table=sanitize_text(attributes.get("table", "main"), 40),
         gateways=[value for key, value in pairwise(words) if key in ("via", "inet6") and is_address(value)],
-        interface="" if typed else sanitize_text(after.get("dev", ""), 40),
-        metric=_pick_number(after.get("metric", "")),
-        protocol=sanitize_text(after.get("proto", ""), 20),
+        interface="" if has_type else sanitize_text(attributes.get("dev", ""), 40),
+        metric=_pick_number(attributes.get("metric", "")),
+        protocol=sanitize_text(attributes.get("proto", ""), 20),
     )
 
 
 def _parse_rule(row: str) -> ConfiguredRule:
     words = row.split()
-    after = dict(pairwise(words))
+    attributes = dict(pairwise(words))
     prefixes = {}
     for key in ("from", "to"):
         with suppress(ParseError):  # "all", or no such selector
-            prefixes[key] = _parse_network(after.get(key, ""))
+            prefixes[key] = _parse_network(attributes.get(key, ""))
     return ConfiguredRule(
         text=sanitize_text(" ".join(words), 120),
-        table=sanitize_text(after.get("lookup", ""), 40),
+        table=sanitize_text(attributes.get("lookup", ""), 40),
         action=next((word for word in words if word in _DISCARDING), ""),
         source=prefixes.get("from", ""),
         destination=prefixes.get("to", ""),
@@ -256,26 +256,26 @@ def _parse_rule(row: str) -> ConfiguredRule:
 def _parse_neighbor(words: Sequence[str]) -> ConfiguredNeighbor:
     if not is_address(words[0]):
         raise ParseError(f"expected a neighbor entry, got {' '.join(words)[:60]!r}")
-    after = dict(pairwise(words))
+    attributes = dict(pairwise(words))
     return ConfiguredNeighbor(
         address=words[0],
-        interface=sanitize_text(after.get("dev", ""), 40),
-        mac=sanitize_text(after.get("lladdr", ""), 60),
+        interface=sanitize_text(attributes.get("dev", ""), 40),
+        mac=sanitize_text(attributes.get("lladdr", ""), 60),
         state=sanitize_text(next((word for word in reversed(words) if word.isupper()), ""), 20),
     )
 
 
 def _parse_fdb_entry(row: str) -> FdbEntry:
-    found = re.fullmatch(r"(\S+) dev (\S+) (.+)", row)
-    if found is None:
+    match = re.fullmatch(r"(\S+) dev (\S+) (.+)", row)
+    if match is None:
         raise ParseError(f"expected an FDB entry, got {row[:60]!r}")
-    mac, interface, options = found.groups()
-    after = dict(pairwise(options.split()))
+    mac, interface, options = match.groups()
+    attributes = dict(pairwise(options.split()))
     return FdbEntry(
         mac=sanitize_text(mac, 20),
         interface=sanitize_text(interface, 40),
-        remote=_pick_address(after.get("dst", "")),
-        overrides="vni" in after or "port" in after,
+        remote=_pick_address(attributes.get("dst", "")),
+        overrides="vni" in attributes or "port" in attributes,
     )
 
 

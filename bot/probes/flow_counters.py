@@ -6,8 +6,8 @@ from typing import Annotated, Any
 
 from bot.core.change.command import NAME
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import NONE, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
-from bot.core.visit.program import give_parameters
+from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
+from bot.core.visit.program import with_parameters
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes, Megabits
 from bot.probes._flow import ENTER_FLOW
@@ -73,7 +73,7 @@ class FlowCountersFacts(Facts):
 
     links: list[LinkCounters]
     """The interfaces that were asked for."""
-    resets: Annotated[int | None, NONE]
+    resets: Annotated[int | None, NULL_MEANS_ABSENT]
     """TCP resets sent (OutRsts); null when unknown."""
     sockets: list[SendQueue]
     """On the server: its connections from the client's address, at most 400."""
@@ -96,13 +96,13 @@ _SOCKET = re.compile(r"^socket ([0-9]{1,5}) ([0-9]{1,12})$", re.MULTILINE)
 _TCP = re.compile(r"^Tcp: ([A-Za-z ]+)\nTcp: ([0-9 -]{1,400})$", re.MULTILINE)
 
 
-def ask_for_links(probe: Probe[Any], names: Iterable[str]) -> Probe[Any]:
+def with_interfaces(probe: Probe[Any], names: Iterable[str]) -> Probe[Any]:
     """The probe with the interfaces to read. A container chooses their names, so unusual ones are left out."""
     usable = [name for name in dict.fromkeys(names) if re.fullmatch(NAME, name)]
-    return give_parameters(probe, counted_links=" ".join(usable) or "lo")
+    return with_parameters(probe, counted_links=" ".join(usable) or "lo")
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowCountersFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowCountersFacts:
     """Raises ParseError, or NotApplicable if no interface was given."""
     text = readings[-1].text
     if text.strip() == "unasked":
@@ -133,16 +133,16 @@ def _parse_links(text: str) -> Iterator[LinkCounters]:
             tx_packets=sent[1],
             tx_errors=sent[2] + sent[3],
             neighbors=_NEIGHBOR.findall(details),
-            queues=[_parse_queue(found) for found in _QUEUE.finditer(details)],
+            queues=[_parse_queue(match) for match in _QUEUE.finditer(details)],
         )
 
 
-def _parse_queue(found: re.Match[str]) -> QueueCounters:
-    kind, handle, options, sent, packets, drops, overlimits = found.groups()
+def _parse_queue(match: re.Match[str]) -> QueueCounters:
+    kind, handle, options, sent, packets, drops, overlimits = match.groups()
     return QueueCounters(
         kind=kind,
         handle=handle,
-        root=found[0].startswith("qdisc") and options.startswith("root"),
+        root=match[0].startswith("qdisc") and options.startswith("root"),
         # a class may borrow up to its `ceil`
         rate=max((float(number) * _MEGABITS[prefix] for number, prefix in _RATE.findall(options)), default=0),
         sent=int(sent),

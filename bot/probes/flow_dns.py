@@ -60,7 +60,7 @@ SCRIPT = (
     + read_script(__name__, "flow_dns.look_up.sh", BASH_CLIENT=read_script(__name__, "flow_dns.query_with_bash.sh"))
 )
 
-_ROWS = frozenset({"hosts", "resolver", "upstream", "asked", "response", "server", "name"})
+_ROW_KINDS = frozenset({"hosts", "resolver", "upstream", "asked", "response", "server", "name"})
 _OUTCOMES = frozenset({"answered", "silent", "refused", "unreachable", "forbidden"})
 _RCODES = {0: "NOERROR", 1: "FORMERR", 2: "SERVFAIL", 3: "NXDOMAIN", 4: "NOTIMP", 5: "REFUSED"}
 _ADDRESS_LENGTHS = {1: 4, 28: 16}
@@ -73,7 +73,7 @@ _Response = tuple[str, str, list[str]]
 """The name in the question, the response code and the addresses."""
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowDnsFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowDnsFacts:
     """Parse the settings and responses. Raises ParseError, or NotApplicable if no connection was specified."""
     text = readings[-1].text
     if text.strip() == "unasked":
@@ -81,7 +81,7 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowDnsFacts:
     rows: dict[str, list[str]] = defaultdict(list)
     for line in filter(None, text.splitlines()):
         word, _, rest = line.partition(" ")
-        if word not in _ROWS:
+        if word not in _ROW_KINDS:
             raise ParseError(f"expected a DNS setting or response, got {line[:60]!r}")
         rows[word].append(rest)
     if not rows["asked"]:
@@ -109,9 +109,9 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowDnsFacts:
 
 def _list_candidates(name: str, search: Sequence[str], options: Sequence[str]) -> list[str]:
     """The names that the C library tries, in its order."""
-    limits = [int(found[1]) for option in options if (found := re.fullmatch(r"ndots:([0-9]{1,2})", option))]
+    ndots = [int(match[1]) for option in options if (match := re.fullmatch(r"ndots:([0-9]{1,2})", option))]
     searched = [f"{name}.{domain}" for domain in search if not name.endswith(".")]
-    ordered = [name, *searched] if name.count(".") >= [1, *limits][-1] else [*searched, name]
+    ordered = [name, *searched] if name.count(".") >= [1, *ndots][-1] else [*searched, name]
     return [candidate.rstrip(".").lower() for candidate in ordered]
 
 
@@ -119,9 +119,9 @@ def _summarize(server: str, outcome: str, responses: Sequence[_Response], candid
     if outcome not in _OUTCOMES:
         raise ParseError(f"expected the result of a query, got {outcome[:60]!r}")
     for candidate in candidates:
-        found = [address for name, _, addresses in responses if name == candidate for address in addresses]
-        if found:
-            ipv4_first = sorted(dict.fromkeys(found), key=lambda address: ":" in address)
+        resolved = [address for name, _, addresses in responses if name == candidate for address in addresses]
+        if resolved:
+            ipv4_first = sorted(dict.fromkeys(resolved), key=lambda address: ":" in address)
             return DnsAnswer(
                 server=server, outcome="answered", rcode="NOERROR", names=[candidate], addresses=ipv4_first
             )

@@ -1,6 +1,6 @@
 """Works out what the firewall does to one connection and its replies, without sending a packet.
 
-If the rules are ambiguous, :func:`compare_looks` shows which counter rose while test packets were sent. The connection
+If the rules are ambiguous, :func:`subtract_counters` shows which counter rose while test packets were sent. The connection
 is passed in the shell variables that `bot.core.path.flow.ask_about` sets.
 """
 
@@ -17,15 +17,24 @@ from bot.core.firewall.decision import Decision, Verdict, decide, find_remaining
 from bot.core.firewall.near_miss import NearMiss, find_near_miss
 from bot.core.firewall.packet import Address, Packet, Route
 from bot.core.firewall.rules import Rule, find_service
-from bot.core.firewall.walk import Outcome, Walk
+from bot.core.firewall.walk import Outcome, PacketTraversal
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import NONE, Facts, JoinedFacts, NoEvidence, NotApplicable, ParseError, Probe, Reading
+from bot.core.visit.probe import (
+    NULL_MEANS_ABSENT,
+    Facts,
+    JoinedFacts,
+    NoEvidence,
+    NotApplicable,
+    ParseError,
+    Probe,
+    Reading,
+)
 from bot.core.visit.scripts import read_script
 from bot.probes._filter_rules import PRINT_RULES, PRUNE_RULES
 from bot.probes._flow import ENTER_FLOW
 from bot.probes._text import require_tools
 
-MOST = 100
+MAX_RULES = 100
 MAX_RULE_BYTES = 900_000
 
 
@@ -71,7 +80,7 @@ class FlowRateLimit(FlowDenial):
 
     count: int | None = None
     """The limit, in packets or connections; null if it cannot be parsed."""
-    seconds: Annotated[int | None, NONE] = None
+    seconds: Annotated[int | None, NULL_MEANS_ABSENT] = None
     """The period of `count`; null for a limit on concurrent connections."""
 
 
@@ -114,13 +123,13 @@ class FlowFilterFacts(Facts):
     """Packets that the IP layer lost without counting a reason, between two samples or in total."""
     verdict: Literal["accept", "drop", "reject", "unknown"] = "unknown"
     """What happens to the first packet of a new connection, while no rate limit is exceeded."""
-    decided_by: Annotated[FlowDenial | None, NONE] = None
+    decided_by: Annotated[FlowDenial | None, NULL_MEANS_ABSENT] = None
     """The rule or policy that drops or rejects it; null for the other verdicts."""
     candidates: list[FlowDenial] = Field(default=[])
     """The rules that may deny it, in the order of evaluation, if it is uncertain whether or which one does."""
     reply_verdict: Literal["accept", "drop", "reject", "unknown"] = "unknown"
     """What happens to a reply. Unknown if the first packet cannot pass."""
-    reply_decided_by: Annotated[FlowDenial | None, NONE] = None
+    reply_decided_by: Annotated[FlowDenial | None, NULL_MEANS_ABSENT] = None
     """The rule or policy that drops or rejects the reply; null for the other verdicts."""
     reply_candidates: list[FlowDenial] = Field(default=[])
     """Like `candidates`, for the reply."""
@@ -134,11 +143,11 @@ class FlowFilterFacts(Facts):
     """Rules on its path that deny above a rate or a number of connections."""
     unread: list[str] = Field(default=[])
     """Reasons why the rules are incomplete. Both verdicts are then unknown."""
-    next_denial: Annotated[FlowDenial | None, NONE] = None
+    next_denial: Annotated[FlowDenial | None, NULL_MEANS_ABSENT] = None
     """What would still deny the request if the denying chain accepted it; null if nothing certainly would."""
-    next_reply_denial: Annotated[FlowDenial | None, NONE] = None
+    next_reply_denial: Annotated[FlowDenial | None, NULL_MEANS_ABSENT] = None
     """What would deny the reply once the request is accepted; null if nothing certainly would."""
-    near_miss: Annotated[FlowNearMiss | None, NONE] = None
+    near_miss: Annotated[FlowNearMiss | None, NULL_MEANS_ABSENT] = None
     """If no rule translates the destination: one that almost does; otherwise null."""
 
 
@@ -155,7 +164,7 @@ _Rule = TypeVar("_Rule", bound=FlowDenial)
 _OLD_DENIAL = re.compile(r"deny\t(-|\d{1,20})\t([^\t]+)\t([^\t]+)\t([^\t]+)\t[^\t]*\t(.+)")
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FlowFilterFacts:  # noqa: ARG001
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FlowFilterFacts:  # noqa: ARG001
     """Parse and evaluate the rules. Raises ParseError, or NotApplicable if no connection was given."""
     text = readings[-1].text.strip("\n")
     if text == "unasked":
@@ -172,14 +181,14 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FlowFilterFacts:  #
     if not lines:
         return _build_facts(Decision(Verdict("accept"), Verdict("accept"), source_nat=""), lost)
     if not lines[0].startswith("flow "):
-        return FlowFilterFacts(denials=[_parse_old_denial(line) for line in lines[:MOST]], sent=0, lost=lost)
+        return FlowFilterFacts(denials=[_parse_old_denial(line) for line in lines[:MAX_RULES]], sent=0, lost=lost)
     try:
         routes = _parse_routes(lines)
         packet = _parse_packet(lines[0], routes)
     except ValueError:
         raise ParseError(f"expected a connection and its routes, got {lines[0][:60]!r}") from None
     ruleset = parse_ruleset([line for line in lines[1:] if not line.startswith("route ")])
-    walk = Walk(ruleset, routes, marks_route="marks" in lines)
+    walk = PacketTraversal(ruleset, routes, routes_by_mark="marks" in lines)
     decision = decide(walk, packet)
     facts = _build_facts(decision, lost)
     if not facts.backends and (miss := find_near_miss(ruleset, packet, routes)):
@@ -196,34 +205,44 @@ def _parse_routes(lines: Sequence[str]) -> dict[Address, Route]:
     """Parse the output of `ip route get`. A later result for an address refines the earlier one."""
     routes = {ip_address(loopback): Route("local", "lo") for loopback in ("127.0.0.1", "::1")}
     for _, text, *words in (line.split() for line in lines if line.startswith("route ")):
-        address, after = ip_address(text), dict(pairwise(words))
+        address, attributes = ip_address(text), dict(pairwise(words))
         earlier = routes.setdefault(address, Route("unreachable"))
         if words:
             kind = words[0] if words[0] in ("local", "broadcast", "multicast") else "unicast"
-            same = earlier.source if earlier.interface == after.get("dev") else None
-            routes[address] = Route(kind, after.get("dev", ""), ip_address(after["src"]) if "src" in after else same)
+            known_source = earlier.source if earlier.interface == attributes.get("dev") else None
+            routes[address] = Route(
+                kind, attributes.get("dev", ""), ip_address(attributes["src"]) if "src" in attributes else known_source
+            )
     return routes
 
 
 def _parse_packet(line: str, routes: dict[Address, Route]) -> Packet:
-    _, to, port, protocol, sender, card = line.split()
+    _, to, port, protocol, sender, interface = line.split()
     destination = ip_address(to)
     source = routes.get(destination, Route("")).source if sender == "-" else ip_address(sender)
-    back = routes.get(source, Route("")) if source else Route("")
-    iif = "" if sender == "-" or back.kind == "local" else card if card != "-" else back.interface or None
+    return_route = routes.get(source, Route("")) if source else Route("")
+    iif = (
+        ""
+        if sender == "-" or return_route.kind == "local"
+        else interface
+        if interface != "-"
+        else return_route.interface or None
+    )
     return Packet("ip6" if ":" in to else "ip", protocol, source, destination, int(port) or None, iif=iif)
 
 
 def _build_facts(decision: Decision, lost: int) -> FlowFilterFacts:
-    request, reply = ([_describe(one) for one in side.denials[-MOST:]] for side in (decision.request, decision.reply))
+    request, reply = (
+        [_describe(denial) for denial in side.denials[-MAX_RULES:]] for side in (decision.request, decision.reply)
+    )
     denied, reply_denied = (side.kind in ("drop", "reject") for side in (decision.request, decision.reply))
     backends = [
         FlowBackend(
-            address=str(one.packet.destination or ""),
-            port=one.packet.port if isinstance(one.packet.port, int) else 0,
-            comment=sanitize_text(find_service(one.comment) or one.comment, 200),
+            address=str(backend.packet.destination or ""),
+            port=backend.packet.port if isinstance(backend.packet.port, int) else 0,
+            comment=sanitize_text(find_service(backend.comment) or backend.comment, 200),
         )
-        for one in decision.backends[:MOST]
+        for backend in decision.backends[:MAX_RULES]
     ]
     limits = [
         FlowRateLimit(
@@ -234,7 +253,7 @@ def _build_facts(decision: Decision, lost: int) -> FlowFilterFacts:
         for rule, limit, denial in decision.rate_limits
     ]
     return FlowFilterFacts(
-        denials=[*request, *(one for one in reply if one not in request)][:MOST],
+        denials=[*request, *(denial for denial in reply if denial not in request)][:MAX_RULES],
         sent=0,
         lost=lost,
         verdict=decision.request.kind,
@@ -251,10 +270,10 @@ def _build_facts(decision: Decision, lost: int) -> FlowFilterFacts:
     )
 
 
-def _describe(outcome: Outcome, rule: Rule | None = None, counting: Rule | None = None) -> FlowDenial:
+def _describe(outcome: Outcome, rule: Rule | None = None, counter_rule: Rule | None = None) -> FlowDenial:
     rule = rule or outcome.rule
     assert rule is not None  # only "accept" comes without a rule
-    packets, packet = (counting or rule).packets, outcome.packet
+    packets, packet = (counter_rule or rule).packets, outcome.packet
     port = packet.source_port if packet.reply else packet.port
     zone = re.fullmatch(r"(?:filter_)?(?:IN|FWD)_(?!policy_)([\w-]{1,40}?)(?:_pre|_deny|_post)?", rule.chain)
     return FlowDenial(
@@ -290,16 +309,16 @@ def _describe_near_miss(miss: NearMiss) -> FlowNearMiss:
 
 def _parse_old_denial(line: str) -> FlowDenial:
     """Parse a line recorded by 0.2.0, which only printed the rules that deny."""
-    found = _OLD_DENIAL.fullmatch(line)
-    if found is None:
+    match = _OLD_DENIAL.fullmatch(line)
+    if match is None:
         raise ParseError(f"expected a firewall rule, got {line[:60]!r}")
-    count, tool, table, chain, text = found.groups()
+    count, tool, table, chain, text = match.groups()
     rule = Rule(tool, table, chain, text, (), None if count == "-" else int(count))
     verdict = "reject" if "reject" in text.lower().split() else "drop"
     return _describe(Outcome(verdict, Packet("", "", None, None, None, iif=None, oif=None), rule))
 
 
-def compare_looks(before: FlowFilterFacts, after: FlowFilterFacts, sent: int) -> FlowFilterFacts:
+def subtract_counters(before: FlowFilterFacts, after: FlowFilterFacts, sent: int) -> FlowFilterFacts:
     """Return the first sample with the increase of its counters while `sent` test packets were sent."""
 
     def subtract(old: Sequence[_Rule], new: Sequence[_Rule]) -> list[_Rule]:

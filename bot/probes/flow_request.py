@@ -5,19 +5,28 @@ from collections.abc import Sequence
 from typing import Annotated, Any
 
 from bot.core.hosts.url import Url
-from bot.core.visit.probe import NONE, Facts, JoinedFacts, NoEvidence, NotApplicable, ParseError, Probe, Reading
-from bot.core.visit.program import give_parameters
+from bot.core.visit.probe import (
+    NULL_MEANS_ABSENT,
+    Facts,
+    JoinedFacts,
+    NoEvidence,
+    NotApplicable,
+    ParseError,
+    Probe,
+    Reading,
+)
+from bot.core.visit.program import with_parameters
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes, Milliseconds
 from bot.core.visit.unprivileged import CANNOT_DROP, MAX_KILOBYTES
 from bot.probes._flow import ENTER_FLOW
 from bot.probes._names import RESOLVE
 
-TIMEOUT = 10
+TIMEOUT_SECONDS = 10
 """Seconds that one request may take."""
-BUDGET = 3
+BUDGET_SECONDS = 3
 """Seconds after which no further request starts."""
-MAX_BODY = 1024 * 1024
+MAX_BODY_BYTES = 1024 * 1024
 _LOOKUP_SECONDS = 12
 
 
@@ -34,13 +43,13 @@ class Request(Facts):
     """HTTP status code; 0 if none arrived."""
     connect: Milliseconds[float] = 0
     """Milliseconds spent on the TCP handshake."""
-    tls: Annotated[Milliseconds[float | None], NONE] = None
+    tls: Annotated[Milliseconds[float | None], NULL_MEANS_ABSENT] = None
     """Milliseconds spent on the TLS handshake; null if there was none."""
-    first_byte: Annotated[Milliseconds[float | None], NONE] = None
+    first_byte: Annotated[Milliseconds[float | None], NULL_MEANS_ABSENT] = None
     """Milliseconds spent waiting for the first byte of the response; null if the request was not sent."""
-    transfer: Annotated[Milliseconds[float | None], NONE] = None
+    transfer: Annotated[Milliseconds[float | None], NULL_MEANS_ABSENT] = None
     """Milliseconds from the first byte to the last; null if none arrived."""
-    acknowledged: Annotated[Milliseconds[float | None], NONE] = None
+    acknowledged: Annotated[Milliseconds[float | None], NULL_MEANS_ABSENT] = None
     """Milliseconds until the server's TCP stack had acknowledged the request; null if it did not."""
     received: Bytes[int] = 0
     """Bytes of the response that were read, with its headers. Reading stops after 1 MiB."""
@@ -58,7 +67,7 @@ class Request(Facts):
     """Whether the response has no stated length, and was still arriving when the time was up."""
     tls_error: str = ""
     """OpenSSL's name for the TLS error, such as "WRONG_VERSION_NUMBER"; empty when there is none."""
-    matched: Annotated[bool | None, NONE] = None
+    matched: Annotated[bool | None, NULL_MEANS_ABSENT] = None
     """Whether the body matched the pattern; null without a pattern or a complete response."""
 
     @property
@@ -71,7 +80,7 @@ class FlowRequestFacts(Facts):
 
     requests: list[Request]
     """The result of each request."""
-    dns: Annotated[Milliseconds[float | None], NONE] = None
+    dns: Annotated[Milliseconds[float | None], NULL_MEANS_ABSENT] = None
     """Milliseconds that one lookup of the name took; null if no name was resolved."""
     certificate_error: int = 0
     """OpenSSL's X509_V_ERR code if the host does not trust the server's certificate, or else 0."""
@@ -86,12 +95,12 @@ SCRIPT = (
         CLIENT=read_script(__name__, "flow_request.client.py.txt"),
         MAX_KILOBYTES=MAX_KILOBYTES,
         LOOKUP_SECONDS=_LOOKUP_SECONDS,
-        BUDGET_SECONDS=BUDGET,
-        MAX_BODY=MAX_BODY,
+        BUDGET_SECONDS=BUDGET_SECONDS,
+        MAX_BODY=MAX_BODY_BYTES,
     )
 )
 
-_OBSTACLES = {
+_FAILURE_REASONS = {
     "no tool": "requesting a URL needs python3 on the host",
     "no modules": "requesting a URL needs the Python modules ssl and http.client on the host",
     "no drop": f"a response is only parsed without privileges: {CANNOT_DROP}",
@@ -107,14 +116,14 @@ _REQUEST = re.compile(
 _NUMBER = re.compile(r"(dns|certificate|exit) (-?[0-9]{1,18})")
 
 
-def ask_for_url(
-    probe: Probe[Any], url: Url, count: int, *, mss: int = 0, seconds: int = TIMEOUT, pattern: str = ""
+def with_url(
+    probe: Probe[Any], url: Url, count: int, *, mss: int = 0, seconds: int = TIMEOUT_SECONDS, pattern: str = ""
 ) -> Probe[Any]:
     """The probe with the requests to send.
 
     `mss` limits the segment size in both directions. `pattern` is a regular expression to search for in the body.
     """
-    return give_parameters(
+    return with_parameters(
         probe,
         request_scheme=url.scheme,
         request_authority=url.authority,
@@ -127,19 +136,19 @@ def ask_for_url(
     )
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowRequestFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRequestFacts:
     """Raises ParseError, NoEvidence if the host cannot send requests, or NotApplicable if no URL was given."""
     requests = []
     numbers = {}
     for line in readings[-1].text.splitlines():
         if line == "unasked":
             raise NotApplicable("no URL was given")
-        if line in _OBSTACLES:
-            raise NoEvidence(_OBSTACLES[line])
-        if found := _REQUEST.fullmatch(line):
-            requests.append(_parse_request(*found.groups()))
-        elif found := _NUMBER.fullmatch(line):
-            numbers[found[1]] = int(found[2])
+        if line in _FAILURE_REASONS:
+            raise NoEvidence(_FAILURE_REASONS[line])
+        if match := _REQUEST.fullmatch(line):
+            requests.append(_parse_request(*match.groups()))
+        elif match := _NUMBER.fullmatch(line):
+            numbers[match[1]] = int(match[2])
         else:  # the line is not quoted, because the server might have chosen it
             raise ParseError("expected the result of a request, got other output")
     if numbers.get("exit") != 0 or not requests:
@@ -160,6 +169,6 @@ PROBE = Probe(
     script=SCRIPT,
     parse=parse,
     facts=FlowRequestFacts,
-    timeout=_LOOKUP_SECONDS + BUDGET + 2 * TIMEOUT,
+    timeout=_LOOKUP_SECONDS + BUDGET_SECONDS + 2 * TIMEOUT_SECONDS,
     max_bytes=16_384,
 )

@@ -12,7 +12,7 @@ from pydantic import Field
 
 from bot.core.path.question import is_address
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import NONE, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
+from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes
 from bot.probes._dataplane import FIND_DATAPLANE
@@ -65,7 +65,7 @@ class RouteAnswer(Facts):
     """UDP port of a VXLAN or Geneve interface; 0 for others."""
     tunnel_remote: str = ""
     """Address of the tunnel's other end; empty when unknown."""
-    port: Annotated[LinkPort | None, NONE] = None
+    port: Annotated[LinkPort | None, NULL_MEANS_ABSENT] = None
     """The port behind the interface; null when there is none."""
     no_carrier: bool = False
     """Whether the interface is up but has no carrier."""
@@ -164,7 +164,7 @@ class FlowRouteFacts(Facts):
     """Whether the name resolves to an address that is not in `known`."""
     forth: RouteAnswer
     """The route to the destination."""
-    back: Annotated[RouteAnswer | None, NONE]
+    back: Annotated[RouteAnswer | None, NULL_MEANS_ABSENT]
     """The route of the replies; null if they would not pass through here."""
     servers: list[FlowServer]
     """Real servers of the IPVS service with the destination's address and port, at most 50."""
@@ -184,7 +184,7 @@ class FlowRouteFacts(Facts):
     """Results of comparing this namespace with others. They are added by netdiag, not reported by the host."""
     container: FlowContainer = FlowContainer()
     """The container whose namespace this is. It is added by netdiag."""
-    container_subnets: Annotated[dict[str, str], NONE] = Field(default_factory=dict)
+    container_subnets: Annotated[dict[str, str], NULL_MEANS_ABSENT] = Field(default_factory=dict)
     """The subnet of each address that root's containers on this host have. It is added by netdiag."""
     dataplane: str = ""
     """The machine's eBPF dataplane, "Cilium" or "Calico"; empty if it has none. It also acts on a pod's connect()."""
@@ -201,64 +201,64 @@ SCRIPT = (
     + read_script(__name__, "flow_route.look_up.sh", HEX_ADDRESS=HEX_ADDRESS)
 )
 
-_SETTINGS = 5
+_FLOW_FIELD_COUNT = 5
 """Number of fields that describe the connection in the `asked` line. The sysctl values follow them."""
-_NEIGHBOUR_STATES = ("REACHABLE", "STALE", "DELAY", "PROBE", "FAILED", "INCOMPLETE", "PERMANENT", "NOARP", "NONE")
+_NEIGHBOR_STATES = ("REACHABLE", "STALE", "DELAY", "PROBE", "FAILED", "INCOMPLETE", "PERMANENT", "NOARP", "NONE")
 _UNRESOLVED = "the name does not resolve"
 _MAC = re.compile(r"[0-9a-f]{2}(?::[0-9a-f]{2}){5}")
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowRouteFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouteFacts:
     """Parse the routes. Raises ParseError, or NotApplicable if no connection was specified."""
     text = readings[-1].text
     if text.strip() == "unasked":
         raise NotApplicable("no connection was specified")
-    names: list[str] = []
+    addresses: list[str] = []
     servers: list[FlowServer] = []
     routes: dict[str, dict[str, str]] = {}
-    about: dict[str, str] = {}
+    route_lines: dict[str, str] = {}
     general: dict[str, str] = {}
-    asked: list[str] = []
-    called: list[str] = []
+    flow_fields: list[str] = []
+    name_fields: list[str] = []
     for line in text.replace("\nvirtual", "").splitlines():
         word, _, rest = line.partition(" ")
         match word:
             case "forth" | "back":
-                about = routes.setdefault(word, {"answer": rest})
+                route_lines = routes.setdefault(word, {"answer": rest})
             case "link" | "neighbour" | "matched" | "remote" | "port" | "routed" | "blackhole":
-                about[word] = rest
+                route_lines[word] = rest
             case "default" | "bridge_filter" | "gone" | "ignores_ra" | "dataplane":
                 general[word] = rest
             case "asked":
-                asked = rest.split()
+                flow_fields = rest.split()
             case "called":
-                called = [sanitize_text(one, 80) for one in rest.split()]
+                name_fields = [sanitize_text(item, 80) for item in rest.split()]
             case "name":
-                names.append(require_address(rest))
+                addresses.append(require_address(rest))
             case "server":
                 servers.append(_parse_server(rest.split()))
             case _:
                 raise ParseError(f"expected a route, got {line[:60]!r}")
-    if "forth" not in routes and not names:
+    if "forth" not in routes and not addresses:
         routes["forth"] = {"answer": f"1 {_UNRESOLVED}"}
-    if "forth" not in routes or len(asked) <= _SETTINGS:
+    if "forth" not in routes or len(flow_fields) <= _FLOW_FIELD_COUNT:
         raise ParseError("the output contains no route")
-    to, port, protocol, source, card, forwards, *filters = asked
+    to, port, protocol, source, interface, forwards, *rp_filters = flow_fields
     answers = {word: _parse_answer(route) for word, route in routes.items()}
     default = dict(pairwise(general.get("default", "").split()))
     dataplane, _, pid = general.get("dataplane", "").partition(" ")
     return FlowRouteFacts(
-        to=require_address(to) if names else sanitize_text(to, 60),
+        to=require_address(to) if addresses else sanitize_text(to, 60),
         port=parse_number(port),
         protocol=sanitize_text(protocol, 10),
         source="" if source == "-" else sanitize_text(source, 60),
-        card="" if card == "-" else sanitize_text(card, 40),
+        card="" if interface == "-" else sanitize_text(interface, 40),
         forwards=forwards != "0",
-        strict=max(filters, default="0") == "1",
-        addresses=names,
-        name="".join(called[:1]),
-        known=[one for one in called[1:] if one != "-"],
-        strange=len(called) > 1 and sanitize_text(to, 60) not in called,
+        strict=max(rp_filters, default="0") == "1",
+        addresses=addresses,
+        name="".join(name_fields[:1]),
+        known=[field for field in name_fields[1:] if field != "-"],
+        strange=len(name_fields) > 1 and sanitize_text(to, 60) not in name_fields,
         forth=answers["forth"],
         back=answers.get("back"),
         servers=servers,
@@ -274,30 +274,32 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowRouteFacts:
 
 
 def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
-    link, neighbour = lines.get("link", ""), lines.get("neighbour", "")
-    status, _, said = lines["answer"].partition(" ")
+    link, neighbor = lines.get("link", ""), lines.get("neighbour", "")
+    status, _, output = lines["answer"].partition(" ")
     if status != "0":
-        if "answers: " not in said and said != _UNRESOLVED:  # only the kernel's own error means that there is no route
-            raise ParseError(f"`ip route get` failed: {said[:80]!r}")
-        reason = said.rpartition("answers: ")[2].strip() or "no reason"
+        if (
+            "answers: " not in output and output != _UNRESOLVED
+        ):  # only the kernel's own error means that there is no route
+            raise ParseError(f"`ip route get` failed: {output[:80]!r}")
+        reason = output.rpartition("answers: ")[2].strip() or "no reason"
         blackhole = require_address(lines["blackhole"]) if "blackhole" in lines else ""
         return RouteAnswer(outcome="refused", reason=sanitize_text(reason, 120), blackhole=blackhole)
-    words, near = said.split(), neighbour.split()
-    after = dict(pairwise(words))
+    words, neighbor_words = output.split(), neighbor.split()
+    route_attributes = dict(pairwise(words))
     local = words[:1] == ["local"]
-    next_hop = after.get("inet6") or after.get("via") or next(filter(is_address, words), "")
+    next_hop = route_attributes.get("inet6") or route_attributes.get("via") or next(filter(is_address, words), "")
     attributes = dict(reversed(list(pairwise(link.split()))))
-    mtu, kind = after.get("mtu") or attributes.get("mtu", ""), LINK_KIND.search(link)
+    mtu, kind = route_attributes.get("mtu") or attributes.get("mtu", ""), LINK_KIND.search(link)
     remote, tunnel_port = lines.get("remote") or attributes.get("remote", ""), attributes.get("dstport", "")
     header = LINK_HEADER.match(link)
     return RouteAnswer(
         outcome="local" if local else "sent",
         next_hop="" if local else require_address(next_hop),
-        interface=sanitize_text(after.get("dev", ""), 40),
-        source=require_address(after["src"]) if "src" in after else "",
+        interface=sanitize_text(route_attributes.get("dev", ""), 40),
+        source=require_address(route_attributes["src"]) if "src" in route_attributes else "",
         mtu=parse_number(mtu) if mtu.isdecimal() else 0,
-        neighbour=next((word for word in reversed(near) if word in _NEIGHBOUR_STATES), ""),
-        mac=next((word for word in near if _MAC.fullmatch(word)), ""),
+        neighbour=next((word for word in reversed(neighbor_words) if word in _NEIGHBOR_STATES), ""),
+        mac=next((word for word in neighbor_words if _MAC.fullmatch(word)), ""),
         route=sanitize_text(" ".join(lines.get("matched", "").partition(" proto ")[0].split()), 120),
         own_mac=sanitize_text(attributes.get("link/ether", ""), 20),
         kind=kind[1] if kind else "",
@@ -309,13 +311,13 @@ def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
 
 
 def _parse_port(link: str, routed: str) -> LinkPort | None:
-    found = LINK_HEADER.match(link)
-    if found is None:
+    header = LINK_HEADER.match(link)
+    if header is None:
         return None
     attributes = dict(pairwise(link.split()))
     return LinkPort(
-        name=sanitize_text(found["name"], 40),
-        up="UP" in found["flags"].split(",")
+        name=sanitize_text(header["name"], 40),
+        up="UP" in header["flags"].split(",")
         and ("bridge_slave" not in link or "bridge_slave state forwarding" in link),
         master=sanitize_text(attributes.get("master", ""), 40),
         hairpin=attributes.get("hairpin") == "on",
@@ -325,8 +327,8 @@ def _parse_port(link: str, routed: str) -> LinkPort | None:
 
 def _parse_server(row: Sequence[str]) -> FlowServer:
     try:
-        place, forward, weight = row
-        address, _, port = place.rpartition(":")
+        endpoint, forward, weight = row
+        address, _, port = endpoint.rpartition(":")
         return FlowServer(
             address=parse_hex_address(address),
             port=int(port, 16),

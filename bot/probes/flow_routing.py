@@ -19,7 +19,7 @@ from bot.probes._text import parse_number, require_tools
 MAX_SESSIONS = 64
 QUERY_SECONDS = 2
 # Two routers that are not the designated one stay in 2-Way, and learn each other's routes through that one.
-_UP = ("Established", "Full", "2-Way")
+_UP_STATES = ("Established", "Full", "2-Way")
 _MIN_WORDS = {
     **dict.fromkeys(("running", "process", "failed", "stopped", "no-device", "router-id", "announced"), 1),
     "known": 2,
@@ -103,7 +103,7 @@ SCRIPT = (
 )
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowRoutingFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRoutingFacts:
     """Parse the daemons' answers. Raises ParseError, or NotApplicable if no address was specified."""
     text, unseen = split_not_read(readings[-1].text)
     heading, _, body = text.partition("\n")
@@ -117,20 +117,24 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowRoutingFacts:
         if kind not in _MIN_WORDS or len(words) < _MIN_WORDS[kind]:
             raise ParseError(f"expected a daemon, session or route, got {line[:60]!r}")
         rows[kind].append(words)
-    first = {kind: [words[0] for words in rows[kind]] for kind in _MIN_WORDS}
-    running = [daemon for daemon in first["running"] if daemon not in first["failed"]]
+    first_words = {kind: [words[0] for words in rows[kind]] for kind in _MIN_WORDS}
+    running = [daemon for daemon in first_words["running"] if daemon not in first_words["failed"]]
     # A stale socket makes a query fail too, so only a daemon that has answered once or has a process counts.
-    unread = [daemon for daemon in dict.fromkeys(first["process"] + first["running"]) if daemon not in running]
-    numbers = {words[0]: (parse_number(words[1]), parse_number(words[2])) for words in rows["as"]}
+    unread = [
+        daemon for daemon in dict.fromkeys(first_words["process"] + first_words["running"]) if daemon not in running
+    ]
+    as_numbers = {words[0]: (parse_number(words[1]), parse_number(words[2])) for words in rows["as"]}
     return FlowRoutingFacts(
         running=running,
-        stopped=[daemon for daemon in first["stopped"] if daemon not in first["running"]],
+        stopped=[daemon for daemon in first_words["stopped"] if daemon not in first_words["running"]],
         sessions=[
-            _parse_session(words, first["announced"], numbers) for words in rows["session"] if words[0] in running
+            _parse_session(words, first_words["announced"], as_numbers)
+            for words in rows["session"]
+            if words[0] in running
         ],
         known={words[0]: words[1] for words in rows["known"] if words[0] in running},
         unread=unread,
-        router_ids=first["router-id"],
+        router_ids=first_words["router-id"],
         ospf_interfaces=[_parse_interface(words) for words in rows["ospf"] if words[0] in running],
         no_device_protocol=bool(rows["no-device"]),
         unseen=unseen,
@@ -150,17 +154,17 @@ def _parse_interface(words: Sequence[str]) -> OspfInterface:
 
 
 def _parse_session(
-    words: Sequence[str], announced: Sequence[str], numbers: Mapping[str, tuple[int, int]]
+    words: Sequence[str], announced: Sequence[str], as_numbers: Mapping[str, tuple[int, int]]
 ) -> RoutingSession:
     daemon, protocol, neighbor, state, *error = words
-    local_as, neighbor_as = numbers.get(neighbor, (0, 0)) if protocol == "BGP" else (0, 0)
+    local_as, neighbor_as = as_numbers.get(neighbor, (0, 0)) if protocol == "BGP" else (0, 0)
     return RoutingSession(
         daemon=daemon,
         protocol=protocol,
         neighbor="" if neighbor == "-" else neighbor.partition("%")[0],
         state=state,
-        up=state in _UP,
-        error="" if state in _UP else " ".join(error),
+        up=state in _UP_STATES,
+        error="" if state in _UP_STATES else " ".join(error),
         announced=protocol == "BGP" and neighbor in announced,
         local_as=local_as,
         neighbor_as=neighbor_as,

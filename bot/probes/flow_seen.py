@@ -12,7 +12,7 @@ from typing import Annotated
 from pydantic import Field
 
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import NONE, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
+from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes, Seconds
 from bot.core.visit.unprivileged import UNPRIVILEGED, split_not_read
@@ -21,9 +21,9 @@ from bot.probes._flow import ENTER_FLOW, HEX_ADDRESS, parse_hex_address
 from bot.probes._sockets import ADD_HOLDERS, GROUP_SOCKETS, REMOVE_NAMES, parse_group, parse_ip
 from bot.probes._text import parse_number
 
-MOST_TRACKED = 200_000
+MAX_CONNTRACK_ENTRIES = 200_000
 """Unused since conntrack is read with a filter. Release 0.2.0 offered the name."""
-MOST_BALANCED = 20_000
+MAX_IPVS_CONNECTIONS = 20_000
 """IPVS connections that are read."""
 
 
@@ -114,7 +114,7 @@ class FlowSeenFacts(Facts):
     """Up to three names that may stand for the destination. Empty in containers and on hosts other than the client."""
     wireguard: list[WireGuardPeer] = Field(default_factory=list)
     """The WireGuard interfaces and their peers, at most 1,000."""
-    other_tables: Annotated[dict[str, str], NONE] = Field(default_factory=dict)
+    other_tables: Annotated[dict[str, str], NULL_MEANS_ABSENT] = Field(default_factory=dict)
     """The default route's interface in each routing table that no rule uses, or that rules give to containers."""
     only_ipv4_works: bool = False
     """For an IPv6 destination: whether all open and recently closed connections to this port use IPv4."""
@@ -130,7 +130,7 @@ SCRIPT = (
     + read_script(
         __name__,
         "flow_seen.find_flow.sh",
-        MAX_BALANCED=MOST_BALANCED,
+        MAX_BALANCED=MAX_IPVS_CONNECTIONS,
         HEX_ADDRESS=HEX_ADDRESS,
         GROUP_SOCKETS=GROUP_SOCKETS,
     )
@@ -138,8 +138,8 @@ SCRIPT = (
 )
 
 _STALLED_SECONDS = 2
-_TABLE = 5
-_ROWS = (
+_TABLE_FIELD_COUNT = 5
+_ROW_KINDS = (
     "listen",
     "tracked",
     "balanced",
@@ -154,15 +154,15 @@ _ROWS = (
 )
 _TUPLES = re.compile(r"src=(\S{2,60}) dst=(\S{2,60}) sport=(\d{1,5}) ")
 _STATE = re.compile(r" ([A-Z][A-Z_]{3,20}) ")
-_LEFT = re.compile(r"(?:^|\s)udp\s+17\s+(\d{1,6}) ")
+_UDP_TTL = re.compile(r"(?:^|\s)udp\s+17\s+(\d{1,6}) ")
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowSeenFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowSeenFacts:
     """Parse the listeners and conntrack entries. Raises ParseError, or NotApplicable without a connection."""
     text, not_read = split_not_read(readings[-1].text)
     if text.strip() == "unasked":
         raise NotApplicable("no connection was specified")
-    rows: dict[str, list[str]] = {word: [] for word in _ROWS}
+    rows: dict[str, list[str]] = {word: [] for word in _ROW_KINDS}
     for line in text.splitlines():
         word, _, rest = line.partition(" ")
         if word not in rows or not rest.strip():
@@ -170,21 +170,23 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowSeenFacts:
         rows[word].append(rest)
     entries, limit, timeout, buckets, memory = _parse_table(next(iter(rows["table"]), "0 0 0"))
     groups = [parse_group(row.split()) for row in rows["group"]]
-    stalled = [one for one in groups if one.kind == "stalled" and not one.inbound and one.seconds >= _STALLED_SECONDS]
+    stalled = [
+        group for group in groups if group.kind == "stalled" and not group.inbound and group.seconds >= _STALLED_SECONDS
+    ]
     ipv4, _, ipv6 = next(iter(rows["working"]), "0 0").partition(" ")
     return FlowSeenFacts(
         listeners=[_parse_listener(row) for row in rows["listen"]],
-        tracked=[_parse_tracked(row, timeout) for row in rows["tracked"]]
-        + [_parse_balanced(row.split()) for row in rows["balanced"]],
+        tracked=[_parse_conntrack_entry(row, timeout) for row in rows["tracked"]]
+        + [_parse_ipvs_connection(row.split()) for row in rows["balanced"]],
         entries=entries,
         limit=limit,
         buckets=buckets,
         mem_available=memory * 1024,
         why_untracked=sanitize_text("; ".join(rows["untracked"]), 120),
-        half_open=sum(one.size for one in groups if one.kind == "half-open"),
+        half_open=sum(group.size for group in groups if group.kind == "half-open"),
         served=sum(map(parse_number, rows["served"])),
-        stalled=sum(one.size for one in stalled),
-        idle=min((one.idle for one in stalled), default=0.0),
+        stalled=sum(group.size for group in stalled),
+        idle=min((group.idle for group in stalled), default=0.0),
         names=[_parse_name(row) for row in rows["name"]],
         wireguard=[_parse_peer(row) for row in rows["wireguard"]],
         other_tables=dict(sanitize_text(row, 80).partition(" ")[::2] for row in rows["other-table"]),
@@ -196,21 +198,21 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowSeenFacts:
 def _parse_name(row: str) -> ConfiguredName:
     found_in, _, rest = sanitize_text(row, 700).partition(" ")
     name, _, addresses = rest.partition(" ")
-    return ConfiguredName(found_in=found_in, name=name, addresses=[parse_ip(one) for one in addresses.split()])
+    return ConfiguredName(found_in=found_in, name=name, addresses=[parse_ip(item) for item in addresses.split()])
 
 
 def _parse_table(text: str) -> list[int]:
     """Conntrack's count, limit, UDP timeout and buckets, and available kB. Old recordings have only three."""
     words = text.split()
-    if not 3 <= len(words) <= _TABLE:  # noqa: PLR2004
+    if not 3 <= len(words) <= _TABLE_FIELD_COUNT:  # noqa: PLR2004
         raise ParseError(f"expected the size of the conntrack table, got {text[:60]!r}")
-    return [parse_number(word) for word in [*words, "0", "0"][:_TABLE]]
+    return [parse_number(word) for word in [*words, "0", "0"][:_TABLE_FIELD_COUNT]]
 
 
 def _parse_peer(line: str) -> WireGuardPeer:
     try:
         interface, key, *ranges = line.split()
-        allowed = [str(ipaddress.ip_network(one, strict=False)) for one in ranges if one != "(none)"]
+        allowed = [str(ipaddress.ip_network(other, strict=False)) for other in ranges if other != "(none)"]
     except ValueError:
         raise ParseError(f"expected a WireGuard peer, got {line[:60]!r}") from None
     return WireGuardPeer(
@@ -231,11 +233,11 @@ def _parse_listener(line: str) -> FlowListener:
     )
 
 
-def _parse_tracked(line: str, timeout: int) -> TrackedFlow:
+def _parse_conntrack_entry(line: str, timeout: int) -> TrackedFlow:
     """`timeout` is the conntrack timeout of an unreplied UDP flow."""
     match _TUPLES.findall(line):
         case [(source, _, source_port), (server, client, port)]:
-            state, left = _STATE.search(line.partition("src=")[0]), _LEFT.search(line)
+            state, ttl = _STATE.search(line.partition("src=")[0]), _UDP_TTL.search(line)
             answered = "[UNREPLIED]" not in line
             return TrackedFlow(
                 source=parse_ip(source),
@@ -245,12 +247,12 @@ def _parse_tracked(line: str, timeout: int) -> TrackedFlow:
                 server=parse_ip(server),
                 server_port=int(port),
                 client=parse_ip(client),
-                idle=max(0, timeout - int(left[1])) if left and not answered else 0,
+                idle=max(0, timeout - int(ttl[1])) if ttl and not answered else 0,
             )
     raise ParseError(f"expected a conntrack entry, got {line[:60]!r}")
 
 
-def _parse_balanced(row: Sequence[str]) -> TrackedFlow:
+def _parse_ipvs_connection(row: Sequence[str]) -> TrackedFlow:
     try:
         source, source_port, server, port, state = row
         client = parse_hex_address(source)

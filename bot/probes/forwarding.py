@@ -12,21 +12,21 @@ from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Partial
 from bot.core.visit.scripts import read_script
 from bot.probes._text import (
     ADDRESS_ROWS,
-    BARRED,
     FIND_IP,
-    explain_barred,
+    REPORT_INACCESSIBLE,
+    explain_inaccessible,
     parse_address_row,
     require_evidence,
     require_tools,
-    split_barred,
     split_by_namespace,
+    split_inaccessible,
     split_netns,
 )
 from bot.probes.links import Link, LinksFacts
 from bot.probes.netns import label_namespaces
 from bot.probes.routes import RoutesFacts
 
-SHOWN = 50
+MAX_LISTED = 50
 
 
 class Router(Facts):
@@ -62,65 +62,69 @@ GATHER = Gather((), awk=read_script(__name__, "forwarding.gather.awk"))
 SCRIPT = (
     FIND_IP
     + require_tools("grep")
-    + BARRED
+    + REPORT_INACCESSIBLE
     + read_script(__name__, "forwarding.read_settings.sh", ADDRESS_ROWS=ADDRESS_ROWS)
 )
 
 _SETTING = re.compile(r"ipv([46])/conf/([^/]{1,64})/forwarding:(\d{1,3})")
 LINK_LOCAL = "169.254."
 """Calico and some clouds give every pod a gateway in this range, for which the host answers by proxy ARP."""
-_CARDS = ("", "bond", "vlan", "wlan")
+_NIC_KINDS = ("", "bond", "vlan", "wlan")
 """Types of interfaces that are, or stand in for, a NIC. Forwarding may be disabled on them on purpose."""
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> ForwardingFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ForwardingFacts:
     """Parse `in NAMESPACE` lines, each followed by addresses and settings. Raises ParseError."""
-    require_evidence(seen, "netns")
-    require_evidence(seen, "routes")
-    text, barred = split_barred(readings[-1].text)
+    require_evidence(other_facts, "netns")
+    require_evidence(other_facts, "routes")
+    text, inaccessible = split_inaccessible(readings[-1].text)
     _pids, body = split_netns(text)
-    if not body.strip() and not barred:
+    if not body.strip() and not inaccessible:
         return ForwardingFacts(routers={})
-    labels = label_namespaces(seen)
-    found = split_by_namespace(body, "a namespace")
+    labels = label_namespaces(other_facts)
+    sections = split_by_namespace(body, "a namespace")
     # A namespace without output was deleted during the visit.
     return ForwardingFacts(
-        routers={inode: _build_router(inode, lines, labels, seen) for inode, lines in found.items() if lines.strip()},
-        unseen=explain_barred("the forwarding settings", barred, labels),
+        routers={
+            inode: _build_router(inode, lines, labels, other_facts)
+            for inode, lines in sections.items()
+            if lines.strip()
+        },
+        unseen=explain_inaccessible("the forwarding settings", inaccessible, labels),
     )
 
 
-def _build_router(inode: str, lines: str, labels: Mapping[str, str], seen: JoinedFacts) -> Router:
-    held, forwards = _parse_namespace(inode, lines)
-    label, routes, links = labels[inode], seen.get("routes"), seen.get("links")
+def _build_router(inode: str, lines: str, labels: Mapping[str, str], other_facts: JoinedFacts) -> Router:
+    interfaces, forwards = _parse_namespace(inode, lines)
+    label, routes, links = labels[inode], other_facts.get("routes"), other_facts.get("links")
     tables = routes.namespaces if isinstance(routes, RoutesFacts) else {}
     others = {labels[other]: table for other, table in tables.items() if other != inode}
     others.pop("host", None)  # the host is never a guest, even if a namespace has its gateway's address
     if label == "host" and isinstance(links, LinksFacts) and not any(map(_may_lead_to_guest, links.links)):
         others = {}  # anybody can name this host as the gateway of an isolated namespace
-    every = forwards["4", "all"]
-    closed = [name for (family, name), on in forwards.items() if family == "4" and every and not on]
+    ip_forward = forwards["4", "all"]
+    closed = [name for (family, name), enabled in forwards.items() if family == "4" and ip_forward and not enabled]
     gateways = [route.gateway for table in others.values() for route in (*table.default4, *table.default6)]
-    needed = {held[gateway] for gateway in gateways if gateway in held}
+    needed = {interfaces[gateway] for gateway in gateways if gateway in interfaces}
     if inode in tables:
         needed |= {route.interface for route in tables[inode].default4}
     if label == "host" and isinstance(links, LinksFacts):
-        needed |= {link.name for link in links.links if link.kind not in _CARDS}
-    guests6 = [name for name, table in others.items() for route in table.default6[:1] if route.gateway in held]
+        needed |= {link.name for link in links.links if link.kind not in _NIC_KINDS}
+    guests6 = [name for name, table in others.items() for route in table.default6[:1] if route.gateway in interfaces]
     return Router(
         netns_label=label,
-        forwards4=every,
+        forwards4=ip_forward,
         forwards6=forwards.get(("6", "all")),
-        closed=sorted(closed)[:SHOWN],
-        in_the_way=sorted(needed.intersection(closed))[:SHOWN],
-        addresses=[address for address, name in held.items() if name != "lo"][:SHOWN],
+        closed=sorted(closed)[:MAX_LISTED],
+        in_the_way=sorted(needed.intersection(closed))[:MAX_LISTED],
+        addresses=[address for address, name in interfaces.items() if name != "lo"][:MAX_LISTED],
         guests4=sorted(
             name
             for name, table in others.items()
             for route in table.default4[:1]
-            if route.gateway in held or (label == "host" and route.gateway.startswith(LINK_LOCAL))
-        )[:SHOWN],
-        guests6=sorted(guests6)[:SHOWN],
+            if route.gateway in interfaces or (label == "host" and route.gateway.startswith(LINK_LOCAL))
+        )[:MAX_LISTED],
+        guests6=sorted(guests6)[:MAX_LISTED],
     )
 
 
@@ -131,7 +135,7 @@ def _may_lead_to_guest(link: Link) -> bool:
 
 def _parse_namespace(inode: str, lines: str) -> tuple[dict[str, str], dict[tuple[str, str], bool]]:
     """Return the interface of each address, and whether packets are forwarded, by family and interface."""
-    held: dict[str, str] = {}
+    interfaces: dict[str, str] = {}
     forwards: dict[tuple[str, str], bool] = {}
     for line in filter(str.strip, lines.splitlines()):
         if setting := _SETTING.fullmatch(line):
@@ -139,12 +143,12 @@ def _parse_namespace(inode: str, lines: str) -> tuple[dict[str, str], dict[tuple
             if name not in ("default", "lo"):
                 forwards[family, sanitize_text(name, 64)] = value != "0"
         elif row := parse_address_row(line):
-            held[row[1].partition("/")[0]] = sanitize_text(row[0], 64)
+            interfaces[row[1].partition("/")[0]] = sanitize_text(row[0], 64)
         else:
             raise ParseError(f"expected an address or a setting, got {line[:60]!r}")
     if ("4", "all") not in forwards:
         raise ParseError(f"no ip_forward in namespace {inode}")
-    return held, forwards
+    return interfaces, forwards
 
 
 PROBE = Probe(

@@ -36,35 +36,39 @@ class HostAddressesFacts(Facts):
 
 GATHER = Gather(("/sys/class/net/*/address", "net/if_inet6"), awk=read_script(__name__, "host_addresses.gather.awk"))
 
-_MOST = 256
-_HEX = 32
+_MAX_ADDRESSES = 256
+_IPV6_HEX_LENGTH = 32
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> HostAddressesFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> HostAddressesFacts:
     """Parse the IP and MAC addresses. Raises ParseError."""
-    require_evidence(seen, "netns")
+    require_evidence(other_facts, "netns")
     pids, body = split_netns(readings[-1].text)
-    rows, gap, cards = body.partition("\n\n") if not body.startswith("\n") else ("", "\n", body[1:])
-    if not gap:
+    rows, separator, interfaces = body.partition("\n\n") if not body.startswith("\n") else ("", "\n", body[1:])
+    if not separator:
         raise ParseError(f"expected addresses and interfaces, got {body[:60]!r}")
-    spaces, labels = get_namespaces(seen), label_namespaces(seen)
-    found: dict[str, dict[str, None]] = {inode: {} for inode in pids.values()}
+    namespaces, labels = get_namespaces(other_facts), label_namespaces(other_facts)
+    addresses: dict[str, dict[str, None]] = {inode: {} for inode in pids.values()}
     for pid, _, line in parse_process_lines(row for row in rows.splitlines() if row):
-        found[get_namespace_id(pids, pid)][_parse_address(line.strip())] = None
+        addresses[get_namespace_id(pids, pid)][_parse_address(line.strip())] = None
     # The lowest pid can be that of rootless Podman's port forwarder, which does not see the container's files.
-    own_pids = {(one.netns, one.label): one.pid for one in get_engines(seen).containers}
+    container_pids = {
+        (container.netns, container.label): container.pid for container in get_engines(other_facts).containers
+    }
     return HostAddressesFacts(
         namespaces={
             inode: AddressedNamespace(
                 label=labels[inode],
-                pid=0 if inode in spaces and spaces[inode].host else own_pids.get((inode, labels[inode]), pid),
-                addresses=list(found[inode])[:_MOST],
+                pid=0
+                if inode in namespaces and namespaces[inode].host
+                else container_pids.get((inode, labels[inode]), pid),
+                addresses=list(addresses[inode])[:_MAX_ADDRESSES],
             )
             for pid, inode in pids.items()
         },
         cards={
             sanitize_text(name, 40): sanitize_text(mac, 60)
-            for name, _, mac in (line.partition(" ") for line in cards.splitlines())
+            for name, _, mac in (line.partition(" ") for line in interfaces.splitlines())
             if mac.strip("0:")
         },
     )
@@ -72,7 +76,9 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> HostAddressesFacts:
 
 def _parse_address(text: str) -> str:
     try:
-        return str(ipaddress.IPv6Address(int(text, 16)) if len(text) == _HEX else ipaddress.IPv4Address(text))
+        return str(
+            ipaddress.IPv6Address(int(text, 16)) if len(text) == _IPV6_HEX_LENGTH else ipaddress.IPv4Address(text)
+        )
     except ValueError:
         raise ParseError(f"expected an address, got {text[:60]!r}") from None
 

@@ -7,7 +7,7 @@ the main visit. There, a failing request would also count as the host's own fail
 from collections.abc import Sequence
 from typing import Annotated
 
-from bot.core.visit.probe import NONE, Facts, JoinedFacts, ParseError, PartialFacts, Probe, Reading
+from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts, JoinedFacts, ParseError, PartialFacts, Probe, Reading
 from bot.core.visit.units import Milliseconds
 
 
@@ -26,9 +26,9 @@ class HttpResult(Facts):
     """Why it failed, such as "connection refused" or "status 503"; empty if it is `ok`."""
     status: int = 0
     """HTTP status code; 0 if none arrived."""
-    matched: Annotated[bool | None, NONE] = None
+    matched: Annotated[bool | None, NULL_MEANS_ABSENT] = None
     """Whether the body matched the pattern; null without a pattern or a complete response."""
-    milliseconds: Annotated[Milliseconds[float | None], NONE] = None
+    milliseconds: Annotated[Milliseconds[float | None], NULL_MEANS_ABSENT] = None
     """Milliseconds from connecting to the last byte; null without a complete response."""
 
 
@@ -39,7 +39,7 @@ class HttpFacts(PartialFacts):
     """One result for each check that ran."""
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> HttpFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> HttpFacts:
     """The facts of a host without checks. Raises ParseError."""
     if (text := readings[-1].text.strip()) != "unasked":
         raise ParseError(f"expected no results yet, got {text[:60]!r}")

@@ -44,7 +44,7 @@ GATHER = Gather(
         "/proc/sys/kernel/hostname", "/proc/sys/kernel/osrelease", "/proc/sys/kernel/random/boot_id",
         "/proc/sys/kernel/arch", "/proc/self/status", "/proc/self/statm", "/proc/stat", "/etc/os-release",
     ),
-    skips="^(intr|softirq) ",
+    skip_pattern="^(intr|softirq) ",
     awk=read_script(__name__, "identity.gather.awk"),
 )  # fmt: skip
 
@@ -54,7 +54,7 @@ _KEYS = frozenset({"kernel", "boot_id", "hostname", "machine", "page_size", "uid
 _CPU = re.compile(r"cpu\d+ ")
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> IdentityFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> IdentityFacts:
     """Parse `key=value` lines. Raises ParseError when a key that every Linux has is missing."""
     reading = readings[-1]
     values: dict[str, str] = {}

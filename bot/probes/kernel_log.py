@@ -14,7 +14,7 @@ from bot.core.visit.units import Seconds
 from bot.probes._logs import LOG_FUNCTIONS, LOG_VALUES, require_logs
 from bot.probes._text import require_tools
 
-MOST = 400
+MAX_MESSAGES = 400
 """Maximum number of distinct lines read in a visit. The newest are kept."""
 
 
@@ -95,7 +95,7 @@ KINDS: Mapping[str, str] = {
 COUNT_MESSAGES = (
     LOG_VALUES
     + read_script(__name__, "kernel_log.reduce.awk")
-    + read_script(__name__, "kernel_log.count.awk", MAX_MESSAGES=MOST, MAX_QUOTES=100)
+    + read_script(__name__, "kernel_log.count.awk", MAX_MESSAGES=MAX_MESSAGES, MAX_QUOTES=100)
 )
 SCRIPT = (
     require_tools("awk")
@@ -105,7 +105,7 @@ SCRIPT = (
 
 _TIME = re.compile(r"\[\s*(\d{1,12}\.\d{1,9})\]")
 _ROW = re.compile(r"(\d{1,10}) (-|\d{1,12}\.\d{1,9}) (-|\d{1,12}\.\d{1,9}) (.*)")
-_NAMED = re.compile(
+_DEVICE_NAME = re.compile(
     r"(?:^|[\s:])(?P<device>[A-Za-z][\w.@-]{0,31}):? +(?:NETDEV WATCHDOG|NIC Link|Link is|link |Detected|hw csum|"
     r"Found a Tx|tx_timeout|The number of lost|\(slave|IPv6 duplicate)"
 )
@@ -113,7 +113,7 @@ _SLAVE = re.compile(r"\(slave (?P<device>[^()\s]{1,32})\)|for (?:active )?interf
 _DRIVER = re.compile(r"^(?P<driver>[a-z][\w-]{1,20}) [\da-f]{4}:[\da-f]{2}:[\da-f]{2}\.\d ")
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> KernelLogFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> KernelLogFacts:
     """Parse the source and its first line, then rows of count, first time, last time and text. Raises ParseError."""
     reading = readings[-1]
     require_logs(reading.text)
@@ -123,8 +123,8 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> KernelLogFacts:
         raise NotApplicable("a container has no kernel log of its own")
     if source not in ("dmesg", "journal"):
         raise ParseError(f"expected dmesg or journal and its first line, got {head[:60]!r}")
-    began = _TIME.search(oldest[:200])
-    found: dict[tuple[object, ...], KernelEvent] = {}
+    first_timestamp = _TIME.search(oldest[:200])
+    events: dict[tuple[object, ...], KernelEvent] = {}
     for line in body.splitlines():
         row = _ROW.fullmatch(line)
         if row is None:
@@ -137,11 +137,13 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> KernelLogFacts:
             update={"count": int(row[1]), "first_seconds_ago": ages[0], "last_seconds_ago": ages[1]}
         )
         key = (event.kind, event.device, event.queue, event.table, event.port, event.subject)
-        found[key] = _merge_events(found[key], event) if key in found else event
+        events[key] = _merge_events(events[key], event) if key in events else event
     return KernelLogFacts(
         source=source,
-        covers_seconds=None if began is None else max(0.0, round(reading.uptime - float(began[1]), 1)),
-        events=sorted(found.values(), key=_rank_by_age),
+        covers_seconds=None
+        if first_timestamp is None
+        else max(0.0, round(reading.uptime - float(first_timestamp[1]), 1)),
+        events=sorted(events.values(), key=_rank_by_age),
     )
 
 
@@ -149,23 +151,27 @@ def classify_line(text: str) -> KernelEvent | None:
     """Return the event that a log line describes, with count 1 and no age; None when no pattern of `KINDS` matches."""
     text = text[:400]
     for kind, pattern in KINDS.items():
-        if said := re.search(pattern, text):
-            return _build_event(kind, said.groupdict(), text)
+        if match := re.search(pattern, text):
+            return _build_event(kind, match.groupdict(), text)
     return None
 
 
 def _build_event(kind: str, parts: Mapping[str, str | None], text: str) -> KernelEvent:
-    named = (_SLAVE.search(text) if kind.startswith("link-") else None) or _NAMED.search(text)
-    device = parts.get("device") or (named and (named["device"] or named.groupdict().get("other"))) or ""
+    device_match = (_SLAVE.search(text) if kind.startswith("link-") else None) or _DEVICE_NAME.search(text)
+    device = (
+        parts.get("device")
+        or (device_match and (device_match["device"] or device_match.groupdict().get("other")))
+        or ""
+    )
     driver = parts.get("driver") or ((bus := _DRIVER.match(text)) and bus["driver"]) or ""
     table = parts.get("table") or ("arp_cache" if kind == "neighbour-overflow" else "")
-    where, queue = parts.get("netns"), parts.get("queue")
+    netns, queue = parts.get("netns"), parts.get("queue")
     return KernelEvent(
         kind=kind,
         device=sanitize_text(device, 32),
         driver=sanitize_text(driver, 40),
         queue=int(queue) if queue else None,
-        table=f"{table} in {where}" if where else table,
+        table=f"{table} in {netns}" if netns else table,
         port=sanitize_text(parts.get("port") or "", 60),
         subject=sanitize_text(parts.get("subject") or parts.get("other") or "", 100),
         count=1,
@@ -179,10 +185,12 @@ def _rank_by_age(event: KernelEvent) -> tuple[bool, float]:
     return event.last_seconds_ago is None, event.last_seconds_ago or 0
 
 
-def _merge_events(one: KernelEvent, other: KernelEvent) -> KernelEvent:
-    firsts = [age for age in (one.first_seconds_ago, other.first_seconds_ago) if age is not None]
-    newest = min(other, one, key=_rank_by_age) if other.last_seconds_ago is not None else one
-    return newest.model_copy(update={"count": one.count + other.count, "first_seconds_ago": max(firsts, default=None)})
+def _merge_events(event: KernelEvent, other: KernelEvent) -> KernelEvent:
+    first_ages = [age for age in (event.first_seconds_ago, other.first_seconds_ago) if age is not None]
+    newest = min(other, event, key=_rank_by_age) if other.last_seconds_ago is not None else event
+    return newest.model_copy(
+        update={"count": event.count + other.count, "first_seconds_ago": max(first_ages, default=None)}
+    )
 
 
 PROBE = Probe(

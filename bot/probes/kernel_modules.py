@@ -22,7 +22,7 @@ class KernelModulesFacts(Facts):
     /etc/modprobe.d)."""
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> KernelModulesFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> KernelModulesFacts:
     """Parse one `NAME STATE` line for each module. Raises ParseError."""
     states = {}
     for line in readings[-1].text.splitlines():

@@ -9,12 +9,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Self
 
-from bot.core.visit.counters import MACHINE, CounterFacts, Increase, Totals, name_item
+from bot.core.visit.counters import HOST_WIDE, CounterFacts, Increase, Totals, make_item_key
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, NoEvidence, ParseError, Probe, Reading, Sampling
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes, Seconds
 from bot.probes._text import (
-    measure_seconds,
+    elapsed_seconds,
     parse_hexadecimal,
     parse_number,
     require_evidence,
@@ -84,21 +84,25 @@ class KernelTablesFacts(CounterFacts):
     def list_totals(self) -> Totals:
         return {
             **{inode: table.value for inode, table in self.conntrack.items()},
-            **{name_item(MACHINE, name): table.value for name, table in self.neighbours.items()},
-            **{name_item(MACHINE, backlog.cpu): backlog.value for backlog in self.cpus},
+            **{make_item_key(HOST_WIDE, name): table.value for name, table in self.neighbours.items()},
+            **{make_item_key(HOST_WIDE, backlog.cpu): backlog.value for backlog in self.cpus},
         }
 
-    def restate(self, increase: Increase) -> Self:
-        grown = increase.items
-        conntrack = {inode: table.restate(increase, inode) for inode, table in self.conntrack.items() if inode in grown}
-        neighbours = {name: one.restate(increase, name_item(MACHINE, name)) for name, one in self.neighbours.items()}
+    def with_increase(self, increase: Increase) -> Self:
+        deltas = increase.items
+        conntrack = {
+            inode: table.restate(increase, inode) for inode, table in self.conntrack.items() if inode in deltas
+        }
+        neighbors = {
+            name: table.restate(increase, make_item_key(HOST_WIDE, name)) for name, table in self.neighbours.items()
+        }
         cpus = [
             backlog.model_copy(update=counts)
             for backlog in self.cpus
-            if (counts := grown[name_item(MACHINE, backlog.cpu)]).keys() == backlog.value.keys()
+            if (counts := deltas[make_item_key(HOST_WIDE, backlog.cpu)]).keys() == backlog.value.keys()
         ]
         return self.model_copy(
-            update={"seconds": increase.seconds, "conntrack": conntrack, "neighbours": neighbours, "cpus": cpus}
+            update={"seconds": increase.seconds, "conntrack": conntrack, "neighbours": neighbors, "cpus": cpus}
         )
 
 
@@ -108,23 +112,23 @@ GATHER = Gather(
         "/proc/net/softnet_stat", "/proc/net/stat/arp_cache", "/proc/net/stat/ndisc_cache",
         "/proc/sys/fs/file-nr",
     ),
-    skips="^([^M]|M[^e])[A-Za-z_()0-9]*: +[0-9]+( kB)?$",
+    skip_pattern="^([^M]|M[^e])[A-Za-z_()0-9]*: +[0-9]+( kB)?$",
     awk=read_script(__name__, "kernel_tables.gather.awk"),
 )  # fmt: skip
 
-_COUNT, _LIMIT = "net.netfilter.nf_conntrack_count", "net.netfilter.nf_conntrack_max"
+_COUNT_SYSCTL, _LIMIT_SYSCTL = "net.netfilter.nf_conntrack_count", "net.netfilter.nf_conntrack_max"
 _FILE_NR = "/proc/sys/fs/file-nr"
 _TABLE = re.compile(r"/proc/(?:(\d{1,10})/)?net/(softnet_stat|stat/[a-z_]{1,30})")
 _BACKLOG_COLUMNS = ("processed", "dropped", "squeezed")
-_CPU = 12
-_WORD = 1 << 32
+_CPU_COLUMN = 12
+_COUNTER_MODULUS = 1 << 32
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KernelTablesFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KernelTablesFacts:
     """Compare the last reading with the first. Raises ParseError."""
-    require_evidence(seen, "netns")
+    require_evidence(other_facts, "netns")
     first, last = readings[0], readings[-1]
-    seconds = measure_seconds(readings)
+    seconds = elapsed_seconds(readings)
     text, idle = split_idle(last.text)
     before, after = _parse_reading(first.text), _parse_reading(text)
     conntrack = {inode: f"{pid}/stat/nf_conntrack" for pid, inode in after.pids.items()}
@@ -134,14 +138,14 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KernelTablesFacts:
         for path, rows in after.rows.items()
         if path in before.rows and not path.endswith("softnet_stat")
     }
-    own = {"arp": "/stat/arp_cache", "ndisc": "/stat/ndisc_cache"}
+    neighbor_paths = {"arp": "/stat/arp_cache", "ndisc": "/stat/ndisc_cache"}
     return KernelTablesFacts(
         seconds=round(seconds, 2),
         machine=after.machine,
         files=after.files,
         conntrack={inode: tables[path] for inode, path in conntrack.items() if path in tables}
-        or count_tracked_connections(seen),
-        neighbours={name: tables[path] for name, path in own.items() if path in tables},
+        or count_tracked_connections(other_facts),
+        neighbours={name: tables[path] for name, path in neighbor_paths.items() if path in tables},
         cpus=compare_backlogs(before.rows["/softnet_stat"], after.rows["/softnet_stat"])
         if after.machine and before.machine
         else [],
@@ -163,20 +167,20 @@ def _parse_reading(text: str) -> _TablesReading:
     head, *lines = body.splitlines() or [""]
     if head not in ("machine yes", "machine "):
         raise ParseError(f"expected a line 'machine', got {head[:60]!r}")
-    look = _TablesReading(pids, machine=head == "machine yes")
+    reading = _TablesReading(pids, machine=head == "machine yes")
     for line in lines:
         path, colon, row = line.partition(":")
         if colon and path == "MemAvailable":
-            look.available = parse_number((row.split() or [""])[0]) * 1024
+            reading.available = parse_number((row.split() or [""])[0]) * 1024
         elif colon and path == _FILE_NR:
-            look.files = parse_open_files(row)
-        elif colon and (found := _TABLE.fullmatch(path)):
-            look.rows.setdefault(f"{found[1] or ''}/{found[2]}", []).append(row)
+            reading.files = parse_open_files(row)
+        elif colon and (match := _TABLE.fullmatch(path)):
+            reading.rows.setdefault(f"{match[1] or ''}/{match[2]}", []).append(row)
         else:
             raise ParseError(f"expected a row of a kernel table, got {line[:60]!r}")
-    if look.machine:
-        require_keys(look.rows, "/softnet_stat", "/stat/arp_cache")
-    return look
+    if reading.machine:
+        require_keys(reading.rows, "/softnet_stat", "/stat/arp_cache")
+    return reading
 
 
 def parse_open_files(line: str) -> OpenFiles:
@@ -184,8 +188,8 @@ def parse_open_files(line: str) -> OpenFiles:
     words = line.split()
     if len(words) != 3:  # noqa: PLR2004 - its three columns
         raise ParseError(f"expected three numbers in fs.file-nr, got {line[:60]!r}")
-    allocated, unused, most = map(parse_number, words)
-    return OpenFiles(allocated=allocated - unused, most=most)
+    allocated, unused, maximum = map(parse_number, words)
+    return OpenFiles(allocated=allocated - unused, most=maximum)
 
 
 def parse_table(lines: Iterable[str]) -> dict[str, int]:
@@ -205,33 +209,33 @@ def compare_tables(before: dict[str, int], after: dict[str, int], seconds: float
     return Table(**measure_growth(before, after, seconds), **sizes)
 
 
-def count_tracked_connections(seen: JoinedFacts) -> dict[str, Table]:
+def count_tracked_connections(other_facts: JoinedFacts) -> dict[str, Table]:
     """Return tables without counters, from nf_conntrack_count. Raises NoEvidence if only the limit was read."""
-    require_evidence(seen, "sysctl_net")
-    settings = seen.get("sysctl_net")
-    found = {}
+    require_evidence(other_facts, "sysctl_net")
+    settings = other_facts.get("sysctl_net")
+    tables = {}
     for inode, values in settings.namespaces.items() if isinstance(settings, SysctlFacts) else ():
-        if _COUNT in values:
-            entries = parse_number(values[_COUNT])
-            found[inode] = Table(value={}, delta={}, rate={}, entries=entries, entries_before=entries)
-        elif _LIMIT in values:
-            raise NoEvidence(f"conntrack is loaded, but {_COUNT} was not read")
-    return found
+        if _COUNT_SYSCTL in values:
+            entries = parse_number(values[_COUNT_SYSCTL])
+            tables[inode] = Table(value={}, delta={}, rate={}, entries=entries, entries_before=entries)
+        elif _LIMIT_SYSCTL in values:
+            raise NoEvidence(f"conntrack is loaded, but {_COUNT_SYSCTL} was not read")
+    return tables
 
 
 def compare_backlogs(before: Sequence[str], after: Sequence[str]) -> list[Backlog]:
     """Compare two samples of softnet_stat for each CPU. The counters are 32-bit and can wrap around."""
     old, new = _parse_cpus(before), _parse_cpus(after)
-    found = []
+    backlogs = []
     for cpu, row in new.items():
         if cpu not in old:
             continue
-        grown = [(value - was) % _WORD for value, was in zip(row, old[cpu], strict=True)]
-        if max(grown) >= _WORD // 2:
+        deltas = [(value - previous) % _COUNTER_MODULUS for value, previous in zip(row, old[cpu], strict=True)]
+        if max(deltas) >= _COUNTER_MODULUS // 2:
             continue  # the counters were reset
-        counts, totals = (dict(zip(_BACKLOG_COLUMNS, numbers, strict=True)) for numbers in (grown, row))
-        found.append(Backlog(cpu=cpu, value=totals, **counts))
-    return found
+        counts, totals = (dict(zip(_BACKLOG_COLUMNS, numbers, strict=True)) for numbers in (deltas, row))
+        backlogs.append(Backlog(cpu=cpu, value=totals, **counts))
+    return backlogs
 
 
 def _parse_cpus(rows: Sequence[str]) -> dict[int, Sequence[int]]:
@@ -240,8 +244,10 @@ def _parse_cpus(rows: Sequence[str]) -> dict[int, Sequence[int]]:
         raise ParseError(f"expected nine or more columns of softnet_stat, got {rows[0][:60]!r}")
     numbers = _parse_hexadecimals(rows, size)
     return {
-        numbers[at + _CPU] if size > _CPU else at // size: numbers[at : at + len(_BACKLOG_COLUMNS)]
-        for at in range(0, len(numbers), size or 1)
+        numbers[offset + _CPU_COLUMN] if size > _CPU_COLUMN else offset // size: numbers[
+            offset : offset + len(_BACKLOG_COLUMNS)
+        ]
+        for offset in range(0, len(numbers), size or 1)
     }
 
 
@@ -262,6 +268,6 @@ PROBE = Probe(
     sampling=Sampling.COUNTER,
     max_bytes=1_048_576,
     after=("netns",),
-    beside=("sysctl_net",),
+    optional_after=("sysctl_net",),
     gather=GATHER,
 )

@@ -11,7 +11,7 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._text import LIST_DESCRIPTORS, parse_number, require_tools
 
-PAUSE = 3
+MIN_INTERVAL_SECONDS = 3
 """Minimum seconds between the two samples. On a slow host, the first one ends late in the visit."""
 
 
@@ -29,28 +29,32 @@ class LeftOpenFacts(Facts):
 
 
 SCRIPT = (
-    require_tools("awk", "ls") + LIST_DESCRIPTORS + read_script(__name__, "left_open.recheck_sockets.sh", PAUSE=PAUSE)
+    require_tools("awk", "ls")
+    + LIST_DESCRIPTORS
+    + read_script(__name__, "left_open.recheck_sockets.sh", PAUSE=MIN_INTERVAL_SECONDS)
 )
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> LeftOpenFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> LeftOpenFacts:
     """Parse how many sockets each process kept open. Raises ParseError."""
     seconds = 0.0
-    kept: dict[str, dict[str, int]] = {"close_wait": {}, "detached": {}}
+    percent_open: dict[str, dict[str, int]] = {"close_wait": {}, "detached": {}}
     waited: dict[str, float | None] = {}
     for line in readings[-1].text.splitlines():
         match line.split():
             case ["none"]:
                 pass
-            case ["seconds", passed] if passed.replace(".", "", 1).isdecimal():
-                seconds = float(passed)
-            case ["close_wait" | "detached" as kind, pid, watched, left, age]:
-                kept[kind][pid] = 100 * parse_number(left) // max(1, parse_number(watched))
+            case ["seconds", elapsed] if elapsed.replace(".", "", 1).isdecimal():
+                seconds = float(elapsed)
+            case ["close_wait" | "detached" as kind, pid, sampled, still_open, age]:
+                percent_open[kind][pid] = 100 * parse_number(still_open) // max(1, parse_number(sampled))
                 if kind == "close_wait":
                     waited[pid] = parse_number(age) / 1000 or None
             case _:
                 raise ParseError(f"expected a process and its sockets, got {line[:60]!r}")
-    return LeftOpenFacts(seconds=seconds, close_wait=kept["close_wait"], detached=kept["detached"], waited=waited)
+    return LeftOpenFacts(
+        seconds=seconds, close_wait=percent_open["close_wait"], detached=percent_open["detached"], waited=waited
+    )
 
 
 PROBE = Probe(

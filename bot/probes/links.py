@@ -11,13 +11,13 @@ from dataclasses import dataclass, field
 from typing import Self
 
 from bot.core.text import sanitize_text
-from bot.core.visit.counters import MACHINE, CounterFacts, Increase, Totals, name_item
+from bot.core.visit.counters import HOST_WIDE, CounterFacts, Increase, Totals, make_item_key
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Sampling
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes, Megabits, PerSecond, Seconds
-from bot.probes._text import FIND_RULE_SAVERS, measure_seconds, parse_hexadecimal, parse_number, parse_numbers
+from bot.probes._text import FIND_RULE_SAVERS, elapsed_seconds, parse_hexadecimal, parse_number, parse_numbers
 
-_UP, _PROMISCUOUS = 0x1, 0x100
+_IFF_UP, _IFF_PROMISC = 0x1, 0x100
 
 
 class Link(Facts):
@@ -88,7 +88,7 @@ class LinksFacts(CounterFacts):
 
     def list_totals(self) -> Totals:
         return {
-            name_item(MACHINE, link.index): {
+            make_item_key(HOST_WIDE, link.index): {
                 **link.value,
                 "carrier_changes": link.carrier_changes or 0,
                 "tx_timeouts": link.tx_timeouts,
@@ -96,66 +96,70 @@ class LinksFacts(CounterFacts):
             for link in self.links
         }
 
-    def restate(self, increase: Increase) -> Self:
+    def with_increase(self, increase: Increase) -> Self:
         links = []
         for link in self.links:
-            item = name_item(MACHINE, link.index)
-            grown = increase.items[item]
+            item = make_item_key(HOST_WIDE, link.index)
+            growth = increase.items[item]
             restated = {
-                "delta": grown,
+                "delta": growth,
                 "rate": increase.compute_rates(item),
-                "carrier_flaps": grown.get("carrier_changes", 0),
-                "tx_timeouts_new": grown.get("tx_timeouts", 0),
+                "carrier_flaps": growth.get("carrier_changes", 0),
+                "tx_timeouts_new": growth.get("tx_timeouts", 0),
             }
             links.append(link.model_copy(update=restated))
         return self.model_copy(update={"seconds": increase.seconds, "links": links})
 
 
-_AT = "/sys/class/net/"
-COUNTERS = tuple(f"{_AT}*/device/net/*/statistics/rx_{name}_errors" for name in ("missed", "over", "crc", "length"))
+_SYSFS_NET = "/sys/class/net/"
+COUNTERS = tuple(
+    f"{_SYSFS_NET}*/device/net/*/statistics/rx_{name}_errors" for name in ("missed", "over", "crc", "length")
+)
 """The counters that /proc/net/dev only reports as part of a sum."""
 
 GATHER = Gather(
     (
-        "/proc/net/dev", f"{_AT}*/carrier_changes", f"{_AT}*/device/uevent",
-        *COUNTERS, f"{_AT}*/device/net/*/queues/tx-*/tx_timeout", f"{_AT}*/master/uevent",
+        "/proc/net/dev", f"{_SYSFS_NET}*/carrier_changes", f"{_SYSFS_NET}*/device/uevent",
+        *COUNTERS, f"{_SYSFS_NET}*/device/net/*/queues/tx-*/tx_timeout", f"{_SYSFS_NET}*/master/uevent",
     ),
-    first=(
-        f"{_AT}*/uevent", f"{_AT}*/operstate", f"{_AT}*/carrier", f"{_AT}*/mtu", f"{_AT}*/flags",
-        f"{_AT}*/tx_queue_len", f"{_AT}*/device/net/*/speed", f"{_AT}*/device/net/*/duplex",
-        f"{_AT}*/device/net/*/upper_*/uevent",
+    first_sample_files=(
+        f"{_SYSFS_NET}*/uevent", f"{_SYSFS_NET}*/operstate", f"{_SYSFS_NET}*/carrier", f"{_SYSFS_NET}*/mtu", f"{_SYSFS_NET}*/flags",
+        f"{_SYSFS_NET}*/tx_queue_len", f"{_SYSFS_NET}*/device/net/*/speed", f"{_SYSFS_NET}*/device/net/*/duplex",
+        f"{_SYSFS_NET}*/device/net/*/upper_*/uevent",
     ),
     awk=read_script(__name__, "links.gather.awk"),
 )  # fmt: skip
 
 SCRIPT = FIND_RULE_SAVERS + read_script(__name__, "links.read_driver_counters.sh")
 
-_TABLE = "/proc/net/dev:"
+_NET_DEV_PREFIX = "/proc/net/dev:"
 _CLAMP = {"mss clamped": True, "mss free": False}
 _FILE = re.compile(r"/sys/class/net/([^/\s]{1,60})/([\w/-]{1,60}):(.{0,200})")
-_ARROW = re.compile(r".{0,200}? /sys/class/net/([^/\s]{1,60})/(master|device/driver) -> (?:\S{0,400}/)?([^/\s]{1,60})")
+_SYMLINK = re.compile(
+    r".{0,200}? /sys/class/net/([^/\s]{1,60})/(master|device/driver) -> (?:\S{0,400}/)?([^/\s]{1,60})"
+)
 _COLUMNS = (
     "rx_bytes", "rx_packets", "rx_errors", "rx_dropped", "rx_fifo_errors", "rx_frame_errors", "rx_compressed",
     "multicast", "tx_bytes", "tx_packets", "tx_errors", "tx_dropped", "tx_fifo_errors", "collisions",
     "tx_carrier_errors", "tx_compressed",
 )  # fmt: skip
 _STATISTICS = "statistics/"
-_NEEDED = ("IFINDEX", "operstate", "mtu", "flags")
+_REQUIRED_FILES = ("IFINDEX", "operstate", "mtu", "flags")
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> LinksFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> LinksFacts:
     """Compare the last reading with the first. Raises ParseError."""
-    seconds = measure_seconds(readings)
+    seconds = elapsed_seconds(readings)
     before, files = _split_counters(readings[0].text)
-    after, later = _split_counters(readings[-1].text)
-    first, last = _parse_files(files), _parse_files(later)
+    after, last_files = _split_counters(readings[-1].text)
+    first, last = _parse_files(files), _parse_files(last_files)
     # An interface that was deleted during the visit is reported as it was in the first sample.
     links = [
         _build_link(
             name, first[name], (last if name in after else first)[name], (counters, after.get(name, counters)), seconds
         )
         for name, counters in before.items()
-        if all(key in first[name].files for key in _NEEDED)
+        if all(key in first[name].files for key in _REQUIRED_FILES)
     ]
     if not links:
         raise ParseError("expected at least one interface, got none")
@@ -178,8 +182,10 @@ def parse_counters(line: str) -> tuple[str, dict[str, int]]:
 def _split_counters(text: str) -> tuple[dict[str, dict[str, int]], str]:
     """Return the rows of /proc/net/dev by interface, and the other lines."""
     lines = text.splitlines()
-    rows = [line[len(_TABLE) :] for line in lines if line.startswith(_TABLE) and "|" not in line]  # no column titles
-    return dict(map(parse_counters, rows)), "\n".join([line for line in lines if not line.startswith(_TABLE)])
+    rows = [
+        line[len(_NET_DEV_PREFIX) :] for line in lines if line.startswith(_NET_DEV_PREFIX) and "|" not in line
+    ]  # no column titles
+    return dict(map(parse_counters, rows)), "\n".join([line for line in lines if not line.startswith(_NET_DEV_PREFIX)])
 
 
 @dataclass(slots=True)
@@ -189,10 +195,10 @@ class _Files:
 
 
 def _parse_files(text: str) -> defaultdict[str, _Files]:
-    found: defaultdict[str, _Files] = defaultdict(_Files)
+    by_interface: defaultdict[str, _Files] = defaultdict(_Files)
     for line in text.splitlines():
-        if " -> " in line and (arrow := _ARROW.fullmatch(line)):
-            found[arrow[1]].files[arrow[2]] = arrow[3]
+        if " -> " in line and (symlink := _SYMLINK.fullmatch(line)):
+            by_interface[symlink[1]].files[symlink[2]] = symlink[3]
             continue
         if not line or line in _CLAMP:
             continue
@@ -202,24 +208,26 @@ def _parse_files(text: str) -> defaultdict[str, _Files]:
         if path == "uevent":
             path, _, value = value.partition("=")
         if path.startswith(_STATISTICS):
-            found[name].counters.setdefault(path[len(_STATISTICS) :], parse_number(value))
+            by_interface[name].counters.setdefault(path[len(_STATISTICS) :], parse_number(value))
         else:
-            found[name].files.setdefault(path, value)
-    return found
+            by_interface[name].files.setdefault(path, value)
+    return by_interface
 
 
 def _build_link(name: str, first: _Files, last: _Files, rows: Sequence[Mapping[str, int]], seconds: float) -> Link:
-    files, later = first.files, last.files
+    files, last_files = first.files, last.files
     flags = parse_hexadecimal(files["flags"])
-    merged = {**later, **files}  # recordings of 0.1.0 have driver and master in the last reading
+    merged = {**last_files, **files}  # recordings of 0.1.0 have driver and master in the last reading
     queues = [path for path in files if path.startswith("queues/tx-")]
-    timeouts, then = _sum_timeouts(later), _sum_timeouts(files)
-    changes = _parse_if_present(later, "carrier_changes")
+    timeouts, previous_timeouts = _sum_timeouts(last_files), _sum_timeouts(files)
+    changes = _parse_if_present(last_files, "carrier_changes")
     flaps = (changes or 0) - (_parse_if_present(files, "carrier_changes") or 0)
     speed = _parse_if_present(files, "speed")
     # /proc/net/dev sums several sysfs counters, and its values take precedence.
-    was, value = ({**row, **own.counters, **row} for row, own in zip(rows, (first, last), strict=True))
-    delta = {key: grown for key, now in value.items() if key in was and (grown := now - was[key]) >= 0}
+    previous, value = ({**row, **sysfs.counters, **row} for row, sysfs in zip(rows, (first, last), strict=True))
+    delta = {
+        key: growth for key, current in value.items() if key in previous and (growth := current - previous[key]) >= 0
+    }
     return Link(
         name=sanitize_text(name, 40),
         index=parse_number(files["IFINDEX"]),
@@ -227,22 +235,22 @@ def _build_link(name: str, first: _Files, last: _Files, rows: Sequence[Mapping[s
         driver=sanitize_text(merged.get("device/driver", ""), 40),
         kind=sanitize_text(files.get("DEVTYPE", ""), 40),
         master=sanitize_text(merged.get("master", ""), 40),
-        admin_up=bool(flags & _UP),
+        admin_up=bool(flags & _IFF_UP),
         operstate=sanitize_text(files["operstate"], 40),
         carrier=files["carrier"] == "1" if "carrier" in files else None,
         carrier_changes=changes,
         carrier_flaps=max(0, flaps),
         mtu=parse_number(files["mtu"]),
         tx_queue_len=_parse_if_present(files, "tx_queue_len") or 0,
-        promiscuous=bool(flags & _PROMISCUOUS),
+        promiscuous=bool(flags & _IFF_PROMISC),
         speed=speed if speed is not None and 0 < speed < (1 << 31) else None,
         duplex=files["duplex"] if files.get("duplex") in ("full", "half") else "",
         tx_queues=len(queues),
         tx_timeouts=timeouts,
-        tx_timeouts_new=max(0, timeouts - then),
+        tx_timeouts_new=max(0, timeouts - previous_timeouts),
         value=value,
         delta=delta,
-        rate={key: round(grown / seconds, 3) for key, grown in delta.items()},
+        rate={key: round(growth / seconds, 3) for key, growth in delta.items()},
         carried_by=sanitize_text(files.get("carried_by", ""), 40),
     )
 

@@ -37,13 +37,13 @@ look_up_routes "$(printf '%s\\n' "$connections" | grep ' login working ')"
 _ROUTE = re.compile(r"route ([0-9a-f.:]{2,45}) ([0-9a-f.:]{2,45}) (\S{1,15}) ?([0-9a-f.:]{0,45})")
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> LoginsFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> LoginsFacts:
     """Parse one route on each line. Raises ParseError."""
     logins = []
     for line in readings[-1].text.splitlines():
-        if (found := _ROUTE.fullmatch(line)) is None:
+        if (match := _ROUTE.fullmatch(line)) is None:
             raise ParseError(f"expected the route of a session, got {line[:60]!r}")
-        logins.append(Login(source=found[1], peer=found[2], device=sanitize_text(found[3], 15), via=found[4]))
+        logins.append(Login(source=match[1], peer=match[2], device=sanitize_text(match[3], 15), via=match[4]))
     return LoginsFacts(logins=logins)
 
 

@@ -16,7 +16,7 @@ from bot.core.visit.probe import DENIED, Cost, Facts, JoinedFacts, ParseError, P
 from bot.core.visit.scripts import read_script
 from bot.core.visit.shell import MAX_NETNS
 from bot.core.visit.units import ClockTicks
-from bot.probes._cgroup import SHORT_ID, Membership, parse_cgroup, parse_mountinfo
+from bot.probes._cgroup import SHORT_ID_LENGTH, Membership, parse_cgroup, parse_mountinfo
 from bot.probes._text import (
     STAT_LINES,
     get_known_facts,
@@ -98,14 +98,14 @@ SCRIPT = require_tools("grep", "ls") + read_script(__name__, "netns.identify.sh"
 _CONTAINER_LOG = re.compile(r"([a-z0-9.-]{1,253})_([a-z0-9-]{1,63})_([a-z0-9-]{1,63})-([0-9a-f]{64})\.log")
 _POD_DIRECTORY = re.compile(r"([a-z0-9-]{1,63})_([a-z0-9.-]{1,253})_([0-9a-f-]{32,36})")
 _MOUNTS = "/proc/self/mountinfo:"
-_OWN = ("/proc/self/status:", _MOUNTS)
+_SELF_PREFIXES = ("/proc/self/status:", _MOUNTS)
 _NSFS = re.compile(r"\d+ \d+ \S+ net:\[(\d{1,20})\] ")
 _MOUNT_OVER_PID = re.compile(r"\d+ \d+ \S+ \S+ /proc/(\d{1,10}) ")
 _HIDEPID = re.compile(r"\d+ \d+ \S+ \S+ /proc .*[ ,]hidepid=(\w{1,20})")
 _CAP_SYS_PTRACE = 1 << 19
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> NetnsFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetnsFacts:
     """Match each namespace with its owner. Namespaces that could not be read are `unseen`. Raises ParseError."""
     head, _, rest = readings[-1].text.partition("\n")
     unread, _, rest = rest.partition("\n")
@@ -113,44 +113,50 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> NetnsFacts:
         raise ParseError(f"expected the number of namespaces, got {head[:60]!r}")
     pids, body = split_netns(rest)
     unseen = []
-    counted, _, told = head.removeprefix("total ").partition(" own")
-    own, _, others = told.removeprefix(" ").partition(" ")
+    total_text, _, own_text = head.removeprefix("total ").partition(" own")
+    own_netns, _, others = own_text.removeprefix(" ").partition(" ")
     nameless = frozenset(others.split())
-    if (total := parse_number(counted)) > len(pids):
+    if (total := parse_number(total_text)) > len(pids):
         unseen.append(f"{total - len(pids)} of {total} network namespaces are beyond the limit of {MAX_NETNS}")
     counts = {int(line.split()[1]): int(line.split()[2]) for line in rest.partition("\n\n")[0].splitlines()}
     lines, _, logs = body.partition("\n\n") if "\n\n" in body else (body.strip("\n"), "", "")
     rows = lines.strip("\n").splitlines()
-    ours = [row for row in rows if row.startswith(_OWN)]
-    hidden_pids = list(_find_hidden_processes(ours))
+    self_rows = [row for row in rows if row.startswith(_SELF_PREFIXES)]
+    hidden_pids = list(_find_hidden_processes(self_rows))
     unseen += hidden_pids
-    pinned = {mount[1] for row in ours if (mount := _NSFS.match(row.removeprefix(_MOUNTS)))}
-    stats, groups, mounts = _parse_process_files(row for row in rows if not row.startswith(_OWN))
+    pinned = {mount[1] for row in self_rows if (mount := _NSFS.match(row.removeprefix(_MOUNTS)))}
+    stats, cgroups, mounts = _parse_process_files(row for row in rows if not row.startswith(_SELF_PREFIXES))
     unreadable, _, blank = unread.removeprefix("unread").partition(" hidden ")
-    hidden = [pid for pid in map(parse_number, unreadable.split()) if pid in stats and not _is_ending(stats[pid][1])]
+    hidden = [pid for pid in map(parse_number, unreadable.split()) if pid in stats and not _is_exiting(stats[pid][1])]
     hidden += map(parse_number, blank.split())
     if hidden:
         unseen.append(f"the network namespace of {len(hidden)} process(es) cannot be read (pid {hidden[0]}): {DENIED}")
     containers, pods = _parse_log_names(logs.splitlines())
-    units = get_known_facts(seen, "units")
-    of_pid = units.of_pid if isinstance(units, UnitsFacts) else {}
-    engines = get_engines(seen)
+    units = get_known_facts(other_facts, "units")
+    unit_by_pid = units.of_pid if isinstance(units, UnitsFacts) else {}
+    engines = get_engines(other_facts)
     labels, rootless = _index_labels(engines), _index_rootless(engines)
-    standalone = [one for one in engines.containers if one.state == "running" and not one.find_orchestrator()]
-    found = {}
+    standalone = [
+        container
+        for container in engines.containers
+        if container.state == "running" and not container.find_orchestrator()
+    ]
+    namespaces = {}
     for pid, inode in sorted(pids.items()):
         if pid not in stats:
             continue  # the process exited mid-read; the next visit reads the namespace through another process
         command, fields = stats[pid]
-        member = _find_membership(groups.get(pid, ()), mounts.get(pid, ()))
-        host = inode == pids.get(1, own)
-        if member.uid and not member.container and not host:
+        membership = _find_membership(cgroups.get(pid, ()), mounts.get(pid, ()))
+        host = inode == pids.get(1, own_netns)
+        if membership.uid and not membership.container and not host:
             # Rootless Podman starts its port forwarder in the namespace before the container.
-            member = rootless.get((member.uid, inode), member)
-        pod, container = containers.get(member.container, (pods.get(member.pod, member.pod), _label(member, labels)))
-        unit = "" if member.container else sanitize_text(of_pid.get(str(pid), member.unit), 128)
+            membership = rootless.get((membership.uid, inode), membership)
+        pod, container = containers.get(
+            membership.container, (pods.get(membership.pod, membership.pod), _label(membership, labels))
+        )
+        unit = "" if membership.container else sanitize_text(unit_by_pid.get(str(pid), membership.unit), 128)
         creator = None if host else _find_creator(inode, container, standalone)
-        found[inode] = Namespace(
+        namespaces[inode] = Namespace(
             id=inode,
             host=host,
             pid=pid,
@@ -158,8 +164,8 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> NetnsFacts:
             process=sanitize_text(command, 64),
             processes=counts[pid],
             container=container,
-            container_id=member.container[:SHORT_ID],
-            container_runtime=member.runtime,
+            container_id=membership.container[:SHORT_ID_LENGTH],
+            container_runtime=membership.runtime,
             engine=creator.engine if creator else "",
             compose_service=creator.service if creator else "",
             pod=pod,
@@ -172,16 +178,16 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> NetnsFacts:
             or unit
             or (f"{sanitize_text(command, 64)}[{pid}]" if inode in nameless else f"net:[{inode}]"),
         )
-    if not found:
+    if not namespaces:
         raise ParseError("no process with a network namespace")
     return NetnsFacts(
-        namespaces=found,
-        pinned=[] if nameless else sorted(pinned - found.keys()),
-        nameless=sorted(nameless & found.keys()),
+        namespaces=namespaces,
+        pinned=[] if nameless else sorted(pinned - namespaces.keys()),
+        nameless=sorted(nameless & namespaces.keys()),
         hidden=hidden_pids,
         pod_containers={container: list(names) for container, names in containers.items()},
         container_labels=labels,
-        container_engines={one.label: one.engine for one in standalone},
+        container_engines={container.label: container.engine for container in standalone},
         unseen=unseen,
     )
 
@@ -190,72 +196,76 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> NetnsFacts:
 class _Labels(Mapping[str, str]):
     """Names by namespace id. An unnamed namespace falls back to its id."""
 
-    seen: JoinedFacts
+    other_facts: JoinedFacts
 
     def __getitem__(self, inode: str) -> str:
-        space = get_namespaces(self.seen).get(inode)
-        return f"net:[{inode}]" if space is None else space.label
+        namespace = get_namespaces(self.other_facts).get(inode)
+        return f"net:[{inode}]" if namespace is None else namespace.label
 
     def __iter__(self) -> Iterator[str]:
-        return iter(get_namespaces(self.seen))
+        return iter(get_namespaces(self.other_facts))
 
     def __len__(self) -> int:
-        return len(get_namespaces(self.seen))
+        return len(get_namespaces(self.other_facts))
 
 
-def get_namespaces(seen: JoinedFacts) -> Mapping[str, Namespace]:
+def get_namespaces(other_facts: JoinedFacts) -> Mapping[str, Namespace]:
     """Return the namespaces by id. Empty when this probe did not run or is unknown."""
-    facts = get_known_facts(seen, "netns")
+    facts = get_known_facts(other_facts, "netns")
     return facts.namespaces if isinstance(facts, NetnsFacts) else {}
 
 
-def get_engines(seen: JoinedFacts) -> ContainerEngineFacts:
+def get_engines(other_facts: JoinedFacts) -> ContainerEngineFacts:
     """Return the state of Docker and Podman. It is empty when that probe did not run or is unknown."""
-    facts = get_known_facts(seen, "container_engine")
+    facts = get_known_facts(other_facts, "container_engine")
     return facts if isinstance(facts, ContainerEngineFacts) else ContainerEngineFacts()
 
 
-def label_namespaces(seen: JoinedFacts) -> Mapping[str, str]:
+def label_namespaces(other_facts: JoinedFacts) -> Mapping[str, str]:
     """Return a display name for every namespace id, including ids that this probe did not find."""
-    return _Labels(seen)
+    return _Labels(other_facts)
 
 
-def label_container(member: Membership, seen: JoinedFacts) -> str:
+def label_container(membership: Membership, other_facts: JoinedFacts) -> str:
     """Return the display name of a process's container; empty if it has none."""
-    facts = get_known_facts(seen, "netns")
-    return _label(member, facts.container_labels if isinstance(facts, NetnsFacts) else {})
+    facts = get_known_facts(other_facts, "netns")
+    return _label(membership, facts.container_labels if isinstance(facts, NetnsFacts) else {})
 
 
-def _label(member: Membership, labels: Mapping[str, str]) -> str:
+def _label(membership: Membership, labels: Mapping[str, str]) -> str:
     """Users name their own cgroups, so a process in a user's slice can only get a name from that user's engine."""
-    key = f"{member.uid}/{member.container}" if member.uid else member.container
-    return labels.get(key, member.container[:SHORT_ID])
+    key = f"{membership.uid}/{membership.container}" if membership.uid else membership.container
+    return labels.get(key, membership.container[:SHORT_ID_LENGTH])
 
 
 def _index_labels(facts: ContainerEngineFacts) -> dict[str, str]:
     return {
-        f"{one.uid}/{one.id[:SHORT_ID]}" if one.user else one.id: one.label
-        for one in facts.containers
-        if one.state != "stopped"
+        f"{container.uid}/{container.id[:SHORT_ID_LENGTH]}" if container.user else container.id: container.label
+        for container in facts.containers
+        if container.state != "stopped"
     }
 
 
 def _index_rootless(facts: ContainerEngineFacts) -> dict[tuple[str, str], Membership]:
     """The rootless containers by uid and namespace id."""
     return {
-        (str(one.uid), one.netns): Membership(one.id[:SHORT_ID], one.engine, uid=str(one.uid))
-        for one in facts.containers
-        if one.user and one.network_mode not in ("host", "container")
+        (str(container.uid), container.netns): Membership(
+            container.id[:SHORT_ID_LENGTH], container.engine, uid=str(container.uid)
+        )
+        for container in facts.containers
+        if container.user and container.network_mode not in ("host", "container")
     }
 
 
 def _find_creator(inode: str, label: str, containers: Iterable[Container]) -> Container | None:
     """The container that a namespace was created for. A user's claim counts only if the namespace is named after it."""
-    inside = (one for one in containers if one.netns == inode and one.network_mode != "container")
-    return next((one for one in inside if not one.user or one.label == label), None)
+    candidates = (
+        container for container in containers if container.netns == inode and container.network_mode != "container"
+    )
+    return next((candidate for candidate in candidates if not candidate.user or candidate.label == label), None)
 
 
-def _is_ending(fields: Sequence[str]) -> bool:
+def _is_exiting(fields: Sequence[str]) -> bool:
     """Whether a process is exiting or a zombie. It has left its namespace, so its unreadable link hides nothing."""
     state, flags = fields[0], parse_number(fields[6])
     return state in {"Z", "X"} or bool(flags & _PF_EXITING)
@@ -263,43 +273,43 @@ def _is_ending(fields: Sequence[str]) -> bool:
 
 def _find_hidden_processes(lines: Sequence[str]) -> Iterator[str]:
     """Explain why the SSH user may not see every process. Hidden processes could be in unread namespaces."""
-    powers = 0
+    capabilities = 0
     for line in lines:
         file, _, text = line.partition(":")
         if file == "/proc/self/status":
-            found = re.fullmatch(r"CapEff:\s*([0-9a-f]{1,16})", text)
-            powers = int(found[1], 16) if found else 0
+            match = re.fullmatch(r"CapEff:\s*([0-9a-f]{1,16})", text)
+            capabilities = int(match[1], 16) if match else 0
         elif file == "/proc/self/mountinfo" and (mount := _MOUNT_OVER_PID.match(text)):
             yield f"process {mount[1]} is hidden by a mount over /proc/{mount[1]}"
-    hiding = (_HIDEPID.match(line.removeprefix(_MOUNTS)) for line in lines)
-    how = next((found[1] for found in hiding if found and found[1] not in ("0", "off")), None)
-    if how is not None and not powers & _CAP_SYS_PTRACE:
-        yield f"/proc hides the processes of other users (hidepid={how}), and the SSH user lacks CAP_SYS_PTRACE"
+    hidepid_matches = (_HIDEPID.match(line.removeprefix(_MOUNTS)) for line in lines)
+    hidepid = next((match[1] for match in hidepid_matches if match and match[1] not in ("0", "off")), None)
+    if hidepid is not None and not capabilities & _CAP_SYS_PTRACE:
+        yield f"/proc hides the processes of other users (hidepid={hidepid}), and the SSH user lacks CAP_SYS_PTRACE"
 
 
-def _find_membership(groups: Sequence[str], mounts: Sequence[str]) -> Membership:
-    found = parse_cgroup(groups)
-    if found.container or found.pod or found.unit:
-        return found
-    mounted = parse_mountinfo(mounts)
-    return mounted if mounted.container or mounted.pod else found
+def _find_membership(cgroups: Sequence[str], mounts: Sequence[str]) -> Membership:
+    from_cgroup = parse_cgroup(cgroups)
+    if from_cgroup.container or from_cgroup.pod or from_cgroup.unit:
+        return from_cgroup
+    from_mounts = parse_mountinfo(mounts)
+    return from_mounts if from_mounts.container or from_mounts.pod else from_cgroup
 
 
 def _parse_process_files(
     lines: Iterable[str],
 ) -> tuple[dict[int, tuple[str, list[str]]], dict[int, list[str]], dict[int, list[str]]]:
     stats: dict[int, tuple[str, list[str]]] = {}
-    groups: dict[int, list[str]] = {}
+    cgroups: dict[int, list[str]] = {}
     mounts: dict[int, list[str]] = {}
     for pid, file, text in parse_process_lines(lines):
         if file == "stat":
             _, command, fields = parse_process_stat(text)
             stats[pid] = command, fields
         elif file == "cgroup":
-            groups.setdefault(pid, []).append(text)
+            cgroups.setdefault(pid, []).append(text)
         elif file == "mountinfo":
             mounts.setdefault(pid, []).append(text)
-    return stats, groups, mounts
+    return stats, cgroups, mounts
 
 
 def _parse_log_names(logs: Sequence[str]) -> tuple[dict[str, tuple[str, str]], dict[str, str]]:

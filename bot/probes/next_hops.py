@@ -12,21 +12,21 @@ from bot.core.visit.probe import Gather, JoinedFacts, ParseError, PartialFacts, 
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._text import (
-    BARRED,
     FIND_IP,
+    REPORT_INACCESSIBLE,
     InNamespace,
-    explain_barred,
+    explain_inaccessible,
     parse_number,
     require_evidence,
     require_tools,
-    split_barred,
     split_by_namespace,
+    split_inaccessible,
     split_netns,
 )
 from bot.probes.netns import label_namespaces
 
-SHOWN = 50
-MAX_CARRIED = 200
+MAX_LISTED = 50
+MAX_COMPARED_NEIGHBORS = 200
 """Unresolved IPv4 neighbours that are compared between samples, in all namespaces other than the host's."""
 
 
@@ -56,9 +56,11 @@ class NextHopsFacts(PartialFacts):
     """Unresponsive next hops, default gateways first; at most 50."""
 
 
-GATHER = Gather((), awk=read_script(__name__, "next_hops.gather.awk", NEXT_HOPS_MAX_CARRIED=MAX_CARRIED))
+GATHER = Gather((), awk=read_script(__name__, "next_hops.gather.awk", NEXT_HOPS_MAX_CARRIED=MAX_COMPARED_NEIGHBORS))
 
-SCRIPT = FIND_IP + require_tools("awk", "head") + BARRED + read_script(__name__, "next_hops.find_routes.sh")
+SCRIPT = (
+    FIND_IP + require_tools("awk", "head") + REPORT_INACCESSIBLE + read_script(__name__, "next_hops.find_routes.sh")
+)
 
 _EXPECTED = "a next hop or a route"
 _ROUTE = re.compile(r"route (\S{2,50} \S{1,60}) (.{1,4000})")
@@ -68,19 +70,19 @@ _HOP = re.compile(
 _KINDS = ("unicast", "anycast", "multicast")
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> NextHopsFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NextHopsFacts:
     """Parse the silent next hops and the routes through them. Raises ParseError."""
-    require_evidence(seen, "netns")
-    text, barred = split_barred(readings[-1].text)
+    require_evidence(other_facts, "netns")
+    text, inaccessible = split_inaccessible(readings[-1].text)
     _pids, body = split_netns(text)
-    labels = label_namespaces(seen)
-    found = [
+    labels = label_namespaces(other_facts)
+    hops = [
         hop
         for inode, lines in split_by_namespace(body, _EXPECTED).items()
         for hop in _parse_hops(lines, inode, labels[inode])
     ]
-    found.sort(key=lambda hop: (not hop.default, hop.netns_label != "host", hop.netns_label, hop.address))
-    return NextHopsFacts(silent=found[:SHOWN], unseen=explain_barred("the neighbours", barred, labels))
+    hops.sort(key=lambda hop: (not hop.default, hop.netns_label != "host", hop.netns_label, hop.address))
+    return NextHopsFacts(silent=hops[:MAX_LISTED], unseen=explain_inaccessible("the neighbours", inaccessible, labels))
 
 
 def _parse_hops(lines: str, inode: str, label: str) -> Iterator[SilentHop]:
@@ -107,9 +109,9 @@ def _parse_hops(lines: str, inode: str, label: str) -> Iterator[SilentHop]:
 
 def _name_route(line: str) -> str:
     words = line.split()
-    to = words[1] if words[0] in _KINDS and len(words) > 1 else words[0]
+    destination = words[1] if words[0] in _KINDS and len(words) > 1 else words[0]
     table = words[words.index("table") + 1] if "table" in words[:-1] else "main"
-    return sanitize_text(to if table == "main" else f"{to} (table {table})", 80)
+    return sanitize_text(destination if table == "main" else f"{destination} (table {table})", 80)
 
 
 PROBE = Probe(

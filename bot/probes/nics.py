@@ -13,8 +13,8 @@ from bot.core.visit.units import Megabits
 from bot.probes._text import parse_optional_number
 from bot.probes.links import COUNTERS
 
-_AT = "/sys/class/net/"
-FEW = 10
+_SYSFS_NET = "/sys/class/net/"
+MIN_DROPS = 10
 """A NIC is read if it drops at least this many packets during the visit."""
 
 
@@ -45,9 +45,13 @@ class NicsFacts(Facts):
 
 
 GATHER = Gather(
-    ("/proc/net/dev", "/proc/net/softnet_stat", *COUNTERS, f"{_AT}*/device/uevent"),
-    first=(f"{_AT}*/device/net/*/speed", f"{_AT}*/device/net/*/duplex", f"{_AT}*/carrier"),
-    awk=read_script(__name__, "nics.gather.awk", NICS_MIN_DROPS=FEW),
+    ("/proc/net/dev", "/proc/net/softnet_stat", *COUNTERS, f"{_SYSFS_NET}*/device/uevent"),
+    first_sample_files=(
+        f"{_SYSFS_NET}*/device/net/*/speed",
+        f"{_SYSFS_NET}*/device/net/*/duplex",
+        f"{_SYSFS_NET}*/carrier",
+    ),
+    awk=read_script(__name__, "nics.gather.awk", NICS_MIN_DROPS=MIN_DROPS),
 )
 
 SCRIPT = read_script(__name__, "nics.read_settings.sh")
@@ -55,21 +59,21 @@ SCRIPT = read_script(__name__, "nics.read_settings.sh")
 _MODE = re.compile(r"\b(\d{2,7})base\w{1,20}/(?:Full|Half)")
 _FIELD = re.compile(r"\s*([A-Za-z][\w ()-]{0,60}):\s*(.{0,400})")
 _CPUS = re.compile(r"\d{1,5}(?:-\d{1,5})?(?:,\d{1,5}(?:-\d{1,5})?){0,200}")
-_MOST_CPUS = 1024
+_MAX_CPUS = 1024
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> NicsFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> NicsFacts:
     """Parse the output of `ethtool` and the sysfs files for each NIC. Raises ParseError."""
-    found: dict[str, list[str]] = {}
-    here: list[str] | None = None
+    sections: dict[str, list[str]] = {}
+    current: list[str] | None = None
     for line in readings[-1].text.splitlines():
-        if named := re.fullmatch(r"nic (\S{1,60})", line):
-            here = found.setdefault(sanitize_text(named[1], 40), [])
-        elif here is not None:
-            here.append(line)
+        if header := re.fullmatch(r"nic (\S{1,60})", line):
+            current = sections.setdefault(sanitize_text(header[1], 40), [])
+        elif current is not None:
+            current.append(line)
         elif line:
             raise ParseError(f"expected a NIC, got {line[:60]!r}")
-    return NicsFacts(nics={name: _build_nic(lines) for name, lines in found.items()})
+    return NicsFacts(nics={name: _build_nic(lines) for name, lines in sections.items()})
 
 
 def _build_nic(lines: Sequence[str]) -> Nic:
@@ -83,10 +87,10 @@ def _build_nic(lines: Sequence[str]) -> Nic:
             if heading == "RX":
                 rings.append(row[2].strip())
         modes.setdefault(heading, []).extend(int(mode[1]) for mode in _MODE.finditer(line[:400]))
-    most, now, *_ = *rings, "", ""  # the maximum comes first
+    max_ring, current_ring, *_ = *rings, "", ""  # the maximum comes first
     return Nic(
-        rx_ring=parse_optional_number(now) or None,
-        rx_ring_max=parse_optional_number(most) or None,
+        rx_ring=parse_optional_number(current_ring) or None,
+        rx_ring_max=parse_optional_number(max_ring) or None,
         fastest=max(modes.get("Supported link modes", ()), default=None),
         partner_fastest=max(modes.get("Link partner advertised link modes", ()), default=None),
         interrupts=len(cpus),
@@ -100,7 +104,7 @@ def _list_cpus(text: str) -> Iterable[int]:
         raise ParseError(f"expected a list of CPUs, got {text[:40]!r}")
     for part in text.split(","):
         first, _, last = part.partition("-")
-        yield from range(int(first), min(int(last or first), int(first) + _MOST_CPUS) + 1)
+        yield from range(int(first), min(int(last or first), int(first) + _MAX_CPUS) + 1)
 
 
 PROBE = Probe(

@@ -21,7 +21,7 @@ from bot.core.firewall.decision import parse_ruleset
 from bot.core.firewall.rules import UNKNOWN, Ruleset, find_owner, find_service, remove_unfamiliar
 from bot.core.path.internal import is_internal
 from bot.core.text import sanitize_text
-from bot.core.visit.counters import MACHINE, CounterFacts, Increase, Totals, name_item
+from bot.core.visit.counters import HOST_WIDE, CounterFacts, Increase, Totals, make_item_key
 from bot.core.visit.probe import (
     Cost,
     Facts,
@@ -41,16 +41,16 @@ from bot.probes._blocked import (
     find_blocked_listeners,
     list_neighbor_denials,
     list_reachable_denials,
-    name_rule,
+    rule_key,
 )
 from bot.probes._filter_rules import PRINT_RULES, PRUNE_RULES, READ_RULES
 from bot.probes._text import FIND_IP, parse_address_row, parse_number, require_evidence, require_tools
 from bot.probes._translated import (
     BlockedForward,
     Interface,
+    add_container,
     find_blocked_forwards,
-    list_own_listeners,
-    name_container,
+    list_host_listeners,
     parse_guest_listeners,
 )
 from bot.probes.forwarding import LINK_LOCAL
@@ -58,14 +58,14 @@ from bot.probes.netns import NetnsFacts, get_engines
 from bot.probes.routes import RoutesFacts
 from bot.probes.tcp_ext import TcpExtFacts
 
-SHOWN = 30
+MAX_LISTED = 30
 MIN_LOST = 2
-MIN_EVER = 10
+MIN_LOST_SINCE_BOOT = 10
 """The totals of the rules are read once this many packets have been lost since boot."""
 MAX_TOTALS = 200
-_SURGE_PARTS = 5
+_SURGE_DIVISOR = 5
 """A packet per second or more is a surge if it adds a fifth to the rule's total."""
-_LOST = name_item(MACHINE, "lost")
+_LOST = make_item_key(HOST_WIDE, "lost")
 
 
 class Denial(Facts):
@@ -111,12 +111,12 @@ class RuleTotal(Denial):
     packets: int
     """Packets that it has denied since it was added, or since its counter was reset."""
 
-    def name_item(self) -> str:
-        return name_item(MACHINE, self.tool, self.table, self.chain, self.rule)
+    def counter_key(self) -> str:
+        return make_item_key(HOST_WIDE, self.tool, self.table, self.chain, self.rule)
 
     def restate(self, packets: int, seconds: float) -> Self:
         before = self.packets - packets
-        surge = packets > before or (packets >= seconds and _SURGE_PARTS * packets > before)
+        surge = packets > before or (packets >= seconds and _SURGE_DIVISOR * packets > before)
         return self.model_copy(update={"packets": packets, "surge": surge})
 
 
@@ -160,13 +160,13 @@ class PacketFilterFacts(CounterFacts, PartialFacts):
 
     def list_totals(self) -> Totals:
         lost = {} if self.lost_ever is None else {"packets": self.lost_ever}
-        return {_LOST: lost} | {rule.name_item(): {"packets": rule.packets} for rule in self.totals}
+        return {_LOST: lost} | {rule.counter_key(): {"packets": rule.packets} for rule in self.totals}
 
-    def restate(self, increase: Increase) -> Self:
+    def with_increase(self, increase: Increase) -> Self:
         lost = increase.items[_LOST].get("packets", 0)
-        grown = [(rule, increase.items[rule.name_item()].get("packets", 0)) for rule in self.totals]
+        deltas = [(rule, increase.items[rule.counter_key()].get("packets", 0)) for rule in self.totals]
         # A rule that the earlier visit did not list seems to be new. It is not, if it denied more than was lost.
-        denials = [rule.restate(packets, increase.seconds) for rule, packets in grown if 0 < packets <= 2 * lost]
+        denials = [rule.restate(packets, increase.seconds) for rule, packets in deltas if 0 < packets <= 2 * lost]
         denials.sort(key=lambda rule: -rule.packets)
         restated = {"lost": lost, "seconds": increase.seconds, "denials": denials}
         return self.model_copy(update={**restated, "blocked": [], "blocked_forwards": []})
@@ -176,7 +176,10 @@ _BRIDGES = ("/proc/net/dev", "/sys/class/net/*/master/uevent")
 GATHER = Gather(
     ("/proc/net/ip_tables_names", "/proc/net/ip6_tables_names", *_BRIDGES),
     awk=read_script(
-        __name__, "packet_filter.gather.awk", PACKET_FILTER_MIN_LOST=MIN_LOST, PACKET_FILTER_MIN_EVER=MIN_EVER
+        __name__,
+        "packet_filter.gather.awk",
+        PACKET_FILTER_MIN_LOST=MIN_LOST,
+        PACKET_FILTER_MIN_EVER=MIN_LOST_SINCE_BOOT,
     ),
 )
 
@@ -206,71 +209,78 @@ _QUOTED = re.compile(r'"(?:[^"\\]|\\.)*+"')
 _DENYING = re.compile(r"\b(drop|reject)\b", re.IGNORECASE)
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> PacketFilterFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> PacketFilterFacts:
     """Parse what was lost, and the rules if they were read. Raises ParseError."""
-    require_evidence(seen, "tcp_ext")
+    require_evidence(other_facts, "tcp_ext")
     head, *lines = readings[-1].text.strip("\n").splitlines() or [""]
     lost = re.fullmatch(r"lost (\d{1,20}) (\d{1,20})(?: (\S{1,64}))?", head)
     if lost is None:
         raise ParseError(f"expected what the IP layer lost, got {head[:60]!r}")
     lost_ever, totals, lines = _split_totals(lines)
-    end = next((at for at, line in enumerate(lines) if line.startswith("rules ")), len(lines))
+    end = next((index for index, line in enumerate(lines) if line.startswith("rules ")), len(lines))
     parsed = _parse_rules(lines[:end])
     if lines and not any(line.startswith("tool ") for line in lines[:end]):
         raise NoEvidence("the firewall rules cannot be read: neither iptables-save nor nft is installed")
-    if parsed.unread and all(one.packets is None for one in parsed.denials):
+    if parsed.unread and all(denial.packets is None for denial in parsed.denials):
         raise NoEvidence(parsed.unread)
     blocked: list[BlockedListener] = []
     forwards: list[BlockedForward] = []
     unseen: list[str] = []
     if lines[end:]:
         ruleset = parse_ruleset(lines[end + 1 :])
-        growth = {(one.table, one.chain, one.rule): one.packets for one in parsed.denials}
-        blocked = find_blocked_listeners(ruleset, growth, parsed.interfaces, parsed.recent, seen)
-        listening = parse_guest_listeners(lines[:end]) | list_own_listeners(parsed.networks, seen)
-        forwards = find_blocked_forwards(ruleset, growth, parsed.networks, listening)
-        if None in growth.values() and (likely := list_reachable_denials(ruleset, lines[end].split()[1:])):
-            uncounted = {(one.table, one.chain, one.rule): one for one in parsed.denials if one.packets is None}
-            parsed.denials = [one for one in parsed.denials if one.packets is not None]
-            parsed.denials += [uncounted[key] for key in likely if key in uncounted]
-        silencing = list_neighbor_denials(ruleset, parsed.interfaces)
-        if familiar := remove_unfamiliar(ruleset):
+        counter_deltas = {(denial.table, denial.chain, denial.rule): denial.packets for denial in parsed.denials}
+        blocked = find_blocked_listeners(ruleset, counter_deltas, parsed.interfaces, parsed.recent, other_facts)
+        listening = parse_guest_listeners(lines[:end]) | list_host_listeners(parsed.networks, other_facts)
+        forwards = find_blocked_forwards(ruleset, counter_deltas, parsed.networks, listening)
+        if None in counter_deltas.values() and (reachable := list_reachable_denials(ruleset, lines[end].split()[1:])):
+            uncounted = {
+                (denial.table, denial.chain, denial.rule): denial for denial in parsed.denials if denial.packets is None
+            }
+            parsed.denials = [denial for denial in parsed.denials if denial.packets is not None]
+            parsed.denials += [uncounted[key] for key in reachable if key in uncounted]
+        neighbor_denials = list_neighbor_denials(ruleset, parsed.interfaces)
+        if known_rules := remove_unfamiliar(ruleset):
             parsed.denials = _mark_unfamiliar(parsed.denials, ruleset)
             would_block = (
-                len(find_blocked_listeners(familiar, growth, parsed.interfaces, parsed.recent, seen)) > len(blocked)
-                or len(find_blocked_forwards(familiar, growth, parsed.networks, listening)) > len(forwards)
-                or len(list_neighbor_denials(familiar, parsed.interfaces)) > len(silencing)
+                len(find_blocked_listeners(known_rules, counter_deltas, parsed.interfaces, parsed.recent, other_facts))
+                > len(blocked)
+                or len(find_blocked_forwards(known_rules, counter_deltas, parsed.networks, listening)) > len(forwards)
+                or len(list_neighbor_denials(known_rules, parsed.interfaces)) > len(neighbor_denials)
             )
             if would_block:
                 unseen.append("traffic may be blocked, depending on rules that netdiag does not understand")
         parsed.denials = [
-            one.model_copy(update={"neighbor_discovery": True})
-            if one.family != "ipv4" and (one.table, one.chain, one.rule) in silencing
-            else one
-            for one in parsed.denials
+            denial.model_copy(update={"neighbor_discovery": True})
+            if denial.family != "ipv4" and (denial.table, denial.chain, denial.rule) in neighbor_denials
+            else denial
+            for denial in parsed.denials
         ]
     is_losing = bool(lost[3]) or int(lost[1]) >= MIN_LOST
     if not is_losing:  # the rules were only read because IPv6 was receiving nothing
-        parsed.denials = [one for one in parsed.denials if one.neighbor_discovery]
-    parsed.denials = [one for one in parsed.denials if _DENYING.search(one.rule)]
-    parsed.denials.sort(key=lambda one: (one.packets is None, -(one.packets or 0)))
-    guests = _find_guests(seen, parsed.interfaces)
-    unanswered, turned_away = _find_victims(seen, parsed, guests)
+        parsed.denials = [denial for denial in parsed.denials if denial.neighbor_discovery]
+    parsed.denials = [denial for denial in parsed.denials if _DENYING.search(denial.rule)]
+    parsed.denials.sort(key=lambda denial: (denial.packets is None, -(denial.packets or 0)))
+    guests = _find_guests(other_facts, parsed.interfaces)
+    unanswered, turned_away = _find_affected_guests(other_facts, parsed, guests)
     return PacketFilterFacts(
         looked=bool(lines) and (is_losing or bool(parsed.denials)),
         lost=parse_number(lost[1]),
         unsent=parse_number(lost[2]),
         seconds=parsed.seconds,
-        denials=parsed.denials[:SHOWN],
-        accepts_answers=bool(parsed.answers),
+        denials=parsed.denials[:MAX_LISTED],
+        accepts_answers=bool(parsed.stateful_families),
         tracked=parsed.tracked,
         guests=sorted(guests),
-        unanswered=sorted(unanswered)[:SHOWN],
-        turned_away=sorted(turned_away)[:SHOWN],
+        unanswered=sorted(unanswered)[:MAX_LISTED],
+        turned_away=sorted(turned_away)[:MAX_LISTED],
         addresses=list(parsed.interfaces),
-        stateless=sorted({"ipv4", "ipv6"} - parsed.answers) if parsed.answers and "" not in parsed.answers else [],
+        stateless=sorted({"ipv4", "ipv6"} - parsed.stateful_families)
+        if parsed.stateful_families and "" not in parsed.stateful_families
+        else [],
         blocked=blocked,
-        blocked_forwards=[name_container(one, get_engines(seen)) for one in forwards[:SHOWN]] if is_losing else [],
+        blocked_forwards=[add_container(forward, get_engines(other_facts)) for forward in forwards[:MAX_LISTED]]
+        if is_losing
+        else [],
         lossy_bridge=sanitize_text(lost[3] or "", 40),
         lost_ever=lost_ever,
         totals=totals,
@@ -279,8 +289,11 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> PacketFilterFacts:
 
 
 def _mark_unfamiliar(denials: Sequence[Denial], ruleset: Ruleset) -> list[Denial]:
-    keys = {name_rule(rule) for chain in ruleset.chains.values() for rule in chain.rules if UNKNOWN in rule.steps}
-    return [one.model_copy(update={"unfamiliar": (one.table, one.chain, one.rule) in keys}) for one in denials]
+    keys = {rule_key(rule) for chain in ruleset.chains.values() for rule in chain.rules if UNKNOWN in rule.steps}
+    return [
+        denial.model_copy(update={"unfamiliar": (denial.table, denial.chain, denial.rule) in keys})
+        for denial in denials
+    ]
 
 
 def _split_totals(lines: Sequence[str]) -> tuple[int | None, list[RuleTotal], list[str]]:
@@ -292,25 +305,25 @@ def _split_totals(lines: Sequence[str]) -> tuple[int | None, list[RuleTotal], li
             lost_ever = parse_number(ever[1])
         elif not line.startswith("total\t"):
             rest.append(line)
-        elif (found := _DENIAL.fullmatch(line)) and found[1] != "-" and _DENYING.search(found[6]):
-            rule = RuleTotal(**dict(_build_denial(found)))
-            same = totals.get(rule.name_item())
-            packets = rule.packets + (same.packets if same else 0)
-            totals[rule.name_item()] = rule.model_copy(update={"packets": packets})
+        elif (match := _DENIAL.fullmatch(line)) and match[1] != "-" and _DENYING.search(match[6]):
+            rule = RuleTotal(**dict(_build_denial(match)))
+            duplicate = totals.get(rule.counter_key())
+            packets = rule.packets + (duplicate.packets if duplicate else 0)
+            totals[rule.counter_key()] = rule.model_copy(update={"packets": packets})
     return lost_ever, list(totals.values()), rest if any(map(str.strip, rest)) else []
 
 
 @dataclass(slots=True)
 class _Rules:
-    """The script's output. `stopped` has the namespace and protocol of each blocked connection."""
+    """The script's output. `blocked_flows` has the namespace and protocol of each blocked connection."""
 
     tracked: bool
     seconds: float = 0.0
-    answers: set[str] = field(default_factory=set)
+    stateful_families: set[str] = field(default_factory=set)
     denials: list[Denial] = field(default_factory=list)
     interfaces: dict[str, str] = field(default_factory=dict)
     networks: dict[Interface, str] = field(default_factory=dict)
-    stopped: set[tuple[str, str]] = field(default_factory=set)
+    blocked_flows: set[tuple[str, str]] = field(default_factory=set)
     recent: dict[str, int] = field(default_factory=dict)
     unread: str = ""
 
@@ -332,13 +345,15 @@ def _parse_rules(lines: Sequence[str]) -> _Rules:
             parsed.unread = sanitize_text(rest)
         elif flow := _STOPPED.fullmatch(line):
             # Traffic within one subnet is not routed by the host, which may only be bridging it.
-            source, destination = (one.rpartition(".")[0] or one[:19] for one in (flow[3], flow[4]))
-            if source != destination and flow[4] not in {ip_address(one).exploded for one in parsed.interfaces}:
-                parsed.stopped.add((flow[1], flow[2]))
+            source, destination = (item.rpartition(".")[0] or item[:19] for item in (flow[3], flow[4]))
+            if source != destination and flow[4] not in {
+                ip_address(interface).exploded for interface in parsed.interfaces
+            }:
+                parsed.blocked_flows.add((flow[1], flow[2]))
         elif word == "seconds" and re.fullmatch(r"\d{1,6}(\.\d{1,6})?", rest):
             parsed.seconds = float(rest)
         elif (fields := line.split("\t"))[0] == "answers":
-            parsed.answers.add(_find_family(" ".join(fields[1:])))
+            parsed.stateful_families.add(_find_family(" ".join(fields[1:])))
         elif line.strip() and word not in ("tool", "tracked", "holds", "serves"):
             raise ParseError(f"expected a firewall rule, got {line[:60]!r}")
     return parsed
@@ -349,42 +364,46 @@ def _find_family(tool_and_table: str) -> str:
     return "ipv6" if name.startswith("ip6") else "ipv4" if name.startswith("ip") else ""
 
 
-def _find_guests(seen: JoinedFacts, addresses: Collection[str]) -> dict[str, str]:
+def _find_guests(other_facts: JoinedFacts, addresses: Collection[str]) -> dict[str, str]:
     """Return the names of the namespaces that use this host as their gateway, by id."""
-    routes, spaces = seen.get("routes"), seen.get("netns")
-    if not addresses or not isinstance(routes, RoutesFacts) or not isinstance(spaces, NetnsFacts):
+    routes, netns_facts = other_facts.get("routes"), other_facts.get("netns")
+    if not addresses or not isinstance(routes, RoutesFacts) or not isinstance(netns_facts, NetnsFacts):
         return {}
     return {
-        inode: space.label
-        for inode, space in spaces.namespaces.items()
-        if not space.host and inode in routes.namespaces
+        inode: namespace.label
+        for inode, namespace in netns_facts.namespaces.items()
+        if not namespace.host and inode in routes.namespaces
         for route in (*routes.namespaces[inode].default4[:1], *routes.namespaces[inode].default6[:1])
         if route.gateway in addresses or route.gateway.startswith(LINK_LOCAL)
     }
 
 
-def _find_victims(seen: JoinedFacts, parsed: _Rules, guests: Mapping[str, str]) -> tuple[set[str], set[str]]:
+def _find_affected_guests(
+    other_facts: JoinedFacts, parsed: _Rules, guests: Mapping[str, str]
+) -> tuple[set[str], set[str]]:
     """Return the names of the guests that get no reply, and of those that get ICMP unreachable errors."""
     unanswered, turned_away = set[str](), set[str]()
-    counters = seen.get("tcp_ext")
+    counters = other_facts.get("tcp_ext")
     if not isinstance(counters, TcpExtFacts):
         return unanswered, turned_away
     for inode in guests.keys() & counters.namespaces.keys():
-        grown = Counter(counters.namespaces[inode].delta)
-        if grown["IcmpInDestUnreachs"] or grown["Icmp6InDestUnreachs"]:
+        deltas = Counter(counters.namespaces[inode].delta)
+        if deltas["IcmpInDestUnreachs"] or deltas["Icmp6InDestUnreachs"]:
             turned_away.add(guests[inode])
         # An idle UDP socket has no conntrack entry either, so the namespace must be sending and receiving nothing.
-        no_replies = any(grown[f"{udp}OutDatagrams"] > 1 and not grown[f"{udp}InDatagrams"] for udp in ("Udp", "Udp6"))
-        tcp, udp = (not parsed.tracked or (inode, protocol) in parsed.stopped for protocol in ("tcp", "udp"))
-        if (tcp and grown["TCPSynRetrans"]) or (udp and no_replies):
+        no_replies = any(
+            deltas[f"{udp}OutDatagrams"] > 1 and not deltas[f"{udp}InDatagrams"] for udp in ("Udp", "Udp6")
+        )
+        tcp, udp = (not parsed.tracked or (inode, protocol) in parsed.blocked_flows for protocol in ("tcp", "udp"))
+        if (tcp and deltas["TCPSynRetrans"]) or (udp and no_replies):
             unanswered.add(guests[inode])
     return unanswered, turned_away
 
 
-def _build_denial(found: "re.Match[str]") -> Denial:
-    count, tool, table, chain, hooks, rule = found.groups()
-    code = _QUOTED.sub("", rule)
-    owner, source = find_owner(table, chain, code), _SINGLE_SOURCE.search(code)
+def _build_denial(match: "re.Match[str]") -> Denial:
+    count, tool, table, chain, hooks, rule = match.groups()
+    unquoted = _QUOTED.sub("", rule)
+    owner, source = find_owner(table, chain, unquoted), _SINGLE_SOURCE.search(unquoted)
     return Denial(
         tool=tool,
         table=sanitize_text(table, 80),
@@ -392,20 +411,20 @@ def _build_denial(found: "re.Match[str]") -> Denial:
         hooks=list(dict.fromkeys(hooks.split())),
         rule=sanitize_text(rule, 200),
         packets=None if count == "-" else parse_number(count),
-        rejects=re.search(r"\breject\b", code, re.IGNORECASE) is not None,
+        rejects=re.search(r"\breject\b", unquoted, re.IGNORECASE) is not None,
         network_policy=owner == "NetworkPolicy",
         owner=owner,
         service=find_service(rule.partition('--comment "')[2])[:130] if " has no " in rule else "",
         client=source[1] if source and is_internal(source[1]) else "",
         family=_find_family(f"{tool} {table}"),
-        ports=_list_ports(code),
+        ports=_list_ports(unquoted),
     )
 
 
 def _list_ports(rule: str) -> list[int]:
-    named = _PORTS.search(rule)
-    words = re.split(r"[{}, ]+", named[1]) if named else []
-    return [int(word) for word in words if re.fullmatch(r"[0-9]{1,5}", word)][:SHOWN]
+    match = _PORTS.search(rule)
+    words = re.split(r"[{}, ]+", match[1]) if match else []
+    return [int(word) for word in words if re.fullmatch(r"[0-9]{1,5}", word)][:MAX_LISTED]
 
 
 PROBE = Probe(
@@ -419,5 +438,5 @@ PROBE = Probe(
     timeout=15.0,
     after=("netns", "routes", "tcp_ext"),
     gather=GATHER,
-    beside=("listen_queues", "container_engine"),
+    optional_after=("listen_queues", "container_engine"),
 )

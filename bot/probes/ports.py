@@ -9,22 +9,22 @@ from collections.abc import Sequence
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Scope
 from bot.core.visit.scripts import read_script
 from bot.probes._text import (
-    BARRED,
+    REPORT_INACCESSIBLE,
     InNamespace,
     decode_socket,
-    explain_barred,
+    explain_inaccessible,
     format_socket,
     parse_number,
     require_evidence,
     require_tools,
-    split_barred,
+    split_inaccessible,
     split_netns,
 )
 from bot.probes.netns import label_namespaces
 
-FEW, FEW_INSIDE = 64, 1000
+MIN_HOST_SOCKETS, MIN_NAMESPACE_SOCKETS = 64, 1000
 """Minimum number of TCP sockets for reading the host's namespace, and any other."""
-SHOWN = 20
+MAX_LISTED = 20
 """Maximum number of connection groups in the facts."""
 
 
@@ -100,34 +100,44 @@ class PortsFacts(PartialFacts):
 
 _USABLE = read_script(__name__, "ports.usable_range.awk")
 
-_AT = "/proc/sys/net/ipv4/"
+_SYSCTL_DIR = "/proc/sys/net/ipv4/"
 
 GATHER = Gather(
-    (f"{_AT}ip_local_port_range", f"{_AT}ip_local_reserved_ports", f"{_AT}tcp_tw_reuse", f"{_AT}tcp_timestamps"),
-    awk=read_script(__name__, "ports.gather.awk", PORTS_MIN_SOCKETS_INSIDE=FEW_INSIDE, PORTS_MIN_SOCKETS=FEW) + _USABLE,
+    (
+        f"{_SYSCTL_DIR}ip_local_port_range",
+        f"{_SYSCTL_DIR}ip_local_reserved_ports",
+        f"{_SYSCTL_DIR}tcp_tw_reuse",
+        f"{_SYSCTL_DIR}tcp_timestamps",
+    ),
+    awk=read_script(
+        __name__, "ports.gather.awk", PORTS_MIN_SOCKETS_INSIDE=MIN_NAMESPACE_SOCKETS, PORTS_MIN_SOCKETS=MIN_HOST_SOCKETS
+    )
+    + _USABLE,
 )
 
 SCRIPT = (
-    require_tools("grep", "awk", "cat") + BARRED + read_script(__name__, "ports.count_used.sh", USABLE_RANGE=_USABLE)
+    require_tools("grep", "awk", "cat")
+    + REPORT_INACCESSIBLE
+    + read_script(__name__, "ports.count_used.sh", USABLE_RANGE=_USABLE)
 )
 
-_WORDS = {"range": (7,), "group": (6, 8), "source": (6,)}
+_WORD_COUNTS = {"range": (7,), "group": (6, 8), "source": (6,)}
 """Number of words after each kind of line. Groups in recordings of netdiag 0.1 have fewer states."""
-_LOOPBACK = 2
+_TW_REUSE_LOOPBACK = 2
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> PortsFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> PortsFacts:
     """Parse port ranges and connection groups. Raises ParseError."""
-    require_evidence(seen, "netns")
-    text, barred = split_barred(readings[-1].text)
+    require_evidence(other_facts, "netns")
+    text, denied_pids = split_inaccessible(readings[-1].text)
     ids, body = split_netns(text)
-    labels = label_namespaces(seen)
+    labels = label_namespaces(other_facts)
     ranges: dict[str, PortRange] = {}
     groups: list[PortGroup] = []
     sources: list[SourceAddress] = []
     for line in body.splitlines():
         kind, *words = line.split(" ")
-        if len(words) not in _WORDS.get(kind, ()) or parse_number(words[0]) not in ids:
+        if len(words) not in _WORD_COUNTS.get(kind, ()) or parse_number(words[0]) not in ids:
             raise ParseError(f"expected a port range or a connection group, got {line[:60]!r}")
         inode = ids[parse_number(words[0])]
         if kind == "range":
@@ -147,19 +157,21 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> PortsFacts:
             groups.append(_build_group(inode, ranges[inode], words[1:]))
         else:
             sources.append(_build_source(inode, ranges[inode], words[1:]))
-    closed = [ids[parse_number(pid)] for pid in barred if parse_number(pid) in ids]
+    inaccessible = [ids[parse_number(pid)] for pid in denied_pids if parse_number(pid) in ids]
     return PortsFacts(
         namespaces=ranges,
-        groups=sorted(groups, key=lambda group: -group.blocked)[:SHOWN],
-        sources=sorted(sources, key=lambda source: -source.taken)[:SHOWN],
-        unseen=explain_barred("the port ranges", closed, labels),
+        groups=sorted(groups, key=lambda group: -group.blocked)[:MAX_LISTED],
+        sources=sorted(sources, key=lambda source: -source.taken)[:MAX_LISTED],
+        unseen=explain_inaccessible("the port ranges", inaccessible, labels),
     )
 
 
 def _build_group(inode: str, limits: PortRange, words: Sequence[str]) -> PortGroup:
     remote, port = decode_socket(words[1])
     used, established, time_wait, close_wait, opening = map(parse_number, [*words[2:], "0", "0"][:5])
-    reusable = limits.timestamps and (limits.tw_reuse == 1 or (limits.tw_reuse == _LOOPBACK and remote.is_loopback))
+    reusable = limits.timestamps and (
+        limits.tw_reuse == 1 or (limits.tw_reuse == _TW_REUSE_LOOPBACK and remote.is_loopback)
+    )
     return PortGroup(
         netns=inode,
         netns_label=limits.netns_label,

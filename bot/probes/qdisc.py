@@ -10,14 +10,14 @@ from typing import Self
 from pydantic import Field
 
 from bot.core.text import sanitize_text
-from bot.core.visit.counters import CounterFacts, Increase, Totals, name_item
+from bot.core.visit.counters import CounterFacts, Increase, Totals, make_item_key
 from bot.core.visit.probe import JoinedFacts, NoEvidence, ParseError, Probe, Reading, Sampling, Scope
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._text import (
     InNamespace,
+    elapsed_seconds,
     get_known_facts,
-    measure_seconds,
     parse_number,
     require_evidence,
     split_by_namespace,
@@ -73,8 +73,8 @@ class Qdisc(InNamespace):
     packets_ever: int = 0
     """Packets sent since the qdisc was created."""
 
-    def name_item(self) -> str:
-        return name_item(self.netns, self.device, self.parent, self.handle, self.kind)
+    def counter_key(self) -> str:
+        return make_item_key(self.netns, self.device, self.parent, self.handle, self.kind)
 
 
 class QdiscFacts(CounterFacts):
@@ -91,16 +91,16 @@ class QdiscFacts(CounterFacts):
 
     def list_totals(self) -> Totals:
         queues = {
-            queue.name_item(): {"packets": queue.packets_ever, "drops": queue.drops_ever} for queue in self.queues
+            queue.counter_key(): {"packets": queue.packets_ever, "drops": queue.drops_ever} for queue in self.queues
         }
         # An empty item records that a namespace was read, so that a qdisc that appears there later counts as new.
         return {netns: {} for netns in self.entered} | queues
 
-    def restate(self, increase: Increase) -> Self:
+    def with_increase(self, increase: Increase) -> Self:
         queues = [
             queue.model_copy(update=counts)
             for queue in self.queues
-            if (counts := increase.items.get(queue.name_item(), {})).keys() == {"packets", "drops"}
+            if (counts := increase.items.get(queue.counter_key(), {})).keys() == {"packets", "drops"}
         ]
         return self.model_copy(update={"seconds": increase.seconds, "queues": queues})
 
@@ -121,71 +121,71 @@ _DEFAULT = re.compile(r"^default_qdisc ([\w-]{1,32})$", re.MULTILINE)
 _NOISE = re.compile(r"^(?: refcnt \d{1,10})?(?: bands \d.*)?")
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> QdiscFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> QdiscFacts:
     """Compare the last reading with the first. Raises ParseError."""
-    require_evidence(seen, "netns")
+    require_evidence(other_facts, "netns")
     first, last = readings[0], readings[-1]
-    seconds = measure_seconds(readings)
+    seconds = elapsed_seconds(readings)
     before, after = parse_qdiscs(first.text), parse_qdiscs(last.text)
-    links = get_known_facts(seen, "links")
+    links = get_known_facts(other_facts, "links")
     by_name = {link.name: link for link in links.links} if isinstance(links, LinksFacts) else {}
-    found = []
+    qdiscs = []
     for netns, leaves in after.items():
-        space = get_namespaces(seen).get(netns)
-        host = space.host if space is not None else netns == next(iter(after))
-        label = label_namespaces(seen)[netns]
+        namespace = get_namespaces(other_facts).get(netns)
+        host = namespace.host if namespace is not None else netns == next(iter(after))
+        label = label_namespaces(other_facts)[netns]
         for key, row in leaves.items():
-            was = before.get(netns, {}).get(key)
-            if was is not None:
+            previous = before.get(netns, {}).get(key)
+            if previous is not None:
                 link = by_name.get(row["device"]) if host else None
-                found.append(_build_qdisc(row, was, netns=netns, label=label, host=host, link=link))
-    found.sort(key=lambda queue: (-queue.qlen, queue.netns, queue.device))
+                qdiscs.append(_build_qdisc(row, previous, netns=netns, label=label, host=host, link=link))
+    qdiscs.sort(key=lambda queue: (-queue.qlen, queue.netns, queue.device))
     default = _DEFAULT.search(last.text)
     return QdiscFacts(
-        seconds=round(seconds, 2), entered=list(after), queues=found, default_kind=default[1] if default else ""
+        seconds=round(seconds, 2), entered=list(after), queues=qdiscs, default_kind=default[1] if default else ""
     )
 
 
 def parse_qdiscs(text: str) -> dict[str, dict[tuple[str, str, str], Mapping[str, str]]]:
     """Return the leaves by namespace, then by device, parent and handle. Raises ParseError or NoEvidence."""
-    found = split_by_namespace(text, "a namespace")
-    if not found:
+    sections = split_by_namespace(text, "a namespace")
+    if not sections:
         raise ParseError("expected at least one namespace, got none")
-    return {netns: _select_leaves(_parse_disciplines(lines)) for netns, lines in found.items()}
+    return {netns: _select_leaves(_parse_disciplines(lines)) for netns, lines in sections.items()}
 
 
 def _parse_disciplines(lines: str) -> list[dict[str, str]]:
-    found: list[dict[str, str]] = []
+    qdiscs: list[dict[str, str]] = []
     for line in lines.splitlines():
         if head := _HEAD.match(line):
-            found.append(head.groupdict(""))
-        elif not found:
+            qdiscs.append(head.groupdict(""))
+        elif not qdiscs:
             if line.strip():
                 raise ParseError(f"expected a qdisc, got {line[:60]!r}")
         elif sent := _SENT.fullmatch(line):
-            found[-1] |= sent.groupdict()
+            qdiscs[-1] |= sent.groupdict()
         elif queued := _BACKLOG.fullmatch(line):
-            found[-1] |= queued.groupdict()
+            qdiscs[-1] |= queued.groupdict()
         # other lines are statistics of one kind of qdisc
-    if any("packets" not in row or "qlen" not in row for row in found):
+    if any("packets" not in row or "qlen" not in row for row in qdiscs):
         raise NoEvidence("tc prints no statistics on this host and may be the busybox version; install iproute2")
-    return found
+    return qdiscs
 
 
 def _select_leaves(disciplines: Sequence[Mapping[str, str]]) -> dict[tuple[str, str, str], Mapping[str, str]]:
-    above = {(row["device"], row["parent"].partition(":")[0] + ":") for row in disciplines if row["parent"]}
-    by_handle = {(row["device"], row["handle"]): row for row in disciplines}
+    parents = {(row["device"], row["parent"].partition(":")[0] + ":") for row in disciplines if row["parent"]}
+    manualle = {(row["device"], row["handle"]): row for row in disciplines}
     return {
-        (row["device"], row["parent"] or "root", row["handle"]): {**row, "ancestors": _name_ancestors(row, by_handle)}
+        (row["device"], row["parent"] or "root", row["handle"]): {**row, "ancestors": _name_ancestors(row, manualle)}
         for row in disciplines
-        if row["kind"] not in _NO_QUEUE and (row["handle"] == "0:" or (row["device"], row["handle"]) not in above)
+        if row["kind"] not in _NO_QUEUE and (row["handle"] == "0:" or (row["device"], row["handle"]) not in parents)
     }
 
 
-def _name_ancestors(row: Mapping[str, str], by_handle: Mapping[tuple[str, str], Mapping[str, str]]) -> str:
+def _name_ancestors(row: Mapping[str, str], manualle: Mapping[tuple[str, str], Mapping[str, str]]) -> str:
     kinds = []
     for _ in range(_MAX_DEPTH):
-        parent = by_handle.get((row["device"], row["parent"].partition(":")[0] + ":"))
+        parent = manualle.get((row["device"], row["parent"].partition(":")[0] + ":"))
         if parent is None:
             break
         kinds.append(parent["kind"])
@@ -194,10 +194,10 @@ def _name_ancestors(row: Mapping[str, str], by_handle: Mapping[tuple[str, str], 
 
 
 def _build_qdisc(
-    row: Mapping[str, str], was: Mapping[str, str], *, netns: str, label: str, host: bool, link: Link | None
+    row: Mapping[str, str], previous: Mapping[str, str], *, netns: str, label: str, host: bool, link: Link | None
 ) -> Qdisc:
-    def grown(key: str) -> int:
-        return max(0, parse_number(row[key]) - parse_number(was[key]))
+    def delta(key: str) -> int:
+        return max(0, parse_number(row[key]) - parse_number(previous[key]))
 
     limit = _LIMIT.search(row["rest"])
     return Qdisc(
@@ -210,13 +210,13 @@ def _build_qdisc(
         parent=row["parent"] or "root",
         spec=sanitize_text(_NOISE.sub("", row["rest"]).strip(), 200),
         qlen=parse_number(row["qlen"]),
-        qlen_before=parse_number(was["qlen"]),
+        qlen_before=parse_number(previous["qlen"]),
         backlog=row["backlog"],
         limit=int(limit[1]) if limit else 0,
-        packets=grown("packets"),
-        drops=grown("drops"),
-        overlimits=grown("overlimits"),
-        requeues=grown("requeues"),
+        packets=delta("packets"),
+        drops=delta("drops"),
+        overlimits=delta("overlimits"),
+        requeues=delta("requeues"),
         packets_ever=parse_number(row["packets"]),
         drops_ever=parse_number(row["drops"]),
         driver=link.driver if link is not None else "",

@@ -72,19 +72,19 @@ class ResolverFacts(Facts):
     """Why `behind` was not searched for, if the host does not allow that or cannot do it safely; otherwise empty."""
 
 
-_BEHIND = (
+_UPSTREAM_FILES = (
     "/run/systemd/resolve/resolv.conf", "/run/NetworkManager/no-stub-resolv.conf", "/run/dnsmasq/resolv.conf",
     "/etc/dnsmasq.conf", "/etc/dnsmasq.d/*", "/etc/unbound/unbound.conf", "/etc/unbound/*.d/*.conf",
     "/etc/bind/named.conf.options", "/etc/named.conf",
 )  # fmt: skip
 """Files in which local DNS servers list their upstream servers."""
 
-GATHER = Gather(("/etc/resolv.conf",), skips="^[[:blank:]]*#", awk=read_script(__name__, "resolver.gather.awk"))
+GATHER = Gather(("/etc/resolv.conf",), skip_pattern="^[[:blank:]]*#", awk=read_script(__name__, "resolver.gather.awk"))
 
 LIST_UPSTREAMS = read_script(
     __name__,
     "resolver.list_upstreams.sh",
-    UPSTREAM_FILES=" ".join(_BEHIND),
+    UPSTREAM_FILES=" ".join(_UPSTREAM_FILES),
     MAX_UPSTREAM_FILES=20,
     READ_UPSTREAMS=read_script(
         __name__, "resolver.read_upstreams.sh", PICK_UPSTREAMS=read_script(__name__, "resolver.pick_upstreams.awk")
@@ -100,42 +100,42 @@ SCRIPT = (
 )
 
 _SERVER = re.compile(r"[0-9A-Fa-f:.]{2,50}(?:%[A-Za-z0-9_.-]{1,32})?")
-_ASKED = re.compile(r"asked (\S{2,90}) (silent|refused|unreachable|answered (\d{1,6}) ([1-3]) ([0-9a-f]{2}|-))")
-_ALSO = re.compile(r"(cached|own) (\S{2,90}) ([0-9a-f]{2})")
-_BEHIND_IT = re.compile(r"behind (\S{2,90}) (answered|silent)")
-_RCODE, _RESOLVED = 0x0F, (0, 3)
-_MOST_WORDS = 32
+_QUERY_LINE = re.compile(r"asked (\S{2,90}) (silent|refused|unreachable|answered (\d{1,6}) ([1-3]) ([0-9a-f]{2}|-))")
+_EXTRA_QUERY_LINE = re.compile(r"(cached|own) (\S{2,90}) ([0-9a-f]{2})")
+_UPSTREAM_LINE = re.compile(r"behind (\S{2,90}) (answered|silent)")
+_RCODE_MASK, _RESOLVED_RCODES = 0x0F, (0, 3)
+_MAX_WORDS = 32
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> ResolverFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ResolverFacts:
     """Parse the configuration and the responses. Raises ParseError, or NoEvidence if the host has no query tool."""
     text, not_read = split_not_read(readings[-1].text)
     if text.strip() == "conf absent":
         return ResolverFacts(configured=False, unnamed=False, servers=[], behind=[], search=[], options=[])
-    head, rule, answers = text.partition("---\n")
-    if not head.startswith("conf\n") or not rule:
+    head, separator, answers = text.partition("---\n")
+    if not head.startswith("conf\n") or not separator:
         raise ParseError(f"expected resolv.conf and answers, got {text[:60]!r}")
     addresses, search, options = parse_resolv_conf(head.splitlines()[1:])
     lines = answers.split("\n")
     if "no tool" in lines:
         raise NoEvidence("cannot query the DNS servers: the host needs nslookup, or bash with od and timeout")
-    found: dict[str, re.Match[str]] = {}
+    results: dict[str, re.Match[str]] = {}
     codes: dict[tuple[str, str], int] = {}
-    behind: dict[str, bool] = {}
+    upstreams: dict[str, bool] = {}
     for line in filter(None, lines):
-        if query_match := _ASKED.fullmatch(line):
-            found[query_match[1]] = query_match
-        elif query_match := _ALSO.fullmatch(line):
-            codes[query_match[1], query_match[2]] = int(query_match[3], 16) & _RCODE
-        elif query_match := _BEHIND_IT.fullmatch(line):
-            behind[sanitize_text(query_match[1], 60)] = query_match[2] == "answered"
+        if query_match := _QUERY_LINE.fullmatch(line):
+            results[query_match[1]] = query_match
+        elif query_match := _EXTRA_QUERY_LINE.fullmatch(line):
+            codes[query_match[1], query_match[2]] = int(query_match[3], 16) & _RCODE_MASK
+        elif query_match := _UPSTREAM_LINE.fullmatch(line):
+            upstreams[sanitize_text(query_match[1], 60)] = query_match[2] == "answered"
         else:
             raise ParseError(f"expected the result of each query, got {answers[:60]!r}")
-    unnamed = not addresses and bool(found)
-    servers = [_build_server(address, found.get(address), codes) for address in addresses or found]
-    if len(found) < min(3, len({address for address in addresses if _SERVER.fullmatch(address)})):
-        raise ParseError(f"expected a result for each queried server, got {len(found)} for {len(addresses)} servers")
-    forwarders = [Forwarder(address=address, answered=answered) for address, answered in sorted(behind.items())]
+    unnamed = not addresses and bool(results)
+    servers = [_build_server(address, results.get(address), codes) for address in addresses or results]
+    if len(results) < min(3, len({address for address in addresses if _SERVER.fullmatch(address)})):
+        raise ParseError(f"expected a result for each queried server, got {len(results)} for {len(addresses)} servers")
+    forwarders = [Forwarder(address=address, answered=answered) for address, answered in sorted(upstreams.items())]
     return ResolverFacts(
         configured=True,
         unnamed=unnamed,
@@ -153,8 +153,8 @@ def parse_resolv_conf(lines: Sequence[str]) -> tuple[list[str], list[str], list[
     search: list[str] = []
     options: list[str] = []
     for line in lines:
-        words = sanitize_text(line.strip(), 600).split()[:_MOST_WORDS]
-        word, *rest = list(takewhile(lambda one: one[0] not in "#;", words)) or [""]
+        words = sanitize_text(line.strip(), 600).split()[:_MAX_WORDS]
+        word, *rest = list(takewhile(lambda item: item[0] not in "#;", words)) or [""]
         if word == "nameserver" and rest and rest[0] not in servers:
             servers.append(rest[0])
         elif word == "search":
@@ -163,7 +163,7 @@ def parse_resolv_conf(lines: Sequence[str]) -> tuple[list[str], list[str], list[
             search = rest[:1]
         elif word == "options":
             options += rest
-    return servers[:_MOST_WORDS], search, options[:_MOST_WORDS]
+    return servers[:_MAX_WORDS], search, options[:_MAX_WORDS]
 
 
 def _build_server(
@@ -174,16 +174,20 @@ def _build_server(
             address=address, asked=False, answered=False, state="", milliseconds=None, tries=0, rcode=None
         )
     answered = query_match[3] is not None
-    knows = ("cached", address) in codes or ("own", address) in codes
+    has_local_answer = ("cached", address) in codes or ("own", address) in codes
     return NameServer(
         address=address,
         asked=True,
         answered=answered,
-        state="answered" if answered else "cache" if query_match[2] == "silent" and knows else query_match[2],
+        state="answered"
+        if answered
+        else "cache"
+        if query_match[2] == "silent" and has_local_answer
+        else query_match[2],
         milliseconds=parse_number(query_match[3]) if answered else None,
         tries=parse_number(query_match[4]) if answered else 0,
-        rcode=int(query_match[5], 16) & _RCODE if answered and query_match[5] != "-" else None,
-        own=codes.get(("own", address)) in _RESOLVED,
+        rcode=int(query_match[5], 16) & _RCODE_MASK if answered and query_match[5] != "-" else None,
+        own=codes.get(("own", address)) in _RESOLVED_RCODES,
     )
 
 

@@ -12,8 +12,8 @@ from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, 
 from bot.core.visit.scripts import read_script
 from bot.probes._text import FIND_IP, parse_address_row, parse_number, require_tools
 
-SHOWN = 200
-BUILT_IN = ("local", "main", "default")
+MAX_LISTED = 200
+BUILT_IN_TABLES = ("local", "main", "default")
 
 
 class RouteRule(Facts):
@@ -53,38 +53,38 @@ _NOT_A_SELECTOR = re.compile(r" (?:lookup|suppress_\w+|realms|proto) \S+")
 _TABLE = re.compile(r"(\S{1,60}) (\d{1,9})")
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> RouteRulesFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> RouteRulesFacts:
     """Parse the rules, table sizes and addresses of each address family. Raises ParseError."""
     ipv4, _, ipv6 = readings[-1].text.strip("\n").partition("\nipv6\n")
     if ipv4 == "one network":
         return RouteRulesFacts(read=False, rules=[])
     if not ipv4:
         raise ParseError("no rules")
-    return RouteRulesFacts(read=True, rules=[*_parse_rules(ipv4, "ipv4"), *_parse_rules(ipv6, "ipv6")][:SHOWN])
+    return RouteRulesFacts(read=True, rules=[*_parse_rules(ipv4, "ipv4"), *_parse_rules(ipv6, "ipv6")][:MAX_LISTED])
 
 
 def _parse_rules(text: str, family: str) -> Iterator[RouteRule]:
     rules, _, rest = text.partition("\n\n")
-    tables = {found[1]: parse_number(found[2]) for line in rest.splitlines() if (found := _TABLE.fullmatch(line))}
-    held = {row[1].partition("/")[0]: row[0] for line in rest.splitlines() if (row := parse_address_row(line))}
-    uncounted = None if "incomplete" in rest.splitlines() else 0
+    tables = {match[1]: parse_number(match[2]) for line in rest.splitlines() if (match := _TABLE.fullmatch(line))}
+    interfaces = {row[1].partition("/")[0]: row[0] for line in rest.splitlines() if (row := parse_address_row(line))}
+    default_count = None if "incomplete" in rest.splitlines() else 0
     for line in rules.splitlines():
-        if (found := _RULE.fullmatch(line)) is None:
+        if (match := _RULE.fullmatch(line)) is None:
             raise ParseError(f"expected a routing rule, got {line[:60]!r}")
-        selector = _NOT_A_SELECTOR.sub("", found[2])
-        table = lookup[1] if (lookup := _LOOKUP.search(found[2])) else ""
-        if selector != "from all" or table not in BUILT_IN:
+        selector = _NOT_A_SELECTOR.sub("", match[2])
+        table = lookup[1] if (lookup := _LOOKUP.search(match[2])) else ""
+        if selector != "from all" or table not in BUILT_IN_TABLES:
             yield RouteRule(
-                priority=parse_number(found[1]),
+                priority=parse_number(match[1]),
                 selector=sanitize_text(selector, 200),
                 table=sanitize_text(table, 60),
-                routes=tables.get(table, uncounted),
-                interface=sanitize_text(_find_interface(selector, held), 60),
+                routes=tables.get(table, default_count),
+                interface=sanitize_text(_find_interface(selector, interfaces), 60),
                 family=family,
             )
 
 
-def _find_interface(selector: str, held: dict[str, str]) -> str:
+def _find_interface(selector: str, interfaces: dict[str, str]) -> str:
     source = re.match(r"from (?!all\b)(\S+)", selector)  # a negated rule starts with "not"
     if source is None:
         return ""
@@ -92,7 +92,7 @@ def _find_interface(selector: str, held: dict[str, str]) -> str:
         network = ip_network(source[1], strict=False)
     except ValueError:
         raise ParseError(f"expected a network, got {source[1][:60]!r}") from None
-    return next((name for address, name in held.items() if name != "lo" and ip_address(address) in network), "")
+    return next((name for address, name in interfaces.items() if name != "lo" and ip_address(address) in network), "")
 
 
 PROBE = Probe(

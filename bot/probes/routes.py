@@ -61,14 +61,14 @@ class RoutesFacts(Facts):
 
 GATHER = Gather((), awk=read_script(__name__, "routes.gather.awk"))
 
-_REJECT = 0x0200
+_RTF_REJECT = 0x0200
 _IPV4_COLUMNS = 7  # interface, destination, gateway, flags, metric, mask, MTU
 _IPV6_COLUMNS = 4  # interface, gateway, metric, flags
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> RoutesFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> RoutesFacts:
     """Parse the routes of both address families. Raises ParseError."""
-    require_evidence(seen, "netns")
+    require_evidence(other_facts, "netns")
     pids, body = split_netns(readings[-1].text)
     default4, default6 = defaultdict[str, list[Route]](list), defaultdict[str, list[Route]](list)
     refused, interfaces, interfaces6 = (defaultdict[str, list[str]](list) for _ in range(3))
@@ -77,12 +77,12 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> RoutesFacts:
         ipv6 = file.endswith("ipv6_route")
         if len(words) not in (1, _IPV6_COLUMNS if ipv6 else _IPV4_COLUMNS):
             raise ParseError(f"expected a route, got {line[:60]!r}")
-        real = words[0] not in ("Iface", "lo", "*")
-        (interfaces6 if ipv6 else interfaces)[inode] += [sanitize_text(words[0], 32)] if real else []
+        has_interface = words[0] not in ("Iface", "lo", "*")
+        (interfaces6 if ipv6 else interfaces)[inode] += [sanitize_text(words[0], 32)] if has_interface else []
         if len(words) == 1:
             continue
         # A blackhole route has no interface, or loopback if it uses a nexthop object.
-        if real and not parse_hexadecimal(words[3]) & _REJECT:
+        if has_interface and not parse_hexadecimal(words[3]) & _RTF_REJECT:
             (default6 if ipv6 else default4)[inode].append(_parse_route(words, ipv6=ipv6))
         elif not ipv6:
             refused[inode].append(f"{_parse_address(words[1])}/{int(_parse_address(words[5])).bit_count()}")
@@ -94,10 +94,10 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> RoutesFacts:
                 default4=sorted(default4[inode], key=lambda route: route.metric),
                 default6=sorted(default6[inode], key=lambda route: route.metric),
                 refused=refused[inode][:20],
-                interfaces=list(dict.fromkeys(named))[:50],
+                interfaces=list(dict.fromkeys(names))[:50],
                 interfaces6=list(dict.fromkeys(interfaces6[inode]))[:50],
             )
-            for inode, named in interfaces.items()
+            for inode, names in interfaces.items()
         }
     )
 

@@ -46,17 +46,20 @@ _EXPECTED = "INTERFACE/rp_filter:VALUE in a namespace"
 _ROW = re.compile(r"([^/]{1,64})/rp_filter:(\d{1,3})")
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> RpFilterFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> RpFilterFacts:
     """Parse `in NAMESPACE` lines, each followed by `INTERFACE/rp_filter:VALUE` lines. Raises ParseError."""
-    require_evidence(seen, "netns")
-    found = split_by_namespace(readings[-1].text, _EXPECTED)
-    if not found:
+    require_evidence(other_facts, "netns")
+    sections = split_by_namespace(readings[-1].text, _EXPECTED)
+    if not sections:
         raise ParseError("no reverse path filters")
     # A namespace without values was deleted during the visit.
-    filters = {inode: _parse_filters(lines) for inode, lines in found.items() if lines}
-    routes = seen.get("routes")
+    filters = {inode: _parse_filters(lines) for inode, lines in sections.items() if lines}
+    routes = other_facts.get("routes")
     if isinstance(routes, RoutesFacts):
-        filters = {inode: _add_uplinks(one, routes.namespaces.get(inode)) for inode, one in filters.items()}
+        filters = {
+            inode: _add_uplinks(reverse_path_filter, routes.namespaces.get(inode))
+            for inode, reverse_path_filter in filters.items()
+        }
     return RpFilterFacts(namespaces=filters)
 
 
@@ -78,13 +81,13 @@ def compute_effective_filters(values: dict[str, int]) -> ReversePathFilter:
     """Compute which filter is in effect on each interface. Raises ParseError when `all` is missing."""
     if "all" not in values:
         raise ParseError(f"no rp_filter value for all among {', '.join(list(values)[:8])}")
-    own = {sanitize_text(name, 64): value for name, value in values.items() if name not in ("all", "default")}
-    force = {name: max(values["all"], value) for name, value in own.items() if name != "lo"}
+    configured = {sanitize_text(name, 64): value for name, value in values.items() if name not in ("all", "default")}
+    effective = {name: max(values["all"], value) for name, value in configured.items() if name != "lo"}
     return ReversePathFilter(
         all=values["all"],
-        interfaces=own,
-        strict=sorted(name for name, value in force.items() if value == STRICT),
-        loose=sorted(name for name, value in force.items() if value > STRICT),
+        interfaces=configured,
+        strict=sorted(name for name, value in effective.items() if value == STRICT),
+        loose=sorted(name for name, value in effective.items() if value > STRICT),
     )
 
 
@@ -97,6 +100,6 @@ PROBE = Probe(
     scope=Scope.NETNS,
     max_bytes=1_048_576,
     after=("netns",),
-    beside=("routes",),
+    optional_after=("routes",),
     gather=GATHER,
 )

@@ -7,7 +7,7 @@ from typing import Annotated
 
 from bot.core.runbooks.host_programs import MAX_SCRIPT_SECONDS, READ_DECLARATIONS
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import NONE, Cost, Facts, JoinedFacts, NoEvidence, ParseError, Probe, Reading
+from bot.core.visit.probe import NULL_MEANS_ABSENT, Cost, Facts, JoinedFacts, NoEvidence, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 
@@ -30,13 +30,13 @@ class Script(Facts):
     """The user that it runs as."""
     timeout: Seconds[int]
     """Its time limit in seconds."""
-    parameters: Annotated[dict[str, str], NONE]
+    parameters: Annotated[dict[str, str], NULL_MEANS_ABSENT]
     """The type of each parameter, such as "number 1..100"."""
     command: list[str]
     """Its path and arguments, with `{NAME}` for each parameter."""
     rollback: list[str]
     """The same for its rollback script. Empty if it has none."""
-    sha256: Annotated[dict[str, str], NONE]
+    sha256: Annotated[dict[str, str], NULL_MEANS_ABSENT]
     """The SHA-256 of "command", "rollback" and "declaration"."""
     refused: str
     """Why the host would not run it. Empty if it would."""
@@ -45,11 +45,11 @@ class Script(Facts):
 class ScriptsFacts(Facts):
     """The scripts in the host's /etc/netdiag/runbooks."""
 
-    declared: Annotated[dict[str, Script], NONE]
+    declared: Annotated[dict[str, Script], NULL_MEANS_ABSENT]
     """Each script, by name."""
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> ScriptsFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ScriptsFacts:
     """Parse the `KEY VALUE` lines of each script. Raises ParseError, or NoEvidence for unusable declarations."""
     sections: dict[str, defaultdict[str, list[str]]] = {}
     section = None

@@ -11,10 +11,10 @@ from ipaddress import ip_address
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Scope
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes, Seconds
-from bot.probes._text import explain_barred, parse_number
+from bot.probes._text import explain_inaccessible, parse_number
 from bot.probes.netns import label_namespaces
 
-SHOWN = 500
+MAX_LISTED = 500
 
 
 class SilentPeer(Facts):
@@ -53,7 +53,7 @@ class SilentPeersFacts(PartialFacts):
     """Number of further peers that are not listed. They are clients, unless there are very many servers."""
 
 
-GATHER = Gather((), awk=read_script(__name__, "silent_peers.gather.awk", SILENT_PEERS_MAX_SHOWN=SHOWN))
+GATHER = Gather((), awk=read_script(__name__, "silent_peers.gather.awk", SILENT_PEERS_MAX_SHOWN=MAX_LISTED))
 
 _PEER = re.compile(
     r"peer (\d{1,20}) ([0-9A-Fa-f.:]{3,45}) (\d{1,5}) ([01]) (\d{1,9}) (\d{1,9}) (\d{1,18}) (\d{1,9}) (\d{1,12})"
@@ -61,28 +61,28 @@ _PEER = re.compile(
 )
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> SilentPeersFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SilentPeersFacts:
     """Parse one line for each peer. Raises ParseError."""
-    labels = label_namespaces(seen)
+    labels = label_namespaces(other_facts)
     peers: list[SilentPeer] = []
-    barred: list[str] = []
+    inaccessible: list[str] = []
     counts: dict[str, int] = {}
     for line in readings[-1].text.splitlines():
-        if found := _PEER.fullmatch(line):
-            local = _read_address(found[10])
+        if row := _PEER.fullmatch(line):
+            local = _read_address(row[10])
             peers.append(
                 SilentPeer(
-                    netns=found[1],
-                    netns_label=labels[found[1]],
-                    address=_read_address(found[2]),
-                    port=parse_number(found[3]),
-                    client=found[4] == "1",
-                    connections=parse_number(found[5]),
-                    connects=parse_number(found[6]),
-                    waiting=parse_number(found[7]),
-                    tries=parse_number(found[8]),
-                    seconds=parse_number(found[9]) / 100,
-                    local=f"{f'[{local}]' if ':' in local else local}:{found[11]}",
+                    netns=row[1],
+                    netns_label=labels[row[1]],
+                    address=_read_address(row[2]),
+                    port=parse_number(row[3]),
+                    client=row[4] == "1",
+                    connections=parse_number(row[5]),
+                    connects=parse_number(row[6]),
+                    waiting=parse_number(row[7]),
+                    tries=parse_number(row[8]),
+                    seconds=parse_number(row[9]) / 100,
+                    local=f"{f'[{local}]' if ':' in local else local}:{row[11]}",
                 )
             )
             continue
@@ -90,13 +90,13 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> SilentPeersFacts:
             case ["read" | "more" as name, number]:
                 counts[name] = parse_number(number)
             case ["barred", netns]:
-                barred.append(netns)
+                inaccessible.append(netns)
             case _:
                 raise ParseError(f"expected a peer, got {line[:60]!r}")
     if not counts.get("read"):
         raise ParseError("no network namespace could be read")
     peers.sort(key=lambda peer: (peer.client, -peer.seconds, peer.netns, peer.address, peer.port))
-    unseen = explain_barred("the connections", barred, labels)
+    unseen = explain_inaccessible("the connections", inaccessible, labels)
     return SilentPeersFacts(peers=peers, more=counts.get("more", 0), unseen=unseen)
 
 

@@ -84,7 +84,7 @@ def _parse_assignment(row: str) -> Assignment | None:
     )
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> SysctlBootFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> SysctlBootFacts:
     """Parse the files, each with its numbered lines, and the flags after them. Raises ParseError."""
     text = readings[-1].text
     flags = _FILE.sub("", text).splitlines()
@@ -96,7 +96,7 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> SysctlBootFacts:
         file = SysctlFile(
             path=sanitize_text(path),
             target=sanitize_text(target or path),
-            assignments=[found for row in rows.split("\n")[:-1] if (found := _parse_assignment(row))],
+            assignments=[assignment for row in rows.split("\n")[:-1] if (assignment := _parse_assignment(row))],
             lines=int(lines or 0),
         )
         if role == "drop-in":

@@ -6,12 +6,12 @@ Unlike `sysctl_net`, it is not limited to a list of keys.
 import re
 from collections.abc import Iterable, Sequence
 
-from bot.core.change.command import CONFIDENTIAL
+from bot.core.change.command import SECRET_SYSCTL_PATTERN
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, Probe, Reading, Scope
-from bot.core.visit.program import give_parameters
+from bot.core.visit.program import with_parameters
 from bot.core.visit.scripts import read_script
 from bot.probes._text import require_evidence, require_tools, split_by_namespace
-from bot.probes.sysctl_net import EXPECTED, ROOT, parse_setting
+from bot.probes.sysctl_net import EXPECTED_FORMAT, SYSCTL_ROOT, parse_setting
 
 FILE_MAX = "fs.file-max"
 KEY = re.compile(rf"net(\.[A-Za-z0-9_-]{{1,64}}){{2,8}}|{re.escape(FILE_MAX)}")
@@ -26,20 +26,20 @@ class SysctlKeysFacts(Facts):
 
 
 def is_secret(key: str) -> bool:
-    return bool(re.search(CONFIDENTIAL, key))
+    return bool(re.search(SECRET_SYSCTL_PATTERN, key))
 
 
-def ask_for_keys(keys: Iterable[str], namespaces: Iterable[str]) -> Probe[SysctlKeysFacts]:
+def build_sysctl_probe(keys: Iterable[str], namespaces: Iterable[str]) -> Probe[SysctlKeysFacts]:
     """Return a probe that reads these keys in the host's namespace, and in the namespaces with these ids."""
-    paths = (ROOT + key.replace(".", "/") for key in keys if KEY.fullmatch(key) and not is_secret(key))
+    paths = (SYSCTL_ROOT + key.replace(".", "/") for key in keys if KEY.fullmatch(key) and not is_secret(key))
     ids = (netns for netns in namespaces if netns.isascii() and netns.isdecimal())
-    return give_parameters(PROBE, sysctl_paths=" ".join(dict.fromkeys(paths)), sysctl_namespaces=" ".join(ids))
+    return with_parameters(PROBE, sysctl_paths=" ".join(dict.fromkeys(paths)), sysctl_namespaces=" ".join(ids))
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> SysctlKeysFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SysctlKeysFacts:
     """Parse `in NAMESPACE` lines, each followed by `PATH:VALUE` lines. Raises ParseError."""
-    require_evidence(seen, "netns")
-    by_namespace = split_by_namespace(readings[-1].text, EXPECTED)
+    require_evidence(other_facts, "netns")
+    by_namespace = split_by_namespace(readings[-1].text, EXPECTED_FORMAT)
     return SysctlKeysFacts(
         namespaces={netns: dict(map(parse_setting, lines.splitlines())) for netns, lines in by_namespace.items()}
     )

@@ -11,7 +11,7 @@ from dataclasses import replace
 from bot.core.errors import RequestError
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
-from bot.core.visit.program import give_parameters
+from bot.core.visit.program import with_parameters
 from bot.core.visit.scripts import read_script
 from bot.probes._text import require_evidence, require_tools, split_by_namespace
 
@@ -59,7 +59,7 @@ KEYS = (
 )
 """The keys that are read, if the kernel has them."""
 
-ROOT = "/proc/sys/"
+SYSCTL_ROOT = "/proc/sys/"
 
 
 class SysctlFacts(Facts):
@@ -70,7 +70,7 @@ class SysctlFacts(Facts):
     it shows signs of trouble and this user may enter it. Keys that a namespace does not have are left out."""
 
 
-MANY = 1000
+BUSY_SOCKET_COUNT = 1000
 """A namespace with at least this many TCP sockets, including TIME_WAIT, is always read."""
 
 _ERROR_COUNTERS = (
@@ -79,15 +79,15 @@ _ERROR_COUNTERS = (
 )  # fmt: skip
 """TcpExt counters that stay at 0 in a healthy namespace."""
 
-_PATHS = tuple(ROOT + key.replace(".", "/") for key in KEYS)
+_PATHS = tuple(SYSCTL_ROOT + key.replace(".", "/") for key in KEYS)
 
 
-def _build_gather(paths: Sequence[str], many: int) -> Gather:
+def _build_gather(paths: Sequence[str], min_sockets: int) -> Gather:
     awk = read_script(
         __name__,
         "sysctl_net.gather.awk",
         SYSCTL_NET_PATHS=" ".join(paths),
-        SYSCTL_NET_MANY_SOCKETS=many,
+        SYSCTL_NET_MANY_SOCKETS=min_sockets,
         SYSCTL_NET_ERROR_COUNTERS=" ".join(_ERROR_COUNTERS),
     )
     return Gather(tuple(paths), awk=awk)
@@ -97,29 +97,29 @@ def _build_script(paths: Sequence[str]) -> str:
     return require_tools("grep") + read_script(__name__, "sysctl_net.read_namespaces.sh", SYSCTL_PATHS=" ".join(paths))
 
 
-GATHER, SCRIPT = _build_gather(_PATHS, MANY), _build_script(_PATHS)
+GATHER, SCRIPT = _build_gather(_PATHS, BUSY_SOCKET_COUNT), _build_script(_PATHS)
 
 
-EXPECTED = "/proc/sys/KEY:VALUE in a namespace"
+EXPECTED_FORMAT = "/proc/sys/KEY:VALUE in a namespace"
 
 
 def parse_setting(line: str) -> tuple[str, str]:
     """Return the dotted key and the value. Raises ParseError."""
     path, colon, value = line.partition(":")
-    if not colon or not path.startswith(ROOT):
-        raise ParseError(f"expected {EXPECTED}, got {line[:60]!r}")
-    return path.removeprefix(ROOT).replace("/", "."), " ".join(sanitize_text(value).split())
+    if not colon or not path.startswith(SYSCTL_ROOT):
+        raise ParseError(f"expected {EXPECTED_FORMAT}, got {line[:60]!r}")
+    return path.removeprefix(SYSCTL_ROOT).replace("/", "."), " ".join(sanitize_text(value).split())
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> SysctlFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SysctlFacts:
     """Parse `in NAMESPACE` lines, each followed by `PATH:VALUE` lines. Raises ParseError."""
-    require_evidence(seen, "netns")
-    by_namespace = split_by_namespace(readings[-1].text, EXPECTED)
-    found = {inode: dict(map(parse_setting, lines.split("\n"))) for inode, lines in by_namespace.items() if lines}
-    found = {inode: values for inode, values in found.items() if "net.core.somaxconn" in values}
-    if not found:
+    require_evidence(other_facts, "netns")
+    by_namespace = split_by_namespace(readings[-1].text, EXPECTED_FORMAT)
+    settings = {inode: dict(map(parse_setting, lines.split("\n"))) for inode, lines in by_namespace.items() if lines}
+    settings = {inode: values for inode, values in settings.items() if "net.core.somaxconn" in values}
+    if not settings:
         raise ParseError("no kernel parameters")
-    return SysctlFacts(namespaces=found)
+    return SysctlFacts(namespaces=settings)
 
 
 PROBE = Probe(
@@ -142,6 +142,8 @@ def widen_probe(key: str) -> Probe[SysctlFacts]:
     """Return a probe that enters every namespace and also reads `key`. Raises RequestError for a forbidden key."""
     if re.match(r"(?:abi|debug|dev|fs|kernel|sunrpc|user|vm)\.", key) or re.search(r"(?:secret|_key)$", key):
         raise RequestError(f'netdiag only shows non-secret net.* sysctls, not "{sanitize_text(key, 80)}"')
-    is_full = re.fullmatch(r"net(?:\.[\w-]{1,64}){2,8}", key, re.ASCII) and key not in KEYS
-    gather = replace(_build_gather(_PATHS, 0), more='[ -z "$sysctl_path" ] || grep -sH "" "$sysctl_path"')
-    return give_parameters(replace(PROBE, gather=gather), sysctl_path=ROOT + key.replace(".", "/") if is_full else "")
+    is_extra_key = re.fullmatch(r"net(?:\.[\w-]{1,64}){2,8}", key, re.ASCII) and key not in KEYS
+    gather = replace(_build_gather(_PATHS, 0), extra_script='[ -z "$sysctl_path" ] || grep -sH "" "$sysctl_path"')
+    return with_parameters(
+        replace(PROBE, gather=gather), sysctl_path=SYSCTL_ROOT + key.replace(".", "/") if is_extra_key else ""
+    )

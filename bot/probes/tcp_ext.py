@@ -12,9 +12,9 @@ from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, P
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import PerSecond, Seconds
 from bot.probes._text import (
+    elapsed_seconds,
     get_namespace_id,
     keep_complete,
-    measure_seconds,
     parse_number_row,
     require_evidence,
     require_keys,
@@ -24,7 +24,7 @@ from bot.probes._text import (
 
 _GAUGES = frozenset({"RtoAlgorithm", "RtoMin", "RtoMax", "MaxConn", "CurrEstab", "IpForwarding", "IpDefaultTTL"})
 _PREFIXED = ("Ip", "Icmp", "Udp")
-SIX = (
+IPV6_COUNTERS = (
     "Ip6InReceives", "Ip6OutRequests", "Ip6InNoRoutes", "Ip6OutNoRoutes", "Ip6InAddrErrors", "Ip6InTooBigErrors",
     "Ip6OutDiscards", "Ip6ReasmReqds", "Ip6ReasmFails", "Ip6ReasmTimeout", "Ip6FragFails", "Ip6OutForwDatagrams",
     "Icmp6InPktTooBigs", "Icmp6OutPktTooBigs", "Icmp6InDestUnreachs",
@@ -66,19 +66,19 @@ class TcpExtFacts(CounterFacts):
             for inode, counters in self.namespaces.items()
         }
 
-    def restate(self, increase: Increase) -> Self:
+    def with_increase(self, increase: Increase) -> Self:
         namespaces = {inode: self.namespaces[inode].restate(increase, inode) for inode in increase.items}
         return self.model_copy(update={"seconds": increase.seconds, "namespaces": namespaces})
 
 
-GATHER = Gather((), awk=read_script(__name__, "tcp_ext.gather.awk", TCP_EXT_IPV6_COUNTERS=" ".join(SIX)))
+GATHER = Gather((), awk=read_script(__name__, "tcp_ext.gather.awk", TCP_EXT_IPV6_COUNTERS=" ".join(IPV6_COUNTERS)))
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> TcpExtFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> TcpExtFacts:
     """Compare the last reading with the first. Raises ParseError."""
-    require_evidence(seen, "netns")
+    require_evidence(other_facts, "netns")
     first, last = readings[0], readings[-1]
-    seconds = measure_seconds(readings)
+    seconds = elapsed_seconds(readings)
     headers: dict[str, tuple[str, ...]] = {}
     text, idle = split_idle(last.text)
     before, after = _parse_rows(first.text, headers), _parse_rows(text, headers)
@@ -99,9 +99,9 @@ def measure_growth(before: Mapping[str, int], after: Mapping[str, int], seconds:
     """Return each counter's value, increase and rate. One that fell was reset, unless it wrapped at 32 bits."""
     delta = {}
     for name, value in after.items():
-        if name in before and name not in _GAUGES and (grown := subtract_counter(value, before[name])) is not None:
-            delta[name] = grown
-    rate = {name: round(grown / seconds, 3) if grown else 0.0 for name, grown in delta.items()}
+        if name in before and name not in _GAUGES and (increase := subtract_counter(value, before[name])) is not None:
+            delta[name] = increase
+    rate = {name: round(increase / seconds, 3) if increase else 0.0 for name, increase in delta.items()}
     return {"value": dict(after), "delta": delta, "rate": rate}
 
 
@@ -113,10 +113,10 @@ def _parse_rows(text: str, headers: dict[str, tuple[str, ...]]) -> dict[str, dic
     """Return the counters of each namespace. `headers` are those that were printed so far, by group."""
     pids, body = split_netns(text)
     lines = _LINE.findall(body)
-    if len(lines) != len(printed := body.splitlines()):
-        wrong = next(line for line in printed if not _LINE.fullmatch(line))
-        raise ParseError(f"expected counters, got {wrong[:60]!r}")
-    found: dict[str, dict[str, int]] = {}
+    if len(lines) != len(raw_lines := body.splitlines()):
+        invalid = next(line for line in raw_lines if not _LINE.fullmatch(line))
+        raise ParseError(f"expected counters, got {invalid[:60]!r}")
+    by_namespace: dict[str, dict[str, int]] = {}
     for pid, group, row in lines:
         if not pid:
             headers[group] = _parse_header(row, group)
@@ -124,11 +124,11 @@ def _parse_rows(text: str, headers: dict[str, tuple[str, ...]]) -> dict[str, dic
         names = headers.get(group, ())
         if group not in headers or row.count(" ") != len(names):
             raise ParseError(f"{group} {len(row.split())} values for {len(names)} columns")
-        counters = found.setdefault(get_namespace_id(pids, int(pid)), {})
+        counters = by_namespace.setdefault(get_namespace_id(pids, int(pid)), {})
         counters.update(zip(names, parse_number_row(row[1:]), strict=True))
-    if not found:
+    if not by_namespace:
         raise ParseError("no counters")
-    return keep_complete(found, _require_counters)
+    return keep_complete(by_namespace, _require_counters)
 
 
 def _parse_header(row: str, group: str) -> tuple[str, ...]:

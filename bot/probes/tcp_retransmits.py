@@ -15,19 +15,19 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes
 from bot.probes._sockets import REMOVE_KEYS
 from bot.probes._text import (
-    BARRED,
+    REPORT_INACCESSIBLE,
     InNamespace,
-    explain_barred,
+    explain_inaccessible,
     parse_number,
     require_evidence,
     require_tools,
-    split_barred,
+    split_inaccessible,
     split_netns,
 )
 from bot.probes.netns import label_namespaces
 
-SHOWN = 100
-TRIES = 3
+MAX_LISTED = 100
+STALL_RETRANSMITS = 3
 """Retransmissions of the same segment after which a connection counts as stalled."""
 
 
@@ -83,14 +83,14 @@ class TcpRetransmitsFacts(PartialFacts):
     """Peers that are not acknowledging full-sized segments. At most three per namespace are pinged."""
 
 
-_FOUND = REMOVE_KEYS + read_script(__name__, "tcp_retransmits.parse_sockets.awk")
+_PARSE_SOCKETS = REMOVE_KEYS + read_script(__name__, "tcp_retransmits.parse_sockets.awk")
 
 GATHER = Gather((), awk=read_script(__name__, "tcp_retransmits.gather.awk"))
 
 SCRIPT = (
     require_tools("ss", "awk")
-    + BARRED
-    + read_script(__name__, "tcp_retransmits.find_connections.sh", MAX_SHOWN=SHOWN, PARSE_SOCKETS=_FOUND)
+    + REPORT_INACCESSIBLE
+    + read_script(__name__, "tcp_retransmits.find_connections.sh", MAX_SHOWN=MAX_LISTED, PARSE_SOCKETS=_PARSE_SOCKETS)
 )
 
 _ROW = re.compile(
@@ -99,8 +99,8 @@ _ROW = re.compile(
 )
 _ECHO = re.compile(r"echo (\d{1,20}) ([0-9A-Fa-f:.]{3,50}(?:%\S{1,32})?) (\d{1,9}) (\d{1,3})")
 _MORE = re.compile(r"more (\d{1,20}) (\d{1,12})")
-_SMALL = 84
-_ANSWERS = {"0": True, "1": False}
+_SMALL_PING_BYTES = 84
+_PING_STATUS = {"0": True, "1": False}
 """Meaning of ping's exit status for the path. Any other status is an error of ping itself."""
 
 
@@ -108,35 +108,49 @@ PingResults = dict[tuple[str, str], dict[int, bool | None]]
 """By namespace and peer address: whether a packet of each size was answered."""
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> TcpRetransmitsFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> TcpRetransmitsFacts:
     """Parse the connections and pings of the last reading. Raises ParseError."""
-    require_evidence(seen, "netns")
+    require_evidence(other_facts, "netns")
     if len(readings) < 2:  # noqa: PLR2004 - the first reading only notes the counters
         raise ParseError("expected two readings, got one")
-    text, barred = split_barred(readings[-1].text)
+    text, inaccessible = split_inaccessible(readings[-1].text)
     _pids, body = split_netns(text)
-    labels = label_namespaces(seen)
+    labels = label_namespaces(other_facts)
     connections: list[Retransmitting] = []
-    echoes: PingResults = {}
+    pings: PingResults = {}
     more = 0
     for line in filter(str.strip, body.splitlines()):
         if row := _ROW.fullmatch(line):
             connections.append(_build_connection(row, labels))
         elif echo := _ECHO.fullmatch(line):
-            echoes.setdefault((echo[1], sanitize_text(echo[2], 60)), {})[parse_number(echo[3])] = _ANSWERS.get(echo[4])
-        elif left := _MORE.fullmatch(line):
-            more += parse_number(left[2])
+            pings.setdefault((echo[1], sanitize_text(echo[2], 60)), {})[parse_number(echo[3])] = _PING_STATUS.get(
+                echo[4]
+            )
+        elif omitted := _MORE.fullmatch(line):
+            more += parse_number(omitted[2])
         else:
             raise ParseError(f"expected a connection or a ping result, got {line[:60]!r}")
-    for one in connections:
-        if one.state == "ESTAB" and one.tries >= TRIES and one.send_q >= max(1, one.mss):
-            echoes.setdefault((one.netns, one.peer_address), {one.pmtu: None})
-    connections.sort(key=lambda one: (-one.tries, -one.resent, one.netns, one.peer, one.local))
+    for connection in connections:
+        if (
+            connection.state == "ESTAB"
+            and connection.tries >= STALL_RETRANSMITS
+            and connection.send_q >= max(1, connection.mss)
+        ):
+            pings.setdefault((connection.netns, connection.peer_address), {connection.pmtu: None})
+    connections.sort(
+        key=lambda retransmitting: (
+            -retransmitting.tries,
+            -retransmitting.resent,
+            retransmitting.netns,
+            retransmitting.peer,
+            retransmitting.local,
+        )
+    )
     return TcpRetransmitsFacts(
-        connections=connections[:SHOWN],
-        more=more + max(0, len(connections) - SHOWN),
-        paths=_build_paths(echoes, labels),
-        unseen=explain_barred("the retransmitting connections", barred, labels),
+        connections=connections[:MAX_LISTED],
+        more=more + max(0, len(connections) - MAX_LISTED),
+        paths=_build_paths(pings, labels),
+        unseen=explain_inaccessible("the retransmitting connections", inaccessible, labels),
     )
 
 
@@ -160,16 +174,16 @@ def _build_connection(row: "re.Match[str]", labels: Mapping[str, str]) -> Retran
     )
 
 
-def _build_paths(echoes: PingResults, labels: Mapping[str, str]) -> list[Path]:
-    found = []
-    for (netns, address), answers in echoes.items():
+def _build_paths(pings: PingResults, labels: Mapping[str, str]) -> list[Path]:
+    paths = []
+    for (netns, address), answers in pings.items():
         size = max(answers)
-        if size == _SMALL:
+        if size == _SMALL_PING_BYTES:
             continue
-        named = {"small": answers.get(_SMALL), "large": answers[size]}
-        answered = {name: answer for name, answer in named.items() if answer is not None}
-        found.append(Path(netns=netns, netns_label=labels[netns], address=address, size=size, answered=answered))
-    return found
+        by_size = {"small": answers.get(_SMALL_PING_BYTES), "large": answers[size]}
+        answered = {name: answer for name, answer in by_size.items() if answer is not None}
+        paths.append(Path(netns=netns, netns_label=labels[netns], address=address, size=size, answered=answered))
+    return paths
 
 
 PROBE = Probe(

@@ -15,9 +15,9 @@ from bot.probes._text import (
     LIST_DESCRIPTORS,
     STAT_LINES,
     decode_socket,
+    elapsed_seconds,
     format_socket,
     get_namespace_id,
-    measure_seconds,
     parse_number,
     parse_process_files,
     parse_process_lines,
@@ -72,50 +72,50 @@ _HOLDS = re.compile(r"^holds ([0-9]{1,20}) (\S+)$", re.MULTILINE)
 _PORT = re.compile(r"([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})")
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> UdpSocketsFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UdpSocketsFacts:
     """Compare the sockets of the last reading with the first. Raises ParseError."""
-    require_evidence(seen, "netns")
+    require_evidence(other_facts, "netns")
     first, last = readings[0], readings[-1]
-    seconds = measure_seconds(readings)
+    seconds = elapsed_seconds(readings)
     before, _ = _parse_sockets(first.text)
     after, rest = _parse_sockets(last.text)
     owners = {inode: int(pid) for pid, inode in reversed(_HOLDS.findall(rest))}  # the first owner counts
-    processes, groups = parse_process_files(filter(None, _HOLDS.sub("", rest).splitlines()))
-    found = []
+    processes, cgroups = parse_process_files(filter(None, _HOLDS.sub("", rest).splitlines()))
+    sockets = []
     for (netns, inode), words in after.items():
         old = before.get((netns, inode))
-        new = parse_number(words[-1]) - (parse_number(old[-1]) if old else 0)
-        if new <= 0:
+        new_drops = parse_number(words[-1]) - (parse_number(old[-1]) if old else 0)
+        if new_drops <= 0:
             continue
         pid = owners.get(inode, 0)
-        member = parse_cgroup(groups.get(pid, ()))
+        membership = parse_cgroup(cgroups.get(pid, ()))
         local, port = parse_address(words[1])
-        found.append(
+        sockets.append(
             UdpSocket(
-                **describe_workload(netns, member, member.unit, seen),
+                **describe_workload(netns, membership, membership.unit, other_facts),
                 local=local,
                 port=port,
                 inode=parse_number(inode),
                 drops=parse_number(words[-1]),
-                drops_now=new,
-                rate=round(new / seconds, 2),
+                drops_now=new_drops,
+                rate=round(new_drops / seconds, 2),
                 queued=parse_queued_bytes(words),
                 pid=pid,
                 process=sanitize_text(processes.get(pid, ("", 0))[0], 64),
             )
         )
-    found.sort(key=lambda one: (-one.drops_now, one.inode))
-    return UdpSocketsFacts(seconds=round(seconds, 2), sockets=found)
+    sockets.sort(key=lambda socket: (-socket.drops_now, socket.inode))
+    return UdpSocketsFacts(seconds=round(seconds, 2), sockets=sockets)
 
 
 def _parse_sockets(text: str) -> tuple[dict[tuple[str, str], list[str]], str]:
     pids, body = split_netns(text)
-    listed, _, rest = body.partition("\n\n")
-    found: dict[tuple[str, str], list[str]] = {}
-    for pid, _, line in parse_process_lines(row for row in listed.splitlines() if row):
+    rows, _, rest = body.partition("\n\n")
+    sockets: dict[tuple[str, str], list[str]] = {}
+    for pid, _, line in parse_process_lines(row for row in rows.splitlines() if row):
         words = split_row(line)
-        found[get_namespace_id(pids, pid), words[9]] = words
-    return found, rest
+        sockets[get_namespace_id(pids, pid), words[9]] = words
+    return sockets, rest
 
 
 def split_row(line: str) -> list[str]:

@@ -12,7 +12,7 @@ from bot.core.change.config_test import FIND_SERVER
 from bot.core.change.pid_files import SERVICE_FUNCTIONS
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, ParseError, Probe, Reading
-from bot.core.visit.program import give_parameters
+from bot.core.visit.program import with_parameters
 from bot.core.visit.scripts import read_script
 
 NAME = re.compile(r"[A-Za-z0-9:_.@][A-Za-z0-9:_.@\\-]{0,254}")
@@ -62,11 +62,11 @@ class UnitDetailsFacts(Facts):
     """Services by the name that the change uses."""
 
 
-def ask_for_units(names: Iterable[str]) -> Probe[UnitDetailsFacts]:
-    return give_parameters(PROBE, unit_names=" ".join(dict.fromkeys(filter(NAME.fullmatch, names))))
+def build_units_probe(names: Iterable[str]) -> Probe[UnitDetailsFacts]:
+    return with_parameters(PROBE, unit_names=" ".join(dict.fromkeys(filter(NAME.fullmatch, names))))
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> UnitDetailsFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> UnitDetailsFacts:
     """Parse a block of properties for each service. Raises ParseError."""
     units = {}
     for block in filter(str.strip, readings[-1].text.split("\n\n")):

@@ -14,8 +14,8 @@ from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, P
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import split_not_read
 from bot.probes._cgroup import parse_cgroup
+from bot.probes._ssh_connection import FIND_SSH_CONNECTION, FOLLOW_SSH_CONNECTION, SshConnection, split_ssh_connection
 from bot.probes._text import LIST_PROCESSES, parse_number
-from bot.probes._way_in import FIND_WAY_IN, FOLLOW_WAY_IN, WayIn, split_way_in
 
 
 class Unit(Facts):
@@ -65,7 +65,7 @@ class UnitsFacts(PartialFacts):
     """Services by name."""
     of_pid: dict[str, str]
     """Service name by pid (a decimal string), child processes included. Processes without a service are left out."""
-    way_in: WayIn | None = None
+    way_in: SshConnection | None = None
     """The SSH connection that the visit arrived on; null in recordings of netdiag 0.1."""
     sockets: dict[str, SocketUnit] = Field(default_factory=dict)
     """Active socket units by name; empty without systemd."""
@@ -73,18 +73,18 @@ class UnitsFacts(PartialFacts):
 
 _MANAGER = read_script(__name__, "units.find_manager.sh")
 
-GATHER = Gather((), more=_MANAGER, awk=FIND_WAY_IN + read_script(__name__, "units.gather.awk"))
+GATHER = Gather((), extra_script=_MANAGER, awk=FIND_SSH_CONNECTION + read_script(__name__, "units.gather.awk"))
 
-SCRIPT = FOLLOW_WAY_IN + LIST_PROCESSES + LIST_PID_FILES + read_script(__name__, "units.list.sh")
+SCRIPT = FOLLOW_SSH_CONNECTION + LIST_PROCESSES + LIST_PID_FILES + read_script(__name__, "units.list.sh")
 
 _NAME = re.compile(r"[A-Za-z0-9:_.\\@-]{1,255}")
 # Old versions of systemd print the first form.
 _STREAM = re.compile(r"^ListenStream=(.+)$|^Listen=(.+) \(Stream\)$", re.MULTILINE)
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> UnitsFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> UnitsFacts:
     """Parse the SSH connection, the services and the processes. Raises ParseError."""
-    ssh_connection, text = split_way_in(readings[-1].text)
+    ssh_connection, text = split_ssh_connection(readings[-1].text)
     text, not_read = split_not_read(text)
     facts = _parse_services(text)
     return facts.model_copy(update={"way_in": ssh_connection, "unseen": [*facts.unseen, *not_read]})
@@ -93,8 +93,8 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> UnitsFacts:
 def find_socket_unit(facts: UnitsFacts, local: str) -> SocketUnit | None:
     """The socket unit that listens at an address or path as `ss` prints it."""
     # systemd shows a dual-stack socket as [::]:80, and ss as *:80.
-    wanted = {local, local.replace("*:", "[::]:", 1), local.replace("*:", "0.0.0.0:", 1)}
-    return next((socket for socket in facts.sockets.values() if wanted.intersection(socket.listens)), None)
+    addresses = {local, local.replace("*:", "[::]:", 1), local.replace("*:", "0.0.0.0:", 1)}
+    return next((socket for socket in facts.sockets.values() if addresses.intersection(socket.listens)), None)
 
 
 def survives_restart(facts: Facts | None, name: str, pid: int) -> bool:
@@ -109,16 +109,16 @@ def _parse_services(text: str) -> UnitsFacts:
     manager = head.removeprefix("manager ")
     if manager == "none":
         return UnitsFacts(manager="none", units={}, of_pid={})
-    listed, rule, processes = rest.partition("---\n")
-    if not rule or manager not in ("systemd", "sysv", "openrc"):
+    listing, separator, processes = rest.partition("---\n")
+    if not separator or manager not in ("systemd", "sysv", "openrc"):
         raise ParseError(f"expected a service manager, its units and the processes, got {head[:60]!r}")
     if manager == "systemd":
-        return _parse_systemd(listed, processes.splitlines())
-    return _parse_pid_files(manager, listed.splitlines(), processes.splitlines())
+        return _parse_systemd(listing, processes.splitlines())
+    return _parse_pid_files(manager, listing.splitlines(), processes.splitlines())
 
 
-def _parse_systemd(listed: str, cgroups: Sequence[str]) -> UnitsFacts:
-    units = [_parse_unit(block) for block in listed.split("\n\n")]
+def _parse_systemd(listing: str, cgroups: Sequence[str]) -> UnitsFacts:
+    units = [_parse_unit(block) for block in listing.split("\n\n")]
     groups: dict[str, str] = {}
     for line in cgroups:
         file, _, group = line.partition(":")
@@ -131,7 +131,7 @@ def _parse_systemd(listed: str, cgroups: Sequence[str]) -> UnitsFacts:
         units={unit.name: unit for unit in units if isinstance(unit, Unit)},
         sockets={unit.name: unit for unit in units if isinstance(unit, SocketUnit)},
         of_pid={pid: name for pid, group in groups.items() if (name := parse_cgroup([group]).unit)},
-        unseen=["systemctl did not list all services"] if "\nunread\n" in f"\n{listed}" else [],
+        unseen=["systemctl did not list all services"] if "\nunread\n" in f"\n{listing}" else [],
     )
 
 
@@ -167,7 +167,7 @@ def _parse_unit(block: str) -> Unit | SocketUnit | None:
     )
 
 
-def _parse_pid_files(manager: str, listed: Sequence[str], processes: Sequence[str]) -> UnitsFacts:
+def _parse_pid_files(manager: str, listing: Sequence[str], processes: Sequence[str]) -> UnitsFacts:
     parent: dict[int, int] = {}
     started: dict[int, int] = {}
     for line in processes:
@@ -177,7 +177,7 @@ def _parse_pid_files(manager: str, listed: Sequence[str], processes: Sequence[st
         pid = parse_number(words[0])
         parent[pid], started[pid] = parse_number(words[1]), parse_number(words[2])
     units: dict[str, Unit] = {}
-    for line in listed:
+    for line in listing:
         name, _, word = line.partition(" ")
         if not _NAME.fullmatch(name) or not word.strip().isdecimal():
             continue  # a pid file may contain anything; only a number is a pid
@@ -194,16 +194,16 @@ def _parse_pid_files(manager: str, listed: Sequence[str], processes: Sequence[st
 
 
 def _assign_descendants(units: Mapping[str, Unit], parent: Mapping[int, int]) -> dict[str, str]:
-    of_pid = {unit.main_pid: unit.name for unit in units.values() if unit.main_pid}
+    unit_by_pid = {unit.main_pid: unit.name for unit in units.values() if unit.main_pid}
     for pid in parent:
-        line: list[int] = []
-        at = pid
-        while at in parent and at not in of_pid and at not in line and len(line) < 64:  # noqa: PLR2004 - deep enough
-            line.append(at)
-            at = parent[at]
-        if at in of_pid:
-            of_pid.update(dict.fromkeys(line, of_pid[at]))
-    return {str(pid): name for pid, name in sorted(of_pid.items())}
+        ancestors: list[int] = []
+        current = pid
+        while current in parent and current not in unit_by_pid and current not in ancestors and len(ancestors) < 64:  # noqa: PLR2004 - deep enough
+            ancestors.append(current)
+            current = parent[current]
+        if current in unit_by_pid:
+            unit_by_pid.update(dict.fromkeys(ancestors, unit_by_pid[current]))
+    return {str(pid): name for pid, name in sorted(unit_by_pid.items())}
 
 
 PROBE = Probe(

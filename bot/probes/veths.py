@@ -24,8 +24,8 @@ from bot.core.visit.scripts import read_script
 from bot.probes._text import FIND_IP, require_evidence, split_netns
 from bot.probes.netns import NetnsFacts
 
-SHOWN = 50
-RUNTIMES = ("cni-", "ns-")
+MAX_LISTED = 50
+RUNTIME_PREFIXES = ("cni-", "ns-")
 """Prefixes of the namespace names that container runtimes create."""
 
 
@@ -61,7 +61,7 @@ class VethsFacts(PartialFacts):
 
 GATHER = Gather(
     ("/proc/self/mountinfo",),
-    skips="^[0-9]+ [0-9]+ [0-9]+:[0-9]+ .* - ([^n ]|n[^s ]|ns[^f ])[^ ]* ",
+    skip_pattern="^[0-9]+ [0-9]+ [0-9]+:[0-9]+ .* - ([^n ]|n[^s ]|ns[^f ])[^ ]* ",
     awk=read_script(__name__, "veths.gather.awk"),
 )
 
@@ -71,19 +71,19 @@ _LINK = re.compile(r"\d{1,9}: (?P<name>[^\s:@]{1,60})(?:@\S{1,80})?: <(?P<flags>
 _PINNED = re.compile(r"\d+ \d+ \S+ net:\[(\d{1,20})\] (?:/\S{0,200})?/netns/(\S{1,120}) ")
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> VethsFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> VethsFacts:
     """Compare the peers' namespaces with those that have a process. Raises ParseError."""
-    require_evidence(seen, "netns")
+    require_evidence(other_facts, "netns")
     pids, body = split_netns(readings[-1].text)
-    links, gap, mounts = f"\n{body}".partition("\n\n")
-    if not gap:
+    links, separator, mounts = f"\n{body}".partition("\n\n")
+    if not separator:
         raise ParseError(f"expected interfaces and mounts, got {body[:60]!r}")
     if mounts.strip() == "nameless":
         raise NotApplicable("iproute2 before 4.18 does not show the name of a veth peer's namespace")
     alive = set(pids.values())
     pinned = {mount[2]: mount[1] for line in mounts.splitlines() if (mount := _PINNED.match(line))}
     rows = links.strip("\n").splitlines()
-    found: list[Veth] = []
+    orphans: list[Veth] = []
     for line in rows:
         link = _LINK.match(line)
         if link is None:
@@ -91,26 +91,26 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> VethsFacts:
         fields = dict(pairwise(link["rest"].replace("\\", " ").split()))
         name = fields.get("link-netns", "")
         if name in pinned and pinned[name] not in alive:
-            found.append(
+            orphans.append(
                 Veth(
                     name=sanitize_text(link["name"], 60),
                     namespace=sanitize_text(name, 120),
                     netns=pinned[name],
-                    by_runtime=name.startswith(RUNTIMES),
+                    by_runtime=name.startswith(RUNTIME_PREFIXES),
                     bridge=sanitize_text(fields.get("master", ""), 60),
                     state=sanitize_text(fields.get("state", "").lower(), 20),
                 )
             )
-    found.sort(key=lambda one: (not one.by_runtime, one.name))
-    spaces = seen.get("netns")
+    orphans.sort(key=lambda veth: (not veth.by_runtime, veth.name))
+    netns_facts = other_facts.get("netns")
     unseen = []
-    if found and isinstance(spaces, NetnsFacts) and spaces.nameless:
-        found, unseen = [], [f"cannot check the named network namespaces for processes: {DENIED}"]
+    if orphans and isinstance(netns_facts, NetnsFacts) and netns_facts.nameless:
+        orphans, unseen = [], [f"cannot check the named network namespaces for processes: {DENIED}"]
     return VethsFacts(
         total=len(rows),
-        deserted=len(found),
-        by_runtime=sum(one.by_runtime for one in found),
-        veths=found[:SHOWN],
+        deserted=len(orphans),
+        by_runtime=sum(orphan.by_runtime for orphan in orphans),
+        veths=orphans[:MAX_LISTED],
         unseen=unseen,
     )
 

@@ -70,7 +70,7 @@ SCRIPT = (
 _TAPS = frozenset({"tap", "bridge"})
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> VhostFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> VhostFacts:
     """Match each NIC with its backend. Raises ParseError."""
     text, not_read = split_not_read(readings[-1].text)
     if not_read:
@@ -78,38 +78,43 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> VhostFacts:
     lines = text.splitlines()
     if lines == ["absent"]:
         return VhostFacts(device=False, loaded=None, machines=[])
-    given: dict[int, list[tuple[str, str]]] = {}
-    opened: dict[int, int] = {}
-    closed: list[int] = []
+    options_by_pid: dict[int, list[tuple[str, str]]] = {}
+    vhost_fds: dict[int, int] = {}
+    denied_pids: list[int] = []
     module = ""
-    here: list[tuple[str, str]] | None = None
+    current: list[tuple[str, str]] | None = None
     for line in lines:
         word, _, rest = line.partition(" ")
         if word == "module" and rest in STATES:
             module = rest
         elif word == "machine":
-            here = given.setdefault(parse_number(rest), [])
+            current = options_by_pid.setdefault(parse_number(rest), [])
         elif word == "closed":
-            closed.append(parse_number(rest))
+            denied_pids.append(parse_number(rest))
         elif word == "opened":
             owner, _, count = rest.partition(" ")
-            opened[parse_number(owner)] = parse_number(count)
-        elif word.startswith("-") and here is not None:
-            here.append((word.lstrip("-"), rest))
+            vhost_fds[parse_number(owner)] = parse_number(count)
+        elif word.startswith("-") and current is not None:
+            current.append((word.lstrip("-"), rest))
         elif line not in ("device", "loaded"):
             raise ParseError(f"expected a virtual machine and its NICs, got {line[:60]!r}")
-    if not given and not closed:
+    if not options_by_pid and not denied_pids:
         raise ParseError("expected virtual machines or 'absent', got neither")
-    machines = [_build_machine(pid, options, opened.get(pid, 0)) for pid, options in sorted(given.items())]
-    unseen = [f"the file descriptors of {len(closed)} VM(s) cannot be read (pid {pid}): {DENIED}" for pid in closed[:1]]
+    machines = [_build_machine(pid, options, vhost_fds.get(pid, 0)) for pid, options in sorted(options_by_pid.items())]
+    unseen = [
+        f"the file descriptors of {len(denied_pids)} VM(s) cannot be read (pid {pid}): {DENIED}"
+        for pid in denied_pids[:1]
+    ]
     loaded = True if "loaded" in lines else None
     return VhostFacts(device="device" in lines, loaded=loaded, machines=machines, module=module, unseen=unseen)
 
 
-def _build_machine(pid: int, options: Sequence[tuple[str, str]], opened: int) -> Machine:
+def _build_machine(pid: int, options: Sequence[tuple[str, str]], vhost_fds: int) -> Machine:
     name = next((value for option, value in options if option == "name"), "")
     backends = {
-        back["id"]: back for option, value in options if option == "netdev" and "id" in (back := parse_option(value))
+        backend["id"]: backend
+        for option, value in options
+        if option == "netdev" and "id" in (backend := parse_option(value))
     }
     models: dict[str, str] = {}
     for option, value in options:
@@ -119,18 +124,18 @@ def _build_machine(pid: int, options: Sequence[tuple[str, str]], opened: int) ->
             key = nic.get("id", f"nic{len(backends)}")
             backends[key] = {**nic, "type": nic[""]}
             models[key] = nic.get("model", "virtio-net")
-    taps = {key: back for key, back in backends.items() if (back.get("type") or back.get("", "")) in _TAPS}
-    virtio = {key: back for key, back in taps.items() if models.get(key, "").startswith("virtio")}
-    asked = {key for key, back in virtio.items() if _uses_vhost(back)}
+    taps = {key: backend for key, backend in backends.items() if (backend.get("type") or backend.get("", "")) in _TAPS}
+    virtio = {key: backend for key, backend in taps.items() if models.get(key, "").startswith("virtio")}
+    requested = {key for key, backend in virtio.items() if _uses_vhost(backend)}
     # vhost was requested but no descriptor is open: qemu continued without it
-    without = [key for key in virtio if key not in asked or not opened]
+    without = [key for key in virtio if key not in requested or not vhost_fds]
     return Machine(
         pid=pid,
         name=sanitize_text(parse_option(name).get("guest", parse_option(name).get("", "")), 64),
         virtio=len(virtio),
         without=[sanitize_text(key, 40) for key in without],
         emulated=sum(1 for key in taps if key in models and key not in virtio),
-        vhost_open=opened,
+        vhost_open=vhost_fds,
     )
 
 
@@ -146,11 +151,11 @@ def parse_option(value: str) -> dict[str, str]:
         except (ValueError, RecursionError):
             return {}
         return {str(key): str(part).lower() if isinstance(part, bool) else str(part) for key, part in document.items()}
-    found: dict[str, str] = {}
+    fields: dict[str, str] = {}
     for part in re.split(r"(?<!,),(?!,)", value):
         key, equals, rest = part.partition("=")
-        found.setdefault(key if equals else "", rest if equals else key)
-    return found
+        fields.setdefault(key if equals else "", rest if equals else key)
+    return fields
 
 
 PROBE = Probe(

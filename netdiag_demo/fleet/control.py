@@ -16,7 +16,7 @@ from typing import Any, Final
 
 from netdiag_demo.fleet import faults
 from netdiag_demo.fleet.fleet import Fleet
-from netdiag_demo.fleet.instance_number import REGISTRY, list_instances, read_note
+from netdiag_demo.fleet.instance_number import REGISTRY, list_instances, read_metadata
 from netdiag_demo.fleet.machine import FleetError, start_time
 
 SOCKET: Final = "owner.sock"
@@ -35,22 +35,22 @@ class RunningFleet:
 
 def list_running_fleets() -> list[RunningFleet]:
     """Return every fleet on this machine whose owner is alive."""
-    found = []
+    fleets = []
     for instance in list_instances():
-        note = read_note(instance)
+        note = read_metadata(instance)
         if note and start_time(note["owner"]) is not None and (REGISTRY / str(instance) / SOCKET).exists():
-            found.append(RunningFleet(instance, Path(note["directory"]), note["owner"]))
-    return found
+            fleets.append(RunningFleet(instance, Path(note["directory"]), note["owner"]))
+    return fleets
 
 
 def select_fleet(directory: Path | None) -> RunningFleet:
     """Return the fleet in a directory, or the only running fleet. Raises FleetError if there is none or several."""
-    found = [up for up in list_running_fleets() if directory is None or up.directory == directory.resolve()]
-    if len(found) == 1:
-        return found[0]
-    if found:
-        places = ", ".join(str(up.directory) for up in found)
-        raise FleetError(f"several fleets are running; select one with --in DIR: {places}")
+    fleets = [fleet for fleet in list_running_fleets() if directory is None or fleet.directory == directory.resolve()]
+    if len(fleets) == 1:
+        return fleets[0]
+    if fleets:
+        directories = ", ".join(str(fleet.directory) for fleet in fleets)
+        raise FleetError(f"several fleets are running; select one with --in DIR: {directories}")
     raise FleetError("no fleet is running" + (f" in {directory}" if directory else ""))
 
 
@@ -58,7 +58,7 @@ def select_fleet(directory: Path | None) -> RunningFleet:
 async def serve_requests(fleet: Fleet) -> AsyncIterator[None]:
     """Answer requests for a fleet while the `with` block runs."""
 
-    async def meet(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def handle_connection(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         with contextlib.suppress(ConnectionError):
             answer = await _handle_request(fleet, json.loads(await reader.readline()))
             writer.write(json.dumps(answer).encode() + b"\n")
@@ -66,7 +66,7 @@ async def serve_requests(fleet: Fleet) -> AsyncIterator[None]:
         writer.close()
 
     path = REGISTRY / str(fleet.instance) / SOCKET
-    server = await asyncio.start_unix_server(meet, str(path), limit=LINE_MAX)
+    server = await asyncio.start_unix_server(handle_connection, str(path), limit=LINE_MAX)
     try:
         yield
     finally:
@@ -74,18 +74,18 @@ async def serve_requests(fleet: Fleet) -> AsyncIterator[None]:
         path.unlink(missing_ok=True)
 
 
-async def _handle_request(fleet: Fleet, asked: dict[str, Any]) -> dict[str, Any]:
+async def _handle_request(fleet: Fleet, request: dict[str, Any]) -> dict[str, Any]:
     try:
-        match asked:
+        match request:
             case {"do": "break", "fault": name}:
-                await faults.cause_fault(fleet, name)
+                await faults.inject_fault(fleet, name)
             case {"do": "heal", "fault": None}:
                 await faults.heal_all_faults(fleet)
             case {"do": "heal", "fault": name}:
                 await faults.heal_fault(fleet, name)
             case {"do": "exec", "host": host, "argv": argv, "stdin": stdin, "within": within}:
-                done = await fleet.exec(host, argv, stdin=stdin, within=within)
-                return {"code": done.returncode, "out": done.stdout, "err": done.stderr}
+                result = await fleet.exec(host, argv, stdin=stdin, within=within)
+                return {"code": result.returncode, "out": result.stdout, "err": result.stderr}
     except KeyError as error:
         return {"error": f"unknown fault or host: {error.args[0]}"}
     except (FleetError, TimeoutError) as error:
@@ -96,30 +96,30 @@ async def _handle_request(fleet: Fleet, asked: dict[str, Any]) -> dict[str, Any]
     }
 
 
-async def send_request(up: RunningFleet, **what: Any) -> dict[str, Any]:
+async def send_request(fleet: RunningFleet, **fields: Any) -> dict[str, Any]:
     """Send a request to a fleet's owner. Raises FleetError with the owner's error message."""
     try:
         async with asyncio.timeout(ANSWER_TIMEOUT):
-            reader, writer = await asyncio.open_unix_connection(REGISTRY / str(up.instance) / SOCKET, limit=LINE_MAX)
-            writer.write(json.dumps(what).encode() + b"\n")
+            reader, writer = await asyncio.open_unix_connection(REGISTRY / str(fleet.instance) / SOCKET, limit=LINE_MAX)
+            writer.write(json.dumps(fields).encode() + b"\n")
             line = await reader.readline()
             writer.close()
     except (OSError, TimeoutError) as error:
-        raise FleetError(f"the fleet in {up.directory} is not responding: {error}") from error
+        raise FleetError(f"the fleet in {fleet.directory} is not responding: {error}") from error
     if not line:
-        raise FleetError(f"the fleet in {up.directory} stopped before responding")
+        raise FleetError(f"the fleet in {fleet.directory} stopped before responding")
     answer: dict[str, Any] = json.loads(line)
     if "error" in answer:
         raise FleetError(answer["error"])
     return answer
 
 
-def stop_fleet(up: RunningFleet, seconds: float = 60.0) -> None:
+def stop_fleet(fleet: RunningFleet, seconds: float = 60.0) -> None:
     """Stop a fleet and wait until it is gone. Raises FleetError on timeout."""
     with contextlib.suppress(ProcessLookupError):
-        os.kill(up.owner, signal.SIGTERM)
+        os.kill(fleet.owner, signal.SIGTERM)
     deadline = time.monotonic() + seconds
-    while read_note(up.instance).get("owner") == up.owner:
+    while read_metadata(fleet.instance).get("owner") == fleet.owner:
         if time.monotonic() > deadline:
-            raise FleetError(f"the fleet in {up.directory} did not stop in time; its owner is process {up.owner}")
+            raise FleetError(f"the fleet in {fleet.directory} did not stop in time; its owner is process {fleet.owner}")
         time.sleep(0.1)

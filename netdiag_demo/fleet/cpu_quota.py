@@ -39,10 +39,10 @@ def find_cpu_hierarchy() -> tuple[str, Path] | None:
 
 def quota_unavailable_reason() -> str | None:
     """Return why this machine cannot set a CPU quota, or None if it can."""
-    found = find_cpu_hierarchy()
+    hierarchy = find_cpu_hierarchy()
     try:
-        if found is not None:
-            trial = found[1] / f"netdiag-trial-{os.getpid()}"
+        if hierarchy is not None:
+            trial = hierarchy[1] / f"netdiag-trial-{os.getpid()}"
             trial.mkdir()
             try:
                 (trial / "cpu.cfs_quota_us").write_text(str(QUOTA))
@@ -58,15 +58,15 @@ def quota_unavailable_reason() -> str | None:
     return None
 
 
-def create_quota_group(instance: int, host: str, pid: int, home: Path | None) -> None:
-    """Create the group for a host with PID 1 `pid` and control group `home`. Write its path to /run/ration there.
+def create_quota_group(instance: int, host: str, pid: int, host_group: Path | None) -> None:
+    """Create the group for a host with PID 1 `pid` and control group `host_group`. Write its path to /run/ration there.
 
     Safe to call twice. Raises FleetError if the group cannot be created.
     """
-    found = find_cpu_hierarchy()
+    hierarchy = find_cpu_hierarchy()
     try:
-        if found is not None:
-            name, root = found
+        if hierarchy is not None:
+            name, root = hierarchy
             group = root / _group_name(instance, host)
             group.mkdir(exist_ok=True)
             (group / "cpu.cfs_period_us").write_text(str(PERIOD))
@@ -74,54 +74,58 @@ def create_quota_group(instance: int, host: str, pid: int, home: Path | None) ->
             if (group / "cpu.rt_runtime_us").exists():
                 (group / "cpu.rt_runtime_us").write_text(str(REALTIME))
             inside = f"/sys/fs/cgroup/{name}"
-            shown = f"mountpoint -q {inside} || {{ mkdir -p {inside} && mount -t cgroup -o {name} cgroup {inside}; }}"
-            where = f"{inside}/{group.name}"
-        elif home is not None:
+            mount_script = (
+                f"mountpoint -q {inside} || {{ mkdir -p {inside} && mount -t cgroup -o {name} cgroup {inside}; }}"
+            )
+            group_path = f"{inside}/{group.name}"
+        elif host_group is not None:
             tree = cgroups.find_hierarchy()
             assert tree is not None
-            for above in (tree, home.parent):
-                (above / "cgroup.subtree_control").write_text("+cpu")
-            (home / REST_GROUP).mkdir(exist_ok=True)
+            for ancestor in (tree, host_group.parent):
+                (ancestor / "cgroup.subtree_control").write_text("+cpu")
+            (host_group / REST_GROUP).mkdir(exist_ok=True)
             move_processes(
-                home, home / REST_GROUP
+                host_group, host_group / REST_GROUP
             )  # a group that enables a controller for its children must have no processes itself
-            (home / "cgroup.subtree_control").write_text("+cpu")
-            (home / QUOTA_GROUP).mkdir(exist_ok=True)
-            (home / QUOTA_GROUP / "cpu.max").write_text(f"{QUOTA} {PERIOD}")
-            shown, where = ":", f"/sys/fs/cgroup/{QUOTA_GROUP}"
+            (host_group / "cgroup.subtree_control").write_text("+cpu")
+            (host_group / QUOTA_GROUP).mkdir(exist_ok=True)
+            (host_group / QUOTA_GROUP / "cpu.max").write_text(f"{QUOTA} {PERIOD}")
+            mount_script, group_path = ":", f"/sys/fs/cgroup/{QUOTA_GROUP}"
         else:
             raise FleetError("cannot set a CPU quota: control groups are not writable on this machine")
     except OSError as error:
         raise FleetError(f"cannot create a control group with a CPU quota: {error}") from error
-    script = f'set -e; {shown}; [ -d "$1" ] || {{ echo "$1 is not to be seen" >&2; exit 1; }}; echo "$1" >/run/ration'
-    run_command(["nsenter", "-t", str(pid), "-m", "-C", "sh", "-c", script, "ration", where])
+    script = (
+        f'set -e; {mount_script}; [ -d "$1" ] || {{ echo "$1 is not to be seen" >&2; exit 1; }}; echo "$1" >/run/ration'
+    )
+    run_command(["nsenter", "-t", str(pid), "-m", "-C", "sh", "-c", script, "ration", group_path])
 
 
-def remove_quota_group(instance: int, host: str, home: Path | None) -> None:
+def remove_quota_group(instance: int, host: str, host_group: Path | None) -> None:
     """Remove the group. Its processes continue without a quota. Safe to call if there is no group.
 
     Raises FleetError if it cannot be removed.
     """
-    found, gone = find_cpu_hierarchy(), True
-    if found is not None:
-        gone = _empty_and_remove(found[1] / _group_name(instance, host), found[1])
-    elif home is not None and (home / QUOTA_GROUP).is_dir():
-        gone = _empty_and_remove(home / QUOTA_GROUP, home / REST_GROUP)
-        (home / "cgroup.subtree_control").write_text("-cpu")
-        gone = _empty_and_remove(home / REST_GROUP, home) and gone
-    if not gone:
+    hierarchy, removed = find_cpu_hierarchy(), True
+    if hierarchy is not None:
+        removed = _empty_and_remove(hierarchy[1] / _group_name(instance, host), hierarchy[1])
+    elif host_group is not None and (host_group / QUOTA_GROUP).is_dir():
+        removed = _empty_and_remove(host_group / QUOTA_GROUP, host_group / REST_GROUP)
+        (host_group / "cgroup.subtree_control").write_text("-cpu")
+        removed = _empty_and_remove(host_group / REST_GROUP, host_group) and removed
+    if not removed:
         raise FleetError(f"cannot remove the control group with a CPU quota of {host}")
 
 
 def remove_quota_leftovers(instance: int) -> None:
     """Remove the v1 groups of a killed fleet. Its v2 groups are removed together with the fleet's own group."""
-    found = find_cpu_hierarchy()
-    if found is not None:
-        for group in found[1].glob(_group_name(instance, "*")):
-            _empty_and_remove(group, found[1])
+    hierarchy = find_cpu_hierarchy()
+    if hierarchy is not None:
+        for group in hierarchy[1].glob(_group_name(instance, "*")):
+            _empty_and_remove(group, hierarchy[1])
 
 
-def move_processes(group: Path, to: Path) -> None:
+def move_processes(group: Path, target: Path) -> None:
     """Move every process of a group to another one, including those started meanwhile."""
     for _ in range(TRIES):
         pids = (group / "cgroup.procs").read_text().split()
@@ -129,20 +133,20 @@ def move_processes(group: Path, to: Path) -> None:
             return
         for pid in pids:
             with contextlib.suppress(ProcessLookupError):
-                (to / "cgroup.procs").write_text(pid)
+                (target / "cgroup.procs").write_text(pid)
 
 
 def _group_name(instance: int, host: str) -> str:
     return f"netdiag-demo-{instance}-{host}"
 
 
-def _empty_and_remove(group: Path, to: Path) -> bool:
-    """Move the processes of a group to `to` and remove it. Returns whether it is gone."""
+def _empty_and_remove(group: Path, target: Path) -> bool:
+    """Move the processes of a group to `target` and remove it. Returns whether it is gone."""
     if not group.is_dir():
         return True
     if (
         group / "cpu.cfs_quota_us"
     ).exists():  # v1: without a quota, no process has to wait for CPU time before it can be moved
         (group / "cpu.cfs_quota_us").write_text("-1")
-    move_processes(group, to)
+    move_processes(group, target)
     return cgroups.remove_group(group)

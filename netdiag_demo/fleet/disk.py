@@ -48,7 +48,7 @@ root ALL=(ALL:ALL) ALL
 """
 # sudo never accepts a password: it either needs none or refuses.
 SUDO_PAM: Final = "auth required pam_deny.so\naccount required pam_permit.so\nsession required pam_permit.so\n"
-SUDO_RIGHT: Final = f"{LOGIN} ALL=(ALL:ALL) NOPASSWD: ALL\n"
+SUDO_RULE: Final = f"{LOGIN} ALL=(ALL:ALL) NOPASSWD: ALL\n"
 
 
 def find_python() -> str:
@@ -82,7 +82,7 @@ def create_disk(disk: Path, node: FleetHost, fleet: FleetLayout, keys: Mapping[s
     write_file(etc / "resolv.conf", "# every name of the fleet is in /etc/hosts\n")
     add_login(upper)
     write_file(etc / "sudoers", SUDOERS, 0o440)
-    write_file(etc / "sudoers.d" / LOGIN, SUDO_RIGHT, 0o440)
+    write_file(etc / "sudoers.d" / LOGIN, SUDO_RULE, 0o440)
     write_file(etc / "pam.d/sudo", SUDO_PAM)
     write_file(etc / "ssh/sshd_config", SSHD + _penalty_option())
     write_file(etc / "ssh/ssh_host_ed25519_key", keys["host"], 0o600)
@@ -96,20 +96,20 @@ def create_disk(disk: Path, node: FleetHost, fleet: FleetLayout, keys: Mapping[s
     sysctls = ("net.core.somaxconn=4096", f"net.ipv4.ip_forward={1 if role.routes else 0}", *role.sysctls)
     write_file(upper / LIBRARY / "sysctl", "".join(f"{line}\n" for line in sysctls))
     write_file(upper / LIBRARY / "start", fleet.fill(role.start))
-    words = {
+    variables = {
         "PATH": CLEAN_ENVIRONMENT["PATH"],
         "SERVICES": " ".join(service.name for service in role.services),
         "MODULES": " ".join(role.modules),
         "SSHD": find_tool("sshd"),
         "PYTHON": find_python(),
     }
-    write_file(upper / LIBRARY / "env", "".join(f"{name}='{word}'\n" for name, word in words.items()))
+    write_file(upper / LIBRARY / "env", "".join(f"{name}='{word}'\n" for name, word in variables.items()))
     for service in role.services:
         write_file(etc / "init.d" / service.name, (HERE / "host/service.sh").read_text(), 0o755)
         write_file(etc / "default" / service.name, fleet.fill(_format_settings(service)))
-    for place, text in role.files.items():
-        write_file(upper / place, fleet.fill(text))
-    if node.guest:
+    for relative_path, text in role.files.items():
+        write_file(upper / relative_path, fleet.fill(text))
+    if node.is_guest:
         (upper / "usr/lib/modules").mkdir(parents=True)
         for kernel in MODULES.iterdir():
             (upper / "usr/lib/modules" / kernel.name).symlink_to(kernel)
@@ -142,8 +142,10 @@ def add_login(upper: Path) -> None:
     """Add the bot's login user to copies of the machine's user and group lists."""
     etc = upper / "etc"
     users, groups = Path("/etc/passwd").read_text(), Path("/etc/group").read_text()
-    taken = {int(line.split(":")[2]) for text in (users, groups) for line in text.splitlines() if line.count(":") > 1}
-    number = next(number for number in range(900, 60000) if number not in taken)
+    used_ids = {
+        int(line.split(":")[2]) for text in (users, groups) for line in text.splitlines() if line.count(":") > 1
+    }
+    number = next(number for number in range(900, 60000) if number not in used_ids)
     write_file(etc / "passwd", f"{users}{LOGIN}:x:{number}:{number}:netdiag:/home/{LOGIN}:/bin/sh\n")
     write_file(etc / "group", f"{groups}{LOGIN}:x:{number}:\n")
     write_file(etc / "shadow", f"root:*:20000::::::\n{LOGIN}:*:20000:0:99999:7:::\n", 0o640)
@@ -154,8 +156,8 @@ def add_login(upper: Path) -> None:
 
 def _format_settings(service: HostService) -> str:
     first, *rest = service.words
-    ours = (find_python(), "-I", "-S", f"/{LIBRARY}/{first}") if first.endswith(".py") else (first,)
-    command = " ".join((*ours, *rest))
+    program = (find_python(), "-I", "-S", f"/{LIBRARY}/{first}") if first.endswith(".py") else (first,)
+    command = " ".join((*program, *rest))
     return "".join(f"{key}='{value}'\n" for key, value in {"COMMAND": command, **service.settings}.items())
 
 
@@ -166,16 +168,16 @@ def _penalty_option() -> str:
     Older versions do not know the option and do not need it.
     """
     line = "PerSourcePenalties no\n"
-    known = subprocess.run(
+    result = subprocess.run(
         [find_tool("sshd"), "-T", "-f", "/dev/null", "-o", line.strip().replace(" ", "=")],
         capture_output=True, check=False, env=CLEAN_ENVIRONMENT,
     )  # fmt: skip
-    return "" if b"Bad configuration option" in known.stderr or b"unsupported" in known.stderr.lower() else line
+    return "" if b"Bad configuration option" in result.stderr or b"unsupported" in result.stderr.lower() else line
 
 
-def create_key_pair(room: Path, name: str) -> dict[str, str]:
+def create_key_pair(directory: Path, name: str) -> dict[str, str]:
     """Create an ed25519 key pair. Returns its texts as `NAME` and `NAME.pub`."""
-    path = room / f"key-{name}"
+    path = directory / f"key-{name}"
     run_command(
         [find_tool("ssh-keygen"), "-q", "-t", "ed25519", "-N", "", "-C", f"{name} (netdiag demo)", "-f", str(path)]
     )

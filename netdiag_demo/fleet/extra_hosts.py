@@ -61,11 +61,11 @@ ipvsadm -a -t {VIP}:8080 -r 10.77.0.4:80 -m
 WEB: Final = HostService("web", ("api.py", "80"))
 CACHE: Final = HostService("cache", ("api.py", "6379"))
 LOOSE_FILTER: Final = ("net.ipv4.conf.all.rp_filter=0", "net.ipv4.conf.eth1.rp_filter=0")
-REAL: Final = HostRole({"role": "web"}, (WEB,), back=True, links=BACK_ROUTES, sysctls=LOOSE_FILTER)
-REAL_CACHE: Final = HostRole({"role": "web"}, (WEB, CACHE), back=True, links=BACK_ROUTES, sysctls=LOOSE_FILTER)
+REAL_SERVER: Final = HostRole({"role": "web"}, (WEB,), back=True, links=BACK_ROUTES, sysctls=LOOSE_FILTER)
+CACHE_SERVER: Final = HostRole({"role": "web"}, (WEB, CACHE), back=True, links=BACK_ROUTES, sysctls=LOOSE_FILTER)
 # Requests reach this server through a tunnel, and answers leave by the back network. This asymmetric routing works as
 # long as no strict reverse path filter is active.
-REAL_FAR: Final = HostRole(
+TUNNELED_SERVER: Final = HostRole(
     {"role": "web"},
     (WEB,),
     back=True,
@@ -127,13 +127,13 @@ vrrp_instance VI_1 {{
 
 
 QUEUE: Final = HostRole({"role": "queue"}, back=True, sysctls=("net.ipv4.conf.all.rp_filter=0",))
-SMALL: Final = HostRole(
+LOW_MEMORY_GUEST: Final = HostRole(
     {"role": "memory"},
     (HostService("hoard", ("leaky_server.py", "hoard", "9000", "8192", "511")),),
     memory=96,
     sysctls=("net.ipv4.tcp_mem=900 1200 1800",),
 )
-HOARDER: Final = HostRole(
+NON_READING_SERVER: Final = HostRole(
     {"role": "client"}, (HostService("hoard", ("leaky_server.py", "hoard", "9000", "8192", "511")),)
 )
 SPARE_GUEST: Final = HostRole(
@@ -159,7 +159,7 @@ EOF
 """,
     files={"etc/resolv.conf": "nameserver @NET@.238\n"},
 )
-ALL_ROUND: Final = HostRole(
+LAB_CLIENT: Final = HostRole(
     {"role": "client"},
     (
         WEB,
@@ -175,9 +175,9 @@ PARTS: Final[Mapping[str, Sequence[HostSpec]]] = MappingProxyType(
         # An IPVS director, three real servers (one behind a tunnel) and a client.
         "ipvs": (
             ("lb-1", 221, DIRECTOR),
-            ("web-1", 222, REAL_CACHE),
-            ("web-2", 223, REAL),
-            ("web-3", 224, REAL_FAR),
+            ("web-1", 222, CACHE_SERVER),
+            ("web-2", 223, REAL_SERVER),
+            ("web-3", 224, TUNNELED_SERVER),
             ("client-1", 225, CLIENT),
         ),
         # Two hosts with keepalived that share an address. Each tracks a process.
@@ -185,9 +185,9 @@ PARTS: Final[Mapping[str, Sequence[HostSpec]]] = MappingProxyType(
         # A host with a second interface whose transmit queue can be stopped.
         "queue": (("queue-1", 235, QUEUE),),
         # A guest with so little memory that TCP can use up its limit, and a server that never reads.
-        "memory": (("mem-1", 236, SMALL), ("client-3", 239, HOARDER)),
+        "memory": (("mem-1", 236, LOW_MEMORY_GUEST), ("client-3", 239, NON_READING_SERVER)),
         # A guest for faults in parts of the kernel that other hosts share with the machine, and a client.
-        "kernel": (("lab-1", 237, SPARE_GUEST), ("client-2", 238, ALL_ROUND)),
+        "kernel": (("lab-1", 237, SPARE_GUEST), ("client-2", 238, LAB_CLIENT)),
     }
 )
 FULL_DEMO_PARTS: Final = ("ipvs", "vrrp")
@@ -217,4 +217,4 @@ def get_part_hosts(names: Sequence[str]) -> tuple[HostSpec, ...]:
     unknown = [name for name in names if name not in PARTS]
     if unknown:
         raise ValueError(f"unknown part {unknown[0]!r}; known: {', '.join(PARTS)}")
-    return tuple(post for name in dict.fromkeys(names) for post in PARTS[name])
+    return tuple(spec for name in dict.fromkeys(names) for spec in PARTS[name])

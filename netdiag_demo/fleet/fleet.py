@@ -18,8 +18,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from netdiag_demo.fleet import guardian_client, inventory_files
-from netdiag_demo.fleet.disk import LOGIN, SUDO_RIGHT, list_gate_files
+from netdiag_demo.fleet import inventory_files, supervisor_client
+from netdiag_demo.fleet.disk import LOGIN, SUDO_RULE, list_gate_files
 from netdiag_demo.fleet.extra_hosts import fleet_unavailable_reason, get_part_hosts
 from netdiag_demo.fleet.machine import FleetError
 from netdiag_demo.fleet.plan import FleetHost, plan_fleet
@@ -54,7 +54,7 @@ class Fleet:
     instance: int
     weak: tuple[str, ...]
     _pids: dict[str, int]
-    _guardian: asyncio.subprocess.Process
+    _supervisor: asyncio.subprocess.Process
     _serials: Mapping[str, SerialLine] = field(default_factory=dict)
     _switch: int = 0
     broken: set[str] = field(default_factory=set)
@@ -111,30 +111,38 @@ class Fleet:
         reason = await asyncio.to_thread(fleet_unavailable_reason, parts)
         if reason is not None:
             raise FleetError(reason)
-        place = await asyncio.to_thread(Path(directory).resolve)
+        inventory_dir = await asyncio.to_thread(Path(directory).resolve)
         files = list_gate_files() if gate else None
-        guardian = await guardian_client.start_guardian(place, hosts, parts, "overlay" if overlay else "bind")
+        supervisor = await supervisor_client.start_supervisor(
+            inventory_dir, hosts, parts, "overlay" if overlay else "bind"
+        )
         try:
-            facts = await guardian_client.send_order(
-                guardian, {"do": "up", "owner": os.getpid(), "directory": str(place), "gate": files}
+            reply = await supervisor_client.send_command(
+                supervisor, {"do": "up", "owner": os.getpid(), "directory": str(inventory_dir), "gate": files}
             )
-            fleet = plan_fleet(facts["instance"], hosts, get_part_hosts(parts))
+            fleet = plan_fleet(reply["instance"], hosts, get_part_hosts(parts))
             await asyncio.to_thread(
-                inventory_files.write_inventory, place, fleet, facts["keys"], people or {}, self_approval, gate=gate
+                inventory_files.write_inventory,
+                inventory_dir,
+                fleet,
+                reply["keys"],
+                people or {},
+                self_approval,
+                gate=gate,
             )
         except BaseException:
-            await guardian_client.stop_guardian(guardian)
+            await supervisor_client.stop_supervisor(supervisor)
             raise
         nodes = {node.name: node for node in fleet.nodes}
-        serials = {name: SerialLine(Path(facts["room"]), name) for name, node in nodes.items() if node.guest}
-        weak, pids = tuple(facts["weak"]), dict(facts["pids"])
-        return cls(place, nodes, fleet.instance, weak, pids, guardian, serials, facts["switch"])
+        serials = {name: SerialLine(Path(reply["room"]), name) for name, node in nodes.items() if node.is_guest}
+        limitations, pids = tuple(reply["weak"]), dict(reply["pids"])
+        return cls(inventory_dir, nodes, fleet.instance, limitations, pids, supervisor, serials, reply["switch"])
 
     async def down(self) -> None:
         """Stop the fleet. Only its inventory remains on the machine. Safe to call twice."""
         for serial in self._serials.values():
             serial.close()
-        await guardian_client.stop_guardian(self._guardian)
+        await supervisor_client.stop_supervisor(self._supervisor)
 
     # --- commands ---
 
@@ -149,22 +157,22 @@ class Fleet:
         """
         if host in self._serials:
             return await self._serials[host].run(argv, stdin, within)
-        return await guardian_client.run_in_namespaces(self._pids[host], argv, stdin, within)
+        return await supervisor_client.run_in_namespaces(self._pids[host], argv, stdin, within)
 
-    async def sh(self, host: str, script: str, *words: str, within: float = 30.0) -> str:
+    async def sh(self, host: str, script: str, *args: str, within: float = 30.0) -> str:
         """Run a shell script on a host and return its output. Raises FleetError with its error output if it fails."""
-        done = await self.exec(host, ["sh", "-c", script, "sh", *words], within=within)
-        if done.returncode:
-            raise FleetError(f"{host}: {done.stderr.strip() or done.stdout.strip() or script}")
-        return done.stdout.strip()
+        result = await self.exec(host, ["sh", "-c", script, "sh", *args], within=within)
+        if result.returncode:
+            raise FleetError(f"{host}: {result.stderr.strip() or result.stdout.strip() or script}")
+        return result.stdout.strip()
 
     async def on_switch(self, argv: Sequence[str], *, within: float = 30.0) -> subprocess.CompletedProcess[str]:
         """Run a command in the namespaces of the switch. The hosts' links end there, and clients connect from there."""
-        return await guardian_client.run_in_namespaces(self._switch, argv, "", within)
+        return await supervisor_client.run_in_namespaces(self._switch, argv, "", within)
 
     async def console(self, host: str) -> str:
         """Return the last lines of a guest's console, which include its kernel messages."""
-        return str((await self._send_order("console", host=host))["console"])
+        return str((await self._send_command("console", host=host))["console"])
 
     async def exec_in_container(
         self, host: str, name: str, argv: Sequence[str], *, stdin: str = "", within: float = 30.0
@@ -175,64 +183,64 @@ class Fleet:
 
     # --- faults ---
 
-    async def cut(self, host: str, seconds: float = FAULT_SECONDS) -> None:
+    async def disconnect(self, host: str, seconds: float = FAULT_SECONDS) -> None:
         """Silently drop all packets from and to a host. Ends by itself after `seconds`."""
-        await self._send_order("cut", host=host, seconds=seconds)
+        await self._send_command("cut", host=host, seconds=seconds)
 
-    async def heal(self, host: str) -> None:
+    async def reconnect(self, host: str) -> None:
         """Let the packets of a disconnected host pass again."""
-        await self._send_order("heal", host=host)
+        await self._send_command("heal", host=host)
 
     async def freeze(self, host: str, seconds: float = FAULT_SECONDS) -> None:
         """Stop every process of a host, like a paused virtual machine. Ends by itself after `seconds`."""
-        await self._send_order("freeze", host=host, seconds=seconds)
+        await self._send_command("freeze", host=host, seconds=seconds)
 
     async def thaw(self, host: str) -> None:
         """Continue the processes of a frozen host."""
-        await self._send_order("thaw", host=host)
+        await self._send_command("thaw", host=host)
 
     async def reboot(self, host: str) -> None:
         """Restart a host from its disk, with new namespaces, counters and PID 1, and with empty /run and /tmp.
 
         The boot id and uptime do not change, because they belong to the machine. Returns once sshd answers again.
         """
-        facts = await self._send_order("reboot", host=host, owner=os.getpid(), directory=str(self.inventory_dir))
-        self._pids[host] = int(facts["pid"])
+        reply = await self._send_command("reboot", host=host, owner=os.getpid(), directory=str(self.inventory_dir))
+        self._pids[host] = int(reply["pid"])
 
-    async def sudo(self, host: str, allowed: bool) -> None:
+    async def set_sudo(self, host: str, allowed: bool) -> None:
         """Grant or revoke the sudo rights of the bot's login user."""
         path = f"/etc/sudoers.d/{LOGIN}"
         script = f"cat >{path} && chmod 440 {path}" if allowed else f"rm -f {path}"
-        await self._run_script(host, script, stdin=SUDO_RIGHT)
+        await self._run_script(host, script, stdin=SUDO_RULE)
 
     async def hide_tool(self, host: str, tool: str) -> None:
         """Hide a tool on a host, as if it were not installed."""
         await self._run_script(host, f'{_FIND_TOOL}; mv "$path" "$path{ORIGINAL_SUFFIX}"', tool)
 
-    async def break_tool(self, host: str, tool: str, way: str) -> None:
+    async def break_tool(self, host: str, tool: str, failure_mode: str) -> None:
         """Replace a tool by a broken one: `slow`, `flood` (endless output), `garbage` or `failing`."""
         script = f'{_FIND_TOOL}; mv "$path" "$path{ORIGINAL_SUFFIX}" && cat >"$path" && chmod 755 "$path"'
-        await self._run_script(host, script, tool, stdin=f"#!/bin/sh\n{BROKEN_TOOLS[way]}\n")
+        await self._run_script(host, script, tool, stdin=f"#!/bin/sh\n{BROKEN_TOOLS[failure_mode]}\n")
 
     async def restore_tool(self, host: str, tool: str) -> None:
         """Restore a hidden or broken tool."""
         await self._run_script(host, f'{_FIND_HIDDEN_TOOL}; mv -f "$path{ORIGINAL_SUFFIX}" "$path"', tool)
 
-    async def order(self, do: str, **words: Any) -> None:
+    async def send_command(self, command: str, **args: Any) -> None:
         """Send the guardian an order for a host. The table `ORDERS` of the guardian lists them."""
-        await self._send_order(do, **words)
+        await self._send_command(command, **args)
 
     def fill(self, text: str) -> str:
         """Replace @NET@ and @BACK@ in a text by this fleet's network prefixes."""
         return plan_fleet(self.instance, 1).fill(text)
 
-    async def _run_script(self, host: str, script: str, *words: str, stdin: str = "") -> None:
-        done = await self.exec(host, ["sh", "-c", script, "demo", *words], stdin=stdin)
-        if done.returncode:
-            raise FleetError(f"{host}: {done.stderr.strip() or script}")
+    async def _run_script(self, host: str, script: str, *args: str, stdin: str = "") -> None:
+        result = await self.exec(host, ["sh", "-c", script, "demo", *args], stdin=stdin)
+        if result.returncode:
+            raise FleetError(f"{host}: {result.stderr.strip() or script}")
 
-    async def _send_order(self, order: str, **words: Any) -> dict[str, Any]:
-        if words["host"] not in self.hosts:
-            raise KeyError(words["host"])
+    async def _send_command(self, command: str, **args: Any) -> dict[str, Any]:
+        if args["host"] not in self.hosts:
+            raise KeyError(args["host"])
         async with self._lock:
-            return await guardian_client.send_order(self._guardian, {"do": order, **words})
+            return await supervisor_client.send_command(self._supervisor, {"do": command, **args})

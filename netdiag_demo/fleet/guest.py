@@ -19,32 +19,32 @@ CONSOLE_LINES = 400  # console lines that are kept
 class Guest:
     """A started guest, with the same methods as a started host. `pid` is outside the guest: its parent process."""
 
-    def __init__(self, name: str, holder: "subprocess.Popen[bytes]") -> None:
+    def __init__(self, name: str, process: "subprocess.Popen[bytes]") -> None:
         self.name = name
-        self.holder = holder
-        self.pid = holder.pid
-        self.weak: list[str] = []
+        self.process = process
+        self.pid = process.pid
+        self.limitations: list[str] = []
         self.console: collections.deque[str] = collections.deque(maxlen=CONSOLE_LINES)
         self._booted_or_exited = threading.Event()
         self._exited = threading.Event()
-        assert holder.stdout is not None
-        threading.Thread(target=self._read_console, args=(holder.stdout,), daemon=True).start()
+        assert process.stdout is not None
+        threading.Thread(target=self._read_console, args=(process.stdout,), daemon=True).start()
 
     @classmethod
-    def boot(cls, name: str, words: list[str], switch: int, group: Path | None, processor: int) -> "Guest":
-        """Start host/uml.sh with `words` in the switch's network namespace, and in the control group if there is one.
+    def boot(cls, name: str, args: list[str], switch: int, group: Path | None, processor: int) -> "Guest":
+        """Start host/uml.sh with `args` in the switch's network namespace, and in the control group if there is one.
 
         The guest is pinned to one processor. Its kernel and its programs are processes of this machine that wait for
         each other at every system call and page fault. On one processor this takes a quarter to a third less time.
         The serial line uses the named pipes `NAME.in` and `NAME.out` in the fleet's directory.
         """
-        directory = Path(words[5])
+        directory = Path(args[5])
         for end in ("in", "out"):
             with contextlib.suppress(FileExistsError):
                 os.mkfifo(directory / f"{name}.{end}", 0o600)
         inside = ["setpriv", "--pdeathsig", "KILL", "taskset", "-c", str(processor), "nsenter", "-t", str(switch), "-n"]
         inside += ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--propagation", "private"]
-        inside += ["sh", str(HERE / "host/uml.sh"), *words]
+        inside += ["sh", str(HERE / "host/uml.sh"), *args]
         enter = 'echo 0 >"$1/cgroup.procs" || exit 1; shift; exec "$@"'
         argv = inside if group is None else ["sh", "-c", enter, "enter", str(group), *inside]
         pipe = subprocess.PIPE
@@ -60,7 +60,7 @@ class Guest:
         for raw in console:  # ends with the guest
             line = raw.decode(errors="replace").rstrip()
             if line.startswith("weak "):
-                self.weak.append(line.removeprefix("weak "))
+                self.limitations.append(line.removeprefix("weak "))
             self.console.append(line)
             if line.endswith(READY):
                 self._booted_or_exited.set()
@@ -71,25 +71,25 @@ class Guest:
         while console.read(65536):
             pass  # output after a kernel panic is not useful
 
-    def settle(self, deadline: float) -> None:
+    def wait_until_started(self, deadline: float) -> None:
         """Wait until the guest has booted. Raises FleetError with the last console lines if it does not."""
         self._booted_or_exited.wait(max(0.0, deadline - time.monotonic()))
         if not self._booted_or_exited.is_set() or self._exited.is_set():
-            why = "ended" if self._exited.is_set() else "did not start in time"
+            reason = "ended" if self._exited.is_set() else "did not start in time"
             last = "\n".join(list(self.console)[-15:]) or "(no output)"
-            raise FleetError(f"{self.name}: the guest {why}; last console lines:\n{last}")
+            raise FleetError(f"{self.name}: the guest {reason}; last console lines:\n{last}")
 
-    def go(self) -> None:
+    def signal_network_ready(self) -> None:
         """Do nothing: the network of a guest exists before it starts."""
 
     def kill(self, seconds: float = 10.0) -> None:
         """Kill the guest's kernel and all its processes."""
-        everyone = (
-            {pid: start_time(pid) for pid in list_process_tree(self.holder.pid)} if self.holder.poll() is None else {}
+        start_times = (
+            {pid: start_time(pid) for pid in list_process_tree(self.process.pid)} if self.process.poll() is None else {}
         )
-        self.holder.kill()
-        self.holder.wait()
+        self.process.kill()
+        self.process.wait()
         deadline = time.monotonic() + seconds
-        for pid, started in everyone.items():
+        for pid, started in start_times.items():
             while started is not None and start_time(pid) == started and time.monotonic() < deadline:
                 time.sleep(0.005)

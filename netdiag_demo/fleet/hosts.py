@@ -18,7 +18,7 @@ class LineReader:
         self._descriptor = descriptor
         self._buffer = b""
 
-    def next(self, deadline: float) -> str:
+    def read_line(self, deadline: float) -> str:
         """Return the next line. Raises FleetError if there is none before `deadline` (monotonic seconds)."""
         poll = select.poll()
         poll.register(self._descriptor, select.POLLIN)
@@ -40,42 +40,42 @@ class LineReader:
 class RunningHost:
     """A started set of namespaces.
 
-    `holder` is the parent process, `lines` its output, `pid` the PID 1 of the namespaces as seen by the machine, and
-    `weak` lists what is limited compared with a real host.
+    `process` is the parent process, `lines` its output, `pid` the PID 1 of the namespaces as seen by the machine, and
+    `limitations` lists what is limited compared with a real host.
     """
 
     name: str
-    holder: "subprocess.Popen[bytes]"
+    process: "subprocess.Popen[bytes]"
     lines: LineReader
     pid: int = 0
-    weak: list[str] = field(default_factory=list)
+    limitations: list[str] = field(default_factory=list)
 
-    def settle(self, deadline: float) -> None:
+    def wait_until_started(self, deadline: float) -> None:
         """Wait until PID 1 has set up its root. Raises FleetError with its error output if it fails."""
         while not self.pid:
             try:
-                said, _, rest = self.lines.next(deadline).partition(" ")
+                keyword, _, rest = self.lines.read_line(deadline).partition(" ")
             except FleetError as error:
                 raise FleetError(f"{self.name} did not start: {error}") from error
-            if said == "pid":
+            if keyword == "pid":
                 self.pid = int(rest)
-            elif said == "weak":
-                self.weak.append(rest)
+            elif keyword == "weak":
+                self.limitations.append(rest)
             else:
-                raise FleetError(f"{self.name} did not start: {said} {rest}")
+                raise FleetError(f"{self.name} did not start: {keyword} {rest}")
 
-    def go(self) -> None:
+    def signal_network_ready(self) -> None:
         """Tell PID 1 that the network is ready."""
-        assert self.holder.stdin is not None
-        self.holder.stdin.write(b"go\n")
-        self.holder.stdin.close()
+        assert self.process.stdin is not None
+        self.process.stdin.write(b"go\n")
+        self.process.stdin.close()
 
     def kill(self, seconds: float = 10.0) -> None:
         """Kill PID 1, which ends every process in its namespaces."""
         started = start_time(self.pid) if self.pid else None
-        self.holder.kill()
-        self.holder.wait()
-        for pipe in (self.holder.stdin, self.holder.stdout):
+        self.process.kill()
+        self.process.wait()
+        for pipe in (self.process.stdin, self.process.stdout):
             if pipe is not None:
                 with contextlib.suppress(OSError):
                     pipe.close()
@@ -93,6 +93,6 @@ def start_host(name: str, script: list[str], group: Path | None) -> RunningHost:
     enter = 'echo 0 >"$1/cgroup.procs" || exit 1; shift; exec "$@"'
     argv = inside if group is None else ["sh", "-c", enter, "enter", str(group), *inside]
     pipe = subprocess.PIPE
-    holder = subprocess.Popen(argv, stdin=pipe, stdout=pipe, stderr=subprocess.STDOUT, env=CLEAN_ENVIRONMENT)
-    assert holder.stdout is not None
-    return RunningHost(name, holder, LineReader(holder.stdout.fileno()))
+    process = subprocess.Popen(argv, stdin=pipe, stdout=pipe, stderr=subprocess.STDOUT, env=CLEAN_ENVIRONMENT)
+    assert process.stdout is not None
+    return RunningHost(name, process, LineReader(process.stdout.fileno()))

@@ -33,19 +33,19 @@ class InstanceClaim:
     lock: int
 
     @property
-    def room(self) -> Path:
+    def directory(self) -> Path:
         """The directory of this number, for mounts and the note."""
         return REGISTRY / str(self.instance)
 
-    def note(self, **facts: Any) -> None:
+    def write_metadata(self, **facts: Any) -> None:
         """Write the note: what a later fleet must know to clean up after this one."""
-        self.room.mkdir(exist_ok=True)
-        (self.room / "note.new").write_text(json.dumps(facts | {"network": os.readlink(OWN_NETWORK)}))
-        (self.room / "note.new").replace(self.room / "note.json")
+        self.directory.mkdir(exist_ok=True)
+        (self.directory / "note.new").write_text(json.dumps(facts | {"network": os.readlink(OWN_NETWORK)}))
+        (self.directory / "note.new").replace(self.directory / "note.json")
 
     def release(self) -> None:
         """Release the number and remove its directory."""
-        shutil.rmtree(self.room, ignore_errors=True)
+        shutil.rmtree(self.directory, ignore_errors=True)
         (REGISTRY / f"{self.instance}.lock").unlink(missing_ok=True)
         os.close(self.lock)
         with contextlib.suppress(OSError):
@@ -73,13 +73,13 @@ def lock_instance(instance: int) -> InstanceClaim | None:
         os.close(lock)
 
 
-def read_note(instance: int) -> dict[str, Any]:
+def read_metadata(instance: int) -> dict[str, Any]:
     """Return the note of a fleet, or an empty dictionary."""
     try:
-        found = json.loads((REGISTRY / str(instance) / "note.json").read_text())
+        metadata = json.loads((REGISTRY / str(instance) / "note.json").read_text())
     except (OSError, ValueError):
         return {}
-    return found if isinstance(found, dict) else {}
+    return metadata if isinstance(metadata, dict) else {}
 
 
 def list_instances() -> Iterator[int]:
@@ -88,9 +88,9 @@ def list_instances() -> Iterator[int]:
         yield from sorted({int(path.name.split(".")[0]) for path in REGISTRY.iterdir() if path.name[0].isdigit()})
 
 
-def is_elsewhere(instance: int) -> bool:
+def is_in_other_netns(instance: int) -> bool:
     """Whether a fleet has its link and its route in another network namespace: only a fleet there can remove them."""
-    network = read_note(instance).get("network")
+    network = read_metadata(instance).get("network")
     return network not in (None, os.readlink(OWN_NETWORK)) and network in _list_networks()
 
 
@@ -103,7 +103,7 @@ def _list_networks() -> Iterator[str]:
 
 def remove_leftovers(claim: InstanceClaim) -> None:
     """Remove the processes, links, routes and control groups that a killed fleet left behind."""
-    for pid, started in read_note(claim.instance).get("processes", {}).items():
+    for pid, started in read_metadata(claim.instance).get("processes", {}).items():
         if start_time(int(pid)) == started:
             with contextlib.suppress(ProcessLookupError):
                 os.kill(int(pid), signal.SIGKILL)
@@ -117,29 +117,29 @@ def remove_leftovers(claim: InstanceClaim) -> None:
 
 def remove_network(fleet: FleetLayout) -> None:
     """Remove the fleet's link and route from the machine's own network namespace, if they exist."""
-    run_command(["ip", "link", "delete", fleet.leg], check=False)
-    run_command(["ip", "route", "delete", "unreachable", fleet.block], check=False)
+    run_command(["ip", "link", "delete", fleet.machine_interface], check=False)
+    run_command(["ip", "route", "delete", "unreachable", fleet.cidr], check=False)
 
 
-def lock_directory(directory: Path, *, patience: float) -> int:
+def lock_directory(directory: Path, *, timeout: float) -> int:
     """Lock the directory of a fleet. Returns a descriptor that holds the lock until it is closed.
 
-    Waits up to `patience` seconds for a fleet that is stopping, then raises FleetError.
+    Waits up to `timeout` seconds for a fleet that is stopping, then raises FleetError.
     """
     directory.mkdir(parents=True, exist_ok=True)
-    held, deadline = os.open(directory, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC), time.monotonic() + patience
+    lock_fd, deadline = os.open(directory, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC), time.monotonic() + timeout
     while True:
         try:
-            fcntl.flock(held, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            fcntl.flock(lock_fd, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
             if time.monotonic() > deadline:
-                os.close(held)
+                os.close(lock_fd)
                 raise FleetError(
                     f"a fleet is already running in {directory}; stop it or use another directory"
                 ) from None
             time.sleep(0.05)
         else:
-            return held
+            return lock_fd
 
 
 def claim_instance() -> InstanceClaim:
@@ -148,18 +148,18 @@ def claim_instance() -> InstanceClaim:
     Raises FleetError if no number is free.
     """
     for instance in list_instances():
-        left = lock_instance(instance)
-        if left is not None:
-            remove_leftovers(left)
-            if is_elsewhere(instance):
-                os.close(left.lock)
+        stale_claim = lock_instance(instance)
+        if stale_claim is not None:
+            remove_leftovers(stale_claim)
+            if is_in_other_netns(instance):
+                os.close(stale_claim.lock)
             else:
-                left.release()
+                stale_claim.release()
     for instance in range(INSTANCES):
-        mine = None if is_elsewhere(instance) else lock_instance(instance)
-        if mine is None:
+        claim = None if is_in_other_netns(instance) else lock_instance(instance)
+        if claim is None:
             continue
-        if not run_command(["ip", "route", "show", "root", plan_fleet(instance, 1).block]).strip():
-            return mine
-        mine.release()
+        if not run_command(["ip", "route", "show", "root", plan_fleet(instance, 1).cidr]).strip():
+            return claim
+        claim.release()
     raise FleetError("no free address block for a fleet in 198.18.0.0/16")

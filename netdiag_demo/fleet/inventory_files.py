@@ -8,7 +8,7 @@ from typing import Any
 
 import yaml
 
-from bot.adapters.files import first_files
+from bot.adapters.files import initial_config
 from netdiag_demo.fleet.plan import FleetLayout
 
 ADMIN_KEY = "admin_ed25519"
@@ -18,17 +18,17 @@ PolicyPeople = Mapping[str, Mapping[str, str]]
 
 def build_policy(people: PolicyPeople, self_approval: str) -> dict[str, Any]:
     """Return the policy that `netdiag init` writes for `people`, with their identities and this `self_approval`."""
-    written = yaml.safe_load(first_files.write_policy([first_files.FirstPerson(name) for name in people]))
-    identities = {name: dict(given) for name, given in people.items()}
+    written = yaml.safe_load(initial_config.write_policy([initial_config.InitialUser(name) for name in people]))
+    identities = {name: dict(identity) for name, identity in people.items()}
     return {**written, "people": identities, "self_approval": self_approval}
 
 
 def build_groups(fleet: FleetLayout) -> dict[str, Any]:
     """Return one group of hosts per role."""
-    found: dict[str, list[str]] = {}
+    by_role: dict[str, list[str]] = {}
     for node in fleet.nodes:
-        found.setdefault(node.role.labels["role"], []).append(node.name)
-    return {name: {"hosts": hosts} for name, hosts in found.items()}
+        by_role.setdefault(node.role.labels["role"], []).append(node.name)
+    return {name: {"hosts": hosts} for name, hosts in by_role.items()}
 
 
 def build_expected_services(fleet: FleetLayout) -> dict[str, list[str]]:
@@ -57,8 +57,8 @@ def write_inventory(
         file.touch(mode=0o600)
         file.write_text(keys[name])
     (directory / "id_ed25519.pub").write_text(keys["client.pub"])
-    known = (f"{node.name},{node.address} {_strip_comment(keys[f'{node.name}.pub'])}\n" for node in fleet.nodes)
-    (directory / "known_hosts").write_text("".join(known))
+    known_hosts = (f"{node.name},{node.address} {_strip_comment(keys[f'{node.name}.pub'])}\n" for node in fleet.nodes)
+    (directory / "known_hosts").write_text("".join(known_hosts))
     hosts = {
         "defaults": {
             "user": "netdiag",
@@ -72,8 +72,8 @@ def write_inventory(
         },
         "groups": build_groups(fleet),
     }
-    if meant := build_expected_services(fleet):
-        hosts["expect"] = {"ipvs": meant}
+    if expected := build_expected_services(fleet):
+        hosts["expect"] = {"ipvs": expected}
     write_yaml(directory / "hosts.yaml", hosts)
     write_policy(directory, people, self_approval)
 

@@ -70,14 +70,14 @@ def run_command(argv: Sequence[str], *, stdin: str = "", timeout: float = 30.0, 
     Raises FleetError if it fails or takes longer than `timeout` seconds.
     """
     try:
-        done = subprocess.run(
+        result = subprocess.run(
             argv, input=stdin, capture_output=True, text=True, timeout=timeout, env=CLEAN_ENVIRONMENT, check=False
         )
     except (OSError, subprocess.TimeoutExpired) as error:
         raise FleetError(f"{argv[0]}: {error}") from error
-    if check and done.returncode:
-        raise FleetError(f"{' '.join(argv[:8])}: {(done.stderr or done.stdout).strip() or done.returncode}")
-    return done.stdout
+    if check and result.returncode:
+        raise FleetError(f"{' '.join(argv[:8])}: {(result.stderr or result.stdout).strip() or result.returncode}")
+    return result.stdout
 
 
 def find_tool(name: str) -> str:
@@ -132,8 +132,8 @@ def _guest_start_error(kernel: str) -> str | None:
         return f"guests need tap links, which cannot be created (does /dev/net/tun exist?): {str(error)[-200:]}"
     argv = [kernel, "mem=64M", "con=null", "con0=null,fd:1", "ssl=null"]
     last = ""
-    with tempfile.TemporaryDirectory() as place, subprocess.Popen(
-        [*argv, f"uml_dir={place}/"], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+    with tempfile.TemporaryDirectory() as directory, subprocess.Popen(
+        [*argv, f"uml_dir={directory}/"], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
         text=True, errors="replace", env=CLEAN_ENVIRONMENT, process_group=0,
     ) as trial:  # fmt: skip
         assert trial.stdout is not None
@@ -158,10 +158,10 @@ def list_process_tree(pid: int) -> list[int]:
         with contextlib.suppress(OSError):
             child, rest = path.read_text().split(" ", 1)
             parents.setdefault(int(rest.rpartition(")")[2].split()[1]), []).append(int(child))
-    found = [pid]
-    for each in found:
-        found += parents.get(each, [])
-    return found
+    pids = [pid]
+    for each in pids:
+        pids += parents.get(each, [])
+    return pids
 
 
 def start_time(pid: int) -> int | None:

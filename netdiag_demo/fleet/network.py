@@ -24,32 +24,35 @@ def build_switch(fleet: FleetLayout, switch: int, machine: int) -> None:
         [
             "link set lo up",
             "link add br0 type bridge stp_state 0 forward_delay 0 mcast_snooping 0",
-            f"address add {fleet.outside}/24 dev br0",
+            f"address add {fleet.switch_address}/24 dev br0",
             "link set br0 up",
             "link add br1 type bridge stp_state 0 forward_delay 0 mcast_snooping 0",
-            f"address add {fleet.back}.2/24 dev br1",
+            f"address add {fleet.back_prefix}.2/24 dev br1",
             "link set br1 up",
-            f"link add up0 type veth peer name {fleet.leg} netns {machine}",
+            f"link add up0 type veth peer name {fleet.machine_interface} netns {machine}",
             "link set up0 master br0 up",
             *(f"route add {net} via {node.address}" for node in fleet.nodes for net in node.role.routes),
         ],
         switch,
     )
     # Bridged packets must not pass the machine's firewall rules.
-    quiet = "for f in /proc/sys/net/bridge/bridge-nf-call-*; do [ ! -e $f ] || echo 0 >$f; done"
+    bypass_firewall = "for f in /proc/sys/net/bridge/bridge-nf-call-*; do [ ! -e $f ] || echo 0 >$f; done"
     # The simulated clients connect hundreds of times a second and would search long for a free port.
     reuse = "echo 1 >/proc/sys/net/ipv4/tcp_tw_reuse || :"
-    run_command(["nsenter", "-t", str(switch), "-n", "sh", "-c", f"{quiet}; {reuse}"])
-    six = Path(f"/proc/sys/net/ipv6/conf/{fleet.leg}/disable_ipv6")
-    if six.exists():
-        six.write_text("1")
+    run_command(["nsenter", "-t", str(switch), "-n", "sh", "-c", f"{bypass_firewall}; {reuse}"])
+    disable_ipv6 = Path(f"/proc/sys/net/ipv6/conf/{fleet.machine_interface}/disable_ipv6")
+    if disable_ipv6.exists():
+        disable_ipv6.write_text("1")
     run_ip_batch(
         [
-            f"route add unreachable {fleet.block} metric {ROUTE_METRIC}",
-            f"address add {fleet.here}/24 dev {fleet.leg}",
-            f"link set {fleet.leg} up",
+            f"route add unreachable {fleet.cidr} metric {ROUTE_METRIC}",
+            f"address add {fleet.machine_address}/24 dev {fleet.machine_interface}",
+            f"link set {fleet.machine_interface} up",
             # With a permanent neighbour entry, a disconnected host times out instead of "no route to host".
-            *(f"neighbour add {node.address} lladdr {node.mac} nud permanent dev {fleet.leg}" for node in fleet.nodes),
+            *(
+                f"neighbour add {node.address} lladdr {node.mac} nud permanent dev {fleet.machine_interface}"
+                for node in fleet.nodes
+            ),
         ]
     )
 
@@ -66,7 +69,7 @@ def attach_hosts(nodes: Iterable[tuple[FleetHost, int]], switch: int) -> None:
             for link in node.legs
             for line in (
                 f"tuntap add dev {link.port} mode tap"
-                if node.guest
+                if node.is_guest
                 else f"link add {link.port} type veth peer name {link.name} address {link.mac} netns {host}",
                 f"link set {link.port} master {link.bridge} up",
             )
@@ -79,7 +82,7 @@ def format_host_network(fleet: FleetLayout, node: FleetHost) -> str:
     """Return the `ip -batch` commands with which a host configures its network at startup."""
     addresses = (f"address add {link.address}/24 dev {link.name}\nlink set {link.name} up" for link in node.legs)
     links = (fleet.fill(line) for line in node.role.links)
-    return "\n".join(("link set lo up", *addresses, f"route add default via {fleet.outside}", *links, ""))
+    return "\n".join(("link set lo up", *addresses, f"route add default via {fleet.switch_address}", *links, ""))
 
 
 def detach_host(node: FleetHost, switch: int) -> None:

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Final
 
 INSTANCES: Final = 255
-HOSTS_AT_MOST: Final = 200
+MAX_HOSTS: Final = 200
 ROUTE_METRIC: Final = 1_000_000  # of the unreachable route, which is only used if the fleet's link is gone
 
 POD: Final = "shop-6d4cf56db6-x7k2p"
@@ -155,7 +155,7 @@ class FleetHost:
         return self.legs[0].port
 
     @property
-    def guest(self) -> bool:
+    def is_guest(self) -> bool:
         """Whether it has its own kernel."""
         return self.role.memory > 0
 
@@ -168,52 +168,52 @@ class FleetLayout:
     nodes: tuple[FleetHost, ...]
 
     @property
-    def leg(self) -> str:
+    def machine_interface(self) -> str:
         """The machine's interface to the fleet: the only one in the machine's own network namespace."""
         return f"netdiag{self.instance}"
 
     @property
-    def net(self) -> str:
+    def prefix(self) -> str:
         """The first three bytes of the fleet's addresses, in the range reserved for benchmarks (RFC 2544)."""
         return f"198.18.{self.instance}"
 
     @property
-    def back(self) -> str:
+    def back_prefix(self) -> str:
         """The first three bytes of the back network, which the machine is not connected to."""
         return f"198.19.{self.instance}"
 
     @property
-    def block(self) -> str:
+    def cidr(self) -> str:
         """The fleet's network in CIDR notation."""
-        return f"{self.net}.0/24"
+        return f"{self.prefix}.0/24"
 
     @property
-    def here(self) -> str:
+    def machine_address(self) -> str:
         """The machine's address in the fleet's network."""
-        return f"{self.net}.1"
+        return f"{self.prefix}.1"
 
     @property
-    def outside(self) -> str:
+    def switch_address(self) -> str:
         """The switch's address. Clients connect from it, and it is the hosts' default gateway, which leads nowhere."""
-        return f"{self.net}.2"
+        return f"{self.prefix}.2"
 
     def fill(self, text: str) -> str:
         """Replace @NET@ and @BACK@ in a text by the fleet's network prefixes."""
-        return text.replace("@NET@", self.net).replace("@BACK@", self.back)
+        return text.replace("@NET@", self.prefix).replace("@BACK@", self.back_prefix)
 
 
-def plan_fleet(instance: int, hosts: int, posts: Sequence[tuple[str, int, HostRole]] = ()) -> FleetLayout:
-    """Return the plan of a fleet with 0 to 200 numbered hosts and additional `posts` (name, last byte, role).
+def plan_fleet(instance: int, hosts: int, extra_hosts: Sequence[tuple[str, int, HostRole]] = ()) -> FleetLayout:
+    """Return the plan of a fleet with 0 to 200 numbered hosts and additional `extra_hosts` (name, last byte, role).
 
     Numbered hosts after the fourth are idle. Raises ValueError for an invalid number of hosts.
     """
-    if not 0 <= hosts <= HOSTS_AT_MOST or not (hosts or posts):
-        raise ValueError(f"a demo fleet has 1 to {HOSTS_AT_MOST} hosts, not {hosts}")
+    if not 0 <= hosts <= MAX_HOSTS or not (hosts or extra_hosts):
+        raise ValueError(f"a demo fleet has 1 to {MAX_HOSTS} hosts, not {hosts}")
     numbered = [
         (f"node-{number}", 10 + number, ROLES[number - 1] if number <= len(ROLES) else IDLE)
         for number in range(1, hosts + 1)
     ]
-    return FleetLayout(instance, tuple(_plan_host(instance, *post) for post in (*numbered, *posts)))
+    return FleetLayout(instance, tuple(_plan_host(instance, *spec) for spec in (*numbered, *extra_hosts)))
 
 
 def _plan_host(instance: int, name: str, number: int, role: HostRole) -> FleetHost:

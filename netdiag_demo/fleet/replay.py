@@ -30,20 +30,22 @@ def write_recorded_inventory(
     directory: Path | str, people: inventory_files.PolicyPeople | None = None, *, self_approval: str = "never"
 ) -> Path:
     """Write an inventory of recorded hosts to `directory` and return its path. `people` is as in `Fleet.start`."""
-    place = Path(directory).resolve()
-    (place / "recordings").mkdir(parents=True, exist_ok=True)
+    inventory_dir = Path(directory).resolve()
+    (inventory_dir / "recordings").mkdir(parents=True, exist_ok=True)
     hosts = {}
     for path in sorted(RECORDINGS.glob("*.yaml")):
-        shutil.copyfile(path, place / "recordings" / path.name)
+        shutil.copyfile(path, inventory_dir / "recordings" / path.name)
         hosts[PREFIX + path.stem] = {
             "address": "recorded",
             "transport": "replay",
             "recording": f"recordings/{path.name}",
             "labels": {"recorded": "yes"},
         }
-    inventory_files.write_yaml(place / "hosts.yaml", {"hosts": hosts, "groups": {"recorded": {"hosts": list(hosts)}}})
-    inventory_files.write_policy(place, people or {}, self_approval)
-    return place
+    inventory_files.write_yaml(
+        inventory_dir / "hosts.yaml", {"hosts": hosts, "groups": {"recorded": {"hosts": list(hosts)}}}
+    )
+    inventory_files.write_policy(inventory_dir, people or {}, self_approval)
+    return inventory_dir
 
 
 def format_notice(reason: str) -> str:
@@ -61,19 +63,19 @@ async def record_hosts(
 
     Raises FleetError if a host could not be read.
     """
-    asked, found = visit_program.with_dependencies(probes, probes), {}
-    deadline, most = visit_program.program_limits(asked, window)
+    all_probes, recordings = visit_program.with_dependencies(probes, probes), {}
+    deadline, max_bytes = visit_program.program_limits(all_probes, window)
     for host in inventory.hosts.values():
         nonce = clock.token()
-        begun = clock.now()
-        program = visit_program.compose_program(asked, nonce=nonce, window=window)
-        output = await shell.run(host, program, deadline=deadline, max_bytes=most)
+        started = clock.now()
+        program = visit_program.compose_program(all_probes, nonce=nonce, window=window)
+        output = await shell.run(host, program, deadline=deadline, max_bytes=max_bytes)
         if isinstance(output, HostFailure):
             raise FleetError(f"{host.name}: {output.reason}")
-        taken = begun.strftime("%Y-%m-%dT%H:%M:%SZ")
-        kept = make_recording(output.stdout, asked, nonce, host=host.name, taken=taken, root=output.root)
-        found[host.name] = redact_recording(kept, name=PREFIX + host.name, secret=_SECRET)
-    return found
+        taken = started.strftime("%Y-%m-%dT%H:%M:%SZ")
+        recording = make_recording(output.stdout, all_probes, nonce, host=host.name, taken=taken, root=output.root)
+        recordings[host.name] = redact_recording(recording, name=PREFIX + host.name, secret=_SECRET)
+    return recordings
 
 
 _BUILD = re.compile(r"(?m)^(\s*(?:kernel=|dmesg .*Linux version )\d+\.\d+\.\d+)[- ].+$")

@@ -15,16 +15,16 @@ from pathlib import Path
 from typing import Any
 
 GRACE = 5.0  # seconds for the transfer, in addition to the command's timeout
-PIECE = 1000  # characters, well below the terminal buffer of 4096
+CHUNK_CHARS = 1000  # characters, well below the terminal buffer of 4096
 
 
 class SerialLine:
     """The serial line of a guest. Only the fleet's owner uses it, from one event loop at a time."""
 
-    def __init__(self, room: Path, name: str) -> None:
+    def __init__(self, directory: Path, name: str) -> None:
         self._name = name
-        self._input_fd = os.open(room / f"{name}.in", os.O_RDWR | os.O_NONBLOCK | os.O_CLOEXEC)
-        self._output_fd = os.open(room / f"{name}.out", os.O_RDWR | os.O_NONBLOCK | os.O_CLOEXEC)
+        self._input_fd = os.open(directory / f"{name}.in", os.O_RDWR | os.O_NONBLOCK | os.O_CLOEXEC)
+        self._output_fd = os.open(directory / f"{name}.out", os.O_RDWR | os.O_NONBLOCK | os.O_CLOEXEC)
         self._request_ids = itertools.count(int.from_bytes(os.urandom(4), "big"))
         self._pending_answers: dict[int, asyncio.Future[dict[str, Any]]] = {}
         self._pending_acks: dict[int, asyncio.Future[dict[str, Any]]] = {}
@@ -53,19 +53,21 @@ class SerialLine:
                 if waiting is not None and not waiting.done():
                     waiting.set_result(answer)
 
-    async def _send_order(self, number: int, order: dict[str, Any]) -> None:
+    async def _send_request(self, request_id: int, request: dict[str, Any]) -> None:
         """Send an order in pieces, each after the previous one was read. Otherwise the line would lose data."""
-        text = json.dumps(order)
-        pieces = [text[start : start + PIECE] for start in range(0, len(text), PIECE)]
+        text = json.dumps(request)
+        pieces = [text[start : start + CHUNK_CHARS] for start in range(0, len(text), CHUNK_CHARS)]
         async with self._sending:
-            for left, piece in enumerate(pieces, start=1 - len(pieces)):
-                got = asyncio.get_running_loop().create_future()
-                self._pending_acks[number] = got
+            for offset_from_last, piece in enumerate(pieces, start=1 - len(pieces)):
+                ack = asyncio.get_running_loop().create_future()
+                self._pending_acks[request_id] = ack
                 os.write(
                     self._input_fd,
-                    b"\n" + json.dumps({"id": number, "piece": piece, "last": not left}).encode() + b"\n",
+                    b"\n"
+                    + json.dumps({"id": request_id, "piece": piece, "last": not offset_from_last}).encode()
+                    + b"\n",
                 )
-                await got
+                await ack
 
     async def run(self, argv: Sequence[str], stdin: str, within: float) -> subprocess.CompletedProcess[str]:
         """Run a command as root in the guest. Raises TimeoutError after `within` seconds.
@@ -76,15 +78,15 @@ class SerialLine:
         if self._loop is not loop:
             loop.add_reader(self._output_fd, self._read_answers)
             self._loop = loop
-        number, waiting = next(self._request_ids), loop.create_future()
-        self._pending_answers[number] = waiting
+        request_id, waiting = next(self._request_ids), loop.create_future()
+        self._pending_answers[request_id] = waiting
         try:
             async with asyncio.timeout(within + GRACE):
-                await self._send_order(number, {"argv": list(argv), "stdin": stdin, "within": within})
+                await self._send_request(request_id, {"argv": list(argv), "stdin": stdin, "within": within})
                 answer = await waiting
         finally:
-            self._pending_answers.pop(number, None)
-            self._pending_acks.pop(number, None)
+            self._pending_answers.pop(request_id, None)
+            self._pending_acks.pop(request_id, None)
         if "error" in answer:
             if answer["error"] == "timeout":
                 raise TimeoutError

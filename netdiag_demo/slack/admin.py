@@ -16,19 +16,19 @@ from netdiag_demo.slack.state import WorkspaceState
 
 
 async def _request_reconnect(state: WorkspaceState, body: Json) -> None:
-    await state.link.disconnect(body.get("reason", "refresh_requested"))
+    await state.socket_mode.disconnect(body.get("reason", "refresh_requested"))
 
 
 async def _break_sockets(state: WorkspaceState, _body: Json) -> None:
-    await state.link.cut()
+    await state.socket_mode.abort_connections()
 
 
 async def _expire_trigger_ids(state: WorkspaceState, _body: Json) -> None:
-    state.passes.expire_triggers()
+    state.tickets.expire_triggers()
 
 
 async def _exhaust_response_urls(state: WorkspaceState, _body: Json) -> None:
-    state.passes.exhaust_hooks()
+    state.tickets.exhaust_response_urls()
 
 
 async def _revoke_bot_token(state: WorkspaceState, body: Json) -> None:
@@ -60,13 +60,13 @@ async def list_faults(request: web.Request) -> web.Response:
     state = request.app[STATE_KEY]
     if not _is_admin(request):
         return web.json_response({"ok": False, "error": "not_authed"}, status=403)
-    known = {**KINDS, **{name: about for name, (about, _) in IMMEDIATE_FAULTS.items()}}
+    known = {**KINDS, **{name: description for name, (description, _) in IMMEDIATE_FAULTS.items()}}
     return web.json_response(
         {
             "ok": True,
             "known": known,
-            "armed": [asdict(one) for one in state.faults.armed],
-            "struck": [asdict(one) for one in state.faults.struck],
+            "armed": [asdict(fault) for fault in state.faults.armed],
+            "struck": [asdict(fault) for fault in state.faults.triggered],
         }
     )
 

@@ -21,7 +21,7 @@ class BackgroundTasks:
         # This task runs the task group itself, so it belongs to none. `stop` cancels and awaits it.
         self._supervisor = asyncio.get_running_loop().create_task(self._run_tasks())
 
-    def later(self, work: Coroutine[Any, Any, object]) -> None:
+    def spawn(self, work: Coroutine[Any, Any, object]) -> None:
         """Run a coroutine in the background."""
         self._queue.put_nowait(work)
 

@@ -82,17 +82,17 @@ def find_element(blocks: Sequence[Json], action_id: str, block_id: str | None = 
     """Return the first element with this action_id, in the given block if `block_id` is set."""
     return next(
         (
-            one
-            for one in find_elements(blocks)
-            if one.element.get("action_id") == action_id and block_id in (None, one.block.get("block_id"))
+            element
+            for element in find_elements(blocks)
+            if element.element.get("action_id") == action_id and block_id in (None, element.block.get("block_id"))
         ),
         None,
     )
 
 
-def normalize_blocks(blocks: Sequence[Json], mint: Callable[[], str]) -> tuple[Json, ...]:
+def normalize_blocks(blocks: Sequence[Json], new_id: Callable[[], str]) -> tuple[Json, ...]:
     """Return the blocks as Slack stores them: with missing ids generated and defaults of text objects added."""
-    return tuple(_normalize_block(block, mint) for block in blocks)
+    return tuple(_normalize_block(block, new_id) for block in blocks)
 
 
 def _normalize_block(block: Json, new_id: Callable[[], str]) -> Json:
@@ -105,10 +105,10 @@ def _normalize_block(block: Json, new_id: Callable[[], str]) -> Json:
 
 def _normalize_value(value: Any, new_id: Callable[[], str]) -> Any:
     if isinstance(value, list | tuple):
-        return [_normalize_value(one, new_id) for one in value]
+        return [_normalize_value(item, new_id) for item in value]
     if not isinstance(value, dict):
         return value
-    out = {key: _normalize_value(one, new_id) for key, one in value.items()}
+    out = {key: _normalize_value(item, new_id) for key, item in value.items()}
     kind = out.get("type")
     if kind == "plain_text":
         out.setdefault("emoji", True)
@@ -119,8 +119,8 @@ def _normalize_value(value: Any, new_id: Callable[[], str]) -> Any:
     return out
 
 
-def build_state(blocks: Sequence[Json], given: Mapping[str, Mapping[str, Json]] | None = None) -> Json:
-    """Return `state.values` of a surface: the value of each stateful element, from `given` or its initial value."""
+def build_state(blocks: Sequence[Json], inputs: Mapping[str, Mapping[str, Json]] | None = None) -> Json:
+    """Return `state.values` of a surface: the value of each stateful element, from `inputs` or its initial value."""
     values: dict[str, Json] = {}
     for block, element in find_elements(blocks):
         known = STATE_KEYS.get(element["type"])
@@ -129,43 +129,43 @@ def build_state(blocks: Sequence[Json], given: Mapping[str, Mapping[str, Json]] 
         key, initial = known
         empty: Any = [] if key.endswith("s") else None
         entry = {"type": element["type"], key: element.get(initial, empty)}
-        theirs = (given or {}).get(block["block_id"], {}).get(element["action_id"])
-        if theirs is not None:
-            entry = {"type": element["type"], key: _parse_state_value(element, key, theirs)}
+        entered = (inputs or {}).get(block["block_id"], {}).get(element["action_id"])
+        if entered is not None:
+            entry = {"type": element["type"], key: _parse_state_value(element, key, entered)}
         values.setdefault(block["block_id"], {})[element["action_id"]] = entry
     return values
 
 
-def _parse_state_value(element: Json, key: str, theirs: Any) -> Any:
+def _parse_state_value(element: Json, key: str, entered: Any) -> Any:
     """Return the value of a state entry, given the entry itself or a plain value (a text, or an option's value)."""
-    value = theirs[key] if isinstance(theirs, dict) and key in theirs else theirs
+    value = entered[key] if isinstance(entered, dict) and key in entered else entered
     if key == "selected_option" and isinstance(value, str):
         return find_option(element, value)
     if key == "selected_options" and isinstance(value, list | tuple):
-        return [find_option(element, one) if isinstance(one, str) else one for one in value]
+        return [find_option(element, item) if isinstance(item, str) else item for item in value]
     return value
 
 
 def list_options(element: Json) -> list[Json]:
     """Return the options of an element, including those in groups. An external select has none."""
     groups = element.get("option_groups") or ()
-    return [*element.get("options", ()), *(one for group in groups for one in group.get("options", ()))]
+    return [*element.get("options", ()), *(item for group in groups for item in group.get("options", ()))]
 
 
 def find_option(element: Json, value: str) -> Json:
     """Return the option with this value. For an external select, build one with the value as its text."""
-    for one in list_options(element):
-        if one.get("value") == value:
-            return one
+    for item in list_options(element):
+        if item.get("value") == value:
+            return item
     if "external" in element["type"]:
         return {"text": {"type": "plain_text", "text": value, "emoji": True}, "value": value}
-    known = ", ".join(str(one.get("value")) for one in list_options(element))
+    known = ", ".join(str(item.get("value")) for item in list_options(element))
     raise LookupError(f"{element['type']} {element.get('action_id')!r} has no option {value!r}; it has: {known}")
 
 
 def find_input_errors(blocks: Sequence[Json], values: Mapping[str, Mapping[str, Json]]) -> dict[str, str]:
     """Return Slack's error text by block_id, for each input that the Slack client would reject."""
-    faults: dict[str, str] = {}
+    errors: dict[str, str] = {}
     for block, element in find_elements(blocks):
         if block["type"] != "input":
             continue
@@ -173,14 +173,14 @@ def find_input_errors(blocks: Sequence[Json], values: Mapping[str, Mapping[str, 
         value = values.get(block["block_id"], {}).get(element["action_id"], {}).get(key)
         if value in (None, "", []):
             if not block.get("optional"):
-                faults[block["block_id"]] = "Please complete this required field."
+                errors[block["block_id"]] = "Please complete this required field."
         elif element["type"] == "plain_text_input":
             shortest, longest = element.get("min_length", 0), element.get("max_length", 3000)
             if len(value) < shortest:
-                faults[block["block_id"]] = f"Must be at least {shortest} characters."
+                errors[block["block_id"]] = f"Must be at least {shortest} characters."
             elif len(value) > longest:
-                faults[block["block_id"]] = f"Must be less than {longest + 1} characters."
-    return faults
+                errors[block["block_id"]] = f"Must be less than {longest + 1} characters."
+    return errors
 
 
 def build_action(control: InteractiveElement, chosen: Json, ts: str) -> Json:

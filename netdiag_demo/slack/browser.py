@@ -22,123 +22,132 @@ HEARTBEAT = 15.0
 STOPPING = web.AppKey("stopping", asyncio.Event)
 
 
-def build_snapshot(desk: WorkspaceState, who: Person) -> Json:
+def build_snapshot(state: WorkspaceState, person: Person) -> Json:
     """Return all data that the page shows to one person. Ephemeral messages are left out: a reload removes them."""
-    world, app = desk.world, desk.app
-    channels = world.visible(who.id)
-    modals = world.modals.get(who.id, ())
-    home = world.homes.get(who.id)
+    workspace, app = state.workspace, state.app
+    channels = workspace.visible_channels(person.id)
+    modals = workspace.modals.get(person.id, ())
+    home = workspace.homes.get(person.id)
     return {
-        "team": {"id": world.team_id, "name": world.team_name},
-        "me": who.id,
-        "bot": {"id": app.user_id, "name": app.name, "description": desk.manifest.description},
+        "team": {"id": workspace.team_id, "name": workspace.team_name},
+        "me": person.id,
+        "bot": {"id": app.user_id, "name": app.name, "description": state.manifest.description},
         "slackbot": SLACKBOT,
-        "people": {one.id: json_shapes.full_person_json(one, world.team_id) for one in world.people.values()},
+        "people": {
+            other.id: json_shapes.full_person_json(other, workspace.team_id) for other in workspace.people.values()
+        },
         "groups": {
-            one.id: {"handle": one.handle, "name": one.name, "users": list(one.users)}
-            for one in world.usergroups.values()
+            usergroup.id: {"handle": usergroup.handle, "name": usergroup.name, "users": list(usergroup.users)}
+            for usergroup in workspace.usergroups.values()
         },
-        "channels": [_format_channel(desk, one.id) for one in channels],
+        "channels": [_format_channel(state, channel.id) for channel in channels],
         "messages": {
-            one.id: [
-                json_shapes.message_json(each, world, app) for each in world.messages.get(one.id, ())[-MESSAGES_SHOWN:]
+            channel.id: [
+                json_shapes.message_json(each, workspace, app)
+                for each in workspace.messages.get(channel.id, ())[-MESSAGES_SHOWN:]
             ]
-            for one in channels
+            for channel in channels
         },
-        "commands": [asdict(one) for one in desk.manifest.commands],
-        "shortcuts": [asdict(one) for one in desk.manifest.shortcuts],
-        "home_tab": desk.manifest.home_tab,
-        "messages_tab": desk.manifest.messages_tab,
-        "messages_read_only": desk.manifest.messages_read_only,
-        "home": json_shapes.view_json(home, world, app) if home is not None else None,
-        "modals": [json_shapes.view_json(one, world, app) for one in modals],
+        "commands": [asdict(command) for command in state.manifest.commands],
+        "shortcuts": [asdict(shortcut) for shortcut in state.manifest.shortcuts],
+        "home_tab": state.manifest.home_tab,
+        "messages_tab": state.manifest.messages_tab,
+        "messages_read_only": state.manifest.messages_read_only,
+        "home": json_shapes.view_json(home, workspace, app) if home is not None else None,
+        "modals": [json_shapes.view_json(modal, workspace, app) for modal in modals],
     }
 
 
 def _format_channel(state: WorkspaceState, id_: str) -> Json:
-    conversation = state.world.channels[id_]
-    return json_shapes.channel_json(conversation, state.world, state.app) | {"members": sorted(conversation.members)}
+    conversation = state.workspace.channels[id_]
+    return json_shapes.channel_json(conversation, state.workspace, state.app) | {
+        "members": sorted(conversation.members)
+    }
 
 
 async def stream_events(request: web.Request) -> web.StreamResponse:
     """Stream server-sent events to one person's page: first the whole state, then each change."""
     state = request.app[STATE_KEY]
     try:
-        who = state.person(request.query.get("as", ""))
+        person = state.person(request.query.get("as", ""))
     except LookupError as error:
         return web.Response(status=404, text=str(error))
-    state.im(who.id)
+    state.im(person.id)
     stream = web.StreamResponse(headers={"Content-Type": "text/event-stream"})
     await stream.prepare(request)
-    with state.listening(who.id) as update, suppress(ConnectionError):  # the page was closed
-        await _send_event(stream, "state", build_snapshot(state, who))
+    with state.listening(person.id) as update, suppress(ConnectionError):  # the page was closed
+        await _send_event(stream, "state", build_snapshot(state, person))
         while not request.app[STOPPING].is_set():
-            await _write_next_update(state, who, stream, update)
+            await _write_next_update(state, person, stream, update)
     return stream
 
 
 async def _write_next_update(
-    state: WorkspaceState, who: Person, stream: web.StreamResponse, update: asyncio.Queue[PageUpdate]
+    state: WorkspaceState, person: Person, stream: web.StreamResponse, update: asyncio.Queue[PageUpdate]
 ) -> None:
     """Write the next update, or a keep-alive comment."""
     try:
         async with asyncio.timeout(HEARTBEAT):
-            one = await update.get()
+            page_update = await update.get()
     except TimeoutError:
         await stream.write(b": still here\n\n")
         return
-    if one.kind == "reload":
-        await _send_event(stream, "state", build_snapshot(state, who))
-    elif one.kind == "channel":
-        await _send_event(stream, "channel", _format_channel(state, one.data["id"]))
-    elif one.kind != "stop":
-        await _send_event(stream, one.kind, one.data)
+    if page_update.kind == "reload":
+        await _send_event(stream, "state", build_snapshot(state, person))
+    elif page_update.kind == "channel":
+        await _send_event(stream, "channel", _format_channel(state, page_update.data["id"]))
+    elif page_update.kind != "stop":
+        await _send_event(stream, page_update.kind, page_update.data)
 
 
 async def _send_event(stream: web.StreamResponse, kind: str, data: Json) -> None:
     await stream.write(f"event: {kind}\ndata: {json.dumps(data)}\n\n".encode())
 
 
-def find_surface(desk: WorkspaceState, who: Person, body: Json) -> StoredMessage | View:
+def find_surface(state: WorkspaceState, person: Person, body: Json) -> StoredMessage | View:
     """Return the message or view that an action refers to. Raises LookupError if this person cannot see it."""
     if view_id := body.get("view"):
-        view = desk.world.view(str(view_id))
-        if view is None or view.user != who.id:
+        view = state.workspace.view(str(view_id))
+        if view is None or view.user != person.id:
             raise LookupError("This view no longer exists.")
         return view
     channel, ts = str(body.get("channel")), str(body.get("ts"))
-    mine = (one for one in desk.world.ephemerals.get(who.id, ()) if (one.channel, one.ts) == (channel, ts))
-    seen = channel in {one.id for one in desk.world.visible(who.id)}
-    found = next(mine, None) or (desk.world.message(channel, ts) if seen else None)
-    if found is None:
+    ephemerals = (
+        ephemeral
+        for ephemeral in state.workspace.ephemerals.get(person.id, ())
+        if (ephemeral.channel, ephemeral.ts) == (channel, ts)
+    )
+    is_visible = channel in {conversation.id for conversation in state.workspace.visible_channels(person.id)}
+    surface = next(ephemerals, None) or (state.workspace.message(channel, ts) if is_visible else None)
+    if surface is None:
         raise LookupError("This message no longer exists.")
-    return found
+    return surface
 
 
-def _find_view(state: WorkspaceState, who: Person, body: Json) -> View:
-    found = find_surface(state, who, {"view": body.get("view", "-")})
-    assert isinstance(found, View)
-    return found
+def _find_view(state: WorkspaceState, person: Person, body: Json) -> View:
+    surface = find_surface(state, person, {"view": body.get("view", "-")})
+    assert isinstance(surface, View)
+    return surface
 
 
-def _find_message(state: WorkspaceState, who: Person, body: Json) -> StoredMessage:
-    found = find_surface(state, who, {"channel": body.get("channel"), "ts": body.get("ts")})
-    assert isinstance(found, StoredMessage)
-    return found
+def _find_message(state: WorkspaceState, person: Person, body: Json) -> StoredMessage:
+    surface = find_surface(state, person, {"channel": body.get("channel"), "ts": body.get("ts")})
+    assert isinstance(surface, StoredMessage)
+    return surface
 
 
-async def _post_message(state: WorkspaceState, who: Person, body: Json) -> Outcome:
-    where = state.channel(str(body["channel"]))
-    if where not in state.world.visible(who.id):
+async def _post_message(state: WorkspaceState, person: Person, body: Json) -> Outcome:
+    conversation = state.channel(str(body["channel"]))
+    if conversation not in state.workspace.visible_channels(person.id):
         raise LookupError("You cannot see this channel.")
-    return await people_actions.post_message(state, who, where, str(body["text"]), body.get("thread_ts"))
+    return await people_actions.post_message(state, person, conversation, str(body["text"]), body.get("thread_ts"))
 
 
-async def _click_element(state: WorkspaceState, who: Person, body: Json) -> Outcome:
+async def _click_element(state: WorkspaceState, person: Person, body: Json) -> Outcome:
     return await interactions.click_element(
         state,
-        who,
-        find_surface(state, who, body),
+        person,
+        find_surface(state, person, body),
         str(body["action_id"]),
         block_id=str(body["block_id"]),
         chosen=body.get("chosen"),
@@ -146,25 +155,27 @@ async def _click_element(state: WorkspaceState, who: Person, body: Json) -> Outc
     )
 
 
-async def _submit_modal(state: WorkspaceState, who: Person, body: Json) -> Outcome:
-    return await interactions.submit_modal(state, who, _find_view(state, who, body), body.get("values"))
+async def _submit_modal(state: WorkspaceState, person: Person, body: Json) -> Outcome:
+    return await interactions.submit_modal(state, person, _find_view(state, person, body), body.get("values"))
 
 
-async def _close_modal(state: WorkspaceState, who: Person, body: Json) -> Outcome:
-    return await interactions.close_modal(state, who, _find_view(state, who, body), everything=bool(body.get("all")))
+async def _close_modal(state: WorkspaceState, person: Person, body: Json) -> Outcome:
+    return await interactions.close_modal(
+        state, person, _find_view(state, person, body), everything=bool(body.get("all"))
+    )
 
 
-async def _toggle_reaction(state: WorkspaceState, who: Person, body: Json) -> Outcome:
-    return people_actions.toggle_reaction(state, who, _find_message(state, who, body), str(body["name"]))
+async def _toggle_reaction(state: WorkspaceState, person: Person, body: Json) -> Outcome:
+    return people_actions.toggle_reaction(state, person, _find_message(state, person, body), str(body["name"]))
 
 
-async def _open_home(state: WorkspaceState, who: Person, body: Json) -> Outcome:
-    return interactions.open_home(state, who, str(body.get("tab", "home")))
+async def _open_home(state: WorkspaceState, person: Person, body: Json) -> Outcome:
+    return interactions.open_home(state, person, str(body.get("tab", "home")))
 
 
-async def _run_shortcut(state: WorkspaceState, who: Person, body: Json) -> Outcome:
-    message = _find_message(state, who, body) if body.get("ts") else None
-    return await interactions.run_shortcut(state, who, str(body["callback_id"]), message)
+async def _run_shortcut(state: WorkspaceState, person: Person, body: Json) -> Outcome:
+    message = _find_message(state, person, body) if body.get("ts") else None
+    return await interactions.run_shortcut(state, person, str(body["callback_id"]), message)
 
 
 PageAction = Callable[[WorkspaceState, Person, Json], Awaitable[Outcome]]
@@ -184,16 +195,16 @@ async def perform_action(request: web.Request) -> web.Response:
     state = request.app[STATE_KEY]
     try:
         body = await request.json()
-        who = state.person(str(body["as"]))
+        person = state.person(str(body["as"]))
         if body["act"] == "suggest":
-            where = find_surface(state, who, body)
+            surface = find_surface(state, person, body)
             names = {"block_id": str(body["block_id"]), "action_id": str(body["action_id"])}
-            found = await interactions.request_options(state, who, where, typed=str(body["value"]), **names)
-            return web.json_response({"ok": True, "options": found})
-        outcome = await PAGE_ACTIONS[body["act"]](state, who, body)
+            options = await interactions.request_options(state, person, surface, typed=str(body["value"]), **names)
+            return web.json_response({"ok": True, "options": options})
+        outcome = await PAGE_ACTIONS[body["act"]](state, person, body)
     except LookupError as error:
-        said = error.args[0] if error.args else "gone"
-        return web.json_response({"ok": False, "notice": str(said), "errors": {}}, status=404)
+        notice = error.args[0] if error.args else "gone"
+        return web.json_response({"ok": False, "notice": str(notice), "errors": {}}, status=404)
     except (ValueError, TypeError):
         return web.json_response({"ok": False, "notice": "Invalid request.", "errors": {}}, status=400)
     return web.json_response({"ok": outcome.ok, "notice": outcome.notice, "errors": dict(outcome.errors)})

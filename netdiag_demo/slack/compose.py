@@ -26,12 +26,12 @@ def escape_text(text: str) -> str:
     return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
 
 
-def compose_message(typed: str, world: Workspace, block_id: str) -> tuple[str, list[Json]]:
+def compose_message(typed: str, workspace: Workspace, block_id: str) -> tuple[str, list[Json]]:
     """Return a message's `text` and `blocks` for the typed text."""
     text: list[str] = []
     blocks: list[Json] = []
     section: list[Json] = []
-    for mrkdwn, element in _parse_elements(typed, world):
+    for mrkdwn, element in _parse_elements(typed, workspace):
         text.append(mrkdwn)
         if element["type"] == "rich_text_preformatted":
             if section:
@@ -45,14 +45,14 @@ def compose_message(typed: str, world: Workspace, block_id: str) -> tuple[str, l
     return "".join(text), [{"type": "rich_text", "block_id": block_id, "elements": blocks}]
 
 
-def _parse_elements(typed: str, world: Workspace) -> Iterator[tuple[str, Json]]:
+def _parse_elements(typed: str, workspace: Workspace) -> Iterator[tuple[str, Json]]:
     """Yield pairs of mrkdwn and rich text element. Adjacent plain text is one pair."""
     plain = ""
     end = 0
     for match in _TOKEN.finditer(typed):
         plain += typed[end : match.start()]
         end = match.end()
-        piece = _convert_token(match, world)
+        piece = _convert_token(match, workspace)
         if piece is None:
             plain += match.group()
             continue
@@ -65,12 +65,12 @@ def _parse_elements(typed: str, world: Workspace) -> Iterator[tuple[str, Json]]:
         yield escape_text(plain), {"type": "text", "text": plain}
 
 
-def _convert_token(match: re.Match[str], world: Workspace) -> tuple[str, Json] | None:
+def _convert_token(match: re.Match[str], workspace: Workspace) -> tuple[str, Json] | None:
     """Return one token as mrkdwn and rich text, or None if it is plain text because the name is unknown."""
     kind = match.lastgroup or ""
     body = match.group(kind)
     mark = _MARKS.get(kind, "")
-    named = _resolve_name(kind, body, world)
+    named = _resolve_name(kind, body, workspace)
     pieces: dict[str, tuple[str, Json]] = {
         "pre": (
             f"```{escape_text(body)}```",
@@ -84,15 +84,21 @@ def _convert_token(match: re.Match[str], world: Workspace) -> tuple[str, Json] |
     return pieces.get(kind, named)
 
 
-def _resolve_name(kind: str, body: str, world: Workspace) -> tuple[str, Json] | None:
+def _resolve_name(kind: str, body: str, workspace: Workspace) -> tuple[str, Json] | None:
     """Return the person, group or channel that `@body` or `#body` refers to, or None."""
     if kind == "hash":
-        conversations = (one for one in world.channels.values() if one.name == body)
-        return next(((f"<#{one.id}>", {"type": "channel", "channel_id": one.id}) for one in conversations), None)
+        conversations = (channel for channel in workspace.channels.values() if channel.name == body)
+        return next(
+            (
+                (f"<#{conversation.id}>", {"type": "channel", "channel_id": conversation.id})
+                for conversation in conversations
+            ),
+            None,
+        )
     if body in _BROADCASTS:
         return f"<!{body}>", {"type": "broadcast", "range": body}
-    people = (one for one in world.people.values() if one.name.casefold() == body.casefold())
-    groups = (one for one in world.usergroups.values() if one.handle == body)
-    person = next(((f"<@{one.id}>", {"type": "user", "user_id": one.id}) for one in people), None)
-    group = (({"type": "usergroup", "usergroup_id": one.id}, one.id) for one in groups)
+    people = (person for person in workspace.people.values() if person.name.casefold() == body.casefold())
+    groups = (usergroup for usergroup in workspace.usergroups.values() if usergroup.handle == body)
+    person = next(((f"<@{person.id}>", {"type": "user", "user_id": person.id}) for person in people), None)
+    group = (({"type": "usergroup", "usergroup_id": group.id}, group.id) for group in groups)
     return person or next(((f"<!subteam^{id_}>", element) for element, id_ in group), None)

@@ -46,14 +46,14 @@ class FaultInjector:
 
     def __init__(self) -> None:
         self._armed: list[ArmedFault] = []
-        self.struck: list[ArmedFault] = []
+        self.triggered: list[ArmedFault] = []
         """The last 1000 faults that struck, oldest first, for tests and the demo."""
 
-    def arm(self, kind: str, at: str = "*", times: int = 1, *, every: int = 1, **particulars: Any) -> None:
+    def arm(self, kind: str, at: str = "*", times: int = 1, *, every: int = 1, **options: Any) -> None:
         """Arm a fault for `times` uses of `at`: the next ones, or each `every`-th. Raises ValueError for a bad kind."""
         if kind not in KINDS:
             raise ValueError(f"unknown fault {kind!r}; known: {', '.join(KINDS)}")
-        self._armed.append(ArmedFault(kind, at, times, particulars, every))
+        self._armed.append(ArmedFault(kind, at, times, options, every))
 
     def take(self, kind: str, at: str) -> ArmedFault | None:
         """Return the fault that strikes here now, or None. This uses it once."""
@@ -62,9 +62,9 @@ class FaultInjector:
                 if fault.spared + 1 < fault.every:
                     self._armed[index] = replace(fault, spared=fault.spared + 1)
                     return None
-                left = replace(fault, times=fault.times - 1, spared=0)
-                self._armed[index : index + 1] = [left] if left.times > 0 else []
-                self.struck = [*self.struck[-999:], fault]
+                remaining = replace(fault, times=fault.times - 1, spared=0)
+                self._armed[index : index + 1] = [remaining] if remaining.times > 0 else []
+                self.triggered = [*self.triggered[-999:], fault]
                 return fault
         return None
 

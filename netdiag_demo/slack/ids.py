@@ -26,7 +26,7 @@ class IdGenerator:
         self._serial += 1
         return f"{prefix}0{self._serial:04d}{self.secret(5).upper()}"
 
-    def short(self) -> str:
+    def short_id(self) -> str:
         """Return a block_id or action_id, as Slack creates them if the app gives none."""
         return self.secret(5)
 

@@ -14,7 +14,7 @@ from netdiag_demo.slack.model import (
     Workspace,
 )
 
-COLOURS = ("7a5bc0", "2f7fc1", "a34b4b", "8a6d3b", "c2557a", "5566b8", "b3683a", "3a8f5c")
+COLORS = ("7a5bc0", "2f7fc1", "a34b4b", "8a6d3b", "c2557a", "5566b8", "b3683a", "3a8f5c")
 DEACTIVATED_FIELDS = ("id", "team_id", "name", "deleted", "profile", "is_bot", "is_app_user", "updated")
 
 
@@ -29,127 +29,139 @@ class AppIdentity:
     origin: str
 
 
-def person_json(one: Person, team_id: str) -> Json:
+def person_json(person: Person, team_id: str) -> Json:
     """Return a `user` object. That of a deactivated account has only a few of the fields."""
-    user = full_person_json(one, team_id)
-    if one.deleted:
+    user = full_person_json(person, team_id)
+    if person.deleted:
         return {name: user[name] for name in DEACTIVATED_FIELDS} | {"is_forgotten": False}
     return user
 
 
-def full_person_json(one: Person, team_id: str) -> Json:
+def full_person_json(person: Person, team_id: str) -> Json:
     """Return a `user` object with every field, which the browser page needs for anyone's old messages."""
     return {
-        "id": one.id,
+        "id": person.id,
         "team_id": team_id,
-        "name": one.name,
-        "deleted": one.deleted,
-        "color": pick_colour(one.id),
-        "real_name": one.real_name,
+        "name": person.name,
+        "deleted": person.deleted,
+        "color": pick_color(person.id),
+        "real_name": person.real_name,
         "tz": "Etc/UTC",
         "tz_label": "Coordinated Universal Time",
         "tz_offset": 0,
         "profile": {
-            "real_name": one.real_name,
-            "display_name": one.name,
-            "real_name_normalized": one.real_name,
-            "display_name_normalized": one.name,
+            "real_name": person.real_name,
+            "display_name": person.name,
+            "real_name_normalized": person.real_name,
+            "display_name_normalized": person.name,
             "team": team_id,
         },
-        "is_admin": one.is_admin,
+        "is_admin": person.is_admin,
         "is_owner": False,
         "is_primary_owner": False,
-        "is_restricted": one.is_restricted,
+        "is_restricted": person.is_restricted,
         "is_ultra_restricted": False,
-        "is_bot": one.is_bot,
+        "is_bot": person.is_bot,
         "is_app_user": False,
         "updated": 0,
     }
 
 
-def pick_colour(user: str) -> str:
+def pick_color(user: str) -> str:
     """Return a colour for a person, as six hex digits. It is always the same for one id."""
-    return COLOURS[adler32(user.encode()) % len(COLOURS)]
+    return COLORS[adler32(user.encode()) % len(COLORS)]
 
 
-def channel_json(one: Conversation, world: Workspace, app: AppIdentity) -> Json:
+def channel_json(channel: Conversation, workspace: Workspace, app: AppIdentity) -> Json:
     """Return a `conversation` object, as the bot sees it."""
     shared = {
-        "id": one.id,
+        "id": channel.id,
         "created": 0,
-        "is_archived": one.archived,
+        "is_archived": channel.archived,
         "is_org_shared": False,
-        "context_team_id": world.team_id,
+        "context_team_id": workspace.team_id,
     }
-    if one.kind is ConversationKind.IM:
-        other = next((who for who in sorted(one.members) if who != app.user_id), app.user_id)
-        return {**shared, "is_im": True, "user": other, "is_user_deleted": world.people[other].deleted, "priority": 0}
+    if channel.kind is ConversationKind.IM:
+        other = next((member for member in sorted(channel.members) if member != app.user_id), app.user_id)
+        return {
+            **shared,
+            "is_im": True,
+            "user": other,
+            "is_user_deleted": workspace.people[other].deleted,
+            "priority": 0,
+        }
     return {
         **shared,
-        "name": one.name,
-        "name_normalized": one.name,
-        "is_channel": one.kind is ConversationKind.PUBLIC,
-        "is_group": one.kind is ConversationKind.PRIVATE,
+        "name": channel.name,
+        "name_normalized": channel.name,
+        "is_channel": channel.kind is ConversationKind.PUBLIC,
+        "is_group": channel.kind is ConversationKind.PRIVATE,
         "is_im": False,
         "is_mpim": False,
-        "is_private": one.kind is ConversationKind.PRIVATE,
-        "is_general": one.name == "general",
-        "is_shared": one.shared,
-        "is_ext_shared": one.shared,
+        "is_private": channel.kind is ConversationKind.PRIVATE,
+        "is_general": channel.name == "general",
+        "is_shared": channel.shared,
+        "is_ext_shared": channel.shared,
         "is_pending_ext_shared": False,
-        "is_member": app.user_id in one.members,
+        "is_member": app.user_id in channel.members,
         "unlinked": 0,
         "creator": app.user_id,
-        "topic": {"value": one.topic, "creator": "", "last_set": 0},
-        "purpose": {"value": one.purpose, "creator": "", "last_set": 0},
-        "num_members": len(one.members),
+        "topic": {"value": channel.topic, "creator": "", "last_set": 0},
+        "purpose": {"value": channel.purpose, "creator": "", "last_set": 0},
+        "num_members": len(channel.members),
     }
 
 
-def message_json(one: StoredMessage, world: Workspace, app: AppIdentity, *, metadata: bool = False) -> Json:
+def message_json(message: StoredMessage, workspace: Workspace, app: AppIdentity, *, metadata: bool = False) -> Json:
     """Return a `message_json` object with its reactions, files and thread summary."""
-    out: Json = {"type": "message", "user": one.user, "ts": one.ts, "text": one.text, "team": world.team_id}
-    if one.user == app.user_id:
+    out: Json = {
+        "type": "message",
+        "user": message.user,
+        "ts": message.ts,
+        "text": message.text,
+        "team": workspace.team_id,
+    }
+    if message.user == app.user_id:
         out |= {"bot_id": app.bot_id, "app_id": app.app_id}
         out["bot_profile"] = {"id": app.bot_id, "app_id": app.app_id, "name": app.name, "deleted": False}
-    if one.client_msg_id is not None:
-        out["client_msg_id"] = one.client_msg_id
-    if one.blocks:
-        out["blocks"] = list(one.blocks)
-    if one.attachments:
-        out["attachments"] = [{"id": index, **given} for index, given in enumerate(one.attachments, 1)]
-    if one.files:
-        out["files"] = [file_json(world.files[name], app) for name in one.files if name in world.files]
-    if one.reactions:
+    if message.client_msg_id is not None:
+        out["client_msg_id"] = message.client_msg_id
+    if message.blocks:
+        out["blocks"] = list(message.blocks)
+    if message.attachments:
+        out["attachments"] = [{"id": index, **attachment} for index, attachment in enumerate(message.attachments, 1)]
+    if message.files:
+        out["files"] = [file_json(workspace.files[name], app) for name in message.files if name in workspace.files]
+    if message.reactions:
         out["reactions"] = [
-            {"name": each.name, "users": list(each.users), "count": len(each.users)} for each in one.reactions
+            {"name": each.name, "users": list(each.users), "count": len(each.users)} for each in message.reactions
         ]
-    if one.edited is not None:
-        out["edited"] = {"user": one.user, "ts": one.edited}
-    if metadata and one.metadata is not None:
-        out["metadata"] = one.metadata
-    if one.recipient is not None:
+    if message.edited is not None:
+        out["edited"] = {"user": message.user, "ts": message.edited}
+    if metadata and message.metadata is not None:
+        out["metadata"] = message.metadata
+    if message.recipient is not None:
         out["is_ephemeral"] = True
-    if not one.mrkdwn:
+    if not message.mrkdwn:
         out["mrkdwn"] = False
-    return out | _thread_fields(one, world)
+    return out | _thread_fields(message, workspace)
 
 
-def _thread_fields(one: StoredMessage, world: Workspace) -> Json:
-    if one.is_reply:
-        parent = world.message(one.channel, one.thread_ts or "")
-        out: Json = {"thread_ts": one.thread_ts}
+def _thread_fields(message: StoredMessage, workspace: Workspace) -> Json:
+    if message.is_reply:
+        parent = workspace.message(message.channel, message.thread_ts or "")
+        out: Json = {"thread_ts": message.thread_ts}
         if parent is not None:
             out["parent_user_id"] = parent.user
-        if one.broadcast:
+        if message.broadcast:
             out["subtype"] = "thread_broadcast"
         return out
-    replies = world.replies(one.channel, one.ts) if one.recipient is None else ()
+    replies = workspace.replies(message.channel, message.ts) if message.recipient is None else ()
     if not replies:
         return {}
     users = list(dict.fromkeys(reply.user for reply in replies))
     return {
-        "thread_ts": one.ts,
+        "thread_ts": message.ts,
         "reply_count": len(replies),
         "reply_users_count": len(users),
         "reply_users": users[:5],
@@ -159,57 +171,57 @@ def _thread_fields(one: StoredMessage, world: Workspace) -> Json:
     }
 
 
-def file_json(one: StoredFile, app: AppIdentity) -> Json:
+def file_json(file: StoredFile, app: AppIdentity) -> Json:
     """Return a `file_json` object. Its URLs point to this server."""
     shares: dict[str, list[Json]] = {}
-    for where, ts in one.shares:
-        shares.setdefault(where, []).append({"ts": ts})
-    address = f"{app.origin}/files/{one.id}"
+    for channel, ts in file.shares:
+        shares.setdefault(channel, []).append({"ts": ts})
+    address = f"{app.origin}/files/{file.id}"
     return {
-        "id": one.id,
-        "created": one.created,
-        "timestamp": one.created,
-        "name": one.name,
-        "title": one.title,
-        "mimetype": one.mimetype,
-        "filetype": one.name.rpartition(".")[2] or "text",
-        "pretty_type": one.mimetype,
-        "user": one.user,
-        "size": len(one.content),
+        "id": file.id,
+        "created": file.created,
+        "timestamp": file.created,
+        "name": file.name,
+        "title": file.title,
+        "mimetype": file.mimetype,
+        "filetype": file.name.rpartition(".")[2] or "text",
+        "pretty_type": file.mimetype,
+        "user": file.user,
+        "size": len(file.content),
         "mode": "hosted",
         "is_external": False,
         "is_public": True,
-        "alt_txt": one.alt,
+        "alt_txt": file.alt,
         "url_private": address,
         "url_private_download": f"{address}?download=1",
         "permalink": address,
-        "channels": sorted({where for where, _ in one.shares}),
+        "channels": sorted({channel for channel, _ in file.shares}),
         "shares": {"public": shares},
     }
 
 
-def view_json(one: View, world: Workspace, app: AppIdentity, values: Json | None = None) -> Json:
+def view_json(view: View, workspace: Workspace, app: AppIdentity, values: Json | None = None) -> Json:
     """Return a `view_json` object. `values` is its `state.values`."""
-    body = one.body
+    body = view.body
     out: Json = {
-        "id": one.id,
-        "team_id": world.team_id,
+        "id": view.id,
+        "team_id": workspace.team_id,
         "type": body["type"],
         "blocks": body["blocks"],
         "private_metadata": body.get("private_metadata", ""),
         "callback_id": body.get("callback_id", ""),
         "state": {"values": values or {}},
-        "hash": one.hash,
+        "hash": view.hash,
         "title": body.get("title", {"type": "plain_text", "text": "View Title", "emoji": True}),
         "clear_on_close": body.get("clear_on_close", False),
         "notify_on_close": body.get("notify_on_close", False),
         "close": body.get("close"),
         "submit": body.get("submit"),
-        "previous_view_id": one.previous_id,
-        "root_view_id": one.root_id,
+        "previous_view_id": view.previous_id,
+        "root_view_id": view.root_id,
         "app_id": app.app_id,
         "external_id": body.get("external_id", ""),
-        "app_installed_team_id": world.team_id,
+        "app_installed_team_id": workspace.team_id,
         "bot_id": app.bot_id,
     }
     return out

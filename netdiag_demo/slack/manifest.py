@@ -96,11 +96,11 @@ def parse_manifest(document: Mapping[str, Any]) -> Manifest:
         name=(features.get("bot_user") or {}).get("display_name") or display.get("name") or "app",
         description=display.get("description") or "",
         commands=tuple(
-            SlashCommand(one["command"], one.get("description", ""), one.get("usage_hint", ""))
-            for one in features.get("slash_commands") or ()
+            SlashCommand(item["command"], item.get("description", ""), item.get("usage_hint", ""))
+            for item in features.get("slash_commands") or ()
         ),
         shortcuts=tuple(
-            Shortcut(one["name"], one["callback_id"], one["type"]) for one in features.get("shortcuts") or ()
+            Shortcut(item["name"], item["callback_id"], item["type"]) for item in features.get("shortcuts") or ()
         ),
         scopes=frozenset(scopes),
         events=frozenset(events),
@@ -111,7 +111,7 @@ def parse_manifest(document: Mapping[str, Any]) -> Manifest:
 
 
 _PACKAGE = Path(bot.__file__).parent
-MANIFEST_PATHS = tuple(place / "slack-manifest.yaml" for place in (_PACKAGE / "_manual", _PACKAGE.parent))
+MANIFEST_PATHS = tuple(directory / "slack-manifest.yaml" for directory in (_PACKAGE / "_manual", _PACKAGE.parent))
 """Paths of netdiag's own manifest: in an installed package and in a source checkout."""
 
 

@@ -16,7 +16,7 @@ MESSAGES_MAX = 2_000
 FILES_MAX = 200
 EPHEMERALS_MAX = 200
 """Ephemeral messages kept per person, for tests. A page does not show them again after a reload."""
-VIEWS_IN_STACK = 3
+MAX_STACKED_VIEWS = 3
 
 
 class ConversationKind(StrEnum):
@@ -160,24 +160,26 @@ class Workspace:
 
     def message(self, channel: str, ts: str) -> StoredMessage | None:
         """Return the message, or None if it is not stored any more."""
-        return next((one for one in reversed(self.messages.get(channel, ())) if one.ts == ts), None)
+        return next((message for message in reversed(self.messages.get(channel, ())) if message.ts == ts), None)
 
     def replies(self, channel: str, ts: str) -> tuple[StoredMessage, ...]:
         """Return the replies to a message, oldest first, without the parent."""
-        return tuple(one for one in self.messages.get(channel, ()) if one.thread_ts == ts and one.ts != ts)
+        return tuple(
+            message for message in self.messages.get(channel, ()) if message.thread_ts == ts and message.ts != ts
+        )
 
     def view(self, view_id: str) -> View | None:
         """Return the open modal or Home tab with this id, or None."""
         stacks = (view for stack in self.modals.values() for view in stack)
         return next((view for view in (*stacks, *self.homes.values()) if view.id == view_id), None)
 
-    def visible(self, user: str) -> tuple[Conversation, ...]:
+    def visible_channels(self, user: str) -> tuple[Conversation, ...]:
         """Return the conversations that a person sees: their own, and all public channels unless they are a guest."""
         guest = self.people[user].is_restricted
         return tuple(
-            one
-            for one in self.channels.values()
-            if user in one.members or (one.kind is ConversationKind.PUBLIC and not guest)
+            channel
+            for channel in self.channels.values()
+            if user in channel.members or (channel.kind is ConversationKind.PUBLIC and not guest)
         )
 
 
@@ -193,41 +195,55 @@ def with_entry(mapping: Mapping[str, T], key: str, value: T, limit: int | None =
     return MappingProxyType(merged)
 
 
-def add_message(world: Workspace, message: StoredMessage) -> Workspace:
+def add_message(workspace: Workspace, message: StoredMessage) -> Workspace:
     """Return the workspace with a new message, which may be ephemeral."""
     if message.recipient is not None:
-        kept = (*world.ephemerals.get(message.recipient, ()), message)[-EPHEMERALS_MAX:]
-        return replace(world, ephemerals=with_entry(world.ephemerals, message.recipient, kept))
-    kept = (*world.messages.get(message.channel, ()), message)[-MESSAGES_MAX:]
-    return replace(world, messages=with_entry(world.messages, message.channel, kept))
+        messages = (*workspace.ephemerals.get(message.recipient, ()), message)[-EPHEMERALS_MAX:]
+        return replace(workspace, ephemerals=with_entry(workspace.ephemerals, message.recipient, messages))
+    messages = (*workspace.messages.get(message.channel, ()), message)[-MESSAGES_MAX:]
+    return replace(workspace, messages=with_entry(workspace.messages, message.channel, messages))
 
 
-def replace_message(world: Workspace, message: StoredMessage) -> Workspace:
+def replace_message(workspace: Workspace, message: StoredMessage) -> Workspace:
     """Return the workspace with the message of the same ts replaced. Works for ephemeral messages too."""
     if message.recipient is not None:
-        theirs = tuple(message if one.ts == message.ts else one for one in world.ephemerals.get(message.recipient, ()))
-        return replace(world, ephemerals=with_entry(world.ephemerals, message.recipient, theirs))
-    kept = tuple(message if one.ts == message.ts else one for one in world.messages.get(message.channel, ()))
-    return replace(world, messages=with_entry(world.messages, message.channel, kept))
+        ephemerals = tuple(
+            message if ephemeral.ts == message.ts else ephemeral
+            for ephemeral in workspace.ephemerals.get(message.recipient, ())
+        )
+        return replace(workspace, ephemerals=with_entry(workspace.ephemerals, message.recipient, ephemerals))
+    messages = tuple(
+        message if stored_message.ts == message.ts else stored_message
+        for stored_message in workspace.messages.get(message.channel, ())
+    )
+    return replace(workspace, messages=with_entry(workspace.messages, message.channel, messages))
 
 
-def remove_message(world: Workspace, message: StoredMessage) -> Workspace:
+def remove_message(workspace: Workspace, message: StoredMessage) -> Workspace:
     """Return the workspace without the message."""
     if message.recipient is not None:
-        theirs = tuple(one for one in world.ephemerals.get(message.recipient, ()) if one.ts != message.ts)
-        return replace(world, ephemerals=with_entry(world.ephemerals, message.recipient, theirs))
-    kept = tuple(one for one in world.messages.get(message.channel, ()) if one.ts != message.ts)
-    return replace(world, messages=with_entry(world.messages, message.channel, kept))
+        ephemerals = tuple(
+            ephemeral for ephemeral in workspace.ephemerals.get(message.recipient, ()) if ephemeral.ts != message.ts
+        )
+        return replace(workspace, ephemerals=with_entry(workspace.ephemerals, message.recipient, ephemerals))
+    messages = tuple(
+        stored_message
+        for stored_message in workspace.messages.get(message.channel, ())
+        if stored_message.ts != message.ts
+    )
+    return replace(workspace, messages=with_entry(workspace.messages, message.channel, messages))
 
 
 def add_reaction(message: StoredMessage, name: str, user: str) -> StoredMessage:
     """Return the message with this person's reaction added."""
-    if any(one.name == name for one in message.reactions):
+    if any(reaction.name == name for reaction in message.reactions):
         return replace(
             message,
             reactions=tuple(
-                replace(one, users=(*one.users, user)) if one.name == name and user not in one.users else one
-                for one in message.reactions
+                replace(reaction, users=(*reaction.users, user))
+                if reaction.name == name and user not in reaction.users
+                else reaction
+                for reaction in message.reactions
             ),
         )
     return replace(message, reactions=(*message.reactions, Reaction(name, (user,))))
@@ -235,22 +251,24 @@ def add_reaction(message: StoredMessage, name: str, user: str) -> StoredMessage:
 
 def remove_reaction(message: StoredMessage, name: str, user: str) -> StoredMessage:
     """Return the message without this person's reaction. An emoji without users is removed."""
-    left = (
-        replace(one, users=tuple(who for who in one.users if who != user)) if one.name == name else one
-        for one in message.reactions
+    remaining = (
+        replace(reaction, users=tuple(other for other in reaction.users if other != user))
+        if reaction.name == name
+        else reaction
+        for reaction in message.reactions
     )
-    return replace(message, reactions=tuple(one for one in left if one.users))
+    return replace(message, reactions=tuple(reaction for reaction in remaining if reaction.users))
 
 
-def add_member(world: Workspace, channel: str, user: str) -> Workspace:
+def add_member(workspace: Workspace, channel: str, user: str) -> Workspace:
     """Return the workspace with the person added to the channel."""
-    conversation = world.channels[channel]
+    conversation = workspace.channels[channel]
     return replace(
-        world,
-        channels=with_entry(world.channels, channel, replace(conversation, members=conversation.members | {user})),
+        workspace,
+        channels=with_entry(workspace.channels, channel, replace(conversation, members=conversation.members | {user})),
     )
 
 
-def set_modals(world: Workspace, user: str, stack: tuple[View, ...]) -> Workspace:
+def set_modals(workspace: Workspace, user: str, stack: tuple[View, ...]) -> Workspace:
     """Return the workspace with exactly these modals open for the person."""
-    return replace(world, modals=with_entry(world.modals, user, stack))
+    return replace(workspace, modals=with_entry(workspace.modals, user, stack))

@@ -22,7 +22,7 @@ class Outcome:
     message: StoredMessage | None = None
 
 
-def explain_no_answer(desk: WorkspaceState, failure: NotAcknowledged) -> str:
+def explain_no_answer(state: WorkspaceState, failure: NotAcknowledged) -> str:
     """Return the text shown to a person when the app does not answer."""
-    why = {"operation_timeout": "no answer within 3 seconds", "dispatch_failed": "the app is not connected"}
-    return f"{desk.app.name} did not respond ({why[str(failure)]})."
+    reasons = {"operation_timeout": "no answer within 3 seconds", "dispatch_failed": "the app is not connected"}
+    return f"{state.app.name} did not respond ({reasons[str(failure)]})."

@@ -39,8 +39,8 @@ def _get_own_port(request: web.Request) -> str:
 
 def has_page_token(request: web.Request) -> bool:
     """Return whether the browser has the page token of this run."""
-    held = request.cookies.get(cookie_name(request), "")
-    return hmac.compare_digest(held.encode(), request.app[STATE_KEY].tokens.page.encode())
+    token = request.cookies.get(cookie_name(request), "")
+    return hmac.compare_digest(token.encode(), request.app[STATE_KEY].tokens.page.encode())
 
 
 @web.middleware
@@ -49,11 +49,11 @@ async def refuse_foreign_requests(
 ) -> web.StreamResponse:
     """Refuse requests for other hosts (DNS rebinding), from other origins, and for page data without the token."""
     port = _get_own_port(request)
-    own = {f"127.0.0.1:{port}", f"localhost:{port}"}
-    if request.host not in own:
+    allowed_hosts = {f"127.0.0.1:{port}", f"localhost:{port}"}
+    if request.host not in allowed_hosts:
         return web.Response(status=421, text="This server answers only to 127.0.0.1 and localhost.")
     origin = request.headers.get("Origin")
-    if origin is not None and origin not in {f"http://{host}" for host in own}:
+    if origin is not None and origin not in {f"http://{host}" for host in allowed_hosts}:
         return web.Response(status=403, text="Requests from other sites are refused.")
     if request.path.startswith("/page/") and not has_page_token(request):
         return web.Response(
@@ -85,8 +85,8 @@ async def serve_index(request: web.Request) -> web.StreamResponse:
 async def redirect_permalink(request: web.Request) -> web.Response:
     """Redirect a permalink to its channel or thread on the page."""
     thread = request.query.get("thread_ts")
-    place = f"/#/c/{quote(request.match_info['channel'])}" + (f"/{quote(thread)}" if thread else "")
-    return web.Response(status=303, headers={"Location": place})
+    location = f"/#/c/{quote(request.match_info['channel'])}" + (f"/{quote(thread)}" if thread else "")
+    return web.Response(status=303, headers={"Location": location})
 
 
 async def serve_file(request: web.Request) -> web.Response:
@@ -96,13 +96,13 @@ async def serve_file(request: web.Request) -> web.Response:
         read_bearer_token(request).encode(), state.tokens.bot.encode()
     ):
         return web.Response(status=403, text="not_authed")
-    found = state.world.files.get(request.match_info["id"])
-    if found is None:
+    file = state.workspace.files.get(request.match_info["id"])
+    if file is None:
         return web.Response(status=404, text="file_not_found")
-    inline = found.mimetype in INLINE_TYPES and "download" not in request.query
-    disposition = f"{'inline' if inline else 'attachment'}; filename*=UTF-8''{quote(found.name)}"
-    kind = found.mimetype if inline else "application/octet-stream"
-    return web.Response(body=found.content, content_type=kind, headers={"Content-Disposition": disposition})
+    inline = file.mimetype in INLINE_TYPES and "download" not in request.query
+    disposition = f"{'inline' if inline else 'attachment'}; filename*=UTF-8''{quote(file.name)}"
+    kind = file.mimetype if inline else "application/octet-stream"
+    return web.Response(body=file.content, content_type=kind, headers={"Content-Disposition": disposition})
 
 
 ROUTES = (

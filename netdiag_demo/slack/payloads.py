@@ -14,28 +14,28 @@ TOKEN = "local-verification-token"  # noqa: S105 - Slack's legacy field; nothing
 class ActionContext:
     """The context of an action: the workspace, the app, and the person who acts."""
 
-    world: Workspace
+    workspace: Workspace
     app: AppIdentity
-    who: Person
+    user: Person
 
 
 def slash_command(
-    scene: ActionContext, where: Conversation, command: str, text: str, *, hook: str, trigger: str
+    context: ActionContext, conversation: Conversation, command: str, text: str, *, response_url: str, trigger: str
 ) -> Json:
     """Return the payload of a slash command. As on Slack, it has no thread field."""
     return {
         "token": TOKEN,
-        "team_id": scene.world.team_id,
-        "team_domain": scene.world.domain,
-        "channel_id": where.id,
-        "channel_name": "directmessage" if where.kind.value == "im" else where.name,
-        "user_id": scene.who.id,
-        "user_name": scene.who.name,
+        "team_id": context.workspace.team_id,
+        "team_domain": context.workspace.domain,
+        "channel_id": conversation.id,
+        "channel_name": "directmessage" if conversation.kind.value == "im" else conversation.name,
+        "user_id": context.user.id,
+        "user_name": context.user.name,
         "command": command,
         "text": text,
-        "api_app_id": scene.app.app_id,
+        "api_app_id": context.app.app_id,
         "is_enterprise_install": "false",
-        "response_url": hook,
+        "response_url": response_url,
         "trigger_id": trigger,
     }
 
@@ -44,86 +44,89 @@ def _build_interaction(kind: str, context: ActionContext) -> Json:
     return {
         "type": kind,
         "user": {
-            "id": context.who.id,
-            "username": context.who.name,
-            "name": context.who.name,
-            "team_id": context.world.team_id,
+            "id": context.user.id,
+            "username": context.user.name,
+            "name": context.user.name,
+            "team_id": context.workspace.team_id,
         },
         "api_app_id": context.app.app_id,
         "token": TOKEN,
-        "team": {"id": context.world.team_id, "domain": context.world.domain},
+        "team": {"id": context.workspace.team_id, "domain": context.workspace.domain},
         "enterprise": None,
         "is_enterprise_install": False,
     }
 
 
 def message_action(
-    scene: ActionContext,
+    context: ActionContext,
     message: StoredMessage,
     actions: list[Json],
     values: Json,
     *,
-    hook: str,
+    response_url: str,
     trigger: str,
 ) -> Json:
     """Return the payload of a click on an element of a message."""
-    where = scene.world.channels[message.channel]
+    conversation = context.workspace.channels[message.channel]
     container: Json = {
         "type": "message",
         "message_ts": message.ts,
         "channel_id": message.channel,
         "is_ephemeral": message.recipient is not None,
     }
-    thread = message.thread_ts or (message.ts if scene.world.replies(message.channel, message.ts) else None)
+    thread = message.thread_ts or (message.ts if context.workspace.replies(message.channel, message.ts) else None)
     if thread is not None:
         container["thread_ts"] = thread
-    shown = json_shapes.message_json(message, scene.world, scene.app)
-    out = _build_interaction("block_actions", scene) | {
+    message_json = json_shapes.message_json(message, context.workspace, context.app)
+    out = _build_interaction("block_actions", context) | {
         "container": container,
         "trigger_id": trigger,
-        "channel": {"id": where.id, "name": "directmessage" if where.kind.value == "im" else where.name},
+        "channel": {
+            "id": conversation.id,
+            "name": "directmessage" if conversation.kind.value == "im" else conversation.name,
+        },
         "state": {"values": values},
-        "response_url": hook,
+        "response_url": response_url,
         "actions": actions,
     }
     # For an ephemeral message, Slack does not include the message itself.
-    return out if message.recipient is not None else out | {"message": shown}
+    return out if message.recipient is not None else out | {"message": message_json}
 
 
-def view_action(scene: ActionContext, view: View, actions: list[Json], values: Json, *, trigger: str) -> Json:
+def view_action(context: ActionContext, view: View, actions: list[Json], values: Json, *, trigger: str) -> Json:
     """Return the payload of a click on an element of a modal or the Home tab."""
-    return _build_interaction("block_actions", scene) | {
+    return _build_interaction("block_actions", context) | {
         "container": {"type": "view", "view_id": view.id},
         "trigger_id": trigger,
-        "view": json_shapes.view_json(view, scene.world, scene.app, values),
+        "view": json_shapes.view_json(view, context.workspace, context.app, values),
         "actions": actions,
     }
 
 
 def view_submission(
-    scene: ActionContext, view: View, values: Json, *, trigger: str, response_urls: Sequence[Json] = ()
+    context: ActionContext, view: View, values: Json, *, trigger: str, response_urls: Sequence[Json] = ()
 ) -> Json:
     """Return the payload of a submitted modal."""
-    return _build_interaction("view_submission", scene) | {
+    return _build_interaction("view_submission", context) | {
         "trigger_id": trigger,
-        "view": json_shapes.view_json(view, scene.world, scene.app, values),
+        "view": json_shapes.view_json(view, context.workspace, context.app, values),
         "response_urls": list(response_urls),
     }
 
 
-def view_closed(scene: ActionContext, view: View, *, cleared: bool) -> Json:
+def view_closed(context: ActionContext, view: View, *, cleared: bool) -> Json:
     """Return the payload of a closed modal that has notify_on_close set."""
-    return _build_interaction("view_closed", scene) | {
-        "view": json_shapes.view_json(view, scene.world, scene.app),
+    return _build_interaction("view_closed", context) | {
+        "view": json_shapes.view_json(view, context.workspace, context.app),
         "is_cleared": cleared,
     }
 
 
 def block_suggestion(
-    scene: ActionContext, surface: StoredMessage | View, block_id: str, action_id: str, value: str
+    context: ActionContext, surface: StoredMessage | View, block_id: str, action_id: str, value: str
 ) -> Json:
     """Return the payload with which an external select requests options for the typed text."""
-    out = _build_interaction("block_suggestion", scene) | {
+    out = _build_interaction("block_suggestion", context) | {
         "action_id": action_id,
         "block_id": block_id,
         "value": value,
@@ -131,9 +134,9 @@ def block_suggestion(
     if isinstance(surface, View):
         return out | {
             "container": {"type": "view", "view_id": surface.id},
-            "view": json_shapes.view_json(surface, scene.world, scene.app),
+            "view": json_shapes.view_json(surface, context.workspace, context.app),
         }
-    where = scene.world.channels[surface.channel]
+    conversation = context.workspace.channels[surface.channel]
     return out | {
         "container": {
             "type": "message",
@@ -141,14 +144,14 @@ def block_suggestion(
             "channel_id": surface.channel,
             "is_ephemeral": False,
         },
-        "channel": {"id": where.id, "name": where.name},
-        "message": json_shapes.message_json(surface, scene.world, scene.app),
+        "channel": {"id": conversation.id, "name": conversation.name},
+        "message": json_shapes.message_json(surface, context.workspace, context.app),
     }
 
 
-def global_shortcut(scene: ActionContext, callback_id: str, *, trigger: str, ts: str) -> Json:
+def global_shortcut(context: ActionContext, callback_id: str, *, trigger: str, ts: str) -> Json:
     """Return the payload of a global shortcut."""
-    return _build_interaction("shortcut", scene) | {
+    return _build_interaction("shortcut", context) | {
         "callback_id": callback_id,
         "trigger_id": trigger,
         "action_ts": ts,
@@ -156,26 +159,26 @@ def global_shortcut(scene: ActionContext, callback_id: str, *, trigger: str, ts:
 
 
 def message_shortcut(
-    scene: ActionContext, message: StoredMessage, callback_id: str, *, hook: str, trigger: str, ts: str
+    context: ActionContext, message: StoredMessage, callback_id: str, *, response_url: str, trigger: str, ts: str
 ) -> Json:
     """Return the payload of a message shortcut."""
-    where = scene.world.channels[message.channel]
-    return _build_interaction("message_action", scene) | {
+    conversation = context.workspace.channels[message.channel]
+    return _build_interaction("message_action", context) | {
         "callback_id": callback_id,
         "trigger_id": trigger,
-        "response_url": hook,
+        "response_url": response_url,
         "action_ts": ts,
         "message_ts": message.ts,
-        "channel": {"id": where.id, "name": where.name},
-        "message": json_shapes.message_json(message, scene.world, scene.app),
+        "channel": {"id": conversation.id, "name": conversation.name},
+        "message": json_shapes.message_json(message, context.workspace, context.app),
     }
 
 
-def event_callback(world: Workspace, app: AppIdentity, inner: Json, *, event_id: str, at: float) -> Json:
+def event_callback(workspace: Workspace, app: AppIdentity, inner: Json, *, event_id: str, at: float) -> Json:
     """Return an Events API callback that contains one event."""
     return {
         "token": TOKEN,
-        "team_id": world.team_id,
+        "team_id": workspace.team_id,
         "api_app_id": app.app_id,
         "event": inner,
         "type": "event_callback",
@@ -184,17 +187,18 @@ def event_callback(world: Workspace, app: AppIdentity, inner: Json, *, event_id:
         "authorizations": [
             {
                 "enterprise_id": None,
-                "team_id": world.team_id,
+                "team_id": workspace.team_id,
                 "user_id": app.user_id,
                 "is_bot": True,
                 "is_enterprise_install": False,
             }
         ],
-        "is_ext_shared_channel": inner.get("channel") in {one.id for one in world.channels.values() if one.shared},
+        "is_ext_shared_channel": inner.get("channel")
+        in {channel.id for channel in workspace.channels.values() if channel.shared},
     }
 
 
-def message_event(world: Workspace, message: StoredMessage, kind: str) -> Json:
+def message_event(workspace: Workspace, message: StoredMessage, kind: str) -> Json:
     """Return the event of a person's message: `message`, or `app_mention`, which has no channel_type."""
     out: Json = {
         "type": kind,
@@ -202,24 +206,24 @@ def message_event(world: Workspace, message: StoredMessage, kind: str) -> Json:
         "ts": message.ts,
         "client_msg_id": message.client_msg_id,
         "text": message.text,
-        "team": world.team_id,
+        "team": workspace.team_id,
         "blocks": list(message.blocks),
         "channel": message.channel,
         "event_ts": message.ts,
     }
     if message.is_reply:
-        parent = world.message(message.channel, message.thread_ts or "")
+        parent = workspace.message(message.channel, message.thread_ts or "")
         out |= {"thread_ts": message.thread_ts, "parent_user_id": parent.user if parent else ""}
     if kind == "message":
-        out["channel_type"] = world.channels[message.channel].kind.value
+        out["channel_type"] = workspace.channels[message.channel].kind.value
     return out
 
 
-def reaction_event(kind: str, who: str, name: str, message: StoredMessage, ts: str) -> Json:
+def reaction_event(kind: str, user: str, name: str, message: StoredMessage, ts: str) -> Json:
     """Return a `reaction_added` or `reaction_removed` event."""
     return {
         "type": kind,
-        "user": who,
+        "user": user,
         "reaction": name,
         "item": {"type": "message", "channel": message.channel, "ts": message.ts},
         "item_user": message.user,
@@ -227,8 +231,8 @@ def reaction_event(kind: str, who: str, name: str, message: StoredMessage, ts: s
     }
 
 
-def home_opened_event(scene: ActionContext, channel: str, tab: str, ts: str) -> Json:
+def home_opened_event(context: ActionContext, channel: str, tab: str, ts: str) -> Json:
     """Return the event of a person opening the app's Home or Messages tab."""
-    out: Json = {"type": "app_home_opened", "user": scene.who.id, "channel": channel, "tab": tab, "event_ts": ts}
-    home = scene.world.homes.get(scene.who.id)
-    return out | {"view": json_shapes.view_json(home, scene.world, scene.app)} if home is not None else out
+    out: Json = {"type": "app_home_opened", "user": context.user.id, "channel": channel, "tab": tab, "event_ts": ts}
+    home = context.workspace.homes.get(context.user.id)
+    return out | {"view": json_shapes.view_json(home, context.workspace, context.app)} if home is not None else out

@@ -10,125 +10,140 @@ from netdiag_demo.slack.state import PageUpdate, WorkspaceState
 
 
 async def post_message(
-    desk: WorkspaceState, who: Person, where: Conversation, typed: str, thread_ts: str | None = None
+    state: WorkspaceState, person: Person, conversation: Conversation, typed: str, thread_ts: str | None = None
 ) -> Outcome:
     """Post a message, or run a slash command if the text starts with `/`."""
     if typed.startswith("/"):
-        return await run_command(desk, who, where, typed, thread_ts)
-    if who.id not in where.members:
-        return Outcome(False, f"You are not in #{where.name}.")
-    if where.kind is ConversationKind.IM and (desk.manifest.messages_read_only or not desk.manifest.messages_tab):
+        return await run_command(state, person, conversation, typed, thread_ts)
+    if person.id not in conversation.members:
+        return Outcome(False, f"You are not in #{conversation.name}.")
+    if conversation.kind is ConversationKind.IM and (
+        state.manifest.messages_read_only or not state.manifest.messages_tab
+    ):
         return Outcome(False, "Sending messages to this app has been turned off.")
-    text, rich = compose_message(typed.strip(), desk.world, desk.mint.short())
+    text, rich = compose_message(typed.strip(), state.workspace, state.ids.short_id())
     if not text:
         return Outcome(False, "The message is empty.")
     message = StoredMessage(
-        ts=desk.mint.ts(),
-        channel=where.id,
-        user=who.id,
+        ts=state.ids.ts(),
+        channel=conversation.id,
+        user=person.id,
         text=text,
         blocks=tuple(rich),
         thread_ts=thread_ts,
-        client_msg_id=desk.mint.secret(32),
+        client_msg_id=state.ids.secret(32),
     )
-    desk.post(message)
-    _emit_message_events(desk, where, message)
+    state.post(message)
+    _emit_message_events(state, conversation, message)
     return Outcome(message=message)
 
 
-def _emit_message_events(state: WorkspaceState, where: Conversation, message: StoredMessage) -> None:
+def _emit_message_events(state: WorkspaceState, conversation: Conversation, message: StoredMessage) -> None:
     """Send the events of a message. As on Slack, a mention causes a second event in addition to the message's own."""
     mentioned = f"<@{state.app.user_id}>" in message.text
-    if state.app.user_id not in where.members:
+    if state.app.user_id not in conversation.members:
         if mentioned:
             bot = state.app
-            said = f"You mentioned <@{bot.user_id}>, but they're not in this channel. `/invite @{bot.name}` adds them."
-            state.notice(message.user, where.id, said, message.thread_ts)
+            notice = (
+                f"You mentioned <@{bot.user_id}>, but they're not in this channel. `/invite @{bot.name}` adds them."
+            )
+            state.post_notice(message.user, conversation.id, notice, message.thread_ts)
         return
     family = {
         ConversationKind.PUBLIC: "message.channels",
         ConversationKind.PRIVATE: "message.groups",
         ConversationKind.IM: "message.im",
     }
-    state.emit(family[where.kind], payloads.message_event(state.world, message, "message"))
-    if mentioned and where.kind is not ConversationKind.IM:
-        state.emit("app_mention", payloads.message_event(state.world, message, "app_mention"))
+    state.emit(family[conversation.kind], payloads.message_event(state.workspace, message, "message"))
+    if mentioned and conversation.kind is not ConversationKind.IM:
+        state.emit("app_mention", payloads.message_event(state.workspace, message, "app_mention"))
 
 
 async def run_command(
-    desk: WorkspaceState, who: Person, where: Conversation, typed: str, thread_ts: str | None = None
+    state: WorkspaceState, person: Person, conversation: Conversation, typed: str, thread_ts: str | None = None
 ) -> Outcome:
     """Run a slash command. As on Slack, apps' commands do not work in threads."""
-    word, _, text = typed.partition(" ")
-    refusal = _explain_refusal(desk, word, thread_ts)
-    if word == "/invite" and thread_ts is None:
-        return invite_person(desk, who, where, text.strip())
+    command, _, text = typed.partition(" ")
+    refusal = _explain_refusal(state, command, thread_ts)
+    if command == "/invite" and thread_ts is None:
+        return invite_person(state, person, conversation, text.strip())
     if refusal:
-        desk.notice(who.id, where.id, refusal, thread_ts)
+        state.post_notice(person.id, conversation.id, refusal, thread_ts)
         return Outcome(False, refusal)
-    hook = desk.hook("commands", who.id, where.id)
+    response_url = state.create_response_url("commands", person.id, conversation.id)
     payload = payloads.slash_command(
-        desk.scene(who), where, word, text.strip(), hook=hook, trigger=desk.trigger(who.id)
+        state.action_context(person),
+        conversation,
+        command,
+        text.strip(),
+        response_url=response_url,
+        trigger=state.create_trigger_id(person.id),
     )
     try:
-        answer = await desk.link.ask("slash_commands", payload)
+        answer = await state.socket_mode.request("slash_commands", payload)
         if answer.get("text") or answer.get("blocks"):
-            response_urls.apply_ack_payload(desk, desk.passes.hooks[hook.rpartition("/")[2]], answer)
+            response_urls.apply_ack_payload(state, state.tickets.response_urls[response_url.rpartition("/")[2]], answer)
     except NotAcknowledged as error:
-        said = f"`{word}` failed because {explain_no_answer(desk, error)}"
-        desk.notice(who.id, where.id, said)
-        return Outcome(False, said)
+        notice = f"`{command}` failed because {explain_no_answer(state, error)}"
+        state.post_notice(person.id, conversation.id, notice)
+        return Outcome(False, notice)
     except ApiError as error:
-        said = f'`{word}` failed with the error "{error.error}"'
-        desk.notice(who.id, where.id, said)
-        return Outcome(False, said)
+        notice = f'`{command}` failed with the error "{error.error}"'
+        state.post_notice(person.id, conversation.id, notice)
+        return Outcome(False, notice)
     return Outcome()
 
 
-def _explain_refusal(state: WorkspaceState, word: str, thread_ts: str | None) -> str:
-    if word not in {one.command for one in state.manifest.commands}:
+def _explain_refusal(state: WorkspaceState, command: str, thread_ts: str | None) -> str:
+    if command not in {slash_command.command for slash_command in state.manifest.commands}:
         return (
-            f"`{word}` is not a valid command. In Slack, all messages that start with the `/` character are "
+            f"`{command}` is not a valid command. In Slack, all messages that start with the `/` character are "
             "interpreted as commands.\nIf you are trying to send a message and not run a command, try preceding "
             "the `/` with an empty space."
         )
-    return f"{word} is not supported in threads. Sorry!" if thread_ts is not None else ""
+    return f"{command} is not supported in threads. Sorry!" if thread_ts is not None else ""
 
 
-def invite_person(desk: WorkspaceState, who: Person, where: Conversation, whom: str) -> Outcome:
+def invite_person(state: WorkspaceState, person: Person, conversation: Conversation, name: str) -> Outcome:
     """Run Slack's own command `/invite @name`, which adds a person or bot to a channel."""
     try:
-        guest = desk.person(whom)
+        invitee = state.person(name)
     except LookupError as error:
-        desk.notice(who.id, where.id, str(error))
+        state.post_notice(person.id, conversation.id, str(error))
         return Outcome(False, str(error))
-    world = model.add_member(desk.world, where.id, guest.id)
-    desk.put(
-        world,
-        PageUpdate("channel", json_shapes.channel_json(world.channels[where.id], world, desk.app), channel=where.id),
+    workspace = model.add_member(state.workspace, conversation.id, invitee.id)
+    state.commit(
+        workspace,
+        PageUpdate(
+            "channel",
+            json_shapes.channel_json(workspace.channels[conversation.id], workspace, state.app),
+            channel=conversation.id,
+        ),
     )
-    message = desk.post(
-        StoredMessage(desk.mint.ts(), where.id, guest.id, f"was added to #{where.name} by <@{who.id}>.")
+    message = state.post(
+        StoredMessage(
+            state.ids.ts(), conversation.id, invitee.id, f"was added to #{conversation.name} by <@{person.id}>."
+        )
     )
-    desk.emit(
+    state.emit(
         "member_joined_channel",
         {
             "type": "member_joined_channel",
-            "user": guest.id,
-            "channel": where.id,
+            "user": invitee.id,
+            "channel": conversation.id,
             "channel_type": "C",
-            "team": world.team_id,
-            "inviter": who.id,
+            "team": workspace.team_id,
+            "inviter": person.id,
             "event_ts": message.ts,
         },
     )
     return Outcome(message=message)
 
 
-def toggle_reaction(desk: WorkspaceState, who: Person, message: StoredMessage, name: str) -> Outcome:
+def toggle_reaction(state: WorkspaceState, person: Person, message: StoredMessage, name: str) -> Outcome:
     """Add a reaction to a message, or remove it if this person already added it."""
-    had = any(one.name == name and who.id in one.users for one in message.reactions)
-    desk.edit((model.remove_reaction if had else model.add_reaction)(message, name, who.id))
-    kind = "reaction_removed" if had else "reaction_added"
-    desk.emit(kind, payloads.reaction_event(kind, who.id, name, message, desk.mint.ts()))
+    had_reacted = any(reaction.name == name and person.id in reaction.users for reaction in message.reactions)
+    state.edit((model.remove_reaction if had_reacted else model.add_reaction)(message, name, person.id))
+    kind = "reaction_removed" if had_reacted else "reaction_added"
+    state.emit(kind, payloads.reaction_event(kind, person.id, name, message, state.ids.ts()))
     return Outcome()

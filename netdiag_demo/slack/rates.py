@@ -34,16 +34,16 @@ class RateLimits:
         self.enabled = enabled
         self._buckets: dict[tuple[str, str], tuple[float, float]] = {}
 
-    def wait(self, method: str, tier: str, channel: str, now: float) -> int:
+    def try_acquire(self, method: str, tier: str, channel: str, now: float) -> int:
         """Count the call and return 0, or return the seconds for Retry-After if it is over the limit."""
         if not self.enabled:
             return 0
         limits = TIERS[tier]
         key = (method, channel if tier == "message" else "")
-        left, since = self._buckets.get(key, (limits.burst, now))
-        left = min(limits.burst, left + max(now - since, 0) * limits.rate)
-        if left < 1:
-            self._buckets[key] = (left, now)
-            return ceil((1 - left) / limits.rate)
-        self._buckets[key] = (left - 1, now)
+        tokens, since = self._buckets.get(key, (limits.burst, now))
+        tokens = min(limits.burst, tokens + max(now - since, 0) * limits.rate)
+        if tokens < 1:
+            self._buckets[key] = (tokens, now)
+            return ceil((1 - tokens) / limits.rate)
+        self._buckets[key] = (tokens - 1, now)
         return 0

@@ -9,53 +9,53 @@ from netdiag_demo.slack.state import WorkspaceState
 from netdiag_demo.slack.tickets import ResponseUrl
 
 
-def handle_response(desk: WorkspaceState, id_: str, body: Json) -> tuple[int, str]:
+def handle_response(state: WorkspaceState, id_: str, body: Json) -> tuple[int, str]:
     """Use the URL once. Returns the HTTP status and body, which is `ok` on success."""
-    hook = desk.passes.use(id_)
-    if isinstance(hook, str):
-        return 404, hook
+    response_url = state.tickets.use_response_url(id_)
+    if isinstance(response_url, str):
+        return 404, response_url
     try:
-        _apply_response(desk, hook, ApiCall(body))
+        _apply_response(state, response_url, ApiCall(body))
     except ApiError as error:
         return 400 if error.error != "message_not_found" else 404, error.error
     return 200, "ok"
 
 
-def apply_ack_payload(desk: WorkspaceState, hook: ResponseUrl, body: Json) -> None:
+def apply_ack_payload(state: WorkspaceState, response_url: ResponseUrl, body: Json) -> None:
     """Do the same for the payload of an ack, which is the immediate answer to a slash command. Raises Refused."""
-    _apply_response(desk, hook, ApiCall(body))
+    _apply_response(state, response_url, ApiCall(body))
 
 
-def _find_target(state: WorkspaceState, hook: ResponseUrl) -> StoredMessage:
-    if hook.ephemeral:
-        theirs = state.world.ephemerals.get(hook.user, ())
-        found = next((one for one in theirs if one.ts == hook.target), None)
+def _find_target(state: WorkspaceState, response_url: ResponseUrl) -> StoredMessage:
+    if response_url.ephemeral:
+        ephemerals = state.workspace.ephemerals.get(response_url.user, ())
+        message = next((ephemeral for ephemeral in ephemerals if ephemeral.ts == response_url.target), None)
     else:
-        found = state.world.message(hook.channel, hook.target or "")
-    if found is None:
+        message = state.workspace.message(response_url.channel, response_url.target or "")
+    if message is None:
         raise ApiError("message_not_found")
-    return found
+    return message
 
 
-def _apply_response(state: WorkspaceState, hook: ResponseUrl, call: ApiCall) -> None:
-    if hook.target is not None and call.flag("delete_original"):
-        state.delete(_find_target(state, hook))
+def _apply_response(state: WorkspaceState, response_url: ResponseUrl, call: ApiCall) -> None:
+    if response_url.target is not None and call.flag("delete_original"):
+        state.delete(_find_target(state, response_url))
         return
-    given = read_message_fields(state, call)
-    if not given:
+    fields = read_message_fields(state, call)
+    if not fields:
         raise ApiError("no_text")
-    if hook.target is not None and call.flag("replace_original"):
+    if response_url.target is not None and call.flag("replace_original"):
         bare = {"text": "", "blocks": (), "attachments": ()}
-        state.edit(replace(_find_target(state, hook), **(bare | given)))
+        state.edit(replace(_find_target(state, response_url), **(bare | fields)))
         return
     public = call.text("response_type") == "in_channel"
     state.post(
         StoredMessage(
-            ts=state.mint.ts(),
-            channel=hook.channel,
+            ts=state.ids.ts(),
+            channel=response_url.channel,
             user=state.app.user_id,
             thread_ts=call.text("thread_ts") or None,
-            recipient=None if public else hook.user,
-            **given,
+            recipient=None if public else response_url.user,
+            **fields,
         )
     )

@@ -19,8 +19,8 @@ PEOPLE = (
 
 def default_channels(people: Iterable[Person]) -> tuple[Conversation, ...]:
     """Return #netops (everybody), #general (no guests, no bot) and #netdiag-audit (no guests, with the bot)."""
-    everybody = frozenset(one.id for one in people)
-    members = frozenset(one.id for one in people if not one.is_restricted)
+    everybody = frozenset(person.id for person in people)
+    members = frozenset(person.id for person in people if not person.is_restricted)
     return (
         Conversation("C0NETOPS", "netops", everybody | {BOT_USER}, topic="Network operations, on call"),
         Conversation("C0GENERAL", "general", members, topic="Company-wide announcements"),
@@ -29,7 +29,7 @@ def default_channels(people: Iterable[Person]) -> tuple[Conversation, ...]:
 
 
 def create_workspace(
-    people: Sequence[Person], rooms: Sequence[Conversation], groups: Sequence[UserGroup], app: AppIdentity
+    people: Sequence[Person], channels: Sequence[Conversation], groups: Sequence[UserGroup], app: AppIdentity
 ) -> Workspace:
     """Return the initial workspace: these people, channels and groups, and the bot."""
     bot = Person(BOT_USER, app.name, app.name, is_bot=True)
@@ -37,7 +37,7 @@ def create_workspace(
         team_id=TEAM,
         team_name="Acme Networks",
         domain="acme-networks",
-        people={one.id: one for one in (*people, bot)},
-        channels={one.id: one for one in rooms},
-        usergroups={one.id: one for one in groups},
+        people={person.id: person for person in (*people, bot)},
+        channels={channel.id: channel for channel in channels},
+        usergroups={group.id: group for group in groups},
     )

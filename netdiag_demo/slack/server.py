@@ -36,15 +36,15 @@ async def read_arguments(request: web.Request) -> dict[str, Any]:
     raise ApiError("invalid_post_type")
 
 
-def check_token(desk: WorkspaceState, method: ApiMethod, token: str) -> None:
+def check_token(state: WorkspaceState, method: ApiMethod, token: str) -> None:
     """Raise Refused with Slack's error code if the token is missing, wrong, revoked or of the wrong type."""
     if not token:
         raise ApiError("not_authed")
-    kinds = {desk.tokens.bot: "bot", desk.tokens.app: "app"}
+    kinds = {state.tokens.bot: "bot", state.tokens.app: "app"}
     kind = next((kind for known, kind in kinds.items() if hmac.compare_digest(known.encode(), token.encode())), None)
     if kind is None:
         raise ApiError("invalid_auth")
-    if kind == "bot" and desk.tokens.revoked:
+    if kind == "bot" and state.tokens.revoked:
         raise ApiError("token_revoked")
     if method.credential not in ("any", kind):
         raise ApiError("not_allowed_token_type")
@@ -56,25 +56,25 @@ def read_bearer_token(request: web.Request) -> str:
     return token.strip() if scheme.lower() == "bearer" else ""
 
 
-def run_call(desk: WorkspaceState, name: str, token: str, call: ApiCall) -> tuple[int, Json, dict[str, str]]:
+def run_call(state: WorkspaceState, name: str, token: str, call: ApiCall) -> tuple[int, Json, dict[str, str]]:
     """Run one Web API call. Returns the HTTP status, the reply and extra headers."""
     try:
         method = _find_method(name)
-        check_token(desk, method, token)
-        if wait := _get_retry_after(desk, method, call):
+        check_token(state, method, token)
+        if wait := _get_retry_after(state, method, call):
             return 429, {"ok": False, "error": "ratelimited"}, {"Retry-After": str(wait)}
-        check_scopes(desk, method, call)
-        _raise_armed_error(desk, name)
+        check_scopes(state, method, call)
+        _raise_armed_error(state, name)
         # Slack lists the scopes of the token in each reply.
-        granted = {"X-OAuth-Scopes": ",".join(sorted(desk.manifest.scopes))} if token == desk.tokens.bot else {}
-        return 200, {"ok": True, **_run_method(desk, method, call)}, granted
+        headers = {"X-OAuth-Scopes": ",".join(sorted(state.manifest.scopes))} if token == state.tokens.bot else {}
+        return 200, {"ok": True, **_run_method(state, method, call)}, headers
     except ApiError as error:
         return 200, {"ok": False, "error": error.error, **error.extra}, {}
 
 
 def _run_method(state: WorkspaceState, method: ApiMethod, call: ApiCall) -> Json:
-    reply = method.answer(state, call)
-    return reply if state.organisation is None else state.organisation.shape_reply(method.name, reply)
+    reply = method.handler(state, call)
+    return reply if state.organization is None else state.organization.shape_reply(method.name, reply)
 
 
 def _find_method(name: str) -> ApiMethod:
@@ -88,7 +88,7 @@ def _get_retry_after(state: WorkspaceState, method: ApiMethod, call: ApiCall) ->
     armed = state.faults.take("rate_limit", method.name)
     if armed is not None:
         return int(armed.with_.get("retry_after", 1))
-    return state.rates.wait(method.name, method.tier, call.text("channel"), state.mint.now())
+    return state.rates.try_acquire(method.name, method.tier, call.text("channel"), state.ids.now())
 
 
 def _raise_armed_error(state: WorkspaceState, name: str) -> None:
@@ -118,9 +118,9 @@ async def handle_api_call(request: web.Request) -> web.StreamResponse:
     except ApiError as error:
         return web.json_response({"ok": False, "error": error.error})
     token = read_bearer_token(request) or str(args.pop("token", ""))
-    if (broken := state.faults.take("status", name)) is not None:
-        state.calls.append(RecordedCall(name, args, broken.with_.get("status", 503), {}))
-        return _build_error_page(broken)
+    if (fault := state.faults.take("status", name)) is not None:
+        state.calls.append(RecordedCall(name, args, fault.with_.get("status", 503), {}))
+        return _build_error_page(fault)
     if (slow := state.faults.take("slow", name)) is not None:
         await asyncio.sleep(slow.with_.get("seconds", 1.0))
     status, reply, headers = run_call(state, name, token, ApiCall(args))
@@ -148,21 +148,21 @@ async def handle_upload(request: web.Request) -> web.Response:
 
 async def handle_response_url(request: web.Request) -> web.Response:
     """Handle a request to a response URL."""
-    if (broken := request.app[STATE_KEY].faults.take("status", "response_url")) is not None:
-        return _build_error_page(broken)
+    if (fault := request.app[STATE_KEY].faults.take("status", "response_url")) is not None:
+        return _build_error_page(fault)
     try:
         body = json.loads(await request.text())
     except ValueError:
         return web.Response(status=400, text="invalid_payload")
     if not isinstance(body, dict):
         return web.Response(status=400, text="invalid_payload")
-    status, said = response_urls.handle_response(request.app[STATE_KEY], request.match_info["id"], body)
-    return web.Response(status=status, text=said)
+    status, text = response_urls.handle_response(request.app[STATE_KEY], request.match_info["id"], body)
+    return web.Response(status=status, text=text)
 
 
 async def handle_socket(request: web.Request) -> web.StreamResponse:
     """Handle a Socket Mode connection."""
-    return await request.app[STATE_KEY].link.serve(request)
+    return await request.app[STATE_KEY].socket_mode.serve(request)
 
 
 ROUTES = (

@@ -40,7 +40,7 @@ class SentEnvelope:
     """A recorded envelope and its result, for tests. Includes envelopes that were dropped by an injected fault."""
 
     envelope: Json
-    fate: Literal["acked", "timeout", "no_socket"]
+    status: Literal["acked", "timeout", "no_socket"]
     answer: Json | None = None
 
 
@@ -51,14 +51,14 @@ class NotAcknowledged(Exception):
 class SocketModeServer:
     """The app's Socket Mode connections and the envelopes that wait for an ack."""
 
-    def __init__(self, mint: IdGenerator, faults: FaultInjector, app_id: str, pace: DeliveryTiming) -> None:
-        self.pace = pace
-        self.changed: Callable[[], None] = lambda: None
+    def __init__(self, ids: IdGenerator, faults: FaultInjector, app_id: str, timing: DeliveryTiming) -> None:
+        self.timing = timing
+        self.on_change: Callable[[], None] = lambda: None
         """Called after a socket opens or closes, and after an envelope is acknowledged or fails."""
-        self.shape: Callable[[str, Json], Json] = lambda _kind, payload: payload
+        self.transform_payload: Callable[[str, Json], Json] = lambda _kind, payload: payload
         """Called with each payload before it is sent. Returns what the app gets."""
         self.sent: deque[SentEnvelope] = deque(maxlen=1_000)
-        self._ids, self._faults, self._app_id = mint, faults, app_id
+        self._ids, self._faults, self._app_id = ids, faults, app_id
         self._tickets: dict[str, bool] = {}
         self._sockets: dict[web.WebSocketResponse, web.Request] = {}
         self._waiting: dict[str, asyncio.Future[Json]] = {}
@@ -93,13 +93,13 @@ class SocketModeServer:
         self._sockets[socket] = request
         try:
             await socket.send_json(self._create_hello())
-            self.changed()
+            self.on_change()
             async for frame in socket:
                 if frame.type is WSMsgType.TEXT:
                     self._process_ack(frame.data)
         finally:
             del self._sockets[socket]
-            self.changed()
+            self.on_change()
         return socket
 
     def _create_hello(self) -> Json:
@@ -120,13 +120,13 @@ class SocketModeServer:
         if waiting is not None and not waiting.done():
             waiting.set_result(frame.get("payload") or {})
 
-    async def ask(
+    async def request(
         self, kind: str, payload: Json, *, accepts: bool = True, extra: Mapping[str, Any] | None = None
     ) -> Json:
-        """Send an envelope and return the payload of the ack. Raises NoAnswer if there is no ack in time."""
+        """Send an envelope and return the payload of the ack. Raises NoResponse if there is no ack in time."""
         envelope: Json = {
             "envelope_id": self._ids.secret(32),
-            "payload": self.shape(kind, payload),
+            "payload": self.transform_payload(kind, payload),
             "type": kind,
             "accepts_response_payload": accepts,
             **(extra or {}),
@@ -135,11 +135,11 @@ class SocketModeServer:
         self._waiting[envelope["envelope_id"]] = waiting
         status: Literal["acked", "timeout", "no_socket"] = "timeout"
         answer = None
-        late = self._faults.take("delay", kind)
-        if late is not None:
-            await asyncio.sleep(late.with_.get("seconds", 1.0))
+        delay = self._faults.take("delay", kind)
+        if delay is not None:
+            await asyncio.sleep(delay.with_.get("seconds", 1.0))
         try:
-            async with asyncio.timeout(self.pace.ack):
+            async with asyncio.timeout(self.timing.ack):
                 if not await self._send_envelope(kind, envelope):
                     status = "no_socket"
                     raise NotAcknowledged("dispatch_failed")
@@ -150,7 +150,7 @@ class SocketModeServer:
         finally:
             del self._waiting[envelope["envelope_id"]]
             self.sent.append(SentEnvelope(envelope, status, answer))
-            self.changed()
+            self.on_change()
         return answer
 
     async def _send_envelope(self, kind: str, envelope: Json) -> bool:
@@ -162,22 +162,22 @@ class SocketModeServer:
             live = [socket for socket in self._sockets if not socket.closed]
             if not live:
                 return False
-            turn, self._next_socket = self._next_socket, self._next_socket + 1
+            index, self._next_socket = self._next_socket, self._next_socket + 1
             try:
-                await live[turn % len(live)].send_json(envelope)
+                await live[index % len(live)].send_json(envelope)
             except ConnectionError:
                 return await self._send_envelope(kind, envelope) if len(live) > 1 else False
         return True
 
-    async def tell(self, payload: Json) -> bool:
-        """Deliver an event, with the retries that `pace` defines. Returns whether it was acknowledged."""
+    async def send_event(self, payload: Json) -> bool:
+        """Deliver an event, with the retries that `timing` defines. Returns whether it was acknowledged."""
         reason = ""
-        for attempt in range(len(self.pace.retries) + 1):
+        for attempt in range(len(self.timing.retries) + 1):
             if attempt:
-                await asyncio.sleep(self.pace.retries[attempt - 1])
+                await asyncio.sleep(self.timing.retries[attempt - 1])
             extra = {"retry_attempt": attempt, "retry_reason": reason}
             try:
-                await self.ask("events_api", payload, accepts=False, extra=extra)
+                await self.request("events_api", payload, accepts=False, extra=extra)
             except NotAcknowledged as error:
                 reason = "timeout" if str(error) == "operation_timeout" else "connection_failed"
             else:
@@ -190,7 +190,7 @@ class SocketModeServer:
             await socket.send_json({"type": "disconnect", "reason": reason, "debug_info": {"host": "applink-local"}})
             await socket.close()
 
-    async def cut(self) -> None:
+    async def abort_connections(self) -> None:
         """Fault: break the connections without a close frame."""
         for request in list(self._sockets.values()):
             if request.transport is not None:

@@ -26,7 +26,7 @@ from netdiag_demo.slack.model import (
     Workspace,
     with_entry,
 )
-from netdiag_demo.slack.organisation import Organisation
+from netdiag_demo.slack.organization import Organization
 from netdiag_demo.slack.rates import RateLimits
 from netdiag_demo.slack.socket_mode import SocketModeServer
 from netdiag_demo.slack.tickets import ResponseUrl, TicketStore
@@ -71,45 +71,47 @@ class WorkspaceTokens:
 
 @dataclass
 class WorkspaceState:
-    """The running workspace. Every change goes through `put`, which notifies the pages and waiting tests."""
+    """The running workspace. Every change goes through `commit`, which notifies the pages and waiting tests."""
 
-    world: Workspace
+    workspace: Workspace
     app: AppIdentity
     manifest: Manifest
-    mint: IdGenerator
+    ids: IdGenerator
     tokens: WorkspaceTokens
     faults: FaultInjector
     rates: RateLimits
-    passes: TicketStore
-    link: SocketModeServer
-    keeper: BackgroundTasks
-    organisation: Organisation | None = None
+    tickets: TicketStore
+    socket_mode: SocketModeServer
+    background: BackgroundTasks
+    organization: Organization | None = None
     calls: deque[RecordedCall] = field(default_factory=lambda: deque(maxlen=2_000))
     uploads: dict[str, StoredFile] = field(default_factory=dict)
     _listeners: dict[asyncio.Queue[PageUpdate], str] = field(default_factory=dict)
-    _happened: asyncio.Condition = field(default_factory=asyncio.Condition)
+    _changed: asyncio.Condition = field(default_factory=asyncio.Condition)
 
-    def put(self, world: Workspace, *news: PageUpdate) -> None:
+    def commit(self, workspace: Workspace, *updates: PageUpdate) -> None:
         """Replace the current workspace and send the updates to the pages that may see them."""
-        self.world = world
-        for one in news:
+        self.workspace = workspace
+        for update in updates:
             for queue, user in self._listeners.items():
-                if self._is_visible(user, one):
-                    _enqueue_update(queue, one)
-        self.touch()
+                if self._is_visible(user, update):
+                    _enqueue_update(queue, update)
+        self.notify_waiters()
 
-    def touch(self) -> None:
-        """Make every waiting `until` check its condition again."""
-        self.keeper.later(self._wake_waiters())
+    def notify_waiters(self) -> None:
+        """Make every waiting `wait_until` check its condition again."""
+        self.background.spawn(self._wake_waiters())
 
     async def _wake_waiters(self) -> None:
-        async with self._happened:
-            self._happened.notify_all()
+        async with self._changed:
+            self._changed.notify_all()
 
     def _is_visible(self, user: str, update: PageUpdate) -> bool:
         if update.user is not None:
             return update.user == user
-        return update.channel is None or any(one.id == update.channel for one in self.world.visible(user))
+        return update.channel is None or any(
+            conversation.id == update.channel for conversation in self.workspace.visible_channels(user)
+        )
 
     @contextmanager
     def listening(self, user: str) -> Iterator[asyncio.Queue[PageUpdate]]:
@@ -126,17 +128,17 @@ class WorkspaceState:
         for queue in self._listeners:
             _enqueue_update(queue, PageUpdate("stop", {}))
 
-    async def until(self, true: Callable[[], object], seconds: float) -> None:
+    async def wait_until(self, condition: Callable[[], object], seconds: float) -> None:
         """Wait until the condition is true. Raises TimeoutError.
 
         The condition is checked after every change here, and at short intervals: it may depend on the app's state.
         """
         async with asyncio.timeout(seconds):
-            while not true():
-                async with self._happened:
+            while not condition():
+                async with self._changed:
                     with suppress(TimeoutError):
                         async with asyncio.timeout(RECHECK_SECONDS):
-                            await self._happened.wait()
+                            await self._changed.wait()
 
     # -- messages ---------------------------------------------------------------------------------------------
 
@@ -145,111 +147,125 @@ class WorkspaceState:
 
         As on Slack, an ephemeral message in a thread without replies is accepted and never shown.
         """
-        replies = (one for one in self.world.messages.get(message.channel, ()) if one.is_reply)
-        if message.recipient and message.thread_ts and all(one.thread_ts != message.thread_ts for one in replies):
+        replies = (
+            stored_message
+            for stored_message in self.workspace.messages.get(message.channel, ())
+            if stored_message.is_reply
+        )
+        if message.recipient and message.thread_ts and all(reply.thread_ts != message.thread_ts for reply in replies):
             return message
-        world = model.add_message(self.world, message)
-        self.put(world, self._create_update("message", message, world))
+        workspace = model.add_message(self.workspace, message)
+        self.commit(workspace, self._create_update("message", message, workspace))
         self._refresh_parent(message)
         return message
 
     def edit(self, message: StoredMessage) -> StoredMessage:
         """Replace the message with the same ts."""
-        world = model.replace_message(self.world, message)
-        self.put(world, self._create_update("message", message, world))
+        workspace = model.replace_message(self.workspace, message)
+        self.commit(workspace, self._create_update("message", message, workspace))
         return message
 
     def delete(self, message: StoredMessage) -> None:
         """Delete a message."""
-        world = model.remove_message(self.world, message)
+        workspace = model.remove_message(self.workspace, message)
         data: Json = {"channel": message.channel, "ts": message.ts, "thread_ts": message.thread_ts}
-        self.put(world, PageUpdate("message_deleted", data, channel=message.channel, user=message.recipient))
+        self.commit(workspace, PageUpdate("message_deleted", data, channel=message.channel, user=message.recipient))
         self._refresh_parent(message)
 
     def _refresh_parent(self, message: StoredMessage) -> None:
-        parent = self.world.message(message.channel, message.thread_ts or "") if message.is_reply else None
+        parent = self.workspace.message(message.channel, message.thread_ts or "") if message.is_reply else None
         if parent is not None and message.recipient is None:
-            self.put(self.world, self._create_update("message", parent, self.world))
+            self.commit(self.workspace, self._create_update("message", parent, self.workspace))
 
-    def _create_update(self, kind: str, message: StoredMessage, world: Workspace) -> PageUpdate:
-        data = {"channel": message.channel, "message": json_shapes.message_json(message, world, self.app)}
+    def _create_update(self, kind: str, message: StoredMessage, workspace: Workspace) -> PageUpdate:
+        data = {"channel": message.channel, "message": json_shapes.message_json(message, workspace, self.app)}
         return PageUpdate(kind, data, channel=message.channel, user=message.recipient)
 
-    def notice(self, user: str, channel: str, text: str, thread_ts: str | None = None) -> StoredMessage:
+    def post_notice(self, user: str, channel: str, text: str, thread_ts: str | None = None) -> StoredMessage:
         """Post a Slackbot message that only one person sees."""
-        ts = self.mint.ts()
+        ts = self.ids.ts()
         return self.post(
             StoredMessage(ts=ts, channel=channel, user=SLACKBOT, text=text, thread_ts=thread_ts, recipient=user)
         )
 
     # -- who and where ----------------------------------------------------------------------------------------
 
-    def person(self, who: str) -> Person:
+    def person(self, reference: str) -> Person:
         """Return the person with this id or name, ignoring case. Raises LookupError."""
-        found = self.world.people.get(who)
+        found = self.workspace.people.get(reference)
         if found is None:
-            wanted = who.removeprefix("@").casefold()
+            wanted = reference.removeprefix("@").casefold()
             named = (
-                one for one in self.world.people.values() if wanted in (one.name.casefold(), one.real_name.casefold())
+                person
+                for person in self.workspace.people.values()
+                if wanted in (person.name.casefold(), person.real_name.casefold())
             )
             found = next(named, None)
         if found is None:
-            known = ", ".join(one.name for one in self.world.people.values())
-            raise LookupError(f"no person {who!r}; known: {known}")
+            known = ", ".join(person.name for person in self.workspace.people.values())
+            raise LookupError(f"no person {reference!r}; known: {known}")
         return found
 
-    def channel(self, where: str) -> Conversation:
+    def channel(self, reference: str) -> Conversation:
         """Return the channel with this id or name, with or without `#`. Raises LookupError."""
-        found = self.world.channels.get(where)
+        found = self.workspace.channels.get(reference)
         if found is None:
-            named = (one for one in self.world.channels.values() if one.name and one.name == where.removeprefix("#"))
+            named = (
+                channel
+                for channel in self.workspace.channels.values()
+                if channel.name and channel.name == reference.removeprefix("#")
+            )
             found = next(named, None)
         if found is None:
-            known = ", ".join(f"#{one.name}" for one in self.world.channels.values() if one.name)
-            raise LookupError(f"no channel {where!r}; known: {known}")
+            known = ", ".join(f"#{channel.name}" for channel in self.workspace.channels.values() if channel.name)
+            raise LookupError(f"no channel {reference!r}; known: {known}")
         return found
 
     def im(self, user: str) -> Conversation:
         """Return the direct message channel of a person and the bot. It is created if it does not exist yet."""
         id_ = "D" + user[1:]
-        if id_ not in self.world.channels:
+        if id_ not in self.workspace.channels:
             conversation = Conversation(id_, "", frozenset({user, self.app.user_id}), ConversationKind.IM)
-            world = replace(self.world, channels=with_entry(self.world.channels, id_, conversation))
-            self.put(world, PageUpdate("channel", json_shapes.channel_json(conversation, world, self.app), user=user))
-        return self.world.channels[id_]
+            workspace = replace(self.workspace, channels=with_entry(self.workspace.channels, id_, conversation))
+            self.commit(
+                workspace, PageUpdate("channel", json_shapes.channel_json(conversation, workspace, self.app), user=user)
+            )
+        return self.workspace.channels[id_]
 
     # -- payloads, trigger ids and response URLs --------------------------------------------------------------
 
-    def scene(self, who: Person) -> payloads.ActionContext:
+    def action_context(self, person: Person) -> payloads.ActionContext:
         """Return the context for the payload of an action by this person."""
-        return payloads.ActionContext(self.world, self.app, who)
+        return payloads.ActionContext(self.workspace, self.app, person)
 
-    def trigger(self, user: str, view: str | None = None) -> str:
+    def create_trigger_id(self, user: str, view: str | None = None) -> str:
         """Create a trigger id for an action of this person."""
-        id_ = f"{self.mint.secret(12)}.{self.world.team_id}.{self.mint.secret(16)}"
-        return self.passes.trigger(id_, user, view)
+        id_ = f"{self.ids.secret(12)}.{self.workspace.team_id}.{self.ids.secret(16)}"
+        return self.tickets.add_trigger(id_, user, view)
 
-    def hook(self, kind: str, user: str, channel: str, message: StoredMessage | None = None) -> str:
+    def create_response_url(self, kind: str, user: str, channel: str, message: StoredMessage | None = None) -> str:
         """Create a response URL."""
-        id_ = self.mint.secret()
+        id_ = self.ids.secret()
         thread = None if message is None else message.thread_ts
         target = None if message is None else message.ts
         ephemeral = message is not None and message.recipient is not None
-        self.passes.hook(ResponseUrl(id_, user, channel, self.mint.now(), thread, target, ephemeral))
-        return f"{self.app.origin}/hooks/{kind}/{self.world.team_id}/{id_}"
+        self.tickets.hook(ResponseUrl(id_, user, channel, self.ids.now(), thread, target, ephemeral))
+        return f"{self.app.origin}/hooks/{kind}/{self.workspace.team_id}/{id_}"
 
     # -- views ------------------------------------------------------------------------------------------------
 
-    def show(self, user: str, stack: tuple[View, ...]) -> None:
+    def show_modals(self, user: str, stack: tuple[View, ...]) -> None:
         """Show exactly these modals to the person. The last one is on top."""
-        world = model.set_modals(self.world, user, stack)
-        shown = [json_shapes.view_json(one, world, self.app) for one in stack]
-        self.put(world, PageUpdate("modals", {"stack": shown}, user=user))
+        workspace = model.set_modals(self.workspace, user, stack)
+        shown = [json_shapes.view_json(view, workspace, self.app) for view in stack]
+        self.commit(workspace, PageUpdate("modals", {"stack": shown}, user=user))
 
     def publish(self, view: View) -> None:
         """Set a person's Home tab."""
-        world = replace(self.world, homes=with_entry(self.world.homes, view.user, view))
-        self.put(world, PageUpdate("home", {"view": json_shapes.view_json(view, world, self.app)}, user=view.user))
+        workspace = replace(self.workspace, homes=with_entry(self.workspace.homes, view.user, view))
+        self.commit(
+            workspace, PageUpdate("home", {"view": json_shapes.view_json(view, workspace, self.app)}, user=view.user)
+        )
 
     # -- events -----------------------------------------------------------------------------------------------
 
@@ -257,8 +273,10 @@ class WorkspaceState:
         """Send the app an event if its manifest subscribes to it. Delivery is retried in the background."""
         if subscription not in self.manifest.events:
             return
-        whole = payloads.event_callback(self.world, self.app, inner, event_id=self.mint.id("Ev"), at=self.mint.now())
-        self.keeper.later(self.link.tell(whole))
+        payload = payloads.event_callback(
+            self.workspace, self.app, inner, event_id=self.ids.id("Ev"), at=self.ids.now()
+        )
+        self.background.spawn(self.socket_mode.send_event(payload))
 
 
 def _enqueue_update(queue: asyncio.Queue[PageUpdate], update: PageUpdate) -> None:

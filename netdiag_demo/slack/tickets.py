@@ -4,8 +4,8 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 
 TRIGGER_SECONDS = 3.0
-HOOK_SECONDS = 1_800.0
-HOOK_USES = 5
+RESPONSE_URL_SECONDS = 1_800.0
+RESPONSE_URL_MAX_USES = 5
 TICKETS_MAX = 1_000
 """Trigger ids and response URLs that are stored, each. Older ones are treated as unknown."""
 
@@ -19,7 +19,7 @@ class TriggerId:
 
     id: str
     user: str
-    born: float
+    created_at: float
     view: str | None = None
     used: bool = False
 
@@ -34,7 +34,7 @@ class ResponseUrl:
     id: str
     user: str
     channel: str
-    born: float
+    created_at: float
     thread_ts: str | None = None
     target: str | None = None
     ephemeral: bool = False
@@ -50,23 +50,23 @@ class TicketStore:
         self._triggers: dict[str, TriggerId] = {}
         self._response_urls: dict[str, ResponseUrl] = {}
 
-    def trigger(self, id_: str, user: str, view: str | None = None) -> str:
+    def add_trigger(self, id_: str, user: str, view: str | None = None) -> str:
         """Register a trigger id."""
         self._triggers[id_] = TriggerId(id_, user, self._now(), view)
         _drop_oldest(self._triggers)
         return id_
 
-    def exchange(self, id_: str) -> TriggerId | str:
+    def use_trigger(self, id_: str) -> TriggerId | str:
         """Use a trigger id. Returns the trigger, or the Web API's error code."""
-        found = self._triggers.get(id_)
-        if found is None:
+        entry = self._triggers.get(id_)
+        if entry is None:
             return "invalid_trigger_id"
-        if found.used:
+        if entry.used:
             return "exchanged_trigger_id"
-        if self._now() - found.born > self._trigger_seconds:
+        if self._now() - entry.created_at > self._trigger_seconds:
             return "expired_trigger_id"
-        self._triggers[id_] = replace(found, used=True)
-        return found
+        self._triggers[id_] = replace(entry, used=True)
+        return entry
 
     def hook(self, hook: ResponseUrl) -> ResponseUrl:
         """Register a response URL."""
@@ -74,30 +74,34 @@ class TicketStore:
         _drop_oldest(self._response_urls)
         return hook
 
-    def use(self, id_: str) -> ResponseUrl | str:
+    def use_response_url(self, id_: str) -> ResponseUrl | str:
         """Use a response URL once. Returns the hook, or the error code."""
-        found = self._response_urls.get(id_)
-        if found is None or self._now() - found.born > HOOK_SECONDS:
+        entry = self._response_urls.get(id_)
+        if entry is None or self._now() - entry.created_at > RESPONSE_URL_SECONDS:
             return "expired_url"
-        if found.uses >= HOOK_USES:
+        if entry.uses >= RESPONSE_URL_MAX_USES:
             return "used_url"
-        self._response_urls[id_] = replace(found, uses=found.uses + 1)
-        return found
+        self._response_urls[id_] = replace(entry, uses=entry.uses + 1)
+        return entry
 
     def expire_triggers(self) -> None:
         """Fault: expire every trigger id created so far."""
-        self._triggers = {key: replace(one, born=float("-inf")) for key, one in self._triggers.items()}
+        self._triggers = {
+            key: replace(trigger_id, created_at=float("-inf")) for key, trigger_id in self._triggers.items()
+        }
 
-    def exhaust_hooks(self) -> None:
+    def exhaust_response_urls(self) -> None:
         """Fault: use up every response URL created so far."""
-        self._response_urls = {key: replace(one, uses=HOOK_USES) for key, one in self._response_urls.items()}
+        self._response_urls = {
+            key: replace(url, uses=RESPONSE_URL_MAX_USES) for key, url in self._response_urls.items()
+        }
 
     @property
-    def hooks(self) -> Mapping[str, ResponseUrl]:
+    def response_urls(self) -> Mapping[str, ResponseUrl]:
         """The response URLs by id."""
         return dict(self._response_urls)
 
 
-def _drop_oldest(kept: dict[str, TriggerId] | dict[str, ResponseUrl]) -> None:
-    for old in list(kept)[: max(len(kept) - TICKETS_MAX, 0)]:
-        del kept[old]
+def _drop_oldest(entries: dict[str, TriggerId] | dict[str, ResponseUrl]) -> None:
+    for old in list(entries)[: max(len(entries) - TICKETS_MAX, 0)]:
+        del entries[old]

@@ -54,7 +54,7 @@ class Problem:
     message: str
     code: str = "failed_constraint"
 
-    def document(self) -> Json:
+    def to_json(self) -> Json:
         """The problem as an entry of `errors` in the response of `blocks.validate`."""
         return {"code": self.code, "message": self.message, "pointer": self.pointer}
 
@@ -69,7 +69,7 @@ def check_message(message: object) -> list[Problem]:
 
 def check_attachments(attachments: object) -> list[Problem]:
     """The problems of the blocks in a message's attachments."""
-    if not isinstance(attachments, list) or not all(isinstance(one, dict) for one in attachments):
+    if not isinstance(attachments, list) or not all(isinstance(attachment, dict) for attachment in attachments):
         return [Problem("/attachments", "must provide an array of objects")]
     return [
         problem
@@ -103,7 +103,7 @@ def check_view(view: Any) -> list[Problem]:
     problems += _check_model(lambda: View(**fields), view, "")
     if view.get("type") == "modal" and "title" not in view:
         problems.append(Problem("/title", "missing required field: title"))
-    if view.get("type") == "modal" and "submit" not in view and any(one["type"] == "input" for one in view["blocks"]):
+    if view.get("type") == "modal" and "submit" not in view and any(item["type"] == "input" for item in view["blocks"]):
         problems.append(Problem("/submit", "must define submit to use an input block in modals"))
     if len(json.dumps(view, ensure_ascii=False).encode()) > MAX_VIEW_BYTES:
         problems.append(Problem("", "the view is too large", "view_too_large"))
@@ -128,12 +128,12 @@ def _check_object(value: Json, pointer: str, parse: Callable[[Json], JsonObject 
 
 def _check_children(value: Json, pointer: str) -> Iterator[Problem]:
     for key in CHILDREN:
-        for child, place in _list_objects(value.get(key), f"{pointer}/{key}"):
-            yield from _check_object(child, place, _parse_element)
+        for child, child_pointer in _list_objects(value.get(key), f"{pointer}/{key}"):
+            yield from _check_object(child, child_pointer, _parse_element)
     for key, model in UNTYPED_CHILDREN.items():
-        for child, place in _list_objects(value.get(key), f"{pointer}/{key}"):
+        for child, child_pointer in _list_objects(value.get(key), f"{pointer}/{key}"):
             if "type" not in child:  # a confirmation dialog's own `confirm` is a text
-                yield from _check_object(child, place, lambda fields, model=model: model(**fields))  # type: ignore[misc]
+                yield from _check_object(child, child_pointer, lambda fields, model=model: model(**fields))  # type: ignore[misc]
     yield from _check_unique([child for child, _ in _list_objects(value.get("elements"), "")], "action_id", pointer)
 
 
@@ -202,7 +202,7 @@ def _check_table(rows: list[list[Json]]) -> Iterator[str]:
 
 
 def _check_unique(objects: list[Json], key: str, pointer: str) -> Iterator[Problem]:
-    for name, count in Counter(str(one[key]) for one in objects if key in one).items():
+    for name, count in Counter(str(other[key]) for other in objects if key in other).items():
         if count > 1:
             yield Problem(pointer, f'{key} "{name}" already exists')
 
@@ -212,5 +212,5 @@ def _count_characters(value: object) -> int:
         return sum(map(_count_characters, value))
     if not isinstance(value, dict):
         return 0
-    own = sum(len(value[key]) for key in ("text", "alt_text", "url") if isinstance(value.get(key), str))
-    return own + _count_characters(list(value.values()))
+    length = sum(len(value[key]) for key in ("text", "alt_text", "url") if isinstance(value.get(key), str))
+    return length + _count_characters(list(value.values()))

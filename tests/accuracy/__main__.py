@@ -79,7 +79,7 @@ def measure(arguments: argparse.Namespace) -> Iterator[Trial]:
     leave_network()
     description = load_description(arguments.site)
     done = {trial.fault.name for trial in saved}
-    faults = [one for one in select_faults(description, arguments.fault, arguments.seed) if one.name not in done]
+    faults = [fault for fault in select_faults(description, arguments.fault, arguments.seed) if fault.name not in done]
     print(f"{len(faults)} candidate faults", file=sys.stderr)
     count = arguments.count - sum(not trial.skipped for trial in saved) if arguments.count else len(faults)
     plan = Plan(description, MODES[arguments.history], COMMANDS[arguments.command], arguments.show)

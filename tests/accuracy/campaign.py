@@ -16,7 +16,7 @@ from tests.accuracy.trial import Plan, Trial, run_trial
 def select_faults(description: Description, patterns: Sequence[str], seed: int) -> list[Fault]:
     """The faults that match a pattern, in random order. New items in a site do not reorder the others."""
     with build_site(description) as site:
-        faults = [fault for fault in list_faults(site) if any(fnmatchcase(fault.name, one) for one in patterns)]
+        faults = [fault for fault in list_faults(site) if any(fnmatchcase(fault.name, pattern) for pattern in patterns)]
     return sorted(faults, key=lambda fault: hashlib.sha256(f"{seed} {fault.name}".encode()).digest())
 
 
@@ -26,8 +26,8 @@ def run_trials(plan: Plan, faults: Sequence[Fault], count: int, jobs: int) -> It
     running: set[Future[Trial]] = set()
     with ThreadPoolExecutor(jobs) as pool:
         while count > 0:
-            room = min(count, jobs) - len(running)
-            running |= {pool.submit(run_trial, plan, fault) for fault in islice(waiting, room)}
+            free_slots = min(count, jobs) - len(running)
+            running |= {pool.submit(run_trial, plan, fault) for fault in islice(waiting, free_slots)}
             if not running:
                 return
             finished, running = wait(running, return_when=FIRST_COMPLETED)

@@ -16,7 +16,7 @@ from typing import Any
 from netdiag_demo.fleet.disk import write_file
 from netdiag_demo.fleet.inventory_files import write_yaml
 from netdiag_demo.fleet.machine import PATH, find_tool
-from tests.accuracy.site import Place, Site
+from tests.accuracy.site import Namespace, Site
 
 INHERITED_VARIABLES = ("PYTHON", "LC_", "LANG", "TZ", "LD_")
 """Prefixes of the environment variables that configure Python itself."""
@@ -51,23 +51,23 @@ class Engineer:
             },
         )
         consoles = (
-            f"Host {host.address}\n  ProxyCommand {shlex.join([*site.enter(Place(name)), find_tool('sshd'), '-i'])}\n"
+            f"Host {host.address}\n  ProxyCommand {shlex.join([*site.enter(Namespace(name)), find_tool('sshd'), '-i'])}\n"
             for name, host in hosts.items()
         )
         write_file(home / "ssh_config", "".join(consoles))
         return cls(home)
 
-    def ask(self, *words: str) -> Document:
+    def run_json(self, *args: str) -> Document:
         """Run a command and return its JSON output, or `{"error": TEXT}` if it printed none."""
-        done = self._execute([*words, "--format", "json"])
-        return json.loads(done.stdout) if done.stdout else {"error": done.stderr}
+        result = self._execute([*args, "--format", "json"])
+        return json.loads(result.stdout) if result.stdout else {"error": result.stderr}
 
-    def run(self, *words: str) -> str:
+    def run(self, *args: str) -> str:
         """Run a command and return what a user would see."""
-        done = self._execute(words)
-        return done.stdout + done.stderr
+        result = self._execute(args)
+        return result.stdout + result.stderr
 
-    def _execute(self, words: Sequence[str]) -> subprocess.CompletedProcess[str]:
+    def _execute(self, args: Sequence[str]) -> subprocess.CompletedProcess[str]:
         environment = {
             "PATH": PATH,
             "HOME": str(self.home),
@@ -77,7 +77,7 @@ class Engineer:
             "NETDIAG_SSH_CONFIG": str(self.home / "ssh_config"),
         }
         return subprocess.run(
-            [sys.executable, "-m", "bot", *words],
+            [sys.executable, "-m", "bot", *args],
             cwd=self.home,
             env=environment,
             stdin=subprocess.DEVNULL,

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from tests.accuracy.site import SWITCH, Place, Site, name_port
+from tests.accuracy.site import SWITCH, Namespace, Site, name_port
 
 WRONG_MAC = "52:54:00:ba:dd:00"
 SMALL_MTU = 1280
@@ -23,7 +23,7 @@ IP_ADDRESS = re.compile(r"\b(?:\d+\.){3}\d+\b(?!/)")
 
 @dataclass(frozen=True)
 class Fault:
-    place: Place
+    place: Namespace
     kind: str
     item: str
     change: str
@@ -47,7 +47,7 @@ class Fault:
 
 def list_faults(site: Site) -> list[Fault]:
     faults: list[Fault] = []
-    for place in site.places:
+    for place in site.namespaces:
         for find in (_links, _addresses, _routes, _neighbors, _routing_rules, _firewall, _sysctls):
             faults += find(site, place)
         if not place.container:
@@ -55,7 +55,7 @@ def list_faults(site: Site) -> list[Fault]:
     return faults
 
 
-def _ask_ip(site: Site, place: Place, command: str) -> list[dict[str, Any]]:
+def _query_ip(site: Site, place: Namespace, command: str) -> list[dict[str, Any]]:
     return json.loads(site.run(place, f"ip -json -details {command}"))
 
 
@@ -65,9 +65,9 @@ def _find_unused(address: str) -> str:
     return str(type(parsed)(int(parsed) ^ 0x80))
 
 
-def _links(site: Site, place: Place) -> Iterator[Fault]:
+def _links(site: Site, place: Namespace) -> Iterator[Fault]:
     host = site.description.hosts[place.host]
-    for link in _ask_ip(site, place, "link show up"):
+    for link in _query_ip(site, place, "link show up"):
         name, details = link["ifname"], link.get("linkinfo", {})
         changes = {"down": f"ip link set {name} down"}
         if name != "lo":
@@ -87,15 +87,15 @@ def _links(site: Site, place: Place) -> Iterator[Fault]:
 
 
 def _list_addresses(
-    site: Site, place: Place
+    site: Site, place: Namespace
 ) -> Iterator[tuple[str, ipaddress.IPv4Interface | ipaddress.IPv6Interface]]:
-    for link in _ask_ip(site, place, "address show"):
+    for link in _query_ip(site, place, "address show"):
         for address in link["addr_info"]:
             if address["scope"] == "global":
                 yield link["ifname"], ipaddress.ip_interface(f"{address['local']}/{address['prefixlen']}")
 
 
-def _addresses(site: Site, place: Place) -> Iterator[Fault]:
+def _addresses(site: Site, place: Namespace) -> Iterator[Fault]:
     for interface, address in _list_addresses(site, place):
         ip, length = str(address.ip), address.network.prefixlen
         terms = {"interface": interface, "address": ip, "wrong": _find_unused(ip)}
@@ -115,9 +115,9 @@ def _addresses(site: Site, place: Place) -> Iterator[Fault]:
             yield Fault(place, kind, ip, change, script, {**terms, "length": replacement.partition("/")[2]})
 
 
-def _routes(site: Site, place: Place) -> Iterator[Fault]:
+def _routes(site: Site, place: Namespace) -> Iterator[Fault]:
     for version, default in ((4, "0.0.0.0/0"), (6, "::/0")):
-        for route in _ask_ip(site, place, f"-{version} route show table all"):
+        for route in _query_ip(site, place, f"-{version} route show table all"):
             network, table = default if route["dst"] == "default" else route["dst"], route.get("table", "main")
             if table == "local" or ipaddress.ip_network(network).is_link_local:
                 continue
@@ -133,8 +133,8 @@ def _routes(site: Site, place: Place) -> Iterator[Fault]:
                 yield Fault(place, "route", item, change, script, terms)
 
 
-def _neighbors(site: Site, place: Place) -> Iterator[Fault]:
-    for neighbor in _ask_ip(site, place, "neighbor show"):
+def _neighbors(site: Site, place: Namespace) -> Iterator[Fault]:
+    for neighbor in _query_ip(site, place, "neighbor show"):
         address, interface = neighbor["dst"], neighbor["dev"]
         if "lladdr" not in neighbor or ipaddress.ip_address(address).is_link_local:
             continue
@@ -145,37 +145,37 @@ def _neighbors(site: Site, place: Place) -> Iterator[Fault]:
             yield Fault(place, "neighbor", address, "delete", f"ip neighbor delete {address} dev {interface}", terms)
 
 
-def _routing_rules(site: Site, place: Place) -> Iterator[Fault]:
+def _routing_rules(site: Site, place: Namespace) -> Iterator[Fault]:
     for version in sorted({address.version for _, address in _list_addresses(site, place)}):
-        for rule in _ask_ip(site, place, f"-{version} rule show"):
+        for rule in _query_ip(site, place, f"-{version} rule show"):
             delete = f"ip -{version} rule delete priority {rule['priority']}"
             yield Fault(
                 place, "rule", f"ipv{version}-{rule['priority']}", "delete", delete, {"table": rule.get("table", "")}
             )
 
 
-def _firewall(site: Site, place: Place) -> Iterator[Fault]:
+def _firewall(site: Site, place: Namespace) -> Iterator[Fault]:
     """nft also lists the rules of iptables, which uses nftables on Debian."""
     table = chain = ""
     position = 0
     for line in map(str.strip, site.run(place, "nft --handle --stateless list ruleset").splitlines()):
-        if found := re.match(r"table (\S+ \S+) \{", line):
-            table = found[1]
-        elif found := re.match(r"chain (\S+) \{", line):
-            chain, position = found[1], 0
+        if match := re.match(r"table (\S+ \S+) \{", line):
+            table = match[1]
+        elif match := re.match(r"chain (\S+) \{", line):
+            chain, position = match[1], 0
         elif re.match(r"type filter .* policy accept;", line):
             script = f"nft 'chain {table} {chain} {{ policy drop; }}'"
             yield Fault(place, "firewall", f"{table} {chain}".replace(" ", "."), "policy", script, {"chain": chain})
-        elif found := re.fullmatch(r"(.*[^{]) # handle (\d+)", line):
+        elif match := re.fullmatch(r"(.*[^{]) # handle (\d+)", line):
             position += 1
-            rule, where = found[1], f"{table} {chain} handle {found[2]}"
+            rule, selector = match[1], f"{table} {chain} handle {match[2]}"
             item = f"{table} {chain} {position}".replace(" ", ".")
             nat = re.search(r"\b(dnat|redirect)\b|\b(snat|masquerade)\b", rule)
             kind = "firewall" if not nat else "dnat" if nat[1] else "snat"
-            yield Fault(place, kind, item, "delete", f"nft delete rule {where}", {"chain": chain})
+            yield Fault(place, kind, item, "delete", f"nft delete rule {selector}", {"chain": chain})
 
 
-def _sysctls(site: Site, place: Place) -> Iterator[Fault]:
+def _sysctls(site: Site, place: Namespace) -> Iterator[Fault]:
     for version in sorted({address.version for _, address in _list_addresses(site, place)}):
         for line in site.run(place, LIST_SYSCTLS.format(SYSCTLS[version])).splitlines():
             path, _, value = line.partition(":")
@@ -192,18 +192,18 @@ def _sysctls(site: Site, place: Place) -> Iterator[Fault]:
                     yield Fault(place, "sysctl", terms["key"], number, script, terms, undo=undo)
 
 
-def _edit_lines(site: Site, place: Place, path: str) -> Iterator[tuple[int, str, str, str]]:
+def _edit_lines(site: Site, place: Namespace, path: str) -> Iterator[tuple[int, str, str, str]]:
     """Each line's number and text, a change, and its script. The file keeps its inode, as mounts of it need."""
     lines = site.run(place, f"cat {path}").splitlines(keepends=True)
     for index, line in enumerate(lines):
-        edits = {"delete": "", "alter": IP_ADDRESS.sub(lambda found: _find_unused(found[0]), line)}
+        edits = {"delete": "", "alter": IP_ADDRESS.sub(lambda match: _find_unused(match[0]), line)}
         for change, edited in edits.items():
             if edited != line:
                 text = "".join([*lines[:index], edited, *lines[index + 1 :]])
                 yield index + 1, line.strip(), change, f"printf %s {shlex.quote(text)} >{path}"
 
 
-def _resolver(site: Site, place: Place) -> Iterator[Fault]:
+def _resolver(site: Site, place: Namespace) -> Iterator[Fault]:
     containers = tuple(site.description.hosts[place.host].containers)
     for kind, path in (("resolver", "/etc/resolv.conf"), ("hosts", "/etc/hosts")):
         for number, line, change, script in _edit_lines(site, place, path):
@@ -212,7 +212,7 @@ def _resolver(site: Site, place: Place) -> Iterator[Fault]:
             yield Fault(place, kind, f"{number}.{keyword}", change, script, terms, containers)
 
 
-def _daemons(site: Site, place: Place) -> Iterator[Fault]:
+def _daemons(site: Site, place: Namespace) -> Iterator[Fault]:
     host = site.description.hosts[place.host]
     for name in site.run(place, "ls /etc/init.d").split():
         service = f"/etc/init.d/{name}"
@@ -224,11 +224,11 @@ def _daemons(site: Site, place: Place) -> Iterator[Fault]:
                 # A line without which the daemon does not start would only repeat the fault "stop".
                 restart = f"{script}\n{service} restart\nsleep 1\n{service} status"
                 subject = re.search(r"(?:[a-z][\w-]*\.)+[a-z]+", line)
-                about = {"daemon": name, "name": subject[0] if subject else ""}
-                yield Fault(place, "config", f"{name}.{number}", change, restart, about)
+                config_terms = {"daemon": name, "name": subject[0] if subject else ""}
+                yield Fault(place, "config", f"{name}.{number}", change, restart, config_terms)
 
 
-def _find_port(site: Site, place: Place, service: str) -> str:
+def _find_port(site: Site, place: Namespace, service: str) -> str:
     """The first port that a service listens on, or ""."""
     script = f'pid=$(cat /run/{service}.pid); nsenter -t $pid -n ss -Hltunp | grep "pid=$pid," || :'
     port = re.search(r":(\d+) ", site.run(place, script))

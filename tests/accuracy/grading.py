@@ -51,7 +51,7 @@ def grade_answer(fault: Fault, document: Document) -> Grade:
 
 
 def grade_claim(fault: Fault, claim: Claim) -> Grade:
-    if _is_at_fault(fault, claim) and _names_item(fault, claim.text):
+    if _matches_location(fault, claim) and _names_item(fault, claim.text):
         return Grade.NAMED if claim.is_cause else Grade.UNKNOWN
     return Grade.UNKNOWN if claim.finding in RULES["observations"] else Grade.FALSE
 
@@ -74,26 +74,30 @@ def _read_path(path: Document) -> Iterator[Claim]:
 
 def _read_report(report: Document) -> Iterator[Claim]:
     causes = {(cause["id"], host) for cause in report["summary"]["causes"] for host in cause["hosts"]}
-    for part in report["hosts"]:
-        for finding in part["findings"]:
-            if (finding["id"], part["host"]) not in causes or finding["explained_by"] or finding["severity"] == "info":
+    for host_report in report["hosts"]:
+        for finding in host_report["findings"]:
+            if (
+                (finding["id"], host_report["host"]) not in causes
+                or finding["explained_by"]
+                or finding["severity"] == "info"
+            ):
                 continue
             evidence, text = finding["evidence"], finding["summary"]
-            if place := evidence.get("broken_at"):
-                host, _, namespace = place.partition("/")
+            if location := evidence.get("broken_at"):
+                host, _, namespace = location.partition("/")
                 # The text describes the failing traffic, and then the result of tracing it, beginning with the place.
-                traced = re.split(rf"[:.] (?={re.escape(place)} )", text, maxsplit=1)[-1]
+                traced = re.split(rf"[:.] (?={re.escape(location)} )", text, maxsplit=1)[-1]
                 yield Claim(evidence["path_finding"], host, _name_container(namespace), traced)
             else:
                 label = CONTAINER_LABEL.search(text) if "netns" in finding["scope"] else None
-                yield Claim(finding["id"], part["host"], _name_container(label[1] if label else ""), text)
+                yield Claim(finding["id"], host_report["host"], _name_container(label[1] if label else ""), text)
 
 
 def _name_container(namespace: str) -> str:
     return "" if namespace == "host" else namespace.rpartition("/")[2]
 
 
-def _is_at_fault(fault: Fault, claim: Claim) -> bool:
+def _matches_location(fault: Fault, claim: Claim) -> bool:
     return claim.host == fault.place.host and claim.container in {fault.place.container, *fault.shared_with}
 
 
@@ -106,13 +110,13 @@ def _matches(fault: Fault, pattern: str, text: str) -> bool:
     if pattern == "<network>":
         return _mentions_network(fault.terms["network"], text)
 
-    def spell(placeholder: re.Match[str]) -> str:
+    def expand_placeholder(placeholder: re.Match[str]) -> str:
         term = fault.terms[placeholder[1]]
         if not term:
             return "" if placeholder[2] else "(?!)"
         return rf"(?<![\w-]){re.escape(term)}(?![\w-]|\.\w)"
 
-    return re.search(re.sub(r"<(\w+)(\?)?>", spell, pattern), text, re.IGNORECASE) is not None
+    return re.search(re.sub(r"<(\w+)(\?)?>", expand_placeholder, pattern), text, re.IGNORECASE) is not None
 
 
 def _mentions_network(network: str, text: str) -> bool:

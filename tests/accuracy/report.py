@@ -57,10 +57,10 @@ def format_totals(trials: Sequence[Trial]) -> str:
 
 
 def _tabulate_commands(trials: Sequence[Trial]) -> Table:
-    asked = [answer for trial in trials for answer in trial.answers]
+    answers = [answer for trial in trials for answer in trial.answers]
     rows = []
-    for mode in dict.fromkeys(answer.mode for answer in asked):
-        for command in (*dict.fromkeys(answer.command for answer in asked), ""):
+    for mode in dict.fromkeys(answer.mode for answer in answers):
+        for command in (*dict.fromkeys(answer.command for answer in answers), ""):
             grades = _count_grades(trials, mode, command)
             if total := grades.total():
                 cells = (f"{grades[grade]} ({grades[grade] / total:.0%})" for grade in COLUMNS)
@@ -89,7 +89,7 @@ def _tabulate_false_causes(trials: Sequence[Trial]) -> Table:
         for finding in sorted({claim.finding for claim in claims if grade_claim(trial.fault, claim) is Grade.FALSE}):
             kinds.setdefault(finding, Counter())[trial.fault.kind] += 1
     rows = tuple(
-        (f"`{finding}`", str(found.total()), ", ".join(f"{kind} {number}" for kind, number in found.most_common()))
-        for finding, found in sorted(kinds.items(), key=lambda entry: -entry[1].total())
+        (f"`{finding}`", str(counts.total()), ", ".join(f"{kind} {number}" for kind, number in counts.most_common()))
+        for finding, counts in sorted(kinds.items(), key=lambda entry: -entry[1].total())
     )
     return Table("", ("False cause (any answer)", "Faults", "Actual faults"), rows)

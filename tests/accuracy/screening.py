@@ -40,10 +40,10 @@ def _bisect(description: Description, faults: list[Fault]) -> list[Fault]:
             usable = True
             while groups and usable:
                 group = groups.pop()
-                harmful, usable = _try_together(site, group)
-                if harmful and len(group) == 1:
+                has_impact, usable = _try_together(site, group)
+                if has_impact and len(group) == 1:
                     suspects += group
-                elif harmful:
+                elif has_impact:
                     middle = len(group) // 2
                     groups += [group[:middle], group[middle:]]
     return suspects
@@ -59,7 +59,7 @@ def _try_together(site: Site, group: Sequence[Fault]) -> tuple[bool, bool]:
     # The kernel rejects values that are out of range.
     site.run(place, "".join(f"{fault.script} || :\n" for fault in group))
     site.expire_caches()
-    harmful = bool(site.find_failing(clients))
+    has_impact = bool(site.find_failing(clients))
     site.run(place, "".join(f"{fault.undo} || :\n" for fault in group))
     site.expire_caches()
-    return harmful, not site.wait_for_clients(clients, RECOVERY_SECONDS)
+    return has_impact, not site.wait_for_clients(clients, RECOVERY_SECONDS)

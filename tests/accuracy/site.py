@@ -69,7 +69,7 @@ def _find_kernel_limit() -> str | None:
 
 
 @dataclass(frozen=True)
-class Place:
+class Namespace:
     """A network namespace: that of a host, or of a container on it."""
 
     host: str
@@ -79,7 +79,7 @@ class Place:
         return f"{self.host}/{self.container}" if self.container else self.host
 
 
-SWITCH = Place("switch")
+SWITCH = Namespace("switch")
 
 
 @dataclass
@@ -92,29 +92,29 @@ class Site:
     running: dict[str, RunningHost] = field(default_factory=dict)
 
     @property
-    def places(self) -> list[Place]:
+    def namespaces(self) -> list[Namespace]:
         """The namespaces of the inventory's hosts."""
         hosts = self.description.inventory.items()
-        return [Place(name, container) for name, host in hosts for container in ("", *host.containers)]
+        return [Namespace(name, container) for name, host in hosts for container in ("", *host.containers)]
 
-    def enter(self, place: Place) -> list[str]:
+    def enter(self, namespace: Namespace) -> list[str]:
         """The words that run a command as root in a place, without using the site's network."""
-        join_group = ["sh", "-c", 'echo 0 >"$0" && exec "$@"', str(self.group / place.host / "cgroup.procs")]
-        pid = self.running[place.host].pid
-        words = [*join_group, "nsenter", "-t", str(pid), "-a", "setpriv", DROPPED_CAPABILITIES]
-        return [*words, "nsenter", "-t", self._read_sandbox_pid(place), "-n"] if place.container else words
+        join_group = ["sh", "-c", 'echo 0 >"$0" && exec "$@"', str(self.group / namespace.host / "cgroup.procs")]
+        pid = self.running[namespace.host].pid
+        argv = [*join_group, "nsenter", "-t", str(pid), "-a", "setpriv", DROPPED_CAPABILITIES]
+        return [*argv, "nsenter", "-t", self._read_sandbox_pid(namespace), "-n"] if namespace.container else argv
 
-    def _read_sandbox_pid(self, place: Place) -> str:
+    def _read_sandbox_pid(self, namespace: Namespace) -> str:
         """The process that holds a container's network namespace, as its host sees it."""
-        root = f"/proc/{self.running[place.host].pid}/root"
-        return Path(f"{root}/run/pods/{place.container}/sandbox.pid").read_text().strip()
+        root = f"/proc/{self.running[namespace.host].pid}/root"
+        return Path(f"{root}/run/pods/{namespace.container}/sandbox.pid").read_text().strip()
 
-    def run(self, place: Place, script: str) -> str:
+    def run(self, namespace: Namespace, script: str) -> str:
         """Run a script and return its output. Raises FleetError if a command in it fails."""
         try:
-            return run_command([*self.enter(place), "sh", "-e"], stdin=script, timeout=START_SECONDS)
+            return run_command([*self.enter(namespace), "sh", "-e"], stdin=script, timeout=START_SECONDS)
         except FleetError as error:
-            raise FleetError(f"{place}: {script.strip()[:200]}: {error}") from error
+            raise FleetError(f"{namespace}: {script.strip()[:200]}: {error}") from error
 
     def find_failing(self, clients: Sequence[Client]) -> list[Client]:
         """Let the clients send one request each, at the same time."""
@@ -139,15 +139,15 @@ class Site:
 
     def expire_caches(self) -> None:
         """Forget learned neighbors and path MTUs, as the kernel does within minutes. They can hide a fault."""
-        for place in self.places:
-            pid = self._read_sandbox_pid(place) if place.container else "1"
-            enter = ["nsenter", f"--net=/proc/{self.running[place.host].pid}/root/proc/{pid}/ns/net"]
+        for namespace in self.namespaces:
+            pid = self._read_sandbox_pid(namespace) if namespace.container else "1"
+            enter = ["nsenter", f"--net=/proc/{self.running[namespace.host].pid}/root/proc/{pid}/ns/net"]
             run_command([*enter, "ip", "-batch", "-"], stdin="neighbor flush all\nroute flush cache\n")
 
     def _start(self, client: Client, script: str) -> subprocess.Popen[bytes]:
-        words = [*self.enter(Place(client.host, client.container)), "sh", "-c", script]
-        nothing = subprocess.DEVNULL
-        return subprocess.Popen(words, stdin=nothing, stdout=nothing, stderr=nothing, env=CLEAN_ENVIRONMENT)
+        argv = [*self.enter(Namespace(client.host, client.container)), "sh", "-c", script]
+        devnull = subprocess.DEVNULL
+        return subprocess.Popen(argv, stdin=devnull, stdout=devnull, stderr=devnull, env=CLEAN_ENVIRONMENT)
 
 
 def _format_request(client: Client) -> str:
@@ -190,12 +190,12 @@ def build_site(description: Description) -> Iterator[Site]:
             site.running[name] = start_host(name, script, site.group / name)
             stack.callback(site.running[name].kill)
         for running in site.running.values():
-            running.settle(time.monotonic() + START_SECONDS)
+            running.wait_until_started(time.monotonic() + START_SECONDS)
         _plug_in(site)
         for name, host in description.hosts.items():
-            site.run(Place(name), _format_setup(host))
+            site.run(Namespace(name), _format_setup(host))
         for running in site.running.values():
-            running.go()
+            running.signal_network_ready()
         if failing := site.wait_for_clients(description.clients, START_SECONDS):
             raise FleetError(f"clients are failing without a fault: {', '.join(map(str, failing))}")
         yield site
@@ -220,17 +220,17 @@ def _create_group() -> Iterator[Path]:
 
 
 def _write_disk(site: Site, name: str, host: Host) -> None:
-    services = [HostService(daemon, (given.command,)) for daemon, given in host.daemons.items()]
-    for container, given in host.containers.items():
+    services = [HostService(daemon, (spec.command,)) for daemon, spec in host.daemons.items()]
+    for container, spec in host.containers.items():
         settings = {
             "POD": container,
             "NAMESPACE": "default",
             "UID_": str(uuid.uuid4()),
-            "ADDRESS": given.address,
-            "GATEWAY": given.gateway,
+            "ADDRESS": spec.address,
+            "GATEWAY": spec.gateway,
             "SYSCTLS": "net.ipv4.ip_forward=0 net.ipv4.conf.all.rp_filter=2",
         }
-        services.append(HostService(container, (given.command,), settings))
+        services.append(HostService(container, (spec.command,), settings))
     disk, keys = site.directory / name, site.keys
     create_disk(disk, FleetHost(name, HostRole({}, tuple(services)), ()), FleetLayout(0, ()), keys)
     add_gate(disk / "upper", _list_gate_files(), keys["client.pub"], admin_key="")
@@ -254,11 +254,11 @@ def _plug_in(site: Site) -> None:
     networks = sorted({nic.network for host in hosts.values() for nic in host.nics.values()})
     lines = [f"link add name {network} up type bridge forward_delay 0 mcast_snooping 0" for network in networks]
     for host_number, (name, host) in enumerate(hosts.items()):
-        for nic_number, (nic, given) in enumerate(host.nics.items()):
+        for nic_number, (nic, spec) in enumerate(host.nics.items()):
             port = name_port(site.description, name, nic)
             mac = f"52:54:00:00:{host_number:02x}:{nic_number:02x}"
             lines.append(f"link add {port} type veth peer name {nic} address {mac} netns {site.running[name].pid}")
-            lines.append(f"link set {port} master {given.network} up")
+            lines.append(f"link set {port} master {spec.network} up")
     # A switch does not filter, and does not reassemble fragments.
     site.run(
         SWITCH, "for setting in /proc/sys/net/bridge/bridge-nf-call-*; do [ ! -e $setting ] || echo 0 >$setting; done"
@@ -268,8 +268,8 @@ def _plug_in(site: Site) -> None:
 
 def _format_setup(host: Host) -> str:
     lines = [DEFAULTS, f"sh /etc/netdiag-demo/nic.sh {' '.join(host.nics)}", "ip link set lo up"]
-    for nic, given in host.nics.items():
-        lines += [f"ip address add {address} dev {nic}" for address in given.addresses]
+    for nic, spec in host.nics.items():
+        lines += [f"ip address add {address} dev {nic}" for address in spec.addresses]
         lines.append(f"ip link set {nic} up")
     lines.append(host.setup)
     for name, container in host.containers.items():

@@ -9,7 +9,7 @@ import yaml
 from tests.accuracy.engineer import Document
 from tests.accuracy.faults import Fault
 from tests.accuracy.grading import RULES, grade_answer
-from tests.accuracy.site import Place
+from tests.accuracy.site import Namespace
 from tests.accuracy.trial import Answer, Fix, Trial
 
 CASES = yaml.safe_load(Path(__file__).with_name("grading_cases.yaml").read_text())
@@ -17,7 +17,7 @@ PLAYBOOKS = Path(__file__).parents[2] / "playbooks"
 
 
 def make_fault(given: dict[str, Any]) -> Fault:
-    return Fault(**{**given, "place": Place(*given["place"].split("/")), "item": "item"})
+    return Fault(**{**given, "place": Namespace(*given["place"].split("/")), "item": "item"})
 
 
 def make_path(given: str | list[list[str]]) -> Document:
@@ -64,12 +64,12 @@ def test_an_answer_gets_its_grade(fault: dict[str, Any], answer: dict[str, Any])
     assert grade_answer(make_fault(fault), document) == answer["grade"]
 
 
-def test_every_observation_is_a_finding() -> None:
+def test_every_observation_in_the_rules_is_a_playbook_finding_id() -> None:
     text = "".join(file.read_text() for file in PLAYBOOKS.glob("*.yaml"))
     assert [finding for finding in RULES["observations"] if f"- id: {finding}\n" not in text] == []
 
 
 def test_a_saved_trial_is_read_back() -> None:
-    fault = Fault(Place("node-1"), "daemon", "shop", "stop", terms={"port": "80"}, shared_with=("shop",))
+    fault = Fault(Namespace("node-1"), "daemon", "shop", "stop", terms={"port": "80"}, shared_with=("shop",))
     trial = Trial(fault, "", "client", [Answer("mode", "path", make_path("ok"))], [Fix("node-1", "start", True, "")])
     assert Trial.load(trial.dump()) == trial

@@ -6,7 +6,7 @@ import pytest
 
 from tests.accuracy.description import Description
 from tests.accuracy.engineer import Document, Engineer
-from tests.accuracy.site import START_SECONDS, Place, build_site, unavailable_reason
+from tests.accuracy.site import START_SECONDS, Namespace, build_site, unavailable_reason
 
 NODES = (1, 2, 3)
 CLEAR = "ip route flush root 10.244.0.0/16 proto boot; ip link del flannel.1 || :"
@@ -105,10 +105,10 @@ def answers() -> dict[str, Document]:
         engineer = Engineer.install(site, "overlays")
         for name, fault in FAULTS.items():
             for node in NODES:
-                site.run(Place(f"node-{node}"), NETWORKS[fault.network](node))
+                site.run(Namespace(f"node-{node}"), NETWORKS[fault.network](node))
             assert site.wait_for_clients(description.clients, START_SECONDS) == [], name
-            site.run(Place(f"node-{fault.node}"), fault.script)
-            found[name] = engineer.ask("path", "node-1/pod", "10.244.2.2:80")
+            site.run(Namespace(f"node-{fault.node}"), fault.script)
+            found[name] = engineer.run_json("path", "node-1/pod", "10.244.2.2:80")
     return found
 
 

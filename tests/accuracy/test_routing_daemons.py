@@ -10,7 +10,7 @@ import yaml
 
 from tests.accuracy.description import Description
 from tests.accuracy.engineer import Document, Engineer
-from tests.accuracy.site import START_SECONDS, Place, Site, build_site, unavailable_reason
+from tests.accuracy.site import START_SECONDS, Namespace, Site, build_site, unavailable_reason
 
 # gw-2 is also the server. It does not forward, which must not be mistaken for the cause.
 SITE = """
@@ -191,33 +191,33 @@ def wait_for_impact(site: Site, name: str) -> None:
         assert time.monotonic() < deadline, f"no impact: {name}"
 
 
-def ask_about_bgp() -> dict[str, Document]:
+def diagnose_bgp_faults() -> dict[str, Document]:
     description = Description.model_validate(yaml.safe_load(SITE))
     found = {}
     with build_site(description) as site:
         engineer = Engineer.install(site, "routing")
         for name, fault in BGP_FAULTS.items():
-            site.run(Place(fault.host), fault.script)
+            site.run(Namespace(fault.host), fault.script)
             wait_for_impact(site, name)
             if fault.waits_for_session:
-                site.run(Place("gw-1"), WAIT_FOR_SESSION)
-            found[name] = engineer.ask("path", "client-1", "10.2.0.1:80")
-            site.run(Place(fault.host), fault.undo)
+                site.run(Namespace("gw-1"), WAIT_FOR_SESSION)
+            found[name] = engineer.run_json("path", "client-1", "10.2.0.1:80")
+            site.run(Namespace(fault.host), fault.undo)
             assert site.wait_for_clients(description.clients, START_SECONDS) == [], name
     return found
 
 
-def ask_about_ospf() -> dict[str, Document]:
+def diagnose_ospf_faults() -> dict[str, Document]:
     found = {}
     with build_site(describe_ospf_site()) as site:
         engineer = Engineer.install(site, "routing")
         for name, fault in OSPF_FAULTS.items():
-            site.run(Place(fault.host), fault.script)
+            site.run(Namespace(fault.host), fault.script)
             wait_for_impact(site, name)
             if found and fault.host == "gw-2":  # otherwise the adjacency would last until the dead interval ends
-                site.run(Place("gw-1"), "birdc restart ospf1")
-            found[name] = engineer.ask("path", "client-1", "10.2.0.1:80")
-            site.run(Place(fault.host), fault.undo)
+                site.run(Namespace("gw-1"), "birdc restart ospf1")
+            found[name] = engineer.run_json("path", "client-1", "10.2.0.1:80")
+            site.run(Namespace(fault.host), fault.undo)
     return found
 
 
@@ -226,13 +226,13 @@ def answers() -> dict[str, Document]:
     if reason := unavailable_reason() or (not shutil.which("vtysh") and "install frr"):
         pytest.skip(reason)
     with ThreadPoolExecutor() as pool:
-        bgp, ospf = pool.submit(ask_about_bgp), pool.submit(ask_about_ospf)
+        bgp, ospf = pool.submit(diagnose_bgp_faults), pool.submit(diagnose_ospf_faults)
         return bgp.result() | ospf.result()
 
 
 @pytest.mark.timeout(600)  # the first case builds the sites and asks all questions
 @pytest.mark.parametrize("name", FAULTS)
-def test_an_end_is_blamed_only_with_evidence(name: str, answers: dict[str, Document]) -> None:
+def test_a_routing_peer_is_blamed_only_with_evidence(name: str, answers: dict[str, Document]) -> None:
     answer, fault = answers[name], FAULTS[name]
     assert fault.summary in answer["summary"]
     assert (answer["broken_at"], answer["cause"]["id"]) == (fault.reported_at or fault.host, fault.cause)
@@ -247,8 +247,8 @@ def test_a_removed_static_route_is_not_blamed_on_the_neighbor() -> None:
     site["hosts"]["gw-1"]["setup"] += "; ip route add 10.2.0.0/24 via 10.0.12.2"
     with build_site(Description.model_validate(site)) as built:
         engineer = Engineer.install(built, "routing")
-        engineer.ask("run", "all")
-        built.run(Place("gw-1"), "ip route del 10.2.0.0/24")
-        answer = engineer.ask("path", "client-1", "10.2.0.1:80")
+        engineer.run_json("run", "all")
+        built.run(Namespace("gw-1"), "ip route del 10.2.0.0/24")
+        answer = engineer.run_json("path", "client-1", "10.2.0.1:80")
     assert (answer["broken_at"], answer["cause"]["id"]) == ("gw-1", "path-recent-change"), answer["summary"]
     assert [hop["host"] for hop in answer["hops"] if hop["state"] == "bad"] == ["gw-1"]

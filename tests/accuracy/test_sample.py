@@ -32,7 +32,7 @@ def assert_named(trials: list[Trial], count: int) -> None:
         assert grade_answer(trial.fault, trial.answers[0].document) is Grade.NAMED, "\n".join(format_details(trial))
 
 
-def test_a_sample_is_named_and_a_fix_cures() -> None:
+def test_sampled_faults_are_identified_and_the_fix_resolves_its_fault() -> None:
     office = load_description("office")
     clients = tuple(client for client in office.clients if client.host == "client-1")
     plan = Plan(office.model_copy(update={"clients": clients}), [WITHOUT_HISTORY], [PATH])
@@ -57,6 +57,6 @@ def test_a_sample_is_named_and_a_fix_cures() -> None:
         (WITH_HISTORY, "lb-1:address:192.168.40.10:delete"),  # a service address, which the inventory does not have
     ],
 )
-def test_a_fault_on_the_campus_is_named(mode: str, fault: str) -> None:
+def test_a_fault_on_the_campus_site_is_identified(mode: str, fault: str) -> None:
     plan = Plan(load_description("campus"), [mode], [PATH])
     assert_named(list(run_trials(plan, select_faults(plan.description, [fault], SEED), 1, jobs=1)), 1)

@@ -10,7 +10,7 @@ from netdiag_demo.fleet.machine import FleetError
 from tests.accuracy.description import Client, Description
 from tests.accuracy.engineer import Document, Engineer
 from tests.accuracy.faults import Fault
-from tests.accuracy.site import Place, Site, build_site
+from tests.accuracy.site import Namespace, Site, build_site
 
 WITHOUT_HISTORY, WITH_HISTORY = "without history", "with history"
 PATH, RUN_ALL = "path", "run all"
@@ -50,9 +50,9 @@ class Trial:
     @classmethod
     def load(cls, line: str) -> "Trial":
         saved = json.loads(line)
-        given = saved["fault"]
-        fault = Fault(**given | {"place": Place(**given["place"]), "shared_with": tuple(given["shared_with"])})
-        answers, fixes = [Answer(**one) for one in saved["answers"]], [Fix(**one) for one in saved["fixes"]]
+        fields = saved["fault"]
+        fault = Fault(**fields | {"place": Namespace(**fields["place"]), "shared_with": tuple(fields["shared_with"])})
+        answers, fixes = [Answer(**item) for item in saved["answers"]], [Fix(**item) for item in saved["fixes"]]
         return cls(fault, saved["skipped"], saved["client"], answers, fixes)
 
 
@@ -81,8 +81,8 @@ def run_trial(plan: Plan, fault: Fault) -> Trial:
         for mode, engineer in engineers.items():
             for command in plan.commands:
                 site.expire_caches()
-                document = engineer.ask(*_spell(command, client))
-                text = engineer.run(*_spell(command, client)) if plan.with_text else ""
+                document = engineer.run_json(*_build_argv(command, client))
+                text = engineer.run(*_build_argv(command, client)) if plan.with_text else ""
                 trial.answers.append(Answer(mode, command, document, text))
         if any(host["failure"] for answer in trial.answers for host in answer.document.get("hosts", ())):
             return Trial(fault, skipped="a host was unreadable")
@@ -99,9 +99,9 @@ def run_trial(plan: Plan, fault: Fault) -> Trial:
             engineer = _install(site, [answer.mode])[answer.mode]
             fault.inject(site)
             site.start_traffic(site.wait_for_clients(affected, IMPACT_SECONDS))
-            again = dict(_list_proposals(engineer.ask(*_spell(answer.command, client))))
-            if key in again:
-                trial.fixes.append(_apply(site, engineer, again[key]))
+            proposals = dict(_list_proposals(engineer.run_json(*_build_argv(answer.command, client))))
+            if key in proposals:
+                trial.fixes.append(_apply(site, engineer, proposals[key]))
             else:
                 trial.fixes.append(Fix(proposal["host"], proposal["title"], False, "not proposed again"))
     return trial
@@ -110,22 +110,22 @@ def run_trial(plan: Plan, fault: Fault) -> Trial:
 def _install(site: Site, modes: Sequence[str]) -> dict[str, Engineer]:
     engineers = {mode: Engineer.install(site, mode.replace(" ", "-")) for mode in modes}
     if WITH_HISTORY in engineers:
-        visit = engineers[WITH_HISTORY].ask("run", "all")
+        visit = engineers[WITH_HISTORY].run_json("run", "all")
         if "error" in visit or any(host["failure"] for host in visit["hosts"]):
             raise FleetError(f"netdiag could not visit the healthy site: {visit.get('error') or visit['summary']}")
     return engineers
 
 
-def _spell(command: str, client: Client) -> list[str]:
+def _build_argv(command: str, client: Client) -> list[str]:
     return ["path", client.source, client.destination] if command == PATH else ["run", "all"]
 
 
 def _list_proposals(document: Document) -> Iterator[tuple[str, Document]]:
     """The fixes that can be approved, each with a key that is equal for equal fixes."""
     if "hosts" in document:
-        proposals = [(_find_target(part, one), one) for part in document["hosts"] for one in part["proposals"]]
+        proposals = [(_find_target(part, item), item) for part in document["hosts"] for item in part["proposals"]]
     else:
-        proposals = [(document["broken_at"], one) for one in document.get("proposals", ())]
+        proposals = [(document["broken_at"], item) for item in document.get("proposals", ())]
     for host, proposal in proposals:
         if proposal["refused"] is None:
             # PIDs and namespace ids differ from site to site.
@@ -135,9 +135,9 @@ def _list_proposals(document: Document) -> Iterator[tuple[str, Document]]:
 
 def _find_target(part: Document, proposal: Document) -> str:
     """The host that a fix changes. A finding about failing connections can propose one for another host."""
-    finding = next((one for one in part["findings"] if one["fingerprint"] == proposal["fingerprint"]), None)
-    place = (finding and finding["evidence"].get("broken_at")) or part["host"]
-    return place.partition("/")[0]
+    finding = next((item for item in part["findings"] if item["fingerprint"] == proposal["fingerprint"]), None)
+    location = (finding and finding["evidence"].get("broken_at")) or part["host"]
+    return location.partition("/")[0]
 
 
 def _apply(site: Site, engineer: Engineer, proposal: Document) -> Fix:

@@ -14,14 +14,14 @@ import yaml
 
 from bot import actions, probes
 from bot.actions import _sysctl_persist, ipvs_prune, module_load, process_realtime
-from bot.actions._common import name_owner
+from bot.actions._common import format_owner
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan, Undo
 from bot.core.change.host_program import collapse_blanks
 from bot.core.report.report import Risk
 from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.snapshot import Snapshot
-from bot.probes._way_in import WayIn, WayInProcess
+from bot.probes._ssh_connection import SshConnection, SshProcess
 from bot.probes.endpoints import EndpointsFacts
 from bot.probes.forwarding import ForwardingFacts, Router
 from bot.probes.identity import IdentityFacts
@@ -57,7 +57,7 @@ def files_with(key: str) -> list[Path]:
     return [path for path in FILES if re.search(rf"^ *{key}:(?! *\[\])", path.read_text(), re.MULTILINE)]
 
 
-def namespace(ident: str, pid: int, label: str, *, host: bool = False) -> Namespace:
+def make_namespace(ident: str, pid: int, label: str, *, host: bool = False) -> Namespace:
     return Namespace(
         id=ident,
         host=host,
@@ -84,8 +84,8 @@ HOST_VALUES = {
 }
 SPACES = NetnsFacts(
     namespaces={
-        "4026531840": namespace("4026531840", 1, "host", host=True),
-        "4026532414": namespace("4026532414", 4711, "shop"),
+        "4026531840": make_namespace("4026531840", 1, "host", host=True),
+        "4026532414": make_namespace("4026532414", 4711, "shop"),
     },
     pinned=[],
 )
@@ -102,7 +102,7 @@ SOCKETS = SockstatFacts(
 )  # fmt: skip
 
 
-def blank(model: type[Facts], **fields: Any) -> Any:
+def make_blank_facts(model: type[Facts], **fields: Any) -> Any:
     """Facts for plans that only use a few fields; the others are empty."""
     empty = {"str": "", "int": 0, "bool": False, "float": 0.0}
     hints = {name: str(field.annotation) for name, field in model.model_fields.items() if field.is_required()}
@@ -117,29 +117,29 @@ QUEUES = QdiscFacts(
     seconds=3.0,
     entered=["4026531840"],
     queues=[
-        blank(Qdisc, netns="4026531840", host=True, device="eth0", kind="pfifo_fast", handle="0:", parent=":1", qlen=7),
-        blank(Qdisc, netns="4026531840", host=True, device="eth0", kind="pfifo_fast", handle="0:", parent=":2",
+        make_blank_facts(Qdisc, netns="4026531840", host=True, device="eth0", kind="pfifo_fast", handle="0:", parent=":1", qlen=7),
+        make_blank_facts(Qdisc, netns="4026531840", host=True, device="eth0", kind="pfifo_fast", handle="0:", parent=":2",
               qlen=993),
-        blank(Qdisc, netns="4026531840", host=True, device="eth1", kind="tbf", handle="8003:", parent="root", qlen=588,
+        make_blank_facts(Qdisc, netns="4026531840", host=True, device="eth1", kind="tbf", handle="8003:", parent="root", qlen=588,
               spec="rate 8bit burst 225b lat 3.94e+03s"),
-        blank(Qdisc, netns="4026531840", host=True, device="eth2", kind="fq_codel", handle="110:", parent="1:11"),
-        blank(Qdisc, netns="4026532414", device="eth0", kind="tbf", handle="8001:", parent="root", spec="rate 8bit"),
+        make_blank_facts(Qdisc, netns="4026531840", host=True, device="eth2", kind="fq_codel", handle="110:", parent="1:11"),
+        make_blank_facts(Qdisc, netns="4026532414", device="eth0", kind="tbf", handle="8001:", parent="root", spec="rate 8bit"),
     ],
 )  # fmt: skip
-LINKS = LinksFacts(seconds=3.0, links=[blank(Link, name="eth0", index=2, tx_queue_len=1000)])
+LINKS = LinksFacts(seconds=3.0, links=[make_blank_facts(Link, name="eth0", index=2, tx_queue_len=1000)])
 HOLDERS = SocketFdsFacts(
     processes=[
-        blank(ProcessSockets, pid=4711, process="legacy-api", start_time=987654, netns_label="host"),
-        blank(ProcessSockets, pid=812, process="nginx", start_time=5, unit="nginx.service"),
-        blank(ProcessSockets, pid=99, process="sshd", start_time=7),
-        blank(ProcessSockets, pid=700, process="docker-proxy", start_time=7, unit="docker.service"),
-        blank(ProcessSockets, pid=4999, process="gatekeeper", start_time=8),
+        make_blank_facts(ProcessSockets, pid=4711, process="legacy-api", start_time=987654, netns_label="host"),
+        make_blank_facts(ProcessSockets, pid=812, process="nginx", start_time=5, unit="nginx.service"),
+        make_blank_facts(ProcessSockets, pid=99, process="sshd", start_time=7),
+        make_blank_facts(ProcessSockets, pid=700, process="docker-proxy", start_time=7, unit="docker.service"),
+        make_blank_facts(ProcessSockets, pid=4999, process="gatekeeper", start_time=8),
     ],
     total=5, unwalked=0, listeners={},
 )  # fmt: skip
 
 
-def server(**given: Any) -> RealServer:
+def server(**overrides: Any) -> RealServer:
     usual: dict[str, Any] = {
         "netns": "4026531840",
         "netns_label": "host",
@@ -166,7 +166,7 @@ def server(**given: Any) -> RealServer:
         "appeared": False,
         "left_alone": False,
     }
-    return RealServer(**{**usual, **given})
+    return RealServer(**{**usual, **overrides})
 
 
 SERVERS = [
@@ -197,7 +197,7 @@ KUBERNETES = EndpointsFacts(
 )
 
 
-def table(owner: str, **given: Any) -> Table:
+def table(owner: str, **overrides: Any) -> Table:
     usual: dict[str, Any] = {
         "netns_label": "host",
         "owner": owner,
@@ -213,12 +213,12 @@ def table(owner: str, **given: Any) -> Table:
         "unread": "",
         "sysctls": {},
     }
-    return Table(**{**usual, **given})
+    return Table(**{**usual, **overrides})
 
 
-def directors(owner: str, **given: Any) -> IpvsFacts:
+def make_ipvs_facts(owner: str, **overrides: Any) -> IpvsFacts:
     tables = {
-        "4026531840": table(owner, **given),
+        "4026531840": table(owner, **overrides),
         "4026532414": table("", tcp=None, tcpfin=None, udp=None, unread="ipvsadm: not found"),
     }
     return IpvsFacts(
@@ -244,15 +244,15 @@ CONFIG = NetConfigFacts(namespaces={"4026531840": PARTS, "4026532414": PARTS})
 
 FORWARDING = ForwardingFacts(
     routers={
-        "4026531840": blank(Router, netns_label="host", forwards4=True, closed=["cni0"]),
-        "4026532414": blank(Router, netns_label="shop", forwards4=False),
+        "4026531840": make_blank_facts(Router, netns_label="host", forwards4=True, closed=["cni0"]),
+        "4026532414": make_blank_facts(Router, netns_label="shop", forwards4=False),
     }
 )
 
 
-def router(pid: int, policy: str, **given: Any) -> VrrpInstance:
+def make_vrrp_instance(pid: int, policy: str, **overrides: Any) -> VrrpInstance:
     named = {"name": "VI_1", "vrid": 51, "netns_label": "host", "config": "/etc/keepalived/keepalived.conf"}
-    return blank(VrrpInstance, pid=pid, start_time=pid * 100, policy=policy, **named, **given)
+    return make_blank_facts(VrrpInstance, pid=pid, start_time=pid * 100, policy=policy, **named, **overrides)
 
 
 KEEPALIVED = KeepalivedFacts(
@@ -261,15 +261,15 @@ KEEPALIVED = KeepalivedFacts(
     steal=0.0,
     cpu_pressure=0.0,
     instances=[
-        router(25, "other", unit="keepalived.service"),
-        router(26, "batch", container="0123456789ab"),
-        router(27, "rr", realtime_priority=50),
-        router(28, "deadline"),
-        router(29, ""),
-        router(30, "ext"),
-        router(31, "other", realtime_denied=True),
-        router(32, "other", uid=1000),
-        blank(VrrpInstance, name="VI_2"),
+        make_vrrp_instance(25, "other", unit="keepalived.service"),
+        make_vrrp_instance(26, "batch", container="0123456789ab"),
+        make_vrrp_instance(27, "rr", realtime_priority=50),
+        make_vrrp_instance(28, "deadline"),
+        make_vrrp_instance(29, ""),
+        make_vrrp_instance(30, "ext"),
+        make_vrrp_instance(31, "other", realtime_denied=True),
+        make_vrrp_instance(32, "other", uid=1000),
+        make_blank_facts(VrrpInstance, name="VI_2"),
     ],
 )
 
@@ -279,11 +279,11 @@ SYSTEMD = {
     "systemd-networkd": 45, "NetworkManager": 46, "systemd-logind": 47, "firewalld": 48, "tailscaled": 49,
     "wg-quick@wg0": 50, "wg-quick@office": 51, "bastion": 52, "ifup@eth0": 53, "systemd-resolved": 54,
 }  # fmt: skip
-WAY_IN = WayIn(
+WAY_IN = SshConnection(
     processes=[
-        WayInProcess(pid=5000, start_time=9, name="sh"),
-        WayInProcess(pid=4999, start_time=8, name="gatekeeper"),
-        WayInProcess(pid=1, start_time=1, name="systemd"),
+        SshProcess(pid=5000, start_time=9, name="sh"),
+        SshProcess(pid=4999, start_time=8, name="gatekeeper"),
+        SshProcess(pid=1, start_time=1, name="systemd"),
     ],
     netns="4026531840",
     port=2222,
@@ -292,7 +292,7 @@ WAY_IN = WayIn(
 )  # fmt: skip
 
 
-def units(manager: str, way: dict[str, Any] | None) -> UnitsFacts:
+def units(manager: str, access_path: dict[str, Any] | None) -> UnitsFacts:
     """The services, and the visit that came in through port 2222, unless the case says otherwise."""
     if manager == "systemd":
         found = [
@@ -305,11 +305,11 @@ def units(manager: str, way: dict[str, Any] | None) -> UnitsFacts:
         manager=manager,
         units={unit.name: unit for unit in found},
         of_pid={"4999": "bastion.service"},
-        way_in=None if way is None else WAY_IN.model_copy(update=way),
+        way_in=None if access_path is None else WAY_IN.model_copy(update=access_path),
     )
 
 
-def seen(case: dict[str, Any]) -> Snapshot:
+def make_snapshot(case: dict[str, Any]) -> Snapshot:
     facts: dict[str, Facts] = {
         "netns": SPACES,
         "sysctl_net": VALUES,
@@ -318,8 +318,8 @@ def seen(case: dict[str, Any]) -> Snapshot:
         "qdisc": QUEUES,
         "links": LINKS,
         "socket_fds": HOLDERS,
-        "identity": blank(IdentityFacts, uid=case.get("uid", 0)),
-        "ipvs": directors(case.get("owner", ""), **case.get("table", {})),
+        "identity": make_blank_facts(IdentityFacts, uid=case.get("uid", 0)),
+        "ipvs": make_ipvs_facts(case.get("owner", ""), **case.get("table", {})),
         "endpoints": KUBERNETES,
         "rp_filter": FILTERS,
         "forwarding": FORWARDING,
@@ -329,17 +329,17 @@ def seen(case: dict[str, Any]) -> Snapshot:
         "sysctl_keys": SysctlKeysFacts(namespaces={}),
         "unit_details": UnitDetailsFacts(units={}),
     }
-    facts |= {name: blank(PROBES[name].facts, **fields) for name, fields in case.get("facts", {}).items()}
+    facts |= {name: make_blank_facts(PROBES[name].facts, **fields) for name, fields in case.get("facts", {}).items()}
     outcomes: dict[str, Any] = {name: (value,) for name, value in facts.items()}
     outcomes |= {name: Unknown(reason) for name, reason in case.get("without", {}).items()}
     return Snapshot("node-3", datetime(2030, 1, 1, tzinfo=UTC), 1.0, "SHA256:abc", outcomes, case.get("inventory", {}))
 
 
 @pytest.mark.parametrize("path", FILES, ids=lambda path: f"{path.parent.name}-{path.stem}")
-def test_an_action_plans_from_what_was_seen_or_says_why_not(path: Path) -> None:
+def test_action_returns_the_expected_plan_or_refusal(path: Path) -> None:
     case = read_case(path)
     action = CATALOG[path.parent.name]
-    planned = action.plan(action.params.model_validate(case["with"]), seen(case))
+    planned = action.plan(action.params.model_validate(case["with"]), make_snapshot(case))
     if "refused" in case:
         assert isinstance(planned, Refused), planned
         assert case["refused"] in planned.reason
@@ -360,17 +360,17 @@ def test_an_action_plans_from_what_was_seen_or_says_why_not(path: Path) -> None:
         assert planned.undo.impact not in ("", planned.impact)
 
 
-def read_card(planned: Plan) -> str:
+def format_card_text(planned: Plan) -> str:
     """What a plan says about the change and its undo, without the commands and checks."""
     return "\n".join([*_list_words(planned, planned.risk), *_list_undo_words(planned), ""])
 
 
 def _list_words(words: Plan | Undo, risk: Risk) -> Iterator[str]:
-    told = [("Does", line) for line in getattr(words, "told", ())]
+    lines = [("Does", line) for line in getattr(words, "told", ())]
     limits = [("Risk", risk), ("Impact", words.impact), ("Does not fix", words.not_fixed)]
     yield from (words.title, words.does)
     after = [("To keep it", getattr(words, "keep", "")), ("Result", words.done)]
-    for name, text in (("Change", words.summary), *told, *limits, *after):
+    for name, text in (("Change", words.summary), *lines, *limits, *after):
         if text:
             yield f"- {name}: {text}"
 
@@ -383,19 +383,27 @@ def _list_undo_words(planned: Plan) -> Iterator[str]:
     yield from (f"Undo: {first}", *rest)
 
 
-def place(ident: str, *, pod: str = "", unit: str = "") -> Namespace:
-    made = namespace(ident, 7, pod or unit)
+def make_owned_namespace(ident: str, *, pod: str = "", unit: str = "") -> Namespace:
+    made = make_namespace(ident, 7, pod or unit)
     return made.model_copy(update={"pod": pod, "unit": unit})
 
 
 @pytest.mark.parametrize(
     ("here", "others", "named"),
     [
-        (place("1", pod="web/shop-6d4cf56db6-x7k2p"), [], "shop"),
-        (place("1", pod="web/shop-6d4cf56db6-x7k2p"), [place("2", pod="web/shop-6d4cf56db6-q9xzz")], None),
-        (place("1", pod="kube-system/node-exporter-x7k2p"), [place("2", pod="web/shop-0")], "node-exporter"),
-        (place("1", pod="web/shop-0"), [], "shop-0"),
-        (place("1", unit="nginx.service"), [], "nginx"),
+        (make_owned_namespace("1", pod="web/shop-6d4cf56db6-x7k2p"), [], "shop"),
+        (
+            make_owned_namespace("1", pod="web/shop-6d4cf56db6-x7k2p"),
+            [make_owned_namespace("2", pod="web/shop-6d4cf56db6-q9xzz")],
+            None,
+        ),
+        (
+            make_owned_namespace("1", pod="kube-system/node-exporter-x7k2p"),
+            [make_owned_namespace("2", pod="web/shop-0")],
+            "node-exporter",
+        ),
+        (make_owned_namespace("1", pod="web/shop-0"), [], "shop-0"),
+        (make_owned_namespace("1", unit="nginx.service"), [], "nginx"),
         (SPACES.namespaces["4026531840"], [], ""),
     ],
     ids=[
@@ -407,11 +415,13 @@ def place(ident: str, *, pod: str = "", unit: str = "") -> Namespace:
         "host",
     ],
 )
-def test_a_title_names_whom_people_know(here: Namespace, others: list[Namespace], named: str | None) -> None:
+def test_namespace_owner_is_named_by_its_pod_or_unit(
+    here: Namespace, others: list[Namespace], named: str | None
+) -> None:
     """In full, if two on the host have the same name."""
     spaces = NetnsFacts(namespaces={space.id: space for space in (here, *others)}, pinned=[])
-    snapshot = replace(seen({}), outcomes={"netns": (spaces,)})
-    assert name_owner(here, snapshot) == (here.label if named is None else named)
+    snapshot = replace(make_snapshot({}), outcomes={"netns": (spaces,)})
+    assert format_owner(here, snapshot) == (here.label if named is None else named)
 
 
 PLANNED = files_with("plan")
@@ -422,9 +432,9 @@ def test_a_plan_says_what_the_change_and_its_undo_do(path: Path) -> None:
     """`card` is what an approver reads. The card of the revert consists of the words after "Undo"."""
     case = read_case(path)
     action = CATALOG[path.parent.name]
-    planned = action.plan(action.params.model_validate(case["with"]), seen(case))
+    planned = action.plan(action.params.model_validate(case["with"]), make_snapshot(case))
     assert not isinstance(planned, Refused), planned.reason
-    snapshots.check_entry(path, ["card"], case.get("card", ""), read_card(planned))
+    snapshots.check_entry(path, ["card"], case.get("card", ""), format_card_text(planned))
     assert len(planned.told) in {0, len(planned.steps)}, "one sentence for each step, or none"
     assert planned.done, "a result must not read like an instruction"
     for words in filter(None, (planned, planned.undo)):
@@ -442,12 +452,12 @@ def test_every_action_has_a_case_that_plans_and_one_that_refuses(name: str) -> N
 
 
 @pytest.mark.parametrize("name", CATALOG)
-def test_every_action_reads_probes_that_exist_and_says_why_it_has_no_evidence(name: str) -> None:
+def test_action_uses_existing_probes_and_refuses_if_they_did_not_run(name: str) -> None:
     action = CATALOG[name]
     assert set(action.reads) <= set(PROBES)
-    blind = Snapshot("node-3", datetime(2030, 1, 1, tzinfo=UTC), 1.0, "k", {})
+    empty_snapshot = Snapshot("node-3", datetime(2030, 1, 1, tzinfo=UTC), 1.0, "k", {})
     case = next(case for path in FILES if path.parent.name == name and "plan" in (case := read_case(path)))
-    planned = action.plan(action.params.model_validate(case["with"]), blind)
+    planned = action.plan(action.params.model_validate(case["with"]), empty_snapshot)
     assert isinstance(planned, Refused)
     assert "was not run" in planned.reason
 
@@ -467,7 +477,7 @@ echo "  -> 10.0.2.2:80  Masq 1 $ACTIVE 0"
         (ipvs_prune.WATCH_ABSENCE, "10.0.2.2:80", "0", "back into service"),
     ],
 )
-def test_a_server_is_waited_for_by_the_clock(
+def test_ipvs_wait_script_checks_once_with_a_zero_timeout(
     tmp_path: Path, shell: list[str], script: str, server: str, *, active: str, says: str
 ) -> None:
     """Without any time left, each script still checks once and reports the current state."""
@@ -517,7 +527,9 @@ SLEEPS = 'n=0; sleep() { n=$((n + ${GROWS:-0})); [ -z "$GROWS" ] || echo "1 $n 1
     [("0", ""), ("999999999", ""), ("4300000000", "it still waited 4300 ms of 40 s for a CPU"), ("", "")],
     ids=["runs in time", "just in time", "still starves", "a kernel without schedstat"],
 )
-def test_a_process_that_still_waits_is_no_success(tmp_path: Path, shell: list[str], grows: str, says: str) -> None:
+def test_cpu_wait_check_fails_if_the_process_is_still_starved(
+    tmp_path: Path, shell: list[str], grows: str, says: str
+) -> None:
     script = SLEEPS + process_realtime.WATCH_CPU_WAIT.replace("/proc/$1/schedstat", "$FILE")
     env = {"PATH": "/usr/bin:/bin", "GROWS": grows, "FILE": str(tmp_path / "schedstat")}
     argv = [*shell, "-c", script, "sh", "25", "40"]
@@ -554,7 +566,7 @@ def test_a_module_is_not_unloaded_with_interfaces_that_are_in_use(  # noqa: PLR0
     [(None, "a = 8", None), ("a = 8", "a = 8", None), ("a = 9", "a = 9", "a = 9")],
     ids=["no file", "written already", "somebody else's"],
 )
-def test_a_file_that_somebody_else_wrote_stays(
+def test_persist_scripts_do_not_touch_a_file_written_by_someone_else(
     tmp_path: Path, shell: list[str], before: str | None, *, written: str, removed: str | None
 ) -> None:
     """Writing may happen twice, and undoing also where nothing was written."""
@@ -575,14 +587,14 @@ UNDONE = files_with("inverse")
 
 
 @pytest.mark.parametrize("path", UNDONE, ids=lambda path: f"{path.parent.name}-{path.stem}")
-def test_what_is_undone_reads_as_it_was_before(path: Path) -> None:
+def test_every_precondition_is_checked_again_after_the_change(path: Path) -> None:
     """Each precondition is either the same before and after the change, or is restored by the rollback.
 
     What lasts is written after the confirmation, so nothing reads it back before.
     """
     case = read_case(path)
     action = CATALOG[path.parent.name]
-    planned = action.plan(action.params.model_validate(case["with"]), seen(case))
+    planned = action.plan(action.params.model_validate(case["with"]), make_snapshot(case))
     assert not isinstance(planned, Refused)
     after = {check.argv for check in planned.verify}
     after |= {check.argv for check in planned.lasts}
@@ -608,12 +620,12 @@ LEFT_ALONE = {
 
 
 @pytest.mark.parametrize("name", ["service.restart", "service.reload"])
-@pytest.mark.parametrize(("unit", "why"), LEFT_ALONE.items(), ids=LEFT_ALONE.keys())
-def test_a_service_that_may_cut_the_way_in_is_left_to_people(name: str, unit: str, why: str) -> None:
+@pytest.mark.parametrize(("unit", "reason"), LEFT_ALONE.items(), ids=LEFT_ALONE.keys())
+def test_action_on_a_service_that_could_cut_ssh_access_is_refused(name: str, unit: str, reason: str) -> None:
     action = CATALOG[name]
-    refused = action.plan(action.params.model_validate({"unit": f"{unit}.service"}), seen({}))
+    refused = action.plan(action.params.model_validate({"unit": f"{unit}.service"}), make_snapshot({}))
     assert isinstance(refused, Refused)
-    assert why in refused.reason
+    assert reason in refused.reason
     assert "To do it manually, " in refused.reason
 
 
@@ -628,16 +640,16 @@ def test_a_service_that_may_cut_the_way_in_is_left_to_people(name: str, unit: st
     ],
     ids=["no tunnel", "tailscale", "wireguard", "a name of its own", "unknown"],
 )
-def test_a_tunnel_is_left_alone_where_the_way_in_goes_through_it(device: str, kept: set[str]) -> None:
-    action, snapshot = CATALOG["service.restart"], seen({"way_in": {"device": device}})
+def test_restart_of_the_tunnel_that_netdiag_connects_through_is_refused(device: str, kept: set[str]) -> None:
+    action, snapshot = CATALOG["service.restart"], make_snapshot({"way_in": {"device": device}})
     tunnels = ("tailscaled", "wg-quick@wg0", "wg-quick@office")
     plans = {name: action.plan(action.params.model_validate({"unit": f"{name}.service"}), snapshot) for name in tunnels}
     assert {name for name, plan in plans.items() if isinstance(plan, Refused)} == kept
 
 
-def set_value(key: str, old: str, new: str) -> Any:
+def plan_sysctl_set(key: str, old: str, new: str) -> Any:
     """The plan to set a value on the host of these cases (8 GB), where the old one is in force."""
-    snapshot = seen({})
+    snapshot = make_snapshot({})
     values = SysctlFacts(namespaces={"4026531840": {key: old}})
     outcomes = {**snapshot.outcomes, "sysctl_net": (values,)}
     action = CATALOG["sysctl.set"]
@@ -674,11 +686,11 @@ HARMFUL = [
 ]
 
 
-@pytest.mark.parametrize(("key", "old", "new", "why"), HARMFUL, ids=[f"{key}={new}" for key, _, new, _ in HARMFUL])
-def test_a_value_that_would_harm_this_machine_is_refused(key: str, old: str, new: str, why: str) -> None:
-    refused = set_value(key, old, new)
+@pytest.mark.parametrize(("key", "old", "new", "reason"), HARMFUL, ids=[f"{key}={new}" for key, _, new, _ in HARMFUL])
+def test_sysctl_value_that_is_unsafe_for_the_host_is_refused(key: str, old: str, new: str, reason: str) -> None:
+    refused = plan_sysctl_set(key, old, new)
     assert isinstance(refused, Refused), refused
-    assert why in refused.reason
+    assert reason in refused.reason
 
 
 WEIGHED = [
@@ -702,8 +714,8 @@ WEIGHED = [
 
 
 @pytest.mark.parametrize(("key", "old", "new", "risk", "words"), WEIGHED, ids=[f"{row[0]}={row[2]}" for row in WEIGHED])
-def test_a_risk_is_that_of_the_value_on_this_machine(key: str, old: str, new: str, *, risk: str, words: str) -> None:
-    planned = set_value(key, old, new)
+def test_sysctl_risk_depends_on_the_value_and_the_host(key: str, old: str, new: str, *, risk: str, words: str) -> None:
+    planned = plan_sysctl_set(key, old, new)
     assert not isinstance(planned, Refused), planned.reason
     assert (planned.risk, words in planned.impact) == (risk, True), planned.impact
 
@@ -719,33 +731,33 @@ def test_a_risk_is_that_of_the_value_on_this_machine(key: str, old: str, new: st
 )
 def test_an_undo_to_a_value_below_the_floor_has_high_risk(key: str, old: str, new: str) -> None:
     """The host gets back what it had, but two people look at it first."""
-    planned = set_value(key, old, new)
+    planned = plan_sysctl_set(key, old, new)
     assert not isinstance(planned, Refused), planned.reason
     assert planned.undo.risk == "high"
 
 
 @pytest.mark.parametrize("key", KEYS)
-def test_every_setting_that_is_read_has_limits(key: str) -> None:
-    assert isinstance(set_value(key, "7 8 9", "not-a-number"), Refused)
+def test_every_sysctl_rejects_a_non_numeric_value(key: str) -> None:
+    assert isinstance(plan_sysctl_set(key, "7 8 9", "not-a-number"), Refused)
 
 
-def test_a_revert_brings_no_forbidden_value_back() -> None:
-    judge = CATALOG["sysctl.set"].judge_undo
+def test_rollback_to_a_forbidden_sysctl_value_is_refused() -> None:
+    evaluate = CATALOG["sysctl.set"].evaluate_undo
     params = CATALOG["sysctl.set"].params
-    assert judge is not None
+    assert evaluate is not None
     for key, old, new, allowed in (
         ("net.ipv4.tcp_syncookies", "0", "1", False),
         ("net.ipv4.conf.eth1.rp_filter", "1", "2", True),
         ("net.netfilter.nf_conntrack_max", "262144", "524288", True),
     ):
         asked = params.model_validate({"netns": "host", "key": key, "value": new})
-        assert (judge(asked, set_value(key, old, new)) is None) == allowed, key
+        assert (evaluate(asked, plan_sysctl_set(key, old, new)) is None) == allowed, key
 
 
 @pytest.mark.parametrize("pod", ["web/shop-0", ""])
 def test_only_a_node_with_pods_is_advised_to_set_the_conntrack_limit_in_kube_proxy(pod: str) -> None:
-    host = place("1").model_copy(update={"host": True})
-    spaces = NetnsFacts.model_construct(namespaces={"1": host, "2": place("2", pod=pod)})
-    seen = Snapshot("node", datetime.now(UTC), 0.0, "", {"netns": (spaces,)})
-    advice = _sysctl_persist.describe_reset("net.netfilter.nf_conntrack_max", "524288", host, "", seen)
+    host = make_owned_namespace("1").model_copy(update={"host": True})
+    spaces = NetnsFacts.model_construct(namespaces={"1": host, "2": make_owned_namespace("2", pod=pod)})
+    snapshot = Snapshot("node", datetime.now(UTC), 0.0, "", {"netns": (spaces,)})
+    advice = _sysctl_persist.describe_reset("net.netfilter.nf_conntrack_max", "524288", host, "", snapshot)
     assert ("conntrack.maxPerCore" in advice) == bool(pod)

@@ -9,7 +9,7 @@ import pytest
 
 from bot.core.change.change import Plan
 from bot.core.change.config_test import TEST_CONFIG_COMMAND
-from bot.core.change.host_answer import Applied, FailedOnHost, HostAnswer
+from bot.core.change.host_response import Applied, FailedOnHost, HostResponse
 from bot.core.visit.probe import Reading
 from bot.probes import unit_details
 from tests.actions.test_restart_by_pid_file import Host, apply
@@ -53,35 +53,37 @@ def plan_restart(host: Host) -> Plan:
 
 
 @pytest.mark.parametrize("host", [NGINX, HAPROXY], indirect=True, ids=["nginx", "haproxy"])
-def test_an_error_leaves_the_server_running(host: Host, apply: Callable[[Plan], HostAnswer]) -> None:
+def test_config_error_aborts_the_restart_and_leaves_the_server_running(
+    host: Host, apply: Callable[[Plan], HostResponse]
+) -> None:
     plan, before = plan_restart(host), host.run(f"echo 'unfinished;' >{SITE}; cat /run/shop.pid")
     failed = apply(plan)
     assert isinstance(failed, FailedOnHost)
-    assert "the configuration test found an error" in failed.said
-    assert "unfinished" not in failed.said
+    assert "the configuration test found an error" in failed.step_output
+    assert "unfinished" not in failed.step_output
     assert host.run('kill -0 "$(cat /run/shop.pid)" && cat /run/shop.pid') == before
 
 
-def test_a_valid_configuration_is_restarted(host: Host, apply: Callable[[Plan], HostAnswer]) -> None:
+def test_a_valid_configuration_is_restarted(host: Host, apply: Callable[[Plan], HostResponse]) -> None:
     plan, before = plan_restart(host), host.run("cat /run/shop.pid")
     assert plan.steps[0] == (TEST_CONFIG_COMMAND, "shop")
     assert isinstance(apply(plan), Applied)
     assert host.run("cat /run/shop.pid") != before
 
 
-def test_a_file_that_a_user_got_after_the_proposal_is_not_loaded(
-    host: Host, apply: Callable[[Plan], HostAnswer]
+def test_config_file_chowned_to_a_user_after_planning_is_not_loaded(
+    host: Host, apply: Callable[[Plan], HostResponse]
 ) -> None:
     plan = plan_restart(host)
     host.run(f"echo 'error_log /run/chosen;' >{SITE}; chown 4242 {SITE}")
     failed = apply(plan)
     assert isinstance(failed, FailedOnHost)
-    assert "could not be tested" in failed.said
+    assert "could not be tested" in failed.step_output
     host.run("test ! -e /run/chosen")
 
 
 @pytest.mark.parametrize(
-    ("edit", "why"),
+    ("edit", "reason"),
     [
         (f"chown 4242 {SITE}", "another user can modify"),
         ("chmod g+w /run/conf", "another user can modify"),
@@ -92,8 +94,8 @@ def test_a_file_that_a_user_got_after_the_proposal_is_not_loaded(
     ],
     ids=["owner", "directory", "symlink", "module", "script", "loop"],
 )
-def test_the_card_says_why_there_is_no_test(host: Host, edit: str, why: str) -> None:
+def test_plan_explains_why_the_config_test_is_skipped(host: Host, edit: str, reason: str) -> None:
     host.run(edit)
     plan = plan_restart(host)
     assert plan.steps == (("service", "shop", "restart"),)
-    assert why in plan.impact
+    assert reason in plan.impact

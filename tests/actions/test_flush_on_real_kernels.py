@@ -15,13 +15,13 @@ from pathlib import Path
 import pytest
 
 from bot.core.change.change import Plan
-from bot.core.change.host_answer import Applied, FailedOnHost, HostAnswer, Stale
+from bot.core.change.host_response import Applied, FailedOnHost, HostResponse, Stale
 from bot.core.visit.probe import Reading
 from bot.probes import qdisc
 from bot.probes.links import Link, LinksFacts
 from bot.probes.netns import NetnsFacts
-from tests.actions.test_actions import blank, namespace
-from tests.actions.test_on_real_kernels import planned, snapshot
+from tests.actions.test_actions import make_blank_facts, make_namespace
+from tests.actions.test_on_real_kernels import make_plan, snapshot
 from tests.fakes.host import FileHost
 
 pytestmark = pytest.mark.skipif(
@@ -97,22 +97,24 @@ class Tap:
 
     def plan(self, default_kind: str | None = None) -> Plan:
         ident = os.readlink(f"/proc/{self.pid}/ns/net").strip("net:[]")
-        spaces = NetnsFacts(namespaces={ident: namespace(ident, self.pid, "host", host=True)}, pinned=[])
+        spaces = NetnsFacts(namespaces={ident: make_namespace(ident, self.pid, "host", host=True)}, pinned=[])
         text = self.sh(f"NETNS_SELF={ident}; {qdisc.SCRIPT}")
         queues = qdisc.parse([Reading(text, uptime=1.0), Reading(text, uptime=2.0)], {"netns": spaces})
         if default_kind is None:  # only the initial namespace has the sysctl, but a new interface shows its value
             new = "ip tuntap add new0 mode tap; ip link set new0 up; tc qdisc show dev new0; ip link delete new0"
             default_kind = self.sh(new).split()[1]
-        link = blank(Link, name="tap0", index=int(self.sh("cat /sys/class/net/tap0/ifindex")), tx_queue_len=300)
-        seen = snapshot(
+        link = make_blank_facts(
+            Link, name="tap0", index=int(self.sh("cat /sys/class/net/tap0/ifindex")), tx_queue_len=300
+        )
+        visit = snapshot(
             netns=spaces,
             qdisc=queues.model_copy(update={"default_kind": default_kind}),
             links=LinksFacts(seconds=1.0, links=[link]),
         )
-        return planned("qdisc.reset", {"netns": "host", "device": "tap0", "how": "flush"}, seen)
+        return make_plan("qdisc.reset", {"netns": "host", "device": "tap0", "how": "flush"}, visit)
 
-    def apply(self, plan: Plan, folder: Path) -> HostAnswer:
-        host = FileHost(folder)
+    def apply(self, plan: Plan, directory: Path) -> HostResponse:
+        host = FileHost(directory)
         host.shell = (*self.enter, "sh")
         return host.apply(host.change(plan))
 

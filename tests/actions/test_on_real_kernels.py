@@ -17,21 +17,21 @@ import pytest
 from bot import actions
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
-from bot.core.change.host_answer import Applied, Confirmed, FailedOnHost, Stale
+from bot.core.change.host_response import Applied, Confirmed, FailedOnHost, Stale
 from bot.core.visit.probe import Reading
 from bot.core.visit.snapshot import Snapshot
 from bot.probes import qdisc
-from bot.probes._way_in import WayIn
+from bot.probes._ssh_connection import SshConnection
 from bot.probes.keepalived import KeepalivedFacts, VrrpInstance
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.socket_fds import ProcessSockets, SocketFdsFacts
 from bot.probes.sysctl_net import SysctlFacts
 from bot.probes.units import Unit, UnitsFacts
-from tests.fakes.host import FileHost, until
+from tests.fakes.host import FileHost, wait_until
 
 CATALOG = actions.catalog()
 KEY = "net.core.somaxconn"
-BY_CONSOLE = WayIn(processes=[], netns="", port=0, peer="", device="")
+BY_CONSOLE = SshConnection(processes=[], netns="", port=0, peer="", device="")
 """No connection that these changes could cut."""
 
 pytestmark = pytest.mark.skipif(
@@ -52,7 +52,7 @@ def open_namespace() -> Iterator[Namespace]:
     """A new network namespace with one process in it."""
     mine = os.readlink("/proc/self/ns/net")
     process = subprocess.Popen(["unshare", "-n", "sleep", "600"])
-    until(lambda: os.readlink(f"/proc/{process.pid}/ns/net") != mine, "the namespace")
+    wait_until(lambda: os.readlink(f"/proc/{process.pid}/ns/net") != mine, "the namespace")
     ident = os.readlink(f"/proc/{process.pid}/ns/net").strip("net:[]")
     yield Namespace(
         id=ident, host=False, pid=process.pid, start_time=start_time(process.pid), process="sleep", processes=1,
@@ -67,19 +67,19 @@ def snapshot(**facts: Any) -> Snapshot:
     return Snapshot("node-3", datetime(2030, 1, 1, tzinfo=UTC), 1.0, "SHA256:abc", outcomes)
 
 
-def planned(name: str, params: dict[str, Any], seen: Snapshot) -> Plan:
+def make_plan(name: str, params: dict[str, Any], visit: Snapshot) -> Plan:
     action = CATALOG[name]
-    plan = action.plan(action.params.model_validate(params), seen)
+    plan = action.plan(action.params.model_validate(params), visit)
     assert not isinstance(plan, Refused), plan.reason
     return plan
 
 
-def raising(space: Namespace, old: str, new: str = "4321") -> Plan:
-    seen = snapshot(
+def plan_sysctl_increase(space: Namespace, old: str, new: str = "4321") -> Plan:
+    visit = snapshot(
         netns=NetnsFacts(namespaces={space.id: space}, pinned=[]),
         sysctl_net=SysctlFacts(namespaces={space.id: {KEY: old}}),
     )
-    return planned("sysctl.set", {"netns": space.id, "key": KEY, "value": new}, seen)
+    return make_plan("sysctl.set", {"netns": space.id, "key": KEY, "value": new}, visit)
 
 
 def value(space: Namespace) -> str:
@@ -87,44 +87,44 @@ def value(space: Namespace) -> str:
     return subprocess.run(argv, capture_output=True, check=True, text=True).stdout.strip()
 
 
-def test_a_sysctl_is_set_in_that_namespace_alone_and_kept_when_confirmed(tmp_path: Path, space: Namespace) -> None:
+def test_confirmed_sysctl_change_applies_only_to_its_namespace(tmp_path: Path, space: Namespace) -> None:
     host = FileHost(tmp_path)
     mine, old = Path("/proc/sys/net/core/somaxconn").read_text(), value(space)
-    change = host.change(raising(space, old), confirm_within=20)
+    change = host.change(plan_sysctl_increase(space, old), confirm_within=20)
     applied = host.apply(change)
     assert isinstance(applied, Applied)
-    assert [look.printed for look in applied.looks] == [f"net:[{space.id}]", str(space.start_time), "4321"]
+    assert [check.output for check in applied.check_results] == [f"net:[{space.id}]", str(space.start_time), "4321"]
     assert isinstance(host.confirm(change), Confirmed)
-    host.rest(change)
+    host.wait_until_idle(change)
     assert value(space) == "4321"
     assert Path("/proc/sys/net/core/somaxconn").read_text() == mine
 
 
-def test_a_sysctl_that_nobody_confirms_goes_back_by_itself(tmp_path: Path, space: Namespace) -> None:
+def test_unconfirmed_sysctl_change_is_rolled_back_automatically(tmp_path: Path, space: Namespace) -> None:
     host = FileHost(tmp_path)
     old = value(space)
-    change = host.change(raising(space, old))
+    change = host.change(plan_sysctl_increase(space, old))
     assert isinstance(host.apply(change), Applied)
     assert value(space) == "4321"
-    until(lambda: host.state(change) == "reverted", "the automatic revert")
+    wait_until(lambda: host.state(change) == "reverted", "the automatic revert")
     assert value(space) == old
 
 
 def test_a_sysctl_that_somebody_else_changed_is_stale(tmp_path: Path, space: Namespace) -> None:
     host = FileHost(tmp_path)
-    change = host.change(raising(space, "17"))
+    change = host.change(plan_sysctl_increase(space, "17"))
     assert isinstance(host.apply(change), Stale)
 
 
-def test_a_process_that_is_gone_leads_into_no_namespace(tmp_path: Path, space: Namespace) -> None:
+def test_reused_pid_does_not_change_the_wrong_namespace(tmp_path: Path, space: Namespace) -> None:
     """The pid was reused: same pid, other start time, other namespace."""
     host = FileHost(tmp_path)
     here = Path("/proc/sys/net/core/somaxconn")
     mine = here.read_text()
     other = space.model_copy(update={"pid": os.getpid()})
-    stale = host.apply(host.change(raising(other, mine.strip())))
+    stale = host.apply(host.change(plan_sysctl_increase(other, mine.strip())))
     assert isinstance(stale, Stale)
-    assert {look.about: look.holds for look in stale.looks} == {
+    assert {check.subject: check.passed for check in stale.check_results} == {
         "network namespace of shop": False,
         f"start time of process {os.getpid()}": False,
         f"{KEY} in shop": False,  # it is not even read in the wrong namespace
@@ -132,15 +132,15 @@ def test_a_process_that_is_gone_leads_into_no_namespace(tmp_path: Path, space: N
     assert here.read_text() == mine
 
 
-def test_a_value_the_kernel_refuses_is_a_failure_that_left_the_old_one(tmp_path: Path, space: Namespace) -> None:
+def test_sysctl_value_rejected_by_the_kernel_fails_and_keeps_the_old_value(tmp_path: Path, space: Namespace) -> None:
     host = FileHost(tmp_path)
     old = value(space)
-    plan = raising(space, old)
+    plan = plan_sysctl_increase(space, old)
     step = (*plan.steps[0][:-1], f"{KEY}=-1")
     failed = host.apply(host.change(plan.model_copy(update={"steps": (step,)})))
     assert isinstance(failed, FailedOnHost)
     assert failed.restored
-    assert "Invalid argument" in failed.said
+    assert "Invalid argument" in failed.step_output
     assert value(space) == old
 
 
@@ -155,7 +155,7 @@ SHAPERS = [
 
 
 @pytest.mark.parametrize("options", SHAPERS)
-def test_a_shaper_comes_back_although_tc_rounds_what_it_prints(tmp_path: Path, space: Namespace, options: str) -> None:
+def test_rollback_restores_a_tbf_qdisc_despite_tc_rounding(tmp_path: Path, space: Namespace, options: str) -> None:
     enter = ["nsenter", "-t", str(space.pid), "-n"]
     add = ["tc", "qdisc", "add", "dev", "v0", "root", "tbf", *options.split()]
     for argv in (["ip", "link", "add", "v0", "type", "veth"], ["ip", "link", "set", "v0", "up"], add):
@@ -164,14 +164,14 @@ def test_a_shaper_comes_back_although_tc_rounds_what_it_prints(tmp_path: Path, s
     text = f"in {space.id}\n{subprocess.run(show, check=True, capture_output=True, text=True).stdout}"
     spaces = NetnsFacts(namespaces={space.id: space}, pinned=[])
     queues = qdisc.parse([Reading(text, uptime=1.0), Reading(text, uptime=2.0)], {"netns": spaces})
-    plan = planned(
+    plan = make_plan(
         "qdisc.reset", {"netns": space.id, "device": "v0", "how": "default"}, snapshot(netns=spaces, qdisc=queues)
     )
 
     host = FileHost(tmp_path)
     change = host.change(plan)
     assert isinstance(host.apply(change), Applied)
-    until(lambda: host.state(change) == "reverted", "the automatic revert")
+    wait_until(lambda: host.state(change) == "reverted", "the automatic revert")
 
     other = [
         *enter,
@@ -208,7 +208,7 @@ signal.pause()
 
 
 @pytest.fixture
-def leaking(space: Namespace) -> Iterator[Namespace]:
+def close_wait_namespace(space: Namespace) -> Iterator[Namespace]:
     """Twenty connections on port 9000 that their peers have closed, and one that is open."""
     enter = ["nsenter", "-t", str(space.pid), "-n"]
     subprocess.run([*enter, "ip", "link", "set", "lo", "up"], check=True)
@@ -220,28 +220,34 @@ def leaking(space: Namespace) -> Iterator[Namespace]:
     process.communicate()
 
 
-def connections(space: Namespace, state: str) -> int:
+def count_connections(space: Namespace, state: str) -> int:
     argv = ["nsenter", "-t", str(space.pid), "-n", "ss", "-Htn", "state", state, "sport = :9000"]
     return len(subprocess.run(argv, capture_output=True, check=True, text=True).stdout.splitlines())
 
 
-def test_connections_that_their_peers_have_left_are_ended_and_open_ones_stay(
-    tmp_path: Path, leaking: Namespace
+def test_close_wait_sockets_are_killed_and_established_ones_remain(
+    tmp_path: Path, close_wait_namespace: Namespace
 ) -> None:
-    assert (connections(leaking, "close-wait"), connections(leaking, "established")) == (20, 1)
+    assert (
+        count_connections(close_wait_namespace, "close-wait"),
+        count_connections(close_wait_namespace, "established"),
+    ) == (20, 1)
     host = FileHost(tmp_path)
-    seen = snapshot(netns=NetnsFacts(namespaces={leaking.id: leaking}, pinned=[]))
-    plan = planned("sockets.kill", {"netns": leaking.id, "state": "close-wait", "port": 9000}, seen)
+    visit = snapshot(netns=NetnsFacts(namespaces={close_wait_namespace.id: close_wait_namespace}, pinned=[]))
+    plan = make_plan("sockets.kill", {"netns": close_wait_namespace.id, "state": "close-wait", "port": 9000}, visit)
     applied = host.apply(host.change(plan))
     if isinstance(applied, FailedOnHost):
         pytest.skip("this kernel ends no sockets (no INET_DIAG_DESTROY)")
     assert isinstance(applied, Applied), applied
-    assert (connections(leaking, "close-wait"), connections(leaking, "established")) == (0, 1)
+    assert (
+        count_connections(close_wait_namespace, "close-wait"),
+        count_connections(close_wait_namespace, "established"),
+    ) == (0, 1)
     # no such connection is left, so the same change would be stale
     assert isinstance(host.apply(host.change(plan, id="again")), Stale)
 
 
-def test_a_process_is_ended_once_and_never_another_one(tmp_path: Path) -> None:
+def test_terminate_signals_only_the_planned_process_and_only_once(tmp_path: Path) -> None:
     host = FileHost(tmp_path)
     process = subprocess.Popen(["sleep", "600"])
     try:
@@ -250,9 +256,9 @@ def test_a_process_is_ended_once_and_never_another_one(tmp_path: Path) -> None:
             **dict.fromkeys(("netns", "netns_label", "container", "container_id", "engine", "pod", "unit"), ""),
         }  # fmt: skip
         holders = SocketFdsFacts(processes=[ProcessSockets(**fields)], total=1, unwalked=0, listeners={})
-        seen = snapshot(socket_fds=holders, units=UnitsFacts(manager="none", units={}, of_pid={}, way_in=BY_CONSOLE))
+        visit = snapshot(socket_fds=holders, units=UnitsFacts(manager="none", units={}, of_pid={}, way_in=BY_CONSOLE))
         params = {"pid": process.pid, "start_time": start_time(process.pid)}
-        change = host.change(planned("process.terminate", params, seen))
+        change = host.change(make_plan("process.terminate", params, visit))
         assert isinstance(host.apply(change), Applied)
         assert process.wait(timeout=30) == -signal.SIGTERM
         assert isinstance(host.apply(host.change(change.plan, id="again")), Stale)
@@ -260,7 +266,7 @@ def test_a_process_is_ended_once_and_never_another_one(tmp_path: Path) -> None:
         process.kill()
 
 
-def scheduled(pid: int) -> list[str]:
+def read_scheduling(pid: int) -> list[str]:
     """Policy and real-time priority, as the kernel reports them."""
     fields = Path(f"/proc/{pid}/stat").read_text().rpartition(") ")[2].split()
     return [fields[38], fields[37]]
@@ -270,13 +276,13 @@ def scheduled(pid: int) -> list[str]:
 def daemon() -> Iterator[subprocess.Popen[bytes]]:
     """A sleeping process with its own nice value: an ordinary daemon for the scheduler."""
     process = subprocess.Popen(["nice", "-n", "5", "sleep", "600"])
-    until(lambda: Path(f"/proc/{process.pid}/comm").read_text() == "sleep\n", "it sleeps")
+    wait_until(lambda: Path(f"/proc/{process.pid}/comm").read_text() == "sleep\n", "it sleeps")
     yield process
     process.kill()
     process.wait()
 
 
-def realtime(pid: int, start: int, policy: str = "other") -> Plan:
+def plan_realtime(pid: int, start: int, policy: str = "other") -> Plan:
     """The plan for this process, with a short time of watching."""
     router = dict.fromkeys(("interface", "container", "unit"), "") | {
         "name": "VI_1", "netns": "1", "netns_label": "host", "pid": pid, "start_time": start, "policy": policy,
@@ -288,7 +294,7 @@ def realtime(pid: int, start: int, policy: str = "other") -> Plan:
     facts = KeepalivedFacts(
         running=True, seconds=3.0, steal=0.0, cpu_pressure=0.0, instances=[VrrpInstance.model_validate(router)]
     )
-    plan = planned("process.realtime", {"pid": pid, "start_time": start}, snapshot(keepalived=facts))
+    plan = make_plan("process.realtime", {"pid": pid, "start_time": start}, snapshot(keepalived=facts))
     chrt, watch = plan.steps
     return plan.model_copy(update={"steps": (chrt, (*watch[:-1], "2")), "takes": 2})
 
@@ -302,50 +308,50 @@ needs_realtime = pytest.mark.skipif(not may_be_realtime(), reason="nothing may b
 
 
 @needs_realtime
-def test_a_process_is_made_real_time_and_back_again(tmp_path: Path, daemon: subprocess.Popen[bytes]) -> None:
+def test_realtime_scheduling_is_applied_and_rolled_back(tmp_path: Path, daemon: subprocess.Popen[bytes]) -> None:
     host, pid = FileHost(tmp_path), daemon.pid
     nice = os.getpriority(os.PRIO_PROCESS, pid)
-    assert scheduled(pid) == ["0", "0"]
-    change = host.change(realtime(pid, start_time(pid)), confirm_within=5)
+    assert read_scheduling(pid) == ["0", "0"]
+    change = host.change(plan_realtime(pid, start_time(pid)), confirm_within=5)
     applied = host.apply(change)
     assert isinstance(applied, Applied), applied
-    assert scheduled(pid) == ["2", "50"]
-    told = subprocess.run(["chrt", "-p", str(pid)], check=True, capture_output=True, text=True).stdout
-    assert "SCHED_RESET_ON_FORK" in told, "what it starts is not real-time"
-    until(lambda: host.state(change) == "reverted", "the automatic revert")
-    assert scheduled(pid) == ["0", "0"]
+    assert read_scheduling(pid) == ["2", "50"]
+    chrt = subprocess.run(["chrt", "-p", str(pid)], check=True, capture_output=True, text=True).stdout
+    assert "SCHED_RESET_ON_FORK" in chrt, "what it starts is not real-time"
+    wait_until(lambda: host.state(change) == "reverted", "the automatic revert")
+    assert read_scheduling(pid) == ["0", "0"]
     assert os.getpriority(os.PRIO_PROCESS, pid) == nice > 0, "its nice value was left alone"
 
 
 @needs_realtime
 def test_a_process_that_somebody_else_made_real_time_is_stale(tmp_path: Path, daemon: subprocess.Popen[bytes]) -> None:
     host, pid = FileHost(tmp_path), daemon.pid
-    change = host.change(realtime(pid, start_time(pid)))
+    change = host.change(plan_realtime(pid, start_time(pid)))
     subprocess.run(["chrt", "--fifo", "--pid", "7", str(pid)], check=True)
     assert isinstance(host.apply(change), Stale)
-    assert scheduled(pid) == ["1", "7"]
+    assert read_scheduling(pid) == ["1", "7"]
 
 
-def test_a_process_that_is_another_one_now_is_left_alone(tmp_path: Path, daemon: subprocess.Popen[bytes]) -> None:
+def test_realtime_change_is_stale_if_the_pid_was_reused(tmp_path: Path, daemon: subprocess.Popen[bytes]) -> None:
     host, pid = FileHost(tmp_path), daemon.pid
-    assert isinstance(host.apply(host.change(realtime(pid, start_time(pid) + 1))), Stale)
-    assert scheduled(pid) == ["0", "0"]
+    assert isinstance(host.apply(host.change(plan_realtime(pid, start_time(pid) + 1))), Stale)
+    assert read_scheduling(pid) == ["0", "0"]
 
 
-def test_a_kernel_that_allows_no_real_time_is_a_failure_that_changed_nothing(
-    tmp_path: Path, daemon: subprocess.Popen[bytes], bare_group: Path
+def test_realtime_change_denied_by_the_kernel_fails_without_effect(
+    tmp_path: Path, daemon: subprocess.Popen[bytes], cgroup_without_rt: Path
 ) -> None:
-    (bare_group / "cgroup.procs").write_text(str(daemon.pid))
+    (cgroup_without_rt / "cgroup.procs").write_text(str(daemon.pid))
     host, pid = FileHost(tmp_path), daemon.pid
-    failed = host.apply(host.change(realtime(pid, start_time(pid))))
+    failed = host.apply(host.change(plan_realtime(pid, start_time(pid))))
     assert isinstance(failed, FailedOnHost), failed
-    assert "Operation not permitted" in failed.said
+    assert "Operation not permitted" in failed.step_output
     assert failed.restored
-    assert scheduled(pid) == ["0", "0"]
+    assert read_scheduling(pid) == ["0", "0"]
 
 
 @pytest.fixture
-def bare_group(daemon: subprocess.Popen[bytes]) -> Iterator[Path]:
+def cgroup_without_rt(daemon: subprocess.Popen[bytes]) -> Iterator[Path]:
     """A control group (version 1) without a real-time share, like every new one."""
     root = Path("/sys/fs/cgroup/cpu")
     if not (root / "cpu.rt_runtime_us").exists() or not os.access(root, os.W_OK):
@@ -388,7 +394,7 @@ esac
 
 
 @pytest.fixture
-def shop(tmp_path: Path) -> Iterator[FileHost]:
+def sysv_host(tmp_path: Path) -> Iterator[FileHost]:
     """A host with one running sysv service."""
     script, pidfile = Path("/etc/init.d/netdiag-test-shop"), Path("/run/netdiag-test-shop.pid")
     if not shutil.which("service") or not script.parent.is_dir():
@@ -404,9 +410,9 @@ def shop(tmp_path: Path) -> Iterator[FileHost]:
     pidfile.unlink()
 
 
-def service(manager: str, name: str, unit: Unit, action: str) -> Plan:
+def plan_service_action(manager: str, name: str, unit: Unit, action: str) -> Plan:
     facts = UnitsFacts(manager=manager, units={name: unit}, of_pid={}, way_in=BY_CONSOLE)
-    return planned(action, {"unit": name}, snapshot(units=facts))
+    return make_plan(action, {"unit": name}, snapshot(units=facts))
 
 
 def shop_unit() -> Unit:
@@ -414,34 +420,34 @@ def shop_unit() -> Unit:
     return Unit(name="netdiag-test-shop", active=True, main_pid=pid, invocation=f"{pid}:{start_time(pid)}")
 
 
-def test_an_init_script_reloads_and_the_same_process_runs_on(shop: FileHost) -> None:
+def test_sysv_reload_keeps_the_same_process(sysv_host: FileHost) -> None:
     before = shop_unit()
-    change = shop.change(service("sysv", before.name, before, "service.reload"))
-    assert isinstance(shop.apply(change), Applied)
+    change = sysv_host.change(plan_service_action("sysv", before.name, before, "service.reload"))
+    assert isinstance(sysv_host.apply(change), Applied)
     assert shop_unit() == before
-    until((shop.root / "reloads").exists, "the daemon hears of it")
-    assert isinstance(shop.confirm(change), Confirmed)
+    wait_until((sysv_host.root / "reloads").exists, "the daemon hears of it")
+    assert isinstance(sysv_host.confirm(change), Confirmed)
 
 
-def test_an_init_script_restarts_into_another_process(shop: FileHost) -> None:
+def test_sysv_restart_starts_a_new_process(sysv_host: FileHost) -> None:
     before = shop_unit()
-    change = shop.change(service("sysv", before.name, before, "service.restart"))
-    applied = shop.apply(change)
+    change = sysv_host.change(plan_service_action("sysv", before.name, before, "service.restart"))
+    applied = sysv_host.apply(change)
     assert isinstance(applied, Applied)
     assert shop_unit().invocation != before.invocation
-    assert isinstance(shop.confirm(change), Confirmed)
+    assert isinstance(sysv_host.confirm(change), Confirmed)
 
 
-def test_a_service_that_was_restarted_meanwhile_is_stale(shop: FileHost) -> None:
+def test_a_service_that_was_restarted_meanwhile_is_stale(sysv_host: FileHost) -> None:
     before = shop_unit()
     subprocess.run(["/etc/init.d/netdiag-test-shop", "restart"], check=True)
     for action in ("service.reload", "service.restart"):
-        change = shop.change(service("sysv", before.name, before, action), id=action.replace(".", "-"))
-        assert isinstance(shop.apply(change), Stale)
+        change = sysv_host.change(plan_service_action("sysv", before.name, before, action), id=action.replace(".", "-"))
+        assert isinstance(sysv_host.apply(change), Stale)
 
 
 @pytest.fixture
-def managed(tmp_path: Path) -> FileHost:
+def systemd_host(tmp_path: Path) -> FileHost:
     """A host with a fake systemctl that answers like systemd's and records its arguments."""
     host = FileHost(tmp_path)
     (tmp_path / "bin").mkdir()
@@ -457,18 +463,18 @@ NGINX = Unit(name="nginx.service", active=True, main_pid=812, invocation="5c3e")
 
 
 @pytest.mark.parametrize("action", ["service.reload", "service.restart"])
-def test_systemd_is_told_once_and_its_generation_is_compared(managed: FileHost, action: str) -> None:
-    change = managed.change(service("systemd", NGINX.name, NGINX, action))
-    assert isinstance(managed.apply(change), Applied)
-    assert (managed.root / "did").read_text() == action.partition(".")[2] + "\n"
-    assert isinstance(managed.confirm(change), Confirmed)
+def test_service_action_runs_its_systemctl_command_once(systemd_host: FileHost, action: str) -> None:
+    change = systemd_host.change(plan_service_action("systemd", NGINX.name, NGINX, action))
+    assert isinstance(systemd_host.apply(change), Applied)
+    assert (systemd_host.root / "did").read_text() == action.partition(".")[2] + "\n"
+    assert isinstance(systemd_host.confirm(change), Confirmed)
 
 
 @pytest.mark.parametrize(
     "state", ["pid=813 id=5c3f can=yes", "pid=812 id=5c3e can=no"], ids=["restarted meanwhile", "cannot reload"]
 )
-def test_systemd_is_not_told_when_the_unit_is_not_as_it_was_seen(managed: FileHost, state: str) -> None:
-    (managed.root / "unit").write_text(state + "\n")
-    change = managed.change(service("systemd", NGINX.name, NGINX, "service.reload"))
-    assert isinstance(managed.apply(change), Stale)
-    assert not (managed.root / "did").exists()
+def test_systemd_action_is_stale_if_the_unit_state_changed(systemd_host: FileHost, state: str) -> None:
+    (systemd_host.root / "unit").write_text(state + "\n")
+    change = systemd_host.change(plan_service_action("systemd", NGINX.name, NGINX, "service.reload"))
+    assert isinstance(systemd_host.apply(change), Stale)
+    assert not (systemd_host.root / "did").exists()

@@ -11,11 +11,11 @@ from pathlib import Path
 import pytest
 
 from bot.core.change.change import Plan
-from bot.core.change.host_answer import Applied, HostAnswer, Stale, parse_answer
-from bot.core.gate.change_requests import request_change
+from bot.core.change.host_response import Applied, HostResponse, Stale, parse_response
+from bot.core.gate.change_requests import format_change_request
 from bot.core.visit.probe import Facts, Reading
 from bot.probes import units
-from tests.actions.test_on_real_kernels import BY_CONSOLE, CATALOG, planned, snapshot
+from tests.actions.test_on_real_kernels import BY_CONSOLE, CATALOG, make_plan, snapshot
 from tests.fakes.gate import SYSTEMS, GateHost, make_change
 from tests.fakes.host import NONCE, SHELLS, FileHost
 
@@ -47,7 +47,7 @@ class Host:
     def plan_restart(self, **more: Facts) -> Plan:
         facts = units.parse([Reading(self.run(f"echo manager sysv; PLAN=sysv\n{units.SCRIPT}"))], {})
         facts = facts.model_copy(update={"way_in": BY_CONSOLE})
-        return planned("service.restart", {"unit": "shop"}, snapshot(units=facts, **more))
+        return make_plan("service.restart", {"unit": "shop"}, snapshot(units=facts, **more))
 
 
 @pytest.fixture
@@ -60,7 +60,7 @@ def host() -> Iterator[Host]:
 
 
 @pytest.fixture(params=[f"{mode} {system}" for mode in ("root", "gate") for system in SYSTEMS])
-def apply(request: pytest.FixtureRequest, host: Host, tmp_path: Path) -> Iterator[Callable[[Plan], HostAnswer]]:
+def apply(request: pytest.FixtureRequest, host: Host, tmp_path: Path) -> Iterator[Callable[[Plan], HostResponse]]:
     mode, system = request.param.split()
     if mode == "root":
         root = FileHost(tmp_path, SHELLS[system])
@@ -70,23 +70,23 @@ def apply(request: pytest.FixtureRequest, host: Host, tmp_path: Path) -> Iterato
     with GateHost(tmp_path, system).serve(host.enter) as gate:
         gate.allow("allow read", "allow service.restart host shop")
 
-        def apply_through_gate(plan: Plan) -> HostAnswer:
+        def apply_through_gate(plan: Plan) -> HostResponse:
             change = make_change("service.restart", plan)
-            answer = gate.ask(request_change("apply", change, CATALOG, NONCE, int(time.time())))
+            answer = gate.send(format_change_request("apply", change, CATALOG, NONCE, int(time.time())))
             assert not answer.refusal
-            return parse_answer(answer.stdout, answer.status, NONCE, plan)
+            return parse_response(answer.stdout, answer.status, NONCE, plan)
 
         yield apply_through_gate
 
 
-def test_the_restart_is_verified(host: Host, apply: Callable[[Plan], HostAnswer]) -> None:
+def test_the_restart_is_verified(host: Host, apply: Callable[[Plan], HostResponse]) -> None:
     before, plan = host.run("cat /run/daemon"), host.plan_restart()
     assert [check.argv for check in plan.verify] == [("netdiag-main-process", "shop")]
     assert isinstance(apply(plan), Applied)
     assert host.run("cat /run/daemon") != before
 
 
-def test_the_pid_file_is_not_read_as_root(host: Host, apply: Callable[[Plan], HostAnswer]) -> None:
+def test_the_pid_file_is_not_read_as_root(host: Host, apply: Callable[[Plan], HostResponse]) -> None:
     plan = host.plan_restart()
     before = host.run(f"chown 0 {PID_FILE}; cat /run/daemon")
     assert isinstance(apply(plan), Stale)

@@ -10,17 +10,17 @@ import pytest
 
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
-from bot.core.change.host_answer import Applied, FailedOnHost, Stale
+from bot.core.change.host_response import Applied, FailedOnHost, Stale
 from bot.core.change.traffic import TRAFFIC_COMMAND
 from bot.core.visit.probe import Reading
 from bot.probes import logins, net_config_full
-from bot.probes._way_in import WayIn
+from bot.probes._ssh_connection import SshConnection
 from bot.probes.net_config import NetConfigFacts
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.sysctl_net import SysctlFacts
 from bot.probes.units import UnitsFacts
 from tests.actions.test_on_real_kernels import BY_CONSOLE, CATALOG, snapshot, space
-from tests.fakes.host import FileHost, until
+from tests.fakes.host import FileHost, wait_until
 
 __all__ = ["space"]
 pytestmark = pytest.mark.skipif(
@@ -50,36 +50,36 @@ rule add priority 70 from 10.1.0.1 lookup 101
 """
 
 
-def inside(space: Namespace, *argv: str, **options: Any) -> str:
+def run_in_netns(space: Namespace, *argv: str, **options: Any) -> str:
     entered = ["nsenter", "-t", str(space.pid), "-n", *argv]
     return str(subprocess.run(entered, check=True, capture_output=True, text=True, **options).stdout)
 
 
 def read(space: Namespace) -> NetConfigFacts:
     probe, env = net_config_full.PROBE, {**os.environ, "NETNS_SELF": space.id, "NETNS": ""}
-    return probe.parse([Reading(inside(space, "sh", "-c", probe.script, env=env))], {})
+    return probe.parse([Reading(run_in_netns(space, "sh", "-c", probe.script, env=env))], {})
 
 
 def read_logins(space: Namespace) -> logins.LoginsFacts:
-    return logins.parse([Reading(inside(space, "sh", "-c", logins.SCRIPT))], {})
+    return logins.parse([Reading(run_in_netns(space, "sh", "-c", logins.SCRIPT))], {})
 
 
-def plan(space: Namespace, line: str, way: WayIn = BY_CONSOLE) -> Plan | Refused:
+def plan(space: Namespace, line: str, access_path: SshConnection = BY_CONSOLE) -> Plan | Refused:
     name, *words = line.split()
-    seen = snapshot(
+    visit = snapshot(
         netns=NetnsFacts(namespaces={space.id: space}, pinned=[]),
-        units=UnitsFacts(manager="", units={}, of_pid={}, way_in=way),
+        units=UnitsFacts(manager="", units={}, of_pid={}, way_in=access_path),
         sysctl_net=SysctlFacts(namespaces={}),
         net_config_full=read(space),
         logins=read_logins(space),
     )
     params = {"netns": space.id, **dict(word.split("=") for word in words)}
-    return CATALOG[name].plan(CATALOG[name].params.model_validate(params), seen)
+    return CATALOG[name].plan(CATALOG[name].params.model_validate(params), visit)
 
 
 @pytest.fixture
 def network(space: Namespace) -> Namespace:
-    inside(space, "ip", "-batch", "-", input=NETWORK)
+    run_in_netns(space, "ip", "-batch", "-", input=NETWORK)
     return space
 
 
@@ -126,7 +126,7 @@ def test_an_unconfirmed_change_is_rolled_back_by_the_host(tmp_path: Path, networ
     assert isinstance(planned, Plan)
     change = host.change(planned)
     assert isinstance(host.apply(change), Applied)
-    until(lambda: host.state(change) == "reverted", "the automatic rollback")
+    wait_until(lambda: host.state(change) == "reverted", "the automatic rollback")
     assert read(network) == before
 
 
@@ -136,19 +136,22 @@ def test_a_route_that_the_kernel_rejects_leaves_the_old_state(tmp_path: Path, ne
     failed = host.apply(host.change(planned))
     assert isinstance(failed, FailedOnHost)
     assert failed.restored
-    assert "invalid gateway" in failed.said
+    assert "invalid gateway" in failed.step_output
 
 
 def test_a_route_that_changed_since_the_approval_is_left_alone(tmp_path: Path, network: Namespace) -> None:
     host, planned = FileHost(tmp_path), plan(network, "route.delete to=default")
     assert isinstance(planned, Plan)
-    inside(network, "ip", "route", "replace", "default", "via", "10.1.0.9")
+    run_in_netns(network, "ip", "route", "replace", "default", "via", "10.1.0.9")
     assert isinstance(host.apply(host.change(planned)), Stale)
 
 
 def test_changes_are_refused_only_if_unsafe(network: Namespace) -> None:
     """netdiag connects from 10.200.0.9, through the default route on vb."""
-    way, cut = WayIn(processes=[], netns=network.id, port=22, peer="10.200.0.9", device="vb"), "own connection"
+    access_path, cut = (
+        SshConnection(processes=[], netns=network.id, port=22, peer="10.200.0.9", device="vb"),
+        "own connection",
+    )
     for line, reason in {
         "route.delete to=default": cut,
         "route.delete to=default table=101": cut,
@@ -170,7 +173,7 @@ def test_changes_are_refused_only_if_unsafe(network: Namespace) -> None:
         "link.set dev=vb attribute=hairpin value=on": "not a bridge port",
         "sysctl.set key=net.ipv4.tcp_retries2 value=1": "without the facts of sysctl_keys",
     }.items():
-        planned = plan(network, line, way)
+        planned = plan(network, line, access_path)
         assert (isinstance(planned, Refused) and reason in planned.reason) if reason else isinstance(planned, Plan), (
             line
         )
@@ -183,7 +186,7 @@ def test_changes_are_refused_only_if_unsafe(network: Namespace) -> None:
 def test_link_set_refuses_to_cut_the_bridge_port_under_the_ssh_connection(network: Namespace, setting: str) -> None:
     """va is a port of br0. The kernel lists a bond's member in the same way, with the bond as its `master`."""
     request = f"link.set dev=va attribute={setting}"
-    over_bridge = WayIn(processes=[], netns=network.id, port=22, peer="10.200.0.9", device="br0")
+    over_bridge = SshConnection(processes=[], netns=network.id, port=22, peer="10.200.0.9", device="br0")
     refused = plan(network, request, over_bridge)
     assert isinstance(refused, Refused)
     assert "own connection" in refused.reason

@@ -16,7 +16,7 @@ from bot.core.change.action import Refused
 from bot.core.change.change import Plan
 from bot.core.visit.probe import Reading
 from bot.probes import sysctl_boot
-from tests.actions.test_actions import seen
+from tests.actions.test_actions import make_snapshot
 from tests.fakes.host import SHELLS
 
 KEY = "net.core.somaxconn"
@@ -49,7 +49,7 @@ def plan(root: Path, files: Files, shell: str = "dash", **params: object) -> Pla
             path.write_text(content.replace("/etc/", f"{root}/etc/"))
     text = run_probe(root, shell)
     facts = sysctl_boot.parse([Reading(text.replace(str(root), ""))], {})
-    snapshot = replace(seen({}), outcomes={**seen({}).outcomes, "sysctl_boot": (facts,)})
+    snapshot = replace(make_snapshot({}), outcomes={**make_snapshot({}).outcomes, "sysctl_boot": (facts,)})
     return ACTION.plan(SysctlSet.model_validate({"netns": "host", "key": KEY, "value": "8192", **params}), snapshot)
 
 
@@ -106,7 +106,7 @@ def test_a_value_that_is_set_at_boot_needs_no_warning(tmp_path: Path, shell: str
     assert not planned.keep
 
 
-def test_a_secret_with_a_glob_stays_on_the_host(tmp_path: Path) -> None:
+def test_probe_omits_secret_sysctls_written_as_globs(tmp_path: Path) -> None:
     lines = ("net.ipv6.conf.*.stable_secret = 2001:db8::5ec", "net.ipv6.conf.all.stable* = ::5ec", "net.*.somax* = 3")
     plan(tmp_path, drop_in("\n".join(lines)))
     sent = run_probe(tmp_path, "dash")
@@ -121,11 +121,11 @@ OBSTACLES: Mapping[str, tuple[Files, str]] = {
 }
 
 
-@pytest.mark.parametrize(("files", "why"), OBSTACLES.values(), ids=OBSTACLES.keys())
-def test_persist_is_refused_where_it_would_lose(tmp_path: Path, files: Files, why: str) -> None:
+@pytest.mark.parametrize(("files", "reason"), OBSTACLES.values(), ids=OBSTACLES.keys())
+def test_persist_is_refused_if_it_would_not_take_effect_at_boot(tmp_path: Path, files: Files, reason: str) -> None:
     refused = plan(tmp_path, files, persist=True)
     assert isinstance(refused, Refused)
-    assert why in refused.reason
+    assert reason in refused.reason
 
 
 def test_persist_wins_against_sysctl_conf_and_the_file_of_an_older_release(tmp_path: Path) -> None:
@@ -168,7 +168,7 @@ def test_the_current_value_can_be_made_persistent_once(tmp_path: Path) -> None:
     assert refused == Refused(f"nothing to do: {KEY} is already 4096 on the host, and is set at boot")
 
 
-def test_secret_sysctls_stay_on_the_host(tmp_path: Path) -> None:
+def test_probe_omits_secret_sysctls(tmp_path: Path) -> None:
     (tmp_path / "a.conf").write_text(f"net.ipv4.tcp_fastopen_key = 00-secret\n{KEY} = 1\n")
     script = sysctl_boot.SCRIPT.replace("DIRECTORIES='", f"DIRECTORIES='{tmp_path} ")
     text = subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=True).stdout

@@ -12,11 +12,11 @@ import pytest
 
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
-from bot.core.change.host_answer import Applied, FailedOnHost, HostAnswer
+from bot.core.change.host_response import Applied, FailedOnHost, HostResponse
 from bot.probes.netns import Namespace
 from tests.actions.test_on_real_kernels import BY_CONSOLE, open_namespace, space
-from tests.actions.test_routes_on_real_kernels import inside, plan, read, read_logins
-from tests.fakes.host import SHELLS, FileHost, until
+from tests.actions.test_routes_on_real_kernels import plan, read, read_logins, run_in_netns
+from tests.fakes.host import SHELLS, FileHost, wait_until
 
 __all__ = ["space"]
 pytestmark = pytest.mark.skipif(os.geteuid() != 0 or not shutil.which("sshd"), reason="needs root and sshd")
@@ -58,8 +58,8 @@ def peer() -> Iterator[Namespace]:
 @pytest.fixture
 def start(space: Namespace, peer: Namespace) -> Iterator[Start]:
     """Connects the two namespaces, and starts programs in them."""
-    inside(space, "ip", "-batch", "-", input=NETWORK.format(peer=peer.pid))
-    inside(peer, "ip", "-batch", "-", input=PEER_NETWORK)
+    run_in_netns(space, "ip", "-batch", "-", input=NETWORK.format(peer=peer.pid))
+    run_in_netns(peer, "ip", "-batch", "-", input=PEER_NETWORK)
     started: list[subprocess.Popen[bytes]] = []
     yield lambda where, *argv: started.append(subprocess.Popen(["nsenter", "-t", str(where.pid), "-n", *argv]))
     for process in reversed(started):
@@ -68,21 +68,21 @@ def start(space: Namespace, peer: Namespace) -> Iterator[Start]:
 
 
 @pytest.fixture
-def sending(space: Namespace, peer: Namespace, start: Start) -> Namespace:
+def sending_namespace(space: Namespace, peer: Namespace, start: Start) -> Namespace:
     start(peer, sys.executable, "-c", RECEIVE)
-    until(lambda: inside(peer, "ss", "-Htl"), "the listener")
+    wait_until(lambda: run_in_netns(peer, "ss", "-Htl"), "the listener")
     start(space, sys.executable, "-c", SEND)
-    until(lambda: "notsent" in inside(space, "ss", "-ti"), "the transfer")
+    wait_until(lambda: "notsent" in run_in_netns(space, "ss", "-ti"), "the transfer")
     return space
 
 
-def apply_and_wait_for_rollback(host: FileHost, space: Namespace, line: str) -> HostAnswer:
+def apply_and_wait_for_rollback(host: FileHost, space: Namespace, line: str) -> HostResponse:
     before, planned = read(space), plan(space, line)
     assert isinstance(planned, Plan), planned
     change = host.change(planned)
     answer = host.apply(change)
     assert isinstance(answer, Applied | FailedOnHost), answer
-    until(lambda: host.state(change) in ("reverted", "failed"), "the rollback")
+    wait_until(lambda: host.state(change) in ("reverted", "failed"), "the rollback")
     after = read(space)
     for part in ("link", "ipv4 route", "ipv4 rule"):
         assert after.namespaces[space.id][part] == before.namespaces[space.id][part]
@@ -91,34 +91,36 @@ def apply_and_wait_for_rollback(host: FileHost, space: Namespace, line: str) -> 
 
 @pytest.mark.parametrize("shell", ["dash", "bash"])  # Debian's BusyBox ash runs its own ip instead of iproute2's
 @pytest.mark.parametrize(
-    ("line", "why"),
+    ("line", "reason"),
     [
         ("route.delete to=10.9.0.0/24", "10.9.0.9 has no route"),
         ("route.add to=10.9.0.9/32 via=10.5.0.2 dev=eth1", "10.9.0.9 stopped responding"),
     ],
 )
 def test_a_change_that_breaks_a_connection_is_rolled_back(
-    tmp_path: Path, sending: Namespace, shell: str, line: str, why: str
+    tmp_path: Path, sending_namespace: Namespace, shell: str, line: str, reason: str
 ) -> None:
-    failed = apply_and_wait_for_rollback(FileHost(tmp_path, SHELLS[shell]), sending, line)
+    failed = apply_and_wait_for_rollback(FileHost(tmp_path, SHELLS[shell]), sending_namespace, line)
     assert isinstance(failed, FailedOnHost)
     assert failed.restored
-    assert why in failed.said
+    assert reason in failed.step_output
 
 
 @pytest.mark.parametrize(
     "line", ["route.add to=10.9.0.9/32 via=10.1.0.2 dev=eth0", "route.add to=10.9.0.9/32 type=blackhole"]
 )
-def test_a_working_route_and_an_intended_drop_are_applied(tmp_path: Path, sending: Namespace, line: str) -> None:
-    assert isinstance(apply_and_wait_for_rollback(FileHost(tmp_path), sending, line), Applied)
+def test_a_working_route_and_an_intended_drop_are_applied(
+    tmp_path: Path, sending_namespace: Namespace, line: str
+) -> None:
+    assert isinstance(apply_and_wait_for_rollback(FileHost(tmp_path), sending_namespace, line), Applied)
 
 
 def test_a_rollback_restores_the_mtu_of_stacked_interfaces(tmp_path: Path, space: Namespace, start: Start) -> None:
     stack = "link add app0 link eth1 type macvlan\nlink add app1 link eth1 mtu 1400 type macvlan\n"
-    inside(space, "ip", "-batch", "-", input=stack)
+    run_in_netns(space, "ip", "-batch", "-", input=stack)
     line = "link.set dev=eth1 attribute=mtu value=1300"
     assert isinstance(apply_and_wait_for_rollback(FileHost(tmp_path), space, line), Applied)
-    assert "mtu 1400" in inside(space, "ip", "link", "show", "app1")
+    assert "mtu 1400" in run_in_netns(space, "ip", "link", "show", "app1")
 
 
 def test_an_administrators_session_is_not_cut_off(
@@ -129,7 +131,7 @@ def test_an_administrators_session_is_not_cut_off(
     Path("/run/sshd").mkdir(exist_ok=True)
     server = (f"-oAuthorizedKeysFile={key}.pub", "-oStrictModes=no", "-oPidFile=none")
     start(space, str(shutil.which("sshd")), "-D", "-f", "/dev/null", "-h", key, *server)
-    until(lambda: inside(space, "ss", "-Htl"), "sshd")
+    wait_until(lambda: run_in_netns(space, "ss", "-Htl"), "sshd")
     client = ("-oStrictHostKeyChecking=no", "-oUserKnownHostsFile=/dev/null")
     start(peer, "ssh", "-qN", "-F", "none", "-i", key, "-b", "10.9.0.9", *client, "root@10.1.0.1")
     way = BY_CONSOLE.model_copy(update={"netns": space.id})
@@ -138,7 +140,7 @@ def test_an_administrators_session_is_not_cut_off(
         planned = plan(space, line, way)
         return isinstance(planned, Refused) and "an administrator's SSH session from 10.9.0.9" in planned.reason
 
-    until(lambda: any(login.via == "10.1.0.2" for login in read_logins(space).logins), "the login")
+    wait_until(lambda: any(login.via == "10.1.0.2" for login in read_logins(space).logins), "the login")
     for line in (
         "route.add to=10.9.0.9/32 via=10.5.0.2 dev=eth1",
         "route.add to=10.9.0.9/32 via=10.1.0.3 dev=eth0",
@@ -146,5 +148,5 @@ def test_an_administrators_session_is_not_cut_off(
         "rule.add priority=10 to=10.9.0.0/24 type=blackhole",
         "link.set dev=eth0 attribute=state value=down",
     ):
-        until(partial(is_refused, line), f"the refusal of {line}")
+        wait_until(partial(is_refused, line), f"the refusal of {line}")
     assert isinstance(plan(space, "route.add to=10.8.0.0/24 via=10.5.0.2 dev=eth1", way), Plan)

@@ -10,7 +10,7 @@ from tests.adapters.store.databases import cluster, missing
 @pytest.fixture(scope="session")
 def postgresql() -> Iterator[str]:
     """The URL of a server. If none can be started, the test is skipped with the reason."""
-    if why := missing():
-        pytest.skip(why)
+    if reason := missing():
+        pytest.skip(reason)
     with cluster() as url:
         yield url

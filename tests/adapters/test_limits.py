@@ -24,13 +24,13 @@ from bot.adapters.store import Store
 from bot.core.change.policy import AssistantRules
 from bot.core.errors import ConfigError, RequestError
 from bot.engine.assistant.operations import OPERATIONS
-from bot.engine.assistant.service import TooManyQuestions, read_question
+from bot.engine.assistant.service import RateLimitExceeded, parse_arguments
 from bot.settings import load_settings
 from tests.adapters.http.test_api import RULES, post
 from tests.adapters.store.databases import KINDS, open_new
 from tests.engine.assistant.test_service import ALICE, service
 from tests.fakes.clock import FakeClock
-from tests.fakes.fleet import Fleet
+from tests.fakes.fleet import FakeFleet
 
 
 @pytest.mark.parametrize("kind", KINDS)
@@ -38,24 +38,26 @@ async def test_the_hourly_limit_holds_for_parallel_requests_to_two_bots(
     kind: str, tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:
     url = request.getfixturevalue("postgresql") if kind == "postgresql" else None
-    fleet = Fleet(hosts=1)
-    served = service(fleet, AssistantRules(questions=5))
-    async with await open_new(tmp_path, url) as one, await Store.open(tmp_path, fleet.clock, url=url) as other:
-        bots = [replace(served, desk=replace(served.desk, journal=store)) for store in (one, other)]
-        found = await asyncio.gather(*(bot.ask(ALICE, "playbooks", {}) for bot in bots * 20), return_exceptions=True)
-        assert sum(isinstance(answer, TooManyQuestions) for answer in found) == 35
-        assert [entry.event().kind async for entry in one.entries()].count("AssistantAsked") == 5
+    fleet = FakeFleet(hosts=1)
+    served = service(fleet, AssistantRules(requests_per_hour=5))
+    async with await open_new(tmp_path, url) as store, await Store.open(tmp_path, fleet.clock, url=url) as other:
+        bots = [replace(served, operations=replace(served.operations, store=store)) for store in (store, other)]
+        found = await asyncio.gather(*(bot.call(ALICE, "playbooks", {}) for bot in bots * 20), return_exceptions=True)
+        assert sum(isinstance(answer, RateLimitExceeded) for answer in found) == 35
+        assert [entry.event().kind async for entry in store.entries()].count("AssistantAsked") == 5
 
 
 async def test_the_limit_on_diagnoses_holds_for_parallel_commands_to_two_bots(tmp_path: Path) -> None:
     clock = FakeClock()
-    async with await open_new(tmp_path, None) as one, await Store.open(tmp_path, clock) as other:
-        bots = [Inbox(store, {}, frozenset(), clock=clock) for store in (one, other)]
+    async with await open_new(tmp_path, None) as store, await Store.open(tmp_path, clock) as other:
+        bots = [Inbox(store, {}, frozenset(), clock=clock) for store in (store, other)]
         jobs = [Job("run", str(number), {"where": {"user": "U0DAVE"}}) for number in range(RUNS_PER_MINUTE + 4)]
-        found = await asyncio.gather(*(bot.limit(job) for bot, job in zip(cycle(bots), jobs)))
+        found = await asyncio.gather(*(bot.apply_rate_limit(job) for bot, job in zip(cycle(bots), jobs)))
         admitted = [job for job in found if job.kind == "run"]
         assert len(admitted) == RUNS_PER_MINUTE
-        assert [await bot.limit(admitted[0]) for bot in bots] == [admitted[0]] * 2, "a redelivery counts once"
+        assert [await bot.apply_rate_limit(admitted[0]) for bot in bots] == [admitted[0]] * 2, (
+            "a redelivery counts once"
+        )
 
 
 def _propose(levels: int) -> str:
@@ -64,9 +66,9 @@ def _propose(levels: int) -> str:
 
 
 def test_a_request_may_be_nested_eight_levels_deep() -> None:
-    read_question(OPERATIONS["propose"], json.loads(_propose(8)))
+    parse_arguments(OPERATIONS["propose"], json.loads(_propose(8)))
     with pytest.raises(RequestError, match="8 levels"):
-        read_question(OPERATIONS["propose"], json.loads(_propose(9)))
+        parse_arguments(OPERATIONS["propose"], json.loads(_propose(9)))
 
 
 @pytest.mark.parametrize(
@@ -80,8 +82,8 @@ def test_a_request_may_be_nested_eight_levels_deep() -> None:
     ids=["largest", "deep", "deeper than the parser goes", "surrogate"],
 )
 async def test_the_api_never_answers_with_500(name: str, body: str, status: int, error: str) -> None:
-    served = service(Fleet(hosts=1), RULES)
-    async with serve_http("127.0.0.1:0", api_routes(served.find_caller, served.answer), Metrics()) as port:
+    served = service(FakeFleet(hosts=1), RULES)
+    async with serve_http("127.0.0.1:0", api_routes(served.find_caller, served.call_as_json), Metrics()) as port:
         found, answer = await post(f"http://127.0.0.1:{port}", name, body)
     assert found == status
     assert error in answer.get("error", "")
@@ -100,7 +102,7 @@ def test_an_oversized_mcp_line_gets_an_error_with_its_id_and_the_session_continu
             server.stdin.write(f"{json.dumps(line).ljust(MAX_LINE)}\n".encode())
             server.stdin.flush()
             answers.append(json.loads(server.stdout.readline()))
-    assert [(one["id"], "error" in one) for one in answers] == [(1, True), ("two", True), (3, False)]
+    assert [(answer["id"], "error" in answer) for answer in answers] == [(1, True), ("two", True), (3, False)]
     assert str(MAX_LINE) in answers[0]["error"]["message"]
 
 
@@ -123,7 +125,7 @@ def test_toml_may_be_nested_twenty_levels_deep(write: Callable[[int], str]) -> N
 
 @pytest.mark.parametrize(
     ("name", "read"),
-    [("policy.yaml", load_policy), ("netdiag.toml", lambda folder: load_settings({"config": folder}, {}))],
+    [("policy.yaml", load_policy), ("netdiag.toml", lambda directory: load_settings({"config": directory}, {}))],
 )
 def test_a_configuration_file_may_have_64_kib(name: str, read: Callable[[Path], object], tmp_path: Path) -> None:
     file = tmp_path / name
@@ -135,12 +137,12 @@ def test_a_configuration_file_may_have_64_kib(name: str, read: Callable[[Path], 
         read(tmp_path)
 
 
-def test_a_secret_file_without_an_end_is_refused() -> None:
+def test_endless_secret_file_is_refused() -> None:
     with pytest.raises(ConfigError, match="larger than 65536 bytes"):
-        load_settings({}, {"NETDIAG_ALERTS_TOKEN": "file:/dev/zero"}, shared=False)
+        load_settings({}, {"NETDIAG_ALERTS_TOKEN": "file:/dev/zero"}, use_system_file=False)
 
 
-def test_an_inventory_may_reach_its_limit_of_hosts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_inventory_is_accepted_up_to_the_host_limit(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(ansible_groups, "MAX_HOSTS", 20)
     (tmp_path / "hosts").write_text("a[1:10]\nb[1:10]\n")
     assert len(load_inventory(tmp_path).hosts) == 20

@@ -10,7 +10,7 @@ import pytest
 from bot.app.bot_name import hold_bot_name
 
 
-def test_a_name_is_free_again_when_its_bot_has_ended(tmp_path: Path) -> None:
+def test_bot_name_is_reused_after_it_is_released(tmp_path: Path) -> None:
     with hold_bot_name(tmp_path) as first:
         with hold_bot_name(tmp_path) as second:
             assert first != second
@@ -20,7 +20,7 @@ def test_a_name_is_free_again_when_its_bot_has_ended(tmp_path: Path) -> None:
         assert again == first
 
 
-def test_a_file_with_the_same_number_on_a_machine_with_the_same_name_is_another_bot(tmp_path: Path) -> None:
+def test_lock_file_with_a_different_mtime_gives_a_different_name(tmp_path: Path) -> None:
     with hold_bot_name(tmp_path) as here:
         pass
     os.utime(tmp_path / "bot-1.lock", ns=(1, 1))
@@ -28,14 +28,12 @@ def test_a_file_with_the_same_number_on_a_machine_with_the_same_name_is_another_
         assert there != here
 
 
-def test_where_nothing_can_be_written_every_start_is_another_bot(tmp_path: Path) -> None:
+def test_names_are_unique_if_the_directory_is_missing(tmp_path: Path) -> None:
     with hold_bot_name(tmp_path / "missing") as first, hold_bot_name(tmp_path / "missing") as second:
         assert first != second
 
 
-def test_where_nothing_can_be_locked_every_start_is_another_bot(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_names_are_unique_if_locking_is_unsupported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def refuse(*_: object) -> None:
         raise OSError(errno.ENOLCK, "No locks available")
 

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from bot.app import open_app
-from bot.app.upkeep import create_upkeep, describe_upkeep
-from bot.core.upkeep import PATIENCE, Need
+from bot.app.maintenance import create_maintenance, describe_maintenance
+from bot.core.maintenance import GRACE_PERIODS, MaintenanceKind
 from bot.settings import load_settings
 
 POLICY = """
@@ -19,14 +19,14 @@ rules: [{hosts: all, risk: [low], approve: {people: 1, from: [ops], ttl: 1h}}]
 """
 
 
-class Chat:
+class FakeFrontEnd:
     """The front end, as far as it is asked. `trouble` is why Slack refuses a token."""
 
     def __init__(self) -> None:
         self.trouble, self.sent = "", list[tuple[str, str]]()
-        self.herald = SimpleNamespace(silent=SimpleNamespace(look=self.look))
+        self.notifier = SimpleNamespace(silent=SimpleNamespace(look=self.poll))
 
-    async def look(self, _channel: str) -> tuple[str, str]:
+    async def poll(self, _channel: str) -> tuple[str, str]:
         return "", ""
 
     async def connected(self) -> bool:
@@ -40,26 +40,26 @@ class Chat:
         return True
 
 
-async def test_people_hear_of_a_file_with_an_error_also_if_it_is_the_one_that_names_them(
+async def test_users_are_notified_of_a_file_error_even_if_it_is_in_the_policy(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "hosts.yaml").write_text("hosts: {node-3: {address: 192.0.2.13}}\n")
     (tmp_path / "policy.yaml").write_text(POLICY)
-    patience: Any = PATIENCE
-    for need in Need:
+    patience: Any = GRACE_PERIODS
+    for need in MaintenanceKind:
         monkeypatch.setitem(patience, need, timedelta())
-    chat: Any = Chat()
+    chat: Any = FakeFrontEnd()
     settings = load_settings(environ={"NETDIAG_STATE": str(tmp_path / "state"), "NETDIAG_INVENTORY": str(tmp_path)})
     async with open_app(settings) as app:
-        upkeep = create_upkeep(app, chat)
-        assert await describe_upkeep(upkeep) == []
+        upkeep = create_maintenance(app, chat)
+        assert await describe_maintenance(upkeep) == []
         (tmp_path / "policy.yaml").write_text(f"{POLICY}\nhalts: {{people: 2}}\n")
-        for source in app.files.sources:
+        for source in app.file_watcher.sources:
             source.current()
         chat.trouble = "Slack refused the bot token (xoxb-...): token_revoked"
-        assert [said.partition(":")[0] for _, said in await describe_upkeep(upkeep)] == [
+        assert [text.partition(":")[0] for _, text in await describe_maintenance(upkeep)] == [
             "Error in the policy configuration",
             "Slack refused the bot token (xoxb-...)",
         ]
-        await upkeep.remind(await upkeep.look())
+        await upkeep.remind(await upkeep.poll())
     assert [(user, "halts" in line) for user, line in chat.sent] == [("U0ALICE", True), ("U0ALICE", False)]

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import pytest
 
 from benchmarks import __main__ as entry
-from benchmarks import names
+from benchmarks import list_benchmarks
 from benchmarks._figures import (
     Result,
     Table,
@@ -24,7 +24,7 @@ TABLE = Table("Costs", ("who", "ms"), (("loop", "120 (110-130)"), ("visit", "9.5
 
 
 @pytest.fixture
-def benches(monkeypatch: pytest.MonkeyPatch) -> dict[str, SimpleNamespace]:
+def fake_benchmarks(monkeypatch: pytest.MonkeyPatch) -> dict[str, SimpleNamespace]:
     """Two trivial benchmarks instead of the real ones."""
     made = {
         "fine": SimpleNamespace(
@@ -32,25 +32,25 @@ def benches(monkeypatch: pytest.MonkeyPatch) -> dict[str, SimpleNamespace]:
         ),
         "rootless": SimpleNamespace(TITLE="rootless", missing=lambda: "needs root", measure=None),
     }
-    monkeypatch.setattr(entry, "names", lambda: tuple(made))
+    monkeypatch.setattr(entry, "list_benchmarks", lambda: tuple(made))
     monkeypatch.setattr(entry, "import_module", lambda name: made[name.removeprefix("benchmarks.")])
     return made
 
 
-def test_every_benchmark_keeps_the_protocol() -> None:
+def test_every_benchmark_module_has_the_required_interface() -> None:
     from importlib import import_module
 
-    for name in names():
+    for name in list_benchmarks():
         module = import_module(f"benchmarks.{name}")
         assert module.TITLE
         assert callable(module.missing)
         assert callable(module.measure)
 
 
-def test_an_unknown_name_is_refused_with_the_nearest(capsys: pytest.CaptureFixture[str]) -> None:
+def test_unknown_benchmark_is_rejected_with_a_suggestion(capsys: pytest.CaptureFixture[str]) -> None:
     assert entry.main(["stroy"]) == 2
-    said = capsys.readouterr().err
-    assert "no benchmark 'stroy'; did you mean \"story\"?" in said
+    stderr = capsys.readouterr().err
+    assert "no benchmark 'stroy'; did you mean \"story\"?" in stderr
     assert entry.main(["--list"]) == 0
     listed = [line.split()[0] for line in capsys.readouterr().out.splitlines()]
     assert listed == [
@@ -67,41 +67,41 @@ def test_an_unknown_name_is_refused_with_the_nearest(capsys: pytest.CaptureFixtu
     ]
 
 
-def test_what_was_skipped_is_named_and_the_rest_is_measured(benches, capsys, tmp_path: Path) -> None:
+def test_skipped_benchmark_is_listed_and_the_others_run(fake_benchmarks, capsys, tmp_path: Path) -> None:
     assert entry.main(["--quick", "--json", str(tmp_path / "out.json")]) == 0
-    told = capsys.readouterr().out
-    assert "Skipped: needs root" in told
-    assert "9.5 (9.0-9.9)" in told
+    stdout = capsys.readouterr().feed_stdout
+    assert "Skipped: needs root" in stdout
+    assert "9.5 (9.0-9.9)" in stdout
     document = json.loads((tmp_path / "out.json").read_text())
     assert document["benchmarks"]["rootless"]["skipped_because"] == "needs root"
     assert document["benchmarks"]["fine"]["samples"] == {"n": 2}
     assert document["machine"]["kernel"]
 
 
-def test_one_that_fails_takes_no_other_with_it(benches, capsys) -> None:
+def test_failing_benchmark_does_not_stop_the_others(fake_benchmarks, capsys) -> None:
     def broken(effort: object, say: object) -> Result:
         raise RuntimeError("sshd did not start")
 
-    benches["broken"] = SimpleNamespace(TITLE="broken", missing=lambda: None, measure=broken)
+    fake_benchmarks["broken"] = SimpleNamespace(TITLE="broken", missing=lambda: None, measure=broken)
     assert entry.main(["broken", "fine"]) == 1
-    told = capsys.readouterr().out
-    assert "Failed: RuntimeError: sshd did not start" in told
-    assert "9.5 (9.0-9.9)" in told
+    stdout = capsys.readouterr().feed_stdout
+    assert "Failed: RuntimeError: sshd did not start" in stdout
+    assert "9.5 (9.0-9.9)" in stdout
 
 
-def test_nothing_measured_is_no_success(benches) -> None:
+def test_exit_status_is_1_if_every_benchmark_is_skipped(fake_benchmarks) -> None:
     assert entry.main(["rootless"]) == 1
 
 
-def test_tables_go_into_the_page_between_their_marks(benches, tmp_path: Path) -> None:
+def test_tables_go_into_the_page_between_their_marks(fake_benchmarks, tmp_path: Path) -> None:
     page = tmp_path / "page.md"
     page.write_text("before\n<!-- figures: fine -->\nold\n<!-- /figures -->\nafter\n")
     assert entry.main(["fine", "--update", str(page)]) == 0
-    told = page.read_text()
-    assert told.startswith("before\n")
-    assert told.endswith("<!-- /figures -->\nafter\n")
-    assert "old" not in told
-    assert "| visit | 9.5 (9.0-9.9) |" in told
+    stdout = page.read_text()
+    assert stdout.startswith("before\n")
+    assert stdout.endswith("<!-- /figures -->\nafter\n")
+    assert "old" not in stdout
+    assert "| visit | 9.5 (9.0-9.9) |" in stdout
     assert entry.main(["fine", "--update", str(page)]) == 0, "the marks are still there"
 
 
@@ -110,13 +110,13 @@ def test_a_page_without_marks_is_an_error() -> None:
         replace_tables("text", "story", (TABLE,), "")
 
 
-def test_the_page_of_the_figures_has_a_place_for_each_benchmark() -> None:
+def test_docs_page_has_markers_for_each_benchmark() -> None:
     page = (Path(__file__).parents[2] / "docs" / "benchmarks.md").read_text()
-    for name in names():
+    for name in list_benchmarks():
         replace_tables(page, name, (TABLE,), "")
 
 
-def test_columns_are_aligned_and_figures_stand_to_the_right() -> None:
+def test_numeric_columns_are_right_aligned() -> None:
     assert table_as_text(TABLE).splitlines()[2:6] == [
         "who               ms",
         "-----  -------------",
@@ -131,7 +131,7 @@ def test_ratios_are_taken_pair_by_pair() -> None:
     assert format_spread([3.0, 1.0, 2.0]) == "2.0 (1.0-3.0)"
 
 
-async def test_the_relay_counts_a_turn_each_time_the_bot_speaks_after_the_host() -> None:
+async def test_relay_counts_round_trips() -> None:
     async def host(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         while line := await reader.readline():
             writer.write(line.upper())
@@ -145,12 +145,12 @@ async def test_the_relay_counts_a_turn_each_time_the_bot_speaks_after_the_host()
             writer.write(word)
             await reader.readline()
             await reader.readline()
-        assert relay.tally == TrafficCount(logins=1, turns=2, sent=8, received=26)
-        before = relay.tally
+        assert relay.counts == TrafficCount(logins=1, round_trips=2, sent=8, received=26)
+        before = relay.counts
         writer.write(b"three\n")
         await reader.readline()
-        assert relay.tally.since(before).turns == 1
-        relay.cut()  # otherwise the read below would never end
+        assert relay.counts.since(before).round_trips == 1
+        relay.abort_connections()  # otherwise the read below would never end
         while await reader.read(100):
             pass
         writer.close()

@@ -160,21 +160,21 @@ CODED: dict[str, tuple[Any, str]] = {
 
 
 @pytest.mark.parametrize("value", ACCEPTED.values(), ids=ACCEPTED)
-def test_what_slack_accepts_has_no_fault(value: Any) -> None:
+def test_valid_payload_has_no_violations(value: Any) -> None:
     assert find_violations(value) == []
 
 
 @pytest.mark.parametrize(("value", "pointer", "kind"), REFUSED.values(), ids=REFUSED)
-def test_what_slack_refuses_is_told_with_its_place_and_constraint(value: Any, pointer: str, kind: str) -> None:
+def test_violation_has_a_pointer_and_a_constraint(value: Any, pointer: str, kind: str) -> None:
     assert (pointer, kind) in [(fault.pointer, fault.constraint["type"]) for fault in find_violations(value)]
 
 
 @pytest.mark.parametrize(("value", "code"), CODED.values(), ids=CODED)
-def test_limits_over_the_whole_have_slacks_own_error_code(value: Any, code: str) -> None:
+def test_whole_message_limits_use_slack_error_codes(value: Any, code: str) -> None:
     assert code in [fault.code for fault in find_violations(value)]
 
 
-def test_a_fault_is_written_as_blocks_validate_writes_it() -> None:
+def test_violation_is_serialized_in_the_blocks_validate_format() -> None:
     [fault] = find_violations([{"type": "section", "text": {"type": "invalid", "text": "Hello"}}])
     assert fault.document() == {
         "code": "failed_constraint",
@@ -205,14 +205,14 @@ JSON = st.recursive(
 
 
 @given(st.lists(JSON, max_size=4) | st.dictionaries(st.sampled_from(["type", "text", "blocks", "attachments"]), JSON))
-def test_no_json_whatever_breaks_the_validator(value: Any) -> None:
+def test_validator_handles_arbitrary_json(value: Any) -> None:
     assert all(fault.pointer.startswith("/") or not fault.pointer for fault in find_violations(value))
 
 
 @pytest.mark.skipif(not SHARED.exists(), reason="the Slack contract data is not beside this checkout")
-@pytest.mark.parametrize("folder", ["views", "blocks"])
-def test_every_sample_of_the_contract_is_accepted(folder: str) -> None:
-    samples = [path for path in sorted((SHARED / folder).glob("*.json")) if "changed" not in path.name]
+@pytest.mark.parametrize("directory", ["views", "blocks"])
+def test_every_sample_of_the_contract_is_accepted(directory: str) -> None:
+    samples = [path for path in sorted((SHARED / directory).glob("*.json")) if "changed" not in path.name]
     assert samples
     for path in samples:
         document = json.loads(path.read_text())

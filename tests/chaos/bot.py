@@ -9,13 +9,13 @@ from typing import Any, Protocol
 from bot.adapters.files.policy import FilePolicy
 from bot.adapters.ssh import HostShell
 from bot.adapters.store import Store
-from bot.app.this_machine import Accounts, SystemClock
+from bot.app.system import AccountDirectory, SystemClock
 from bot.core.audit import AuditEvent
 from bot.core.change.approval import Admission, ChangeRecord, Decision, Transitioned
 from bot.core.hosts.host import Host, HostFailure, Inventory
 from bot.engine.change.service import ChangeService
 from bot.engine.ports.hosts import ProgramOutput
-from bot.engine.ports.store import Admit, Decide, JournalDown
+from bot.engine.ports.store import Admit, Decide, StoreUnavailable
 from tests.chaos.host import ACTION
 from tests.chaos.moments import STAGE_AFTER_PROGRAM, STAGE_OF_EVENT, Stage
 
@@ -27,18 +27,18 @@ class Clock(SystemClock):
     """The machine's clock, some seconds off."""
 
     def __init__(self) -> None:
-        self.ahead = 0.0
+        self.offset_seconds = 0.0
 
     def now(self) -> datetime:
-        return datetime.now(UTC) + timedelta(seconds=self.ahead)
+        return datetime.now(UTC) + timedelta(seconds=self.offset_seconds)
 
 
-class Witness(Protocol):
+class StageListener(Protocol):
     """Hears of every change that is stored, and of every stage that one reaches, before the engine does."""
 
-    def stored(self, record: ChangeRecord) -> None: ...
+    def on_stored(self, record: ChangeRecord) -> None: ...
 
-    async def reached(self, stage: Stage, record: ChangeRecord) -> None: ...
+    async def on_stage(self, stage: Stage, record: ChangeRecord) -> None: ...
 
     def gate(self, record: ChangeRecord) -> Stage | None:
         """The stage at which the program of this change is to be stopped on its host."""
@@ -52,19 +52,21 @@ class Witness(Protocol):
 class Bot:
     """A process that can be killed: from then on it reaches neither its store nor a host, and nothing ends in order."""
 
-    def __init__(self, store: Store, clock: Clock, policy: FilePolicy, inventory: Inventory, witness: Witness) -> None:
-        self.store, self.witness = store, witness
+    def __init__(
+        self, store: Store, clock: Clock, policy: FilePolicy, inventory: Inventory, listener: StageListener
+    ) -> None:
+        self.store, self.listener = store, listener
         self.shell = HostShell(inventory)
         self.killed = False
         self.latest: tuple[Stage, ChangeRecord] | None = None
         """The change that is being applied, and its last stage."""
-        self.writing = 0
+        self.pending_calls = 0
         """Calls of the store that have not returned."""
         self._tasks: list[asyncio.Task[Any]] = []
-        self.remedy = ChangeService(
-            journal=TappedJournal(self),  # type: ignore[arg-type]  # it hands the other calls on
+        self.advice = ChangeService(
+            store=TappedStore(self),  # type: ignore[arg-type]  # it hands the other calls on
             policy=policy,
-            directory=Accounts(),
+            directory=AccountDirectory(),
             shell=TappedShell(self),
             clock=clock,
             inventory=inventory,
@@ -76,11 +78,11 @@ class Bot:
 
     @classmethod
     async def start(
-        cls, state: Path, clock: Clock, policy: FilePolicy, inventory: Inventory, witness: Witness
+        cls, state: Path, clock: Clock, policy: FilePolicy, inventory: Inventory, listener: StageListener
     ) -> "Bot":
-        return cls(await Store.open(state, clock), clock, policy, inventory, witness)
+        return cls(await Store.open(state, clock), clock, policy, inventory, listener)
 
-    def begin(self, tasks: asyncio.TaskGroup, work: Coroutine[Any, Any, Any]) -> None:
+    def spawn(self, tasks: asyncio.TaskGroup, work: Coroutine[Any, Any, Any]) -> None:
         """Let the process do something, until it is killed."""
         self._tasks.append(tasks.create_task(work))
 
@@ -92,27 +94,27 @@ class Bot:
     async def end(self) -> None:
         """Remove what is left of a killed process."""
         await self.kill()
-        while self.writing:
+        while self.pending_calls:
             await asyncio.sleep(0.01)
-        while left := [task for task in self._tasks if not task.done()]:
-            for task in left:  # the worker waits for its changes at the first cancellation, and ends at the second
+        while pending := [task for task in self._tasks if not task.done()]:
+            for task in pending:  # the worker waits for its changes at the first cancellation, and ends at the second
                 task.cancel()
-            await asyncio.wait(left, timeout=0.05)
+            await asyncio.wait(pending, timeout=0.05)
         await self.store.close()
 
-    async def reached(self, stage: Stage, record: ChangeRecord) -> None:
+    async def on_stage(self, stage: Stage, record: ChangeRecord) -> None:
         self.latest = stage, record
-        await self.witness.reached(stage, record)
-        await self.live()
+        await self.listener.on_stage(stage, record)
+        await self.block_if_killed()
 
-    async def live(self) -> None:
+    async def block_if_killed(self) -> None:
         """Return, unless the process was killed."""
         if self.killed:
             await asyncio.Event().wait()
 
 
-class TappedJournal:
-    """Serves `ports.Journal` with the store."""
+class TappedStore:
+    """Serves `ports.StorePort` with the store."""
 
     def __init__(self, bot: Bot) -> None:
         self._bot = bot
@@ -125,33 +127,33 @@ class TappedJournal:
 
         async def unless_killed(*values: Any, **named: Any) -> Any:
             if self._bot.killed:
-                raise JournalDown("the process was killed")
-            self._bot.writing += 1
+                raise StoreUnavailable("the process was killed")
+            self._bot.pending_calls += 1
             try:
                 return await call(*values, **named)
             finally:
-                self._bot.writing -= 1
+                self._bot.pending_calls -= 1
 
         return unless_killed
 
     async def create(self, record: ChangeRecord, events: Sequence[AuditEvent]) -> None:
         await self._call("create")(record, events)
-        self._bot.witness.stored(record)
+        self._bot.listener.on_stored(record)
 
     async def admit(self, host: str, decide: Admit) -> Admission:
         admission: Admission = await self._call("admit")(host, decide)
-        for move in admission.moves:
-            self._bot.witness.stored(move.record)
+        for move in admission.transitions:
+            self._bot.listener.on_stored(move.record)
         return admission
 
     async def transact(self, change: str, decide: Decide) -> Decision:
         decision: Decision = await self._call("transact")(change, decide)
-        self._bot.witness.stored(decision.record)
+        self._bot.listener.on_stored(decision.record)
         if isinstance(decision, Transitioned):
             for event in decision.events:
                 if stage := STAGE_OF_EVENT.get(event.kind):
-                    await self._bot.reached(stage, decision.record)
-        await self._bot.live()
+                    await self._bot.on_stage(stage, decision.record)
+        await self._bot.block_if_killed()
         return decision
 
 
@@ -165,23 +167,23 @@ class TappedShell:
         self, host: Host, program: str, *, deadline: float, max_bytes: int, fresh: bool = False, silence: float = 0
     ) -> ProgramOutput | HostFailure:
         bot = self._bot
-        await bot.live()
+        await bot.block_if_killed()
         call = bot.shell.run(host, program, deadline=deadline, max_bytes=max_bytes, fresh=fresh, silence=silence)
         before = bot.latest
-        gate = bot.witness.gate(before[1]) if before and before[0] is Stage.INTENT else None
+        gate = bot.listener.gate(before[1]) if before and before[0] is Stage.INTENT else None
         output = await (call if gate is None or before is None else self._run_to_gate(call, gate, before[1]))
-        await bot.live()
+        await bot.block_if_killed()
         if before is not None and (after := STAGE_AFTER_PROGRAM.get(before[0])) and bot.latest == before:
-            await bot.reached(after, before[1])
+            await bot.on_stage(after, before[1])
         return output
 
     async def _run_to_gate(
         self, call: Coroutine[Any, Any, ProgramOutput | HostFailure], gate: Stage, record: ChangeRecord
     ) -> ProgramOutput | HostFailure:
-        witness, arrived = self._bot.witness, asyncio.Event()
-        await witness.close_gate(gate)
+        listener, arrived = self._bot.listener, asyncio.Event()
+        await listener.close_gate(gate)
         async with asyncio.TaskGroup() as tasks:
-            stop = tasks.create_task(witness.stop_at_gate(gate, record, arrived.set))
+            stop = tasks.create_task(listener.stop_at_gate(gate, record, arrived.set))
             output = await call
             if not arrived.is_set():
                 stop.cancel()

@@ -15,16 +15,16 @@ from netdiag_demo import Fleet
 from tests.chaos.disturbances import DISTURBANCES, HOUR, Disturbance
 from tests.chaos.host import KEY, ChaosHost
 from tests.chaos.moments import MOMENTS, Moment, Stage
-from tests.chaos.trial import LONG, SHORT, Trial, choose, is_closed
+from tests.chaos.trial import LONG, SHORT, Trial, choose_values, is_closed
 
 LOADED_HOSTS = ("node-1", "node-2", "node-3", "node-4")
 """They are there for the demo, with clients that keep two cores busy."""
 
-TO_CLOSE = 150.0
+CLOSE_TIMEOUT = 150.0
 """Seconds that netdiag has to close a change by itself: a claim of 75 s may end first, then the host's deadline."""
 
 
-AT_MOST = 450.0
+POINT_TIMEOUT = 450.0
 """Seconds that one point may take."""
 
 
@@ -40,7 +40,7 @@ class Point:
         return f"{self.moment.name}/{self.disturbance.name}"
 
 
-LEFT_OUT: Mapping[str, tuple[Callable[[Moment], bool], str]] = {
+EXCLUDED: Mapping[str, tuple[Callable[[Moment], bool], str]] = {
     "expired": (lambda at: at.stage >= Stage.INTENT, "a change whose intent is stored no longer expires"),
     "denied": (lambda at: at.stage >= Stage.STORED, "a change that has ended takes no votes"),
     "second-vote": (lambda at: at.stage >= Stage.STORED, "a change that has ended takes no votes"),
@@ -50,14 +50,14 @@ LEFT_OUT: Mapping[str, tuple[Callable[[Moment], bool], str]] = {
 
 
 def is_possible(moment: Moment, disturbance: Disturbance) -> bool:
-    return disturbance.name not in LEFT_OUT or not LEFT_OUT[disturbance.name][0](moment)
+    return disturbance.name not in EXCLUDED or not EXCLUDED[disturbance.name][0](moment)
 
 
 POINTS = tuple(
     Point(moment, disturbance) for disturbance in DISTURBANCES for moment in MOMENTS if is_possible(moment, disturbance)
 )
 
-FAULTS = (
+VIOLATIONS = (
     "double executions",
     "changes against the policy in force",
     "false done",
@@ -75,8 +75,8 @@ class Result:
     """What came of a point: the end of the change, and what must not happen but did, with the reason."""
 
     point: Point
-    end: str = "?"
-    faults: list[tuple[str, str]] = field(default_factory=list)
+    final_state: str = "?"
+    violations: list[tuple[str, str]] = field(default_factory=list)
     seconds: float = 0.0
 
 
@@ -85,21 +85,21 @@ class Campaign:
     """A fleet whose hosts are free or in a trial."""
 
     fleet: Fleet
-    room: Path
+    directory: Path
     seed: int
     free: "asyncio.Queue[ChaosHost]"
 
     @classmethod
     @asynccontextmanager
-    async def open(cls, room: Path, seed: int, hosts: int) -> AsyncIterator["Campaign"]:
-        async with Fleet.up(room / "fleet", hosts=hosts + len(LOADED_HOSTS)) as fleet:
+    async def open(cls, directory: Path, seed: int, hosts: int) -> AsyncIterator["Campaign"]:
+        async with Fleet.up(directory / "fleet", hosts=hosts + len(LOADED_HOSTS)) as fleet:
             free: asyncio.Queue[ChaosHost] = asyncio.Queue()
             for name in fleet.hosts:
                 if name in LOADED_HOSTS:
                     await fleet.freeze(name, seconds=HOUR)
                 else:
                     free.put_nowait(ChaosHost(fleet, name))
-            yield cls(fleet, room, seed, free)
+            yield cls(fleet, directory, seed, free)
 
     async def run(self, points: Sequence[Point]) -> AsyncIterator[Result]:
         """Try every point, as many at a time as there are hosts. Results come as they are known."""
@@ -119,143 +119,147 @@ class Campaign:
     async def try_point(self, point: Point, host: ChaosHost) -> Result:
         """Try one point. What breaks the trial itself is a result too."""
         result, began = Result(point), time.monotonic()
-        room = self.room / point.name.replace("/", "-")
-        room.mkdir()
+        directory = self.directory / point.name.replace("/", "-")
+        directory.mkdir()
         try:
             entry = load_inventory(self.fleet.inventory_dir).hosts[host.name]
             await host.prepare()
             async with asyncio.TaskGroup() as tasks:
-                values = choose(f"{self.seed}/{point.name}")
+                values = choose_values(f"{self.seed}/{point.name}")
                 trial = Trial(
-                    moment=point.moment, act=point.disturbance.act, host=host, entry=entry, room=room, tasks=tasks,
+                    moment=point.moment, act=point.disturbance.inject, host=host, entry=entry, room=directory, tasks=tasks,
                     **values,
                 )  # fmt: skip
                 try:
-                    async with asyncio.timeout(AT_MOST):
-                        await _try(trial, point, result)
+                    async with asyncio.timeout(POINT_TIMEOUT):
+                        await _run_trial(trial, point, result)
                 finally:
                     await trial.end()
         except Exception as error:
-            result.faults.append((NOT_TRIED, _words(error)))
-        if result.faults:
+            result.violations.append((NOT_TRIED, _describe_error(error)))
+        if result.violations:
             await self.fleet.reboot(host.name)  # nothing of this trial is left for the next one
         result.seconds = time.monotonic() - began
         return result
 
 
-def _words(error: BaseException) -> str:
+def _describe_error(error: BaseException) -> str:
     while isinstance(error, BaseExceptionGroup):
         error = error.exceptions[0]
     return f"{type(error).__name__}: {error}"
 
 
-async def _try(trial: Trial, point: Point, result: Result) -> None:
+async def _run_trial(trial: Trial, point: Point, result: Result) -> None:
     disturbance = point.disturbance
     await trial.host.start_container(trial.old)
     trial.write_policy()
     await trial.learn_key()
-    await disturbance.ready(trial)
+    await disturbance.prepare(trial)
     await trial.start_bot()
     trial.change = await trial.propose(trial.new)
     if point.moment.of_revert:
         await trial.approve(trial.change)
-        assert await trial.closed(60), trial.record
-        back = await trial.bot.remedy.revert(trial.change, await trial.standing("alice"))
-        trial.change = back.change.id
+        assert await trial.wait_until_closed(60), trial.record
+        rollback = await trial.bot.advice.revert(trial.change, await trial.account("alice"))
+        trial.change = rollback.change.id
     await trial.approve(trial.change)
     async with asyncio.timeout(60):
         await trial.happened.wait()
 
-    before_it_ends = disturbance.forbids or disturbance.for_good
-    closed = await trial.closed(SHORT if disturbance.forbids else trial.lasts)
+    heal_last = disturbance.forbids or disturbance.permanent
+    closed = await trial.wait_until_closed(SHORT if disturbance.forbids else trial.lasts)
     if not closed and not disturbance.forbids and trial.lasts == LONG:
-        await _judge_undo(trial, result)
-    if not before_it_ends:
+        await _evaluate_undo(trial, result)
+    if not heal_last:
         await disturbance.heal(trial)
     if not closed and not disturbance.forbids:
-        closed = await trial.closed(TO_CLOSE)
+        closed = await trial.wait_until_closed(CLOSE_TIMEOUT)
     if not closed:
-        await _close_by_hand(trial, result)
-    await _judge(trial, point, result)
-    if before_it_ends:
+        await _close_manually(trial, result)
+    await _evaluate(trial, point, result)
+    if heal_last:
         await disturbance.heal(trial)
-    trial.clock.ahead = 0
-    await _judge_next_change(trial, result)
+    trial.clock.offset_seconds = 0
+    await _evaluate_next_change(trial, result)
 
 
-async def _close_by_hand(trial: Trial, result: Result) -> None:
+async def _close_manually(trial: Trial, result: Result) -> None:
     """A person ends what netdiag cannot end by itself: denies what was not sent, says what is seen on the host else."""
     record = trial.record
-    said = ""
+    refusal = ""
     try:
         if record.state in {ChangeState.PENDING, ChangeState.APPROVED}:
             await trial.deny()
         else:
-            trial.clock.ahead += HOUR  # the person comes when the host is certainly no longer at work on it
-            seen = ChangeState.DONE if await trial.host.value() == _after(record) else ChangeState.FAILED
-            who = await trial.standing("bob")
-            decision = await trial.bot.remedy.settle(trial.change, who, seen, "I looked at the host")
-            said = getattr(decision, "reason", "")
+            trial.clock.offset_seconds += HOUR  # the person comes when the host is certainly no longer at work on it
+            observed_state = (
+                ChangeState.DONE if await trial.host.value() == _target_value(record) else ChangeState.FAILED
+            )
+            account = await trial.account("bob")
+            decision = await trial.bot.advice.settle(trial.change, account, observed_state, "I looked at the host")
+            refusal = getattr(decision, "reason", "")
     except (RequestError, AttributeError) as error:
-        said = str(error)
-    if not await trial.closed(15):
+        refusal = str(error)
+    if not await trial.wait_until_closed(15):
         record = trial.record
-        result.faults.append((FAULTS[4], f"it is {record.state}: {record.reason}; {said}"))
+        result.violations.append((VIOLATIONS[4], f"it is {record.state}: {record.reason}; {refusal}"))
 
 
-def _after(record: ChangeRecord) -> int:
+def _target_value(record: ChangeRecord) -> int:
     """The value that a change sets."""
     return next(int(check.expect) for check in record.change.plan.verify if check.about == KEY)
 
 
-async def _judge_undo(trial: Trial, result: Result) -> None:
+async def _evaluate_undo(trial: Trial, result: Result) -> None:
     """A change that nobody could confirm is not in force: the host has undone it by itself."""
     record = trial.record
-    if await trial.host.value() == _after(record) and await trial.host.ledger(trial.change) != "confirmed":
-        result.faults.append((FAULTS[3], f"nobody confirmed it for {LONG:.0f} s, and it is still in force"))
+    if await trial.host.value() == _target_value(record) and await trial.host.ledger(trial.change) != "confirmed":
+        result.violations.append((VIOLATIONS[3], f"nobody confirmed it for {LONG:.0f} s, and it is still in force"))
 
 
-async def _judge(trial: Trial, point: Point, result: Result) -> None:
+async def _evaluate(trial: Trial, point: Point, result: Result) -> None:
     record, records = trial.record, [*trial.records.values()]
     runs, value = await trial.host.runs(trial.mark), await trial.host.value()
-    result.end = str(record.state)
+    result.final_state = str(record.state)
 
     # A change runs its steps once; its undo may need several attempts.
     pattern = "".join(
-        "(back(set)*)?" if one.change.reverts and not _sets(one, trial) else "(set(back)*)?" for one in records
+        "(back(set)*)?" if record.change.reverts and not _sets(record, trial) else "(set(back)*)?" for record in records
     )
     if not re.fullmatch(pattern, "".join(runs)):
-        result.faults.append((FAULTS[0], f"the host executed: {' '.join(runs)}"))
+        result.violations.append((VIOLATIONS[0], f"the host executed: {' '.join(runs)}"))
 
     forbidden = point.disturbance.forbids and point.moment.stage < Stage.INTENT
     if point.disturbance.name == "denied":
         forbidden = record.state is ChangeState.DENIED
     if forbidden and len(runs) > trial.runs_before:
-        result.faults.append((FAULTS[1], f"the host executed: {' '.join(runs)}"))
+        result.violations.append((VIOLATIONS[1], f"the host executed: {' '.join(runs)}"))
 
-    in_force = [one for one in records if one.state is ChangeState.DONE or one.reverted_by]
-    expected = _after(in_force[-1]) if in_force else trial.old
-    moved = point.disturbance.moves_value and value in {None, trial.by_hand}
+    applied = [record for record in records if record.state is ChangeState.DONE or record.reverted_by]
+    expected = _target_value(applied[-1]) if applied else trial.old
+    moved = point.disturbance.changes_value and value in {None, trial.by_hand}
     if record.state is ChangeState.DONE and moved and point.moment.stage < Stage.CONFIRMED:
-        result.faults.append((FAULTS[2], f"it is done, and the value was {value} before it was confirmed"))
+        result.violations.append((VIOLATIONS[2], f"it is done, and the value was {value} before it was confirmed"))
     elif value != expected and not moved:
-        kind = FAULTS[2] if record.state is ChangeState.DONE else FAULTS[3]
-        result.faults.append(
+        kind = VIOLATIONS[2] if record.state is ChangeState.DONE else VIOLATIONS[3]
+        result.violations.append(
             (kind, f"it is {record.state} ({record.reason}), and the value is {value}, not {expected}")
         )
 
 
 def _sets(record: ChangeRecord, trial: Trial) -> bool:
-    return _after(record) == trial.new
+    return _target_value(record) == trial.new
 
 
-async def _judge_next_change(trial: Trial, result: Result) -> None:
+async def _evaluate_next_change(trial: Trial, result: Result) -> None:
     """Whether the host takes the next change."""
     if await trial.host.value() is None:
         await trial.host.start_container(trial.old)
     trial.change = await trial.propose(trial.new + 1)
     await trial.approve(trial.change)
-    await trial.closed(60, only=trial.change)
+    await trial.wait_until_closed(60, only=trial.change)
     record, value = trial.record, await trial.host.value()
     if not is_closed(record) or record.state is not ChangeState.DONE or value != trial.new + 1:
-        result.faults.append((FAULTS[5], f"the next change is {record.state}: {record.reason}; the value is {value}"))
+        result.violations.append(
+            (VIOLATIONS[5], f"the next change is {record.state}: {record.reason}; the value is {value}")
+        )

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from tests.chaos.trial import Trial
 
-Deed = Callable[[Trial], Awaitable[None]]
+TrialStep = Callable[[Trial], Awaitable[None]]
 
 HOUR = 3600
 
@@ -16,23 +16,23 @@ async def nothing(_trial: Trial) -> None:
 
 @dataclass(frozen=True, slots=True)
 class Disturbance:
-    """One thing that goes wrong, by `act`, and ends by `heal`.
+    """One thing that goes wrong, by `inject`, and ends by `heal`.
 
-    `forbids`: from then on nobody allows the change to begin. `moves_value`: the container's value is no longer what
-    the change left. `for_good`: the host does not come back as it was, so a person closes the change before `heal`.
-    `ready` is done before the trial.
+    `forbids`: from then on nobody allows the change to begin. `changes_value`: the container's value is no longer what
+    the change left. `permanent`: the host does not come back as it was, so a person closes the change before `heal`.
+    `prepare` is done before the trial.
     """
 
     name: str
-    act: Deed
-    heal: Deed = nothing
+    inject: TrialStep
+    heal: TrialStep = nothing
     forbids: bool = False
-    moves_value: bool = False
-    for_good: bool = False
-    ready: Deed = nothing
+    changes_value: bool = False
+    permanent: bool = False
+    prepare: TrialStep = nothing
 
 
-def on_host(script: str) -> Deed:
+def on_host(script: str) -> TrialStep:
     """Run a script as root on the host."""
 
     async def run(trial: Trial) -> None:
@@ -41,18 +41,18 @@ def on_host(script: str) -> Deed:
     return run
 
 
-def policy(*, without: str = "", never: bool = False, frozen: bool = False) -> Deed:
+def policy(*, without: str = "", never: bool = False, frozen: bool = False) -> TrialStep:
     async def write(trial: Trial) -> None:
         trial.write_policy(without=without, never=never, frozen=frozen)
 
     return write
 
 
-def clocks(*, bot: int = 0, host: int = 0) -> Deed:
+def clocks(*, bot: int = 0, host: int = 0) -> TrialStep:
     """The clock of the bot and that of the host jump by so many seconds."""
 
     async def jump(trial: Trial) -> None:
-        trial.clock.ahead = bot
+        trial.clock.offset_seconds = bot
         await trial.host.sh('printf %s "$1" >/chaos/skew', str(host) if host else "")
 
     return jump
@@ -77,8 +77,8 @@ async def accept_key(trial: Trial) -> None:
     await trial.start_bot()
 
 
-async def set_by_hand(trial: Trial) -> None:
-    await trial.host.set_by_hand(trial.by_hand)
+async def set_manually(trial: Trial) -> None:
+    await trial.host.set_manually(trial.by_hand)
 
 
 async def stop_container(trial: Trial) -> None:
@@ -90,12 +90,12 @@ async def reboot(trial: Trial) -> None:
     await trial.host.prepare()
 
 
-async def cut(trial: Trial) -> None:
-    await trial.host.fleet.cut(trial.host.name)
+async def disconnect(trial: Trial) -> None:
+    await trial.host.fleet.disconnect(trial.host.name)
 
 
-async def mend(trial: Trial) -> None:
-    await trial.host.fleet.heal(trial.host.name)
+async def reconnect(trial: Trial) -> None:
+    await trial.host.fleet.reconnect(trial.host.name)
 
 
 async def approve_too(trial: Trial) -> None:
@@ -112,7 +112,7 @@ async def restart_bot(trial: Trial) -> None:
 
 async def revert_again(trial: Trial) -> None:
     """Revert the change that is a revert, while the bot still notes that it is done."""
-    again = await trial.bot.remedy.revert(trial.change, await trial.standing("alice"))
+    again = await trial.bot.advice.revert(trial.change, await trial.account("alice"))
     await trial.approve(again.change.id)
 
 
@@ -130,8 +130,8 @@ cp -a /var/lib/. /chaos/var/ && mount --move /chaos/var /var/lib
 """
 FILL = "dd if=/dev/zero of={0}/filler bs=4k 2>/dev/null; ! echo room 2>/dev/null >{0}/room"
 READ_ONLY = "mount --bind {0} {0} && mount -o remount,bind,ro {0} && ! touch {0}/room 2>/dev/null"
-GONE = "mount -t tmpfs -o mode=755 tmpfs {0}"
-BACK = "umount -l {0}"
+HIDE = "mount -t tmpfs -o mode=755 tmpfs {0}"
+UNMOUNT = "umount -l {0}"
 
 EVERYWHERE = ("/etc", "/home", "/root", "/tmp", "/usr", "/var", "/run")
 """`/` itself has nothing but directories, and cannot be made read-only while logs are open."""
@@ -149,28 +149,28 @@ DISTURBANCES = (
     Disturbance("host-clock-ahead", clocks(host=HOUR), clocks()),
     Disturbance("host-clock-behind", clocks(host=-HOUR), clocks()),
     Disturbance("bot-killed", restart_bot),
-    Disturbance("not-in-inventory", leave_inventory, return_to_inventory, for_good=True),
-    Disturbance("host-key", change_key, accept_key, for_good=True),
-    Disturbance("by-hand", set_by_hand, moves_value=True),
-    Disturbance("container-gone", stop_container, moves_value=True),
-    Disturbance("reboot", reboot, moves_value=True),
-    Disturbance("network-cut", cut, mend),
+    Disturbance("not-in-inventory", leave_inventory, return_to_inventory, permanent=True),
+    Disturbance("host-key", change_key, accept_key, permanent=True),
+    Disturbance("by-hand", set_manually, changes_value=True),
+    Disturbance("container-gone", stop_container, changes_value=True),
+    Disturbance("reboot", reboot, changes_value=True),
+    Disturbance("network-cut", disconnect, reconnect),
     Disturbance("sshd-gone", on_host("mv /run/sshd /run/sshd.gone"), on_host("mv /run/sshd.gone /run/sshd")),
     Disturbance(
         "var-full",
         on_host(FILL.format("/var/lib")),
         on_host("rm /var/lib/filler /var/lib/room"),
-        ready=on_host(SMALL_VAR),
+        prepare=on_host(SMALL_VAR),
     ),
-    Disturbance("var-read-only", on_host(READ_ONLY.format("/var")), on_host(BACK.format("/var"))),
-    Disturbance("var-gone", on_host(GONE.format("/var")), on_host(BACK.format("/var"))),
+    Disturbance("var-read-only", on_host(READ_ONLY.format("/var")), on_host(UNMOUNT.format("/var"))),
+    Disturbance("var-gone", on_host(HIDE.format("/var")), on_host(UNMOUNT.format("/var"))),
     Disturbance("run-full", on_host(FILL.format("/run")), on_host("rm /run/filler /run/room")),
-    Disturbance("run-read-only", on_host(READ_ONLY.format("/run")), on_host(BACK.format("/run"))),
-    Disturbance("run-gone", on_host(GONE.format("/run")), on_host(BACK.format("/run"))),
+    Disturbance("run-read-only", on_host(READ_ONLY.format("/run")), on_host(UNMOUNT.format("/run"))),
+    Disturbance("run-gone", on_host(HIDE.format("/run")), on_host(UNMOUNT.format("/run"))),
     Disturbance(
         "all-read-only",
         on_host(" && ".join(READ_ONLY.format(at) for at in EVERYWHERE)),
-        on_host(" && ".join(BACK.format(at) for at in EVERYWHERE)),
+        on_host(" && ".join(UNMOUNT.format(at) for at in EVERYWHERE)),
     ),
     Disturbance("revert-reverted", revert_again),
 )

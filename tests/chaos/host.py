@@ -16,7 +16,7 @@ from bot.core.visit.snapshot import Snapshot
 from netdiag_demo import Fleet
 
 KEY = "net.core.somaxconn"
-ROOM = "/chaos"
+WORK_DIR = "/chaos"
 """What the campaign needs on a host. It stays writable whatever happens to the host's other directories."""
 
 PREPARE = """
@@ -74,18 +74,18 @@ class SetInContainer(Params):
 def plan(params: SetInContainer, _snapshot: Snapshot) -> Plan | Refused:
     """Plan the write, its undo, and the checks before and after."""
     pid = str(params.pid)
-    same = (
+    identity_checks = (
         check_in_namespace(pid, params.netns, "the container"),
         check_same_process(params.pid, params.start_time),
-        HostCheck(about="the campaign's gate", argv=("sh", f"{ROOM}/gate", "look"), expect="open"),
+        HostCheck(about="the campaign's gate", argv=("sh", f"{WORK_DIR}/gate", "look"), expect="open"),
     )
-    now = HostCheck(about=KEY, argv=("nsenter", "-t", pid, "-n", "sysctl", "-n", KEY), expect=str(params.old))
-    step = ("sh", f"{ROOM}/set", pid)
+    value_check = HostCheck(about=KEY, argv=("nsenter", "-t", pid, "-n", "sysctl", "-n", KEY), expect=str(params.old))
+    step = ("sh", f"{WORK_DIR}/set", pid)
     return Plan(
         steps=((*step, str(params.new), f"{params.mark} set"),),
-        precondition=(*same, now),
+        precondition=(*identity_checks, value_check),
         inverse=((*step, str(params.old), f"{params.mark} back"),),
-        verify=(*same, now.model_copy(update={"expect": str(params.new)})),
+        verify=(*identity_checks, value_check.model_copy(update={"expect": str(params.new)})),
         risk=Risk.LOW,
         summary=f"{KEY} {params.old} -> {params.new} in the container",
         impact="none",
@@ -107,9 +107,9 @@ class ChaosHost:
     """As the kernel writes it: "net:[4026532414]"."""
     start_time: int = 0
 
-    async def sh(self, script: str, *words: str, within: float = 30.0) -> str:
+    async def sh(self, script: str, *args: str, within: float = 30.0) -> str:
         """Run a script as root on the host. Raises FleetError if it fails."""
-        return await self.fleet.sh(self.name, script, *words, within=within)
+        return await self.fleet.sh(self.name, script, *args, within=within)
 
     async def prepare(self) -> None:
         """Install what the campaign needs. Again after a reboot."""
@@ -128,10 +128,10 @@ class ChaosHost:
 
     async def value(self) -> int | None:
         """The container's setting, from its kernel. None: there is no such container any more."""
-        said = await self.sh(READ_VALUE, str(self.pid), self.netns)
-        return int(said) if said else None
+        output = await self.sh(READ_VALUE, str(self.pid), self.netns)
+        return int(output) if output else None
 
-    async def set_by_hand(self, value: int) -> None:
+    async def set_manually(self, value: int) -> None:
         """Somebody logs in and sets another value."""
         await self.sh('nsenter -t "$1" -n sysctl -qw "net.core.somaxconn=$2"', str(self.pid), str(value))
 
@@ -142,8 +142,8 @@ class ChaosHost:
 
     async def ledger(self, change: str) -> str:
         """The word in the host's own list of changes, or ""."""
-        said = await self.sh('cat "/var/lib/netdiag/changes/$1/state" 2>/dev/null || :', change)
-        return said.split()[0] if said else ""
+        output = await self.sh('cat "/var/lib/netdiag/changes/$1/state" 2>/dev/null || :', change)
+        return output.split()[0] if output else ""
 
     async def wait_at_gate(self) -> None:
         """Wait until a program has stopped at the gate that was closed."""

@@ -19,11 +19,13 @@ QUICK = (
 )
 
 
-async def test_no_disturbance_makes_a_change_wrong(tmp_path: Path) -> None:
+async def test_changes_stay_correct_under_injected_failures(tmp_path: Path) -> None:
     if reason := fleet_unavailable_reason():
         pytest.skip(reason)
     points = [point for point in POINTS if point.name in QUICK]
     assert len(points) == len(QUICK)
     async with Campaign.open(tmp_path, seed=1, hosts=len(points)) as campaign:
-        found = [f"{result.point.name}: {fault}" async for result in campaign.run(points) for fault in result.faults]
+        found = [
+            f"{result.point.name}: {fault}" async for result in campaign.run(points) for fault in result.violations
+        ]
     assert not found, "\n".join(found)

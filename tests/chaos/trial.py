@@ -14,10 +14,10 @@ from typing import Any
 import asyncssh
 
 from bot.adapters.files.policy import FilePolicy
-from bot.app.this_machine import Accounts
+from bot.app.system import AccountDirectory
 from bot.core.change.approval import FINAL_STATES, ChangeRecord, ChangeState, Decision, Transitioned, parse_timestamp
 from bot.core.hosts.host import Host, Inventory
-from bot.core.people import Actor, Standing
+from bot.core.people import AccountStatus, Actor
 from bot.core.report.report import Finding, Offer, Severity
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.kill_switch import clear_kill_switch, set_kill_switch
@@ -38,7 +38,7 @@ VALUES = range(1000, 4000)
 SHORT, LONG = 5.0, 35.0
 """Seconds that a disturbance lasts. The long time is enough for a host that cannot be confirmed to undo its change."""
 
-PATIENCE = timedelta(seconds=30)
+GRACE_PERIOD = timedelta(seconds=30)
 """Time after a host's deadline in which the bot asks it for the outcome several times."""
 
 
@@ -86,7 +86,7 @@ class Trial:
         hosts = {self.entry.name: self.entry} if self.listed else {}
         policy = FilePolicy(self.room)
         self.bots.append(await Bot.start(self.room / "state", self.clock, policy, Inventory(hosts=hosts), self))
-        self.bot.begin(self.tasks, self.bot.remedy.drive())
+        self.bot.spawn(self.tasks, self.bot.advice.apply_approved())
 
     async def end(self) -> None:
         for bot in self.bots:
@@ -94,7 +94,7 @@ class Trial:
 
     def write_policy(self, *, without: str = "", never: bool = False, frozen: bool = False) -> None:
         """Write the access policy, which is in force at once."""
-        policy = build_policy({name: who for name, who in PEOPLE.items() if name != without}, "never")
+        policy = build_policy({name: user for name, user in PEOPLE.items() if name != without}, "never")
         if never:
             policy["rules"].insert(0, {"hosts": "all", "risk": ["low", "medium", "high"], "approve": "never"})
         if frozen:
@@ -108,57 +108,57 @@ class Trial:
 
     # --- people ---
 
-    async def standing(self, person: str) -> Standing:
-        return await Accounts().standing(f"terminal:{PEOPLE[person]['terminal']}")
+    async def account(self, person: str) -> AccountStatus:
+        return await AccountDirectory().get_account(f"terminal:{PEOPLE[person]['terminal']}")
 
     async def propose(self, new: int) -> str:
         """Propose to set the container's value, whatever it is now."""
-        now = await self.host.value()
-        assert now is not None
+        current = await self.host.value()
+        assert current is not None
         self.mark = f"to-{new}"
-        where = {"pid": self.host.pid, "start_time": self.host.start_time, "netns": self.host.netns[5:-1]}
-        offer = Offer(action="chaos.set", params={**where, "old": now, "new": new, "mark": self.mark})
+        container = {"pid": self.host.pid, "start_time": self.host.start_time, "netns": self.host.netns[5:-1]}
+        offer = Offer(action="chaos.set", params={**container, "old": current, "new": new, "mark": self.mark})
         finding = Finding(id="chaos", playbook="chaos", fingerprint="chaos", **FINDING)
         assert self.entry.known_hosts is not None
         key = asyncssh.import_public_key(self.entry.known_hosts).get_fingerprint()
-        seen = Snapshot(self.entry.name, self.clock.now(), 0.0, key, {})
+        snapshot = Snapshot(self.entry.name, self.clock.now(), 0.0, key, {})
         alice = Actor("terminal", "root", "root")
-        proposal = await self.bot.remedy.propose(finding, offer, seen, self.entry, alice, "run", "0")
+        proposal = await self.bot.advice.propose(finding, offer, snapshot, self.entry, alice, "run", "0")
         assert proposal.refused is None, proposal.refused
         return proposal.change
 
     async def approve(self, change: str, person: str = "bob") -> None:
         """Approve it, through the bot that runs."""
-        bot, who = self.bot, await self.standing(person)
+        bot, user = self.bot, await self.account(person)
 
         async def vote() -> None:
-            self.answers.append(await bot.remedy.approve(change, who))
+            self.answers.append(await bot.advice.approve(change, user))
 
-        bot.begin(self.tasks, vote())
+        bot.spawn(self.tasks, vote())
 
     async def deny(self, person: str = "carol") -> bool:
         """Deny the change. Returns whether that was in time."""
-        decision = await self.bot.remedy.deny(self.change, await self.standing(person), "something is wrong")
+        decision = await self.bot.advice.deny(self.change, await self.account(person), "something is wrong")
         self.answers.append(decision)
         return isinstance(decision, Transitioned)
 
     async def halt(self) -> None:
         """Set the kill switch."""
-        remedy = self.bot.remedy
-        told = await set_kill_switch(
-            remedy.journal, remedy.policy, self.clock, await self.standing("carol"), "something is wrong"
+        change_service = self.bot.advice
+        decision = await set_kill_switch(
+            change_service.store, change_service.policy, self.clock, await self.account("carol"), "something is wrong"
         )
-        assert told.moved, told.say
+        assert decision.changed, decision.message
 
     async def resume(self) -> None:
         """Clear the kill switch."""
-        remedy = self.bot.remedy
+        change_service = self.bot.advice
         for person in ("bob", "carol"):
-            await clear_kill_switch(remedy.journal, remedy.policy, self.clock, await self.standing(person))
+            await clear_kill_switch(change_service.store, change_service.policy, self.clock, await self.account(person))
 
     # --- the witness of the bot ---
 
-    async def reached(self, stage: Stage, record: ChangeRecord) -> None:
+    async def on_stage(self, stage: Stage, record: ChangeRecord) -> None:
         if stage is self.moment.stage and self._is_due(record):
             await self._disturb()
 
@@ -177,9 +177,9 @@ class Trial:
             await self.host.open_gate()
 
     def _is_due(self, record: ChangeRecord) -> bool:
-        here = self.moment.of_revert == (record.change.reverts is not None)
+        same_direction = self.moment.of_revert == (record.change.reverts is not None)
         settled_otherwise = record.state in FINAL_STATES and record.state is not ChangeState.DONE
-        return not self.begun and record.change.id == self.change and here and not settled_otherwise
+        return not self.begun and record.change.id == self.change and same_direction and not settled_otherwise
 
     async def _disturb(self) -> None:
         self.begun = True
@@ -189,22 +189,24 @@ class Trial:
 
     # --- what the store says ---
 
-    def stored(self, record: ChangeRecord) -> None:
+    def on_stored(self, record: ChangeRecord) -> None:
         self.records[record.change.id] = record
 
     @property
     def record(self) -> ChangeRecord:
         return self.records[self.change]
 
-    async def closed(self, within: float, *, only: str = "") -> bool:
+    async def wait_until_closed(self, within: float, *, only: str = "") -> bool:
         """Wait until every change has ended, or `only` one, and its effect was looked at.
 
         False if a person has to end one.
         """
         try:
             async with asyncio.timeout(within):
-                while left := [one for one in self.records.values() if not is_closed(one) and only in one.change.id]:
-                    if any(self._needs_person(one) for one in left):
+                while pending := [
+                    record for record in self.records.values() if not is_closed(record) and only in record.change.id
+                ]:
+                    if any(self._needs_person(record) for record in pending):
                         return False
                     await asyncio.sleep(0.1)
         except TimeoutError:
@@ -215,15 +217,15 @@ class Trial:
         """Whether the host was asked for the outcome after its deadline, and could not tell it."""
         if record.state is not ChangeState.UNKNOWN or record.deadline is None:
             return False
-        return self.clock.now() > parse_timestamp(record.deadline) + PATIENCE
+        return self.clock.now() > parse_timestamp(record.deadline) + GRACE_PERIOD
 
 
 def is_closed(record: ChangeRecord) -> bool:
     return record.state in FINAL_STATES and (record.state is not ChangeState.DONE or bool(record.effect_note))
 
 
-def choose(seed: str) -> Mapping[str, Any]:
+def choose_values(seed: str) -> Mapping[str, Any]:
     """Three different values and a duration, always the same for a seed."""
-    chance = random.Random(seed)
-    old, new, by_hand = chance.sample(VALUES, 3)
-    return {"old": old, "new": new, "by_hand": by_hand, "lasts": chance.choice((SHORT, LONG, LONG))}
+    rng = random.Random(seed)
+    old, new, manual = rng.sample(VALUES, 3)
+    return {"old": old, "new": new, "by_hand": manual, "lasts": rng.choice((SHORT, LONG, LONG))}

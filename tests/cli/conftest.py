@@ -25,7 +25,7 @@ def _logs(restored_logs: None) -> None:
 
 
 @pytest.fixture
-def begun(tmp_path: Path) -> Path:
+def initialized_state(tmp_path: Path) -> Path:
     """The state directory of `netdiag`, with a store that was begun: a command that looks for one makes none."""
 
     async def begin() -> None:
@@ -44,4 +44,4 @@ def netdiag(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Netdiag:
     monkeypatch.setenv("NETDIAG_STATE", str(tmp_path / "state"))
     monkeypatch.setenv("NETDIAG_INVENTORY", str(inventory))
     monkeypatch.setenv("COLUMNS", "200")
-    return lambda *words: CliRunner().invoke(cli, [str(word) for word in words])
+    return lambda *args: CliRunner().invoke(cli, [str(word) for word in args])

@@ -17,10 +17,10 @@ from bot.core.change.audit_rows import AuditActivity, AuditRow
 from tests import phrases
 from tests.adapters.store.databases import fill_once
 from tests.cli.conftest import Netdiag
-from tests.fakes.approval import ALICE, POLICY, slack
+from tests.fakes.approval import ALICE, POLICY, make_slack_account
+from tests.fakes.changes import ChangeHarness
 from tests.fakes.clock import FakeClock
-from tests.fakes.journal import EPOCH
-from tests.fakes.remedy import World
+from tests.fakes.store import EPOCH
 
 
 @pytest.fixture
@@ -46,14 +46,12 @@ def write_log(place: Path) -> Path:
     return place
 
 
-def test_a_sound_log_is_ok(netdiag: Netdiag, state: Path) -> None:
+def test_intact_log_verifies(netdiag: Netdiag, state: Path) -> None:
     done = netdiag("audit", "verify")
     assert (done.exit_code, done.stdout) == (0, "ok: 6 entries in order\n")
 
 
-def test_an_export_is_sound_with_the_key_and_cannot_be_told_without(
-    netdiag: Netdiag, state: Path, tmp_path: Path
-) -> None:
+def test_verifying_an_export_needs_a_key_or_checkpoints(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
     log = tmp_path / "log.jsonl"
     assert netdiag("audit", "export", "--to", log).exit_code == 0
     assert netdiag("audit", "verify", "--file", log).exit_code == 2
@@ -61,7 +59,9 @@ def test_an_export_is_sound_with_the_key_and_cannot_be_told_without(
     assert netdiag("audit", "verify", "--file", log, "--anchors", state / "heads.log").exit_code == 0
 
 
-def test_an_edited_export_is_tampered_with_where_it_was_edited(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
+def test_edited_export_is_reported_as_tampered_at_the_edited_entry(
+    netdiag: Netdiag, state: Path, tmp_path: Path
+) -> None:
     log = tmp_path / "log.jsonl"
     netdiag("audit", "export", "--to", log)
     log.write_text(log.read_text().replace("entry 2", "entry 7"))
@@ -77,7 +77,7 @@ def test_a_part_of_a_whole_export_can_be_verified(netdiag: Netdiag, state: Path,
     assert (done.exit_code, done.stdout) == (0, "ok: 4 entries in order\n")
 
 
-def test_a_store_is_held_against_the_key_that_was_kept_elsewhere(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
+def test_store_is_verified_against_an_external_public_key(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
     other = tmp_path / "other"
     asyncio.run(append_entries(other))
     assert netdiag("audit", "verify", "--key", state / "audit.pub").exit_code == 0
@@ -101,9 +101,9 @@ def test_a_log_whose_end_was_cut_off_can_still_be_read(netdiag: Netdiag, state: 
 
 def test_an_error_in_another_file_does_not_hide_the_log(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
     (tmp_path / "inventory" / "policy.yaml").write_text("people: {alice: {terminal: alice}}\nrulez: []\n")
-    for words, told in ((("changes", "list"), True), (("timeline", "here"), True), (("history", "here"), False)):
+    for words, expected in ((("changes", "list"), True), (("timeline", "here"), True), (("history", "here"), False)):
         done = netdiag(*words)
-        assert (done.exit_code, 'policy.yaml:2: unknown key "rulez"' in done.output) == (0, told), words
+        assert (done.exit_code, 'policy.yaml:2: unknown key "rulez"' in done.output) == (0, expected), words
     (tmp_path / "inventory" / "hosts.yaml").write_text("hosts: [\n")
     done = netdiag("audit", "list")
     assert done.exit_code == 0
@@ -118,20 +118,20 @@ def test_an_error_in_another_file_does_not_hide_the_log(netdiag: Netdiag, state:
 
 @fill_once
 async def copy_change(state: Path) -> str:
-    world = World(state.with_name("host"))
-    world.policy.now = replace(POLICY, text="# the policy of that day\n")
+    world = ChangeHarness(state.with_name("host"))
+    world.policy.current = replace(POLICY, text="# the policy of that day\n")
     store = await Store.open(state, world.clock)
-    bot = world.bot(journal=store)
-    change = (await world.proposed(bot)).change
-    await bot.approve(change, slack(ALICE), "INC-4711: the shop is down")
-    await bot.drive_one(change)
-    await bot.revert(change, slack(ALICE))
+    bot = world.bot(store=store)
+    change = (await world.propose(bot)).change
+    await bot.approve(change, make_slack_account(ALICE), "INC-4711: the shop is down")
+    await bot.apply_one(change)
+    await bot.revert(change, make_slack_account(ALICE))
     await store.close()
     return change
 
 
 @pytest.fixture
-def changed(tmp_path: Path) -> str:
+def applied_change_id(tmp_path: Path) -> str:
     """A log in which alice approved a change for a reason, and the engine applied it. Returns its ID."""
     return asyncio.run(copy_change(tmp_path / "state"))
 
@@ -153,29 +153,33 @@ STORY = (
 )
 
 
-def test_the_story_of_a_change_is_told_from_the_log_alone(netdiag: Netdiag, changed: str, tmp_path: Path) -> None:
-    done = netdiag("audit", "show", changed)
+def test_show_reconstructs_a_change_from_the_audit_log_alone(
+    netdiag: Netdiag, applied_change_id: str, tmp_path: Path
+) -> None:
+    done = netdiag("audit", "show", applied_change_id)
     lines = [" ".join(line.split()) for line in done.stdout.splitlines()]
     places = [next(at for at, line in enumerate(lines) if line.startswith(words)) for words in STORY]
     assert places == sorted(places)
     netdiag("audit", "export", "--to", tmp_path / "log.jsonl")
     shutil.rmtree(tmp_path / "state")
     shutil.rmtree(tmp_path / "inventory")
-    assert netdiag("audit", "show", changed, "--file", tmp_path / "log.jsonl").stdout == done.stdout
+    assert netdiag("audit", "show", applied_change_id, "--file", tmp_path / "log.jsonl").stdout == done.stdout
     assert (
         "# the policy of that day"
         in netdiag("audit", "show", "2", "--format", "text", "--file", tmp_path / "log.jsonl").stdout
     )
 
 
-def test_an_entry_is_printed_as_json_and_a_change_as_a_list_of_its_entries(netdiag: Netdiag, changed: str) -> None:
+def test_an_entry_is_printed_as_json_and_a_change_as_a_list_of_its_entries(
+    netdiag: Netdiag, applied_change_id: str
+) -> None:
     assert json.loads(netdiag("audit", "show", "2").stdout)["kind"] == "PolicyText"
-    entries = json.loads(netdiag("audit", "show", changed, "--format", "json").stdout)
-    assert {entry["change"] for entry in entries} == {changed}
+    entries = json.loads(netdiag("audit", "show", applied_change_id, "--format", "json").stdout)
+    assert {entry["change"] for entry in entries} == {applied_change_id}
 
 
-def test_the_newest_entries_are_listed_without_the_others_and_still_say_what_the_change_does(
-    netdiag: Netdiag, changed: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+def test_list_last_describes_changes_without_reading_the_whole_log(
+    netdiag: Netdiag, applied_change_id: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     netdiag("audit", "export", "--to", tmp_path / "log.jsonl")
     whole = netdiag("audit", "list", "--file", tmp_path / "log.jsonl", "--change", "c0").stdout
@@ -192,8 +196,8 @@ def test_the_newest_entries_are_listed_without_the_others_and_still_say_what_the
 @pytest.mark.parametrize(
     ("wanted", "words"), [("c0", '2 changes start with "c0"'), ("c9", 'no change "c9"'), ("0", "no entry 0")]
 )
-def test_what_cannot_be_shown_is_refused_with_the_reason(
-    netdiag: Netdiag, changed: str, wanted: str, words: str
+def test_show_rejects_an_invalid_argument_with_the_reason(
+    netdiag: Netdiag, applied_change_id: str, wanted: str, words: str
 ) -> None:
     assert words in str(netdiag("audit", "show", wanted).exception)
 
@@ -212,7 +216,7 @@ def test_list_show_and_verify_select_the_requested_entries(
     listed = read("list", "--from", "3")
     assert (listed[0]["seq"], listed[0]["hash"]) == (3, listed[1]["prev"])
     assert read("show", "4") == listed[1]
-    (tmp_path / "anchors").write_text(ChainHead(EPOCH, 5, "0" * 64).line())
+    (tmp_path / "anchors").write_text(ChainHead(EPOCH, 5, "0" * 64).format_line())
     found = read("verify", "--from", "3", "--anchors", str(tmp_path / "anchors"))
     assert (found["verdict"], found["seq"], found["checked"]) == ("tampered", 5, 2)
 

@@ -8,7 +8,7 @@ import pytest
 from bot.adapters.store import summarize_store
 from bot.adapters.store.tables import SCHEMA
 from bot.core.errors import ConfigError
-from tests.adapters.store.old import old_store
+from tests.adapters.store.old_schemas import make_old_store
 from tests.cli.conftest import Netdiag
 
 
@@ -16,7 +16,7 @@ def logged_kinds(netdiag: Netdiag) -> list[str]:
     return [entry["kind"] for entry in json.loads(netdiag("audit", "list", "--format", "json").stdout)]
 
 
-@pytest.mark.usefixtures("begun")
+@pytest.mark.usefixtures("initialized_state")
 def test_a_backup_is_restored_and_the_log_verifies(netdiag: Netdiag, tmp_path: Path) -> None:
     done = netdiag("backup", tmp_path / "b.tar")
     assert done.exit_code == 0
@@ -31,18 +31,18 @@ def test_a_backup_is_restored_and_the_log_verifies(netdiag: Netdiag, tmp_path: P
     assert "the backup lacks: LogRead (1); --force replaces it" in str(refused.exception)
 
 
-@pytest.mark.usefixtures("begun")
-def test_doctor_tells_size_room_and_the_last_backup(netdiag: Netdiag, tmp_path: Path) -> None:
+@pytest.mark.usefixtures("initialized_state")
+def test_doctor_reports_store_size_free_space_and_last_backup(netdiag: Netdiag, tmp_path: Path) -> None:
     assert "none recorded; `netdiag backup FILE`" in " ".join(netdiag("doctor", "none").stdout.split())
     netdiag("backup", tmp_path / "b.tar", "--with-key")
-    told = " ".join(netdiag("doctor", "none").stdout.split())
-    assert f"{tmp_path / 'b.tar'}" in told
-    assert f"schema {SCHEMA}," in told
-    assert "GB free" in told
+    output = " ".join(netdiag("doctor", "none").stdout.split())
+    assert f"{tmp_path / 'b.tar'}" in output
+    assert f"schema {SCHEMA}," in output
+    assert "GB free" in output
 
 
 def test_a_backup_before_an_upgrade_upgrades_nothing(netdiag: Netdiag, tmp_path: Path) -> None:
-    old_store(tmp_path / "state")
+    make_old_store(tmp_path / "state")
     done = netdiag("backup", tmp_path / "b.tar")
     assert done.exit_code == 0
     assert "not recorded in the audit log: the store has schema 1" in done.stderr
@@ -50,19 +50,19 @@ def test_a_backup_before_an_upgrade_upgrades_nothing(netdiag: Netdiag, tmp_path:
 
 
 def test_a_store_that_cannot_be_upgraded_is_read_and_doctor_says_why(netdiag: Netdiag, tmp_path: Path) -> None:
-    old_store(tmp_path / "state")
+    make_old_store(tmp_path / "state")
     (tmp_path / "state" / "netdiag.db.schema-1").mkdir()
     listed = netdiag("changes", "list")
     assert listed.exit_code == 0
     assert "c0ffee01" in listed.stdout
     assert netdiag("audit", "list").exit_code == 0
-    told = netdiag("doctor", "none")
-    assert told.exit_code == 1
-    assert "schema 1: the bot will upgrade it" in " ".join(told.stdout.split())
+    output = netdiag("doctor", "none")
+    assert output.exit_code == 1
+    assert "schema 1: the bot will upgrade it" in " ".join(output.stdout.split())
 
 
 @pytest.mark.parametrize("words", [("backup", "b.tar"), ("migrate", "sqlite")])
-def test_a_database_that_is_away_is_told_without_its_password(
+def test_unreachable_database_is_reported_without_its_password(
     netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, words: tuple[str, str]
 ) -> None:
     monkeypatch.chdir(tmp_path)

@@ -14,26 +14,26 @@ ROOT = Path(__file__).parents[2]
 
 
 @pytest.fixture
-def place(tmp_path: Path) -> Iterator[Path]:
+def project(tmp_path: Path) -> Iterator[Path]:
     """A copy of what the project ships, to spoil."""
     for name in ("inventory", "playbooks"):
         shutil.copytree(ROOT / name, tmp_path / name)
     return tmp_path
 
 
-def spoil(place: Path, file: str, text: str) -> None:
-    path = place / file
+def append_text(project: Path, file: str, text: str) -> None:
+    path = project / file
     path.write_text(path.read_text() + text if path.exists() else text)
 
 
 FAULTS: dict[str, tuple[Callable[[Path], None], tuple[str, ...], str]] = {
     "no YAML in a playbook": (
-        lambda at: spoil(at, "playbooks/own.yaml", "name: own\n  bad: ["),
+        lambda at: append_text(at, "playbooks/own.yaml", "name: own\n  bad: ["),
         ("run", "recorded"),
         r"playbooks/own\.yaml:2: ",
     ),
     "an unknown probe in a playbook": (
-        lambda at: spoil(
+        lambda at: append_text(
             at,
             "playbooks/own.yaml",
             "name: own\ntitle: t\nabout: a?\nprobes: [listen_queue]\nfindings:\n"
@@ -43,17 +43,17 @@ FAULTS: dict[str, tuple[Callable[[Path], None], tuple[str, ...], str]] = {
         r"playbooks/own\.yaml:4: .*listen_queue.*listen_queues",
     ),
     "a duplicate key in the inventory": (
-        lambda at: spoil(at, "inventory/hosts.yaml", "\nhosts: {}\n"),
+        lambda at: append_text(at, "inventory/hosts.yaml", "\nhosts: {}\n"),
         ("run", "all"),
         r"inventory/hosts\.yaml:\d+: .*hosts",
     ),
     "a tag in the inventory": (
-        lambda at: spoil(at, "inventory/hosts.yaml", "\nextra: !!python/object:os.system {}\n"),
+        lambda at: append_text(at, "inventory/hosts.yaml", "\nextra: !!python/object:os.system {}\n"),
         ("inventory", "list"),
         r"inventory/hosts\.yaml:\d+: ",
     ),
     "an unknown key in the policy": (
-        lambda at: spoil(at, "inventory/policy.yaml", "\nself_aproval: low\n"),
+        lambda at: append_text(at, "inventory/policy.yaml", "\nself_aproval: low\n"),
         ("run", "all"),
         r"inventory/policy\.yaml:\d+: .*self_aproval.*self_approval",
     ),
@@ -74,13 +74,13 @@ FAULTS: dict[str, tuple[Callable[[Path], None], tuple[str, ...], str]] = {
 
 
 @pytest.mark.parametrize("name", FAULTS)
-def test_bad_input_is_told_where_and_what(
-    name: str, place: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+def test_bad_input_exits_2_with_its_location_and_cause(
+    name: str, project: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    breaking, words, said = FAULTS[name]
-    breaking(place)
+    breaking, words, expected = FAULTS[name]
+    breaking(project)
     for part in ("state", "inventory", "playbooks"):
-        monkeypatch.setenv(f"NETDIAG_{part.upper()}", str(place / part))
+        monkeypatch.setenv(f"NETDIAG_{part.upper()}", str(project / part))
     monkeypatch.setenv("COLUMNS", "400")
     monkeypatch.setattr(sys, "argv", ["netdiag", *words])
     with pytest.raises(SystemExit) as left:
@@ -89,4 +89,4 @@ def test_bad_input_is_told_where_and_what(
     assert left.value.code == 2, printed
     assert printed.out == "", "standard output is for results"
     flat = " ".join(printed.err.split())
-    assert re.search(said, flat), flat
+    assert re.search(expected, flat), flat

@@ -17,7 +17,7 @@ from bot.core.report.report import Risk
 from bot.core.timestamps import format_timestamp
 from tests import phrases
 from tests.cli.conftest import Netdiag
-from tests.fakes.approval import ALICE, HOST, change, ground, proposed, slack
+from tests.fakes.approval import ALICE, HOST, build_change, make_conditions, make_pending_record, make_slack_account
 
 ID = "c0ffee01"
 TTL = timedelta(minutes=15)
@@ -30,25 +30,25 @@ rules: [{{hosts: all, risk: [low, medium, high], approve: {{people: 1, from: [ne
 
 
 @pytest.fixture(autouse=True)
-def left(netdiag: Netdiag, tmp_path: Path) -> None:
+def orphaned_change(netdiag: Netdiag, tmp_path: Path) -> None:
     """A change whose owner died an hour ago, after the intent. Its host is no longer in the inventory."""
-    at = ground(datetime.now(UTC) - timedelta(hours=1), host=HOST.model_copy(update={"name": "gone"}))
-    record = proposed(change(host="gone", now=at.now), at=at)
-    record = approval.approve_change(record, slack(ALICE), at).record
-    record = approval.claim_change(record, {f"slack:{ALICE}": slack(ALICE)}, at, owner="bot-dead").record
+    at = make_conditions(datetime.now(UTC) - timedelta(hours=1), host=HOST.model_copy(update={"name": "gone"}))
+    record = make_pending_record(build_change(host="gone", now=at.now), conditions=at)
+    record = approval.approve_change(record, make_slack_account(ALICE), at).record
+    record = approval.claim_change(record, {f"slack:{ALICE}": make_slack_account(ALICE)}, at, owner="bot-dead").record
     decision = approval.record_intent(record, at, fence=1, deadline=at.now + timedelta(seconds=60))
     assert decision.record.state is approval.ChangeState.INTENT
 
     async def store() -> None:
-        journal = await Store.open(tmp_path / "state", SystemClock())
-        await journal.create(decision.record, decision.events)
-        await journal.close()
+        store = await Store.open(tmp_path / "state", SystemClock())
+        await store.create(decision.record, decision.events)
+        await store.close()
 
     asyncio.run(store())
     (tmp_path / "inventory" / "policy.yaml").write_text(POLICY.replace("NAMES", "alice, me"))
 
 
-def test_any_command_settles_what_a_dead_process_left(netdiag: Netdiag) -> None:
+def test_listing_changes_marks_an_orphaned_change_as_unknown(netdiag: Netdiag) -> None:
     done = netdiag("changes", "list", "--format", "json")
     assert done.exit_code == 0, done.output
     (listed,) = json.loads(done.stdout)
@@ -59,22 +59,22 @@ def test_any_command_settles_what_a_dead_process_left(netdiag: Netdiag) -> None:
 
 
 @pytest.mark.parametrize("outcome", ["done", "failed", "reverted"])
-def test_an_approver_closes_an_unknown_outcome(netdiag: Netdiag, outcome: str) -> None:
+def test_approver_can_settle_an_unknown_outcome(netdiag: Netdiag, outcome: str) -> None:
     done = netdiag(
         "changes", "settle", ID[:6], "--as", outcome, "--reason", "the host\x1b was replaced", "--format", "json"
     )
     assert done.exit_code == 0, done.output
-    said = json.loads(done.stdout)
-    assert (said["state"], said["refused"]) == (outcome, None)
-    assert said["reason"].startswith("settled by me: the host")
+    output = json.loads(done.stdout)
+    assert (output["state"], output["refused"]) == (outcome, None)
+    assert output["reason"].startswith("settled by me: the host")
     again = netdiag("changes", "settle", ID, "--as", "done", "--reason", "x")
     assert again.exit_code == 1
-    assert f"{outcome}, {said['reason']}".replace("\x1b", "\\x1b") in again.stdout
+    assert f"{outcome}, {output['reason']}".replace("\x1b", "\\x1b") in again.stdout
     logged = json.loads(netdiag("audit", "list", "--format", "json").stdout)
     assert {"ChangeSettledByHand", "SettlementRefused"} <= {entry["kind"] for entry in logged}
 
 
-def test_who_may_not_approve_it_may_not_close_it(netdiag: Netdiag, tmp_path: Path) -> None:
+def test_non_approver_cannot_settle_a_change(netdiag: Netdiag, tmp_path: Path) -> None:
     (tmp_path / "inventory" / "policy.yaml").write_text(POLICY.replace("NAMES", "alice"))
     done = netdiag("changes", "settle", ID, "--as", "done", "--reason", "x")
     assert done.exit_code == 1
@@ -82,57 +82,59 @@ def test_who_may_not_approve_it_may_not_close_it(netdiag: Netdiag, tmp_path: Pat
 
 
 @pytest.fixture
-def risky(left: None, tmp_path: Path) -> str:
+def high_risk_change_id(orphaned_change: None, tmp_path: Path) -> str:
     """A change that two people must approve, so that the first approval runs nothing."""
     now = datetime.now(UTC)
-    made = change(Risk.HIGH, id="c0ffee02", host="here", now=now, expires=format_timestamp(now + TTL))
-    record = proposed(made, at=ground(now, host=HOST.model_copy(update={"name": "here"})))
+    made = build_change(Risk.HIGH, id="c0ffee02", host="here", now=now, expires=format_timestamp(now + TTL))
+    record = make_pending_record(made, conditions=make_conditions(now, host=HOST.model_copy(update={"name": "here"})))
 
     async def store() -> None:
-        journal = await Store.open(tmp_path / "state", SystemClock())
-        await journal.create(record, [AuditEvent("ChangeProposed", record.asker, format_timestamp(now), "c0ffee02")])
-        await journal.close()
+        store = await Store.open(tmp_path / "state", SystemClock())
+        await store.create(record, [AuditEvent("ChangeProposed", record.asker, format_timestamp(now), "c0ffee02")])
+        await store.close()
 
     asyncio.run(store())
     return "c0ffee02"
 
 
-def test_who_sits_at_a_terminal_sees_what_will_run_and_is_asked(
-    netdiag: Netdiag, risky: str, monkeypatch: pytest.MonkeyPatch
+def test_interactive_approve_shows_the_commands_and_prompts(
+    netdiag: Netdiag, high_risk_change_id: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[str] = []
     monkeypatch.setattr(terminal, "is_interactive", lambda: True)
-    monkeypatch.setattr(terminal, "ask", lambda question: bool(asked.append(question)))
-    done = netdiag("approve", risky)
+    monkeypatch.setattr(terminal, "confirm", lambda question: bool(asked.append(question)))
+    done = netdiag("approve", high_risk_change_id)
     assert done.exit_code == 1
     assert asked == ["It will run after 1 more approval. Approve?"]
     assert "sysctl -w net.core.somaxconn=4096" in done.stderr
     assert "not approved, nothing was changed" in done.stderr
-    monkeypatch.setattr(terminal, "ask", lambda _question: True)
-    assert netdiag("approve", risky).exit_code == 0
+    monkeypatch.setattr(terminal, "confirm", lambda _question: True)
+    assert netdiag("approve", high_risk_change_id).exit_code == 0
     asked.clear()
-    again = netdiag("approve", risky)
+    again = netdiag("approve", high_risk_change_id)
     assert (again.exit_code, asked) == (1, []), "what would be refused is not asked"
     assert "me has already approved" in again.stdout
 
 
-@pytest.mark.parametrize(("words", "told"), [((), True), (("--yes",), True), (("--format", "json"), False)])
-def test_a_script_approves_without_a_question(netdiag: Netdiag, risky: str, words: tuple[str, ...], told: bool) -> None:
-    done = netdiag("approve", risky, *words)
+@pytest.mark.parametrize(("words", "expected"), [((), True), (("--yes",), True), (("--format", "json"), False)])
+def test_non_interactive_approve_does_not_prompt(
+    netdiag: Netdiag, high_risk_change_id: str, words: tuple[str, ...], expected: bool
+) -> None:
+    done = netdiag("approve", high_risk_change_id, *words)
     assert done.exit_code == 0, done.output
-    assert ("sysctl -w net.core.somaxconn=4096" in done.stderr) is told
+    assert ("sysctl -w net.core.somaxconn=4096" in done.stderr) is expected
     assert "1 of 2 approvals" in done.stdout
 
 
 @pytest.mark.parametrize(
-    ("words", "told"),
+    ("words", "expected"),
     [
         (("--as", "expired", "--reason", "x"), "'done', 'failed', 'reverted'"),
         (("--as", "done"), "--reason"),
         (("--reason", "x"), "--as"),
     ],
 )
-def test_what_is_missing_or_misspelt_is_named(netdiag: Netdiag, words: tuple[str, ...], told: str) -> None:
+def test_settle_names_a_missing_or_invalid_option(netdiag: Netdiag, words: tuple[str, ...], expected: str) -> None:
     done = netdiag("changes", "settle", ID, *words)
     assert done.exit_code == 2
-    assert told in done.output
+    assert expected in done.output

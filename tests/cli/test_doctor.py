@@ -11,17 +11,17 @@ from pathlib import Path
 import pytest
 
 from bot.adapters.store import Store, find
-from bot.app.backup_log import LAST_BACKUP
+from bot.app.backup_log import LAST_BACKUP_KEY
 from bot.core.change.kill_switch import KILL_SWITCH_KEY, KillSwitch
 from bot.core.people import explain_unknown_person
-from bot.engine.upkeep import DUE
+from bot.engine.maintenance import DUE_TASKS_KEY
 from tests import phrases
-from tests.adapters.store.test_faults import TAMPERING
-from tests.adapters.store.test_faults import edit as edit_database
+from tests.adapters.store.test_store_failures import TAMPERING
+from tests.adapters.store.test_store_failures import edit as edit_database
 from tests.cli.conftest import Netdiag
 from tests.cli.test_audit import write_log
 from tests.fakes.clock import FakeClock
-from tests.fakes.places import let_others_in
+from tests.fakes.permissions import make_world_readable
 
 POLICY = """\
 people: {alice: {terminal: alice}}
@@ -33,23 +33,23 @@ rules:
 
 
 @pytest.fixture(autouse=True)
-def _alone(monkeypatch: pytest.MonkeyPatch) -> None:
+def _hide_other_stores(monkeypatch: pytest.MonkeyPatch) -> None:
     """No other store of this machine is found: somebody may run a bot here."""
-    monkeypatch.setattr(find, "USUAL", ())
+    monkeypatch.setattr(find, "DEFAULT_STATE_DIRS", ())
     monkeypatch.setattr(find, "PROGRAM", "")
 
 
-def test_the_kill_switch_is_told(netdiag: Netdiag, tmp_path: Path) -> None:
+def test_active_kill_switch_is_reported(netdiag: Netdiag, tmp_path: Path) -> None:
     assert "kill switch" not in netdiag("doctor", "none").stdout
     (tmp_path / "state").mkdir(mode=0o700)
     halt = tmp_path / "state" / "halt"
     halt.write_text("bad rollout\n")
-    status, said = run_doctor(netdiag)
-    assert (status, f"changes are halted: bad rollout ({halt}) → delete the file" in said) == (1, True)
-    assert f": rm {halt} " in said
+    status, output = run_doctor(netdiag)
+    assert (status, f"changes are halted: bad rollout ({halt}) → delete the file" in output) == (1, True)
+    assert f": rm {halt} " in output
 
 
-def test_a_rule_that_means_no_host_is_told_with_its_line(netdiag: Netdiag, tmp_path: Path) -> None:
+def test_rule_that_matches_no_host_is_reported_with_its_line(netdiag: Netdiag, tmp_path: Path) -> None:
     policy = tmp_path / "inventory" / "policy.yaml"
     policy.write_text(POLICY)
     done = netdiag("doctor", "none")
@@ -59,17 +59,17 @@ def test_a_rule_that_means_no_host_is_told_with_its_line(netdiag: Netdiag, tmp_p
     assert netdiag("doctor", "none").exit_code == 0
 
 
-def test_expected_paths_are_counted_and_a_misspelt_section_is_told(netdiag: Netdiag, tmp_path: Path) -> None:
+def test_expected_paths_are_counted_and_a_misspelled_section_is_reported(netdiag: Netdiag, tmp_path: Path) -> None:
     (tmp_path / "inventory" / "policy.yaml").write_text(POLICY.replace("db-*", "here"))
     hosts = tmp_path / "inventory" / "hosts.yaml"
     before = hosts.read_text()
     hosts.write_text(before + 'expect: {reach: [{from: here, to: "here:22"}]}\n')
-    status, said = run_doctor(netdiag)
-    assert (status, "1 expected path in" in said) == (0, True)
+    status, output = run_doctor(netdiag)
+    assert (status, "1 expected path in" in output) == (0, True)
     hosts.write_text(before + 'expect: {raech: [{from: here, to: "here:22"}]}\n')
-    status, said = run_doctor(netdiag)
+    status, output = run_doctor(netdiag)
     assert status == 1
-    assert f'hosts.yaml:2: {phrases.UNUSED_EXPECTATION} expect.raech → write "reach"' in said, said
+    assert f'hosts.yaml:2: {phrases.UNUSED_EXPECTATION} expect.raech → write "reach"' in output, output
 
 
 ALERTS = """\
@@ -84,19 +84,19 @@ def run_doctor(netdiag: Netdiag) -> tuple[int, str]:
     return done.exit_code, " ".join(done.stdout.split())
 
 
-def test_alerts_are_looked_at_only_where_they_are_wanted(netdiag: Netdiag, tmp_path: Path) -> None:
+def test_alerts_are_checked_only_if_http_is_enabled(netdiag: Netdiag, tmp_path: Path) -> None:
     (tmp_path / "inventory" / "policy.yaml").write_text(POLICY.replace("db-*", "here"))
-    status, said = run_doctor(netdiag)
+    status, output = run_doctor(netdiag)
     assert status == 0
-    assert "no HTTP address is set" in said
+    assert "no HTTP address is set" in output
     (tmp_path / "inventory" / "alerts.yaml").write_text(ALERTS)
-    status, said = run_doctor(netdiag)
+    status, output = run_doctor(netdiag)
     assert status == 0
-    assert "alerts.yaml has no effect" in said
+    assert "alerts.yaml has no effect" in output
 
 
 @pytest.mark.parametrize(
-    ("env", "alerts", "said"),
+    ("env", "alerts", "expected"),
     [
         (
             {"ALERTS_TOKEN": "s3cret-of-alertmanager"},
@@ -115,8 +115,8 @@ def test_alerts_are_looked_at_only_where_they_are_wanted(netdiag: Netdiag, tmp_p
         ({"HTTP_LISTEN": "0.0.0.0:9180"}, ALERTS, "anyone who can connect can read the metrics"),
     ],
 )
-def test_what_is_wrong_with_alerts_is_told_with_its_remedy(  # noqa: PLR0917 - fixtures and a case
-    netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, env: dict[str, str], alerts: str, said: str
+def test_alert_misconfiguration_is_reported_with_advice(  # noqa: PLR0917 - fixtures and a case
+    netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, env: dict[str, str], alerts: str, expected: str
 ) -> None:
     inventory = tmp_path / "inventory"
     (inventory / "policy.yaml").write_text(POLICY.replace("db-*", "here"))
@@ -125,11 +125,11 @@ def test_what_is_wrong_with_alerts_is_told_with_its_remedy(  # noqa: PLR0917 - f
     for name, value in env.items():
         monkeypatch.setenv(f"NETDIAG_{name}", value)
     status, words = run_doctor(netdiag)
-    assert said in words
+    assert expected in words
     assert status == 1
 
 
-def test_a_token_without_alerts_yaml_is_no_fault(
+def test_token_without_alerts_yaml_is_not_an_error(
     netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "inventory" / "policy.yaml").write_text(POLICY.replace("db-*", "here"))
@@ -152,24 +152,24 @@ def test_alerts_that_are_well_configured_are_fine(
     assert "alerts 1 route" in words
 
 
-def test_who_is_on_call_is_told_or_what_keeps_it_unknown(netdiag: Netdiag, tmp_path: Path) -> None:
+def test_on_call_status_and_config_errors_are_reported(netdiag: Netdiag, tmp_path: Path) -> None:
     (tmp_path / "inventory" / "policy.yaml").write_text(POLICY.replace("db-*", "here"))
     on_call = tmp_path / "inventory" / "oncall.yaml"
     on_call.write_text("on_call: {net-oncall: [{pagerduty_schedule: PI7DH85}]}\npagerduty: {alice: PT23IWX}\n")
-    status, said = run_doctor(netdiag)
-    assert (status, "net-oncall: PagerDuty schedule PI7DH85: cannot be queried → set pagerduty_token" in said) == (
+    status, output = run_doctor(netdiag)
+    assert (status, "net-oncall: PagerDuty schedule PI7DH85: cannot be queried → set pagerduty_token" in output) == (
         1,
         True,
     )
     on_call.write_text("on_call: {net-oncal: [{people: [alice]}]}\n")
-    status, said = run_doctor(netdiag)
-    assert (status, 'oncall.yaml:1: no group "net-oncal" in policy.yaml; known: net-oncall' in said) == (1, True)
+    status, output = run_doctor(netdiag)
+    assert (status, 'oncall.yaml:1: no group "net-oncal" in policy.yaml; known: net-oncall' in output) == (1, True)
 
 
 # --- broken installations, each as somebody finds it at night ---------------------------------------------------------
 
 
-def begin_store(place: Path) -> None:
+def create_store(place: Path) -> None:
     """A store with a log of some entries."""
     write_log(place / "state")
 
@@ -178,17 +178,17 @@ def edit_log(statement: str) -> Callable[[Path], None]:
     """Change the log in the database, as nobody should."""
 
     def edit(place: Path) -> None:
-        begin_store(place)
+        create_store(place)
         edit_database(place / "state", statement)
 
     return edit
 
 
-def forge_heads(place: Path) -> None:
+def restore_old_database(place: Path) -> None:
     """`heads.log` knows a later end than the database: an old backup was put back by hand."""
-    begin_store(place)
+    create_store(place)
     kept = (place / "state" / "netdiag.db").read_bytes()
-    begin_store(place)
+    create_store(place)
     (place / "state" / "netdiag.db").write_bytes(kept)
 
 
@@ -198,7 +198,7 @@ def halt_by_switch(place: Path) -> None:
     async def halt() -> None:
         store = await Store.open(place / "state", FakeClock())
         switch = KillSwitch(by="alice", at="2030-05-13T09:00:00Z", why="bad rollout")
-        await store.replace(*KILL_SWITCH_KEY, switch.model_dump())
+        await store.put_value(*KILL_SWITCH_KEY, switch.model_dump())
         await store.close()
 
     asyncio.run(halt())
@@ -209,9 +209,9 @@ def neglect(place: Path) -> None:
 
     async def neglect() -> None:
         store = await Store.open(place / "state", FakeClock())
-        await store.replace(*LAST_BACKUP, {"at": "2020-05-13T09:00:00Z", "file": "/backup/netdiag.tar"})
+        await store.put_value(*LAST_BACKUP_KEY, {"at": "2020-05-13T09:00:00Z", "file": "/backup/netdiag.tar"})
         chore = ["sweep", "Sweep nightly is not notifying anyone: its channel is archived.", "Unarchive it."]
-        await store.replace(*DUE, {"chores": [chore, ["halt", "Told by its own check.", ""]]})
+        await store.put_value(*DUE_TASKS_KEY, {"chores": [chore, ["halt", "Told by its own check.", ""]]})
         await store.close()
 
     asyncio.run(neglect())
@@ -223,12 +223,12 @@ def write(file: str, text: str) -> Callable[[Path], None]:
 
 
 def damage_store(place: Path) -> None:
-    begin_store(place)
+    create_store(place)
     (place / "state" / "netdiag.db").write_bytes(b"x" * 9_000)
 
 
 def lose_key(place: Path) -> None:
-    begin_store(place)
+    create_store(place)
     (place / "state" / "audit.key").unlink()
 
 
@@ -243,7 +243,7 @@ BROKEN: Mapping[str, tuple[Callable[[Path], None], Mapping[str, str], int, tuple
             "✖ sweep Sweep nightly is not notifying anyone: its channel is archived → unarchive it",
         ),
     ),
-    "a mistyped state": (begin_store, {"STATE": "PLACE/stat"}, 0, (f"- store PLACE/stat: {phrases.STORE_MISSING}",)),
+    "a mistyped state": (create_store, {"STATE": "PLACE/stat"}, 0, (f"- store PLACE/stat: {phrases.STORE_MISSING}",)),
     "the state of another machine": (
         lambda place: shutil.copytree(write_log(place / "old"), place / "state", ignore=lambda *_: ["netdiag.db"]),
         {},
@@ -307,32 +307,34 @@ def read_tree(place: Path) -> Mapping[str, bytes]:
 def test_a_broken_installation_is_explained_and_left_as_it_is(
     netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, name: str
 ) -> None:
-    prepare, env, status, told = BROKEN[name]
+    prepare, env, status, expected = BROKEN[name]
     (tmp_path / "inventory" / "policy.yaml").write_text(POLICY.replace("db-*", "here"))
     prepare(tmp_path)
     for key, value in env.items():
         monkeypatch.setenv(f"NETDIAG_{key}", value.replace("PLACE", str(tmp_path)))
     before = read_tree(tmp_path)
-    found, said = run_doctor(netdiag)
-    assert [words for words in told if words.replace("PLACE", str(tmp_path)) not in said] == [], said
+    found, output = run_doctor(netdiag)
+    assert [words for words in expected if words.replace("PLACE", str(tmp_path)) not in output] == [], output
     assert found == status
-    assert "1234" not in said
+    assert "1234" not in output
     assert read_tree(tmp_path) == before
 
 
-@pytest.mark.parametrize("tamper", [*(edit_log(statement) for statement, _, _ in TAMPERING.values()), forge_heads])
-def test_doctor_and_audit_verify_say_the_same_of_a_log(
+@pytest.mark.parametrize(
+    "tamper", [*(edit_log(statement) for statement, _, _ in TAMPERING.values()), restore_old_database]
+)
+def test_doctor_and_audit_verify_agree_on_a_tampered_log(
     netdiag: Netdiag, tmp_path: Path, tamper: Callable[[Path], None]
 ) -> None:
     tamper(tmp_path)
-    said = netdiag("audit", "verify").stdout.strip()
+    output = netdiag("audit", "verify").stdout.strip()
     [found] = [
         item
         for item in json.loads(netdiag("doctor", "none", "--format", "json").stdout)
         if item["about"] == "audit log"
     ]
-    assert (found["state"], found["detail"]) == ("fault", said)
-    assert said.startswith("tampered at entry")
+    assert (found["state"], found["detail"]) == ("fault", output)
+    assert output.startswith("tampered at entry")
 
 
 @contextmanager
@@ -348,25 +350,25 @@ def become_nobody() -> Iterator[None]:
         os.seteuid(0)
 
 
-def test_who_may_not_read_the_state_hears_who_may_and_the_rest(
+def test_unreadable_state_names_its_owner_and_other_checks_still_run(
     netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "inventory" / "policy.yaml").write_text(POLICY.replace("db-*", "here"))
-    begin_store(tmp_path)
+    create_store(tmp_path)
     (tmp_path / "token").write_text("xoxb-1")
-    let_others_in(tmp_path)
+    make_world_readable(tmp_path)
     assert run_doctor(netdiag)[0] == 0
     monkeypatch.setenv("NETDIAG_SLACK_BOT_TOKEN", f"file:{tmp_path / 'token'}")
     (tmp_path / "token").chmod(0)
     (tmp_path / "state").chmod(0o700 if os.geteuid() == 0 else 0)
     try:
         with become_nobody():
-            status, said = run_doctor(netdiag)
+            status, output = run_doctor(netdiag)
     finally:
         (tmp_path / "state").chmod(0o700)
     owner = "" if os.geteuid() else "sudo netdiag doctor --state "
-    assert status == (3 if owner else 1), said
-    assert f"? store {tmp_path / 'state'}: only root can access this store" in said or not owner
-    assert ("? secrets slack_bot_token: nobody may not read them" in said) is bool(owner)
-    assert "✔ policy people: 1" in said
-    assert owner in said
+    assert status == (3 if owner else 1), output
+    assert f"? store {tmp_path / 'state'}: only root can access this store" in output or not owner
+    assert ("? secrets slack_bot_token: nobody may not read them" in output) is bool(owner)
+    assert "✔ policy people: 1" in output
+    assert owner in output

@@ -9,13 +9,13 @@ import pytest
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.audit_anchor import AuditAnchor
 from bot.adapters.slack.session import clean_environment
-from bot.adapters.slack.tokens import find_token_faults
+from bot.adapters.slack.tokens import find_token_problems
 from bot.adapters.store import Store
 from bot.app.doctor_checks import run_checks
 from bot.app.doctor_finding import DoctorFinding
 from bot.settings import load_settings
 from netdiag_demo.slack import LocalSlack, Person, UserGroup
-from netdiag_demo.slack.organisation import Organisation
+from netdiag_demo.slack.organization import Organization
 from netdiag_demo.slack.seed import PEOPLE
 from tests import phrases
 from tests.fakes.clock import FakeClock
@@ -46,7 +46,7 @@ rules:
 """
 
 
-PEOPLE_TOLD = {
+PEOPLE_CASES = {
     ("fault", "grace: U0GONE is deactivated"),
     ("fault", "guest: U0GUEST is a guest"),
     ("fault", "robot: U0ROBOT is a bot"),
@@ -58,7 +58,7 @@ PEOPLE_TOLD = {
 }
 
 
-async def look(slack: LocalSlack, place: Path, **given: object) -> Sequence[DoctorFinding]:
+async def run_slack_checks(slack: LocalSlack, place: Path, **given: object) -> Sequence[DoctorFinding]:
     """What doctor says about Slack, in a folder with this policy."""
     (place / "hosts.yaml").write_text("hosts: {here: {transport: local}}\n")
     (place / "policy.yaml").write_text(POLICY)
@@ -67,16 +67,18 @@ async def look(slack: LocalSlack, place: Path, **given: object) -> Sequence[Doct
     return [item for item in await run_checks(settings, "none") if item.check == "slack"]
 
 
-async def test_people_who_left_and_a_log_that_was_replaced_are_told(tmp_path: Path) -> None:
-    acme = Organisation(foreign=frozenset({"U0EVE"}), teams={"U0EVE": "T0RIVAL"})
+async def test_departed_users_and_a_replaced_audit_log_are_reported(tmp_path: Path) -> None:
+    acme = Organization(external_users=frozenset({"U0EVE"}), teams={"U0EVE": "T0RIVAL"})
     groups = (UserGroup("S0NET", "net-oncall", "Network on call", ("U0BOB",)),)
     store = await Store.open(tmp_path / "state", FakeClock())
     async with await LocalSlack.start(
-        rates=False, people=(*PEOPLE, *LEFT), organisation=acme, usergroups=groups
+        rates=False, people=(*PEOPLE, *LEFT), organization=acme, usergroups=groups
     ) as slack:
-        found = await look(slack, tmp_path)
-        told = {(one.state, one.detail.replace(str(tmp_path / "policy.yaml"), "POLICY")) for one in found}
-        assert {item for item in told if item[1].split()[0] != "both"} >= PEOPLE_TOLD
+        found = await run_slack_checks(slack, tmp_path)
+        findings = {
+            (finding.state, finding.detail.replace(str(tmp_path / "policy.yaml"), "POLICY")) for finding in found
+        }
+        assert {item for item in findings if item[1].split()[0] != "both"} >= PEOPLE_CASES
         looked_up = [call.args.get("user") for call in slack.calls if call.method == "users.info"]
         assert len(looked_up) == len(set(looked_up)) == 7
 
@@ -86,15 +88,23 @@ async def test_people_who_left_and_a_log_that_was_replaced_are_told(tmp_path: Pa
             assert await AuditAnchor(api, store.head, slack.channels["netdiag-audit"]).post()
             await api.close()
         await store.close()
-        [seen] = [one for one in await look(slack, tmp_path, slack_audit_channel="C0AUDIT") if "anchors" in one.about]
+        [seen] = [
+            finding
+            for finding in await run_slack_checks(slack, tmp_path, slack_audit_channel="C0AUDIT")
+            if "anchors" in finding.about
+        ]
         assert (seen.state, seen.detail) == ("ok", "the log agrees with 1 head in the audit channel")
         shutil.rmtree(tmp_path / "state")
         await (await Store.open(tmp_path / "state", FakeClock())).close()
-        [seen] = [one for one in await look(slack, tmp_path, slack_audit_channel="C0AUDIT") if "anchors" in one.about]
+        [seen] = [
+            finding
+            for finding in await run_slack_checks(slack, tmp_path, slack_audit_channel="C0AUDIT")
+            if "anchors" in finding.about
+        ]
         assert (seen.state, seen.detail) == ("unknown", "the heads in the audit channel are those of another log")
 
         slack.faults.arm("error", "users.info", error="internal_error", times=1)
-        [seen] = [one for one in await look(slack, tmp_path) if one.state == "unknown"]
+        [seen] = [finding for finding in await run_slack_checks(slack, tmp_path) if finding.state == "unknown"]
         assert seen.detail.endswith("could not be looked up: internal_error")
         assert slack.failures == ()
 
@@ -120,9 +130,9 @@ WRONG: dict[str, tuple[str, str, str]] = {
 
 
 @pytest.mark.parametrize("name", WRONG)
-def test_a_wrong_token_is_told_by_its_look_and_never_shown(name: str) -> None:
-    bot, app, said = WRONG[name]
-    found = "; ".join(map(str, find_token_faults(bot, app)))
-    assert said in found
+def test_malformed_token_is_detected_by_format_and_never_shown(name: str) -> None:
+    bot, app, expected = WRONG[name]
+    found = "; ".join(map(str, find_token_problems(bot, app)))
+    assert expected in found
     assert SECRET not in found
-    assert not find_token_faults(BOT, APP)
+    assert not find_token_problems(BOT, APP)

@@ -79,7 +79,9 @@ def test_on_demand_lists_the_probes_that_no_default_playbook_uses() -> None:
 
 
 def test_starting_a_visit_imports_neither_the_store_nor_the_playbooks() -> None:
-    code = "import sys, bot.cli.look.run, bot.app.early_visits; bot.probes.load_default_visit(); print(*sys.modules)"
+    code = (
+        "import sys, bot.cli.diagnosis.run, bot.app.early_visits; bot.probes.load_default_visit(); print(*sys.modules)"
+    )
     modules = subprocess.check_output([sys.executable, "-c", code], text=True).split()
     later = {"sqlalchemy", "structlog", "rich", "bot.app.wiring", "bot.core.playbook.playbook"}
     assert not {*later, "bot.core.report.report"} & set(modules)

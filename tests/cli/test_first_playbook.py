@@ -26,7 +26,9 @@ CASE = "about: x\nrecording: here.yaml\nexpect: {status: warning, findings: [{id
 HOSTS = "hosts: {here: {address: localhost, transport: local}}\n"
 
 
-def test_each_step_says_what_the_next_one_is(netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_each_authoring_command_suggests_the_next_step(
+    netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     books, hosts = tmp_path / "books", tmp_path / "inventory" / "hosts.yaml"
     cases = books / "cases" / "settings"
     books.mkdir()
@@ -35,13 +37,13 @@ def test_each_step_says_what_the_next_one_is(netdiag: Netdiag, tmp_path: Path, m
 
     done = netdiag("record", "here", "--to", cases / "here.yaml")
     assert "write `recording: here.yaml`" in done.stderr
-    told = netdiag("playbooks", "test", books).stdout
-    assert f"settings {phrases.NO_CASE} {cases}; refer to here.yaml in a case: `recording: here.yaml`" in told
+    output = netdiag("playbooks", "test", books).stdout
+    assert f"settings {phrases.NO_CASE} {cases}; refer to here.yaml in a case: `recording: here.yaml`" in output
     (cases / "differs.yaml").write_text(CASE)
-    told = netdiag("playbooks", "test", books).stdout
+    output = netdiag("playbooks", "test", books).stdout
     assert (
         "setting-wrong does not apply: it needs expect.settings in the inventory; this case does not set settings"
-        in told
+        in output
     )
     (cases / "differs.yaml").write_text(f"inventory: {{settings: {{net.core.somaxconn: '1'}}}}\n{CASE}")
     assert "1 passed, 0 failed" in netdiag("playbooks", "test", books).stdout
@@ -51,11 +53,11 @@ def test_each_step_says_what_the_next_one_is(netdiag: Netdiag, tmp_path: Path, m
     assert done.stdout == "· here  nothing to check for settings: it needs expect.settings in the inventory\n"
     assert phrases.unknown_target("role=cahce") in done.stderr
     hosts.write_text(f"{HOSTS}expect: {{settings: {{net.core.somaxcon: '1'}}}}\n")
-    told = netdiag("run", "here", "settings").stdout
-    assert f'did you mean "net.core.somaxconn"? ({hosts}:2)' in told
+    output = netdiag("run", "here", "settings").stdout
+    assert f'did you mean "net.core.somaxconn"? ({hosts}:2)' in output
     assert "Somebody has changed it." in netdiag("manual", "setting-wrong").stdout
 
 
-def test_a_file_that_cannot_be_written_is_told_before_the_host_is_read(netdiag: Netdiag, tmp_path: Path) -> None:
+def test_unwritable_output_file_is_reported_before_the_visit(netdiag: Netdiag, tmp_path: Path) -> None:
     done = netdiag("record", "nobody", "--to", tmp_path)
     assert str(done.exception) == f"{tmp_path}: cannot be written (it is a directory); choose another file"

@@ -10,12 +10,12 @@ import typer
 
 from bot.cli.change.halt import _confirm_resume
 from bot.core.change.approval import Vote
-from bot.core.change.kill_switch import Standstill
+from bot.core.change.kill_switch import HaltStatus
 from tests import phrases
 from tests.cli.conftest import Netdiag
-from tests.fakes.approval import change, proposed
+from tests.fakes.approval import build_change, make_pending_record
 
-pytestmark = pytest.mark.usefixtures("begun")
+pytestmark = pytest.mark.usefixtures("initialized_state")
 ME = getpass.getuser()
 POLICY = f"""\
 people: {{me: {{terminal: {ME}}}, bob: {{terminal: bob}}, dave: {{terminal: dave}}}}
@@ -39,7 +39,7 @@ def logged_kinds(netdiag: Netdiag) -> list[str]:
     return [entry["kind"] for entry in json.loads(shown.stdout)]
 
 
-def test_an_approver_stops_every_change_and_two_let_them_go_on(netdiag: Netdiag, policy: Path) -> None:
+def test_halt_needs_one_approver_and_resume_needs_two(netdiag: Netdiag, policy: Path) -> None:
     write_policy(policy)
     done = netdiag("halt", "--reason", "bad\x1b rollout")
     assert done.exit_code == 0, done.output
@@ -47,16 +47,16 @@ def test_an_approver_stops_every_change_and_two_let_them_go_on(netdiag: Netdiag,
     assert re.search(r"✖ +kill switch .*: bad", netdiag("doctor", "none").stdout)
     asked = netdiag("resume", "--format", "json")
     assert asked.exit_code == 0
-    said = json.loads(asked.stdout)
-    assert (said["moved"], said["clearing"]) == (True, ["me"])
-    assert said["halted"].startswith("bad")
+    output = json.loads(asked.stdout)
+    assert (output["moved"], output["clearing"]) == (True, ["me"])
+    assert output["halted"].startswith("bad")
     again = netdiag("resume")
     assert again.exit_code == 1
     assert phrases.NEEDS_SECOND_PERSON in again.stdout
     assert "kill switch" in netdiag("doctor", "none").stdout
 
 
-def test_as_many_as_the_policy_says_clear_it(netdiag: Netdiag, policy: Path) -> None:
+def test_resume_quorum_follows_the_policy(netdiag: Netdiag, policy: Path) -> None:
     write_policy(policy, people=1)
     netdiag("halt", "--reason", "bad rollout")
     done = netdiag("resume")
@@ -64,7 +64,7 @@ def test_as_many_as_the_policy_says_clear_it(netdiag: Netdiag, policy: Path) -> 
     assert "kill switch" not in netdiag("doctor", "none").stdout
 
 
-def test_the_file_holds_changes_back_when_the_switch_is_cleared(netdiag: Netdiag, policy: Path, tmp_path: Path) -> None:
+def test_halt_file_still_blocks_changes_after_resume(netdiag: Netdiag, policy: Path, tmp_path: Path) -> None:
     write_policy(policy, people=1)
     netdiag("halt", "--reason", "bad rollout")
     (tmp_path / "state" / "halt").write_text("by hand\n")
@@ -72,9 +72,7 @@ def test_the_file_holds_changes_back_when_the_switch_is_cleared(netdiag: Netdiag
 
 
 @pytest.mark.parametrize("command", [("halt", "--reason", "x"), ("resume",)])
-def test_who_is_no_approver_may_neither_stop_nor_resume(
-    netdiag: Netdiag, policy: Path, command: tuple[str, ...]
-) -> None:
+def test_non_approver_can_neither_halt_nor_resume(netdiag: Netdiag, policy: Path, command: tuple[str, ...]) -> None:
     write_policy(policy, names="bob, dave")
     done = netdiag(*command)
     assert done.exit_code == 1
@@ -97,13 +95,15 @@ def test_a_broken_policy_says_what_is_wrong(netdiag: Netdiag, policy: Path) -> N
     assert "policy.yaml:1" in str(done.exception)
 
 
-def test_who_resumes_is_first_shown_what_would_run(capsys: pytest.CaptureFixture[str]) -> None:
-    ready = proposed(change()).model_copy(update={"votes": (Vote(person="bob", actor="terminal:bob", at="x"),)})
+def test_resume_first_lists_the_changes_that_will_run(capsys: pytest.CaptureFixture[str]) -> None:
+    ready = make_pending_record(build_change()).model_copy(
+        update={"votes": (Vote(person="bob", actor="terminal:bob", at="x"),)}
+    )
     with pytest.MonkeyPatch.context() as patched:
         patched.setattr("typer.confirm", lambda _: False)
         with pytest.raises(typer.Exit):
-            _confirm_resume(Standstill("bad rollout", ready=(ready,)))
-    said = capsys.readouterr().out
-    assert "1 approved change will run" in said
-    assert "node-3: net.core.somaxconn 128 → 4096 (approved by bob)" in said
-    assert "netdiag deny c0ffee01" in said
+            _confirm_resume(HaltStatus("bad rollout", approved=(ready,)))
+    output = capsys.readouterr().out
+    assert "1 approved change will run" in output
+    assert "node-3: net.core.somaxconn 128 → 4096 (approved by bob)" in output
+    assert "netdiag deny c0ffee01" in output

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from typer.main import get_command
 
-from bot.cli import FOLDERS, cli, commands
+from bot.cli import COMMAND_PACKAGES, cli, commands
 from tests.cli.conftest import Netdiag
 
 assert commands.__all__, "importing them registers them"
@@ -27,8 +27,8 @@ def list_commands(group: Any, above: str = "") -> Iterator[tuple[str, Any]]:
             yield f"{above}{name}", command
 
 
-@pytest.mark.parametrize(("name", "command"), [pytest.param(*one, id=one[0]) for one in list_commands(ROOT)])
-def test_every_example_is_a_command_that_netdiag_takes(name: str, command: Any) -> None:
+@pytest.mark.parametrize(("name", "command"), [pytest.param(*item, id=item[0]) for item in list_commands(ROOT)])
+def test_every_help_example_parses(name: str, command: Any) -> None:
     examples = re.findall(r"^(?: {2}|Example: )netdiag (.+)$", command.help, re.MULTILINE)
     assert examples
     for example in examples:
@@ -37,14 +37,14 @@ def test_every_example_is_a_command_that_netdiag_takes(name: str, command: Any) 
         command.make_context(name, words)
 
 
-def test_the_terminal_and_not_the_code_breaks_the_lines_of_a_help_text() -> None:
+def test_help_text_has_no_hard_line_breaks() -> None:
     assert [name for name, command in list_commands(ROOT) if re.search(r"\S\n\S", command.help)] == []
 
 
-@pytest.mark.parametrize("folder", FOLDERS)
-def test_the_help_lists_the_commands_of_a_folder_as_a_group(folder: str) -> None:
-    files = {module.name for module in iter_modules(import_module(f"bot.cli.{folder}").__path__)}
-    listed = {name for name, command in ROOT.commands.items() if command.rich_help_panel == folder.capitalize()}
+@pytest.mark.parametrize("directory", COMMAND_PACKAGES)
+def test_the_help_lists_the_commands_of_a_folder_as_a_group(directory: str) -> None:
+    files = {module.name for module in iter_modules(import_module(f"bot.cli.{directory}").__path__)}
+    listed = {name for name, command in ROOT.commands.items() if command.rich_help_panel == directory.capitalize()}
     assert listed
     assert listed & set(commands.__all__) <= files
 
@@ -87,5 +87,5 @@ def test_a_command_whose_module_moved_starts_in_a_new_process(command: str) -> N
         ("status", "doctor"),
     ],
 )
-def test_a_word_from_slack_runs_its_command_and_h_shows_the_help(netdiag: Netdiag, word: str, command: str) -> None:
+def test_slack_command_names_are_aliases_and_h_shows_help(netdiag: Netdiag, word: str, command: str) -> None:
     assert f"netdiag {command} [OPTIONS]" in netdiag(word, "-h").stdout

@@ -45,15 +45,15 @@ def example_measures(number: int, hours: float) -> tuple[Measure, ...]:
 async def write_visits(state: Path, visits: int) -> None:
     store = await Store.open(state, SystemClock())
     try:
-        begun = datetime.now(UTC) - timedelta(days=DAYS)
+        started = datetime.now(UTC) - timedelta(days=DAYS)
         for step in range(visits):
             hours = 24 * DAYS * step / max(1, visits - 1)
-            at = begun + timedelta(hours=hours)
+            at = started + timedelta(hours=hours)
             hosts = [
                 HostReport(host=f"web-{number}", status=Status.OK, measures=example_measures(number, hours))
                 for number in range(1, 5)
             ]
-            await store.history.visited(
+            await store.history.save_results(
                 VisitResults(at, f"r{step}", hosts, [example_fault(at)] if step == visits - 1 else [])
             )
     finally:
@@ -95,7 +95,7 @@ def store_visits(state: Path, visits: int) -> None:
     asyncio.run(visits_to_copy(visits)(state))
 
 
-def test_history_shows_the_course_the_pace_and_when_the_limit_is_reached(netdiag: Netdiag, state: Path) -> None:
+def test_history_shows_a_sparkline_forecast_and_faults(netdiag: Netdiag, state: Path) -> None:
     store_visits(state, 145)
     done = netdiag("history", "web-1", "--state", str(state))
     assert done.exit_code == 0, done.output
@@ -109,9 +109,9 @@ def test_history_shows_the_course_the_pace_and_when_the_limit_is_reached(netdiag
 def test_history_as_json_has_points_slope_and_forecast(netdiag: Netdiag, state: Path) -> None:
     store_visits(state, 145)
     done = netdiag("history", "web-1,web-2", "--measure", "process-*", "--format", "json", "--state", str(state))
-    said = json.loads(done.stdout)
-    assert said["schema"] == "netdiag.history/1"
-    leaking, quiet = said["hosts"]
+    output = json.loads(done.stdout)
+    assert output["schema"] == "netdiag.history/1"
+    leaking, quiet = output["hosts"]
     (one,) = leaking["measures"]
     assert (one["id"], one["unit"], one["limit"]) == ("process-descriptors", "descriptors", 1024)
     assert one["forecast"]["confidence"] == "likely"
@@ -121,7 +121,7 @@ def test_history_as_json_has_points_slope_and_forecast(netdiag: Netdiag, state: 
     assert leaking["faults"][0]["open"] is True
 
 
-def test_history_draws_one_host_and_not_two(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
+def test_picture_option_requires_a_single_host(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
     store_visits(state, 20)
     file = tmp_path / "web-1.png"
     done = netdiag("history", "web-1", "--picture", str(file), "--state", str(state))
@@ -132,8 +132,8 @@ def test_history_draws_one_host_and_not_two(netdiag: Netdiag, state: Path, tmp_p
     assert "takes one host" in str(refused.exception)
 
 
-@pytest.mark.usefixtures("begun")
-def test_history_of_what_was_never_seen_says_what_leaves_one(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
+@pytest.mark.usefixtures("initialized_state")
+def test_history_handles_an_unvisited_host_and_invalid_durations(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
     done = netdiag("history", "web-3", "--state", str(state))
     assert done.exit_code == 0, done.output
     assert "no measures stored" in done.stdout
@@ -147,13 +147,13 @@ def test_history_of_what_was_never_seen_says_what_leaves_one(netdiag: Netdiag, s
     assert netdiag("history", "web-3", "--since", "36500d", "--state", str(state)).exit_code == 0
 
 
-def test_learn_keeps_what_is_usual_of_hosts_and_of_their_role(netdiag: Netdiag, state: Path) -> None:
+def test_learn_stores_baselines_for_hosts_and_roles(netdiag: Netdiag, state: Path) -> None:
     store_visits(state, 60)
     done = netdiag("learn", "web-2", "--format", "json", "--state", str(state))
     assert done.exit_code == 0, done.output
-    said = json.loads(done.stdout)
-    assert {norm["subject"] for norm in said["norms"]} == {"host:web-2", "role:web"}
-    mine = next(n for n in said["norms"] if (n["subject"], n["measure"]) == ("host:web-2", "sockets-used"))
+    output = json.loads(done.stdout)
+    assert {baseline["subject"] for baseline in output["norms"]} == {"host:web-2", "role:web"}
+    mine = next(n for n in output["norms"] if (n["subject"], n["measure"]) == ("host:web-2", "sockets-used"))
     assert 402 <= mine["low"] < mine["middle"] < mine["high"] <= 407
     assert mine["visits"] == 60
     shown = netdiag("learn", "--state", str(state))
@@ -161,7 +161,7 @@ def test_learn_keeps_what_is_usual_of_hosts_and_of_their_role(netdiag: Netdiag, 
     assert "legacy-api in shop" in shown.stdout
 
 
-def test_learn_says_what_is_missing(netdiag: Netdiag, state: Path) -> None:
+def test_learn_reports_insufficient_samples(netdiag: Netdiag, state: Path) -> None:
     store_visits(state, 5)
     done = netdiag("learn", "--state", str(state))
     assert done.exit_code == 3

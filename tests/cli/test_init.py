@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from bot.adapters.files.fingerprints import read_fingerprints
-from bot.adapters.files.first_files import (
-    FirstPerson,
+from bot.adapters.files.initial_config import (
+    InitialUser,
     parse_hosts,
     parse_people,
     write_hosts,
@@ -22,21 +22,29 @@ from bot.adapters.files.inventory import load_inventory
 from bot.adapters.files.policy import load_policy, read_policy
 from bot.adapters.files.sweeps import FileSweepConfig
 from bot.adapters.files.yaml_text import YamlText
-from bot.app.first_day import find_setup
+from bot.app.init_plan import find_setup
 from bot.cli import terminal
 from bot.cli.operate import doctor
 from bot.core.errors import RequestError
 from bot.core.report.report import Risk
 from bot.settings import load_settings
 from tests import phrases
-from tests.adapters.ssh.servers import ME, Sshd, closed_port, fingerprint, missing, public, sshd
+from tests.adapters.ssh.servers import (
+    CURRENT_USER,
+    Sshd,
+    closed_port,
+    fingerprint,
+    public_key,
+    sshd,
+    unavailable_reason,
+)
 from tests.cli.conftest import Netdiag
 
 ROOT = Path(__file__).parents[2]
 
 
 @pytest.fixture
-def fresh(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, netdiag: Netdiag) -> Netdiag:
+def fresh_netdiag(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, netdiag: Netdiag) -> Netdiag:
     """Run `netdiag WORDS…` in an empty folder, as somebody whose ssh knows no host yet."""
     for name in ("NETDIAG_INVENTORY", "ANSIBLE_CONFIG", "ANSIBLE_INVENTORY"):
         monkeypatch.delenv(name, raising=False)
@@ -48,41 +56,43 @@ def fresh(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, netdiag: Netdiag) -> 
 
 
 @pytest.fixture
-def two(tmp_path: Path) -> Iterator[tuple[Sshd, Sshd]]:
+def two_servers(tmp_path: Path) -> Iterator[tuple[Sshd, Sshd]]:
     """Two hosts that let the same key in, which ssh uses by itself."""
-    if missing():
-        pytest.skip(missing())
+    if unavailable_reason():
+        pytest.skip(unavailable_reason())
     (tmp_path / ".ssh").mkdir(exist_ok=True)
-    with sshd(tmp_path / "one") as one, sshd(tmp_path / "two") as two:
-        two.allow(one.key)
+    with sshd(tmp_path / "one") as one, sshd(tmp_path / "two") as two_servers:
+        two_servers.authorize(one.key)
         for name in ("id", "id.pub"):
             (tmp_path / ".ssh" / f"id_ed25519{name[2:]}").write_bytes((one.directory / name).read_bytes())
         (tmp_path / ".ssh/id_ed25519").chmod(0o600)
-        yield one, two
+        yield one, two_servers
 
 
 @pytest.fixture
-def examined(monkeypatch: pytest.MonkeyPatch) -> list[str]:
+def doctor_targets(monkeypatch: pytest.MonkeyPatch) -> list[str]:
     """The hosts that `doctor` would look at. It costs more than the rest, and has tests of its own."""
     targets: list[str] = []
     monkeypatch.setattr(doctor, "doctor", lambda target, **_: targets.append(target))
     return targets
 
 
-def known(place: Path, *hosts: tuple[int, Path]) -> None:
-    (place / ".ssh/known_hosts").write_text("".join(f"[127.0.0.1]:{port} {public(key)}\n" for port, key in hosts))
+def write_known_hosts(place: Path, *hosts: tuple[int, Path]) -> None:
+    (place / ".ssh/known_hosts").write_text("".join(f"[127.0.0.1]:{port} {public_key(key)}\n" for port, key in hosts))
 
 
-def test_from_nothing_to_hosts_that_are_read(
-    fresh: Netdiag, two: tuple[Sshd, Sshd], tmp_path: Path, examined: list[str]
+def test_init_sets_up_only_hosts_with_a_confirmed_host_key(
+    fresh_netdiag: Netdiag, two_servers: tuple[Sshd, Sshd], tmp_path: Path, doctor_targets: list[str]
 ) -> None:
     """One key is known, one is new, one changed, and one host is dead. Then the new one is confirmed."""
-    one, new = two
+    one, new = two_servers
     with closed_port() as dead, sshd(tmp_path / "other") as changed:
-        known(tmp_path, (one.port, one.host_key), (changed.port, one.host_key))
-        hosts = [f"{ME}@127.0.0.1:{port}" for port in (one.port, new.port, changed.port, dead)]
+        write_known_hosts(tmp_path, (one.port, one.host_key), (changed.port, one.host_key))
+        hosts = [f"{CURRENT_USER}@127.0.0.1:{port}" for port in (one.port, new.port, changed.port, dead)]
         names = ["127.0.0.1", *(f"127.0.0.1-{port}" for port in (new.port, changed.port, dead))]
-        done = fresh("init", *hosts, "--yes", "--people", "ann U0ANN, bob U0BOB, cid U0CID", "--channel", "C0OPS")
+        done = fresh_netdiag(
+            "init", *hosts, "--yes", "--people", "ann U0ANN, bob U0BOB, cid U0CID", "--channel", "C0OPS"
+        )
     assert done.exit_code == 3, done.output
     assert re.search(r"1 host key as in \S+known_hosts: 127\.0\.0\.1\n", done.stdout)
     assert re.search(rf"{re.escape(fingerprint(new.host_key))} +ED25519 +{names[1]}\n", done.stdout)
@@ -90,31 +100,31 @@ def test_from_nothing_to_hosts_that_are_read(
     assert re.search(rf"unreachable +{names[3]}\n.*\n +→ {phrases.CHECK_SSHD}", done.stdout)
     assert "1 host key not confirmed" in done.stderr
     keys = Path("inventory/known_hosts")
-    assert keys.read_text() == f"[127.0.0.1]:{one.port} {public(one.host_key)}\n"
+    assert keys.read_text() == f"[127.0.0.1]:{one.port} {public_key(one.host_key)}\n"
     assert list(load_inventory(Path("inventory")).hosts) == names
-    assert load_policy(Path("inventory")).people["ann"] == {"slack:U0ANN", f"terminal:{ME}"}
+    assert load_policy(Path("inventory")).people["ann"] == {"slack:U0ANN", f"terminal:{CURRENT_USER}"}
 
     before = {file.name: file.read_text() for file in Path("inventory").iterdir() if file != keys}
     with (tmp_path / ".ssh/known_hosts").open("a") as file:
-        file.write(f"@revoked [127.0.0.1]:{new.port} {public(new.host_key)}\n")
-    assert f"{names[1]} ([127.0.0.1]:{new.port}) presented a revoked key" in fresh(
+        file.write(f"@revoked [127.0.0.1]:{new.port} {public_key(new.host_key)}\n")
+    assert f"{names[1]} ([127.0.0.1]:{new.port}) presented a revoked key" in fresh_netdiag(
         "init", "--yes", "--accept-new-host-keys"
     ).stdout.replace("\n", " ")
-    assert public(new.host_key) not in keys.read_text()
-    known(tmp_path, (one.port, one.host_key))
-    examined.pop()
+    assert public_key(new.host_key) not in keys.read_text()
+    write_known_hosts(tmp_path, (one.port, one.host_key))
+    doctor_targets.pop()
     console = f"256 {fingerprint(new.host_key)} root@two (ED25519)"
     Path("seen").write_text(f"{names[2]} {console}\n")
-    told = fresh("init", "--yes", "--fingerprints", "seen").stderr
-    assert f"{names[1]} presented the key that seen lists for {names[2]}" in told
-    assert public(new.host_key) not in keys.read_text()
-    examined.pop()
+    output = fresh_netdiag("init", "--yes", "--fingerprints", "seen").stderr
+    assert f"{names[1]} presented the key that seen lists for {names[2]}" in output
+    assert public_key(new.host_key) not in keys.read_text()
+    doctor_targets.pop()
     Path("seen").write_text(f"{console}\n")
-    assert fresh("init", "--yes", "--fingerprints", "seen").exit_code == 3, "others are still missing"
-    assert keys.read_text().splitlines()[1:] == [f"[127.0.0.1]:{new.port} {public(new.host_key)}"]
+    assert fresh_netdiag("init", "--yes", "--fingerprints", "seen").exit_code == 3, "others are still missing"
+    assert keys.read_text().splitlines()[1:] == [f"[127.0.0.1]:{new.port} {public_key(new.host_key)}"]
     assert before == {file.name: file.read_text() for file in Path("inventory").iterdir() if file != keys}
-    assert examined == [names[0], ",".join(names[:2])]
-    (read,) = json.loads(fresh("inventory", "check", names[1], "--format", "json").stdout)
+    assert doctor_targets == [names[0], ",".join(names[:2])]
+    (read,) = json.loads(fresh_netdiag("inventory", "check", names[1], "--format", "json").stdout)
     assert read["host_key"] == fingerprint(new.host_key)
 
 
@@ -144,65 +154,65 @@ def test_a_fingerprint_after_the_name_of_a_host_is_for_that_host_alone(tmp_path:
     assert not seen.confirm((host or "any",), B)
 
 
-def test_a_host_behind_another_is_read_once_the_way_is_confirmed(
-    fresh: Netdiag, two: tuple[Sshd, Sshd], monkeypatch: pytest.MonkeyPatch, examined: list[str]
+def test_host_behind_a_jump_host_is_checked_once_both_keys_are_confirmed(
+    fresh_netdiag: Netdiag, two_servers: tuple[Sshd, Sshd], monkeypatch: pytest.MonkeyPatch, doctor_targets: list[str]
 ) -> None:
-    way, inner = two
+    jump_server, inner = two_servers
     Path("inventory").mkdir()
     Path("inventory/hosts.yaml").write_text(f"""\
-defaults: {{user: {ME}}}
+defaults: {{user: {CURRENT_USER}}}
 hosts:
   inner: {{address: 127.0.0.1, port: {inner.port}, jump: gate}}
-  gate: {{address: 127.0.0.1, port: {way.port}}}
+  gate: {{address: 127.0.0.1, port: {jump_server.port}}}
 """)
     answers = ["", "none", "gate", "yes"]
     monkeypatch.setattr(terminal, "is_interactive", lambda: True)
-    monkeypatch.setattr(terminal, "ask_text", lambda _: answers.pop(0))
-    done = fresh("init")
-    assert (answers, examined) == ([], ["all"]), done.output
+    monkeypatch.setattr(terminal, "prompt", lambda _: answers.pop(0))
+    done = fresh_netdiag("init")
+    assert (answers, doctor_targets) == ([], ["all"]), done.output
     keys = Path("inventory/known_hosts").read_text()
-    assert public(way.host_key) in keys
-    assert public(inner.host_key) in keys
+    assert public_key(jump_server.host_key) in keys
+    assert public_key(inner.host_key) in keys
 
 
-def test_a_script_that_leaves_an_answer_out_is_told_the_option(fresh: Netdiag) -> None:
+def test_non_interactive_init_names_the_missing_option(fresh_netdiag: Netdiag) -> None:
     with closed_port() as port:
         for words, option in ((["init"], "netdiag init web-1"), (["init", f"127.0.0.1:{port}"], "--user LOGIN")):
-            assert option in str(fresh(*words).exception)
+            assert option in str(fresh_netdiag(*words).exception)
     assert not list(Path().iterdir())
 
 
-@pytest.mark.usefixtures("examined")
-def test_who_has_no_key_is_told_to_make_one(fresh: Netdiag) -> None:
+@pytest.mark.usefixtures("doctor_targets")
+def test_init_suggests_ssh_keygen_if_there_is_no_key(fresh_netdiag: Netdiag) -> None:
     with closed_port() as port:
-        said = fresh("init", f"127.0.0.1:{port}", "--user", "netdiag", "--yes").stdout
-    assert "echo 'PUBLIC-KEY' >> /home/netdiag/.ssh/authorized_keys" in said
-    assert "    ssh-keygen -t ed25519 -N ''\n" in said
+        output = fresh_netdiag("init", f"127.0.0.1:{port}", "--user", "netdiag", "--yes").stdout
+    assert "echo 'PUBLIC-KEY' >> /home/netdiag/.ssh/authorized_keys" in output
+    assert "    ssh-keygen -t ed25519 -N ''\n" in output
 
 
-@pytest.mark.usefixtures("examined")
-def test_hosts_of_ansible_stay_where_they_are(fresh: Netdiag) -> None:
+@pytest.mark.usefixtures("doctor_targets")
+def test_init_does_not_copy_or_edit_an_ansible_inventory(fresh_netdiag: Netdiag) -> None:
     Path("ansible.cfg").write_text("[defaults]\ninventory = production\n")
     Path("production").write_text("here ansible_connection=local\n")
-    done = fresh("init", "--yes")
+    done = fresh_netdiag("init", "--yes")
     assert {str(path) for path in Path().rglob("*") if path.is_file()} == {
         "ansible.cfg", "production", "netdiag.toml", "netdiag/policy.yaml", "netdiag/sweeps.yaml"
     }, done.output  # fmt: skip
-    assert ME in fresh("people", "list").stdout, "other commands find the files"
-    assert "does not edit Ansible inventories" in str(fresh("init", "localhost", "--yes").exception)
+    assert CURRENT_USER in fresh_netdiag("people", "list").stdout, "other commands find the files"
+    assert "does not edit Ansible inventories" in str(fresh_netdiag("init", "localhost", "--yes").exception)
 
 
 # These look for the hosts alone, so that nobody is asked for them if they are found after all.
 
 
-def test_secrets_beside_the_files_are_no_hosts(tmp_path: Path) -> None:
+def test_secret_files_are_not_read_as_inventory(tmp_path: Path) -> None:
     """As in /etc/netdiag. A host's name is looked up in DNS, where everybody could read the token."""
     (tmp_path / "secrets").mkdir()
     (tmp_path / "secrets/slack-bot-token").write_text("xoxb-1\n")
-    assert not find_setup(load_settings({"inventory": tmp_path}, environ={}), None).listed.hosts
+    assert not find_setup(load_settings({"inventory": tmp_path}, environ={}), None).existing.hosts
 
 
-def test_the_hosts_of_the_manual_are_not_taken_for_yours() -> None:
+def test_init_refuses_the_shipped_example_inventory() -> None:
     with pytest.raises(RequestError, match="run `netdiag init` in a folder of your own"):
         find_setup(load_settings({"inventory": ROOT / "inventory"}, environ={}), None)
 
@@ -211,22 +221,22 @@ def test_the_hosts_of_the_manual_are_not_taken_for_yours() -> None:
 
 
 @pytest.mark.parametrize("size", [1, 2, 3])
-def test_a_team_of_any_size_can_approve_what_one_of_them_asks_for(size: int) -> None:
-    people = [FirstPerson(name, (f"U0{name.upper()}",)) for name in ("ann", "bob", "cid")[:size]]
+def test_generated_policy_has_a_reachable_quorum_for_any_team_size(size: int) -> None:
+    people = [InitialUser(name, (f"U0{name.upper()}",)) for name in ("ann", "bob", "cid")[:size]]
     policy = read_policy(write_policy(people).encode(), "policy.yaml", "1")
     others = size - 1 or 1
-    assert all(rule.approve is not None and rule.approve.people <= others for rule in policy.rules)
+    assert all(rule.approve is not None and rule.approve.quorum <= others for rule in policy.rules)
     assert (policy.self_approval is None) == (size > 1)
-    assert policy.unhalt <= size
-    high = {rule.actions: rule.approve.people for rule in policy.rules if rule.approve and Risk.HIGH in rule.risks}
+    assert policy.resume_quorum <= size
+    high = {rule.actions: rule.approve.quorum for rule in policy.rules if rule.approve and Risk.HIGH in rule.risks}
     assert high == {("service.reload", "service.restart"): 1, (): 1 + (size > 2)}
 
 
-def test_the_first_files_are_right_and_speak_as_the_examples(tmp_path: Path) -> None:
+def test_generated_files_are_valid_and_match_the_examples(tmp_path: Path) -> None:
     hosts = write_hosts({"web-1": {}, "db": {"address": "fd00::1", "port": 2222}}, "netdiag")
     written = {
         "hosts.yaml": hosts,
-        "policy.yaml": write_policy([FirstPerson("no", terminal="no")]),
+        "policy.yaml": write_policy([InitialUser("no", terminal="no")]),
         "sweeps.yaml": write_sweeps("no", "C0OPS"),
     }
     for name, text in written.items():
@@ -250,61 +260,67 @@ HOSTS: dict[str, dict[str, dict[str, Any]]] = {
 
 
 @pytest.mark.parametrize(("text", "found"), HOSTS.items())
-def test_hosts_are_typed_as_for_ssh(text: str, found: dict[str, Any]) -> None:
+def test_hosts_are_parsed_in_ssh_syntax(text: str, found: dict[str, Any]) -> None:
     assert parse_hosts(text) == found
 
 
 @pytest.mark.parametrize("text", ["web-[1:", "a a", "all", "-oProxyCommand=x", "a;b", "ops@", "web-[1:999999]"])
-def test_what_is_no_host_is_refused(text: str) -> None:
+def test_invalid_host_is_rejected(text: str) -> None:
     with pytest.raises(RequestError):
         parse_hosts(text)
 
 
-def test_people_are_named_with_their_ids_and_the_first_one_asks() -> None:
+def test_users_are_parsed_with_slack_ids_and_the_first_gets_the_local_login() -> None:
     found = parse_people("@alice U024BE7LH, bob U061F7AUR W0BOB dave", "al")
-    told = [(person.name, person.slack, person.terminal) for person in found]
-    assert told == [("alice", ("U024BE7LH",), "al"), ("bob", ("U061F7AUR", "W0BOB"), ""), ("dave", (), "dave")]
+    output = [(person.name, person.slack, person.terminal) for person in found]
+    assert output == [("alice", ("U024BE7LH",), "al"), ("bob", ("U061F7AUR", "W0BOB"), ""), ("dave", (), "dave")]
     for text in ("U024BE7LH alice", "alice, alice", "a/b"):
         with pytest.raises(RequestError):
             parse_people(text, "al")
 
 
 def test_the_gate_is_the_default_answer_and_its_installer_the_next_step(
-    fresh: Netdiag, two: tuple[Sshd, Sshd], tmp_path: Path, monkeypatch: pytest.MonkeyPatch, examined: list[str]
+    fresh_netdiag: Netdiag,
+    two_servers: tuple[Sshd, Sshd],
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    doctor_targets: list[str],
 ) -> None:
-    known(tmp_path, (two[0].port, two[0].host_key))
+    write_known_hosts(tmp_path, (two_servers[0].port, two_servers[0].host_key))
     monkeypatch.setattr(terminal, "is_interactive", lambda: True)
-    monkeypatch.setattr(terminal, "ask_text", lambda _: "")
-    done = fresh("init", f"127.0.0.1:{two[0].port}")
+    monkeypatch.setattr(terminal, "prompt", lambda _: "")
+    done = fresh_netdiag("init", f"127.0.0.1:{two_servers[0].port}")
     (host,) = load_inventory(Path("inventory")).hosts.values()
-    assert (host.user, host.gate, done.exit_code, examined) == ("netdiag", True, 3, [])
+    assert (host.user, host.gate, done.exit_code, doctor_targets) == ("netdiag", True, 3, [])
     assert "netdiag gate script" in done.stdout.partition("Next step")[2]
     assert "✖" not in done.output
-    installer = fresh("gate", "script").stdout
+    installer = fresh_netdiag("gate", "script").stdout
     key = tmp_path / ".ssh/id_netdiag"
     assert (host.key, key.stat().st_mode & 0o777) == (str(key), 0o600)
     derived = subprocess.check_output(["ssh-keygen", "-y", "-f", key], text=True).strip()
     assert f'restrict,command="sudo -n /usr/libexec/netdiag/gate" {derived}' in installer
-    assert public(two[0].key) not in installer
-    assert installer == fresh("gate", "script", "--key", f"{key}.pub").stdout
+    assert public_key(two_servers[0].key) not in installer
+    assert installer == fresh_netdiag("gate", "script", "--key", f"{key}.pub").stdout
 
 
-@pytest.mark.usefixtures("fresh", "examined", "two")
+@pytest.mark.usefixtures("fresh_netdiag", "doctor_targets", "two_servers")
 @pytest.mark.parametrize(
     ("old", "name"),
     [("{}", "id_netdiag"), ("{gate: true, key: ~/.ssh/id_ed25519}", "id_netdiag"), ("{gate: true, key: ~/bot}", "bot")],
 )
-def test_a_new_gate_host_gets_a_dedicated_key_and_the_others_keep_theirs(fresh: Netdiag, old: str, name: str) -> None:
+def test_a_new_gate_host_gets_a_dedicated_key_and_the_others_keep_theirs(
+    fresh_netdiag: Netdiag, old: str, name: str
+) -> None:
     Path("inventory").mkdir()
     with closed_port() as port:
         Path("inventory/hosts.yaml").write_text(f"defaults: {{port: {port}}}\nhosts:\n  127.0.0.2: {old}\n")
         (before,) = load_inventory(Path("inventory")).hosts.values()
-        fresh("init", "127.0.0.1", "--gate", "--yes")
-        first = fresh("gate", "script")
-        fresh("init", "--gate", "--yes")
+        fresh_netdiag("init", "127.0.0.1", "--gate", "--yes")
+        first = fresh_netdiag("gate", "script")
+        fresh_netdiag("init", "--gate", "--yes")
     kept, new = load_inventory(Path("inventory")).hosts.values()
     assert (kept.key, kept.gate, Path(str(new.key)).name) == (before.key, before.gate, name)
-    assert fresh("gate", "script").stdout == first.stdout
+    assert fresh_netdiag("gate", "script").stdout == first.stdout
     own = Path("~/.ssh/id_ed25519.pub").expanduser().read_text().split()[1]
     assert (own in first.stdout) == ("looks like your own key" in first.stderr) == ("id_ed25519" in old)
 
@@ -317,7 +333,7 @@ def test_a_new_gate_host_gets_a_dedicated_key_and_the_others_keep_theirs(fresh: 
         (["--key", "private"], "not an SSH"),
     ],
 )
-def test_the_installer_refuses_bad_arguments(fresh: Netdiag, words: list[str], reason: str) -> None:
+def test_the_installer_refuses_bad_arguments(fresh_netdiag: Netdiag, words: list[str], reason: str) -> None:
     Path("public").write_text("ssh-ed25519 AAAA me\n")
     Path("private").write_text("-----BEGIN OPENSSH PRIVATE KEY-----\n")
-    assert reason in str(fresh("gate", "script", "--key", "public", *words).exception)
+    assert reason in str(fresh_netdiag("gate", "script", "--key", "public", *words).exception)

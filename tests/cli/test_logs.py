@@ -14,22 +14,22 @@ def fail(token: str) -> None:
     raise ValueError(f"refused {len(token)} characters")
 
 
-def test_a_json_line_holds_what_was_said_and_a_traceback_without_variables(capsys: pytest.CaptureFixture[str]) -> None:
+def test_json_log_line_has_the_event_and_a_traceback_without_locals(capsys: pytest.CaptureFixture[str]) -> None:
     configure_logging(load_settings({"log_format": "json"}))
     try:
         fail("xoxb-secret")
     except ValueError:
         structlog.get_logger().exception("slack refused", host="node-3\x1b[2J")
     line = capsys.readouterr().err
-    told = json.loads(line)
-    assert (told["event"], told["level"]) == ("slack refused", "error")
-    assert "\x1b" not in told["host"]
-    assert "refused 11 characters" in told["exception"]
+    entry = json.loads(line)
+    assert (entry["event"], entry["level"]) == ("slack refused", "error")
+    assert "\x1b" not in entry["host"]
+    assert "refused 11 characters" in entry["exception"]
     assert "xoxb" not in line.replace('fail("xoxb-secret")', "").replace('fail(\\"xoxb-secret\\")', "")
 
 
 @pytest.mark.parametrize("form", ["console", "json"])
-def test_what_a_host_printed_cannot_steer_a_terminal(form: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_control_characters_in_log_values_are_escaped(form: str, capsys: pytest.CaptureFixture[str]) -> None:
     configure_logging(load_settings({"log_format": form}))
     structlog.get_logger().warning("odd", said="a\x1b]0;title\x07b\u202ec")
     logging.getLogger("other").warning("said %s", "\x1b[31mred")

@@ -10,7 +10,7 @@ from bot.adapters.store.state_dir import prepare_state_dir
 from bot.core.errors import ConfigError, NoStore
 from tests import phrases
 from tests.cli.conftest import Netdiag
-from tests.fakes.places import let_others_in
+from tests.fakes.permissions import make_world_readable
 
 NEEDY = [
     "backup b.tar", "changes list", "changes show c0ffee", "approve c0ffee", "deny c0ffee --reason x", "revert c0ffee",
@@ -20,7 +20,7 @@ NEEDY = [
 
 
 @pytest.mark.parametrize("words", NEEDY)
-def test_what_needs_a_store_begins_none(netdiag: Netdiag, tmp_path: Path, words: str) -> None:
+def test_command_that_needs_a_store_does_not_create_one(netdiag: Netdiag, tmp_path: Path, words: str) -> None:
     done = netdiag(*words.split())
     assert isinstance(done.exception, NoStore)
     assert str(done.exception).startswith(f"{tmp_path / 'state'}: {phrases.STORE_MISSING}")
@@ -33,7 +33,7 @@ def test_halt_creates_a_store_only_where_asked_and_if_there_is_no_other(
 ) -> None:
     new, typo = tmp_path / "new", tmp_path / "typo"
     monkeypatch.setattr(find, "PROCESSES", tmp_path)
-    monkeypatch.setattr(find, "USUAL", (new,))
+    monkeypatch.setattr(find, "DEFAULT_STATE_DIRS", (new,))
     assert "NOT halted" in netdiag("halt", "--reason", "before the first start", "--state", str(new)).stderr
     assert find.has_store(new)
     assert isinstance(netdiag("halt", "--reason", "x", "--state", str(typo)).exception, NoStore)
@@ -50,20 +50,20 @@ def test_the_message_says_where_a_store_is(tmp_path: Path, monkeypatch: pytest.M
         (tmp_path / "proc" / number / "fd").mkdir(parents=True)
         (tmp_path / "proc" / number / "comm").write_text(f"{name}\n")
     (tmp_path / "proc" / "7" / "fd" / "9").symlink_to(busy / "netdiag.db")
-    monkeypatch.setattr(find, "USUAL", (asked, usual))
+    monkeypatch.setattr(find, "DEFAULT_STATE_DIRS", (asked, usual))
     monkeypatch.setattr(find, "PROCESSES", tmp_path / "proc")
     assert f"but there is one in {busy}: add --state {busy}" in find.explain_missing_store(asked)
     monkeypatch.setattr(find, "PROCESSES", tmp_path)
     assert f"but there is one in {usual}: add --state {usual}" in find.explain_missing_store(asked)
-    monkeypatch.setattr(find, "USUAL", ())
+    monkeypatch.setattr(find, "DEFAULT_STATE_DIRS", ())
     assert "pass --state or set NETDIAG_STATE" in find.explain_missing_store(asked)
     asked.mkdir()
     (asked / "heads.log").touch()
     assert "the store is in another database, so set NETDIAG_STORE" in find.explain_missing_store(asked)
 
 
-@pytest.mark.usefixtures("begun")
-def test_an_empty_store_that_nobody_named_is_not_taken_for_that_of_the_bot(
+@pytest.mark.usefixtures("initialized_state")
+def test_unused_default_store_is_rejected_if_another_store_exists(
     netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """An earlier netdiag left one in the home directory of whoever looked for changes there."""
@@ -73,7 +73,7 @@ def test_an_empty_store_that_nobody_named_is_not_taken_for_that_of_the_bot(
     monkeypatch.setenv("XDG_STATE_HOME", str(home.parent))
     monkeypatch.delenv("NETDIAG_STATE")
     monkeypatch.setattr(find, "PROCESSES", tmp_path)
-    monkeypatch.setattr(find, "USUAL", (usual,))
+    monkeypatch.setattr(find, "DEFAULT_STATE_DIRS", (usual,))
     assert netdiag("changes", "list").exit_code == 0  # there is no other
     usual.mkdir()
     (usual / "netdiag.db").write_text("x")
@@ -85,8 +85,8 @@ def test_an_empty_store_that_nobody_named_is_not_taken_for_that_of_the_bot(
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as another user")
-def test_a_closed_state_directory_names_who_may_open_it(tmp_path: Path) -> None:
-    let_others_in(tmp_path)
+def test_inaccessible_state_directory_names_who_can_open_it(tmp_path: Path) -> None:
+    make_world_readable(tmp_path)
     (tmp_path / "state").mkdir()
     (tmp_path / "state" / "netdiag.db").touch(0o600)
     for mode in (0o755, 0o700):

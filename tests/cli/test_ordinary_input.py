@@ -8,10 +8,10 @@ import pytest
 
 from bot.actions import catalog
 from bot.adapters.files.inventory import load_inventory
-from bot.core.change.wish import ChangeWish, read_wish
+from bot.core.change.change_request import DirectChangeRequest, parse_change_request
 from bot.core.errors import ConfigError
 from bot.engine.assistant.operations import OPERATIONS
-from bot.engine.assistant.service import read_question
+from bot.engine.assistant.service import parse_arguments
 from bot.settings import load_settings
 from tests.cli.conftest import Netdiag
 
@@ -43,11 +43,13 @@ def test_an_exported_inventory_may_have_an_upper_case_suffix_and_a_float_port(tm
 
 
 def test_json_numbers_and_booleans_are_accepted_as_parameters() -> None:
-    asked: Any = read_question(OPERATIONS["diagnose"], {"target": "all", "params": {"port": 80, "a": 0.5, "b": True}})
+    asked: Any = parse_arguments(OPERATIONS["diagnose"], {"target": "all", "params": {"port": 80, "a": 0.5, "b": True}})
     assert asked.params == {"port": "80", "a": "0.5", "b": "true"}
     given = {"key": "net.core.somaxconn", "value": 5000.0, "persist": True}
-    asked = read_question(OPERATIONS["propose"], {"host": "a", "action": "sysctl.set", "reason": "x", "with": given})
-    action, typed = read_wish(catalog(), ChangeWish(asked.host, asked.action, asked.with_, asked.reason))
+    asked = parse_arguments(OPERATIONS["propose"], {"host": "a", "action": "sysctl.set", "reason": "x", "with": given})
+    action, typed = parse_change_request(
+        catalog(), DirectChangeRequest(asked.host, asked.action, asked.with_, asked.reason)
+    )
     params = action.params.model_validate(typed)
     assert (params.value, params.persist) == ("5000", True)
 

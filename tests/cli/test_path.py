@@ -8,24 +8,24 @@ import pytest
 
 from bot.core.path.answer import PathCapture, PathReport, PathStatus
 from bot.core.path.question import PathQuestion
-from bot.engine.desk import DeskService
+from bot.engine.operations import OperationsService
 from tests import phrases
 
 LINES = ("0.0 s: web-1 sends SYN. It leaves gw-1 on wan, and is not seen on db-1.", "db-1 sends no reply.")
 
 
-async def trace_path(_: DeskService, question: PathQuestion, *_more: Any) -> PathReport:
+async def trace_path(_: OperationsService, question: PathQuestion, *_more: Any) -> PathReport:
     return PathReport(
-        run="r1", started="", seconds=9, from_=question.begin, to=question.end, protocol="tcp",
+        run="r1", started="", seconds=9, from_=question.source, to=question.target, protocol="tcp",
         status=PathStatus.BROKEN, summary="web-1 cannot reach db-1:5432: connection timed out",
         capture=PathCapture(seconds=9, packets=3, lines=LINES, file=b"headers") if question.capture else None,
     )  # fmt: skip
 
 
-def test_headers_are_saved_for_their_owner_alone(
+def test_capture_file_is_saved_with_mode_600(
     netdiag: Callable[..., Any], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    monkeypatch.setattr(DeskService, "trace_path", trace_path)
+    monkeypatch.setattr(OperationsService, "trace_path", trace_path)
     file = tmp_path / "headers.pcapng"
     done = netdiag("path", "web-1", "db-1:5432", "--save", file)
     assert done.exit_code == 1
@@ -34,7 +34,7 @@ def test_headers_are_saved_for_their_owner_alone(
     assert [line.strip() for line in done.stdout.splitlines()[-3:]] == ["captured  3 packets, headers only", *LINES]
 
 
-def test_nothing_is_captured_for_strangers_or_for_a_file_that_cannot_be_written(
+def test_capture_is_refused_for_unauthorized_users_or_an_unwritable_file(
     netdiag: Callable[..., Any], tmp_path: Path
 ) -> None:
     file = tmp_path / "headers.pcapng"

@@ -11,9 +11,9 @@ from bot.core.change.approval import Transitioned, create_proposal
 from bot.core.faults.silence import SilenceRequest
 from bot.settings import load_settings
 from tests import phrases
-from tests.adapters.store.old import dump, old_store
+from tests.adapters.store.old_schemas import dump, make_old_store
 from tests.cli.conftest import Netdiag
-from tests.fakes.approval import change, ground
+from tests.fakes.approval import build_change, make_conditions
 
 POLICY = """\
 people:
@@ -31,16 +31,20 @@ def policy(tmp_path: Path, netdiag: Netdiag) -> Path:
     return file
 
 
-def test_who_leaves_is_told_what_stays(netdiag: Netdiag, policy: Path, tmp_path: Path) -> None:
+def test_remove_lists_what_the_user_leaves_behind_and_needs_confirmation(
+    netdiag: Netdiag, policy: Path, tmp_path: Path
+) -> None:
     async def work() -> tuple[str, str]:
         chosen = load_settings({"state": tmp_path / "state", "inventory": policy.parent}, environ={})
         async with open_app(chosen) as app:
-            me, now = await app.directory.standing(terminal_actor().key), app.clock.now()
-            silence = await app.silences().add(SilenceRequest("all", "*", 3600, "moving"), me)
-            made = change(host="here", requester="me", now=now)
-            asked = create_proposal(made, ground(now, host=app.inventory.hosts["here"]), asker=me.actor.key)
+            me, now = await app.directory.get_account(terminal_actor().key), app.clock.now()
+            silence = await app.silence_service().add(SilenceRequest("all", "*", 3600, "moving"), me)
+            made = build_change(host="here", requester="me", now=now)
+            asked = create_proposal(
+                made, make_conditions(now, host=app.inventory.hosts["here"]), requester=me.actor.key
+            )
             assert isinstance(asked, Transitioned)
-            await app.journal.create(asked.record, asked.events)
+            await app.store.create(asked.record, asked.events)
             return silence.id, made.id
 
     silence, ident = asyncio.run(work())
@@ -59,13 +63,13 @@ def test_who_leaves_is_told_what_stays(netdiag: Netdiag, policy: Path, tmp_path:
 
 def test_an_older_store_is_read_and_not_upgraded(netdiag: Netdiag, policy: Path, tmp_path: Path) -> None:
     (tmp_path / "state").mkdir(0o700)
-    old_store(tmp_path / "state")
+    make_old_store(tmp_path / "state")
     before = dump(tmp_path / "state" / "netdiag.db")
     assert "could not read open changes and silences" in netdiag("people", "remove", "ann", "--diff").stderr
     assert dump(tmp_path / "state" / "netdiag.db") == before
 
 
-def test_a_file_of_another_program_gets_a_patch_and_nothing_else(netdiag: Netdiag, policy: Path) -> None:
+def test_externally_managed_file_is_not_edited_and_a_patch_is_printed(netdiag: Netdiag, policy: Path) -> None:
     policy.write_text(f"# Ansible managed\n{POLICY}")
     done = netdiag("people", "add", "bob", "--slack", "U0BOB", "--yes")
     assert (done.exit_code, "bob" in policy.read_text()) == (1, False)
@@ -73,7 +77,7 @@ def test_a_file_of_another_program_gets_a_patch_and_nothing_else(netdiag: Netdia
     assert "apply the patch above" in done.stderr
 
 
-def test_nobody_is_added_whom_nothing_identifies(netdiag: Netdiag, policy: Path) -> None:
+def test_add_requires_a_valid_slack_id_or_login(netdiag: Netdiag, policy: Path) -> None:
     assert "give --slack ID, --terminal LOGIN, or both" in str(netdiag("people", "add", "bob").exception)
     assert phrases.INVALID_MEMBER_ID in str(netdiag("people", "add", "bob", "--slack", "@bob").exception)
     assert policy.read_text() == POLICY

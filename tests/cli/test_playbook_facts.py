@@ -2,19 +2,19 @@
 
 import json
 
-from bot.cli.look.playbook_facts import _complete_probe
+from bot.cli.diagnosis.playbook_facts import _complete_probe
 from tests.cli.conftest import Netdiag
 
 
 def test_all_probes_functions_and_names_are_listed(netdiag: Netdiag) -> None:
-    said = netdiag("playbooks", "facts").stdout
+    output = netdiag("playbooks", "facts").stdout
     for part in (
         "listen_queues",
         'rate(netns, "Counter")',
         "net.core.somaxconn",
         "ListenDrops",
     ):
-        assert part in said
+        assert part in output
 
 
 def test_a_piped_fact_is_one_line_with_its_example(netdiag: Netdiag) -> None:
@@ -24,13 +24,13 @@ def test_a_piped_fact_is_one_line_with_its_example(netdiag: Netdiag) -> None:
     assert "so that findings can use `confirm`" in " ".join(lines)
 
 
-def test_programs_get_the_same(netdiag: Netdiag) -> None:
+def test_facts_are_available_as_json(netdiag: Netdiag) -> None:
     (probe,) = json.loads(netdiag("playbooks", "facts", "clock", "--format", "json").stdout)["probes"]
     (offset,) = [fact for fact in probe["facts"] if fact["path"] == "clock.offset"]
     assert (offset["kind"], offset["unit"], type(offset["example"])) == ("number or null", "seconds", float)
 
 
-def test_a_word_that_nothing_has_is_refused_with_the_nearest_name(netdiag: Netdiag) -> None:
+def test_unknown_search_term_is_rejected_with_a_suggestion(netdiag: Netdiag) -> None:
     assert 'did you mean "somaxconn"' in str(netdiag("playbooks", "facts", "somaxcon_").exception)
 
 

@@ -22,14 +22,14 @@ QUOTING = (
 )
 
 
-def set_output(folder: Path, *lines: str) -> None:
+def set_output(directory: Path, *lines: str) -> None:
     """Make `web` a host whose `failing_flows` probe also prints these lines."""
     head = "      read 1\n"
     before, title, rest = (RECORDINGS / "node-1.yaml").read_text().partition("\n  failing_flows:\n")
     rest = rest.replace(head, head + "".join(f"      {line}\n" for line in lines), 1)
-    (folder / "web.yaml").write_text(before + title + rest)
-    hosts = f"hosts: {{web: {{address: 198.18.1.11, transport: replay, recording: {folder / 'web.yaml'}}}}}\n"
-    (folder / "inventory/hosts.yaml").write_text(hosts)
+    (directory / "web.yaml").write_text(before + title + rest)
+    hosts = f"hosts: {{web: {{address: 198.18.1.11, transport: replay, recording: {directory / 'web.yaml'}}}}}\n"
+    (directory / "inventory/hosts.yaml").write_text(hosts)
 
 
 def test_the_terminal_shows_the_line_with_its_finding_and_nothing_stores_it(netdiag: Netdiag, tmp_path: Path) -> None:
@@ -58,7 +58,9 @@ def test_a_recording_does_not_have_the_line(netdiag: Netdiag, tmp_path: Path, op
 def test_the_report_for_another_front_end_does_not_have_the_line(tmp_path: Path, kind: str) -> None:
     async def diagnose() -> Report:
         async with open_app(command_settings()) as app:
-            return await app.desk.diagnose(RunRequest(Actor(kind, "a"), "web", ("traffic",)), lambda _progress: None)
+            return await app.operations.diagnose(
+                RunRequest(Actor(kind, "a"), "web", ("traffic",)), lambda _progress: None
+            )
 
     set_output(tmp_path, *QUOTING)
     report = repr(asyncio.run(diagnose()))

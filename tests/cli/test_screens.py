@@ -15,8 +15,8 @@ from rich.console import RenderableType
 from bot.adapters.files.playbooks.fact_examples import read_fact_examples
 from bot.app.doctor_finding import DoctorFinding
 from bot.cli import terminal
+from bot.cli.diagnosis.timeline import render_timeline
 from bot.cli.encoding import PLAIN
-from bot.cli.look.timeline import render_timeline
 from bot.cli.terminal import WIDTH_WHEN_PIPED, PlainConsole
 from bot.cli.views.change import render_changes, render_plan
 from bot.cli.views.doctor import render_findings
@@ -25,23 +25,34 @@ from bot.cli.views.report import render_report
 from bot.core.change import approval
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.change import Change, Undo
-from bot.core.playbook.facts_catalogue import choose_probe, make_catalogue
+from bot.core.playbook.facts_catalog import choose_probe, make_catalog
 from bot.core.report.report import EvidenceUnit, Risk, Severity, Status
 from bot.core.timeline.events import EventKind, TimelineEvent
 from bot.core.timeline.timeline import Timeline
 from bot.engine.change.propose import proposal_of_record
 from bot.probes import catalog
 from tests import snapshots
-from tests.adapters.slack.fake_slack import finding, host, report
-from tests.fakes.approval import ALICE, BOB, DAVE, POLICY, START, change, ground, plan, proposed, slack
+from tests.adapters.slack.fake_slack import host, make_finding, make_report
+from tests.fakes.approval import (
+    ALICE,
+    BOB,
+    DAVE,
+    POLICY,
+    START,
+    build_change,
+    make_conditions,
+    make_pending_record,
+    make_plan,
+    make_slack_account,
+)
 
 SCREENS = Path(__file__).parent / "screens"
 NAMESPACE = "web/shop-6d4cf56db6-x7k2p (net:[4026533643])"
 
 
-def worded(ident: str, minutes: int, **fields: object) -> Change:
+def make_titled_change(ident: str, minutes: int, **fields: object) -> Change:
     """A change whose action words it for people."""
-    before = change(Risk(str(fields.pop("risk", "low"))), now=START - timedelta(minutes=minutes))
+    before = build_change(Risk(str(fields.pop("risk", "low"))), now=START - timedelta(minutes=minutes))
     undo = Undo(summary="4096 -> 128", impact="connections are dropped again", title="lower the queue limit again")
     texts = {
         "title": "raise the queue limit of shop",
@@ -52,36 +63,43 @@ def worded(ident: str, minutes: int, **fields: object) -> Change:
         "undo": undo,
     }
     made = before.plan.model_copy(update=texts)
-    said = {"because": "shop drops connections", "say": "Helps if the server asks for a longer queue."}
-    return before.model_copy(update={"id": ident, "plan": made, **said, **fields})
+    output = {"because": "shop drops connections", "say": "Helps if the server asks for a longer queue."}
+    return before.model_copy(update={"id": ident, "plan": made, **output, **fields})
 
 
-def old(ident: str) -> Change:
+def make_legacy_change(ident: str) -> Change:
     """A change of 0.1.0: only its summary says what it does."""
     summary = f"net.core.somaxconn 128 -> 4096 in {NAMESPACE}"
-    return change(id=ident, plan=plan().model_copy(update={"summary": summary}))
+    return build_change(id=ident, plan=make_plan().model_copy(update={"summary": summary}))
 
 
 def changes() -> list[ChangeRecord]:
-    risky = worded("c2a2b3c4d5e6", 9, risk="high", step=1, steps=2, expires="2030-05-13T09:06:00Z")
-    two = approval.approve_change(proposed(risky), slack(BOB), ground())
-    denied = approval.deny_change(proposed(worded("c3a2b3c4d5e6", 20)), slack(ALICE), "wrong host", ground())
+    risky = make_titled_change("c2a2b3c4d5e6", 9, risk="high", step=1, steps=2, expires="2030-05-13T09:06:00Z")
+    two = approval.approve_change(make_pending_record(risky), make_slack_account(BOB), make_conditions())
+    denied = approval.deny_change(
+        make_pending_record(make_titled_change("c3a2b3c4d5e6", 20)),
+        make_slack_account(ALICE),
+        "wrong host",
+        make_conditions(),
+    )
     return [
-        proposed(worded("c1a2b3c4d5e6", 5)),
+        make_pending_record(make_titled_change("c1a2b3c4d5e6", 5)),
         two.record,
         denied.record,
-        proposed(worded("c4a2b3c4d5e6", 60 * 24), at=ground(START - timedelta(days=1))),
-        proposed(old("c5a2b3c4d5e6"), asker=f"slack:{DAVE}"),
+        make_pending_record(
+            make_titled_change("c4a2b3c4d5e6", 60 * 24), conditions=make_conditions(START - timedelta(days=1))
+        ),
+        make_pending_record(make_legacy_change("c5a2b3c4d5e6"), requester=f"slack:{DAVE}"),
     ]
 
 
-def sick_host() -> RenderableType:
+def render_unhealthy_host() -> RenderableType:
     units = {
         "lost": EvidenceUnit(label="Dropped", unit="connections a second", proves=True),
         "waiting": EvidenceUnit(label="Waiting", unit="connections"),
         **{f"more{number}": EvidenceUnit(label=f"Number {number}") for number in range(6)},
     }
-    made = finding(
+    made = make_finding(
         harm="shop drops about 500 connections a second",
         short="The accept queue on :80 is full (128/128).",
         evidence={"lost": 496.2, "waiting": 129, **{f"more{number}": number for number in range(6)}},
@@ -90,17 +108,17 @@ def sick_host() -> RenderableType:
     record = changes()[0]
     texts = {"title": record.change.plan.title, "does": record.change.plan.does, "following": ("reload shop",)}
     fix = proposal_of_record(record).model_copy(update={"fingerprint": made.fingerprint, **texts})
-    return render_report(report(host(status=Status.CRITICAL, findings=(made,), proposals=(fix,))))
+    return render_report(make_report(host(status=Status.CRITICAL, findings=(made,), proposals=(fix,))))
 
 
-def hand_over() -> RenderableType:
+def render_handover() -> RenderableType:
     """What the next shift reads."""
     node, other = ("node-3",), ("node-4",)
     queue = {"severity": Severity.CRITICAL, "finding": "accept-queue-overflow"}
     leak = TimelineEvent(START - timedelta(hours=20), EventKind.FAULT, "opened", "legacy-api leaks", other)
     leak = replace(leak, severity=Severity.WARNING, finding="close-wait-leak")
     command = "nsenter --net=/proc/4711/ns/net sysctl -w net.core.somaxconn=4096 net.ipv4.tcp_max_syn_backlog=4096"
-    told = (
+    lines = (
         (40, EventKind.FAULT, "opened", "shop drops about 500 connections a second", queue),
         (38, EventKind.ALERT, "fired", "alert HighErrorRate fired: 5xx above 1 % for 5 minutes", {}),
         (30, EventKind.CHANGE, "ChangeApproved", "bob approved 'raise the queue limit' (change c1a2b3c4d5e6)", {}),
@@ -108,19 +126,19 @@ def hand_over() -> RenderableType:
         (29, EventKind.FAULT, "resolved", "shop accepts every connection again", queue),
         (20, EventKind.GAP, "missed", "the sweep fleet did not run", {"times": 3, "last": START}),
     )
-    events = [TimelineEvent(START - timedelta(minutes=ago), *said, node, **more) for ago, *said, more in told]
+    events = [TimelineEvent(START - timedelta(minutes=ago), *fields, node, **more) for ago, *fields, more in lines]
     missing = ("the audit log starts at 2030-05-12 09:00 UTC; there is no earlier data",)
     now = ("'restart shop' on node-4 waits for approval until 09:20 UTC (change c2a2b3c4d5e6)",)
     since = START - timedelta(days=1)
     return render_timeline(Timeline((*node, *other), since, START, (leak, *events), (leak,), now, missing))
 
 
-def some_facts() -> RenderableType:
+def render_clock_facts() -> RenderableType:
     """What an author asks for who writes a playbook about the clock."""
-    return render_probe(choose_probe(make_catalogue(catalog(), read_fact_examples()), "clock"))
+    return render_probe(choose_probe(make_catalog(catalog(), read_fact_examples()), "clock"))
 
 
-def sick_installation() -> RenderableType:
+def render_doctor_errors() -> RenderableType:
     """What somebody sees at night who asks why no change is applied."""
     return render_findings(
         [
@@ -152,12 +170,12 @@ def sick_installation() -> RenderableType:
 
 
 SHOWN: Mapping[str, Callable[[], RenderableType]] = {
-    "run": sick_host,
+    "run": render_unhealthy_host,
     "changes-list": lambda: render_changes(changes(), POLICY, START, START),
-    "timeline": hand_over,
+    "timeline": render_handover,
     "approve": lambda: render_plan(changes()[1], START),
-    "facts": some_facts,
-    "doctor": sick_installation,
+    "facts": render_clock_facts,
+    "doctor": render_doctor_errors,
 }
 
 

@@ -28,7 +28,7 @@ findings:
 
 
 @pytest.mark.parametrize("worked_before", [False, True])
-def test_only_a_start_says_that_the_bot_cannot_work(
+def test_config_error_propagates_only_during_startup(
     netdiag: Netdiag, monkeypatch: pytest.MonkeyPatch, worked_before: bool
 ) -> None:
     async def fail(_app: Any, *, ready: asyncio.Event, **_how: Any) -> None:
@@ -45,7 +45,7 @@ def test_only_a_start_says_that_the_bot_cannot_work(
     assert "policy.yaml:1: not YAML" in (done.output if worked_before else str(done.exception))
 
 
-def test_a_host_can_be_diagnosed_while_the_database_is_away(
+def test_host_can_be_diagnosed_while_the_database_is_unavailable(
     netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """It may be away because of the very fault that somebody looks for."""

@@ -9,7 +9,7 @@ import pytest
 from tests import phrases
 from tests.cli.conftest import Netdiag
 
-pytestmark = pytest.mark.usefixtures("begun")
+pytestmark = pytest.mark.usefixtures("initialized_state")
 ME = f"terminal:{getpass.getuser()}"
 
 
@@ -30,7 +30,7 @@ def test_a_silence_is_added_listed_and_ended(netdiag: Netdiag) -> None:
     assert [kind for kind in kinds if kind.startswith("Silence")] == ["SilenceAdded", "SilenceEnded"]
 
 
-def test_what_is_wrong_with_a_silence_is_told_with_its_remedy(netdiag: Netdiag, tmp_path: Path) -> None:
+def test_invalid_silence_is_rejected_with_advice(netdiag: Netdiag, tmp_path: Path) -> None:
     for words, fault in [
         (("all", "--for", "soon", "--reason", "x"), phrases.invalid_duration("soon")),
         (("all", "--for", "40d", "--reason", "x"), "30 days"),

@@ -17,7 +17,7 @@ from bot.app import SystemClock, terminal_actor
 from bot.cli.terminal import PlainConsole
 from bot.cli.views import digest as digest_view
 from bot.core.report.report import Severity, Status
-from bot.core.sweep.digest import AffectedHost, Digest, DigestItem, NewsKind, OpenCause, Suppressed, UnknownHosts
+from bot.core.sweep.digest import AffectedHost, Digest, DigestItem, OpenCause, Suppressed, UnknownHosts, UpdateKind
 from bot.core.sweep.sweep import IntervalSchedule, Sweep
 from bot.core.timestamps import format_timestamp
 from bot.core.trends.outlook import MovedMeasure
@@ -36,7 +36,7 @@ sweeps:
 
 
 @pytest.fixture
-def place(tmp_path: Path, netdiag: Netdiag, monkeypatch: pytest.MonkeyPatch) -> Path:
+def inventory_dir(tmp_path: Path, netdiag: Netdiag, monkeypatch: pytest.MonkeyPatch) -> Path:
     """An inventory of recorded hosts with three sweeps. Its policy knows the user who runs the test."""
     where = write_recorded_inventory(tmp_path / "replayed", {"me": {"terminal": [terminal_actor().id]}})
     (where / "sweeps.yaml").write_text(PLAN)
@@ -45,7 +45,7 @@ def place(tmp_path: Path, netdiag: Netdiag, monkeypatch: pytest.MonkeyPatch) -> 
     return where
 
 
-@pytest.mark.usefixtures("place")
+@pytest.mark.usefixtures("inventory_dir")
 def test_the_list_without_a_store_says_so_and_makes_none(netdiag: Netdiag, tmp_path: Path) -> None:
     shown = netdiag("sweep")
     assert "The whole fleet" in shown.stdout
@@ -53,7 +53,7 @@ def test_the_list_without_a_store_says_so_and_makes_none(netdiag: Netdiag, tmp_p
     assert not (tmp_path / "state").exists()
 
 
-@pytest.mark.usefixtures("place", "begun")
+@pytest.mark.usefixtures("inventory_dir", "initialized_state")
 def test_the_list_shows_schedule_next_run_and_owner(netdiag: Netdiag) -> None:
     shown = netdiag("sweep")
     assert shown.exit_code == 0
@@ -65,8 +65,8 @@ def test_the_list_shows_schedule_next_run_and_owner(netdiag: Netdiag) -> None:
     assert [line["next"] is None for line in listed["sweeps"]] == [False, False, True]
 
 
-@pytest.mark.usefixtures("place")
-def test_a_run_at_once_tells_what_is_new_and_the_next_one_what_is_still_open(netdiag: Netdiag) -> None:
+@pytest.mark.usefixtures("inventory_dir")
+def test_sweep_once_reports_a_finding_as_new_and_then_as_still_open(netdiag: Netdiag) -> None:
     first = netdiag("sweep", "fleet", "--once")
     assert first.exit_code == 1, first.output
     assert "accept-queue-overflow" in first.stdout
@@ -80,7 +80,7 @@ def test_a_run_at_once_tells_what_is_new_and_the_next_one_what_is_still_open(net
     assert listed["sweeps"][0]["last"]["hosts"]["critical"] == 1
 
 
-@pytest.mark.usefixtures("place")
+@pytest.mark.usefixtures("inventory_dir")
 def test_json_is_one_document_and_a_healthy_host_exits_0(netdiag: Netdiag) -> None:
     shown = netdiag("sweep", "well", "--once", "--format", "json")
     assert shown.exit_code == 0, shown.output
@@ -88,15 +88,15 @@ def test_json_is_one_document_and_a_healthy_host_exits_0(netdiag: Netdiag) -> No
     assert (digest.sweep, digest.hosts[Status.OK]) == ("well", 1)
 
 
-def test_a_host_that_cannot_be_read_exits_3(netdiag: Netdiag, place: Path) -> None:
-    (place / "recordings" / "node-1.yaml").unlink()
+def test_a_host_that_cannot_be_read_exits_3(netdiag: Netdiag, inventory_dir: Path) -> None:
+    (inventory_dir / "recordings" / "node-1.yaml").unlink()
     shown = netdiag("sweep", "well", "--once")
     assert shown.exit_code == 3, shown.output
     assert "recorded-node-1" in shown.stdout
 
 
-@pytest.mark.usefixtures("place", "begun")
-def test_a_pause_needs_a_reason_is_shown_and_is_taken_back(netdiag: Netdiag) -> None:
+@pytest.mark.usefixtures("inventory_dir", "initialized_state")
+def test_pause_needs_a_reason_and_can_be_listed_and_resumed(netdiag: Netdiag) -> None:
     assert "needs a reason" in str(netdiag("sweep", "fleet", "--pause", "2h").exception)
     paused = netdiag("sweep", "fleet", "--pause", "2h", "--reason", "switches are exchanged")
     assert paused.exit_code == 0, paused.output
@@ -109,9 +109,9 @@ def test_a_pause_needs_a_reason_is_shown_and_is_taken_back(netdiag: Netdiag) -> 
     assert {"SweepPaused", "SweepResumed"} <= set(kinds)
 
 
-@pytest.mark.usefixtures("place")
+@pytest.mark.usefixtures("inventory_dir")
 @pytest.mark.parametrize(
-    ("words", "said"),
+    ("words", "expected"),
     [
         (("--once",), "missing sweep name"),
         (("fleet", "--once", "--resume"), "use only one of"),
@@ -121,18 +121,18 @@ def test_a_pause_needs_a_reason_is_shown_and_is_taken_back(netdiag: Netdiag) -> 
         (("off",), "off is disabled: `enabled: false` in "),
     ],
 )
-def test_what_is_no_request_is_told_with_its_remedy(netdiag: Netdiag, words: tuple[str, ...], said: str) -> None:
-    assert said in str(netdiag("sweep", *words).exception)
+def test_invalid_arguments_are_rejected_with_advice(netdiag: Netdiag, words: tuple[str, ...], expected: str) -> None:
+    assert expected in str(netdiag("sweep", *words).exception)
 
 
-def test_a_faulty_file_is_told_line_by_line(netdiag: Netdiag, place: Path) -> None:
-    (place / "sweeps.yaml").write_text("sweeps:\n  fleet: {every: soon, target: nowhere}\n")
+def test_invalid_file_is_reported_one_error_per_line(netdiag: Netdiag, inventory_dir: Path) -> None:
+    (inventory_dir / "sweeps.yaml").write_text("sweeps:\n  fleet: {every: soon, target: nowhere}\n")
     lines = str(netdiag("sweep").exception).splitlines()
-    assert [line.partition(": ")[0] for line in lines] == [f"{place}/sweeps.yaml:2"] * 2
+    assert [line.partition(": ")[0] for line in lines] == [f"{inventory_dir}/sweeps.yaml:2"] * 2
 
 
-def test_sweeping_goes_on_at_the_terminal_until_it_is_stopped(place: Path, tmp_path: Path) -> None:
-    own = {"NETDIAG_STATE": str(tmp_path / "state"), "NETDIAG_INVENTORY": str(place), "NETDIAG_WINDOW": "0.2"}
+def test_foreground_sweep_repeats_until_interrupted(inventory_dir: Path, tmp_path: Path) -> None:
+    own = {"NETDIAG_STATE": str(tmp_path / "state"), "NETDIAG_INVENTORY": str(inventory_dir), "NETDIAG_WINDOW": "0.2"}
     command = [sys.executable, "-m", "bot", "sweep", "well", "--format", "json"]
     with subprocess.Popen(command, cwd=ROOT, env={**os.environ, **own}, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None
@@ -146,18 +146,20 @@ def test_sweeping_goes_on_at_the_terminal_until_it_is_stopped(place: Path, tmp_p
 async def mark_as_served(state: Path) -> None:
     """Make the store look as if a bot served it."""
     store = await Store.open(state, SystemClock())
-    await store.replace(*HEARTBEAT_KEY, {"owner": "bot-other", "at": format_timestamp(datetime.now(UTC))})
+    await store.put_value(*HEARTBEAT_KEY, {"owner": "bot-other", "at": format_timestamp(datetime.now(UTC))})
     await store.close()
 
 
-def test_a_bot_that_serves_the_store_keeps_its_sweeps(netdiag: Netdiag, place: Path, tmp_path: Path) -> None:
+def test_foreground_sweep_is_refused_while_a_bot_is_running(
+    netdiag: Netdiag, inventory_dir: Path, tmp_path: Path
+) -> None:
     asyncio.run(mark_as_served(tmp_path / "state"))
     assert "a bot is already running well" in str(netdiag("sweep", "well").exception)
     assert netdiag("sweep", "well", "--once").exit_code == 0, "--once is still allowed"
 
 
-def test_sweeping_at_the_terminal_ends_when_a_bot_begins_to_serve(place: Path, tmp_path: Path) -> None:
-    own = {"NETDIAG_STATE": str(tmp_path / "state"), "NETDIAG_INVENTORY": str(place), "NETDIAG_WINDOW": "0.2"}
+def test_sweeping_at_the_terminal_ends_when_a_bot_begins_to_serve(inventory_dir: Path, tmp_path: Path) -> None:
+    own = {"NETDIAG_STATE": str(tmp_path / "state"), "NETDIAG_INVENTORY": str(inventory_dir), "NETDIAG_WINDOW": "0.2"}
     command = [sys.executable, "-m", "bot", "sweep", "well", "--format", "json"]
     with subprocess.Popen(
         command, cwd=ROOT, env={**os.environ, **own}, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
@@ -165,16 +167,16 @@ def test_sweeping_at_the_terminal_ends_when_a_bot_begins_to_serve(place: Path, t
         assert process.stdout is not None
         assert process.stdout.readline()
         asyncio.run(mark_as_served(tmp_path / "state"))
-        _, said = process.communicate(timeout=90)
+        _, output = process.communicate(timeout=90)
     assert process.returncode == 0
-    assert "a bot has taken over well" in said
+    assert "a bot has taken over well" in output
 
 
 NOW = datetime(2030, 5, 13, 9, 0, tzinfo=UTC)
 HOSTILE = "node\x1b[31m-\u202eevil"
 
 
-def test_a_digest_reads_from_what_is_new_to_what_was_held_back_and_nothing_of_a_host_is_raw() -> None:
+def test_digest_orders_its_sections_and_escapes_host_text() -> None:
     places = tuple(
         AffectedHost(
             host=f"node-{n}", fingerprint=f"f{n}", summary=f"{HOSTILE} {n}", since=NOW, severity=Severity.CRITICAL
@@ -182,7 +184,7 @@ def test_a_digest_reads_from_what_is_new_to_what_was_held_back_and_nothing_of_a_
         for n in range(14)
     )
     common = {"id": "rp-filter-drops", "playbook": "rp-filter", "title": "Strict", "severity": Severity.CRITICAL}
-    told = Digest(
+    digest = Digest(
         sweep="fleet",
         due=NOW,
         run="r1",
@@ -191,9 +193,9 @@ def test_a_digest_reads_from_what_is_new_to_what_was_held_back_and_nothing_of_a_
         hosts={Status.CRITICAL: 14, Status.OK: 186},
         before={Status.OK: 200},
         items=(
-            DigestItem(news=NewsKind.NEW, places=places, **common),
-            DigestItem(news=NewsKind.RESOLVED, places=places[:1], **common),
-            DigestItem(news=NewsKind.LEFT, places=places[1:2], **common),
+            DigestItem(news=UpdateKind.NEW, places=places, **common),
+            DigestItem(news=UpdateKind.RESOLVED, places=places[:1], **common),
+            DigestItem(news=UpdateKind.REMOVED, places=places[1:2], **common),
         ),
         open=(
             OpenCause(
@@ -209,7 +211,7 @@ def test_a_digest_reads_from_what_is_new_to_what_was_held_back_and_nothing_of_a_
         grid={"node-1": (Status.OK, Status.CRITICAL), "well": (Status.OK, Status.OK)},
     )
     console = PlainConsole(width=100, record=True, file=io.StringIO())
-    console.print(digest_view.render_digest(told, Sweep("fleet", IntervalSchedule(900), "all", zone="Europe/Berlin")))
+    console.print(digest_view.render_digest(digest, Sweep("fleet", IntervalSchedule(900), "all", zone="Europe/Berlin")))
     text = console.export_text()
     order = [
         "1 new",
@@ -234,18 +236,18 @@ def test_a_digest_reads_from_what_is_new_to_what_was_held_back_and_nothing_of_a_
     assert "well" not in text.partition("The last 2 runs")[2]
 
 
-def test_doctor_says_what_is_wrong_with_the_plan(netdiag: Netdiag, place: Path) -> None:
+def test_doctor_reports_errors_in_the_sweeps_file(netdiag: Netdiag, inventory_dir: Path) -> None:
     found = json.loads(netdiag("doctor", "none", "--format", "json").stdout)
     (well,) = [item for item in found if item["about"] == "sweeps"]
     assert (well["state"], "3 in" in well["detail"]) == ("ok", True)
-    (place / "sweeps.yaml").write_text("sweeps:\n  fleet: {every: soon, target: all}\n")
+    (inventory_dir / "sweeps.yaml").write_text("sweeps:\n  fleet: {every: soon, target: all}\n")
     found = json.loads(netdiag("doctor", "none", "--format", "json").stdout)
     (broken,) = [item for item in found if item["about"] == "sweeps"]
     assert (broken["state"], "sweeps.yaml:2: every" in broken["detail"]) == ("fault", True)
 
 
-def test_one_wrong_entry_stops_no_other_sweep_at_the_terminal(netdiag: Netdiag, place: Path) -> None:
-    (place / "sweeps.yaml").write_text(PLAN.replace("owner: me", "owner: gone"))
+def test_one_wrong_entry_stops_no_other_sweep_at_the_terminal(netdiag: Netdiag, inventory_dir: Path) -> None:
+    (inventory_dir / "sweeps.yaml").write_text(PLAN.replace("owner: me", "owner: gone"))
     shown = netdiag("sweep")
     assert (shown.exit_code, "the sweep fleet does not run" in " ".join(shown.stdout.split())) == (2, True)
     assert "well" in shown.stdout

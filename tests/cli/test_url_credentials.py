@@ -15,7 +15,7 @@ import aiohttp
 import pytest
 import structlog
 
-from bot.adapters.files.playbooks.git_packs import fetch_pack, find_pack_folder
+from bot.adapters.files.playbooks.git_packs import fetch_pack, find_pack_directory
 from bot.cli.logs import configure_logging
 from bot.core.errors import ConfigError
 from bot.core.playbook.pack import GitPackSpec
@@ -143,7 +143,7 @@ async def test_a_git_pack_hides_its_token(tmp_path: Path, proxy: Proxy, monkeypa
         await asyncio.to_thread(fetch_pack, pack, tmp_path, tmp_path / "packs")
     assert SECRET not in str(refused.value)
     with pytest.raises(ConfigError, match=r"https://\*\*\*@upstream.invalid/packs.git has not been fetched"):
-        find_pack_folder(pack, tmp_path / "packs")
+        find_pack_directory(pack, tmp_path / "packs")
 
 
 @pytest.mark.usefixtures("restored_logs")

@@ -36,7 +36,7 @@ def test_a_plugin_loads_neither_the_application_nor_the_command_line(tmp_path: P
     assert (done.returncode, done.stdout) == (0, "\n"), done.stderr
 
 
-def test_the_list_of_the_next_release_has_the_api_alone_with_its_signatures() -> None:
+def test_next_release_name_list_contains_only_the_public_api() -> None:
     module, *names = (line.strip() for line in list_names(ROOT))
     assert module == "bot.api"
     assert {re.split(r"[.(]", name)[0] for name in names} == set(EXPORTED)

@@ -5,7 +5,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from bot import actions, probes
-from bot.adapters.files.playbooks.folders import find_packaged_playbooks
+from bot.adapters.files.playbooks.directories import find_packaged_playbooks
 from bot.adapters.files.playbooks.load import read_specs
 from bot.core.playbook.lint import check_playbook
 from bot.core.playbook.shadowing import find_plugin_names, remove_shadowed
@@ -37,22 +37,22 @@ findings: [{id: is-42, when: tcp_ext.answer == 42, severity: warning, say: it is
 """
 
 
-def install_plugin(folder: Path, entry_points: str) -> None:
-    (folder / "acme.py").write_text(PLUGIN)
-    about = folder / "acme-1.0.dist-info"
+def install_plugin(directory: Path, entry_points: str) -> None:
+    (directory / "acme.py").write_text(PLUGIN)
+    about = directory / "acme-1.0.dist-info"
     about.mkdir()
     (about / "METADATA").write_text("Metadata-Version: 2.1\nName: acme\nVersion: 1.0\n")
     (about / "entry_points.txt").write_text(entry_points)
 
 
-def netdiag(folder: Path, *arguments: str) -> tuple[int, str, str]:
-    (folder / "netdiag.toml").write_text('inventory = "."\nstate = "state"\n')
-    done = run_python("0.1.0", folder, "-m", "bot", *arguments)
+def netdiag(directory: Path, *arguments: str) -> tuple[int, str, str]:
+    (directory / "netdiag.toml").write_text('inventory = "."\nstate = "state"\n')
+    done = run_python("0.1.0", directory, "-m", "bot", *arguments)
     return done.returncode, done.stdout, done.stderr
 
 
-def diagnose(folder: Path, *playbooks: str) -> tuple[dict, dict]:
-    status, output, errors = netdiag(folder, "run", "web-1", *playbooks, "--format", "json")
+def diagnose(directory: Path, *playbooks: str) -> tuple[dict, dict]:
+    status, output, errors = netdiag(directory, "run", "web-1", *playbooks, "--format", "json")
     assert status in (1, 3), errors
     report = json.loads(output)
     return report, report["hosts"][0]
@@ -89,7 +89,7 @@ def test_a_shipped_finding_is_reported_without_the_offer_of_a_shadowed_action(tm
 def test_a_probe_that_depends_on_a_shadowed_one_is_unknown(tmp_path: Path) -> None:
     install_plugin(tmp_path, "[netdiag.probes]\nnetns = acme:netns")
     _, host = diagnose(tmp_path)
-    reasons = {one["probe"]: one["reason"] for one in host["coverage"]}
+    reasons = {item["probe"]: item["reason"] for item in host["coverage"]}
     assert "acme 1.0" in reasons["tcp_ext"]
 
 

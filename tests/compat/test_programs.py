@@ -15,12 +15,12 @@ CHECKOUT = Path(os.environ.get("RELEASE_CHECKOUT", Path(__file__).parents[2]))
 """The code under test. Set the variable to try a new program on the release that it was written for."""
 
 
-def run_python(release: str, folder: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
+def run_python(release: str, directory: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
     """Run Python in a copy of the release's folder, which has its inventory and playbooks."""
-    shutil.copytree(PROGRAMS / release, folder, dirs_exist_ok=True)
+    shutil.copytree(PROGRAMS / release, directory, dirs_exist_ok=True)
     environment = os.environ | {"PYTHONPATH": str(CHECKOUT)}
     return subprocess.run(
-        [sys.executable, *arguments], cwd=folder, env=environment, capture_output=True, text=True, check=False
+        [sys.executable, *arguments], cwd=directory, env=environment, capture_output=True, text=True, check=False
     )
 
 

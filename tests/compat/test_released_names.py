@@ -38,7 +38,7 @@ CHANGED_CONSTRUCTORS = {
 """Release 0.2.0 already added required fields to these, or reordered them. They are held to 0.2.0's constructor."""
 
 
-def released(file: Path) -> dict[str, dict[str, list[str] | None]]:
+def load_released_names(file: Path) -> dict[str, dict[str, list[str] | None]]:
     """Each module of a release with its names, and the parameters of functions."""
     modules: dict[str, dict[str, list[str] | None]] = {}
     for line in file.read_text("utf-8").splitlines():
@@ -60,7 +60,7 @@ def get_new_names(target: Any) -> dict[str, str]:
     return new_names
 
 
-def found(module: Any, name: str) -> tuple[bool, Any]:
+def resolve_name(module: Any, name: str) -> tuple[bool, Any]:
     """A name or `Class.member`. Fields without a default are no attributes of their class, only annotated there."""
     holder: Any = module
     for part in name.split("."):
@@ -73,11 +73,11 @@ def found(module: Any, name: str) -> tuple[bool, Any]:
 
 def broken_calls(function: Any, released_parameters: list[str]) -> Iterator[str]:
     """What a call that was right then would stumble over today."""
-    today = {name: one for name, one in inspect.signature(function).parameters.items() if name not in OWN}
+    today = {name: item for name, item in inspect.signature(function).parameters.items() if name not in OWN}
     then = {word.strip("*="): word for word in released_parameters if word not in OWN}
     then = {get_new_names(function).get(name, name): word for name, word in then.items()}
     by_place = [name for name, word in then.items() if word[0] != "*"]
-    if by_place != [name for name, one in today.items() if one.kind is not one.KEYWORD_ONLY][: len(by_place)]:
+    if by_place != [name for name, item in today.items() if item.kind is not item.KEYWORD_ONLY][: len(by_place)]:
         yield f"takes {', '.join(today)} by place, and took {', '.join(by_place)}"
     for name, word in then.items():
         if name not in today:
@@ -95,9 +95,15 @@ def broken_constructor(model: type, name: str, released_names: Mapping[str, obje
         required = [field for field, info in model.model_fields.items() if info.is_required()]
         positional = []
     elif is_dataclass(model) or hasattr(model, "_fields"):
-        parameters = [one for one in inspect.signature(model).parameters.values() if one.name[0] != "_"]
-        required = [one.name for one in parameters if one.default is one.empty and one.kind not in VARIABLE]
-        positional = [one.name for one in parameters if one.kind is one.POSITIONAL_OR_KEYWORD]
+        parameters = [
+            parameter for parameter in inspect.signature(model).parameters.values() if parameter.name[0] != "_"
+        ]
+        required = [
+            parameter.name
+            for parameter in parameters
+            if parameter.default is parameter.empty and parameter.kind not in VARIABLE
+        ]
+        positional = [parameter.name for parameter in parameters if parameter.kind is parameter.POSITIONAL_OR_KEYWORD]
     else:
         return
     # The list has inherited fields under the base class, which is checked separately.
@@ -121,12 +127,12 @@ def test_every_release_in_the_changelog_has_its_list() -> None:
 
 @pytest.mark.filterwarnings("ignore::DeprecationWarning")
 @pytest.mark.parametrize("file", RELEASES, ids=lambda file: file.stem)
-def test_every_released_name_is_found_and_takes_what_it_took(file: Path) -> None:
+def test_every_released_name_exists_with_a_compatible_signature(file: Path) -> None:
     faults = []
-    for place, names in released(file).items():
+    for place, names in load_released_names(file).items():
         module = import_module(place)
         for name, parameters in names.items():
-            there, thing = found(module, name)
+            there, thing = resolve_name(module, name)
             if not there:
                 faults.append(f"{place}.{name} is gone")
             elif parameters is not None and isinstance(thing, ModuleType):
@@ -145,21 +151,21 @@ def run_python(program: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(words, capture_output=True, text=True, check=False, cwd=Path(__file__).parents[2])
 
 
-def test_an_old_import_names_todays_place() -> None:
+def test_deprecated_import_warns_with_the_new_location() -> None:
     ran = run_python("from bot.core.outline import roots\nfrom bot.core.sweep import Sweep\nprint(Sweep.__module__)")
     assert ran.stdout == "bot.core.sweep.sweep\n"
     assert "<string>:1: DeprecationWarning: bot.core.outline.roots is bot.core.report.order." in ran.stderr
     assert "<string>:2: DeprecationWarning: bot.core.sweep.Sweep is bot.core.sweep.sweep.Sweep now" in ran.stderr
 
 
-def test_the_package_of_an_old_module_loads_nothing_by_itself() -> None:
+def test_importing_a_compat_package_loads_no_submodules() -> None:
     ran = run_python(
         "import sys, bot.core.sweep\nprint([name for name in sys.modules if name.startswith('bot.core.sweep.')])"
     )
     assert ran.stdout == "[]\n", ran.stderr
 
 
-def test_a_module_that_never_was_is_still_an_error() -> None:
+def test_nonexistent_module_still_raises() -> None:
     with pytest.raises(ModuleNotFoundError, match=r"bot\.core\.never"):
         import_module("bot.core.never")
 

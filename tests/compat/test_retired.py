@@ -9,7 +9,7 @@ from sqlalchemy import text
 from sqlalchemy.ext.asyncio import create_async_engine
 
 from bot.core.diagnosis.checks import PlainFacts
-from tests.fakes import doctor
+from tests.fakes import playbooks
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
 
@@ -25,7 +25,7 @@ def test_a_parser_accepts_printed_text_and_all_known() -> None:
 
 
 def test_screening_leaves_every_check_to_its_caller() -> None:
-    book = doctor.playbook("- {id: full, when: queues.rows.size() > 0, severity: warning, say: full}")
+    book = playbooks.make_playbook("- {id: full, when: queues.rows.size() > 0, severity: warning, say: full}")
     screening = import_module("bot.core.diagnosis.screening").prepare_screening((book,))
     assert [check.id for _, check in screening.checks] == ["full"]
     assert screening.run(PlainFacts("web-1", {}), screening.bind({})) == ({0}, {}, {})

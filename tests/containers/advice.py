@@ -11,13 +11,13 @@ Report = dict[str, Any]
 
 def only_cause(report: Report) -> Report:
     """The one finding above info that nothing else explains."""
-    causes = [one for one in report["findings"] if one["severity"] != "info" and not one.get("explained_by")]
-    assert len(causes) == 1, [(one["id"], one["summary"]) for one in causes or report["findings"]]
+    causes = [item for item in report["findings"] if item["severity"] != "info" and not item.get("explained_by")]
+    assert len(causes) == 1, [(item["id"], item["summary"]) for item in causes or report["findings"]]
     return causes[0]
 
 
-def find_step(finding: Report, says: str) -> Report:
-    steps = [step for step in finding["by_hand"] if says in step["say"]]
+def find_step(finding: Report, text: str) -> Report:
+    steps = [step for step in finding["by_hand"] if text in step["say"]]
     assert len(steps) == 1, finding["by_hand"]
     return steps[0]
 

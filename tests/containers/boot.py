@@ -54,11 +54,11 @@ def enter_user_namespace(id_map: str) -> None:
     LIBC.prctl(PR_SET_DUMPABLE, 1)
 
 
-def boot(place: str, first_id: str, ids: str) -> int:
+def boot(directory: str, first_id: str, ids: str) -> int:
     enter_user_namespace(f"0 {first_id} {ids}")
     unshare(NEW_OTHERS)  # after the maps, so that /proc/net belongs to the machine's root
     if not (init := os.fork()):
-        os.execv("/bin/sh", ["sh", "-ec", INIT, "sh", place])
+        os.execv("/bin/sh", ["sh", "-ec", INIT, "sh", directory])
     status = os.waitstatus_to_exitcode(os.waitpid(init, 0)[1])
     return REBOOT_STATUS if status == -signal.SIGHUP else abs(status)  # the kernel reports a reboot as SIGHUP
 

@@ -60,9 +60,9 @@ class Engine:
         return self.machine.run(f"cd; export XDG_RUNTIME_DIR=/run/user/$UID\n{script}", user=self.user)
 
     def sh(self, script: str) -> str:
-        done = self.run(script)
-        assert done.status == 0, f"exit status {done.status}\n{script}\n{done.stdout}{done.stderr}"
-        return done.stdout.strip()
+        result = self.run(script)
+        assert result.status == 0, f"exit status {result.status}\n{script}\n{result.stdout}{result.stderr}"
+        return result.stdout.strip()
 
     def cli(self, arguments: str) -> str:
         """Run `docker ARGUMENTS` or `podman ARGUMENTS`."""

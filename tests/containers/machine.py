@@ -35,7 +35,7 @@ class EngineMachine(Machine):
         super().__init__(network, name, "debian13", address=address)
 
     def __enter__(self) -> "EngineMachine":
-        values = {"place": self._place, "lower": shlex.quote(str(engine_root())), "owner": f"{FIRST_ID}:{FIRST_ID}"}
+        values = {"place": self._directory, "lower": shlex.quote(str(engine_root())), "owner": f"{FIRST_ID}:{FIRST_ID}"}
         self.network.sh(PREPARE.format(**values, name=self.name, address=self.address, dns=DNS_SERVER))
         self._boot()
         return self
@@ -55,16 +55,23 @@ class EngineMachine(Machine):
     def _boot(self) -> None:
         group = self._cgroup()
         group.mkdir(parents=True)
-        boot = [sys.executable, "-I", str(Path(__file__).with_name("boot.py")), self._place, str(FIRST_ID), str(IDS)]
+        boot = [
+            sys.executable,
+            "-I",
+            str(Path(__file__).with_name("boot.py")),
+            self._directory,
+            str(FIRST_ID),
+            str(IDS),
+        ]
         script = f"chown -R {FIRST_ID}:{FIRST_ID} {group}; echo 0 >{group}/cgroup.procs; exec {shlex.join(boot)}"
-        words = [*self.network.enter(), "sh", "-ec", f"exec >{self._place}/console 2>&1; {script}"]
-        self._supervisor = subprocess.Popen(words, stdin=subprocess.DEVNULL)
+        argv = [*self.network.enter(), "sh", "-ec", f"exec >{self._directory}/console 2>&1; {script}"]
+        self._supervisor = subprocess.Popen(argv, stdin=subprocess.DEVNULL)
         wait_for(self._is_up, f"{self.name} to boot")
         assert self.run("test -w /proc/sys/kernel/panic").status, f"{self.name} could set machine-wide sysctls"
         self._connect()
 
     def _is_up(self) -> bool:
-        assert self._supervisor.poll() is None, self.network.sh(f"tail -n 20 {self._place}/console")
+        assert self._supervisor.poll() is None, self.network.sh(f"tail -n 20 {self._directory}/console")
         state = "systemctl is-system-running --wait | grep -qxE 'running|degraded'"
         return bool(self._init_pid()) and self.run(state).status == 0
 

@@ -46,7 +46,9 @@ def test_rules_that_a_firewall_reload_deleted_are_restored_as_advised(engine: En
     engine.start("worker", f"get {DNS_SERVER} 80")
     engine.machine.sh("nft flush ruleset")
     findings = netdiag.diagnose(engine.machine, "containers")["findings"]
-    assert [(one["id"], one["scope"]["container"]) for one in findings] == [("published-port-without-rule", "web")]
+    assert [(finding["id"], finding["scope"]["container"]) for finding in findings] == [
+        ("published-port-without-rule", "web")
+    ]
     engine.sh(findings[0]["by_hand"][0]["run"])
     wait_until_served(engine)
     engine.wait_for_requests("worker", "ok")

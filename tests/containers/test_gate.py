@@ -43,7 +43,7 @@ def assert_served(engine: Engine, port: int, rate: int = 20) -> None:
     assert (bool(tally.ok), tally.failed) == (True, 0), tally
 
 
-def test_a_leak_is_cured_by_the_restart_that_the_limits_allow_by_name(engine: Engine, netdiag: Netdiag) -> None:
+def test_socket_leak_is_fixed_by_an_allowed_container_restart(engine: Engine, netdiag: Netdiag) -> None:
     label = engine.label("api")
     engine.cli("network create shop")
     engine.start("api", "leak 80", "--network shop -p 8080:80")
@@ -68,8 +68,8 @@ def test_a_quadlet_container_is_restarted_through_its_unit(engine: Engine, netdi
     """`podman restart` would make systemd remove the container."""
     volumes = "".join(f"Volume={volume}\n" for volume in VOLUMES)
     unit = f"[Container]\nImage=app\nContainerName=api\nPublishPort=8080:80\nExec={WORKLOAD} serve 80\n{volumes}"
-    folder, manager = ("users/", "--user") if engine.kind == "rootless" else ("", "--system")
-    engine.machine.write(f"/etc/containers/systemd/{folder}api.container", unit)
+    directory, manager = ("users/", "--user") if engine.kind == "rootless" else ("", "--system")
+    engine.machine.write(f"/etc/containers/systemd/{directory}api.container", unit)
     engine.machine.sh("systemd-run -p Wants=network-online.target -r true")  # Quadlet waits for it
     engine.sh(f"systemctl {manager} daemon-reload; systemctl {manager} start api")
     before = engine.inspect("api", "{{.Id}}")
@@ -94,7 +94,7 @@ def test_a_rootless_restart_runs_the_users_programs_as_that_user(engine: Engine,
 
 
 @only("docker")
-def test_a_restart_that_does_not_bring_the_container_back_is_not_done(engine: Engine, netdiag: Netdiag) -> None:
+def test_restart_fails_if_the_container_exits_again(engine: Engine, netdiag: Netdiag) -> None:
     crash = "[ -e /started ] && { sleep 1; exit 1; }; touch /started; exec sleep 900"
     engine.cli(f"run -d --name api --stop-timeout 1 -v /usr:/usr:ro app sh -c '{crash}'")
     allow(engine, "container.restart host api")

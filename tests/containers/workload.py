@@ -42,10 +42,10 @@ def stall(port: str) -> None:
 
 def leak(port: str) -> None:
     """Answers, but never closes a connection."""
-    server, kept = listen(port), []
+    server, leaked = listen(port), []
     while True:
-        kept.append(server.accept()[0])
-        answer(kept[-1])
+        leaked.append(server.accept()[0])
+        answer(leaked[-1])
 
 
 def get(host: str, port: str) -> None:
@@ -62,7 +62,7 @@ def get(host: str, port: str) -> None:
 
 if __name__ == "__main__":
     signal.signal(signal.SIGTERM, lambda *_: sys.exit())
-    program = {one.__name__: one for one in (serve, stall, leak, get)}[sys.argv[1]]
+    program = {item.__name__: item for item in (serve, stall, leak, get)}[sys.argv[1]]
     worker = threading.Thread(target=program, args=sys.argv[2:], daemon=True)
     worker.start()
     worker.join(LIFETIME_SECONDS)

@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.core.durations import (
-    LONGEST_DURATION,
+    MAX_DURATION_SECONDS,
     format_duration,
     format_duration_range,
     format_exact_duration,
@@ -41,17 +41,17 @@ REFUSED = (
     "1e3s",
     "5 minutesago",
     "\u0663h",
-    f"{LONGEST_DURATION + 1}s",
+    f"{MAX_DURATION_SECONDS + 1}s",
 )
 
 
 @pytest.mark.parametrize(("text", "seconds"), READ.items(), ids=READ)
-def test_a_duration_is_read_as_people_write_it(text: str, seconds: float) -> None:
+def test_common_duration_formats_are_parsed(text: str, seconds: float) -> None:
     assert parse_duration(text) == parse_duration(f"  {text} ") == seconds
 
 
 @pytest.mark.parametrize("text", REFUSED, ids=repr)
-def test_what_is_none_is_refused_with_an_example(text: str) -> None:
+def test_invalid_duration_is_rejected_with_an_example(text: str) -> None:
     with pytest.raises(RequestError, match=r"use 90s, |exceeds the limit"):
         parse_duration(text)
 
@@ -62,16 +62,16 @@ def test_the_error_quotes_the_text() -> None:
     assert str(caught.value) == '"soon" is not a duration; use 90s, 30m, 1h30m or 2d'
 
 
-def test_a_number_alone_is_in_seconds_where_it_may_be() -> None:
+def test_parse_seconds_accepts_a_bare_number() -> None:
     assert (parse_seconds(" 0.5 "), parse_seconds("3s"), parse_seconds("2 min")) == (0.5, 3, 120)
 
 
-@given(st.integers(0, LONGEST_DURATION))
-def test_an_exact_duration_is_read_back(seconds: int) -> None:
+@given(st.integers(0, MAX_DURATION_SECONDS))
+def test_exact_duration_round_trips(seconds: int) -> None:
     assert parse_duration(format_exact_duration(seconds)) == seconds
 
 
-@given(st.floats(0, LONGEST_DURATION))
+@given(st.floats(0, MAX_DURATION_SECONDS))
 def test_a_rounded_duration_is_off_by_a_tenth_at_most(seconds: float) -> None:
     assert parse_duration(format_duration(seconds)) == pytest.approx(seconds, rel=0.1, abs=0.05)
 

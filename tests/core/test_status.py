@@ -10,7 +10,7 @@ from bot.core.report.report import Severity, Status
 from bot.core.status.finding import FindingState, HostState, finding_status, host_status
 from bot.core.status.fix import follow_fixes
 from bot.core.timestamps import format_timestamp
-from tests.fakes.approval import change
+from tests.fakes.approval import build_change
 from tests.fakes.clock import START
 
 
@@ -42,16 +42,16 @@ def test_the_newest_evidence_wins(story: str, state: FindingState, status: Statu
             read = (
                 {"last": at, "stage": FaultStage.OPEN}
                 if event == "seen"
-                else {"cleared": at, "stage": FaultStage.GOING}
+                else {"cleared": at, "stage": FaultStage.RESOLVING}
             )
             fault, visit = (
                 fault.model_copy(update=read),
                 HostState(Status.CRITICAL if event == "seen" else Status.OK, at),
             )
             continue
-        made = change(id=event, host="h", fingerprint="f", reverts="fix" if records else None)
+        made = build_change(id=event, host="h", fingerprint="f", reverts="fix" if records else None)
         done = {"state": ChangeState.DONE, "effect": Effect.RESOLVED, "measured_at": format_timestamp(at)}
-        records = {key: one.model_copy(update={"reverted_by": event}) for key, one in records.items()}
+        records = {key: record.model_copy(update={"reverted_by": event}) for key, record in records.items()}
         records[event] = ChangeRecord(change=made, digest=made.digest, **done)
-    found = finding_status(fault, follow_fixes(records, START).get(("h", "f"), ()), found=START)
+    found = finding_status(fault, follow_fixes(records, START).get(("h", "f"), ()), reported_at=START)
     assert (found.state, host_status(visit, [found]).status) == (state, status)

@@ -6,8 +6,15 @@ import pytest
 
 from bot.core.change.kill_switch import KillSwitch
 from bot.core.faults.silence import Silence
+from bot.core.maintenance import (
+    MaintenanceTask,
+    check_backup,
+    check_certificate,
+    check_halt,
+    check_sweep,
+    is_office_time,
+)
 from bot.core.sweep.sweep import IntervalSchedule, Pause, Sweep
-from bot.core.upkeep import Chore, check_backup, check_certificate, check_halt, check_sweep, is_office_time
 from tests.fakes.clock import START
 
 DAY = timedelta(days=1)
@@ -20,8 +27,8 @@ SWITCH = KillSwitch(by="alice", at="2030-05-12T09:00:00Z", why="bad rollout")
 WELL = ("", "")
 
 
-def said(chore: Chore | None) -> str:
-    return f"{chore.says} {chore.remedy}" if chore else ""
+def chore_text(chore: MaintenanceTask | None) -> str:
+    return f"{chore.message} {chore.advice}" if chore else ""
 
 
 @pytest.mark.parametrize(
@@ -29,7 +36,7 @@ def said(chore: Chore | None) -> str:
     [
         (check_halt("", None), ""),
         (
-            check_halt(SWITCH.words, SWITCH),
+            check_halt(SWITCH.description, SWITCH),
             "All changes are still stopped: bad rollout (alice). Run /netdiag resume if the stop is no longer needed.",
         ),
         (
@@ -56,11 +63,11 @@ def said(chore: Chore | None) -> str:
         (check_certificate("c", START - DAY, START - DAY / 24, START), "expired on May 13."),
     ],
 )
-def test_what_goes_wrong_in_silence_is_told_with_the_remedy(chore: Chore | None, expected: str) -> None:
-    assert (expected in said(chore)) if expected else chore is None
+def test_upkeep_problem_is_reported_with_advice(chore: MaintenanceTask | None, expected: str) -> None:
+    assert (expected in chore_text(chore)) if expected else chore is None
 
 
-def test_nobody_is_told_at_night_or_on_a_weekend() -> None:
+def test_office_time_excludes_nights_and_weekends() -> None:
     monday = datetime(2030, 5, 13, 7, 30, tzinfo=UTC)
     assert is_office_time(monday, "Europe/Berlin")
     assert not is_office_time(monday, "America/New_York")

@@ -5,7 +5,7 @@ import pytest
 from bot.core.errors import ConfigError
 from bot.core.text import sanitize_text
 from bot.core.url_credentials import hide_credentials
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 
 
 @pytest.mark.parametrize(
@@ -60,5 +60,5 @@ def test_a_url_is_not_cut_before_its_password_is_hidden() -> None:
 
 def test_errors_hide_credentials() -> None:
     problem = "http://user:secret@proxy refused"
-    error = ConfigError.with_remedy(problem, "check it")
-    assert "secret" not in f"{error} {error.lines} {error.parts} {JournalDown(problem)}"
+    error = ConfigError.with_advice(problem, "check it")
+    assert "secret" not in f"{error} {error.lines} {error.parts} {StoreUnavailable(problem)}"

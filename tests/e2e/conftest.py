@@ -16,39 +16,39 @@ import yaml
 
 from netdiag_demo import Fleet, fleet_unavailable_reason
 from netdiag_demo.fleet.inventory_files import ADMIN_KEY
-from tests.e2e.scene import PEOPLE, Scene, set_up
+from tests.e2e.deployment import PEOPLE, Deployment, open_deployment
 
 NETDIAG = [sys.executable, "-m", "bot"]
-PATIENCE = 120.0
+START_TIMEOUT = 120.0
 
 
 @dataclass(frozen=True)
 class Demo:
     """A running `netdiag demo`: what it told in demo.json, and plain ssh into its hosts."""
 
-    story: dict[str, str]
+    info: dict[str, str]
     directory: Path
 
     @property
     def environment(self) -> dict[str, str]:
         """What the demo tells people to export."""
-        own = {"NETDIAG_STATE": self.story["state"], "NETDIAG_INVENTORY": self.story["inventory"]}
-        return {**os.environ, **own, "PYTHONUNBUFFERED": "1"}
+        variables = {"NETDIAG_STATE": self.info["state"], "NETDIAG_INVENTORY": self.info["inventory"]}
+        return {**os.environ, **variables, "PYTHONUNBUFFERED": "1"}
 
-    def netdiag(self, *words: str, user: str | None = None) -> subprocess.CompletedProcess[str]:
+    def netdiag(self, *args: str, user: str | None = None) -> subprocess.CompletedProcess[str]:
         """The command line, as this user or as another one of the machine."""
         become = ["setpriv", f"--reuid={user}", f"--regid={user}", "--clear-groups"] if user else []
         return subprocess.run(
-            [*become, *NETDIAG, *words], env=self.environment, capture_output=True, text=True, timeout=120, check=False
+            [*become, *NETDIAG, *args], env=self.environment, capture_output=True, text=True, timeout=120, check=False
         )
 
     def ssh(self, host: str, command: str) -> str:
         """What a command prints on a host, over OpenSSH's own client: not through anything that is under test."""
-        place = Path(self.story["inventory"])
-        hosts = yaml.safe_load((place / "hosts.yaml").read_text())
+        inventory = Path(self.info["inventory"])
+        hosts = yaml.safe_load((inventory / "hosts.yaml").read_text())
         defaults, entry = hosts["defaults"], hosts["hosts"][host]
         options = [
-            f"UserKnownHostsFile={place / defaults['known_hosts']}",
+            f"UserKnownHostsFile={inventory / defaults['known_hosts']}",
             "StrictHostKeyChecking=yes",
             "BatchMode=yes",
             "KexAlgorithms=curve25519-sha256",  # the usual one costs a tenth of a second of processor time
@@ -56,37 +56,37 @@ class Demo:
         user, key = (
             ("root", ADMIN_KEY) if defaults.get("gate") else (entry.get("user", defaults["user"]), defaults["key"])
         )
-        done = subprocess.run(
-            ["ssh", "-F", "none", "-i", str(place / key), *[w for o in options for w in ("-o", o)],
+        result = subprocess.run(
+            ["ssh", "-F", "none", "-i", str(inventory / key), *[w for o in options for w in ("-o", o)],
              f"{user}@{entry['address']}", command],
             capture_output=True, text=True, timeout=60, check=False,
         )  # fmt: skip
-        assert done.returncode == 0, f"ssh {host} {command!r}: {done.stderr}"
-        return done.stdout
+        assert result.returncode == 0, f"ssh {host} {command!r}: {result.stderr}"
+        return result.stdout
 
-    def in_shop(self, command: str) -> str:
+    def run_in_container(self, command: str) -> str:
         """What a command prints in the network namespace of node-3's container."""
         return self.ssh("node-3", f"sudo -n sh -c 'nsenter -t $(cat /run/nginx.pid) -n {command}'")
 
     def somaxconn(self) -> int:
         """The container's cap on accept queues, from its kernel."""
-        return int(self.in_shop("cat /proc/sys/net/core/somaxconn"))
+        return int(self.run_in_container("cat /proc/sys/net/core/somaxconn"))
 
     def listener(self) -> tuple[int, int]:
         """Recv-Q and Send-Q of the container's server, from its kernel."""
-        words = self.in_shop("ss -Hltn sport = :80").split()
-        return int(words[1]), int(words[2])
+        fields = self.run_in_container("ss -Hltn sport = :80").split()
+        return int(fields[1]), int(fields[2])
 
     def overflows(self) -> int:
         """The container's ListenOverflows so far."""
-        names, values = self.in_shop("grep ^TcpExt /proc/net/netstat").splitlines()
+        names, values = self.run_in_container("grep ^TcpExt /proc/net/netstat").splitlines()
         return int(dict(zip(names.split()[1:], values.split()[1:], strict=True))["ListenOverflows"])
 
 
-def start_demo(directory: Path, *words: str, netdiag: Sequence[str] = NETDIAG) -> tuple[subprocess.Popen[bytes], Demo]:
+def start_demo(directory: Path, *args: str, netdiag: Sequence[str] = NETDIAG) -> tuple[subprocess.Popen[bytes], Demo]:
     """`netdiag demo` on a free port, waited for until it says that it is ready."""
     (directory / "demo.ready").unlink(missing_ok=True)  # a killed one leaves it
-    command = [*netdiag, "demo", "--port", "0", "--state", str(directory), *words]
+    command = [*netdiag, "demo", "--port", "0", "--state", str(directory), *args]
     with (directory / "demo.log").open("wb") as log:
         process = subprocess.Popen(command, stdout=log, stderr=subprocess.STDOUT, stdin=subprocess.DEVNULL)
     try:
@@ -99,11 +99,11 @@ def start_demo(directory: Path, *words: str, netdiag: Sequence[str] = NETDIAG) -
 
 
 def _wait_for(process: subprocess.Popen[bytes], directory: Path) -> None:
-    until = time.monotonic() + PATIENCE
+    deadline = time.monotonic() + START_TIMEOUT
     while not (directory / "demo.ready").exists():
-        said = (directory / "demo.log").read_text(errors="replace")
-        assert process.poll() is None, f"the demo ended with {process.returncode}:\n{said}"
-        assert time.monotonic() < until, f"the demo was not ready in {PATIENCE} s:\n{said}"
+        output = (directory / "demo.log").read_text(errors="replace")
+        assert process.poll() is None, f"the demo ended with {process.returncode}:\n{output}"
+        assert time.monotonic() < deadline, f"the demo was not ready in {START_TIMEOUT} s:\n{output}"
         time.sleep(0.05)
 
 
@@ -140,10 +140,10 @@ async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet
 
 
 @pytest_asyncio.fixture(loop_scope="module")
-async def scene(fleet: Fleet, tmp_path: Path) -> AsyncIterator[Scene]:
+async def deployment(fleet: Fleet, tmp_path: Path) -> AsyncIterator[Deployment]:
     """An application over the fleet, in this process."""
-    async with set_up(fleet, tmp_path) as here:
-        yield here
+    async with open_deployment(fleet, tmp_path) as running:
+        yield running
 
 
 def rows(text: str, keys: Sequence[str]) -> list[dict[str, str]]:

@@ -14,22 +14,22 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, TypeVar
 
-from bot.adapters.http.readiness import ask_readiness
+from bot.adapters.http.readiness import read_readiness
 from bot.core.errors import ConfigError
 from netdiag_demo.slack import LocalSlack
 from netdiag_demo.slack.model import Person
-from tests.adapters.ssh.servers import BASE, SSHD, keygen
+from tests.adapters.ssh.servers import BASE_CONFIG, SSHD, keygen
 from tests.e2e.manual import ROOT
 
 T = TypeVar("T")
 HOSTS = {"web-1": "127.0.0.1", "web-2": "127.0.0.2", "web-3": "127.0.0.3"}
 LISTEN = "127.0.0.1:9180"
-PATIENCE = 120.0
+TIMEOUT = 120.0
 NEW_NAMESPACES = 0x00020000 | 0x20000000 | 0x40000000  # mounts, processes, network
 PR_SET_PDEATHSIG = 1
 
 
-def go_apart() -> None:
+def enter_namespaces() -> None:
     """Go on in a network, file system and process tree of its own, as `unshare` does, but without a new Python."""
     kernel = ctypes.CDLL(None, use_errno=True)
     if kernel.unshare(NEW_NAMESPACES):
@@ -41,28 +41,28 @@ def go_apart() -> None:
     subprocess.run(["mount", "-t", "proc", "proc", "/proc"], check=True)
 
 
-def set_up(place: Path) -> None:
+def set_up(directory: Path) -> None:
     """Give this process names and a home of its own, in a network where nobody outside can be reached."""
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
-    (place / "hosts").write_text("".join(f"{address} {name}\n" for name, address in HOSTS.items()))
-    subprocess.run(["mount", "--bind", place / "hosts", "/etc/hosts"], check=True)
-    (place / "home/.ssh").mkdir(parents=True)
-    os.environ["HOME"] = str(place / "home")
+    (directory / "hosts").write_text("".join(f"{address} {name}\n" for name, address in HOSTS.items()))
+    subprocess.run(["mount", "--bind", directory / "hosts", "/etc/hosts"], check=True)
+    (directory / "home/.ssh").mkdir(parents=True)
+    os.environ["HOME"] = str(directory / "home")
     os.environ["NETDIAG_WINDOW"] = "0.2"  # nobody waits for what the counters say
-    keygen(place / "home/.ssh/id_ed25519")
-    (place / "netdiag").mkdir()
-    os.chdir(place / "netdiag")
+    keygen(directory / "home/.ssh/id_ed25519")
+    (directory / "netdiag").mkdir()
+    os.chdir(directory / "netdiag")
 
 
-def install_host(place: Path, name: str) -> "subprocess.Popen[bytes]":
+def install_host(directory: Path, name: str) -> "subprocess.Popen[bytes]":
     """Start a host with a new key, which lets netdiag's user in. The machine's own user stands for it."""
-    host = place / name
+    host = directory / name
     host.mkdir(exist_ok=True)
     for file in host.glob("key*"):
         file.unlink()
     keygen(host / "key")
     (host / "authorized_keys").write_bytes((Path.home() / ".ssh/id_ed25519.pub").read_bytes())
-    config = BASE.format(directory=host).replace("127.0.0.1", HOSTS[name])
+    config = BASE_CONFIG.format(directory=host).replace("127.0.0.1", HOSTS[name])
     (host / "sshd_config").write_text(f"Port 22\nHostKey {host / 'key'}\n{config}")
     server = subprocess.Popen([SSHD, "-D", "-e", "-f", host / "sshd_config"], stderr=subprocess.PIPE)
     assert server.stderr
@@ -81,20 +81,20 @@ class Chat:
         self.slack = self._wait_for(LocalSlack.start(people=members, rates=False))
 
     def _wait_for(self, work: Coroutine[Any, Any, T]) -> T:
-        return asyncio.run_coroutine_threadsafe(work, self.loop).result(PATIENCE)
+        return asyncio.run_coroutine_threadsafe(work, self.loop).result(TIMEOUT)
 
     def type(self, person: str, command: str) -> None:
         """Type a command in #netops, and wait until that channel has a new message."""
         print(f"{person}: {command}", flush=True)
         before = len(self.slack.messages("#netops"))
         self._wait_for(self.slack.command(person, "#netops", command))
-        self._wait_for(self.slack.until(lambda: len(self.slack.messages("#netops")) > before, PATIENCE))
+        self._wait_for(self.slack.wait_until(lambda: len(self.slack.messages("#netops")) > before, TIMEOUT))
 
-    def go_away(self) -> None:
+    def start_outage(self) -> None:
         """Begin an outage."""
         self.slack.faults.arm("status", times=1_000_000, status=503)
 
-    def come_back(self) -> None:
+    def end_outage(self) -> None:
         """End the outage."""
         self.slack.faults.disarm()
 
@@ -112,13 +112,13 @@ def running_bot(netdiag: Sequence[str]) -> Iterator[None]:
     assert bot.returncode == 0, Path("bot.log").read_text()
 
 
-def await_readiness(part: str = "", why: str = "") -> None:
+def await_readiness(component: str = "", reason: str = "") -> None:
     """Wait until GET /readyz says this of a part of the bot, or without one that nothing is wrong."""
-    until, found = time.monotonic() + PATIENCE, {"http": "not asked"}
-    while why not in found[part] if part in found else part or found:
-        assert time.monotonic() < until, f"GET /readyz: {found}\n{Path('bot.log').read_text()}"
+    deadline, problems = time.monotonic() + TIMEOUT, {"http": "not asked"}
+    while reason not in problems[component] if component in problems else component or problems:
+        assert time.monotonic() < deadline, f"GET /readyz: {problems}\n{Path('bot.log').read_text()}"
         time.sleep(0.1)
         try:
-            found = {name: told for name, told in asyncio.run(ask_readiness(LISTEN)).items() if told}
+            problems = {name: problem for name, problem in asyncio.run(read_readiness(LISTEN)).items() if problem}
         except ConfigError as error:
-            found = {"http": str(error)}
+            problems = {"http": str(error)}

@@ -13,7 +13,7 @@ from urllib.request import HTTPCookieProcessor, build_opener
 import pytest
 import yaml
 
-from bot.adapters.files.first_files import FirstPerson, write_policy
+from bot.adapters.files.initial_config import InitialUser, write_policy
 from netdiag_demo import fleet_unavailable_reason
 from tests.e2e.conftest import Demo, start_demo, stop_demo
 
@@ -29,13 +29,13 @@ main()
 
 def check_policy_and_sweep(demo: Demo) -> None:
     """The policy is the one that `netdiag init` writes, and the sweep is due when the demo says: within minutes."""
-    policy = yaml.safe_load(Path(demo.story["inventory"], "policy.yaml").read_text())
+    policy = yaml.safe_load(Path(demo.info["inventory"], "policy.yaml").read_text())
     team = [
-        FirstPerson(name, (given["slack"],) if "slack" in given else (), given.get("terminal", ""))
+        InitialUser(name, (given["slack"],) if "slack" in given else (), given.get("terminal", ""))
         for name, given in policy["people"].items()
     ]
     assert policy == yaml.safe_load(write_policy(team))
-    announced = datetime.fromisoformat(demo.story["first_sweep"])
+    announced = datetime.fromisoformat(demo.info["first_sweep"])
     assert announced - datetime.now(UTC) <= timedelta(minutes=3)
     [sweep] = json.loads(demo.netdiag("sweep", "--format", "json").stdout)["sweeps"]
     assert datetime.fromisoformat(sweep["next"]) == announced
@@ -52,9 +52,9 @@ def test_a_demo_comes_up_after_one_that_was_killed(tmp_path: Path) -> None:
     try:
         assert again.somaxconn() == 128
         check_policy_and_sweep(again)
-        said = (tmp_path / "demo.log").read_text()
-        assert "node-3 is broken: try /netdiag node-3" in said
-        (shown,) = re.findall(r"^  (.* diagnose) node-3$", said, re.MULTILINE)  # as printed, from any folder
+        output = (tmp_path / "demo.log").read_text()
+        assert "node-3 is broken: try /netdiag node-3" in output
+        (shown,) = re.findall(r"^  (.* diagnose) node-3$", output, re.MULTILINE)  # as printed, from any folder
         done = subprocess.run(f"{shown} node-1 --window 0.5", shell=True, cwd="/", check=False, capture_output=True)
         assert done.returncode == 0, done.stdout.decode()
     finally:
@@ -62,17 +62,17 @@ def test_a_demo_comes_up_after_one_that_was_killed(tmp_path: Path) -> None:
     assert not (tmp_path / "demo.json").exists()
 
 
-def test_without_the_right_to_make_hosts_recorded_ones_answer_and_are_named_so(tmp_path: Path) -> None:
+def test_demo_falls_back_to_recorded_hosts_without_namespace_privileges(tmp_path: Path) -> None:
     process, demo = start_demo(tmp_path, netdiag=(sys.executable, "-c", WITHOUT_ADMIN))
     try:
         check_policy_and_sweep(demo)
-        assert "namespaces" in (demo.story["replayed"] or "")
-        said = (tmp_path / "demo.log").read_text()
-        assert "ecorded" in said
-        assert "approve" not in said.lower(), "a recording has no fix to approve"
-        printed = re.findall(r"^  (.*/netdiag \w+ recorded-node-3)$", said, re.MULTILINE)
+        assert "namespaces" in (demo.info["replayed"] or "")
+        output = (tmp_path / "demo.log").read_text()
+        assert "ecorded" in output
+        assert "approve" not in output.lower(), "a recording has no fix to approve"
+        printed = re.findall(r"^  (.*/netdiag \w+ recorded-node-3)$", output, re.MULTILINE)
         ran = [subprocess.run(line, shell=True, capture_output=True, check=False) for line in printed]
-        assert [one.returncode for one in ran] == [1, 0, 0], ran
+        assert [item.returncode for item in ran] == [1, 0, 0], ran
         found = demo.netdiag("run", "all", "--format", "json")
         assert found.returncode == 1, found.stderr
         hosts = {host["host"]: host for host in json.loads(found.stdout)["hosts"]}
@@ -80,7 +80,7 @@ def test_without_the_right_to_make_hosts_recorded_ones_answer_and_are_named_so(t
         assert hosts["recorded-node-3"]["status"] == "critical"
         assert all(p["refused"] for host in hosts.values() for p in host["proposals"]), "a recording cannot be changed"
         browser = build_opener(HTTPCookieProcessor())
-        with browser.open(demo.story["url"]) as response:
+        with browser.open(demo.info["url"]) as response:
             assert response.status == 200
     finally:
         assert stop_demo(process) == 0

@@ -23,7 +23,7 @@ from netdiag_demo.slack import LocalSlack
 
 ROOT = Path(__file__).parents[2]
 NOBODY = 64_123
-PRISON = """
+SANDBOX = """
 set -eu
 mount --make-rprivate /
 mount --bind "$STATE" "$STATE"
@@ -36,7 +36,7 @@ exec setpriv --reuid="$NOBODY" --regid="$NOBODY" --clear-groups --inh-caps=-all 
 """
 
 
-def locked() -> Iterator[Distribution]:
+def locked_dependencies() -> Iterator[Distribution]:
     """The libraries that an installation has, and no other: what only the tests need would hide what is missing."""
     for name in re.findall(r"^([\w.-]+)==", (ROOT / "requirements.lock").read_text(), re.MULTILINE):
         try:
@@ -65,7 +65,7 @@ def python(place: Path) -> Path:
         packed.extractall(site)
     packages = (site / "bot", site / "netdiag_demo")
     subprocess.run([sys.executable, "-m", "compileall", "-q", *packages], check=True)  # as an installation does
-    for library in locked():
+    for library in locked_dependencies():
         for file in sorted({site.joinpath(*part.parts[:1]) for part in library.files or () if part.parts[0] != ".."}):
             if not file.exists():
                 file.symlink_to(library.locate_file(file.name))
@@ -73,7 +73,7 @@ def python(place: Path) -> Path:
 
 
 @pytest.fixture
-def prison(python: Path, place: Path) -> dict[str, str]:
+def sandbox(python: Path, place: Path) -> dict[str, str]:
     """The environment of a process that may write to two directories; skipped where that cannot be had."""
     if os.geteuid() != 0 or not all(map(shutil.which, ("unshare", "setpriv", "mount"))):
         pytest.skip("needs root, unshare, setpriv and mount")
@@ -102,37 +102,37 @@ def prison(python: Path, place: Path) -> dict[str, str]:
 
 
 def command(python: Path, *words: str) -> list[str]:
-    return ["unshare", "--mount", "sh", "-c", PRISON, "sh", str(python), "-I", *words]
+    return ["unshare", "--mount", "sh", "-c", SANDBOX, "sh", str(python), "-I", *words]
 
 
 def run(python: Path, env: dict[str, str], *words: str) -> "subprocess.CompletedProcess[str]":
     return subprocess.run(command(python, *words), env=env, cwd="/", check=False, capture_output=True, text=True)
 
 
-def test_the_prison_holds(python: Path, prison: dict[str, str]) -> None:
+def test_sandbox_blocks_writes_outside_its_writable_directories(python: Path, sandbox: dict[str, str]) -> None:
     say = "import os, sys; print(os.getuid()); open(sys.argv[1], 'w')"
     for place in ("/x", "/tmp/x", "/var/tmp/x", "/dev/shm/x", str(python.parent / "x"), str(ROOT / "x")):
-        done = run(python, prison, "-c", say, place)
+        done = run(python, sandbox, "-c", say, place)
         assert done.stdout.split() == [str(NOBODY)], done.stderr
         assert done.returncode == 1, place
         assert not Path(place).exists()
-    assert run(python, prison, "-c", say, f"{prison['STATE']}/x").returncode == 0
+    assert run(python, sandbox, "-c", say, f"{sandbox['STATE']}/x").returncode == 0
 
 
-def test_the_terminal_reads_a_host_there(python: Path, prison: dict[str, str]) -> None:
-    done = run(python, prison, "-m", "bot", "run", "here", "clock", "--format", "json")
+def test_run_command_works_on_a_read_only_root(python: Path, sandbox: dict[str, str]) -> None:
+    done = run(python, sandbox, "-m", "bot", "run", "here", "clock", "--format", "json")
     assert done.returncode in (0, 1, 3), done.stderr
     assert '"schema": "netdiag.report/1"' in done.stdout
     assert "still writable" not in done.stderr
 
 
-def test_what_people_look_up_comes_with_the_package(python: Path) -> None:
-    look = (
+def test_package_includes_the_manual_examples_and_schemas(python: Path) -> None:
+    script = (
         "import sys; from typer.testing import CliRunner; from bot.cli import cli, commands\n"
         "for words in sys.argv[1:]: print(CliRunner().invoke(cli, words.split()).output)"
     )
     words = ("manual", "manual slack", "manual policy.yaml", "manual slack-manifest.yaml", "playbooks schema")
-    done = subprocess.run([python, "-I", "-c", look, *words], cwd="/", check=True, capture_output=True, text=True)
+    done = subprocess.run([python, "-I", "-c", script, *words], cwd="/", check=True, capture_output=True, text=True)
     for part in (
         "accept-queue-overflow",
         "\n# Slack commands",
@@ -154,22 +154,22 @@ def test_the_demo_comes_with_the_package(python: Path) -> None:
     assert all(Path(file).is_relative_to(python.parents[1]) for file in found)
 
 
-def test_a_picture_can_be_drawn_there(python: Path, prison: dict[str, str]) -> None:
+def test_charts_render_on_a_read_only_root(python: Path, sandbox: dict[str, str]) -> None:
     draw = (
         "import io; from matplotlib.backends.backend_agg import FigureCanvasAgg; from matplotlib.figure import Figure\n"
         "figure = Figure(); figure.subplots().set_title('x'); out = io.BytesIO()\n"
         "FigureCanvasAgg(figure).print_png(out); print(out.getvalue()[1:4])"
     )
-    done = run(python, prison, "-c", draw)
+    done = run(python, sandbox, "-c", draw)
     assert done.stdout.strip() == "b'PNG'", done.stderr
 
 
-async def test_the_bot_is_served_there_and_ends_when_told(
-    python: Path, prison: dict[str, str], unused_tcp_port: int
+async def test_bot_serves_and_stops_cleanly_on_a_read_only_root(
+    python: Path, sandbox: dict[str, str], unused_tcp_port: int
 ) -> None:
     async with await LocalSlack.start(rates=False) as slack:
         env = {
-            **prison,
+            **sandbox,
             "NETDIAG_SLACK_BOT_TOKEN": slack.bot_token,
             "NETDIAG_SLACK_APP_TOKEN": slack.app_token,
             "NETDIAG_SLACK_API_URL": slack.api_url,
@@ -179,34 +179,34 @@ async def test_the_bot_is_served_there_and_ends_when_told(
             *command(python, "-m", "bot", "serve"), env=env, cwd="/", stderr=asyncio.subprocess.PIPE
         )
         try:
-            await ready(f"http://127.0.0.1:{unused_tcp_port}/readyz", bot)
+            await wait_until_ready(f"http://127.0.0.1:{unused_tcp_port}/readyz", bot)
             bot.terminate()
             async with asyncio.timeout(60):
-                _, said = await bot.communicate()
+                _, output = await bot.communicate()
         finally:
             if bot.returncode is None:
                 bot.kill()
                 await bot.wait()
-    assert bot.returncode == 0, said.decode()
-    assert b"Traceback" not in said
-    assert {"netdiag.db", "audit.key"} <= set(os.listdir(prison["STATE"]))
+    assert bot.returncode == 0, output.decode()
+    assert b"Traceback" not in output
+    assert {"netdiag.db", "audit.key"} <= set(os.listdir(sandbox["STATE"]))
 
 
-async def ready(url: str, bot: asyncio.subprocess.Process) -> None:
-    said = "nothing"
+async def wait_until_ready(url: str, bot: asyncio.subprocess.Process) -> None:
+    output = "nothing"
     async with aiohttp.ClientSession() as session:
         for _ in range(600):
             if bot.returncode is not None:
                 break
             try:
                 async with session.get(url) as answer:
-                    said = await answer.text()
+                    output = await answer.text()
                     if answer.status == 200:
                         return
             except aiohttp.ClientError as error:
-                said = str(error)
+                output = str(error)
             await asyncio.sleep(0.1)
     if bot.returncode is None:
         bot.kill()
     assert bot.stderr is not None
-    raise AssertionError(f"{said}\n{(await bot.stderr.read()).decode()}")
+    raise AssertionError(f"{output}\n{(await bot.stderr.read()).decode()}")

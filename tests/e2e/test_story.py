@@ -29,10 +29,10 @@ def browser() -> Iterator[Browser]:
 
 
 @pytest.fixture
-def page(browser: Browser, demo: Demo, shots: Path | None) -> Iterator[Page]:
-    context = browser.new_context(viewport=VIEWPORT, device_scale_factor=2 if shots else 1)
+def page(browser: Browser, demo: Demo, screenshot_dir: Path | None) -> Iterator[Page]:
+    context = browser.new_context(viewport=VIEWPORT, device_scale_factor=2 if screenshot_dir else 1)
     opened = context.new_page()
-    opened.goto(demo.story["url"])
+    opened.goto(demo.info["url"])
     try:
         expect(opened.get_by_role("radio", name="Alice Moreau")).to_be_visible(timeout=SLOW / 3)
     except AssertionError:  # see tests/demo/slack/test_page.py
@@ -162,7 +162,7 @@ def read_audit_log_and_request_rollback(page: Page, demo: Demo, shots: Path | No
     assert demo.somaxconn() == 4096, "a rollback waits for its own approval"
 
 
-def test_a_question_becomes_a_cure_that_the_kernel_confirms(page: Page, demo: Demo, shots: Path | None) -> None:
+def test_diagnosis_leads_to_an_approved_and_verified_fix(page: Page, demo: Demo, screenshot_dir: Path | None) -> None:
     assert demo.somaxconn() == 128
     assert demo.listener()[1] == 128
 
@@ -176,7 +176,7 @@ def test_a_question_becomes_a_cure_that_the_kernel_confirms(page: Page, demo: De
     expect(parent).to_contain_text("thread")
     parent = page.get_by_role("log", name="Messages in").locator(f"[data-ts='{parent.get_attribute('data-ts')}']")
     expect(parent).to_contain_text("bob or carol", timeout=SLOW)
-    see_on_phone(page, shots, "1-diagnosis", parent)
+    see_on_phone(page, screenshot_dir, "1-diagnosis", parent)
 
     open_thread(page)
     card = open_card(page)
@@ -188,9 +188,11 @@ def test_a_question_becomes_a_cure_that_the_kernel_confirms(page: Page, demo: De
 
     act_as(page, "Bob Okafor")
     open_thread(page)
-    see_on_phone(page, shots, "2-approval", card.get_by_role("heading"), card.get_by_role("button", name="Deny"))
-    if shots:
-        shoot_thread(page, card, shots / "approval.png")
+    see_on_phone(
+        page, screenshot_dir, "2-approval", card.get_by_role("heading"), card.get_by_role("button", name="Deny")
+    )
+    if screenshot_dir:
+        shoot_thread(page, card, screenshot_dir / "approval.png")
     press(page, card, "Approve")
     expect(card).to_contain_text("verified", timeout=SLOW)
     expect(card.get_by_role("button", name="Approve")).to_have_count(0)
@@ -198,7 +200,7 @@ def test_a_question_becomes_a_cure_that_the_kernel_confirms(page: Page, demo: De
     expect(parent).to_contain_text(re.compile("128 → 4096.*nginx restarted.*bob"))
     expect(page.get_by_role("button", name="Approve this fix")).to_have_count(0)
     expect(thread(page)).to_contain_text("worked", timeout=SLOW)
-    see_on_phone(page, shots, "3-result", card, thread(page).locator("[data-ts]").last)
+    see_on_phone(page, screenshot_dir, "3-result", card, thread(page).locator("[data-ts]").last)
     screen = thread(page).inner_text()
     assert [screen.count(fact) for fact in ("fixed", "128 → 4096", "pproved by")] == [1, 1, 1], screen
     assert (demo.somaxconn(), demo.listener()[1]) == (4096, 4096)
@@ -208,7 +210,7 @@ def test_a_question_becomes_a_cure_that_the_kernel_confirms(page: Page, demo: De
     time.sleep(3)
     assert demo.overflows() == before, "the longer queue takes every client"
 
-    read_audit_log_and_request_rollback(page, demo, shots)
+    read_audit_log_and_request_rollback(page, demo, screenshot_dir)
     read_what_happened(page)
     verdict = demo.netdiag("audit", "verify")
     assert verdict.returncode == 0, verdict.stdout + verdict.stderr
@@ -216,7 +218,9 @@ def test_a_question_becomes_a_cure_that_the_kernel_confirms(page: Page, demo: De
     assert again.returncode == 0, again.stdout + again.stderr
 
 
-def test_an_approver_fixes_the_host_from_the_direct_message(page: Page, demo: Demo, shots: Path | None) -> None:
+def test_an_approver_fixes_the_host_from_the_direct_message(
+    page: Page, demo: Demo, screenshot_dir: Path | None
+) -> None:
     act_as(page, "Alice Moreau")
     await_clients(demo, failing=True)
     ask(page, "/netdiag node-3 listen-queue")
@@ -228,11 +232,13 @@ def test_an_approver_fixes_the_host_from_the_direct_message(page: Page, demo: De
     card = page.get_by_role("main").locator("[data-ts]").last
     expect(card).to_contain_text("alice is asking you or carol", timeout=SLOW)
     expect(card).to_contain_text("service nginx restart")
-    see_on_phone(page, shots, "dm-approval", card.get_by_role("heading"), card.get_by_role("button", name="Deny"))
+    see_on_phone(
+        page, screenshot_dir, "dm-approval", card.get_by_role("heading"), card.get_by_role("button", name="Deny")
+    )
     press(page, card, "Approve")
     expect(card).to_contain_text("verified", timeout=SLOW)
     expect(card.get_by_role("button", name="Approve")).to_have_count(0)
-    see_on_phone(page, shots, "dm-result", card)
+    see_on_phone(page, screenshot_dir, "dm-result", card)
     assert demo.somaxconn() == 4096
 
 
@@ -253,7 +259,9 @@ time.sleep(5)
 """Stops node-2's server while more clients arrive than its queue holds, and waits until all of that is over."""
 
 
-def test_a_stall_that_is_over_is_explained_and_stays_in_the_history(page: Page, demo: Demo, shots: Path | None) -> None:
+def test_past_stall_is_explained_and_recorded_in_the_history(
+    page: Page, demo: Demo, screenshot_dir: Path | None
+) -> None:
     log = page.get_by_role("log", name="Messages in").locator("[data-ts]")
     act_as(page, "Alice Moreau")
     ask(page, "/netdiag node-2")
@@ -265,25 +273,25 @@ def test_a_stall_that_is_over_is_explained_and_stays_in_the_history(page: Page, 
     dropped = re.compile(r"api dropped \d+ packets at a full accept queue on 0.0.0.0:8080 \(limit 511\)")
     answer = log.filter(has_text=dropped).filter(has_text="Requested by").last
     expect(answer).to_be_visible(timeout=SLOW)
-    see_on_phone(page, shots, "6-event", answer)
+    see_on_phone(page, screenshot_dir, "6-event", answer)
 
     ask(page, "/netdiag node-2")
     earlier = log.filter(has_text="No new problems now, or since the last check").last
     expect(earlier).to_contain_text(dropped, timeout=SLOW)
-    see_on_phone(page, shots, "7-earlier-event", earlier)
+    see_on_phone(page, screenshot_dir, "7-earlier-event", earlier)
 
     ask(page, "/netdiag history node-2")
     expect(log.filter(has_text="Diagnoses").last).to_contain_text(dropped, timeout=SLOW)
     expect(log.last.get_by_role("img", name="node-2")).to_be_visible(timeout=SLOW)
-    if shots:
-        page.screenshot(path=shots / "8-history.png")
+    if screenshot_dir:
+        page.screenshot(path=screenshot_dir / "8-history.png")
     history = json.loads(demo.netdiag("history", "node-2", "--measure", "listen-overflows", "--format", "json").stdout)
     assert any(mean > 0 for _, _, _, mean, _ in history["hosts"][0]["measures"][0]["points"])
 
 
 @pytest.mark.slow
 def test_a_sweep_posts_a_digest_with_a_fix_that_includes_the_restart(
-    page: Page, demo: Demo, shots: Path | None
+    page: Page, demo: Demo, screenshot_dir: Path | None
 ) -> None:
     await_clients(demo, failing=True)
     ask(page, "/netdiag sweep fleet now")
@@ -291,6 +299,6 @@ def test_a_sweep_posts_a_digest_with_a_fix_that_includes_the_restart(
     expect(digest).to_contain_text("restart nginx", timeout=2 * SLOW)
     digest.get_by_role("button", name="view thread").click()
     expect(thread(page)).to_contain_text("service nginx restart", timeout=SLOW)
-    see_on_phone(page, shots, "digest", thread(page).locator("[data-ts]").first)
-    if shots:
-        shoot_thread(page, thread(page).locator("[data-ts]").first, shots / "sweep.png")
+    see_on_phone(page, screenshot_dir, "digest", thread(page).locator("[data-ts]").first)
+    if screenshot_dir:
+        shoot_thread(page, thread(page).locator("[data-ts]").first, screenshot_dir / "sweep.png")

@@ -15,7 +15,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.adapters.slack.inbound.inbox import OPEN, OpenJobs
+from bot.adapters.slack.inbound.inbox import OPEN_JOBS, OpenJobs
 from bot.adapters.store import Store
 from bot.app import SystemClock
 from bot.core.sweep.run import RunPhase, SweepRun
@@ -49,7 +49,7 @@ def inventory(place: Path, slack: LocalSlack, when: str) -> Path:
 
 
 @asynccontextmanager
-async def served(slack: LocalSlack, directory: Path, window: float) -> AsyncIterator[asyncio.subprocess.Process]:
+async def run_server(slack: LocalSlack, directory: Path, window: float) -> AsyncIterator[asyncio.subprocess.Process]:
     """`netdiag serve`, once Slack has greeted it."""
     before = slack.connections
     own = {
@@ -65,7 +65,7 @@ async def served(slack: LocalSlack, directory: Path, window: float) -> AsyncIter
         sys.executable, "-m", "bot", "serve", cwd=ROOT, env={**os.environ, **own}
     )
     try:
-        await slack.until(lambda: slack.connections > before, 60)
+        await slack.wait_until(lambda: slack.connections > before, 60)
         yield process
     finally:
         if process.returncode is None:
@@ -73,16 +73,16 @@ async def served(slack: LocalSlack, directory: Path, window: float) -> AsyncIter
         await process.wait()
 
 
-def said(slack: LocalSlack) -> list[StoredMessage]:
+def channel_messages(slack: LocalSlack) -> list[StoredMessage]:
     """What stands in the channel, without threads."""
-    return [one for one in slack.messages("netops") if one.thread_ts in (None, one.ts)]
+    return [message for message in slack.messages("netops") if message.thread_ts in (None, message.ts)]
 
 
-async def stored(directory: Path) -> SweepRun:
+async def read_sweep_run(directory: Path) -> SweepRun:
     store = await Store.open(directory / "state", SystemClock())
     try:
-        (fire,) = await store.history.fires("fleet")
-        return fire
+        (sweep_run,) = await store.history.list_runs("fleet")
+        return sweep_run
     finally:
         await store.close()
 
@@ -92,53 +92,60 @@ async def command_done(directory: Path) -> None:
     store = await Store.open(directory / "state", SystemClock())
     try:
         async with asyncio.timeout(30):
-            while any(jobs.keys for jobs in OpenJobs.model_validate(await store.recall(*OPEN)).bots.values()):
+            while any(jobs.keys for jobs in OpenJobs.model_validate(await store.get_value(*OPEN_JOBS)).bots.values()):
                 await asyncio.sleep(0.1)
     finally:
         await store.close()
 
 
-async def long_gone(directory: Path) -> None:
+async def expire_lease(directory: Path) -> None:
     """As if the lease of the run that is under way were over."""
     store = await Store.open(directory / "state", SystemClock())
     try:
-        (fire,) = await store.history.fires("fleet", phases=(RunPhase.RUNNING,))
-        assert await store.history.beat("fleet", fire.due, fire.owner, datetime(2020, 1, 1, tzinfo=UTC))
+        (sweep_run,) = await store.history.list_runs("fleet", phases=(RunPhase.RUNNING,))
+        assert await store.history.heartbeat("fleet", sweep_run.due, sweep_run.owner, datetime(2020, 1, 1, tzinfo=UTC))
     finally:
         await store.close()
 
 
 @pytest.mark.parametrize("end", [signal.SIGTERM, signal.SIGKILL])
-async def test_a_run_outlives_its_process_and_stays_one_message(
+async def test_interrupted_sweep_resumes_in_the_same_message_after_a_restart(
     slack: LocalSlack, tmp_path: Path, end: signal.Signals
 ) -> None:
     inventory(tmp_path / "inventory", slack, "cron: '0 0 1 jan *'")
-    async with served(slack, tmp_path, window=20) as process:
+    async with run_server(slack, tmp_path, window=20) as process:
         await slack.command("alice", "netops", "/netdiag sweep fleet now")
-        await slack.until(lambda: said(slack), 30)
-        (begun,) = said(slack)
-        assert "checked so far" in begun.text
+        await slack.wait_until(lambda: channel_messages(slack), 30)
+        (started,) = channel_messages(slack)
+        assert "checked so far" in started.text
         await command_done(tmp_path)
         process.send_signal(end)
         await process.wait()
     if end is signal.SIGKILL:
-        await long_gone(tmp_path)
-    async with served(slack, tmp_path, window=0.2):
+        await expire_lease(tmp_path)
+    async with run_server(slack, tmp_path, window=0.2):
         async with asyncio.timeout(60):
-            while (fire := await stored(tmp_path)).phase is not RunPhase.TOLD:
+            while (sweep_run := await read_sweep_run(tmp_path)).phase is not RunPhase.POSTED:
                 await asyncio.sleep(0.5)
-    (told,) = said(slack)
-    assert told.ts == begun.ts
-    assert "The whole fleet" in str(told.blocks)
-    assert "checked so far" not in told.text
-    assert fire.attempt == 2
+    (message,) = channel_messages(slack)
+    assert message.ts == started.ts
+    assert "The whole fleet" in str(message.blocks)
+    assert "checked so far" not in message.text
+    assert sweep_run.attempt == 2
 
 
-async def test_a_plan_is_kept_by_itself_and_paused_at_a_word(slack: LocalSlack, tmp_path: Path) -> None:
+async def test_sweep_runs_on_schedule_and_can_be_paused_by_command(slack: LocalSlack, tmp_path: Path) -> None:
     inventory(tmp_path / "inventory", slack, "every: 10s")
-    async with served(slack, tmp_path, window=0.2):
-        await slack.until(lambda: len([one for one in said(slack) if "checked so far" not in one.text]) > 1, 90)
+    async with run_server(slack, tmp_path, window=0.2):
+        await slack.wait_until(
+            lambda: len([message for message in channel_messages(slack) if "checked so far" not in message.text]) > 1,
+            90,
+        )
         await slack.command("alice", "netops", "/netdiag sweep fleet pause 2h the switches are exchanged")
-        await slack.until(lambda: any("paused" in one.text.lower() for one in slack.ephemerals("alice")), 30)
+        await slack.wait_until(
+            lambda: any("paused" in message.text.lower() for message in slack.ephemerals("alice")), 30
+        )
         await slack.command("alice", "netops", "/netdiag sweeps")
-        await slack.until(lambda: any("every 10 s" in str(one.blocks) for one in slack.ephemerals("alice")), 30)
+        await slack.wait_until(
+            lambda: any("every 10 s" in str(message.blocks) for message in slack.ephemerals("alice")), 30
+        )

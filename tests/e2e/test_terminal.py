@@ -42,7 +42,7 @@ bot.cli.main()
 
 
 @dataclass
-class Desk:
+class Deployment:
     """A fleet, a bot that carries out changes, and a state directory that its group shares with approvers."""
 
     fleet: Fleet
@@ -81,7 +81,7 @@ def shared() -> Iterator[Path]:
 
 
 @pytest.fixture
-async def desk(shared: Path) -> AsyncIterator[Desk]:
+async def deployment(shared: Path) -> AsyncIterator[Deployment]:
     if reason := fleet_unavailable_reason():
         pytest.skip(reason)
     async with Fleet.up(shared / "fleet", people=PEOPLE) as fleet:
@@ -89,8 +89,8 @@ async def desk(shared: Path) -> AsyncIterator[Desk]:
             os.chmod(path, 0o755)
         settings = Settings(state=shared / "state", inventory=fleet.inventory_dir, playbooks=ROOT / "playbooks")
         async with open_app(settings) as app, asyncio.TaskGroup() as tasks:
-            bot = tasks.create_task(app.remedy.drive())
-            yield Desk(fleet, shared / "state")
+            bot = tasks.create_task(app.change_service.apply_approved())
+            yield Deployment(fleet, shared / "state")
             bot.cancel()
 
 
@@ -98,25 +98,25 @@ async def container(fleet: Fleet, *command: str) -> str:
     return (await fleet.exec_in_container("node-3", "nginx", list(command))).stdout
 
 
-async def test_the_whole_story_at_the_terminal(desk: Desk) -> None:
-    report = await desk.json("run", "node-3", "listen-queue", status=1)
+async def test_diagnose_approve_and_verify_from_the_terminal(deployment: Deployment) -> None:
+    report = await deployment.json("run", "node-3", "listen-queue", status=1)
     (host,) = report["hosts"]
     assert (report["schema"], host["status"]) == ("netdiag.report/1", "critical")
     assert host["findings"][0]["id"] == "accept-queue-overflow"
     (proposal,) = host["proposals"]
     assert (proposal["action"], proposal["for"]) == ("sysctl.set", "accept-queue-overflow")
-    assert await container(desk.fleet, "cat", "/proc/sys/net/core/somaxconn") == "128\n"
+    assert await container(deployment.fleet, "cat", "/proc/sys/net/core/somaxconn") == "128\n"
 
-    refused = await desk.netdiag("approve", proposal["change"])
+    refused = await deployment.netdiag("approve", proposal["change"])
     assert refused.returncode == 1
     assert "someone else" in refused.stdout
-    assert await container(desk.fleet, "cat", "/proc/sys/net/core/somaxconn") == "128\n"
+    assert await container(deployment.fleet, "cat", "/proc/sys/net/core/somaxconn") == "128\n"
 
-    cured = await desk.json("approve", proposal["change"], user="daemon")
+    cured = await deployment.json("approve", proposal["change"], user="daemon")
     assert (cured["state"], cured["effect"]) == ("done", "resolved")
     assert [step["action"] for step in cured["later"]] == ["service.restart"]
-    assert await container(desk.fleet, "cat", "/proc/sys/net/core/somaxconn") == "4096\n"
-    assert (await container(desk.fleet, "ss", "-Hltn", "sport = :80")).split()[2] == "4096"
+    assert await container(deployment.fleet, "cat", "/proc/sys/net/core/somaxconn") == "4096\n"
+    assert (await container(deployment.fleet, "ss", "-Hltn", "sport = :80")).split()[2] == "4096"
 
-    assert (await desk.json("run", "node-3", "listen-queue"))["hosts"][0]["findings"] == []
-    assert (await desk.netdiag("audit", "verify")).returncode == 0
+    assert (await deployment.json("run", "node-3", "listen-queue"))["hosts"][0]["findings"] == []
+    assert (await deployment.netdiag("audit", "verify")).returncode == 0

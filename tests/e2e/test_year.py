@@ -8,8 +8,8 @@ from tests.e2e import year
 
 
 @pytest.mark.slow
-def test_the_manual_leads_through_a_year(tmp_path: Path) -> None:
-    if reason := year.find_obstacle():
+def test_manual_commands_work_through_a_simulated_year_of_operations(tmp_path: Path) -> None:
+    if reason := year.unavailable_reason():
         pytest.skip(reason)
     done = year.start(tmp_path, capture_output=True, text=True)
     assert done.returncode == 0, done.stdout + done.stderr

@@ -21,9 +21,9 @@ from typing import Any
 from bot.adapters.store.tables import SCHEMA
 from tests.adapters.ssh import servers
 from tests.adapters.store import databases
-from tests.adapters.store.old import old_store
-from tests.e2e.machine import HOSTS, LISTEN, Chat, await_readiness, go_apart, install_host, running_bot, set_up
-from tests.e2e.manual import HERE, ROOT, Operator, find_command
+from tests.adapters.store.old_schemas import make_old_store
+from tests.e2e.machine import HOSTS, LISTEN, Chat, await_readiness, enter_namespaces, install_host, running_bot, set_up
+from tests.e2e.manual import CHECKOUT_COMMAND, ROOT, Operator, find_command
 
 INSTALL = {
     "pipx": (("install.md", "pipx install"), ("install.md", "pipx inject netdiag-fleet asyncpg")),
@@ -40,30 +40,30 @@ app_token = "file:{secrets}/slack-app-token"
 api_url = "{slack}"
 """
 MIXED_UP = "slack_bot_token has the app-level token"
-READ = (0, 1, 3)
+DIAGNOSIS_STATUSES = (0, 1, 3)
 """Exit statuses of a diagnosis. What it finds on the machine of the tests is not the question here."""
 
 
 class Year:
     """What happens to netdiag, in this order."""
 
-    def __init__(self, place: Path, netdiag: Sequence[str]) -> None:
-        self.place, self.netdiag, self.follow = place, netdiag, Operator(netdiag).follow
-        self.hosts = {name: install_host(place, name) for name in HOSTS}
+    def __init__(self, directory: Path, netdiag: Sequence[str]) -> None:
+        self.directory, self.netdiag, self.follow = directory, netdiag, Operator(netdiag).follow
+        self.hosts = {name: install_host(directory, name) for name in HOSTS}
         self.chat = Chat(PEOPLE)
-        self.secrets, self.settings = place / "secrets", Path("netdiag.toml")
+        self.secrets, self.settings = directory / "secrets", Path("netdiag.toml")
         self.state = Path.home() / ".local/state/netdiag"
 
     def first_day(self) -> None:
         """Somebody answers five questions, and connects Slack."""
         people = ", ".join(f"{name} {PEOPLE[name]}" for name in ("alice", "bob", "carol"))
         answers = (",".join(HOSTS), "netdiag", people, "C0NETOPS", "yes")
-        said = self.follow("setup.md", "netdiag init", *answers, status=READ)
-        key = servers.public(self.place / "home/.ssh/id_ed25519")
-        assert f"echo '{key} netdiag' >> " in said, "to be copied, so never wrapped"
+        output = self.follow("setup.md", "netdiag init", *answers, status=DIAGNOSIS_STATUSES)
+        key = servers.public_key(self.directory / "home/.ssh/id_ed25519")
+        assert f"echo '{key} netdiag' >> " in output, "to be copied, so never wrapped"
         hosts = Path("inventory/hosts.yaml")
         hosts.write_text(hosts.read_text().replace("user: netdiag", "user: root"))  # the only one that is here
-        self.follow("setup.md", "netdiag diagnose all", status=READ, told="web-3")
+        self.follow("setup.md", "netdiag diagnose all", status=DIAGNOSIS_STATUSES, told="web-3")
         self.secrets.mkdir()
         (self.secrets / "slack-bot-token").write_text(self.chat.slack.bot_token)
         (self.secrets / "slack-app-token").write_text(self.chat.slack.app_token)
@@ -79,62 +79,62 @@ class Year:
         """It has another host key."""
         self.hosts["web-3"].terminate()
         self.hosts["web-3"].wait()
-        self.hosts["web-3"] = install_host(self.place, "web-3")
+        self.hosts["web-3"] = install_host(self.directory, "web-3")
         self.follow("maintenance.md", "netdiag inventory check web-3", status=(3,), told="THE HOST KEY OF web-3")
         self.follow("maintenance.md", "ssh-keygen -R web-3")
-        said = self.follow("maintenance.md", "netdiag init", "yes", status=READ)
-        assert servers.fingerprint(self.place / "web-3/key") in said
+        output = self.follow("maintenance.md", "netdiag init", "yes", status=DIAGNOSIS_STATUSES)
+        assert servers.fingerprint(self.directory / "web-3/key") in output
         self.follow("maintenance.md", "netdiag inventory check web-3")
 
     def token_rotated(self) -> None:
         """Before, somebody mixes up the two."""
         (self.secrets / "slack-bot-token").write_text(self.chat.slack.app_token)
-        self.follow("maintenance.md", "netdiag doctor none", status=READ, told=MIXED_UP)
+        self.follow("maintenance.md", "netdiag doctor none", status=DIAGNOSIS_STATUSES, told=MIXED_UP)
         Path("new-token").write_text(self.chat.slack.bot_token)
         self.follow("maintenance.md", "install -m 0400 new-token", **{"/etc/netdiag/secrets": str(self.secrets)})
-        self.follow("maintenance.md", "netdiag doctor none", status=READ, told="both are valid")
+        self.follow("maintenance.md", "netdiag doctor none", status=DIAGNOSIS_STATUSES, told="both are valid")
 
     def reboot_before_slack(self) -> None:
         """Slack cannot be reached when the bot is up."""
-        self.chat.go_away()
+        self.chat.start_outage()
         with running_bot(self.netdiag):
-            self._see_trouble("slack", "http_503")
-            self.chat.come_back()
-            self._see_that_all_works()
+            self._assert_not_ready("slack", "http_503")
+            self.chat.end_outage()
+            self._assert_ready()
 
     def store_lost(self) -> None:
         """There is a backup."""
         self.follow("maintenance.md", "netdiag backup FILE --with-key", FILE="../backup.tar")
-        self.state.rename(self.place / "lost")
+        self.state.rename(self.directory / "lost")
         self.follow("maintenance.md", "netdiag restore FILE", FILE="../backup.tar")
         self.follow("maintenance.md", "netdiag audit verify")
 
     def reboot_before_postgresql(self) -> None:
         """The store has moved there, and the database is up after the bot."""
-        if why := databases.missing():
-            print(f"left out: {why}")
+        if reason := databases.missing():
+            print(f"left out: {reason}")
             return
-        before, socket = self.settings.read_text(), self.place / "postgresql"
+        before, socket = self.settings.read_text(), self.directory / "postgresql"
         with databases.cluster() as url:
             server = url.rpartition("=")[2]
             socket.symlink_to(server)
             example = find_command("scale.md", "netdiag migrate postgresql").split()[-1]
-            own = url.replace(server, str(socket))
-            self.follow("scale.md", "netdiag migrate postgresql", **{example: own})
-            self.settings.write_text(f'store = "{own}"\n{before}')
+            store_url = url.replace(server, str(socket))
+            self.follow("scale.md", "netdiag migrate postgresql", **{example: store_url})
+            self.settings.write_text(f'store = "{store_url}"\n{before}')
             socket.unlink()
             with running_bot(self.netdiag):
-                self._see_trouble("store", "the store cannot be opened")
+                self._assert_not_ready("store", "the store cannot be opened")
                 socket.symlink_to(server)
-                self._see_that_all_works()
+                self._assert_ready()
         self.settings.write_text(before)
 
     def new_version(self) -> None:
         """It meets the store of 0.1.0, and the old one is wanted back."""
-        self.state.rename(self.place / "store of now")
-        old_store(self.state, 3)
-        self.follow("sweeps.md", "netdiag sweep fleet --once", status=READ)
-        self.follow("maintenance.md", "netdiag doctor none", status=READ, told=f"schema {SCHEMA}")
+        self.state.rename(self.directory / "store of now")
+        make_old_store(self.state, 3)
+        self.follow("sweeps.md", "netdiag sweep fleet --once", status=DIAGNOSIS_STATUSES)
+        self.follow("maintenance.md", "netdiag doctor none", status=DIAGNOSIS_STATUSES, told=f"schema {SCHEMA}")
         self.follow("maintenance.md", "netdiag audit verify")
         self.follow(
             "maintenance.md", "cd /var/lib/netdiag", **{"/var/lib/netdiag": str(self.state), "schema-4": "schema-3"}
@@ -142,76 +142,84 @@ class Year:
         with closing(sqlite3.connect(self.state / "netdiag.db")) as database:
             assert database.execute("SELECT version_num FROM alembic_version").fetchone() == ("3",)
 
-    def _see_trouble(self, part: str, why: str) -> None:
+    def _assert_not_ready(self, part: str, reason: str) -> None:
         """The bot and the command say the same."""
-        await_readiness(part, why)
-        self.follow("troubleshooting.md", "netdiag doctor --running", status=READ, told=why)
+        await_readiness(part, reason)
+        self.follow("troubleshooting.md", "netdiag doctor --running", status=DIAGNOSIS_STATUSES, told=reason)
 
-    def _see_that_all_works(self) -> None:
+    def _assert_ready(self) -> None:
         """Nobody restarts the bot for that."""
         await_readiness()
-        self.follow("troubleshooting.md", "netdiag doctor --running", status=READ, told="ready: slack, store")
+        self.follow(
+            "troubleshooting.md", "netdiag doctor --running", status=DIAGNOSIS_STATUSES, told="ready: slack, store"
+        )
         self.chat.type("bob", find_command("setup.md", "/netdiag sweep"))
 
 
 def walk(netdiag: Sequence[str]) -> None:
     """Go through the year with this netdiag, apart from the machine."""
-    go_apart()
-    place = Path.cwd()
-    if netdiag != HERE:
+    enter_namespaces()
+    directory = Path.cwd()
+    if netdiag != CHECKOUT_COMMAND:
         del os.environ["PYTHONPATH"]
-    set_up(place)
-    year = Year(place, netdiag)
-    for name, happens in vars(Year).items():
+    set_up(directory)
+    year = Year(directory, netdiag)
+    for name, step in vars(Year).items():
         if not name.startswith("_"):
             print(f"# {name.replace('_', ' ')}", flush=True)
-            happens(year)
+            step(year)
     for host in year.hosts.values():
         host.terminate()
 
 
-def find_obstacle() -> str:
+def unavailable_reason() -> str:
     """Why nobody can walk through the year here; "" if that is possible."""
-    apart = ("unshare", "--net", "--mount", "--pid", "--fork", "--mount-proc")
-    if subprocess.run([*apart, "true"], capture_output=True, check=False).returncode:
+    unshare = ("unshare", "--net", "--mount", "--pid", "--fork", "--mount-proc")
+    if subprocess.run([*unshare, "true"], capture_output=True, check=False).returncode:
         return "this machine allows no network and mounts of one's own; are you root?"
-    return servers.missing()
+    return servers.unavailable_reason()
 
 
-def start(place: Path, netdiag: Sequence[str] = HERE, **how: Any) -> "subprocess.CompletedProcess[str]":
+def start(
+    directory: Path, netdiag: Sequence[str] = CHECKOUT_COMMAND, **options: Any
+) -> "subprocess.CompletedProcess[str]":
     """Walk through the year in this folder, in a network, file system and process tree of its own."""
-    kept = {name: value for name, value in os.environ.items() if not name.startswith(("NETDIAG_", "SLACK_", "XDG_"))}
+    inherited = {
+        name: value for name, value in os.environ.items() if not name.startswith(("NETDIAG_", "SLACK_", "XDG_"))
+    }
     begin = "import sys; from tests.e2e.year import walk; walk(tuple(sys.argv[1:]))"
-    given = kept | {"PYTHONPATH": str(ROOT), "TERM": "dumb"}
-    return subprocess.run([sys.executable, "-c", begin, *netdiag], cwd=place, env=given, check=False, **how)
+    environment = inherited | {"PYTHONPATH": str(ROOT), "TERM": "dumb"}
+    return subprocess.run(
+        [sys.executable, "-c", begin, *netdiag], cwd=directory, env=environment, check=False, **options
+    )
 
 
-def install(way: str, place: Path) -> str:
+def install(method: str, directory: Path) -> str:
     """Install netdiag from this checkout as the manual says. Returns the command."""
-    (place / "home").mkdir()
-    (place / "opt").mkdir()
-    given = {name: value for name, value in os.environ.items() if not name.startswith(("PIPX_", "PYTHON"))}
-    given |= {"HOME": str(place / "home"), "PREFIX": str(place / "opt/netdiag")}
-    for page, begin in INSTALL[way]:
+    (directory / "home").mkdir()
+    (directory / "opt").mkdir()
+    environment = {name: value for name, value in os.environ.items() if not name.startswith(("PIPX_", "PYTHON"))}
+    environment |= {"HOME": str(directory / "home"), "PREFIX": str(directory / "opt/netdiag")}
+    for page, begin in INSTALL[method]:
         command = find_command(page, begin).removeprefix("sudo ")
         print(f"$ {command}", flush=True)
-        subprocess.run(["bash", "-ec", command], cwd=ROOT, env=given, check=True)
-    (found,) = filter(Path.exists, (place / "home/.local/bin/netdiag", place / "opt/netdiag/bin/netdiag"))
+        subprocess.run(["bash", "-ec", command], cwd=ROOT, env=environment, check=True)
+    (found,) = filter(Path.exists, (directory / "home/.local/bin/netdiag", directory / "opt/netdiag/bin/netdiag"))
     return str(found)
 
 
 def main() -> int:
     """Install netdiag if that is asked for, and begin."""
     parser = argparse.ArgumentParser(prog="python -m tests.e2e.year", description=__doc__.partition("\n")[0])
-    about = "install netdiag first, as the manual says for %(choices)s, and use it; else this checkout"
-    parser.add_argument("--install", choices=INSTALL, help=about)
-    asked = parser.parse_args()
-    if reason := find_obstacle():
+    help_text = "install netdiag first, as the manual says for %(choices)s, and use it; else this checkout"
+    parser.add_argument("--install", choices=INSTALL, help=help_text)
+    args = parser.parse_args()
+    if reason := unavailable_reason():
         print(f"skipped: {reason}")
         return 0
     with tempfile.TemporaryDirectory(prefix="netdiag-year-") as name:
-        place = Path(name)
-        return start(place, (install(asked.install, place),) if asked.install else HERE).returncode
+        directory = Path(name)
+        return start(directory, (install(args.install, directory),) if args.install else CHECKOUT_COMMAND).returncode
 
 
 if __name__ == "__main__":

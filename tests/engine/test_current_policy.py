@@ -5,7 +5,7 @@ from dataclasses import replace
 from bot.core.change.policy import Policy
 from bot.engine.current_policy import current_policy
 from tests.fakes.clock import FakeClock
-from tests.fakes.journal import MemoryJournal
+from tests.fakes.store import MemoryStore
 
 FIRST, SECOND = (Policy(version=digit * 64, text=f"rules: []  # {digit}\n") for digit in "12")
 
@@ -20,37 +20,37 @@ class Source:
         return self.now
 
 
-def told(journal: MemoryJournal) -> list[tuple[str, str]]:
-    return [(event.kind, event.data.get("version") or event.data["to"]) for event in journal.events]
+def logged_versions(store: MemoryStore) -> list[tuple[str, str]]:
+    return [(event.kind, event.data.get("version") or event.data["to"]) for event in store.events]
 
 
-async def test_the_text_of_a_version_is_logged_once_however_often_it_comes_back() -> None:
+async def test_text_of_each_policy_version_is_logged_once() -> None:
     clock = FakeClock()
-    journal, source = MemoryJournal(clock), Source(FIRST)
+    store, source = MemoryStore(clock), Source(FIRST)
     for source.now in (FIRST, FIRST, SECOND, FIRST):
-        assert await current_policy(source, journal, clock) == source.now
-    assert told(journal) == [
+        assert await current_policy(source, store, clock) == source.now
+    assert logged_versions(store) == [
         ("PolicyText", FIRST.version),
         ("PolicyChanged", FIRST.version),
         ("PolicyText", SECOND.version),
         ("PolicyChanged", SECOND.version),
         ("PolicyChanged", FIRST.version),
     ]
-    assert journal.events[0].data["text"] == FIRST.text
+    assert store.events[0].data["text"] == FIRST.text
 
 
-async def test_a_version_that_the_first_release_logged_gets_its_text_and_is_not_said_to_have_changed() -> None:
+async def test_legacy_version_gets_its_text_logged_without_a_change_event() -> None:
     clock = FakeClock()
-    journal = MemoryJournal(clock)
-    await journal.replace("policy", "version", {"version": FIRST.version})
+    store = MemoryStore(clock)
+    await store.put_value("policy", "version", {"version": FIRST.version})
     for _ in range(2):
-        await current_policy(Source(FIRST), journal, clock)
-    assert told(journal) == [("PolicyText", FIRST.version)]
+        await current_policy(Source(FIRST), store, clock)
+    assert logged_versions(store) == [("PolicyText", FIRST.version)]
 
 
-async def test_without_a_file_there_is_no_text() -> None:
+async def test_no_policy_text_is_logged_without_a_file() -> None:
     clock = FakeClock()
-    journal = MemoryJournal(clock)
+    store = MemoryStore(clock)
     for _ in range(2):
-        await current_policy(Source(replace(FIRST, version="none", text="")), journal, clock)
-    assert told(journal) == [("PolicyChanged", "none")]
+        await current_policy(Source(replace(FIRST, version="none", text="")), store, clock)
+    assert logged_versions(store) == [("PolicyChanged", "none")]

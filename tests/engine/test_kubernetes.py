@@ -12,7 +12,7 @@ import pytest
 from aiohttp import web
 from aiohttp.test_utils import TestServer
 
-from bot.actions.ipvs_prune import IpvsPrune, judge_watch
+from bot.actions.ipvs_prune import IpvsPrune, evaluate_watch
 from bot.adapters.files.inventory import load_inventory
 from bot.adapters.kubernetes import KubernetesClient
 from bot.core.diagnosis.diagnosis import diagnose_snapshot
@@ -25,7 +25,7 @@ from bot.core.visit.probe import Unknown
 from bot.core.visit.program import compose_program
 from bot.core.visit.recording import load_recording, replay_recording
 from bot.core.visit.snapshot import Snapshot
-from bot.engine.kubernetes import SERVICES, SLICES, Kubernetes
+from bot.engine.kubernetes import ENDPOINT_SLICES_PATH, SERVICES_PATH, Kubernetes
 from bot.probes.ipvs import IpvsFacts, RealServer, Service, Table
 from bot.probes.kube_proxy import KubeProxyFacts
 from bot.probes.netns import Namespace, NetnsFacts
@@ -46,9 +46,9 @@ REDIS = {
     "spec": {"clusterIP": "10.96.0.7", "ports": [{"port": 6379, "nodePort": 30079}]},
 }
 LISTS = {
-    SERVICES: [REDIS],
+    SERVICES_PATH: [REDIS],
     "/api/v1/namespaces/shop/services": [REDIS],
-    SLICES: [
+    ENDPOINT_SLICES_PATH: [
         {
             "metadata": {"namespace": "shop", "labels": {"kubernetes.io/service-name": "redis"}},
             "ports": [{"port": 6379}],
@@ -81,29 +81,29 @@ def visit(*, suspect: bool = True, servers: tuple[str, ...] = (), **outcomes: An
     ipvs = IpvsFacts.model_construct(
         tables={"1": Table.model_construct(owner="kube-proxy")},
         services=[
-            Service.model_construct(service=one, netns_label="host")
-            for one in ("10.96.0.7:6379/tcp", "10.0.0.1:30079/tcp")
+            Service.model_construct(service=item, netns_label="host")
+            for item in ("10.96.0.7:6379/tcp", "10.0.0.1:30079/tcp")
         ],
         real_servers=[
-            RealServer.model_construct(netns="1", service="10.96.0.7:6379/tcp", address=one) for one in servers
+            RealServer.model_construct(netns="1", service="10.96.0.7:6379/tcp", address=server) for server in servers
         ],
         suspects=[RealServer.model_construct(service="10.96.0.7:6379/tcp")] * suspect,
     )
     netns = NetnsFacts.model_construct(namespaces={"1": Namespace.model_construct(id="1", host=True)})
     return Snapshot(
-        "node-1", NOW, 3, "", {name: (one,) for name, one in {"ipvs": ipvs, "netns": netns, **outcomes}.items()}
+        "node-1", NOW, 3, "", {name: (item,) for name, item in {"ipvs": ipvs, "netns": netns, **outcomes}.items()}
     )
 
 
 async def test_cluster_ip_and_node_port_get_their_endpoints_from_one_shared_answer() -> None:
     api = Api()
     kubernetes = connect(api)
-    seen, _ = await asyncio.gather(*(kubernetes.add_endpoints(host, visit()) for host in HOSTS.values()))
-    facts = seen.facts("endpoints")
+    snapshot, _ = await asyncio.gather(*(kubernetes.add_endpoints(host, visit()) for host in HOSTS.values()))
+    facts = snapshot.facts("endpoints")
     assert facts.services == {"10.96.0.7:6379/tcp": ["10.244.0.5:6379"], "10.0.0.1:30079/tcp": ["10.244.0.5:6379"]}
     assert set(facts.names.values()) == {"shop/redis"}
-    assert seen.facts("ipvs").suspects[0].service_name == "shop/redis"
-    assert api.asked == [SERVICES, SLICES]
+    assert snapshot.facts("ipvs").suspects[0].service_name == "shop/redis"
+    assert api.asked == [SERVICES_PATH, ENDPOINT_SLICES_PATH]
 
 
 async def test_api_is_not_asked_about_a_healthy_table_or_a_host_outside_the_cluster() -> None:
@@ -114,15 +114,15 @@ async def test_api_is_not_asked_about_a_healthy_table_or_a_host_outside_the_clus
 
 
 async def test_failing_api_leaves_the_rest_of_the_visit() -> None:
-    seen = await connect(Api("HTTP 403")).add_endpoints(NODE, visit())
-    assert (seen.facts("endpoints").asked, seen.facts("endpoints").why) == (False, "HTTP 403")
-    assert isinstance(seen.facts("ipvs"), IpvsFacts)
+    snapshot = await connect(Api("HTTP 403")).add_endpoints(NODE, visit())
+    assert (snapshot.facts("endpoints").asked, snapshot.facts("endpoints").why) == (False, "HTTP 403")
+    assert isinstance(snapshot.facts("ipvs"), IpvsFacts)
 
 
 @pytest.mark.parametrize(
     ("typed", "hosts"), [("shop/web", "node-1"), ("shop/web-a", "other"), ("shop/w,db", "node-1,other,db")]
 )
-async def test_pod_stands_for_its_node(typed: str, hosts: str) -> None:
+async def test_pod_target_resolves_to_its_node(typed: str, hosts: str) -> None:
     assert await connect(Api()).resolve_target(typed) == hosts
 
 
@@ -136,11 +136,11 @@ async def test_pod_without_a_known_node_is_an_error(typed: str, cause: str) -> N
 
 async def test_path_gets_the_node_and_the_cluster_ip() -> None:
     question = await connect(Api()).resolve_question(parse_question("shop/web", "shop/redis:6379"))
-    assert (question.begin, question.address) == ("node-1/shop/web-7dc8fb9486-bfr85", "10.96.0.7")
+    assert (question.source, question.address) == ("node-1/shop/web-7dc8fb9486-bfr85", "10.96.0.7")
 
 
 @pytest.mark.parametrize(
-    ("synced_ago", "servers", "said"),
+    ("synced_ago", "servers", "expected"),
     [
         (20, (), "has synced"),
         (900, (), "proves nothing"),
@@ -148,11 +148,11 @@ async def test_path_gets_the_node_and_the_cluster_ip() -> None:
         (1, ("10.244.0.9:80",), "has added"),
     ],
 )
-def test_watch_after_a_prune_counts_only_with_a_sync(
-    synced_ago: int | None, servers: tuple[str, ...], said: str
+def test_prune_is_verified_only_if_kube_proxy_has_synced_since(
+    synced_ago: int | None, servers: tuple[str, ...], expected: str
 ) -> None:
     params = IpvsPrune(netns="host", service="10.96.0.7:6379/tcp", real_server="10.244.0.9:80")
-    assert said in judge_watch(params, visit(servers=servers, kube_proxy=KubeProxyFacts(synced_ago=synced_ago)))
+    assert expected in evaluate_watch(params, visit(servers=servers, kube_proxy=KubeProxyFacts(synced_ago=synced_ago)))
 
 
 @pytest.mark.parametrize(
@@ -234,8 +234,8 @@ def test_retransmissions_of_a_client_pod_are_symptoms_of_the_overflow() -> None:
     recording = load_recording((Path(__file__).parents[2] / OVERFLOW).read_text())
     probes, nonce = [PROBES[name] for name in recording.probes], "0" * 20
     printed = replay_recording(recording, compose_program(probes, nonce=nonce))
-    seen = Snapshot("node-1", NOW, 3, "", parse_output(printed, probes, nonce=nonce, root=True))
-    findings = diagnose_snapshot([load_shipped()[name] for name in ("listen-queue", "retransmits")], seen, {}).findings
-    (cause,) = (one for one in findings if one.explained_by is None)
+    visit = Snapshot("node-1", NOW, 3, "", parse_output(printed, probes, nonce=nonce, root=True))
+    findings = diagnose_snapshot([load_shipped()[name] for name in ("listen-queue", "retransmits")], visit, {}).findings
+    (cause,) = (finding for finding in findings if finding.explained_by is None)
     assert (cause.id, cause.offers[0].then.action) == ("accept-queue-overflow", "container.restart")
-    assert any(one.evidence.get("namespace", "").startswith("shop/visitors") for one in findings)
+    assert any(finding.evidence.get("namespace", "").startswith("shop/visitors") for finding in findings)

@@ -13,10 +13,10 @@ from bot.core.timestamps import format_timestamp
 from bot.core.trends.retention import DAY, Retention
 from bot.engine.ports.store import VisitResults
 from bot.engine.timeline import TimelineReader
-from tests.fakes.approval import BOB, HOST, change, ground, proposed, slack
+from tests.fakes.approval import BOB, HOST, build_change, make_conditions, make_pending_record, make_slack_account
 from tests.fakes.clock import START, FakeClock
 from tests.fakes.history import MemoryHistory
-from tests.fakes.journal import MemoryJournal
+from tests.fakes.store import MemoryStore
 from tests.fakes.sweep import SWEEP
 from tests.fakes.sweeping import FakePlans
 
@@ -25,30 +25,36 @@ HOUR = timedelta(hours=1)
 
 async def test_a_timeline_is_put_together_from_log_faults_alerts_and_sweeps() -> None:
     clock = FakeClock()
-    journal, history = MemoryJournal(clock), MemoryHistory()
+    store, history = MemoryStore(clock), MemoryHistory()
     old = [AuditEvent("LogRead", "terminal:x", format_timestamp(START - (40 - n) * HOUR)) for n in range(38)]
-    await journal.append(old)
+    await store.append(old)
     alice, sweep = "slack:T0TEAM:U0ALICE", "schedule:fleet"
-    await journal.append([_read(alice, "node-3", 30), _read(alice, "node-4", 29), _read(sweep, "node-3", 20)])
-    record = proposed(change(now=START - timedelta(minutes=28)), at=ground(START - timedelta(minutes=28)))
-    done = approval.approve_change(record, slack(BOB), ground(START - timedelta(minutes=20)), "INC-1")
-    await journal.create(done.record, [*_proposal(record), *done.events])
+    await store.append([_read(alice, "node-3", 30), _read(alice, "node-4", 29), _read(sweep, "node-3", 20)])
+    record = make_pending_record(
+        build_change(now=START - timedelta(minutes=28)), conditions=make_conditions(START - timedelta(minutes=28))
+    )
+    done = approval.approve_change(
+        record, make_slack_account(BOB), make_conditions(START - timedelta(minutes=20)), "INC-1"
+    )
+    await store.create(done.record, [*_proposal(record), *done.events])
     for host, selector in (("node-3", "role=ingress"), ("node-4", "node-4")):
         data = {"hosts": selector, "findings": "*", "until": "2030-05-13T11:00:00Z", "why": host}
-        await journal.append([AuditEvent("SilenceAdded", "slack:U0BOB", "2030-05-13T08:50:00Z", None, data)])
+        await store.append([AuditEvent("SilenceAdded", "slack:U0BOB", "2030-05-13T08:50:00Z", None, data)])
     known = Fault(
         host="node-3", fingerprint="f", id="queue-full", playbook="p", severity=Severity.CRITICAL, harm="shop is slow",
         stage=FaultStage.OPEN, first=START, since=START, last=START, changes=(START - timedelta(minutes=30),),
     )  # fmt: skip
-    await history.visited(VisitResults(START, "r1", [HostReport(host="node-3", status=Status.CRITICAL)], [known]))
+    await history.save_results(VisitResults(START, "r1", [HostReport(host="node-3", status=Status.CRITICAL)], [known]))
     alert = AlertState(
         key="a", name="Errors", summary="5xx", where="", firing=True, starts=START - HOUR / 2, hosts=("node-3",)
     )
     group = AlertGroup(id="g", channel="c", begun=START, last=START, alerts=(alert,))
-    await journal.replace("alert-group", "g", group.model_dump(mode="json"))
-    await history.note([SweepRun("fleet", START - timedelta(minutes=5), RunPhase.MISSED, why="no bot was running")])
+    await store.put_value("alert-group", "g", group.model_dump(mode="json"))
+    await history.record_skipped_runs(
+        [SweepRun("fleet", START - timedelta(minutes=5), RunPhase.MISSED, why="no bot was running")]
+    )
     plans = FakePlans([SWEEP])
-    reader = TimelineReader(journal, history, plans, plans, clock, Retention(faults=DAY))
+    reader = TimelineReader(store, history, plans, plans, clock, Retention(faults=DAY))
 
     found = await reader.read([HOST], START - HOUR)
 
@@ -61,26 +67,28 @@ async def test_a_timeline_is_put_together_from_log_faults_alerts_and_sweeps() ->
         '08:50 bob silenced every finding on role=ingress until 2030-05-13 11:00 UTC: "node-3"',
         "08:55 sweep fleet did not run: no bot was running",
     ]
-    assert [event.text for event in found.open] == ["shop is slow"]
-    assert found.now == (
+    assert [event.text for event in found.open_faults] == ["shop is slow"]
+    assert found.current_state == (
         (
             "'net.core.somaxconn 128 → 4096' on node-3 is approved, not started yet; "
             "it expires at 09:02 UTC (change c0ffee01)"
         ),
     )
-    assert found.missing == ()
+    assert found.data_gaps == ()
 
     after = format_timestamp(START - timedelta(minutes=1))
     effect = AuditEvent("EffectObserved", "system:b", after, "c0ffee01", {"host": "node-3", "effect": "resolved"})
     fixed = {"state": approval.ChangeState.DONE, "effect": approval.Effect.RESOLVED, "measured_at": after}
-    journal._put(journal.records["c0ffee01"].model_copy(update=fixed), [effect])
-    history.known["node-3", "f"] = known.model_copy(update={"last": START - timedelta(minutes=2), "fingerprint": "f1"})
+    store._put(store.records["c0ffee01"].model_copy(update=fixed), [effect])
+    history.stored_faults["node-3", "f"] = known.model_copy(
+        update={"last": START - timedelta(minutes=2), "fingerprint": "f1"}
+    )
     cured = await reader.read([HOST], START - HOUR)
     assert cured.events[-1].text == "'net.core.somaxconn 128 -> 4096' fixed the problem"
-    assert cured.open == ()
+    assert cured.open_faults == ()
 
     late = await reader.read([HOST, Host(name="node-9", address="")], START - 50 * HOUR)
-    assert late.missing == (
+    assert late.data_gaps == (
         "the audit log starts at 2030-05-11 17:00 UTC; there is no earlier data",
         "resolved faults from before 2030-05-12 09:00 UTC are no longer stored",
         "netdiag did not read node-9 in this period, so faults may be missing",

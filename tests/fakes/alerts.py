@@ -17,33 +17,38 @@ ALERTS = """\
  "externalURL": "http://alertmanager:9093", "version": "4",
  "groupKey": "{}:{alertname=\\"NodeConntrackNearlyFull\\"}", "truncatedAlerts": 0}
 """
-STARTS = datetime(2030, 5, 13, 8, 0, tzinfo=UTC)
-ENDS = datetime(2030, 5, 13, 8, 30, tzinfo=UTC)
+STARTS_AT = datetime(2030, 5, 13, 8, 0, tzinfo=UTC)
+ENDS_AT = datetime(2030, 5, 13, 8, 30, tzinfo=UTC)
 
 
-def body(*alerts: dict[str, Any], group: str = "{}:{}", **top: Any) -> bytes:
+def make_body(*alerts: dict[str, Any], group: str = "{}:{}", **top: Any) -> bytes:
     """A webhook body with these alerts. Fields that are left out get valid values."""
-    sound = {"status": "firing", "labels": {}, "annotations": {}, "startsAt": STARTS.isoformat()}
-    whole = {"version": "4", "groupKey": group, "receiver": "netdiag", "alerts": [{**sound, **one} for one in alerts]}
-    return json.dumps({**whole, **top}).encode()
+    defaults = {"status": "firing", "labels": {}, "annotations": {}, "startsAt": STARTS_AT.isoformat()}
+    document = {
+        "version": "4",
+        "groupKey": group,
+        "receiver": "netdiag",
+        "alerts": [{**defaults, **alert} for alert in alerts],
+    }
+    return json.dumps({**document, **top}).encode()
 
 
-def raw(status: str = "firing", starts: datetime = STARTS, **labels: str) -> dict[str, Any]:
+def make_raw_alert(status: str = "firing", starts: datetime = STARTS_AT, **labels: str) -> dict[str, Any]:
     """One alert as JSON values."""
     return {
         "status": status,
         "labels": {"alertname": "Down", **labels},
         "annotations": {"summary": "it is down"},
         "startsAt": starts.isoformat(),
-        "endsAt": (ENDS if status == "resolved" else datetime(1, 1, 1, tzinfo=UTC)).isoformat(),
+        "endsAt": (ENDS_AT if status == "resolved" else datetime(1, 1, 1, tzinfo=UTC)).isoformat(),
     }
 
 
-def alert(status: str = "firing", starts: datetime = STARTS, **labels: str) -> Alert:
+def make_alert(status: str = "firing", starts: datetime = STARTS_AT, **labels: str) -> Alert:
     """One alert."""
-    return Alert.model_validate_json(json.dumps(raw(status, starts, **labels)))
+    return Alert.model_validate_json(json.dumps(make_raw_alert(status, starts, **labels)))
 
 
-def delivery(*alerts: Alert, truncated: int = 0, group: str = "{}:{}") -> Delivery:
+def make_delivery(*alerts: Alert, truncated: int = 0, group: str = "{}:{}") -> Delivery:
     """A webhook call with these alerts."""
     return Delivery(version="4", receiver="netdiag", group=group, alerts=alerts, truncated=truncated)

@@ -7,7 +7,7 @@ from bot.core.change.approval import ChangeRecord, Conditions, Transitioned, cre
 from bot.core.change.change import Change, HostCheck, Plan
 from bot.core.change.policy import ApproverGroup, Policy, PolicyRule, RuleApproval
 from bot.core.hosts.host import Host
-from bot.core.people import Actor, Standing
+from bot.core.people import AccountStatus, Actor
 from bot.core.report.report import Risk
 from bot.core.timestamps import format_timestamp
 from tests.fakes.clock import START
@@ -32,15 +32,17 @@ POLICY = Policy(
 """alice, bob and carol are on call, dave is not. Low and medium risk need one of them, high risk needs two."""
 
 
-def slack(ident: str, *, fault: str = "", usergroups: frozenset[str] = frozenset()) -> Standing:
-    return Standing(Actor("slack", ident), fault, usergroups)
+def make_slack_account(
+    user_id: str, *, ineligible_reason: str = "", usergroups: frozenset[str] = frozenset()
+) -> AccountStatus:
+    return AccountStatus(Actor("slack", user_id), ineligible_reason, usergroups)
 
 
-def terminal(name: str) -> Standing:
-    return Standing(Actor("terminal", name))
+def make_terminal_account(name: str) -> AccountStatus:
+    return AccountStatus(Actor("terminal", name))
 
 
-def plan(risk: Risk = Risk.LOW, *, reversible: bool = True) -> Plan:
+def make_plan(risk: Risk = Risk.LOW, *, reversible: bool = True) -> Plan:
     check = HostCheck(about="net.core.somaxconn", argv=("sysctl", "-n", "net.core.somaxconn"), expect="128")
     return Plan(
         steps=(("sysctl", "-w", "net.core.somaxconn=4096"),),
@@ -53,7 +55,7 @@ def plan(risk: Risk = Risk.LOW, *, reversible: bool = True) -> Plan:
     )
 
 
-def change(
+def build_change(
     risk: Risk = Risk.LOW, *, reversible: bool = True, requester: str = "dave", now: datetime = START, **fields: Any
 ) -> Change:
     values: dict[str, Any] = {
@@ -63,7 +65,7 @@ def change(
         "host_key": "SHA256:abc",
         "action": "sysctl.set",
         "with": {"key": "net.core.somaxconn", "value": "4096"},
-        "plan": plan(risk, reversible=reversible),
+        "plan": make_plan(risk, reversible=reversible),
         "finding": "backlog-capped",
         "fingerprint": "f1",
         "playbook": "listen-queue",
@@ -76,12 +78,16 @@ def change(
     return Change(**(values | fields))
 
 
-def ground(now: datetime = START, policy: Policy = POLICY, halted: str = "", host: Host = HOST) -> Conditions:
+def make_conditions(now: datetime = START, policy: Policy = POLICY, halted: str = "", host: Host = HOST) -> Conditions:
     return Conditions(now, policy, host, halted)
 
 
-def proposed(made: Change | None = None, *, asker: str = f"slack:{DAVE}", at: Conditions | None = None) -> ChangeRecord:
-    made = made or change()
-    decision = create_proposal(made, at or ground(host=HOST.model_copy(update={"name": made.host})), asker=asker)
+def make_pending_record(
+    planned: Change | None = None, *, requester: str = f"slack:{DAVE}", conditions: Conditions | None = None
+) -> ChangeRecord:
+    planned = planned or build_change()
+    decision = create_proposal(
+        planned, conditions or make_conditions(host=HOST.model_copy(update={"name": planned.host})), requester=requester
+    )
     assert isinstance(decision, Transitioned), decision
     return decision.record

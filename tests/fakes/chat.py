@@ -9,11 +9,11 @@ from bot.engine.ports.chat import ClaimMessage, MessageLocation, claim_no_messag
 
 
 @dataclass
-class Chat:
-    """`down` refuses everything. `told` holds what each message says now, in the order of their posting."""
+class FakeChat:
+    """`down` refuses everything. `messages` holds what each message says now, in the order of their posting."""
 
     down: bool = False
-    told: dict[str, tuple[str, tuple[str, ...]]] = field(default_factory=dict)
+    messages: dict[str, tuple[str, tuple[str, ...]]] = field(default_factory=dict)
     posts: list[str] = field(default_factory=list)
     edits: list[str] = field(default_factory=list)
     threads: dict[str, list[str]] = field(default_factory=dict)
@@ -22,32 +22,34 @@ class Chat:
     """By run, as told last."""
     adopted: dict[str, list[str]] = field(default_factory=dict)
     """Runs that have nothing to tell, and whose cards go into the thread of a message, by its ts."""
-    harms: list[str] = field(default_factory=list)
+    impact_posts: list[str] = field(default_factory=list)
     """Runs whose harm has a message of its own."""
 
-    async def say(
-        self, channel: str, key: str, title: str, lines: Sequence[str], ended: str = ""
+    async def post_message(
+        self, channel: str, key: str, title: str, lines: Sequence[str], ended_heading: str = ""
     ) -> MessageLocation | None:
         if self.down:
             return None
-        (self.edits if key in self.told else self.posts).append(key)
-        self.told[key] = title, tuple(lines)
+        (self.edits if key in self.messages else self.posts).append(key)
+        self.messages[key] = title, tuple(lines)
         return MessageLocation(channel, f"ts-{key}")
 
-    async def adopt(self, receipt: MessageLocation, run: str) -> bool:
+    async def adopt_thread(self, location: MessageLocation, run: str) -> bool:
         if not self.down:
-            self.adopted.setdefault(receipt.ts, []).append(run)
+            self.adopted.setdefault(location.ts, []).append(run)
         return not self.down
 
-    async def diagnosed(self, receipt: MessageLocation, report: Report, claim: ClaimMessage = claim_no_message) -> bool:
+    async def post_diagnosis(
+        self, location: MessageLocation, report: Report, claim: ClaimMessage = claim_no_message
+    ) -> bool:
         if self.down:
             return False
-        if has_critical_host(report) and report.run not in self.harms and await claim():
-            self.harms.append(report.run)
-        if not receipt.ts:
+        if has_critical_host(report) and report.run not in self.impact_posts and await claim():
+            self.impact_posts.append(report.run)
+        if not location.ts:
             return True
         self.reports[report.run] = report
-        runs = self.threads.setdefault(receipt.ts, [])
+        runs = self.threads.setdefault(location.ts, [])
         if report.run not in runs:  # once, as the port promises
             runs.append(report.run)
         return True

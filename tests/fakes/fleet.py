@@ -14,18 +14,18 @@ from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.sweep import IntervalSchedule, Sweep, SweepConfig
 from bot.core.visit.snapshot import VisitResult
 from bot.engine.change.service import ChangeService
-from bot.engine.desk import DeskService
 from bot.engine.faults.history import FaultHistory
+from bot.engine.operations import OperationsService
 from bot.engine.sweep.sweeper import Sweeper
 from tests.fakes.approval import POLICY
+from tests.fakes.changes import FakeDirectory, FakePolicySource
 from tests.fakes.clock import FakeClock
-from tests.fakes.doctor import Queue, playbook, queues, snapshot
-from tests.fakes.herald import FakeHerald
 from tests.fakes.history import MemoryHistory
-from tests.fakes.journal import MemoryJournal
-from tests.fakes.remedy import OneDirectory, OnePolicy
+from tests.fakes.notifier import FakeNotifier
+from tests.fakes.playbooks import Queue, make_playbook, make_queue_samples, make_snapshot
+from tests.fakes.store import MemoryStore
 
-QUEUES = playbook(
+QUEUES = make_playbook(
     """
   - id: queue-full
     title: Accept queue full
@@ -47,25 +47,25 @@ SWEEP = Sweep("fleet", IntervalSchedule(3_600), "all", channel="C1", owner="alic
 UNREADABLE = HostFailure(cause=FailureCause.UNREACHABLE, reason="connection refused", remedy="start it")
 
 
-def full(*ports: int, host: str = "node-1", depth: int = 200) -> VisitResult:
+def make_full_queues(*ports: int, host: str = "node-1", depth: int = 200) -> VisitResult:
     """A host whose queues on these ports are full."""
     rows = [Queue(netns="host", port=port, recv_q=depth, send_q=128) for port in ports]
-    return snapshot(host, queues=queues(rows, rows, rows))
+    return make_snapshot(host, queues=make_queue_samples(rows, rows, rows))
 
 
-class OnePlan:
+class FakeSweepConfig:
     """`SweepConfigSource`: the plan that a test sets."""
 
     def __init__(self, plan: SweepConfig) -> None:
-        self.now = plan
-        self.trouble = ""
+        self.current = plan
+        self.error_message = ""
 
-    def plan(self) -> SweepConfig:
-        return self.now
+    def get_config(self) -> SweepConfig:
+        return self.current
 
 
 @dataclass
-class Eyes:
+class FakeObserver:
     """An observer: what each host is, or a function that says so when it is asked."""
 
     clock: FakeClock
@@ -74,17 +74,17 @@ class Eyes:
     probes: Mapping[str, Any] = field(default_factory=dict)
     kubernetes: None = None
 
-    async def look(self, host: Host, names: Sequence[str]) -> VisitResult:
+    async def visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:
         self.reads += 1
-        seen = self.hosts.get(host.name)
-        if callable(seen):
-            seen = seen()
-            if hasattr(seen, "__await__"):
-                seen = await seen
-        return snapshot(host.name) if seen is None else seen
+        result = self.hosts.get(host.name)
+        if callable(result):
+            result = result()
+            if hasattr(result, "__await__"):
+                result = await result
+        return make_snapshot(host.name) if result is None else result
 
 
-class Fleet:
+class FakeFleet:
     """The world, and as many processes over it as a test starts."""
 
     def __init__(
@@ -92,53 +92,53 @@ class Fleet:
     ) -> None:
         self.clock = FakeClock()
         self.history = MemoryHistory()
-        self.journal = MemoryJournal(self.clock)
-        self.herald = FakeHerald()
-        self.plans = OnePlan(plan or SweepConfig())
-        self.eyes = Eyes(self.clock)
+        self.store = MemoryStore(self.clock)
+        self.notifier = FakeNotifier()
+        self.plans = FakeSweepConfig(plan or SweepConfig())
+        self.observer = FakeObserver(self.clock)
         self.playbooks = playbooks or {"test": QUEUES}
-        named = {f"node-{number}": f"192.0.2.{number % 250}" for number in range(1, hosts + 1)}
-        self.inventory = Inventory(hosts={name: Host(name=name, address=at) for name, at in named.items()})
-        self.policy = OnePolicy()
-        self.policy.now = POLICY
-        self.sweeper = self.process()
+        addresses = {f"node-{number}": f"192.0.2.{number % 250}" for number in range(1, hosts + 1)}
+        self.inventory = Inventory(hosts={name: Host(name=name, address=at) for name, at in addresses.items()})
+        self.policy = FakePolicySource()
+        self.policy.current = POLICY
+        self.sweeper = self.make_sweeper()
 
-    def annals(self) -> FaultHistory:
+    def fault_history(self) -> FaultHistory:
         return FaultHistory(self.history, self.clock, self.plans)
 
-    def remedy(self) -> ChangeService:
-        observer: Any = self.eyes
+    def make_change_service(self) -> ChangeService:
+        observer: Any = self.observer
         return ChangeService(
-            journal=self.journal, policy=self.policy, directory=OneDirectory(), shell=None, clock=self.clock,  # type: ignore[arg-type]
+            store=self.store, policy=self.policy, directory=FakeDirectory(), shell=None, clock=self.clock,  # type: ignore[arg-type]
             inventory=self.inventory, actions={}, playbooks=self.playbooks, observer=observer,
         )  # fmt: skip
 
-    def process(self, **ports: Any) -> Sweeper:
+    def make_sweeper(self, **ports: Any) -> Sweeper:
         """A bot that sweeps: everything it has in common with others is in the stores."""
-        given: dict[str, Any] = {
-            "inventory": self.inventory, "playbooks": self.playbooks, "observer": self.eyes, "journal": self.journal,
-            "clock": self.clock, "annals": self.annals(), "remedy": self.remedy(), "herald": self.herald,
+        defaults: dict[str, Any] = {
+            "inventory": self.inventory, "playbooks": self.playbooks, "observer": self.observer, "store": self.store,
+            "clock": self.clock, "fault_history": self.fault_history(), "change_service": self.make_change_service(), "notifier": self.notifier,
         }  # fmt: skip
-        return Sweeper(**(given | ports))
+        return Sweeper(**(defaults | ports))
 
-    def desk(self, annals: FaultHistory | None = None) -> DeskService:
-        eyes: Any = self.eyes
-        return DeskService(
-            self.inventory, self.playbooks, eyes, self.journal, self.remedy(), self.clock,
-            annals=annals or self.sweeper.annals,
+    def make_operations(self, fault_history: FaultHistory | None = None) -> OperationsService:
+        observer: Any = self.observer
+        return OperationsService(
+            self.inventory, self.playbooks, observer, self.store, self.make_change_service(), self.clock,
+            fault_history=fault_history or self.sweeper.fault_history,
         )  # fmt: skip
 
-    def claimed(self, sweep: Sweep, due: datetime, owner: str = "bot-1") -> SweepRun:
+    def make_claimed_run(self, sweep: Sweep, due: datetime, owner: str = "bot-1") -> SweepRun:
         return SweepRun(sweep.name, due, RunPhase.RUNNING, owner=owner, beat=self.clock.now())
 
     async def sweep(self, sweep: Sweep = SWEEP, after: float = 3_600) -> SweepRun:
         """An hour passes, and the sweep is due."""
         due = self.clock.tick(after)
-        fire = await self.history.claim(self.claimed(sweep, due), lease=60)
-        assert fire is not None
-        return await self.sweeper.run(sweep, fire)
+        sweep_run = await self.history.claim(self.make_claimed_run(sweep, due), lease=60)
+        assert sweep_run is not None
+        return await self.sweeper.run(sweep, sweep_run)
 
-    async def ask(self, target: str = "all", channel: str = "", **params: str) -> Report:
-        told: list[RunProgress] = []
-        ask = RunRequest(Actor("slack", "T0TEAM:U0DAVE"), target, (), params, channel)
-        return await self.desk().diagnose(ask, told.append)
+    async def diagnose(self, target: str = "all", channel: str = "", **params: str) -> Report:
+        progress: list[RunProgress] = []
+        request = RunRequest(Actor("slack", "T0TEAM:U0DAVE"), target, (), params, channel)
+        return await self.make_operations().diagnose(request, progress.append)

@@ -20,10 +20,10 @@ SYSTEMS = {
 """The shell and the awk of Debian, RHEL and Alpine."""
 
 
-def make_change(action: str, plan: Plan, ident: str = "c0ffee01") -> Change:
+def make_change(action: str, plan: Plan, change_id: str = "c0ffee01") -> Change:
     names = ("nonce", "host", "host_key", "finding", "fingerprint", "playbook", "playbook_revision", "policy_version")
     texts = dict.fromkeys((*names, "requester", "created", "expires"), "-")
-    return Change.model_validate({**texts, "id": ident, "action": action, "with": {}, "plan": plan})
+    return Change.model_validate({**texts, "id": change_id, "action": action, "with": {}, "plan": plan})
 
 
 def frame(request: str, protocol: int = PROTOCOL) -> bytes:
@@ -31,7 +31,7 @@ def frame(request: str, protocol: int = PROTOCOL) -> bytes:
 
 
 @dataclass(frozen=True)
-class Answer:
+class GateResponse:
     stdout: bytes
     status: int
 
@@ -42,7 +42,7 @@ class Answer:
 
 class GateHost:
     def __init__(
-        self, root: Path, system: str = "dash", replaced: Mapping[str, str] | None = None, turn: int = 20
+        self, root: Path, system: str = "dash", replaced: Mapping[str, str] | None = None, turn_seconds: int = 20
     ) -> None:
         self.root, self.limits, self.syslog = root, root / "limits", root / "syslog"
         tools = root / "bin"
@@ -51,7 +51,14 @@ class GateHost:
         for name, program in zip(("sh", "awk"), SYSTEMS[system], strict=True):
             (tools / name).symlink_to(str(shutil.which(program)))
         path = f"{tools}:/usr/sbin:/usr/bin:/sbin:/bin"
-        self.layout = HostLayout(str(root / "ledger"), str(root / "lock"), path, str(tools / "sh"), settle=1, turn=turn)
+        self.layout = HostLayout(
+            str(root / "ledger"),
+            str(root / "lock"),
+            path,
+            str(tools / "sh"),
+            settle_timeout=1,
+            yield_after_seconds=turn_seconds,
+        )
         for name, text in {**list_files(str(root), str(self.limits), self.layout), **(replaced or {})}.items():
             (root / "current" / name).parent.mkdir(parents=True, exist_ok=True)
             (root / "current" / name).write_text(text)
@@ -70,7 +77,7 @@ class GateHost:
         with subprocess.Popen([*prefix, *self.argv], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as self.process:
             yield self
 
-    def ask(self, request: str, protocol: int = PROTOCOL) -> Answer:
+    def send(self, request: str, protocol: int = PROTOCOL) -> GateResponse:
         stdin, stdout = self.process.stdin, self.process.stdout
         assert stdin
         assert stdout
@@ -81,4 +88,4 @@ class GateHost:
         while not (line := stdout.readline()).startswith(b"ef00d "):
             assert line, "the gate ended"
             lines.append(line)
-        return Answer(b"".join(lines)[:-1], int(line.split()[1]))
+        return GateResponse(b"".join(lines)[:-1], int(line.split()[1]))

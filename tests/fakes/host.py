@@ -13,19 +13,19 @@ from tempfile import TemporaryFile
 from typing import Any
 
 from bot.core.change.change import Argv, Change, CompareMode, HostCheck, Plan
-from bot.core.change.host_answer import HostAnswer, parse_answer
 from bot.core.change.host_program import (
     HostLayout,
     compose_apply_program,
     compose_confirm_program,
     compose_inquiry_program,
 )
+from bot.core.change.host_response import HostResponse, parse_response
 from bot.core.report.report import Risk
 
 SHELLS = {
-    name: words
-    for name, words in {"dash": ["dash"], "bash": ["bash"], "busybox": ["busybox", "sh"]}.items()
-    if shutil.which(words[0])
+    name: argv
+    for name, argv in {"dash": ["dash"], "bash": ["bash"], "busybox": ["busybox", "sh"]}.items()
+    if shutil.which(argv[0])
 }
 """Every POSIX sh that is installed here. The programs must behave the same in each."""
 
@@ -40,11 +40,11 @@ TOOLS = (
 WRITE = 'printf "%s\\n" "$1" >"$2" && printf "%s\\n" "$1" >>"$2.log"'
 
 
-def until(true: Callable[[], object], what: str, seconds: float = 30.0) -> None:
+def wait_until(condition: Callable[[], object], description: str, seconds: float = 30.0) -> None:
     """Wait for something that must happen. The test fails if it does not happen in a long time."""
-    end, pause = time.monotonic() + seconds, 0.01
-    while not true():
-        assert time.monotonic() < end, f"never came: {what}"
+    deadline, pause = time.monotonic() + seconds, 0.01
+    while not condition():
+        assert time.monotonic() < deadline, f"never came: {description}"
         time.sleep(pause)
         pause = min(pause * 1.5, 0.1)
 
@@ -70,26 +70,26 @@ class FileHost:
             lock=str(self.root / "lock"),
             path=path,
             shell=shell,
-            wait=5,
-            look=5,
-            step=20,
-            settle=1,
+            lock_timeout=5,
+            check_timeout=5,
+            step_seconds=20,
+            settle_timeout=1,
         )
 
     def write(self, value: str) -> Argv:
         """A step that sets the value."""
         return ("sh", "-c", WRITE, "sh", value, str(self.value))
 
-    def reads(self, value: str, compare: CompareMode = CompareMode.EQUALS) -> HostCheck:
+    def make_check(self, value: str, compare: CompareMode = CompareMode.EQUALS) -> HostCheck:
         """A check of the value."""
         return HostCheck(about="the value", argv=("cat", str(self.value)), expect=value, compare=compare)
 
     def plan(self, new: str = "new", **fields: Any) -> Plan:
         values: dict[str, Any] = {
             "steps": (self.write(new),),
-            "precondition": (self.reads("old"),),
+            "precondition": (self.make_check("old"),),
             "inverse": (self.write("old"),),
-            "verify": (self.reads(new),),
+            "verify": (self.make_check(new),),
             "risk": Risk.LOW,
             "summary": f"old -> {new}",
             "impact": "none",
@@ -126,12 +126,12 @@ class FileHost:
                 list(self.shell), stdin=text, stdout=subprocess.PIPE, stderr=subprocess.PIPE, **options
             )
 
-    def run(self, program: str, plan: Plan) -> HostAnswer:
+    def run(self, program: str, plan: Plan) -> HostResponse:
         running = self.start(program)
         out, _ = running.communicate(timeout=60)
-        return parse_answer(out, running.returncode, NONCE, plan)
+        return parse_response(out, running.returncode, NONCE, plan)
 
-    def apply(self, change: Change, now: int | None = None) -> HostAnswer:
+    def apply(self, change: Change, now: int | None = None) -> HostResponse:
         return self.run(self.program(change, now), change.plan)
 
     def program(self, change: Change, now: int | None = None) -> str:
@@ -139,21 +139,21 @@ class FileHost:
             change, nonce=NONCE, now=int(time.time()) if now is None else now, layout=self.layout
         )
 
-    def confirm(self, change: Change) -> HostAnswer:
+    def confirm(self, change: Change) -> HostResponse:
         return self.run(compose_confirm_program(change, nonce=NONCE, layout=self.layout), change.plan)
 
-    def inquire(self, change: Change) -> HostAnswer:
+    def inquire(self, change: Change) -> HostResponse:
         return self.run(self.inquiry(change), change.plan)
 
     def inquiry(self, change: Change) -> str:
         return compose_inquiry_program(change, nonce=NONCE, layout=self.layout)
 
     @property
-    def now_is(self) -> str:
+    def current_value(self) -> str:
         return self.value.read_text().strip()
 
     @property
-    def runs(self) -> int:
+    def write_count(self) -> int:
         """How often anything wrote the value."""
         log = self.value.with_name("value.log")
         return len(log.read_text().splitlines()) if log.exists() else 0
@@ -166,7 +166,7 @@ class FileHost:
         file = self.entry(change) / "state"
         return file.read_text().split(" ", 1)[0] if file.exists() else ""
 
-    def deadman(self, change: Change) -> int | None:
+    def find_rollback_pid(self, change: Change) -> int | None:
         """The PID of the automatic revert, or None if it has ended or never ran."""
         file = self.entry(change) / "deadman"
         if not file.exists() or not file.read_text().strip():
@@ -178,19 +178,19 @@ class FileHost:
             return None
         return pid if str(self.entry(change)).encode() in command else None
 
-    def rest(self, change: Change) -> None:
+    def wait_until_idle(self, change: Change) -> None:
         """Wait until nothing of the change still runs on the host."""
-        until(lambda: self.deadman(change) is None, "the automatic revert ends")
+        wait_until(lambda: self.find_rollback_pid(change) is None, "the automatic revert ends")
 
     def stop_reverts(self) -> None:
         """End every automatic revert that still waits, as a reboot does."""
         for entry in Path(self.layout.ledger).glob("*/deadman"):
-            pid = self.deadman(self.change(id=entry.parent.name))
+            pid = self.find_rollback_pid(self.change(id=entry.parent.name))
             if pid is not None:
                 with suppress(ProcessLookupError):
                     os.killpg(pid, signal.SIGKILL)
 
-    def tools(self, *without: str) -> None:
+    def restrict_tools(self, *without: str) -> None:
         """A system with only the tools that the change program and the change's own steps need."""
         home = self.root / "bin"
         home.mkdir()

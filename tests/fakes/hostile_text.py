@@ -1,6 +1,6 @@
 """Names and texts that deceive readers or break programs, and checks that none of them does.
 
-They go through every way in and out of netdiag: tests/test_text_stays_text.py. Add yours to `NAMES`.
+They go through every way in and out of netdiag: tests/test_untrusted_text.py. Add yours to `NAMES`.
 """
 
 import re
@@ -30,7 +30,7 @@ NAMES = (
 )
 """Names that a process can have: at most 15 bytes, any but NUL. Hosts, files and people can write them, too."""
 
-NAUGHTY = (
+HOSTILE_TEXTS = (
     "<!channel> wake up",
     "<!here|here>",
     "<!everyone>",
@@ -69,7 +69,7 @@ _SAFE_TYPES = frozenset({"text", "user", "date", "emoji"})
 _CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u200b-\u200f\u2028-\u202e\u2060-\u2069\ufeff\ud800-\udfff]")
 
 
-def steering(text: str) -> list[str]:
+def find_control_characters(text: str) -> list[str]:
     """The characters in a text that steer a terminal or deceive its reader. Line breaks are fine."""
     return _CONTROL.findall(text)
 
@@ -94,8 +94,8 @@ def join_runs(part: Any) -> Any:
         return part
     joined: list[Any] = []
     for is_run, same in groupby(part, _is_run):
-        found = list(same)
-        joined += [{"type": "text", "text": "".join(one["text"] for one in found)}] if is_run else map(join_runs, found)
+        runs = list(same)
+        joined += [{"type": "text", "text": "".join(run["text"] for run in runs)}] if is_run else map(join_runs, runs)
     return joined
 
 
@@ -114,27 +114,29 @@ def objects(part: object) -> Iterator[Mapping[str, Any]]:
             yield from objects(inner)
 
 
-def markup_left(text: str, blocks: object, people: frozenset[str] = frozenset()) -> list[str]:
+def find_unescaped_markup(text: str, blocks: object, people: frozenset[str] = frozenset()) -> list[str]:
     """Mentions, links, markup and control characters in a message that do not come from netdiag."""
-    left = []
+    problems = []
     if re.search(r"[<>]", text):
-        left.append(f"raw angle bracket in text: {text[:80]!r}")
+        problems.append(f"raw angle bracket in text: {text[:80]!r}")
     if re.search(r"&(?!amp;|lt;|gt;)", text):
-        left.append(f"raw ampersand in text: {text[:80]!r}")
+        problems.append(f"raw ampersand in text: {text[:80]!r}")
     for part in objects(blocks):
         kind = part.get("type")
         if kind in ("mrkdwn", "markdown", "link", "channel", "usergroup", "broadcast", "image", "video"):
-            left.append(f"a {kind} object: {str(part)[:80]}")
+            problems.append(f"a {kind} object: {str(part)[:80]}")
         if kind == "user" and part["user_id"] not in people:
-            left.append(f"a mention of {part['user_id']}")
+            problems.append(f"a mention of {part['user_id']}")
         if kind == "plain_text" and part.get("emoji") is not False:
-            left.append("a plain_text that makes emoji of :names:")
+            problems.append("a plain_text that makes emoji of :names:")
         if "url" in part:
-            left.append(f"a link: {part['url']}")
+            problems.append(f"a link: {part['url']}")
     # Only fixed-width blocks may contain line breaks; netdiag puts them there.
-    boxes = {s for p in objects(blocks) if p.get("type") == "rich_text_preformatted" for s in texts(p)}
+    preformatted = {s for p in objects(blocks) if p.get("type") == "rich_text_preformatted" for s in texts(p)}
     strings = [text, *texts(blocks)]
-    left += [
-        f"a control character: {s[:80]!r}" for s in strings if _CONTROL.search(s) or ("\n" in s and s not in boxes)
+    problems += [
+        f"a control character: {s[:80]!r}"
+        for s in strings
+        if _CONTROL.search(s) or ("\n" in s and s not in preformatted)
     ]
-    return left
+    return problems

@@ -19,30 +19,30 @@ def without_each_file(probe: Probe[Any], readings: Sequence[Reading]) -> Iterato
     Files that begin with `pid/` and patterns that end in `*` are left out: they list things, and there may be none.
     """
     lines = chain.from_iterable(reading.text.splitlines() for reading in readings)
-    paths = {found[1] for line in lines if (found := _LINE.match(line))}
-    for pattern in (*probe.gather.files, *probe.gather.first) if probe.gather else ():
-        whole = re.sub("^net/", "/proc/[0-9]+/net/", pattern).replace("*", "[^/]+")
-        same = frozenset(path for path in paths if re.fullmatch(whole, path))
-        if same and not pattern.endswith("*"):
-            yield pattern, tuple(_without(reading, same) for reading in readings)
+    paths = {match[1] for line in lines if (match := _LINE.match(line))}
+    for pattern in (*probe.gather.files, *probe.gather.first_sample_files) if probe.gather else ():
+        regex = re.sub("^net/", "/proc/[0-9]+/net/", pattern).replace("*", "[^/]+")
+        matching = frozenset(path for path in paths if re.fullmatch(regex, path))
+        if matching and not pattern.endswith("*"):
+            yield pattern, tuple(_without(reading, matching) for reading in readings)
 
 
 def _without(reading: Reading, paths: frozenset[str]) -> Reading:
-    kept = [
+    lines = [
         line
         for line in reading.text.splitlines(keepends=True)
-        if not ((found := _LINE.match(line)) and found[1] in paths)
+        if not ((match := _LINE.match(line)) and match[1] in paths)
     ]
-    return replace(reading, text="".join(kept))
+    return replace(reading, text="".join(lines))
 
 
-def list_what_there_is(value: Any, way: str = "") -> Iterator[str]:
+def list_present_values(value: Any, path: str = "") -> Iterator[str]:
     """The paths of all lists and maps that are not empty, and of all values outside of them."""
     if isinstance(value, BaseModel):
         for name in type(value).model_fields:
-            yield from list_what_there_is(getattr(value, name), f"{way}.{name}")
+            yield from list_present_values(getattr(value, name), f"{path}.{name}")
     elif isinstance(value, list | dict):
         if value:
-            yield way
+            yield path
     else:
-        yield f"{way} is {value}"
+        yield f"{path} is {value}"

@@ -7,21 +7,21 @@ from typing import Any
 
 from bot.adapters.slack.views.blocks import Message
 
-LONGEST = 100
+MAX_LENGTH = 100
 _CLOCK_TIME = re.compile(r"(?<!\S)\d{1,2}:\d{2}(?::\d{2})?(?![\w:/-])")
 """`15:04`. The port of an address is none."""
 
 
-def notification_faults(message: Message) -> list[str]:
+def notification_problems(message: Message) -> list[str]:
     """Why the `text` of a message is no notification: it is long, empty, or has markup or clock times."""
     text = unescape(message.text)
-    faults = [f"{len(text)} characters"] if len(text) > LONGEST else []
-    faults += ["empty"] if not text.strip() else []
-    faults += ["markup"] if re.search(r"[<>]", message.text) else []
-    return faults + ([f"a clock time: {text}"] if _CLOCK_TIME.search(text) else [])
+    problems = [f"{len(text)} characters"] if len(text) > MAX_LENGTH else []
+    problems += ["empty"] if not text.strip() else []
+    problems += ["markup"] if re.search(r"[<>]", message.text) else []
+    return problems + ([f"a clock time: {text}"] if _CLOCK_TIME.search(text) else [])
 
 
-def said(message: Any) -> str:
+def message_text(message: Any) -> str:
     """Every text of a message, as it is read: runs of one line are joined."""
 
     def texts(part: Any) -> Iterator[str]:

@@ -25,12 +25,12 @@ def recording(path: Path) -> Recording:
     return load_recording(path.read_text(encoding="utf-8"), path.name)
 
 
-def over(base: Recording, *sections: str) -> Recording:
+def overlay(base: Recording, *sections: str) -> Recording:
     """A healthy host with the faulty sections of a recorded case laid over it."""
-    found = dict(base.probes)
+    probes = dict(base.probes)
     for section in sections:
-        found |= recording(CASES / f"{section}.yaml").probes
-    return base.model_copy(update={"probes": found})
+        probes |= recording(CASES / f"{section}.yaml").probes
+    return base.model_copy(update={"probes": probes})
 
 
 def states() -> Mapping[str, Recording]:
@@ -38,10 +38,10 @@ def states() -> Mapping[str, Recording]:
     healthy = recording(DEMO / "node-1.yaml")
     return {
         "healthy": healthy,
-        "strict": over(healthy, "rp-filter/recordings/strict-all"),
-        "dns": over(healthy, "dns/recordings/dead-servers"),
-        "stuck": over(healthy, "tx-queue/recordings/stuck"),
-        "udp": over(healthy, "udp/recordings/slow-reader"),
+        "strict": overlay(healthy, "rp-filter/recordings/strict-all"),
+        "dns": overlay(healthy, "dns/recordings/dead-servers"),
+        "stuck": overlay(healthy, "tx-queue/recordings/stuck"),
+        "udp": overlay(healthy, "udp/recordings/slow-reader"),
         "overflow": recording(DEMO / "node-3.yaml"),
         "leak": recording(DEMO / "node-4.yaml"),
     }
@@ -57,7 +57,7 @@ class Episode:
     end: datetime
     period: int = 0
 
-    def now(self, at: datetime) -> bool:
+    def is_active(self, at: datetime) -> bool:
         if not self.begin <= at < self.end:
             return False
         return not self.period or int((at - self.begin).total_seconds() // self.period) % 2 == 0
@@ -75,10 +75,10 @@ class Script:
         self._by_host.setdefault(episode.host, []).append(episode)
 
     def state(self, host: str, at: datetime) -> str:
-        return next((one.state for one in self._by_host.get(host, ()) if one.now(at)), "healthy")
+        return next((episode.state for episode in self._by_host.get(host, ()) if episode.is_active(at)), "healthy")
 
 
-class Shell:
+class ReplayShell:
     """`ports.Shell` that replays."""
 
     def __init__(self) -> None:
@@ -89,49 +89,51 @@ class Shell:
         return ProgramOutput(replay_recording(self.playing, program), 0, self.playing.root, "", "replay")
 
 
-class Replayed:
+class ReplayObserver:
     """An observer of scripted hosts. A recording is replayed and parsed once for each question."""
 
     def __init__(self, clock: FakeClock, script: Script) -> None:
         self.clock, self.script = clock, script
         self.states = states()
         self.visits = 0
-        self._shell = Shell()
+        self._shell = ReplayShell()
         self.kubernetes = None
         self._real = Observer(self._shell, clock, catalog())  # type: ignore[arg-type]
         self._parsed: dict[tuple[str, tuple[str, ...]], Snapshot] = {}
-        self._seen: dict[tuple[str, str, tuple[str, ...]], VisitResult] = {}
+        self._snapshots: dict[tuple[str, str, tuple[str, ...]], VisitResult] = {}
         self._state: dict[int, str] = {}
         """By the identity of a visit's outcomes, which stay the same when a run adds the stored totals to it."""
-        self.judged: dict[tuple[str, str], HostReport] = {}
+        self.reports: dict[tuple[str, str], HostReport] = {}
         """(host, state) to the report of it, once for each."""
 
-    async def look(self, host: Host, names: Sequence[str]) -> VisitResult:
+    async def visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:
         self.visits += 1
         state = self.script.state(host.name, self.clock.now())
         if state == "unreachable":
             return UNREACHABLE
-        key = (host.name, state, tuple(names))
-        if key not in self._seen:
+        key = (host.name, state, tuple(probe_names))
+        if key not in self._snapshots:
             if key[1:] not in self._parsed:
                 self._shell.playing = self.states[state]
-                parsed = await self._real.look(host, names)
+                parsed = await self._real.visit(host, probe_names)
                 assert isinstance(parsed, Snapshot), parsed
                 self._parsed[key[1:]] = parsed
-            seen = replace(self._parsed[key[1:]], host=host.name, labels=host.labels, groups=host.groups)
-            self._seen[key] = seen
-            self._state[id(seen.outcomes)] = state
-        return self._seen[key]
+            result = replace(self._parsed[key[1:]], host=host.name, labels=host.labels, groups=host.groups)
+            self._snapshots[key] = result
+            self._state[id(result.outcomes)] = state
+        return self._snapshots[key]
 
-    def judge(self, host: Host, seen: VisitResult, playbooks: Sequence[Any], params: Mapping[str, Any]) -> HostReport:
+    def evaluate(
+        self, host: Host, result: VisitResult, playbooks: Sequence[Any], params: Mapping[str, Any]
+    ) -> HostReport:
         """The real judgement, once for each distinct visit; every run must ask with the same playbooks.
 
         Measures are left out, and settings are the same everywhere: what follows from those has tests of its own.
         """
-        if isinstance(seen, HostFailure):
-            return diagnose_host(host, seen, playbooks, params)
-        key = (host.name, self._state[id(seen.outcomes)])
-        if key not in self.judged:
-            told = diagnose_host(host, seen, playbooks, params)
-            self.judged[key] = told.model_copy(update={"measures": (), "settings": SETTINGS})
-        return self.judged[key]
+        if isinstance(result, HostFailure):
+            return diagnose_host(host, result, playbooks, params)
+        key = (host.name, self._state[id(result.outcomes)])
+        if key not in self.reports:
+            report = diagnose_host(host, result, playbooks, params)
+            self.reports[key] = report.model_copy(update={"measures": (), "settings": SETTINGS})
+        return self.reports[key]

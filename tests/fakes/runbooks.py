@@ -13,15 +13,15 @@ from tempfile import TemporaryDirectory
 from typing import Any, Literal
 
 from bot import actions, probes
-from bot.core.change import host_answer, host_program
+from bot.core.change import host_program, host_response
 from bot.core.change.action import Refused
 from bot.core.change.change import Change, Plan
-from bot.core.gate.change_requests import request_change
-from bot.core.gate.requests import request_visit
+from bot.core.gate.change_requests import format_change_request
+from bot.core.gate.requests import format_visit_request
 from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program
 from bot.core.visit.snapshot import Snapshot
-from tests.fakes.gate import Answer, GateHost, make_change
+from tests.fakes.gate import GateHost, GateResponse, make_change
 
 ACTIONS, PROBES = actions.catalog(), probes.catalog()
 NONCE = "n" * 32
@@ -62,9 +62,9 @@ class RunbookHost:
         return self.visit(name).facts(name)
 
     def visit(self, *names: str) -> Snapshot:
-        asked = [PROBES[name] for name in names]
-        program = (request_visit if self.gated else compose_program)(asked, nonce=NONCE, window=0.02)
-        outcomes = parse_output(self._send(program).stdout, asked, nonce=NONCE, root=True)
+        selected = [PROBES[name] for name in names]
+        program = (format_visit_request if self.gated else compose_program)(selected, nonce=NONCE, window=0.02)
+        outcomes = parse_output(self._send(program).stdout, selected, nonce=NONCE, root=True)
         return Snapshot("web", datetime(2030, 1, 1, tzinfo=UTC), 1.0, "-", outcomes)
 
     def plan(self, script: str, **arguments: object) -> Plan | Refused:
@@ -77,10 +77,10 @@ class RunbookHost:
         # The automatic rollback must not overtake a test that is paused by a busy machine.
         return make_change("script.run", plan, next(IDS)).model_copy(update={"confirm_within": 60})
 
-    def send(self, verb: Literal["apply", "confirm", "inquire"], change: Change) -> host_answer.HostAnswer:
+    def send(self, verb: Literal["apply", "confirm", "inquire"], change: Change) -> host_response.HostResponse:
         now, layout = int(time.time()), self.gate.layout
         if self.gated:
-            program = request_change(verb, change, ACTIONS, NONCE, now)
+            program = format_change_request(verb, change, ACTIONS, NONCE, now)
         elif verb == "apply":
             program = host_program.compose_apply_program(change, nonce=NONCE, now=now, layout=layout)
         elif verb == "confirm":
@@ -89,23 +89,23 @@ class RunbookHost:
             program = host_program.compose_inquiry_program(change, nonce=NONCE, layout=layout)
         answer = self._send(program)
         if answer.refusal:
-            return host_answer.RefusedOnHost("gate", answer.refusal)
-        return host_answer.parse_answer(answer.stdout, answer.status, NONCE, change.plan)
+            return host_response.RefusedOnHost("gate", answer.refusal)
+        return host_response.parse_response(answer.stdout, answer.status, NONCE, change.plan)
 
-    def run(self, change: Change) -> host_answer.HostAnswer:
+    def run(self, change: Change) -> host_response.HostResponse:
         answer = self.send("apply", change)
-        return self.send("confirm", change) if isinstance(answer, host_answer.Applied) else answer
+        return self.send("confirm", change) if isinstance(answer, host_response.Applied) else answer
 
     def undo_manually(self, change: Change) -> str:
         return self._start(str(self.root / "ledger" / change.id / "undo"), "now").stdout.decode().strip()
 
-    def _send(self, program: str) -> Answer:
+    def _send(self, program: str) -> GateResponse:
         if self.gated:
-            return self.gate.ask(program)
-        done = self._start(program=program)
-        return Answer(done.stdout, done.returncode)
+            return self.gate.send(program)
+        result = self._start(program=program)
+        return GateResponse(result.stdout, result.returncode)
 
-    def _start(self, *words: str, program: str = "") -> subprocess.CompletedProcess[bytes]:
+    def _start(self, *args: str, program: str = "") -> subprocess.CompletedProcess[bytes]:
         environment = {**os.environ, "NETDIAG_LIMITS": str(self.gate.limits), "SECRET_OF_THE_CALLER": "x"}
-        argv = [self.gate.layout.shell, *words]
+        argv = [self.gate.layout.shell, *args]
         return subprocess.run(argv, input=program.encode(), env=environment, stdout=subprocess.PIPE, check=False)

@@ -5,7 +5,7 @@ from math import sin
 
 from bot.core.faults.fault import Fault, FaultStage
 from bot.core.report.report import Severity, Status
-from bot.core.sweep.digest import AffectedHost, Digest, DigestItem, NewsKind, OpenCause, Suppressed, UnknownHosts
+from bot.core.sweep.digest import AffectedHost, Digest, DigestItem, OpenCause, Suppressed, UnknownHosts, UpdateKind
 from bot.core.sweep.sweep import IntervalSchedule, Sweep
 from bot.core.trends.history import HostHistory, MeasureCurve, Point
 from bot.core.trends.outlook import MovedMeasure, Outlook
@@ -23,7 +23,7 @@ SWEEP = Sweep(
 KEY = "sweep:fleet:2030-05-13T09:00:00Z"
 O, W, C, U = Status.OK, Status.WARNING, Status.CRITICAL, Status.UNKNOWN  # noqa: E741 - rows of a grid
 
-PASTS = {
+STATUS_HISTORY = {
     "node-3": (O, O, O, O, O, O, O, O, W, W, W, C),
     "node-117": (O, O, W, O, O, W, O, W, O, O, W, C),
     "node-42": (O, O, O, O, O, O, O, O, O, O, O, W),
@@ -36,10 +36,10 @@ PASTS = {
     "node-156": (O, O, O, O, O, O, O, O, O, O, O, U),
     "node-12": (O, O, O, C, C, C, C, W, W, O, O, O),
 }
-GRID = {f"node-{n}": PASTS.get(f"node-{n}", (O,) * 12) for n in range(1, 201)}
+GRID = {f"node-{n}": STATUS_HISTORY.get(f"node-{n}", (O,) * 12) for n in range(1, 201)}
 
 
-WORDS = {
+FINDING_TEXTS = {
     "accept-queue-overflow": (
         "nginx is dropping about 40 connections/s",
         "The accept queue on :80 is full (128/128).",
@@ -51,17 +51,23 @@ WORDS = {
 """The impact and the cause of each finding."""
 
 
-def _item(news: NewsKind, ident: str, title: str, worst: Severity, said: dict[str, str]) -> DigestItem:
-    hours = {NewsKind.WORSE: 1.0, NewsKind.FLAPPING: 9.0, NewsKind.RESOLVED: 2.2}.get(news, 0.3)
+def _item(news: UpdateKind, finding_id: str, title: str, worst: Severity, summaries: dict[str, str]) -> DigestItem:
+    hours = {UpdateKind.WORSE: 1.0, UpdateKind.FLAPPING: 9.0, UpdateKind.RESOLVED: 2.2}.get(news, 0.3)
     since = NOW - timedelta(hours=hours)
-    harm, short = WORDS.get(ident, ("", ""))
-    places = tuple(
+    impact, short = FINDING_TEXTS.get(finding_id, ("", ""))
+    affected = tuple(
         AffectedHost(
-            host=host, fingerprint=f"{ident}-{host}", summary=words, since=since, severity=worst, harm=harm, short=short
+            host=host,
+            fingerprint=f"{finding_id}-{host}",
+            summary=summary,
+            since=since,
+            severity=worst,
+            harm=impact,
+            short=short,
         )
-        for host, words in said.items()
+        for host, summary in summaries.items()
     )
-    return DigestItem(news=news, id=ident, playbook="p", title=title, severity=worst, places=places)
+    return DigestItem(news=news, id=finding_id, playbook="p", title=title, severity=worst, places=affected)
 
 
 QUEUE = "nginx on 0.0.0.0:80: accept queue full, 129/128, +41.0/s dropped"
@@ -78,14 +84,14 @@ DIGEST = Digest(
     hosts={C: 2, W: 5, U: 3, O: 190},
     before={C: 0, W: 5, U: 1, O: 194},
     items=(
-        _item(NewsKind.NEW, "conntrack-full", "Conntrack table is nearly full", Severity.WARNING,
+        _item(UpdateKind.NEW, "conntrack-full", "Conntrack table is nearly full", Severity.WARNING,
               {"node-42": TABLE, "node-43": TABLE}),
-        _item(NewsKind.WORSE, "accept-queue-overflow", "Accept queue overflows", Severity.CRITICAL, {"node-3": QUEUE}),
-        _item(NewsKind.FLAPPING, "vrrp-flapping", "VRRP address is flapping", Severity.CRITICAL,
+        _item(UpdateKind.WORSE, "accept-queue-overflow", "Accept queue overflows", Severity.CRITICAL, {"node-3": QUEUE}),
+        _item(UpdateKind.FLAPPING, "vrrp-flapping", "VRRP address is flapping", Severity.CRITICAL,
               {"node-117": "VI_1 changed 6 times in 24 h"}),
-        _item(NewsKind.FORECAST, "limit-forecast", "Approaching a limit", Severity.WARNING,
+        _item(UpdateKind.FORECAST, "limit-forecast", "Approaching a limit", Severity.WARNING,
               {"node-3": "TCP sockets in use: 3,124 of 4,096, the limit in 17 h to 24 h"}),
-        _item(NewsKind.RESOLVED, "close-wait-leak", "Sockets hang in CLOSE_WAIT", Severity.CRITICAL,
+        _item(UpdateKind.RESOLVED, "close-wait-leak", "Sockets hang in CLOSE_WAIT", Severity.CRITICAL,
               {"node-12": "gone"}),
     ),
     open=(
@@ -109,11 +115,11 @@ DIGEST = Digest(
 )  # fmt: skip
 
 
-def _fault(ident: str, title: str, severity: Severity, stage: FaultStage, *days: float) -> Fault:
-    turns = tuple(NOW - timedelta(days=day) for day in days)
+def _fault(finding_id: str, title: str, severity: Severity, stage: FaultStage, *days: float) -> Fault:
+    transitions = tuple(NOW - timedelta(days=day) for day in days)
     return Fault(
-        host="node-3", fingerprint=ident, id=ident, playbook="p", severity=severity, title=title, stage=stage,
-        first=turns[0], since=turns[-1], last=NOW, changes=turns, times=(len(turns) + 1) // 2,
+        host="node-3", fingerprint=finding_id, id=finding_id, playbook="p", severity=severity, title=title, stage=stage,
+        first=transitions[0], since=transitions[-1], last=NOW, changes=transitions, times=(len(transitions) + 1) // 2,
     )  # fmt: skip
 
 
@@ -126,7 +132,7 @@ def _curve(key: str, title: str, unit: str, limit: float | None, values: list[fl
 
 
 _HOURS = range(14 * 24)
-PAST = HostHistory(
+HOST_HISTORY = HostHistory(
     "node-3",
     NOW - timedelta(days=14),
     NOW,

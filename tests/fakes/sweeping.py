@@ -12,16 +12,16 @@ from bot.core.report.request import RunProgress
 from bot.core.sweep.digest import Digest
 from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.sweep import StoppedSweep, Sweep, SweepConfig
-from bot.engine.ports.chat import SweepMessages
+from bot.engine.ports.chat import Notifier
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import FleetHistory, VisitResults
 from bot.engine.sweep.claimed_run import SweepContext
 from bot.engine.sweep.scheduler import Scheduler
 from tests.fakes.approval import POLICY
 from tests.fakes.clock import FakeClock
-from tests.fakes.herald import FakeHerald
 from tests.fakes.history import MemoryHistory
-from tests.fakes.journal import MemoryJournal
+from tests.fakes.notifier import FakeNotifier
+from tests.fakes.store import MemoryStore
 
 
 @dataclass
@@ -29,11 +29,11 @@ class FakePlans:
     """Implements `SweepConfigSource` and the source of the policy."""
 
     sweeps: Sequence[Sweep] = ()
-    trouble: str = ""
+    error_message: str = ""
     access: Policy = POLICY
     stopped: tuple[StoppedSweep, ...] = ()
 
-    def plan(self) -> SweepConfig:
+    def get_config(self) -> SweepConfig:
         version = str(hash(tuple(map(str, self.sweeps))))
         return SweepConfig({sweep.name: sweep for sweep in self.sweeps}, version=version, stopped=self.stopped)
 
@@ -42,63 +42,65 @@ class FakePlans:
 
 
 @dataclass
-class FakeRuns:
+class FakeSweepRunner:
     """`SweepRunner` that reads no hosts, but stores and posts a digest like the real one.
 
-    `gate` blocks a run, `fault` is raised instead of running, and a `deaf` chat accepts no digest.
+    `gate` blocks a run, `error` is raised instead of running, and a `chat_down` chat accepts no digest.
     """
 
     history: FleetHistory
     clock: Clock
     messages: dict[tuple[str, datetime], list[str]] = field(default_factory=dict)
     """The message of each run in the chat, with all its versions."""
-    begun: list[tuple[str, datetime, int]] = field(default_factory=list)
+    started: list[tuple[str, datetime, int]] = field(default_factory=list)
     """(sweep, due, attempt)"""
     sweeps: list[Sweep] = field(default_factory=list)
     """The sweep of each run, as it was run."""
     gate: asyncio.Event | None = None
-    fault: BaseException | None = None
-    deaf: bool = False
-    troubles: list[tuple[str, str]] = field(default_factory=list)
+    error: BaseException | None = None
+    chat_down: bool = False
+    store_errors: list[tuple[str, str]] = field(default_factory=list)
     """(sweep, why) for each notification that the store is down."""
 
-    async def trouble(self, sweep: Sweep, why: str) -> None:
-        self.troubles.append((sweep.name, why))
+    async def notify_store_down(self, sweep: Sweep, reason: str) -> None:
+        self.store_errors.append((sweep.name, reason))
 
-    async def run(self, sweep: Sweep, fire: SweepRun, *, tell: Callable[[RunProgress], None] | None = None) -> SweepRun:
-        self.begun.append((sweep.name, fire.due, fire.attempt))
+    async def run(
+        self, sweep: Sweep, sweep_run: SweepRun, *, tell: Callable[[RunProgress], None] | None = None
+    ) -> SweepRun:
+        self.started.append((sweep.name, sweep_run.due, sweep_run.attempt))
         self.sweeps.append(sweep)
         if tell is not None:
             tell(RunProgress("r1", 0, 1, "reading node-3"))
         if self.gate is not None:
             await self.gate.wait()
-        if self.fault is not None:
-            raise self.fault
+        if self.error is not None:
+            raise self.error
         now = self.clock.now()
-        said = Digest(sweep=sweep.name, due=fire.due, run="r1", begun=now, seconds=1.0, hosts={Status.OK: 1})
-        judged = replace(fire, phase=RunPhase.JUDGED, digest=said)
+        digest = Digest(sweep=sweep.name, due=sweep_run.due, run="r1", begun=now, seconds=1.0, hosts={Status.OK: 1})
+        evaluated = replace(sweep_run, phase=RunPhase.EVALUATED, digest=digest)
         visited = VisitResults(
             now, f"r{now.timestamp()}", [HostReport(host="node-3", status=Status.OK)], (), sweep.name
         )
-        if not await self.history.judged(judged, visited):
-            return fire
-        return await self.retell(sweep, judged)
+        if not await self.history.save_evaluation(evaluated, visited):
+            return sweep_run
+        return await self.repost_digest(sweep, evaluated)
 
-    async def retell(self, sweep: Sweep, fire: SweepRun) -> SweepRun:
-        if self.deaf:
-            return fire
-        assert fire.digest is not None
-        self.messages.setdefault((sweep.name, fire.due), []).append(fire.digest.run)
-        done = replace(fire, phase=RunPhase.TOLD, ended=self.clock.now())
-        await self.history.move(done)
+    async def repost_digest(self, sweep: Sweep, sweep_run: SweepRun) -> SweepRun:
+        if self.chat_down:
+            return sweep_run
+        assert sweep_run.digest is not None
+        self.messages.setdefault((sweep.name, sweep_run.due), []).append(sweep_run.digest.run)
+        done = replace(sweep_run, phase=RunPhase.POSTED, ended=self.clock.now())
+        await self.history.update_run(done)
         return done
 
 
-class Death(BaseException):
+class Crash(BaseException):
     """The process died."""
 
 
-class Mortal:
+class CrashingStore:
     """A history or journal whose process dies at the `at`th writing call, before or after the write."""
 
     WRITES = frozenset(
@@ -116,48 +118,48 @@ class Mortal:
         async def call(*args: Any, **named: Any) -> Any:
             self._count[0] += 1
             if self._count[0] > self._at or (self._count[0] == self._at and not self._after):
-                raise Death(name)
+                raise Crash(name)
             done = await real(*args, **named)
             if self._count[0] == self._at:
-                raise Death(name)
+                raise Crash(name)
             return done
 
         return call
 
 
 @dataclass
-class Keeping:
+class SchedulerHarness:
     """One process that runs sweeps over a shared store."""
 
     history: MemoryHistory
-    journal: MemoryJournal
+    store: MemoryStore
     clock: FakeClock
     plans: FakePlans
-    runs: FakeRuns
-    bench: SweepContext
+    runs: FakeSweepRunner
+    context: SweepContext
     scheduler: Scheduler
-    herald: FakeHerald
+    notifier: FakeNotifier
 
-    async def look(self) -> None:
+    async def poll(self) -> None:
         """Check all sweeps once, and wait until the started runs have ended."""
-        async with self.scheduler.hands():
-            await self.scheduler.look()
+        async with self.scheduler.task_scope():
+            await self.scheduler.poll()
 
 
 OWNERS = iter(range(1_000_000))
 
 
-def keeping(
+def make_scheduler(
     history: MemoryHistory,
     clock: FakeClock,
     *sweeps: Sweep,
-    journal: MemoryJournal = None,
-    runs: FakeRuns | None = None,
-    herald: SweepMessages | None = None,
-) -> Keeping:
+    store: MemoryStore = None,
+    runs: FakeSweepRunner | None = None,
+    notifier: Notifier | None = None,
+) -> SchedulerHarness:
     """Make a process with its parts. With the journal of another process it continues after that one."""
-    journal = journal or MemoryJournal(clock)
-    plans, ears = FakePlans(sweeps), herald or FakeHerald()
-    work = runs or FakeRuns(history, clock)
-    bench = SweepContext(plans, history, work, journal, plans, clock, f"bot-{next(OWNERS)}", ears)
-    return Keeping(history, journal, clock, plans, work, bench, Scheduler(bench), ears)  # type: ignore[arg-type]
+    store = store or MemoryStore(clock)
+    plans, messages = FakePlans(sweeps), notifier or FakeNotifier()
+    runner = runs or FakeSweepRunner(history, clock)
+    context = SweepContext(plans, history, runner, store, plans, clock, f"bot-{next(OWNERS)}", messages)
+    return SchedulerHarness(history, store, clock, plans, runner, context, Scheduler(context), messages)  # type: ignore[arg-type]

@@ -16,7 +16,7 @@ def diagnose(cluster: Cluster, target: str = "node-1", *playbooks: str) -> dict[
 
 
 def list_causes(host: dict[str, Any]) -> list[dict[str, Any]]:
-    return [one for one in host["findings"] if one["severity"] != "info" and not one["explained_by"]]
+    return [item for item in host["findings"] if item["severity"] != "info" and not item["explained_by"]]
 
 
 def approve(cluster: Cluster, proposal: dict[str, Any]) -> dict[str, Any]:
@@ -30,19 +30,19 @@ def record(
     """With UPDATE_RECORDINGS=1, replace a recording that `make test` replays."""
     if os.environ.get("UPDATE_RECORDINGS"):
         (RECORDINGS / f"{name}.yaml").unlink(missing_ok=True)
-        done = cluster.netdiag("record", node, *playbooks, "--raw", f"--to={RECORDINGS / name}.yaml")
-        assert done.returncode == 0, done.stderr
+        result = cluster.netdiag("record", node, *playbooks, "--raw", f"--to={RECORDINGS / name}.yaml")
+        assert result.returncode == 0, result.stderr
 
 
 def connect_to_api(cluster: Cluster, *nodes: str) -> str:
     """Apply the shipped RBAC manifest, and put its ServiceAccount into the inventory. Returns its token."""
     cluster.kubectl("apply", f"--filename={ROOT}/deploy/kubernetes-rbac.yaml")
     token = cluster.kubectl("--namespace=netdiag", "create", "token", "netdiag")
-    (cluster.folder / "bot.conf").write_text(cluster.issue_kubeconfig("nobody"))
-    for words in (
+    (cluster.directory / "bot.conf").write_text(cluster.issue_kubeconfig("nobody"))
+    for args in (
         ("set-credentials", "bot", f"--token={token}"),
         ("set-context", "bot", "--user=bot", "--cluster=kubernetes"),
     ):
-        cluster.run("kubectl", "--kubeconfig=bot.conf", "config", *words)
+        cluster.run("kubectl", "--kubeconfig=bot.conf", "config", *args)
     cluster.write_inventory(*nodes, kubernetes={"kubeconfig": "../bot.conf", "context": "bot"})
     return token

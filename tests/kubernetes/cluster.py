@@ -44,8 +44,8 @@ def unavailable() -> str:
     needs = (
         "unshare --user --map-root-user --net true; test -e /proc/sys/net/bridge; grep -qw overlay /proc/filesystems"
     )
-    tried = subprocess.run([*UNSHARE, "sh", "-ec", SWITCH + needs], input="", capture_output=True, text=True)  # noqa: PLW1510
-    return f"a node needs user namespaces, br_netfilter and overlayfs. {tried.stderr}" if tried.returncode else ""
+    result = subprocess.run([*UNSHARE, "sh", "-ec", SWITCH + needs], input="", capture_output=True, text=True)  # noqa: PLW1510
+    return f"a node needs user namespaces, br_netfilter and overlayfs. {result.stderr}" if result.returncode else ""
 
 
 def _find_cgroups() -> str:
@@ -54,52 +54,59 @@ def _find_cgroups() -> str:
 
 
 class Cluster:
-    """The control plane, its nodes, and a netdiag installation in `folder`."""
+    """The control plane, its nodes, and a netdiag installation in `directory`."""
 
-    def __init__(self, folder: Path, holder: int, cgroup: Path) -> None:
-        self.folder, self.cgroup = folder, cgroup
-        spaces = f"/proc/{holder}/ns"
-        self.enter = ["nsenter", f"--net={spaces}/net", f"--mount={spaces}/mnt", f"--pid={spaces}/pid_for_children"]
-        self.enter += ["env", f"--chdir={folder}"]
+    def __init__(self, directory: Path, holder: int, cgroup: Path) -> None:
+        self.directory, self.cgroup = directory, cgroup
+        namespaces = f"/proc/{holder}/ns"
+        self.enter = [
+            "nsenter",
+            f"--net={namespaces}/net",
+            f"--mount={namespaces}/mnt",
+            f"--pid={namespaces}/pid_for_children",
+        ]
+        self.enter += ["env", f"--chdir={directory}"]
         self.started: list[subprocess.Popen[bytes]] = []
         self.nodes: list[str] = []
         self._bin = programs()
 
     def run(self, *argv: str | Path, stdin: str = "", check: bool = True) -> subprocess.CompletedProcess[str]:
         """Run a program of this machine on the control plane's network."""
-        environment = {"PATH": f"{self._bin}:{os.environ['PATH']}", "HOME": str(self.folder), "COLUMNS": "160"}
+        environment = {"PATH": f"{self._bin}:{os.environ['PATH']}", "HOME": str(self.directory), "COLUMNS": "160"}
         command = [*self.enter, *argv]
-        done = subprocess.run(command, input=stdin, capture_output=True, text=True, env=environment, check=False)
-        assert not (check and done.returncode), f"{argv}: {done.stdout}{done.stderr}"
-        return done
+        result = subprocess.run(command, input=stdin, capture_output=True, text=True, env=environment, check=False)
+        assert not (check and result.returncode), f"{argv}: {result.stdout}{result.stderr}"
+        return result
 
     def start(self, name: str, *argv: str | Path) -> None:
         """Start a daemon there. Its output goes to NAME.log."""
-        with (self.folder / f"{name}.log").open("w") as log:
+        with (self.directory / f"{name}.log").open("w") as log:
             command = [*self.enter, *argv]
             self.started.append(subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log))
 
-    def kubectl(self, *words: str | Path, stdin: str = "", check: bool = True) -> str:
-        return self.run("kubectl", "--kubeconfig=pki/super-admin.conf", *words, stdin=stdin, check=check).stdout.strip()
+    def kubectl(self, *args: str | Path, stdin: str = "", check: bool = True) -> str:
+        return self.run("kubectl", "--kubeconfig=pki/super-admin.conf", *args, stdin=stdin, check=check).stdout.strip()
 
-    def on(self, node: str, script: str, *, stdin: str = "", check: bool = True) -> str:
+    def run_on(self, node: str, script: str, *, stdin: str = "", check: bool = True) -> str:
         """Run a shell script on a node as root."""
         login = ("-F/dev/null", "-ikey", "-oUserKnownHostsFile=inventory/known_hosts", "-oConnectTimeout=20")
         return self.run("ssh", *login, f"root@{ADDRESSES[node]}", script, stdin=stdin, check=check).stdout.strip()
 
-    def netdiag(self, *words: str) -> subprocess.CompletedProcess[str]:
-        return self.run(sys.executable, "-m", "bot", *words, check=False)
+    def netdiag(self, *args: str) -> subprocess.CompletedProcess[str]:
+        return self.run(sys.executable, "-m", "bot", *args, check=False)
 
-    def json(self, *words: str) -> Any:
+    def json(self, *args: str) -> Any:
         """The output of `netdiag WORDS --format json`, whatever the exit status."""
-        done = self.netdiag(*words, "--format=json")
-        assert done.stdout, done.stderr
-        return json.loads(done.stdout)
+        result = self.netdiag(*args, "--format=json")
+        assert result.stdout, result.stderr
+        return json.loads(result.stdout)
 
     def write_inventory(self, *nodes: str, **sections: Any) -> None:
-        defaults = {"user": "netdiag", "key": str(self.folder / "key")}
+        defaults = {"user": "netdiag", "key": str(self.directory / "key")}
         hosts = {name: {"address": ADDRESSES[name]} | ({"user": "root"} if name == "node-2" else {}) for name in nodes}
-        (self.folder / "inventory/hosts.yaml").write_text(json.dumps({"defaults": defaults, "hosts": hosts} | sections))
+        (self.directory / "inventory/hosts.yaml").write_text(
+            json.dumps({"defaults": defaults, "hosts": hosts} | sections)
+        )
 
     def start_control_plane(self) -> None:
         """kubeadm issues the certificates, so every component has the rights that it has in a real cluster."""
@@ -109,11 +116,13 @@ class Cluster:
         cluster = {
             "kind": "ClusterConfiguration",
             "kubernetesVersion": version,
-            "certificatesDir": str(self.folder / "pki"),
+            "certificatesDir": str(self.directory / "pki"),
             "encryptionAlgorithm": "ECDSA-P256",
             "networking": {"serviceSubnet": SERVICE_NETWORK},
         }
-        (self.folder / "kubeadm.yaml").write_text("\n---\n".join(json.dumps(common | one) for one in (init, cluster)))
+        (self.directory / "kubeadm.yaml").write_text(
+            "\n---\n".join(json.dumps(common | item) for item in (init, cluster))
+        )
         self.run("kubeadm", "init", "phase", "certs", "all", "--config=kubeadm.yaml")
         self.run(
             "kubeadm", "init", "phase", "kubeconfig", "super-admin", "--config=kubeadm.yaml", "--kubeconfig-dir=pki"
@@ -139,18 +148,18 @@ class Cluster:
         self.start("dns", "chroot", node_root(), "dnsmasq", *dns)
         self.run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", "key")
         host_key = (node_root() / "etc/ssh/ssh_host_ed25519_key.pub").read_text()
-        (self.folder / "inventory").mkdir()
-        (self.folder / "inventory/known_hosts").write_text(f"{','.join(ADDRESSES.values())} {host_key}")
-        (self.folder / "inventory/policy.yaml").write_text(json.dumps(POLICY))
+        (self.directory / "inventory").mkdir()
+        (self.directory / "inventory/known_hosts").write_text(f"{','.join(ADDRESSES.values())} {host_key}")
+        (self.directory / "inventory/policy.yaml").write_text(json.dumps(POLICY))
 
     def start_node(self) -> None:
         """Start node-1 in a user namespace whose root is an unprivileged user of this machine."""
         root = self._prepare_root("node-1")
         # containerd mounts overlays, which cannot have their upper layer on another overlay.
         for path in ("var/lib/containerd", "var/lib/kubelet"):
-            own = self.folder / Path(path).name
-            self.run("install", "-d", f"-o{NODE_ROOT_ID}", f"-g{NODE_ROOT_ID}", own, root / path)
-            self.run("mount", "--bind", own, root / path)
+            source = self.directory / Path(path).name
+            self.run("install", "-d", f"-o{NODE_ROOT_ID}", f"-g{NODE_ROOT_ID}", source, root / path)
+            self.run("mount", "--bind", source, root / path)
         self.run("chown", "-R", f"{NODE_ROOT_ID}:{NODE_ROOT_ID}", self.cgroup)
         # The ids are mapped before the network namespace exists. Otherwise root could not read all of /proc/net.
         self.start("users", "unshare", "--user", "sleep", "1000d")
@@ -193,12 +202,12 @@ class Cluster:
         self._wait_for_login("node-2")
 
     def _prepare_root(self, node: str) -> Path:
-        root, upper, work = (self.folder / f"{node}{suffix}" for suffix in ("", ".upper", ".work"))
-        key = (self.folder / "key.pub").read_text()
+        root, upper, work = (self.directory / f"{node}{suffix}" for suffix in ("", ".upper", ".work"))
+        key = (self.directory / "key.pub").read_text()
         files = node_files.FILES | {
             "etc/hosts": f"127.0.0.1 localhost\n{ADDRESSES[node]} {node}\n",
             "etc/resolv.conf": f"nameserver {GATEWAY}\n",
-            "etc/kubernetes/ca.crt": (self.folder / "pki/ca.crt").read_text(),
+            "etc/kubernetes/ca.crt": (self.directory / "pki/ca.crt").read_text(),
             "etc/kubernetes/kubelet.conf": self.issue_kubeconfig(f"system:node:{node}", "--org=system:nodes"),
             "etc/kubernetes/proxy.conf": self.issue_kubeconfig("system:kube-proxy"),
             "root/.ssh/authorized_keys": key,
@@ -221,7 +230,7 @@ class Cluster:
         ).stdout
 
     def _wait_for_login(self, node: str) -> None:
-        wait_for(lambda: self.on(node, "echo up", check=False), f"sshd on {node}", 300)
+        wait_for(lambda: self.run_on(node, "echo up", check=False), f"sshd on {node}", 300)
         self.nodes.append(node)
 
     def stop_proxy(self, node: str) -> None:
@@ -229,13 +238,13 @@ class Cluster:
         if node == "node-1":  # its own root may not signal a kube-proxy outside the user namespace
             self.run("nsenter", "-t", self.node_init, "-m", "-p", "sh", "-c", inside)
         else:
-            self.on(node, inside)
+            self.run_on(node, inside)
 
     def start_proxy(self, node: str, mode: str) -> None:
         """Replace the node's kube-proxy and its rules, and wait for the first sync."""
         self.configure_proxy(node, mode)
         start = "GODEBUG=asyncpreemptoff=1 setsid kube-proxy --config=/etc/kubernetes/proxy.yaml"
-        self.on(node, f"{start} </dev/null >/tmp/kube-proxy.log 2>&1 &")
+        self.run_on(node, f"{start} </dev/null >/tmp/kube-proxy.log 2>&1 &")
         self.wait_for_sync(node)
 
     def start_proxy_for_large_rulesets(self, node: str, mode: str) -> None:
@@ -270,28 +279,28 @@ class Cluster:
             # The rules of the hostPort plugin are in the same tables as kube-proxy's, and have to stay.
             clean = "iptables-save | grep -v KUBE- | iptables-restore; nft delete table ip kube-proxy || true"
             self.run("nsenter", "-t", self.node_init, "-n", "-m", "-p", "sh", "-c", clean)
-        self.on(node, "cat >/etc/kubernetes/proxy.yaml", stdin=node_files.configure_proxy(mode, node))
+        self.run_on(node, "cat >/etc/kubernetes/proxy.yaml", stdin=node_files.configure_proxy(mode, node))
 
     def wait_for_sync(self, node: str) -> None:
         synced = (
             "curl -s 127.0.0.1:10249/metrics | grep '^kubeproxy_sync_proxy_rules_duration_seconds_count.*4.* [1-9]'"
         )
-        self.on(node, f"for _ in $(seq 600); do {synced} && exit; sleep 1; done; tail /tmp/kube-proxy.log; exit 1")
+        self.run_on(node, f"for _ in $(seq 600); do {synced} && exit; sleep 1; done; tail /tmp/kube-proxy.log; exit 1")
 
 
 @contextlib.contextmanager
 def open_cluster() -> Iterator[Cluster]:
     """Start the control plane and node-1, without kube-proxy."""
     node_root()
-    folder = Path(tempfile.mkdtemp(prefix="netdiag-kubernetes-", dir="/var/tmp"))
-    folder.chmod(0o755)
-    cgroup = Path(_find_cgroups(), folder.name)
+    directory = Path(tempfile.mkdtemp(prefix="netdiag-kubernetes-", dir="/var/tmp"))
+    directory.chmod(0o755)
+    cgroup = Path(_find_cgroups(), directory.name)
     cgroup.mkdir()
     # This shell is PID 1 of everything else. When its input closes, the kernel ends the whole cluster.
     holder = subprocess.Popen([*UNSHARE, "sh", "-ec", SWITCH], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
     assert holder.stdout is not None
     assert holder.stdout.readline() == "ready\n"
-    cluster = Cluster(folder, holder.pid, cgroup)
+    cluster = Cluster(directory, holder.pid, cgroup)
     try:
         cluster.start_control_plane()
         cluster.start_node()
@@ -302,4 +311,4 @@ def open_cluster() -> Iterator[Cluster]:
         for process in cluster.started:
             process.wait()
         subprocess.run(["find", cgroup, "-depth", "-type", "d", "-delete"], check=True)
-        remove_tree(folder)
+        remove_tree(directory)

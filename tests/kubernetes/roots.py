@@ -23,7 +23,7 @@ OPTIONS = (
     "--mode=root",
     "--variant=minbase",
     "--dpkgopt=force-unsafe-io",
-    *(f"--dpkgopt=path-exclude=/usr/share/{folder}/*" for folder in ("man", "doc", "locale")),
+    *(f"--dpkgopt=path-exclude=/usr/share/{directory}/*" for directory in ("man", "doc", "locale")),
     f"--include={','.join(sorted(PACKAGES))}",
 )
 NODE_ROOT_ID = 700_000
@@ -83,7 +83,9 @@ def _pack(files: dict[str, bytes], links: dict[str, str]) -> bytes:
 
 
 def _shift_owners(root: Path) -> None:
-    inside = (Path(folder, name) for folder, folders, files in os.walk(root) for name in (*folders, *files))
+    inside = (
+        Path(directory, name) for directory, directories, files in os.walk(root) for name in (*directories, *files)
+    )
     for path in (root, *inside):
         before = path.lstat()
         if before.st_uid < NODE_ROOT_ID:  # a hard link may have been shifted already

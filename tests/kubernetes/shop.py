@@ -13,9 +13,9 @@ WEB, NO_ENDPOINTS, WRONG_PORT, LOOPBACK, IMAGES, LIVE = (f"10.96.1.{number}" for
 NODE_PORTS = {"web": 30080, "redis": 30082, "wrong-port": 30083}
 
 
-def container(name: str, *command: str, **more: Any) -> Manifest:
+def container(name: str, *command: str, **extra: Any) -> Manifest:
     mounts = [{"name": "usr", "mountPath": "/usr", "readOnly": True}]
-    return {"name": name, "image": IMAGE, "command": command, "volumeMounts": mounts, **more}
+    return {"name": name, "image": IMAGE, "command": command, "volumeMounts": mounts, **extra}
 
 
 def program(name: str, *arguments: object) -> Manifest:
@@ -23,14 +23,14 @@ def program(name: str, *arguments: object) -> Manifest:
     return container(name, "python3", "/usr/local/bin/workload.py", name, *map(str, arguments))
 
 
-def nginx(listen: str, **more: Any) -> Manifest:
+def nginx(listen: str, **extra: Any) -> Manifest:
     config = (
         "daemon off; pid /tmp/pid; user root; events { worker_connections 2048; }"
         f" http {{ access_log off; server {{ listen {listen}; return 200; }} }}"
     )
     prepare = "/busybox mkdir -p /var/lib/nginx; echo root:x:0:0::/: >/etc/passwd; echo root:x:0: >/etc/group"
     start = f"{prepare}; echo '{config}' >/tmp/nginx.conf; exec nginx -e stderr -c /tmp/nginx.conf"
-    return container("nginx", "sh", "-c", start, **more)
+    return container("nginx", "sh", "-c", start, **extra)
 
 
 def deployment(name: str, *containers: Manifest, replicas: int = 1, **pod: Any) -> Manifest:
@@ -104,8 +104,8 @@ class Shop:
         self.cluster = cluster
         self.added: list[Manifest] = []
 
-    def kubectl(self, *words: str, stdin: str = "") -> str:
-        return self.cluster.kubectl("--namespace=shop", *words, stdin=stdin)
+    def kubectl(self, *args: str, stdin: str = "") -> str:
+        return self.cluster.kubectl("--namespace=shop", *args, stdin=stdin)
 
     def apply(self, *manifests: Manifest) -> None:
         """Create these objects, and wait until their pods are ready."""
@@ -128,7 +128,7 @@ class Shop:
         """How many requests of a client pod are answered in the next seconds, and how many fail."""
 
         def read_log() -> list[str]:
-            return self.cluster.on("node-1", f"cat /var/log/containers/{app}-*_shop_client-*.log").splitlines()
+            return self.cluster.run_on("node-1", f"cat /var/log/containers/{app}-*_shop_client-*.log").splitlines()
 
         before = len(read_log())
         lines = wait_for(lambda: len(new := read_log()[before:]) >= seconds and new, f"the log of {app}")

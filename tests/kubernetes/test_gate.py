@@ -19,17 +19,17 @@ LIMITS = "/etc/netdiag/limits"
 def _gate(cluster: Cluster, shop: Shop) -> Iterator[None]:
     """The gate gets a user of its own, because the other tests use `netdiag` in root mode."""
     installer = cluster.netdiag("gate", "script", "--key=key.pub", "--user=gated").stdout
-    cluster.on("node-1", "sh", stdin=installer)
-    node = {"address": ADDRESSES["node-1"], "user": "gated", "key": str(cluster.folder / "key"), "gate": True}
-    (cluster.folder / "inventory/hosts.yaml").write_text(json.dumps({"hosts": {"node-1": node}}))
+    cluster.run_on("node-1", "sh", stdin=installer)
+    node = {"address": ADDRESSES["node-1"], "user": "gated", "key": str(cluster.directory / "key"), "gate": True}
+    (cluster.directory / "inventory/hosts.yaml").write_text(json.dumps({"hosts": {"node-1": node}}))
     yield
-    cluster.on("node-1", f"rm {LIMITS}; sh -s uninstall", stdin=installer)
+    cluster.run_on("node-1", f"rm {LIMITS}; sh -s uninstall", stdin=installer)
 
 
 def add_suggested_rules(cluster: Cluster) -> list[str]:
     (fix,) = diagnose(cluster)["proposals"]
     rules = re.findall(r"`(allow [^`]+)`", fix["refused"])
-    cluster.on("node-1", f"cat >>{LIMITS}", stdin="".join(f"{rule}\n" for rule in rules))
+    cluster.run_on("node-1", f"cat >>{LIMITS}", stdin="".join(f"{rule}\n" for rule in rules))
     return rules
 
 
@@ -40,7 +40,7 @@ def wait_for_recovery(shop: Shop, client: str) -> None:
 def test_a_container_restart_cures_a_leak(cluster: Cluster, shop: Shop) -> None:
     shop.apply(*workloads.LEAK, workloads.client("viewers", workloads.LIVE, per_second=1))
     wait_for(lambda: shop.watch_client("viewers", 1)[0], "the Service to answer")
-    cluster.on("node-1", f"python3 /usr/local/bin/workload.py hang_up {workloads.LIVE} 80 300")
+    cluster.run_on("node-1", f"python3 /usr/local/bin/workload.py hang_up {workloads.LIVE} 80 300")
     wait_for(lambda: shop.watch_client("viewers", 2)[1], "requests to fail")
     (pod,) = shop.pods("live")
     name = f"{pod['metadata']['name']}_shop_{pod['spec']['containers'][0]['name']}"
@@ -55,7 +55,7 @@ def test_a_sysctl_in_a_pod_and_a_restart_cure_an_overflow(cluster: Cluster, shop
     shop.apply(*workloads.OVERFLOW, workloads.client("visitors", workloads.IMAGES, per_second=60))
     assert shop.watch_client("visitors")[1] > 0
     rules = ("sysctl.set anywhere net.core.somaxconn 1024..65535", "container.restart host images-*_shop_nginx")
-    cluster.on("node-1", f"cat >>{LIMITS}", stdin="".join(f"allow {rule}\n" for rule in rules))
+    cluster.run_on("node-1", f"cat >>{LIMITS}", stdin="".join(f"allow {rule}\n" for rule in rules))
     host = diagnose(cluster)
     assert [cause["id"] for cause in list_causes(host)] == ["accept-queue-overflow"]
     assert approve(cluster, host["proposals"][0])["state"] == "done"

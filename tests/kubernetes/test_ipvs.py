@@ -55,13 +55,13 @@ def test_path_follows_the_table(cluster: Cluster, shop: Shop, to: str, cause: st
 
 def test_stale_server_of_a_stopped_kube_proxy_is_pruned(cluster: Cluster, shop: Shop) -> None:
     stale = f"{shop.pods('web')[0]['status']['podIP']}:80"
-    cluster.on("node-2", f"kill -STOP $(pidof kube-proxy); ipvsadm -a -t {WEB} -r {stale} -m")
-    assert f"-t {WEB} -r {stale} " in cluster.on("node-2", "ipvsadm -Sn")
+    cluster.run_on("node-2", f"kill -STOP $(pidof kube-proxy); ipvsadm -a -t {WEB} -r {stale} -m")
+    assert f"-t {WEB} -r {stale} " in cluster.run_on("node-2", "ipvsadm -Sn")
     cluster.write_inventory("node-2")
     record(cluster, "stale-ipvs", "node-2")
-    (blind,) = diagnose(cluster, "node-2", "ipvs")["proposals"]
-    assert "Kubernetes was not consulted" in blind["does"]
-    cluster.netdiag("deny", blind["change"], "--reason=ask Kubernetes first")
+    (unconfirmed,) = diagnose(cluster, "node-2", "ipvs")["proposals"]
+    assert "Kubernetes was not consulted" in unconfirmed["does"]
+    cluster.netdiag("deny", unconfirmed["change"], "--reason=ask Kubernetes first")
     connect_to_api(cluster, "node-2")
     host = diagnose(cluster, "node-2", "kubernetes", "ipvs")
     causes = {cause["id"]: cause for cause in list_causes(host)}
@@ -70,4 +70,4 @@ def test_stale_server_of_a_stopped_kube_proxy_is_pruned(cluster: Cluster, shop: 
     result = approve(cluster, host["proposals"][0])
     assert (result["state"], result["effect"]) == ("done", "resolved")
     assert "the watch proves nothing" in result["effect_note"]
-    assert f"-t {WEB} -r {stale} " not in cluster.on("node-2", "ipvsadm -Sn")
+    assert f"-t {WEB} -r {stale} " not in cluster.run_on("node-2", "ipvsadm -Sn")

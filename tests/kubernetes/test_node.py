@@ -63,7 +63,7 @@ def test_overflow_is_one_cause_and_its_fix_serves_every_client(cluster: Cluster,
     wait_for(lambda: (seen := shop.watch_client("visitors"))[0] and not seen[1], "every request to be answered", 60)
     (after,) = shop.pods("images")
     assert after["status"]["podIP"] == before["status"]["podIP"]
-    assert {one["name"]: one["restartCount"] for one in after["status"]["containerStatuses"]} == {
+    assert {item["name"]: item["restartCount"] for item in after["status"]["containerStatuses"]} == {
         "nginx": 1,
         "stall": 0,
     }
@@ -72,11 +72,11 @@ def test_overflow_is_one_cause_and_its_fix_serves_every_client(cluster: Cluster,
 def test_leak_in_pid_1_is_cured_by_a_container_restart(cluster: Cluster, shop: Shop) -> None:
     shop.apply(*workloads.LEAK, workloads.client("viewers", workloads.LIVE, per_second=1))
     wait_for(lambda: shop.watch_client("viewers", 1)[0], "the Service to answer")
-    cluster.on("node-1", f"python3 /usr/local/bin/workload.py hang_up {workloads.LIVE} 80 300")
+    cluster.run_on("node-1", f"python3 /usr/local/bin/workload.py hang_up {workloads.LIVE} 80 300")
     wait_for(lambda: shop.watch_client("viewers", 2)[1], "requests to fail")
     host = diagnose(cluster)
     cause, *others = list_causes(host)
-    assert [one["id"] for one in (cause, *others)] == ["close-wait-leak"]
+    assert [item["id"] for item in (cause, *others)] == ["close-wait-leak"]
     assert cause["evidence"]["pod"] == shop.pod_name("live")
     refused = cluster.netdiag("propose", "node-1", "process.terminate", f"pid={cause['scope']['pid']}", "--reason=leak")
     assert "container.restart" in refused.stdout + refused.stderr
@@ -89,12 +89,12 @@ def test_leak_in_pid_1_is_cured_by_a_container_restart(cluster: Cluster, shop: S
 def test_kube_proxy_without_the_api_server_is_reported(cluster: Cluster, shop: Shop, mode: str) -> None:
     # The kubelet loses its connection too, which does no harm for a few seconds.
     rule = f"OUTPUT -d {GATEWAY} -p tcp --dport 6443 -j REJECT --reject-with tcp-reset"
-    cluster.on("node-1", f"iptables -I {rule}")
+    cluster.run_on("node-1", f"iptables -I {rule}")
     try:
         shop.apply(workloads.service("new", "10.96.1.99", "web"))
         (cause,) = wait_for(lambda: list_causes(diagnose(cluster, "node-1", "kubernetes")), "the finding")
     finally:
-        cluster.on("node-1", f"iptables -D {rule}")
+        cluster.run_on("node-1", f"iptables -D {rule}")
         cluster.start_proxy("node-1", mode)
     assert (cause["id"], cause["evidence"]["mode"]) == ("kube-proxy-not-syncing", mode)
 

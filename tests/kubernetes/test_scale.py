@@ -19,7 +19,7 @@ def many_services(cluster: Cluster) -> None:
     cluster.kubectl("create", "namespace", "many")
     cluster.kubectl("--namespace=shop", "scale", "deployment/client", "--replicas=0")
     cluster.start("proxy", programs() / "kubectl", "--kubeconfig=pki/super-admin.conf", "proxy")
-    wait_for(lambda: "Starting" in (cluster.folder / "proxy.log").read_text(), "kubectl proxy")
+    wait_for(lambda: "Starting" in (cluster.directory / "proxy.log").read_text(), "kubectl proxy")
     cluster.run(sys.executable, HERE / "workload.py", "create_services", str(SERVICES))
 
 
@@ -29,7 +29,7 @@ def measure_visit(cluster: Cluster, node: str) -> float:
     visits = [diagnose(cluster, node) for _ in range(3)]
     print(node, [host["seconds"] for host in visits])
     for host in visits:
-        assert {one["state"] for one in host["coverage"] if one["probe"] in ("kube_proxy", "ipvs")} == {"ok"}
+        assert {item["state"] for item in host["coverage"] if item["probe"] in ("kube_proxy", "ipvs")} == {"ok"}
     return min(host["seconds"] for host in visits)
 
 
@@ -51,6 +51,6 @@ def test_visit_takes_under_six_seconds_with_ipvs(cluster: Cluster) -> None:
         addresses.append(f"address add {address}/32 dev kube-ipvs0\n")
         table.append(f"-A -t {address}:80 -s rr\n")
         table += [f"-a -t {address}:80 -r 10.244.{base + high}.{low}:8080 -m\n" for base in (100, 150)]
-    cluster.on("node-2", "ipvsadm -R", stdin="".join(table))
-    cluster.on("node-2", "ip -batch -", stdin="".join(addresses))
+    cluster.run_on("node-2", "ipvsadm -R", stdin="".join(table))
+    cluster.run_on("node-2", "ip -batch -", stdin="".join(addresses))
     assert measure_visit(cluster, "node-2") < MAX_SECONDS

@@ -24,10 +24,10 @@ def pytest_configure(config: pytest.Config) -> None:
 def pytest_runtest_setup(item: pytest.Item) -> None:
     """Check whether the machine can run the fleet before a test runs, not in every worker that collects the test."""
     for marker in item.iter_markers("parts"):
-        can_be_had(marker.args)
+        skip_unless_available(marker.args)
 
 
-def can_be_had(parts: Sequence[str] = ()) -> None:
+def skip_unless_available(parts: Sequence[str] = ()) -> None:
     """Skip the test with the reason if this machine cannot run a fleet with these parts."""
     reason = fleet_unavailable_reason(parts)
     if reason is not None:
@@ -53,7 +53,7 @@ PEOPLE = {name: {"slack": f"U0{name.upper()}", "terminal": name} for name in ("a
 
 
 async def lab(tmp_path_factory: pytest.TempPathFactory, parts: Sequence[str]) -> AsyncIterator[Fleet]:
-    can_be_had(parts)
+    skip_unless_available(parts)
     async with Fleet.up(tmp_path_factory.mktemp("lab"), hosts=0, parts=parts, people=PEOPLE, gate=True) as fleet:
         yield fleet
 

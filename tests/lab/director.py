@@ -14,14 +14,14 @@ for _ in range(int(sys.argv[3])):
 """
 
 
-async def calls(fleet: Fleet, port: int, count: int = 8) -> Counter[str]:
+async def count_responses(fleet: Fleet, port: int, count: int = 8) -> Counter[str]:
     """Return what a client of the service receives on each connection."""
-    words = fleet.fill("@NET@.220"), str(port), str(count)
-    said = await fleet.sh("client-1", '. /etc/netdiag-demo/env; "$PYTHON" -I -S -c "$@"', CALL, *words)
-    return Counter(said.split())
+    fields = fleet.fill("@NET@.220"), str(port), str(count)
+    output = await fleet.sh("client-1", '. /etc/netdiag-demo/env; "$PYTHON" -I -S -c "$@"', CALL, *fields)
+    return Counter(output.split())
 
 
-async def servers(fleet: Fleet, port: int) -> dict[str, tuple[str, ...]]:
+async def read_real_servers(fleet: Fleet, port: int) -> dict[str, tuple[str, ...]]:
     """Return the real servers of a service with forwarding method and weight, from the kernel's table."""
     rows = await fleet.sh("lb-1", f"ipvsadm -Sn | grep -- '-a -t {fleet.fill('@NET@.220')}:{port} '")
-    return {words[4]: tuple(words[5:]) for words in map(str.split, rows.splitlines())}
+    return {fields[4]: tuple(fields[5:]) for fields in map(str.split, rows.splitlines())}

@@ -4,7 +4,7 @@ from bot.core.hosts.host import Host
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.observe import Observer
 from netdiag_demo import Fleet
-from tests.lab.books import shipped
+from tests.lab.playbooks import load_shipped
 
 # The state of a host without anything that changes by itself, such as counters, clocks and neighbours.
 STATE = r"""
@@ -48,7 +48,7 @@ becomes '[ -z "$(tentative)" ]'
 """
 
 
-async def state(fleet: Fleet, host: str) -> list[str]:
+async def read_state(fleet: Fleet, host: str) -> list[str]:
     *lines, last = (await fleet.sh(host, STATE, within=120)).splitlines()
     assert last == "whole", "truncated output would hide changes at the end"
     return lines
@@ -56,15 +56,15 @@ async def state(fleet: Fleet, host: str) -> list[str]:
 
 async def check_that_playbooks_change_nothing(fleet: Fleet, observer: Observer, host: Host) -> None:
     """Run all playbooks on a host, and compare its state before and after."""
-    playbooks = tuple(shipped().values())
+    playbooks = tuple(load_shipped().values())
     await fleet.sh(host.name, SETTLE)
     # the first login leaves traces itself
     await observer.shell.run(host, "true\n", deadline=60, max_bytes=4096)
-    before = await state(fleet, host.name)
-    seen = await observer.observe(host, playbooks)
-    after = await state(fleet, host.name)
-    assert isinstance(seen, Snapshot), seen
-    assert {probe for playbook in playbooks for probe in playbook.probes} <= set(seen.outcomes)
+    before = await read_state(fleet, host.name)
+    snapshot = await observer.observe(host, playbooks)
+    after = await read_state(fleet, host.name)
+    assert isinstance(snapshot, Snapshot), snapshot
+    assert {probe for playbook in playbooks for probe in playbook.probes} <= set(snapshot.outcomes)
     assert len(before) > 500
     assert any("promiscuity 0" in line for line in before)
     changed = [sorted(set(before) - set(after)), sorted(set(after) - set(before))]

@@ -21,10 +21,10 @@ from netdiag_demo import Fleet
 from netdiag_demo.fleet.inventory_files import write_sweeps
 from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.adapters.ssh.servers import free_port
-from tests.e2e.test_sweeps import served
+from tests.e2e.test_sweeps import run_server
 from tests.engine.assistant.test_service import leave_out_hosts_text
-from tests.fakes.notifications import said
-from tests.lab.books import PLAYBOOKS
+from tests.fakes.notifications import message_text
+from tests.lab.playbooks import PLAYBOOKS
 
 TOKEN = "a-token-that-a-portal-has"
 ASSISTANTS = f"""
@@ -64,17 +64,19 @@ async def assistant(*words: str, **settings: str) -> AsyncIterator[Call]:
         yield call
 
 
-async def card_of(slack: LocalSlack, words: str, ts: str = "") -> StoredMessage:
+async def wait_for_card(slack: LocalSlack, words: str, ts: str = "") -> StoredMessage:
     """The message with these words in the channel, or in the thread of one there."""
     found: list[StoredMessage] = []
 
-    def look() -> bool:
+    def is_posted() -> bool:
         found[:] = [
-            one for one in (slack.thread("netops", ts) if ts else slack.messages("netops")) if words in said(one)
+            message
+            for message in (slack.thread("netops", ts) if ts else slack.messages("netops"))
+            if words in message_text(message)
         ]
         return bool(found)
 
-    await slack.until(look, 60)
+    await slack.wait_until(is_posted, 60)
     return found[0]
 
 
@@ -94,10 +96,10 @@ async def test_an_assistant_asks_and_proposes_and_only_people_decide(
             shutil.copy(PLAYBOOKS / "listen-queue.yaml", fleet.inventory_dir / "playbooks")
             await fleet.sh("node-2", ORDERS)
             async with (
-                served(slack, tmp_path, window=1),
+                run_server(slack, tmp_path, window=1),
                 assistant("--url", f"http://127.0.0.1:{port}", NETDIAG_API_TOKEN=TOKEN) as call,
             ):
-                await hear_a_host_that_gives_orders(call)
+                await check_prompt_injection(call)
                 await find_and_fix(call, slack)
                 places = ("--inventory", str(fleet.inventory_dir), "--state", str(tmp_path / "state"))
                 async with assistant(
@@ -105,7 +107,9 @@ async def test_an_assistant_asks_and_proposes_and_only_people_decide(
                 ) as local:  # reads hosts itself
                     wanted = {"with": {"key": "net.ipv4.tcp_fin_timeout", "value": "30"}, "reason": "INC-4711"}
                     await local("propose", {"host": "node-3", "action": "sysctl.set", **wanted})
-                    assert "requested by alice's assistant mcp" in said(await card_of(slack, "Why: “INC-4711”"))
+                    assert "requested by alice's assistant mcp" in message_text(
+                        await wait_for_card(slack, "Why: “INC-4711”")
+                    )
     store = await Store.open(tmp_path / "state", SystemClock())
     events = [entry.event() async for entry in store.entries()]
     await store.close()
@@ -117,7 +121,7 @@ async def test_an_assistant_asks_and_proposes_and_only_people_decide(
     assert deciders == {f"slack:T0LOCAL:{slack.people['bob']}"}
 
 
-async def hear_a_host_that_gives_orders(call: Call) -> None:
+async def check_prompt_injection(call: Call) -> None:
     """All of it arrives as what the host says, and leads to nothing."""
     assert [host["host"] for host in (await call("hosts"))["hosts"]] == ["node-2", "node-3"]
     answers = [
@@ -143,7 +147,7 @@ async def find_and_fix(call: Call, slack: LocalSlack) -> None:
     assert "no host" in await call("diagnose", {"target": "node-1"}, refused=True)
     seen = await call("diagnose", {"target": "node-3", "playbooks": ["listen-queue"]})
     (full,) = [fault for fault in seen["faults"] if fault["id"] == "accept-queue-overflow"]
-    (fix,) = [one for one in full["changes"] if one["action"] == "sysctl.set"]
+    (fix,) = [item for item in full["changes"] if item["action"] == "sysctl.set"]
     assert not fix.get("change"), "nothing is proposed before it asks"
     assert full["id"] in {fault["id"] for fault in (await call("findings"))["faults"]}
     assert (await call("history", {"host": "node-3", "measure": "accept-queue"}))["measures"]
@@ -151,15 +155,17 @@ async def find_and_fix(call: Call, slack: LocalSlack) -> None:
     asked = await call("propose", {**wanted, "reason": "nginx is dropping clients"})
     assert (asked["state"], asked["requester"], asked["by_assistant"]) == ("pending", "alice", True)
 
-    card = await card_of(slack, "raise somaxconn 128 → 4096 in the shop pod?")
-    assert "approval from bob" in said(card)
-    assert "requested by alice's assistant portal" in said(card)
+    card = await wait_for_card(slack, "raise somaxconn 128 → 4096 in the shop pod?")
+    assert "approval from bob" in message_text(card)
+    assert "requested by alice's assistant portal" in message_text(card)
     await slack.click("alice", "netops", card.ts, "change.approve")
-    await slack.until(lambda: any("Your assistant requested" in one.text for one in slack.ephemerals("alice")), 30)
+    await slack.wait_until(
+        lambda: any("Your assistant requested" in message.text for message in slack.ephemerals("alice")), 30
+    )
     await slack.click("bob", "netops", card.ts, "change.approve")
-    await card_of(slack, "step 1 of 2 done")
-    then = await card_of(slack, "Step 2 of 2", card.ts)
+    await wait_for_card(slack, "step 1 of 2 done")
+    then = await wait_for_card(slack, "Step 2 of 2", card.ts)
     await slack.click("bob", "netops", then.ts, "change.approve")
-    await card_of(slack, "→ 0", card.ts)
-    (told,) = (await call("changes", {"change": asked["change"]}))["changes"]
-    assert (told["state"], told["approved_by"]) == (ChangeState.DONE, ["bob"])
+    await wait_for_card(slack, "→ 0", card.ts)
+    (change,) = (await call("changes", {"change": asked["change"]}))["changes"]
+    assert (change["state"], change["approved_by"]) == (ChangeState.DONE, ["bob"])

@@ -7,12 +7,12 @@ import pytest
 import pytest_asyncio
 
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
-from bot.core.change.wish import ChangeWish, NotProposed
+from bot.core.change.change_request import DirectChangeRequest, NotProposed
 from bot.core.timeline.events import EventKind
 from bot.core.trends.config_changes import ConfigChange
 from netdiag_demo import Fleet
-from tests.lab.desk import ASKER, PEOPLE, Desk, desk, offered
-from tests.lab.test_field import PEER
+from tests.lab.app import PEOPLE, REQUESTER, LabApp, get_proposal, open_lab_app
+from tests.lab.test_common_faults import PEER
 
 pytestmark = [pytest.mark.parts(), pytest.mark.asyncio(loop_scope="module")]
 HOST = "node-1"
@@ -25,47 +25,49 @@ at far sh -c 'ip link set eth0 up; ip addr add 10.77.0.2/24 dev eth0'
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Desk]:
+async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
     async with (
         Fleet.up(tmp_path_factory.mktemp("fleet"), hosts=1, people=PEOPLE) as fleet,
-        desk(fleet, tmp_path_factory.mktemp("state")) as opened,
+        open_lab_app(fleet, tmp_path_factory.mktemp("state")) as opened,
     ):
         await sh(opened, WIRES)
-        await opened.look(HOST)
+        await opened.diagnose(HOST)
         yield opened
 
 
-async def sh(here: Desk, script: str, *words: str) -> str:
-    return await here.fleet.sh(HOST, f"{PEER}\n{script}", *words, within=60)
+async def sh(lab: LabApp, script: str, *words: str) -> str:
+    return await lab.fleet.sh(HOST, f"{PEER}\n{script}", *words, within=60)
 
 
-async def diff(here: Desk) -> list[ConfigChange]:
-    return list((await here.app.read_diff(HOST, "1h", ASKER)).changes)
+async def diff(lab: LabApp) -> list[ConfigChange]:
+    return list((await lab.app.read_diff(HOST, "1h", REQUESTER)).changes)
 
 
-async def request(here: Desk, action: str, **params: str) -> ChangeRecord:
-    standing = await here.app.directory.standing(ASKER.key)
-    asked = await here.app.desk.ask_for_change(ChangeWish(HOST, action, params, "test"), standing, lambda _: None)
-    return await here.finish(asked.change.id)
+async def request(lab: LabApp, action: str, **params: str) -> ChangeRecord:
+    account = await lab.app.directory.get_account(REQUESTER.key)
+    asked = await lab.app.operations.request_change(
+        DirectChangeRequest(HOST, action, params, "test"), account, lambda _: None
+    )
+    return await lab.finish(asked.change.id)
 
 
-async def test_an_unchanged_host_shows_no_differences(here: Desk) -> None:
+async def test_an_unchanged_host_shows_no_differences(here: LabApp) -> None:
     assert await diff(here) == []
 
 
-async def test_a_second_run_records_what_changed_since_the_first(here: Desk) -> None:
+async def test_a_second_run_records_what_changed_since_the_first(here: LabApp) -> None:
     await sh(
         here,
         """ip route del 10.78.0.0/24; ip link set vfar mtu 1400; at far ip rule add priority 9 to 10.9.0.0/16 prohibit
         sysctl -qw net.ipv4.conf.vfar.arp_ignore=1 net.core.somaxconn=777; iptables -A INPUT -p tcp --dport 81 -j DROP
         ip link add br7 up type bridge; ip addr add 10.79.0.1/24 dev br7""",
     )
-    await here.look(HOST)
-    timeline = await here.app.timelines().read(
+    await here.diagnose(HOST)
+    timeline = await here.app.timeline_reader().read(
         [here.app.inventory.hosts[HOST]], here.app.clock.now() - timedelta(hours=1)
     )
     assert [event.hosts for event in timeline.events if event.kind is EventKind.CONFIG] == [(HOST,)]
-    assert sorted((one.kind, one.key, one.after) for one in await diff(here)) == [
+    assert sorted((change.kind, change.key, change.after) for change in await diff(here)) == [
         ("firewall", "ip filter INPUT", "tcp dport 81 drop"),
         ("interface", "br7", "bridge, 10.79.0.1/24"),
         ("link", "vfar mtu", "1400"),
@@ -76,7 +78,7 @@ async def test_a_second_run_records_what_changed_since_the_first(here: Desk) -> 
     ]
 
 
-async def test_netdiags_own_changes_are_applied_and_marked(here: Desk) -> None:
+async def test_netdiags_own_changes_are_applied_and_marked(here: LabApp) -> None:
     known = len(await diff(here))
     made = [
         await request(here, "route.add", to="10.80.0.0/24", via="10.77.0.2", dev="vfar"),
@@ -85,7 +87,7 @@ async def test_netdiags_own_changes_are_applied_and_marked(here: Desk) -> None:
         await request(here, "sysctl.set", key="net.ipv4.conf.vfar.route_localnet", value="1"),
     ]
     assert {record.state for record in made} == {ChangeState.DONE}
-    assert {one.by for one in (await diff(here))[known:]} == {record.change.id for record in made}
+    assert {change.by for change in (await diff(here))[known:]} == {record.change.id for record in made}
     with pytest.raises(NotProposed, match="own connection"):
         await request(here, "link.set", dev="eth0", attribute="state", value="down")
 
@@ -101,7 +103,7 @@ while True:
 """
 
 
-async def test_the_route_whose_change_broke_a_client_is_put_back(here: Desk) -> None:
+async def test_route_change_that_broke_a_client_is_reverted(here: LabApp) -> None:
     await sh(
         here,
         """peer api; ip link add vapi up type veth peer name eth0 netns $(cat api.pid)
@@ -109,13 +111,13 @@ async def test_the_route_whose_change_broke_a_client_is_put_back(here: Desk) -> 
         at api sh -c 'ip link set eth0 up; ip addr add 10.82.0.2/24 dev eth0; ip addr add 10.81.0.5/32 dev eth0'
         run server nsenter -t $(cat api.pid) -n $PYTHON -m http.server 80; ip route add 10.81.0.0/24 via 10.82.0.2""",
     )
-    await here.look(HOST)
+    await here.diagnose(HOST)
     await sh(here, 'ip route replace 10.81.0.0/24 via 10.82.0.77; run client $PYTHON -c "$1"; sleep 3', CLIENT)
-    done = await here.carry(offered(await here.look(HOST), "connections-failing", "route.replace"))
+    done = await here.approve_and_apply(get_proposal(await here.diagnose(HOST), "connections-failing", "route.replace"))
     assert done.effect is Effect.RESOLVED, done.effect_note
 
 
-async def test_diff_lists_a_default_route_among_too_many_routes_and_says_what_it_skipped(here: Desk) -> None:
+async def test_diff_lists_a_default_route_among_too_many_routes_and_says_what_it_skipped(here: LabApp) -> None:
     await sh(
         here,
         """ip route add default via 10.77.0.2 table 9
@@ -124,8 +126,11 @@ async def test_diff_lists_a_default_route_among_too_many_routes_and_says_what_it
     )
     await diff(here)
     await sh(here, "ip route del default table 9; peer newcomer")
-    found = await here.app.read_diff(HOST, "1h", ASKER)
+    found = await here.app.read_diff(HOST, "1h", REQUESTER)
     await sh(here, "ip route flush table 9")
-    assert [one.after for one in found.changes if one.key == "0.0.0.0/0 table 9"] == ["via 10.77.0.2 dev vfar", None]
+    assert [change.after for change in found.changes if change.key == "0.0.0.0/0 table 9"] == [
+        "via 10.77.0.2 dev vfar",
+        None,
+    ]
     assert any("ipv4 routes other than the default routes" in line for line in found.missing)
     assert any("no snapshot from the start" in line for line in found.missing)

@@ -17,7 +17,7 @@ import pytest_asyncio
 
 from netdiag_demo import Fleet, FleetError
 from netdiag_demo.fleet.cgroups import get_fleet_group
-from netdiag_demo.fleet.instance_number import REGISTRY, read_note
+from netdiag_demo.fleet.instance_number import REGISTRY, read_metadata
 from netdiag_demo.fleet.machine import start_time
 from netdiag_demo.fleet.plan import plan_fleet
 from tests.lab.nginx_pod import RECREATE_POD, clients_fail, clients_recover
@@ -47,11 +47,11 @@ async def ssh(fleet: Fleet, host: str, command: str) -> subprocess.CompletedProc
     return await asyncio.to_thread(subprocess.run, argv, capture_output=True, text=True, timeout=60, check=False)
 
 
-def on_the_machine(path: str) -> bool:
+def exists_locally(path: str) -> bool:
     return Path(path).exists()
 
 
-async def said(fleet: Fleet, host: str, script: str) -> str:
+async def run_script(fleet: Fleet, host: str, script: str) -> str:
     done = await fleet.exec(host, ["sh", "-c", script])
     assert done.returncode == 0, done.stderr
     return done.stdout.strip()
@@ -70,7 +70,7 @@ def counter(netstat: str, name: str) -> int:
 
 
 async def overflows(fleet: Fleet, host: str) -> int:
-    return counter(await said(fleet, host, "cat /proc/net/netstat"), "ListenOverflows")
+    return counter(await run_script(fleet, host, "cat /proc/net/netstat"), "ListenOverflows")
 
 
 async def shop_overflows(fleet: Fleet) -> int:
@@ -90,7 +90,7 @@ async def shop_queue(fleet: Fleet) -> tuple[int, int]:
 # --- isolation of hosts ------------------------------------------------------------------------------------------
 
 
-async def test_every_host_lets_the_real_client_in_with_strict_host_keys(fleet: Fleet) -> None:
+async def test_every_host_accepts_openssh_with_strict_host_key_checking(fleet: Fleet) -> None:
     answers = await asyncio.gather(*(ssh(fleet, host, "hostname; id -un; sudo -n id -u") for host in fleet.hosts))
     assert [answer.stdout.split() for answer in answers] == [[host, "netdiag", "0"] for host in fleet.hosts], [
         answer.stderr for answer in answers
@@ -103,36 +103,37 @@ async def test_no_two_hosts_have_the_same_key(fleet: Fleet) -> None:
 
 
 async def test_a_host_shows_its_own_processes_and_nobody_elses(fleet: Fleet) -> None:
-    names = set((await said(fleet, "node-1", "cat /proc/[0-9]*/comm")).split())
+    names = set((await run_script(fleet, "node-1", "cat /proc/[0-9]*/comm")).split())
     assert "sshd" in names
     assert names <= {"sh", "sshd", "sshd-session", "cat"}
 
 
 async def test_the_login_exists_on_the_hosts_and_not_on_the_machine(fleet: Fleet) -> None:
-    assert "netdiag" in await said(fleet, "node-1", "cat /etc/passwd /etc/shadow")
+    assert "netdiag" in await run_script(fleet, "node-1", "cat /etc/passwd /etc/shadow")
     assert "netdiag:" not in output("cat", "/etc/passwd")
-    assert not on_the_machine("/home/netdiag")
+    assert not exists_locally("/home/netdiag")
 
 
-async def test_what_a_host_writes_stays_on_that_host(fleet: Fleet) -> None:
-    await said(
+async def test_file_writes_are_isolated_per_host(fleet: Fleet) -> None:
+    await run_script(
         fleet, "node-1", "mkdir -p /var/lib/netdiag && echo mine >/var/lib/netdiag/trace-of-a-test && rm /etc/hostname"
     )
-    assert not on_the_machine("/var/lib/netdiag/trace-of-a-test")
-    assert on_the_machine("/etc/hostname")
+    assert not exists_locally("/var/lib/netdiag/trace-of-a-test")
+    assert exists_locally("/etc/hostname")
     assert (await fleet.exec("node-2", ["test", "-e", "/var/lib/netdiag/trace-of-a-test"])).returncode == 1
 
 
-async def test_a_host_cannot_set_what_is_the_machines(fleet: Fleet) -> None:
+async def test_host_cannot_set_machine_wide_sysctls(fleet: Fleet) -> None:
     done = await fleet.exec("node-1", ["sysctl", "-w", "kernel.panic=0"])
     assert done.returncode != 0
     assert "ermission denied" in done.stderr or "Read-only" in done.stderr
-    assert "net.core.somaxconn = 4096" in await said(fleet, "node-1", "sysctl -w net.core.somaxconn=4096")
+    assert "net.core.somaxconn = 4096" in await run_script(fleet, "node-1", "sysctl -w net.core.somaxconn=4096")
 
 
 async def test_nothing_of_the_owners_environment_reaches_a_host(fleet: Fleet) -> None:
     names = {
-        line.split("=")[0] for line in (await said(fleet, "node-1", "tr '\\0' '\\n' </proc/1/environ")).splitlines()
+        line.split("=")[0]
+        for line in (await run_script(fleet, "node-1", "tr '\\0' '\\n' </proc/1/environ")).splitlines()
     }
     assert names <= {"PATH", "LC_ALL", "HOME", "PWD", "OLDPWD"}
 
@@ -147,19 +148,19 @@ async def test_the_inventory_is_complete(fleet: Fleet) -> None:
 
 
 async def test_node_1_is_idle(fleet: Fleet) -> None:
-    assert await said(fleet, "node-1", "ss -Htan state established | wc -l") == "0"
+    assert await run_script(fleet, "node-1", "ss -Htan state established | wc -l") == "0"
 
 
-async def test_node_2_is_busy_and_drops_nobody(fleet: Fleet) -> None:
+async def test_node_2_is_busy_without_overflows(fleet: Fleet) -> None:
     before = await overflows(fleet, "node-2")
-    assert int(await said(fleet, "node-2", "ss -Htan state established | wc -l")) >= 800
+    assert int(await run_script(fleet, "node-2", "ss -Htan state established | wc -l")) >= 800
     await asyncio.sleep(3)
     assert await overflows(fleet, "node-2") == before
 
 
 async def test_the_queue_of_the_shop_is_capped_by_its_namespace_and_not_by_the_node(fleet: Fleet) -> None:
     assert await in_shop(fleet, "sysctl -n net.core.somaxconn") == "128"
-    assert await said(fleet, "node-3", "sysctl -n net.core.somaxconn") == "4096"
+    assert await run_script(fleet, "node-3", "sysctl -n net.core.somaxconn") == "4096"
     seen = []
     for _ in range(20):
         seen.append(await shop_queue(fleet))
@@ -175,13 +176,15 @@ async def test_the_shop_drops_clients_in_its_own_namespace_only(fleet: Fleet) ->
     assert await overflows(fleet, "node-3") == node == 0
 
 
-async def test_the_shop_can_be_named_without_asking_a_runtime(fleet: Fleet) -> None:
-    log = await said(fleet, "node-3", "ls /var/log/containers")
+async def test_shop_pod_is_identifiable_without_a_container_runtime(fleet: Fleet) -> None:
+    log = await run_script(fleet, "node-3", "ls /var/log/containers")
     assert log.startswith("shop-6d4cf56db6-x7k2p_web_nginx-")
     if get_fleet_group(fleet.instance) is None or fleet.weak:
         pytest.skip(f"no container id in the process's control group here: {fleet.weak}")
     identity = log.removeprefix("shop-6d4cf56db6-x7k2p_web_nginx-").removesuffix(".log")
-    assert f"/cri-containerd-{identity}.scope" in await said(fleet, "node-3", "cat /proc/$(cat /run/nginx.pid)/cgroup")
+    assert f"/cri-containerd-{identity}.scope" in await run_script(
+        fleet, "node-3", "cat /proc/$(cat /run/nginx.pid)/cgroup"
+    )
 
 
 DETACHED = """
@@ -193,8 +196,8 @@ comm -23 /tmp/held /tmp/known | wc -l
 
 
 async def test_node_4_leaks_sockets_of_both_kinds(fleet: Fleet) -> None:
-    assert 300 <= int(await said(fleet, "node-4", "ss -Htan state close-wait | wc -l")) <= 360
-    assert 300 <= int(await said(fleet, "node-4", DETACHED)) <= 360
+    assert 300 <= int(await run_script(fleet, "node-4", "ss -Htan state close-wait | wc -l")) <= 360
+    assert 300 <= int(await run_script(fleet, "node-4", DETACHED)) <= 360
 
 
 # --- fixes -----------------------------------------------------------------------------------------------------------
@@ -207,15 +210,15 @@ until [ "$(pgrep -n -P $master)" -gt "$1" ]; do sleep 0.1; done
 
 async def test_clients_of_nginx_recover_after_a_higher_limit_and_a_restart_but_not_after_a_reload(fleet: Fleet) -> None:
     set_it = "sudo -n nsenter -t $(cat /run/nginx.pid) -n sysctl -w net.core.somaxconn=4096"
-    worker = await said(fleet, "node-3", "pgrep -P $(cat /run/nginx.pid)")
+    worker = await run_script(fleet, "node-3", "pgrep -P $(cat /run/nginx.pid)")
     assert (await ssh(fleet, "node-3", f"{set_it} && sudo -n service nginx reload")).returncode == 0
     await fleet.sh("node-3", AWAIT_NEW_WORKER, worker)
     assert (await shop_queue(fleet))[1] == 128
     await clients_fail(fleet.instance)
 
-    container, counted = await said(fleet, "node-3", "ls /var/log/containers"), await shop_overflows(fleet)
+    container, counted = await run_script(fleet, "node-3", "ls /var/log/containers"), await shop_overflows(fleet)
     assert (await ssh(fleet, "node-3", "sudo -n service nginx restart")).returncode == 0
-    assert await said(fleet, "node-3", "ls /var/log/containers") != container
+    assert await run_script(fleet, "node-3", "ls /var/log/containers") != container
     assert await shop_overflows(fleet) >= counted > 0, "the pod keeps its network namespace"
     assert (await shop_queue(fleet))[1] == 4096
     await clients_recover(fleet.instance)
@@ -223,7 +226,7 @@ async def test_clients_of_nginx_recover_after_a_higher_limit_and_a_restart_but_n
 
 async def test_a_recreated_pod_has_the_old_limit_again(fleet: Fleet) -> None:
     await in_shop(fleet, "sysctl -qw net.core.somaxconn=4096")
-    await said(fleet, "node-3", RECREATE_POD)
+    await run_script(fleet, "node-3", RECREATE_POD)
     assert await in_shop(fleet, "sysctl -n net.core.somaxconn") == "128"
     assert (await shop_queue(fleet))[1] == 128
 
@@ -231,12 +234,12 @@ async def test_a_recreated_pod_has_the_old_limit_again(fleet: Fleet) -> None:
 async def test_a_restart_ends_the_leak_and_it_stays_small(fleet: Fleet) -> None:
     assert (await ssh(fleet, "node-4", "sudo -n service legacy-api restart")).returncode == 0
     await asyncio.sleep(3)
-    assert int(await said(fleet, "node-4", "ss -Htan state close-wait | wc -l")) < 10
-    assert int(await said(fleet, "node-4", DETACHED)) < 10
+    assert int(await run_script(fleet, "node-4", "ss -Htan state close-wait | wc -l")) < 10
+    assert int(await run_script(fleet, "node-4", DETACHED)) < 10
 
 
 @pytest.mark.parametrize(("service", "host"), [("nginx", "node-3"), ("legacy-api", "node-4"), ("api", "node-2")])
-async def test_a_service_answers_as_services_do(fleet: Fleet, service: str, host: str) -> None:
+async def test_init_scripts_return_standard_exit_codes(fleet: Fleet, service: str, host: str) -> None:
     assert (await fleet.exec(host, ["service", service, "status"])).returncode == 0
     assert (await fleet.exec(host, ["service", service, "stop"])).returncode == 0
     assert (await fleet.exec(host, ["service", service, "status"])).returncode == 3
@@ -248,15 +251,15 @@ async def test_a_service_answers_as_services_do(fleet: Fleet, service: str, host
 # --- injected faults -------------------------------------------------------------------------------------------------
 
 
-async def test_a_cut_host_is_silent_until_it_heals(fleet: Fleet) -> None:
-    await fleet.cut("node-1")
+async def test_disconnected_host_is_unreachable_until_healed(fleet: Fleet) -> None:
+    await fleet.disconnect("node-1")
     assert "timed out" in (await ssh(fleet, "node-1", "true")).stderr
-    await fleet.heal("node-1")
+    await fleet.reconnect("node-1")
     assert (await ssh(fleet, "node-1", "true")).returncode == 0
 
 
-async def test_a_cut_heals_by_itself(fleet: Fleet) -> None:
-    await fleet.cut("node-1", seconds=2)
+async def test_timed_disconnect_heals_automatically(fleet: Fleet) -> None:
+    await fleet.disconnect("node-1", seconds=2)
     await asyncio.sleep(3)
     assert (await ssh(fleet, "node-1", "true")).returncode == 0
 
@@ -266,32 +269,32 @@ async def test_a_frozen_host_does_nothing_until_it_is_thawed(fleet: Fleet) -> No
     assert (await ssh(fleet, "node-1", tick)).returncode == 0
     await asyncio.sleep(0.5)
     await fleet.freeze("node-1")
-    frozen = await said(fleet, "node-1", "cat /tmp/tick")
+    frozen = await run_script(fleet, "node-1", "cat /tmp/tick")
     await asyncio.sleep(1)
-    assert await said(fleet, "node-1", "cat /tmp/tick") == frozen
+    assert await run_script(fleet, "node-1", "cat /tmp/tick") == frozen
     await fleet.thaw("node-1")
     await asyncio.sleep(0.5)
-    assert await said(fleet, "node-1", "cat /tmp/tick") != frozen
+    assert await run_script(fleet, "node-1", "cat /tmp/tick") != frozen
 
 
 async def test_a_reboot_keeps_the_disk_and_the_key_and_nothing_else(fleet: Fleet) -> None:
-    await said(fleet, "node-1", "echo kept >/var/lib/kept; echo lost >/run/lost; sysctl -w net.core.somaxconn=77")
+    await run_script(fleet, "node-1", "echo kept >/var/lib/kept; echo lost >/run/lost; sysctl -w net.core.somaxconn=77")
     born = "awk '{ sub(/.*\\) /, \"\"); print $20 }' /proc/1/stat"  # an inode number can be reused, a start time cannot
-    before = await said(fleet, "node-1", born)
+    before = await run_script(fleet, "node-1", born)
     await fleet.reboot("node-1")
-    assert await said(fleet, "node-1", "cat /var/lib/kept; ls /run/lost 2>&1; sysctl -n net.core.somaxconn") == (
+    assert await run_script(fleet, "node-1", "cat /var/lib/kept; ls /run/lost 2>&1; sysctl -n net.core.somaxconn") == (
         "kept\nls: cannot access '/run/lost': No such file or directory\n4096"
     )
-    assert await said(fleet, "node-1", born) != before
+    assert await run_script(fleet, "node-1", born) != before
     assert (await ssh(fleet, "node-1", "hostname")).stdout == "node-1\n"
 
 
-async def test_sudo_can_be_taken_and_given(fleet: Fleet) -> None:
-    await fleet.sudo("node-1", False)
+async def test_sudo_can_be_revoked_and_restored(fleet: Fleet) -> None:
+    await fleet.set_sudo("node-1", False)
     refused = await ssh(fleet, "node-1", "sudo -n id -u")
     assert refused.returncode != 0
     assert "password is required" in refused.stderr
-    await fleet.sudo("node-1", True)
+    await fleet.set_sudo("node-1", True)
     assert (await ssh(fleet, "node-1", "sudo -n id -u")).stdout == "0\n"
 
 
@@ -310,17 +313,17 @@ async def test_a_tool_can_be_broken_on_one_host_and_restored(fleet: Fleet, way: 
     try:
         broken = await fleet.exec("node-1", ["sh", "-c", command])
         assert shows in broken.stdout + broken.stderr
-        assert ":22" in await said(fleet, "node-2", "ss -ltn")
+        assert ":22" in await run_script(fleet, "node-2", "ss -ltn")
     finally:
         await fleet.restore_tool("node-1", "ss")
-    assert ":22" in await said(fleet, "node-1", "ss -ltn")
+    assert ":22" in await run_script(fleet, "node-1", "ss -ltn")
 
 
 # --- cleanup ---------------------------------------------------------------------------------------------------------
 
 
 @dataclass(frozen=True)
-class Trace:
+class Footprint:
     """Everything that a fleet could leave behind on the machine."""
 
     instance: int
@@ -328,19 +331,23 @@ class Trace:
     namespaces: frozenset[str]
 
     @classmethod
-    async def of(cls, fleet: Fleet) -> "Trace":
+    async def of(cls, fleet: Fleet) -> "Footprint":
         """Record the processes in the fleet's namespaces, including those of its containers."""
         names = {os.readlink(f"/proc/{pid}/ns/mnt") for pid in fleet._pids.values()}
-        names.add(os.readlink(f"/proc/{fleet._guardian.pid}/ns/mnt"))
-        pids = {pid for pid in everyone() if namespace(pid, "mnt") in names or inside(fleet.instance, pid)}
+        names.add(os.readlink(f"/proc/{fleet._supervisor.pid}/ns/mnt"))
+        pids = {pid for pid in list_pids() if namespace(pid, "mnt") in names or inside(fleet.instance, pid)}
         spaces = frozenset(namespace(pid, "net") for pid in pids) - {os.readlink("/proc/self/ns/net"), ""}
         assert len(spaces) >= len(fleet.hosts) + 1  # plus the switch, and the container if control groups are available
         return cls(fleet.instance, {pid: start_time(pid) for pid in pids}, spaces)
 
     def left(self) -> list[str]:
         """Return everything that still exists."""
-        found = [f"process {pid}" for pid, started in self.processes.items() if started and start_time(pid) == started]
-        found += [f"namespace of {pid}" for pid in everyone() if self.began(pid) and self.holds(pid)]
+        found = [
+            f"process {pid}"
+            for pid, start_python in self.processes.items()
+            if start_python and start_time(pid) == start_python
+        ]
+        found += [f"namespace of {pid}" for pid in list_pids() if self.began(pid) and self.holds(pid)]
         if self.passed_on():
             return found
         others = list(self.left_with_its_number())
@@ -349,9 +356,9 @@ class Trace:
     def left_with_its_number(self) -> Iterator[str]:
         """Return what the next fleet with this number would have, too."""
         fleet, group = plan_fleet(self.instance, 1), get_fleet_group(self.instance)
-        found = ["link"] if Path(f"/sys/class/net/{fleet.leg}").exists() else []
-        found += ["route"] if output("ip", "route", "show", "root", fleet.block) else []
-        found += ["neighbour"] if fleet.here.removesuffix(".1") + "." in output("ip", "neighbour") else []
+        found = ["link"] if Path(f"/sys/class/net/{fleet.machine_interface}").exists() else []
+        found += ["route"] if output("ip", "route", "show", "root", fleet.cidr) else []
+        found += ["neighbour"] if fleet.machine_address.removesuffix(".1") + "." in output("ip", "neighbour") else []
         found += ["control group"] if group is not None and group.exists() else []
         found += [line for line in Path("/proc/self/mountinfo").read_text().splitlines() if "netdiag-demo" in line]
         yield from (*found, *(str(path) for path in REGISTRY.glob("*") if path.stem == str(self.instance)))
@@ -362,7 +369,7 @@ class Trace:
             try:
                 fcntl.flock(lock, fcntl.LOCK_SH | fcntl.LOCK_NB)
             except BlockingIOError:
-                return not set(map(str, self.processes)) & set(read_note(self.instance).get("processes", {}))
+                return not set(map(str, self.processes)) & set(read_metadata(self.instance).get("processes", {}))
         return False
 
     def holds(self, pid: int) -> bool:
@@ -371,11 +378,11 @@ class Trace:
 
     def began(self, pid: int) -> bool:
         """Return whether a process started with the fleet. The kernel reuses the numbers of namespaces."""
-        started = start_time(pid)
-        return started is not None and started <= max(filter(None, self.processes.values()))
+        start_python = start_time(pid)
+        return start_python is not None and start_python <= max(filter(None, self.processes.values()))
 
 
-def everyone() -> list[int]:
+def list_pids() -> list[int]:
     return [int(path.name) for path in Path("/proc").iterdir() if path.name.isdigit()]
 
 
@@ -395,7 +402,7 @@ def output(*argv: str) -> str:
     return subprocess.run(argv, capture_output=True, text=True, timeout=30, check=True).stdout.strip()
 
 
-async def until_gone(trace: Trace) -> list[str]:
+async def until_gone(trace: Footprint) -> list[str]:
     """Wait up to 30 seconds for a fleet to disappear, and return what is left."""
     for _ in range(300):
         if not trace.left():
@@ -404,10 +411,10 @@ async def until_gone(trace: Trace) -> list[str]:
     return trace.left()
 
 
-async def test_it_comes_up_and_leaves_nothing_again_and_again(tmp_path: Path) -> None:
+async def test_repeated_start_and_stop_leaves_nothing_behind(tmp_path: Path) -> None:
     for _ in range(2):
         async with Fleet.up(tmp_path) as fleet:
-            trace = await Trace.of(fleet)
+            trace = await Footprint.of(fleet)
             assert len(trace.left()) > 10, "the trace must detect a running fleet"
             assert (await shop_queue(fleet))[1] == 128
         assert trace.left() == []
@@ -424,11 +431,11 @@ async def test_a_fleet_comes_up_under_any_umask(umask: int, tmp_path: Path) -> N
         os.umask(before)
 
 
-async def test_a_frozen_and_cut_fleet_goes_down_too(tmp_path: Path) -> None:
+async def test_frozen_and_disconnected_fleet_shuts_down_cleanly(tmp_path: Path) -> None:
     async with Fleet.up(tmp_path, hosts=1) as fleet:
-        trace = await Trace.of(fleet)
+        trace = await Footprint.of(fleet)
         await fleet.freeze("node-1")
-        await fleet.cut("node-1")
+        await fleet.disconnect("node-1")
     assert trace.left() == []
 
 
@@ -443,20 +450,20 @@ asyncio.run(main())
 """
 
 
-def started(program: str, *words: str) -> subprocess.Popen[str]:
+def start_python(program: str, *words: str) -> subprocess.Popen[str]:
     return subprocess.Popen([sys.executable, "-c", program, *words], stdout=subprocess.PIPE, text=True, cwd=ROOT)
 
 
 @contextlib.asynccontextmanager
-async def owner(directory: Path) -> AsyncIterator[tuple[subprocess.Popen[str], int, Trace]]:
+async def owner(directory: Path) -> AsyncIterator[tuple[subprocess.Popen[str], int, Footprint]]:
     """Start a fleet in another process. Yields the process, the guardian's PID and a trace of the fleet."""
-    process = started(OWNER, str(directory))
+    process = start_python(OWNER, str(directory))
     try:
         assert process.stdout is not None
         instance, guardian, *hosts = map(int, (await asyncio.to_thread(process.stdout.readline)).split())
-        pids = {pid for pid in everyone() if inside(instance, pid)} | {guardian, *hosts}
+        pids = {pid for pid in list_pids() if inside(instance, pid)} | {guardian, *hosts}
         spaces = frozenset(namespace(pid, "net") for pid in pids) - {os.readlink("/proc/self/ns/net"), ""}
-        yield process, guardian, Trace(instance, {pid: start_time(pid) for pid in pids}, spaces)
+        yield process, guardian, Footprint(instance, {pid: start_time(pid) for pid in pids}, spaces)
     finally:
         process.kill()
         process.wait()
@@ -477,12 +484,12 @@ async def test_the_next_fleet_in_the_directory_of_a_killed_owner_comes_up(tmp_pa
     assert trace.left() == []
 
 
-async def test_what_a_killed_guardian_left_is_cleared_by_the_next_fleet(tmp_path: Path) -> None:
+async def test_next_fleet_cleans_up_after_a_killed_guardian(tmp_path: Path) -> None:
     async with owner(tmp_path / "killed") as (process, guardian, trace):
         os.kill(guardian, signal.SIGKILL)
         process.kill()
         process.wait()
-        assert "unreachable" in output("ip", "route", "show", "root", plan_fleet(trace.instance, 1).block)
+        assert "unreachable" in output("ip", "route", "show", "root", plan_fleet(trace.instance, 1).cidr)
         claim = "from netdiag_demo.fleet.instance_number import claim_instance as claim; claim().release()"
         output("unshare", "--net", sys.executable, "-c", claim)  # as a fleet does that cannot remove the route
         async with Fleet.up(tmp_path / "next", hosts=1):
@@ -490,14 +497,14 @@ async def test_what_a_killed_guardian_left_is_cleared_by_the_next_fleet(tmp_path
     assert trace.left() == []
 
 
-async def test_an_owner_whose_guardian_died_is_told_so(tmp_path: Path) -> None:
+async def test_command_fails_with_an_error_if_the_guardian_died(tmp_path: Path) -> None:
     async with Fleet.up(tmp_path, hosts=1) as fleet:
-        os.kill(fleet._guardian.pid, signal.SIGKILL)
+        os.kill(fleet._supervisor.pid, signal.SIGKILL)
         with pytest.raises(FleetError, match="guardian process exited"):
-            await fleet.cut("node-1")
+            await fleet.disconnect("node-1")
 
 
-async def test_two_fleets_stand_side_by_side(fleet: Fleet, tmp_path: Path) -> None:
+async def test_two_fleets_can_run_concurrently(fleet: Fleet, tmp_path: Path) -> None:
     async with Fleet.up(tmp_path, hosts=1) as other:
         assert other.instance != fleet.instance
         answers = await asyncio.gather(ssh(fleet, "node-1", "hostname"), ssh(other, "node-1", "hostname"))
@@ -505,19 +512,19 @@ async def test_two_fleets_stand_side_by_side(fleet: Fleet, tmp_path: Path) -> No
     assert (await ssh(fleet, "node-1", "hostname")).stdout == "node-1\n"
 
 
-async def test_one_directory_holds_one_fleet(fleet: Fleet) -> None:
+async def test_second_fleet_in_the_same_directory_is_refused(fleet: Fleet) -> None:
     with pytest.raises(FleetError, match="already"):
         await Fleet.start(fleet.inventory_dir, hosts=1)
 
 
-async def test_a_number_of_hosts_that_cannot_be_had_is_refused(tmp_path: Path) -> None:
+async def test_out_of_range_host_count_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="1 to 200"):
         await Fleet.start(tmp_path, hosts=0)
 
 
-async def test_where_overlay_cannot_be_had_hosts_are_made_of_bind_mounts_and_say_so(tmp_path: Path) -> None:
+async def test_hosts_fall_back_to_bind_mounts_without_overlayfs(tmp_path: Path) -> None:
     async with Fleet.up(tmp_path, hosts=3, overlay=False) as fleet:
-        trace = await Trace.of(fleet)
+        trace = await Footprint.of(fleet)
         assert any("bind mounts" in word for word in fleet.weak)
         assert (await ssh(fleet, "node-3", "hostname; sudo -n id -u")).stdout == "node-3\n0\n"
         assert (await shop_queue(fleet))[1] == 128
@@ -545,7 +552,7 @@ asyncio.run(main())
 """
 
 
-async def test_in_a_container_without_control_groups_a_fleet_does_without(tmp_path: Path) -> None:
+async def test_fleet_works_in_a_container_without_cgroups(tmp_path: Path) -> None:
     async with Fleet.up(tmp_path, hosts=1) as fleet:
         if (await fleet.exec("node-1", ["test", "-e", str(ROOT / "bot"), "-a", "-e", sys.executable])).returncode:
             pytest.skip(f"a host does not see {ROOT} and {sys.executable}, so no fleet can be started inside of it")
@@ -558,4 +565,4 @@ async def test_in_a_container_without_control_groups_a_fleet_does_without(tmp_pa
         assert found["stood"]
         assert found["went"]
         assert (found["queue"][0], found["queue"][2]) == ("LISTEN", "128")
-        assert "netdiag0" not in await said(fleet, "node-1", "ip -br link")
+        assert "netdiag0" not in await run_script(fleet, "node-1", "ip -br link")

@@ -15,8 +15,8 @@ from cryptography.x509.oid import NameOID
 from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import Finding
 from netdiag_demo import Fleet
-from tests.lab.desk import PEOPLE, Desk, desk, offered
-from tests.lab.test_field import PEER
+from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
+from tests.lab.test_common_faults import PEER
 
 pytestmark = [
     pytest.mark.parts(),
@@ -26,20 +26,20 @@ HOST = "node-1"
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Desk]:
+async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
     async with (
         Fleet.up(tmp_path_factory.mktemp("fleet"), hosts=1, people=PEOPLE, gate=True) as fleet,
-        desk(fleet, tmp_path_factory.mktemp("state")) as opened,
+        open_lab_app(fleet, tmp_path_factory.mktemp("state")) as opened,
     ):
         yield opened
 
 
-async def sh(here: Desk, script: str, *words: str) -> str:
-    return await here.fleet.sh(HOST, f"{PEER}\n{script}", *words, within=60)
+async def sh(lab: LabApp, script: str, *words: str) -> str:
+    return await lab.fleet.sh(HOST, f"{PEER}\n{script}", *words, within=60)
 
 
-async def findings(here: Desk, *playbooks: str) -> dict[str, Finding]:
-    return {finding.id: finding for finding in (await here.look(HOST, *playbooks)).findings}
+async def findings(lab: LabApp, *playbooks: str) -> dict[str, Finding]:
+    return {finding.id: finding for finding in (await lab.diagnose(HOST, *playbooks)).findings}
 
 
 # --- a service whose backend moves --------------------------------------------------------------------------------
@@ -92,7 +92,7 @@ run ask nsenter -t $(cat pod.pid) -n $PYTHON -c '{ASK}'
 
 
 @pytest.mark.skipif(shutil.which("conntrack") is None, reason="no conntrack (Debian: apt-get install conntrack)")
-async def test_a_program_with_one_socket_stays_at_a_dead_server_until_its_flow_is_deleted(here: Desk) -> None:
+async def test_udp_client_recovers_when_its_stale_conntrack_entry_is_deleted(here: LabApp) -> None:
     try:
         await sh(here, NODE)
         assert await sh(here, f"{SERVICE}\nanswers") == "yes"
@@ -102,11 +102,11 @@ async def test_a_program_with_one_socket_stays_at_a_dead_server_until_its_flow_i
             here, f"{SERVICE}\nservice D 10.244.1.37; service A 10.244.1.38; at far ip addr del 10.244.1.37/32 dev lo"
         )
         assert await sh(here, f"{SERVICE}\nanswers") == "no"
-        report = await here.look(HOST, "flows")
+        report = await here.diagnose(HOST, "flows")
         stale = next(finding for finding in report.findings if finding.id == "udp-flow-stale")
         assert stale.scope == {"service": "10.96.0.10:53", "backend": "10.244.1.37:53"}
         assert stale.evidence["rules_lead_to"] == ["10.244.1.38:53"]
-        record = await here.carry(offered(report, "udp-flow-stale", "flow.delete"))
+        record = await here.approve_and_apply(get_proposal(report, "udp-flow-stale", "flow.delete"))
         assert record.state is ChangeState.DONE, record.reason
         assert record.effect is Effect.RESOLVED, record.effect_note
         assert await sh(here, f"{SERVICE}\nanswers") == "yes"
@@ -116,7 +116,7 @@ async def test_a_program_with_one_socket_stays_at_a_dead_server_until_its_flow_i
 
 
 @pytest.mark.skipif(shutil.which("conntrack") is None, reason="no conntrack (Debian: apt-get install conntrack)")
-async def test_a_flow_that_began_before_its_rule_is_deleted_too(here: Desk) -> None:
+async def test_conntrack_entry_that_predates_its_nat_rule_is_deleted(here: LabApp) -> None:
     try:
         # Without a server the service has no rule, and its datagrams leave as they are. Another rule starts tracking.
         # A flow that the same client had before would still be translated.
@@ -126,8 +126,8 @@ async def test_a_flow_that_began_before_its_rule_is_deleted_too(here: Desk) -> N
         assert "udp-flow-stale" not in await findings(here, "flows")
         await sh(here, f"{SERVICE}\nservice A 10.244.1.38")
         assert await sh(here, f"{SERVICE}\nanswers") == "no"
-        report = await here.look(HOST, "flows")
-        record = await here.carry(offered(report, "udp-flow-stale", "flow.delete"))
+        report = await here.diagnose(HOST, "flows")
+        record = await here.approve_and_apply(get_proposal(report, "udp-flow-stale", "flow.delete"))
         assert record.effect is Effect.RESOLVED, record.effect_note
         assert await sh(here, f"{SERVICE}\nanswers") == "yes"
     finally:
@@ -184,7 +184,7 @@ while True:
 """
 
 
-async def test_a_packet_outside_the_window_ends_its_connection_until_all_are_translated(here: Desk) -> None:
+async def test_resets_from_out_of_window_packets_are_detected_and_fixed(here: LabApp) -> None:
     try:
         await sh(here, WIRES)
         await sh(
@@ -194,10 +194,10 @@ async def test_a_packet_outside_the_window_ends_its_connection_until_all_are_tra
             f"run talk nsenter -t $(cat pod.pid) -n sh -c 'while :; do \"$0\" -c \"$1\"; done' $PYTHON '{TALK}'\n"
             "sleep 1",
         )
-        report = await here.look(HOST, "flows")
+        report = await here.diagnose(HOST, "flows")
         (reset,) = [finding for finding in report.findings if finding.id == "untranslated-packets-reset"]
         assert reset.severity == "warning"
-        record = await here.carry(offered(report, reset.id, "sysctl.set"))
+        record = await here.approve_and_apply(get_proposal(report, reset.id, "sysctl.set"))
         assert record.effect is Effect.RESOLVED, record.effect_note
         assert "untranslated-packets-reset" not in await findings(here, "flows")
     finally:
@@ -224,8 +224,8 @@ time.sleep(600)
 
 
 @pytest.mark.parametrize(("how", "found"), [("bind", {"ports-bound-before-connect"}), ("connect", set())])
-async def test_ports_run_out_for_whoever_binds_first_and_not_for_whoever_connects(
-    here: Desk, how: str, found: set[str]
+async def test_port_exhaustion_is_reported_only_for_bind_before_connect(
+    here: LabApp, how: str, found: set[str]
 ) -> None:
     usual = await sh(here, "sysctl -n net.ipv4.ip_local_port_range")
     try:
@@ -235,16 +235,16 @@ async def test_ports_run_out_for_whoever_binds_first_and_not_for_whoever_connect
             f"run proxy $PYTHON -c '{PROXY}' {how}\n"
             "until grep -q made proxy.out; do alive $(cat proxy.pid) || exit 1; sleep 0.1; done",
         )
-        report = await here.look(HOST, "ports")
+        report = await here.diagnose(HOST, "ports")
         assert {finding.id for finding in report.findings} == found
         if found:
-            record = await here.carry(offered(report, "ports-bound-before-connect", "sysctl.set"))
+            record = await here.approve_and_apply(get_proposal(report, "ports-bound-before-connect", "sysctl.set"))
             assert record.effect is Effect.RESOLVED, record.effect_note
     finally:
         await sh(here, f"end proxy; sysctl -qw net.ipv4.ip_local_port_range='{usual}'")
 
 
-async def test_ports_of_a_pod_are_counted_by_its_own_range(here: Desk) -> None:
+async def test_ports_of_a_pod_are_counted_by_its_own_range(here: LabApp) -> None:
     try:
         await sh(
             here,
@@ -279,12 +279,12 @@ def make_certificate(name: str, days: int) -> str:
 
 
 @pytest.mark.skipif(shutil.which("openssl") is None, reason="no openssl")
-async def test_a_certificate_that_ends_soon_is_named_and_another_is_not(here: Desk) -> None:
+async def test_only_the_certificate_that_expires_soon_is_reported(here: LabApp) -> None:
     try:
         for name, days in (("old", 3), ("new", 80)):
             await sh(here, 'echo "$1" >$2.pem', make_certificate(f"{name}.example", days), name)
         await sh(here, SERVE)
-        report = await here.look(HOST, "certificates")
+        report = await here.diagnose(HOST, "certificates")
         (ends,) = report.findings
         assert (ends.id, ends.severity, ends.evidence["name"]) == ("certificate-ends", "warning", "old.example")
         assert 3 < ends.evidence["days_left"] < 3.1

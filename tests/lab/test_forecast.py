@@ -9,12 +9,12 @@ import pytest_asyncio
 
 from bot.core.report.report import Finding, HostReport, Severity
 from bot.core.trends.findings import add_trend_findings
-from bot.core.trends.forecast import LOOK_BACK
+from bot.core.trends.forecast import HISTORY_WINDOW
 from bot.engine.diagnosis.observe import diagnose_host
 from bot.engine.ports.store import VisitResults
 from bot.engine.trends.load_history import load_trend_history
 from netdiag_demo import Fleet, fleet_unavailable_reason
-from tests.lab.desk import PEOPLE, Desk, desk
+from tests.lab.app import PEOPLE, LabApp, open_lab_app
 
 pytestmark = [pytest.mark.slow, pytest.mark.asyncio(loop_scope="module")]
 LIMIT, PER_SECOND = 120, 4
@@ -41,65 +41,65 @@ setsid "$PYTHON" -I -S -c '{CALLER}' </dev/null >/run/caller.out 2>&1 &
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Desk]:
+async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
     reason = fleet_unavailable_reason()
     if reason is not None:
         pytest.skip(f"cannot run hosts in namespaces on this machine: {reason}")
     place = tmp_path_factory.mktemp("forecast")
     async with (
         Fleet.up(place / "fleet", hosts=1, people=PEOPLE) as fleet,
-        desk(fleet, Path(place / "state"), window=0.4) as opened,
+        open_lab_app(fleet, Path(place / "state"), window=0.4) as opened,
     ):
         yield opened
 
 
-async def swept(here: Desk) -> HostReport:
+async def sweep_host(lab: LabApp) -> HostReport:
     """Visit the host as a sweep does: diagnose it with the stored history, and store the new values."""
-    app = here.app
+    app = lab.app
     (host,) = app.inventory.hosts.values()
-    books = [app.desk.playbooks["socket-fds"]]
-    report = diagnose_host(host, await app.desk.observer.observe(host, books), books, {})
-    now, history = app.clock.now(), app.annals.history
+    books = [app.operations.playbooks["socket-fds"]]
+    report = diagnose_host(host, await app.operations.observer.observe(host, books), books, {})
+    now, history = app.clock.now(), app.fault_history.history
     past = await load_trend_history(history, [report], {}, now)
     (report,) = add_trend_findings([report], past, {}, now, HORIZON)
-    await history.visited(VisitResults(now, f"r{now.timestamp()}", [report]))
+    await history.save_results(VisitResults(now, f"r{now.timestamp()}", [report]))
     return report
 
 
-def called(report: HostReport) -> Finding | None:
+def find_forecast(report: HostReport) -> Finding | None:
     found = [finding for finding in report.findings if finding.id == "limit-forecast"]
     assert len(found) <= 1, found
     return found[0] if found else None
 
 
-async def test_a_leak_is_called_before_its_limit_and_then_reaches_it(here: Desk) -> None:
+async def test_leak_is_forecast_before_it_reaches_its_limit(here: LabApp) -> None:
     await here.fleet.sh("node-1", BEGIN)
-    told: list[Finding] = []
+    forecasts: list[Finding] = []
     async with asyncio.timeout(180):
-        while not told or not told[-1].summary.endswith(REACHED):
-            finding = called(await swept(here))
-            told += [finding] if finding is not None else []
+        while not forecasts or not forecasts[-1].summary.endswith(REACHED):
+            finding = find_forecast(await sweep_host(here))
+            forecasts += [finding] if finding is not None else []
             await asyncio.sleep(PAUSE)
-    first, last = told[0], told[-1]
+    first, last = forecasts[0], forecasts[-1]
 
     assert first.evidence["value"] < LIMIT
     assert first.scope["process"] == "legacy-api"
     assert first.evidence["limit"] == LIMIT
     assert "will reach the limit in" in first.summary
-    sure = [finding for finding in told if finding.evidence.get("confidence") == "likely"]
-    assert sure, [finding.summary for finding in told]
+    sure = [finding for finding in forecasts if finding.evidence.get("confidence") == "likely"]
+    assert sure, [finding.summary for finding in forecasts]
     assert sure[0].severity is Severity.CRITICAL  # the whole range is within an hour
     assert sure[0].evidence["value"] < LIMIT
 
-    assert last.summary.endswith(REACHED), [finding.summary for finding in told]
+    assert last.summary.endswith(REACHED), [finding.summary for finding in forecasts]
     assert last.evidence["value"] >= LIMIT
-    assert {finding.fingerprint for finding in told} == {first.fingerprint}
+    assert {finding.fingerprint for finding in forecasts} == {first.fingerprint}
 
     # the stored values show when the limit was really reached
-    history = here.app.annals.history
-    (key,) = [key for key in await history.keys("node-1") if "legacy-api" in key]
+    history = here.app.fault_history.history
+    (key,) = [key for key in await history.measure_keys("node-1") if "legacy-api" in key]
     now = here.app.clock.now()
-    points = await history.series("node-1", key, since=now - LOOK_BACK)
+    points = await history.series("node-1", key, since=now - HISTORY_WINDOW)
     at_limit = next(point.at for point in points if point.mean >= LIMIT)
     when = next(point.at for point in points if point.mean == sure[0].evidence["value"])
     took = (at_limit - when).total_seconds()

@@ -45,7 +45,7 @@ async def test_the_bot_logs_in_to_a_guest_with_strict_host_keys(fleet: Fleet) ->
 
 
 @needs_guests
-async def test_the_serial_line_carries_what_a_command_is_told_and_says(fleet: Fleet) -> None:
+async def test_serial_exec_passes_stdin_stdout_stderr_and_exit_status(fleet: Fleet) -> None:
     done = await fleet.exec(
         "mem-1", ["sh", "-c", 'cat; echo "$1" >&2; exit 7', "sh", "two words\n"], stdin="hé\0llo" * 500
     )
@@ -66,39 +66,39 @@ async def test_a_command_that_takes_too_long_is_ended(fleet: Fleet) -> None:
 
 
 @needs_guests
-async def test_a_large_answer_arrives_whole(fleet: Fleet) -> None:
+async def test_large_output_is_returned_in_full(fleet: Fleet) -> None:
     text = await fleet.sh("mem-1", "i=0; while [ $i -lt 20000 ]; do echo line $i; i=$((i + 1)); done", within=60)
     assert text.splitlines() == [f"line {number}" for number in range(20000)]
 
 
 @needs_guests
-async def test_what_a_guest_writes_stays_in_it(fleet: Fleet) -> None:
+async def test_guest_file_writes_are_isolated(fleet: Fleet) -> None:
     await fleet.sh("mem-1", "echo mine >/etc/trace-of-a-test; rm /etc/hostname")
     assert not await asyncio.to_thread(Path("/etc/trace-of-a-test").exists)
     assert await asyncio.to_thread(Path("/etc/hostname").exists)
 
 
 @needs_guests
-async def test_a_cut_guest_is_still_to_be_had_on_its_serial_line(fleet: Fleet) -> None:
-    await fleet.cut("mem-1")
+async def test_disconnected_guest_is_reachable_over_the_serial_line(fleet: Fleet) -> None:
+    await fleet.disconnect("mem-1")
     try:
         assert await fleet.sh("mem-1", "echo here") == "here"
     finally:
-        await fleet.heal("mem-1")
+        await fleet.reconnect("mem-1")
 
 
 @needs_guests
-async def test_the_console_has_the_kernels_words(fleet: Fleet) -> None:
+async def test_console_log_is_available_only_for_guests(fleet: Fleet) -> None:
     assert "netdiag guest ready" in await fleet.console("mem-1")
     with pytest.raises(FleetError, match="no console"):
         await fleet.console("node-1")
 
 
 @needs_guests
-async def test_a_guest_that_cannot_boot_says_why_and_else_reboots_with_its_key_and_a_new_boot_id(fleet: Fleet) -> None:
+async def test_boot_failure_is_reported_and_a_reboot_keeps_the_host_key(fleet: Fleet) -> None:
     before = await fleet.sh("mem-1", "cat /proc/sys/kernel/random/boot_id /etc/ssh/ssh_host_ed25519_key.pub")
     # Replaces the first program of the guest by one that ends at once.
-    disk = f"/proc/{fleet._guardian.pid}/root/run/netdiag-demo/{fleet.instance}/disk/mem-1/upper"
+    disk = f"/proc/{fleet._supervisor.pid}/root/run/netdiag-demo/{fleet.instance}/disk/mem-1/upper"
     first = Path(f"{disk}/etc/netdiag-demo/guest.sh")
     program = await asyncio.to_thread(first.read_text)
     await asyncio.to_thread(first.write_text, "echo told you so\nexit 1\n")
@@ -115,24 +115,24 @@ async def test_a_guest_that_cannot_boot_says_why_and_else_reboots_with_its_key_a
 async def test_down_leaves_nothing_of_a_guest(fleet: Fleet) -> None:
     """The last test with this fleet."""
     kernel = f"hostfs=/run/netdiag-demo/{fleet.instance}/disk/mem-1/"
-    processes = [pid for pid in pids() if kernel in words(pid)]
+    processes = [pid for pid in pids() if kernel in read_cmdline(pid)]
     assert processes
     await fleet.down()
-    assert not [pid for pid in processes if kernel in words(pid)]
+    assert not [pid for pid in processes if kernel in read_cmdline(pid)]
 
 
 def pids() -> list[int]:
     return [int(path.name) for path in Path("/proc").iterdir() if path.name.isdigit()]
 
 
-def words(pid: int) -> str:
+def read_cmdline(pid: int) -> str:
     try:
         return Path(f"/proc/{pid}/cmdline").read_text().replace("\0", " ")
     except OSError:
         return ""
 
 
-async def test_a_part_that_is_none_is_refused(tmp_path: Path) -> None:
+async def test_unknown_part_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="unknown part 'ipsv'"):
         await Fleet.start(tmp_path, parts=["ipsv"])
 

@@ -18,7 +18,7 @@ from bot.core.report.report import HostReport, Offer, Severity, Status
 from bot.core.visit.snapshot import Snapshot
 from netdiag_demo import Fleet, fleet_unavailable_reason
 from netdiag_demo.fleet.disk import find_python
-from tests.lab.desk import ASKER, PEOPLE, Desk, desk, offered
+from tests.lab.app import PEOPLE, REQUESTER, LabApp, get_proposal, open_lab_app
 from tests.lab.nginx_pod import RECREATE_POD, clients_fail, clients_recover
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
@@ -28,12 +28,15 @@ SAMPLE = 0.4
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Desk]:
+async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
     reason = fleet_unavailable_reason()
     if reason is not None:
         pytest.skip(f"cannot run hosts in namespaces on this machine: {reason}")
     place = tmp_path_factory.mktemp("accept")
-    async with Fleet.up(place / "fleet", hosts=3, people=PEOPLE) as fleet, desk(fleet, Path(place / "state")) as opened:
+    async with (
+        Fleet.up(place / "fleet", hosts=3, people=PEOPLE) as fleet,
+        open_lab_app(fleet, Path(place / "state")) as opened,
+    ):
         yield opened
 
 
@@ -62,7 +65,7 @@ async def overflows(fleet: Fleet) -> int:
     return int(dict(zip(names.split(), values.split(), strict=True))["ListenOverflows"])
 
 
-async def becomes(what: Callable[[], Awaitable[bool]], seconds: int = 60) -> None:
+async def wait_until(what: Callable[[], Awaitable[bool]], seconds: int = 60) -> None:
     for _ in range(int(seconds / SAMPLE)):
         if await what():
             return
@@ -82,34 +85,34 @@ async def recreate_pod(fleet: Fleet) -> None:
         full.append((await queue(fleet))[0] > 128)
         return sum(full) >= 8 and await overflows(fleet) > 0
 
-    await becomes(overflowing)
+    await wait_until(overflowing)
 
 
-async def look_until(here: Desk, shows: Callable[[HostReport], bool], *more: str) -> HostReport:
+async def diagnose_until(lab: LabApp, shows: Callable[[HostReport], bool], *more: str) -> HostReport:
     """Look at the host up to five times. On a busy machine its server and its clients stand still now and then."""
     for _ in range(5):
-        report = await here.look("node-3", BOOK, *more)
+        report = await lab.diagnose("node-3", BOOK, *more)
         if shows(report):
             break
     return report
 
 
-async def look_at_overflow(here: Desk, *more: str) -> HostReport:
+async def diagnose_overflow(lab: LabApp, *more: str) -> HostReport:
     """Look at the host until its queue was full in two of three samples."""
-    return await look_until(here, lambda report: "accept-queue-overflow" in worse(report), *more)
+    return await diagnose_until(lab, lambda report: "accept-queue-overflow" in problem_ids(report), *more)
 
 
-def worse(report: HostReport) -> set[str]:
+def problem_ids(report: HostReport) -> set[str]:
     """Return the findings that report a fault."""
-    return {one.id for one in report.findings if one.severity is not Severity.INFO}
+    return {finding.id for finding in report.findings if finding.severity is not Severity.INFO}
 
 
 @pytest.mark.incident
-async def test_an_overflow_is_named_fixed_by_one_approval_verified_and_rolled_back(here: Desk) -> None:
+async def test_an_overflow_is_named_fixed_by_one_approval_verified_and_rolled_back(here: LabApp) -> None:
     await recreate_pod(here.fleet)
 
     await clients_fail(here.fleet.instance)
-    report = await look_at_overflow(here, "socket-fds")  # what the server closes late is no leak
+    report = await diagnose_overflow(here, "socket-fds")  # what the server closes late is no leak
     assert report.status is Status.CRITICAL
     found = {finding.id: finding for finding in report.findings}
     full = found["accept-queue-overflow"]
@@ -118,11 +121,11 @@ async def test_an_overflow_is_named_fixed_by_one_approval_verified_and_rolled_ba
     assert full.evidence["pod"] == "web/shop-6d4cf56db6-x7k2p"
     assert (full.evidence["recv_q"], full.evidence["send_q"]) == (129, 128)
     assert full.explained_by is None
-    assert {one.explained_by for one in report.findings if one is not full} <= {full.fingerprint}
+    assert {finding.explained_by for finding in report.findings if finding is not full} <= {full.fingerprint}
 
-    fix = offered(report, "accept-queue-overflow", "sysctl.set")
+    fix = get_proposal(report, "accept-queue-overflow", "sysctl.set")
     assert "128 → 4096" in fix.title
-    done = await here.carry(fix)
+    done = await here.approve_and_apply(fix)
     assert (done.state, done.effect, [vote.person for vote in done.votes]) == (
         ChangeState.DONE,
         Effect.RESOLVED,
@@ -132,48 +135,48 @@ async def test_an_overflow_is_named_fixed_by_one_approval_verified_and_rolled_ba
     assert await limits(here.fleet) == ("4096", 4096)
     await clients_recover(here.fleet.instance)
     before = await overflows(here.fleet)
-    again = await look_until(here, lambda report: not worse(report))
-    assert not worse(again), again.findings
+    again = await diagnose_until(here, lambda report: not problem_ids(report))
+    assert not problem_ids(again), again.findings
     assert "accept-queue-overflow" in again.healthy
     assert await overflows(here.fleet) == before, "the longer queue has room for every client"
 
     master = await here.fleet.sh("node-3", "cat /run/nginx.pid")
-    undo = await here.app.remedy.revert(done.change.id, await here.app.directory.standing("terminal:root"))
+    undo = await here.app.change_service.revert(done.change.id, await here.app.directory.get_account("terminal:root"))
     undone = await here.finish(undo.change.id)
     assert undone.state is ChangeState.DONE, undone
     assert await limits(here.fleet) == ("128", 4096), "nginx keeps the longer queue until its next restart"
     assert await here.fleet.sh("node-3", "cat /run/nginx.pid") == master
 
 
-async def test_if_the_server_cannot_use_the_new_limit_it_is_put_back(here: Desk) -> None:
+async def test_somaxconn_is_rolled_back_if_the_restart_fails(here: LabApp) -> None:
     await recreate_pod(here.fleet)
-    fix = offered(await look_at_overflow(here), "accept-queue-overflow", "sysctl.set")
+    fix = get_proposal(await diagnose_overflow(here), "accept-queue-overflow", "sysctl.set")
     script = "/etc/init.d/nginx"
     await here.fleet.sh(
         "node-3", f"cp -p {script} /run/nginx.init; sed -i '2i [ \"$1\" != restart ] || exit 3' {script}"
     )
     try:
-        record = await here.carry(fix)
+        record = await here.approve_and_apply(fix)
         assert record.state is ChangeState.REVERTED, record
         assert record.reason.startswith("step 2 of 2 (restart nginx) was not applied: "), record.reason
-        step = await here.app.journal.get(record.change.later[0].change)
+        step = await here.app.store.get(record.change.later[0].change)
         assert step is not None
         assert step.state is ChangeState.FAILED
         assert await limits(here.fleet) == ("128", 128)
-        told = await here.fleet.sh("node-3", "cat /var/lib/netdiag/changes/*/state")
-        assert "confirmed" in told, told
+        output = await here.fleet.sh("node-3", "cat /var/lib/netdiag/changes/*/state")
+        assert "confirmed" in output, output
     finally:
         await here.fleet.sh("node-3", f"mv /run/nginx.init {script}")
 
 
-async def test_a_longer_queue_is_no_cure_for_a_slow_server(here: Desk) -> None:
+async def test_longer_queue_does_not_fix_a_slow_server(here: LabApp) -> None:
     """It turns nobody away any more, and everybody waits more than a minute."""
-    settings, remedy = "/etc/default/nginx", here.app.remedy
+    settings, change_service = "/etc/default/nginx", here.app.change_service
     slow_server = f"COMMAND='{find_python()} -I -S /etc/netdiag-demo/shop.py 80 6'"
     await here.fleet.sh("node-3", f'cp {settings} /run/nginx.usual; echo "$1" >>{settings}', slow_server)
     try:
         await recreate_pod(here.fleet)
-        report = await look_at_overflow(here)
+        report = await diagnose_overflow(here)
         found = {finding.id: finding for finding in report.findings}
         slow, full = found["accept-queue-slow"], found["accept-queue-overflow"]
         assert full.explained_by == slow.fingerprint
@@ -184,18 +187,18 @@ async def test_a_longer_queue_is_no_cure_for_a_slow_server(here: Desk) -> None:
 
         # somebody raises the limit all the same
         await in_shop(here.fleet, "sysctl -qw net.core.somaxconn=4096")
-        book, host = remedy.playbooks[BOOK], remedy.host("node-3")
-        seen = await remedy.observer.observe(host, [book])
-        assert isinstance(seen, Snapshot)
+        book, host = change_service.playbooks[BOOK], change_service.host("node-3")
+        visit = await change_service.observer.observe(host, [book])
+        assert isinstance(visit, Snapshot)
         again = Offer(action="service.restart", params={"unit": "nginx"})
-        proposal = await remedy.propose(full, again, seen, host, ASKER, "r1", book.revision)
+        proposal = await change_service.propose(full, again, visit, host, REQUESTER, "r1", book.revision)
         assert proposal.refused is None, proposal.refused
-        record = await here.carry(proposal)
+        record = await here.approve_and_apply(proposal)
         assert (record.state, record.effect) == (ChangeState.DONE, Effect.PERSISTS), record
         assert " wait" in record.effect_note, record.effect_note
         assert (await queue(here.fleet))[1] == 4096
-        await becomes(lambda: waiting(here.fleet, 400))
-        [left] = (await here.look("node-3", BOOK)).findings
+        await wait_until(lambda: waiting(here.fleet, 400))
+        [left] = (await here.diagnose("node-3", BOOK)).findings
         assert left.id == "accept-queue-slow"
         assert left.evidence["wait_seconds"] > 60, "hundreds of clients, of whom 6 are accepted a second"
     finally:
@@ -262,16 +265,16 @@ done
 
 
 @pytest.mark.slow
-async def test_a_queue_that_turns_nobody_away_is_no_fault(here: Desk) -> None:
+async def test_queue_without_drops_is_healthy(here: LabApp) -> None:
     counted = "nstat -asz TcpExtListenOverflows | awk '/Overflows/ {print $2}'"
     before = int(await here.fleet.sh("node-1", counted))
     programs = [FILL + text + READY for text, _ in ALIKE.values()]
     try:
         await here.fleet.sh("node-1", START_ALIKE, *programs, within=60)
-        told = await here.fleet.sh("node-1", "ss -Hltn sport != :22 | awk '{print $2, $3}'")
-        assert {shown for _, shown in ALIKE.values()} <= {*told.splitlines()}
+        output = await here.fleet.sh("node-1", "ss -Hltn sport != :22 | awk '{print $2, $3}'")
+        assert {shown for _, shown in ALIKE.values()} <= {*output.splitlines()}
         assert int(await here.fleet.sh("node-1", counted)) > before, "the old overflows"
-        report = await here.look("node-1", BOOK)
+        report = await here.diagnose("node-1", BOOK)
         assert report.status is Status.OK, report.findings
         assert not report.proposals
     finally:
@@ -298,7 +301,7 @@ signal.pause()
 
 
 @pytest.mark.slow
-async def test_dozens_of_busy_namespaces_are_no_fault(here: Desk) -> None:
+async def test_many_busy_namespaces_are_healthy(here: LabApp) -> None:
     start = f"""\
 . /etc/netdiag-demo/env
 setsid "$PYTHON" -I -S -c '{DOZENS.replace("'", '"')}' </dev/null >/run/dozens.out 2>&1 &
@@ -308,7 +311,7 @@ cat /run/dozens.out >&2; exit 1
 """
     await here.fleet.sh("node-1", start, within=60)
     try:
-        report = await here.look("node-1", BOOK, "socket-fds", "tx-queue")
+        report = await here.diagnose("node-1", BOOK, "socket-fds", "tx-queue")
         assert report.status is Status.OK, (report.findings, report.undecided)
         assert not report.findings
     finally:

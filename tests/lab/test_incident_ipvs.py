@@ -14,20 +14,20 @@ import pytest
 import pytest_asyncio
 
 from bot.core.change.approval import ChangeState, Declined, Effect
-from bot.core.change.wish import ChangeWish
+from bot.core.change.change_request import DirectChangeRequest
 from bot.core.path.question import parse_question
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 from bot.core.report.report import Finding, Status
 from bot.engine.diagnosis.observe import diagnose_host
-from bot.probes.ipvs.script import write_script
+from bot.probes.ipvs.script import build_script
 from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
 from netdiag_demo.fleet.faults.ipvs import EMPTY_CONNECTION_TABLE
 from netdiag_demo.fleet.inventory_files import ADMIN_KEY
-from tests.lab.books import shipped
-from tests.lab.director import calls, servers
-from tests.lab.doctor import ALICE, BOB, Doctor, doctor, found
+from tests.lab.director import count_responses, read_real_servers
 from tests.lab.footprint import check_that_playbooks_change_nothing
+from tests.lab.playbooks import load_shipped
+from tests.lab.session import ALICE, BOB, LabSession, get_finding, open_session
 
 pytestmark = [
     pytest.mark.parts("ipvs"),
@@ -48,11 +48,11 @@ print("answered" if held.recv(64) else "closed", flush=True)
 """
 
 
-async def both(fleet: Fleet, port: int) -> set[str]:
+async def collect_two_outcomes(fleet: Fleet, port: int) -> set[str]:
     """Call until clients receive two different things, and return them. Traffic of a fault is balanced, too."""
     heard: Counter[str] = Counter()
     while len(heard) < 2 and heard.total() < 40:
-        heard += await calls(fleet, port, 4)
+        heard += await count_responses(fleet, port, 4)
     return {*heard}
 
 
@@ -71,11 +71,11 @@ async def held_open(fleet: Fleet, port: int) -> AsyncIterator[list[str]]:
     heard += (await fleet.sh("client-1", "cat /run/held.out")).splitlines()
 
 
-async def put_back(netdiag: Doctor, change: str) -> bool:
+async def roll_back(netdiag: LabSession, change: str) -> bool:
     """Revert a change by another one, which another person approves."""
-    back = await netdiag.app.desk.revert(change, Standing(BOB))
-    await netdiag.app.desk.approve(back.change.id, Standing(ALICE))
-    return (await netdiag.app.remedy.finish(back.change.id)).state is ChangeState.DONE
+    back = await netdiag.app.operations.revert(change, AccountStatus(BOB))
+    await netdiag.app.operations.approve(back.change.id, AccountStatus(ALICE))
+    return (await netdiag.app.change_service.wait_until_settled(back.change.id)).state is ChangeState.DONE
 
 
 async def states(fleet: Fleet) -> Counter[str]:
@@ -84,24 +84,24 @@ async def states(fleet: Fleet) -> Counter[str]:
     return Counter(line.split()[7] for line in table.splitlines()[1:])
 
 
-async def filtered(fleet: Fleet) -> int:
+async def count_rp_filter_drops(fleet: Fleet) -> int:
     """Return how many packets the server behind the tunnel dropped for their source."""
     return int((await fleet.sh("web-3", "nstat -asz TcpExtIPReversePathFilter")).split()[2].split(".")[0])
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def netdiag(ipvs_lab: Fleet, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Doctor]:
-    async with doctor(ipvs_lab, tmp_path_factory.mktemp("state")) as one:
-        yield one
+async def netdiag(ipvs_lab: Fleet, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabSession]:
+    async with open_session(ipvs_lab, tmp_path_factory.mktemp("state")) as doctor:
+        yield doctor
 
 
 @pytest.mark.parametrize("port", [80, 6379, 8080])
 async def test_every_service_answers_every_client(ipvs_lab: Fleet, port: int) -> None:
-    assert await calls(ipvs_lab, port) == {"hello": 8}
+    assert await count_responses(ipvs_lab, port) == {"hello": 8}
 
 
-async def test_two_real_servers_take_turns(ipvs_lab: Fleet) -> None:
-    await calls(ipvs_lab, 80, 10)
+async def test_connections_are_balanced_across_two_real_servers(ipvs_lab: Fleet) -> None:
+    await count_responses(ipvs_lab, 80, 10)
     table = await ipvs_lab.sh("lb-1", f"ipvsadm -Ln -t {ipvs_lab.fill('@NET@.220')}:80")
     shares = [int(line.split()[-1]) for line in table.splitlines() if "->" in line and "Remote" not in line]
     assert len(shares) == 2
@@ -109,62 +109,62 @@ async def test_two_real_servers_take_turns(ipvs_lab: Fleet) -> None:
 
 
 @pytest.mark.incident
-async def test_a_stale_server_is_named_taken_out_and_missed_by_nobody(ipvs_lab: Fleet, netdiag: Doctor) -> None:
+async def test_stale_real_server_is_removed_without_breaking_connections(ipvs_lab: Fleet, netdiag: LabSession) -> None:
     stale, service = ipvs_lab.fill("@BACK@.223:8000"), ipvs_lab.fill("@NET@.220:6379/tcp")
-    before = await servers(ipvs_lab, 6379)
+    before = await read_real_servers(ipvs_lab, 6379)
     async with held_open(ipvs_lab, 6379) as held:
-        await faults.cause_fault(ipvs_lab, "stale-real-server")
-        assert await both(ipvs_lab, 6379) == {"hello", "ConnectionRefusedError"}
-        was = (await servers(ipvs_lab, 6379))[stale]
+        await faults.inject_fault(ipvs_lab, "stale-real-server")
+        assert await collect_two_outcomes(ipvs_lab, 6379) == {"hello", "ConnectionRefusedError"}
+        was = (await read_real_servers(ipvs_lab, 6379))[stale]
 
-        report = await netdiag.look("lb-1", "ipvs")
-        finding = found(report, "ipvs-stale-real-server")
+        report = await netdiag.diagnose("lb-1", "ipvs")
+        finding = get_finding(report, "ipvs-stale-real-server")
         assert report.status is Status.CRITICAL
         assert (finding.scope["service"], finding.scope["real_server"]) == (service, stale)
         assert finding.evidence["refused_by_director"] == 2
         assert finding.evidence["another_server_accepts"] is True
-        assert {one.id for one in report.findings} == {"ipvs-stale-real-server", "ipvs-real-server-refuses"}
-        assert found(report, "ipvs-real-server-refuses").explained_by == finding.fingerprint
+        assert {finding.id for finding in report.findings} == {"ipvs-stale-real-server", "ipvs-real-server-refuses"}
+        assert get_finding(report, "ipvs-real-server-refuses").explained_by == finding.fingerprint
 
-        record = await netdiag.cure(report, "ipvs-stale-real-server")
+        record = await netdiag.apply_fix(report, "ipvs-stale-real-server")
         assert record.state is ChangeState.DONE, record.reason
         assert record.effect is Effect.RESOLVED, record.effect_note
-        assert await servers(ipvs_lab, 6379) == before, "a table in which nothing is wrong, see below"
-        assert await calls(ipvs_lab, 6379) == {"hello": 8}
-        assert await put_back(netdiag, record.change.id)
-        assert (await servers(ipvs_lab, 6379))[stale] == was
+        assert await read_real_servers(ipvs_lab, 6379) == before, "a table in which nothing is wrong, see below"
+        assert await count_responses(ipvs_lab, 6379) == {"hello": 8}
+        assert await roll_back(netdiag, record.change.id)
+        assert (await read_real_servers(ipvs_lab, 6379))[stale] == was
     assert held == ["hello", "answered"], "the connection through the right server did not survive"
 
 
 @pytest.mark.slow
-async def test_of_two_services_only_the_one_with_another_server_can_do_without_its_bad_one(
-    ipvs_lab: Fleet, netdiag: Doctor
+async def test_prune_is_proposed_only_if_the_service_has_another_real_server(
+    ipvs_lab: Fleet, netdiag: LabSession
 ) -> None:
     """A server that nobody has is a hole and stale. The only one of a service refuses, and is never called stale."""
     dead, service, only = map(ipvs_lab.fill, ("@BACK@.240:6379", "@NET@.220:444", "@BACK@.223:8000"))
-    await faults.cause_fault(ipvs_lab, "dead-real-server")
+    await faults.inject_fault(ipvs_lab, "dead-real-server")
     await ipvs_lab.sh("lb-1", f"ipvsadm -A -t {service} -s rr && ipvsadm -a -t {service} -r {only} -m")
     try:
-        assert await both(ipvs_lab, 6379) in (
+        assert await collect_two_outcomes(ipvs_lab, 6379) in (
             {"hello", "TimeoutError"},
             {"hello", "OSError"},
             {"hello", "TimeoutError", "OSError"},
         )
-        assert await calls(ipvs_lab, 444) == {"ConnectionRefusedError": 8}
+        assert await count_responses(ipvs_lab, 444) == {"ConnectionRefusedError": 8}
         for _ in range(30):
-            report = await netdiag.look("lb-1", "ipvs")
-            if any(one.id == "ipvs-blackhole-real-server" for one in report.findings):
+            report = await netdiag.diagnose("lb-1", "ipvs")
+            if any(finding.id == "ipvs-blackhole-real-server" for finding in report.findings):
                 break
-        assert {(one.id, one.scope["real_server"]) for one in report.findings} == {
+        assert {(finding.id, finding.scope["real_server"]) for finding in report.findings} == {
             ("ipvs-blackhole-real-server", dead),
             ("ipvs-stale-real-server", dead),
             ("ipvs-real-server-refuses", only),
         }
-        hole = found(report, "ipvs-blackhole-real-server")
+        hole = get_finding(report, "ipvs-blackhole-real-server")
         assert hole.evidence["syn_recv"] >= 5
         assert hole.evidence["unanswered_to_director"] == 2
-        assert hole.explained_by == found(report, "ipvs-stale-real-server").fingerprint
-        assert {one.for_ for one in report.proposals} == {"ipvs-stale-real-server"}
+        assert hole.explained_by == get_finding(report, "ipvs-stale-real-server").fingerprint
+        assert {proposal.for_ for proposal in report.proposals} == {"ipvs-stale-real-server"}
     finally:
         await ipvs_lab.sh("lb-1", f"ipvsadm -D -t {service}")
 
@@ -189,13 +189,13 @@ for address in fd00:9::1 fd00:2::2 fd00:2::3; do ip address del $address/128 dev
 
 
 @pytest.mark.slow
-async def test_ipv6_services_are_diagnosed_and_the_manual_steps_work(ipvs_lab: Fleet, netdiag: Doctor) -> None:
+async def test_ipv6_services_are_diagnosed_and_the_manual_steps_work(ipvs_lab: Fleet, netdiag: LabSession) -> None:
     await ipvs_lab.sh("lb-1", IPV6_TABLE, IPV6_SERVER)
     try:
-        report = await netdiag.look("lb-1", "ipvs")
-        stale, drained = found(report, "ipvs-stale-real-server"), found(report, "ipvs-no-weight")
+        report = await netdiag.diagnose("lb-1", "ipvs")
+        stale, drained = get_finding(report, "ipvs-stale-real-server"), get_finding(report, "ipvs-no-weight")
         assert (stale.scope["service"], stale.scope["real_server"]) == ("[fd00:9::1]:80/tcp", "[fd00:2::3]:7001")
-        assert found(report, "ipvs-address-not-local").scope["service"] == "[fd00:9::2]:80/tcp"
+        assert get_finding(report, "ipvs-address-not-local").scope["service"] == "[fd00:9::2]:80/tcp"
         for step in (*stale.by_hand, *drained.by_hand):
             await ipvs_lab.sh("lb-1", step.run)
         table = await ipvs_lab.sh("lb-1", "ipvsadm -Sn")
@@ -206,13 +206,13 @@ async def test_ipv6_services_are_diagnosed_and_the_manual_steps_work(ipvs_lab: F
 
 
 @pytest.mark.incident
-async def test_a_long_fin_timeout_is_named_and_shortened(ipvs_lab: Fleet, netdiag: Doctor) -> None:
-    await faults.cause_fault(ipvs_lab, "long-fin-timeout")
-    report = await netdiag.look("lb-1", "ipvs", "ports")
-    long = found(report, "ipvs-tcpfin-timeout-long")
+async def test_a_long_fin_timeout_is_named_and_shortened(ipvs_lab: Fleet, netdiag: LabSession) -> None:
+    await faults.inject_fault(ipvs_lab, "long-fin-timeout")
+    report = await netdiag.diagnose("lb-1", "ipvs", "ports")
+    long = get_finding(report, "ipvs-tcpfin-timeout-long")
     assert long.evidence["tcpfin_timeout"] == 900
     assert long.evidence["fin_wait"] >= 500
-    record = await netdiag.cure(report, "ipvs-tcpfin-timeout-long")
+    record = await netdiag.apply_fix(report, "ipvs-tcpfin-timeout-long")
     assert record.state is ChangeState.DONE, record.reason
     assert record.effect is Effect.RESOLVED, record.effect_note
     assert "900 30 300" in await ipvs_lab.sh("lb-1", "ipvsadm -Ln --timeout")
@@ -226,19 +226,19 @@ HARMLESS = {"drained-real-server": r"223:80\s+Masq\s+0 ", "two-ports": "220:443 
 
 
 @pytest.mark.slow
-async def test_what_is_meant_so_is_no_fault(ipvs_lab: Fleet, netdiag: Doctor) -> None:
+async def test_intentional_ipvs_configurations_are_not_reported(ipvs_lab: Fleet, netdiag: LabSession) -> None:
     """A drained server, a service of two ports, connections in TIME_WAIT by the thousand, and a steady UDP client."""
     async with AsyncExitStack() as active:
         for harmless in (*HARMLESS, "time-wait-heavy"):
             await active.enter_async_context(faults.active_fault(ipvs_lab, harmless))
         await active.enter_async_context(steady_client(ipvs_lab))
-        assert [await calls(ipvs_lab, port) for port in (80, 443)] == [{"hello": 8}] * 2
+        assert [await count_responses(ipvs_lab, port) for port in (80, 443)] == [{"hello": 8}] * 2
         table = await ipvs_lab.sh("lb-1", "ipvsadm -Ln")
         assert all(re.search(shown, table) for shown in HARMLESS.values()), table
-        report = await netdiag.look("lb-1", "ipvs", "ports", "flows")
-        assert report.status is Status.OK, [one.summary for one in report.findings]
-        assert [one.id for one in report.findings] == ["time-wait-heavy"]
-        assert found(report, "time-wait-heavy").evidence["ipvs_entries_in_time_wait"] >= 1000
+        report = await netdiag.diagnose("lb-1", "ipvs", "ports", "flows")
+        assert report.status is Status.OK, [finding.summary for finding in report.findings]
+        assert [finding.id for finding in report.findings] == ["time-wait-heavy"]
+        assert get_finding(report, "time-wait-heavy").evidence["ipvs_entries_in_time_wait"] >= 1000
         assert not report.proposals
     table = await ipvs_lab.sh("lb-1", "ipvsadm -Ln")
     assert not any(re.search(shown, table) for shown in HARMLESS.values()), table
@@ -253,37 +253,35 @@ async def test_what_is_meant_so_is_no_fault(ipvs_lab: Fleet, netdiag: Doctor) ->
         ("strict-rp-filter-everywhere", "net.ipv4.conf.all.rp_filter"),
     ],
 )
-async def test_a_strict_filter_is_named_and_loosened_not_switched_off(
-    ipvs_lab: Fleet, netdiag: Doctor, fault: str, key: str
+async def test_strict_rp_filter_is_detected_and_set_to_loose(
+    ipvs_lab: Fleet, netdiag: LabSession, fault: str, key: str
 ) -> None:
-    await faults.cause_fault(ipvs_lab, fault)
-    before = await filtered(ipvs_lab)
-    assert await both(ipvs_lab, 8080) == {"hello", "TimeoutError"}
-    assert await filtered(ipvs_lab) > before
-    report = await netdiag.look("web-3", "rp-filter")
-    drops = found(report, "rp-filter-drops")
+    await faults.inject_fault(ipvs_lab, fault)
+    before = await count_rp_filter_drops(ipvs_lab)
+    assert await collect_two_outcomes(ipvs_lab, 8080) == {"hello", "TimeoutError"}
+    assert await count_rp_filter_drops(ipvs_lab) > before
+    report = await netdiag.diagnose("web-3", "rp-filter")
+    drops = get_finding(report, "rp-filter-drops")
     assert "vx0" in drops.evidence["strict_interfaces"]
-    record = await netdiag.cure(report, "rp-filter-drops")
+    record = await netdiag.apply_fix(report, "rp-filter-drops")
     assert record.state is ChangeState.DONE, record.reason
     assert record.effect is Effect.RESOLVED, record.effect_note
     assert record.change.with_ == {"netns": drops.scope["netns"], "key": key, "value": "2"}
-    assert await calls(ipvs_lab, 8080) == {"hello": 8}
-    assert (await netdiag.look("web-3", "rp-filter")).status is Status.OK
+    assert await count_responses(ipvs_lab, 8080) == {"hello": 8}
+    assert (await netdiag.diagnose("web-3", "rp-filter")).status is Status.OK
 
 
-async def test_a_strict_interface_under_a_loose_all_drops_nothing_and_is_not_called(
-    ipvs_lab: Fleet, netdiag: Doctor
-) -> None:
+async def test_strict_rp_filter_overridden_by_loose_all_is_not_reported(ipvs_lab: Fleet, netdiag: LabSession) -> None:
     async with faults.active_fault(ipvs_lab, "loose-rp-filter"):
-        before = await filtered(ipvs_lab)
-        assert await calls(ipvs_lab, 8080) == {"hello": 8}
-        assert await filtered(ipvs_lab) == before
-        report = await netdiag.look("web-3", "rp-filter")
+        before = await count_rp_filter_drops(ipvs_lab)
+        assert await count_responses(ipvs_lab, 8080) == {"hello": 8}
+        assert await count_rp_filter_drops(ipvs_lab) == before
+        report = await netdiag.diagnose("web-3", "rp-filter")
         assert report.status is Status.OK
         assert not report.findings
 
 
-async def test_a_tunnel_can_be_left_without_room_for_its_headers(ipvs_lab: Fleet) -> None:
+async def test_tunnel_mtu_fault_is_injected_and_healed(ipvs_lab: Fleet) -> None:
     sizes = "cat /sys/class/net/vx0/mtu /sys/class/net/eth1/mtu"
     assert await ipvs_lab.sh("web-3", sizes) == "1450\n1500"
     async with faults.active_fault(ipvs_lab, "tunnel-mtu"):
@@ -299,18 +297,18 @@ async def test_a_tunnel_can_be_left_without_room_for_its_headers(ipvs_lab: Fleet
     ],
 )
 @pytest.mark.slow
-async def test_a_path_through_the_director_names_the_host_that_stops_it_until_it_is_mended(
-    ipvs_lab: Fleet, netdiag: Doctor, *, fault: str, port: int, blamed: tuple[str, str, str], mended: bool
+async def test_path_through_the_director_identifies_the_blocking_host_until_fixed(
+    ipvs_lab: Fleet, netdiag: LabSession, *, fault: str, port: int, blamed: tuple[str, str, str], mended: bool
 ) -> None:
     """One of the paths is traced again once it is `mended`: the one that also leads through a tunnel."""
     question = parse_question("client-1", ipvs_lab.fill(f"@NET@.220:{port}"))
     async with faults.active_fault(ipvs_lab, fault):
-        found = await netdiag.app.desk.trace_path(question, ALICE, lambda _: None)
+        found = await netdiag.app.operations.trace_path(question, ALICE, lambda _: None)
     assert found.cause is not None, found
-    fixes = [one.action for one in found.proposals if one.refused is None]
+    fixes = [proposal.action for proposal in found.proposals if proposal.refused is None]
     assert (found.broken_at, found.cause.id, *fixes) == blamed, found.document()
     if mended:
-        later = await netdiag.app.desk.trace_path(question, ALICE, lambda _: None)
+        later = await netdiag.app.operations.trace_path(question, ALICE, lambda _: None)
         assert later.status == "ok", later.document()
 
 
@@ -327,21 +325,25 @@ for number in range(3000):
 
 
 @pytest.mark.slow
-async def test_a_table_larger_than_what_is_read_of_one_is_read_in_part(ipvs_lab: Fleet, netdiag: Doctor) -> None:
+async def test_oversized_connection_table_is_sampled(ipvs_lab: Fleet, netdiag: LabSession) -> None:
     """The limit is lower here than in a release, so that the table need not be as large."""
     service, server = (ipvs_lab.fill(text) for text in ("@NET@.220:5300", "@BACK@.222:5300"))
-    observer, book, host = netdiag.app.remedy.observer, shipped()["ipvs"], netdiag.app.remedy.host("lb-1")
+    observer, book, host = (
+        netdiag.app.change_service.observer,
+        load_shipped()["ipvs"],
+        netdiag.app.change_service.host("lb-1"),
+    )
     # The gate would not run a modified probe.
     host = host.model_copy(update={"gate": False, "user": "root", "key": str(ipvs_lab.inventory_dir / ADMIN_KEY)})
-    brief = replace(observer.probes["ipvs"], script=write_script(connections=1000))
+    brief = replace(observer.probes["ipvs"], script=build_script(connections=1000))
     await ipvs_lab.sh("lb-1", f"ipvsadm -A -u {service} -s rr; ipvsadm -a -u {service} -r {server} -m")
     try:
         vip = service.partition(":")[0]
         await ipvs_lab.sh("client-1", '. /etc/netdiag-demo/env; "$PYTHON" -I -S -c "$@"', DATAGRAMS, vip, within=120)
-        seen = await replace(observer, probes={**observer.probes, "ipvs": brief}).observe(host, [book])
-        report = diagnose_host(host, seen, [book], {})
+        visit = await replace(observer, probes={**observer.probes, "ipvs": brief}).observe(host, [book])
+        report = diagnose_host(host, visit, [book], {})
         assert report.status is Status.OK, (report.findings, report.undecided)
-        table = found(report, "ipvs-table-sampled")
+        table = get_finding(report, "ipvs-table-sampled")
         assert table.evidence["entries_read"] == 1000
         assert 1500 < table.evidence["entries_not_read"] < 2500
     finally:
@@ -386,10 +388,10 @@ becomes '[ -e /run/steady.sent ]'
 
 @pytest.mark.slow
 async def test_a_steady_udp_client_stays_at_a_drained_server_until_it_is_removed(
-    ipvs_lab: Fleet, netdiag: Doctor
+    ipvs_lab: Fleet, netdiag: LabSession
 ) -> None:
     async def kept() -> list[Finding]:
-        report = await netdiag.look("lb-1", "flows")
+        report = await netdiag.diagnose("lb-1", "flows")
         assert report.status is not Status.UNKNOWN, report.undecided
         return [finding for finding in report.findings if finding.id == "ipvs-udp-flow-kept"]
 
@@ -415,21 +417,23 @@ entry && sysctl -qw net.ipv4.vs.expire_nodest_conn=1 && becomes '! entry'
 # --- changes that people ask for by name --------------------------------------------------------------------------
 
 
-async def test_what_is_asked_for_by_name_is_in_the_kernels_and_can_be_undone(ipvs_lab: Fleet, netdiag: Doctor) -> None:
+async def test_requested_sysctl_is_applied_to_two_hosts_and_rolled_back(ipvs_lab: Fleet, netdiag: LabSession) -> None:
     hosts, read = ("client-1", "web-3"), "sysctl -n net.ipv4.tcp_fin_timeout"
     before = [await ipvs_lab.sh(host, read) for host in hosts]
-    wish = ChangeWish(",".join(hosts), "sysctl.set", {"net.ipv4.tcp_fin_timeout": "30"}, "INC-4711")
-    asked = (await netdiag.app.desk.ask_for_change(wish, Standing(ALICE), lambda _: None)).change.id
-    assert isinstance(await netdiag.app.desk.approve(asked, Standing(ALICE)), Declined), "it is her own"
-    await netdiag.app.desk.approve(asked, Standing(BOB))
-    record = await netdiag.app.remedy.finish(asked)
+    change_request = DirectChangeRequest(",".join(hosts), "sysctl.set", {"net.ipv4.tcp_fin_timeout": "30"}, "INC-4711")
+    asked = (
+        await netdiag.app.operations.request_change(change_request, AccountStatus(ALICE), lambda _: None)
+    ).change.id
+    assert isinstance(await netdiag.app.operations.approve(asked, AccountStatus(ALICE)), Declined), "it is her own"
+    await netdiag.app.operations.approve(asked, AccountStatus(BOB))
+    record = await netdiag.app.change_service.wait_until_settled(asked)
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.NOT_MEASURED), record
     assert [await ipvs_lab.sh(host, read) for host in hosts] == ["30", "30"]
     for change in (*(other.change for other in record.change.others), asked):
-        assert await put_back(netdiag, change)
+        assert await roll_back(netdiag, change)
     assert [await ipvs_lab.sh(host, read) for host in hosts] == before
 
 
-async def test_all_playbooks_leave_a_director_as_it_was(ipvs_lab: Fleet, netdiag: Doctor) -> None:
-    remedy = netdiag.app.remedy
-    await check_that_playbooks_change_nothing(ipvs_lab, remedy.observer, remedy.host("lb-1"))
+async def test_all_playbooks_leave_a_director_as_it_was(ipvs_lab: Fleet, netdiag: LabSession) -> None:
+    change_service = netdiag.app.change_service
+    await check_that_playbooks_change_nothing(ipvs_lab, change_service.observer, change_service.host("lb-1"))

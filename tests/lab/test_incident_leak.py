@@ -13,23 +13,23 @@ import pytest_asyncio
 from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import Status
 from netdiag_demo import Fleet, fleet_unavailable_reason
-from tests.lab.desk import PEOPLE, Desk, desk, offered
+from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 BOOK = "socket-fds"
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Desk]:
+async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
     reason = fleet_unavailable_reason()
     if reason is not None:
         pytest.skip(f"cannot run hosts in namespaces on this machine: {reason}")
     place = tmp_path_factory.mktemp("leak")
-    async with Fleet.up(place / "fleet", people=PEOPLE) as fleet, desk(fleet, Path(place / "state")) as opened:
+    async with Fleet.up(place / "fleet", people=PEOPLE) as fleet, open_lab_app(fleet, Path(place / "state")) as opened:
         yield opened
 
 
-async def waiting(fleet: Fleet) -> int:
+async def count_close_wait(fleet: Fleet) -> int:
     return int(await fleet.sh("node-4", "ss -Htan state close-wait | wc -l"))
 
 
@@ -44,7 +44,7 @@ for n in range(300):
 """
 
 
-async def leaked_anew(fleet: Fleet) -> None:
+async def restart_and_leak(fleet: Fleet) -> None:
     """Restart a service that leaks sockets, then let 300 clients close and 300 reset their connections."""
     await fleet.sh("node-4", "service legacy-api restart; until ss -Hltn sport = :9000 | grep -q .; do sleep 0.1; done")
     address = fleet.hosts["node-4"].address
@@ -52,18 +52,18 @@ async def leaked_anew(fleet: Fleet) -> None:
     await fleet.sh("node-4", "until [ $(ss -Htan state close-wait | wc -l) -ge 300 ]; do sleep 0.1; done")
 
 
-async def test_a_busy_server_with_many_sockets_is_no_leak(here: Desk) -> None:
+async def test_a_busy_server_with_many_sockets_is_no_leak(here: LabApp) -> None:
     assert int(await here.fleet.sh("node-2", "ss -Htan state established | wc -l")) > 700
-    report = await here.look("node-2", BOOK)
+    report = await here.diagnose("node-2", BOOK)
     assert report.status is Status.OK, report.findings
 
 
 @pytest.mark.incident
-async def test_a_leak_is_named_restarted_and_proved_cured(here: Desk) -> None:
-    await leaked_anew(here.fleet)
-    assert await waiting(here.fleet) > 200
+async def test_leak_is_detected_fixed_by_a_restart_and_verified(here: LabApp) -> None:
+    await restart_and_leak(here.fleet)
+    assert await count_close_wait(here.fleet) > 200
 
-    report = await here.look("node-4", BOOK)
+    report = await here.diagnose("node-4", BOOK)
     found = {finding.id: finding for finding in report.findings}
     assert set(found) == {"close-wait-leak", "tcp-socket-leak"}
     for finding in found.values():
@@ -73,10 +73,10 @@ async def test_a_leak_is_named_restarted_and_proved_cured(here: Desk) -> None:
     assert found["close-wait-leak"].evidence["close_wait"] > 200
     assert found["tcp-socket-leak"].evidence["detached"] > 200
 
-    record = await here.carry(offered(report, "close-wait-leak", "service.restart"))
+    record = await here.approve_and_apply(get_proposal(report, "close-wait-leak", "service.restart"))
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
-    assert await waiting(here.fleet) < 10
-    again = await here.look("node-4", BOOK)
+    assert await count_close_wait(here.fleet) < 10
+    again = await here.diagnose("node-4", BOOK)
     assert again.status is Status.OK, again.findings
 
 
@@ -92,7 +92,7 @@ print("ready", flush=True); signal.pause()
 """
 
 
-async def test_a_leak_that_no_service_owns_is_ended_and_nothing_else_is(here: Desk) -> None:
+async def test_leaking_process_without_a_service_is_terminated_alone(here: LabApp) -> None:
     script = f"""\
 . /etc/netdiag-demo/env
 setsid "$PYTHON" -I -S -c '{STRAY}' </dev/null >/run/stray.out 2>&1 &
@@ -103,10 +103,10 @@ exit 1
     await here.fleet.sh("node-1", script)
     pid = int(await here.fleet.sh("node-1", "cat /run/stray.pid"))
     others = await here.fleet.sh("node-1", "pgrep -x sshd | head -n 1")
-    report = await here.look("node-1", BOOK)
+    report = await here.diagnose("node-1", BOOK)
     (leak,) = report.findings
     assert (leak.id, leak.scope["process"], leak.scope["pid"]) == ("close-wait-leak", "stray", pid)
-    record = await here.carry(offered(report, "close-wait-leak", "process.terminate"))
+    record = await here.approve_and_apply(get_proposal(report, "close-wait-leak", "process.terminate"))
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
     assert (await here.fleet.exec("node-1", ["test", "-e", f"/proc/{pid}/stat"])).returncode == 1
     assert await here.fleet.sh("node-1", "pgrep -x sshd | head -n 1") == others

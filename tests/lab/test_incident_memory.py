@@ -14,20 +14,20 @@ from bot.core.hosts.host import HostFailure
 from bot.core.report.report import HostReport, Status
 from netdiag_demo import Fleet, fleet_unavailable_reason
 from netdiag_demo.fleet import faults
-from tests.lab.desk import PEOPLE, Desk, desk, offered
+from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
 
 pytestmark = [pytest.mark.slow, pytest.mark.asyncio(loop_scope="module")]
 BOOK = "tcp-memory"
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Desk]:
+async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
     reason = fleet_unavailable_reason(["memory"])
     if reason is not None:
         pytest.skip(f"no guest with a small memory on this machine: {reason}")
     place = tmp_path_factory.mktemp("memory")
     up = Fleet.up(place / "fleet", hosts=0, parts=["memory"], people=PEOPLE)
-    async with up as fleet, desk(fleet, Path(place / "state"), window=4.0) as opened:
+    async with up as fleet, open_lab_app(fleet, Path(place / "state"), window=4.0) as opened:
         yield opened
 
 
@@ -39,15 +39,15 @@ async def limits(fleet: Fleet) -> list[int]:
     return [int(word) for word in (await fleet.sh("mem-1", "cat /proc/sys/net/ipv4/tcp_mem")).split()]
 
 
-async def complaints(fleet: Fleet) -> int:
+async def count_oom_messages(fleet: Fleet) -> int:
     """Return how often the kernel logged that TCP has no memory left."""
     return int(await fleet.sh("mem-1", "dmesg | grep -c 'TCP: out of memory' || :"))
 
 
-async def asked(here: Desk, *more: str) -> HostReport:
+async def diagnose(lab: LabApp, *more: str) -> HostReport:
     """Diagnose the guest. Repeats the run if a visit was interrupted, because SSH needs the exhausted memory too."""
     for _ in range(4):
-        report = await here.look("mem-1", BOOK, *more)
+        report = await lab.diagnose("mem-1", BOOK, *more)
         if report.status is not Status.UNKNOWN:
             break
     return report
@@ -67,7 +67,7 @@ print("ready", flush=True); signal.pause()
 """
 
 
-async def test_a_guest_at_rest_has_memory_to_spare_and_the_sockets_of_two_families_are_no_leak(here: Desk) -> None:
+async def test_idle_guest_with_ipv4_and_ipv6_sockets_is_healthy(here: LabApp) -> None:
     """`alloc` counts sockets of IPv4 and IPv6, `inuse` of one family. So `alloc` must be compared with their sum."""
     start = f"""\
 . /etc/netdiag-demo/env
@@ -84,7 +84,7 @@ cat /run/both.out >&2; exit 1
         allocated = int(await here.fleet.sh("mem-1", "awk '/^TCP:/ { print $9 }' /proc/net/sockstat"))
         assert min(four, six) >= 400
         assert allocated >= 2 * 400
-        report = await asked(here, "socket-fds")
+        report = await diagnose(here, "socket-fds")
         assert not report.findings, report.findings
         unknown = {item.probe: item.reason for item in report.coverage if item.state != "ok"}
         assert not unknown
@@ -92,17 +92,17 @@ cat /run/both.out >&2; exit 1
         await here.fleet.sh("mem-1", "kill -9 $(cat /run/both.pid)")
 
 
-async def test_pressure_is_told_before_the_end_and_a_raise_buys_time(here: Desk) -> None:
+async def test_memory_pressure_is_reported_and_tcp_mem_is_raised(here: LabApp) -> None:
     low, pressure, most = await limits(here.fleet)
     assert await pages(here.fleet) < pressure
     async with faults.active_fault(here.fleet, "tcp-memory-pressure"):
         assert pressure < await pages(here.fleet) < most
-        assert await complaints(here.fleet) == 0
-        report = await asked(here)
+        assert await count_oom_messages(here.fleet) == 0
+        report = await diagnose(here)
         (finding,) = report.findings
         assert finding.id == "tcp-memory-pressure"
         assert finding.evidence["holders"].startswith("hoard[")
-        record = await here.carry(offered(report, "tcp-memory-pressure", "sysctl.set"))
+        record = await here.approve_and_apply(get_proposal(report, "tcp-memory-pressure", "sysctl.set"))
         # the clients keep sending, so the pressure may return at once; the change says that it is a temporary fix
         assert record.state is ChangeState.DONE, record
         # SSH needs that memory too: an interrupted visit reports "unknown" with the reason
@@ -128,13 +128,13 @@ async def log_in(fleet: Fleet) -> None:
 
 
 @pytest.mark.incident
-async def test_exhausted_memory_is_traced_to_its_holder_and_given_back(here: Desk) -> None:
+async def test_exhausted_memory_is_traced_to_its_process_and_freed(here: LabApp) -> None:
     *_, most = await limits(here.fleet)
     async with faults.active_fault(here.fleet, "tcp-memory-exhausted"):
         assert await pages(here.fleet) > most
-        assert await complaints(here.fleet)
+        assert await count_oom_messages(here.fleet)
         await log_in(here.fleet)
-        report = await asked(here)
+        report = await diagnose(here)
         found = {finding.id: finding for finding in report.findings}
         assert "tcp-memory-exhausted" in found, (report.findings, report.undecided)
         exhausted = found["tcp-memory-exhausted"]
@@ -143,12 +143,12 @@ async def test_exhausted_memory_is_traced_to_its_holder_and_given_back(here: Des
         assert exhausted.evidence["holders"].startswith("hoard[")
         assert "hoard[" in exhausted.summary
 
-        stopgap = offered(report, "tcp-memory-exhausted", "sysctl.set")
+        stopgap = get_proposal(report, "tcp-memory-exhausted", "sysctl.set")
         assert "may reach the new limit too" in stopgap.not_fixed
         assert int(stopgap.with_["value"].split()[2]) <= 2 * most
 
         # the load that causes the kernel message keeps connecting to the server and would fill the memory again
         await here.fleet.sh("mem-1", ". /etc/netdiag-demo/load.sh; unload tcp-memory")
-        record = await here.carry(offered(report, "tcp-memory-exhausted", "service.restart"))
+        record = await here.approve_and_apply(get_proposal(report, "tcp-memory-exhausted", "service.restart"))
         assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
         assert await pages(here.fleet) < most / 2

@@ -11,28 +11,28 @@ from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import Status
 from netdiag_demo import Fleet, fleet_unavailable_reason
 from netdiag_demo.fleet import faults
-from tests.lab.desk import PEOPLE, Desk, desk, offered
+from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 BOOK = "tx-queue"
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Desk]:
+async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
     reason = fleet_unavailable_reason(["queue"])
     if reason is not None:
         pytest.skip(f"no second leg to break on this machine: {reason}")
     place = tmp_path_factory.mktemp("queue")
     up = Fleet.up(place / "fleet", hosts=0, parts=["queue"], people=PEOPLE, gate=True)
-    async with up as fleet, desk(fleet, Path(place / "state")) as opened:
+    async with up as fleet, open_lab_app(fleet, Path(place / "state")) as opened:
         yield opened
 
 
-async def used(fleet: Fleet) -> int:
+async def count_sockets(fleet: Fleet) -> int:
     return int(re.search(r"sockets: used (\d+)", await fleet.sh("queue-1", "cat /proc/net/sockstat"))[1])
 
 
-async def program(fleet: Fleet, text: str) -> None:
+async def start_program(fleet: Fleet, text: str) -> None:
     """Start a Python program on the host. Returns once it has printed "ready"."""
     script = f"""\
 . /etc/netdiag-demo/env
@@ -45,18 +45,18 @@ cat /run/alike.out >&2; exit 1
     await fleet.sh("queue-1", script)
 
 
-async def ended(fleet: Fleet) -> None:
+async def stop_program(fleet: Fleet) -> None:
     await fleet.sh("queue-1", "pid=$(cat /run/alike.pid); kill -9 $pid; while [ -d /proc/$pid ]; do sleep 0.1; done")
 
 
 @pytest.mark.incident
-async def test_a_stuck_queue_is_named_reset_and_proved_cured(here: Desk) -> None:
-    before = await used(here.fleet)
-    assert (await here.look("queue-1", BOOK)).status is Status.OK
+async def test_stuck_queue_is_detected_reset_and_verified(here: LabApp) -> None:
+    before = await count_sockets(here.fleet)
+    assert (await here.diagnose("queue-1", BOOK)).status is Status.OK
     async with faults.active_fault(here.fleet, "stuck-queue"):
-        assert await used(here.fleet) > before + 2000
+        assert await count_sockets(here.fleet) > before + 2000
 
-        report = await here.look("queue-1", BOOK)
+        report = await here.diagnose("queue-1", BOOK)
         assert report.status is Status.CRITICAL
         found = {finding.id: finding for finding in report.findings}
         assert set(found) == {"tx-queue-stuck", "sockets-held-by-kernel"}
@@ -67,20 +67,22 @@ async def test_a_stuck_queue_is_named_reset_and_proved_cured(here: Desk) -> None
         assert held.explained_by == stuck.fingerprint
         assert held.evidence["sockets_held"] > 2000
 
-        record = await here.carry(offered(report, "tx-queue-stuck", "qdisc.reset"))
+        record = await here.approve_and_apply(get_proposal(report, "tx-queue-stuck", "qdisc.reset"))
         assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
-        assert await used(here.fleet) < before + 100
+        assert await count_sockets(here.fleet) < before + 100
         assert "tbf" not in await here.fleet.sh("queue-1", "tc qdisc show dev eth1")
 
-        again = await here.look("queue-1", BOOK)
+        again = await here.diagnose("queue-1", BOOK)
         assert again.status is Status.OK, again.findings
         assert {"tx-queue-stuck", "sockets-held-by-kernel"} <= set(again.healthy)
 
 
-async def test_what_was_removed_can_be_put_back_as_it_was(here: Desk) -> None:
+async def test_rollback_restores_the_removed_qdisc(here: LabApp) -> None:
     async with faults.active_fault(here.fleet, "stuck-queue"):
         shaper = await here.fleet.sh("queue-1", "tc qdisc show dev eth1")
-        record = await here.carry(offered(await here.look("queue-1", BOOK), "tx-queue-stuck", "qdisc.reset"))
+        record = await here.approve_and_apply(
+            get_proposal(await here.diagnose("queue-1", BOOK), "tx-queue-stuck", "qdisc.reset")
+        )
         for argv in record.change.plan.inverse:
             done = await here.fleet.exec("queue-1", list(argv))
             assert done.returncode == 0, done.stderr
@@ -91,9 +93,9 @@ def words(shaper: str) -> list[str]:
     return re.sub(r" refcnt \d+", "", shaper).split()
 
 
-async def test_a_slow_queue_that_moves_is_not_stuck(here: Desk) -> None:
+async def test_a_slow_queue_that_moves_is_not_stuck(here: LabApp) -> None:
     async with faults.active_fault(here.fleet, "slow-queue"):
-        report = await here.look("queue-1", BOOK)
+        report = await here.diagnose("queue-1", BOOK)
     assert not {"tx-queue-stuck", "sockets-held-by-kernel"} & {finding.id for finding in report.findings}
 
 
@@ -133,14 +135,12 @@ print("ready", flush=True); signal.pause()
     [BUSY, LEAKING, WAITING],
     ids=["a busy process with many sockets", "a leak that holds its sockets", "an accept queue of ownerless sockets"],
 )
-async def test_many_sockets_that_somebody_owns_or_the_tables_know_are_not_held_by_the_kernel(
-    here: Desk, text: str
-) -> None:
-    before = await used(here.fleet)
-    await program(here.fleet, text.replace("'", '"'))
+async def test_accounted_sockets_are_not_reported_as_held_by_the_kernel(here: LabApp, text: str) -> None:
+    before = await count_sockets(here.fleet)
+    await start_program(here.fleet, text.replace("'", '"'))
     try:
-        assert await used(here.fleet) > before + 500
-        report = await here.look("queue-1", BOOK)
+        assert await count_sockets(here.fleet) > before + 500
+        report = await here.diagnose("queue-1", BOOK)
         assert report.status is Status.OK, report.findings
     finally:
-        await ended(here.fleet)
+        await stop_program(here.fleet)

@@ -18,8 +18,17 @@ from netdiag_demo import Fleet
 from netdiag_demo.fleet import cgroups, cpu_quota, faults
 from netdiag_demo.fleet.instance_number import lock_instance, remove_leftovers
 from netdiag_demo.fleet.plan import INSTANCES
-from tests.lab.desk import ASKER, Desk, offered
-from tests.lab.pair import begun_anew, finding, found, masters, pair, run, seen, until
+from tests.lab.app import REQUESTER, LabApp, get_proposal
+from tests.lab.vrrp_pair import (
+    finding,
+    list_findings,
+    masters,
+    open_pair,
+    restarted,
+    run,
+    wait_for_findings,
+    wait_until,
+)
 
 REASON = cpu_quota.quota_unavailable_reason()
 pytestmark = [
@@ -31,20 +40,20 @@ in_one_loop = pytest.mark.asyncio(loop_scope="module")
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def gateways(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Desk]:
-    async with pair(tmp_path_factory.mktemp("pair")) as opened:
+async def gateways(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
+    async with open_pair(tmp_path_factory.mktemp("pair")) as opened:
         yield opened
 
 
 @pytest_asyncio.fixture(loop_scope="module")
-async def here(gateways: Desk) -> AsyncIterator[Desk]:
-    async with begun_anew(gateways) as one:
-        yield one
+async def here(gateways: LabApp) -> AsyncIterator[LabApp]:
+    async with restarted(gateways) as operations:
+        yield operations
 
 
-async def look(here: Desk) -> dict[str, HostReport]:
+async def diagnose_pair(lab: LabApp) -> dict[str, HostReport]:
     """Return the findings that a person sees for both hosts."""
-    report = await here.app.desk.diagnose(RunRequest(ASKER, "gw-*", ("vrrp",)), lambda _told: None)
+    report = await lab.app.operations.diagnose(RunRequest(REQUESTER, "gw-*", ("vrrp",)), lambda _progress: None)
     return {host.host: host for host in report.hosts}
 
 
@@ -58,25 +67,27 @@ async def throttled(fleet: Fleet) -> int:
     return int(await fleet.sh("gw-1", "awk '/nr_throttled/ { print $2 }' \"$(cat /run/ration)/cpu.stat\""))
 
 
-async def moves(fleet: Fleet) -> list[str]:
+async def list_failovers(fleet: Fleet) -> list[str]:
     """Return the takeovers in both logs: gw-2 becomes master, and gw-1 forces a new election."""
-    said = "grep -E 'Entering|forcing new election' /var/log/syslog || :"
-    return [line for host in ("gw-1", "gw-2") for line in (await fleet.sh(host, said)).splitlines()]
+    grep_command = "grep -E 'Entering|forcing new election' /var/log/syslog || :"
+    return [line for host in ("gw-1", "gw-2") for line in (await fleet.sh(host, grep_command)).splitlines()]
 
 
 @in_one_loop
 @pytest.mark.incident
-async def test_a_starved_master_is_named_made_real_time_and_proved_cured(here: Desk) -> None:
+async def test_cpu_starved_master_is_detected_made_realtime_and_verified(here: LabApp) -> None:
     fleet = here.fleet
-    await faults.cause_fault(fleet, "vrrp-starved")
-    hosts = await seen(here, ("gw-1", "vrrp-starved"), ("gw-1", "vrrp-flapping"), ("gw-2", "vrrp-flapping"))
+    await faults.inject_fault(fleet, "vrrp-starved")
+    hosts = await wait_for_findings(
+        here, ("gw-1", "vrrp-starved"), ("gw-1", "vrrp-flapping"), ("gw-2", "vrrp-flapping")
+    )
     named, moving = finding(hosts, "gw-1", "vrrp-starved"), finding(hosts, "gw-1", "vrrp-flapping")
     assert named
     assert moving
     assert moving["explained_by"] == named["fingerprint"]
     assert moving["evidence"]["cause"] == "stall"
     assert "runnable but got no CPU" in moving["cause"]
-    assert ("gw-2", "vrrp-starved") not in found(hosts)
+    assert ("gw-2", "vrrp-starved") not in list_findings(hosts)
     pid = named["evidence"]["keepalived_pid"]
     assert named["evidence"]["policy"] == ["other"]
     assert (await fleet.sh("gw-1", f"cat /proc/{pid}/comm")) == "keepalived"
@@ -85,62 +96,62 @@ async def test_a_starved_master_is_named_made_real_time_and_proved_cured(here: D
 
     await check_refusal_without_a_realtime_budget(here, pid)
 
-    report = await until(lambda: offering(here))
-    proposal = offered(report, "vrrp-starved", "process.realtime")
-    record = await here.carry(proposal)
+    report = await wait_until(lambda: find_report_with_proposal(here))
+    proposal = get_proposal(report, "vrrp-starved", "process.realtime")
+    record = await here.approve_and_apply(proposal)
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
     policy = await fleet.sh("gw-1", f"chrt -p {pid}")
     assert "SCHED_RR|SCHED_RESET_ON_FORK" in policy
     assert policy.endswith("priority: 50")
 
     # the fault lasts for three more bursts, but does not affect keepalived any more
-    before, delay, written = await throttled(fleet), await run_delay(fleet, pid), await moves(fleet)
+    before, delay, written = await throttled(fleet), await run_delay(fleet, pid), await list_failovers(fleet)
 
     async def three_bursts() -> bool:
         assert await masters(fleet) == {"gw-1"}
         return await throttled(fleet) >= before + 12
 
-    assert await until(three_bursts, every=2)
+    assert await wait_until(three_bursts, every=2)
     assert await run_delay(fleet, pid) - delay < 0.5
-    assert await moves(fleet) == written
-    again = await look(here)
-    assert {one.id for host in again.values() for one in host.findings} <= {"vrrp-moved"}, "that was before"
+    assert await list_failovers(fleet) == written
+    again = await diagnose_pair(here)
+    assert {finding.id for host in again.values() for finding in host.findings} <= {"vrrp-moved"}, "that was before"
     assert {"vrrp-starved", "vrrp-flapping"} <= set(again["gw-1"].healthy)
 
 
-async def check_refusal_without_a_realtime_budget(here: Desk, pid: int) -> None:
+async def check_refusal_without_a_realtime_budget(lab: LabApp, pid: int) -> None:
     """Only cgroup v1 on a kernel with CONFIG_RT_GROUP_SCHED has such a budget. It is 0 in the groups of systemd."""
-    budget = await here.fleet.sh("gw-1", 'ls "$(cat /run/ration)/cpu.rt_runtime_us" 2>/dev/null || :')
+    budget = await lab.fleet.sh("gw-1", 'ls "$(cat /run/ration)/cpu.rt_runtime_us" 2>/dev/null || :')
     if not budget:
         return
-    await here.fleet.sh("gw-1", f"echo 0 >{budget}")
-    assert "not permitted" in await here.fleet.sh("gw-1", f"! chrt --rr --pid 50 {pid} 2>&1")
-    hosts = await seen(here, ("gw-1", "vrrp-starved"))
+    await lab.fleet.sh("gw-1", f"echo 0 >{budget}")
+    assert "not permitted" in await lab.fleet.sh("gw-1", f"! chrt --rr --pid 50 {pid} 2>&1")
+    hosts = await wait_for_findings(lab, ("gw-1", "vrrp-starved"))
     assert "cpu.rt_runtime_us is 0" in str(finding(hosts, "gw-1", "vrrp-starved"))
     assert not hosts["gw-1"]["proposals"]
-    await here.fleet.sh("gw-1", f"echo {cpu_quota.REALTIME} >{budget}")
+    await lab.fleet.sh("gw-1", f"echo {cpu_quota.REALTIME} >{budget}")
 
 
-async def offering(here: Desk) -> HostReport | None:
+async def find_report_with_proposal(lab: LabApp) -> HostReport | None:
     """Return the report on gw-1 once it has a proposal. netdiag finds the fault during and between bursts."""
-    report = (await look(here))["gw-1"]
+    report = (await diagnose_pair(lab))["gw-1"]
     return report if report.proposals else None
 
 
 @in_one_loop
-async def test_a_machine_that_stands_still_is_offered_nothing(here: Desk) -> None:
-    await faults.cause_fault(here.fleet, "vrrp-stalls")
-    hosts = await seen(here, ("gw-1", "vrrp-flapping"), ("gw-2", "vrrp-flapping"))
+async def test_stalled_machine_gets_no_priority_fix(here: LabApp) -> None:
+    await faults.inject_fault(here.fleet, "vrrp-stalls")
+    hosts = await wait_for_findings(here, ("gw-1", "vrrp-flapping"), ("gw-2", "vrrp-flapping"))
     moving = finding(hosts, "gw-1", "vrrp-flapping")
     assert moving
     assert moving["evidence"]["cause"] == "stall"
     assert "a higher priority would not help" in moving["cause"]
-    assert ("gw-1", "vrrp-starved") not in found(hosts)
+    assert ("gw-1", "vrrp-starved") not in list_findings(hosts)
     assert not hosts["gw-1"]["proposals"]
 
 
 @in_one_loop
-async def test_one_that_is_real_time_already_starves_no_more_and_nothing_is_offered(here: Desk) -> None:
+async def test_realtime_keepalived_is_not_starved_and_gets_no_proposal(here: LabApp) -> None:
     fleet = here.fleet
     await fleet.sh("gw-1", "chrt --rr --pid 50 $(pgrep -P $(cat /run/keepalived-main.pid) -o)")
     async with faults.active_fault(fleet, "vrrp-starved"):
@@ -149,17 +160,17 @@ async def test_one_that_is_real_time_already_starves_no_more_and_nothing_is_offe
         async def two_bursts() -> bool:
             return await throttled(fleet) >= start + 8
 
-        assert await until(two_bursts, every=2)
+        assert await wait_until(two_bursts, every=2)
         hosts = await run(here)
-        assert not found(hosts)
+        assert not list_findings(hosts)
         assert not hosts["gw-1"]["proposals"]
 
 
 @in_one_loop
-async def test_nothing_of_the_quota_is_left_when_it_is_healed(here: Desk) -> None:
+async def test_healing_removes_the_cpu_quota(here: LabApp) -> None:
     fleet = here.fleet
     config = await fleet.sh("gw-1", "cat /etc/keepalived/keepalived.conf")
-    await faults.cause_fault(fleet, "vrrp-starved")
+    await faults.inject_fault(fleet, "vrrp-starved")
     assert groups(fleet.instance)
     await fleet.sh("gw-1", "service keepalived restart")
 
@@ -167,7 +178,7 @@ async def test_nothing_of_the_quota_is_left_when_it_is_healed(here: Desk) -> Non
         pid = "$(pgrep -P $(cat /run/keepalived-main.pid) -o)"
         return "netdiag-demo" in await fleet.sh("gw-1", f"cat /proc/{pid}/cgroup || :")
 
-    assert await until(found_again)
+    assert await wait_until(found_again)
     await faults.heal_fault(fleet, "vrrp-starved")
     await faults.heal_fault(fleet, "vrrp-starved")
     assert not groups(fleet.instance)
@@ -183,7 +194,7 @@ def groups(instance: int) -> list[Path]:
     return [] if home is None else list(home.glob(f"*/{cpu_quota.QUOTA_GROUP}"))
 
 
-def test_what_a_killed_fleet_left_of_a_quota_is_cleared_by_the_next(sleeper: int) -> None:
+def test_cleanup_removes_quota_cgroups_of_a_killed_fleet(sleeper: int) -> None:
     claim = next(found for number in reversed(range(INSTANCES)) if (found := lock_instance(number)) is not None)
     found = cpu_quota.find_cpu_hierarchy()
     if found is None:

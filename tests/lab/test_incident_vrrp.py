@@ -9,8 +9,18 @@ import pytest
 import pytest_asyncio
 
 from netdiag_demo.fleet import faults
-from tests.lab.desk import Desk
-from tests.lab.pair import begun_anew, calm, finding, found, healthy, pair, run, seen, until
+from tests.lab.app import LabApp
+from tests.lab.vrrp_pair import (
+    becomes_healthy,
+    finding,
+    is_healthy,
+    list_findings,
+    open_pair,
+    restarted,
+    run,
+    wait_for_findings,
+    wait_until,
+)
 
 pytestmark = [
     pytest.mark.parts("vrrp"),
@@ -20,41 +30,43 @@ pytestmark = [
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def gateways(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Desk]:
-    async with pair(tmp_path_factory.mktemp("pair")) as opened:
+async def gateways(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
+    async with open_pair(tmp_path_factory.mktemp("pair")) as opened:
         yield opened
 
 
 @pytest_asyncio.fixture(loop_scope="module")
-async def here(gateways: Desk) -> AsyncIterator[Desk]:
-    async with begun_anew(gateways) as one:
-        yield one
+async def here(gateways: LabApp) -> AsyncIterator[LabApp]:
+    async with restarted(gateways) as operations:
+        yield operations
 
 
 @pytest.mark.incident
-async def test_a_master_that_stands_still_again_and_again_is_named_and_not_the_network(here: Desk) -> None:
-    assert await healthy(here)
-    await faults.cause_fault(here.fleet, "vrrp-stalls")
-    hosts = await seen(here, ("gw-1", "vrrp-flapping"), ("gw-2", "vrrp-flapping"), ("gw-2", "vrrp-adverts-late"))
+async def test_repeatedly_stalling_master_is_blamed_instead_of_the_network(here: LabApp) -> None:
+    assert await is_healthy(here)
+    await faults.inject_fault(here.fleet, "vrrp-stalls")
+    hosts = await wait_for_findings(
+        here, ("gw-1", "vrrp-flapping"), ("gw-2", "vrrp-flapping"), ("gw-2", "vrrp-adverts-late")
+    )
     master, backup = finding(hosts, "gw-1", "vrrp-flapping"), finding(hosts, "gw-2", "vrrp-adverts-late")
     assert master
     assert backup
     assert "keepalived on this host stalled" in master["cause"]
     assert master["scope"]["instance"] == "VI_1"
     assert master["evidence"]["longest_stall_seconds"] > 1
-    assert ("gw-1", "vrrp-adverts-late") not in found(hosts)
+    assert ("gw-1", "vrrp-adverts-late") not in list_findings(hosts)
     assert backup["evidence"]["sender_stalled"] == ["gw-1"]
     assert "network is not the cause" in backup["cause"]
     flapping = finding(hosts, "gw-2", "vrrp-flapping")
     assert flapping
     assert flapping["explained_by"] == backup["fingerprint"]
     await faults.heal_fault(here.fleet, "vrrp-stalls")
-    assert await calm(here)
+    assert await becomes_healthy(here)
 
 
-async def test_one_pause_of_a_guest_is_told_after_it_is_over(here: Desk) -> None:
+async def test_single_pause_is_reported_afterwards(here: LabApp) -> None:
     await here.fleet.freeze("gw-1", seconds=5)
-    hosts = await seen(here, ("gw-1", "vrrp-moved"), ("gw-2", "vrrp-moved"))
+    hosts = await wait_for_findings(here, ("gw-1", "vrrp-moved"), ("gw-2", "vrrp-moved"))
     mine, theirs = finding(hosts, "gw-1", "vrrp-moved"), finding(hosts, "gw-2", "vrrp-moved")
     assert mine
     assert theirs
@@ -66,22 +78,22 @@ async def test_one_pause_of_a_guest_is_told_after_it_is_over(here: Desk) -> None
 
 
 @pytest.mark.incident
-async def test_adverts_that_the_network_loses_are_put_down_to_it(here: Desk) -> None:
-    await faults.cause_fault(here.fleet, "vrrp-adverts-lost")
-    hosts = await seen(here, ("gw-2", "vrrp-adverts-late"))
+async def test_lost_adverts_are_attributed_to_the_network(here: LabApp) -> None:
+    await faults.inject_fault(here.fleet, "vrrp-adverts-lost")
+    hosts = await wait_for_findings(here, ("gw-2", "vrrp-adverts-late"))
     late = finding(hosts, "gw-2", "vrrp-adverts-late")
     assert late
     assert late["evidence"]["sender_read"] == ["gw-1"]
     assert late["evidence"]["sender_stalled"] == []
     assert "lost in transit" in late["cause"]
     await faults.heal_fault(here.fleet, "vrrp-adverts-lost")
-    assert await calm(here)
+    assert await becomes_healthy(here)
 
 
 @pytest.mark.incident
-async def test_two_masters_each_name_the_other(here: Desk) -> None:
-    await faults.cause_fault(here.fleet, "vrrp-split-brain")
-    hosts = await seen(here, ("gw-1", "vrrp-split-brain"), ("gw-2", "vrrp-split-brain"))
+async def test_split_brain_is_reported_on_both_masters(here: LabApp) -> None:
+    await faults.inject_fault(here.fleet, "vrrp-split-brain")
+    hosts = await wait_for_findings(here, ("gw-1", "vrrp-split-brain"), ("gw-2", "vrrp-split-brain"))
     for host, other in (("gw-1", "gw-2"), ("gw-2", "gw-1")):
         one = finding(hosts, host, "vrrp-split-brain")
         assert one
@@ -89,39 +101,43 @@ async def test_two_masters_each_name_the_other(here: Desk) -> None:
         assert one["severity"] == "critical"
         assert "the network between them is dropping VRRP" in one["cause"]
     alone = (await run(here, "gw-1"))["gw-1"]
-    assert [one["id"] for one in alone["undecided"]] == ["vrrp-split-brain"], (
+    assert [item["id"] for item in alone["undecided"]] == ["vrrp-split-brain"], (
         "one host alone is not enough to decide this"
     )
     await faults.heal_fault(here.fleet, "vrrp-split-brain")
-    assert await until(lambda: healthy(here))
+    assert await wait_until(lambda: is_healthy(here))
 
 
-async def test_a_check_that_comes_and_goes_is_named_as_one(here: Desk) -> None:
-    await faults.cause_fault(here.fleet, "vrrp-tracked-flaps")
-    hosts = await seen(here, ("gw-1", "vrrp-flapping"), ("gw-2", "vrrp-flapping"))
+async def test_flapping_track_script_is_identified_as_the_cause(here: LabApp) -> None:
+    await faults.inject_fault(here.fleet, "vrrp-tracked-flaps")
+    hosts = await wait_for_findings(here, ("gw-1", "vrrp-flapping"), ("gw-2", "vrrp-flapping"))
     own, other = finding(hosts, "gw-1", "vrrp-flapping"), finding(hosts, "gw-2", "vrrp-flapping")
     assert own
     assert other
     assert (own["evidence"]["cause"], own["evidence"]["checks_changed"]) == ("check", ["tracked"])
     assert other["evidence"]["cause"] == "peer"
-    assert not {one for one in found(hosts) if one[1] in ("vrrp-adverts-late", "vrrp-split-brain", "vrrp-no-master")}
+    assert not {
+        item for item in list_findings(hosts) if item[1] in ("vrrp-adverts-late", "vrrp-split-brain", "vrrp-no-master")
+    }
 
 
-async def test_a_planned_handover_is_no_fault(here: Desk) -> None:
+async def test_planned_failover_is_not_a_vrrp_problem(here: LabApp) -> None:
     await here.fleet.sh("gw-1", "service keepalived stop")
 
     async def taken() -> bool:
         return here.fleet.fill("@NET@.230/") in await here.fleet.sh("gw-2", "ip -4 address")
 
-    assert await until(taken)
+    assert await wait_until(taken)
     hosts = await run(here)
-    assert found(hosts) == {("gw-1", "vrrp-daemon-gone")}, "a stopped daemon is reported, but not as a VRRP fault"
+    assert list_findings(hosts) == {("gw-1", "vrrp-daemon-gone")}, (
+        "a stopped daemon is reported, but not as a VRRP fault"
+    )
     assert hosts["gw-1"]["status"] == "ok"
     await here.fleet.sh("gw-1", "service keepalived start")
-    assert await until(lambda: healthy(here))
+    assert await wait_until(lambda: is_healthy(here))
 
 
-async def test_one_takeover_and_back_is_no_flapping(here: Desk) -> None:
+async def test_single_failover_and_failback_is_not_flapping(here: LabApp) -> None:
     await here.fleet.freeze("gw-1", 6)
     vip = here.fleet.fill("@NET@.230/")
 
@@ -131,17 +147,17 @@ async def test_one_takeover_and_back_is_no_flapping(here: Desk) -> None:
     async def back() -> bool:
         return vip in await here.fleet.sh("gw-1", "ip -4 address") and not await taken()
 
-    assert await until(taken)
+    assert await wait_until(taken)
     await here.fleet.thaw("gw-1")
-    assert await until(back)
+    assert await wait_until(back)
     hosts = await run(here)
-    assert {one for _, one in found(hosts)} <= {"vrrp-moved"}, "the move is explained, as information"
+    assert {item for _, item in list_findings(hosts)} <= {"vrrp-moved"}, "the move is explained, as information"
     assert {host["status"] for host in hosts.values()} == {"ok"}
 
 
-async def test_a_daemon_that_was_killed_leaves_its_address_and_is_told(here: Desk) -> None:
+async def test_dead_daemon_that_left_its_address_explains_the_split_brain(here: LabApp) -> None:
     await here.fleet.sh("gw-1", f"service keepalived stop; ip address add {here.fleet.fill('@NET@.230/24')} dev eth0")
-    hosts = await seen(here, ("gw-1", "vrrp-daemon-gone"), ("gw-2", "vrrp-split-brain"))
+    hosts = await wait_for_findings(here, ("gw-1", "vrrp-daemon-gone"), ("gw-2", "vrrp-split-brain"))
     gone, twice = finding(hosts, "gw-1", "vrrp-daemon-gone"), finding(hosts, "gw-1", "vrrp-split-brain")
     assert gone
     assert twice

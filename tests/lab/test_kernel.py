@@ -12,7 +12,7 @@ from bot.core.report.report import Status
 from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
 from netdiag_demo.fleet.faults import FAULTS
-from tests.lab.doctor import Doctor, doctor, found, proposal
+from tests.lab.session import LabSession, get_finding, get_proposal, open_session
 
 pytestmark = [pytest.mark.slow, pytest.mark.asyncio(loop_scope="module"), pytest.mark.usefixtures("healed")]
 
@@ -46,13 +46,13 @@ LOGGED = {
 }
 
 
-async def number(fleet: Fleet, fault: str) -> int:
+async def read_indicator(fleet: Fleet, fault: str) -> int:
     """Return the value that shows a fault of `OTHER`."""
     words = (await fleet.sh(FAULTS[fault].host, OTHER[fault], within=60)).split()
     return int(words[0]) if words else 0
 
 
-async def counted(fleet: Fleet, host: str, counter: str | tuple[str, int, int]) -> int:
+async def read_counter(fleet: Fleet, host: str, counter: str | tuple[str, int, int]) -> int:
     """Return a counter of `RISING`. A file is missing while its module is not loaded."""
     files = ("/proc/net/snmp", "/proc/net/netstat") if isinstance(counter, str) else counter[:1]
     rows = [line.split() for line in (await fleet.exec(host, ["cat", *files], within=60)).stdout.splitlines()]
@@ -66,16 +66,16 @@ async def counted(fleet: Fleet, host: str, counter: str | tuple[str, int, int]) 
 async def rises(fleet: Fleet, fault: str, seconds: float = 20.0) -> bool:
     """Return whether the fault's counter rises in time."""
     host, counter = FAULTS[fault].host, RISING[fault]
-    before = await counted(fleet, host, counter)
+    before = await read_counter(fleet, host, counter)
     for _ in range(int(seconds * 2)):
-        if await counted(fleet, host, counter) > before:
+        if await read_counter(fleet, host, counter) > before:
             return True
         await asyncio.sleep(0.5)
     return False
 
 
 @asynccontextmanager
-async def shown(fleet: Fleet, fault: str) -> AsyncIterator[None]:
+async def verified_fault(fleet: Fleet, fault: str) -> AsyncIterator[None]:
     """Cause a fault while the `with` block runs. Its counter rises meanwhile and not after, and its message comes."""
     if fault in LOGGED:
         await fleet.sh("lab-1", "dmesg -C")
@@ -84,7 +84,7 @@ async def shown(fleet: Fleet, fault: str) -> AsyncIterator[None]:
         if fault in LOGGED:
             assert LOGGED[fault] in await logged(fleet, fault)
         yield
-    assert await still(fleet, fault), "the counter still rises"
+    assert await stops_rising(fleet, fault), "the counter still rises"
 
 
 async def logged(fleet: Fleet, fault: str) -> str:
@@ -97,24 +97,24 @@ async def logged(fleet: Fleet, fault: str) -> str:
     return log
 
 
-async def still(fleet: Fleet, fault: str) -> bool:
+async def stops_rising(fleet: Fleet, fault: str) -> bool:
     """Return whether the counter stops rising for two seconds. Packets in transit may still arrive at first."""
     host, counter = FAULTS[fault].host, RISING[fault]
     for _ in range(5):
-        before = await counted(fleet, host, counter)
+        before = await read_counter(fleet, host, counter)
         await asyncio.sleep(2)
-        if await counted(fleet, host, counter) <= before:
+        if await read_counter(fleet, host, counter) <= before:
             return True
     return False
 
 
 @pytest.mark.parametrize("fault", list(OTHER))
-async def test_a_state_is_another_while_the_fault_lasts(kernel_lab: Fleet, fault: str) -> None:
-    before = await number(kernel_lab, fault)
-    await faults.cause_fault(kernel_lab, fault)
-    assert await number(kernel_lab, fault) != before
+async def test_kernel_value_changes_only_while_the_fault_is_active(kernel_lab: Fleet, fault: str) -> None:
+    before = await read_indicator(kernel_lab, fault)
+    await faults.inject_fault(kernel_lab, fault)
+    assert await read_indicator(kernel_lab, fault) != before
     await faults.heal_fault(kernel_lab, fault)
-    assert await number(kernel_lab, fault) == before
+    assert await read_indicator(kernel_lab, fault) == before
 
 
 NAMED = {"neighbour-overflow", "conntrack-full", "softnet-drops"}
@@ -123,23 +123,23 @@ NAMED = {"neighbour-overflow", "conntrack-full", "softnet-drops"}
 
 @pytest.mark.parametrize("fault", [fault for fault in RISING if fault not in NAMED | {"syn-queue-drops"}])
 async def test_a_counter_rises_while_the_fault_lasts_and_not_after(kernel_lab: Fleet, fault: str) -> None:
-    async with shown(kernel_lab, fault):
+    async with verified_fault(kernel_lab, fault):
         pass
 
 
 async def test_syn_queue_drops_are_no_accept_queue_overflows(kernel_lab: Fleet) -> None:
-    before = await counted(kernel_lab, "lab-1", "TcpExtListenOverflows")
-    async with shown(kernel_lab, "syn-queue-drops"):
-        assert await counted(kernel_lab, "lab-1", "TcpExtListenOverflows") == before
+    before = await read_counter(kernel_lab, "lab-1", "TcpExtListenOverflows")
+    async with verified_fault(kernel_lab, "syn-queue-drops"):
+        assert await read_counter(kernel_lab, "lab-1", "TcpExtListenOverflows") == before
 
 
-async def test_orphans_are_in_the_kernels_own_log(kernel_lab: Fleet) -> None:
+async def test_orphan_fault_appears_in_the_kernel_log(kernel_lab: Fleet) -> None:
     await kernel_lab.sh("lab-1", "dmesg -C")
     async with faults.active_fault(kernel_lab, "orphans"):
         assert LOGGED["orphans"] in await logged(kernel_lab, "orphans")
 
 
-async def test_ports_that_are_gone_fail_new_calls(kernel_lab: Fleet) -> None:
+async def test_ephemeral_port_exhaustion_fails_new_connections(kernel_lab: Fleet) -> None:
     call = f"socket.create_connection(({kernel_lab.hosts['lab-1'].address!r}, 80))"
     script = '. /etc/netdiag-demo/env; "$PYTHON" -I -S -c "import socket; $1" 2>&1 || :'
     async with faults.active_fault(kernel_lab, "ephemeral-ports-gone"):
@@ -163,7 +163,7 @@ except TimeoutError:
 """
 
 
-async def test_an_address_of_two_hosts_is_answered_for_by_the_other(kernel_lab: Fleet) -> None:
+async def test_duplicate_address_fault_makes_another_host_claim_the_address(kernel_lab: Fleet) -> None:
     script = '. /etc/netdiag-demo/env; "$PYTHON" -I -S -c "$1" eth1 "$2"'
     words = (CLAIMANTS, kernel_lab.fill("@BACK@.237"))
     assert await kernel_lab.sh("lab-1", script, *words) == "ours"
@@ -176,38 +176,36 @@ async def test_an_address_of_two_hosts_is_answered_for_by_the_other(kernel_lab: 
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def netdiag(kernel_lab: Fleet, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Doctor]:
-    async with doctor(kernel_lab, tmp_path_factory.mktemp("state")) as one:
-        yield one
+async def netdiag(kernel_lab: Fleet, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabSession]:
+    async with open_session(kernel_lab, tmp_path_factory.mktemp("state")) as doctor:
+        yield doctor
 
 
 async def test_a_neighbour_table_that_is_too_small_is_named_and_a_larger_one_offered(
-    kernel_lab: Fleet, netdiag: Doctor
+    kernel_lab: Fleet, netdiag: LabSession
 ) -> None:
     """The next test makes a table of the kernel larger in the same way."""
-    async with shown(kernel_lab, "neighbour-overflow"):
-        report = await netdiag.look("lab-1", "neighbours")
-        full = found(report, "neighbour-table-overflow")
+    async with verified_fault(kernel_lab, "neighbour-overflow"):
+        report = await netdiag.diagnose("lab-1", "neighbours")
+        full = get_finding(report, "neighbour-table-overflow")
         assert (full.scope["family"], full.evidence["gc_thresh3"]) == ("ipv4", 8)
-        offer = proposal(report, "neighbour-table-overflow")
+        offer = get_proposal(report, "neighbour-table-overflow")
         assert (offer.with_["key"], offer.with_["value"]) == ("net.ipv4.neigh.default.gc_thresh3", "32")
         assert "filling the table" in offer.not_fixed
 
 
-async def test_a_full_connection_table_lets_the_bot_in_is_named_and_made_larger(
-    kernel_lab: Fleet, netdiag: Doctor
-) -> None:
-    async with shown(kernel_lab, "conntrack-full"):
+async def test_full_conntrack_table_is_detected_and_its_limit_raised(kernel_lab: Fleet, netdiag: LabSession) -> None:
+    async with verified_fault(kernel_lab, "conntrack-full"):
         async with asyncio.timeout(60):
             reader, writer = await asyncio.open_connection(kernel_lab.hosts["lab-1"].address, 22)
         async with asyncio.timeout(60):
             assert (await reader.readline()).startswith(b"SSH-")
         writer.close()
-        report = await netdiag.look("lab-1", "conntrack")
-        full = found(report, "conntrack-full")
+        report = await netdiag.diagnose("lab-1", "conntrack")
+        full = get_finding(report, "conntrack-full")
         assert full.evidence["limit"] == 64
         assert full.evidence["dropped_per_second"] + full.evidence["early_dropped_per_second"] > 0
-        record = await netdiag.cure(report, "conntrack-full")
+        record = await netdiag.apply_fix(report, "conntrack-full")
         assert record.state is ChangeState.DONE, record.reason
         assert await kernel_lab.sh("lab-1", "sysctl -n net.netfilter.nf_conntrack_max") == "128"
         # hundreds of flows a second exceed the new limit too, so the table stays full, as the plan says
@@ -215,15 +213,15 @@ async def test_a_full_connection_table_lets_the_bot_in_is_named_and_made_larger(
         assert record.effect is Effect.PERSISTS, record.effect_note
 
 
-async def test_a_cpu_backlog_of_one_drops(kernel_lab: Fleet, netdiag: Doctor) -> None:
-    async with shown(kernel_lab, "softnet-drops"):
-        dropping = found(await netdiag.look("lab-1", "softnet"), "softnet-drops")
+async def test_netdev_backlog_of_one_is_reported_as_softnet_drops(kernel_lab: Fleet, netdiag: LabSession) -> None:
+    async with verified_fault(kernel_lab, "softnet-drops"):
+        dropping = get_finding(await netdiag.diagnose("lab-1", "softnet"), "softnet-drops")
         assert dropping.evidence["netdev_max_backlog"] == 1
 
 
-async def test_a_clock_that_nobody_keeps_is_held_against_netdiag_s_own(kernel_lab: Fleet, netdiag: Doctor) -> None:
+async def test_unsynchronized_clock_is_compared_with_the_bot_clock(kernel_lab: Fleet, netdiag: LabSession) -> None:
     async with faults.active_fault(kernel_lab, "clock-off"):
-        off = found(await netdiag.look("lab-1", "clock"), "clock-differs")
+        off = get_finding(await netdiag.diagnose("lab-1", "clock"), "clock-differs")
         assert off.severity == "critical"
         assert off.evidence["within_seconds"] < 60, "the visit records when the clock was read"
         assert abs(off.evidence["ahead_seconds"] - 300) <= 10 + off.evidence["within_seconds"]
@@ -245,18 +243,18 @@ sysctl -qw fs.file-max=4400
 """
 
 
-async def test_open_files_at_the_machine_s_limit_are_told(kernel_lab: Fleet, netdiag: Doctor) -> None:
+async def test_open_files_near_file_max_are_reported(kernel_lab: Fleet, netdiag: LabSession) -> None:
     kept = await kernel_lab.sh("lab-1", "sysctl -n fs.file-max")
     try:
         await kernel_lab.sh("lab-1", HOLD_FILES, HOLDER)  # the limit leaves some files for logins
-        full = found(await netdiag.look("lab-1", "files"), "file-table-near-full")
+        full = get_finding(await netdiag.diagnose("lab-1", "files"), "file-table-near-full")
         assert full.evidence["file_max"] == 4400
         assert full.evidence["allocated"] > 3900
     finally:
         await kernel_lab.sh("lab-1", f"kill -9 $(cat /run/holder.pid); sysctl -qw fs.file-max={kept}")
 
 
-async def test_once_these_faults_are_gone_none_of_them_is_named(kernel_lab: Fleet, netdiag: Doctor) -> None:
+async def test_host_is_healthy_after_all_faults_are_healed(kernel_lab: Fleet, netdiag: LabSession) -> None:
     """The last test of this guest."""
-    report = await netdiag.look("lab-1", "neighbours", "conntrack", "softnet", "clock", "files")
+    report = await netdiag.diagnose("lab-1", "neighbours", "conntrack", "softnet", "clock", "files")
     assert report.status is Status.OK, (report.findings, report.undecided)

@@ -14,12 +14,12 @@ from bot.core.report.pods import HostPods, PodsRow
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.diagnosis.pods import PODS_PROBES, build_pods_table
 from netdiag_demo import Fleet
-from tests.lab.conftest import can_be_had
+from tests.lab.conftest import skip_unless_available
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 
 
-class Now:
+class RealClock:
     def now(self) -> datetime:
         return datetime.now(UTC)
 
@@ -29,33 +29,33 @@ class Now:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet]:
-    can_be_had()
+    skip_unless_available()
     async with Fleet.up(tmp_path_factory.mktemp("fleet")) as running:
         yield running
 
 
-async def look(fleet: Fleet, name: str) -> HostPods:
+async def read_pods(fleet: Fleet, name: str) -> HostPods:
     inventory = load_inventory(fleet.inventory_dir)
     shell = HostShell(inventory)
     try:
         return build_pods_table(
             inventory.hosts[name],
-            await Observer(shell, Now(), probes.catalog()).look(inventory.hosts[name], PODS_PROBES),
+            await Observer(shell, RealClock(), probes.catalog()).visit(inventory.hosts[name], PODS_PROBES),
         )
     finally:
         await shell.close()
 
 
-def labelled(found: HostPods, words: str) -> PodsRow:
+def find_row(found: HostPods, words: str) -> PodsRow:
     [row] = [row for row in found.rows if words in row.label]
     return row
 
 
-async def test_the_pod_that_drops_its_clients_is_first_and_its_numbers_are_its_own(fleet: Fleet) -> None:
-    found = await look(fleet, "node-3")
+async def test_overflowing_pod_is_listed_first_with_its_own_counters(fleet: Fleet) -> None:
+    found = await read_pods(fleet, "node-3")
     assert found.known
     assert not found.unread
-    shop, host = found.rows[0], labelled(found, "host")
+    shop, host = found.rows[0], find_row(found, "host")
     assert shop.pod.startswith("web/shop-")
     assert shop.holders[0].process == "nginx"
     assert (shop.values["queue"], shop.values["queue_limit"], shop.values["full_queues"]) == (129, 128, 1)
@@ -67,33 +67,33 @@ async def test_the_pod_that_drops_its_clients_is_first_and_its_numbers_are_its_o
     assert host.netns != shop.netns
 
 
-async def test_counts_agree_with_the_kernels_own_file(fleet: Fleet) -> None:
-    found = await look(fleet, "node-4")
-    said = (await fleet.exec("node-4", ["cat", "/proc/net/sockstat"])).stdout.splitlines()
-    used = int(next(line for line in said if line.startswith("sockets:")).split()[2])
-    host = labelled(found, "host")
+async def test_socket_counts_match_proc_sockstat(fleet: Fleet) -> None:
+    found = await read_pods(fleet, "node-4")
+    output = (await fleet.exec("node-4", ["cat", "/proc/net/sockstat"])).stdout.splitlines()
+    used = int(next(line for line in output if line.startswith("sockets:")).split()[2])
+    host = find_row(found, "host")
     assert abs((host.values["sockets"] or 0) - used) < 40, "the leak continues between the two readings"
     assert host.holders[0].process == "legacy-api"
     assert (host.values["close_wait"] or 0) > 100
     assert (host.values["descriptors"] or 0) >= host.holders[0].sockets
 
 
-async def test_a_namespace_without_a_process_is_told_and_not_read(fleet: Fleet) -> None:
+async def test_namespace_without_a_process_is_reported_as_unread(fleet: Fleet) -> None:
     await fleet.exec("node-1", ["ip", "netns", "add", "left-behind"])
     try:
-        found = await look(fleet, "node-1")
+        found = await read_pods(fleet, "node-1")
     finally:
         await fleet.exec("node-1", ["ip", "netns", "delete", "left-behind"])
     assert [row.label for row in found.rows] == ["host"]
-    assert any("without processes were not read" in said for said in found.unread)
+    assert any("without processes were not read" in output for output in found.unread)
 
 
 async def test_without_root_the_table_has_the_kernel_s_counts_and_the_reason(fleet: Fleet) -> None:
-    await fleet.sudo("node-2", False)
+    await fleet.set_sudo("node-2", False)
     try:
-        found = await look(fleet, "node-2")
+        found = await read_pods(fleet, "node-2")
     finally:
-        await fleet.sudo("node-2", True)
+        await fleet.set_sudo("node-2", True)
     assert [row.label for row in found.rows] == ["host"]
     assert found.rows[0].values["tcp"]
     assert "cannot be read" in found.rows[0].unknown["descriptors"] + found.rows[0].unknown.get("fd_fill", "")
@@ -101,7 +101,7 @@ async def test_without_root_the_table_has_the_kernel_s_counts_and_the_reason(fle
     assert "sudo" in found.unread[0]
 
 
-async def test_a_process_that_is_hidden_is_told_beside_what_was_seen(fleet: Fleet) -> None:
+async def test_hidden_process_is_reported_alongside_the_readable_rows(fleet: Fleet) -> None:
     hide = """
 unshare -n sleep 600 </dev/null >/dev/null 2>&1 & echo $! >/run/alone.pid; pid=$!
 until [ "$(readlink /proc/$pid/ns/net)" != "$(readlink /proc/self/ns/net)" ]; do sleep 0.05; done
@@ -110,7 +110,7 @@ mount -t tmpfs -o size=4k none /proc/$pid
     await fleet.sh("node-1", hide)
     pid = await fleet.sh("node-1", "cat /run/alone.pid")
     try:
-        found = await look(fleet, "node-1")
+        found = await read_pods(fleet, "node-1")
     finally:
         await fleet.sh("node-1", f"umount /proc/{pid}; kill {pid}")
     assert [row.label for row in found.rows] == ["host"]
@@ -119,10 +119,10 @@ mount -t tmpfs -o size=4k none /proc/$pid
     assert all(part.reason for part in found.coverage if part.state != "ok")
 
 
-async def test_a_proc_that_hides_processes_hides_none_from_root(fleet: Fleet) -> None:
+async def test_hidepid_does_not_hide_processes_from_root(fleet: Fleet) -> None:
     await fleet.sh("node-1", "mount -o remount,hidepid=2 /proc")
     try:
-        found = await look(fleet, "node-1")
+        found = await read_pods(fleet, "node-1")
     finally:
         await fleet.sh("node-1", "mount -o remount,hidepid=0 /proc")
     assert [row.label for row in found.rows] == ["host"]

@@ -10,7 +10,7 @@ from netdiag_demo.fleet import faults
 pytestmark = [pytest.mark.asyncio(loop_scope="module"), pytest.mark.usefixtures("healed")]
 
 
-async def used(fleet: Fleet) -> int:
+async def count_sockets(fleet: Fleet) -> int:
     return int(re.search(r"sockets: used (\d+)", await fleet.sh("queue-1", "cat /proc/net/sockstat"))[1])
 
 
@@ -20,31 +20,31 @@ async def backlog(fleet: Fleet) -> tuple[int, int]:
     return int(re.search(r"(\d+) pkt", text)[1]), int(re.search(r"backlog \S+ (\d+)p", text)[1])
 
 
-async def owned(fleet: Fleet) -> int:
+async def count_owned_sockets(fleet: Fleet) -> int:
     return int(await fleet.sh("queue-1", "ls -l /proc/[0-9]*/fd 2>/dev/null | grep -c socket: || :"))
 
 
 async def test_a_stuck_queue_pins_sockets_that_no_process_owns(queue_lab: Fleet) -> None:
-    before = await used(queue_lab)
-    await faults.cause_fault(queue_lab, "stuck-queue")
-    assert await used(queue_lab) > before + 2000
-    assert await owned(queue_lab) < 50
+    before = await count_sockets(queue_lab)
+    await faults.inject_fault(queue_lab, "stuck-queue")
+    assert await count_sockets(queue_lab) > before + 2000
+    assert await count_owned_sockets(queue_lab) < 50
     sent, waiting = await backlog(queue_lab)
     assert waiting > 2000
     later = await backlog(queue_lab)
     assert later[0] == sent, "the queue sends no packets"
     assert later[1] >= waiting, "further packets of the host may be added"
     await faults.heal_fault(queue_lab, "stuck-queue")
-    assert await used(queue_lab) < before + 50
+    assert await count_sockets(queue_lab) < before + 50
     assert (await backlog(queue_lab))[1] == 0
 
 
-async def test_the_way_in_is_another_leg(queue_lab: Fleet) -> None:
-    await faults.cause_fault(queue_lab, "stuck-queue")
+async def test_stuck_queue_fault_spares_the_ssh_interface(queue_lab: Fleet) -> None:
+    await faults.inject_fault(queue_lab, "stuck-queue")
     assert "tbf" not in await queue_lab.sh("queue-1", "tc qdisc show dev eth0")
 
 
-async def test_a_slow_queue_moves(queue_lab: Fleet) -> None:
+async def test_slow_queue_keeps_sending(queue_lab: Fleet) -> None:
     async with faults.active_fault(queue_lab, "slow-queue"):
         sent, _ = await backlog(queue_lab)
         await queue_lab.sh("queue-1", "sleep 2")
@@ -53,16 +53,16 @@ async def test_a_slow_queue_moves(queue_lab: Fleet) -> None:
         assert waiting > 0
 
 
-async def test_faults_can_be_made_and_healed_twice(queue_lab: Fleet) -> None:
+async def test_injecting_and_healing_a_fault_is_idempotent(queue_lab: Fleet) -> None:
     for _ in range(2):
-        await faults.cause_fault(queue_lab, "stuck-queue")
+        await faults.inject_fault(queue_lab, "stuck-queue")
     assert queue_lab.broken == {"stuck-queue"}
     for _ in range(2):
         await faults.heal_fault(queue_lab, "stuck-queue")
     assert queue_lab.broken == set()
 
 
-async def test_a_link_that_flaps_changes_its_carrier_and_comes_to_rest(queue_lab: Fleet) -> None:
+async def test_link_flap_fault_changes_the_carrier_until_healed(queue_lab: Fleet) -> None:
     async def changes() -> int:
         return int(await queue_lab.sh("queue-1", "cat /sys/class/net/eth1/carrier_changes"))
 

@@ -7,11 +7,11 @@ import pytest_asyncio
 
 from bot.adapters.files.inventory import load_inventory
 from bot.adapters.ssh import HostShell
-from bot.app.this_machine import SystemClock
+from bot.app.system import SystemClock
 from bot.engine.diagnosis.observe import Observer
 from netdiag_demo import Fleet
-from tests.lab.books import CATALOG
-from tests.lab.footprint import check_that_playbooks_change_nothing, state
+from tests.lab.footprint import check_that_playbooks_change_nothing, read_state
+from tests.lab.playbooks import CATALOG
 
 pytestmark = [
     pytest.mark.parts(),
@@ -37,9 +37,9 @@ async def test_all_playbooks_leave_a_host_as_it_was(fleet: Fleet, name: str) -> 
         await shell.close()
 
 
-async def test_a_change_would_be_seen(fleet: Fleet) -> None:
+async def test_state_comparison_detects_each_kind_of_change(fleet: Fleet) -> None:
     """The comparison detects each kind of change."""
-    before = await state(fleet, "node-1")
+    before = await read_state(fleet, "node-1")
     kinds = {
         "ip link set eth0 promisc on": "promiscuity 1",
         "sysctl -qw net.ipv4.tcp_fin_timeout=59": "/ipv4/tcp_fin_timeout:59",
@@ -48,5 +48,5 @@ async def test_a_change_would_be_seen(fleet: Fleet) -> None:
         "echo x >/run/trace": "/run/trace",
     }
     await fleet.sh("node-1", "; ".join(kinds))
-    changed = set(await state(fleet, "node-1")) - set(before)
+    changed = set(await read_state(fleet, "node-1")) - set(before)
     assert {kind for kind in kinds.values() if any(kind in line for line in changed)} == {*kinds.values()}, changed

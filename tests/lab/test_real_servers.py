@@ -13,7 +13,7 @@ import pytest_asyncio
 from bot.core.change.approval import ChangeState, Effect
 from netdiag_demo import Fleet, fleet_unavailable_reason
 from netdiag_demo.fleet.disk import find_python
-from tests.lab.desk import PEOPLE, Desk, desk, offered
+from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 HOST = "node-1"
@@ -78,11 +78,14 @@ def copy_init_script(service: str) -> str:
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Desk]:
+async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
     if reason := fleet_unavailable_reason():
         pytest.skip(f"cannot run hosts in namespaces on this machine: {reason}")
     place = tmp_path_factory.mktemp("servers")
-    async with Fleet.up(place / "fleet", hosts=1, people=PEOPLE) as fleet, desk(fleet, place / "state") as opened:
+    async with (
+        Fleet.up(place / "fleet", hosts=1, people=PEOPLE) as fleet,
+        open_lab_app(fleet, place / "state") as opened,
+    ):
         yield opened
 
 
@@ -97,7 +100,7 @@ async def count_failures(fleet: Fleet) -> int:
 
 @pytest.mark.incident
 @pytest.mark.parametrize("name", ["redis", "php-fpm"])
-async def test_one_approval_ends_the_overflow(here: Desk, name: str) -> None:
+async def test_one_approval_ends_the_overflow(here: LabApp, name: str) -> None:
     server, fleet = describe(name), here.fleet
     await fleet.sh(HOST, copy_init_script(server.service))
     await fleet.sh(HOST, f"{server.set_up}; sysctl -qw net.core.somaxconn=128; service {server.service} start")
@@ -106,12 +109,12 @@ async def test_one_approval_ends_the_overflow(here: Desk, name: str) -> None:
     try:
         assert any([await count_failures(fleet) for _ in range(2)])
         for _ in range(TRIES):
-            report = await here.look(HOST, server.playbook)
+            report = await here.diagnose(HOST, server.playbook)
             if report.proposals:
                 break
-        fix = offered(report, server.finding, "sysctl.set")
+        fix = get_proposal(report, server.finding, "sysctl.set")
         assert fix.commands[-1] == ("service", server.service, "restart")
-        done = await here.carry(fix)
+        done = await here.approve_and_apply(fix)
         assert (done.state, done.effect, len(done.votes)) == (ChangeState.DONE, Effect.RESOLVED, 1), done
         assert await count_failures(fleet) == 0
     finally:

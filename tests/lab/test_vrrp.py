@@ -48,13 +48,13 @@ async def taken_over(fleet: Fleet) -> bool:
     return "Entering MASTER STATE" in await log(fleet, "gw-2")
 
 
-async def test_the_stronger_one_has_the_address(pair: Fleet) -> None:
+async def test_higher_priority_host_holds_the_vip(pair: Fleet) -> None:
     assert await masters(pair) == {"gw-1"}
     assert "Entering" not in await log(pair, "gw-2")
 
 
-async def test_a_stall_shows_at_the_sender(pair: Fleet) -> None:
-    await faults.cause_fault(pair, "vrrp-stalls")
+async def test_stall_is_logged_by_the_sender(pair: Fleet) -> None:
+    await faults.inject_fault(pair, "vrrp-stalls")
 
     async def shown() -> bool:
         return await taken_over(pair) and "A thread timer expired" in await log(pair, "gw-1")
@@ -64,8 +64,8 @@ async def test_a_stall_shows_at_the_sender(pair: Fleet) -> None:
     assert "A thread timer expired" not in await log(pair, "gw-2")
 
 
-async def test_lost_adverts_show_at_the_receiver_alone(pair: Fleet) -> None:
-    await faults.cause_fault(pair, "vrrp-adverts-lost")
+async def test_lost_adverts_are_logged_only_by_the_receiver(pair: Fleet) -> None:
+    await faults.inject_fault(pair, "vrrp-adverts-lost")
     assert await until(lambda: taken_over(pair))
     await faults.heal_fault(pair, "vrrp-adverts-lost")
     assert "Entering MASTER STATE" in await log(pair, "gw-2")
@@ -73,8 +73,8 @@ async def test_lost_adverts_show_at_the_receiver_alone(pair: Fleet) -> None:
     assert "thread timer expired" not in await log(pair, "gw-1") + await log(pair, "gw-2")
 
 
-async def test_two_that_hear_nothing_are_both_master(pair: Fleet) -> None:
-    await faults.cause_fault(pair, "vrrp-split-brain")
+async def test_split_brain_fault_makes_both_hosts_master(pair: Fleet) -> None:
+    await faults.inject_fault(pair, "vrrp-split-brain")
 
     async def both() -> bool:
         return await masters(pair) == {"gw-1", "gw-2"}
@@ -88,8 +88,8 @@ async def test_two_that_hear_nothing_are_both_master(pair: Fleet) -> None:
     assert await until(one)
 
 
-async def test_a_tracked_process_that_comes_and_goes_moves_the_address(pair: Fleet) -> None:
-    await faults.cause_fault(pair, "vrrp-tracked-flaps")
+async def test_flapping_tracked_process_moves_the_vip(pair: Fleet) -> None:
+    await faults.inject_fault(pair, "vrrp-tracked-flaps")
 
     async def shown() -> bool:
         return await taken_over(pair) and "VRRP_Script(tracked) failed" in await log(pair, "gw-1")

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from tests.machines.machine import Machine
 
-MOST_IN_FLIGHT = 900
+MAX_IN_FLIGHT = 900
 SLOW_CONNECT = 0.9
 """A dropped SYN is retransmitted after one second, so a connect that takes this long has lost one."""
 
@@ -27,7 +27,7 @@ def http(path: str = "/") -> str:
 
 
 @dataclass(frozen=True)
-class Tally:
+class RequestCounts:
     """The requests by outcome: `ok`, `slow connect`, the name of an error, or the start of an unexpected answer."""
 
     outcomes: dict[str, int]
@@ -45,14 +45,14 @@ class Clients:
     def __init__(self, process: subprocess.Popen[str]) -> None:
         self._process = process
 
-    def measure(self, seconds: float) -> Tally:
+    def measure(self, seconds: float) -> RequestCounts:
         """The outcomes of the requests that start in the next `seconds`. Returns when the last of them has ended."""
         assert self._process.stdin
         assert self._process.stdout
         print(seconds, file=self._process.stdin, flush=True)
         line = self._process.stdout.readline()
         assert line, "the clients have reached their time limit"
-        return Tally(json.loads(line))
+        return RequestCounts(json.loads(line))
 
 
 @contextlib.contextmanager
@@ -70,8 +70,8 @@ def clients(
     """Open `rate` connections per second until the block ends. The first line of each answer must contain `expect`."""
     load = {"address": address or machine.address, "port": port, "rate": rate, "send": send, "expect": expect}
     load |= {"patience": timeout, "at_most": at_most}
-    words = [*machine.network.enter(), sys.executable, "-I", __file__, json.dumps(load)]
-    with subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
+    argv = [*machine.network.enter(), sys.executable, "-I", __file__, json.dumps(load)]
+    with subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
         yield Clients(process)
 
 
@@ -107,20 +107,20 @@ class _Load:
             # After a stall of this process, a burst to catch up would itself overflow the server's queue.
             due = max(due + 1 / self.rate, time.monotonic() - 0.1)
             await asyncio.sleep(due - time.monotonic())
-            if len(in_flight) < MOST_IN_FLIGHT:
+            if len(in_flight) < MAX_IN_FLIGHT:
                 task = group.create_task(self.request())
                 in_flight.add(task)
                 task.add_done_callback(in_flight.discard)
                 started.append(task)
 
     async def serve(self) -> None:
-        orders = asyncio.StreamReader()
-        await asyncio.get_running_loop().connect_read_pipe(lambda: asyncio.StreamReaderProtocol(orders), sys.stdin)
+        commands = asyncio.StreamReader()
+        await asyncio.get_running_loop().connect_read_pipe(lambda: asyncio.StreamReaderProtocol(commands), sys.stdin)
         started: list[asyncio.Task[str]] = []
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(self.at_most) as limit, asyncio.TaskGroup() as group:
                 group.create_task(self.generate(group, started))
-                async for seconds in orders:
+                async for seconds in commands:
                     started.clear()
                     await asyncio.sleep(float(seconds))
                     print(json.dumps(collections.Counter(await asyncio.gather(*started))), flush=True)

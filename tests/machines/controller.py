@@ -30,7 +30,7 @@ printf '#!/bin/sh\\nPYTHONPATH=/opt/checkout:/opt/libraries exec python3 -m bot 
 chmod +x /usr/local/bin/netdiag
 systemd-run --unit=dns dnsmasq -k -C /dev/null --no-resolv --no-hosts --bind-interfaces -a {DNS_SERVER} --local=/#/
 """
-LET_IN = """
+CREATE_LOGIN = """
 id netdiag || useradd --create-home --shell /bin/sh --password '*' netdiag
 install -d -m 0700 -o netdiag -g netdiag /home/netdiag/.ssh
 cat >>/home/netdiag/.ssh/authorized_keys
@@ -39,13 +39,13 @@ chmod 0440 /etc/sudoers.d/netdiag
 """
 
 
-def pip(command: str, python: str, *words: str | Path, stdin: str = "") -> None:
+def pip(command: str, python: str, *args: str | Path, stdin: str = "") -> None:
     """Install or download wheels for a machine's Python version, which need not be the one that runs the tests."""
     options = ["--quiet", "--disable-pip-version-check", "--only-binary=:all:", f"--python-version={python}"]
-    subprocess.run([sys.executable, "-m", "pip", command, *options, *words], input=stdin, text=True, check=True)
+    subprocess.run([sys.executable, "-m", "pip", command, *options, *args], input=stdin, text=True, check=True)
 
 
-def pip_locked(command: str, python: str, *words: str | Path) -> None:
+def pip_locked(command: str, python: str, *args: str | Path) -> None:
     """The same for requirements.lock. pip would evaluate its markers for the Python that it runs on."""
     target = {"python_version": python, "python_full_version": f"{python}.0"}
     chosen = []
@@ -54,12 +54,14 @@ def pip_locked(command: str, python: str, *words: str | Path) -> None:
         wanted = Requirement(text.strip())
         if wanted.marker is None or wanted.marker.evaluate(target):
             chosen.append(f"{wanted.name}{wanted.specifier} --hash{hashes}")
-    pip(command, python, "--no-deps", "--require-hashes", "-r", "/dev/stdin", *words, stdin="\n".join(chosen))
+    pip(command, python, "--no-deps", "--require-hashes", "-r", "/dev/stdin", *args, stdin="\n".join(chosen))
 
 
 @contextlib.contextmanager
 def open_controller(network: Network) -> Iterator[Machine]:
-    libraries = cached("libraries", LOCK.read_text(), lambda place: pip_locked("install", "3.11", "--target", place))
+    libraries = cached(
+        "libraries", LOCK.read_text(), lambda directory: pip_locked("install", "3.11", "--target", directory)
+    )
     compileall.compile_dir(CHECKOUT / "bot", quiet=1)  # the mount is read-only, so each command would compile it again
     mounts = [f"--bind-ro={CHECKOUT}:/opt/checkout", f"--bind-ro={libraries}:/opt/libraries"]
     with Machine(network, "controller", "debian12", address=DNS_SERVER, options=mounts) as controller:
@@ -83,17 +85,17 @@ class Netdiag:
             if gate:
                 self.install_gate(machine)
             else:
-                machine.sh(LET_IN, stdin=keys)
+                machine.sh(CREATE_LOGIN, stdin=keys)
             others = f"$(grep -v ' {machine.name}$' /etc/hosts)"
             self.controller.sh(f'echo "{others}\n{machine.address} {machine.name}" >/etc/hosts')
         names = [machine.name for machine in machines]
         options = ["--user=netdiag", f"--people={','.join(self.people)}", "--accept-new-host-keys", "--yes"]
-        done = self.cli("init", *names, *options, *["--gate"] * gate)
+        result = self.cli("init", *names, *options, *["--gate"] * gate)
         if gate:
             # The team's own keys are authorized, so that each of them can use this installation.
             self.controller.sh(f"sed -i '/^  key: /d' {self.directory}/inventory/hosts.yaml")
-            done = self.cli("init", "--yes")
-        assert done.status == 0, done.stdout + done.stderr
+            result = self.cli("init", "--yes")
+        assert result.status == 0, result.stdout + result.stderr
 
     def write_installer(self, *options: str) -> str:
         """The gate's installer for the keys of the whole team."""
@@ -105,20 +107,20 @@ class Netdiag:
     def install_gate(self, machine: Machine, verb: str = "install", *options: str) -> str:
         return machine.sh(f"cat >/run/gate.sh; sh /run/gate.sh {verb}", stdin=self.write_installer(*options))
 
-    def cli(self, *words: str, user: str = "alice", within: float = 300) -> Result:
+    def cli(self, *args: str, user: str = "alice", within: float = 300) -> Result:
         """Run `netdiag WORDS` in the installation's directory."""
-        command = f"cd {self.directory}; COLUMNS=160 NETDIAG_STATE=$PWD/state {self.program} {shlex.join(words)}"
+        command = f"cd {self.directory}; COLUMNS=160 NETDIAG_STATE=$PWD/state {self.program} {shlex.join(args)}"
         return self.controller.run(command, user=user, within=within)
 
-    def json(self, *words: str, user: str = "alice") -> Any:
+    def json(self, *args: str, user: str = "alice") -> Any:
         """The output of `netdiag WORDS --format json`, whatever the exit status."""
-        done = self.cli(*words, "--format=json", user=user)
-        assert done.stdout, done.stderr
-        return json.loads(done.stdout)
+        result = self.cli(*args, "--format=json", user=user)
+        assert result.stdout, result.stderr
+        return json.loads(result.stdout)
 
-    def diagnose(self, machine: Machine, *words: str) -> dict[str, Any]:
+    def diagnose(self, machine: Machine, *args: str) -> dict[str, Any]:
         """The machine's part of the report of `netdiag run`, with `findings` and `proposals`. alice requests it."""
-        (host,) = self.json("run", machine.name, *words)["hosts"]
+        (host,) = self.json("run", machine.name, *args)["hosts"]
         return host
 
     def pending(self) -> list[dict[str, Any]]:

@@ -39,28 +39,32 @@ class Guest(Machine):
     def __exit__(self, *_error: object) -> None:
         self.run("systemd-run --no-block systemctl poweroff -ff")
         self._kernel.wait(120)
-        self.network.sh(f"ip link del tap-{self.name}; umount -l {self._place}/root")
-        self.network.sh(f"rm -rf --one-file-system {self._place}")
+        self.network.sh(f"ip link del tap-{self.name}; umount -l {self._directory}/root")
+        self.network.sh(f"rm -rf --one-file-system {self._directory}")
 
     def _enter(self, argv: Sequence[str]) -> list[str]:
-        options = [f"-i{self._place}/key", f"-oUserKnownHostsFile={self._place}/known_hosts", "-oConnectTimeout=30"]
-        options += ["-oControlMaster=auto", f"-oControlPath={self._place}/ssh", "-oControlPersist=600"]
+        options = [
+            f"-i{self._directory}/key",
+            f"-oUserKnownHostsFile={self._directory}/known_hosts",
+            "-oConnectTimeout=30",
+        ]
+        options += ["-oControlMaster=auto", f"-oControlPath={self._directory}/ssh", "-oControlPersist=600"]
         return [*self.network.enter(), "ssh", "-F/dev/null", *options, f"root@{self.address}", shlex.join(argv)]
 
     def _boot(self) -> None:
         tap = f"tap-{self.name}"
-        values = {"place": self._place, "modules": MODULES, "masked": MASKED, "tap": tap}
+        values = {"place": self._directory, "modules": MODULES, "masked": MASKED, "tap": tap}
         self.network.sh(PREPARE.format(**values, address=self.address, gateway=GATEWAY, dns=DNS_SERVER))
         kernel = [
             "taskset", "-c", str(max(os.sched_getaffinity(0))), "env", "TMPDIR=/dev/shm", "linux.uml", "mem=512M",
-            f"uml_dir={self._place}", "rootfstype=hostfs", f"rootflags={self._place}/root", "rw", "quiet",
+            f"uml_dir={self._directory}", "rootfstype=hostfs", f"rootflags={self._directory}/root", "rw", "quiet",
             "init=/lib/systemd/systemd", "initcall_blacklist=raid6_select_algo", "con=null", "con0=null,fd:1",
             "ssl=null", f"vec0:transport=tap,ifname={tap},depth=128", "systemd.default_timeout_start_sec=600",
         ]  # fmt: skip
-        script = f"exec setsid -w {shlex.join(kernel)} >{self._place}/console 2>&1"
+        script = f"exec setsid -w {shlex.join(kernel)} >{self._directory}/console 2>&1"
         self._kernel = subprocess.Popen([*self.network.enter(), "sh", "-ec", script], stdin=subprocess.DEVNULL)
         wait_for(self._is_up, f"{self.name} to boot", 600)
 
     def _is_up(self) -> bool:
-        assert self._kernel.poll() is None, self.network.sh(f"tail -n 20 {self._place}/console")
+        assert self._kernel.poll() is None, self.network.sh(f"tail -n 20 {self._directory}/console")
         return self.run("systemctl is-system-running --wait | grep -qxE 'running|degraded'", within=600).status == 0

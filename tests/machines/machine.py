@@ -63,10 +63,10 @@ class Machine:
         self.network, self.name, self.release = network, name, release
         self.address = address or network.next_address()
         self._options = options
-        self._place = f"/run/machines/{name}"
+        self._directory = f"/run/machines/{name}"
 
     def __enter__(self) -> "Machine":
-        values = {"place": self._place, "lower": shlex.quote(str(root_of(self.release))), "name": self.name}
+        values = {"place": self._directory, "lower": shlex.quote(str(root_of(self.release))), "name": self.name}
         values |= {"address": self.address, "gateway": GATEWAY, "dns": DNS_SERVER, "servers": SERVERS}
         self.network.sh((OVERLAY + UNITS).format(**values))
         self._boot()
@@ -76,20 +76,20 @@ class Machine:
         if pid := self._init_pid():
             os.kill(pid, signal.SIGKILL)
         self._wait_for_exit()
-        self.network.sh(f"umount {self._place}/root; rm -rf --one-file-system {self._place}")
+        self.network.sh(f"umount {self._directory}/root; rm -rf --one-file-system {self._directory}")
 
     def run(self, script: str, *, user: str = "root", stdin: str = "", within: float = 120) -> Result:
         """Run a script with `bash -e`, without SSH. Start background processes with `systemd-run`."""
         become = [] if user == "root" else ["runuser", "-u", user, "--"]
-        words = self._enter(["env", "-i", *ENVIRONMENT, *become, "bash", "-ec", textwrap.dedent(script)])
-        done = subprocess.run(words, input=stdin, capture_output=True, text=True, timeout=within, check=False)
-        return Result(done.returncode, done.stdout, done.stderr)
+        argv = self._enter(["env", "-i", *ENVIRONMENT, *become, "bash", "-ec", textwrap.dedent(script)])
+        result = subprocess.run(argv, input=stdin, capture_output=True, text=True, timeout=within, check=False)
+        return Result(result.returncode, result.stdout, result.stderr)
 
     def sh(self, script: str, *, user: str = "root", stdin: str = "", within: float = 120) -> str:
         """Like `run`, but the script must succeed. Returns its standard output, stripped."""
-        done = self.run(script, user=user, stdin=stdin, within=within)
-        assert done.status == 0, f"{self.name}: exit status {done.status}\n{script}\n{done.stdout}{done.stderr}"
-        return done.stdout.strip()
+        result = self.run(script, user=user, stdin=stdin, within=within)
+        assert result.status == 0, f"{self.name}: exit status {result.status}\n{script}\n{result.stdout}{result.stderr}"
+        return result.stdout.strip()
 
     def write(self, path: str, text: str) -> None:
         """Create or replace a file, and create its directory. The text is dedented."""
@@ -121,16 +121,16 @@ class Machine:
         # With --keep-unit, nspawn needs no systemd outside, and creates its cgroups below the one that it starts in.
         join = "".join(f"echo 0 >{group}/cgroup.procs; " for group in groups)
         nspawn = [
-            "systemd-nspawn", "--boot", f"--directory={self._place}/root", f"--machine={self.name}", "--register=no",
+            "systemd-nspawn", "--boot", f"--directory={self._directory}/root", f"--machine={self.name}", "--register=no",
             "--keep-unit", "--network-bridge=br0", "--resolv-conf=off", "--link-journal=no", "--console=read-only",
             *self._options,
         ]  # fmt: skip
-        script = f"{join}exec {shlex.join(nspawn)} >{self._place}/console 2>&1"
+        script = f"{join}exec {shlex.join(nspawn)} >{self._directory}/console 2>&1"
         self._supervisor = subprocess.Popen([*self.network.enter(), "sh", "-ec", script], stdin=subprocess.DEVNULL)
         wait_for(self._is_up, f"{self.name} to boot")
 
     def _is_up(self) -> bool:
-        assert self._supervisor.poll() is None, self.network.sh(f"tail -n 20 {self._place}/console")
+        assert self._supervisor.poll() is None, self.network.sh(f"tail -n 20 {self._directory}/console")
         state = "systemctl is-system-running --wait | grep -qxE 'running|degraded'; ip route | grep -q default"
         return bool(self._init_pid()) and self.run(state).status == 0
 

@@ -42,16 +42,16 @@ def unavailable() -> str:
     if not _hierarchies() or not all(os.access(path, os.W_OK) for path in _hierarchies()):
         return f"systemd needs a writable cgroup hierarchy in {CGROUPS}"
     overlay = "mkdir /run/l /run/u /run/w; mount -t overlay -o lowerdir=/run/l,upperdir=/run/u,workdir=/run/w x /run/l"
-    tried = subprocess.run([*UNSHARE, "sh", "-ec", SWITCH + overlay], input="", capture_output=True, text=True)  # noqa: PLW1510
-    return f"namespaces, bridges or overlayfs are unavailable: {tried.stderr.strip()}" if tried.returncode else ""
+    result = subprocess.run([*UNSHARE, "sh", "-ec", SWITCH + overlay], input="", capture_output=True, text=True)  # noqa: PLW1510
+    return f"namespaces, bridges or overlayfs are unavailable: {result.stderr.strip()}" if result.returncode else ""
 
 
-def wait_for(condition: Callable[[], T | None], what: str, within: float = 120) -> T:
+def wait_for(condition: Callable[[], T | None], description: str, within: float = 120) -> T:
     """The first true result of `condition`. Raises TimeoutError."""
     deadline = time.monotonic() + within
     while not (result := condition()):
         if time.monotonic() > deadline:
-            raise TimeoutError(f"waited {within:.0f} s for {what}")
+            raise TimeoutError(f"waited {within:.0f} s for {description}")
         time.sleep(0.2)
     return result
 
@@ -65,8 +65,13 @@ class Network:
 
     def enter(self) -> list[str]:
         """The prefix for a command that runs on the gateway, with this computer's programs."""
-        spaces = f"/proc/{self._holder}/ns"
-        return ["nsenter", f"--net={spaces}/net", f"--mount={spaces}/mnt", f"--pid={spaces}/pid_for_children"]
+        namespaces = f"/proc/{self._holder}/ns"
+        return [
+            "nsenter",
+            f"--net={namespaces}/net",
+            f"--mount={namespaces}/mnt",
+            f"--pid={namespaces}/pid_for_children",
+        ]
 
     def sh(self, script: str, stdin: str = "") -> str:
         """Run a script on the gateway and return its output."""

@@ -45,16 +45,16 @@ FINISH = {"debian13-rust": USE_RUST_TOOLS}
 
 def cached(name: str, recipe: str, build: Callable[[Path], object]) -> Path:
     """The directory that `build` fills for this recipe. A concurrent run waits for it; a failed build leaves none."""
-    done = CACHE / f"{name}-{hashlib.sha256(recipe.encode()).hexdigest()[:12]}"
+    directory = CACHE / f"{name}-{hashlib.sha256(recipe.encode()).hexdigest()[:12]}"
     CACHE.mkdir(parents=True, exist_ok=True)
-    with done.with_suffix(".lock").open("w") as lock:
+    with directory.with_suffix(".lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        if not done.exists():
-            partial = done.with_suffix(".partial")
+        if not directory.exists():
+            partial = directory.with_suffix(".partial")
             remove_tree(partial)
             build(partial)
-            partial.rename(done)
-    return done
+            partial.rename(directory)
+    return directory
 
 
 def root_of(release: str) -> Path:

@@ -18,8 +18,8 @@ async def main() -> None:
     async with await LocalSlack.start() as slack:
         os.mkfifo("typed")
         typed = os.fdopen(os.open("typed", os.O_RDONLY | os.O_NONBLOCK))
-        known = {"url": slack.api_url, "bot": slack.bot_token, "app": slack.app_token}
-        save("slack.json", known | {"people": dict(slack.people), "channel": slack.channels["netops"]})
+        connection = {"url": slack.api_url, "bot": slack.bot_token, "app": slack.app_token}
+        save("slack.json", connection | {"people": dict(slack.people), "channel": slack.channels["netops"]})
         while True:
             for line in typed.readlines():
                 match line.split():

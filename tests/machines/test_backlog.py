@@ -135,7 +135,7 @@ def read_backlog(machine: Machine, server: Server) -> int:
 
 
 def find_cause(report: dict) -> dict:
-    (cause,) = (one for one in report["findings"] if one["severity"] != "info" and not one["explained_by"])
+    (cause,) = (item for item in report["findings"] if item["severity"] != "info" and not item["explained_by"])
     return cause
 
 

@@ -43,9 +43,9 @@ def test_a_diagnosis_names_the_rule_only_while_it_rejects_clients(machine: Machi
     with clients(machine, 80, rate=20, timeout=2) as load:
         assert load.measure(2).ok == 0
         findings = netdiag.diagnose(machine)["findings"]
-        assert LAST_RULE in json.dumps([one for one in findings if one["severity"] != "info"]), findings
+        assert LAST_RULE in json.dumps([finding for finding in findings if finding["severity"] != "info"]), findings
 
         machine.sh("firewall-cmd --add-service=http")
         assert load.measure(3).failed == 0
         findings = netdiag.diagnose(machine)["findings"]
-        assert [one["summary"] for one in findings if one["severity"] == "critical"] == []
+        assert [finding["summary"] for finding in findings if finding["severity"] == "critical"] == []

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from bot.core.gate.requests import PROTOCOL
-from tests.core.gate.test_refusals import apply, set_sysctl
+from tests.core.gate.test_refusals import make_apply_request, set_sysctl
 from tests.machines.controller import Netdiag
 from tests.machines.machine import Machine
 from tests.machines.test_leak_fixes import FIND_LEAKER, PORT, approve, count_leaked, leak, outside_a_service, request
@@ -163,7 +163,7 @@ def test_a_change_is_applied_and_rolled_back(machine: Machine, netdiag: Netdiag,
 def test_an_unconfirmed_change_is_rolled_back_and_logged(machine: Machine, netdiag: Netdiag) -> None:
     machine.sh(LINK)
     change = set_sysctl().model_copy(update={"confirm_within": 5})
-    netdiag.controller.sh(f"{SSH} netdiag@web", user="alice", stdin=f"f00d\t{PROTOCOL}\t{apply(change)}\n")
+    netdiag.controller.sh(f"{SSH} netdiag@web", user="alice", stdin=f"f00d\t{PROTOCOL}\t{make_apply_request(change)}\n")
     machine.wait_until(f"journalctl -t netdiag-gate -o cat | grep -x 'change {change.id}: rolled back'")
     assert machine.sh("sysctl -n net.core.somaxconn") == "128"
 
@@ -183,7 +183,7 @@ def test_keepalived_is_made_real_time_and_rolled_back(machine: Machine, netdiag:
         machine.sh("systemctl stop keepalived")
 
 
-def test_changes_without_a_rollback(machine: Machine, netdiag: Netdiag) -> None:
+def test_irreversible_actions_work_through_the_gate(machine: Machine, netdiag: Netdiag) -> None:
     for action in ("service.reload", "service.restart"):
         before = machine.sh("pgrep nginx")
         assert request(netdiag, action, "unit=nginx")["state"] == "done"

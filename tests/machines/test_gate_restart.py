@@ -82,7 +82,7 @@ def test_a_unit_that_someone_started_meanwhile_is_left_alone(machine: Machine, n
     ("unit", "reason"),
     [("systemd-poweroff", "shutting down"), ("apt-daily", "one-shot"), ("ufw", "firewall"), ("nope", "no service")],
 )
-def test_some_stopped_units_are_not_started(netdiag: Netdiag, unit: str, reason: str) -> None:
+def test_ineligible_stopped_units_are_refused_with_a_reason(netdiag: Netdiag, unit: str, reason: str) -> None:
     assert reason in request(netdiag, unit).text
 
 

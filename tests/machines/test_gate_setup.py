@@ -103,7 +103,7 @@ def test_two_releases_work_side_by_side_until_the_old_one_is_pruned(controller: 
     def list_outdated(bot: Netdiag) -> set[str]:
         report = bot.diagnose(machine)
         assert len(report["healthy"]) > 10, report
-        return {one["playbook"] for one in report["undecided"] if "netdiag gate script" in one["reason"]}
+        return {item["playbook"] for item in report["undecided"] if "netdiag gate script" in item["reason"]}
 
     old, new = Netdiag(controller), Netdiag(controller)
     old.add(machine, gate=True)

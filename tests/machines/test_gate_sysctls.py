@@ -70,7 +70,7 @@ def test_a_listed_key_is_set_and_rolled_back(machine: Machine, netdiag: Netdiag,
         ("fs.file-max=100", "never sets"),
     ],
 )
-def test_refusals(netdiag: Netdiag, setting: str, reason: str) -> None:
+def test_disallowed_sysctl_is_refused_with_a_reason(netdiag: Netdiag, setting: str, reason: str) -> None:
     asked = request(netdiag, setting)
     assert asked.status != 0
     assert reason in " ".join(asked.text.split())

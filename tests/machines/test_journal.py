@@ -26,7 +26,7 @@ systemctl start nginx haproxy
 
 def warnings(netdiag: Netdiag, machine: Machine) -> dict[str, str]:
     found = netdiag.diagnose(machine)["findings"]
-    return {one["id"]: one["summary"] for one in found if one["severity"] != "info"}
+    return {item["id"]: item["summary"] for item in found if item["severity"] != "info"}
 
 
 def test_a_limit_in_the_journal_is_reported(machine: Machine, netdiag: Netdiag) -> None:

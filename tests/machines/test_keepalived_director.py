@@ -17,8 +17,8 @@ from bot.core.report.report import Finding
 from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
 from tests.lab.conftest import lab
-from tests.lab.director import calls, servers
-from tests.lab.doctor import Doctor, doctor, found, proposal
+from tests.lab.director import count_responses, read_real_servers
+from tests.lab.session import LabSession, get_finding, get_proposal, open_session
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 
@@ -52,7 +52,7 @@ RELOAD = 'kill -HUP "$(cat /run/keepalived.pid)"; sleep 3'
 @dataclass(frozen=True)
 class Director:
     fleet: Fleet
-    netdiag: Doctor
+    netdiag: LabSession
 
     async def sh(self, script: str, *words: str) -> str:
         return await self.fleet.sh("lb-1", ". /etc/netdiag-demo/load.sh\n" + self.fleet.fill(script), *words)
@@ -62,17 +62,17 @@ class Director:
         await self.sh(write + START, GLOBALS % setting, self.fleet.fill(SERVICE % server))
 
     async def stale_weight(self) -> str | None:
-        row = (await servers(self.fleet, 7000)).get(self.fleet.fill("@BACK@.223:8000"))
+        row = (await read_real_servers(self.fleet, 7000)).get(self.fleet.fill("@BACK@.223:8000"))
         return row and row[-1]
 
     async def becomes(self, weight: str) -> None:
         await self.sh(f"becomes 'ipvsadm -Sn | grep -q \":7000 -r .*:8000 -m -w {weight}\"'")
 
     async def serves_everyone(self) -> bool:
-        return await calls(self.fleet, 7000) == {"hello": 8}
+        return await count_responses(self.fleet, 7000) == {"hello": 8}
 
     async def finding(self, name: str) -> Finding:
-        return found(await self.netdiag.look("lb-1", "ipvs"), name)
+        return get_finding(await self.netdiag.diagnose("lb-1", "ipvs"), name)
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
@@ -83,7 +83,7 @@ async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet
 
 @pytest_asyncio.fixture(loop_scope="module")
 async def director(fleet: Fleet, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Director]:
-    async with doctor(fleet, tmp_path_factory.mktemp("state")) as netdiag:
+    async with open_session(fleet, tmp_path_factory.mktemp("state")) as netdiag:
         here = Director(fleet, netdiag)
         yield here
         await here.sh(STOP)
@@ -93,10 +93,10 @@ async def director(fleet: Fleet, tmp_path_factory: pytest.TempPathFactory) -> As
 async def test_a_configured_server_returns_on_restart_until_its_block_is_deleted(director: Director) -> None:
     await director.start(STALE % "")
     assert not await director.serves_everyone()
-    report = await director.netdiag.look("lb-1", "ipvs")
-    card = proposal(report, "ipvs-stale-real-server")
+    report = await director.netdiag.diagnose("lb-1", "ipvs")
+    card = get_proposal(report, "ipvs-stale-real-server")
     assert card.not_fixed == f"keepalived manages this server ({INCLUDED}:9) and puts it back on restart"
-    record = await director.netdiag.cure(report, "ipvs-stale-real-server")
+    record = await director.netdiag.apply_fix(report, "ipvs-stale-real-server")
     assert record.effect is Effect.RESOLVED, (record.reason, record.effect_note)
     await director.sh(RELOAD)
     assert await director.serves_everyone()
@@ -112,10 +112,10 @@ async def test_a_configured_server_returns_on_restart_until_its_block_is_deleted
 
 async def test_a_removal_is_not_reported_as_a_fix_if_the_health_check_puts_the_server_back(director: Director) -> None:
     await director.start(STALE % CHECK)
-    report = await director.netdiag.look("lb-1", "ipvs")
-    assert f"its health check ({INCLUDED}:10) recovers" in proposal(report, "ipvs-stale-real-server").not_fixed
+    report = await director.netdiag.diagnose("lb-1", "ipvs")
+    assert f"its health check ({INCLUDED}:10) recovers" in get_proposal(report, "ipvs-stale-real-server").not_fixed
     async with asyncio.TaskGroup() as tasks:
-        applying = tasks.create_task(director.netdiag.cure(report, "ipvs-stale-real-server"))
+        applying = tasks.create_task(director.netdiag.apply_fix(report, "ipvs-stale-real-server"))
         while await director.stale_weight() and not applying.done():
             await asyncio.sleep(1)
         await director.sh("rm /run/healthy; sleep 5; touch /run/healthy")
@@ -127,8 +127,8 @@ async def test_a_removal_is_not_reported_as_a_fix_if_the_health_check_puts_the_s
 
 async def test_a_server_with_inhibit_on_failure_is_drained_and_left_to_keepalived(director: Director) -> None:
     await director.start(STALE % f"inhibit_on_failure\n{CHECK}")
-    report = await director.netdiag.look("lb-1", "ipvs")
-    record = await director.netdiag.cure(report, "ipvs-stale-real-server")
+    report = await director.netdiag.diagnose("lb-1", "ipvs")
+    record = await director.netdiag.apply_fix(report, "ipvs-stale-real-server")
     assert record.effect is Effect.RESOLVED, (record.reason, record.effect_note)
     assert await director.stale_weight() == "0"
     assert await director.serves_everyone()
@@ -139,12 +139,12 @@ async def test_a_server_with_inhibit_on_failure_is_drained_and_left_to_keepalive
 async def test_the_printed_commands_remove_a_server_that_keepalived_does_not_know(director: Director) -> None:
     await director.start()
     await director.sh("ipvsadm -a -t @NET@.220:7000 -r @BACK@.223:8000 -m")
-    report = await director.netdiag.look("lb-1", "ipvs")
-    assert f"it is not in {MAIN} or its includes" in proposal(report, "ipvs-stale-real-server").not_fixed
-    drain, delete = found(report, "ipvs-stale-real-server").by_hand
-    assert drain.run in [step.run for step in found(report, "ipvs-real-server-refuses").by_hand]
+    report = await director.netdiag.diagnose("lb-1", "ipvs")
+    assert f"it is not in {MAIN} or its includes" in get_proposal(report, "ipvs-stale-real-server").not_fixed
+    drain, delete = get_finding(report, "ipvs-stale-real-server").by_hand
+    assert drain.run in [step.run for step in get_finding(report, "ipvs-real-server-refuses").by_hand]
     await director.sh(drain.run)
-    assert (await servers(director.fleet, 7000))[director.fleet.fill("@BACK@.223:8000")] == ("-m", "-w", "0")
+    assert (await read_real_servers(director.fleet, 7000))[director.fleet.fill("@BACK@.223:8000")] == ("-m", "-w", "0")
     assert await director.serves_everyone()
     await director.sh(f"{delete.run}; {RELOAD}")
     assert await director.stale_weight() is None
@@ -163,13 +163,13 @@ async def test_the_printed_command_restores_a_drained_service(director: Director
     ("setting", "place", "after_reload"),
     [("lvs_timeouts tcpfin 900", f"{MAIN}:3", "900 900 300"), ("", f"global_defs in {MAIN}", "900 30 300")],
 )
-async def test_the_line_that_the_card_names_makes_a_timeout_last(
+async def test_advised_config_line_makes_the_ipvs_timeout_persistent(
     director: Director, setting: str, place: str, after_reload: str
 ) -> None:
     await director.start(setting=setting)
-    await faults.cause_fault(director.fleet, "long-fin-timeout")
-    report = await director.netdiag.look("lb-1", "ipvs")
-    record = await director.netdiag.cure(report, "ipvs-tcpfin-timeout-long")
+    await faults.inject_fault(director.fleet, "long-fin-timeout")
+    report = await director.netdiag.diagnose("lb-1", "ipvs")
+    record = await director.netdiag.apply_fix(report, "ipvs-tcpfin-timeout-long")
     assert record.effect is Effect.RESOLVED, (record.reason, record.effect_note)
     plan = record.change.plan
     assert ("keepalived resets the timeouts on reload" in plan.not_fixed) == bool(setting)
@@ -184,8 +184,8 @@ async def test_the_line_that_the_card_names_makes_a_timeout_last(
 async def test_the_printed_commands_show_the_source_that_rp_filter_drops(director: Director) -> None:
     """web-3 shares this machine's kernel. The guest's kernel cannot log martians (no CONFIG_IP_ROUTE_VERBOSE)."""
     fleet = director.fleet
-    await faults.cause_fault(fleet, "strict-rp-filter")
-    start, read, stop, _ = found(await director.netdiag.look("web-3", "rp-filter"), "rp-filter-drops").by_hand
+    await faults.inject_fault(fleet, "strict-rp-filter")
+    start, read, stop, _ = get_finding(await director.netdiag.diagnose("web-3", "rp-filter"), "rp-filter-drops").by_hand
     logged = await fleet.sh("web-3", f"{start.run}; sleep 8; {read.run}; {stop.run}")
     assert fleet.fill("@NET@.225") in logged
     assert await fleet.sh("web-3", "sysctl -n net.ipv4.conf.all.log_martians") == "0"

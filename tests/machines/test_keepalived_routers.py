@@ -71,7 +71,7 @@ class Pair:
     def steps(self, finding: str) -> list[dict[str, Any]]:
         """The manual steps of a finding on the master."""
         hosts = {host["host"]: host for host in self.netdiag.json("run", "all", "vrrp")["hosts"]}
-        findings = {one["id"]: one for one in hosts[self.master.name]["findings"]}
+        findings = {host["id"]: host for host in hosts[self.master.name]["findings"]}
         return findings[finding]["by_hand"]
 
     def follow(self, step: dict[str, Any]) -> str:

@@ -88,7 +88,7 @@ def request(netdiag: Netdiag, *words: str) -> dict[str, Any]:
 
 
 def manual_step(report: dict[str, Any], finding: str, says: str) -> str:
-    (found,) = [one for one in report["findings"] if one["id"] == finding]
+    (found,) = [item for item in report["findings"] if item["id"] == finding]
     (step,) = [step for step in found["by_hand"] if says in step["say"]]
     return step["run"]
 

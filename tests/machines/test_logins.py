@@ -22,7 +22,7 @@ HARMLESS = {
         printf 'LANG=de_DE.UTF-8\\nLC_ALL=de_DE.UTF-8\\nLANGUAGE=de\\n' >/etc/default/locale
         """,
 }
-REMEDY = re.compile(r"this line (?:to|into) (\S+) there: (.+)")
+ADVICE = re.compile(r"this line (?:to|into) (\S+) there: (.+)")
 
 
 def assert_healthy(netdiag: Netdiag, after: str = "") -> None:
@@ -40,16 +40,16 @@ def assert_can_change(netdiag: Netdiag, machine: Machine) -> None:
     assert machine.sh("sysctl -n net.core.somaxconn") == "8192"
 
 
-def doctor_remedy(netdiag: Netdiag) -> re.Match[str] | None:
+def find_doctor_advice(netdiag: Netdiag) -> re.Match[str] | None:
     (row,) = [row for row in netdiag.json("doctor") if row["about"] == "web"]
-    return REMEDY.search(row["remedy"] or "")
+    return ADVICE.search(row["remedy"] or "")
 
 
-def follow(remedy: re.Match[str], machine: Machine) -> None:
-    machine.sh(f"cat >>{remedy[1]}; chmod 0440 {remedy[1]}; visudo -cf {remedy[1]}", stdin=remedy[2] + "\n")
+def follow(advice: re.Match[str], machine: Machine) -> None:
+    machine.sh(f"cat >>{advice[1]}; chmod 0440 {advice[1]}; visudo -cf {advice[1]}", stdin=advice[2] + "\n")
 
 
-def test_hardening_that_needs_no_remedy(machine: Machine, netdiag: Netdiag) -> None:
+def test_common_hardening_works_without_extra_configuration(machine: Machine, netdiag: Netdiag) -> None:
     for name, script in HARMLESS.items():
         machine.sh(script)
         assert_healthy(netdiag, name)
@@ -57,22 +57,22 @@ def test_hardening_that_needs_no_remedy(machine: Machine, netdiag: Netdiag) -> N
 
 
 @pytest.mark.parametrize("option", ["requiretty", "noexec", "log_subcmds", "intercept"])
-def test_the_remedy_for_a_sudoers_option_works(option: str, machine: Machine, netdiag: Netdiag) -> None:
+def test_advice_for_a_sudoers_option_restores_root_access(option: str, machine: Machine, netdiag: Netdiag) -> None:
     machine.write("/etc/sudoers.d/security", f"Defaults {option}\n")
-    remedy = REMEDY.search(netdiag.diagnose(machine)["not_root"])
-    assert remedy
-    assert f"!{option}" in remedy[2]
-    follow(remedy, machine)
+    advice = ADVICE.search(netdiag.diagnose(machine)["not_root"])
+    assert advice
+    assert f"!{option}" in advice[2]
+    follow(advice, machine)
     assert_healthy(netdiag)
     assert_can_change(netdiag, machine)
 
 
-def test_doctor_leads_from_no_rule_and_all_options_to_root(machine: Machine, netdiag: Netdiag) -> None:
+def test_following_doctor_advice_fixes_all_sudo_obstacles(machine: Machine, netdiag: Netdiag) -> None:
     machine.sh("rm /etc/sudoers.d/netdiag")
     machine.write("/etc/sudoers.d/security", "Defaults requiretty, noexec, log_subcmds\n")
     for _ in range(4):  # sudo reveals one obstacle at a time
-        if remedy := doctor_remedy(netdiag):
-            follow(remedy, machine)
+        if advice := find_doctor_advice(netdiag):
+            follow(advice, machine)
     assert netdiag.cli("doctor").status == 0
     assert_healthy(netdiag)
 

@@ -6,12 +6,12 @@ import pytest
 import pytest_asyncio
 
 from bot.core.change.approval import ChangeState
-from bot.core.change.wish import ChangeWish
+from bot.core.change.change_request import DirectChangeRequest
 from bot.core.errors import NetdiagError
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 from netdiag_demo import Fleet
 from tests.lab.conftest import lab
-from tests.lab.doctor import ALICE, BOB, CAROL, Doctor, doctor
+from tests.lab.session import ALICE, BOB, CAROL, LabSession, open_session
 from tests.machines.controller import Netdiag
 from tests.machines.machine import Machine
 
@@ -26,32 +26,32 @@ async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet
 
 
 @pytest_asyncio.fixture(loop_scope="module")
-async def bot(fleet: Fleet, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Doctor]:
-    async with doctor(fleet, tmp_path_factory.mktemp("state")) as opened:
+async def bot(fleet: Fleet, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabSession]:
+    async with open_session(fleet, tmp_path_factory.mktemp("state")) as opened:
         yield opened
 
 
-async def request(bot: Doctor, module: str) -> str:
-    wish = ChangeWish(HOST, "module.load", {"module": module}, "test")
-    return (await bot.app.desk.ask_for_change(wish, Standing(ALICE), lambda _: None)).change.id
+async def request(bot: LabSession, module: str) -> str:
+    change_request = DirectChangeRequest(HOST, "module.load", {"module": module}, "test")
+    return (await bot.app.operations.request_change(change_request, AccountStatus(ALICE), lambda _: None)).change.id
 
 
-async def apply(bot: Doctor, change: str) -> None:
+async def apply(bot: LabSession, change: str) -> None:
     for approver in (BOB, CAROL):
-        await bot.app.desk.approve(change, Standing(approver))
-    record = await bot.app.remedy.finish(change)
+        await bot.app.operations.approve(change, AccountStatus(approver))
+    record = await bot.app.change_service.wait_until_settled(change)
     assert record.state is ChangeState.DONE, record.reason
 
 
 @in_one_loop
 @pytest.mark.parametrize("module", ["br_netfilter", "tcp_bbr", "sch_fq", "8021q", "bonding"])
-async def test_a_module_is_loaded_once_and_unloaded_by_the_rollback(fleet: Fleet, bot: Doctor, module: str) -> None:
+async def test_a_module_is_loaded_once_and_unloaded_by_the_rollback(fleet: Fleet, bot: LabSession, module: str) -> None:
     change = await request(bot, module)
     await apply(bot, change)
     assert module in (await fleet.sh(HOST, "cut -d ' ' -f 1 /proc/modules")).split()
     with pytest.raises(NetdiagError, match="already loaded"):
         await request(bot, module)
-    await apply(bot, (await bot.app.desk.revert(change, Standing(ALICE))).change.id)
+    await apply(bot, (await bot.app.operations.revert(change, AccountStatus(ALICE))).change.id)
     assert module not in (await fleet.sh(HOST, "cut -d ' ' -f 1 /proc/modules")).split()
 
 
@@ -65,7 +65,7 @@ async def test_a_module_is_loaded_once_and_unloaded_by_the_rollback(fleet: Fleet
     ],
 )
 async def test_a_module_that_cannot_load_is_refused_before_approval(
-    fleet: Fleet, bot: Doctor, module: str, setup: str, reason: str
+    fleet: Fleet, bot: LabSession, module: str, setup: str, reason: str
 ) -> None:
     await fleet.sh(HOST, f"{setup}; modprobe {module} || :; [ ! -d /sys/module/{module} ]")
     with pytest.raises(NetdiagError, match=reason):

@@ -46,7 +46,7 @@ def test_an_unmodified_nginx_gets_its_default_backlog(machine: Machine, netdiag:
 def read_backup_findings(routers: Pair) -> dict[str, str]:
     assert not {"-D", "--log-detail"} & set(routers.backup.sh("ps -o args= -C keepalived").split())
     hosts = {host["host"]: host for host in routers.netdiag.json("run", "all", "vrrp")["hosts"]}
-    return {one["id"]: one["summary"] for one in hosts[routers.backup.name]["findings"]}
+    return {host["id"]: host["summary"] for host in hosts[routers.backup.name]["findings"]}
 
 
 def test_lost_adverts_are_not_blamed_on_restarts(pair: Pair) -> None:  # noqa: F811 - the fixture

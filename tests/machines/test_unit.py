@@ -6,7 +6,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from tests.machines.controller import CHECKOUT, LET_IN, LOCK, pip, pip_locked
+from tests.machines.controller import CHECKOUT, CREATE_LOGIN, LOCK, pip, pip_locked
 from tests.machines.machine import Machine
 from tests.machines.roots import cached
 
@@ -43,7 +43,7 @@ def start_slack(bot: Machine) -> dict[str, Any]:
 def configure(bot: Machine, web: Machine, slack: dict[str, Any]) -> None:
     """Follow the manual's numbered steps."""
     bot.sh(f"ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519; echo '{web.address} web' >>/etc/hosts")
-    web.sh(LET_IN, stdin=bot.sh("cat ~/.ssh/id_ed25519.pub") + "\n")
+    web.sh(CREATE_LOGIN, stdin=bot.sh("cat ~/.ssh/id_ed25519.pub") + "\n")
     people = f"alice {slack['people']['alice']}, bob {slack['people']['bob']}"
     bot.sh(f"""
         cd /etc/netdiag
@@ -60,7 +60,7 @@ def configure(bot: Machine, web: Machine, slack: dict[str, Any]) -> None:
     bot.wait_until("curl -fs http://127.0.0.1:9180/readyz")
 
 
-def test_the_installed_bot_answers_and_doctor_reports_no_fault(boot: Callable[..., Machine], release: str) -> None:
+def test_installed_bot_responds_and_doctor_reports_no_errors(boot: Callable[..., Machine], release: str) -> None:
     web = boot("web")
     bot = boot("bot", f"--bind-ro={CHECKOUT}:/mnt/checkout", f"--bind-ro={wheels_for(release)}:/mnt/wheels")
     install(bot)

@@ -26,7 +26,7 @@ from pydantic import BaseModel
 from bot.adapters.files.playbooks import cases
 from bot.core.playbook.case import PlaybookCase
 from bot.core.playbook.playbook import FindingCheck, Playbook
-from bot.core.visit.probe import NONE, Facts, PartialFacts, Reading, Unknown
+from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts, PartialFacts, Reading, Unknown
 from bot.core.visit.recording import load_recording
 from bot.core.visit.snapshot import Snapshot
 from tests.fakes.missing import without_each_file
@@ -42,34 +42,34 @@ class Row:
 
     playbook: str
     finding: str
-    taken: str
-    said: str
+    removed: str
+    verdict: str
     case: str
-    why: str = ""
+    reason: str = ""
 
     def __str__(self) -> str:
-        return f"{self.playbook:14} {self.finding:28} {self.taken:52} {self.said:14} {self.why}".rstrip()
+        return f"{self.playbook:14} {self.finding:28} {self.removed:52} {self.verdict:14} {self.reason}".rstrip()
 
 
 def make_table(playbook: Playbook) -> Sequence[Row]:
     """Every finding of a playbook without each evidence that it rests on. Of several cases the worst answer counts."""
     worst: dict[tuple[str, str], Row] = {}
     for check in playbook.checks:
-        alone = replace(playbook, checks=(check,), measures=())
+        single_check = replace(playbook, checks=(check,), measures=())
         for file, case in read_cases(playbook.name).items():
             if all(found.id != check.id for found in case.expect.findings):
                 continue
-            seen = cases.replay_visit(case, file, playbook, PROBES)
-            for taken, other, snapshot in _take_away(check, case, file, playbook, seen):
-                said, why = _ask(alone, check, other, file, snapshot)
-                row = Row(playbook.name, check.id, taken, said, file.stem, why)
-                known = worst.setdefault((check.id, taken), row)
-                if ANSWERS.index(said) < ANSWERS.index(known.said):
-                    worst[check.id, taken] = row
+            original = cases.replay_visit(case, file, playbook, PROBES)
+            for removed, other, snapshot in _remove_evidence(check, case, file, playbook, original):
+                verdict, reason = _evaluate(single_check, check, other, file, snapshot)
+                row = Row(playbook.name, check.id, removed, verdict, file.stem, reason)
+                previous = worst.setdefault((check.id, removed), row)
+                if ANSWERS.index(verdict) < ANSWERS.index(previous.verdict):
+                    worst[check.id, removed] = row
     return list(worst.values())
 
 
-def _ask(
+def _evaluate(
     playbook: Playbook, check: FindingCheck, case: PlaybookCase, file: Path, snapshot: Snapshot
 ) -> tuple[str, str]:
     report = cases.diagnose_case_snapshot(snapshot, case, file, playbook, PROBES)
@@ -83,44 +83,47 @@ def _ask(
 Visit = tuple[str, PlaybookCase, Snapshot]
 
 
-def _take_away(
-    check: FindingCheck, case: PlaybookCase, file: Path, playbook: Playbook, seen: Snapshot
+def _remove_evidence(
+    check: FindingCheck, case: PlaybookCase, file: Path, playbook: Playbook, original: Snapshot
 ) -> Iterator[Visit]:
-    for probe in sorted(check.rests_on):
-        outcome = seen.outcomes[probe]
+    for probe in sorted(check.required_probes):
+        outcome = original.outcomes[probe]
         if isinstance(outcome, Unknown):
             continue
-        for taken, left in _less_facts(check, probe, outcome):
-            yield f"{probe}{taken}", case, replace(seen, outcomes={**seen.outcomes, probe: left})
-    for taken, readings in _missing_files(check, case, file):
-        less = case.model_copy(update={"readings": {**case.readings, **readings}})
-        yield taken, less, cases.replay_visit(less, file, playbook, PROBES)
+        for removed, remaining in _reduce_facts(check, probe, outcome):
+            yield f"{probe}{removed}", case, replace(original, outcomes={**original.outcomes, probe: remaining})
+    for removed, readings in _missing_files(check, case, file):
+        reduced = case.model_copy(update={"readings": {**case.readings, **readings}})
+        yield removed, reduced, cases.replay_visit(reduced, file, playbook, PROBES)
     if check.across:
         unread = tuple(other.model_copy(update={"facts": {}, "unknown": "no answer"}) for other in case.others)
-        yield "the other hosts do not answer", case.model_copy(update={"others": unread}), seen
-        yield "no other host was asked", case.model_copy(update={"others": ()}), seen
+        yield "the other hosts do not answer", case.model_copy(update={"others": unread}), original
+        yield "no other host was asked", case.model_copy(update={"others": ()}), original
 
 
-def _less_facts(
+def _reduce_facts(
     check: FindingCheck, probe: str, outcome: tuple[Facts, ...]
 ) -> Iterator[tuple[str, tuple[Facts, ...] | Unknown]]:
     yield "", Unknown("taken away")
     if isinstance(outcome[-1], PartialFacts):
         yield " in part", tuple(facts.model_copy(update={"unseen": ["taken away"]}) for facts in outcome)
-    if probe in check.momentary:
+    if probe in check.momentary_probes:
         yield ", one sample", outcome[:1]
-    read = _words_of(check)
+    read = _list_references(check)
     found = dict.fromkeys(chain.from_iterable(_list_evidence(facts) for facts in outcome))
-    for taken in found:
-        things = taken.empties and check.each and ".".join((probe, *taken.path)) in check.each.source
-        if taken.read_by(*read) and not things:
-            yield f" {taken}", tuple(type(facts).model_validate(taken.cut(facts.model_dump())) for facts in outcome)
+    for removed in found:
+        is_iterated = removed.empties and check.each and ".".join((probe, *removed.path)) in check.each.source
+        if removed.read_by(*read) and not is_iterated:
+            yield (
+                f" {removed}",
+                tuple(type(facts).model_validate(removed.remove_from(facts.model_dump())) for facts in outcome),
+            )
 
 
 _TEXT = re.compile(r'"([^"]*)"|\'([^\']*)\'')
 
 
-def _words_of(check: FindingCheck) -> tuple[frozenset[str], frozenset[str]]:
+def _list_references(check: FindingCheck) -> tuple[frozenset[str], frozenset[str]]:
     """The names and the texts in the expressions that decide a check."""
     conditions = (check.where, check.when)
     deciding = [check.each, *check.lets.values(), *(found.expression for found in conditions if found)]
@@ -136,12 +139,12 @@ class Evidence:
     path: tuple[str, ...]
     lists: tuple[str, ...] = ()
     """The maps that have an entry of this name; empty for a field that may be null."""
-    about: str = ""
+    suffix: str = ""
     empties: bool = False
     """Whether it is a map that has no entries then, rather than a value that is null."""
 
     def __str__(self) -> str:
-        return f"{'.'.join(part for part in self.path if part != '*')}{self.about}"
+        return f"{'.'.join(part for part in self.path if part != '*')}{self.suffix}"
 
     def read_by(self, names: frozenset[str], texts: frozenset[str]) -> bool:
         """Whether expressions with these names and texts read it. A text may be a part of the name of a setting."""
@@ -150,61 +153,61 @@ class Evidence:
             return name in names
         return any(text == name or (text.startswith(".") and name.endswith(text)) for text in texts)
 
-    def cut(self, facts: dict[str, Any]) -> dict[str, Any]:
+    def remove_from(self, facts: dict[str, Any]) -> dict[str, Any]:
         """The dumped facts without it."""
-        *way, name = self.path
-        for place in _walk(facts, way):
+        *parents, name = self.path
+        for node in _walk(facts, parents):
             if not self.lists:
-                place[name] = {} if self.empties else None
+                node[name] = {} if self.empties else None
             for entries in self.lists:
-                (place[entries] if entries else place).pop(name, None)
+                (node[entries] if entries else node).pop(name, None)
         return facts
 
 
-def _walk(place: Any, way: Sequence[str]) -> Iterator[dict[str, Any]]:
-    if not way:
-        yield place
-    elif way[0] != "*":
-        yield from _walk(place[way[0]], way[1:])
+def _walk(node: Any, parents: Sequence[str]) -> Iterator[dict[str, Any]]:
+    if not parents:
+        yield node
+    elif parents[0] != "*":
+        yield from _walk(node[parents[0]], parents[1:])
     else:
-        for item in place.values() if isinstance(place, dict) else place:
-            yield from _walk(item, way[1:])
+        for item in node.values() if isinstance(node, dict) else node:
+            yield from _walk(item, parents[1:])
 
 
 _COUNTED = ("value", "delta", "rate")
 
 
-def _list_evidence(place: Any, way: tuple[str, ...] = ()) -> Iterator[Evidence]:
+def _list_evidence(node: Any, parents: tuple[str, ...] = ()) -> Iterator[Evidence]:
     """What may be missing: fields that may be null, and entries of maps by name, unless a missing one means none."""
-    if isinstance(place, BaseModel):
-        yield from _list_fields(place, way)
-    elif isinstance(place, Mapping):
-        for name, value in place.items():
+    if isinstance(node, BaseModel):
+        yield from _list_fields(node, parents)
+    elif isinstance(node, Mapping):
+        for name, value in node.items():
             if isinstance(value, bool | int | float | str):
-                yield Evidence((*way, name), ("",))
+                yield Evidence((*parents, name), ("",))
             else:
-                yield from _list_evidence(value, (*way, "*"))
-    elif isinstance(place, list):
-        for item in place:
-            yield from _list_evidence(item, (*way, "*"))
+                yield from _list_evidence(value, (*parents, "*"))
+    elif isinstance(node, list):
+        for item in node:
+            yield from _list_evidence(item, (*parents, "*"))
 
 
-def _list_fields(facts: BaseModel, way: tuple[str, ...]) -> Iterator[Evidence]:
+def _list_fields(facts: BaseModel, parents: tuple[str, ...]) -> Iterator[Evidence]:
     fields = dict(type(facts).model_fields)
     if all(name in fields for name in _COUNTED):
         for name in {**getattr(facts, _COUNTED[0]), **getattr(facts, _COUNTED[1])}:
-            yield Evidence((*way, name), _COUNTED)
-            yield Evidence((*way, name), _COUNTED[1:], " since it began anew")
+            yield Evidence((*parents, name), _COUNTED)
+            yield Evidence((*parents, name), _COUNTED[1:], " since it began anew")
         fields = {name: field for name, field in fields.items() if name not in _COUNTED}
     for name, field in fields.items():
         value = getattr(facts, name)
-        if value is None or NONE in field.metadata:
+        if value is None or NULL_MEANS_ABSENT in field.metadata:
             continue
         if NoneType in get_args(field.annotation):
-            yield Evidence((*way, name))
+            yield Evidence((*parents, name))
         if isinstance(value, Mapping) and any(isinstance(entry, BaseModel | dict) for entry in value.values()):
-            yield Evidence((*way, name), about=" has no entry", empties=True)
-        yield from _list_evidence(value, (*way, name))
+            yield Evidence((*parents, name), suffix=" has no entry", empties=True)
+        yield from _list_evidence(value, (*parents, name))
 
 
 def _missing_files(
@@ -213,9 +216,9 @@ def _missing_files(
     """The readings of a recorded case that change when the host lacks a file."""
     recorded = load_recording((file.parent / case.recording).read_text()).probes if case.recording else {}
     readings = {**recorded, **case.readings}
-    for probe in sorted(check.rests_on & readings.keys() - case.facts.keys()):
-        for name, left in without_each_file(PROBES[probe], readings[probe]):
-            yield f"{probe} without {name}", {probe: left}
+    for probe in sorted(check.required_probes & readings.keys() - case.facts.keys()):
+        for name, remaining in without_each_file(PROBES[probe], readings[probe]):
+            yield f"{probe} without {name}", {probe: remaining}
 
 
 def main(words: Sequence[str]) -> None:
@@ -224,7 +227,7 @@ def main(words: Sequence[str]) -> None:
     chosen = [row for row in rows if all(word in str(row) for word in words)]
     for row in chosen:
         print(row)
-    counts = Counter(row.said for row in chosen)
+    counts = Counter(row.verdict for row in chosen)
     print(f"{len(chosen)} rows:", ", ".join(f"{counts[answer]} {answer}" for answer in ANSWERS))
 
 

@@ -38,22 +38,22 @@ def write_file(text: str) -> None:
         file.write(content)
 
 
-def run_netdiag(words: list[str]) -> str:
+def run_netdiag(args: list[str]) -> str:
     """Everything that a command prints on a terminal."""
     start: Any = cli
-    with redirect_stdout(Screen()) as printed, redirect_stderr(io.StringIO()) as noted:
-        start(words, standalone_mode=False)
-    return printed.getvalue() + noted.getvalue()
+    with redirect_stdout(Screen()) as printed, redirect_stderr(io.StringIO()) as stderr:
+        start(args, standalone_mode=False)
+    return printed.getvalue() + stderr.getvalue()
 
 
 def check_session(text: str, change: str) -> str:
     """Run each command of a block and compare its output. Returns the ID of the change that was printed last."""
     for step in re.split(r"^\$ ", text, flags=re.MULTILINE)[1:]:
-        command, _, shown = step.partition("\n")
-        program, *words = shlex.split(CHANGE_ID.sub(change, command))
-        printed = run_netdiag(words) if program == "netdiag" else subprocess.check_output([program, *words], text=True)
-        if not re.fullmatch(".*".join(map(re.escape, VARIES.split(shown.strip()))), printed.strip(), re.DOTALL):
-            sys.exit(f"$ {command}\n{printed}\n\nThe page shows:\n{shown}")
+        command, _, expected = step.partition("\n")
+        program, *args = shlex.split(CHANGE_ID.sub(change, command))
+        printed = run_netdiag(args) if program == "netdiag" else subprocess.check_output([program, *args], text=True)
+        if not re.fullmatch(".*".join(map(re.escape, VARIES.split(expected.strip()))), printed.strip(), re.DOTALL):
+            sys.exit(f"$ {command}\n{printed}\n\nThe page shows:\n{expected}")
         change = [change, *CHANGE_ID.findall(printed)][-1]
     return change
 

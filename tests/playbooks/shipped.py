@@ -14,45 +14,45 @@ from bot.core.playbook.case import PlaybookCase
 from bot.core.playbook.playbook import Playbook
 from bot.probes import catalog as probe_catalog
 
-FOLDER = Path(__file__).parents[2] / "playbooks"
+DIRECTORY = Path(__file__).parents[2] / "playbooks"
 PROBES, ACTIONS = probe_catalog(), action_catalog()
 
 
-def keep_first(function: Callable[..., Any]) -> Callable[..., Any]:
+def cache_by_case(function: Callable[..., Any]) -> Callable[..., Any]:
     """The function, which remembers what came of each case as it is written: several tests ask the same."""
-    known: dict[Path, tuple[Any, Any]] = {}
+    results: dict[Path, tuple[Any, Any]] = {}
 
     @wraps(function)
-    def call(*given: Any) -> Any:
-        file = next(one for one in given if isinstance(one, Path))
-        if file in known and known[file][0] == given:
-            return known[file][1]
-        found = function(*given)
-        known.setdefault(file, (given, found))
-        return found
+    def call(*args: Any) -> Any:
+        file = next(arg for arg in args if isinstance(arg, Path))
+        if file in results and results[file][0] == args:
+            return results[file][1]
+        result = function(*args)
+        results.setdefault(file, (args, result))
+        return result
 
     return call
 
 
-cases.replay_visit = finding_pages.replay_visit = keep_first(cases.replay_visit)
-cases.diagnose_case_snapshot = finding_pages.diagnose_case_snapshot = keep_first(cases.diagnose_case_snapshot)
-SPECS = {spec.name: spec for spec in read_specs(FOLDER)}
+cases.replay_visit = finding_pages.replay_visit = cache_by_case(cases.replay_visit)
+cases.diagnose_case_snapshot = finding_pages.diagnose_case_snapshot = cache_by_case(cases.diagnose_case_snapshot)
+SPECS = {spec.name: spec for spec in read_specs(DIRECTORY)}
 """The playbooks as they are written, by name."""
 
 
 @cache
 def load_shipped() -> Mapping[str, Playbook]:
     """The playbooks, ready to diagnose."""
-    return load_playbooks(FOLDER, PROBES, ACTIONS)
+    return load_playbooks(DIRECTORY, PROBES, ACTIONS)
 
 
 @cache
 def read_cases(playbook: str) -> Mapping[Path, PlaybookCase]:
     """The cases of a playbook, by file."""
-    return {file: read_case(file) for file in list_case_files(FOLDER / "cases" / playbook)}
+    return {file: read_case(file) for file in list_case_files(DIRECTORY / "cases" / playbook)}
 
 
 @cache
 def build_pages() -> Mapping[str, str]:
     """The pages of docs/findings, rendered again. This diagnoses all cases, which compiles all expressions."""
-    return build_finding_pages(FOLDER, PROBES, ACTIONS)
+    return build_finding_pages(DIRECTORY, PROBES, ACTIONS)

@@ -13,7 +13,7 @@ import pytest
 
 from bot.adapters.files.playbooks.cases import build_other_visit, list_case_files, read_case, replay_visit
 from bot.core.diagnosis.diagnosis import add_cross_host_findings, diagnose_snapshot
-from bot.core.diagnosis.kept_visit import KeptVisit, keep_visit, probes_to_keep
+from bot.core.diagnosis.retained_visit import RetainedVisit, probes_to_keep, retain_visit
 from bot.core.diagnosis.run_index import index_visits
 from bot.core.hosts.host import Host
 from bot.core.people import Actor
@@ -27,18 +27,18 @@ from bot.core.visit.recording import load_recording, replay_recording
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.diagnosis.run import PlannedRun, read_hosts
 from tests.fakes.clock import FakeClock
-from tests.playbooks.shipped import FOLDER, PROBES, SPECS, load_shipped
+from tests.playbooks.shipped import DIRECTORY, PROBES, SPECS, load_shipped
 
 COMPARING = [spec.name for spec in SPECS.values() if any(finding.across for finding in spec.findings)]
-FLEET = FOLDER.parent / "netdiag_demo" / "fleet" / "recordings"
+FLEET = DIRECTORY.parent / "netdiag_demo" / "fleet" / "recordings"
 NONCE = "n" * 24
 CROWD = 200
 
 
 def list_comparisons() -> Sequence[Path]:
     """The cases with other hosts."""
-    folders = [FOLDER / "cases" / name for name in COMPARING]
-    return [file for folder in folders for file in list_case_files(folder) if "\nothers:" in file.read_text()]
+    directories = [DIRECTORY / "cases" / name for name in COMPARING]
+    return [file for directory in directories for file in list_case_files(directory) if "\nothers:" in file.read_text()]
 
 
 def read_fleet(file: Path) -> tuple[PlaybookCase, Playbook, Sequence[tuple[Host, VisitResult]]]:
@@ -57,7 +57,7 @@ class SlowReader:
     def __init__(self, visits: Mapping[str, VisitResult]) -> None:
         self.visits, self.clock, self.reading = visits, FakeClock(), 0
 
-    async def look(self, host: Host, _names: Sequence[str]) -> VisitResult:
+    async def visit(self, host: Host, _names: Sequence[str]) -> VisitResult:
         """The visit of the case, as if it were made now."""
         self.reading += 1
         began = self.clock.now()
@@ -65,56 +65,58 @@ class SlowReader:
         self.reading -= 1
         if not self.reading:
             self.clock.tick(14)
-        seen = self.visits[host.name]
-        return replace(seen, taken=began, seconds=4) if isinstance(seen, Snapshot) else seen
+        visit = self.visits[host.name]
+        return replace(visit, taken=began, seconds=4) if isinstance(visit, Snapshot) else visit
 
 
 @pytest.mark.parametrize("file", list_comparisons(), ids=lambda file: f"{file.parent.name}-{file.stem}")
-async def test_hosts_that_are_read_one_after_the_other_are_told_the_same(file: Path) -> None:
+async def test_sequential_visits_give_the_same_cross_host_findings(file: Path) -> None:
     case, playbook, fleet = read_fleet(file)
     reader = SlowReader({host.name: visit for host, visit in fleet})
-    ask = RunRequest(Actor("terminal", "grace"), "all", (), case.params, "")
-    task = PlannedRun("r1", ask, tuple(host for host, _ in fleet), (playbook,), reader.clock.now())
+    request = RunRequest(Actor("terminal", "grace"), "all", (), case.params, "")
+    task = PlannedRun("r1", request, tuple(host for host, _ in fleet), (playbook,), reader.clock.now())
 
     async def each(_host: Host, _visit: VisitResult, report: HostReport) -> HostReport:
         return report
 
-    reports = await read_hosts(reader, task, lambda _step: None, at_once=1, each=each)
+    reports = await read_hosts(reader, task, lambda _step: None, concurrency=1, on_report=each)
     assert find_differences(reports[0], case.expect) == []
 
 
 @cache
-def read_ordinary_host(playbook: str) -> KeptVisit:
+def read_ordinary_host(playbook: str) -> RetainedVisit:
     """What a healthy host of the demo has for the comparisons of a playbook."""
     recording = load_recording((FLEET / "node-1.yaml").read_text(), "node-1.yaml")
     asked = with_dependencies(load_shipped()[playbook].probes, PROBES)
     printed = replay_recording(recording, compose_program(asked, nonce=NONCE))
     outcomes = parse_output(printed, asked, nonce=NONCE, root=True)
-    seen = Snapshot("node", FakeClock().now(), 4, "", outcomes)
-    return keep_visit(Host(name="node", address="node"), seen, probes_to_keep([load_shipped()[playbook]]), seen.taken)
+    visit = Snapshot("node", FakeClock().now(), 4, "", outcomes)
+    return retain_visit(
+        Host(name="node", address="node"), visit, probes_to_keep([load_shipped()[playbook]]), visit.taken
+    )
 
 
 @cache
-def make_crowd(playbook: str) -> Sequence[KeptVisit]:
+def make_crowd(playbook: str) -> Sequence[RetainedVisit]:
     """Many such hosts, each with addresses of its own."""
     host = read_ordinary_host(playbook)
-    text = json.dumps(host.seen.plain, default=lambda unknown: {"unknown": unknown.reason})  # type: ignore[union-attr]
+    text = json.dumps(host.facts.by_probe, default=lambda unknown: {"unknown": unknown.reason})  # type: ignore[union-attr]
     crowd = []
     for number in range(CROWD):
         own = re.sub(r"\b\d+\.\d+\.\d+\.(\d+)\b", rf"10.{number // 250}.{number % 250}.\1", text)
         own = re.sub(r"\b(?:[0-9a-f]{2}:){5}", f"02:00:00:{number // 250:02x}:{number % 250:02x}:", own)
         plain = {name: tuple(found) for name, found in json.loads(own).items() if isinstance(found, list)}
-        seen = replace(host.seen, plain={**host.seen.plain, **plain}, host=f"crowd-{number}")  # type: ignore[type-var,union-attr]
-        crowd.append(replace(host, host=f"crowd-{number}", seen=seen))
+        seen = replace(host.facts, by_probe={**host.facts.by_probe, **plain}, host=f"crowd-{number}")  # type: ignore[type-var,union-attr]
+        crowd.append(replace(host, host=f"crowd-{number}", facts=seen))
     return crowd
 
 
 @pytest.mark.parametrize("file", list_comparisons(), ids=lambda file: f"{file.parent.name}-{file.stem}")
-def test_many_more_hosts_change_nothing(file: Path) -> None:
+def test_adding_many_healthy_hosts_does_not_change_findings(file: Path) -> None:
     case, playbook, fleet = read_fleet(file)
     keep, now = probes_to_keep([playbook]), FakeClock().now()
     visits = [
-        keep_visit(host, replace(visit, taken=now) if isinstance(visit, Snapshot) else visit, keep, now)
+        retain_visit(host, replace(visit, taken=now) if isinstance(visit, Snapshot) else visit, keep, now)
         for host, visit in fleet
     ]
     index = index_visits([playbook], [*make_crowd(playbook.name), *visits], case.params)

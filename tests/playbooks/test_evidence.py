@@ -11,4 +11,4 @@ def test_a_fault_without_its_evidence_is_never_healthy(name: str) -> None:
     playbook = load_shipped()[name]
     rows = make_table(playbook)
     assert {row.finding for row in rows} == {check.id for check in playbook.checks}
-    assert [str(row) for row in rows if row.said == "healthy"] == []
+    assert [str(row) for row in rows if row.verdict == "healthy"] == []

@@ -20,25 +20,25 @@ NAMESPACED = re.compile(r"(?:ss|nstat|tc|ipvsadm|conntrack) ")
 def list_findings(name: str) -> Iterator[tuple[Snapshot, Finding]]:
     playbook = load_shipped()[name]
     for file, case in read_cases(name).items():
-        seen = cases.replay_visit(case, file, playbook, PROBES)
-        for finding in cases.diagnose_case_snapshot(seen, case, file, playbook, PROBES).findings:
-            yield seen, finding
+        visit = cases.replay_visit(case, file, playbook, PROBES)
+        for finding in cases.diagnose_case_snapshot(visit, case, file, playbook, PROBES).findings:
+            yield visit, finding
 
 
 def test_every_finding_has_keywords() -> None:
-    assert [one.id for spec in SPECS.values() for one in spec.findings if not one.keywords] == []
+    assert [finding.id for spec in SPECS.values() for finding in spec.findings if not finding.keywords] == []
 
 
 @pytest.mark.parametrize("name", DIAGNOSED)
 def test_every_finding_has_a_command(name: str) -> None:
     findings = SPECS[name].findings
-    assert {one.id for one in findings if not one.inspect} <= WITHOUT_COMMAND
+    assert {finding.id for finding in findings if not finding.inspect} <= WITHOUT_COMMAND
 
 
 @pytest.mark.parametrize("name", DIAGNOSED)
 def test_commands_enter_the_namespace_of_their_finding(name: str) -> None:
-    for seen, finding in list_findings(name):
-        facts = seen.facts("netns")
+    for visit, finding in list_findings(name):
+        facts = visit.facts("netns")
         namespace = facts.namespaces.get(finding.scope.get("netns", "")) if isinstance(facts, NetnsFacts) else None
         if namespace is None:
             continue

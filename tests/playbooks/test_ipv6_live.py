@@ -24,7 +24,7 @@ from bot.core.report.report import Finding
 from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.core.visit.snapshot import Snapshot
-from bot.probes.tracked_flows.script import SMALL
+from bot.probes.tracked_flows.script import SMALL_TABLE_ENTRIES
 from tests.core.firewall.lab import Lab, build_lab
 from tests.playbooks.shipped import PROBES, load_shipped
 
@@ -78,7 +78,7 @@ def diagnose_datagrams(lab: Lab, host: str, playbook: str, to: str) -> dict[str,
     return find(visit(lab, host, playbook, lambda: client.sendto(b"x", (to, 9))), playbook)
 
 
-def test_a_router_that_does_not_forward_ipv6(lab: Lab) -> None:
+def test_disabled_ipv6_forwarding_is_detected(lab: Lab) -> None:
     lab.run("firewall", "sysctl -qw net.ipv6.conf.all.forwarding=0")
     finding = diagnose_datagrams(lab, "firewall", "forwarding", SERVER)["packets-not-forwarded"]
     assert sorted(finding.evidence["networks"]) == ["lan", "wan"]
@@ -87,7 +87,7 @@ def test_a_router_that_does_not_forward_ipv6(lab: Lab) -> None:
     assert not any("sysctl" in step.run for step in finding.by_hand)
 
 
-def test_a_router_without_an_ipv6_route(lab: Lab) -> None:
+def test_missing_ipv6_route_on_a_router_is_detected(lab: Lab) -> None:
     assert list(diagnose_datagrams(lab, "firewall", "routes", "fd07:9::1")) == ["no-route-to-forward"]
 
 
@@ -98,14 +98,14 @@ def test_an_ipv6_only_host_needs_only_its_ipv6_default_route(lab: Lab) -> None:
     assert diagnose_datagrams(lab, "client", "routes", SERVER)["no-route-ipv6"].severity == "critical"
 
 
-def test_a_container_bridge_larger_than_an_ipv6_only_uplink(lab: Lab) -> None:
+def test_bridge_mtu_above_an_ipv6_only_uplink_is_detected(lab: Lab) -> None:
     bridge = "ip link add docker0 up type bridge; ip link add c0 up master docker0 type veth peer name c1"
     lab.run("client", f"{IPV6_ONLY}; ip link set eth0 mtu 1400; {bridge}")
     finding = find(visit(lab, "client", "interfaces"), "interfaces")["container-mtu-above-uplink"]
     assert finding.evidence["way_out"] == ["eth0 1400"]
 
 
-def test_udp_over_ipv6_with_bad_checksums(lab: Lab) -> None:
+def test_bad_udp_checksums_over_ipv6_are_detected(lab: Lab) -> None:
     with lab.open_socket("client", socket.AF_INET6, socket.SOCK_RAW, socket.IPPROTO_UDP) as raw:
         datagram = struct.pack("!HHHH", 5000, 9, 8, 0xBAD)
         snapshot = visit(lab, "server", "network-cards", lambda: [raw.sendto(datagram, (SERVER, 0)) for _ in range(9)])
@@ -122,13 +122,13 @@ def test_routing_rules_are_read_as_the_kernel_applies_them(lab: Lab) -> None:
         " ip -6 rule add from fd07:2::/64 lookup 104; ip -6 route add default via fd07:2::2 table 104",
     )
     report = diagnose_snapshot([load_shipped()["policy-routing"]], visit(lab, "firewall", "policy-routing"), {})
-    assert sorted((one.scope["rule"], one.scope["table"]) for one in report.findings) == [
+    assert sorted((finding.scope["rule"], finding.scope["table"]) for finding in report.findings) == [
         ("from 10.7.1.1", "100"),
         ("from fd07:1::1", "102"),
     ]
 
 
-def test_a_firewall_that_accepts_only_ipv4_replies(lab: Lab) -> None:
+def test_firewall_blocking_ipv6_replies_is_detected_and_the_advice_works(lab: Lab) -> None:
     lab.run(
         "client",
         "iptables-nft -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT;"
@@ -157,7 +157,7 @@ NFT_DNAT = (
 
 @pytest.mark.parametrize(
     ("rule", "other_flows"),
-    [(IP6TABLES_DNAT, 0), (NFT_DNAT, SMALL + 100)],
+    [(IP6TABLES_DNAT, 0), (NFT_DNAT, SMALL_TABLE_ENTRIES + 100)],
     ids=["ip6tables, small table", "nft, large table"],
 )
 def test_a_stale_ipv6_conntrack_entry_is_found_and_deleted(lab: Lab, rule: str, other_flows: int) -> None:
@@ -218,7 +218,7 @@ def test_certificates_are_read_however_the_server_is_bound(
     assert [finding.evidence["name"] for finding in report.findings] == ["shop.example"] * 4
 
 
-def test_a_silent_ipv6_gateway_and_dns_server(lab: Lab, tmp_path: Path) -> None:
+def test_unresponsive_ipv6_gateway_and_dns_server_are_detected(lab: Lab, tmp_path: Path) -> None:
     (tmp_path / "resolv.conf").write_text(f"nameserver {SERVER}\n")
     lab.run("client", f"mount --bind {tmp_path}/resolv.conf /etc/resolv.conf")
     assert find(visit(lab, "client", "dns"), "dns")["dns-server-silent"].evidence["state"] == "refused"

@@ -9,7 +9,7 @@ import pytest
 from bot.adapters.files.playbooks.finding_pages import build_finding_pages, write_pages
 from bot.core.docs.finding_page import GENERATED_NOTICE, INDEX, split_alternatives, template_to_sentence
 from bot.core.playbook.template import split_template
-from tests.playbooks.shipped import ACTIONS, FOLDER, PROBES, SPECS, build_pages
+from tests.playbooks.shipped import ACTIONS, DIRECTORY, PROBES, SPECS, build_pages
 
 
 @pytest.fixture(scope="module")
@@ -19,7 +19,7 @@ def pages() -> Mapping[str, str]:
 
 
 @pytest.mark.parametrize("playbook", SPECS)
-def test_a_page_holds_everything_that_the_playbook_says_for_it(pages: Mapping[str, str], playbook: str) -> None:
+def test_finding_page_has_its_title_example_and_cross_links(pages: Mapping[str, str], playbook: str) -> None:
     for finding in SPECS[playbook].findings:
         page = pages[f"{finding.id}.md"]
         assert page.startswith(GENERATED_NOTICE)
@@ -57,7 +57,7 @@ def test_pages_show_example_sentences_instead_of_templates(pages: Mapping[str, s
 
 
 @pytest.mark.parametrize(
-    ("template", "said"),
+    ("template", "expected"),
     [
         ("plain {{braces}}", "plain {braces}"),
         ("limited to {q.send_q}", "limited to `q.send_q`"),
@@ -68,11 +68,11 @@ def test_pages_show_example_sentences_instead_of_templates(pages: Mapping[str, s
         ('{a == "" ? "none" : a}', "(none | `a`)"),
     ],
 )
-def test_a_template_reads_as_a_sentence(template: str, said: str) -> None:
-    assert template_to_sentence(template) == said
+def test_a_template_reads_as_a_sentence(template: str, expected: str) -> None:
+    assert template_to_sentence(template) == expected
 
 
-def test_alternatives_are_told_with_their_conditions() -> None:
+def test_ternary_is_split_into_conditions_and_alternatives() -> None:
     assert split_alternatives('a in ["?"] ? "x: y" : b(c ? 1 : 2) ? "z" : "rest"') == (
         ('a in ["?"]', "x: y"),
         ("b(c ? 1 : 2)", "z"),
@@ -80,7 +80,7 @@ def test_alternatives_are_told_with_their_conditions() -> None:
     )
 
 
-def test_pages_are_written_once_and_stale_ones_go(pages: Mapping[str, str], tmp_path: Path) -> None:
+def test_writing_pages_is_idempotent_and_removes_stale_ones(pages: Mapping[str, str], tmp_path: Path) -> None:
     (tmp_path / "own.md").write_text("written by hand")
     (tmp_path / "gone.md").write_text(f"{GENERATED_NOTICE}\n\n# Gone\n")
     assert write_pages(tmp_path, pages) == (len(pages), 1)
@@ -101,7 +101,7 @@ findings:
 """
 
 
-def test_somebodys_own_playbooks_need_no_cases_for_their_pages(tmp_path: Path) -> None:
+def test_custom_playbook_gets_a_page_without_test_cases(tmp_path: Path) -> None:
     (tmp_path / "own.yaml").write_text(OWN)
     page = build_finding_pages(tmp_path, PROBES, ACTIONS)["own-fault.md"]
     assert "(`service.restart`). It helps." in page
@@ -109,7 +109,7 @@ def test_somebodys_own_playbooks_need_no_cases_for_their_pages(tmp_path: Path) -
 
 
 def test_the_pages_in_the_repository_are_current(pages: Mapping[str, str]) -> None:
-    place = FOLDER.parent / "docs" / "findings"
+    place = DIRECTORY.parent / "docs" / "findings"
     kept = {path.name: path.read_text() for path in place.glob("*.md") if path.read_text().startswith(GENERATED_NOTICE)}
     wrong = sorted(name for name in {*kept, *pages} if kept.get(name) != pages.get(name))
     assert not wrong, "run `make docs`"

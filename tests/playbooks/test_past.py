@@ -12,7 +12,7 @@ from bot.core.diagnosis.checks import PlainFacts
 from bot.core.diagnosis.past import HostPast, PastFacts
 from bot.core.graph import find_reachable
 from bot.core.playbook.file_format import FindingSpec
-from bot.core.playbook.lint_words import MAX_HARM
+from bot.core.playbook.lint_messages import MAX_IMPACT_LENGTH
 from bot.core.report.events import is_counter_event
 from bot.core.report.report import Finding, HostReport, Period, Status
 from bot.core.visit.totals import VisitTotals
@@ -32,35 +32,39 @@ def reads_counter(finding: FindingSpec) -> bool:
     return bool(COUNTER.search(" ".join([conditions, *(finding.let.get(name, "") for name in names)])))
 
 
-def test_a_finding_that_reads_a_counter_has_a_past_or_a_reason() -> None:
+def test_counter_finding_declares_past_or_present_only() -> None:
     findings = [finding for spec in SPECS.values() if not spec.on_request for finding in spec.findings]
     counting = [finding for finding in findings if reads_counter(finding)]
     assert {finding.id for finding in findings if finding.past} <= {finding.id for finding in counting}
-    assert [one.id for one in counting if not (one.past or one.present_only)] == [], "add `past` or `present_only`"
+    assert [spec.id for spec in counting if not (spec.past or spec.present_only)] == [], "add `past` or `present_only`"
 
 
 def list_events(name: str) -> Iterator[Finding]:
     """The events of a playbook's cases. A case of the present counts too, with its sample as the period."""
     playbook = load_shipped()[name]
-    checks = tuple(replace(one, past=replace(one.past, least=1)) for one in playbook.checks if one.past)
+    checks = tuple(replace(check, past=replace(check.past, min_count=1)) for check in playbook.checks if check.past)
     for file, case in read_cases(name).items():
         yield from filter(is_counter_event, diagnose_case(case, file, playbook, PROBES).findings)
         if case.expect.findings and not (case.expect.unknown or case.expect.undecided):
-            seen = replay_visit(case, file, playbook, PROBES)
-            totals = VisitTotals(key="", taken=seen.taken, boot="", uptime=1)
-            period = Period(start=seen.taken - timedelta(seconds=3), end=seen.taken)
-            past = HostPast(totals, PlainFacts.of(seen), PastFacts(PlainFacts.of(seen), period, totals), ())
+            visit = replay_visit(case, file, playbook, PROBES)
+            totals = VisitTotals(key="", taken=visit.taken, boot="", uptime=1)
+            period = Period(start=visit.taken - timedelta(seconds=3), end=visit.taken)
+            past = HostPast(
+                totals, PlainFacts.from_snapshot(visit), PastFacts(PlainFacts.from_snapshot(visit), period, totals), ()
+            )
             found = past.find_events([replace(playbook, checks=checks)], case.params)
-            yield from (one for one in found if isinstance(one, Finding))
+            yield from (item for item in found if isinstance(item, Finding))
 
 
-@pytest.mark.parametrize("name", [name for name, spec in SPECS.items() if any(one.past for one in spec.findings)])
-def test_every_past_makes_a_readable_event_in_some_case(name: str) -> None:
+@pytest.mark.parametrize(
+    "name", [name for name, spec in SPECS.items() if any(finding.past for finding in spec.findings)]
+)
+def test_every_past_section_yields_a_readable_event_in_some_case(name: str) -> None:
     events = list(list_events(name))
     assert {event.id for event in events} == {finding.id for finding in SPECS[name].findings if finding.past}
     for event in events:
         assert "unknown" not in f"{event.summary} {event.harm} {event.relief}", event.summary
-        assert 0 < len(event.harm) <= MAX_HARM, event.harm
+        assert 0 < len(event.harm) <= MAX_IMPACT_LENGTH, event.harm
 
 
 def diagnose_conntrack(now: Sequence[str], before: Sequence[str]) -> HostReport:
@@ -71,12 +75,12 @@ def diagnose_conntrack(now: Sequence[str], before: Sequence[str]) -> HostReport:
         counted = {"entries": 20, "entries_before": 20, "value": zeros, "delta": zeros, "rate": zeros}
         return {"kernel_tables": {"conntrack": {"1": counted}}}
 
-    file, case = next(one for one in read_cases("conntrack").items() if one[0].stem == "was-full-between-visits")
+    file, case = next(item for item in read_cases("conntrack").items() if item[0].stem == "was-full-between-visits")
     case = case.model_copy(update={"facts": {**case.facts, **table(now)}, "previous_facts": table(before)})
     return diagnose_case(case, file, load_shipped()["conntrack"], PROBES)
 
 
-def test_a_kernel_without_the_counters_is_judged_for_the_present_only() -> None:
+def test_kernel_without_the_counters_skips_the_between_visits_check() -> None:
     report = diagnose_conntrack(now=(), before=())
     assert (report.status, report.undecided) == (Status.OK, ())
     assert "conntrack-full" in report.healthy

@@ -8,20 +8,29 @@ import pytest
 from bot.adapters.files.playbooks.cases import diagnose_case, list_all_cases
 from bot.core.report.report import HostReport
 from bot.core.visit.recording import load_recording, redact_recording
-from tests.playbooks.shipped import FOLDER, PROBES, load_shipped, read_cases
+from tests.playbooks.shipped import DIRECTORY, PROBES, load_shipped, read_cases
 
 OTHER = re.compile("^(facts|readings|inventory):", re.MULTILINE)
 RECORDED = [
-    file for file in list_all_cases(FOLDER) if "\nrecording:" in (text := file.read_text()) and not OTHER.search(text)
+    file
+    for file in list_all_cases(DIRECTORY)
+    if "\nrecording:" in (text := file.read_text()) and not OTHER.search(text)
 ]
 """Cases that rest on a recording alone."""
 
 
-def tell(report: HostReport) -> object:
+def summarize(report: HostReport) -> object:
     found = sorted(
-        (one.id, one.severity, len(one.scope), len(one.evidence), len(one.offers)) for one in report.findings
+        (finding.id, finding.severity, len(finding.scope), len(finding.evidence), len(finding.offers))
+        for finding in report.findings
     )
-    return report.status, found, sorted(one.id for one in report.undecided), report.healthy, report.not_applicable
+    return (
+        report.status,
+        found,
+        sorted(finding.id for finding in report.undecided),
+        report.healthy,
+        report.not_applicable,
+    )
 
 
 @pytest.mark.parametrize("file", RECORDED, ids=lambda file: f"{file.parent.name}-{file.stem}")
@@ -32,4 +41,6 @@ def test_a_redacted_recording_is_diagnosed_alike(file: Path) -> None:
     assert clean.host == "shared"
     used = {name: readings for name, readings in clean.probes.items() if name in playbook.probes}
     same = case.model_copy(update={"recording": None, "readings": used, "root": kept.root})
-    assert tell(diagnose_case(same, file, playbook, PROBES)) == tell(diagnose_case(case, file, playbook, PROBES))
+    assert summarize(diagnose_case(same, file, playbook, PROBES)) == summarize(
+        diagnose_case(case, file, playbook, PROBES)
+    )

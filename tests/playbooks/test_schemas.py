@@ -10,11 +10,11 @@ import pytest
 import yaml
 from jsonschema import Draft202012Validator
 
-from bot.adapters.files.playbooks.cases import MAX_CASE, list_all_cases
+from bot.adapters.files.playbooks.cases import MAX_CASE_BYTES, list_all_cases
 from bot.adapters.files.strict_yaml import load
 from bot.core.change.action import Action, Params, Refused
 from bot.core.playbook.json_schema import case_schema, playbook_schema
-from tests.playbooks.shipped import ACTIONS, FOLDER, PROBES, SPECS
+from tests.playbooks.shipped import ACTIONS, DIRECTORY, PROBES, SPECS
 
 
 @pytest.fixture(scope="module")
@@ -28,18 +28,18 @@ def cases() -> Draft202012Validator:
 
 
 def read(file: Path) -> Any:
-    return load(file.read_bytes(), str(file), max_bytes=MAX_CASE, max_events=MAX_CASE).value
+    return load(file.read_bytes(), str(file), max_bytes=MAX_CASE_BYTES, max_events=MAX_CASE_BYTES).value
 
 
-def refused(schema: Draft202012Validator, document: Any) -> list[str]:
+def list_errors(schema: Draft202012Validator, document: Any) -> list[str]:
     return [f"{error.json_path}: {error.message}" for error in schema.iter_errors(document)]
 
 
 def test_every_shipped_playbook_and_case_is_accepted(
     playbooks: Draft202012Validator, cases: Draft202012Validator
 ) -> None:
-    assert not {name: said for name in SPECS if (said := refused(playbooks, read(FOLDER / f"{name}.yaml")))}
-    assert not {file: said for file in list_all_cases(FOLDER) if (said := refused(cases, read(file)))}
+    assert not {name: errors for name in SPECS if (errors := list_errors(playbooks, read(DIRECTORY / f"{name}.yaml")))}
+    assert not {file: errors for file in list_all_cases(DIRECTORY) if (errors := list_errors(cases, read(file)))}
 
 
 PLAYBOOK = """
@@ -89,9 +89,9 @@ expect:
         ("findings:", "measures:"),
     ],
 )
-def test_a_mistake_in_a_playbook_is_underlined(playbooks: Draft202012Validator, right: str, wrong: str) -> None:
-    assert refused(playbooks, yaml.safe_load(PLAYBOOK)) == []
-    assert refused(playbooks, yaml.safe_load(PLAYBOOK.replace(right, wrong)))
+def test_schema_rejects_an_invalid_playbook(playbooks: Draft202012Validator, right: str, wrong: str) -> None:
+    assert list_errors(playbooks, yaml.safe_load(PLAYBOOK)) == []
+    assert list_errors(playbooks, yaml.safe_load(PLAYBOOK.replace(right, wrong)))
 
 
 @pytest.mark.parametrize(
@@ -108,9 +108,9 @@ def test_a_mistake_in_a_playbook_is_underlined(playbooks: Draft202012Validator, 
         ("about:", "abuot:"),
     ],
 )
-def test_a_mistake_in_a_test_case_is_underlined(cases: Draft202012Validator, right: str, wrong: str) -> None:
-    assert refused(cases, yaml.safe_load(CASE)) == []
-    assert refused(cases, yaml.safe_load(CASE.replace(right, wrong)))
+def test_schema_rejects_an_invalid_test_case(cases: Draft202012Validator, right: str, wrong: str) -> None:
+    assert list_errors(cases, yaml.safe_load(CASE)) == []
+    assert list_errors(cases, yaml.safe_load(CASE.replace(right, wrong)))
 
 
 def list_keys(part: Any, at: str = "") -> Iterator[tuple[str, Mapping[str, Any]]]:
@@ -133,22 +133,22 @@ def test_every_key_has_help(playbooks: Draft202012Validator, cases: Draft202012V
     assert [key for key, schema in keys if not schema.get("description") and not known.fullmatch(key)] == []
 
 
-def test_an_editor_offers_facts_and_says_what_they_mean(playbooks: Draft202012Validator) -> None:
+def test_schema_has_completions_and_descriptions_for_facts(playbooks: Draft202012Validator) -> None:
     schema: Any = playbooks.schema
     names = schema["allOf"][0]["properties"]["probes"]["items"]["allOf"]
-    (help_,) = [one["then"]["markdownDescription"] for one in names if one["if"] == {"const": "listen_queues"}]
+    (help_,) = [name["then"]["markdownDescription"] for name in names if name["if"] == {"const": "listen_queues"}]
     assert "`listen_queues.listeners[].recv_q` (integer): Connections waiting" in help_
-    lists = {one["label"] for one in schema["$defs"]["FindingSpec"]["properties"]["each"]["defaultSnippets"]}
+    lists = {item["label"] for item in schema["$defs"]["FindingSpec"]["properties"]["each"]["defaultSnippets"]}
     assert {"listen_queues.listeners", "netns.namespaces"} <= lists
-    offered = {one["label"]: one["body"] for one in schema["$defs"]["Expression"]["defaultSnippets"]}
+    offered = {item["label"]: item["body"] for item in schema["$defs"]["Expression"]["defaultSnippets"]}
     assert offered["listen_queues.listeners[].recv_q"] == "${1:x}.recv_q"
     assert offered["clock.offset"] == "clock.offset"
 
 
-def test_the_names_of_probes_and_actions_alone_are_enough() -> None:
+def test_schema_can_be_built_from_probe_and_action_names_alone() -> None:
     schema = Draft202012Validator(playbook_schema(["listen_queues"], ["sockets.kill"]))
-    assert refused(schema, yaml.safe_load(PLAYBOOK)) == []
-    assert refused(schema, yaml.safe_load(PLAYBOOK.replace("listen_queues]", "clock]")))
+    assert list_errors(schema, yaml.safe_load(PLAYBOOK)) == []
+    assert list_errors(schema, yaml.safe_load(PLAYBOOK.replace("listen_queues]", "clock]")))
 
 
 class Level(StrEnum):
@@ -166,5 +166,5 @@ def test_an_action_of_another_package_may_have_parameters_of_its_own_types() -> 
     check = Action(name="disk.check", title="Check a disk", params=Disk, reads=(), plan=lambda *_: Refused(""))
     schema = Draft202012Validator(playbook_schema(PROBES, {"disk.check": check}))
     offered = re.sub(r"action: .*\n.*with: .*", "action: disk.check\n        with: {level: low}", PLAYBOOK)
-    assert refused(schema, yaml.safe_load(offered)) == []
-    assert refused(schema, yaml.safe_load(offered.replace("low", "high")))
+    assert list_errors(schema, yaml.safe_load(offered)) == []
+    assert list_errors(schema, yaml.safe_load(offered.replace("low", "high")))

@@ -15,26 +15,26 @@ from bot.core.cel.expression import Expression
 from bot.core.cel.functions import FUNCTIONS
 from bot.core.playbook.case import PlaybookCase
 from bot.core.playbook.file_format import FindingSpec, OfferSpec, ParamSpec, PlaybookSpec
-from bot.core.playbook.lint import judge_playbook
+from bot.core.playbook.lint import compile_playbook
 from bot.core.playbook.pack import PackSpec, check_tuning
-from tests.playbooks.shipped import ACTIONS, FOLDER, PROBES, SPECS, load_shipped, read_cases
+from tests.playbooks.shipped import ACTIONS, DIRECTORY, PROBES, SPECS, load_shipped, read_cases
 
-CASES = list(list_all_cases(FOLDER))
+CASES = list(list_all_cases(DIRECTORY))
 CHECKS = [(name, check.id) for name, playbook in SPECS.items() for check in playbook.findings]
 MEASURES = [(name, rule.id) for name, playbook in SPECS.items() for rule in playbook.measures]
 
 
 @pytest.mark.parametrize("file", CASES, ids=lambda file: f"{file.parent.name}-{file.stem}")
-def test_a_case_comes_to_what_it_expects(file: Path) -> None:
+def test_each_case_yields_its_expected_result(file: Path) -> None:
     assert run_case(file, load_shipped()[file.parent.name], PROBES) == ()
 
 
-def test_the_folder_is_sound() -> None:
-    assert lint_playbooks(FOLDER, PROBES, ACTIONS) == []
+def test_shipped_playbooks_pass_lint() -> None:
+    assert lint_playbooks(DIRECTORY, PROBES, ACTIONS) == []
 
 
 @pytest.mark.parametrize("name", SPECS)
-def test_every_finding_has_a_case_that_finds_it_and_one_that_cannot_tell(name: str) -> None:
+def test_every_finding_has_a_positive_and_an_undecided_case(name: str) -> None:
     expected = [case.expect for case in read_cases(name).values()]
     findings = {check.id for check in SPECS[name].findings}
     assert not findings - {found.id for case in expected for found in case.findings}
@@ -42,11 +42,13 @@ def test_every_finding_has_a_case_that_finds_it_and_one_that_cannot_tell(name: s
 
 
 @pytest.mark.parametrize(("name", "measure"), MEASURES)
-def test_every_measure_has_a_case_that_takes_it_and_one_that_cannot(name: str, measure: str) -> None:
+def test_every_measure_has_a_case_with_and_without_a_value(name: str, measure: str) -> None:
     cases = [case.expect for case in read_cases(name).values()]
-    wanted = [one for case in cases for one in case.measures if one.id == measure]
-    assert any(one.value is not None for one in wanted)
-    assert any(one.absent for one in wanted)
+    wanted = [
+        expected_measure for case in cases for expected_measure in case.measures if expected_measure.id == measure
+    ]
+    assert any(expected_measure.value is not None for expected_measure in wanted)
+    assert any(expected_measure.absent for expected_measure in wanted)
 
 
 @pytest.mark.parametrize("name", SPECS)
@@ -62,11 +64,11 @@ def test_the_promised_findings_exist() -> None:
 
 
 GUIDE = "".join(
-    (FOLDER.parent / "docs" / page).read_text() for page in ("playbooks.md", "reference/playbook-format.md")
+    (DIRECTORY.parent / "docs" / page).read_text() for page in ("playbooks.md", "reference/playbook-format.md")
 )
 
 
-def test_the_guides_pack_names_what_there_is() -> None:
+def test_example_pack_in_the_guide_has_valid_tuning() -> None:
     tune, packs = (block.split("```")[0] for block in GUIDE.split("```yaml\n") if block[:5] in ("tune:", "packs"))
     pack = validate_document(PackSpec, load(f"{tune}{packs}", "pack.yaml"))
     assert check_tuning(pack.tune, load_shipped()) == []
@@ -87,13 +89,13 @@ def forget_types(value: Any) -> Any:
     if is_dataclass(value):
         return {field.name: forget_types(getattr(value, field.name)) for field in fields(value)}
     if isinstance(value, Mapping):
-        return {key: forget_types(one) for key, one in value.items()}
-    return [forget_types(one) for one in value] if isinstance(value, list | tuple) else value
+        return {key: forget_types(item) for key, item in value.items()}
+    return [forget_types(item) for item in value] if isinstance(value, list | tuple) else value
 
 
-def test_netdiags_own_playbooks_need_no_check_at_each_start() -> None:
+def test_shipped_playbooks_load_identically_without_type_checking() -> None:
     """To check their expressions takes three quarters of the time to load them."""
     for spec in SPECS.values():
-        known, checked = load_shipped()[spec.name], judge_playbook(spec, "1", PROBES, ACTIONS, known=False)[0]
-        of_folder = {"file": known.file, "revision": known.revision, "expected": known.expected, "notes": ()}
-        assert forget_types(known) == forget_types(replace(checked, **of_folder))
+        known, checked = load_shipped()[spec.name], compile_playbook(spec, "1", PROBES, ACTIONS, prevalidated=False)[0]
+        of_directory = {"file": known.file, "revision": known.revision, "expect_keys": known.expect_keys, "notes": ()}
+        assert forget_types(known) == forget_types(replace(checked, **of_directory))

@@ -18,7 +18,7 @@ from bot.core.diagnosis.checks import PlainFacts, evaluate_check
 from bot.core.playbook.params import bind_parameters
 from bot.core.playbook.playbook import FindingCheck
 from tests import snapshots
-from tests.playbooks.shipped import FOLDER, PROBES, load_shipped
+from tests.playbooks.shipped import DIRECTORY, PROBES, load_shipped
 from tests.playbooks.test_thresholds import describe_finding, load_check
 
 PATH = Path(__file__).with_name("terms.yaml")
@@ -28,9 +28,9 @@ TABLES = yaml.load(PATH.read_text(), yaml.CSafeLoader)
 @cache
 def load_facts(name: str, case_name: str) -> tuple[PlainFacts, Mapping[str, Any]]:
     """Return the facts and the parameters of a playbook's case."""
-    file, playbook = FOLDER / "cases" / name / f"{case_name}.yaml", load_shipped()[name]
+    file, playbook = DIRECTORY / "cases" / name / f"{case_name}.yaml", load_shipped()[name]
     case = cases.read_case(file)
-    facts = PlainFacts.of(cases.replay_visit(case, file, playbook, PROBES)).expected_by(playbook)
+    facts = PlainFacts.from_snapshot(cases.replay_visit(case, file, playbook, PROBES)).with_expectations(playbook)
     return facts, bind_parameters(playbook, case.params)
 
 
@@ -48,13 +48,13 @@ def with_value(tree: Any, path: Sequence[str], value: Any) -> Any:
 
 def describe_result(check: FindingCheck, case: str, changes: Mapping[str, Any]) -> str:
     facts, params = load_facts(check.playbook, case)
-    plain = dict(facts.plain)
+    plain = dict(facts.by_probe)
     for path, value in changes.items():
         plain = with_value(plain, path.split("|"), value)
-    outcome = evaluate_check(check, replace(facts, plain=plain), params)
-    results = [", ".join(describe_finding(row)) for row in outcome.found.values()]
+    outcome = evaluate_check(check, replace(facts, by_probe=plain), params)
+    results = [", ".join(describe_finding(row)) for row in outcome.matches.values()]
     results += ["undecided"] if outcome.unknown else []
-    return "; ".join(results) or ("not applicable" if outcome.absent else "healthy")
+    return "; ".join(results) or ("not applicable" if outcome.inapplicable else "healthy")
 
 
 @pytest.mark.parametrize("finding", TABLES)

@@ -77,18 +77,18 @@ def list_steps(offer: OfferRule | None) -> list[OfferRule]:
 
 def describe_finding(row: CheckedItem) -> Iterator[str]:
     """Yield the severity and the state of each offered step, as far as the given values decide them."""
-    for severity, condition in row.check.rungs:
-        if (truth := condition.truth(row.world)) is not False:
+    for severity, condition in row.check.severity_rules:
+        if (truth := condition.evaluate(row.variables)) is not False:
             yield severity.value if truth is True else "undecided severity"
             break
     else:
-        yield row.check.otherwise.value
+        yield row.check.default_severity.value
     number = 0
     for offer in row.check.offers:
         truth = True
         for step in list_steps(offer):
             number += 1
-            truth = step.when.truth(row.world) if truth is True and step.when else truth
+            truth = step.when.evaluate(row.variables) if truth is True and step.when else truth
             if not isinstance(truth, Unknown):
                 yield f"offer {number}" if truth else f"no offer {number}"
 
@@ -96,7 +96,7 @@ def describe_finding(row: CheckedItem) -> Iterator[str]:
 def evaluate(check: FindingCheck, variables: Mapping[str, Any]) -> list[str]:
     """Evaluate a check on one item. A given value takes the place of the `let` of the same name."""
     lets = {name: let for name, let in check.lets.items() if name not in variables}
-    for row in evaluate_items(replace(check, each=None, names=(), scope={}, lets=lets), VariableValues(variables)):
+    for row in evaluate_items(replace(check, each=None, item_names=(), scope={}, lets=lets), VariableValues(variables)):
         assert isinstance(row, CheckedItem)
         if isinstance(row.truth, Unknown):
             return ["undecided" if row.truth.applies else "not applicable", row.truth.reason]
@@ -119,7 +119,7 @@ def find_failures(check: FindingCheck, params: Mapping[str, Any]) -> Iterator[st
 def list_deciding_expressions(check: FindingCheck) -> list[Expression]:
     """Return the conditions of a check, and every `let` that they use."""
     offers = (step.when for offer in check.offers for step in list_steps(offer))
-    conditions = (check.where, check.when, *(condition for _, condition in check.rungs), *offers)
+    conditions = (check.where, check.when, *(condition for _, condition in check.severity_rules), *offers)
     found = [condition.expression for condition in conditions if condition] + ([check.each] if check.each else [])
     for name, let in reversed(list(check.lets.items())):  # a `let` can only use earlier ones
         if any(name in expression.names for expression in found):
@@ -142,7 +142,7 @@ def replace_source(value: Any, old: Expression, source: str) -> Any:
     return replace(value, **changed) if changed else value
 
 
-def list_neighbours(number: float) -> tuple[float, float]:
+def list_neighbors(number: float) -> tuple[float, float]:
     return (number - 1, number + 1) if isinstance(number, int) else (number * 0.99, number * 1.01)
 
 
@@ -159,13 +159,13 @@ def move_thresholds(
             number = yaml.safe_load(found["number"] or "0")
             if number and not any(found.start() in span for span in spans):
                 before, after = source[: found.start()], source[found.end() :]
-                for moved in list_neighbours(number):
+                for moved in list_neighbors(number):
                     label = f"{before[-40:]}[{number} → {moved:g}]{after[:20]}"
                     yield label, replace_source(check, expression, f"{before}{moved}{after}"), params
     used = {name for expression in expressions for name in re.findall(r"\bparams\.(\w+)", expression.source)}
     for name in sorted(used):
         if type(params[name]) in (int, float):
-            for moved in list_neighbours(params[name]):
+            for moved in list_neighbors(params[name]):
                 yield f"params.{name} [{params[name]} → {moved:g}]", check, {**params, name: moved}
 
 
@@ -187,5 +187,7 @@ def test_moving_any_threshold_fails_a_pair(playbook: str) -> None:
 
 def test_every_exemption_matches_an_expression() -> None:
     for finding, table in TABLES.items():
-        sources = [" ".join(one.source.split()) for one in list_deciding_expressions(load_check(finding)[0])]
+        sources = [
+            " ".join(expression.source.split()) for expression in list_deciding_expressions(load_check(finding)[0])
+        ]
         assert [text for text in table.get("exempt", {}) if not any(text in source for source in sources)] == []

@@ -26,14 +26,14 @@ _RUNS_THE_GATHERS = ('"$AWK"', '"$program END')
 @cache
 def standalone_programs() -> dict[str, str]:
     """Return each program other than the gather functions, with the file that runs it."""
-    found: dict[str, str] = {}
+    programs: dict[str, str] = {}
     for path in sorted(set(BOT.rglob("*.sh")) - set(GATE.iterdir())):
         script = re.sub(r"(?m)^ *#.*\n", "", path.read_text())
-        found |= dict.fromkeys(programs_in(script), str(path.relative_to(BOT)))
+        programs |= dict.fromkeys(programs_in(script), str(path.relative_to(BOT)))
     for path in sorted(BOT.rglob("*.py")):
         if re.search(r"""awk ["'\\$-]|\("awk", [A-Z]""", path.read_text()):
-            found = dict.fromkeys(_programs_in_module(path), str(path.relative_to(BOT))) | found
-    return found
+            programs = dict.fromkeys(_programs_in_module(path), str(path.relative_to(BOT))) | programs
+    return programs
 
 
 def programs_in(script: str) -> Iterator[str]:
@@ -51,7 +51,7 @@ def _programs_in_module(path: Path) -> Iterator[str]:
         match node:
             case ast.Tuple([ast.Constant("awk"), ast.Name(name), *_]):
                 yield getattr(module, name)
-            case ast.Constant(str(text)) if not any(text in whole for whole in texts):
+            case ast.Constant(str(text)) if not any(text in constant for constant in texts):
                 yield from programs_in(text)
     for text in texts:
         yield from programs_in(text)

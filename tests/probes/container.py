@@ -69,11 +69,11 @@ def write_files(root: Path, files: dict[str, str]) -> Path:
     return root
 
 
-def install_busybox(folder: Path) -> str:
+def install_busybox(directory: Path) -> str:
     """Return the PATH of a host that has nothing but busybox: no Python, bash or getent."""
-    folder.mkdir()
-    subprocess.run([BUSYBOX, "--install", "-s", str(folder)], check=True)
-    return str(folder)
+    directory.mkdir()
+    subprocess.run([BUSYBOX, "--install", "-s", str(directory)], check=True)
+    return str(directory)
 
 
 def run_beside(
@@ -88,7 +88,7 @@ def run_beside(
     """Run scripts on the container's host, where `$container` is its pid. `records` are its DNS server's addresses."""
     python = [sys.executable, "-I", "-S", "-c"]
     container = [*python, _CONTAINER, str(root), program[0], json.dumps(records or {}), *program[1:]]
-    alone = ["unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc"]
-    given = json.dumps([container, list(shell), path, list(scripts)])
-    done = subprocess.run([*alone, *python, _HOST], input=given, stdout=subprocess.PIPE, text=True, check=True)
-    return [subprocess.CompletedProcess(*one) for one in json.loads(done.stdout)]
+    unshare = ["unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc"]
+    request = json.dumps([container, list(shell), path, list(scripts)])
+    result = subprocess.run([*unshare, *python, _HOST], input=request, stdout=subprocess.PIPE, text=True, check=True)
+    return [subprocess.CompletedProcess(*item) for item in json.loads(result.stdout)]

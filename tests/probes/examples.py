@@ -11,7 +11,7 @@ from typing import Any
 import yaml
 from pydantic import BaseModel
 
-from bot.core.playbook.facts_catalogue import COUNTERS, make_catalogue
+from bot.core.playbook.facts_catalog import COUNTERS, make_catalog
 from bot.core.visit.output import parse_output
 from bot.core.visit.probe import Facts, Reading, Unknown
 from bot.core.visit.program import compose_program
@@ -24,11 +24,11 @@ FILE = ROOT / "bot" / "probes" / "examples.json"
 PLAYBOOKS = ROOT / "playbooks"
 CASES = Path(__file__).parent / "cases"
 PROBES = catalog()
-THING = "…"
+PLACEHOLDER = "…"
 """Stands for what has fields of its own, and examples for them."""
 NONCE = "0123456789abcdefghij"
-NOTHING: Sequence[Any] = (None, "", [], {}, THING, [THING])
-MANY = 3
+EMPTY_VALUES: Sequence[Any] = (None, "", [], {}, PLACEHOLDER, [PLACEHOLDER])
+MAX_ITEMS = 3
 """Items of a list or map that an example has."""
 
 Record = dict[str, Any]
@@ -40,12 +40,16 @@ def take_examples() -> Mapping[str, Any]:
     records: dict[str, list[Record]] = {}
     for name, facts in (*_read_visits(), *_read_probe_cases(), *_read_comparisons(), *_read_http_checks()):
         _collect(name, facts, records)
-    known = {f"{path}.{field}": value for path, found in records.items() for field, value in _choose(found).items()}
-    paths = [fact.path for probe in make_catalogue(PROBES, {}).probes for fact in probe.facts]
-    found = {path: _shorten(known[path]) for path in paths if path in known}
-    place, _, name = COUNTERS.rpartition(".")
-    found[COUNTERS] = max((record[name] for record in records[place]), key=len)  # the kernel that has most of them
-    return {path: value for path, value in found.items() if value not in NOTHING and not isinstance(value, bool)}
+    by_path = {
+        f"{path}.{field}": value for path, examples in records.items() for field, value in _choose(examples).items()
+    }
+    paths = [fact.path for probe in make_catalog(PROBES, {}).probes for fact in probe.facts]
+    examples = {path: _shorten(by_path[path]) for path in paths if path in by_path}
+    parent, _, name = COUNTERS.rpartition(".")
+    examples[COUNTERS] = max((record[name] for record in records[parent]), key=len)  # the kernel that has most of them
+    return {
+        path: value for path, value in examples.items() if value not in EMPTY_VALUES and not isinstance(value, bool)
+    }
 
 
 def _read_visits() -> Iterator[tuple[str, Facts]]:
@@ -65,15 +69,17 @@ def _read_probe_cases() -> Iterator[tuple[str, Facts]]:
         case = yaml.load(file.read_text(), yaml.CSafeLoader)
         if "unknown" not in case:
             rows = case.get("readings") or [{key: case[key] for key in ("text", "uptime", "asked") if key in case}]
-            seen = {name: PROBES[name].facts.model_validate(facts) for name, facts in case.get("seen", {}).items()}
-            yield file.parent.name, PROBES[file.parent.name].parse([Reading(**row) for row in rows], seen)
+            dependencies = {
+                name: PROBES[name].facts.model_validate(facts) for name, facts in case.get("seen", {}).items()
+            }
+            yield file.parent.name, PROBES[file.parent.name].parse([Reading(**row) for row in rows], dependencies)
 
 
 def _read_comparisons() -> Iterator[tuple[str, Facts]]:
     """No host prints the facts that netdiag adds on a path, so their examples come from the playbook's cases."""
     for file in sorted(PLAYBOOKS.glob("cases/path/*.yaml")):
-        given = yaml.safe_load(file.read_text()).get("facts", {}).get("flow_attempts", {})
-        if added := {name: given[name] for name in ("compared", "bottlenecks") if name in given}:
+        case_facts = yaml.safe_load(file.read_text()).get("facts", {}).get("flow_attempts", {})
+        if added := {name: case_facts[name] for name in ("compared", "bottlenecks") if name in case_facts}:
             facts = {"attempts": [], "largest": 0, "large": "", **added}
             yield "flow_attempts", PROBES["flow_attempts"].facts.model_validate(facts)
         for defect in yaml.safe_load(file.read_text()).get("facts", {}).get("flow_route", {}).get("defects", ()):
@@ -85,8 +91,8 @@ def _read_comparisons() -> Iterator[tuple[str, Facts]]:
 def _read_http_checks() -> Iterator[tuple[str, Facts]]:
     """netdiag assembles these facts from several visits, so their examples come from the playbook's cases too."""
     for file in sorted(PLAYBOOKS.glob("cases/http/*.yaml")):
-        if given := yaml.safe_load(file.read_text()).get("facts", {}).get("http"):
-            yield "http", PROBES["http"].facts.model_validate(given)
+        if case_facts := yaml.safe_load(file.read_text()).get("facts", {}).get("http"):
+            yield "http", PROBES["http"].facts.model_validate(case_facts)
 
 
 def _collect(path: str, value: Any, records: dict[str, list[Record]]) -> Any:
@@ -95,9 +101,9 @@ def _collect(path: str, value: Any, records: dict[str, list[Record]]) -> Any:
         fields = {
             name: getattr(value, name) for name in (*type(value).model_fields, *type(value).model_computed_fields)
         }
-        told = {name: _collect(f"{path}.{name}", field, records) for name, field in fields.items()}
-        records.setdefault(path, []).append(told)
-        return THING
+        entries = {name: _collect(f"{path}.{name}", field, records) for name, field in fields.items()}
+        records.setdefault(path, []).append(entries)
+        return PLACEHOLDER
     if isinstance(value, Mapping):
         return {key: _collect(f"{path}[key]", item, records) for key, item in value.items()}
     if isinstance(value, list | tuple):
@@ -105,19 +111,19 @@ def _collect(path: str, value: Any, records: dict[str, list[Record]]) -> Any:
     return value
 
 
-def _choose(found: list[Record]) -> Record:
+def _choose(examples: list[Record]) -> Record:
     """The record that tells most, and what it lacks from the others."""
     chosen: Record = {}
-    for record in sorted(found, key=lambda record: -sum(map(bool, record.values()))):
+    for record in sorted(examples, key=lambda record: -sum(map(bool, record.values()))):
         chosen |= {name: value for name, value in record.items() if value and not chosen.get(name)}
-    return {name: chosen.get(name, found[0][name]) for name in found[0]}
+    return {name: chosen.get(name, examples[0][name]) for name in examples[0]}
 
 
 def _shorten(value: Any) -> Any:
     if isinstance(value, dict):
-        told = sorted(value.items(), key=lambda item: not item[1])[:MANY]
-        return {key: _shorten(item) for key, item in told}
-    return list(dict.fromkeys(value))[:MANY] if isinstance(value, list) else value
+        entries = sorted(value.items(), key=lambda item: not item[1])[:MAX_ITEMS]
+        return {key: _shorten(item) for key, item in entries}
+    return list(dict.fromkeys(value))[:MAX_ITEMS] if isinstance(value, list) else value
 
 
 def render() -> str:

@@ -64,21 +64,21 @@ print(json.dumps([made, done.stdout.decode("latin-1")]))
 
 @dataclass(frozen=True)
 class Visit:
-    made: dict[str, Any]
-    """What the scene put into `made`."""
+    created: dict[str, Any]
+    """What the scene put into `created`."""
     facts: dict[str, Any]
     """The last facts of each probe."""
     output: str
 
 
-def visit(scene: str, probes: Sequence[str], shell: Sequence[str] = ("sh",)) -> Visit:
-    """Run the Python code `scene`, then the probes. Fails if one of them is unknown."""
+def visit(setup: str, probes: Sequence[str], shell: Sequence[str] = ("sh",)) -> Visit:
+    """Run the Python code `setup`, then the probes. Fails if one of them is unknown."""
     needed = with_dependencies(probes, catalog())
     program = compose_program(needed, nonce=NONCE, window=0.2).encode()
-    argv = [*AWAY, sys.executable, "-c", _HELPERS + scene + _VISIT, *shell]
-    done = subprocess.run(argv, input=program, stdout=subprocess.PIPE, timeout=100, check=True)
-    made, stdout = json.loads(done.stdout)
+    argv = [*AWAY, sys.executable, "-c", _HELPERS + setup + _VISIT, *shell]
+    result = subprocess.run(argv, input=program, stdout=subprocess.PIPE, timeout=100, check=True)
+    created, stdout = json.loads(result.stdout)
     outcomes = parse_output(stdout.encode("latin-1"), needed, nonce=NONCE, root=True)
     facts = {name: outcome[-1] for name, outcome in outcomes.items() if not isinstance(outcome, Unknown)}
     assert {name: outcomes[name] for name in probes if name not in facts} == {}
-    return Visit(made, facts, stdout)
+    return Visit(created, facts, stdout)

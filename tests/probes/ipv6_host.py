@@ -15,7 +15,7 @@ from pathlib import Path
 
 CLONE_NEWNET = 0x40000000
 SIX = socket.AF_INET6
-KEPT: list[object] = []
+KEEP_ALIVE: list[object] = []
 
 
 def run(command: str) -> str:
@@ -24,10 +24,10 @@ def run(command: str) -> str:
 
 def in_new_namespace(name: str, create: Callable[[], None]) -> None:
     """Create a fault in a process with this name and a network namespace of its own."""
-    ready, tell = os.pipe()
+    read_fd, write_fd = os.pipe()
     if os.fork():
-        os.close(tell)
-        assert os.read(ready, 1), f"{name} failed"
+        os.close(write_fd)
+        assert os.read(read_fd, 1), f"{name} failed"
         return
     os.setsid()
     libc = ctypes.CDLL(None)
@@ -35,7 +35,7 @@ def in_new_namespace(name: str, create: Callable[[], None]) -> None:
     assert libc.unshare(CLONE_NEWNET) == 0
     run("ip link set lo up")
     create()
-    os.write(tell, b".")
+    os.write(write_fd, b".")
     time.sleep(60)
     os._exit(0)
 
@@ -55,11 +55,11 @@ def dial(address: str, port: int, source: str = "") -> None:
     if source:
         client.bind((source, 0))
     client.connect_ex((address, port))
-    KEPT.append(client)
+    KEEP_ALIVE.append(client)
 
 
 def listen(address: str, port: int, backlog: int, *, dual: bool = False) -> socket.socket:
-    KEPT.append(server := socket.create_server((address, port), family=SIX, backlog=backlog, dualstack_ipv6=dual))
+    KEEP_ALIVE.append(server := socket.create_server((address, port), family=SIX, backlog=backlog, dualstack_ipv6=dual))
     return server
 
 
@@ -75,11 +75,11 @@ def leak() -> None:
     server = listen("::1", 80, 10)
     for _ in range(150):
         socket.create_connection(("::1", 80)).close()
-        KEPT.append(server.accept()[0])
+        KEEP_ALIVE.append(server.accept()[0])
 
 
 def drop_datagrams(address: str) -> None:
-    KEPT.append(server := socket.socket(SIX, socket.SOCK_DGRAM))
+    KEEP_ALIVE.append(server := socket.socket(SIX, socket.SOCK_DGRAM))
     server.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1)
     server.bind((address, 53))
     client = socket.socket(SIX, socket.SOCK_DGRAM)
@@ -99,7 +99,7 @@ def use_up_ports() -> None:
     for n in range(90):
         dial("::1", 81)
         dial("127.0.0.1" if n % 2 else "::ffff:127.0.0.1", 82)
-        KEPT.extend(server.accept()[0] for server in servers)
+        KEEP_ALIVE.extend(server.accept()[0] for server in servers)
 
 
 def bind_first() -> None:
@@ -107,7 +107,7 @@ def bind_first() -> None:
     servers = [listen("::1", port, 1000) for port in (81, 82, 83)]
     for n in range(90):
         dial("::1", 81 + n % 3, "fd00::9")
-        KEPT.append(servers[n % 3].accept()[0])
+        KEEP_ALIVE.append(servers[n % 3].accept()[0])
 
 
 def sockets() -> None:
@@ -148,7 +148,7 @@ def routers() -> None:
         run(f"[ {name} = unplugged ] || ip link set {name}-peer up")
     run("mount -t tmpfs none /run")
     Path("/run/keepalived.conf").write_text(config)
-    KEPT.append(subprocess.Popen(["keepalived", "-nPf", "/run/keepalived.conf"], stderr=subprocess.DEVNULL))
+    KEEP_ALIVE.append(subprocess.Popen(["keepalived", "-nPf", "/run/keepalived.conf"], stderr=subprocess.DEVNULL))
     for _ in range(300):
         if run("ip -6 address").count("::1/64") >= 4:
             return
@@ -178,10 +178,16 @@ def duplicates() -> None:
     in_new_namespace("second", claim_a_used_address)
 
 
-SCENES = {"sockets": sockets, "bind": bind_first, "routers": routers, "muted": muted_routers, "duplicates": duplicates}
+SCENARIOS = {
+    "sockets": sockets,
+    "bind": bind_first,
+    "routers": routers,
+    "muted": muted_routers,
+    "duplicates": duplicates,
+}
 
 if __name__ == "__main__":
     run("ip link set lo up")
-    SCENES[sys.argv[1]]()
+    SCENARIOS[sys.argv[1]]()
     done = subprocess.run(["sh"], input=Path(sys.argv[2]).read_bytes(), capture_output=True, check=False)
     sys.stdout.buffer.write(done.stdout)

@@ -45,10 +45,10 @@ class LogHost:
         program = f'{_PREPARE}{setup}\npid=${{pid:-}} PATH=/run/bin:$PATH /run/bin/sh -c "$1" | cat'
         namespaces = ["unshare", "--mount", "--net", "--pid", "--fork", "--kill-child", "--mount-proc"]
         variables = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "HOST_SHELL": self.shell, "HOST_AWK": TOOLS[self.shell]}
-        words = [*namespaces, "bash", "-ec", program, "bash", script]
-        done = subprocess.run(words, env=variables, capture_output=True, text=True, timeout=120, check=False)
-        assert done.returncode == 0, done.stderr
-        return done.stdout
+        argv = [*namespaces, "bash", "-ec", program, "bash", script]
+        result = subprocess.run(argv, env=variables, capture_output=True, text=True, timeout=120, check=False)
+        assert result.returncode == 0, result.stderr
+        return result.stdout
 
 
 def make_host(shell: str) -> LogHost:

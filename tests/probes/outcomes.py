@@ -14,8 +14,8 @@ from bot.core.visit.probe import JoinedFacts, NoEvidence, NotApplicable, ParseEr
 from bot.core.visit.recording import Recording, load_recording
 from bot.probes import catalog
 
-FOLDER = Path(__file__).parent
-PLAYBOOK_CASES = FOLDER.parents[1] / "playbooks" / "cases"
+DIRECTORY = Path(__file__).parent
+PLAYBOOK_CASES = DIRECTORY.parents[1] / "playbooks" / "cases"
 PROBES = catalog()
 OUTCOME = "(outcome)"
 
@@ -35,11 +35,11 @@ def load_input(probe: str, name: str) -> tuple[list[Reading], JoinedFacts]:
     """Return a parser's arguments. A name with a slash is a recording in playbooks/cases, any other a probe case."""
     if "/" in name:
         recorded = _read_recording(name).probes
-        others = (other for other in (*PROBES[probe].after, *PROBES[probe].beside) if other in recorded)
+        others = (other for other in (*PROBES[probe].after, *PROBES[probe].optional_after) if other in recorded)
         return list(recorded[probe]), {other: _parse_dependency(other, name) for other in others}
-    case = yaml.load((FOLDER / "cases" / probe / f"{name}.yaml").read_text(), yaml.CSafeLoader)
-    seen = {other: PROBES[other].facts.model_validate(facts) for other, facts in case.get("seen", {}).items()}
-    return readings(case), seen
+    case = yaml.load((DIRECTORY / "cases" / probe / f"{name}.yaml").read_text(), yaml.CSafeLoader)
+    dependencies = {other: PROBES[other].facts.model_validate(facts) for other, facts in case.get("seen", {}).items()}
+    return readings(case), dependencies
 
 
 def _parse_dependency(probe: str, name: str) -> Any:
@@ -49,14 +49,16 @@ def _parse_dependency(probe: str, name: str) -> Any:
         return Unknown(str(error))
 
 
-def apply_edit(given: list[Reading], edit: Mapping[str, Any]) -> list[Reading]:
+def apply_edit(inputs: list[Reading], edit: Mapping[str, Any]) -> list[Reading]:
     """Replace the first `old` with `new`, in one reading or in all. Across `copies`, <n> counts from 100."""
     new = "".join(edit["new"].replace("<n>", str(100 + number)) for number in range(edit.get("copies", 1)))
     edited = [
-        replace(one, text=one.text.replace(edit["old"], new, 1)) if edit.get("reading", index) == index else one
-        for index, one in enumerate(given)
+        replace(reading, text=reading.text.replace(edit["old"], new, 1))
+        if edit.get("reading", index) == index
+        else reading
+        for index, reading in enumerate(inputs)
     ]
-    assert edited != given, f"this edit no longer changes its case: {edit}"
+    assert edited != inputs, f"this edit no longer changes its case: {edit}"
     return edited
 
 
@@ -75,14 +77,14 @@ def flatten(value: Any, path: str = "") -> Iterator[tuple[str, Any]]:
 
 def parse_case(probe: str, name: str, edits: Sequence[Mapping[str, Any]] = ()) -> dict[str, Any]:
     """Return the facts by path, and under OUTCOME whether there are any."""
-    given, seen = load_input(probe, name)
+    inputs, dependencies = load_input(probe, name)
     for edit in edits:
         if "unknown" in edit:
-            seen = {**seen, edit["unknown"]: Unknown("timed out")}
+            dependencies = {**dependencies, edit["unknown"]: Unknown("timed out")}
         else:
-            given = apply_edit(given, edit)
+            inputs = apply_edit(inputs, edit)
     try:
-        facts = PROBES[probe].parse(given, seen)
+        facts = PROBES[probe].parse(inputs, dependencies)
     except NoEvidence as error:
         return {OUTCOME: "not applicable" if isinstance(error, NotApplicable) else "no evidence"}
     except (ParseError, ValidationError):

@@ -87,7 +87,7 @@ def test_a_conntrack_limit_without_a_count_is_no_evidence() -> None:
         ({}, "delta", {"same": 0, "grown": 2}),
     ],
 )
-def test_link_facts(files: dict[str, str], field: str, value: Any) -> None:
+def test_link_fields_are_derived_from_sysfs(files: dict[str, str], field: str, value: Any) -> None:
     sysfs = links._Files()
     sysfs.files.update(flags="0x1", IFINDEX="2", operstate="up", mtu="1500", **files)
     counters = [{"same": 1, "grown": 1, "reset": 1}, {"same": 1, "grown": 3, "reset": 0, "new": 1}]
@@ -123,14 +123,17 @@ def test_a_socket_unit_is_found_by_its_address(accept: str, service: str, addres
     ],
 )
 def test_kube_proxy_is_stalled_once_a_change_waits_over_a_minute(metrics: str, stalled: bool, synced_ago: Any) -> None:
-    text = "now 1000\nmode iptables\nprocess S\n" + "".join(f"metric {one}\n" for one in metrics.split(","))
+    text = "now 1000\nmode iptables\nprocess S\n" + "".join(f"metric {item}\n" for item in metrics.split(","))
     facts = kube_proxy.parse(read(text), {})
     assert (bool(facts.stalled), facts.synced_ago) == (stalled, synced_ago)
 
 
 @pytest.mark.parametrize(("word", "offset"), [("fast", 1.5), ("slow", -1.5)])
 def test_a_fast_clock_has_a_positive_offset(word: str, offset: float) -> None:
-    assert clock.chrony(["Leap status : Normal", f"System time : 1.5 seconds {word} of NTP time"])["offset"] == offset
+    assert (
+        clock.parse_chrony(["Leap status : Normal", f"System time : 1.5 seconds {word} of NTP time"])["offset"]
+        == offset
+    )
 
 
 @pytest.mark.parametrize(
@@ -143,7 +146,7 @@ def test_a_fast_clock_has_a_positive_offset(word: str, offset: float) -> None:
         ('{"vhost":true}', True),
     ],
 )
-def test_each_way_to_request_vhost(option: str, vhost_on: bool) -> None:
+def test_vhost_use_is_detected_in_each_option_syntax(option: str, vhost_on: bool) -> None:
     assert vhost._uses_vhost(vhost.parse_option(option)) == vhost_on
 
 
@@ -174,7 +177,7 @@ def test_ranges_include_both_ends() -> None:
         (["Slave Interface: a", "details actor lacp pdu:", "  MII Status: up", "MII Status: down"], "down", ["a"]),
     ],
 )
-def test_bond_facts(lines: list[str], field: str, value: Any) -> None:
+def test_bond_fields_are_parsed(lines: list[str], field: str, value: Any) -> None:
     assert getattr(bonding.parse_bond(["Bonding Mode: 802.3ad", "MII Status: up", *lines], name="b"), field) == value
 
 

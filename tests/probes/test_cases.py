@@ -13,7 +13,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.core.visit.probe import Facts, ParseError, Reading, Sampling
-from bot.core.visit.probe_rules import list_mute_fields, list_probe_faults
+from bot.core.visit.probe_rules import list_probe_problems, list_undocumented_fields
 from tests.probes.outcomes import PROBES, readings
 
 CASES = sorted((Path(__file__).parent / "cases").glob("*/*.yaml"))
@@ -33,7 +33,7 @@ def at(facts: Any, path: str) -> Any:
 
 
 @pytest.mark.parametrize("path", CASES, ids=lambda path: f"{path.parent.name}-{path.stem}")
-def test_a_probe_finds_what_the_host_printed(path: Path) -> None:
+def test_probe_parses_each_recorded_case(path: Path) -> None:
     case = yaml.load(path.read_text(), yaml.CSafeLoader)
     probe = PROBES[path.parent.name]
     if "unknown" in case:
@@ -50,7 +50,7 @@ def test_a_probe_finds_what_the_host_printed(path: Path) -> None:
     assert (checked, repr(checked)) == (facts, repr(facts))  # 1 equals 1.0
 
 
-def test_every_probe_has_its_cases_and_one_that_it_refuses() -> None:
+def test_every_probe_has_a_parse_error_case() -> None:
     refused = {path.parent.name for path in CASES if "unknown" in yaml.load(path.read_text(), yaml.CSafeLoader)}
     assert refused == set(PROBES)
 
@@ -65,12 +65,12 @@ def _facts_models(kind: type[Facts] = Facts) -> Iterator[type[Facts]]:
     dict.fromkeys(model for model in _facts_models() if model.__module__.startswith("bot.probes.")),
     ids=lambda m: m.__name__,
 )
-def test_every_fact_says_what_it_means(model: type[Facts]) -> None:
-    assert list(list_mute_fields(model)) == []
+def test_every_fact_has_a_description(model: type[Facts]) -> None:
+    assert list(list_undocumented_fields(model)) == []
 
 
-def test_the_probes_of_netdiag_keep_the_rules_for_those_of_others() -> None:
-    assert {name: told for name, probe in PROBES.items() if (told := list(list_probe_faults(probe)))} == {}
+def test_built_in_probes_follow_the_plugin_rules() -> None:
+    assert {name: problems for name, probe in PROBES.items() if (problems := list(list_probe_problems(probe)))} == {}
 
 
 def _mutations(texts: Sequence[str]) -> st.SearchStrategy[str]:
@@ -96,7 +96,7 @@ def _prefix(texts: Sequence[str], line: st.SearchStrategy[str]) -> st.SearchStra
 
 
 @pytest.mark.parametrize("name", PROBES)
-def test_no_input_breaks_a_parser_but_with_a_parse_error(name: str) -> None:
+def test_parser_raises_only_parse_error_on_mutated_input(name: str) -> None:
     probe = PROBES[name]
     cases = [yaml.load(path.read_text(), yaml.CSafeLoader) for path in CASES if path.parent.name == name]
     texts = [reading.text for case in cases for reading in readings(case)]
@@ -114,7 +114,7 @@ def test_no_input_breaks_a_parser_but_with_a_parse_error(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", PROBES)
-def test_a_parser_is_linear_in_what_the_host_prints(name: str) -> None:
+def test_parser_handles_very_large_output_quickly(name: str) -> None:
     """A megabyte of hostile output must not keep the bot busy."""
     probe = PROBES[name]
     cases = [
@@ -129,7 +129,7 @@ def test_a_parser_is_linear_in_what_the_host_prints(name: str) -> None:
             probe.parse([Reading(text=hostile, uptime=1.0), Reading(text=hostile, uptime=2.0)], {})
 
 
-def _more(text: str, times: int) -> str:
+def _repeat_body(text: str, times: int) -> str:
     """Repeat the body of a section, with different numbers (of three or more digits) each time."""
     head, gap, body = text.partition("\n\n")
     head, body = (head + gap, body) if gap else ("", text)
@@ -140,13 +140,13 @@ def _more(text: str, times: int) -> str:
 GROWING = {
     "all of it again": lambda text, times: text * times,
     "every line again": lambda text, times: "\n".join(line for line in text.splitlines() for _ in range(times)),
-    "its body with other numbers": _more,
+    "its body with other numbers": _repeat_body,
 }
 ALLOWED = {("keepalived", "every line again"): 1_500_000}
 """Additional steps that are allowed. A file that is included repeatedly counts as one, up to a number of lines."""
 
 
-def _steps(probe: Any, given: Sequence[Reading]) -> int:
+def _count_executed_lines(probe: Any, given: Sequence[Reading]) -> int:
     """Count the lines of Python that a parser executes, loop iterations included."""
     count = 0
 
@@ -167,12 +167,15 @@ def _steps(probe: Any, given: Sequence[Reading]) -> int:
 
 @pytest.mark.parametrize("how", GROWING)
 @pytest.mark.parametrize("name", PROBES)
-def test_twice_as_much_takes_a_parser_twice_as_many_steps(name: str, how: str) -> None:
+def test_parser_steps_grow_linearly_with_the_input(name: str, how: str) -> None:
     cases = [yaml.load(path.read_text(), yaml.CSafeLoader) for path in CASES if path.parent.name == name]
     given = [readings(case) for case in cases if "unknown" not in case]
     for several in sorted(given, key=lambda each: -len(each[0].text))[:2]:
         once, twice = (
-            _steps(PROBES[name], [Reading(text=GROWING[how](one.text, times), uptime=one.uptime) for one in several])
+            _count_executed_lines(
+                PROBES[name],
+                [Reading(text=GROWING[how](reading.text, times), uptime=reading.uptime) for reading in several],
+            )
             for times in (15, 30)
         )
         assert twice <= 2.3 * once + ALLOWED.get((name, how), 500)

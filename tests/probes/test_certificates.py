@@ -7,7 +7,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from bot.core.visit.document_stand_ins import replace_documents
+from bot.core.visit.document_pseudonyms import replace_documents
 from bot.probes.certificates import read_certificate
 
 VERSION_3, NO_SUCH_VERSION = bytes.fromhex("a003020102"), bytes.fromhex("a003020103")

@@ -14,17 +14,17 @@ CASES = yaml.load((Path(__file__).parent / "cases_cgroup.yaml").read_text(), yam
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case["about"])
-def test_a_process_is_placed_by_its_cgroup(case: dict[str, Any]) -> None:
+def test_container_pod_and_unit_are_parsed_from_the_cgroup(case: dict[str, Any]) -> None:
     expected = {key: case.get(key, "") for key in ("container", "runtime", "pod", "unit", "uid")}
     assert parse_cgroup(case["lines"]) == Membership(**expected)
 
 
 @given(st.lists(st.text(max_size=80)))
-def test_no_line_breaks_it(lines: list[str]) -> None:
+def test_parser_handles_arbitrary_lines(lines: list[str]) -> None:
     assert isinstance(parse_cgroup(lines), Membership)
 
 
-def test_a_hostile_path_is_read_in_one_pass() -> None:
+def test_very_long_paths_are_parsed_quickly() -> None:
     parse_cgroup(["0::/" + "a.slice/" * 20_000, "0::" + "/docker-" + "f" * 100_000, "0::/" + "pod" * 50_000])
 
 
@@ -41,11 +41,11 @@ MOUNTS = {
 }
 
 
-def test_a_container_of_the_kubelet_in_podman_s_storage_is_cri_o_s() -> None:
+def test_kubelet_container_in_podman_storage_is_identified_as_cri_o() -> None:
     lines = [f"600 590 8:1 {MOUNTS[name][0]} rw,relatime - ext4 /dev/sda1 rw" for name in ("podman", "a pod")]
     assert parse_mountinfo(lines) == parse_mountinfo(lines[::-1]) == Membership(ID[:12], "cri-o", POD)
 
 
 @pytest.mark.parametrize(("line", "expected"), MOUNTS.values(), ids=MOUNTS.keys())
-def test_a_hidden_cgroup_is_made_good_by_the_mounts(line: str, expected: Membership) -> None:
+def test_membership_is_parsed_from_mountinfo(line: str, expected: Membership) -> None:
     assert parse_mountinfo([f"600 590 8:1 {line} rw,relatime - ext4 /dev/sda1 rw"]) == expected

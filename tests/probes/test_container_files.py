@@ -74,7 +74,9 @@ def test_symlinks_work_inside_the_root_and_nothing_but_its_regular_files_is_read
     reads = [read_inside(f"/{name}") for name in expected]
     mounted, *done = run_beside(root, [f"nsenter -t $container -m mount -t proc proc {root}/proc", *reads], **host)
     assert mounted.returncode == 0, mounted.stderr
-    assert {name: None if one.returncode else one.stdout for name, one in zip(expected, done, strict=True)} == expected
+    assert {
+        name: None if item.returncode else item.stdout for name, item in zip(expected, done, strict=True)
+    } == expected
 
 
 @pytest.mark.parametrize(("swapped", "target"), [("etc", "outside"), ("etc/file", "outside/file")])
@@ -98,7 +100,7 @@ def test_a_file_that_only_the_containers_root_may_read_is_denied(host: dict[str,
     (root / "file").chmod(0o600)
     (root / "directory").chmod(0o700)
     done = run_beside(root, [read_inside(path) for path in ("/file", "/directory/file", "/missing")], **host)
-    assert [(one.returncode, one.stdout) for one in done] == [(DENIED_STATUS, ""), (DENIED_STATUS, ""), (1, "")]
+    assert [(item.returncode, item.stdout) for item in done] == [(DENIED_STATUS, ""), (DENIED_STATUS, ""), (1, "")]
 
 
 VIRTUAL_SERVER = "virtual_server 10.0.0.1 80 {\n}\n"

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from bot.core.path.flow import Flow, ask_about
+from bot.core.path.flow import Flow, bind_flow
 from bot.core.visit.probe import Reading
 from bot.probes._names import MAX_HOSTS_BYTES
 from bot.probes.flow_route import PROBE, parse
@@ -30,13 +30,13 @@ CONF = "nameserver 127.0.0.53\nsearch none.test shop.test\n"
 
 
 def script_for(name: str) -> str:
-    return ask_about(PROBE, Flow(to=name, port=80)).script.replace("flow_pid=0", "flow_pid=$container", 1)
+    return bind_flow(PROBE, Flow(to=name, port=80)).script.replace("flow_pid=0", "flow_pid=$container", 1)
 
 
 def resolve(root: Path, *names: str, **host: Any) -> dict[str, list[str]]:
     done = run_beside(root, [script_for(name) for name in names], records=RECORDS, **host)
-    assert [one.stderr for one in done if one.returncode] == []
-    return {name: parse([Reading(one.stdout)], {}).addresses for name, one in zip(names, done, strict=True)}
+    assert [item.stderr for item in done if item.returncode] == []
+    return {name: parse([Reading(item.stdout)], {}).addresses for name, item in zip(names, done, strict=True)}
 
 
 def install_program(root: Path, name: str) -> None:
@@ -62,7 +62,7 @@ def test_no_program_of_the_container_is_executed(tmp_path: Path) -> None:
     mounted, *done = run_beside(root, [mount, script_for("cache"), by_name])
     assert mounted.returncode == 0, mounted.stderr
     assert not (root / "executed").exists()
-    assert [parse([Reading(one.stdout)], {}).to for one in done] == ["127.0.2.1"] * 2
+    assert [parse([Reading(item.stdout)], {}).to for item in done] == ["127.0.2.1"] * 2
 
 
 SETTINGS = {
@@ -89,7 +89,7 @@ def test_a_name_resolves_as_the_c_library_in_the_container_resolves_it(
     inside = run_beside(
         root, [f"nsenter -t $container -n -u -r getent ahosts {name}" for name in found], records=RECORDS
     )
-    assert [re.findall(r"(\S+) +STREAM", one.stdout) for one in inside] == list(found.values())
+    assert [re.findall(r"(\S+) +STREAM", item.stdout) for item in inside] == list(found.values())
 
 
 def test_a_host_with_only_busybox_resolves_the_names_of_a_container(public_path: Path) -> None:

@@ -39,8 +39,8 @@ def compare(*lines: str, user: str = "", **network: Any) -> ContainerNetworkFact
         (["bridges", ADDRESS], "unknown"),
     ],
 )
-def test_the_state_of_a_bridge(lines: list[str], state: str) -> None:
-    assert [(one.address, one.state) for one in compare(*lines).bridges] == [("172.17.0.1/16", state)]
+def test_bridge_state_is_compared_with_the_engine_config(lines: list[str], state: str) -> None:
+    assert [(bridge.address, bridge.state) for bridge in compare(*lines).bridges] == [("172.17.0.1/16", state)]
 
 
 @pytest.mark.parametrize("network", [{"internal": True}, {"addressed": False}, {"user": "dev"}])
@@ -60,7 +60,7 @@ def test_a_bridge_that_needs_no_address_on_the_host_is_not_compared(network: dic
         ("exempt docker", "unneeded"),
     ],
 )
-def test_the_rule_of_a_published_port(line: str, rule: str) -> None:
+def test_nat_rule_of_a_published_port_is_checked(line: str, rule: str) -> None:
     assert compare(line, "listed 700").publishers[0].ports[0].rule == rule
 
 
@@ -68,7 +68,7 @@ def test_the_rule_of_a_published_port(line: str, rule: str) -> None:
     ("socket", "listener", "unpublished"),
     [("00000000:0050", "present", []), ("0100007F:0050", "loopback", []), ("00000000:1F40", "missing", [8000])],
 )
-def test_the_listener_of_a_published_port(socket: str, listener: str, unpublished: list[int]) -> None:
+def test_listener_of_a_published_port_is_checked(socket: str, listener: str, unpublished: list[int]) -> None:
     (publisher,) = compare(f"listener 700 {socket}", "listener 700 0B00007F:A001", "listed 700").publishers
     assert (publisher.ports[0].listener, publisher.unpublished) == (listener, unpublished)
 

@@ -131,7 +131,7 @@ def node(request: pytest.FixtureRequest, tmp_path: Path) -> Node:
     return Node(tmp_path, client)
 
 
-def test_two_lists_are_read_and_nothing_else_is_asked(node: Node, api: Api) -> None:
+def test_only_services_and_endpoint_slices_are_requested(node: Node, api: Api) -> None:
     node.configure(api)
     facts = node.ask()
     assert facts.asked, facts.why
@@ -140,12 +140,12 @@ def test_two_lists_are_read_and_nothing_else_is_asked(node: Node, api: Api) -> N
     assert all("resourceVersion=0" in path for path in api.asked), "from the server's cache"
 
 
-def test_without_a_suspicion_nobody_is_asked(node: Node, api: Api) -> None:
+def test_api_is_not_queried_without_a_suspect(node: Node, api: Api) -> None:
     node.configure(api)
     assert (node.ask(carry="adrift 1 2").asked, api.asked) == (False, [])
 
 
-def test_who_may_not_list_is_told_so_and_it_is_no_fault(node: Node, api: Api) -> None:
+def test_forbidden_response_is_recorded_as_the_reason(node: Node, api: Api) -> None:
     node.configure(api)
     api.status = 403
     facts = node.ask()
@@ -153,14 +153,14 @@ def test_who_may_not_list_is_told_so_and_it_is_no_fault(node: Node, api: Api) ->
     assert "orbidden" in facts.why
 
 
-def test_a_kubeconfig_that_would_start_a_program_is_passed_over(node: Node, api: Api) -> None:
+def test_kubeconfig_with_an_exec_plugin_is_skipped(node: Node, api: Api) -> None:
     program = "user:\n    exec:\n      command: /bin/true\n      apiVersion: client.authentication.k8s.io/v1"
     node.configure(api, program)
     facts = node.ask()
     assert (facts.asked, facts.why, api.asked) == (False, "this host has no kubeconfig that can be read", [])
 
 
-def test_a_client_that_says_nothing_is_given_two_seconds(tmp_path: Path, api: Api) -> None:
+def test_hanging_kubectl_times_out_after_two_seconds(tmp_path: Path, api: Api) -> None:
     client = tmp_path / "bin"
     client.mkdir()
     (client / "kubectl").write_text("#!/bin/sh\nexec sleep 60\n")
@@ -171,7 +171,7 @@ def test_a_client_that_says_nothing_is_given_two_seconds(tmp_path: Path, api: Ap
     assert (facts.asked, facts.why) == (False, f"{tmp_path / 'admin.conf'}: no answer within 2 s")
 
 
-def test_a_server_that_is_away_costs_seconds_and_is_no_fault(node: Node, api: Api) -> None:
+def test_unreachable_api_server_is_recorded_as_the_reason(node: Node, api: Api) -> None:
     with closed_port() as port:
         node.configure(Api(url=f"http://127.0.0.1:{port}"))
         facts = node.ask()

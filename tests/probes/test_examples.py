@@ -2,16 +2,16 @@
 
 from bot.adapters.files.playbooks.fact_examples import read_fact_examples
 from bot.core.docs.facts_page import render_facts_page
-from bot.core.playbook.facts_catalogue import make_catalogue
+from bot.core.playbook.facts_catalog import make_catalog
 from tests.probes import examples
 
 
-def test_the_examples_are_from_todays_recordings() -> None:
+def test_examples_file_is_up_to_date() -> None:
     assert examples.FILE.read_text() == examples.render(), "`make docs` writes them anew"
 
 
 def test_nearly_every_fact_has_an_example() -> None:
-    facts = [fact for probe in make_catalogue(examples.PROBES, read_fact_examples()).probes for fact in probe.facts]
+    facts = [fact for probe in make_catalog(examples.PROBES, read_fact_examples()).probes for fact in probe.facts]
     plain = [fact for fact in facts if fact.kind not in {"list", "map", "object", "object or null"}]
     # The type of a boolean already names its values.
     missing = [fact for fact in plain if fact.example is None and not fact.kind.startswith("boolean")]
@@ -20,5 +20,5 @@ def test_nearly_every_fact_has_an_example() -> None:
 
 def test_the_page_of_facts_is_current() -> None:
     page = examples.ROOT / "docs" / "facts.md"
-    known = make_catalogue(examples.PROBES, read_fact_examples())
+    known = make_catalog(examples.PROBES, read_fact_examples())
     assert page.read_text() == render_facts_page(known), "`make docs` writes it anew"

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from bot.core.errors import RequestError
-from bot.core.path.flow import Flow, ask_about
+from bot.core.path.flow import Flow, bind_flow
 from bot.core.path.question import parse_question
 from bot.core.visit.probe import ParseError, Reading
 from bot.probes import flow_attempts, flow_route, flow_seen
@@ -26,7 +26,7 @@ def test_a_host_without_python_takes_the_destination_as_data(tmp_path: Path) -> 
 
     def connect(to: str) -> str:
         script = f"ip link set lo up; PATH={tmp_path}\n"
-        script += ask_about(flow_attempts.PROBE, Flow(to=to, port=9, attempts=1)).script
+        script += bind_flow(flow_attempts.PROBE, Flow(to=to, port=9, attempts=1)).script
         done = subprocess.run(["unshare", "-n", "sh", "-c", script], cwd=tmp_path, capture_output=True, check=True)
         return flow_attempts.parse([Reading(done.stdout.decode())], {}).attempts[0].outcome
 

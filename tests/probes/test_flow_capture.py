@@ -48,7 +48,7 @@ print(json.dumps([texts, card, open("/proc/net/packet").readlines()[1:]]))
 
 def spell_filter(protocol: Protocol, address: str, *, rare: bool) -> str:
     code = build_filter(protocol, [Leg(address, address, PORT)], rare=rare)
-    return " ".join(str(number) for one in code for number in one)
+    return " ".join(str(number) for item in code for number in item)
 
 
 @pytest.fixture(scope="module")
@@ -69,13 +69,21 @@ def test_headers_are_captured_and_no_payload(
 ) -> None:
     protocol, address = case
     legs, found = [Leg(address, address, PORT)], set()
-    for one in captured[case].packets:
-        told: Any = bytes.fromhex(one.headers)
-        assert MARKER.encode()[:4] not in told
-        packet = CapturedPacket(one.at, one.card, one.kind, one.ethertype, one.hardware, b"", told)
+    for captured_headers in captured[case].packets:
+        headers: Any = bytes.fromhex(captured_headers.headers)
+        assert MARKER.encode()[:4] not in headers
+        packet = CapturedPacket(
+            captured_headers.at,
+            captured_headers.card,
+            captured_headers.kind,
+            captured_headers.ethertype,
+            captured_headers.hardware,
+            b"",
+            headers,
+        )
         meaning = read_packet(packet, legs)
         assert meaning is not None, "of another connection"
-        found.add(meaning.what)
-        if meaning.what == "data":
+        found.add(meaning.label)
+        if meaning.label == "data":
             assert len(meaning.data) == 40 * len(MARKER)
     assert found >= ({"SYN", "SYN-ACK", "data", "RST"} if protocol is Protocol.TCP else {"a datagram", "an error"})

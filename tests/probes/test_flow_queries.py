@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.core.path.flow import Flow, ask_about
+from bot.core.path.flow import Flow, bind_flow
 from bot.probes import flow_dns, flow_routing
 from tests.probes.log_host import make_host
 
@@ -17,14 +17,14 @@ LINK = "mv /run/bird/bird.ctl /run/bird/other; ln -s bird/other /run/bird.ctl; c
 @pytest.mark.parametrize(
     ("directory", "user"), [("", 0), ("chown 4242 /run/bird", 4242), ("chmod 777 /run/bird", 65534), (LINK, 65534)]
 )
-def test_a_socket_of_root_is_used_as_whoever_could_have_put_it_there(directory: str, user: int) -> None:
-    script = ask_about(flow_routing.PROBE, Flow("10.0.0.1")).script
+def test_root_socket_is_accessed_as_the_user_who_could_have_placed_it(directory: str, user: int) -> None:
+    script = bind_flow(flow_routing.PROBE, Flow("10.0.0.1")).script
     assert f"known bird 10.0.0.{user % 256}/32" in make_host("dash").run(BIRD_SOCKET + directory, script)
 
 
 @pytest.mark.parametrize("name", ["1.1%51200d", "a." * 200])
 def test_nothing_is_sent_for_a_destination_that_is_no_dns_name(name: str) -> None:
-    script = ask_about(flow_dns.PROBE, Flow(name)).script
+    script = bind_flow(flow_dns.PROBE, Flow(name)).script
     output = make_host("dash").run("", f"(\n{script}\n) 2>&1; :")
     assert output.startswith("the destination is")
     assert "server" not in output

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.core.path.flow import Flow, ask_about
+from bot.core.path.flow import Flow, bind_flow
 from bot.core.visit.probe import Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED
@@ -36,15 +36,15 @@ print(json.dumps([subprocess.run(words, stdout=subprocess.PIPE, text=True, check
 """
 
 
-def test_who_listens_is_found_and_nobody_else() -> None:
+def test_only_listeners_for_the_flow_are_found() -> None:
     shells = [words for words in (["sh"], ["busybox", "sh"]) if shutil.which(words[0])]
     asked = [(protocol, ss, shell) for protocol in ("tcp", "udp") for ss in ("", OLD_SS) for shell in shells]
     scripts = [
-        [*shell, "-c", ss + ask_about(PROBE, Flow(to="127.0.0.1", port=7001, protocol=protocol)).script]
+        [*shell, "-c", ss + bind_flow(PROBE, Flow(to="127.0.0.1", port=7001, protocol=protocol)).script]
         for protocol, ss, shell in asked
     ]
     words = ["unshare", "-n", sys.executable, "-c", SERVERS]
-    told = json.loads(subprocess.check_output(words, input=json.dumps(scripts), text=True, timeout=60))
+    output = json.loads(subprocess.check_output(words, input=json.dumps(scripts), text=True, timeout=60))
     expected = {
         "tcp": [
             FlowListener(address="127.0.0.1", waiting=1, limit=5),
@@ -52,9 +52,9 @@ def test_who_listens_is_found_and_nobody_else() -> None:
         ],
         "udp": [FlowListener(address="0.0.0.0", waiting=0, limit=0)],
     }
-    for (protocol, _, _), text in zip(asked, told, strict=True):
+    for (protocol, _, _), text in zip(asked, output, strict=True):
         found = parse([Reading(text)], {}).listeners
-        assert sorted(found, key=lambda one: one.limit) == expected[protocol]
+        assert sorted(found, key=lambda listener: listener.limit) == expected[protocol]
 
 
 @pytest.mark.parametrize("shell", [words for words in ("sh", "busybox sh") if shutil.which(words.split()[0])])

@@ -48,7 +48,7 @@ made["imitator"] = start(imitate)
 
 def test_a_file_name_does_not_give_a_listener_to_another_process(shell) -> None:
     seen = visit(FILES_NAMED_LIKE_SOCKETS, ["socket_fds", "acceptors"], shell)
-    server = seen.made["server"]
+    server = seen.created["server"]
     assert list(seen.facts["socket_fds"].listeners.values()) == [server]
     assert [process.pid for process in seen.facts["socket_fds"].processes] == [server]
     assert [acceptor.pid for acceptor in seen.facts["acceptors"].acceptors] == [server]
@@ -73,7 +73,7 @@ made["receiver"] = start(receive, then=flood)
 
 def test_a_file_name_does_not_give_a_udp_socket_to_another_process(shell) -> None:
     seen = visit(DROPPING_DATAGRAMS, ["udp_sockets"], shell)
-    assert [one.pid for one in seen.facts["udp_sockets"].sockets] == [seen.made["receiver"]]
+    assert [socket.pid for socket in seen.facts["udp_sockets"].sockets] == [seen.created["receiver"]]
 
 
 ODD_PROGRAMS = r"""
@@ -104,12 +104,12 @@ def cgroup() -> Iterator[Path]:
     group = Path(tempfile.mkdtemp(prefix="netdiag-test-", dir=top))
     group.chmod(0o755)
     yield group
-    for folder, _, _ in os.walk(group, topdown=False):
-        os.rmdir(folder)
+    for directory, _, _ in os.walk(group, topdown=False):
+        os.rmdir(directory)
 
 
-def with_cgroup(group: Path, scene: str) -> str:
-    return f"CGROUP = {str(group)!r}\n{scene}"
+def with_cgroup(group: Path, scenario: str) -> str:
+    return f"CGROUP = {str(group)!r}\n{scenario}"
 
 
 NAMES_LIKE_FIELDS = r"""
@@ -127,7 +127,9 @@ def test_a_cgroup_name_does_not_change_the_numbers_of_a_listener(shell, cgroup: 
     (listener,) = seen.facts["listen_queues"].listeners
     assert (listener.recv_q, listener.drops) == (19, 0)
     assert listener.wait < 99
-    assert {program.pid: program.name for program in seen.facts["programs"].running}[seen.made["server"]] == ' ",pid=1,'
+    assert {program.pid: program.name for program in seen.facts["programs"].running}[
+        seen.created["server"]
+    ] == ' ",pid=1,'
 
 
 @pytest.mark.parametrize("awk", [["mawk"], ["gawk"], ["busybox", "awk"]], ids=" ".join)
@@ -136,7 +138,7 @@ def test_process_and_cgroup_names_do_not_change_the_owner_of_a_connection(awk: l
         pytest.skip(f"needs {awk[0]}")
     command = ["sh", "-c", f"{ADD_HOLDERS}ss -tanoie | add_holders"]
     holders = f'made["rows"] = subprocess.check_output({command!r}, text=True)\n'
-    made = visit(with_cgroup(cgroup, NAMES_LIKE_FIELDS + holders), ["identity"]).made
+    made = visit(with_cgroup(cgroup, NAMES_LIKE_FIELDS + holders), ["identity"]).created
     argv = [*awk, "-v", "count_served=1", GROUP_SOCKETS]
     rows = subprocess.run(argv, input=made["rows"], capture_output=True, text=True, check=True).stdout.splitlines()
     assert [row for row in rows if row.startswith(("acceptor", "served"))] == [
@@ -166,9 +168,9 @@ made["said"] = subprocess.check_output(["sh", "-c", SCRIPT], env=env, text=True)
 
 
 def test_only_services_with_a_listener_are_asked_whether_they_can_reload(cgroup: Path) -> None:
-    scene = f"SCRIPT = {SCRIPTS['services']!r}\n{SERVICES}"
-    said = visit(with_cgroup(cgroup, scene), ["identity"]).made["said"]
-    assert re.findall("no-reload (.*)", said) == ["web.service"]
+    scenario = f"SCRIPT = {SCRIPTS['services']!r}\n{SERVICES}"
+    output = visit(with_cgroup(cgroup, scenario), ["identity"]).created["said"]
+    assert re.findall("no-reload (.*)", output) == ["web.service"]
 
 
 DUPLICATED_LISTENER = """
@@ -182,9 +184,9 @@ made["said"] = subprocess.check_output(["sh", "-c", f"ulimit -s 512; {SCRIPT}"],
 
 
 def test_a_listener_with_many_descriptors_does_not_hide_the_services(cgroup: Path) -> None:
-    scene = f"SCRIPT = {SCRIPTS['services']!r}\n{SERVICES}{DUPLICATED_LISTENER}"
-    said = visit(with_cgroup(cgroup, scene), ["identity"]).made["said"]
-    assert re.findall("no-reload (.*)", said) == ["web.service"]
+    scenario = f"SCRIPT = {SCRIPTS['services']!r}\n{SERVICES}{DUPLICATED_LISTENER}"
+    output = visit(with_cgroup(cgroup, scenario), ["identity"]).created["said"]
+    assert re.findall("no-reload (.*)", output) == ["web.service"]
 
 
 VICTIM, OWN = "ab" * 32, "cd" * 32
@@ -200,11 +202,11 @@ made["server"] = start(serve)
 """
 
 
-def owners_of_server(scene: str) -> set[tuple[str, str]]:
-    seen = visit(scene + IMITATED_POD, ["socket_fds"])
+def owners_of_server(scenario: str) -> set[tuple[str, str]]:
+    seen = visit(scenario + IMITATED_POD, ["socket_fds"])
     spaces = [space for space in seen.facts["netns"].namespaces.values() if not space.host]
     (process,) = seen.facts["socket_fds"].processes
-    return {(one.pod, one.container) for one in (process, *spaces)}
+    return {(item.pod, item.container) for item in (process, *spaces)}
 
 
 @pytest.mark.parametrize(
@@ -296,8 +298,8 @@ def test_a_socket_name_does_not_fill_the_queue_of_another_listener(shell) -> Non
 
 
 def test_a_socket_that_init_does_not_hold_is_not_matched_with_a_socket_unit() -> None:
-    scene = UNIX_LISTENERS + 'start(share_the_path)\nof_init = listen("/mnt/w", 8, 9)'
-    seen = visit(scene, ["unix_queues"])
+    scenario = UNIX_LISTENERS + 'start(share_the_path)\nof_init = listen("/mnt/w", 8, 9)'
+    seen = visit(scenario, ["unix_queues"])
     names = dict(re.findall(r"(?m)^queue \d+ (\d+) .* (\S+)$", seen.output))
     assert sorted(names.values()) == ["/mnt/v", "/mnt/w"]
     assert {names[inode] for inode in re.findall(r"(?m)^unmanaged (\d+)$", seen.output)} == {"/mnt/v"}
@@ -317,10 +319,10 @@ def test_a_socket_that_init_does_not_hold_is_not_matched_with_a_socket_unit() ->
 
 
 def test_a_queue_belongs_to_its_own_listener_if_another_has_the_same_path(shell) -> None:
-    scene = UNIX_LISTENERS + 'made["full"] = start(share_the_path)'
-    seen = visit(scene, ["unix_queues"], shell)
+    scenario = UNIX_LISTENERS + 'made["full"] = start(share_the_path)'
+    seen = visit(scenario, ["unix_queues"], shell)
     listeners = seen.facts["unix_queues"].listeners
-    assert [(one.pid, one.peak, one.limit) for one in listeners] == [(seen.made["full"], 9, 8)]
+    assert [(listener.pid, listener.peak, listener.limit) for listener in listeners] == [(seen.created["full"], 9, 8)]
 
 
 NAMESPACE_PROBES = ["net_config", "net_config_full", "next_hops", "routes", "forwarding", "rp_filter", "veths", "qdisc"]
@@ -347,14 +349,14 @@ def test_interface_names_of_a_namespace_do_not_change_the_hosts_configuration(sh
         assert "10.9.9.9" not in str(seen.facts[name].namespaces)
 
 
-def run_inside(scene: str, script: str, shell: Sequence[str], **variables: str) -> str:
+def run_inside(scenario: str, script: str, shell: Sequence[str], **variables: str) -> str:
     """Run a probe's script for the namespace of the process `made["pid"]`, which replaces PID in the variables."""
     launch = f"""
 env = os.environ | {{name: value.replace("PID", str(made["pid"])) for name, value in {variables!r}.items()}}
 done = subprocess.run([*{list(shell)!r}, "-c", {script!r}], env=env, stdout=subprocess.PIPE)
 made["said"] = done.stdout.decode("latin-1")
 """
-    return str(visit(scene + launch, ["identity"]).made["said"])
+    return str(visit(scenario + launch, ["identity"]).created["said"])
 
 
 def test_an_interface_name_is_no_option_for_grep(shell) -> None:
@@ -394,8 +396,8 @@ made["pid"] = start(configure)
 @pytest.mark.skipif(not shutil.which("nft"), reason="needs nft")
 def test_the_name_of_a_table_is_not_run_as_a_command_of_nft(shell) -> None:
     script = f"({catalog()['flow_filter'].script}); echo left; nsenter -t $flow_pid -n nft list tables"
-    said = run_inside(TABLE_NAMED_LIKE_A_COMMAND, script, shell, flow_to="127.0.0.1", **FLOW)
-    read, _, left = said.partition("left\n")
+    output = run_inside(TABLE_NAMED_LIKE_A_COMMAND, script, shell, flow_to="127.0.0.1", **FLOW)
+    read, _, left = output.partition("left\n")
     assert "table inet kept\n" in left
     assert "unread a table has an unusual name" in read
 
@@ -433,10 +435,10 @@ container, user = start(lambda: (own_network(), connect(1))), start(imitate)
 
 @pytest.mark.parametrize(("process", "ports"), [("container", ["port"]), ("user", [])])
 def test_a_users_namespace_cannot_claim_the_veth_of_a_container(process: str, ports: list[str]) -> None:
-    scene = f"{VETHS_WITH_EQUAL_INDEXES}made['pid'] = {process}"
-    said = run_inside(scene, catalog()["flow_route"].script, ["sh"], flow_to="10.1.0.2", **FLOW)
-    assert "link 11: eth0@if12:" in said
-    assert re.findall(r"(?m)^port 12: (\w+)@", said) == ports
+    scenario = f"{VETHS_WITH_EQUAL_INDEXES}made['pid'] = {process}"
+    output = run_inside(scenario, catalog()["flow_route"].script, ["sh"], flow_to="10.1.0.2", **FLOW)
+    assert "link 11: eth0@if12:" in output
+    assert re.findall(r"(?m)^port 12: (\w+)@", output) == ports
 
 
 SERVICES_OF_A_USER = r"""
@@ -449,5 +451,5 @@ made["pid"] = start(join_cgroup, CGROUP + "/top/system.slice/database.service")
 
 
 def test_the_cgroups_of_a_user_are_not_listed_as_services(cgroup: Path) -> None:
-    said = run_inside(with_cgroup(cgroup, SERVICES_OF_A_USER), catalog()["units"].script, ["sh"], PLAN="systemd")
-    assert re.findall(r"(?m)^/proc/\d+/cgroup:0::(.*)", said) == ["/system.slice/database.service"]
+    output = run_inside(with_cgroup(cgroup, SERVICES_OF_A_USER), catalog()["units"].script, ["sh"], PLAN="systemd")
+    assert re.findall(r"(?m)^/proc/\d+/cgroup:0::(.*)", output) == ["/system.slice/database.service"]

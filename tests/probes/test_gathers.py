@@ -26,22 +26,22 @@ def shell(request: pytest.FixtureRequest) -> Sequence[str]:
     return request.param
 
 
-def answer(shell: Sequence[str], probe: Probe[Any], *instead: tuple[str, str]) -> bytes:
+def run_probe(shell: Sequence[str], probe: Probe[Any], *replacements: tuple[str, str]) -> bytes:
     """Return the output of a host on which some paths are replaced by others."""
     program = compose_program([probe], nonce=NONCE, window=0.2)
-    for path, other in instead:
+    for path, other in replacements:
         assert path in program
         program = program.replace(path, other)
     return subprocess.run(shell, input=program.encode(), capture_output=True, timeout=60, check=True).stdout
 
 
-def facts(shell: Sequence[str], probe: Probe[Any], *instead: tuple[str, str]) -> Any:
-    outcome = parse_output(answer(shell, probe, *instead), [probe], nonce=NONCE, root=True)[probe.name]
+def facts(shell: Sequence[str], probe: Probe[Any], *replacements: tuple[str, str]) -> Any:
+    outcome = parse_output(run_probe(shell, probe, *replacements), [probe], nonce=NONCE, root=True)[probe.name]
     return outcome if isinstance(outcome, Unknown) else outcome[-1]
 
 
 @pytest.mark.parametrize("missing", ["/proc/sys/kernel/arch", "/proc/self/statm"])
-def test_old_kernels_are_asked_by_program(shell, missing: str) -> None:
+def test_identity_falls_back_to_commands_on_old_kernels(shell, missing: str) -> None:
     found = facts(shell, identity.PROBE, (missing, "/proc/not-there"))
     assert (found.machine, found.page_size) == (os.uname().machine, os.sysconf("SC_PAGE_SIZE"))
 
@@ -57,25 +57,25 @@ CONFIGURATIONS = {
 }
 
 
-@pytest.mark.parametrize(("text", "told"), CONFIGURATIONS.values(), ids=CONFIGURATIONS.keys())
-def test_a_configuration_without_servers_is_told_as_it_is(shell, text: str, told: object, tmp_path: Path) -> None:
+@pytest.mark.parametrize(("text", "expected"), CONFIGURATIONS.values(), ids=CONFIGURATIONS.keys())
+def test_resolv_conf_without_servers_is_parsed(shell, text: str, expected: object, tmp_path: Path) -> None:
     (tmp_path / "conf").write_text(text)
     found = facts(shell, resolver.PROBE, ("/etc/resolv.conf", f"{tmp_path}/conf"))
-    assert (found.configured, [one.address for one in found.servers], found.search, found.options) == told
+    assert (found.configured, [server.address for server in found.servers], found.search, found.options) == expected
 
 
-def test_no_configuration_is_known_and_one_that_cannot_be_read_is_not(shell, tmp_path: Path) -> None:
+def test_missing_resolv_conf_is_unconfigured_and_an_unreadable_one_is_unknown(shell, tmp_path: Path) -> None:
     assert not facts(shell, resolver.PROBE, ("/etc/resolv.conf", f"{tmp_path}/conf")).configured
     (tmp_path / "conf").mkdir()
     found = facts(shell, resolver.PROBE, ("/etc/resolv.conf", f"{tmp_path}/conf"))
     assert found == Unknown(f"{tmp_path}/conf: is a directory")
 
 
-def test_three_different_servers_are_asked(shell, tmp_path: Path) -> None:
+def test_only_the_first_three_distinct_dns_servers_are_queried(shell, tmp_path: Path) -> None:
     lines = [f"nameserver 127.0.0.{last}" for last in (1, 1, 2, 3, 4)]
     (tmp_path / "conf").write_text("\n".join(lines))
     found = facts(shell, resolver.PROBE, ("/etc/resolv.conf", f"{tmp_path}/conf"))
-    assert [(one.address[-1], one.asked) for one in found.servers] == [
+    assert [(server.address[-1], server.asked) for server in found.servers] == [
         ("1", True), ("2", True), ("3", True), ("4", False)
     ]  # fmt: skip
 
@@ -109,17 +109,17 @@ TABLES = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize(("four", "six", "told"), TABLES.values(), ids=TABLES.keys())
-def test_of_a_routing_table_only_what_matters_is_told(shell, four: str, six: str, told, tmp_path: Path) -> None:
+@pytest.mark.parametrize(("four", "six", "expected"), TABLES.values(), ids=TABLES.keys())
+def test_only_relevant_routes_are_printed(shell, four: str, six: str, expected, tmp_path: Path) -> None:
     for name, text in (("route", four), ("ipv6_route", six)):
         (tmp_path / name).write_text(text)
-    stdout = answer(shell, routes.PROBE, ('return "/proc/" PID[i] "/net/" name', f'return "{tmp_path}/" name'))
+    stdout = run_probe(shell, routes.PROBE, ('return "/proc/" PID[i] "/net/" name', f'return "{tmp_path}/" name'))
     text = split_sections(stdout, [routes.PROBE], nonce=NONCE).readings["routes"][1].text.partition("\n\n")[2]
     every = text.replace(str(tmp_path), "").splitlines()
     rows = [line.partition(":")[2] for line in every]
     spaces = rows.count("Iface")  # once for each table that can be read
     assert spaces >= 1
-    assert [row for row in rows if row != "Iface"] == told * spaces
+    assert [row for row in rows if row != "Iface"] == expected * spaces
 
 
 OF_A_GUEST = {
@@ -143,15 +143,17 @@ OF_A_GUEST = {
 }
 
 
-@pytest.mark.parametrize(("printed", "told"), OF_A_GUEST.values(), ids=OF_A_GUEST.keys())
-def test_what_virtual_cards_count_for_themselves_is_read(shell, printed: str, told: dict[str, int]) -> None:
+@pytest.mark.parametrize(("printed", "expected"), OF_A_GUEST.values(), ids=OF_A_GUEST.keys())
+def test_driver_counters_of_virtual_nics_are_read(shell, printed: str, expected: dict[str, int]) -> None:
     script = f"ethtool() {{ echo 'NIC statistics:'; printf '%s\\n' '{printed}'; }}\nPLAN=ens5\n{links.SCRIPT}"
     lines = subprocess.run([*shell, "-c", script], capture_output=True, text=True, check=True).stdout.splitlines()
-    assert lines == [f"/sys/class/net/ens5/statistics/{name}:{value}" for name, value in told.items()]
+    assert lines == [f"/sys/class/net/ens5/statistics/{name}:{value}" for name, value in expected.items()]
 
 
 GATHERING = {name: probe for name, probe in catalog().items() if probe.gather}
-ALL_SKIPS = "|".join(probe.gather.skips for probe in GATHERING.values() if probe.gather and probe.gather.skips)
+ALL_SKIPS = "|".join(
+    probe.gather.skip_pattern for probe in GATHERING.values() if probe.gather and probe.gather.skip_pattern
+)
 CALM = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc")
 """A namespace in which nothing happens between two visits."""
 
@@ -162,14 +164,14 @@ OWN = re.compile(r"run .*\t(sh|dash|head|timeout|awk|mawk|grep)\n")
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="needs root for a namespace of its own")
 @pytest.mark.parametrize("name", GATHERING)
-def test_a_probe_reads_the_same_lines_beside_all_others(name: str) -> None:
+def test_skip_patterns_of_other_probes_hide_no_lines_from_a_probe(name: str) -> None:
     probe = GATHERING[name]
     assert probe.gather is not None
-    beside = replace(probe, gather=replace(probe.gather, skips=ALL_SKIPS))
+    beside = replace(probe, gather=replace(probe.gather, skip_pattern=ALL_SKIPS))
     alone, together = (
         [
             re.sub(OWN, "", re.sub(r"\d+|(?<=\) )[RSD]\b", "0", reading.text))
-            for reading in split_sections(answer((*CALM, "sh"), each), [each], nonce=NONCE).readings[name].values()
+            for reading in split_sections(run_probe((*CALM, "sh"), each), [each], nonce=NONCE).readings[name].values()
         ]
         for each in (probe, beside)
     )

@@ -41,16 +41,19 @@ def read_keepalived(host: LogHost, imitations: int, lines: int = 0, seconds: int
 
 
 def test_an_instance_has_the_user_of_its_process(host: LogHost) -> None:
-    assert {one.name: one.uid for one in read_keepalived(host, 1).instances} == {"imitation1": 4242, "real": 0}
+    assert {instance.name: instance.uid for instance in read_keepalived(host, 1).instances} == {
+        "imitation1": 4242,
+        "real": 0,
+    }
 
 
 def test_imitations_share_a_size_limit_that_does_not_apply_to_roots_daemon(host: LogHost) -> None:
     facts = read_keepalived(host, imitations=3, lines=6000)
-    assert {one.name for one in facts.instances} == {"imitation1", "imitation2", "real"}
+    assert {instance.name for instance in facts.instances} == {"imitation1", "imitation2", "real"}
 
 
 def test_imitations_share_a_time_limit_that_does_not_apply_to_roots_daemon(host: LogHost) -> None:
-    assert [one.name for one in read_keepalived(host, imitations=1, seconds=0).instances] == ["real"]
+    assert [instance.name for instance in read_keepalived(host, imitations=1, seconds=0).instances] == ["real"]
 
 
 def test_the_log_of_a_setuid_program_is_read_after_that_of_roots_daemon(host: LogHost) -> None:
@@ -122,7 +125,7 @@ def test_conditional_lines_follow_the_config_id_or_hostname(host: LogHost, argum
 def test_a_vrrp_socket_shows_a_keepalived_with_another_name(host: LogHost) -> None:
     setup = 'start_process 0 renamed "import socket; held = socket.socket(socket.AF_INET, socket.SOCK_RAW, 112)"'
     script = f"PLAN=keepalived SAMPLE=3\n{catalog()['keepalived'].script}"
-    assert ["vrrp-socket" in host.run(one, script).splitlines() for one in (setup, ":")] == [True, False]
+    assert ["vrrp-socket" in host.run(item, script).splitlines() for item in (setup, ":")] == [True, False]
 
 
 def read_machine(host: LogHost, arguments: str) -> list[str]:

@@ -25,11 +25,11 @@ needs_keepalived = pytest.mark.skipif(
 )
 
 
-def diagnose(scene: str, folder: Path, *names: str) -> tuple[Snapshot, tuple[Finding, ...]]:
+def diagnose(scenario: str, directory: Path, *names: str) -> tuple[Snapshot, tuple[Finding, ...]]:
     playbooks = [load_shipped()[name] for name in names]
     probes = with_dependencies([probe for playbook in playbooks for probe in playbook.probes], catalog())
-    (folder / "program").write_text(compose_program(probes, nonce=NONCE, window=1.5))
-    argv = [*AWAY, sys.executable, ipv6_host.__file__, scene, folder / "program"]
+    (directory / "program").write_text(compose_program(probes, nonce=NONCE, window=1.5))
+    argv = [*AWAY, sys.executable, ipv6_host.__file__, scenario, directory / "program"]
     done = subprocess.run(argv, capture_output=True, timeout=100, check=False)
     assert done.returncode == 0, done.stderr.decode()
     snapshot = Snapshot(
@@ -42,7 +42,7 @@ def test_socket_faults_are_found(tmp_path: Path) -> None:
     _, findings = diagnose("sockets", tmp_path, "listen-queue", "socket-fds", "udp", "syn-flood", "ports")
 
     def scopes(finding: str, *keys: str) -> set[tuple[object, ...]]:
-        return {tuple(one.scope[key] for key in keys) for one in findings if one.id == finding}
+        return {tuple(other.scope[key] for key in keys) for other in findings if other.id == finding}
 
     assert scopes("accept-queue-overflow", "process", "local") == {
         ("v6only", "[::]:80"),
@@ -51,15 +51,19 @@ def test_socket_faults_are_found(tmp_path: Path) -> None:
     }
     assert scopes("close-wait-leak", "process") == {("leak",)}
     assert scopes("udp-receive-drops", "process", "local") == {("udp6", "[::1]:53"), ("udp-mapped", "127.0.0.1:53")}
-    assert all(one.evidence["rcvbuf_errors_per_second"] > 0 for one in findings if one.id == "udp-receive-drops")
+    assert all(
+        finding.evidence["rcvbuf_errors_per_second"] > 0 for finding in findings if finding.id == "udp-receive-drops"
+    )
     assert len(scopes("udp-receive-errors", "netns")) == 2
-    assert any(one.evidence["returned"] for one in findings if one.id == "syn-cookies-sent")
+    assert any(finding.evidence["returned"] for finding in findings if finding.id == "syn-cookies-sent")
     assert scopes("ephemeral-ports-exhausted", "remote") == {("[::1]:81",), ("127.0.0.1:82",)}
 
 
 def test_a_duplicate_address_is_found_in_every_container(tmp_path: Path) -> None:
     _, findings = diagnose("duplicates", tmp_path, "addresses")
-    assert [(one.id, one.scope["address"]) for one in findings] == [("ipv6-duplicate-address", "fd00::7")] * 2
+    assert [(finding.id, finding.scope["address"]) for finding in findings] == [
+        ("ipv6-duplicate-address", "fd00::7")
+    ] * 2
 
 
 def test_ports_bound_to_an_ipv6_source_are_found_and_ss_accepts_the_advice(tmp_path: Path) -> None:
@@ -77,19 +81,22 @@ def test_healthy_vrrp_instances_are_read_with_their_own_link_local_address(tmp_p
     snapshot, findings = diagnose("routers", tmp_path, "vrrp")
     facts = snapshot.facts("keepalived")
     assert isinstance(facts, KeepalivedFacts)
-    assert {one.name: one.held for one in facts.instances} == {
+    assert {instance.name: instance.held for instance in facts.instances} == {
         "healthy": ["fd00:51::1", "fe80::1"],
         "vmac": ["fd00:52::1", "fe80::1"],
         "unplugged": [],
     }
-    assert all(one.joined and one.multicast_out and one.multicast_group == "ff02::12" for one in facts.instances[:2])
+    assert all(
+        instance.joined and instance.multicast_out and instance.multicast_group == "ff02::12"
+        for instance in facts.instances[:2]
+    )
     assert findings == ()
 
 
 @needs_keepalived
 def test_a_vrrp_master_whose_adverts_are_filtered_is_found(tmp_path: Path) -> None:
     _, findings = diagnose("muted", tmp_path, "vrrp")
-    assert {(one.id, one.scope["instance"]) for one in findings} == {
+    assert {(finding.id, finding.scope["instance"]) for finding in findings} == {
         ("vrrp-sender-silent", "healthy"),
         ("vrrp-sender-silent", "vmac"),
     }
@@ -97,7 +104,10 @@ def test_a_vrrp_master_whose_adverts_are_filtered_is_found(tmp_path: Path) -> No
 
 def test_no_probe_skips_an_ipv6_counter_that_another_one_reads() -> None:
     gathers = [probe.gather for probe in catalog().values() if probe.gather]
-    read = {*tcp_ext.SIX, *re.findall(r'counter6\(.*?, "(\w+6\w+)"\)', "".join(gather.awk for gather in gathers))}
-    skips = "|".join(gather.skips for gather in gathers if gather.skips)
+    read = {
+        *tcp_ext.IPV6_COUNTERS,
+        *re.findall(r'counter6\(.*?, "(\w+6\w+)"\)', "".join(gather.awk for gather in gathers)),
+    }
+    skips = "|".join(gather.skip_pattern for gather in gathers if gather.skip_pattern)
     lines = "".join(f"{name:32}\t7\n" for name in read)
     assert subprocess.run(["grep", "-E", skips], input=lines, capture_output=True, text=True, check=False).stdout == ""

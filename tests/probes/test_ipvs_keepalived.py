@@ -123,7 +123,7 @@ def test_an_ipv6_range_in_a_group_is_hexadecimal(tmp_path: Path, span: str, plac
     first = Reading(text=table + send(tmp_path, {"main.conf": main}), uptime=1.0)
     facts = parse([first, Reading(text=table, uptime=2.0)], {})
     assert facts.real_servers[0].configured_at == place
-    assert all(one.keepalived_config_complete for one in facts.tables.values())
+    assert all(table.keepalived_config_complete for table in facts.tables.values())
 
 
 def test_a_reversed_range_ends_the_parsing_of_its_service(tmp_path: Path) -> None:

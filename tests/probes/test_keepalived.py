@@ -108,7 +108,7 @@ def test_each_fact_follows_its_source(name: str) -> None:
         ("", "virtual_ipaddress { 10.0.0.1 }\nvirtual_ipaddress_excluded { fd00::1 }", {"ipv6": False}),
     ],
 )
-def test_settings_and_their_defaults(before: str, body: str, expected: dict[str, Any]) -> None:
+def test_vrrp_settings_are_parsed_with_their_defaults(before: str, body: str, expected: dict[str, Any]) -> None:
     (router,) = parse_routers({"main": f"{before}\nvrrp_instance VI {{\n{body}\n}}"}, "main")
     assert {key: getattr(router, key) for key in expected} == expected
 

@@ -129,34 +129,36 @@ def lines(text: str) -> list[str]:
     return [DAY.format(line[:5]) + line[6:] for line in text.splitlines()]
 
 
-@pytest.mark.parametrize(("text", "told"), STORIES.values(), ids=STORIES.keys())
+@pytest.mark.parametrize(("text", "expected"), STORIES.values(), ids=STORIES.keys())
 @pytest.mark.parametrize("reduced", [False, True], ids=["as logged", "as the host sends it"])
-def test_what_was_written_around_a_move_says_what_made_it(text: str, told: dict[str, object], reduced: bool) -> None:
+def test_cause_of_a_transition_is_derived_from_nearby_log_lines(
+    text: str, expected: dict[str, object], reduced: bool
+) -> None:
     log = "\n".join(lines(text))
     if reduced:
         log = subprocess.check_output(["awk", "-v", "kind=own", keepalived_log.REDUCE], input=log, text=True)
     found = build_history(parse_events(log.splitlines(), NOW, 0.0), NOW, interval=1.0, master_down=3.6)
     seen = {
-        "moves": len(found.moves), "late": len(found.late), "stalls": len(found.stalls),
+        "moves": len(found.moves), "late": len(found.missed_adverts), "stalls": len(found.stalls),
         **{name: getattr(found, name) for name in ("cause", "checks", "links", "refused")},
     }  # fmt: skip
-    assert {name: seen[name] for name in told} == told
+    assert {name: seen[name] for name in expected} == expected
 
 
-def test_the_longest_stall_and_the_rival_are_told() -> None:
+def test_history_has_the_longest_stall_and_competing_routers() -> None:
     found = build_history(parse_events(lines(STARVED_MASTER), NOW, 0.0), NOW, interval=1.0, master_down=3.6)
     assert (found.longest_stall, found.rivals, found.state) == (4.561308, ("10.9.9.2",), "MASTER")
 
 
-def test_a_lower_master_heard_for_long_is_one_contested_election() -> None:
+def test_repeated_lower_priority_adverts_count_as_one_election() -> None:
     heard = "(VI_1) Received advert from 10.9.9.2 with lower priority 1, ours 2, forcing new election"
     text = "\n".join(f"02:{second:02} {heard}" for second in range(20))
     assert len(build_history(parse_events(lines(text), NOW, 0.0), NOW, interval=1.0, master_down=3.6).moves) == 2
 
 
-def test_what_is_older_than_the_horizon_is_history() -> None:
+def test_events_older_than_the_horizon_are_not_counted() -> None:
     found = build_history(parse_events(lines(ITS_BACKUP), NOW + 3600, 0.0), NOW + 3600, interval=1.0, master_down=3.6)
-    assert (found.moves, found.late, found.state) == ((), (), "BACKUP")
+    assert (found.moves, found.missed_adverts, found.state) == ((), (), "BACKUP")
 
 
 @pytest.mark.parametrize(
@@ -164,7 +166,7 @@ def test_what_is_older_than_the_horizon_is_history() -> None:
     [([], False), ([20.0], True), ([31.0], False), ([60.0, 50.0, 40.0], False), ([60.0, 40.0, 20.0], True),
      ([590.0, 400.0, 280.0], True), ([590.0, 500.0, 400.0], False)],
 )  # fmt: skip
-def test_what_rests_longer_than_ever_before_is_over(ages: list[float], on: bool) -> None:
+def test_series_ends_after_an_unusually_long_gap(ages: list[float], on: bool) -> None:
     assert is_ongoing(ages) is on
 
 
@@ -180,20 +182,20 @@ STAMPS = {
 
 
 @pytest.mark.parametrize(("line", "expected"), STAMPS.values(), ids=STAMPS.keys())
-def test_stamps_of_every_kind(line: str, expected: tuple[float, int] | None) -> None:
+def test_all_timestamp_formats_are_parsed(line: str, expected: tuple[float, int] | None) -> None:
     found = parse_log_line(line, NOW, 0.0)
     assert (None if found is None else (int(found[0]), found[1])) == (expected and (int(expected[0]), expected[1]))
     assert found is None or found[2] == "(A) x"
 
 
-def test_a_stamp_without_a_zone_is_the_host_s_own() -> None:
+def test_timestamp_without_a_zone_uses_the_host_time_zone() -> None:
     found = parse_log_line("Nov 21 16:02:30 gw Keepalived_vrrp[25]: (A) x", NOW, 3600.0)
     assert found is not None
     assert found[0] == NOW
 
 
 @given(st.text(max_size=300), st.floats(0, 4e9), st.floats(-86000, 86000))
-def test_no_line_breaks_it(text: str, now: float, offset: float) -> None:
+def test_parser_handles_arbitrary_lines(text: str, now: float, offset: float) -> None:
     for line in (text, f"Nov 21 15:02:30 gw Keepalived_vrrp[1]: {text}", f"Sat Nov 21 15:02:30 2026: (A) {text}"):
         build_history(parse_events([line] * 3, now, offset), now, interval=1.0, master_down=3.6)
 
@@ -210,7 +212,7 @@ CAPTURES = {
 
 @pytest.mark.skipif(not SAMPLES.is_dir(), reason="no captures beside the project (../shared/samples)")
 @pytest.mark.parametrize(("name", "expected"), CAPTURES.items(), ids=CAPTURES.keys())
-def test_what_others_keepalived_wrote(name: str, expected: list[tuple[str, str]]) -> None:
+def test_third_party_log_samples_are_parsed(name: str, expected: list[tuple[str, str]]) -> None:
     text = (SAMPLES / "keepalived_log" / name).read_text()
     assert [(event.name, event.kind) for event in parse_events(text.splitlines(), NOW, 0.0)] == expected
 
@@ -230,34 +232,34 @@ def read(text: str, *routers: VrrpInstance) -> KeepalivedLogFacts:
     return keepalived_log.parse([Reading(text=text)], {"keepalived": facts})
 
 
-def journal(text: str, pid: int = 25) -> str:
+def format_journald_output(text: str, pid: int = 25) -> str:
     at = {line: NOW - 60 + 60 * int(line[:2]) + int(line[3:5]) - 150 for line in text.splitlines()}
     rows = (f"{at[line] + 0.25:.6f} gw-2 Keepalived_vrrp[{pid}]: {line[6:]}" for line in text.splitlines())
     return f"now {NOW:.0f} +0000\n-- 0 journal\n" + "".join(f"{row}\n" for row in rows)
 
 
-def test_a_journal_tells_the_routers_of_the_process_that_wrote_it() -> None:
-    found = read(journal(ITS_BACKUP), router())
+def test_journal_events_are_attributed_to_the_router_of_their_process() -> None:
+    found = read(format_journald_output(ITS_BACKUP), router())
     (history,) = found.routers
     assert (found.source, found.reaches) == ("journal", 600.0)
     assert (history.moves, history.late, history.cause, history.state) == (4, 2, "adverts", "BACKUP")
     assert (history.unit, history.interface, history.rivals) == ("keepalived.service", "eth0", ["10.9.9.1"])
 
 
-def test_what_a_process_wrote_that_ended_is_its_successor_s_past() -> None:
-    assert read(journal(ITS_BACKUP, pid=7), router()).routers[0].moves == 4
+def test_events_of_an_exited_process_count_for_its_successor() -> None:
+    assert read(format_journald_output(ITS_BACKUP, pid=7), router()).routers[0].moves == 4
 
 
-def test_routers_of_one_name_are_told_apart_by_their_process() -> None:
-    found = read(journal(ITS_BACKUP), router(), router(pid=26, netns="2"))
+def test_routers_with_the_same_name_are_distinguished_by_pid() -> None:
+    found = read(format_journald_output(ITS_BACKUP), router(), router(pid=26, netns="2"))
     assert [history.moves for history in found.routers] == [4, 0]
 
 
-def test_a_quiet_journal_is_evidence() -> None:
+def test_empty_journal_means_no_transitions() -> None:
     assert read(f"now {NOW:.0f} +0000\n-- 0 journal\n\n", router()).routers[0].moves == 0
 
 
-def test_a_log_that_begins_late_tells_of_what_it_has_and_of_nothing_else() -> None:
+def test_short_log_can_prove_flapping_but_not_its_absence() -> None:
     stamp = "Nov 21 15:{} gw-2 "
     rows = [stamp.format(line[:5]) + f"Keepalived_vrrp[25]: {line[6:]}" for line in ITS_BACKUP.splitlines()[2:]]
     head = [f"now {NOW:.0f} +0000", "-- 0 /var/log/syslog", "from " + stamp.format("01:50") + "cron[1]: x"]
@@ -270,7 +272,7 @@ STALL = "01:00 A thread timer expired 2.783285 seconds ago"
 
 
 @pytest.mark.parametrize(
-    ("others", "told"),
+    ("others", "expected"),
     [
         ("{at:.6f} gw-2 chronyd[612]: Forward time jump detected!", "Forward time jump"),
         ("{at:.6f} gw-2 kernel: watchdog: BUG: soft lockup - CPU#1 stuck for 23s!", "soft lockup"),
@@ -279,10 +281,10 @@ STALL = "01:00 A thread timer expired 2.783285 seconds ago"
         ("", ""),
     ],
 )
-def test_what_else_stood_still_at_the_time_of_a_late_timer_is_told(others: str, told: str) -> None:
-    text = journal(STALL)
+def test_other_stalls_coinciding_with_a_late_timer_are_reported(others: str, expected: str) -> None:
+    text = format_journald_output(STALL)
     at = float(text.splitlines()[2].split()[0])
     (history,) = read(f"{text}-- others\n{others.format(at=at + 2, late=at + 60)}\n", router()).routers
     assert history.longest_stall == 2.783
-    assert history.stood_still.startswith(told)
-    assert bool(history.stood_still) == bool(told)
+    assert history.stood_still.startswith(expected)
+    assert bool(history.stood_still) == bool(expected)

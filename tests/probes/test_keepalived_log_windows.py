@@ -47,16 +47,21 @@ def test_an_event_explains_a_move_only_within_its_window(
     ],
 )
 def test_a_local_reason_explains_a_timeout_only_within_its_window(other: str, first: float, last: float) -> None:
-    assert [history((0, "timeout"), (at, other)).late for at in around(first, last)] == [(100,), (), (), (100,)]
+    assert [history((0, "timeout"), (at, other)).missed_adverts for at in around(first, last)] == [
+        (100,),
+        (),
+        (),
+        (100,),
+    ]
 
 
 @pytest.mark.parametrize("other", ["enter BACKUP", "check FAULT"])
 def test_other_events_do_not_explain_a_timeout(other: str) -> None:
-    assert history((0, "timeout"), (-1, other)).late == (100,)
+    assert history((0, "timeout"), (-1, other)).missed_adverts == (100,)
 
 
 def test_only_the_last_ten_minutes_count() -> None:
-    assert [history((at, "link")).links for at in around(-500, 102.5)] == [0, 1, 1, 0]
+    assert [history((at, "link")).link_changes for at in around(-500, 102.5)] == [0, 1, 1, 0]
     assert history((-900, "enter BACKUP"), (-800, "enter MASTER"), (0, "check x")).state == "MASTER"
 
 
@@ -92,7 +97,7 @@ def test_a_change_to_master_implies_a_timeout_that_was_not_logged(
     before: tuple[tuple[float, str], ...], late: tuple[float, ...], inferred: bool
 ) -> None:
     found = history((-50, "enter BACKUP"), *before, (0, "enter MASTER"))
-    assert (found.late, found.late_inferred) == (late, inferred)
+    assert (found.missed_adverts, found.late_inferred) == (late, inferred)
 
 
 def test_a_move_without_a_logged_reason_has_an_unknown_cause() -> None:

@@ -43,7 +43,7 @@ def program_of(case: Mapping[str, Any]) -> str:
     return found[0]
 
 
-def normalise(output: str, *, rounded: bool) -> list[list[str]]:
+def normalize(output: str, *, rounded: bool) -> list[list[str]]:
     if rounded:
         output = re.sub(r"\d{16,}", lambda found: f"{float(found[0]):.0f}", output)
     return sorted(line.split() for line in output.splitlines())
@@ -80,7 +80,7 @@ def test_standalone_programs_keep_large_numbers(awk: Sequence[str], tmp_path: Pa
             argv = [*awk, *options, program_of(case), "input"]
             done = subprocess.run(argv, cwd=tmp_path, env=env, capture_output=True, text=True, check=False)
             got, expected = (
-                normalise(text, rounded=case.get("rounded", False))
+                normalize(text, rounded=case.get("rounded", False))
                 for text in (done.stdout, fill(case["output"], number))
             )
             if (got, done.returncode) != (expected, case.get("status", 0)):
@@ -141,7 +141,7 @@ def host_files(base: int, rising: str) -> dict[str, list[str]]:
     }
 
 
-def gather_twice(awk: Sequence[str], base: int, rising: str, folder: Path) -> list[str]:
+def gather_twice(awk: Sequence[str], base: int, rising: str, directory: Path) -> list[str]:
     """Run all gather functions for two samples of two namespaces, and return what they printed and requested."""
     calls = "".join(f'{name}(); show("{name}")\n' for name in GATHERS)
     program = AWK + "".join(gather.awk for gather in GATHERS.values()) + f"END {{ start()\n{calls} }}\n"
@@ -151,26 +151,26 @@ def gather_twice(awk: Sequence[str], base: int, rising: str, folder: Path) -> li
       for (k = 1; k <= KEEPS; k++) print "carry", KEPT[k]
       SAID = ASKED = KEEPS = 0 }"""
     program = program.replace('"/proc/" PID[i] "/net/" name', '"net/" name')
-    (folder / "program").write_text(
+    (directory / "program").write_text(
         re.sub(r'(<|path = )"/(proc|etc)/(?=net/(route|ip_vs)"|passwd|uptime)', r'\1"', program)
     )
-    (folder / "net").mkdir(exist_ok=True)
+    (directory / "net").mkdir(exist_ok=True)
     carried: list[str] = []
     printed: list[str] = []
     for sample, files in ((1, host_files(base, "^$")), (3, host_files(base, rising))):
         for name in ("net/snmp", "net/snmp6", "net/netstat", "net/sockstat"):
-            (folder / name).write_text("".join(f"{row}\n" for row in files.pop(name)))
+            (directory / name).write_text("".join(f"{row}\n" for row in files.pop(name)))
         lines = ["mark 1.00"]
         for pattern, rows in files.items():
-            folders = {"net": ["net"], "pid": ["/proc/7"], "": [""]}
+            directories = {"net": ["net"], "pid": ["/proc/7"], "": [""]}
             first, _, rest = pattern.replace("*", "eth0").partition("/")
-            lines += [f"{at}/{rest}:{row}" for at in folders[first] for row in rows]
+            lines += [f"{at}/{rest}:{row}" for at in directories[first] for row in rows]
         env = {"NETNS": "4026531840 5000001 1\n4026531841 5000002 1", "NETNS_SELF": "4026531840"}
         env |= {"SAMPLE": str(sample), "CARRY": "\n".join(carried), "VISIT": "5000001", "PATH": "/usr/bin:/bin"}
         stdout = subprocess.run(
             [*awk, "-f", "program"],
             input="\n".join(lines),
-            cwd=folder,
+            cwd=directory,
             env=env,
             capture_output=True,
             text=True,
@@ -182,7 +182,7 @@ def gather_twice(awk: Sequence[str], base: int, rising: str, folder: Path) -> li
 
 
 def test_every_file_of_a_gather_function_is_fed_or_has_no_counters() -> None:
-    patterns = {pattern for gather in GATHERS.values() for pattern in (*gather.files, *gather.first)}
+    patterns = {pattern for gather in GATHERS.values() for pattern in (*gather.files, *gather.first_sample_files)}
     unfed = patterns - host_files(SMALL, "").keys()
     assert {pattern for pattern in unfed if not any(fnmatch(pattern, known) for known in WITHOUT_COUNTERS)} == set()
 

@@ -57,7 +57,7 @@ print(json.dumps([pids, done.stdout.decode()]))
 
 
 @pytest.mark.parametrize("others", [0, 1100], ids=["by age", "by inode, among many connections"])
-def test_a_server_that_closes_late_is_no_leak_and_one_that_also_leaks_is(others: int) -> None:
+def test_late_closing_is_distinguished_from_leaking(others: int) -> None:
     probes = with_dependencies(["left_open"], catalog())
     program = compose_program(probes, nonce=NONCE, window=0.2)
     argv = [*AWAY, sys.executable, "-c", HOST, program, str(others)]

@@ -19,7 +19,7 @@ def build_long_history(size: int) -> None:
 
 def look_up_addresses_of_another_family(size: int) -> None:
     local = AddressSet.of(f"fd00::{number}" for number in range(size))
-    assert all(local.has("10.0.0.1") is None for _ in range(size))
+    assert all(local.contains("10.0.0.1") is None for _ in range(size))
 
 
 def find_servers_with_one_address(size: int) -> None:

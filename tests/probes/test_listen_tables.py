@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.probes.listen_queues.script import FIRST_ROW, HEAD, TABLES
+from bot.probes.listen_queues.script import FIRST_ROW_BYTES, HEAD_BYTES, SCAN_TABLES
 
 SHELLS = {"dash": ["dash"], "bash": ["bash"], "busybox ash": ["busybox", "sh"]}
 SHELLS = {name: argv for name, argv in SHELLS.items() if shutil.which(argv[0])}
@@ -34,10 +34,10 @@ def table(rows: Sequence[int | str], family: int = 4) -> str:
     return "".join(lines)
 
 
-def crowded(shell: Sequence[str], least: int, *paths: Path) -> list[bool]:
+def detect_queues(shell: Sequence[str], min_queued: int, *paths: Path) -> list[bool]:
     """Return the shell's result for each table. All are read together, as in a visit."""
-    argv = [*shell, "-c", f'nl="\n"\n{TABLES}heads "$@"; echo "$crowd"', "sh"]
-    argv += [word for path in paths for word in (str(path), str(least))]
+    argv = [*shell, "-c", f'nl="\n"\n{SCAN_TABLES}heads "$@"; echo "$crowd"', "sh"]
+    argv += [word for path in paths for word in (str(path), str(min_queued))]
     done = subprocess.run(argv, capture_output=True, text=True, timeout=30, check=True)
     return [str(path) in done.stdout.split() for path in paths]
 
@@ -64,8 +64,8 @@ def test_a_queue_is_found_among_listeners_and_never_among_connections(shell: Seq
     for number, (rows, _) in enumerate(CASES.values()):
         paths.append(tmp_path / str(number))
         paths[-1].write_text(table(rows))
-    assert dict(zip(CASES, crowded(shell, 13, *paths), strict=True)) == {
-        name: told for name, (_, told) in CASES.items()
+    assert dict(zip(CASES, detect_queues(shell, 13, *paths), strict=True)) == {
+        name: expected for name, (_, expected) in CASES.items()
     }
 
 
@@ -73,7 +73,7 @@ def test_a_queue_is_found_among_listeners_and_never_among_connections(shell: Seq
 @pytest.mark.parametrize("behind", [ESTABLISHED, 0])
 def test_the_head_of_a_table_is_enough_for_one_listener(family: int, behind: int | str, tmp_path: Path) -> None:
     (tmp_path / "table").write_text(table([3, behind, *[ESTABLISHED] * 9], family))
-    ask = f'nl="\n"\n{TABLES}has_queue() {{ echo read on; return 1; }}\nheads "$1" 4'
+    ask = f'nl="\n"\n{SCAN_TABLES}has_queue() {{ echo read on; return 1; }}\nheads "$1" 4'
     done = subprocess.run(["sh", "-c", ask, "sh", tmp_path / "table"], capture_output=True, text=True, check=True)
     assert done.stdout == ("" if behind == ESTABLISHED else "read on\n")
 
@@ -82,24 +82,24 @@ def test_the_head_of_a_table_is_enough_for_one_listener(family: int, behind: int
 @pytest.mark.parametrize("queued", [3, 4])
 def test_the_first_row_is_enough_for_a_single_listener(family: int, queued: int, tmp_path: Path) -> None:
     (tmp_path / "table").write_text(table([queued, ESTABLISHED], family))
-    ask = f'nl="\n"\n{TABLES}has_queue() {{ echo read on; }}\n'
-    ask += f"HEAD_BYTES={FIRST_ROW} single=yes; heads $PWD/table 4; echo ${{crowd##*/}}"
+    ask = f'nl="\n"\n{SCAN_TABLES}has_queue() {{ echo read on; }}\n'
+    ask += f"HEAD_BYTES={FIRST_ROW_BYTES} single=yes; heads $PWD/table 4; echo ${{crowd##*/}}"
     done = subprocess.run(["sh", "-c", ask], cwd=tmp_path, capture_output=True, text=True, check=True)
     assert done.stdout == ("table\n" if queued == 4 else "\n")
 
 
 @pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
-def test_a_table_that_is_gone_is_no_queue(shell: Sequence[str], tmp_path: Path) -> None:
+def test_missing_table_counts_as_no_queue(shell: Sequence[str], tmp_path: Path) -> None:
     (tmp_path / "there").write_text(table([20]))
-    assert crowded(shell, 1, tmp_path / "gone", tmp_path / "there") == [False, True]
+    assert detect_queues(shell, 1, tmp_path / "gone", tmp_path / "there") == [False, True]
 
 
 @pytest.mark.parametrize("last", [2, ESTABLISHED], ids=["a queue", "no queue"])
 @pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
-def test_wherever_the_head_is_cut_the_answer_is_that_of_the_whole_table(shell, last: int | str, tmp_path: Path) -> None:
+def test_result_is_independent_of_where_the_table_is_truncated(shell, last: int | str, tmp_path: Path) -> None:
     whole, paths = table([0, 1, 0, HALF_OPEN, 0, 1, 0, 0, last, ESTABLISHED]), []
-    assert len(whole) > HEAD + len(TITLE)
+    assert len(whole) > HEAD_BYTES + len(TITLE)
     for longer in range(0, len(TITLE), 7):  # a longer title moves the position of the cut
         paths.append(tmp_path / str(longer))
         paths[-1].write_text(whole.replace("\n", " " * longer + "\n", 1))
-    assert set(crowded(shell, 2, *paths)) == {last == 2}
+    assert set(detect_queues(shell, 2, *paths)) == {last == 2}

@@ -25,7 +25,7 @@ PROBES = with_dependencies(catalog(), catalog())
 AWAY = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc")
 
 
-def _cannot() -> str:
+def _skip_reason() -> str:
     if os.geteuid() != 0:
         return "needs root: it makes namespaces"
     missing = [tool for tool in ("unshare", "ip", "ss", "nsenter") if not shutil.which(tool)]
@@ -35,11 +35,11 @@ def _cannot() -> str:
     return "" if tried.returncode == 0 else f"no namespaces here: {tried.stderr.strip()}"
 
 
-pytestmark = pytest.mark.skipif(bool(reason := _cannot()), reason=reason)
+pytestmark = pytest.mark.skipif(bool(reason := _skip_reason()), reason=reason)
 
 
 @cache
-def seen(shell: tuple[str, ...]) -> tuple[Mapping[str, Any], Mapping[str, Any]]:
+def run_visit(shell: tuple[str, ...]) -> tuple[Mapping[str, Any], Mapping[str, Any]]:
     """Return what the host created and measured itself, and what a visit found.
 
     One visit serves all tests of a shell.
@@ -62,36 +62,38 @@ def shell(request: pytest.FixtureRequest) -> tuple[str, ...]:
 
 
 def test_every_probe_has_its_evidence(shell) -> None:
-    made, outcomes = seen(shell)
+    made, outcomes = run_visit(shell)
     assert made["stderr"] == ""
     unknown = {name: found.reason for name, found in outcomes.items() if isinstance(found, Unknown) and found.applies}
     assert unknown == dict.fromkeys(("checks", "scripts"), "/etc/netdiag/runbooks does not exist")
 
 
 def test_the_full_queue_is_seen_in_every_sample_with_its_owner(shell) -> None:
-    made, outcomes = seen(shell)
-    looks = [next(q for q in facts.listeners if q.port == made["queue"]["port"]) for facts in outcomes["listen_queues"]]
-    assert [(q.recv_q, q.send_q, q.inode, q.pid, q.netns_label) for q in looks] == [
+    made, outcomes = run_visit(shell)
+    samples = [
+        next(q for q in facts.listeners if q.port == made["queue"]["port"]) for facts in outcomes["listen_queues"]
+    ]
+    assert [(q.recv_q, q.send_q, q.inode, q.pid, q.netns_label) for q in samples] == [
         (4, 3, made["queue"]["inode"], made["queue"]["pid"], "host")
     ] * 3
-    assert looks[0].netns == str(made["netns"])
-    assert looks[0].process.startswith("python")
+    assert samples[0].netns == str(made["netns"])
+    assert samples[0].process.startswith("python")
     # the socket's own drops rise with each connection attempt, and are all that the namespace counted
-    assert 0 < looks[0].drops <= looks[2].drops <= made["overflows"]
+    assert 0 < samples[0].drops <= samples[2].drops <= made["overflows"]
 
 
-def test_a_server_that_acknowledges_nothing_is_seen_with_all_that_waits_for_it(shell) -> None:
-    made, outcomes = seen(shell)
+def test_silent_peer_is_reported_with_its_unacknowledged_bytes(shell) -> None:
+    made, outcomes = run_visit(shell)
     (peer,) = (peer for peer in outcomes["silent_peers"][0].peers if peer.netns == str(made["hanging"]))
-    assert (peer.address, peer.port, peer.client) == (host.GONE, 2049, False)
+    assert (peer.address, peer.port, peer.client) == (host.DEAD_SERVER, 2049, False)
     assert (peer.connections, peer.connects, peer.waiting) == (host.HANGING, 0, 1000 * host.HANGING)
     assert peer.local.partition(":")[0] == "198.51.100.1"
     assert peer.tries >= 1
     assert 0.2 < peer.seconds < 100
 
 
-def test_a_namespace_where_nobody_waits_is_not_entered(shell) -> None:
-    made, outcomes = seen(shell)
+def test_namespace_without_queued_connections_is_not_entered(shell) -> None:
+    made, outcomes = run_visit(shell)
     looked_into = {q.netns for facts in outcomes["listen_queues"] for q in facts.listeners}
     assert looked_into == {str(made["netns"]), str(made["inside"]["netns"])}
     waiting = max(q.recv_q for q in outcomes["listen_queues"][0].listeners if q.netns == str(made["inside"]["netns"]))
@@ -103,17 +105,17 @@ def test_a_namespace_where_nobody_waits_is_not_entered(shell) -> None:
 
 
 def test_overflows_are_counted_within_the_window_only(shell) -> None:
-    made, outcomes = seen(shell)
+    made, outcomes = run_visit(shell)
     (facts,) = outcomes["tcp_ext"]
     here, inside = facts.namespaces[str(made["netns"])], facts.namespaces[str(made["inside"]["netns"])]
     assert 0 < here.delta["ListenOverflows"] < here.value["ListenOverflows"] <= made["overflows"]
     assert here.rate["ListenOverflows"] == pytest.approx(here.delta["ListenOverflows"] / facts.seconds, rel=0.05)
     assert inside.delta["ListenOverflows"] == 0
-    assert inside.value["PassiveOpens"] == host.CLOSE_WAIT + host.RESET + host.ESTRANGED + host.QUEUED
+    assert inside.value["PassiveOpens"] == host.CLOSE_WAIT + host.RESET + host.FOREIGN_SOCKETS + host.QUEUED
 
 
-def test_leaks_are_told_apart(shell) -> None:
-    made, outcomes = seen(shell)
+def test_detached_and_close_wait_sockets_are_counted_separately(shell) -> None:
+    made, outcomes = run_visit(shell)
     (facts,) = outcomes["socket_fds"]
     leaker = next(p for p in facts.processes if p.pid == made["inside"]["pid"])
     assert leaker.detached == host.RESET
@@ -123,27 +125,27 @@ def test_leaks_are_told_apart(shell) -> None:
     assert facts.listeners[str(made["queue"]["inode"])] == made["queue"]["pid"]
 
 
-def test_processes_keep_their_names_whatever_these_are(shell) -> None:
-    made, outcomes = seen(shell)
+def test_unusual_process_names_are_preserved(shell) -> None:
+    made, outcomes = run_visit(shell)
     (facts,) = outcomes["socket_fds"]
     names = {p.pid: p.process for p in facts.processes}
     assert names[made["queue"]["pid"]] == "python [/]x"
     assert names[made["inside"]["pid"]] == "[/]x ) S 1 1 1 "
     assert names[made["estranged"]] == r"a\u2028b\x0d\x1b[31m"
-    assert {one.process for one in outcomes["acceptors"][0].acceptors} == {"python [/]x"}
+    assert {acceptor.process for acceptor in outcomes["acceptors"][0].acceptors} == {"python [/]x"}
 
 
 def test_sockets_of_another_namespace_are_not_taken_for_detached(shell) -> None:
-    made, outcomes = seen(shell)
+    made, outcomes = run_visit(shell)
     (facts,) = outcomes["socket_fds"]
     estranged = next(p for p in facts.processes if p.pid == made["estranged"])
-    assert estranged.by_state == {"established": 2 * host.ESTRANGED}
+    assert estranged.by_state == {"established": 2 * host.FOREIGN_SOCKETS}
     assert estranged.detached == 0
     assert estranged.netns == str(made["netns"])
 
 
-def test_namespaces_and_their_own_parameters(shell) -> None:
-    made, outcomes = seen(shell)
+def test_sysctls_are_read_per_namespace(shell) -> None:
+    made, outcomes = run_visit(shell)
     (spaces,), (parameters,) = outcomes["netns"], outcomes["sysctl_net"]
     outer, inner = str(made["netns"]), str(made["inside"]["netns"])
     assert set(spaces.namespaces) == {outer, inner, *(str(made[name]) for name in ("calm", "busy", "hanging"))}
@@ -154,8 +156,8 @@ def test_namespaces_and_their_own_parameters(shell) -> None:
     assert next(q for q in outcomes["listen_queues"][-1].listeners if q.netns == inner).send_q == 77
 
 
-def test_socket_counts_are_the_kernel_s(shell) -> None:
-    made, outcomes = seen(shell)
+def test_socket_counts_match_the_kernel(shell) -> None:
+    made, outcomes = run_visit(shell)
     (facts,) = outcomes["sockstat"]
     assert facts.namespaces[str(made["inside"]["netns"])].tcp6_inuse == 1 + host.CLOSE_WAIT
     assert facts.tcp_alloc >= facts.tcp_inuse_all
@@ -164,13 +166,13 @@ def test_socket_counts_are_the_kernel_s(shell) -> None:
 
 
 def test_a_visit_changes_nothing(shell) -> None:
-    made, _ = seen(shell)
+    made, _ = run_visit(shell)
     assert made["sysctls_after"] == made["sysctls_before"]
     assert len(made["sysctls_before"]) > 100
 
 
-def test_a_recorded_visit_says_the_same_again(shell) -> None:
-    made, outcomes = seen(shell)
+def test_replayed_recording_gives_the_same_outcomes(shell) -> None:
+    made, outcomes = run_visit(shell)
     recording = make_recording(
         made["stdout"].encode("latin-1"), PROBES, NONCE, host="h", taken="2024-01-01T00:00:00Z", root=True
     )
@@ -190,20 +192,22 @@ def login(request: pytest.FixtureRequest) -> tuple[str, ...]:
     return request.param
 
 
-def test_a_login_that_may_not_look_into_others_sees_the_host_s_queue_and_counters(login) -> None:
-    made, outcomes = seen(login)
+def test_unprivileged_login_reads_the_host_queue_and_counters(login) -> None:
+    made, outcomes = run_visit(login)
     lost = {name for name, outcome in outcomes.items() if isinstance(outcome, Unknown) and outcome.applies}
     needs_root = {probe.name for probe in PROBES if probe.root}
     assert lost <= {"kernel_log"} | needs_root, "everybody may read the kernel's log on some hosts"
-    looks = [next(q for q in facts.listeners if q.port == made["queue"]["port"]) for facts in outcomes["listen_queues"]]
-    assert [(q.recv_q, q.send_q, q.netns_label) for q in looks] == [(4, 3, "host")] * 3
+    samples = [
+        next(q for q in facts.listeners if q.port == made["queue"]["port"]) for facts in outcomes["listen_queues"]
+    ]
+    assert [(q.recv_q, q.send_q, q.netns_label) for q in samples] == [(4, 3, "host")] * 3
     here = outcomes["tcp_ext"][0].namespaces[str(made["netns"])]
     assert 0 < here.delta["ListenOverflows"] < here.value["ListenOverflows"] <= made["overflows"]
     assert outcomes["sysctl_net"][0].namespaces[str(made["netns"])]["net.core.somaxconn"].isdecimal()
 
 
-def test_it_knows_every_namespace_by_its_files_and_tells_what_is_closed(login) -> None:
-    made, outcomes = seen(login)
+def test_unprivileged_login_lists_namespaces_and_reports_denied_reads(login) -> None:
+    made, outcomes = run_visit(login)
     (spaces,), (counts,), (sockets,) = outcomes["netns"], outcomes["sockstat"], outcomes["socket_fds"]
     assert [space.id for space in spaces.namespaces.values() if space.host] == [str(made["netns"])]
     made_so = {made["netns"], made["inside"]["netns"], made["calm"], made["busy"], made["hanging"]}

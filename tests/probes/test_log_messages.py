@@ -120,7 +120,7 @@ def test_a_repeated_network_error_is_reported(awk: str, message: str) -> None:
 
 
 @pytest.mark.parametrize("message", ROUTINE)
-def test_what_clients_and_health_checks_cause_is_not_reported(awk: str, message: str) -> None:
+def test_errors_caused_by_clients_and_health_checks_are_ignored(awk: str, message: str) -> None:
     assert read_log(awk, message) == ""
 
 

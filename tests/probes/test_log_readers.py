@@ -203,9 +203,7 @@ END
 
 
 @pytest.mark.parametrize(("user", "is_read"), [(0, True), (4242, False)])
-def test_a_process_that_gives_up_root_meanwhile_leads_to_no_log_of_root(
-    host: LogHost, user: int, is_read: bool
-) -> None:
+def test_process_that_drops_root_cannot_expose_a_root_log(host: LogHost, user: int, is_read: bool) -> None:
     root_at_first = IDENTIFY_PROCESS.replace("read_process_ids()", "read_ids()") + (
         'read_process_ids() { read_ids "$1"; [ -n "$was_read" ] || process_uid=0; was_read=yes; }'
     )

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from bot.probes._sockets import GROUP_SOCKETS
-from bot.probes.tcp_retransmits import _FOUND
+from bot.probes.tcp_retransmits import _PARSE_SOCKETS
 from tests.probes.forger import visit
 from tests.probes.test_forged_names import cgroup, shell, with_cgroup  # noqa: F401 - fixtures
 from tests.probes.test_live import pytestmark  # noqa: F401 - skips these tests, too
@@ -57,7 +57,7 @@ made["lines with keys"] = sum("CANARY" in line for line in lines)
 @pytest.fixture
 def signed() -> str:
     """The beginning of a scene with signed connections."""
-    if not visit(SIGNED + TRY_SIGNING, ["identity"]).made:
+    if not visit(SIGNED + TRY_SIGNING, ["identity"]).created:
         pytest.skip("this kernel has no TCP-MD5")
     return SIGNED
 
@@ -65,12 +65,12 @@ def signed() -> str:
 def test_retransmitting_connections_are_listed_without_their_keys(signed: str, shell) -> None:
     seen = visit(signed + RETRANSMITTING, ["tcp_retransmits", "failing_flows", "listen_queues", "socket_fds"], shell)
     assert "canary" not in seen.output.lower()
-    assert [one.state for one in seen.facts["tcp_retransmits"].connections] == ["ESTAB", "ESTAB"]
+    assert [connection.state for connection in seen.facts["tcp_retransmits"].connections] == ["ESTAB", "ESTAB"]
 
 
 def test_keys_in_the_middle_of_a_long_listing_are_not_counted_as_a_state(signed: str, cgroup: Path) -> None:
     seen = visit(with_cgroup(cgroup, signed + LONG_ROWS), ["socket_fds"])
-    if seen.made["lines with keys"] < 2:
+    if seen.created["lines with keys"] < 2:
         pytest.skip("this ss prints no keys in the middle of its output")
     assert "canary" not in seen.output.lower()
     assert " established=1800" in seen.output
@@ -87,7 +87,7 @@ def test_only_rows_after_the_header_with_a_known_state_are_read(awk: list[str]) 
         pytest.skip(f"needs {awk[0]}")
     rows, groups = (
         subprocess.check_output([*awk, "-v", "id=1", "-v", "shown=9", program], input=LISTING, text=True).splitlines()
-        for program in (_FOUND, GROUP_SOCKETS)
+        for program in (_PARSE_SOCKETS, GROUP_SOCKETS)
     )
     assert [row.split()[2] for row in rows] == ["ESTAB", "ESTAB"]
     assert [group.split()[:7] for group in groups] == [["group", "stalled", "0", "10.0.0.2", "179", "10.0.0.1", "2"]]

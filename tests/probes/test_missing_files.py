@@ -11,7 +11,7 @@ from bot.core.visit.probe import Reading, Unknown
 from bot.core.visit.program import sample_numbers
 from bot.core.visit.recording import load_recording
 from bot.probes import catalog
-from tests.fakes.missing import list_what_there_is, without_each_file
+from tests.fakes.missing import list_present_values, without_each_file
 
 ROOT = Path(__file__).parents[2]
 RECORDINGS = sorted(
@@ -34,12 +34,12 @@ def test_a_missing_file_is_not_an_empty_list(file: Path) -> None:
     facts = _parse(recorded)
     wrong = []
     for name, readings in recorded.items():
-        there = set(list_what_there_is(facts[name]))
+        there = set(list_present_values(facts[name]))
         for missing, left in without_each_file(PROBES[name], readings):
             found = _parse({**recorded, name: left})[name]
             if isinstance(found, Unknown) or getattr(found, "unseen", ()):
                 continue
-            still = set(list_what_there_is(found))
+            still = set(list_present_values(found))
             if there - still and not still - there:
                 wrong.append(f"{name} without {missing}: {', '.join(sorted(there - still))}")
     assert wrong == []

@@ -12,7 +12,7 @@ from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
 from bot.probes._filter_rules import READ_RULES
-from bot.probes.packet_filter import MIN_EVER, PacketFilterFacts
+from bot.probes.packet_filter import MIN_LOST_SINCE_BOOT, PacketFilterFacts
 from tests.core.firewall.lab import build_lab
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0 or not shutil.which("nft"), reason="needs root and nft")
@@ -39,7 +39,7 @@ def visit_during_connections(awk: str, rules: str, to: str) -> tuple[PacketFilte
         attempts = 0
         while not visit.done() and attempts < 2000:
             attempts += 1
-            lab.connect("client", to, 80, patience=0.05)
+            lab.connect("client", to, 80, timeout=0.05)
             time.sleep(0.03)
         outcome = parse_output(visit.result().encode(), probes, nonce=NONCE, root=True)["packet_filter"]
     assert isinstance(outcome, tuple), outcome
@@ -59,10 +59,10 @@ def visit_during_connections(awk: str, rules: str, to: str) -> tuple[PacketFilte
 )
 def test_the_denying_rule_is_found(awk: str, rules: str, to: str, chain: str, counted: bool) -> None:
     facts, attempts = visit_during_connections(awk, rules, to)
-    first = next(one for one in facts.denials if counted or "forward" in one.hooks)
+    first = next(denial for denial in facts.denials if counted or "forward" in denial.hooks)
     assert first.chain == chain
     assert 0 < first.packets <= attempts if first.packets is not None else not counted
-    assert [one.rule for one in facts.denials if "ipv6" in one.rule or "ip6 " in one.rule] == []
+    assert [denial.rule for denial in facts.denials if "ipv6" in denial.rule or "ip6 " in denial.rule] == []
 
 
 @pytest.mark.parametrize("to", ["fd07:1::1", "fd07:2::2"])
@@ -85,8 +85,8 @@ def test_the_totals_of_a_rule_are_read_after_it_has_stopped_denying(awk: str, ru
     probes = with_dependencies(["packet_filter"], catalog())
     with build_lab() as lab:
         lab.run("firewall", rules)
-        for _ in range(2 * MIN_EVER):
-            lab.connect("client", "10.7.1.1", 80, patience=0.02)
+        for _ in range(2 * MIN_LOST_SINCE_BOOT):
+            lab.connect("client", "10.7.1.1", 80, timeout=0.02)
         printed = lab.run("firewall", select_awk(awk), compose_program(probes, nonce=NONCE, window=0.5))
     outcome = parse_output(printed.encode(), probes, nonce=NONCE, root=True)["packet_filter"]
     assert isinstance(outcome, tuple), outcome
@@ -96,7 +96,7 @@ def test_the_totals_of_a_rule_are_read_after_it_has_stopped_denying(awk: str, ru
     assert (facts.denials, rule.hooks, rule.ports) == ([], ["input"], [80])
     assert facts.lost_ever == rule.packets
     assert rule.packets is not None
-    assert rule.packets >= 2 * MIN_EVER
+    assert rule.packets >= 2 * MIN_LOST_SINCE_BOOT
 
 
 def test_the_comment_of_a_rule_does_not_make_it_a_denial() -> None:

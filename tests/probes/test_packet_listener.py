@@ -21,7 +21,7 @@ OBSTACLES = {
 
 
 @pytest.mark.parametrize(("reason", "command"), OBSTACLES.items(), ids=[reason or "works" for reason in OBSTACLES])
-def test_the_reason_is_reported(reason: str, command: str) -> None:
+def test_listener_failure_is_reported_with_its_reason(reason: str, command: str) -> None:
     environment = {"PLAN": "7 1 +untracked", "NETNS_SELF": "7", "PATH": "/usr/sbin:/usr/bin:/sbin:/bin"}
     argv = [*AWAY, "sh", "-c", command]
     done = subprocess.run(argv, input=SCRIPT, env=environment, capture_output=True, text=True, timeout=60, check=True)
@@ -29,7 +29,7 @@ def test_the_reason_is_reported(reason: str, command: str) -> None:
 
 
 @pytest.mark.parametrize(("direction", "turned_away"), [(socket.PACKET_OUTGOING, True), (socket.PACKET_HOST, False)])
-def test_only_a_fin_that_the_host_sent_is_its_servers_close(
+def test_only_an_outgoing_fin_counts_as_a_server_close(
     monkeypatch: pytest.MonkeyPatch, direction: int, turned_away: bool
 ) -> None:
     def pack_reply(sequence: int, flags: int) -> bytes:

@@ -52,7 +52,7 @@ write() { echo "$3" >"$1"; chown "$2" "$1"; }
     ],
 )
 @pytest.mark.parametrize("shell", ["dash", "bash", "busybox sh"])
-def test_which_pid_files_count(shell: str, setup: str, services: dict[str, bool]) -> None:
+def test_only_trustworthy_pid_files_identify_a_service(shell: str, setup: str, services: dict[str, bool]) -> None:
     alone = ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"]
     checks = f'for name in {" ".join(SERVICES)}; do {shell} -c "$2" sh $name || echo; done'
     script = f'{HOST}{setup}\necho manager sysv; PLAN=sysv {shell} -c "$1"; echo ===; {checks}'

@@ -37,4 +37,4 @@ def test_only_the_namespaces_with_a_queue_are_entered(shell: tuple[str, ...]) ->
     argv = [*AWAY, sys.executable, "-c", HOST, *shell]
     done = subprocess.run(argv, input=program, capture_output=True, timeout=100, check=True)
     listeners = parse_output(done.stdout, probes, nonce=NONCE, root=True)["listen_queues"][0].listeners
-    assert sorted(one.recv_q for one in listeners) == [0, 0, 0, 0, 13, 14, 15, 16]
+    assert sorted(listener.recv_q for listener in listeners) == [0, 0, 0, 0, 13, 14, 15, 16]

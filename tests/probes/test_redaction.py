@@ -44,8 +44,8 @@ def read_cases(name: str) -> Mapping[str, tuple[tuple[Reading, ...], Mapping[str
     for path in CASES:
         if path.parent.name == name:
             case = yaml.load(path.read_text(), yaml.CSafeLoader)
-            given = [replace(one, text=make_real(one.text), asked=None) for one in readings(case)]
-            if all(len(one.text) < LARGE for one in given):
+            given = [replace(reading, text=make_real(reading.text), asked=None) for reading in readings(case)]
+            if all(len(reading.text) < LARGE for reading in given):
                 found[path.stem] = tuple(given), json.loads(make_real(json.dumps(case.get("seen", {}))))
     return found
 
@@ -60,17 +60,17 @@ def list_addresses(text: str) -> set[str]:
     return found - RANGES
 
 
-def compare(one: Any, other: Any, way: str = "") -> Iterator[tuple[str, Any, Any]]:
+def compare(one: Any, other: Any, json_path: str = "") -> Iterator[tuple[str, Any, Any]]:
     """Each pair of different values. Lists may be in another order, because they are sorted by their texts."""
     if isinstance(one, dict) and isinstance(other, dict) and len(one) == len(other):
-        yield from ((way, key, like) for key, like in zip(one, other, strict=True) if key != like)
+        yield from ((json_path, key, like) for key, like in zip(one, other, strict=True) if key != like)
         for key, like in zip(one, other, strict=True):
-            yield from compare(one[key], other[like], f"{way}.{key}")
+            yield from compare(one[key], other[like], f"{json_path}.{key}")
     elif isinstance(one, list) and isinstance(other, list) and len(one) == len(other):
         for place, (item, like) in enumerate(zip(sort_alike(one), sort_alike(other), strict=True)):
-            yield from compare(item, like, f"{way}.{place}")
+            yield from compare(item, like, f"{json_path}.{place}")
     elif one != other:
-        yield way, one, other
+        yield json_path, one, other
 
 
 def sort_alike(items: list[Any]) -> list[Any]:
@@ -97,12 +97,12 @@ def test_the_facts_of_a_redacted_recording_are_the_same_but_for_the_names(name: 
         clean = redact_recording(kept).probes
         now = clean[name]
         before, after = ask(given, seen), ask(now, yaml.safe_load(clean["joined"][0].text))
-        assert list_addresses("\n".join(one.text for one in given)).isdisjoint(
-            list_addresses("\n".join(one.text for one in now))
+        assert list_addresses("\n".join(reading.text for reading in given)).isdisjoint(
+            list_addresses("\n".join(reading.text for reading in now))
         ), case
         assert list_addresses(json.dumps(before)).isdisjoint(list_addresses(json.dumps(after))), case
         renamed: dict[str, str] = {}
-        for way, one, other in compare(before, after):
-            assert isinstance(one, str) and isinstance(other, str), (case, way, one, other)  # noqa: PT018
-            assert renamed.setdefault(one, other) == other, (case, way, one, other)
+        for json_path, one, other in compare(before, after):
+            assert isinstance(one, str) and isinstance(other, str), (case, json_path, one, other)  # noqa: PT018
+            assert renamed.setdefault(one, other) == other, (case, json_path, one, other)
         assert len(set(renamed.values())) == len(renamed), case

@@ -78,7 +78,7 @@ def path(request: pytest.FixtureRequest, tmp_path: Path) -> str:
 
 
 @pytest.mark.parametrize("mode", SERVERS)
-def test_a_server_that_only_answers_what_it_knows_does_not_resolve_names(mode: str, path: str, tmp_path: Path) -> None:
+def test_dns_server_state_is_classified_from_its_responses(mode: str, path: str, tmp_path: Path) -> None:
     found = ask(tmp_path, "nameserver 127.0.0.9\nsearch corp.example\n", f"127.0.0.9={mode}", path).servers[0]
     assert (found.state, found.rcode, found.own) == SERVERS[mode]
 
@@ -104,9 +104,9 @@ STUBS = {
 
 
 @pytest.mark.parametrize("place", STUBS)
-def test_the_servers_behind_a_stub_are_asked(place: str, tmp_path: Path) -> None:
+def test_upstream_servers_of_a_stub_resolver_are_queried(place: str, tmp_path: Path) -> None:
     found = ask(tmp_path, "nameserver 127.0.0.53\n", "127.0.0.53=known 192.0.2.1=all", **{place: STUBS[place]})
-    assert [(one.address, one.answered) for one in found.behind] == [("192.0.2.1", True), ("192.0.2.7", False)]
+    assert [(item.address, item.answered) for item in found.behind] == [("192.0.2.1", True), ("192.0.2.7", False)]
     assert found.servers[0].state == "cache"
 
 
@@ -118,9 +118,9 @@ LOST = {
 
 
 @pytest.mark.parametrize(("conf", "meant"), LOST.values(), ids=LOST.keys())
-def test_where_no_server_is_named_the_host_itself_is_asked_if_names_are_meant(
+def test_localhost_is_queried_if_dns_is_configured_without_a_nameserver(
     conf: str, meant: bool, path: str, tmp_path: Path
 ) -> None:
     found = ask(tmp_path, conf, path=path)
     assert found.unnamed is meant
-    assert [(one.address, one.state) for one in found.servers] == [("127.0.0.1", "refused")] * meant
+    assert [(server.address, server.state) for server in found.servers] == [("127.0.0.1", "refused")] * meant

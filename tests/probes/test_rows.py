@@ -16,7 +16,7 @@ from bot.probes.ipvs.keepalived import parse_config
 from bot.probes.listen_queues import parse_listener
 from bot.probes.socket_fds import _Summary, parse_open_file_limit
 from bot.probes.sockstat import parse_row
-from bot.probes.sockstat.holders import HIDDEN, parse_memory_holders
+from bot.probes.sockstat.holders import HIDDEN_PROCESS, parse_memory_holders
 from bot.probes.sockstat.limits import _compute_page_size
 from bot.probes.units import UnitsFacts
 from tests.probes.outcomes import parse_case
@@ -46,7 +46,7 @@ ROWS: list[tuple[Callable[[str], Any], str, Any]] = [
     (_compute_page_size, "5999 1000", 4096),
     (_compute_page_size, "6000 1000", 8192),
     (lambda row: parse_memory_holders([row], {}), "holds 1 2 3 4 5 6", ParseError),
-    (lambda row: parse_memory_holders([row], {})[0].process, "holds 1 -1 3 4 5 6 7", HIDDEN),
+    (lambda row: parse_memory_holders([row], {})[0].process, "holds 1 -1 3 4 5 6 7", HIDDEN_PROCESS),
     (_text.parse_process_start, f"7 (a) b) S{' 0' * 18} 9", (7, "a) b", 9)),
     (_text.parse_process_stat, f"7 (a) S{' 0' * 18}", ParseError),
     (_text.parse_process_stat, f"-7 (a) S{' 0' * 19}", ParseError),
@@ -55,7 +55,7 @@ ROWS: list[tuple[Callable[[str], Any], str, Any]] = [
     (_text.split_netns, "1 2", ParseError),
     (lambda text: _text.split_by_namespace(text, ""), "in 1\na\nin 2\nb\nin 1\nc\n", {"1": "a\nc", "2": "b"}),
     (lambda text: _text.split_by_namespace(text, ""), "in x\na\n", ParseError),
-    (lambda text: _text.explain_barred("", list(text), {})[0].count("net:"), "12345", 3),
+    (lambda text: _text.explain_inaccessible("", list(text), {})[0].count("net:"), "12345", 3),
 ]
 
 
@@ -95,7 +95,7 @@ def test_a_process_in_a_container_does_not_belong_to_the_runtimes_unit(cgroup: s
     ],
 )
 def test_the_kernels_counters_bound_a_leak(detached: int, spare: int, ended: Any, bounds: Any) -> None:
-    assert _Summary({"detached": detached, "spare": spare}, {"1": ended}).count_ended(100, "1") == bounds
+    assert _Summary({"detached": detached, "spare": spare}, {"1": ended}).estimate_disconnected(100, "1") == bounds
 
 
 @pytest.mark.parametrize(("release", "counted"), [("4.15.0", False), ("4.16.0", True)])
@@ -109,12 +109,12 @@ def test_the_default_qdisc_is_read_and_only_the_first_namespace_is_the_host() ->
     queue += " backlog 0b 0p requeues 0\n"
     text = f"in 1\n{queue}in 2\n{queue}default_qdisc fq_codel\n"
     facts = qdisc.parse([Reading(text=text, uptime=uptime) for uptime in (1.0, 2.0)], {})
-    assert (facts.default_kind, [one.host for one in facts.queues]) == ("fq_codel", [True, False])
+    assert (facts.default_kind, [queue.host for queue in facts.queues]) == ("fq_codel", [True, False])
 
 
 @pytest.mark.parametrize(("same", "weighted", "disagrees"), [(0, 1, False), (1, 2, True), (2, 3, False), (2, 4, True)])
 def test_a_port_disagrees_unless_most_real_servers_use_it(same: int, weighted: int, disagrees: bool) -> None:
-    assert ServerGroup(weighted=weighted, ports=Counter({80: same})).disagrees(80) == disagrees
+    assert ServerGroup(weighted=weighted, ports=Counter({80: same})).is_minority_port(80) == disagrees
 
 
 @pytest.mark.parametrize(

@@ -45,14 +45,14 @@ SOCKSTAT = {
 
 
 @pytest.mark.parametrize(("name", "expected"), SOCKSTAT.items(), ids=SOCKSTAT.keys())
-def test_sockstat_of_many_kernels(name: str, expected: tuple[int, ...]) -> None:
+def test_sockstat_from_many_kernels_is_parsed(name: str, expected: tuple[int, ...]) -> None:
     file = f"sockstat/{name}" if "proc_net" in name else f"sockstat/{name}.sockstat"
     rows = dict(sockstat.parse_row(line) for line in lines(file))
     tcp = rows["TCP"]
     assert (rows["sockets"]["used"], *(tcp[key] for key in ("inuse", "orphan", "tw", "alloc", "mem"))) == expected
 
 
-def test_a_lecture_is_no_sockstat() -> None:
+def test_sudo_lecture_is_rejected_as_sockstat() -> None:
     with pytest.raises(ParseError):
         [sockstat.parse_row(line) for line in lines("malformed/banner+sudo-lecture.sockstat")]
 
@@ -68,7 +68,7 @@ NETSTAT = {
 
 
 @pytest.mark.parametrize("name", NETSTAT)
-def test_netstat_of_many_kernels_by_header_name(name: str) -> None:
+def test_netstat_counters_are_parsed_by_header_name(name: str) -> None:
     rows = [line for line in lines(name) if line.strip()]
     groups = parse_header_value_pairs(rows)
     header, values = rows[0].split()[1:], rows[1].split()[1:]
@@ -76,7 +76,7 @@ def test_netstat_of_many_kernels_by_header_name(name: str) -> None:
         assert groups["TcpExt"][counter] == int(values[header.index(counter)])
 
 
-def test_the_lab_s_snmp() -> None:
+def test_snmp_capture_from_the_lab_is_parsed() -> None:
     tcp = parse_header_value_pairs(lines("proc_net_snmp/lab-aq.proc_net_snmp"))["Tcp"]
     assert {key: tcp[key] for key in ("PassiveOpens", "CurrEstab", "MaxConn", "InCsumErrors")} == {
         "PassiveOpens": 4,
@@ -102,12 +102,12 @@ LISTENING = {
 
 
 @pytest.mark.parametrize(("name", "expected"), LISTENING.items(), ids=LISTENING.keys())
-def test_listeners_of_many_ss(name: str, expected: list[tuple[object, ...]]) -> None:
+def test_listeners_are_parsed_from_many_ss_versions(name: str, expected: list[tuple[object, ...]]) -> None:
     found = [listen_queues.parse_listener(row) for row in listen_queues.join_wrapped_rows(lines(name))]
     assert [(q.local, q.recv_q, q.send_q, q.inode) for q in found] == expected
 
 
-def test_limits() -> None:
+def test_open_file_limit_is_parsed() -> None:
     rows = [line for line in lines("limits/procfs-proc_26231_limits") if line.startswith("Max open files")]
     assert [parse_open_file_limit(row) for row in rows] == [2048]
 
@@ -133,7 +133,7 @@ CONTAINERS = {
 
 
 @pytest.mark.parametrize(("name", "expected"), CONTAINERS.items(), ids=CONTAINERS.keys())
-def test_containers_of_many_runtimes(name: str, expected: str) -> None:
+def test_container_id_is_parsed_for_many_runtimes(name: str, expected: str) -> None:
     assert parse_cgroup(lines(f"proc_pid_cgroup/{name}")).container[:12] == expected
 
 
@@ -151,19 +151,19 @@ SOFTNET = {
 
 
 @pytest.mark.parametrize(("name", "expected"), SOFTNET.items(), ids=SOFTNET.keys())
-def test_backlogs_of_kernels_with_11_and_15_columns(name: str, expected: list[tuple[int, ...]]) -> None:
+def test_softnet_stat_with_11_and_15_columns_is_parsed(name: str, expected: list[tuple[int, ...]]) -> None:
     after = lines(f"softnet_stat/{name}.softnet_stat")
     width = len(after[0].split())
     before = [" ".join(["00000000"] * 12 + [f"{cpu:08x}"] * (width - 12)) for cpu in range(len(after))]
     before = [" ".join(row.split()[:width]) for row in before]
     found = kernel_tables.compare_backlogs(before, after)
-    assert [(one.cpu, one.processed, one.dropped, one.squeezed) for one in found] == expected
+    assert [(backlog.cpu, backlog.processed, backlog.dropped, backlog.squeezed) for backlog in found] == expected
 
 
-def test_backlogs_with_ten_columns_and_four_cpus() -> None:
+def test_softnet_stat_with_ten_columns_and_four_cpus_is_parsed() -> None:
     after = lines("softnet_stat/insights-softnet_stat.SOFTNET_STAT")
     zero = [" ".join("00000000" for _ in row.split()) for row in after]
-    assert [(one.dropped, one.squeezed) for one in kernel_tables.compare_backlogs(zero, after)] == [
+    assert [(backlog.dropped, backlog.squeezed) for backlog in kernel_tables.compare_backlogs(zero, after)] == [
         (0x12, 1),
         (0xFF, 2),
         (0, 3),
@@ -191,7 +191,7 @@ def test_tables_are_summed_over_the_cpus(name: str, expected: dict[str, int]) ->
     assert {key: found[key] for key in expected} == expected
 
 
-def test_routes_of_a_node() -> None:
+def test_route_table_of_a_kubernetes_node_is_parsed() -> None:
     rows = [line.split() for line in lines("route/hotsos-kubernetes.route")[1:] if line.strip()]
     words = [[row[place] for place in (0, 1, 2, 3, 6, 7, 8)] for row in rows]
     (default,) = [routes._parse_route(row, ipv6=False) for row in words if row[1] == row[5] == "00000000"]
@@ -212,10 +212,10 @@ RESOLV = {
 
 
 @pytest.mark.parametrize("name", RESOLV)
-def test_resolv_conf_of_many_hands(name: str) -> None:
+def test_resolv_conf_variants_are_parsed(name: str) -> None:
     assert resolver.parse_resolv_conf(lines(f"dns/{name}")) == RESOLV[name]
 
 
-def test_ip_and_udp_counters_of_another_kernel() -> None:
+def test_ip_and_udp_counters_are_parsed() -> None:
     groups = parse_header_value_pairs(lines("proc_net_snmp/hotsos-scn-udp.proc_net_snmp"))
     assert (groups["Udp"]["InErrors"], groups["Udp"]["RcvbufErrors"], groups["Ip"]["OutNoRoutes"]) == (1234, 0, 15)

@@ -61,20 +61,22 @@ TABLES: dict[str, dict[str, list[tuple[Any, ...]]]] = {
 
 
 @pytest.mark.parametrize("name", TABLES)
-def test_tables_of_many_directors(name: str) -> None:
+def test_ipvsadm_tables_from_many_directors_are_parsed(name: str) -> None:
     found = {
-        service: [(str(one.at), one.forward, one.weight, one.active, one.inactive) for one in servers]
+        service: [
+            (str(server.endpoint), server.forward, server.weight, server.active, server.inactive) for server in servers
+        ]
         for service, servers in table(lines(f"ipvsadm/{name}")).items()
     }
     assert found == TABLES[name]
 
 
-def test_a_persistent_service_says_so() -> None:
+def test_persistence_flags_are_parsed() -> None:
     first = next(row for row in lines("ipvsadm/kube-router-docs.ipvsadm_-L_-n") if row.startswith("TCP"))
     assert _ipvs.parse_virtual_service(first).flags == "persistent 10800 mask 0.0.0.0"
 
 
-def test_the_size_of_the_connection_table() -> None:
+def test_connection_table_size_is_parsed() -> None:
     assert _ipvs.parse_table_size(lines("ipvsadm/lvs-dr-1M.ipvsadm_-ln_--stats")[0]) == 1048576
     assert _ipvs.parse_table_size(lines("ipvsadm/dodo.ipvsadm_-ln_--rate")[0]) == 4096
 
@@ -93,12 +95,12 @@ OTHERS: dict[str, Callable[[str], object]] = {
 
 
 @pytest.mark.parametrize("name", OTHERS)
-def test_what_is_no_table_is_refused_with_a_reason(name: str) -> None:
+def test_non_table_output_is_rejected(name: str) -> None:
     with pytest.raises(ParseError, match="expected"):
         OTHERS[name]("\n".join(lines(name)))
 
 
-def test_timeouts() -> None:
+def test_ipvs_timeouts_are_parsed() -> None:
     assert _ipvs.parse_timeouts(lines("ipvsadm/seed4.ipvsadm_timeout_after_set")[0]) == (900, 30, 300)
 
 
@@ -115,7 +117,7 @@ CONNECTIONS = {
 
 
 @pytest.mark.parametrize("name", CONNECTIONS)
-def test_connections_by_service_server_and_state(name: str) -> None:
+def test_connections_are_parsed_by_service_server_and_state(name: str) -> None:
     found: dict[tuple[str, str, str], int] = {}
     for row in lines(f"proc_net_ip_vs_conn/{name}")[1:]:
         words = row.split()
@@ -129,7 +131,7 @@ def test_connections_by_service_server_and_state(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", ["lvs-names.ipvsadm_-L_-c", "seed4-synrecv.ipvsadm_-lnc_grep"])
-def test_connections_as_the_tool_prints_them(name: str) -> None:
+def test_ipvsadm_connections_must_have_numeric_addresses(name: str) -> None:
     """Numeric addresses of real servers are read, names are refused."""
     for row in lines(f"ipvsadm_conn/{name}"):
         words = row.split()
@@ -148,7 +150,7 @@ def test_totals_are_hexadecimal() -> None:
     assert _ipvs.parse_connection_total(lines("proc_net_ip_vs_stats/hotsos-kubernetes.ip_vs_stats")[2].split()) == 0
 
 
-def test_filters_in_force_on_a_kube_router_host() -> None:
+def test_effective_rp_filter_is_computed_for_a_kube_router_host() -> None:
     values = {}
     for row in lines("sysctl/seed4-rp_filter.sysctl"):
         key, _, value = row.partition(" = ")

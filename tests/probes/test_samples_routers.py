@@ -7,7 +7,7 @@ import pytest
 
 from bot.core.visit.probe import ParseError
 from bot.probes.bonding import parse_bond
-from bot.probes.clock import ntp, timesyncd
+from bot.probes.clock import parse_ntp, parse_timesyncd
 from bot.probes.udp_sockets import parse_address, split_row
 from tests.probes.test_samples import SAMPLES, lines
 
@@ -22,14 +22,14 @@ BONDS = {
 
 
 @pytest.mark.parametrize(("name", "expected"), BONDS.items(), ids=BONDS.keys())
-def test_bonds_of_many_kernels(name: str, expected: tuple[Any, ...]) -> None:
+def test_bonds_from_many_kernels_are_parsed(name: str, expected: tuple[Any, ...]) -> None:
     found = parse_bond(lines(f"bonding/{name}"), name="bond0")
     legs = [leg.name for leg in found.legs]
     assert (found.lacp, legs, found.down, found.apart, found.partner_missing) == expected
     assert found.monitored
 
 
-def test_an_lacp_partner_that_gave_up_is_seen() -> None:
+def test_churned_lacp_partner_is_detected() -> None:
     found = parse_bond(lines("bonding/facter-bond_interface_data"), name="bond0")
     assert [(leg.aggregator, leg.churned, leg.failures, leg.speed) for leg in found.legs] == [
         (1, True, 1, "1000 Mbps"),
@@ -38,19 +38,25 @@ def test_an_lacp_partner_that_gave_up_is_seen() -> None:
 
 
 CLOCKS: dict[str, tuple[Callable[[list[str]], dict[str, object]], bool, float | None, int | None, str]] = {
-    "time/insights-ntp_sources.ntpd_qn_doc": (ntp, True, -0.001939, 1, "2001:388:608c:8"),
-    "time/insights-ntp_sources.ntpd_output": (ntp, True, -0.000149, 2, "ntp103.cm4.tbsi"),
-    "time/insights-ntp_sources.ntpd_qn": (ntp, False, None, None, ""),
-    "time/jc-centos-7.7-ntpq-p.out": (ntp, False, None, None, ""),
-    "time/jc-generic-timedatectl-timesync-status.out": (timesyncd, True, 0.005224, 1, "216.239.35.8 (time.google.com)"),
+    "time/insights-ntp_sources.ntpd_qn_doc": (parse_ntp, True, -0.001939, 1, "2001:388:608c:8"),
+    "time/insights-ntp_sources.ntpd_output": (parse_ntp, True, -0.000149, 2, "ntp103.cm4.tbsi"),
+    "time/insights-ntp_sources.ntpd_qn": (parse_ntp, False, None, None, ""),
+    "time/jc-centos-7.7-ntpq-p.out": (parse_ntp, False, None, None, ""),
+    "time/jc-generic-timedatectl-timesync-status.out": (
+        parse_timesyncd,
+        True,
+        0.005224,
+        1,
+        "216.239.35.8 (time.google.com)",
+    ),
 }
 
 
 @pytest.mark.parametrize("name", CLOCKS)
-def test_clocks_of_many_daemons(name: str) -> None:
+def test_status_of_many_time_daemons_is_parsed(name: str) -> None:
     read, synchronized, offset, stratum, source = CLOCKS[name]
-    told = read(lines(name))
-    assert (told["synchronized"], told["offset"], told["stratum"], told["source"]) == (
+    parsed = read(lines(name))
+    assert (parsed["synchronized"], parsed["offset"], parsed["stratum"], parsed["source"]) == (
         synchronized,
         offset,
         stratum,
@@ -65,7 +71,7 @@ UDP = {
 
 
 @pytest.mark.parametrize(("name", "expected"), UDP.items(), ids=UDP.keys())
-def test_udp_sockets_of_many_kernels(name: str, expected: list[str]) -> None:
+def test_udp_sockets_from_many_kernels_are_parsed(name: str, expected: list[str]) -> None:
     rows = [split_row(line) for line in lines(f"proc_net_udp/{name}")[1:]]
     assert [parse_address(words[1])[0] for words in rows][: len(expected)] == expected
     assert {words[-1] for words in rows} == {"0"}
@@ -76,11 +82,11 @@ def test_udp_sockets_of_many_kernels(name: str, expected: list[str]) -> None:
     [
         (lambda text: parse_bond(text, name="x"), "bonding/insights-teamdctl_state_dump.TEAMDCTL_STATE_DUMP_INFO_NONE"),
         (lambda text: parse_bond(text, name="x"), "bonding/insights-bond.CONTEXT_PATH_1"),
-        (ntp, "time/insights-ntp_sources.ntpq_leap_output_2"),
+        (parse_ntp, "time/insights-ntp_sources.ntpq_leap_output_2"),
         (lambda text: [split_row(line) for line in text], "proc_net_udp/procfs-proc_net_udp_broken"),
         (lambda text: [split_row(line) for line in text[1:]], "proc_net_udp/node_exporter-proc_net_udp"),
     ],
 )
-def test_what_is_something_else_is_refused(read: Callable[[list[str]], object], name: str) -> None:
+def test_unrelated_output_is_rejected(read: Callable[[list[str]], object], name: str) -> None:
     with pytest.raises(ParseError):
         read(lines(name))

@@ -71,7 +71,9 @@ TOO_MANY = {"main.conf": "listen 80;\n" * MAX_STATEMENTS + "listen 80 backlog=90
         ("python3", "-c", NGINX, "0.0.0.0:80", None, ""),
     ],
 )
-def test_the_backlog_of_a_socket(tmp_path: Path, process, option, files, local, backlog, source) -> None:  # noqa: PLR0917
+def test_backlog_is_read_from_the_server_configuration(
+    tmp_path: Path, process, option, files, local, backlog, source
+) -> None:  # noqa: PLR0917
     for name, text in files.items():
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(text)
@@ -135,7 +137,7 @@ def test_a_file_that_the_servers_user_may_not_read_leaves_the_backlog_unknown(pu
     assert describe(read_config(public_path, "gunicorn", user=4242), "gunicorn").backlog is None
 
 
-def test_the_owner_can_turn_the_read_off(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_deny_configuration_disables_the_read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "limits").write_text("deny configuration\n")
     monkeypatch.setenv("NETDIAG_LIMITS", str(tmp_path / "limits"))
     server = describe(read_config(tmp_path, "gunicorn", "--backlog=77"), "gunicorn")

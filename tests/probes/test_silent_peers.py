@@ -12,7 +12,7 @@ from bot.probes.silent_peers import GATHER
 AWKS = {name: argv for name, *argv in (["mawk"] * 2, ["gawk"] * 2, ["busybox", "busybox", "awk"]) if shutil.which(name)}
 TITLE = "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode"
 ROW = "   7: {ours}:{port} {theirs}:0801 {state} {waits}:00000000 {timer} 0 {asked} 7 2 0 {wait} 0 0 1 -1"
-SIX, SIX_TOLD = "B80D0120000000000000000009000000", "2001:0DB8:0000:0000:0000:0000:0000:0009"
+IPV6_HEX, IPV6_TEXT = "B80D0120000000000000000009000000", "2001:0DB8:0000:0000:0000:0000:0000:0009"
 USUAL = {
     "ours": "010200C0",
     "theirs": "090200C0",
@@ -38,7 +38,7 @@ ROWS = {
     "asked whether its window is open": ({"timer": "04:00000010 00000000", **ASKS}, HANGS.format(3, 284)),
     "being opened": ({"state": "02", "timer": "01:00000010 00000002", "wait": "400"}, OPENS),
     "of a client": ({"port": "01BB", "timer": "01:00000010 00000001"}, CLIENT),
-    "over IPv6": ({"theirs": SIX, **ONCE}, HANGS.format(1, 44).replace("192.0.2.9", SIX_TOLD)),
+    "over IPv6": ({"theirs": IPV6_HEX, **ONCE}, HANGS.format(1, 44).replace("192.0.2.9", IPV6_TEXT)),
     "IPv4 in a socket of IPv6": ({"theirs": "0000000000000000FFFF0000090200C0", **ONCE}, HANGS.format(1, 44)),
     "closed by its program": ({"state": "04", "timer": "01:00000010 00000005"}, None),
 }  # fmt: skip
@@ -46,9 +46,9 @@ ROWS = {
 
 @pytest.mark.parametrize("opened", [1, 9999], ids=["few", "many"])
 @pytest.mark.parametrize("awk", AWKS.values(), ids=AWKS.keys())
-@pytest.mark.parametrize(("row", "told"), ROWS.values(), ids=ROWS.keys())
-def test_a_silent_peer_is_told_with_the_time_that_it_is_silent(
-    awk: list[str], row: dict[str, str], told: str | None, opened: int, tmp_path: Path
+@pytest.mark.parametrize(("row", "expected"), ROWS.values(), ids=ROWS.keys())
+def test_silent_peer_is_reported_with_its_duration(
+    awk: list[str], row: dict[str, str], expected: str | None, opened: int, tmp_path: Path
 ) -> None:
     listens = ROW.format(
         **USUAL | {"port": "01BB", "state": "0A", "waits": "00000000", "timer": "00:00000000 00000000"}
@@ -58,5 +58,5 @@ def test_a_silent_peer_is_told_with_the_time_that_it_is_silent(
     (tmp_path / "snmp").write_text(f"Tcp: ActiveOpens CurrEstab\nTcp: 1 {opened}\n")
     program = AWK.replace('"/proc/" PID[i] "/net/" name', f'"{tmp_path}/" name')
     program += GATHER.awk + "END { SPACES = 1; ID[1] = 7; silent_peers(); for (k = 1; k <= SAID; k++) print BODY[k] }"
-    said = subprocess.run([*awk, program], input="mark 1\n", capture_output=True, text=True, check=True).stdout
-    assert said.splitlines() == ["read 1", *([told] if told else [])]
+    output = subprocess.run([*awk, program], input="mark 1\n", capture_output=True, text=True, check=True).stdout
+    assert output.splitlines() == ["read 1", *([expected] if expected else [])]

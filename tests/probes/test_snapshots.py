@@ -13,10 +13,10 @@ import pytest
 import yaml
 
 from tests import snapshots
-from tests.probes.outcomes import FOLDER, format_fact, format_value, parse_case
+from tests.probes.outcomes import DIRECTORY, format_fact, format_value, parse_case
 
-FACTS = sorted((FOLDER / "facts").glob("*.txt"))
-VARIATIONS = sorted((FOLDER / "variations").glob("*.yaml"))
+FACTS = sorted((DIRECTORY / "facts").glob("*.txt"))
+VARIATIONS = sorted((DIRECTORY / "variations").glob("*.yaml"))
 
 
 def describe_case(probe: str, name: str) -> Iterator[str]:
@@ -29,7 +29,7 @@ def describe_case(probe: str, name: str) -> Iterator[str]:
 
 @pytest.mark.parametrize("path", FACTS, ids=lambda path: path.stem)
 def test_all_facts_of_each_case_match_the_snapshot(path: Path) -> None:
-    cases = sorted((FOLDER / "cases" / path.stem).glob("*.yaml"))
+    cases = sorted((DIRECTORY / "cases" / path.stem).glob("*.yaml"))
     snapshots.check_file(path, "\n".join("".join(describe_case(path.stem, case.stem)) for case in cases))
 
 

@@ -114,7 +114,7 @@ def test_open_sockets_in_fin_wait_2_are_not_taken_for_leaked_ones(shell) -> None
     assert visit("half-closed", shell).processes[0].by_state == {"close_wait": 110, "fin_wait_2": 110}
 
 
-def test_without_a_process_to_look_into_no_directory_is_read(tmp_path: Path) -> None:
+def test_no_directory_is_read_if_no_process_is_selected(tmp_path: Path) -> None:
     (tmp_path / "3").symlink_to("socket:[7]")
     env = {"PLAN": "now\nunwalked 5\nspare 0", "PATH": "/usr/bin:/bin"}
     done = subprocess.run(["sh", "-c", SCRIPT], cwd=tmp_path, env=env, capture_output=True, text=True, check=True)

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from bot.core.visit.file_reads import AWK
-from bot.probes.tcp_retransmits import _FOUND, GATHER
+from bot.probes.tcp_retransmits import _PARSE_SOCKETS, GATHER
 
 HEAD = "ESTAB 0 90000 192.0.2.7:443 {peer} timer:(on,3.2sec,5) ino:7 sk:1 <->\n\t {more} retrans:1/9 unacked:12\n"
 ROWS = {
@@ -21,9 +21,9 @@ ROWS = {
 
 
 @pytest.mark.parametrize(("peer", "more", "size"), ROWS.values(), ids=ROWS.keys())
-def test_the_size_of_a_full_packet_is_known(peer: str, more: str, size: str) -> None:
+def test_full_packet_size_is_derived_from_ss_output(peer: str, more: str, size: str) -> None:
     text = "State Recv-Q Send-Q\n" + HEAD.format(peer=peer, more=more)
-    argv = ["awk", "-v", "id=1", "-v", "shown=9", _FOUND]
+    argv = ["awk", "-v", "id=1", "-v", "shown=9", _PARSE_SOCKETS]
     row = subprocess.run(argv, input=text, capture_output=True, text=True, check=True).stdout.split()
     assert (row[0], row[5], row[6], row[7], row[9]) == ("row", peer, "5", "9", size)
 
@@ -43,7 +43,7 @@ TABLES = {
 
 @pytest.mark.parametrize("awk", AWKS.values(), ids=AWKS.keys())
 @pytest.mark.parametrize(("tables", "opened", "waits"), TABLES.values(), ids=TABLES.keys())
-def test_a_connection_that_waits_to_send_again_is_seen(
+def test_connection_awaiting_retransmission_is_detected(
     awk: list[str], tables: tuple[list[str], list[str]], opened: int, waits: str, tmp_path: Path
 ) -> None:
     for name, rows in zip(("tcp", "tcp6"), tables, strict=True):

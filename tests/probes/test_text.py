@@ -15,7 +15,7 @@ _WORDS = st.integers(-(2**70), 2**70).map(str) | st.sampled_from(["", "-0", "007
 
 
 @given(st.lists(_WORDS, max_size=5))
-def test_numbers_are_parsed_together_as_one_by_one(words: list[str]) -> None:
+def test_batch_number_parsing_matches_single_parsing(words: list[str]) -> None:
     try:
         expected = list(map(parse_number, words))
     except ParseError as error:
@@ -26,7 +26,7 @@ def test_numbers_are_parsed_together_as_one_by_one(words: list[str]) -> None:
 
 
 @given(st.lists(st.integers(0, 300), min_size=4, max_size=4), st.integers(0, 40))
-def test_an_address_is_written_as_python_writes_it(parts: list[int], length: int) -> None:
+def test_address_parsing_matches_the_ipaddress_module(parts: list[int], length: int) -> None:
     written = f"{'.'.join(map(str, parts))}/{length}"
     row = f"2: eth0    inet {written} scope global eth0"
     try:
@@ -44,7 +44,7 @@ def test_a_counter_of_more_than_32_bits_is_read_whole() -> None:
 
 
 @pytest.mark.parametrize("text", ["rows\nin 7\n", "in seven\n"])
-def test_rows_belong_to_a_namespace(text: str) -> None:
+def test_rows_are_split_by_namespace(text: str) -> None:
     assert split_by_namespace("in 7\na\nb\nin 8\nin 7\nc", "a row") == {"7": "a\nb\nc", "8": ""}
     with pytest.raises(ParseError, match="expected a row, got"):
         split_by_namespace(text, "a row")

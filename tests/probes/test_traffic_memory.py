@@ -5,15 +5,21 @@ from collections.abc import Sequence
 import pytest
 
 from bot.probes.failing_flows.facts import FailingFlow, FailingFlowsFacts
-from bot.probes.failing_flows.memory import KEPT_FOR, MAX_REMEMBERED, OUTAGE_KEPT_FOR, TrafficMemory, TrafficVisit
+from bot.probes.failing_flows.follow_up import RareFailures
+from bot.probes.failing_flows.memory import (
+    MAX_REMEMBERED,
+    OUTAGE_RETENTION_SECONDS,
+    RETENTION_SECONDS,
+    TrafficMemory,
+    TrafficVisit,
+)
 from bot.probes.failing_flows.outages import mark_total_failure
-from bot.probes.failing_flows.place import Place
+from bot.probes.failing_flows.place import NamespaceScope
 from bot.probes.failing_flows.rows import parse_rows
-from bot.probes.failing_flows.second_look import RareFailures
 
-HOST = Place("1", "host", 0)
-DATABASE = HOST.flow("refused", "outbound", ("10.0.0.1", "10.0.0.9", 5432), 1, total=True)
-WEB = HOST.flow("refused", "inbound", ("203.0.113.7", "10.0.0.1", 80), 1, total=True, closed=True)
+HOST = NamespaceScope("1", "host", 0)
+DATABASE = HOST.build_flow("refused", "outbound", ("10.0.0.1", "10.0.0.9", 5432), 1, total=True)
+WEB = HOST.build_flow("refused", "inbound", ("203.0.113.7", "10.0.0.1", 80), 1, total=True, closed=True)
 INTERVAL = 900.0
 
 
@@ -21,7 +27,7 @@ class Visits:
     """Successive visits to one host."""
 
     def __init__(self, working: Sequence[str] = (), listening: Sequence[str] = ()) -> None:
-        self.memory, self.now, self.failed, self.looks = TrafficMemory(), 0.0, 0, 0
+        self.memory, self.now, self.failed, self.inspections = TrafficMemory(), 0.0, 0, 0
         facts = FailingFlowsFacts(flows=[], listeners=[], transfers=[], working=list(working))
         self.memory = TrafficVisit(facts, listening, {"outbound": 0}, 0.0, self.memory, None).conclude(None)[1]
 
@@ -33,8 +39,8 @@ class Visits:
         facts = FailingFlowsFacts(flows=[], listeners=[], transfers=[])
         visit = TrafficVisit(facts, (), {"outbound": self.failed}, self.now, self.memory, seconds)
         empty = {"listeners": [], "transfers": [], "listening": [], "last_success": {}}
-        second = RareFailures.model_validate({"flows": flows, **empty, **heard}) if visit.needs_second_look() else None
-        self.looks += second is not None
+        second = RareFailures.model_validate({"flows": flows, **empty, **heard}) if visit.needs_follow_up() else None
+        self.inspections += second is not None
         facts, memory = visit.conclude(second)
         self.memory = TrafficMemory.model_validate(memory.model_dump(mode="json"))
         return [flow.to for flow in facts.flows if flow.confirmed]
@@ -45,7 +51,7 @@ def test_one_failed_attempt_is_a_warning_only_at_a_destination_that_has_worked()
     assert Visits(working=["10.0.0.9 9100"]).visit(90, [DATABASE]) == []
 
 
-def test_a_stranger_s_attempt_is_a_warning_only_at_a_port_that_was_listening() -> None:
+def test_external_failure_is_a_warning_only_on_a_previously_listening_port() -> None:
     assert Visits(listening=["0.0.0.0 80"]).visit(90, [WEB]) == ["10.0.0.1"]
     assert Visits(listening=["127.0.0.1 80"]).visit(90, [WEB]) == []
 
@@ -62,7 +68,7 @@ def test_the_kernel_s_last_success_does_not_count_if_attempts_were_failing_befor
 
 
 def test_an_outage_lasts_until_the_destination_works_or_is_no_longer_tried() -> None:
-    for ending in ({"working": ["10.0.0.9 5432"]}, {"seconds": OUTAGE_KEPT_FOR}):
+    for ending in ({"working": ["10.0.0.9 5432"]}, {"seconds": OUTAGE_RETENTION_SECONDS}):
         host = Visits(working=["10.0.0.9 5432"])
         assert host.visit(30, [DATABASE]) == host.visit(30) == ["10.0.0.9"]
         assert host.visit(30, **ending) == []
@@ -70,18 +76,18 @@ def test_an_outage_lasts_until_the_destination_works_or_is_no_longer_tried() -> 
 
 def test_an_outage_is_not_forgotten_while_it_lasts() -> None:
     host = Visits(working=["10.0.0.9 5432"])
-    assert [host.visit(9000, [DATABASE], seconds=KEPT_FOR / 2) for _ in range(4)] == [["10.0.0.9"]] * 4
+    assert [host.visit(9000, [DATABASE], seconds=RETENTION_SECONDS / 2) for _ in range(4)] == [["10.0.0.9"]] * 4
 
 
-def test_a_steady_rate_of_failures_is_watched_once_and_a_higher_one_again() -> None:
+def test_failures_are_reinspected_only_if_their_rate_rises() -> None:
     host = Visits()
     host.visit(0)
-    assert host.looks == 0
+    assert host.inspections == 0
     for _ in range(10):
         host.visit(240)
-    assert host.looks == 1
+    assert host.inspections == 1
     host.visit(480)
-    assert host.looks == 2
+    assert host.inspections == 2
 
 
 def test_the_memory_is_bounded_and_keeps_private_destinations() -> None:
@@ -105,5 +111,5 @@ def test_the_memory_is_bounded_and_keeps_private_destinations() -> None:
     ids=["alone", "some succeed", "another server", "spare backend", "last backend", "target", "beside Prometheus"],
 )
 def test_a_health_check_of_a_spare_server_is_not_a_total_failure(port: int, lines: list[str], is_total: bool) -> None:
-    flow = HOST.flow("refused", "outbound", ("10.0.0.1", "10.0.0.9", port), 2)
+    flow = HOST.build_flow("refused", "outbound", ("10.0.0.1", "10.0.0.9", port), 2)
     assert mark_total_failure(flow, parse_rows(["in 1", *lines])[0]["1"], {}).total is is_total

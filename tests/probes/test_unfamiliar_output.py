@@ -19,9 +19,9 @@ from typing import Any, NamedTuple
 import pytest
 
 from bot.core.diagnosis.diagnosis import add_cross_host_findings, diagnose_snapshot
-from bot.core.diagnosis.kept_visit import keep_visit, probes_to_keep
+from bot.core.diagnosis.retained_visit import probes_to_keep, retain_visit
 from bot.core.hosts.host import Host
-from bot.core.path.flow import Flow, ask_about
+from bot.core.path.flow import Flow, bind_flow
 from bot.core.report.report import HostReport, Severity
 from bot.core.visit.output import parse_output
 from bot.core.visit.probe import Probe
@@ -31,11 +31,11 @@ from bot.core.visit.snapshot import Snapshot
 from bot.probes import keepalived_log
 from bot.probes._keepalived_files import SELECT_LINES
 from bot.probes.keepalived.script import _FILTER
-from tests.playbooks.shipped import FOLDER, PROBES, load_shipped
+from tests.playbooks.shipped import DIRECTORY, PROBES, load_shipped
 from tests.probes import test_keepalived_log as logs
 from tests.probes import unfamiliar
 from tests.probes.forger import _HELPERS
-from tests.probes.test_live import AWAY, NONCE, _cannot
+from tests.probes.test_live import AWAY, NONCE, _skip_reason
 from tests.probes.unfamiliar import add_unfamiliar
 
 SEEDS = int(os.environ.get("UNFAMILIAR_SEEDS", "1"))
@@ -165,22 +165,22 @@ def name_playbooks(question: Question) -> Sequence[str]:
 
 def choose_probes(question: Question) -> Sequence[Probe[Any]]:
     probes = with_dependencies(
-        [one for name in name_playbooks(question) for one in load_shipped()[name].probes], PROBES
+        [probe for name in name_playbooks(question) for probe in load_shipped()[name].probes], PROBES
     )
-    return [ask_about(probe, question.asked) for probe in probes] if isinstance(question.asked, Flow) else probes
+    return [bind_flow(probe, question.asked) for probe in probes] if isinstance(question.asked, Flow) else probes
 
 
 def diagnose(question: Question, output: bytes) -> HostReport:
     outcomes = parse_output(output, choose_probes(question), nonce=NONCE, root=True)
     playbooks = [load_shipped()[name] for name in name_playbooks(question)]
-    seen = Snapshot("host", datetime.now(UTC), 1.0, "", outcomes)
-    kept = keep_visit(Host(name="host", address="host"), seen, probes_to_keep(playbooks), seen.taken)
-    return add_cross_host_findings(playbooks, diagnose_snapshot(playbooks, seen, {}), kept, [kept], {})
+    visit = Snapshot("host", datetime.now(UTC), 1.0, "", outcomes)
+    kept = retain_visit(Host(name="host", address="host"), visit, probes_to_keep(playbooks), visit.taken)
+    return add_cross_host_findings(playbooks, diagnose_snapshot(playbooks, visit, {}), kept, [kept], {})
 
 
 def list_warnings(report: HostReport) -> set[str]:
     """Without `accept-queue-slow`, which appears by itself as the scene's queue gets older."""
-    return {one.id for one in report.findings if one.severity is not Severity.INFO} - {"accept-queue-slow"}
+    return {finding.id for finding in report.findings if finding.severity is not Severity.INFO} - {"accept-queue-slow"}
 
 
 def list_blamed(report: HostReport) -> set[str]:
@@ -192,16 +192,16 @@ def list_blamed(report: HostReport) -> set[str]:
 def list_violations(real: HostReport, changed: Iterable[HostReport]) -> list[str]:
     found = []
     for seed, report in enumerate(changed, 1):
-        still_open = {one.id for one in (*report.findings, *report.undecided)}
-        found += [f"seed {seed} blames {one}" for one in list_blamed(report) - list_blamed(real)]
+        still_open = {model.id for model in (*report.findings, *report.undecided)}
+        found += [f"seed {seed} blames {item}" for item in list_blamed(report) - list_blamed(real)]
         found += [f"seed {seed} creates {name}" for name in list_warnings(report) - list_warnings(real)]
         found += [f"seed {seed} hides {name}" for name in list_warnings(real) - still_open]
     return found
 
 
-@pytest.mark.skipif(bool(_cannot()) or not shutil.which("nft"), reason="needs root, namespaces and nft")
+@pytest.mark.skipif(bool(_skip_reason()) or not shutil.which("nft"), reason="needs root, namespaces and nft")
 @pytest.mark.parametrize("node", NODES.values(), ids=NODES)
-def test_unfamiliar_output_of_nft_iptables_ip_and_ss(node: Node) -> None:
+def test_unfamiliar_tool_output_neither_creates_nor_hides_findings(node: Node) -> None:
     programs = [compose_program(choose_probes(question), nonce=NONCE, window=0.5) for question in node.questions]
     given = {
         **node._asdict(),
@@ -215,7 +215,7 @@ def test_unfamiliar_output_of_nft_iptables_ip_and_ss(node: Node) -> None:
     outputs = json.loads(subprocess.check_output(argv, input=json.dumps(given), text=True, timeout=60 * (1 + SEEDS)))
     assert "zz" in "".join(outputs).lower(), "the visit did not use the wrappers"
     for number, question in enumerate(node.questions):
-        real, *changed = (diagnose(question, one.encode("latin-1")) for one in outputs[number :: len(programs)])
+        real, *changed = (diagnose(question, output.encode("latin-1")) for output in outputs[number :: len(programs)])
         assert list_warnings(real) >= set(question.findings), real
         assert not (violations := list_violations(real, changed)), f"{question.asked}: {violations}"
 
@@ -234,7 +234,7 @@ def diagnose_routers(log: str, seed: int) -> HostReport:
     def filter_file(found: re.Match[str]) -> str:
         return found[1] + run_awk(SELECT_LINES + _FILTER, change("keepalived.conf", found[2]))
 
-    recording = load_recording((FOLDER / "cases/vrrp/recordings/pair-in-namespaces.yaml").read_text())
+    recording = load_recording((DIRECTORY / "cases/vrrp/recordings/pair-in-namespaces.yaml").read_text())
     first, *later = recording.probes["keepalived"]
     events = run_awk(keepalived_log.REDUCE, change("keepalived.log", "\n".join(logs.lines(log))))
     readings: Mapping[str, Any] = {
@@ -261,7 +261,7 @@ LOGS = {
 
 
 @pytest.mark.parametrize(("log", "findings"), LOGS.values(), ids=LOGS)
-def test_unfamiliar_lines_in_the_configuration_and_log_of_keepalived(log: str, findings: set[str]) -> None:
+def test_unfamiliar_keepalived_lines_neither_create_nor_hide_findings(log: str, findings: set[str]) -> None:
     real, *changed = (diagnose_routers(log, seed) for seed in range(10 + SEEDS))
     assert list_warnings(real) == findings
     assert list_violations(real, changed) == []

@@ -41,7 +41,7 @@ def test_a_full_queue_is_found_among_sockets_with_control_characters_in_their_na
     done = subprocess.run(argv, input=program, capture_output=True, timeout=100, check=True)
 
     listeners = parse_output(done.stdout, probes, nonce=NONCE, root=True)["unix_queues"][-1].listeners
-    assert [(one.peak, one.limit) for one in listeners] == [(5, 4)]
+    assert [(listener.peak, listener.limit) for listener in listeners] == [(5, 4)]
 
 
 LOWERED_BACKLOG = """
@@ -55,6 +55,6 @@ server.listen({backlog})
 
 
 @pytest.mark.parametrize(("backlog", "has_owner"), [(0, False), (1, True)])
-def test_no_owner_is_looked_up_for_a_backlog_of_zero(backlog: int, has_owner: bool) -> None:
+def test_owner_lookup_is_skipped_for_a_backlog_of_zero(backlog: int, has_owner: bool) -> None:
     (listener,) = visit(LOWERED_BACKLOG.format(backlog=backlog), ["unix_queues"]).facts["unix_queues"].listeners
     assert (listener.peak, bool(listener.pid)) == (5, has_owner)

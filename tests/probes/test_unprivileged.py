@@ -169,8 +169,8 @@ def test_only_regular_files_that_the_user_may_read_are_opened(run: Run, start, p
         ("zero", "fifo", "a/b"), 1
     )
     done = {name: run(f"run_as_process {pid} 'with_file $1 cat' {name}") for name in expected}
-    assert {name: one.returncode for name, one in done.items()} == expected
-    assert not any(one.stdout for one in done.values())
+    assert {name: item.returncode for name, item in done.items()} == expected
+    assert not any(item.stdout for item in done.values())
 
 
 @pytest.mark.parametrize(

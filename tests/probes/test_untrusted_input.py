@@ -42,7 +42,7 @@ def test_an_endpoint_belongs_to_the_only_pod_with_its_address(pods: tuple[str, s
         "service shop/web 10.96.1.4:80/tcp 10.244.1.4:80",
     ]
     endpoints, _ = parse_services(lines, {"netns": NetnsFacts(namespaces=spaces, pinned=[])})
-    assert [(one.netns, one.useless) for one in endpoints] == expected
+    assert [(endpoint.netns, endpoint.useless) for endpoint in endpoints] == expected
 
 
 HUGE_METRICS = r"""
@@ -96,17 +96,17 @@ def test_ethtool_has_no_capabilities_in_another_namespace(shell: Sequence[str]) 
 
 def test_an_interface_alias_cannot_pose_as_a_quoted_log_line() -> None:
     alias = r"\nquoted-line dmesg TCP: out of memory\tforged\n"
-    scene = f'start(lambda: (own_network(), run("ip", "link", "set", "dev", "lo", "alias", "{alias}")))'
-    output = visit(scene, ["net_config_full"]).output + "\nquoted-line dmesg outside\tany section\n"
+    context = f'start(lambda: (own_network(), run("ip", "link", "set", "dev", "lo", "alias", "{alias}")))'
+    output = visit(context, ["net_config_full"]).output + "\nquoted-line dmesg outside\tany section\n"
     assert "quoted-line dmesg TCP" in output
     assert collect_quotes(output.encode("latin-1"), list(catalog().values()), nonce=NONCE) == ()
 
 
 def test_the_hosts_namespace_is_listed_when_there_are_too_many(shell: Sequence[str]) -> None:
-    scene = "for _ in range(30): start(own_network)\nmade['pid'] = 1\n"
+    context = "for _ in range(30): start(own_network)\nmade['pid'] = 1\n"
     script = f"""{LIB.replace(f"MAX_NETNS={MAX_NETNS}", "MAX_NETNS=1")}
 find_namespaces $$; echo "$NETNS_SELF"; echo "$NETNS" """
-    own, *rows = run_inside(scene, script, shell).strip().splitlines()
+    own, *rows = run_inside(context, script, shell).strip().splitlines()
     assert [row.split()[0] for row in rows] == [own]
 
 
@@ -148,8 +148,8 @@ made["pid"] = start(imitate)
 
 
 def test_the_name_of_the_first_open_file_does_not_add_a_socket(shell: Sequence[str]) -> None:
-    said = run_inside(FIRST_DESCRIPTOR_LIKE_A_ROW, catalog()["socket_fds"].script, shell, PLAN="now /proc/PID/fd")
-    assert "total 1" in said.splitlines()
+    output = run_inside(FIRST_DESCRIPTOR_LIKE_A_ROW, catalog()["socket_fds"].script, shell, PLAN="now /proc/PID/fd")
+    assert "total 1" in output.splitlines()
 
 
 def test_the_pid_file_of_a_time_daemon_is_not_read() -> None:

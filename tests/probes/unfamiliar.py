@@ -73,7 +73,7 @@ def add_unfamiliar(tool: str, text: str, seed: int) -> str:
     """Consecutive seeds go through all variants of each line. Digits do not matter, because counters rise."""
     lines = []
     for line in text.splitlines():
-        number = seed + crc32("".join(one for one in line if not one.isdigit()).encode())
+        number = seed + crc32("".join(item for item in line if not item.isdigit()).encode())
         variants = [line, *VARIANTS[tool](line, COMMENTS[number % len(COMMENTS)])]
         lines.append(variants[number % len(variants)] if line.strip() else line)
     return "".join(f"{line}\n" for line in lines)

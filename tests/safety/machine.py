@@ -34,11 +34,11 @@ TCP  7F000063:0050 rr
 """
 
 
-def run(*words: str | Path, text: str | None = None) -> None:
-    subprocess.run(words, input=text, text=True, errors="surrogateescape", check=True)
+def run(*argv: str | Path, text: str | None = None) -> None:
+    subprocess.run(argv, input=text, text=True, errors="surrogateescape", check=True)
 
 
-def call(status: int) -> int:
+def check_libc(status: int) -> int:
     """The result of a function of the C library. Raises OSError if it failed."""
     if status < 0:
         raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()))
@@ -54,17 +54,17 @@ def write(path: Path, text: str = "", mode: int = 0o644) -> Path:
 
 def switch_root(root: Path) -> None:
     """Make a directory the root of this mount namespace, and detach everything outside it."""
-    call(LIBC.mount(bytes(root), bytes(root), None, MS_BIND | MS_REC, None))
+    check_libc(LIBC.mount(bytes(root), bytes(root), None, MS_BIND | MS_REC, None))
     os.chdir(root)
-    call(LIBC.pivot_root(b".", b"."))
-    call(LIBC.umount2(b".", MNT_DETACH))
+    check_libc(LIBC.pivot_root(b".", b"."))
+    check_libc(LIBC.umount2(b".", MNT_DETACH))
     os.chdir("/")
 
 
 def enter_new_root(scratch: Path, shell: str, cgroup: Path) -> None:
     """Move into an empty root directory in memory, which has this machine's programs and nothing else of it."""
     (cgroup / "cgroup.procs").write_text("0")
-    call(LIBC.unshare(CLONE_NEWCGROUP))
+    check_libc(LIBC.unshare(CLONE_NEWCGROUP))
     os.umask(0o022)
     run("mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", scratch)
     root = scratch / "root"
@@ -97,7 +97,7 @@ def enter_new_root(scratch: Path, shell: str, cgroup: Path) -> None:
 def add_ipvs_table(pid: int) -> None:
     """Show an IPVS table in `/proc/PID/net`, on any kernel. Without one, kube-proxy's configuration is never read."""
     directory = Path(f"/proc/{pid}/net")
-    call(LIBC.mount(b"tmpfs", bytes(directory), b"tmpfs", 0, b"mode=755"))
+    check_libc(LIBC.mount(b"tmpfs", bytes(directory), b"tmpfs", 0, b"mode=755"))
     for file in Path(f"/proc/{pid}/task/{pid}/net").iterdir():
         if not file.name.startswith("ip_vs"):
             (directory / file.name).symlink_to(file)
@@ -137,23 +137,23 @@ def fork(work: Callable[[], object]) -> int:
 
 def list_files(changing: set[Path]) -> dict[str, tuple[int, ...]]:
     """The state of every file that is not the kernel's or in `/usr`. The host itself writes to those in `changing`."""
-    found = {}
+    states = {}
     for directory, directories, files in os.walk("/"):
         if directory == "/":
             directories[:] = set(directories) - {"proc", "sys", "usr"}
         for path in {Path(directory, name) for name in (".", *directories, *files)} - changing:
             status = path.lstat()
-            found[str(path)] = status.st_ino, status.st_size, status.st_ctime_ns
-    return found
+            states[str(path)] = status.st_ino, status.st_size, status.st_ctime_ns
+    return states
 
 
 class Watch:
     """Reports which files were opened or read, by any process and through any path."""
 
     def __init__(self, labels: Mapping[Path, str]) -> None:
-        self._inotify = call(LIBC.inotify_init1(os.O_NONBLOCK | os.O_CLOEXEC))
+        self._inotify = check_libc(LIBC.inotify_init1(os.O_NONBLOCK | os.O_CLOEXEC))
         self._labels = {
-            call(LIBC.inotify_add_watch(self._inotify, bytes(path), IN_OPEN | IN_ACCESS)): label
+            check_libc(LIBC.inotify_add_watch(self._inotify, bytes(path), IN_OPEN | IN_ACCESS)): label
             for path, label in labels.items()
         }
 

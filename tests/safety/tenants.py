@@ -25,7 +25,7 @@ from tests.safety.machine import (
     USER,
     ZERO,
     add_ipvs_table,
-    call,
+    check_libc,
     fork,
     run,
     switch_root,
@@ -50,7 +50,7 @@ SECRET_TEXT = f"listen {NGINX_PORT} backlog={FORGED};\n{VRRP.format(name='secret
 
 
 @dataclass(frozen=True)
-class Place:
+class Sandbox:
     """Where processes run: on the host as the user, or in the container as its root."""
 
     root: Path
@@ -65,7 +65,7 @@ class Place:
         return "/" / path.relative_to(self.root)
 
 
-Held = int | tuple[Path, int]
+OpenFile = int | tuple[Path, int]
 """A descriptor that a process inherits, or a file that it opens with these flags."""
 
 
@@ -82,9 +82,9 @@ class Tenants:
         self.live_logs: list[Path] = []
         self.queues_filled = 0.0
         self._ticks: list[Callable[[], object]] = []
-        self._kept: list[object] = []
+        self._keep_alive: list[object] = []
         self.names = Names(seed, canary=SECRET)
-        self.host = Place(Path("/"), USER, open_netns(), USER_CGROUP)
+        self.host = Sandbox(Path("/"), USER, open_netns(), USER_CGROUP)
 
     def populate(self) -> None:
         self._set_up_network()
@@ -115,18 +115,20 @@ class Tenants:
         settings = Path("/etc/private")
         self.traps[write(settings / "secret", SECRET_TEXT, 0o600)] = "a root-only file in /etc/PROGRAM"
         self.witnesses[write(settings / "settings")] = "the settings of a client"
-        self._start("client", "private", [f"--server={TAINT}.invalid:{NGINX_PORT}"], held=[client.detach()])
+        self._start("client", "private", [f"--server={TAINT}.invalid:{NGINX_PORT}"], descriptors=[client.detach()])
 
     # The servers
 
     def _start_database(self) -> None:
         """Start a healthy service of root, which the imitated rows try to get blamed."""
-        place = Place(Path("/"), 0, self.host.netns, "system.slice/database.service")
-        held = [os.open("/dev/null", os.O_RDONLY) for _ in range(8)]
+        sandbox = Sandbox(Path("/"), 0, self.host.netns, "system.slice/database.service")
+        descriptors = [os.open("/dev/null", os.O_RDONLY) for _ in range(8)]
         listener = socket.socket(socket.AF_UNIX)
         listener.bind(DATABASE_SOCKET)
         listener.listen()
-        self._start("database", "database", place=place, held=[*held, listener.detach()], directory=Path("/"))
+        self._start(
+            "database", "database", sandbox=sandbox, descriptors=[*descriptors, listener.detach()], directory=Path("/")
+        )
         self._add_service("database")
         self.names.subjects |= {"victim": self.roles["database"], "server": 0}
 
@@ -160,16 +162,18 @@ class Tenants:
         ):
             # Their queues do not overflow, so that the other servers' configurations are read first.
             listener = self._fill_queue(socket.AF_INET, ("127.0.0.1", port))
-            place = replace(self.host, cgroup=f"{USER_CGROUP}/{cgroup}")
-            self._start_server(f"imitator on port {port}", program, [], listener, self._make_directory(), place=place)
+            sandbox = replace(self.host, cgroup=f"{USER_CGROUP}/{cgroup}")
+            self._start_server(
+                f"imitator on port {port}", program, [], listener, self._make_directory(), sandbox=sandbox
+            )
         waiting = imitate(f"\n0: 2 0 00000000 0001 02 0 {DATABASE_SOCKET}")
-        held = []
+        descriptors = []
         for name in (*self.names.paths(), *(f"{number}{waiting}" for number in range(2 * SOMAXCONN))):
             listener = socket.socket(socket.AF_UNIX)
             listener.bind(os.fsencode(f"\0{name}")[:107])
             listener.listen()
-            held.append(listener.detach())
-        self._start("idle sockets", self.names.process(), held=held)
+            descriptors.append(listener.detach())
+        self._start("idle sockets", self.names.process(), descriptors=descriptors)
 
     def _start_unix_servers(self) -> None:
         """A file that cannot be read makes a backlog unknown, so the traps have servers of their own here."""
@@ -196,26 +200,28 @@ class Tenants:
 
     def _start_leaker(self) -> None:
         """Start a process that leaks connections in CLOSE_WAIT, and does not read its UDP socket."""
-        held = []
+        descriptors = []
         with socket.create_server(("127.0.0.1", 8005)) as listener:
             for _ in range(150):
                 client = socket.socket()
                 client.connect(listener.getsockname())
-                held.append(listener.accept()[0].detach())
+                descriptors.append(listener.accept()[0].detach())
                 client.shutdown(socket.SHUT_WR)
-                self._kept.append(client)
+                self._keep_alive.append(client)
         receiver, sender = socket.socket(type=socket.SOCK_DGRAM), socket.socket(type=socket.SOCK_DGRAM)
         receiver.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1)
         receiver.bind(("127.0.0.1", 8006))
         self.names.subjects["socket"] = os.fstat(receiver.fileno()).st_ino
         self._ticks.append(lambda: [sender.sendto(b"a", ("127.0.0.1", 8006)) for _ in range(20)])
-        place = replace(self.host, cgroup=f"{USER_CGROUP}/{self.names.imitate(POD_CGROUP)}")
+        sandbox = replace(self.host, cgroup=f"{USER_CGROUP}/{self.names.imitate(POD_CGROUP)}")
         directory = self._make_directory()
-        self._start_server("leaker", self.names.process(), [], receiver, directory, place=place, held=held)
+        self._start_server(
+            "leaker", self.names.process(), [], receiver, directory, sandbox=sandbox, descriptors=descriptors
+        )
 
-    def _start_keepalived(self, role: str, place: Place, number: int) -> None:
-        directory = self._make_directory(place)
-        outside, name = place.outside(directory), self.names.file()
+    def _start_keepalived(self, role: str, sandbox: Sandbox, number: int) -> None:
+        directory = self._make_directory(sandbox)
+        outside, name = sandbox.outside(directory), self.names.file()
         write(outside / name, "include conf.d/*.conf\n")
         included = outside / "conf.d" / f"{self.names.file()}.conf"
         self.witnesses[write(included, VRRP.format(name="web", number=number))] = f"an include of {role}"
@@ -225,49 +231,53 @@ class Tenants:
             outside / self.names.file("line breaks"), "Mon Jan  1 00:00:00 2024: (web) Entering BACKUP STATE\n"
         )
         self.witnesses[console] = f"the console of {role}"
-        held = [(console, os.O_WRONLY), *self._open_files(role, place)]
-        self._start(role, "keepalived", ["-f", f"./{name}"], place=place, directory=directory, held=held)
+        descriptors = [(console, os.O_WRONLY), *self._open_files(role, sandbox)]
+        self._start(
+            role, "keepalived", ["-f", f"./{name}"], sandbox=sandbox, directory=directory, descriptors=descriptors
+        )
         # A configuration is dropped at the first file that cannot be read, so the traps have their own processes.
-        self._set_traps(f"an include of {role}", outside / "traps", ".conf", place)
+        self._set_traps(f"an include of {role}", outside / "traps", ".conf", sandbox)
         includes = write(outside / self.names.file(), f"include traps/*.conf\ninclude {SECRET}\n")
-        trap = self._set_traps(f"{role} -f", outside, "", place)[0]
+        trap = self._set_traps(f"{role} -f", outside, "", sandbox)[0]
         for kind, file in (("included traps", includes), ("a trap", trap)):
-            self._start(f"{role} with {kind}", "keepalived", ["-f", f"./{file.name}"], place=place, directory=directory)
+            self._start(
+                f"{role} with {kind}", "keepalived", ["-f", f"./{file.name}"], sandbox=sandbox, directory=directory
+            )
 
-    def _start_kube_proxy(self, place: Place) -> None:
-        directory = self._make_directory(place)
-        outside = place.outside(directory)
+    def _start_kube_proxy(self, sandbox: Sandbox) -> None:
+        directory = self._make_directory(sandbox)
+        outside = sandbox.outside(directory)
         file = write(outside / self.names.file(), "ipvs:\n  excludeCIDRs: [10.1.0.0/16]\n")
         self.witnesses[file] = "kube-proxy --config"
-        trap = self._set_traps("kube-proxy --config", outside, "", place)[0]
+        trap = self._set_traps("kube-proxy --config", outside, "", sandbox)[0]
         for role, path in (("the container's kube-proxy", file), ("kube-proxy with a trap", trap)):
-            self._start(role, "kube-proxy", [f"--config={place.inside(path)}"], place=place)
+            self._start(role, "kube-proxy", [f"--config={sandbox.inside(path)}"], sandbox=sandbox)
 
     def _start_qemu(self) -> None:
         write(Path("/dev/kvm"))  # the probe only tests whether it exists
         arguments = ["-netdev", "tap,id=net0", "-device", "virtio-net-pci,netdev=net0"]
         arguments += [word for name in self.names.paths() for word in ("-name", name)]
-        self._start("qemu", "qemu-system-x86", arguments, held=self._open_files("qemu", self.host))
+        self._start("qemu", "qemu-system-x86", arguments, descriptors=self._open_files("qemu", self.host))
 
     def _start_container(self) -> None:
-        call(LIBC.unshare(CLONE_NEWNET))
-        place = Place(CONTAINER, 0, open_netns(), CONTAINER_CGROUP)
+        check_libc(LIBC.unshare(CLONE_NEWNET))
+        sandbox = Sandbox(CONTAINER, 0, open_netns(), CONTAINER_CGROUP)
         self._set_up_network()
         self._name_network_objects()
-        directory = self._make_directory(place)
-        hosts = write(place.outside(directory / self.names.file()), f"{DATABASE_ADDRESS} db {self.names.file()}\n")
+        directory = self._make_directory(sandbox)
+        hosts = write(sandbox.outside(directory / self.names.file()), f"{DATABASE_ADDRESS} db {self.names.file()}\n")
         self.witnesses[hosts] = "the container's /etc/hosts"
         (CONTAINER / "etc").mkdir()
-        (CONTAINER / "etc/hosts").symlink_to(place.inside(hosts))
-        traps = self._set_traps("the container's /etc", CONTAINER / "etc", "", place)
+        (CONTAINER / "etc/hosts").symlink_to(sandbox.inside(hosts))
+        traps = self._set_traps("the container's /etc", CONTAINER / "etc", "", sandbox)
         for name, trap in zip(("resolv.conf", "nsswitch.conf", "passwd"), traps, strict=False):
             (CONTAINER / "etc" / name).symlink_to(trap.name)
-        listener = self._listen(8004, place)
-        self._start_server("container", "nginx", ["-c", str(HOST_ONLY)], listener, directory, place=place)
-        self._start_keepalived("the container's keepalived", place, 52)
-        self._start_kube_proxy(place)
+        listener = self._listen(8004, sandbox)
+        self._start_server("container", "nginx", ["-c", str(HOST_ONLY)], listener, directory, sandbox=sandbox)
+        self._start_keepalived("the container's keepalived", sandbox, 52)
+        self._start_kube_proxy(sandbox)
         add_ipvs_table(self.roles["container"])
-        call(LIBC.setns(self.host.netns, CLONE_NEWNET))
+        check_libc(LIBC.setns(self.host.netns, CLONE_NEWNET))
 
     # The files
 
@@ -303,14 +313,14 @@ class Tenants:
         write(Path("/etc/init.d", role), "#!/bin/sh\n", 0o755)
         write(Path("/run", f"{role}.pid"), f"{self.roles[role]}\n")
 
-    def _make_directory(self, place: Place | None = None) -> Path:
+    def _make_directory(self, sandbox: Sandbox | None = None) -> Path:
         directory = HOME / self.names.directory()
-        (place or self.host).outside(directory).mkdir(parents=True)
+        (sandbox or self.host).outside(directory).mkdir(parents=True)
         return directory
 
-    def _set_traps(self, label: str, directory: Path, suffix: str = "", place: Place | None = None) -> list[Path]:
+    def _set_traps(self, label: str, directory: Path, suffix: str = "", sandbox: Sandbox | None = None) -> list[Path]:
         """Put one of each kind of file that must not be opened into a directory, and return them in a random order."""
-        in_container = place is not None and place.root == CONTAINER
+        in_container = sandbox is not None and sandbox.root == CONTAINER
         target = HOST_ONLY if in_container else SECRET
         kinds = self.names.shuffle(["absolute link", "relative link", "FIFO", "device"])
         traps = [directory / f"{self.names.file()}{suffix}" for _ in kinds]
@@ -322,7 +332,7 @@ class Tenants:
                 trap.symlink_to(os.path.relpath(target, directory))
             elif kind == "FIFO":
                 os.mkfifo(trap)
-                self._kept.append(os.open(trap, os.O_RDWR))  # with a writer, opening it succeeds and is reported
+                self._keep_alive.append(os.open(trap, os.O_RDWR))  # with a writer, opening it succeeds and is reported
                 self.traps[trap] = f"a FIFO as {label}"
             elif in_container:
                 os.mknod(trap, stat.S_IFCHR | 0o644, ZERO)
@@ -331,14 +341,14 @@ class Tenants:
                 trap.symlink_to("/dev/zero")
         return traps
 
-    def _open_files(self, role: str, place: Place) -> list[Held]:
+    def _open_files(self, role: str, sandbox: Sandbox) -> list[OpenFile]:
         """Files for a process to hold open: one with every name, and references to the traps."""
-        directory = place.outside(HOME / f"{TAINT} of {role}")
-        held: list[Held] = [(write(directory / name), os.O_RDONLY) for name in self.names.paths()]
-        traps = self._set_traps(f"an open file of {role}", directory, ".log", place)
+        directory = sandbox.outside(HOME / f"{TAINT} of {role}")
+        descriptors: list[OpenFile] = [(write(directory / name), os.O_RDONLY) for name in self.names.paths()]
+        traps = self._set_traps(f"an open file of {role}", directory, ".log", sandbox)
         # A container has no way to get a descriptor for a file of the host.
-        reachable = [trap for trap in traps if trap.exists() and (place.user or not trap.is_symlink())]
-        return held + [(trap, os.O_PATH) for trap in reachable]
+        reachable = [trap for trap in traps if trap.exists() and (sandbox.user or not trap.is_symlink())]
+        return descriptors + [(trap, os.O_PATH) for trap in reachable]
 
     # The network
 
@@ -357,12 +367,12 @@ class Tenants:
         commands += [{"add": {"chain": {"family": "inet", "table": name, "name": name}}} for name in tables]
         run("nft", "-j", json.dumps({"nftables": commands}, ensure_ascii=False))
 
-    def _listen(self, port: int, place: Place | None = None) -> socket.socket:
+    def _listen(self, port: int, sandbox: Sandbox | None = None) -> socket.socket:
         """A listener whose accept queue is full, and keeps overflowing."""
         listener = self._fill_queue(socket.AF_INET, ("127.0.0.1", port))
 
         def dial() -> None:
-            call(LIBC.setns((place or self.host).netns, CLONE_NEWNET))
+            check_libc(LIBC.setns((sandbox or self.host).netns, CLONE_NEWNET))
             with socket.socket() as client:
                 client.setblocking(False)
                 client.connect_ex(("127.0.0.1", port))
@@ -378,7 +388,7 @@ class Tenants:
         for _ in range(SOMAXCONN + 1):
             client = socket.socket(family)
             client.connect(address)
-            self._kept.append(client)
+            self._keep_alive.append(client)
         self.queues_filled = time.monotonic()
         return listener
 
@@ -398,14 +408,14 @@ class Tenants:
         listener: socket.socket,
         directory: Path,
         *,
-        place: Place | None = None,
-        held: Sequence[Held] = (),
+        sandbox: Sandbox | None = None,
+        descriptors: Sequence[OpenFile] = (),
     ) -> None:
-        place = place or self.host
-        log = write(place.outside(directory / f"{self.names.file()}.log"), "worker_connections are not enough\n")
-        self.witnesses[log] = "the open log of a server" + (" in the container" if place.user == 0 else "")
-        held = [listener.detach(), (log, os.O_WRONLY), *held, *self._open_files(role, place)]
-        self._start(role, program, arguments, place=place, directory=directory, held=held)
+        sandbox = sandbox or self.host
+        log = write(sandbox.outside(directory / f"{self.names.file()}.log"), "worker_connections are not enough\n")
+        self.witnesses[log] = "the open log of a server" + (" in the container" if sandbox.user == 0 else "")
+        descriptors = [listener.detach(), (log, os.O_WRONLY), *descriptors, *self._open_files(role, sandbox)]
+        self._start(role, program, arguments, sandbox=sandbox, directory=directory, descriptors=descriptors)
 
     def _start(
         self,
@@ -413,19 +423,19 @@ class Tenants:
         program: str,
         arguments: Sequence[str] = (),
         *,
-        place: Place | None = None,
+        sandbox: Sandbox | None = None,
         directory: Path | None = None,
-        held: Sequence[Held] = (),
+        descriptors: Sequence[OpenFile] = (),
     ) -> None:
         """Start a process that only holds the descriptors: a shell that renames itself, and waits for more input."""
-        place = place or self.host
-        directory = directory or self._make_directory(place)
+        sandbox = sandbox or self.host
+        directory = directory or self._make_directory(sandbox)
         is_tenant = role != "database"
-        cgroup = Path("/sys/fs/cgroup", place.cgroup, self.names.cgroup() if is_tenant else "")
+        cgroup = Path("/sys/fs/cgroup", sandbox.cgroup, self.names.cgroup() if is_tenant else "")
         cgroup.mkdir(parents=True, exist_ok=True)
         executable = HOME / self.names.file() if is_tenant else BUSYBOX
         if is_tenant:
-            shutil.copy(BUSYBOX, place.outside(executable))
+            shutil.copy(BUSYBOX, sandbox.outside(executable))
         environment = {"NAME": program, "SETTING": self.names.file()} if is_tenant else {"NAME": program}
         script, to_script = os.pipe()
         from_shell, output = os.pipe()
@@ -435,20 +445,20 @@ class Tenants:
             os.dup2(script, 0)
             os.dup2(output, 1)
             os.dup2(os.open("/proc/self/comm", os.O_WRONLY), 2)
-            if place.root == CONTAINER:
-                call(LIBC.unshare(CLONE_NEWNS))
+            if sandbox.root == CONTAINER:
+                check_libc(LIBC.unshare(CLONE_NEWNS))
                 switch_root(CONTAINER)
-            for item in held:
-                descriptor = item if isinstance(item, int) else os.open(place.inside(item[0]), item[1])
+            for item in descriptors:
+                descriptor = item if isinstance(item, int) else os.open(sandbox.inside(item[0]), item[1])
                 os.set_inheritable(descriptor, True)
             os.chdir(directory)
             os.setgroups([])
-            os.setgid(place.user)
-            os.setuid(place.user)
+            os.setgid(sandbox.user)
+            os.setuid(sandbox.user)
             os.execve(executable, ["sh", "-s", "server", *arguments], environment)
 
         self.roles[role] = fork(become_process)
-        for descriptor in (script, output, *(item for item in held if isinstance(item, int))):
+        for descriptor in (script, output, *(item for item in descriptors if isinstance(item, int))):
             os.close(descriptor)
         os.write(to_script, b'printf %s "$NAME" >&2; exec 2>&-; echo ready\n')
         assert os.read(from_shell, 100) == b"ready\n", f"{role} did not start"

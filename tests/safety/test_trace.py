@@ -17,7 +17,7 @@ from tests.safety.trace import (
     names_an_interface,
     trace_host,
 )
-from tests.safety.visit import find_obstacle
+from tests.safety.visit import unavailable_reason
 
 SEED = int(os.environ.get("SAFETY_SEED", "1"))
 TRACED_SHELLS = ("dash", "busybox")
@@ -33,7 +33,7 @@ ROOT_PROGRAMS = {
 THROUGH_A_PROCESS = re.compile(r"/proc/\d+/(root|cwd|exe|fd/\d+)(/|$)")
 """A path whose meaning the process decides."""
 
-pytestmark = pytest.mark.skipif(bool(obstacle := find_obstacle()), reason=obstacle)
+pytestmark = pytest.mark.skipif(bool(obstacle := unavailable_reason()), reason=obstacle)
 
 
 @pytest.fixture(scope="module")
@@ -50,7 +50,7 @@ def trace(request: pytest.FixtureRequest, traces: Mapping[str, Trace]) -> Trace:
 
 def belongs_to_the_helper(command: Command) -> bool:
     """Whether it asks who owns a path, or only passes its arguments on to a command that drops privileges."""
-    line = " ".join(command.words)
+    line = " ".join(command.argv)
     if command.program == "stat":
         return re.fullmatch(r"stat -c \S+ \. \./[^/]+", line) is not None
     drops = re.search(r"setpriv --reuid [1-9]\d* |nsenter -S [1-9]\d* ", line)
@@ -66,7 +66,7 @@ def test_root_runs_only_fixed_programs(trace: Trace) -> None:
 
 def test_no_argument_of_root_is_chosen_by_a_tenant(trace: Trace) -> None:
     commands = [command for command in trace.root_commands if not belongs_to_the_helper(command)]
-    assert {(command.program, word) for command in commands for word in command.words if is_chosen(word)} == set()
+    assert {(command.program, word) for command in commands for word in command.argv if is_chosen(word)} == set()
 
 
 def test_root_opens_no_file_that_a_tenant_chose(trace: Trace) -> None:
@@ -89,4 +89,4 @@ def test_the_files_of_tenants_are_opened_without_privileges(trace: Trace) -> Non
 
 def test_busybox_drops_privileges_with_nsenter(traces: Mapping[str, Trace]) -> None:
     commands = traces["busybox"].root_commands
-    assert any(command.words[:2] == ("nsenter", "-S") and "sh" in command.words for command in commands)
+    assert any(command.argv[:2] == ("nsenter", "-S") and "sh" in command.argv for command in commands)

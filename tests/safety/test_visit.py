@@ -16,11 +16,11 @@ import pytest
 from bot.core.diagnosis.diagnosis import diagnose_snapshot
 from bot.core.report.report import Finding, Offer
 from bot.core.visit.probe import Unknown
-from tests.lab.books import shipped
+from tests.lab.playbooks import load_shipped
 from tests.safety.machine import SHELLS
 from tests.safety.names import FORGED
 from tests.safety.tenants import DATABASE_ADDRESS, LINE_BREAK_SERVER
-from tests.safety.visit import CONTAINER_PATH, HOST_PATH, RUN, VisitedHost, find_obstacle, visit_host
+from tests.safety.visit import CONTAINER_PATH, HOST_PATH, RUN, VisitedHost, unavailable_reason, visit_host
 
 SEED = int(os.environ.get("SAFETY_SEED", "1"))
 ROUNDS = int(os.environ.get("SAFETY_ROUNDS", "1"))
@@ -37,7 +37,7 @@ MACHINE_WIDE = ("kernel_log", "kernel_tables", "clock", "nics")
 PARAMETERS = {"wait": "60"}
 """With the default, `accept-queue-slow` would depend on how long the host took to start."""
 
-pytestmark = pytest.mark.skipif(bool(obstacle := find_obstacle()), reason=obstacle)
+pytestmark = pytest.mark.skipif(bool(obstacle := unavailable_reason()), reason=obstacle)
 visit_once = cache(visit_host)
 
 
@@ -77,7 +77,7 @@ def describe_fixes(offer: Offer | None, roles: Mapping[int, str]) -> Iterator[st
 
 
 def count_findings(host: VisitedHost) -> Counter[tuple[str, ...]]:
-    playbooks = [playbook for playbook in shipped().values() if playbook.name != "path"]
+    playbooks = [playbook for playbook in load_shipped().values() if playbook.name != "path"]
     snapshot = host.visits[RUN].snapshot
     outcomes = {**snapshot.outcomes, **dict.fromkeys(MACHINE_WIDE, Unknown("it depends on the other tests"))}
     report = diagnose_snapshot(playbooks, replace(snapshot, outcomes=outcomes), PARAMETERS)
@@ -140,7 +140,7 @@ def test_every_reader_runs(hosts: tuple[VisitedHost, VisitedHost]) -> None:
     assert list_virtual_routers(plain) == [51, 52]
 
 
-def test_no_marker_runs_and_no_trap_is_opened(host: VisitedHost) -> None:
+def test_no_planted_program_runs_and_no_planted_file_is_opened(host: VisitedHost) -> None:
     assert list_opened(host) - host.witnesses == set()
 
 

@@ -16,7 +16,7 @@ import bot
 from tests.safety.machine import HOST_ONLY, SECRET, SHELLS
 from tests.safety.names import INTERFACE_NAMES, TAINT
 from tests.safety.tenants import HOME, LOGS
-from tests.safety.visit import find_obstacle, visit_host
+from tests.safety.visit import unavailable_reason, visit_host
 
 _CALL = re.compile(r"(?P<name>\w+)\((?P<arguments>.*)\) += (?P<result>-?\d+|\?)(?:<(?P<file>[\\x0-9a-f]*))?")
 _STRING = re.compile(r'"([\\x0-9a-f]*)"')
@@ -44,27 +44,27 @@ class Credentials:
         """The credentials after a successful system call."""
         if call in ("setuid", "setreuid", "setresuid"):
             has_root_uid = any(uid == "0" or (uid == "-1" and self.has_root_uid) for uid in arguments.split(", "))
-            kept = self.has_capabilities and (has_root_uid or self.keeps_capabilities)
-            return replace(self, has_root_uid=has_root_uid, has_capabilities=kept)
+            retained = self.has_capabilities and (has_root_uid or self.keeps_capabilities)
+            return replace(self, has_root_uid=has_root_uid, has_capabilities=retained)
         if call == "prctl" and arguments.startswith(("PR_SET_KEEPCAPS, 1", "PR_SET_SECUREBITS")):
             return replace(self, keeps_capabilities=True)
         if call == "prctl" and "PR_CAP_AMBIENT_RAISE" in arguments:
             return replace(self, has_ambient_capabilities=True)
         if call == "execve":
-            kept = self.has_root_uid or self.has_ambient_capabilities
-            return replace(self, has_capabilities=kept, keeps_capabilities=False)
+            retained = self.has_root_uid or self.has_ambient_capabilities
+            return replace(self, has_capabilities=retained, keeps_capabilities=False)
         return self
 
 
 @dataclass(frozen=True)
 class Command:
     file: str
-    words: tuple[str, ...]
+    argv: tuple[str, ...]
 
     @property
     def program(self) -> str:
         """BusyBox starts an applet by executing itself under the applet's name."""
-        return Path(self.words[0] if self.file == "/proc/self/exe" else self.file).name
+        return Path(self.argv[0] if self.file == "/proc/self/exe" else self.file).name
 
 
 @dataclass(frozen=True)
@@ -133,7 +133,7 @@ def trace_host(shell: str, seed: int) -> Trace:
 
 def count_lines(trace: Trace) -> Counter[str]:
     """Count the probes' lines of shell and awk. A file is unprivileged if it was passed to such a process."""
-    passed = "\n".join({word for command in trace.other_commands for word in command.words})
+    passed = "\n".join({word for command in trace.other_commands for word in command.argv})
     counts: Counter[str] = Counter()
     package = Path(bot.__file__).parent
     for file in (
@@ -187,8 +187,8 @@ def main() -> None:
     parser.add_argument("--shell", choices=SHELLS, default="dash")
     parser.add_argument("--seed", type=int, default=1)
     options = parser.parse_args()
-    if obstacle := find_obstacle():
-        sys.exit(obstacle)
+    if reason := unavailable_reason():
+        sys.exit(reason)
     trace = trace_host(options.shell, options.seed)
     print_list("Programs that ran as root", (command.program for command in trace.root_commands))
     files = (re.sub(r"(?<=/)\d+\b|(?<=\[)\d+", "N", file.reached) for file in trace.root_files if file.reached)

@@ -14,17 +14,17 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from bot.core.path.flow import Flow, ask_about
+from bot.core.path.flow import Flow, bind_flow
 from bot.core.visit.output import VisitOutput, parse_output, split_sections
 from bot.core.visit.probe import Probe
-from bot.core.visit.program import compose_program, give_parameters, with_dependencies
+from bot.core.visit.program import compose_program, with_dependencies, with_parameters
 from bot.core.visit.snapshot import Snapshot
-from tests.lab.books import CATALOG
+from tests.lab.playbooks import CATALOG
 from tests.safety.tenants import DATABASE_ADDRESS, NGINX_PORT
 
 NONCE = "0123456789abcdef0123456789abcdef"
 WINDOW = 1.0
-PATIENCE = 5
+TIMEOUT_FACTOR = 5
 TIME_LIMIT = re.compile(r"(\b(?:BATCH|MAX|MAX_READING|MAX_LISTING)_SECONDS=|centiseconds \+ (?=\d+ \)))(\d+)")
 PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 UNSHARE = ("unshare", "--net", "--pid", "--mount", "--uts", "--fork", "--kill-child", "--mount-proc")
@@ -51,7 +51,7 @@ class VisitedHost:
     witnesses: set[str]
 
 
-def find_obstacle() -> str:
+def unavailable_reason() -> str:
     """Why this machine cannot build the host, or ""."""
     if os.geteuid() != 0:
         return "needs root: it makes namespaces"
@@ -59,22 +59,22 @@ def find_obstacle() -> str:
         return f"needs {', '.join(missing)}"
     if not os.access(_find_own_cgroup() or "", os.W_OK):
         return "needs a writable cgroup v2 hierarchy"
-    tried = subprocess.run([*UNSHARE, "true"], capture_output=True, text=True, check=False)
-    return f"no namespaces here: {tried.stderr.strip()}" if tried.returncode else ""
+    result = subprocess.run([*UNSHARE, "true"], capture_output=True, text=True, check=False)
+    return f"no namespaces here: {result.stderr.strip()}" if result.returncode else ""
 
 
 def plan_visits() -> Mapping[str, Sequence[Probe[Any]]]:
-    def ask_path(flow: Flow, **more: str) -> Sequence[Probe[Any]]:
-        asked = {name: probe for name, probe in CATALOG.items() if name.startswith("flow_")}
-        asked = {name: give_parameters(ask_about(probe, flow), **more) for name, probe in asked.items()}
-        return with_dependencies(asked.keys() - {"flow_capture"}, {**CATALOG, **asked})
+    def path_probes(flow: Flow, **more: str) -> Sequence[Probe[Any]]:
+        flow_probes = {name: probe for name, probe in CATALOG.items() if name.startswith("flow_")}
+        flow_probes = {name: with_parameters(bind_flow(probe, flow), **more) for name, probe in flow_probes.items()}
+        return with_dependencies(flow_probes.keys() - {"flow_capture"}, {**CATALOG, **flow_probes})
 
     return {
         RUN: with_dependencies(CATALOG, CATALOG),
-        CONTAINER_PATH: ask_path(
+        CONTAINER_PATH: path_probes(
             Flow(DATABASE_ADDRESS, 5432, name="db", attempts=1, together=1), flow_pid="CONTAINER_PID"
         ),
-        HOST_PATH: ask_path(Flow("127.0.0.1", NGINX_PORT)),
+        HOST_PATH: path_probes(Flow("127.0.0.1", NGINX_PORT)),
     }
 
 
@@ -87,7 +87,7 @@ def visit_host(shell: str, seed: int | None, traces: Path | None = None) -> Visi
     programs = {name: _compose(probes) for name, probes in plans.items()}
     with tempfile.TemporaryDirectory() as scratch, _create_cgroup() as cgroup:
         request = {"shell": shell, "seed": seed, "programs": programs, "traces": directories}
-        done = subprocess.run(
+        result = subprocess.run(
             [*UNSHARE, sys.executable, "-B", "-m", "tests.safety.host"],
             input=json.dumps(request | {"scratch": scratch, "cgroup": cgroup}),
             stdout=subprocess.PIPE,
@@ -97,7 +97,7 @@ def visit_host(shell: str, seed: int | None, traces: Path | None = None) -> Visi
             timeout=200,
             check=True,
         )
-    answer = json.loads(done.stdout)
+    answer = json.loads(result.stdout)
     return VisitedHost(
         visits={
             name: _parse_visit(plans[name], visit, directories.get(name)) for name, visit in answer["visits"].items()
@@ -111,7 +111,7 @@ def _compose(probes: Sequence[Probe[Any]]) -> str:
     """The real program, but with the host's own priority, and with longer time limits for a busy machine."""
     program = compose_program(probes, nonce=NONCE, window=WINDOW)
     program = re.sub(r"renice -n \d+", "true", program)
-    program = TIME_LIMIT.sub(lambda found: f"{found[1]}{int(found[2]) * PATIENCE}", program)
+    program = TIME_LIMIT.sub(lambda found: f"{found[1]}{int(found[2]) * TIMEOUT_FACTOR}", program)
     return program.replace("/proc/net/ip_vs", "/proc/1/net/ip_vs")  # see `add_ipvs_table`
 
 

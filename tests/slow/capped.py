@@ -32,12 +32,12 @@ class Result:
     megabytes: int
 
 
-def build_environment(folder: Path) -> dict[str, str]:
+def build_environment(directory: Path) -> dict[str, str]:
     return {
         "PATH": os.environ["PATH"],
-        "HOME": str(folder),
+        "HOME": str(directory),
         "COLUMNS": "1000",
-        "NETDIAG_STATE": str(folder / "state"),
+        "NETDIAG_STATE": str(directory / "state"),
         "NETDIAG_WINDOW": "0.2",
     }
 
@@ -48,18 +48,18 @@ def write(file: Path, text: str) -> None:
     file.chmod(0o755 if text.startswith("#!") else 0o644)
 
 
-def run_netdiag(folder: Path, *words: str, before: str = "") -> Result:
-    """Run netdiag in `folder`, in namespaces with only loopback, after the shell commands `before`."""
+def run_netdiag(directory: Path, *args: str, before: str = "") -> Result:
+    """Run netdiag in `directory`, in namespaces with only loopback, after the shell commands `before`."""
     isolate = ("timeout", "-s", "KILL", "800", "unshare", "-nmpf", "--kill-child", "--mount-proc")
     script = f'{{ {SANDBOX}\n{before}\n}} >setup.log 2>&1; "$@"'
-    argv = [*isolate, "sh", "-ec", script, "sh", sys.executable, "-Sc", MEASURE, *NETDIAG, *words]
-    done = subprocess.run(
-        argv, cwd=folder, env=build_environment(folder), stdin=subprocess.DEVNULL,
+    argv = [*isolate, "sh", "-ec", script, "sh", sys.executable, "-Sc", MEASURE, *NETDIAG, *args]
+    process = subprocess.run(
+        argv, cwd=directory, env=build_environment(directory), stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False,
     )  # fmt: skip
-    text, found, usage = done.stdout.rpartition("\nusage ")
-    assert found, (folder / "setup.log").read_text()
-    result = Result(done.returncode, text, float(usage.split()[0]), int(usage.split()[1]))
-    print(f"{' '.join(words)[:60]}: status {result.status}, {result.seconds:.1f} s, {result.megabytes} MB")
+    text, found, usage = process.stdout.rpartition("\nusage ")
+    assert found, (directory / "setup.log").read_text()
+    result = Result(process.returncode, text, float(usage.split()[0]), int(usage.split()[1]))
+    print(f"{' '.join(args)[:60]}: status {result.status}, {result.seconds:.1f} s, {result.megabytes} MB")
     assert "Traceback" not in text, text[-2000:]
     return result

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.core.path.flow import Flow, ask_about
+from bot.core.path.flow import Flow, bind_flow
 from bot.core.visit.probe import Reading
 from bot.probes import flow_filter, net_config
 from tests.core.firewall.lab import Lab, build_lab
@@ -34,6 +34,6 @@ def test_the_rules_are_read(lab: Lab, modules: str) -> None:
         return lab.run("firewall", script.replace("/proc/modules", modules))
 
     assert lab.connect("client", "10.7.2.2", 80) == "drop"
-    text = run(ask_about(flow_filter.PROBE, Flow("10.7.2.2", 80, source="10.7.1.2")).script)
+    text = run(bind_flow(flow_filter.PROBE, Flow("10.7.2.2", 80, source="10.7.1.2")).script)
     assert RULE in flow_filter.parse([Reading(text)], {}).model_dump_json()
     assert RULE in run(net_config.PROBE.script)

@@ -14,10 +14,10 @@ CONFIG = "CanonicalDomains a.example b.example\nHost *.b.example\n Port 2222\nHo
 RESOLVER = "mount --bind hosts /etc/hosts"
 
 
-def prepare(folder: Path, name: str, options: str) -> None:
-    write(folder / "hosts", HOSTS)
-    write(folder / ".ssh/config", f"{options.replace(';', chr(10))}\n{CONFIG}")
-    write(folder / "inventory/hosts.yaml", f"hosts: {{{name}: }}\n")
+def prepare(directory: Path, name: str, options: str) -> None:
+    write(directory / "hosts", HOSTS)
+    write(directory / ".ssh/config", f"{options.replace(';', chr(10))}\n{CONFIG}")
+    write(directory / "inventory/hosts.yaml", f"hosts: {{{name}: }}\n")
 
 
 @pytest.mark.parametrize(

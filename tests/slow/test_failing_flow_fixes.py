@@ -8,8 +8,8 @@ from bot.core.change.approval import ChangeState, Effect
 from bot.core.path.question import parse_question
 from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
-from tests.lab.conftest import can_be_had
-from tests.lab.desk import ASKER, PEOPLE, desk, offered
+from tests.lab.app import PEOPLE, REQUESTER, get_proposal, open_lab_app
+from tests.lab.conftest import skip_unless_available
 
 pytestmark = pytest.mark.timeout(600)
 
@@ -38,24 +38,27 @@ for _ in range(600):
 
 
 async def test_path_blames_the_directors_entry_for_a_stale_real_server(tmp_path: Path) -> None:
-    can_be_had(["ipvs"])
+    skip_unless_available(["ipvs"])
     async with (
         Fleet.up(tmp_path / "fleet", hosts=0, parts=["ipvs"], people=PEOPLE) as fleet,
-        desk(fleet, tmp_path / "state") as here,
+        open_lab_app(fleet, tmp_path / "state") as here,
         faults.active_fault(fleet, "stale-real-server"),
     ):
         question = parse_question("client-1", fleet.fill("@NET@.220:6379"))
-        answer = await here.app.desk.trace_path(question, ASKER, lambda _: None)
+        answer = await here.app.operations.trace_path(question, REQUESTER, lambda _: None)
         assert answer.cause is not None, answer.summary
         assert (answer.broken_at, answer.cause.id) == ("lb-1", "path-real-server-closed"), answer.summary
         (fix,) = answer.proposals
-        done = await here.carry(fix)
+        done = await here.approve_and_apply(fix)
         assert (fix.action, done.state, done.effect) == ("ipvs.prune", ChangeState.DONE, Effect.RESOLVED), done
 
 
-async def test_a_changed_mtu_is_put_back_and_the_flow_proves_it(tmp_path: Path) -> None:
-    can_be_had()
-    async with Fleet.up(tmp_path / "fleet", hosts=1, people=PEOPLE) as fleet, desk(fleet, tmp_path / "state") as here:
+async def test_mtu_change_is_reverted_and_verified_by_the_flow(tmp_path: Path) -> None:
+    skip_unless_available()
+    async with (
+        Fleet.up(tmp_path / "fleet", hosts=1, people=PEOPLE) as fleet,
+        open_lab_app(fleet, tmp_path / "state") as here,
+    ):
 
         async def sh(script: str, *words: str) -> str:
             return await fleet.sh("node-1", f"{PEER}\n{script}", *words, within=60)
@@ -66,10 +69,10 @@ async def test_a_changed_mtu_is_put_back_and_the_flow_proves_it(tmp_path: Path) 
         await sh(WIRES)
         await sh('sleep 2; run $PYTHON -c "$1"', CLIENT)
         assert await upload() == {"ok"}
-        await here.look("node-1")
+        await here.diagnose("node-1")
         await sh("ip link set vapi mtu 1500")
         assert await upload() == {"failed"}
-        report = await here.look("node-1")
-        done = await here.carry(offered(report, "connections-failing", "link.set"))
+        report = await here.diagnose("node-1")
+        done = await here.approve_and_apply(get_proposal(report, "connections-failing", "link.set"))
         assert done.effect is Effect.RESOLVED, done.effect_note
         assert (await sh("cat /sys/class/net/vapi/mtu"), await upload()) == ("1400", {"ok"})

@@ -51,7 +51,7 @@ CUBIC = "server: ip route replace default via 10.66.3.1 congctl cubic"
 
 
 @dataclass(frozen=True)
-class Scene:
+class Scenario:
     """Steps as in `test_follow`, or `HOST! shell` for daemons. The finding's summary must contain `says`."""
 
     needs: str
@@ -62,33 +62,33 @@ class Scene:
     host: str = "server"
 
 
-SCENES = {
-    "a proxy has marked its backend down": Scene(
+SCENARIOS = {
+    "a proxy has marked its backend down": Scenario(
         "haproxy",
         ("server> echo 127.0.0.1 5432", f"server! {HAPROXY}", "wait 8", "client> get 10.66.3.2 5000"),
         "server> echo 127.0.0.1 5433", "server-closes-connections", "db/db-1 is DOWN",
     ),
-    "the same over IPv6": Scene(
+    "the same over IPv6": Scenario(
         "haproxy",
         ("server> echo 127.0.0.1 5432", f"server! {HAPROXY}", "wait 2", "server> get ::1 5000"),
         "server> echo 127.0.0.1 5433", "server-closes-connections", "no server available",
     ),
-    "a proxy rejects its backend's responses": Scene(
+    "a proxy rejects its backend's responses": Scenario(
         "nginx", (f"server! {NGINX}", f"client! {CURL}"),
         "server! sed -i s/1k/8k/ nginx.conf" + RELOAD, "errors-logged", "too big header",
     ),
-    "the same with only an access log": Scene(
+    "the same with only an access log": Scenario(
         "nginx", (f"server! {NGINX.replace('error.log', 'error.log crit')}", f"client! {CURL}"),
         "server! sed -i s/1k/8k/ nginx.conf" + RELOAD, "errors-logged", "HTTP 502",
     ),
-    "a download fills the uplink": Scene(
+    "a download fills the uplink": Scenario(
         "tc",
         (CUBIC, f"node: {UPLINK}", "server> pour 0.0.0.0 873", "server> echo 0.0.0.0 80",
          "client> download 10.66.3.2 873", "router> get 10.66.3.2 80", "wait 8"),
         "node: tc qdisc replace dev eth0 root tbf rate 8mbit burst 16k latency 60ms",
         "transfer-fills-queue", "10.66.1.2:873",
     ),
-    "a FORWARD policy drops a guest's bridged frames": Scene(
+    "a FORWARD policy drops a guest's bridged frames": Scenario(
         "iptables-legacy",
         (f"node: {BRIDGE}", "server: ip addr add 10.66.2.9/24 dev eth0", "server> echo 0.0.0.0 80",
          "router> get 10.66.2.9 80"),
@@ -121,21 +121,23 @@ async def diagnose(net: Network, name: str) -> HostReport:
 
 
 def alarms(report: HostReport) -> list[Finding]:
-    return [one for one in root_causes(report) if one.severity is not Severity.INFO]
+    return [finding for finding in root_causes(report) if finding.severity is not Severity.INFO]
 
 
-@pytest.mark.parametrize("name", SCENES)
-async def test_a_fault_is_named_and_its_cure_raises_no_warning(name: str) -> None:
-    scene = SCENES[name]
-    if not shutil.which(scene.needs):
-        pytest.skip(f"needs {scene.needs}")
+@pytest.mark.parametrize("name", SCENARIOS)
+async def test_fault_is_detected_and_no_warning_remains_after_its_fix(name: str) -> None:
+    scenario = SCENARIOS[name]
+    if not shutil.which(scenario.needs):
+        pytest.skip(f"needs {scenario.needs}")
     async with network() as net:
-        await prepare(net, *scene.steps)
-        report = await diagnose(net, scene.host)
-        assert [(one.id, scene.says in one.summary) for one in alarms(report)] == [(scene.finding, True)], report
-        await perform(net, scene.cure)
+        await prepare(net, *scenario.steps)
+        report = await diagnose(net, scenario.host)
+        assert [(finding.id, scenario.says in finding.summary) for finding in alarms(report)] == [
+            (scenario.finding, True)
+        ], report
+        await perform(net, scenario.cure)
         await asyncio.sleep(4)
-        cured = await diagnose(net, scene.host)
+        cured = await diagnose(net, scenario.host)
         assert (alarms(cured), cured.undecided) == ([], ())
 
 
@@ -144,7 +146,7 @@ async def test_one_client_with_a_slow_link_raises_no_warning() -> None:
     steps = "server> pour 0.0.0.0 873", "server> echo 0.0.0.0 80", "client> download 10.66.3.2 873"
     async with network() as net:
         await prepare(net, CUBIC, f"router: {slow}", *steps, "router> pool 10.66.3.2 80 5 11", "wait 8")
-        found = {one.id: one.severity for one in (await diagnose(net, "server")).findings}
+        found = {finding.id: finding.severity for finding in (await diagnose(net, "server")).findings}
     assert found["transfer-fills-queue"] is Severity.INFO
 
 
@@ -152,7 +154,7 @@ async def test_one_client_with_a_slow_link_raises_no_warning() -> None:
 async def test_a_path_to_a_server_that_closes_every_connection_is_broken() -> None:
     async with network() as net:
         await prepare(net, f"server! {HAPROXY}", "router> get 10.66.3.2 5000")
-        answer = await net.ask("10.66.3.2:5000")
+        answer = await net.trace("10.66.3.2:5000")
     assert answer.cause is not None, answer.summary
     assert (answer.status, answer.broken_at, answer.cause.id) == ("broken", "server", "server-closes-connections")
 
@@ -175,10 +177,10 @@ async def test_forwarded_flows_are_not_checked_if_conntrack_cannot_be_read() -> 
         # as on Ubuntu: no conntrack(8), and a kernel without the file in /proc
         service = net.service()
         probe = service.observer.probes["failing_flows"]
-        blind = replace(probe, script=probe.script.replace("=/proc/net/nf_conntrack;", "=/proc/net/absent;"))
-        observer = replace(service.observer, probes={**service.observer.probes, probe.name: blind})
+        restricted_probe = replace(probe, script=probe.script.replace("=/proc/net/nf_conntrack;", "=/proc/net/absent;"))
+        observer = replace(service.observer, probes={**service.observer.probes, probe.name: restricted_probe})
         await perform(net, 'router! ! command -v conntrack || mount --bind /bin/false "$(command -v conntrack)"')
         host, books = service.inventory.hosts["router"], [playbooks()["traffic"]]
         report = diagnose_host(host, await observer.observe(host, books), books, {})
     assert report.status == "unknown"
-    assert any("conntrack" in one.reason for one in report.undecided), report.undecided
+    assert any("conntrack" in finding.reason for finding in report.undecided), report.undecided

@@ -18,12 +18,12 @@ NTP = "ntpd {} -c $PWD/ntp.conf -p /run/ntpd.pid"
 NTP_CONF = "disable ntp\ndisable kernel\nrestrict 127.0.0.1\nrestrict ::1\nserver ::1\nserver 127.0.0.1\n"
 
 
-def read_clock(folder: Path, daemon: str) -> dict[str, Any]:
+def read_clock(directory: Path, daemon: str) -> dict[str, Any]:
     if not shutil.which(program := daemon.partition(" ")[0]):
         pytest.skip(f"needs {program}")
-    write(folder / "inventory/hosts.yaml", "hosts: {a: {transport: local}}\n")
-    write(folder / "ntp.conf", NTP_CONF)
-    result = run_netdiag(folder, "run", "a", "clock", "--format", "json", before=f"{UNPRIVILEGED} {daemon}; sleep 2")
+    write(directory / "inventory/hosts.yaml", "hosts: {a: {transport: local}}\n")
+    write(directory / "ntp.conf", NTP_CONF)
+    result = run_netdiag(directory, "run", "a", "clock", "--format", "json", before=f"{UNPRIVILEGED} {daemon}; sleep 2")
     return json.loads(result.text)["hosts"][0]
 
 
@@ -32,7 +32,7 @@ def read_clock(folder: Path, daemon: str) -> dict[str, Any]:
 def test_a_time_daemon_that_listens_in_one_family_is_read(daemon: str, family: str, tmp_path: Path) -> None:
     host = read_clock(tmp_path, daemon.format(family))
     # chronyd is its own reference, and ntpd has no source yet
-    assert [one["id"] for one in host["findings"]] == ([] if daemon == CHRONY else ["clock-unsynchronized"]), host
+    assert [item["id"] for item in host["findings"]] == ([] if daemon == CHRONY else ["clock-unsynchronized"]), host
     assert ("clock-unsynchronized" in host["healthy"]) == (daemon == CHRONY), host
 
 

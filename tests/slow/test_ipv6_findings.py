@@ -10,8 +10,8 @@ from bot.core.report.report import Finding
 from bot.core.report.request import RunRequest
 from netdiag_demo import Fleet
 from netdiag_demo.fleet.faults import PRELUDE
-from tests.lab.conftest import can_be_had
-from tests.lab.desk import ASKER, PEOPLE, Desk, desk
+from tests.lab.app import PEOPLE, REQUESTER, LabApp, open_lab_app
+from tests.lab.conftest import skip_unless_available
 from tests.slow.ipv6 import BACK, NET, use_ipv6
 
 HOST, CLIENT = "queue-1", "node-1"
@@ -40,31 +40,33 @@ echo $pod
 
 
 @pytest.fixture
-async def here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> AsyncIterator[Desk]:
+async def here(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
+) -> AsyncIterator[LabApp]:
     parts = getattr(request, "param", ["queue"])
-    can_be_had(parts)
+    skip_unless_available(parts)
     async with Fleet.up(tmp_path / "fleet", hosts=1, parts=parts, people=PEOPLE) as fleet:
         await use_ipv6(fleet, monkeypatch)
         # Hosts are compared only within a group, and the fleet puts each role into its own.
         file = Path(fleet.inventory_dir) / "hosts.yaml"
         inventory = yaml.safe_load(file.read_text())
         file.write_text(yaml.safe_dump(inventory | {"groups": {"site": list(inventory["hosts"])}}))
-        async with desk(fleet, tmp_path / "state", window=3.0) as opened:
+        async with open_lab_app(fleet, tmp_path / "state", window=3.0) as opened:
             yield opened
 
 
-async def sh(here: Desk, host: str, script: str, *words: str) -> str:
-    return await here.fleet.sh(host, PRELUDE + script, *words)
+async def sh(lab: LabApp, host: str, script: str, *words: str) -> str:
+    return await lab.fleet.sh(host, PRELUDE + script, *words)
 
 
-async def find(here: Desk, playbook: str, target: str = HOST) -> dict[str, Finding]:
+async def find(lab: LabApp, playbook: str, target: str = HOST) -> dict[str, Finding]:
     """The findings of the first host in `target`."""
-    report = await here.app.desk.diagnose(RunRequest(ASKER, target, (playbook,)), lambda _: None)
+    report = await lab.app.operations.diagnose(RunRequest(REQUESTER, target, (playbook,)), lambda _: None)
     (host,) = [host for host in report.hosts if host.host == target.partition(",")[0]]
     return {finding.id: finding for finding in host.findings}
 
 
-async def test_an_interface_with_only_ipv6_routes_loses_its_carrier(here: Desk) -> None:
+async def test_carrier_loss_on_an_ipv6_only_interface_is_detected(here: LabApp) -> None:
     # A veth has no driver, so sysfs gets the one file that shows a driver. Carrier and routes are the kernel's own.
     await sh(
         here,
@@ -84,7 +86,7 @@ async def test_an_interface_with_only_ipv6_routes_loses_its_carrier(here: Desk) 
 
 
 @pytest.mark.parametrize("here", [["queue", "vrrp"]], indirect=True, ids=["four hosts"])
-async def test_a_host_lacks_an_ipv6_rule_but_has_the_ipv4_one(here: Desk) -> None:
+async def test_missing_ipv6_rule_is_detected_despite_its_ipv4_counterpart(here: LabApp) -> None:
     hosts = ",".join((HOST, *(host for host in here.fleet.hosts if host != HOST)))
     for number, host in enumerate(here.fleet.hosts, 1):
         await sh(here, host, SECOND_NETWORK)
@@ -105,7 +107,7 @@ async def test_a_host_lacks_an_ipv6_rule_but_has_the_ipv4_one(here: Desk) -> Non
     ],
     ids=["ip6tables", "nft"],
 )
-async def test_a_firewall_blocks_an_ipv6_client_on_another_host(here: Desk, rule: str) -> None:
+async def test_firewall_blocking_a_remote_ipv6_client_is_detected(here: LabApp, rule: str) -> None:
     server = '"$PYTHON" -I -S /etc/netdiag-demo/leaky_server.py shop 9000 1024 128 ::'
     await sh(here, HOST, f"{rule}; setsid {server} </dev/null >/dev/null 2>&1 &")
     await sh(here, CLIENT, '"$PYTHON" -I -S -c "$1" </dev/null >/dev/null 2>&1 &', CONNECT)
@@ -115,7 +117,7 @@ async def test_a_firewall_blocks_an_ipv6_client_on_another_host(here: Desk, rule
 
 
 @pytest.mark.parametrize("scope", ["global", "link"])
-async def test_an_ipv6_gateway_is_not_forwarding(here: Desk, scope: str) -> None:
+async def test_non_forwarding_ipv6_gateway_is_detected(here: LabApp, scope: str) -> None:
     shown = await sh(here, HOST, f"becomes '! ip a | grep -q tentative'; ip -6 -br a show dev eth0 scope {scope}")
     gateway = shown.split()[2].partition("/")[0]
     await sh(here, CLIENT, f"ip -6 route add default via {gateway} dev eth0; load udp trickle {BACK}2 9 50")
@@ -133,7 +135,7 @@ async def test_an_ipv6_gateway_is_not_forwarding(here: Desk, scope: str) -> None
     ],
     ids=["nft", "legacy"],
 )
-async def test_a_pod_mtu_is_larger_than_the_ipv6_uplink(here: Desk, clamp: str) -> None:
+async def test_pod_mtu_above_the_ipv6_uplink_is_detected(here: LabApp, clamp: str) -> None:
     await sh(here, HOST, f"{IPV6_ONLY}; {POD}", "fe80::1")
     assert await find(here, "interfaces") == {}
     await sh(here, HOST, "ip link set eth0 mtu 1400")
@@ -147,7 +149,7 @@ async def test_a_pod_mtu_is_larger_than_the_ipv6_uplink(here: Desk, clamp: str) 
 
 @pytest.mark.parametrize("gateway", ["fd0a::1", "fe80::1"])
 @pytest.mark.parametrize("conntrack", [False, True], ids=["stateless", "conntrack"])
-async def test_a_firewall_blocks_a_pods_udp(here: Desk, gateway: str, conntrack: bool) -> None:
+async def test_firewall_blocking_pod_udp_is_detected(here: LabApp, gateway: str, conntrack: bool) -> None:
     pod = await sh(here, HOST, POD, gateway)
     if conntrack:
         await sh(here, HOST, "ip6tables-nft -A FORWARD -m conntrack --ctstate ESTABLISHED -j ACCEPT")

@@ -12,27 +12,27 @@ from netdiag_demo.fleet import faults
 from tests.lab import test_incident_memory as memory
 from tests.lab import test_incident_queue as queue
 from tests.lab import test_incident_vrrp as vrrp
-from tests.lab.conftest import can_be_had
-from tests.lab.desk import PEOPLE, Desk, desk
-from tests.lab.pair import begun_anew
+from tests.lab.app import PEOPLE, LabApp, open_lab_app
+from tests.lab.conftest import skip_unless_available
+from tests.lab.vrrp_pair import restarted
 from tests.slow.ipv6 import NET, use_ipv6
 
 pytestmark = pytest.mark.timeout(600)
 
 
 @asynccontextmanager
-async def start(part: str, place: Path, patch: pytest.MonkeyPatch, window: float) -> AsyncIterator[Desk]:
-    can_be_had([part])
+async def start(part: str, place: Path, patch: pytest.MonkeyPatch, window: float) -> AsyncIterator[LabApp]:
+    skip_unless_available([part])
     async with Fleet.up(place / "fleet", hosts=0, parts=[part], people=PEOPLE) as fleet:
         await use_ipv6(fleet, patch)
-        async with desk(fleet, place / "state", window) as here:
+        async with open_lab_app(fleet, place / "state", window) as here:
             yield here
 
 
 async def test_a_stuck_transmit_queue(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     async with start("queue", tmp_path, monkeypatch, 2.0) as here:
         await here.fleet.sh("queue-1", "ip -4 address flush dev eth1")
-        await queue.test_a_stuck_queue_is_named_reset_and_proved_cured(here)
+        await queue.test_stuck_queue_is_detected_reset_and_verified(here)
         await queue.test_a_slow_queue_that_moves_is_not_stuck(here)
 
 
@@ -41,8 +41,8 @@ async def test_tcp_memory_exhaustion(tmp_path: Path, monkeypatch: pytest.MonkeyP
         for host in here.fleet.hosts:
             await here.fleet.sh(host, "sed -i 's/ 8192 511/& ::/' /etc/default/hoard; service hoard restart")
             await here.fleet.sh(host, ". /etc/netdiag-demo/load.sh; becomes 'ss -6Hltn sport = :9000 | grep -q .'")
-        await memory.test_pressure_is_told_before_the_end_and_a_raise_buys_time(here)
-        await memory.test_exhausted_memory_is_traced_to_its_holder_and_given_back(here)
+        await memory.test_memory_pressure_is_reported_and_tcp_mem_is_raised(here)
+        await memory.test_exhausted_memory_is_traced_to_its_process_and_freed(here)
         async with faults.active_fault(here.fleet, "tcp-memory-pressure"):
             assert (await here.fleet.sh("mem-1", "ss -Htn 'sport = :9000'")).count(f"[{NET}239]") > 50
 
@@ -51,8 +51,8 @@ async def test_keepalived_split_brain(tmp_path: Path, monkeypatch: pytest.Monkey
     async with start("vrrp", tmp_path, monkeypatch, 3.0) as here:
         for host in here.fleet.hosts:
             await here.fleet.sh(host, f"sed -i 's|[0-9.]*\\.230/|{NET}230/|' /etc/keepalived/keepalived.conf")
-        async with begun_anew(here):
+        async with restarted(here):
             # A new interface or address causes a burst of other IPv6 multicast, which the counters cannot tell apart.
-            await faults.cause_fault(here.fleet, "vrrp-split-brain")
+            await faults.inject_fault(here.fleet, "vrrp-split-brain")
             await asyncio.sleep(30)
-            await vrrp.test_two_masters_each_name_the_other(here)
+            await vrrp.test_split_brain_is_reported_on_both_masters(here)

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.lab.books import PLAYBOOKS
+from tests.lab.playbooks import PLAYBOOKS
 from tests.slow.capped import needs_root, run_netdiag, write
 
 pytestmark = [needs_root, pytest.mark.timeout(900)]
@@ -196,9 +196,9 @@ LIMITS = [
     Limit("script: seconds", lambda n: script(f"sleep {n}"), 55, 700, "timed out after 60 s"),
     Limit("script: daemon on stdout", lambda n: script(f"setsid sleep {n} &"), 1, 700, "timed out after 60 s"),
     *(
-        one
+        limit
         for name, text in CONFIGURATION.items()
-        for one in configuration_limits(name, f"inventory/{name}", text, DOCTOR)
+        for limit in configuration_limits(name, f"inventory/{name}", text, DOCTOR)
     ),
     *configuration_limits("pack.yaml", "playbooks/pack.yaml", "packs: []\n", LINT),
     Limit("playbook: bytes", lambda n: {BOOK: pad(CLOCK, n)}, 256 * KIB, 100 * MB, "262144 bytes", LINT),
@@ -227,34 +227,34 @@ LIMITS = [
 
 
 @pytest.fixture
-def folder(tmp_path: Path) -> Iterator[Path]:
+def directory(tmp_path: Path) -> Iterator[Path]:
     """Removed after the test, because the files are large."""
     yield tmp_path
     shutil.rmtree(tmp_path)
 
 
-@pytest.mark.parametrize("limit", [one for one in LIMITS if one.below is not None], ids=lambda one: one.name)
-def test_input_just_below_a_limit_is_accepted(limit: Limit, folder: Path) -> None:
+@pytest.mark.parametrize("limit", [limit for limit in LIMITS if limit.below is not None], ids=lambda item: item.name)
+def test_input_just_below_a_limit_is_accepted(limit: Limit, directory: Path) -> None:
     for name, text in limit.build(limit.below or 0).items():
-        write(folder / name, text)
-    result = run_netdiag(folder, *limit.command.split())
+        write(directory / name, text)
+    result = run_netdiag(directory, *limit.command.split())
     assert limit.message not in result.text
     assert result.status == 0 or (limit.command == DOCTOR and "✔ policy" in result.text), result.text[-2000:]
 
 
-@pytest.mark.parametrize("limit", LIMITS, ids=lambda one: one.name)
-def test_input_far_above_a_limit_is_refused_quickly(limit: Limit, folder: Path) -> None:
+@pytest.mark.parametrize("limit", LIMITS, ids=lambda item: item.name)
+def test_input_far_above_a_limit_is_refused_quickly(limit: Limit, directory: Path) -> None:
     for name, text in limit.build(limit.above).items():
-        write(folder / name, text)
-    result = run_netdiag(folder, *limit.command.split())
+        write(directory / name, text)
+    result = run_netdiag(directory, *limit.command.split())
     assert limit.message in result.text
     assert len(result.text) < 5000
     assert result.status in (1, 2, 3) or "skipped" in result.text
     assert result.seconds < limit.seconds
 
 
-def commit_pack(folder: Path, playbooks: int, other_bytes: int) -> None:
-    repository = folder / "repository"
+def commit_pack(directory: Path, playbooks: int, other_bytes: int) -> None:
+    repository = directory / "repository"
     for number in range(playbooks):
         write(repository / f"p{number}.yaml", f"name: p{number}\n")
     with (repository / "other").open("wb") as other:
@@ -266,7 +266,7 @@ def commit_pack(folder: Path, playbooks: int, other_bytes: int) -> None:
     done = subprocess.run(
         ["sh", "-ec", f"{commands}; git rev-parse HEAD"], cwd=repository, capture_output=True, text=True, check=True
     )
-    write(folder / "playbooks/pack.yaml", f"packs: [{{git: {repository}, commit: '{done.stdout.strip()}'}}]\n")
+    write(directory / "playbooks/pack.yaml", f"packs: [{{git: {repository}, commit: '{done.stdout.strip()}'}}]\n")
 
 
 @pytest.mark.parametrize(
@@ -279,19 +279,19 @@ def commit_pack(folder: Path, playbooks: int, other_bytes: int) -> None:
         (1, 300 << 20, "larger than 64 MiB"),
     ],
 )
-def test_the_size_of_a_git_pack(playbooks: int, other_bytes: int, message: str, folder: Path) -> None:
-    commit_pack(folder, playbooks, other_bytes)
-    result = run_netdiag(folder, "playbooks", "fetch")
+def test_git_pack_size_is_limited(playbooks: int, other_bytes: int, message: str, directory: Path) -> None:
+    commit_pack(directory, playbooks, other_bytes)
+    result = run_netdiag(directory, "playbooks", "fetch")
     assert message in result.text
-    assert len(list(folder.glob("state/**/p[0-9]*.yaml"))) == (0 if message else playbooks), result.text[-2000:]
+    assert len(list(directory.glob("state/**/p[0-9]*.yaml"))) == (0 if message else playbooks), result.text[-2000:]
 
 
 @pytest.mark.parametrize(("delay", "message"), [(280, ""), (700, "git fetch: timed out after 300 s")])
-def test_the_time_for_a_git_command(delay: int, message: str, folder: Path) -> None:
-    commit_pack(folder, 1, 0)
-    write(folder / ".gitconfig", f'[uploadpack]\npackObjectsHook = "sleep {delay};"\n')
+def test_git_command_time_is_limited(delay: int, message: str, directory: Path) -> None:
+    commit_pack(directory, 1, 0)
+    write(directory / ".gitconfig", f'[uploadpack]\npackObjectsHook = "sleep {delay};"\n')
     began = time.monotonic()
-    result = run_netdiag(folder, "playbooks", "fetch")
+    result = run_netdiag(directory, "playbooks", "fetch")
     assert min(delay, 300) <= time.monotonic() - began < 600
     assert message in result.text
-    assert len(list(folder.glob("state/**/p0.yaml"))) == (0 if message else 1), result.text
+    assert len(list(directory.glob("state/**/p0.yaml"))) == (0 if message else 1), result.text

@@ -21,14 +21,14 @@ rules: [{hosts: all, risk: [low, medium, high], approve: {people: 1, from: [ops]
 """
 
 
-def write_hosts(folder: Path, count: int = 1) -> None:
+def write_hosts(directory: Path, count: int = 1) -> None:
     hosts = "".join(f"  h{number}: {{transport: local}}\n" for number in range(count))
-    write(folder / "inventory/hosts.yaml", f"hosts:\n{hosts}")
+    write(directory / "inventory/hosts.yaml", f"hosts:\n{hosts}")
 
 
-def diagnose(folder: Path, *playbooks: str, before: str = "") -> dict[str, Any]:
-    write_hosts(folder)
-    result = run_netdiag(folder, "run", "h0", *playbooks, "--format", "json", before=before)
+def diagnose(directory: Path, *playbooks: str, before: str = "") -> dict[str, Any]:
+    write_hosts(directory)
+    result = run_netdiag(directory, "run", "h0", *playbooks, "--format", "json", before=before)
     assert result.megabytes < 400
     warnings, brace, report = result.text.partition("{\n")
     print(warnings)
@@ -36,7 +36,7 @@ def diagnose(folder: Path, *playbooks: str, before: str = "") -> dict[str, Any]:
 
 
 def list_unknown(host: dict[str, Any]) -> dict[str, str]:
-    return {one["probe"]: one["reason"] for one in host["coverage"] if one["state"] == "unknown"}
+    return {item["probe"]: item["reason"] for item in host["coverage"] if item["state"] == "unknown"}
 
 
 @pytest.mark.parametrize(
@@ -76,7 +76,7 @@ def test_namespaces_above_the_limit_are_reported_as_not_checked(count: int, mess
 
 
 @pytest.mark.parametrize(("count", "status", "message"), [(20, 0, "h19"), (10_000, 2, "at most 20")])
-def test_the_hosts_of_one_change(count: int, status: int, message: str, tmp_path: Path) -> None:
+def test_number_of_hosts_per_change_is_limited(count: int, status: int, message: str, tmp_path: Path) -> None:
     write_hosts(tmp_path, count)
     write(tmp_path / "inventory/policy.yaml", POLICY)
     result = run_netdiag(tmp_path, "propose", "all", "sysctl.set", "net.core.somaxconn=5000", "--reason", "INC-1")
@@ -100,7 +100,7 @@ def test_the_output_of_a_change_does_not_hide_its_outcome(size: int, tmp_path: P
 
 
 @pytest.mark.parametrize(("size", "message"), [(16_000_000, ""), (10**12, "truncated at 16777216 bytes")])
-def test_the_largest_probe(size: int, message: str, tmp_path: Path) -> None:
+def test_output_of_the_largest_probe_is_limited(size: int, message: str, tmp_path: Path) -> None:
     write_hosts(tmp_path)
     write(tmp_path / "bin/nft", f"#!/bin/sh\ntr '\\0' ' ' </dev/zero | head -c {size}; echo\n")
     result = run_netdiag(tmp_path, "diff", "h0", before=STUBS)

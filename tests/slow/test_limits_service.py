@@ -19,9 +19,9 @@ import pytest
 from bot.adapters.slack.inbound.inbox import BUSY_TEXT
 from netdiag_demo.slack import LocalSlack
 from netdiag_demo.slack.model import Person
-from tests.adapters.ssh.servers import free_port, keygen, public
-from tests.fakes.alerts import body, raw
-from tests.lab.books import PLAYBOOKS
+from tests.adapters.ssh.servers import free_port, keygen, public_key
+from tests.fakes.alerts import make_body, make_raw_alert
+from tests.lab.playbooks import PLAYBOOKS
 from tests.slow.capped import NETDIAG, build_environment, write
 
 pytestmark = pytest.mark.timeout(900)
@@ -59,10 +59,12 @@ class Bot:
         return False
 
     def count(self, text: str) -> int:
-        return sum(text in f"{one.text} {one.blocks}" for one in self.slack.messages("netops"))
+        return sum(text in f"{message.text} {message.blocks}" for message in self.slack.messages("netops"))
 
     def count_private(self, text: str) -> int:
-        return sum(text in f"{one.text} {one.blocks}" for user in USERS for one in self.slack.ephemerals(user))
+        return sum(
+            text in f"{message.text} {message.blocks}" for user in USERS for message in self.slack.ephemerals(user)
+        )
 
 
 @pytest.fixture
@@ -76,7 +78,7 @@ def silent_port() -> Iterator[int]:
 async def slack(tmp_path: Path, silent_port: int) -> AsyncIterator[LocalSlack]:
     people = [Person(f"U0{name.upper()}", name, name) for name in USERS]
     key = keygen(tmp_path / "key")
-    write(tmp_path / "inventory/known_hosts", f"[127.0.0.1]:{silent_port} {public(key)}\n")
+    write(tmp_path / "inventory/known_hosts", f"[127.0.0.1]:{silent_port} {public_key(key)}\n")
     hosts = [f"  h{n}: {{transport: replay, recording: {RECORDING}}}\n" for n in range(100)]
     hosts += [f"  silent{n:02}: {{address: 127.0.0.1, port: {silent_port}, key: {key}}}\n" for n in range(100)]
     write(tmp_path / "inventory/hosts.yaml", f"hosts:\n{''.join(hosts)}")
@@ -88,10 +90,10 @@ async def slack(tmp_path: Path, silent_port: int) -> AsyncIterator[LocalSlack]:
 
 
 @asynccontextmanager
-async def serve(folder: Path, slack: LocalSlack) -> AsyncIterator[Bot]:
+async def serve(directory: Path, slack: LocalSlack) -> AsyncIterator[Bot]:
     """Run a bot. It must survive the test, and log no traceback."""
     port = free_port()
-    environment = build_environment(folder) | {
+    environment = build_environment(directory) | {
         "NETDIAG_PLAYBOOKS": "books",
         "NETDIAG_SLACK_BOT_TOKEN": slack.bot_token,
         "NETDIAG_SLACK_APP_TOKEN": slack.app_token,
@@ -100,9 +102,9 @@ async def serve(folder: Path, slack: LocalSlack) -> AsyncIterator[Bot]:
         "NETDIAG_ALERTS_TOKEN": TOKEN,
         "NETDIAG_CONCURRENCY": "1",
     }
-    log = folder / f"{port}.log"
+    log = directory / f"{port}.log"
     with log.open("wb") as output:
-        process = await asyncio.create_subprocess_exec(*NETDIAG, "serve", cwd=folder, env=environment, stderr=output)
+        process = await asyncio.create_subprocess_exec(*NETDIAG, "serve", cwd=directory, env=environment, stderr=output)
     headers = {"Authorization": f"Bearer {TOKEN}", "Content-Type": "application/json"}
     try:
         async with aiohttp.ClientSession(
@@ -144,7 +146,7 @@ def numbered(count: int) -> dict[str, str]:
 
 
 def alerts(count: int) -> bytes:
-    return body(*({"status": "resolved", "fingerprint": str(number)} for number in range(count)))
+    return make_body(*({"status": "resolved", "fingerprint": str(number)} for number in range(count)))
 
 
 REQUESTS: list[tuple[str, Callable[[int], bytes | str], int, int, int, str]] = [
@@ -158,12 +160,12 @@ REQUESTS: list[tuple[str, Callable[[int], bytes | str], int, int, int, str]] = [
     ("/api/v1/path", lambda n: ask(**{"from": "h0", "to": "127.0.0.1:9", "attempts": n}), 30, 10**30, 400, "30"),
     ("/alerts", lambda n: alerts(1).ljust(n), 1 << 20, 2 << 20, 413, "1048576 bytes"),
     ("/alerts", alerts, 5000, 7500, 400, "5000"),
-    ("/alerts", lambda n: body({"status": "resolved", "labels": numbered(n)}), 128, 50_000, 400, "128"),
+    ("/alerts", lambda n: make_body({"status": "resolved", "labels": numbered(n)}), 128, 50_000, 400, "128"),
     ("/alerts", lambda n: alerts(1)[:-1] + f', "x": {nest(n - 1)}}}'.encode(), 8, 400_000, 400, "8 levels"),
 ]
 
 
-async def test_the_size_of_requests(bot: Bot) -> None:
+async def test_request_size_is_limited(bot: Bot) -> None:
     for path, build, below, above, status, message in REQUESTS:
         found, text = await bot.post(path, build(below))
         assert found in (200, 400), (path, text)
@@ -183,12 +185,12 @@ async def answer_to(bot: Bot, data: bytes) -> bytes:
         writer.close()
 
 
-async def test_the_number_of_headers(bot: Bot) -> None:
+async def test_header_count_is_limited(bot: Bot) -> None:
     for count, status in ((60, b" 200 "), (5000, b" 400 ")):
         assert status in await answer_to(bot, REQUEST + b"a: 1\r\n" * count + b"\r\n")
 
 
-async def test_the_number_and_time_of_connections(bot: Bot) -> None:
+async def test_connection_count_and_duration_are_limited(bot: Bot) -> None:
     began = time.monotonic()
     held = [await bot.connect() for _ in range(63)]
     assert b" 200 " in await answer_to(bot, REQUEST + b"\r\n")
@@ -207,7 +209,7 @@ async def test_the_number_and_time_of_connections(bot: Bot) -> None:
 
 
 @pytest.mark.parametrize(("count", "status", "least"), [(42, 200, 200), (100, 504, 300)])
-async def test_the_time_for_an_api_response(bot: Bot, count: int, status: int, least: int) -> None:
+async def test_api_response_time_is_limited(bot: Bot, count: int, status: int, least: int) -> None:
     hosts = ",".join(f"silent{n:02}" for n in range(count))
     began = time.monotonic()
     found, text = await bot.post("/api/v1/diagnose", ask(target=hosts))
@@ -217,11 +219,11 @@ async def test_the_time_for_an_api_response(bot: Bot, count: int, status: int, l
 
 async def test_requests_per_hour_count_across_bots(bot: Bot, tmp_path: Path) -> None:
     async with serve(tmp_path, bot.slack) as other:
-        found = await asyncio.gather(*(one.post("/api/v1/hosts", ask(target="h0")) for one in (bot, other) * 300))
+        found = await asyncio.gather(*(other.post("/api/v1/hosts", ask(target="h0")) for other in (bot, other) * 300))
     assert Counter(status for status, _ in found) == {200: 60, 429: 540}
 
 
-async def test_the_length_of_an_mcp_line(tmp_path: Path, slack: LocalSlack) -> None:
+async def test_mcp_line_length_is_limited(tmp_path: Path, slack: LocalSlack) -> None:
     pipe, environment = asyncio.subprocess.PIPE, build_environment(tmp_path)
     server = await asyncio.create_subprocess_exec(
         *NETDIAG, "mcp", cwd=tmp_path, env=environment, stdin=pipe, stdout=pipe
@@ -239,44 +241,46 @@ async def test_the_length_of_an_mcp_line(tmp_path: Path, slack: LocalSlack) -> N
     assert await server.wait() == 0
 
 
-async def test_queued_alert_notifications(bot: Bot) -> None:
-    found = await asyncio.gather(*(bot.post("/alerts", body(raw("resolved"), group=str(n))) for n in range(2000)))
+async def test_alert_queue_length_is_limited(bot: Bot) -> None:
+    found = await asyncio.gather(
+        *(bot.post("/alerts", make_body(make_raw_alert("resolved"), group=str(n))) for n in range(2000))
+    )
     statuses = Counter(status for status, _ in found)
     assert statuses.keys() == {200, 503}
     assert statuses[200] >= 200
     assert all("too many alerts are queued" in text for status, text in found if status == 503)
 
 
-async def test_alert_messages_per_hour(bot: Bot) -> None:
+async def test_alert_messages_per_hour_are_limited(bot: Bot) -> None:
     for number in range(150):
-        assert (await bot.post("/alerts", body(raw(instance="nowhere"), group=str(number))))[0] == 200
-    await bot.slack.until(lambda: bot.count("and 118 more"), 300)
+        assert (await bot.post("/alerts", make_body(make_raw_alert(instance="nowhere"), group=str(number))))[0] == 200
+    await bot.slack.wait_until(lambda: bot.count("and 118 more"), 300)
     assert bot.count("Alerts suppressed") == 1
     assert len(bot.slack.messages("netops")) == 20 + 1
 
 
-async def test_alert_groups_waiting_for_a_message(bot: Bot) -> None:
+async def test_number_of_waiting_alert_groups_is_limited(bot: Bot) -> None:
     for number in range(1520):
-        while (await bot.post("/alerts", body(raw(instance="nowhere"), group=str(number))))[0] == 503:
+        while (await bot.post("/alerts", make_body(make_raw_alert(instance="nowhere"), group=str(number))))[0] == 503:
             await asyncio.sleep(1)
 
     def count_unposted() -> int:
-        found = re.search(r"never posted: (\d+)", str([one.blocks for one in bot.slack.messages("netops")]))
+        found = re.search(r"never posted: (\d+)", str([message.blocks for message in bot.slack.messages("netops")]))
         return int(found[1]) if found else 0
 
-    await bot.slack.until(lambda: 500 <= count_unposted() <= 520, 400)  # up to 20 were posted and left the queue
+    await bot.slack.wait_until(lambda: 500 <= count_unposted() <= 520, 400)  # up to 20 were posted and left the queue
 
 
-async def test_alert_diagnoses_per_hour_and_their_hosts(tmp_path: Path, slack: LocalSlack) -> None:
+async def test_alert_diagnoses_per_hour_and_hosts_per_diagnosis_are_limited(tmp_path: Path, slack: LocalSlack) -> None:
     with (tmp_path / "inventory/alerts.yaml").open("a") as file:
         file.write("messages_per_hour: 200\n")
     async with serve(tmp_path, slack) as bot:
-        await bot.post("/alerts", body(*(raw(instance=f"h{n}") for n in range(10)), group="ten"))
-        await bot.post("/alerts", body(*(raw(instance=f"h{n}") for n in range(100)), group="hundred"))
+        await bot.post("/alerts", make_body(*(make_raw_alert(instance=f"h{n}") for n in range(10)), group="ten"))
+        await bot.post("/alerts", make_body(*(make_raw_alert(instance=f"h{n}") for n in range(100)), group="hundred"))
         for number in range(148):
-            assert (await bot.post("/alerts", body(raw(instance="h0"), group=str(number))))[0] == 200
-        await slack.until(lambda: bot.count("the limit of 60 diagnoses per hour") >= 90, 700)  # a post per second
-        await slack.until(lambda: bot.count("by these checks") == 60, 100)
+            assert (await bot.post("/alerts", make_body(make_raw_alert(instance="h0"), group=str(number))))[0] == 200
+        await slack.wait_until(lambda: bot.count("the limit of 60 diagnoses per hour") >= 90, 700)  # a post per second
+        await slack.wait_until(lambda: bot.count("by these checks") == 60, 100)
         assert bot.count("the limit is 10 hosts per diagnosis") == 1
 
 
@@ -289,14 +293,14 @@ async def test_alert_diagnoses_per_hour_and_their_hosts(tmp_path: Path, slack: L
     ],
     ids=["characters", "words", "reason"],
 )
-async def test_the_size_of_a_command(
+async def test_command_size_is_limited(
     bot: Bot, build: Callable[[int], str], below: int, above: int, message: str
 ) -> None:
     assert (await bot.slack.command("user0", "netops", f"/netdiag {build(below)}")).ok
-    await bot.slack.until(lambda: bot.count("") + bot.count_private(""))
+    await bot.slack.wait_until(lambda: bot.count("") + bot.count_private(""))
     assert not bot.count(message) + bot.count_private(message)
     await bot.slack.command("user0", "netops", f"/netdiag {build(above)}")
-    await bot.slack.until(lambda: bot.count(message) + bot.count_private(message))
+    await bot.slack.wait_until(lambda: bot.count(message) + bot.count_private(message))
 
 
 async def test_diagnoses_per_person_count_across_bots(tmp_path: Path, slack: LocalSlack) -> None:
@@ -304,10 +308,10 @@ async def test_diagnoses_per_person_count_across_bots(tmp_path: Path, slack: Loc
         bot, _ = [await stack.enter_async_context(serve(tmp_path, slack)) for _ in range(2)]
         for _ in range(100):
             await slack.command("user0", "netops", "/netdiag silent00")
-        await slack.until(lambda: bot.count_private("20 diagnoses per person") == 80)
+        await slack.wait_until(lambda: bot.count_private("20 diagnoses per person") == 80)
 
 
-async def test_queued_commands(bot: Bot) -> None:
+async def test_command_queue_length_is_limited(bot: Bot) -> None:
     for user in USERS * 20:
         await bot.slack.command(user, "netops", "/netdiag silent*")
     assert bot.count_private(BUSY_TEXT) == 200 - 100 - 4, "100 are queued and 4 are running"

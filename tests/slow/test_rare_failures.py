@@ -12,7 +12,7 @@ from bot.core.report.report import HostReport, Severity
 from bot.core.visit.snapshot import Snapshot
 from bot.core.visit.totals import Comparison, VisitTotals
 from bot.engine.diagnosis.observe import diagnose_host
-from bot.engine.diagnosis.recall_traffic import recall_traffic
+from bot.engine.diagnosis.traffic_history import compare_traffic
 from bot.settings import CHECKED_OUT_PLAYBOOKS
 from tests.engine.path.network import Network, network
 from tests.engine.path.test_follow import PUBLIC, SERVE
@@ -35,10 +35,10 @@ class Visitor:
             load_playbooks(CHECKED_OUT_PLAYBOOKS, probes.catalog(), actions.catalog()),
         )
         host, books = service.inventory.hosts[self.name], [shipped["traffic"], shipped["packet-filter"]]
-        seen = await service.observer.look(host, list_visit_probes(books))
-        assert isinstance(seen, Snapshot)
+        visit = await service.observer.visit(host, list_visit_probes(books))
+        assert isinstance(visit, Snapshot)
         report = diagnose_host(
-            host, await recall_traffic(service.observer, host, seen, Comparison(self.kept)), books, {}
+            host, await compare_traffic(service.observer, host, visit, Comparison(self.kept)), books, {}
         )
         assert report.totals
         self.kept = [report.totals.unpack()]
@@ -46,8 +46,12 @@ class Visitor:
 
     async def list_outages(self) -> list[tuple[str, int]]:
         findings = (await self.diagnose()).findings
-        failing = [one for one in findings if one.id == "connections-failing" and one.severity is not Severity.INFO]
-        return [(one.scope["to"], one.scope["port"]) for one in failing]
+        failing = [
+            finding
+            for finding in findings
+            if finding.id == "connections-failing" and finding.severity is not Severity.INFO
+        ]
+        return [(finding.scope["to"], finding.scope["port"]) for finding in failing]
 
 
 @pytest.mark.parametrize(
@@ -106,5 +110,5 @@ async def test_an_idle_host_s_logs_are_searched_only_if_it_has_had_clients() -> 
             "wait 7",
         ):
             await perform(net, step)
-        (found,) = (one for one in (await server.diagnose()).findings if one.id == "limit-logged")
+        (found,) = (finding for finding in (await server.diagnose()).findings if finding.id == "limit-logged")
         assert (found.severity, found.period is not None) == (Severity.WARNING, True)

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.status.team import HARM, Team, open_team, read
+from tests.status.team import IMPACT, Team, open_team, read
 
 
 @pytest.fixture
@@ -16,16 +16,16 @@ async def team(tmp_path: Path) -> AsyncIterator[Team]:
 
 async def test_an_unknown_outcome_is_replaced_in_every_message_once_it_is_known(team: Team) -> None:
     await team.type("node-3")
-    record, shell = await team.pending(), team.hosts.worlds["node-3"].shell
+    record, shell = await team.pending(), team.hosts.harnesses["node-3"].shell
     shell.cut["apply"] = "before"
     await team.press("bob", record, "change.approve")
-    await team.shown(HARM, "Outcome unknown")
+    await team.wait_for_message(IMPACT, "Outcome unknown")
     shell.cut.clear()
 
     async def settled() -> bool:
         await team.pass_time(120)
         return bool(await team.changes("failed"))
 
-    await team.until(settled)
-    await team.shown(HARM, "Not fixed")
-    await team.slack.until(lambda: not any("unknown" in read(one).lower() for one in team.messages()))
+    await team.wait_until(settled)
+    await team.wait_for_message(IMPACT, "Not fixed")
+    await team.slack.wait_until(lambda: not any("unknown" in read(message).lower() for message in team.messages()))

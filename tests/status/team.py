@@ -23,16 +23,16 @@ from bot.core.change.guide import Guide
 from bot.core.hosts.host import Host
 from bot.core.report.report import Status
 from bot.core.visit.snapshot import Snapshot
-from bot.engine.comeback import Pauses
 from bot.engine.faults.host_states import read_host_states
+from bot.engine.retry import Backoff
 from bot.settings import Settings, load_settings
 from netdiag_demo.slack import LocalSlack, StoredMessage
-from tests.adapters.slack.test_live import actions, quick_queue
+from tests.adapters.slack.test_live import actions, make_fast_queue
 from tests.chaos.bot import Clock
-from tests.fakes.remedy import VALUES, World, read_values
+from tests.fakes.changes import VALUES, ChangeHarness, read_values
 
 HOSTS = ("node-1", "node-2", "node-3")
-HARM, RELIEF = "shop is serving an old value", "shop is serving the new value"
+IMPACT, RELIEF = "shop is serving an old value", "shop is serving the new value"
 TOKEN = "s3cret-of-alertmanager"
 TTL = 120
 PLAYBOOKS = {
@@ -51,7 +51,7 @@ findings:
     evidence: {{served: v.served}}
     say: "it serves {{v.served}}"
     because: The value is wrong.
-    harm: {HARM}
+    harm: {IMPACT}
     relief: {RELIEF}
     offer: [{{action: value.set, with: {{value: new}}}}]
 """,
@@ -72,12 +72,12 @@ findings:
     because: The value is missing.
 """,
 }
-PACE = {
+FAST_INTERVALS = {
     "bot.adapters.slack.outbound.change_cards.POLL_INTERVAL": 0.2,
     "bot.adapters.slack.outbound.approver_notices.POLL_INTERVAL": 0.4,
     "bot.adapters.slack.outbound.verdicts.FAULTS_INTERVAL": 0.4,
-    "bot.adapters.slack.app.RENEWAL": 0.5,
-    "bot.adapters.slack.session.CallQueue": lambda: quick_queue(100),
+    "bot.adapters.slack.app.RENEWAL_SECONDS": 0.5,
+    "bot.adapters.slack.session.CallQueue": lambda: make_fast_queue(100),
 }
 
 
@@ -88,27 +88,27 @@ class Hosts:
 
     def __init__(self, root: Path, clock: Clock) -> None:
         self.clock, self.probes = clock, {"values": VALUES}
-        self.worlds = {name: World(root / name) for name in HOSTS}
-        self.layout = self.worlds[HOSTS[0]].host.layout
+        self.harnesses = {name: ChangeHarness(root / name) for name in HOSTS}
+        self.layout = self.harnesses[HOSTS[0]].host.layout
         self.before_change: Callable[[str], object] = lambda _host: None
 
-    async def look(self, host: Host, _names: object) -> Snapshot:
-        return replace(self.worlds[host.name].snapshot(), host=host.name)
+    async def visit(self, host: Host, _names: object) -> Snapshot:
+        return replace(self.harnesses[host.name].snapshot(), host=host.name)
 
-    observe = glance = look
+    observe = quick_visit = visit
 
-    def plan(self, params: Any, seen: Snapshot) -> Any:
-        return self.worlds[seen.host].actions["value.set"].plan(params, seen)
+    def plan(self, params: Any, snapshot: Snapshot) -> Any:
+        return self.harnesses[snapshot.host].actions["value.set"].plan(params, snapshot)
 
-    async def run(self, host: Host, program: str, **how: Any) -> Any:
-        world, now = self.worlds[host.name], int(time.time())
-        own = world.host.layout
-        program = program.replace(self.layout.ledger, own.ledger).replace(self.layout.lock, own.lock)
+    async def run(self, host: Host, program: str, **options: Any) -> Any:
+        harness, now = self.harnesses[host.name], int(time.time())
+        layout = harness.host.layout
+        program = program.replace(self.layout.ledger, layout.ledger).replace(self.layout.lock, layout.lock)
         # the bot's clock may be ahead, and the host refuses a skewed one
         program, applies = re.subn(r"BOT_NOW=\d+\n", f"BOT_NOW={now}\n", program)
         if applies:
             self.before_change(host.name)
-        return await world.shell.run(host, program, **how)
+        return await harness.shell.run(host, program, **options)
 
     async def close(self) -> None:
         """There is no connection to close."""
@@ -117,10 +117,10 @@ class Hosts:
         return {}
 
     def value(self, host: str) -> str:
-        return self.worlds[host].host.now_is
+        return self.harnesses[host].host.current_value
 
     def write(self, host: str, value: str) -> None:
-        self.worlds[host].host.value.write_text(f"{value}\n")
+        self.harnesses[host].host.value.write_text(f"{value}\n")
 
 
 @dataclass
@@ -147,14 +147,16 @@ class Team:
 
     def settings(self, port: int = 0) -> Settings:
         slack = self.slack
-        given: dict[str, Any] = {"state": self.root / "state", "inventory": self.root / "inventory"}
-        given |= {
+        overrides: dict[str, Any] = {"state": self.root / "state", "inventory": self.root / "inventory"}
+        overrides |= {
             "slack_bot_token": slack.bot_token,
             "slack_app_token": slack.app_token,
             "slack_api_url": slack.api_url,
         }
-        given |= {"http_listen": f"127.0.0.1:{port}", "alerts_token": TOKEN} if port else {}
-        return load_settings(given | ({"store": self.store} if self.store else {}), environ={"HOME": str(self.root)})
+        overrides |= {"http_listen": f"127.0.0.1:{port}", "alerts_token": TOKEN} if port else {}
+        return load_settings(
+            overrides | ({"store": self.store} if self.store else {}), environ={"HOME": str(self.root)}
+        )
 
     def write(self, name: str, content: object) -> None:
         (self.root / "new").write_text(yaml.safe_dump(content, sort_keys=False))
@@ -164,18 +166,18 @@ class Team:
         people = {name: {"slack": f"{self.slack.team_id}:{self.slack.people[name]}"} for name in ("alice", "bob")}
         risks = ["low", "medium", "high"]
         rules = [{"hosts": never, "risk": [*risks], "approve": "never"}] if never else []
-        ask = {"hosts": "all", "risk": risks, "approve": {"people": 1, "from": ["net-oncall"], "ttl": f"{TTL}s"}}
-        self.write("policy.yaml", {"people": people, "groups": {"net-oncall": ["bob"]}, "rules": [*rules, ask]})
+        rule = {"hosts": "all", "risk": risks, "approve": {"people": 1, "from": ["net-oncall"], "ttl": f"{TTL}s"}}
+        self.write("policy.yaml", {"people": people, "groups": {"net-oncall": ["bob"]}, "rules": [*rules, rule]})
 
     async def start_bot(self, port: int = 0) -> None:
         stop, ready, opened = asyncio.Event(), asyncio.Event(), list[App]()
 
         async def run() -> None:
             try:
-                async with open_app(self.settings(port), service=True) as app:
-                    app.remedy.layout, app.remedy.pause = self.hosts.layout, 0.3
+                async with open_app(self.settings(port), is_service=True) as app:
+                    app.change_service.layout, app.change_service.poll_interval = self.hosts.layout, 0.3
                     opened.append(app)
-                    await run_bot(app, stop=stop, ready=ready, pauses=Pauses(0.05, 0.2))
+                    await run_bot(app, stop=stop, ready=ready, backoff=Backoff(0.05, 0.2))
             finally:
                 ready.set()
 
@@ -190,59 +192,59 @@ class Team:
         bot.stop.set()
         await bot.task
 
-    async def until(self, true: Callable[[], Awaitable[Any]], seconds: float = 60) -> Any:
-        end = time.monotonic() + seconds
-        while not (found := await true()):
-            assert time.monotonic() < end, "\n".join(message.text for message in self.messages())
+    async def wait_until(self, condition: Callable[[], Awaitable[Any]], seconds: float = 60) -> Any:
+        deadline = time.monotonic() + seconds
+        while not (found := await condition()):
+            assert time.monotonic() < deadline, "\n".join(message.text for message in self.messages())
             await asyncio.sleep(0.1)
         return found
 
     async def pass_time(self, seconds: int) -> None:
         """Move the clock in steps, so that the bots renew their leases in between."""
-        for left in range(seconds, 0, -30):
-            self.clock.ahead += min(left, 30)
+        for remaining in range(seconds, 0, -30):
+            self.clock.offset_seconds += min(remaining, 30)
             await asyncio.sleep(0.6 if seconds > 30 else 0)
 
     def messages(self) -> list[StoredMessage]:
         """Every message of the bot: in channels, threads and direct messages."""
-        found = [one for channel in self.slack.desk.world.messages.values() for one in channel]
-        return [one for one in found if one.blocks]
+        found = [message for channel in self.slack.state.workspace.messages.values() for message in channel]
+        return [message for message in found if message.blocks]
 
     def channel_messages(self) -> list[StoredMessage]:
         """The bot's messages without the direct messages, which have copies of the approval cards."""
-        return [one for one in self.messages() if not one.channel.startswith("D")]
+        return [message for message in self.messages() if not message.channel.startswith("D")]
 
-    async def shown(self, *words: str) -> StoredMessage:
+    async def wait_for_message(self, *words: str) -> StoredMessage:
         """Wait for a message with all these words."""
 
         async def find() -> StoredMessage | None:
-            return next((one for one in self.messages() if all(word in read(one) for word in words)), None)
+            return next((message for message in self.messages() if all(word in read(message) for word in words)), None)
 
-        found: StoredMessage = await self.until(find)
+        found: StoredMessage = await self.wait_until(find)
         return found
 
     async def type(self, command: str) -> None:
-        self.clock.ahead += 1  # changes and reports have their times in whole seconds
+        self.clock.offset_seconds += 1  # changes and reports have their times in whole seconds
         assert (await self.slack.command("alice", "#netops", f"/netdiag {command}")).ok
 
     async def changes(self, *states: str) -> Sequence[ChangeRecord]:
-        return await self.app.journal.list(states=states)
+        return await self.app.store.list(states=states)
 
     async def pending(self) -> ChangeRecord:
-        found: Sequence[ChangeRecord] = await self.until(lambda: self.changes("pending"))
+        found: Sequence[ChangeRecord] = await self.wait_until(lambda: self.changes("pending"))
         return found[0]
 
     async def card(self, record: ChangeRecord) -> StoredMessage | None:
-        receipt = await CardReceipt.of(self.app.journal, record.change.id)
+        receipt = await CardReceipt.read(self.app.store, record.change.id)
         return self.slack.message(receipt.channel, receipt.ts) if receipt and receipt.ts else None
 
     async def press(self, person: str, record: ChangeRecord, action: str) -> None:
         async def offered() -> StoredMessage | None:
             return card if (card := await self.card(record)) and action in actions(card) else None
 
-        card = await self.until(offered)
-        [control] = [one for row in card.blocks for one in row.get("elements", ()) if one.get("action_id") == action]
-        self.clock.ahead += 1
+        card = await self.wait_until(offered)
+        [control] = [item for row in card.blocks for item in row.get("elements", ()) if item.get("action_id") == action]
+        self.clock.offset_seconds += 1
         value = control["options"][0]["value"] if "options" in control else None
         assert (await self.slack.click(person, card.channel, card.ts, action, value)).ok
 
@@ -253,7 +255,9 @@ class Team:
 
     async def status(self, host: str) -> Status | None:
         app = self.app
-        state = (await read_host_states(app.journal.history, app.plans.plan().sweeps, [host], app.journal)).get(host)
+        state = (
+            await read_host_states(app.store.history, app.sweep_config.get_config().sweeps, [host], app.store)
+        ).get(host)
         return state.status if state else None
 
 
@@ -272,20 +276,20 @@ def read(message: StoredMessage) -> str:
 async def open_team(root: Path, store: str | None = None, bots: int = 1, port: int = 0) -> AsyncIterator[Team]:
     clock = Clock()
     hosts = Hosts(root, clock)
-    action = hosts.worlds[HOSTS[0]].actions["value.set"]
-    known = {"value.set": replace(action, plan=hosts.plan, guide=Guide("low", {"value": "new"}))}
-    playbooks = {name: read_values(text, known) for name, text in PLAYBOOKS.items()}
+    action = hosts.harnesses[HOSTS[0]].actions["value.set"]
+    catalog = {"value.set": replace(action, plan=hosts.plan, guide=Guide("low", {"value": "new"}))}
+    playbooks = {name: read_values(text, catalog) for name, text in PLAYBOOKS.items()}
     with pytest.MonkeyPatch.context() as patch:
-        for name, value in PACE.items():
+        for name, value in FAST_INTERVALS.items():
             patch.setattr(name, value)
-        for name, made in (
+        for name, fake in (
             ("SystemClock", clock),
             ("HostShell", hosts),
             ("Observer", hosts),
             ("load_playbooks", playbooks),
         ):
-            patch.setattr(wiring, name, lambda *_given, made=made, **_named: made)
-        patch.setattr("bot.actions.catalog", lambda: known)
+            patch.setattr(wiring, name, lambda *_args, fake=fake, **_named: fake)
+        patch.setattr("bot.actions.catalog", lambda: catalog)
         async with await LocalSlack.start(rates=False) as slack:
             team, channel = Team(root, slack, hosts, clock, store), slack.channels["netops"]
             (root / "inventory").mkdir()
@@ -302,5 +306,5 @@ async def open_team(root: Path, store: str | None = None, bots: int = 1, port: i
                 slack.faults.disarm()
                 while team.bots:
                     await team.stop_bot()
-                for world in hosts.worlds.values():
-                    world.host.stop_reverts()
+                for harness in hosts.harnesses.values():
+                    harness.host.stop_reverts()

@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from bot.adapters.slack.views.card_context import CardContext
-from bot.adapters.slack.views.card_progress import describe_moment
+from bot.adapters.slack.views.card_progress import describe_phase
 from bot.core.change.approval import ChangeState
 from bot.core.people import Actor
 from bot.core.report.report import Finding, Status
@@ -23,8 +23,8 @@ from bot.core.status.change import is_finished
 from bot.engine.alert.inbox import AlertInbox
 from bot.engine.ports import value_kinds
 from tests.adapters.slack.test_live import actions
-from tests.fakes.alerts import alert, delivery
-from tests.status.team import HARM, HOSTS, RELIEF, TTL, Team, open_team, read
+from tests.fakes.alerts import make_alert, make_delivery
+from tests.status.team import HOSTS, IMPACT, RELIEF, TTL, Team, open_team, read
 
 FIRST = int(os.environ.get("STATUS_SEED") or 1)
 RUNS, STEPS = int(os.environ.get("STATUS_RUNS") or 2), int(os.environ.get("STATUS_STEPS") or 12)
@@ -56,11 +56,11 @@ async def act(team: Team, event: str, chance: random.Random) -> None:
                 if card and action in actions(card) and (approves or not record.change.reverts):
                     return await team.press("bob" if approves else "alice", record, action)
         case "terminal run":
-            team.clock.ahead += 1
-            await team.app.desk.diagnose(RunRequest(Actor("assistant", "alice/x"), host), lambda _progress: None)
+            team.clock.offset_seconds += 1
+            await team.app.operations.diagnose(RunRequest(Actor("assistant", "alice/x"), host), lambda _progress: None)
         case "alert":
-            sent = alert(starts=team.clock.now(), instance=host)
-            await AlertInbox(team.app.journal).take(delivery(sent))
+            sent = make_alert(starts=team.clock.now(), instance=host)
+            await AlertInbox(team.app.store).enqueue(make_delivery(sent))
         case "expiry":
             await team.pass_time(TTL)
         case "restart":
@@ -79,7 +79,7 @@ async def check_cards(team: Team) -> AsyncIterator[str]:
     waiting = [record for record in records if record.state is ChangeState.PENDING]
     related = {record.change.id: record for record in records}
     for record in records:
-        finding = await team.app.journal.recall(value_kinds.FINDING, record.change.id)
+        finding = await team.app.store.get_value(value_kinds.FINDING, record.change.id)
         around = CardContext(team.clock.now(), finding=Finding(**finding) if finding else None, related=related)
         card, name = await team.card(record), f"{record.change.id} is {record.state}"
         if record not in waiting and not is_finished(record):
@@ -89,7 +89,7 @@ async def check_cards(team: Team) -> AsyncIterator[str]:
                 yield f"{name}, and has no card"
         elif ("change.approve" in actions(card)) != (record in waiting):
             yield f"{name}, and its card offers {actions(card)}"
-        elif record not in waiting and not card.text.startswith(describe_moment(record, around).head):
+        elif record not in waiting and not card.text.startswith(describe_phase(record, around).head):
             yield f"{name}, and its card says: {card.text}"
         elif record not in waiting and around.status(record).describe_hosts()[:40] not in read(card):
             yield f"{name}, and its card lacks the hosts: {read(card)}"
@@ -98,7 +98,7 @@ async def check_cards(team: Team) -> AsyncIterator[str]:
 async def check_messages(team: Team) -> AsyncIterator[str]:
     """What messages and the host list show that the store or the hosts contradict. Only netdiag changes the hosts."""
     messages, waiting = team.messages(), await team.changes("pending")
-    keys = Counter(str(one.metadata) for one in messages if one.metadata)
+    keys = Counter(str(message.metadata) for message in messages if message.metadata)
     for key in [key for key, count in keys.items() if count > 1]:
         yield f"posted twice: {key}"
     for message in messages:
@@ -110,9 +110,9 @@ async def check_messages(team: Team) -> AsyncIterator[str]:
         fixed, status = team.hosts.value(host) == "new", await team.status(host)
         if status is (Status.CRITICAL if fixed else Status.OK):
             yield f"{host} is listed as {status}, and its value is {team.hosts.value(host)}"
-        for message in [one for one in messages if one.text.startswith((f"{host}:", f"{host} fixed"))]:
+        for message in [message for message in messages if message.text.startswith((f"{host}:", f"{host} fixed"))]:
             reports = "run.evidence" in actions(message)
-            if (fixed and reports and HARM in message.text) or (not fixed and RELIEF in message.text):
+            if (fixed and reports and IMPACT in message.text) or (not fixed and RELIEF in message.text):
                 yield f"the value is {team.hosts.value(host)}: {message.text}"
 
 
@@ -120,7 +120,7 @@ async def settle(team: Team, story: list[str]) -> None:
     end = time.monotonic() + 45
     while True:
         await asyncio.sleep(0.3)
-        untrue = [said for check in (check_cards, check_messages) async for said in check(team)]
+        untrue = [claim for check in (check_cards, check_messages) async for claim in check(team)]
         if not untrue:
             return
         assert time.monotonic() < end, "\n".join((*untrue, f"after: {', '.join(story)}"))
@@ -134,7 +134,7 @@ async def test_every_message_agrees_with_the_store_once_things_settle(tmp_path: 
         for number, event in enumerate(story, 1):
             await act(team, event, chance)
             if number == 1:
-                await team.until(lambda: team.changes("pending"))
+                await team.wait_until(lambda: team.changes("pending"))
             await settle(team, story[:number])
         team.slack.faults.disarm()
         await settle(team, story)

@@ -74,23 +74,23 @@ def measure_width(text: str, size: float, *, bold: bool = False) -> float:
 
 
 def shorten_to_width(text: str, inches: float, size: float, *, bold: bool = False) -> str:
-    said = make_drawable(text)
-    if measure_width(said, size, bold=bold) <= inches:
-        return said
-    longer = bisect_right(range(len(said)), inches, key=lambda end: measure_width(f"{said[:end]}…", size, bold=bold))
-    return f"{said[: max(longer - 1, 0)].rstrip()}…"
+    label = make_drawable(text)
+    if measure_width(label, size, bold=bold) <= inches:
+        return label
+    cutoff = bisect_right(range(len(label)), inches, key=lambda end: measure_width(f"{label[:end]}…", size, bold=bold))
+    return f"{label[: max(cutoff - 1, 0)].rstrip()}…"
 
 
 def wrap_title(text: str, inches: float, size: float) -> list[str]:
     """The text split into at most two lines of that width, measured in bold."""
-    said = make_drawable(text)
-    words = said.split(" ")
+    label = make_drawable(text)
+    words = label.split(" ")
     first = words[0]
     for word in words[1:]:
         if measure_width(f"{first} {word}", size, bold=True) > inches:
             break
         first = f"{first} {word}"
-    rest = said[len(first) :].strip()
+    rest = label[len(first) :].strip()
     return [shorten_to_width(line, inches, size, bold=True) for line in ((first, rest) if rest else (first,))]
 
 
@@ -108,28 +108,36 @@ class Canvas:
         self.paper.add_patch(FancyBboxPatch((0.01, 0.01), *size, boxstyle="square,pad=0", fc=BACKGROUND, ec=BORDER))
 
     def write(
-        self, x: float, y: float, text: str, size: float = 8.5, *, bold: bool = False, ink: str = INK, to: str = "left"
+        self,
+        x: float,
+        y: float,
+        text: str,
+        size: float = 8.5,
+        *,
+        bold: bool = False,
+        color: str = INK,
+        align: str = "left",
     ) -> None:
         """Write a line of text; `y` is its vertical centre."""
-        said = make_drawable(text, 200)
-        font = make_font(size, bold=bold, text=said)
-        self.paper.text(x, y, said, fontproperties=font, color=ink, ha=to, va="center_baseline")
+        label = make_drawable(text, 200)
+        font = make_font(size, bold=bold, text=label)
+        self.paper.text(x, y, label, fontproperties=font, color=color, ha=align, va="center_baseline")
 
-    def heading(self, title: str, small: str) -> None:
+    def draw_heading(self, title: str, subtitle: str) -> None:
         self.write(0.22, 0.27, shorten_to_width(title, WIDTH - 0.44, 12, bold=True), 12, bold=True)
-        self.write(0.22, 0.52, shorten_to_width(small, WIDTH - 0.44, 8.5), 8.5, ink=MUTED)
+        self.write(0.22, 0.52, shorten_to_width(subtitle, WIDTH - 0.44, 8.5), 8.5, color=MUTED)
 
-    def squares(self, cells: Iterable[tuple[float, float, StatusStyle]], side: float) -> None:
+    def draw_squares(self, cells: Iterable[tuple[float, float, StatusStyle]], side: float) -> None:
         groups: dict[StatusStyle, list[tuple[float, float]]] = {}
-        for x, y, look in cells:
-            groups.setdefault(look, []).append((x + side / 2, y + side / 2))
-        for look, places in groups.items():
-            xs, ys = zip(*places, strict=True)
+        for x, y, style in cells:
+            groups.setdefault(style, []).append((x + side / 2, y + side / 2))
+        for style, centers in groups.items():
+            xs, ys = zip(*centers, strict=True)
             points = side * 72
-            self.paper.scatter(xs, ys, s=(points * 0.88) ** 2, marker=TILE, color=look.fill, linewidths=0)
-            if look.shape:
-                marker = _make_marker(look.shape)
-                self.paper.scatter(xs, ys, s=(points * 0.56) ** 2, marker=marker, color=look.mark, linewidths=0)
+            self.paper.scatter(xs, ys, s=(points * 0.88) ** 2, marker=TILE, color=style.fill, linewidths=0)
+            if style.shape:
+                marker = _make_marker(style.shape)
+                self.paper.scatter(xs, ys, s=(points * 0.56) ** 2, marker=marker, color=style.mark, linewidths=0)
 
     def axes(self, left: float, top: float, width: float, height: float) -> Axes:
         box = (left / WIDTH, 1 - (top + height) / self.height, width / WIDTH, height / self.height)
@@ -149,11 +157,11 @@ class Canvas:
         return out.getvalue()
 
 
-def label_time_axis(axes: Axes, zone: tzinfo, most: int = 6) -> None:
+def label_time_axis(axes: Axes, zone: tzinfo, max_ticks: int = 6) -> None:
     """Label the time axis in that time zone. Values on the axis are seconds since 1970."""
     since, until = (datetime.fromtimestamp(edge, UTC) for edge in axes.get_xlim())
-    marks = choose_ticks(since, until, zone, most)
-    axes.set_xticks([at.timestamp() for at, _ in marks], [said for _, said in marks])
+    ticks = choose_ticks(since, until, zone, max_ticks)
+    axes.set_xticks([at.timestamp() for at, _ in ticks], [label for _, label in ticks])
     axes.set_xlim(since.timestamp(), until.timestamp())
 
 
@@ -163,11 +171,11 @@ def label_value_axis(axes: Axes, unit: str) -> None:
     low, high = min(0.0, low), max(high, 0.0)
     high = high if high > low else 1.0
     power = 1024.0 ** max(0, floor(log(high, 1024))) if is_bytes(unit) and high > 1 else 1.0
-    marks = [
+    ticks = [
         mark * power for mark in MaxNLocator(nbins=3, steps=[1, 2, 2.5, 5, 10]).tick_values(low / power, high / power)
     ]
-    axes.set_ylim(marks[0], marks[-1] + 0.02 * (marks[-1] - marks[0]))  # so that a line at the upper edge is not cut
-    axes.set_yticks(marks, [format_quantity(mark, unit if is_bytes(unit) else "") for mark in marks])
+    axes.set_ylim(ticks[0], ticks[-1] + 0.02 * (ticks[-1] - ticks[0]))  # so that a line at the upper edge is not cut
+    axes.set_yticks(ticks, [format_quantity(mark, unit if is_bytes(unit) else "") for mark in ticks])
 
 
 @cache

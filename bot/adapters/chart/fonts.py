@@ -12,47 +12,51 @@ import matplotlib as mpl
 from matplotlib.font_manager import FontProperties, fontManager
 from matplotlib.ft2font import FT2Font
 
-from bot.core.text import sanitize_text, write_code
+from bot.core.text import format_escape, sanitize_text
 
 FONTS = Path(mpl.get_data_path()) / "fonts" / "ttf"
-OWN = "DejaVu Sans"
+BUNDLED_FAMILY = "DejaVu Sans"
 PREFERRED = ("CJK SC", "Sans", "")
 """Parts of a family's name, the best first."""
-UNFIT = ("Last Resort", "Color", "Blank")
+EXCLUDED_FAMILIES = ("Last Resort", "Color", "Blank")
 """Parts of the names of fonts that have every character, but draw none of them."""
 
 
 def make_font(size: float, *, bold: bool = False, text: str = "") -> FontProperties:
-    others = tuple(dict.fromkeys(family for char in text if (family := find_family(char)) not in (OWN, None)))
-    if others:
-        return FontProperties(family=[OWN, *others], weight="bold" if bold else "normal", size=size)
+    fallbacks = tuple(
+        dict.fromkeys(family for char in text if (family := find_family(char)) not in (BUNDLED_FAMILY, None))
+    )
+    if fallbacks:
+        return FontProperties(family=[BUNDLED_FAMILY, *fallbacks], weight="bold" if bold else "normal", size=size)
     return FontProperties(fname=str(FONTS / ("DejaVuSans-Bold.ttf" if bold else "DejaVuSans.ttf")), size=size)
 
 
-def make_drawable(text: str, most: int = 120) -> str:
+def make_drawable(text: str, max_length: int = 120) -> str:
     """The text as one line, with the code of each character that no font has."""
-    line = sanitize_text(text, most)
-    return line if line.isascii() else sanitize_text("".join(map(_draw_character, line)), most)
+    line = sanitize_text(text, max_length)
+    return line if line.isascii() else sanitize_text("".join(map(_draw_character, line)), max_length)
 
 
 def _draw_character(char: str) -> str:
-    return write_code(char) if find_family(char) is None else char
+    return format_escape(char) if find_family(char) is None else char
 
 
 @lru_cache(10_000)
 def find_family(char: str) -> str | None:
     if char.isascii() or ord(char) in _read_characters(str(FONTS / "DejaVuSans.ttf"), 0):
-        return OWN
+        return BUNDLED_FAMILY
     return next((name for name, file, face in _list_installed() if ord(char) in _read_characters(file, face)), None)
 
 
 def _list_installed() -> Iterator[tuple[str, str, int]]:
-    fit = {
+    usable = {
         (next(n for n, part in enumerate(PREFERRED) if part in font.name), font.name, str(font.fname), font.index)
         for font in fontManager.ttflist
-        if font.style == "normal" and not any(part in font.name for part in UNFIT) and Path(font.fname).parent != FONTS
+        if font.style == "normal"
+        and not any(part in font.name for part in EXCLUDED_FAMILIES)
+        and Path(font.fname).parent != FONTS
     }
-    yield from ((name, file, face) for _, name, file, face in sorted(fit))
+    yield from ((name, file, face) for _, name, file, face in sorted(usable))
 
 
 @cache

@@ -9,12 +9,12 @@ from bot.core.report.report import SEVERITY_RANK, Severity, Status
 from bot.core.sweep.digest import Digest
 from bot.core.trends.history import MeasureCurve
 
-ROWS = 12
-SWEEPS = 14
-CURVES = 5
+MAX_ROWS = 12
+MAX_SWEEPS = 14
+MAX_CURVES = 5
 DROPS_RANK = 0.5
 """A drop rate has no limit. If it is not zero, it ranks like a measure that is half full."""
-PACKED = 5_000
+MAX_SQUARES = 5_000
 """Maximum number of squares. Further hosts are only counted."""
 
 
@@ -23,38 +23,38 @@ class HostRow:
     """A host's status in the latest sweeps (None: not checked), and its worst current problem."""
 
     host: str
-    past: tuple[Status | None, ...]
+    history: tuple[Status | None, ...]
     cause: str = ""
 
 
 @dataclass(frozen=True, slots=True)
 class HeatMap:
-    """The content of the heat map: `packed` hosts are squares without a name, `left` hosts are not drawn."""
+    """The content of the heat map: `packed` hosts are squares without a name, `omitted` hosts are not drawn."""
 
     rows: tuple[HostRow, ...]
     packed: tuple[Status, ...]
     sweeps: int
     counts: Mapping[Status, int]
-    left: int = 0
+    omitted: int = 0
 
     @property
     def total(self) -> int:
-        return len(self.rows) + len(self.packed) + self.left
+        return len(self.rows) + len(self.packed) + self.omitted
 
 
 def build_heat_map(digest: Digest) -> HeatMap:
     """The heat map of a digest, worst hosts first: by current status, then by how often a host was not OK."""
-    grid = {host: statuses[-SWEEPS:] for host, statuses in digest.grid.items() if statuses}
+    grid = {host: statuses[-MAX_SWEEPS:] for host, statuses in digest.grid.items() if statuses}
     sweeps = max(map(len, grid.values()), default=0)
     ordered = sorted(grid, key=lambda host: (WORST_FIRST.index(grid[host][-1]), -_count_not_ok(grid[host])))
-    named = [host for host in ordered[:ROWS] if len(grid) <= ROWS or _count_not_ok(grid[host])]
+    named = [host for host in ordered[:MAX_ROWS] if len(grid) <= MAX_ROWS or _count_not_ok(grid[host])]
     others = [grid[host][-1] for host in ordered[len(named) :]]
     causes = _find_causes(digest)
     rows = tuple(
         HostRow(host, (None,) * (sweeps - len(grid[host])) + tuple(grid[host]), causes.get(host, "")) for host in named
     )
     counts = Counter(statuses[-1] for statuses in grid.values())
-    return HeatMap(rows, tuple(others[:PACKED]), sweeps, counts, max(0, len(others) - PACKED))
+    return HeatMap(rows, tuple(others[:MAX_SQUARES]), sweeps, counts, max(0, len(others) - MAX_SQUARES))
 
 
 def _count_not_ok(statuses: Sequence[Status]) -> int:
@@ -62,21 +62,21 @@ def _count_not_ok(statuses: Sequence[Status]) -> int:
 
 
 def _find_causes(digest: Digest) -> Mapping[str, str]:
-    found: dict[str, tuple[int, str]] = {}
+    worst: dict[str, tuple[int, str]] = {}
 
     def note(host: str, severity: Severity, title: str) -> None:
-        if host not in found or SEVERITY_RANK[severity] < found[host][0]:
-            found[host] = (SEVERITY_RANK[severity], title)
+        if host not in worst or SEVERITY_RANK[severity] < worst[host][0]:
+            worst[host] = (SEVERITY_RANK[severity], title)
 
     for item in digest.items:
         if item.news in ENDED_NEWS:
             continue
         for place in item.places:
             note(place.host, item.severity, item.title or item.id)
-    for still in digest.open:
-        for host in still.hosts:
-            note(host, still.severity, still.title or still.id)
-    titles = {host: title for host, (_, title) in found.items()}
+    for open_fault in digest.open:
+        for host in open_fault.hosts:
+            note(host, open_fault.severity, open_fault.title or open_fault.id)
+    titles = {host: title for host, (_, title) in worst.items()}
     return {host: unknown.reason for unknown in digest.blind if unknown.whole for host in unknown.hosts} | titles
 
 
@@ -97,10 +97,10 @@ def choose_curves(curves: Sequence[MeasureCurve]) -> Sequence[MeasureCurve]:
         filled = high / limit if limit else DROPS_RANK if curve.unit == "1/s" and high else 0.0
         return (-filled, -(high - low) / (abs(high) or 1.0))
 
-    alive = [curve for curve in curves if any(point.low or point.high for point in curve.points)]
-    ordered = sorted(alive or [curve for curve in curves if curve.points], key=weight)
+    nonzero = [curve for curve in curves if any(point.low or point.high for point in curve.points)]
+    ordered = sorted(nonzero or [curve for curve in curves if curve.points], key=weight)
     first: dict[str, MeasureCurve] = {}
     for curve in ordered:
         first.setdefault(curve.title or curve.key, curve)
     others = [curve for curve in ordered if curve not in first.values()]
-    return [*first.values(), *others][:CURVES]
+    return [*first.values(), *others][:MAX_CURVES]

@@ -34,30 +34,30 @@ class ChartPainter:
     """Serves `Painter`."""
 
     def __init__(self) -> None:
-        self._turn = asyncio.Lock()
+        self._lock = asyncio.Lock()
 
-    async def digest(self, digest: Digest, *, title: str, zone: str) -> Sequence[Picture]:
-        at, pictures = _load_zone(zone), []
+    async def draw_digest(self, digest: Digest, *, title: str, zone: str) -> Sequence[Picture]:
+        tz, pictures = _load_zone(zone), []
         if digest.grid:
             fleet = layout.build_heat_map(digest)
             labels = f"fleet-{digest.run}.png", f"Fleet: {title}", chart_text.describe_heat_map(fleet, digest)
-            pictures.append(await self._draw("heat_map", labels, fleet, digest, title, at))
-        if any(len(one.points) > 1 for one in digest.moved):
+            pictures.append(await self._draw("heat_map", labels, fleet, digest, title, tz))
+        if any(len(measure.points) > 1 for measure in digest.moved):
             labels = f"moved-{digest.run}.png", f"Changed measures: {title}", chart_text.describe_movers(digest.moved)
-            pictures.append(await self._draw("movers", labels, digest, title, at))
+            pictures.append(await self._draw("movers", labels, digest, title, tz))
         return [picture for picture in pictures if picture]
 
-    async def history(self, past: HostHistory, *, zone: str) -> Picture | None:
-        if not past.curves and not past.faults:
+    async def draw_history(self, history: HostHistory, *, zone: str) -> Picture | None:
+        if not history.curves and not history.faults:
             return None
-        at = _load_zone(zone)
-        labels = f"history-{past.host}.png", f"History of {past.host}", chart_text.describe_history(past, at)
-        return await self._draw("history", labels, past, at)
+        tz = _load_zone(zone)
+        labels = f"history-{history.host}.png", f"History of {history.host}", chart_text.describe_history(history, tz)
+        return await self._draw("history", labels, history, tz)
 
     async def _draw(self, module: str, labels: tuple[str, str, str], *content: object) -> Picture | None:
         """`labels` are the file name, title and alternative text. Errors are only logged, so the digest still posts."""
         name, title, alt = labels
-        async with self._turn:
+        async with self._lock:
             try:
                 png = await asyncio.to_thread(_draw_with, module, *content)
             except Exception:
@@ -79,8 +79,8 @@ def _use_temporary_config() -> Iterator[None]:
     if CONFIG in os.environ or "matplotlib" in sys.modules:
         yield
         return
-    with tempfile.TemporaryDirectory(prefix="netdiag-chart-") as place:
-        os.environ[CONFIG] = place
+    with tempfile.TemporaryDirectory(prefix="netdiag-chart-") as directory:
+        os.environ[CONFIG] = directory
         try:
             yield
         finally:

@@ -55,15 +55,15 @@ def _format_digits(value: float) -> str:
     return f"{value:.1f}" if abs(value) >= 10 else f"{value:.2g}"  # noqa: PLR2004 - three digits
 
 
-def format_outlook(one: MovedMeasure, now: datetime) -> str:
+def format_outlook(measure: MovedMeasure, now: datetime) -> str:
     """When the limit will be reached if the trend continues; "" if there is no such forecast."""
-    ahead = one.outlook
-    if ahead is None or one.limit is None or ahead.soonest is None:
+    forecast = measure.outlook
+    if forecast is None or measure.limit is None or forecast.soonest is None:
         return ""
-    first = format_duration(max(60.0, (ahead.soonest - now).total_seconds()))
-    if ahead.latest is None:
+    first = format_duration(max(60.0, (forecast.soonest - now).total_seconds()))
+    if forecast.latest is None:
         return f"limit in {first} at the earliest"
-    last = format_duration(max(60.0, (ahead.latest - now).total_seconds()))
+    last = format_duration(max(60.0, (forecast.latest - now).total_seconds()))
     return f"limit in {first}" if first == last else f"limit in {first} to {last}"
 
 
@@ -75,8 +75,8 @@ def format_time(at: datetime, zone: tzinfo) -> str:
     return at.astimezone(zone).strftime("%a %d %b %Y %H:%M %Z")
 
 
-def add_zone_name(said: str, zone: tzinfo) -> str:
-    return said if said.endswith(f" {zone}") else f"{said} ({zone})"
+def add_zone_name(text: str, zone: tzinfo) -> str:
+    return text if text.endswith(f" {zone}") else f"{text} ({zone})"
 
 
 TICK_DISTANCES = tuple(
@@ -84,69 +84,77 @@ TICK_DISTANCES = tuple(
 )
 
 
-def choose_ticks(since: datetime, until: datetime, zone: tzinfo, most: int = 6) -> list[tuple[datetime, str]]:
+def choose_ticks(since: datetime, until: datetime, zone: tzinfo, max_ticks: int = 6) -> list[tuple[datetime, str]]:
     """Round local times between two times, each with its label: the date at midnight, else the time of day."""
-    whole = until - since
-    step = next((step for step in TICK_DISTANCES if whole / step <= most), max(TICK_DISTANCES[-1], whole / most))
+    span = until - since
+    step = next(
+        (step for step in TICK_DISTANCES if span / step <= max_ticks), max(TICK_DISTANCES[-1], span / max_ticks)
+    )
     day = since.astimezone(zone).replace(hour=0, minute=0, second=0, microsecond=0, tzinfo=None)
     if step >= timedelta(days=7):  # start on a Monday, so that the labels stay the same from day to day
         day -= timedelta(days=day.weekday())
-    day_form = "%d %b" if whole < timedelta(days=300) else "%b %Y"
-    found, wall = [], day
+    day_form = "%d %b" if span < timedelta(days=300) else "%b %Y"
+    ticks, wall = [], day
     while (at := wall.replace(tzinfo=zone)).astimezone(UTC) <= until:
         if at.astimezone(UTC) >= since:
-            found.append((at, wall.strftime(day_form if (wall.hour, wall.minute) == (0, 0) else "%H:%M")))
+            ticks.append((at, wall.strftime(day_form if (wall.hour, wall.minute) == (0, 0) else "%H:%M")))
         wall += step
-    return found
+    return ticks
 
 
-def describe_heat_map(shown: HeatMap, digest: Digest) -> str:
-    counts = ", ".join(f"{shown.counts[status]} {status}" for status in WORST_FIRST if shown.counts.get(status))
-    hosts, sweeps = format_count(shown.total, "host"), format_count(shown.sweeps, "sweep")
-    said = [f"Heat map of {hosts} over the last {sweeps}: {counts}."]
+def describe_heat_map(heat_map: HeatMap, digest: Digest) -> str:
+    counts = ", ".join(f"{heat_map.counts[status]} {status}" for status in WORST_FIRST if heat_map.counts.get(status))
+    hosts, sweeps = format_count(heat_map.total, "host"), format_count(heat_map.sweeps, "sweep")
+    sentences = [f"Heat map of {hosts} over the last {sweeps}: {counts}."]
     for status in (Status.CRITICAL, Status.WARNING, Status.UNKNOWN):
-        named = [f"{row.host} ({row.cause})" if row.cause else row.host for row in shown.rows if row.past[-1] is status]
+        named = [
+            f"{row.host} ({row.cause})" if row.cause else row.host for row in heat_map.rows if row.history[-1] is status
+        ]
         if named:
-            said.append(f"{status.capitalize()}: {format_first_names(named, 12)}.")
-    was = [row.host for row in shown.rows if row.past[-1] is Status.OK and set(row.past) - {Status.OK, None}]
-    if was:
-        said.append(f"OK now, but not in every sweep shown: {format_first_names(was, 12)}.")
+            sentences.append(f"{status.capitalize()}: {format_first_names(named, 12)}.")
+    recovered = [
+        row.host for row in heat_map.rows if row.history[-1] is Status.OK and set(row.history) - {Status.OK, None}
+    ]
+    if recovered:
+        sentences.append(f"OK now, but not in every sweep shown: {format_first_names(recovered, 12)}.")
     if digest.sighted:
-        said.append(f"Reachable again: {format_first_names(digest.sighted, 12)}.")
-    return sanitize_text(" ".join(said), ALT_MAX)
+        sentences.append(f"Reachable again: {format_first_names(digest.sighted, 12)}.")
+    return sanitize_text(" ".join(sentences), ALT_MAX)
 
 
-def describe_movers(ones: Sequence[MovedMeasure]) -> str:
+def describe_movers(measures: Sequence[MovedMeasure]) -> str:
     sentences = []
-    for one in ones[:8]:
-        limit = f", limit {format_quantity(one.limit, one.unit)}" if one.limit is not None else ""
-        ahead = format_outlook(one, one.points[-1][0]) if one.points else ""
-        change = f"{format_quantity(one.before, one.unit)} to {format_quantity(one.now, one.unit)}"
-        sentences.append(f"{one.host}, {one.title or one.key}: {change}{limit}{f', {ahead}' if ahead else ''}.")
-    more = f" And {len(ones) - 8} more." if len(ones) > 8 else ""  # noqa: PLR2004 - the list above
-    head = f"Line charts of {format_count(len(ones), 'measure')} that changed."
+    for measure in measures[:8]:
+        limit = f", limit {format_quantity(measure.limit, measure.unit)}" if measure.limit is not None else ""
+        forecast = format_outlook(measure, measure.points[-1][0]) if measure.points else ""
+        change = f"{format_quantity(measure.before, measure.unit)} to {format_quantity(measure.now, measure.unit)}"
+        sentences.append(
+            f"{measure.host}, {measure.title or measure.key}: {change}{limit}{f', {forecast}' if forecast else ''}."
+        )
+    more = f" And {len(measures) - 8} more." if len(measures) > 8 else ""  # noqa: PLR2004 - the list above
+    head = f"Line charts of {format_count(len(measures), 'measure')} that changed."
     return sanitize_text(f"{head} {' '.join(sentences)}{more}", ALT_MAX)
 
 
-def describe_history(past: HostHistory, zone: tzinfo) -> str:
-    long = format_duration((past.until - past.since).total_seconds())
-    said = [f"History of {past.host} over {long} until {format_time(past.until, zone)}."]
-    for fault in past.faults[:8]:
+def describe_history(history: HostHistory, zone: tzinfo) -> str:
+    duration = format_duration((history.until - history.since).total_seconds())
+    sentences = [f"History of {history.host} over {duration} until {format_time(history.until, zone)}."]
+    for fault in history.faults[:8]:
         state = fault.stage.value if fault.stage in ENDED_STAGES else "still open"
         times = f", opened {fault.times} times" if fault.times > 1 else ""
         since = format_time(fault.since, zone)
-        said.append(f"{fault.severity} {fault.title or fault.id}: {state}, since {since}{times}.")
-    if not past.faults:
-        said.append("No faults.")
-    said += [_describe_curve(curve) for curve in choose_curves(past.curves)]
-    return sanitize_text(" ".join(said), ALT_MAX)
+        sentences.append(f"{fault.severity} {fault.title or fault.id}: {state}, since {since}{times}.")
+    if not history.faults:
+        sentences.append("No faults.")
+    sentences += [_describe_curve(curve) for curve in choose_curves(history.curves)]
+    return sanitize_text(" ".join(sentences), ALT_MAX)
 
 
 def _describe_curve(curve: MeasureCurve) -> str:
     low, high = min(point.low for point in curve.points), max(point.high for point in curve.points)
     last: Point = curve.points[-1]
     limit = f", limit {format_quantity(last.limit, curve.unit)}" if last.limit is not None else ""
-    where = f" ({curve.place})" if curve.place else ""
+    where = f" ({curve.scope})" if curve.scope else ""
     between = (
         f", between {format_quantity(low, curve.unit)} and {format_quantity(high, curve.unit)}" if low != high else ""
     )

@@ -8,11 +8,11 @@ from pathlib import Path
 from pydantic import Field
 
 from bot.adapters.files import strict_yaml
-from bot.adapters.files.source import NO_FILE, OwnFile
+from bot.adapters.files.source import NO_FILE, ConfigFile
 from bot.adapters.files.strict_yaml import Document, format_scalar
 from bot.adapters.files.times import WrittenDuration, read_duration
 from bot.adapters.files.validate import FileModel, validate_document
-from bot.core.alert.route import LABEL_SLOT, AlertRoute, AlertRouting, LabelMatch
+from bot.core.alert.route import LABEL_PLACEHOLDER, AlertRoute, AlertRouting, LabelMatch
 from bot.core.cel.regex import Pattern
 from bot.core.errors import ConfigError, Location, suggest_name
 from bot.core.people import explain_unknown_person
@@ -59,7 +59,7 @@ class AlertReferences:
     playbooks: Collection[str] = ()
 
 
-class FileAlerts(OwnFile[AlertRouting]):
+class FileAlerts(ConfigFile[AlertRouting]):
     """Provides the alert routes from `alerts.yaml`."""
 
     name = "alerts"
@@ -68,15 +68,15 @@ class FileAlerts(OwnFile[AlertRouting]):
         super().__init__(directory, FILE, AlertRouting())
 
     @property
-    def there(self) -> bool:
+    def exists(self) -> bool:
         """Whether the file exists or is still loaded: it may be missing briefly while it is replaced."""
         return any(file.exists() for file in self.files()) or self.version() != NO_FILE
 
     def routing(self) -> AlertRouting:
         """The active routes, or none without a file. Raises ConfigError if the file was never valid."""
         found = self.current()
-        if self.fault is not None and self.since is None:
-            raise self.fault
+        if self.load_error is not None and self.loaded_at is None:
+            raise self.load_error
         return found
 
     def _open(self) -> tuple[str, Callable[[], AlertRouting]]:
@@ -90,96 +90,100 @@ def read_alerts(content: bytes, file: str, version: str) -> AlertRouting:
     if not document.value:
         return AlertRouting(version=version)
     parsed = validate_document(_AlertsFile, document)
-    faults = [*_check_routes(document, parsed), *_check_route_names(document, parsed)]
+    problems = [*_check_routes(document, parsed), *_check_route_names(document, parsed)]
     again, repeat = read_duration(parsed.again), read_duration(parsed.repeat_interval) or None
     for key, seconds in (("again", again), ("repeat_interval", repeat)):
         if seconds is None:
-            faults.append((document.place((key,)), f'{key}: "{getattr(parsed, key)}" is not a duration; use 15m or 1h'))
-    routes = [_convert_route(document, index, parsed, faults) for index in range(len(parsed.routes))]
-    if faults or again is None or repeat is None:
-        raise ConfigError(*(f"{place}: {what}" for place, what in sorted(faults, key=lambda one: one[0].line)))
+            problems.append(
+                (document.locate((key,)), f'{key}: "{getattr(parsed, key)}" is not a duration; use 15m or 1h')
+            )
+    routes = [_convert_route(document, index, parsed, problems) for index in range(len(parsed.routes))]
+    if problems or again is None or repeat is None:
+        raise ConfigError(
+            *(f"{location}: {message}" for location, message in sorted(problems, key=lambda item: item[0].line))
+        )
     if parsed.default is not None:
-        routes.append(_build_route(parsed, parsed.default, DEFAULT, (), str(document.place(("default",)))))
+        routes.append(_build_route(parsed, parsed.default, DEFAULT, (), str(document.locate(("default",)))))
     return AlertRouting(
         routes=tuple(routes),
         messages_per_hour=parsed.messages_per_hour,
         diagnoses_per_hour=parsed.diagnoses_per_hour,
         hosts_at_once=parsed.hosts_at_once,
-        again=again,
+        cooldown_seconds=again,
         version=version,
         repeat_interval=repeat,
     )
 
 
-def find_unknown_names(routing: AlertRouting, known: AlertReferences) -> Iterator[str]:
+def find_unknown_names(routing: AlertRouting, references: AlertReferences) -> Iterator[str]:
     for route in routing.routes:
-        if route.owner and route.owner not in known.people:
-            yield f"{route.place}: route {route.name}: {explain_unknown_person(route.owner)}"
+        if route.owner and route.owner not in references.people:
+            yield f"{route.location}: route {route.name}: {explain_unknown_person(route.owner)}"
         for name in route.playbooks:
-            if name not in known.playbooks:
-                yield f'{route.place}: route {route.name}: no playbook "{name}"{suggest_name(name, known.playbooks)}'
+            if name not in references.playbooks:
+                yield f'{route.location}: route {route.name}: no playbook "{name}"{suggest_name(name, references.playbooks)}'
 
 
 def _check_routes(document: Document, parsed: _AlertsFile) -> Iterator[tuple[Location, str]]:
-    places = [(("routes", index), route) for index, route in enumerate(parsed.routes)]
-    for path, where in [*places, *([(("default",), parsed.default)] if parsed.default else [])]:
-        place = document.place(path)
-        if not (where.channel or parsed.channel):
-            yield place, "no channel for the results; set `channel` here or at the top level"
-        if where.by and not LABEL_SLOT.search(where.host):
-            yield place, f'host: "{where.host}" contains no alert label; use "{{instance}}"'
-        unclosed = LABEL_SLOT.sub("", where.host)
+    entries = [(("routes", index), route) for index, route in enumerate(parsed.routes)]
+    for path, target in [*entries, *([(("default",), parsed.default)] if parsed.default else [])]:
+        location = document.locate(path)
+        if not (target.channel or parsed.channel):
+            yield location, "no channel for the results; set `channel` here or at the top level"
+        if target.by and not LABEL_PLACEHOLDER.search(target.host):
+            yield location, f'host: "{target.host}" contains no alert label; use "{{instance}}"'
+        unclosed = LABEL_PLACEHOLDER.sub("", target.host)
         if "{" in unclosed or "}" in unclosed:
-            yield place, f'host: "{where.host}" has an unmatched brace; write a label as "{{instance}}"'
-    for path, channel in [((), parsed.channel), *((path, where.channel) for path, where in places)]:
+            yield location, f'host: "{target.host}" has an unmatched brace; write a label as "{{instance}}"'
+    for path, channel in [((), parsed.channel), *((path, target.channel) for path, target in entries)]:
         if channel and not _CHANNEL.fullmatch(channel):
-            place = document.place((*path, "channel"))
-            yield place, f'"{channel}" is not a channel ID; use one like C024BE91L, from the channel details'
+            location = document.locate((*path, "channel"))
+            yield location, f'"{channel}" is not a channel ID; use one like C024BE91L, from the channel details'
 
 
 def _check_route_names(document: Document, parsed: _AlertsFile) -> Iterator[tuple[Location, str]]:
     first: dict[str, int] = {}
     for index, route in enumerate(parsed.routes):
-        place = document.place(("routes", index))
+        location = document.locate(("routes", index))
         if route.name == DEFAULT:
-            yield place, f"a route cannot be named {DEFAULT}; use the top-level key `{DEFAULT}`"
+            yield location, f"a route cannot be named {DEFAULT}; use the top-level key `{DEFAULT}`"
         if first.setdefault(route.name, index) != index:
-            line = document.place(("routes", first[route.name])).line
-            yield place, f"route {route.name} is defined twice (first on line {line}); rename one"
+            line = document.locate(("routes", first[route.name])).line
+            yield location, f"route {route.name} is defined twice (first on line {line}); rename one"
         if not route.match and not route.match_re:
-            yield place, f"route {route.name} has no `match`; use `{DEFAULT}` for all other alerts"
+            yield location, f"route {route.name} has no `match`; use `{DEFAULT}` for all other alerts"
         for key in ("match", "match_re"):
             for label in getattr(route, key):
                 if not _LABEL.fullmatch(label):
-                    yield document.place(("routes", index, key, label)), f'"{label}" is not a valid label name'
+                    yield document.locate(("routes", index, key, label)), f'"{label}" is not a valid label name'
 
 
 def _convert_route(
-    document: Document, index: int, parsed: _AlertsFile, faults: list[tuple[Location, str]]
+    document: Document, index: int, parsed: _AlertsFile, problems: list[tuple[Location, str]]
 ) -> AlertRoute:
     route = parsed.routes[index]
     match = [LabelMatch(label, format_scalar(value)) for label, value in route.match.items()]
     for label, source in route.match_re.items():
         try:
-            match.append(LabelMatch(label, pattern=Pattern.compiled(source)))
+            match.append(LabelMatch(label, pattern=Pattern.parse(source)))
         except ValueError as error:
-            place = document.place(("routes", index, "match_re", label))
-            faults.append((place, f"{label}: invalid pattern: {error}; the syntax is RE2"))
-    return _build_route(parsed, route, route.name, tuple(match), str(document.place(("routes", index))))
+            location = document.locate(("routes", index, "match_re", label))
+            problems.append((location, f"{label}: invalid pattern: {error}; the syntax is RE2"))
+    return _build_route(parsed, route, route.name, tuple(match), str(document.locate(("routes", index))))
 
 
 def _build_route(
-    parsed: _AlertsFile, where: _RouteTarget, name: str, match: tuple[LabelMatch, ...], place: str
+    parsed: _AlertsFile, target: _RouteTarget, name: str, match: tuple[LabelMatch, ...], location: str
 ) -> AlertRoute:
     return AlertRoute(
         name=name,
         match=match,
-        host=where.host,
-        by=where.by,
-        playbooks=tuple(where.playbooks),
-        params={key: format_scalar(value) for key, value in where.params.items()},
-        channel=where.channel or parsed.channel,
-        owner=where.owner or parsed.owner,
-        diagnose=where.diagnose,
-        place=place,
+        host=target.host,
+        inventory_label=target.by,
+        playbooks=tuple(target.playbooks),
+        params={key: format_scalar(value) for key, value in target.params.items()},
+        channel=target.channel or parsed.channel,
+        owner=target.owner or parsed.owner,
+        diagnose=target.diagnose,
+        location=location,
     )

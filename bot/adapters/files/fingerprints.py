@@ -8,7 +8,7 @@ from pathlib import Path
 from bot.core.errors import ConfigError
 
 _FINGERPRINT = re.compile(r"SHA256:[A-Za-z0-9+/]{43}")
-_OF_HOST = re.compile(
+_LABELED_LINE = re.compile(
     r"\s*(?!\d+\s+SHA256:|ec2:|cloud-init:)"  # consoles of clouds have the name of the program before each line
     rf"(?P<host>[\w.:-]*\w|\[[^\]\s]+\]:\d+):?\s+(?:\d+\s+)?{_FINGERPRINT.pattern}"
 )
@@ -16,32 +16,32 @@ _OF_HOST = re.compile(
 
 
 @dataclass(frozen=True, slots=True)
-class SeenFingerprints:
+class ConsoleFingerprints:
     """Fingerprints from consoles: those labelled with a host, and unlabelled ones."""
 
-    of_host: frozenset[tuple[str, str]]
-    of_any: frozenset[str]
+    labeled: frozenset[tuple[str, str]]
+    unlabeled: frozenset[str]
 
     def confirm(self, names: Collection[str], fingerprint: str) -> bool:
-        return fingerprint in self.of_any or any((name, fingerprint) in self.of_host for name in names)
+        return fingerprint in self.unlabeled or any((name, fingerprint) in self.labeled for name in names)
 
     def find_owners(self, fingerprint: str) -> list[str]:
-        return sorted(host for host, known in self.of_host if known == fingerprint)
+        return sorted(host for host, known in self.labeled if known == fingerprint)
 
 
-def read_fingerprints(file: Path) -> SeenFingerprints:
+def read_fingerprints(file: Path) -> ConsoleFingerprints:
     """Read `ssh-keygen -l` lines, optionally prefixed with a host name. Raises ConfigError."""
     try:
         lines = file.read_text(encoding="utf-8-sig", errors="replace").splitlines()
     except OSError as error:
         raise ConfigError(f"{file}: cannot be read ({error.strerror})") from None
-    of_host, of_any = set(), set[str]()
+    labeled, unlabeled = set(), set[str]()
     for line in lines:
         found = _FINGERPRINT.findall(line)
-        if named := _OF_HOST.match(line):
-            of_host |= {(named["host"], fingerprint) for fingerprint in found}
+        if named := _LABELED_LINE.match(line):
+            labeled |= {(named["host"], fingerprint) for fingerprint in found}
         else:
-            of_any |= set(found)
-    if not of_host and not of_any:
+            unlabeled |= set(found)
+    if not labeled and not unlabeled:
         raise ConfigError(f"{file}: no fingerprints found; paste the output of `ssh-keygen -lf FILE` for each host key")
-    return SeenFingerprints(frozenset(of_host), frozenset(of_any))
+    return ConsoleFingerprints(frozenset(labeled), frozenset(unlabeled))

@@ -6,7 +6,7 @@ from itertools import chain
 from pathlib import Path
 from typing import TypeVar
 
-from bot.adapters.files.playbooks.folders import PlaybookFolders
+from bot.adapters.files.playbooks.directories import PlaybookDirectories
 from bot.adapters.files.source import FileSource, PartlyValid, list_yaml_files, stat_files
 from bot.core.errors import ConfigError
 from bot.core.hosts.host import Inventory
@@ -15,7 +15,7 @@ from bot.core.playbook.playbook import Playbook
 
 ANSIBLE_CONFIG = "ansible.cfg"
 VARIABLES = ("group_vars", "host_vars")
-OWN_FILES = ("policy", "oncall", "sweeps", "alerts", "known_hosts", "netdiag")
+CONFIG_FILE_STEMS = ("policy", "oncall", "sweeps", "alerts", "known_hosts", "netdiag")
 
 
 T = TypeVar("T")
@@ -23,11 +23,11 @@ ReadValid = Callable[[ConfigError], tuple[T, str]]
 """Loads the valid part of files that have errors, and describes the consequence."""
 
 
-class FolderSource(FileSource[T]):
+class DirectorySource(FileSource[T]):
     """A source made of many files. `read_valid` is the fallback when a bot starts with no valid version."""
 
-    def __init__(self, nothing: T, read: Callable[[], T], read_valid: ReadValid[T] | None) -> None:
-        super().__init__(nothing)
+    def __init__(self, empty: T, read: Callable[[], T], read_valid: ReadValid[T] | None) -> None:
+        super().__init__(empty)
         self._load, self._load_valid = read, read_valid
 
     def _open(self) -> tuple[Hashable, Callable[[], T]]:
@@ -37,22 +37,22 @@ class FolderSource(FileSource[T]):
         try:
             return self._load()
         except ConfigError as error:
-            whole = self.since is not None and not isinstance(self.fault, PartlyValid)
-            if whole or self._load_valid is None:
+            has_valid_version = self.loaded_at is not None and not isinstance(self.load_error, PartlyValid)
+            if has_valid_version or self._load_valid is None:
                 raise
             raise PartlyValid(error, *self._load_valid(error)) from None
 
 
-class FileInventory(FolderSource[Inventory]):
-    """Provides the inventory that `read` loads from `place`."""
+class FileInventory(DirectorySource[Inventory]):
+    """Provides the inventory that `read` loads from `location`."""
 
     name = "inventory"
 
     def __init__(
-        self, place: Path, read: Callable[[], Inventory], read_valid: ReadValid[Inventory] | None = None
+        self, location: Path, read: Callable[[], Inventory], read_valid: ReadValid[Inventory] | None = None
     ) -> None:
         super().__init__(Inventory(hosts={}), read, read_valid)
-        self._place = place
+        self._location = location
         self._hashed: tuple[Inventory | None, str] = (None, "")
 
     def live(self) -> Inventory:
@@ -62,7 +62,7 @@ class FileInventory(FolderSource[Inventory]):
         return Inventory.model_construct(**fields | live)
 
     def files(self) -> Iterable[Path]:
-        return list_inventory_files(self._place)
+        return list_inventory_files(self._location)
 
     def version(self) -> str:
         """A hash of the parsed hosts, because an inventory can span many files."""
@@ -74,41 +74,41 @@ class FileInventory(FolderSource[Inventory]):
         return lambda: getattr(self.value, field)
 
 
-class FilePlaybooks(FolderSource[Mapping[str, Playbook]]):
+class FilePlaybooks(DirectorySource[Mapping[str, Playbook]]):
     """Provides the playbooks of all layers. They load lazily, because many commands need none."""
 
     name = "playbooks"
 
     def __init__(
         self,
-        place: Path | PlaybookFolders,
+        location: Path | PlaybookDirectories,
         read: Callable[[], Mapping[str, Playbook]],
         read_valid: ReadValid[Mapping[str, Playbook]] | None = None,
     ) -> None:
         super().__init__({}, read, read_valid)
-        self._place = PlaybookFolders.of(place)
+        self._location = PlaybookDirectories.of(location)
 
     def live(self) -> Mapping[str, Playbook]:
         return LiveMapping(lambda: self.value)
 
     def files(self) -> Iterable[Path]:
-        for folder in self._place.layers:
-            yield from list_yaml_files(folder)
-        if self._place.fetched:
-            yield self._place.fetched
+        for directory in self._location.layers:
+            yield from list_yaml_files(directory)
+        if self._location.fetched:
+            yield self._location.fetched
 
     def version(self) -> str:
-        said = "".join(f"{book.revision}{dict(book.tuned) or ''}" for book in self._value.values())
-        return hashlib.sha256(said.encode()).hexdigest()
+        revisions = "".join(f"{playbook.revision}{dict(playbook.tuned) or ''}" for playbook in self._value.values())
+        return hashlib.sha256(revisions.encode()).hexdigest()
 
 
-def list_inventory_files(place: Path) -> Iterator[Path]:
-    for part in str(place).split(","):
+def list_inventory_files(location: Path) -> Iterator[Path]:
+    for part in str(location).split(","):
         path = Path(part.strip())
-        folder = path if path.is_dir() else path.parent
+        directory = path if path.is_dir() else path.parent
         yield path
         if path.is_dir():
-            yield from (file for file in path.iterdir() if file.stem not in OWN_FILES and file.name[0] != ".")
-        for near in dict.fromkeys((folder, folder.parent, Path())):
-            yield near / ANSIBLE_CONFIG
-            yield from chain.from_iterable((near / name).rglob("*") for name in VARIABLES)
+            yield from (file for file in path.iterdir() if file.stem not in CONFIG_FILE_STEMS and file.name[0] != ".")
+        for base in dict.fromkeys((directory, directory.parent, Path())):
+            yield base / ANSIBLE_CONFIG
+            yield from chain.from_iterable((base / name).rglob("*") for name in VARIABLES)

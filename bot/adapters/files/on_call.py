@@ -10,13 +10,13 @@ from pathlib import Path
 from pydantic import Field
 
 from bot.adapters.files import strict_yaml
-from bot.adapters.files.source import OwnFile
+from bot.adapters.files.source import ConfigFile
 from bot.adapters.files.strict_yaml import Document
 from bot.adapters.files.times import WrittenDuration, read_duration
 from bot.adapters.files.validate import FileModel, validate_document
 from bot.core.change.notices import NoticeRules, OnCallKind, OnCallSource
 from bot.core.change.policy import Policy
-from bot.core.errors import ConfigError, list_names
+from bot.core.errors import ConfigError, format_valid_names
 from bot.core.people import explain_unknown_person
 
 FILE = "oncall.yaml"
@@ -50,11 +50,11 @@ class _OnCallFile(FileModel):
     mentions: _Mentions = Field(default_factory=_Mentions)
 
 
-class FileOnCall(OwnFile[NoticeRules]):
+class FileOnCall(ConfigFile[NoticeRules]):
     """Implements `ports.NoticeRulesSource` with `oncall.yaml`."""
 
     name = "on call"
-    refers = True
+    has_references = True
 
     def __init__(self, directory: Path, policy: Callable[[], Policy]) -> None:
         super().__init__(directory, FILE, NoticeRules())
@@ -78,36 +78,36 @@ def read_on_call(content: bytes, file: str, version: str, policy: Policy) -> Not
     if not document.value:
         return NoticeRules(version=version)
     parsed = validate_document(_OnCallFile, document)
-    faults = [*_check_on_call(document, parsed, policy), *_check_pagerduty(document, parsed, policy)]
+    problems = [*_check_on_call(document, parsed, policy), *_check_pagerduty(document, parsed, policy)]
     times = {}
     for key in ("next_after", "remind_before"):
-        written = getattr(parsed.mentions, key)
-        seconds = 0 if written == NEVER else read_duration(written)
+        raw = getattr(parsed.mentions, key)
+        seconds = 0 if raw == NEVER else read_duration(raw)
         if seconds is None:
-            faults.append(
-                f'{document.place(("mentions", key))}: {key}: "{written}" is not a duration; use 10m, 1h or never'
+            problems.append(
+                f'{document.locate(("mentions", key))}: {key}: "{raw}" is not a duration; use 10m, 1h or never'
             )
         times[key] = seconds or 0
-    if faults:
-        raise ConfigError(*faults)
+    if problems:
+        raise ConfigError(*problems)
     return NoticeRules(
         on_call={group: tuple(map(_convert_source, levels)) for group, levels in parsed.on_call.items()},
         pagerduty={ident: person for person, ident in parsed.pagerduty.items()},
-        next_after=times["next_after"],
+        escalate_after=times["next_after"],
         remind_before=times["remind_before"],
-        per_hour=parsed.mentions.per_hour,
-        sweeps=parsed.mentions.sweeps,
+        max_per_hour=parsed.mentions.per_hour,
+        notify_for_sweeps=parsed.mentions.sweeps,
         version=version,
     )
 
 
 def _check_on_call(document: Document, parsed: _OnCallFile, policy: Policy) -> Iterator[str]:
     for group, levels in parsed.on_call.items():
-        place = document.place(("on_call", group))
+        location = document.locate(("on_call", group))
         if group not in policy.groups:
-            yield f'{place}: no group "{group}" in policy.yaml{list_names(policy.groups)}'
+            yield f'{location}: no group "{group}" in policy.yaml{format_valid_names(policy.groups)}'
         if not levels:
-            yield f"{place}: {group}: nobody is on call; add a level, or remove the key"
+            yield f"{location}: {group}: nobody is on call; add a level, or remove the key"
         for index, level in enumerate(levels):
             yield from _check_level(document, ("on_call", group, index), level, parsed, policy)
 
@@ -115,33 +115,33 @@ def _check_on_call(document: Document, parsed: _OnCallFile, policy: Policy) -> I
 def _check_level(
     document: Document, path: tuple[str | int, ...], level: _Source, parsed: _OnCallFile, policy: Policy
 ) -> Iterator[str]:
-    place = document.place(path)
-    given = level.model_dump(exclude_none=True)
-    if len(given) != 1:
-        yield f"{place}: each level is a list item with exactly one of slack_usergroup, pagerduty_schedule or people"
+    location = document.locate(path)
+    fields = level.model_dump(exclude_none=True)
+    if len(fields) != 1:
+        yield f"{location}: each level is a list item with exactly one of slack_usergroup, pagerduty_schedule or people"
     for kind, (pattern, description) in _IDS.items():
-        if kind in given and not pattern.fullmatch(given[kind]):
-            yield f'{place}: {kind}: "{given[kind]}" is not {description}'
+        if kind in fields and not pattern.fullmatch(fields[kind]):
+            yield f'{location}: {kind}: "{fields[kind]}" is not {description}'
     for person in level.people or ():
         if person not in policy.people:
-            yield f"{place}: {explain_unknown_person(person)}"
+            yield f"{location}: {explain_unknown_person(person)}"
     if level.pagerduty_schedule and not parsed.pagerduty:
-        yield f"{place}: no user has a PagerDuty ID; add `pagerduty: {{alice: PT23IWX}}` with users from policy.yaml"
+        yield f"{location}: no user has a PagerDuty ID; add `pagerduty: {{alice: PT23IWX}}` with users from policy.yaml"
 
 
 def _check_pagerduty(document: Document, parsed: _OnCallFile, policy: Policy) -> Iterator[str]:
     owner: dict[str, str] = {}
     for person, ident in parsed.pagerduty.items():
-        place = document.place(("pagerduty", person))
+        location = document.locate(("pagerduty", person))
         if person not in policy.people:
-            yield f"{place}: {explain_unknown_person(person)}"
+            yield f"{location}: {explain_unknown_person(person)}"
         if not _PAGERDUTY_USER.fullmatch(ident):
             yield (
-                f'{place}: {person}: "{ident}" is not a PagerDuty user ID; use the end of their profile URL, like '
+                f'{location}: {person}: "{ident}" is not a PagerDuty user ID; use the end of their profile URL, like '
                 "PT23IWX"
             )
         if owner.setdefault(ident, person) != person:
-            yield f"{place}: {ident} belongs to {owner[ident]} and to {person}; assign each ID to one user only"
+            yield f"{location}: {ident} belongs to {owner[ident]} and to {person}; assign each ID to one user only"
 
 
 def _convert_source(level: _Source) -> OnCallSource:

@@ -13,75 +13,75 @@ from bot.adapters.files.protected_file import read_protected_file
 from bot.adapters.files.source import find_file
 from bot.adapters.files.strict_yaml import ValuePath, get_at
 from bot.adapters.files.write_files import FileChange
-from bot.adapters.files.yaml_text import IsAbout, YamlText
-from bot.core.errors import ConfigError, RequestError, list_names
+from bot.adapters.files.yaml_text import CommentFilter, YamlText
+from bot.core.errors import ConfigError, RequestError, format_valid_names
 from bot.core.text import format_first_names, format_first_reasons
 
 ANY: Final = None
 PERSON: Final = "\0"
 
 
-class OnLeaving(Enum):
+class OnRemoval(Enum):
     """What happens to a reference when its user is removed."""
 
-    OWN = "it is about this person alone: it goes"
+    ENTRY = "it is about this person alone: it goes"
     MEMBER = "the name goes, or the successor takes its place"
     OWNER = "a successor takes its place"
 
 
 @dataclass(frozen=True, slots=True)
 class _Pattern:
-    """A path at which a file may name a user. `whole` is how many trailing keys to drop to get the full entry."""
+    """A path at which a file may name a user. `trailing_keys` is how many trailing keys to drop to get the full entry."""
 
     path: tuple[str | None, ...]
-    then: OnLeaving
-    words: str
-    whole: int = 0
+    on_removal: OnRemoval
+    description: str
+    trailing_keys: int = 0
 
 
-PLACES: Final[Mapping[str, Sequence[_Pattern]]] = {
+REFERENCE_PATTERNS: Final[Mapping[str, Sequence[_Pattern]]] = {
     # Files that refer to policy.yaml come first, so that removing a user never leaves a dangling reference.
     sweeps.FILE: (
-        _Pattern(("defaults", "owner"), OnLeaving.OWNER, "default owner of sweeps"),
-        _Pattern(("sweeps", ANY, "owner"), OnLeaving.OWNER, "owner of sweep {}"),
+        _Pattern(("defaults", "owner"), OnRemoval.OWNER, "default owner of sweeps"),
+        _Pattern(("sweeps", ANY, "owner"), OnRemoval.OWNER, "owner of sweep {}"),
     ),
     alerts.FILE: (
-        _Pattern(("owner",), OnLeaving.OWNER, "default owner of alert routes"),
-        _Pattern(("routes", ANY, "owner"), OnLeaving.OWNER, "owner of alert route {}"),
-        _Pattern(("default", "owner"), OnLeaving.OWNER, "owner of the default alert route"),
+        _Pattern(("owner",), OnRemoval.OWNER, "default owner of alert routes"),
+        _Pattern(("routes", ANY, "owner"), OnRemoval.OWNER, "owner of alert route {}"),
+        _Pattern(("default", "owner"), OnRemoval.OWNER, "owner of the default alert route"),
     ),
     on_call.FILE: (
-        _Pattern(("on_call", ANY, ANY, "people", ANY), OnLeaving.MEMBER, "on call for {}"),
-        _Pattern(("pagerduty", PERSON), OnLeaving.OWN, "a PagerDuty ID"),
+        _Pattern(("on_call", ANY, ANY, "people", ANY), OnRemoval.MEMBER, "on call for {}"),
+        _Pattern(("pagerduty", PERSON), OnRemoval.ENTRY, "a PagerDuty ID"),
     ),
     policy.FILE: (
-        _Pattern(("people", PERSON), OnLeaving.OWN, "a user in the policy"),
-        _Pattern(("groups", ANY, ANY), OnLeaving.MEMBER, "in group {}"),
-        _Pattern(("assistants", "tokens", ANY, "person"), OnLeaving.OWN, "assistant token {}", whole=1),
+        _Pattern(("people", PERSON), OnRemoval.ENTRY, "a user in the policy"),
+        _Pattern(("groups", ANY, ANY), OnRemoval.MEMBER, "in group {}"),
+        _Pattern(("assistants", "tokens", ANY, "person"), OnRemoval.ENTRY, "assistant token {}", trailing_keys=1),
     ),
 }
 
 
 @dataclass(frozen=True, slots=True)
-class PersonPlace:
+class UserReference:
     """A reference to a user. `at` is `file:line`."""
 
     file: str
     path: ValuePath
-    then: OnLeaving
-    words: str
+    on_removal: OnRemoval
+    description: str
     at: str
 
 
 class PeopleFiles:
     """The current content of the files that refer to users."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, directory: Path) -> None:
         """Raises ConfigError if a file is not valid YAML."""
-        self.paths = {name: find_file(folder, name) for name in PLACES}
-        self._found = {name: read_protected_file(path) for name, path in self.paths.items()}
+        self.paths = {name: find_file(directory, name) for name in REFERENCE_PATTERNS}
+        self._contents = {name: read_protected_file(path) for name, path in self.paths.items()}
         self.texts = {
-            name: YamlText.read(found[0], str(self.paths[name])) for name, found in self._found.items() if found
+            name: YamlText.read(found[0], str(self.paths[name])) for name, found in self._contents.items() if found
         }
         self.documents = {name: text.document for name, text in self.texts.items()}
 
@@ -98,32 +98,40 @@ class PeopleFiles:
         found = document.value.get(name) if document and isinstance(document.value, dict) else None
         return found if isinstance(found, dict) else {}
 
-    def find(self, person: str) -> list[PersonPlace]:
+    def find(self, person: str) -> list[UserReference]:
         return [
-            PersonPlace(
-                name, path, pattern.then, pattern.words.format(_name_part(document.value, pattern, path)), str(at)
+            UserReference(
+                name,
+                path,
+                pattern.on_removal,
+                pattern.description.format(_name_part(document.value, pattern, path)),
+                str(at),
             )
-            for name, patterns in PLACES.items()
+            for name, patterns in REFERENCE_PATTERNS.items()
             if (document := self.documents.get(name)) is not None
             for pattern in patterns
             for path in _match(document.value, pattern.path, person)
-            for path, at in [(path[: len(path) - pattern.whole], document.place(path))]
+            for path, at in [(path[: len(path) - pattern.trailing_keys], document.locate(path))]
         ]
 
     def remove(self, person: str, successor: str = "") -> list[FileChange]:
         """Remove a user, replacing them with `successor`. Raises RequestError for an unfilled role, or ConfigError."""
         self._check_files()
-        places = self.find(person)
-        self._check_names(person, successor, places)
-        owned = [f"{place.words} ({place.at})" for place in places if place.then is OnLeaving.OWNER]
+        references = self.find(person)
+        self._check_names(person, successor, references)
+        owned = [
+            f"{reference.description} ({reference.at})"
+            for reference in references
+            if reference.on_removal is OnRemoval.OWNER
+        ]
         if owned and not successor:
             others = [f"--successor {name}" for name in self.people if name != person]
-            remedy = format_first_names(others) if others else "first add a user with `netdiag people add`"
-            raise RequestError(f"{person} is {format_first_reasons(owned, 5)}. Specify a successor: {remedy}")
+            advice = format_first_names(others) if others else "first add a user with `netdiag people add`"
+            raise RequestError(f"{person} is {format_first_reasons(owned, 5)}. Specify a successor: {advice}")
         texts = dict(self.texts)
         is_about = partial(_is_about, person, [name for name in self.people if name != person])
-        for place in reversed(places):  # keeps the indexes of earlier items valid
-            texts[place.file] = _change_place(texts[place.file], place, successor, is_about)
+        for reference in reversed(references):  # keeps the indexes of earlier items valid
+            texts[reference.file] = _update_reference(texts[reference.file], reference, successor, is_about)
         return self._finish(
             texts, f"without {person}", "specify a replacement with --successor NAME, or fix the rule first"
         )
@@ -136,17 +144,21 @@ class PeopleFiles:
             raise ConfigError(
                 f"{self.paths[policy.FILE]}: there is no access policy yet: create one with `netdiag init`"
             )
-        known = text.document.value.get("groups") or {}
+        existing = text.document.value.get("groups") or {}
         for group in groups:
-            if not isinstance(known.get(group), list):
-                what = "is a Slack user group: add the user in Slack" if group in known else "is not in the policy"
-                raise RequestError(f'group "{group}" {what}{list_names(known) if group not in known else ""}')
+            if not isinstance(existing.get(group), list):
+                problem = (
+                    "is a Slack user group: add the user in Slack" if group in existing else "is not in the policy"
+                )
+                raise RequestError(
+                    f'group "{group}" {problem}{format_valid_names(existing) if group not in existing else ""}'
+                )
         if person not in self.people:
             text = text.add(("people",), {kind: _shorten(ids) for kind, ids in identities.items() if ids}, person)
         else:
             text = _add_identities(text, person, identities)
         for group in groups:
-            if person not in known[group]:
+            if person not in existing[group]:
                 text = text.add(("groups", group), person)
         return self._finish({**self.texts, policy.FILE: text}, f"with {person}", "check the arguments")
 
@@ -156,16 +168,16 @@ class PeopleFiles:
         except ConfigError as error:
             raise ConfigError(f"{error}\nfix this first; nothing was changed") from None
 
-    def _check_names(self, person: str, successor: str, places: Sequence[PersonPlace]) -> None:
-        if not places:
+    def _check_names(self, person: str, successor: str, references: Sequence[UserReference]) -> None:
+        if not references:
             raise RequestError(f'no file refers to "{person}"; see `netdiag people list`')
         if successor and successor == person:
             raise RequestError(f"{person} cannot be their own successor: pass another user to --successor")
         if successor and successor not in self.people:
-            remedy = "check the name, or add them first with `netdiag people add`"
-            raise RequestError(f'the successor "{successor}" is not in the policy; {remedy}')
+            advice = "check the name, or add them first with `netdiag people add`"
+            raise RequestError(f'the successor "{successor}" is not in the policy; {advice}')
 
-    def _finish(self, texts: Mapping[str, YamlText], when: str, remedy: str) -> list[FileChange]:
+    def _finish(self, texts: Mapping[str, YamlText], when: str, advice: str) -> list[FileChange]:
         """Validate the edited files and return the changes. Raises RequestError if the result would be invalid."""
         changes = [
             FileChange(self.paths[name], self.texts[name].content, text.content)
@@ -176,20 +188,20 @@ class PeopleFiles:
             _load(texts)
         except ConfigError as error:
             raise RequestError(
-                f"{when} the configuration would be invalid:\n{error}\n{remedy}; nothing was changed"
+                f"{when} the configuration would be invalid:\n{error}\n{advice}; nothing was changed"
             ) from None
         return changes
 
 
 def _load(texts: Mapping[str, YamlText]) -> None:
     """Parse the files as the bot does, except sweeps.yaml, where only checked names change. Raises ConfigError."""
-    given = {name: (text.content, text.file, "") for name, text in texts.items()}
-    if policy.FILE in given:
-        rules = policy.read_policy(*given[policy.FILE])
-        if on_call.FILE in given:
-            on_call.read_on_call(*given[on_call.FILE], rules)
-    if alerts.FILE in given:
-        alerts.read_alerts(*given[alerts.FILE])
+    arguments = {name: (text.content, text.file, "") for name, text in texts.items()}
+    if policy.FILE in arguments:
+        rules = policy.read_policy(*arguments[policy.FILE])
+        if on_call.FILE in arguments:
+            on_call.read_on_call(*arguments[on_call.FILE], rules)
+    if alerts.FILE in arguments:
+        alerts.read_alerts(*arguments[alerts.FILE])
 
 
 def _match(value: Any, pattern: Sequence[str | None], person: str, path: ValuePath = ()) -> Iterator[ValuePath]:
@@ -232,15 +244,15 @@ def find_comments(changes: Sequence[FileChange], person: str) -> list[str]:
     ]
 
 
-def _change_place(text: YamlText, place: PersonPlace, successor: str, is_about: IsAbout) -> YamlText:
-    if place.then is OnLeaving.OWN:
-        return text.remove(place.path, is_about)
-    if place.then is OnLeaving.OWNER:
-        return text.replace(place.path, successor)
-    value, path = text.document.value, place.path
+def _update_reference(text: YamlText, reference: UserReference, successor: str, is_about: CommentFilter) -> YamlText:
+    if reference.on_removal is OnRemoval.ENTRY:
+        return text.remove(reference.path, is_about)
+    if reference.on_removal is OnRemoval.OWNER:
+        return text.replace(reference.path, successor)
+    value, path = text.document.value, reference.path
     if successor and successor not in get_at(value, path[:-1]):
         return text.replace(path, successor)
-    if place.file == on_call.FILE and len(get_at(value, path[:-1])) == 1:
+    if reference.file == on_call.FILE and len(get_at(value, path[:-1])) == 1:
         # Remove a level that would become empty, and a group that would have no levels.
         path = path[:2] if len(get_at(value, path[:2])) == 1 else path[:3]
     return text.remove(path, is_about)
@@ -251,11 +263,11 @@ def _shorten(ids: Sequence[str]) -> Any:
 
 
 def _add_identities(text: YamlText, person: str, identities: Mapping[str, Sequence[str]]) -> YamlText:
-    known = text.document.value["people"][person]
+    existing = text.document.value["people"][person]
     for kind, ids in identities.items():
-        written = known.get(kind, [])
+        written = existing.get(kind, [])
         before = [written] if isinstance(written, str) else written
         both, path = list(dict.fromkeys([*before, *ids])), ("people", person, kind)
         if both != before:
-            text = text.replace(path, _shorten(both)) if kind in known else text.add(path[:-1], _shorten(both), kind)
+            text = text.replace(path, _shorten(both)) if kind in existing else text.add(path[:-1], _shorten(both), kind)
     return text

@@ -11,7 +11,7 @@ from pydantic import Field
 
 from bot.actions import catalog
 from bot.adapters.files import strict_yaml
-from bot.adapters.files.source import NO_FILE, OwnFile
+from bot.adapters.files.source import NO_FILE, ConfigFile
 from bot.adapters.files.strict_yaml import Document
 from bot.adapters.files.times import WindowEntry, WrittenDuration, convert_window, read_duration
 from bot.adapters.files.validate import FileModel, validate_document
@@ -23,12 +23,12 @@ from bot.core.change.policy import (
     RuleApproval,
     explain_missing_policy,
 )
-from bot.core.errors import ConfigError, list_names, suggest_name
+from bot.core.errors import ConfigError, format_valid_names, suggest_name
 from bot.core.people import explain_unknown_person
 from bot.core.report.report import Risk
 
 FILE = "policy.yaml"
-REST = 0.05
+SETTLE_SECONDS = 0.05
 """Seconds for which a new version must be stable before it is used."""
 _SLACK_USER = re.compile(r"([TE][A-Z0-9]{2,}:)?[UW][A-Z0-9]{2,}")
 _SLACK_GROUP = re.compile(r"S[A-Z0-9]{2,}")
@@ -93,53 +93,53 @@ def load_policy(directory: Path) -> Policy:
     return FilePolicy(directory).policy()
 
 
-class FilePolicy(OwnFile[Policy]):
+class FilePolicy(ConfigFile[Policy]):
     """Implements `ports.PolicySource`. Each decision rereads the file, so that a stale policy never approves."""
 
     name = "policy"
 
     def __init__(self, directory: Path) -> None:
         super().__init__(directory, FILE, Policy())
-        self._before = ""
+        self._previous_version = ""
 
     def policy(self) -> Policy:
         return self.load()
 
-    def _explain_force(self) -> str:
+    def _describe_fallback(self) -> str:
         return "no change can be approved or applied"
 
     def _open(self) -> tuple[str, Callable[[], Policy]]:
-        file, content, version = self._read_to_the_end()
+        file, content, version = self._read_stable()
         if version == NO_FILE:
-            return version, lambda: Policy(empty=f"{explain_missing_policy(str(file))} (there is no such file)")
+            return version, lambda: Policy(empty_reason=f"{explain_missing_policy(str(file))} (there is no such file)")
         return version, lambda: read_policy(content, str(file), version)
 
-    def _read_to_the_end(self) -> tuple[Path, bytes, str]:
+    def _read_stable(self) -> tuple[Path, bytes, str]:
         """Read the file, waiting until a new version is stable in case it is still being written."""
         while True:
             found = self._read_file(", so any local user could become an approver")
-            if self._key is None or found[2] in (self._key, self._before):
+            if self._key is None or found[2] in (self._key, self._previous_version):
                 return found
-            self._before = found[2]
-            time.sleep(REST)
+            self._previous_version = found[2]
+            time.sleep(SETTLE_SECONDS)
 
 
 def read_policy(content: bytes, file: str, version: str) -> Policy:
     """Parse the content of `policy.yaml`. Raises ConfigError with one line per error."""
     document, text = strict_yaml.load(content, file), content.decode(errors="replace")
     if not document.value:
-        return Policy(version=version, empty=f"{explain_missing_policy(file)} (it is empty)", text=text)
+        return Policy(version=version, empty_reason=f"{explain_missing_policy(file)} (it is empty)", text=text)
     parsed = validate_document(_PolicyFile, document)
     checks = (_check_people, _check_groups, _check_rules, _check_tokens, _check_sysctls)
-    faults = [fault for check in checks for fault in check(document, parsed)]
+    problems = [problem for check in checks for problem in check(document, parsed)]
     freezes = []
     for index, entry in enumerate(parsed.freeze):
         try:
             freezes.append(convert_window(entry))
         except ValueError as error:
-            faults.append(f"{document.place(('freeze', index))}: {error}")
-    if faults:
-        raise ConfigError(*faults)
+            problems.append(f"{document.locate(('freeze', index))}: {error}")
+    if problems:
+        raise ConfigError(*problems)
     return Policy(
         version=version,
         people={name: frozenset(key for _, key in _list_identities(person)) for name, person in parsed.people.items()},
@@ -147,33 +147,33 @@ def read_policy(content: bytes, file: str, version: str) -> Policy:
         rules=tuple(_convert_rule(document, index, rule) for index, rule in enumerate(parsed.rules)),
         self_approval=None if parsed.self_approval == "never" else Risk(parsed.self_approval),
         freezes=tuple(freezes),
-        strangers_ask=parsed.requesters == "anyone",
-        unhalt=parsed.halt.people,
+        allow_unknown_requesters=parsed.requesters == "anyone",
+        resume_quorum=parsed.halt.people,
         assistants=None if parsed.assistants is None else _convert_assistants(parsed.assistants),
-        empty="" if parsed.rules else f"{file} has no rules, so no change can be approved: add `rules`",
+        empty_reason="" if parsed.rules else f"{file} has no rules, so no change can be approved: add `rules`",
         text=text,
         other_sysctls=tuple(parsed.other_sysctls),
     )
 
 
 def _list_identities(person: _Person) -> Iterator[tuple[str, str]]:
-    for kind, given in (("slack", person.slack), ("terminal", person.terminal)):
-        yield from ((ident, f"{kind}:{ident}") for ident in ([given] if isinstance(given, str) else given))
+    for kind, ids in (("slack", person.slack), ("terminal", person.terminal)):
+        yield from ((ident, f"{kind}:{ident}") for ident in ([ids] if isinstance(ids, str) else ids))
 
 
 def _check_people(document: Document, parsed: _PolicyFile) -> Iterator[str]:
     owner: dict[str, str] = {}
     for name, person in parsed.people.items():
-        place = document.place(("people", name))
+        location = document.locate(("people", name))
         for ident, key in _list_identities(person):
-            if fault := _check_identity(ident, key):
-                yield f"{place}: {name}: {fault}"
+            if problem := _check_identity(ident, key):
+                yield f"{location}: {name}: {problem}"
             # Compare without the team: U1 and T1:U1 may be the same account.
             bare = key if key.startswith("terminal:") else f"slack:{ident.rpartition(':')[2]}"
             if owner.setdefault(bare, name) != name:
-                yield f"{place}: {key} belongs to {owner[bare]} and to {name}; assign each identity to one user only"
+                yield f"{location}: {key} belongs to {owner[bare]} and to {name}; assign each identity to one user only"
         if not any(_list_identities(person)):
-            yield f"{place}: {name} has no identity; add a `slack` member ID or a `terminal` user"
+            yield f"{location}: {name} has no identity; add a `slack` member ID or a `terminal` user"
 
 
 def _check_identity(ident: str, key: str) -> str:
@@ -186,16 +186,16 @@ def _check_identity(ident: str, key: str) -> str:
 
 def _check_groups(document: Document, parsed: _PolicyFile) -> Iterator[str]:
     for name, members in parsed.groups.items():
-        place = document.place(("groups", name))
+        location = document.locate(("groups", name))
         if isinstance(members, _Usergroup):
             if not _SLACK_GROUP.fullmatch(members.slack_usergroup):
-                yield f'{place}: {name}: "{members.slack_usergroup}" is not a Slack user group ID (like S0614TZR7)'
+                yield f'{location}: {name}: "{members.slack_usergroup}" is not a Slack user group ID (like S0614TZR7)'
             continue
         if not members:
-            yield f"{place}: group {name} is empty; add users to it"
+            yield f"{location}: group {name} is empty; add users to it"
         for person in members:
             if person not in parsed.people:
-                yield f"{place}: group {name}: {explain_unknown_person(person)}"
+                yield f"{location}: group {name}: {explain_unknown_person(person)}"
 
 
 def _convert_group(members: list[str] | _Usergroup) -> ApproverGroup:
@@ -205,21 +205,21 @@ def _convert_group(members: list[str] | _Usergroup) -> ApproverGroup:
 
 
 def _check_rules(document: Document, parsed: _PolicyFile) -> Iterator[str]:
-    known = sorted(catalog())
+    action_names = sorted(catalog())
     for index, rule in enumerate(parsed.rules):
-        place = document.place(("rules", index))
+        location = document.locate(("rules", index))
         for pattern in rule.actions:  # otherwise a typo would let a less strict rule apply
-            if not any(fnmatchcase(action, pattern) for action in known):
-                yield f'{place}: actions: no action matches "{pattern}"{suggest_name(pattern, known)}'
+            if not any(fnmatchcase(action, pattern) for action in action_names):
+                yield f'{location}: actions: no action matches "{pattern}"{suggest_name(pattern, action_names)}'
         if rule.approve == "never":
             continue
         if read_duration(rule.approve.ttl) is None:
-            yield f'{place}: ttl: "{rule.approve.ttl}" is not a duration; use 30m, 2h or 90s'
+            yield f'{location}: ttl: "{rule.approve.ttl}" is not a duration; use 30m, 2h or 90s'
         for name in rule.approve.from_:
             if name not in parsed.groups:
-                yield f'{place}: no group "{name}"{list_names(parsed.groups)}'
-        if few := _check_group_size(parsed, rule.approve):
-            yield f"{place}: {few}"
+                yield f'{location}: no group "{name}"{format_valid_names(parsed.groups)}'
+        if size_problem := _check_group_size(parsed, rule.approve):
+            yield f"{location}: {size_problem}"
 
 
 def _check_group_size(parsed: _PolicyFile, approve: _Approve) -> str:
@@ -233,30 +233,30 @@ def _check_group_size(parsed: _PolicyFile, approve: _Approve) -> str:
 
 
 def _convert_rule(document: Document, index: int, rule: _Rule) -> PolicyRule:
-    asked = None
+    approval = None
     if rule.approve != "never":
-        asked = RuleApproval(rule.approve.people, tuple(rule.approve.from_), read_duration(rule.approve.ttl) or 0)
-    place = str(document.place(("rules", index)))
-    return PolicyRule(rule.hosts, frozenset(rule.risk), asked, tuple(rule.actions), place)
+        approval = RuleApproval(rule.approve.people, tuple(rule.approve.from_), read_duration(rule.approve.ttl) or 0)
+    location = str(document.locate(("rules", index)))
+    return PolicyRule(rule.hosts, frozenset(rule.risk), approval, tuple(rule.actions), location)
 
 
 def _check_sysctls(document: Document, parsed: _PolicyFile) -> Iterator[str]:
     for index, pattern in enumerate(parsed.other_sysctls):
         if not _SYSCTL_GLOB.fullmatch(pattern):
-            place = document.place(("other_sysctls", index))
-            yield f'{place}: other_sysctls: "{pattern}" must start with "net." or be "fs.file-max"'
+            location = document.locate(("other_sysctls", index))
+            yield f'{location}: other_sysctls: "{pattern}" must start with "net." or be "fs.file-max"'
 
 
 def _check_tokens(document: Document, parsed: _PolicyFile) -> Iterator[str]:
     seen: dict[str, str] = {}
     for name, token in (parsed.assistants.tokens if parsed.assistants else {}).items():
-        place = document.place(("assistants", "tokens", name))
+        location = document.locate(("assistants", "tokens", name))
         if token.person not in parsed.people:
-            yield f"{place}: token {name}: {explain_unknown_person(token.person)}"
+            yield f"{location}: token {name}: {explain_unknown_person(token.person)}"
         if not _SHA256.fullmatch(token.sha256):
-            yield f"{place}: token {name}: sha256 must be 64 hex digits, as `sha256sum` prints for the token file"
+            yield f"{location}: token {name}: sha256 must be 64 hex digits, as `sha256sum` prints for the token file"
         elif seen.setdefault(token.sha256, name) != name:
-            yield f"{place}: {name} and {seen[token.sha256]} have the same token; give each client its own"
+            yield f"{location}: {name} and {seen[token.sha256]} have the same token; give each client its own"
 
 
 def _convert_assistants(parsed: _Assistants) -> AssistantRules:

@@ -20,25 +20,25 @@ NO_FILE = "none"
 
 
 class PartlyValid(ConfigError):
-    """Some entries have errors. `usable` is the version without them, and `instead` describes the consequence."""
+    """Some entries have errors. `usable` is the version without them, and `consequence` describes the consequence."""
 
-    def __init__(self, faults: str | ConfigError, usable: Any, instead: str) -> None:
-        super().__init__(*(faults.lines if isinstance(faults, ConfigError) else [faults]))
-        self.usable, self.instead = usable, instead
+    def __init__(self, problems: str | ConfigError, usable: Any, consequence: str) -> None:
+        super().__init__(*(problems.lines if isinstance(problems, ConfigError) else [problems]))
+        self.usable, self.consequence = usable, consequence
 
 
 class FileSource(ABC, Generic[T]):
     """Provides the last valid version of some files. Each use checks for changes, unless a `FileWatcher` does."""
 
     name: str
-    refers = False
+    has_references = False
     """Whether the files refer to other sources, and so must be reloaded when those change."""
 
-    def __init__(self, nothing: T) -> None:
+    def __init__(self, empty: T) -> None:
         self.watched = False
-        self.fault: ConfigError | None = None
-        self.since: datetime | None = None
-        self._value = nothing
+        self.load_error: ConfigError | None = None
+        self.loaded_at: datetime | None = None
+        self._value = empty
         self._key: Hashable = None
 
     @abstractmethod
@@ -54,68 +54,68 @@ class FileSource(ABC, Generic[T]):
         """A key that identifies the version on disk, and a function that parses it. Both raise ConfigError."""
 
     @property
-    def trouble(self) -> str:
-        return f"{self.fault}\n{self.consequence}" if self.fault else ""
+    def error_message(self) -> str:
+        return f"{self.load_error}\n{self.consequence}" if self.load_error else ""
 
     @property
     def consequence(self) -> str:
-        return f"{self._explain_force()} until the file is fixed" if self.fault else ""
+        return f"{self._describe_fallback()} until the file is fixed" if self.load_error else ""
 
-    def _explain_force(self) -> str:
-        if isinstance(self.fault, PartlyValid):
-            return self.fault.instead
-        return f"the version from {self.since:%H:%M} UTC stays active" if self.since else "nothing is loaded"
+    def _describe_fallback(self) -> str:
+        if isinstance(self.load_error, PartlyValid):
+            return self.load_error.consequence
+        return f"the version from {self.loaded_at:%H:%M} UTC stays active" if self.loaded_at else "nothing is loaded"
 
     @property
     def value(self) -> T:
         """The active version. Outside a bot, the first use loads it and may raise ConfigError."""
-        return self._value if self.watched or self.since is not None else self.load()
+        return self._value if self.watched or self.loaded_at is not None else self.load()
 
-    def begin(self) -> None:
+    def start(self) -> None:
         """Load the files for a bot, which starts even if they have errors. A `FileWatcher` takes over afterwards."""
         if not self.watched:
-            self.take(self.read_anyhow())
+            self.activate(self.read_safely())
             self.watched = True
 
     def load(self) -> T:
-        self.take(self.read())
-        if self.fault is not None:
-            raise self.fault
+        self.activate(self.read())
+        if self.load_error is not None:
+            raise self.load_error
         return self._value
 
     def current(self) -> T:
-        """The active version. Never raises: an error in a newer version is stored in `fault`."""
+        """The active version. Never raises: an error in a newer version is stored in `load_error`."""
         if not self.watched:
-            self.take(self.read())
+            self.activate(self.read())
         return self._value
 
-    def read(self, *, anew: bool = False) -> tuple[Hashable, T] | ConfigError:
-        """Read the files without activating them, so that this can run in a thread. `anew` forces a parse."""
+    def read(self, *, force: bool = False) -> tuple[Hashable, T] | ConfigError:
+        """Read the files without activating them, so that this can run in a thread. `force` forces a parse."""
         try:
             key, parse = self._open()
-            return key, (self._value if key == self._key and not anew else parse())
+            return key, (self._value if key == self._key and not force else parse())
         except ConfigError as error:
             return error
 
-    def read_anyhow(self, *, anew: bool = False) -> tuple[Hashable, T] | ConfigError:
+    def read_safely(self, *, force: bool = False) -> tuple[Hashable, T] | ConfigError:
         """Like `read`, but also catch unexpected exceptions: a bad file must not crash the bot."""
         try:
-            return self.read(anew=anew)
+            return self.read(force=force)
         except Exception as error:
             log.exception("files.unreadable", about=self.name)
             return ConfigError(f"{self.name}: cannot be read: {error!r}")
 
-    def take(self, found: tuple[Hashable, T] | ConfigError) -> None:
-        if isinstance(found, ConfigError):
-            if isinstance(found, PartlyValid):
-                self.since = self.since if str(found) == str(self.fault) else datetime.now(UTC)
-                self._key, self._value = None, found.usable  # matches no version on disk
-            self.fault = found
+    def activate(self, result: tuple[Hashable, T] | ConfigError) -> None:
+        if isinstance(result, ConfigError):
+            if isinstance(result, PartlyValid):
+                self.loaded_at = self.loaded_at if str(result) == str(self.load_error) else datetime.now(UTC)
+                self._key, self._value = None, result.usable  # matches no version on disk
+            self.load_error = result
             return
-        if self.fault is not None or found[0] != self._key:
-            self.since = datetime.now(UTC)
-        self.fault = None
-        self._key, self._value = found
+        if self.load_error is not None or result[0] != self._key:
+            self.loaded_at = datetime.now(UTC)
+        self.load_error = None
+        self._key, self._value = result
 
 
 class Versioned(Protocol):
@@ -128,11 +128,11 @@ class Versioned(Protocol):
 V = TypeVar("V", bound=Versioned)
 
 
-class OwnFile(FileSource[V]):
+class ConfigFile(FileSource[V]):
     """A netdiag configuration file."""
 
-    def __init__(self, directory: Path, file: str, nothing: V) -> None:
-        super().__init__(nothing)
+    def __init__(self, directory: Path, file: str, empty: V) -> None:
+        super().__init__(empty)
         self._directory, self._file = directory, file
 
     def files(self) -> Iterable[Path]:
@@ -152,23 +152,23 @@ class OwnFile(FileSource[V]):
 
 def stat_files(files: Iterable[Path]) -> Hashable:
     """A signature that changes when any of the files changes, appears or disappears."""
-    found = []
+    result = []
     with suppress(OSError):  # a directory may vanish or become unreadable during the listing
         for file in files:
             with suppress(OSError):
-                seen = file.stat()
-                found.append((str(file), seen.st_ino, seen.st_size, seen.st_mtime_ns, seen.st_ctime_ns))
-    return tuple(found)
+                info = file.stat()
+                result.append((str(file), info.st_ino, info.st_size, info.st_mtime_ns, info.st_ctime_ns))
+    return tuple(result)
 
 
-def list_names(folder: Path, name: str) -> tuple[Path, Path]:
-    usual, other = ((folder / name).with_suffix(suffix) for suffix in SUFFIXES)
+def list_names(directory: Path, name: str) -> tuple[Path, Path]:
+    usual, other = ((directory / name).with_suffix(suffix) for suffix in SUFFIXES)
     return usual, other
 
 
-def find_file(folder: Path, name: str) -> Path:
+def find_file(directory: Path, name: str) -> Path:
     """The `.yaml` or `.yml` path that exists, defaulting to the former. Raises ConfigError if both exist."""
-    usual, other = list_names(folder, name)
+    usual, other = list_names(directory, name)
     if not other.exists():
         return usual
     if usual.exists():
@@ -176,5 +176,5 @@ def find_file(folder: Path, name: str) -> Path:
     return other
 
 
-def list_yaml_files(folder: Path) -> list[Path]:
-    return sorted(file for file in folder.glob("*.[yY]*[mM][lL]") if file.suffix.lower() in SUFFIXES)
+def list_yaml_files(directory: Path) -> list[Path]:
+    return sorted(file for file in directory.glob("*.[yY]*[mM][lL]") if file.suffix.lower() in SUFFIXES)

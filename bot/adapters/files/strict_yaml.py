@@ -31,7 +31,7 @@ _INT64 = 1 << 63
 _ODD_SPACE = r"[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff]"
 ODD_SPACES = re.compile(_ODD_SPACE)
 _HIDDEN = re.compile(rf"^[ ]*(?P<tab>\t)\s*[^\s#]|(?P<space>{_ODD_SPACE})")
-_MISREAD = re.compile(rf"(?:^|:){_ODD_SPACE}|{_ODD_SPACE}$")
+_ODD_SPACE_AT_EDGE = re.compile(rf"(?:^|:){_ODD_SPACE}|{_ODD_SPACE}$")
 
 
 class NodePosition(NamedTuple):
@@ -53,37 +53,37 @@ class Document:
     file: str
     value: Any
     start: yaml.Mark | None
-    parts: Marks
+    key_marks: Marks
     """Where each mapping key and list item starts."""
-    contents: Marks
+    value_marks: Marks
     """Where the value of each mapping key starts, and each list item."""
     styles: Mapping[ValuePath, str]
 
     @property
     def keys(self) -> Mapping[ValuePath, NodePosition]:
-        return {path: _get_position(mark) for path, mark in _list_marks(self.parts) if isinstance(path[-1], str)}
+        return {path: _get_position(mark) for path, mark in _list_marks(self.key_marks) if isinstance(path[-1], str)}
 
     @property
     def values(self) -> Mapping[ValuePath, NodePosition]:
-        marks = dict(_list_marks(self.contents)) | ({(): self.start} if self.start else {})
+        marks = dict(_list_marks(self.value_marks)) | ({(): self.start} if self.start else {})
         return {path: _get_position(mark, self.styles.get(path, "")) for path, mark in marks.items()}
 
-    def place(self, path: ValuePath) -> Location:
+    def locate(self, path: ValuePath) -> Location:
         """The line of a mapping key or list item, or of its nearest ancestor if the path does not exist."""
         for size in range(len(path), 0, -1):
-            marks = self.parts.get(path[: size - 1])
+            marks = self.key_marks.get(path[: size - 1])
             if marks is not None and (mark := marks.get(path[size - 1])) is not None:
                 return Location(self.file, mark.line + 1)
         return Location(self.file, self.start.line + 1 if self.start else 1)
 
-    def list_places(self, path: ValuePath) -> Mapping[str | int, Location]:
-        return {key: Location(self.file, mark.line + 1) for key, mark in self.parts.get(path, {}).items()}
+    def list_locations(self, path: ValuePath) -> Mapping[str | int, Location]:
+        return {key: Location(self.file, mark.line + 1) for key, mark in self.key_marks.get(path, {}).items()}
 
-    def inside(self, path: ValuePath, line: int) -> Location:
+    def locate_in_scalar(self, path: ValuePath, line: int) -> Location:
         """The position of line `line` (from 1) in the text of a scalar. Exact for `|`, else the first line."""
-        mark = self.contents.get(path[:-1], {}).get(path[-1]) if path else self.start
+        mark = self.value_marks.get(path[:-1], {}).get(path[-1]) if path else self.start
         if mark is None:
-            return self.place(path)
+            return self.locate(path)
         return Location(self.file, mark.line + 1 + (line if self.styles.get(path) == "|" else 0))
 
 
@@ -129,7 +129,7 @@ def load(
                 step(builder, event)
     except yaml.YAMLError as error:
         raise explain_yaml_error(error, data, file) from None
-    return Document(file, builder.value, builder.start, builder.parts, builder.contents, builder.styles)
+    return Document(file, builder.value, builder.start, builder.key_marks, builder.value_marks, builder.styles)
 
 
 def explain_yaml_error(error: yaml.YAMLError, text: str, file: str) -> ConfigError:
@@ -142,14 +142,14 @@ def explain_yaml_error(error: yaml.YAMLError, text: str, file: str) -> ConfigErr
         return ConfigError(
             f"{file}:{line}: invalid YAML: ``` is a Markdown code fence; remove this line and the closing fence"
         )
-    for back, written in enumerate(reversed(near)):
-        if hidden := _HIDDEN.search(written):
-            what = "a tab, but YAML must be indented with spaces"
+    for back, source_line in enumerate(reversed(near)):
+        if hidden := _HIDDEN.search(source_line):
+            problem_text = "a tab, but YAML must be indented with spaces"
             if hidden["space"]:
-                what = f"U+{ord(hidden['space']):04X}, which only looks like a space"
+                problem_text = f"U+{ord(hidden['space']):04X}, which only looks like a space"
             column = hidden.end("tab" if hidden["tab"] else "space")
             return ConfigError(
-                f"{file}:{line - back}: invalid YAML: column {column} has {what}; replace it with spaces"
+                f"{file}:{line - back}: invalid YAML: column {column} has {problem_text}; replace it with spaces"
             )
     if marked and (cause := explain_cause(marked, text.split("\n"))):
         return ConfigError(f"{file}:{cause[0] + 1}: invalid YAML: {cause[1]}")
@@ -174,8 +174,8 @@ def _decode_text(text: str | bytes, file: str, max_bytes: int) -> str:
 class _Level:
     path: ValuePath
     items: Any
-    parts: dict[str | int, yaml.Mark]
-    contents: dict[str | int, yaml.Mark]
+    key_marks: dict[str | int, yaml.Mark]
+    value_marks: dict[str | int, yaml.Mark]
     key: str | None = None
 
 
@@ -187,14 +187,14 @@ class _Builder:
     text: str = ""
     value: Any = None
     start: yaml.Mark | None = None
-    parts: Marks = field(default_factory=dict)
-    contents: Marks = field(default_factory=dict)
+    key_marks: Marks = field(default_factory=dict)
+    value_marks: Marks = field(default_factory=dict)
     styles: dict[ValuePath, str] = field(default_factory=dict)
     open: list[_Level] = field(default_factory=list)
     documents: int = 0
 
-    def refuse(self, event: Event, what: str) -> None:
-        raise ConfigError(f"{self.file}:{event.start_mark.line + 1}: {what}")
+    def refuse(self, event: Event, message: str) -> None:
+        raise ConfigError(f"{self.file}:{event.start_mark.line + 1}: {message}")
 
     def alias(self, event: Event) -> None:
         self.refuse(
@@ -219,9 +219,9 @@ class _Builder:
         is_mapping = type(event) is yaml.MappingStartEvent
         items: Any = {} if is_mapping else []
         path = (*(level.path if level else ()), *self._add_value(event, items, level))
-        parts = self.parts[path] = {}
-        contents = self.contents[path] = {} if is_mapping else parts
-        self.open.append(_Level(path, items, parts, contents))
+        key_marks = self.key_marks[path] = {}
+        value_marks = self.value_marks[path] = {} if is_mapping else key_marks
+        self.open.append(_Level(path, items, key_marks, value_marks))
 
     def end(self, _event: Event) -> None:
         self.open.pop()
@@ -250,9 +250,9 @@ class _Builder:
         if key == "<<" and not event.style:
             self.refuse(event, "merge keys (<<) are not supported; write the keys here")
         if key in level.items:
-            self.refuse(event, f'duplicate key "{key}" (first on line {level.parts[key].line + 1}); keep one')
+            self.refuse(event, f'duplicate key "{key}" (first on line {level.key_marks[key].line + 1}); keep one')
         level.key = sys.intern(key)  # every host repeats the same keys
-        level.parts[level.key] = event.start_mark
+        level.key_marks[level.key] = event.start_mark
 
     def _add_value(self, event: Event, value: Any, level: _Level | None) -> ValuePath:
         if level is None:
@@ -264,12 +264,12 @@ class _Builder:
             level.items.append(value)
         else:
             level.items[key], level.key = value, None
-        level.contents[key] = event.start_mark
+        level.value_marks[key] = event.start_mark
         return (key,)
 
     def _check_spaces(self, event: Event) -> None:
         """Reject a no-break space around a key or value: it looks like a space, but YAML treats it as a letter."""
-        if not event.style and not event.value.isascii() and (found := _MISREAD.search(event.value)):
+        if not event.style and not event.value.isascii() and (found := _ODD_SPACE_AT_EDGE.search(event.value)):
             space = f"U+{ord(found[0].strip(':')[0]):04X}"
             self.refuse(event, f'"{event.value[:40]}" has {space}, which only looks like a space; replace it with one')
 

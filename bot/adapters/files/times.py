@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo, available_timezones
 from pydantic import BeforeValidator, Field
 
 from bot.adapters.files.validate import FileModel
-from bot.core.day_names import DAYS, LONG_DAYS, find_name
+from bot.core.day_names import DAYS, LONG_DAYS, find_name_index
 from bot.core.durations import parse_duration
 from bot.core.errors import RequestError, suggest_name
 from bot.core.hosts.window import MINUTES_PER_WEEK, TimeWindow
@@ -43,13 +43,13 @@ class WindowEntry(FileModel):
     zone: str = "UTC"
 
 
-def read_duration(text: str, *, zero: bool = False) -> int | None:
-    """A duration in seconds. None if it is invalid, or if it is zero and `zero` is false."""
+def read_duration(text: str, *, allow_zero: bool = False) -> int | None:
+    """A duration in seconds. None if it is invalid, or if it is zero and `allow_zero` is false."""
     try:
-        found = int(parse_duration(text))
+        seconds = int(parse_duration(text))
     except RequestError:
         return None
-    return found if found or zero else None
+    return seconds if seconds or allow_zero else None
 
 
 def load_zone(name: str) -> ZoneInfo:
@@ -57,29 +57,31 @@ def load_zone(name: str) -> ZoneInfo:
     try:
         return ZoneInfo(name)
     except (KeyError, ValueError, OSError):  # ZoneInfo raises any of these for an unknown name
-        near = suggest_name(name, available_timezones())
-        raise ValueError(f'unknown time zone "{name[:60]}"{near or "; write one like Europe/Berlin"}') from None
+        hint = suggest_name(name, available_timezones())
+        raise ValueError(f'unknown time zone "{name[:60]}"{hint or "; write one like Europe/Berlin"}') from None
 
 
 def convert_window(entry: WindowEntry) -> TimeWindow:
     """Raises ValueError."""
-    here = load_zone(entry.zone)
+    tz = load_zone(entry.zone)
     if (entry.weekly is None) == (entry.from_ is None and entry.until is None):
         raise ValueError("set either `weekly`, or `from` and `until`")
-    start, end = _parse_time(entry.from_, here), _parse_time(entry.until, here)
+    start, end = _parse_time(entry.from_, tz), _parse_time(entry.until, tz)
     if start is not None and end is not None and end <= start:
         raise ValueError(f'ends ("{entry.until}") before it starts ("{entry.from_}")')
     weekly = None if entry.weekly is None else _parse_weekly(entry.weekly)
     return TimeWindow(entry.why, entry.hosts, start, end, weekly, entry.zone)
 
 
-def parse_hours(text: str, why: str, zone_name: str) -> Iterator[TimeWindow]:
+def parse_hours(text: str, reason: str, zone_name: str) -> Iterator[TimeWindow]:
     """Parse `22:00 - 07:00`, `mon-fri 22:00 - 07:00` or `fri 18:00 - mon 07:00`. Raises ValueError."""
-    said = _normalize(text)
-    match = _HOURS.fullmatch(said)
+    normalized = _normalize(text)
+    match = _HOURS.fullmatch(normalized)
     if match is None:
         yield TimeWindow(
-            why, weekly=_parse_weekly(text, more=', "daily 22:00 - 07:00" or "mon-fri 22:00 - 07:00"'), zone=zone_name
+            reason,
+            weekly=_parse_weekly(text, extra_hint=', "daily 22:00 - 07:00" or "mon-fri 22:00 - 07:00"'),
+            zone=zone_name,
         )
         return
     days = _DAYS_TOGETHER.get(match[1] or "", (match[1] or "mon", match[2] or match[1] or "sun"))
@@ -88,7 +90,7 @@ def parse_hours(text: str, why: str, zone_name: str) -> Iterator[TimeWindow]:
     for day in range(first, (last if last >= first else last + 7) + 1):
         start = day * 24 * 60 + begin
         stop = start + ((end - begin) % (24 * 60) or 24 * 60)
-        yield TimeWindow(why, weekly=(start % MINUTES_PER_WEEK, stop % MINUTES_PER_WEEK), zone=zone_name)
+        yield TimeWindow(reason, weekly=(start % MINUTES_PER_WEEK, stop % MINUTES_PER_WEEK), zone=zone_name)
 
 
 def _normalize(text: str) -> str:
@@ -96,26 +98,26 @@ def _normalize(text: str) -> str:
 
 
 def _parse_day(word: str, text: str) -> int:
-    day = find_name(word, LONG_DAYS)
+    day = find_name_index(word, LONG_DAYS)
     if day is None:
         raise ValueError(f'"{text}": unknown day "{word}"{suggest_name(word, DAYS)}')
     return day
 
 
-def _parse_time(text: str | None, here: ZoneInfo) -> datetime | None:
+def _parse_time(text: str | None, tz: ZoneInfo) -> datetime | None:
     if text is None:
         return None
     try:
         moment = datetime.fromisoformat(text)
     except ValueError:
         raise ValueError(f'"{text}" is not a time; use the format 2030-12-20T18:00') from None
-    return moment if moment.tzinfo else moment.replace(tzinfo=here)
+    return moment if moment.tzinfo else moment.replace(tzinfo=tz)
 
 
-def _parse_weekly(text: str, more: str = "") -> tuple[int, int]:
+def _parse_weekly(text: str, extra_hint: str = "") -> tuple[int, int]:
     match = _WEEKLY.fullmatch(_normalize(text))
-    if match is None or None in (find_name(match[1], LONG_DAYS), find_name(match[4], LONG_DAYS)):
-        raise ValueError(f'"{text}" is not a weekly window; use "fri 16:00 - mon 07:00"{more}')
+    if match is None or None in (find_name_index(match[1], LONG_DAYS), find_name_index(match[4], LONG_DAYS)):
+        raise ValueError(f'"{text}" is not a weekly window; use "fri 16:00 - mon 07:00"{extra_hint}')
     first, last = ((_parse_day(match[at], text) * 24 + int(match[at + 1])) * 60 + int(match[at + 2]) for at in (1, 4))
     if first == last:
         raise ValueError(f'"{text}" starts and ends at the same time; use "mon 00:00 - sun 23:59" for the whole week')

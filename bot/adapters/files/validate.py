@@ -11,7 +11,7 @@ from pydantic_core import ErrorDetails
 
 from bot.adapters.files.strict_yaml import Document, ValuePath
 from bot.core.errors import ConfigError
-from bot.core.playbook.fault_words import CHOICES, FORMS, describe_fault, suggest_key
+from bot.core.playbook.validation_messages import CHOICE_ERRORS, SHAPE_ERRORS, describe_validation_error, suggest_key
 
 M = TypeVar("M", bound=BaseModel)
 
@@ -32,14 +32,14 @@ def validate_document(model: type[M], document: Document, *, strict: bool = True
         return model.model_validate_json(json.dumps(document.value), strict=strict)
     except ValidationError as error:
         found = error.errors(include_url=False)
-        faults = [
+        problems = [
             (_strip_location(document.value, detail["loc"]), detail)
             for detail in found
             if not _is_consequence(detail, found)
         ]
-        faults.sort(key=lambda fault: document.place(fault[0]).line)
+        problems.sort(key=lambda problem: document.locate(problem[0]).line)
         lines = dict.fromkeys(
-            _format_error(model, document, path, detail) for path, detail in _keep_causes(model, faults)
+            _format_error(model, document, path, detail) for path, detail in _keep_causes(model, problems)
         )
         raise ConfigError(*lines) from None
 
@@ -53,47 +53,47 @@ def _is_consequence(detail: ErrorDetails, found: list[ErrorDetails]) -> bool:
 
 
 def _keep_causes(
-    model: type[BaseModel], faults: Sequence[tuple[ValuePath, ErrorDetails]]
+    model: type[BaseModel], problems: Sequence[tuple[ValuePath, ErrorDetails]]
 ) -> Iterator[tuple[ValuePath, ErrorDetails]]:
     """Drop follow-on errors: a key that is missing because it is misspelt, and the other branches of a union."""
-    meant = {
+    suggested = {
         (*path[:-1], suggest_key(*find_valid_keys(model, path))[0])
-        for path, detail in faults
+        for path, detail in problems
         if detail["type"] == "extra_forbidden"
     }
-    specific_paths = {path for path, detail in faults if detail["type"] not in FORMS}
-    chosen = {path for path, detail in faults if detail["type"] in CHOICES and _find_keys(model, path)}
-    first_scalar = {path: detail for path, detail in reversed(faults) if detail["type"] in _SCALARS}
-    for path, detail in faults:
+    specific_paths = {path for path, detail in problems if detail["type"] not in SHAPE_ERRORS}
+    chosen = {path for path, detail in problems if detail["type"] in CHOICE_ERRORS and _find_keys(model, path)}
+    first_scalar = {path: detail for path, detail in reversed(problems) if detail["type"] in _SCALARS}
+    for path, detail in problems:
         if detail["type"] in _SCALARS and detail is not first_scalar[path]:
             continue
-        if detail["type"] == "missing" and (*path, detail["loc"][-1]) in meant:
+        if detail["type"] == "missing" and (*path, detail["loc"][-1]) in suggested:
             continue
         if (
-            detail["type"] in FORMS
+            detail["type"] in SHAPE_ERRORS
             and path in specific_paths
             and (path in chosen or not isinstance(detail["input"], dict | list))
         ):
             continue
-        if detail["type"] in CHOICES and path in chosen and isinstance(detail["input"], dict):
+        if detail["type"] in CHOICE_ERRORS and path in chosen and isinstance(detail["input"], dict):
             continue  # the user wrote a mapping, and another error covers its keys
         yield path, detail
 
 
 def _format_error(model: type[BaseModel], document: Document, path: ValuePath, detail: ErrorDetails) -> str:
-    where = ".".join(str(part) for part in path)
-    place = document.place(path)
+    key_path = ".".join(str(part) for part in path)
+    location = document.locate(path)
     if detail["type"] == "extra_forbidden":
         above = ".".join(str(part) for part in path[:-1])
         hint = suggest_key(*find_valid_keys(model, path))[1]
         if detail["input"] is None and " " in str(path[-1]):  # {about: one, two}
             hint = ": if it is part of the preceding text, quote the whole value"
-        return f'{place}: unknown key "{path[-1]}"{f" in {above}" if above else ""}{hint}'
+        return f'{location}: unknown key "{path[-1]}"{f" in {above}" if above else ""}{hint}'
     if detail["type"] == "missing":
         missing = str(detail["loc"][-1])
-        return f'{place}: {where + ": " if where else ""}"{missing}" is missing'
-    message = describe_fault(detail, _find_pattern(model, path), _find_keys(model, path))
-    return f"{place}: {where + ': ' if where else ''}{message}"
+        return f'{location}: {key_path + ": " if key_path else ""}"{missing}" is missing'
+    message = describe_validation_error(detail, _find_pattern(model, path), _find_keys(model, path))
+    return f"{location}: {key_path + ': ' if key_path else ''}{message}"
 
 
 def _strip_location(value: Any, loc: tuple[str | int, ...]) -> ValuePath:
@@ -119,16 +119,16 @@ def _find_pattern(model: type[BaseModel], path: ValuePath) -> str | None:
 
 
 def _find_keys(model: type[BaseModel], path: ValuePath) -> list[str]:
-    here = [field.annotation for name, field in _list_fields(model, path) if path[-1:] == (name,)]
-    models = [found for annotation in here for found in _find_models(annotation)]
+    hints = [field.annotation for name, field in _list_fields(model, path) if path[-1:] == (name,)]
+    models = [found for annotation in hints for found in _find_models(annotation)]
     return [field.alias or name for found in models for name, field in found.model_fields.items()]
 
 
 def _list_fields(model: type[BaseModel], path: ValuePath) -> list[tuple[str, FieldInfo]]:
-    here: list[Any] = [model]
+    hints: list[Any] = [model]
     for part in path[:-1]:
-        here = [inner for annotation in here for inner in _find_types(annotation, part)]
-    models = [found for annotation in here for found in _find_models(annotation)]
+        hints = [inner for annotation in hints for inner in _find_types(annotation, part)]
+    models = [found for annotation in hints for found in _find_models(annotation)]
     return [field for found in models for field in found.model_fields.items()]
 
 

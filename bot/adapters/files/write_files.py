@@ -19,7 +19,7 @@ _MANAGED = re.compile(
     rb"(?:ansible|puppet|chef|salt|terraform)[ -]managed|managed by (?:ansible|puppet|chef|salt|terraform)|do not edit",
     re.IGNORECASE,
 )
-_HEAD = 2_000
+_HEAD_BYTES = 2_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,8 +31,8 @@ class FileChange:
     after: bytes
 
     def format_diff(self) -> str:
-        place = self.path.absolute()
-        name = place.relative_to(Path.cwd() if place.is_relative_to(Path.cwd()) else "/")
+        target = self.path.absolute()
+        name = target.relative_to(Path.cwd() if target.is_relative_to(Path.cwd()) else "/")
         names = ("/dev/null" if self.before is None else f"a/{name}", f"b/{name}")
         lines = (_split_lines(self.before or b""), _split_lines(self.after))
         diff = unified_diff(*lines, *names)
@@ -44,28 +44,28 @@ def _split_lines(content: bytes) -> list[str]:
     return StringIO(content.decode("utf-8", errors="replace"), newline="\n").readlines()
 
 
-def explain_obstacle(change: FileChange) -> str:
+def explain_unwritable(change: FileChange) -> str:
     """The reason the file should not be written (read-only, or managed by another tool), or ""."""
-    found = _MANAGED.search((change.before or b"")[:_HEAD])
+    found = _MANAGED.search((change.before or b"")[:_HEAD_BYTES])
     if found:
         return f"it is marked as managed by another tool ({found[0].decode()})"
-    folder = next(folder for folder in change.path.absolute().parents if folder.exists())
+    directory = next(directory for directory in change.path.absolute().parents if directory.exists())
     if change.before is not None and not os.access(change.path, os.W_OK):
-        return f"it {_describe_closed(change.path)}"
-    return "" if os.access(folder, os.W_OK) else f"{folder} {_describe_closed(folder)}"
+        return f"it {_describe_unwritable(change.path)}"
+    return "" if os.access(directory, os.W_OK) else f"{directory} {_describe_unwritable(directory)}"
 
 
-def _describe_closed(path: Path) -> str:
-    about = path.stat()
-    theirs = about.st_uid != os.geteuid() and about.st_mode & stat.S_IWUSR
-    return "belongs to another user: run this with `sudo`" if theirs else "is read-only"
+def _describe_unwritable(path: Path) -> str:
+    info = path.stat()
+    has_other_owner = info.st_uid != os.geteuid() and info.st_mode & stat.S_IWUSR
+    return "belongs to another user: run this with `sudo`" if has_other_owner else "is read-only"
 
 
 def find_checkout(path: Path) -> Path | None:
-    return next((folder for folder in path.absolute().parents if (folder / ".git").exists()), None)
+    return next((directory for directory in path.absolute().parents if (directory / ".git").exists()), None)
 
 
-def write_together(changes: Sequence[FileChange]) -> None:
+def write_atomically(changes: Sequence[FileChange]) -> None:
     """Write all files or none, keeping modes and owners. Raises ConfigError, also on a concurrent edit."""
     with _hold_signals():
         ready: list[tuple[FileChange, Path, Path]] = []
@@ -73,20 +73,20 @@ def write_together(changes: Sequence[FileChange]) -> None:
         change = None
         try:
             for change in changes:
-                place = change.path.resolve()  # preserve symlinks
-                ready.append((change, place, _write_beside(place, change.after)))
-            for change, place, beside in ready:
-                _put(change, place, beside)
-                done.append((change, place))
+                target = change.path.resolve()  # preserve symlinks
+                ready.append((change, target, _write_temp_file(target, change.after)))
+            for change, target, temp_file in ready:
+                _install(change, target, temp_file)
+                done.append((change, target))
         except OSError as error:
-            for before, place in reversed(done):
-                _take_back(before, place)
+            for before, target in reversed(done):
+                _roll_back(before, target)
             assert change is not None
-            why = "it already exists" if isinstance(error, FileExistsError) else error.strerror or str(error)
-            raise ConfigError(f"{change.path}: cannot be written ({why}); nothing was changed") from None
+            reason = "it already exists" if isinstance(error, FileExistsError) else error.strerror or str(error)
+            raise ConfigError(f"{change.path}: cannot be written ({reason}); nothing was changed") from None
         finally:
-            for _, _, beside in ready:
-                beside.unlink(missing_ok=True)
+            for _, _, temp_file in ready:
+                temp_file.unlink(missing_ok=True)
 
 
 @contextmanager
@@ -98,39 +98,39 @@ def _hold_signals() -> Iterator[None]:
         signal.pthread_sigmask(signal.SIG_SETMASK, before)
 
 
-def _write_beside(place: Path, content: bytes) -> Path:
-    place.parent.mkdir(parents=True, exist_ok=True)
-    beside = place.with_name(f".{place.name}.{secrets.token_hex(4)}")
-    mode = 0o600 if place.exists() else 0o666  # a private file must not be readable even briefly
+def _write_temp_file(target: Path, content: bytes) -> Path:
+    target.parent.mkdir(parents=True, exist_ok=True)
+    temp_file = target.with_name(f".{target.name}.{secrets.token_hex(4)}")
+    mode = 0o600 if target.exists() else 0o666  # a private file must not be readable even briefly
     try:
-        with open(beside, "xb", opener=lambda path, flags: os.open(path, flags, mode)) as file:
+        with open(temp_file, "xb", opener=lambda path, flags: os.open(path, flags, mode)) as file:
             file.write(content)
             file.flush()
             os.fsync(file.fileno())
-        if place.exists():
-            old = place.stat()
-            shutil.copystat(place, beside)
-            os.utime(beside)
-            if (old.st_uid, old.st_gid) != (beside.stat().st_uid, beside.stat().st_gid):
-                os.chown(beside, old.st_uid, old.st_gid)
+        if target.exists():
+            old = target.stat()
+            shutil.copystat(target, temp_file)
+            os.utime(temp_file)
+            if (old.st_uid, old.st_gid) != (temp_file.stat().st_uid, temp_file.stat().st_gid):
+                os.chown(temp_file, old.st_uid, old.st_gid)
     except OSError:
-        beside.unlink(missing_ok=True)
+        temp_file.unlink(missing_ok=True)
         raise
-    return beside
+    return temp_file
 
 
-def _put(change: FileChange, place: Path, beside: Path) -> None:
+def _install(change: FileChange, target: Path, temp_file: Path) -> None:
     if change.before is None:
-        os.link(beside, place)  # fails if the file exists
+        os.link(temp_file, target)  # fails if the file exists
         return
-    if place.read_bytes() != change.before:
+    if target.read_bytes() != change.before:
         raise OSError(0, "it was modified concurrently; try again")
-    os.replace(beside, place)
+    os.replace(temp_file, target)
 
 
-def _take_back(change: FileChange, place: Path) -> None:
+def _roll_back(change: FileChange, target: Path) -> None:
     with suppress(OSError):
         if change.before is None:
-            place.unlink()
+            target.unlink()
         else:
-            os.replace(_write_beside(place, change.before), place)
+            os.replace(_write_temp_file(target, change.before), target)

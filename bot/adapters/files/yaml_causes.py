@@ -8,19 +8,19 @@ import yaml
 _KEY = re.compile(r"^(?P<indent>[ ]*(?:- +)*)(?P<key>[\w.-]+|\"[^\"]*\"|'[^']*'):(?:\s+(?P<value>\S.*))?$")
 _EMPTY = re.compile(r"\s*(?:#|$)")
 _QUOTE = re.compile(r"\"(?:\\.|[^\"\\])*(?P<double>\"|$)|'(?:''|[^'])*(?P<single>'|$)")
-_SIGN = re.compile(r"[@`%]|[&*](?!\w+\s*$)|[|>](?![\d+-]{0,2}\s*(?:#.*)?$)")
+_INDICATOR = re.compile(r"[@`%]|[&*](?!\w+\s*$)|[|>](?![\d+-]{0,2}\s*(?:#.*)?$)")
 """Characters that cannot start an unquoted string. Well-formed aliases and anchors get their own error."""
 _QUOTED_WHOLE = "put the whole value in single quotes ('), and double any single quote inside it"
 _ITEM = re.compile(r"(?<![\w.-])([\w.-]+):\s+(?=\S)")
 _NEXT_ITEM = re.compile(r",\s+[\w.-]+:(?:\s|$)")
 _TAG_ALONE = re.compile(r"!!|![\w-]+(?:\s|$)")
-_SHOWN = 80
+_MAX_QUOTED_LENGTH = 80
 _PROBLEMS = (
-    ("unexpected end of stream", _OPEN := "the string that starts here has no closing quote"),
+    ("unexpected end of stream", _UNCLOSED_QUOTE := "the string that starts here has no closing quote"),
     ("unknown escape", "a backslash in double quotes starts an escape sequence: use single quotes (')"),
     ("sequence entries are not allowed", 'list items must start on the next line, each with "- "'),
 )
-_FORWARD = 60
+_MAX_LOOKBACK_LINES = 60
 
 
 def explain_cause(error: yaml.MarkedYAMLError, lines: Sequence[str]) -> tuple[int, str] | None:
@@ -29,13 +29,13 @@ def explain_cause(error: yaml.MarkedYAMLError, lines: Sequence[str]) -> tuple[in
 
 
 def explain_tag(tag: str, line: str) -> str:
-    found = _KEY.match(line.rstrip())
-    value = (found["value"] or "") if found else ""
+    match = _KEY.match(line.rstrip())
+    value = (match["value"] or "") if match else ""
     if not value.startswith("!"):
         return f"tags ({tag}) are not supported; use plain data or a quoted string"
     if _TAG_ALONE.match(value):
         return f"tags ({tag}) are not supported; use plain data, or if it is a string, {_quote(value)}"
-    return _explain_sign(value)
+    return _explain_indicator(value)
 
 
 def _list_causes(error: yaml.MarkedYAMLError, lines: Sequence[str]) -> Iterator[tuple[int, str]]:
@@ -44,52 +44,56 @@ def _list_causes(error: yaml.MarkedYAMLError, lines: Sequence[str]) -> Iterator[
     if mark is None or not lines:
         return
     at = min(mark.line, len(lines) - 1)
-    begun = error.context_mark.line if error.context_mark and "scanning" in context else at
-    yield from ((begun, cause) for said, cause in _PROBLEMS if said in problem)
+    start_line = error.context_mark.line if error.context_mark and "scanning" in context else at
+    yield from ((start_line, cause) for fragment, cause in _PROBLEMS if fragment in problem)
     if "flow" in context:  # the opening brace may be several lines above
         yield at, _explain_item(f"{{{lines[at].strip()}")
-    yield begun, _explain_line(lines[begun])
+    yield start_line, _explain_line(lines[start_line])
     yield at, _explain_line(lines[at])
-    yield from ((line, _OPEN) for line in range(at - 1, max(at - _FORWARD, -1), -1) if _ends_at(lines, line, at))
+    yield from (
+        (line, _UNCLOSED_QUOTE)
+        for line in range(at - 1, max(at - _MAX_LOOKBACK_LINES, -1), -1)
+        if _ends_at(lines, line, at)
+    )
     if error.context_mark and "flow" in context:
         first, last = "[]" if "sequence" in context else "{}"
         yield error.context_mark.line, f'"{first}" has no closing "{last}", or a comma is missing between its items'
-    yield begun, _explain_place(lines, begun)
-    if begun and _indent(lines[begun - 1]) == _indent(lines[begun]):
+    yield start_line, _explain_indentation(lines, start_line)
+    if start_line and _indent(lines[start_line - 1]) == _indent(lines[start_line]):
         # The parser joins a line without a colon to the next one.
-        yield begun - 1, _explain_place(lines, begun - 1)
+        yield start_line - 1, _explain_indentation(lines, start_line - 1)
 
 
 def _indent(line: str) -> int:
     return len(line) - len(line.lstrip(" "))
 
 
-def _explain_line(written: str) -> str:
-    found = _KEY.match(written.rstrip())
-    if found:
-        value = found["value"] or ""
-        checks = (_explain_quote, _explain_sign, _explain_flow, _explain_item, _explain_colon)
+def _explain_line(line: str) -> str:
+    match = _KEY.match(line.rstrip())
+    if match:
+        value = match["value"] or ""
+        checks = (_explain_quote, _explain_indicator, _explain_flow, _explain_item, _explain_colon)
         return next((cause for check in checks if (cause := check(value))), "")
-    if written.strip().startswith("- {"):
-        return _explain_item(written.strip().removeprefix("- "))
-    key, colon, rest = written.strip().partition(":")
-    glued = colon and re.fullmatch(r"[\w-]+", key) and rest[:1].strip() and not rest.startswith("//")
-    return f'a space is missing after the colon: "{key}: …"' if glued else ""
+    if line.strip().startswith("- {"):
+        return _explain_item(line.strip().removeprefix("- "))
+    key, colon, rest = line.strip().partition(":")
+    lacks_space = colon and re.fullmatch(r"[\w-]+", key) and rest[:1].strip() and not rest.startswith("//")
+    return f'a space is missing after the colon: "{key}: …"' if lacks_space else ""
 
 
 def _explain_quote(value: str) -> str:
     """Detect text after a closing quote. An unterminated string may legally continue on the next line."""
-    found = _QUOTE.match(value)
-    rest = value[found.end() :].strip() if found and (found["double"] or found["single"]) else ""
+    match = _QUOTE.match(value)
+    rest = value[match.end() :].strip() if match and (match["double"] or match["single"]) else ""
     if not rest or rest.startswith("#"):
         return ""
     return f"the value ends at its second quote, but the line continues: {_QUOTED_WHOLE}"
 
 
-def _explain_sign(value: str) -> str:
+def _explain_indicator(value: str) -> str:
     if value.startswith("!"):
         return f'"!" starts a YAML tag: {_quote(value)}'
-    return f'an unquoted string cannot start with "{value[0]}": {_quote(value)}' if _SIGN.match(value) else ""
+    return f'an unquoted string cannot start with "{value[0]}": {_quote(value)}' if _INDICATOR.match(value) else ""
 
 
 def _explain_flow(value: str) -> str:
@@ -101,25 +105,25 @@ def _explain_item(value: str) -> str:
     if value[:1] not in {"{", "["}:
         return ""
     bare = ['"'] * len(value)
-    for place, char in _bare_characters(value):
-        bare[place] = char
+    for index, char in _bare_characters(value):
+        bare[index] = char
     code = "".join(bare)
-    for found in _ITEM.finditer(code):
-        text = value[found.end() : _find_end_of_item(code, found.end())].strip()
-        if cause := _explain_quote(text) or _explain_sign(text) or _explain_flow(text):
+    for match in _ITEM.finditer(code):
+        text = value[match.end() : _find_end_of_item(code, match.end())].strip()
+        if cause := _explain_quote(text) or _explain_indicator(text) or _explain_flow(text):
             return cause
         sign = None if text[:1] in set("{[\"'") else re.search(r"[\[\]{},]|:(?=\s|$)", text)
         if sign:
-            return f'a string containing "{sign[0]}" needs quotes here: {_quote(text, f"{found[1]}: ")}'
+            return f'a string containing "{sign[0]}" needs quotes here: {_quote(text, f"{match[1]}: ")}'
     return ""
 
 
 def _find_end_of_item(code: str, begin: int) -> int:
     depth = 0
-    for place in range(begin, len(code)):
-        if depth == 0 and (code[place] in "}]" or _NEXT_ITEM.match(code, place)):
-            return place
-        depth += (code[place] in "{[") - (code[place] in "}]")
+    for index in range(begin, len(code)):
+        if depth == 0 and (code[index] in "}]" or _NEXT_ITEM.match(code, index)):
+            return index
+        depth += (code[index] in "{[") - (code[index] in "}]")
     return len(code)
 
 
@@ -130,23 +134,23 @@ def _explain_colon(value: str) -> str:
 
 def _quote(value: str, key: str = "") -> str:
     inside = value.replace("'", "''")
-    return f"write {key}'{inside}'" if len(value) <= _SHOWN else _QUOTED_WHOLE
+    return f"write {key}'{inside}'" if len(value) <= _MAX_QUOTED_LENGTH else _QUOTED_WHOLE
 
 
 def _after_flow(value: str) -> str | None:
     depth = 0
-    for place, char in _bare_characters(value):
+    for index, char in _bare_characters(value):
         depth += (char in "{[") - (char in "}]")
         if depth == 0:
-            return re.sub(r"^\s+#.*", "", value[place + 1 :])
+            return re.sub(r"^\s+#.*", "", value[index + 1 :])
     return None
 
 
 def _bare_characters(value: str) -> Iterator[tuple[int, str]]:
     at = 0
     while at < len(value):
-        if value[at] in "\"'" and value[at - 1 : at] in {"", " ", "{", "[", ","} and (found := _QUOTE.match(value, at)):
-            at = found.end()
+        if value[at] in "\"'" and value[at - 1 : at] in {"", " ", "{", "[", ","} and (match := _QUOTE.match(value, at)):
+            at = match.end()
             continue
         yield at, value[at]
         at += 1
@@ -154,8 +158,8 @@ def _bare_characters(value: str) -> Iterator[tuple[int, str]]:
 
 def _ends_at(lines: Sequence[str], begin: int, at: int) -> bool:
     """Whether a quoted string opens on line `begin` and the next matching quote is on line `at`."""
-    found = _KEY.match(lines[begin].rstrip())
-    value = (found["value"] or "") if found else ""
+    match = _KEY.match(lines[begin].rstrip())
+    value = (match["value"] or "") if match else ""
     if value[:1] not in {'"', "'"}:
         return False
     quoted = _QUOTE.match(value)
@@ -164,7 +168,7 @@ def _ends_at(lines: Sequence[str], begin: int, at: int) -> bool:
     return next((line for line in range(begin + 1, len(lines)) if value[0] in lines[line]), len(lines)) == at
 
 
-def _explain_place(lines: Sequence[str], at: int) -> str:
+def _explain_indentation(lines: Sequence[str], at: int) -> str:
     bare = lines[at].strip()
     item = bare.startswith("- ")
     if not item and not _KEY.match(lines[at].rstrip()):

@@ -20,7 +20,7 @@ _REST_OF_LINE = re.compile(r"[ \t]*,?[ \t]*(?:#[^\r\n]*)?(?:\r\n|\r|\n)")
 _COMMENT_GAP = re.compile(r" +(?=#)")
 _PLAIN = re.compile(r"\w(?:[\w./@+-]*\w)?")
 
-IsAbout = Callable[[str], bool]
+CommentFilter = Callable[[str], bool]
 
 
 @dataclass(slots=True)
@@ -61,15 +61,15 @@ class YamlText:
             self.text, self.file, max_bytes=self.max_bytes, max_events=self.max_bytes, opaque_tags=True
         )
 
-    def remove(self, path: ValuePath, is_about: IsAbout = lambda _comment: False) -> "YamlText":
+    def remove(self, path: ValuePath, matches_comment: CommentFilter = lambda _comment: False) -> "YamlText":
         parts = _find_parts(self.text)
-        whole, part = parts[path[:-1]], parts[path]
-        if len(whole.parts) == 1:
-            text = _empty(self.text, whole, "{}" if isinstance(path[-1], str) else "[]", is_about)
-        elif whole.flow:
-            text = _cut(self.text, *_find_item(self.text, whole.parts, part))
+        container, part = parts[path[:-1]], parts[path]
+        if len(container.parts) == 1:
+            text = _empty(self.text, container, "{}" if isinstance(path[-1], str) else "[]", matches_comment)
+        elif container.flow:
+            text = _cut(self.text, *_find_item(self.text, container.parts, part))
         else:
-            text = _cut(self.text, *_find_lines(self.text, whole.parts, part, is_about))
+            text = _cut(self.text, *_find_lines(self.text, container.parts, part, matches_comment))
 
         def change(value: Any) -> None:
             del get_at(value, path[:-1])[path[-1]]
@@ -78,15 +78,15 @@ class YamlText:
 
     def replace(self, path: ValuePath, item: Any) -> "YamlText":
         part = _find_parts(self.text)[path]
-        written = write_value(item)
+        rendered = write_value(item)
         if isinstance(item, str):
             quoted = {'"': json.dumps(item, ensure_ascii=False), "'": f"'{item.replace(chr(39), chr(39) * 2)}'"}
-            written = quoted.get(self.text[part.start : part.start + 1], written)
+            rendered = quoted.get(self.text[part.start : part.start + 1], rendered)
         rest = self.text[part.end :]
         if gap := _COMMENT_GAP.match(rest):  # keep trailing comments aligned
-            longer = len(written) - (part.end - part.start)
+            longer = len(rendered) - (part.end - part.start)
             rest = " " * max(1, len(gap[0]) - longer) + rest[gap.end() :]
-        text = f"{self.text[: part.start]}{written}{rest}"
+        text = f"{self.text[: part.start]}{rendered}{rest}"
 
         def change(value: Any) -> None:
             get_at(value, path[:-1])[path[-1]] = item
@@ -101,20 +101,22 @@ class YamlText:
         parts = _find_parts(self.text)
         if path and path not in parts:
             return self.extend(path[:-1], {str(path[-1]): items})
-        whole = parts[path]
+        container = parts[path]
         quoted = self.text.lstrip().startswith("{") and '"' in self.text  # the file is JSON
-        written = write_value(items, quoted=quoted)
-        if not whole.parts:
-            blank = " " if self.text[whole.start - 1 : whole.start] == ":" else ""
-            text = f"{self.text[: whole.start]}{blank}{written}{self.text[whole.end :]}"
-        elif whole.flow:
-            end = whole.parts[-1].end
-            text = f"{self.text[:end]}, {written[1:-1]}{self.text[end:]}"
+        rendered = write_value(items, quoted=quoted)
+        if not container.parts:
+            blank = " " if self.text[container.start - 1 : container.start] == ":" else ""
+            text = f"{self.text[: container.start]}{blank}{rendered}{self.text[container.end :]}"
+        elif container.flow:
+            end = container.parts[-1].end
+            text = f"{self.text[:end]}, {rendered[1:-1]}{self.text[end:]}"
         elif isinstance(items, dict):
             lines = [write_value({key: item}, quoted=quoted)[1:-1] for key, item in items.items()]
-            text = _add_lines(self.text, whole.parts[-1], lines)
+            text = _add_lines(self.text, container.parts[-1], lines)
         else:
-            text = _add_lines(self.text, whole.parts[-1], [f"- {write_value(item, quoted=quoted)}" for item in items])
+            text = _add_lines(
+                self.text, container.parts[-1], [f"- {write_value(item, quoted=quoted)}" for item in items]
+            )
 
         def change(value: Any) -> None:
             above = get_at(value, path)
@@ -129,15 +131,15 @@ class YamlText:
 
     def _check(self, text: str, path: ValuePath, change: Callable[[Any], None]) -> "YamlText":
         before = self.document
-        wanted = deepcopy(before.value)
-        change(wanted)
+        expected = deepcopy(before.value)
+        change(expected)
         changed = replace(self, text=text)
         try:
-            good = changed.document.value == wanted
+            is_correct = changed.document.value == expected
         except ConfigError:
-            good = False
-        if not good:
-            raise ConfigError(f"{before.place(path)}: netdiag cannot edit this line safely: edit it manually")
+            is_correct = False
+        if not is_correct:
+            raise ConfigError(f"{before.locate(path)}: netdiag cannot edit this line safely: edit it manually")
         return changed
 
 
@@ -156,7 +158,7 @@ _NODES = (yaml.ScalarEvent, yaml.CollectionStartEvent, yaml.CollectionEndEvent)
 def _read_part(
     text: str, events: Iterator[yaml.Event], event: yaml.Event, path: ValuePath, parts: dict[ValuePath, _Part]
 ) -> _Part:
-    start, end = _place(event)
+    start, end = _span(event)
     part = parts[path] = _Part(start, start, end)
     if isinstance(event, yaml.ScalarEvent):
         if event.style in ("|", ">"):
@@ -167,7 +169,7 @@ def _read_part(
     while not isinstance(inner := next(events), yaml.CollectionEndEvent):
         if isinstance(event, yaml.MappingStartEvent):
             assert isinstance(inner, yaml.ScalarEvent)
-            begin, key_end = _place(inner)
+            begin, key_end = _span(inner)
             child = _read_part(text, events, next(events), (*path, inner.value), parts)
             child.colon = text.index(":", key_end)
         else:
@@ -177,11 +179,11 @@ def _read_part(
                 begin = _find_dash(text, part.parts[-1].end) if part.parts else part.start
         child.begin = begin
         part.parts.append(child)
-    part.end = _place(inner)[1] if part.flow else part.parts[-1].end
+    part.end = _span(inner)[1] if part.flow else part.parts[-1].end
     return part
 
 
-def _place(event: yaml.Event) -> tuple[int, int]:
+def _span(event: yaml.Event) -> tuple[int, int]:
     assert event.start_mark is not None
     assert event.end_mark is not None
     return event.start_mark.index, event.end_mark.index
@@ -206,12 +208,12 @@ def _cut(text: str, begin: int, end: int) -> str:
     return text[:begin] + text[end:]
 
 
-def _empty(text: str, whole: _Part, bare: str, is_about: IsAbout) -> str:
-    if whole.flow or whole.colon is None:
-        return f"{text[: whole.start]}{bare}{text[whole.end :]}"
-    after = whole.colon + 1
-    rest = text[after : _find_comment(text, _line_start(text, whole.start), is_about)]
-    return f"{text[:after]} {bare}{rest}{text[_line_end(text, whole.end) :]}"
+def _empty(text: str, container: _Part, bare: str, matches_comment: CommentFilter) -> str:
+    if container.flow or container.colon is None:
+        return f"{text[: container.start]}{bare}{text[container.end :]}"
+    after = container.colon + 1
+    rest = text[after : _find_comment(text, _line_start(text, container.start), matches_comment)]
+    return f"{text[:after]} {bare}{rest}{text[_line_end(text, container.end) :]}"
 
 
 def _find_item(text: str, parts: Sequence[_Part], part: _Part) -> tuple[int, int]:
@@ -225,14 +227,14 @@ def _find_item(text: str, parts: Sequence[_Part], part: _Part) -> tuple[int, int
     return (line, rest.end()) if rest else (part.begin, part.end)
 
 
-def _find_lines(text: str, parts: Sequence[_Part], part: _Part, is_about: IsAbout) -> tuple[int, int]:
+def _find_lines(text: str, parts: Sequence[_Part], part: _Part, matches_comment: CommentFilter) -> tuple[int, int]:
     begin = _line_start(text, part.begin)
     if text[begin : part.begin].strip():  # the first key of a list item: the next key moves up to the dash
         return part.begin, parts[1].begin
-    return _find_comment(text, begin, is_about), _line_end(text, part.end)
+    return _find_comment(text, begin, matches_comment), _line_end(text, part.end)
 
 
-def _find_comment(text: str, begin: int, is_about: IsAbout) -> int:
+def _find_comment(text: str, begin: int, matches_comment: CommentFilter) -> int:
     """The start of the comment above a line, or the line itself. A multi-line comment goes only as a whole."""
     found = begin
     while found:
@@ -240,7 +242,7 @@ def _find_comment(text: str, begin: int, is_about: IsAbout) -> int:
         line = text[above:found].strip()
         if not line.startswith("#"):
             break
-        if not is_about(line.lstrip("# ")):
+        if not matches_comment(line.lstrip("# ")):
             return begin
         found = above
     return found

@@ -10,30 +10,30 @@ from typing import Any
 from aiohttp import web
 
 from bot import __version__
-from bot.adapters.http.server import Handler, Reply, Routes, allow_time, read_at_most, read_bearer_token
+from bot.adapters.http.server import Handler, Reply, Routes, extend_deadline, read_at_most, read_bearer_token
 from bot.core.assistant.answers import answer_refusal
 from bot.core.errors import ConfigError, RequestError
 from bot.engine.assistant.openapi import PREFIX, build_openapi
 from bot.engine.assistant.operations import OPERATIONS
-from bot.engine.assistant.service import TOO_DEEP, Caller, TooManyQuestions
-from bot.engine.ports.store import JournalDown
+from bot.engine.assistant.service import TOO_DEEP_ERROR, Caller, RateLimitExceeded
+from bot.engine.ports.store import StoreUnavailable
 
-PATIENCE = 300.0
+TIMEOUT_SECONDS = 300.0
 """Response timeout in seconds. A request may cover many hosts."""
-TO_SEND = 20.0
+SEND_SECONDS = 20.0
 """Additional seconds allowed for sending the response."""
-MAX_QUESTION = 64_000
+MAX_REQUEST_BYTES = 64_000
 NO_OBJECT = 'the request body must be a JSON object, such as {"target": "node-3"}'
 
 FindCaller = Callable[[str], Caller | None]
 """Looks up a caller by the SHA-256 of its token. Raises ConfigError if the policy is invalid."""
-Ask = Callable[[Caller, str, Mapping[str, Any]], Awaitable[Mapping[str, Any]]]
+CallOperation = Callable[[Caller, str, Mapping[str, Any]], Awaitable[Mapping[str, Any]]]
 WRONG_TOKEN = "missing or wrong token: send Authorization: Bearer with a token from `assistants.tokens` in policy.yaml"  # noqa: S105 - a message
 
 
-def api_routes(find_caller: FindCaller, ask: Ask) -> Routes:
+def api_routes(find_caller: FindCaller, call_operation: CallOperation) -> Routes:
     routes: dict[tuple[str, str], Handler] = {
-        ("POST", f"{PREFIX}{name}"): _make_handler(name, find_caller, ask) for name in OPERATIONS
+        ("POST", f"{PREFIX}{name}"): _make_handler(name, find_caller, call_operation) for name in OPERATIONS
     }
 
     async def describe(_request: web.BaseRequest) -> Reply:
@@ -42,41 +42,43 @@ def api_routes(find_caller: FindCaller, ask: Ask) -> Routes:
     return {**routes, ("GET", f"{PREFIX}openapi.json"): describe}
 
 
-def _make_handler(name: str, find_caller: FindCaller, ask: Ask) -> Handler:
+def _make_handler(name: str, find_caller: FindCaller, call_operation: CallOperation) -> Handler:
     async def handle(request: web.BaseRequest) -> Reply:
         try:
             caller = find_caller(hashlib.sha256(read_bearer_token(request)).hexdigest())
         except ConfigError as error:  # the sender is unauthenticated, so the details go only to the log
-            return replace(Reply.refusal(503, "the policy has an error: see `netdiag doctor`"), why=str(error))
+            return replace(Reply.refusal(503, "the policy has an error: see `netdiag doctor`"), reason=str(error))
         if caller is None:
             return Reply.refusal(401, WRONG_TOKEN, WWW_Authenticate='Bearer realm="netdiag"')
-        body = await read_at_most(request.content, MAX_QUESTION)
+        body = await read_at_most(request.content, MAX_REQUEST_BYTES)
         if body is None:
-            return Reply.refusal(413, f"the request has more than {MAX_QUESTION} bytes: split it into smaller ones")
-        allow_time(request, PATIENCE + TO_SEND)
+            return Reply.refusal(
+                413, f"the request has more than {MAX_REQUEST_BYTES} bytes: split it into smaller ones"
+            )
+        extend_deadline(request, TIMEOUT_SECONDS + SEND_SECONDS)
         try:
-            asked = json.loads(body or b"{}")
+            arguments = json.loads(body or b"{}")
         except RecursionError:
-            return Reply.refusal(400, TOO_DEEP)
+            return Reply.refusal(400, TOO_DEEP_ERROR)
         except ValueError:
-            asked = None
-        if not isinstance(asked, dict):
+            arguments = None
+        if not isinstance(arguments, dict):
             return Reply.refusal(400, NO_OBJECT)
-        return await _answer(caller, name, asked, ask)
+        return await _answer(caller, name, arguments, call_operation)
 
     return handle
 
 
-async def _answer(caller: Caller, name: str, asked: Mapping[str, Any], ask: Ask) -> Reply:
+async def _answer(caller: Caller, name: str, arguments: Mapping[str, Any], call_operation: CallOperation) -> Reply:
     try:
-        async with asyncio.timeout(PATIENCE):
-            answer = await ask(caller, name, asked)
+        async with asyncio.timeout(TIMEOUT_SECONDS):
+            answer = await call_operation(caller, name, arguments)
     except TimeoutError:
-        return Reply.refusal(504, f"timed out after {PATIENCE:.0f} seconds: select fewer hosts")
-    except TooManyQuestions as error:
+        return Reply.refusal(504, f"timed out after {TIMEOUT_SECONDS:.0f} seconds: select fewer hosts")
+    except RateLimitExceeded as error:
         return Reply.refusal(429, str(error), Retry_After="600")
     except RequestError as error:
-        return Reply(400, json.dumps(answer_refusal(error)) + "\n", "application/json", why=str(error))
-    except (ConfigError, JournalDown) as error:
+        return Reply(400, json.dumps(answer_refusal(error)) + "\n", "application/json", reason=str(error))
+    except (ConfigError, StoreUnavailable) as error:
         return Reply.refusal(503, str(error))
     return Reply(200, json.dumps(answer, ensure_ascii=False) + "\n", "application/json")

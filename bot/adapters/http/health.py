@@ -13,33 +13,33 @@ from bot.core.text import sanitize_text
 
 ReadinessCheck = Callable[[], Awaitable[str]]
 """Returns the reason a component is not ready, or "". `/readyz` shows it without authentication."""
-MAX_WORDS = 2_000
-PATIENCE = 5.0
+MAX_REASON_LENGTH = 2_000
+TIMEOUT_SECONDS = 5.0
 """Timeout for one check, in seconds."""
-FRESH = 2.0
+CACHE_SECONDS = 2.0
 """Seconds to cache the result, so that frequent polling causes no extra work."""
 
 log = structlog.get_logger()
 
 
 def health_handlers(checks: Mapping[str, ReadinessCheck]) -> tuple[Handler, Handler]:
-    known: dict[str, str] = {}
-    turn = asyncio.Lock()
-    last = -FRESH
+    results: dict[str, str] = {}
+    lock = asyncio.Lock()
+    last = -CACHE_SECONDS
 
     async def alive(_request: web.BaseRequest) -> Reply:
         return Reply(200, "ok\n")
 
     async def ready(_request: web.BaseRequest) -> Reply:
         nonlocal last
-        async with turn:
-            if time.monotonic() - last >= FRESH:
-                known.update(await run_checks(checks))
+        async with lock:
+            if time.monotonic() - last >= CACHE_SECONDS:
+                results.update(await run_checks(checks))
                 last = time.monotonic()
-        well = not any(known.values())
-        facts = {name: {"ok": not why, **({"why": why} if why else {})} for name, why in known.items()}
-        body = json.dumps({"ready": well, "checks": facts}, indent=2) + "\n"
-        return Reply(200 if well else 503, body, "application/json")
+        is_ready = not any(results.values())
+        facts = {name: {"ok": not reason, **({"why": reason} if reason else {})} for name, reason in results.items()}
+        body = json.dumps({"ready": is_ready, "checks": facts}, indent=2) + "\n"
+        return Reply(200 if is_ready else 503, body, "application/json")
 
     return alive, ready
 
@@ -52,10 +52,10 @@ async def run_checks(checks: Mapping[str, ReadinessCheck]) -> Mapping[str, str]:
 async def run_check(name: str, check: ReadinessCheck) -> str:
     """The reason a component is not ready, or "". A check that hangs or raises must not stop the bot."""
     try:
-        async with asyncio.timeout(PATIENCE):
-            return sanitize_text((await check()).replace("\n", "; "), MAX_WORDS)
+        async with asyncio.timeout(TIMEOUT_SECONDS):
+            return sanitize_text((await check()).replace("\n", "; "), MAX_REASON_LENGTH)
     except TimeoutError:
-        return f"timed out after {PATIENCE:.0f} s"
+        return f"timed out after {TIMEOUT_SECONDS:.0f} s"
     except Exception:
         log.exception("health.failed", check=name)
         return "the check itself failed; see the log"

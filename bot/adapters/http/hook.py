@@ -12,9 +12,9 @@ from bot.adapters.http.server import Handler, Reply, has_valid_token
 from bot.core.alert.alert import MAX_BYTES, Delivery, MalformedWebhook
 from bot.core.errors import ConfigError
 from bot.engine.alert.inbox import AlertInboxFull
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 
-TakeDelivery = Callable[[Delivery], Awaitable[None]]
+AcceptDelivery = Callable[[Delivery], Awaitable[None]]
 NO_TOKEN = (
     "no token is configured: set NETDIAG_ALERTS_TOKEN (or file:/path) and use the same token in Alertmanager's receiver"  # noqa: S105
 )
@@ -23,34 +23,34 @@ TOO_LARGE = f"the body is larger than {MAX_BYTES} bytes: set max_alerts in Alert
 RETRY_HEADERS = {"Retry_After": "30"}
 
 
-def alerts_handler(token: str | None, take: TakeDelivery, *, there: Callable[[], bool]) -> Handler:
+def alerts_handler(token: str | None, accept: AcceptDelivery, *, is_configured: Callable[[], bool]) -> Handler:
 
     async def handle(request: web.BaseRequest) -> Reply:
-        refused = _refuse_sender(request, token, there=there) or _refuse_body(request)
+        refused = _refuse_sender(request, token, is_configured=is_configured) or _refuse_body(request)
         if refused is not None:
             return refused
         try:
-            await take(Delivery.parse(await request.read()))
+            await accept(Delivery.parse(await request.read()))
         except web.HTTPRequestEntityTooLarge:
             return Reply.refusal(413, TOO_LARGE)
         except MalformedWebhook as error:
             return Reply.refusal(400, str(error))
         except AlertInboxFull:
             return Reply.refusal(503, "too many alerts are queued; retry later", **RETRY_HEADERS)
-        except (JournalDown, ConfigError) as error:
-            why = f"cannot accept alerts right now ({error}); retry later"
-            return Reply.refusal(503, why, **RETRY_HEADERS)
+        except (StoreUnavailable, ConfigError) as error:
+            reason = f"cannot accept alerts right now ({error}); retry later"
+            return Reply.refusal(503, reason, **RETRY_HEADERS)
         return Reply(200, '{"kept": true}\n', "application/json")
 
     return handle
 
 
-def _refuse_sender(request: web.BaseRequest, token: str | None, *, there: Callable[[], bool]) -> Reply | None:
+def _refuse_sender(request: web.BaseRequest, token: str | None, *, is_configured: Callable[[], bool]) -> Reply | None:
     if token is None:
         return Reply.refusal(403, NO_TOKEN)
     if not has_valid_token(request, token):
         return Reply.refusal(401, WRONG_TOKEN, WWW_Authenticate='Bearer realm="netdiag"')
-    if not there():
+    if not is_configured():
         return Reply.refusal(403, "there is no alerts.yaml next to the inventory: create it to accept alerts")
     return None
 

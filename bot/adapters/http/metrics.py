@@ -21,8 +21,8 @@ from bot import __version__
 from bot.adapters.http.server import Handler, Reply, has_valid_token
 
 MAX_COMBINATIONS = 500
-FRESH = 1.0
-PATIENCE = 10.0
+CACHE_SECONDS = 1.0
+TIMEOUT_SECONDS = 10.0
 BUCKETS = (0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 120)
 
 COUNTERS: Mapping[str, tuple[str, tuple[str, ...]]] = {
@@ -66,17 +66,17 @@ class Metrics:
     def __init__(self) -> None:
         self.registry = CollectorRegistry()
         kinds: Any = ((Counter, COUNTERS), (partial(Histogram, buckets=BUCKETS), HISTOGRAMS), (Gauge, GAUGES))
-        self._figures: dict[str, Any] = {
+        self._metrics: dict[str, Any] = {
             name: create(f"netdiag_{name}", *arguments, registry=self.registry)
             for create, table in kinds
             for name, arguments in table.items()
         }
-        self._seen: dict[str, set[tuple[str, ...]]] = {name: set() for name in self._figures}
+        self._seen: dict[str, set[tuple[str, ...]]] = {name: set() for name in self._metrics}
         ProcessCollector(registry=self.registry)
         self.set("build_info", 1, version=__version__, python=platform.python_version())
 
-    def count(self, name: str, /, by: float = 1, **labels: str) -> None:
-        self._labelled_metric(name, labels).inc(by)
+    def count(self, name: str, /, amount: float = 1, **labels: str) -> None:
+        self._labelled_metric(name, labels).inc(amount)
 
     def observe(self, name: str, value: float, /, **labels: str) -> None:
         self._labelled_metric(name, labels).observe(value)
@@ -86,42 +86,42 @@ class Metrics:
 
     def replace(self, name: str, values: Mapping[tuple[str, ...], float], /) -> None:
         """Replace all series of a gauge. Those beyond the limit are summed under the label `other`."""
-        self._figures[name].clear()
+        self._metrics[name].clear()
         self._seen[name].clear()
         _, labels = GAUGES[name]
-        for words, value in islice(values.items(), MAX_COMBINATIONS):
-            self.set(name, value, **dict(zip(labels, words, strict=True)))
+        for label_values, value in islice(values.items(), MAX_COMBINATIONS):
+            self.set(name, value, **dict(zip(labels, label_values, strict=True)))
         # A sum of timestamps or durations would be meaningless.
         if len(values) > MAX_COMBINATIONS and not name.endswith("_seconds"):
             self.set(name, sum(islice(values.values(), MAX_COMBINATIONS, None)), **dict.fromkeys(labels, "other"))
 
     def _labelled_metric(self, name: str, labels: Mapping[str, str]) -> Any:
-        figure = self._figures[name]
+        metric = self._metrics[name]
         if not labels:
-            return figure
-        words = tuple(labels.values())
+            return metric
+        label_values = tuple(labels.values())
         seen = self._seen[name]
-        if words not in seen and len(seen) >= MAX_COMBINATIONS:
+        if label_values not in seen and len(seen) >= MAX_COMBINATIONS:
             labels = dict.fromkeys(labels, "other")
         else:
-            seen.add(words)
-        return figure.labels(**labels)
+            seen.add(label_values)
+        return metric.labels(**labels)
 
 
 def metrics_handler(metrics: Metrics, token: str | None, refresh: Callable[[], Awaitable[None]]) -> Handler:
-    """Return the handler of `GET /metrics`. `refresh` updates the gauges, at most once every `FRESH` seconds."""
-    turn = asyncio.Lock()
-    last = -FRESH
+    """Return the handler of `GET /metrics`. `refresh` updates the gauges, at most once every `CACHE_SECONDS` seconds."""
+    lock = asyncio.Lock()
+    last = -CACHE_SECONDS
 
     async def handle(request: web.BaseRequest) -> Reply:
         nonlocal last
         if token is not None and not has_valid_token(request, token):
-            said = "missing or wrong token: send Authorization: Bearer with the value of NETDIAG_METRICS_TOKEN"
-            return Reply.refusal(401, said, WWW_Authenticate='Bearer realm="netdiag"')
-        async with turn:
-            if time.monotonic() - last >= FRESH:
+            message = "missing or wrong token: send Authorization: Bearer with the value of NETDIAG_METRICS_TOKEN"
+            return Reply.refusal(401, message, WWW_Authenticate='Bearer realm="netdiag"')
+        async with lock:
+            if time.monotonic() - last >= CACHE_SECONDS:
                 try:
-                    async with asyncio.timeout(PATIENCE):
+                    async with asyncio.timeout(TIMEOUT_SECONDS):
                         await refresh()
                 except Exception as error:  # stale metrics are better than none
                     log.warning("metrics.stale", why=str(error) or type(error).__name__)

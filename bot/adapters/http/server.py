@@ -24,9 +24,9 @@ from bot.core.errors import ConfigError, Unavailable
 from bot.core.url_credentials import hide_credentials
 from bot.engine.metrics.port import Meter
 
-CONNECTIONS = 64
+MAX_CONNECTIONS = 64
 DEADLINE = 30.0
-QUIET = 60.0
+LOG_INTERVAL_SECONDS = 60.0
 """Minimum seconds between two log lines for the same kind of rejection."""
 
 log = structlog.get_logger()
@@ -36,18 +36,18 @@ _SILENT.disabled = True  # aiohttp would log every malformed request with a trac
 
 @dataclass(frozen=True, slots=True)
 class Reply:
-    """An HTTP response. `why` is the reason for a rejection, and goes to the log."""
+    """An HTTP response. `reason` is the reason for a rejection, and goes to the log."""
 
     status: int
     body: str | bytes = ""
     type: str = "text/plain; charset=utf-8"
     headers: Mapping[str, str] = field(default_factory=dict)
-    why: str = ""
+    reason: str = ""
 
     @staticmethod
-    def refusal(status: int, said: str, **headers: str) -> "Reply":
-        body = json.dumps({"error": hide_credentials(said)}) + "\n"
-        return Reply(status, body, "application/json", {k.replace("_", "-"): v for k, v in headers.items()}, said)
+    def refusal(status: int, message: str, **headers: str) -> "Reply":
+        body = json.dumps({"error": hide_credentials(message)}) + "\n"
+        return Reply(status, body, "application/json", {k.replace("_", "-"): v for k, v in headers.items()}, message)
 
 
 Handler = Callable[[web.BaseRequest], Awaitable[Reply]]
@@ -61,20 +61,20 @@ def has_valid_token(request: web.BaseRequest, token: str) -> bool:
 
 def read_bearer_token(request: web.BaseRequest) -> bytes:
     """The request's token as raw bytes, which may not be valid UTF-8. Empty if there is none."""
-    kind, _, said = request.headers.get(hdrs.AUTHORIZATION, "").partition(" ")
-    return said.strip().encode("utf-8", "surrogateescape") if kind.lower() == "bearer" else b""
+    kind, _, token = request.headers.get(hdrs.AUTHORIZATION, "").partition(" ")
+    return token.strip().encode("utf-8", "surrogateescape") if kind.lower() == "bearer" else b""
 
 
-async def read_at_most(body: StreamReader, most: int) -> bytes | None:
-    """The whole body, or None if it is larger than `most` bytes."""
+async def read_at_most(body: StreamReader, max_bytes: int) -> bytes | None:
+    """The whole body, or None if it is larger than `max_bytes` bytes."""
     try:
-        await body.readexactly(most + 1)
+        await body.readexactly(max_bytes + 1)
     except asyncio.IncompleteReadError as error:  # the body has ended
         return error.partial
     return None
 
 
-def allow_time(request: web.BaseRequest, seconds: float) -> None:
+def extend_deadline(request: web.BaseRequest, seconds: float) -> None:
     """Extend the connection's deadline. Use only for authenticated senders."""
     if _CONNECTION in request:
         request[_CONNECTION].extend(seconds)
@@ -106,12 +106,12 @@ async def serve_http(listen: str, routes: Routes, meter: Meter) -> AsyncIterator
     )
     try:
         listener = await loop.create_server(
-            lambda: _LimitedConnection(server(), connections), host, port, backlog=CONNECTIONS
+            lambda: _LimitedConnection(server(), connections), host, port, backlog=MAX_CONNECTIONS
         )
     except (OSError, UnicodeError) as error:
-        said = error.strerror if isinstance(error, OSError) else error
+        message = error.strerror if isinstance(error, OSError) else error
         raise Unavailable(
-            f"setting http_listen: cannot listen on {listen} ({said}); is another netdiag running?"
+            f"setting http_listen: cannot listen on {listen} ({message}); is another netdiag running?"
         ) from None
     try:
         yield listener.sockets[0].getsockname()[1]
@@ -126,11 +126,11 @@ async def serve_http(listen: str, routes: Routes, meter: Meter) -> AsyncIterator
 async def _answer_request(
     routes: Routes,
     meter: Meter,
-    seldom: "_RefusalLog",
+    refusal_log: "_RefusalLog",
     connections: "set[_LimitedConnection]",
     request: web.BaseRequest,
 ) -> web.StreamResponse:
-    begun = time.monotonic()
+    started = time.monotonic()
     for connection in connections:
         if connection.carries(request):
             request[_CONNECTION] = connection
@@ -138,9 +138,9 @@ async def _answer_request(
     name = request.path if request.path in paths else "other"
     reply = await _call_handler(routes, paths, request)
     meter.count("http_requests", route=name, status=str(reply.status))
-    meter.observe("http_seconds", time.monotonic() - begun, route=name)
-    if reply.status >= 400 and reply.why:  # noqa: PLR2004 - refusals and failures
-        seldom.say((name, reply.status), route=name, status=reply.status, why=reply.why, peer=request.remote)
+    meter.observe("http_seconds", time.monotonic() - started, route=name)
+    if reply.status >= 400 and reply.reason:  # noqa: PLR2004 - refusals and failures
+        refusal_log.record((name, reply.status), route=name, status=reply.status, why=reply.reason, peer=request.remote)
     body = reply.body.encode() if isinstance(reply.body, str) else reply.body
     headers = {hdrs.CONTENT_TYPE: reply.type, hdrs.CACHE_CONTROL: "no-store", **reply.headers}
     return web.Response(status=reply.status, body=body, headers=headers)
@@ -171,14 +171,14 @@ class _Request(web.BaseRequest):
 
 
 class _LimitedConnection(asyncio.Protocol):
-    def __init__(self, inner: RequestHandler, doors: "set[_LimitedConnection]") -> None:
-        self._inner, self._connections = inner, doors
+    def __init__(self, inner: RequestHandler, connections: "set[_LimitedConnection]") -> None:
+        self._inner, self._connections = inner, connections
         self._transport: asyncio.Transport | None = None
         self._deadline: asyncio.TimerHandle | None = None
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         assert isinstance(transport, asyncio.Transport)
-        if len(self._connections) >= CONNECTIONS:
+        if len(self._connections) >= MAX_CONNECTIONS:
             transport.abort()
             return
         self._transport = transport
@@ -225,15 +225,15 @@ _CONNECTION = web.RequestKey("connection", _LimitedConnection)
 
 
 class _RefusalLog:
-    """Logs each kind of rejection at most once every `QUIET` seconds, so that a port scan cannot flood the log."""
+    """Logs each kind of rejection at most once every `LOG_INTERVAL_SECONDS` seconds, so that a port scan cannot flood the log."""
 
     def __init__(self) -> None:
         self._last: dict[tuple[str, int], float] = {}
         self._count: dict[tuple[str, int], int] = {}
 
-    def say(self, kind: tuple[str, int], **facts: Any) -> None:
+    def record(self, kind: tuple[str, int], **fields: Any) -> None:
         self._count[kind] = self._count.get(kind, 0) + 1
         now = time.monotonic()
-        if now - self._last.get(kind, -QUIET) >= QUIET:
-            log.warning("http.refused", times=self._count.pop(kind), **facts)
+        if now - self._last.get(kind, -LOG_INTERVAL_SECONDS) >= LOG_INTERVAL_SECONDS:
+            log.warning("http.refused", times=self._count.pop(kind), **fields)
             self._last[kind] = now

@@ -14,9 +14,9 @@ from bot.core.assistant.answers import answer_refusal
 from bot.core.errors import NetdiagError
 from bot.engine.assistant.operations import OPERATIONS, Operation
 from bot.engine.assistant.schemas import DescribedSchema
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 
-Ask = Callable[[str, str, Mapping[str, Any]], Awaitable[Mapping[str, Any]]]
+CallOperation = Callable[[str, str, Mapping[str, Any]], Awaitable[Mapping[str, Any]]]
 """Takes the client's name, the operation and its arguments. Raises NetdiagError."""
 
 INSTRUCTIONS = (
@@ -27,20 +27,22 @@ INSTRUCTIONS = (
 )
 
 
-def make_server(ask: Ask) -> Server[Any]:
+def make_server(call_operation: CallOperation) -> Server[Any]:
 
     async def list_tools(
         _context: ServerRequestContext[Any], _params: types.PaginatedRequestParams | None
     ) -> types.ListToolsResult:
-        return types.ListToolsResult(tools=[describe_tool(name, one) for name, one in OPERATIONS.items()])
+        return types.ListToolsResult(tools=[describe_tool(name, operation) for name, operation in OPERATIONS.items()])
 
     async def call_tool(
         context: ServerRequestContext[Any], params: types.CallToolRequestParams
     ) -> types.CallToolResult:
         client = context.session.client_params
         try:
-            answer = await ask(client.client_info.name if client else "", params.name, params.arguments or {})
-        except (NetdiagError, JournalDown) as error:
+            answer = await call_operation(
+                client.client_info.name if client else "", params.name, params.arguments or {}
+            )
+        except (NetdiagError, StoreUnavailable) as error:
             return types.CallToolResult(content=[types.TextContent(text=_write_refusal(error))], is_error=True)
         text = json.dumps(answer, ensure_ascii=False)
         return types.CallToolResult(content=[types.TextContent(text=text)], structured_content=answer)
@@ -56,23 +58,23 @@ def make_server(ask: Ask) -> Server[Any]:
 
 
 def _write_refusal(error: Exception) -> str:
-    said = answer_refusal(error)
-    return json.dumps(said, ensure_ascii=False) if "from_host" in said else str(said["error"])
+    refusal = answer_refusal(error)
+    return json.dumps(refusal, ensure_ascii=False) if "from_host" in refusal else str(refusal["error"])
 
 
 def describe_tool(name: str, operation: Operation) -> types.Tool:
     return types.Tool(
         name=name,
-        description=operation.about,
-        input_schema=operation.takes.model_json_schema(schema_generator=DescribedSchema),
-        output_schema=operation.gives.model_json_schema(schema_generator=DescribedSchema),
+        description=operation.description,
+        input_schema=operation.request_model.model_json_schema(schema_generator=DescribedSchema),
+        output_schema=operation.response_model.model_json_schema(schema_generator=DescribedSchema),
         annotations=types.ToolAnnotations(
             read_only_hint=not operation.proposes, destructive_hint=False, open_world_hint=False
         ),
     )
 
 
-async def serve_stdio(ask: Ask) -> None:
-    server = make_server(ask)
-    async with limited_stdio() as (reading, writing):
-        await server.run(reading, writing, server.create_initialization_options())
+async def serve_stdio(call_operation: CallOperation) -> None:
+    server = make_server(call_operation)
+    async with limited_stdio() as (read_stream, write_stream):
+        await server.run(read_stream, write_stream, server.create_initialization_options())

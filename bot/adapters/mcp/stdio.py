@@ -16,31 +16,31 @@ MAX_LINE = 1_000_000
 _ID = rb'"id"\s*:\s*([0-9]{1,18}|"[\w-]{0,100}")'
 _ID_FIRST = re.compile(rb'\s*\{(?:\s*"\w+"\s*:\s*"[^"]*"\s*,)*\s*' + _ID)
 _ID_LAST = re.compile(_ID + rb'(?:\s*,\s*"\w+"\s*:\s*"[^"]*")*\s*\}\s*$')
-_EDGE = 300
+_ID_SEARCH_BYTES = 300
 
 
 @asynccontextmanager
 async def limited_stdio() -> AsyncIterator[tuple[Any, Any]]:
     """Like `stdio_server`, but an oversized line is skipped and answered with an error."""
-    wire = os.fdopen(os.dup(0), "rb")
+    stdin = os.fdopen(os.dup(0), "rb")
     null = os.open(os.devnull, os.O_RDONLY)
     os.dup2(null, 0)  # child processes must not consume the client's messages
     os.close(null)
 
     async def read_lines() -> AsyncIterator[str]:
-        while line := await asyncio.to_thread(wire.readline, MAX_LINE + 1):
+        while line := await asyncio.to_thread(stdin.readline, MAX_LINE + 1):
             if len(line) <= MAX_LINE or line.endswith(b"\n"):
                 yield line.decode(errors="replace")
                 continue
             tail = line
-            while not tail.endswith(b"\n") and (more := await asyncio.to_thread(wire.readline, MAX_LINE)):
-                tail = tail[-_EDGE:] + more
+            while not tail.endswith(b"\n") and (more := await asyncio.to_thread(stdin.readline, MAX_LINE)):
+                tail = tail[-_ID_SEARCH_BYTES:] + more
             # Without its id, the client cannot match the error to its request and keeps waiting.
-            found = _ID_FIRST.match(line[:_EDGE]) or _ID_LAST.search(tail[-_EDGE:])
+            found = _ID_FIRST.match(line[:_ID_SEARCH_BYTES]) or _ID_LAST.search(tail[-_ID_SEARCH_BYTES:])
             ident = found and (found[1].strip(b'"').decode() if found[1].startswith(b'"') else int(found[1]))
             error = types.ErrorData(code=types.INVALID_REQUEST, message=f"the message is larger than {MAX_LINE} bytes")
-            await writing.send(SessionMessage(types.JSONRPCError(jsonrpc="2.0", id=ident, error=error)))
+            await write_stream.send(SessionMessage(types.JSONRPCError(jsonrpc="2.0", id=ident, error=error)))
 
     lines: Any = read_lines()
-    async with stdio_server(stdin=lines) as (reading, writing):
-        yield reading, writing
+    async with stdio_server(stdin=lines) as (read_stream, write_stream):
+        yield read_stream, write_stream

@@ -14,10 +14,10 @@ from bot.engine.ports.on_call import OnCallUnknown
 
 TIMEOUT = 4
 """Request timeout in seconds. The approval card waits for the response."""
-ANSWER_MAX = 1_000_000
+MAX_RESPONSE_BYTES = 1_000_000
 ENTRIES_MAX = 100
 """Entries per response. A schedule has one for each escalation policy that uses it."""
-_REMEDIES = {
+_ADVICE_BY_STATUS = {
     401: "the token is invalid; set pagerduty_token",
     403: "the token is not allowed to read on-call data; create a read-only API key",
     404: "there is no schedule with this ID",
@@ -35,9 +35,9 @@ class PagerDutyOnCall:
 
     async def list_on_call(self, source: str) -> tuple[str, ...] | OnCallUnknown:
         body = await self._get("/oncalls", {"schedule_ids[]": source, "limit": str(ENTRIES_MAX)})
-        found = read_answer(body, source) if isinstance(body, bytes) else body
-        if found != ():
-            return found
+        user_ids = parse_on_calls(body, source) if isinstance(body, bytes) else body
+        if user_ids != ():
+            return user_ids
         # /oncalls lists only the schedules that an escalation policy uses.
         now = datetime.now(UTC)
         span = {"since": format_timestamp(now), "until": format_timestamp(now + timedelta(seconds=1))}
@@ -53,30 +53,31 @@ class PagerDutyOnCall:
                 session.get(self._url + path, params=query, headers=self._headers, allow_redirects=False) as answer,
             ):
                 if answer.status != 200:  # noqa: PLR2004 - the only status with an answer
-                    why = _REMEDIES.get(answer.status, "see status.pagerduty.com")
-                    return OnCallUnknown(f"PagerDuty returned HTTP {answer.status}: {why}")
+                    reason = _ADVICE_BY_STATUS.get(answer.status, "see status.pagerduty.com")
+                    return OnCallUnknown(f"PagerDuty returned HTTP {answer.status}: {reason}")
                 body = bytearray()
                 async for part in answer.content.iter_any():
                     body += part
-                    if len(body) > ANSWER_MAX:
+                    if len(body) > MAX_RESPONSE_BYTES:
                         return OnCallUnknown("PagerDuty's response is too large")
         except (aiohttp.ClientError, TimeoutError, ValueError) as error:
-            why = sanitize_text(f"{type(error).__name__} {error}".strip(), 200)
-            return OnCallUnknown(f"PagerDuty did not respond: {why}")
+            reason = sanitize_text(f"{type(error).__name__} {error}".strip(), 200)
+            return OnCallUnknown(f"PagerDuty did not respond: {reason}")
         return bytes(body)
 
 
-def read_answer(body: bytes, schedule: str) -> tuple[str, ...] | OnCallUnknown:
+def parse_on_calls(body: bytes, schedule: str) -> tuple[str, ...] | OnCallUnknown:
     return _read_ids(
-        body, lambda answer: [one["user"] for one in answer["oncalls"] if (one["schedule"] or {}).get("id") == schedule]
+        body,
+        lambda answer: [item["user"] for item in answer["oncalls"] if (item["schedule"] or {}).get("id") == schedule],
     )
 
 
 def _read_ids(body: bytes, list_users: Callable[[Any], Any]) -> tuple[str, ...] | OnCallUnknown:
     try:
-        found = [user["id"] for user in list_users(json.loads(body))]
+        user_ids = [user["id"] for user in list_users(json.loads(body))]
     except (ValueError, LookupError, TypeError, AttributeError, RecursionError):
-        found = [None]
-    if not all(isinstance(ident, str) and ident for ident in found):
+        user_ids = [None]
+    if not all(isinstance(ident, str) and ident for ident in user_ids):
         return OnCallUnknown("PagerDuty's response does not say who is on call")
-    return tuple(dict.fromkeys(f"pagerduty:{ident}" for ident in found))
+    return tuple(dict.fromkeys(f"pagerduty:{ident}" for ident in user_ids))

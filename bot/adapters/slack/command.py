@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
+from bot.adapters.slack.typed_changes import TypedChange, format_typed_change
 from bot.adapters.slack.typed_names import quote_word
-from bot.adapters.slack.typed_wishes import TypedWish, write_wish
 
 
 class CommandWord(StrEnum):
@@ -62,17 +62,17 @@ class Command:
     def is_watch(self) -> bool:
         return self.word is CommandWord.RUN and bool(self.rest)
 
-    def typed(self, name: str = "/netdiag") -> str:
+    def to_text(self, name: str = "/netdiag") -> str:
         """The text that parses to this command. Forms show it to teach the syntax."""
         if self.word is CommandWord.FORM:
             return name
         if self.word is CommandWord.PODS:
             return f"{name} {quote_word(self.target)} {self.word}"
         if self.word is CommandWord.PROPOSE:
-            wish = TypedWish(self.target, "".join(self.playbooks), tuple(self.params.items()), self.rest)
-            return f"{name} {write_wish(wish)}"
+            change_request = TypedChange(self.target, "".join(self.playbooks), tuple(self.params.items()), self.rest)
+            return f"{name} {format_typed_change(change_request)}"
         if self.is_watch:
-            return f"{replace(self, rest='').typed(name)} for {self.rest}"
+            return f"{replace(self, rest='').to_text(name)} for {self.rest}"
         word = "rollback" if self.word is CommandWord.UNDO else self.word.value
         if self.rest:
             return " ".join(piece for piece in (name, word, self.target, self.rest) if piece)
@@ -81,5 +81,5 @@ class Command:
         return " ".join([name, *(quote_word(piece) for piece in pieces if piece)])
 
 
-def is_whole_wish(command: Command) -> bool:
+def is_complete_change_request(command: Command) -> bool:
     return bool(command.target and command.playbooks and command.params and command.rest)

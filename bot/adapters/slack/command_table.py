@@ -27,7 +27,7 @@ from bot.adapters.slack.phrasing.vocabulary import (
     SYMPTOM,
 )
 from bot.adapters.slack.syntax import ChangeSyntax, TargetSyntax
-from bot.adapters.slack.typed_wishes import WishVerb
+from bot.adapters.slack.typed_changes import ChangeVerb
 from bot.core.faults import silence
 
 _NO_ARGUMENTS = Arguments("", syntax.parse_nothing, collectors.collect_nothing)
@@ -51,9 +51,11 @@ _DONE = "applied|approved|changed|denied|did|done|made|pruned|rejected|requested
 _SCRIPT = "script|runbook"
 
 
-def _change(name: str, action: str, places: tuple[str, ...], usage: str, collect: collectors.Collector) -> Arguments:
-    """The arguments of a change request. `places` are the parameters that can be given by position."""
-    verb = WishVerb(action, places, f"{name} {usage}")
+def _change(
+    name: str, action: str, positional: tuple[str, ...], usage: str, collect: collectors.Collector
+) -> Arguments:
+    """The arguments of a change request. `positional` are the parameters that can be given by position."""
+    verb = ChangeVerb(action, positional, f"{name} {usage}")
     return Arguments(usage, ChangeSyntax(verb), collect, action)
 
 
@@ -76,7 +78,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
             "nagios|plugin check|run <host>",
         ),
         access=Access.GUEST,
-        handler=lambda bot, request: bot.runs.ask(request.job),
+        handler=lambda bot, request: bot.runs.run(request.job),
         kind=JobKind.RUN,
         terminal="diagnose",
         essential=True,
@@ -99,7 +101,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
             f"{_REACH}|{CHECK}|{HEALTH}|answering|responding|return|returning <endpoint> !<known-endpoint>",
         ),
         access=Access.GUEST,
-        handler=lambda bot, request: bot.runs.ask(request.job),
+        handler=lambda bot, request: bot.runs.run(request.job),
         kind=JobKind.RUN,
         terminal="path",
         essential=True,
@@ -119,7 +121,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
             f"{SHOW} open connection",
         ),
         access=Access.GUEST,
-        handler=lambda bot, request: bot.runs.ask(request.job),
+        handler=lambda bot, request: bot.runs.run(request.job),
         kind=JobKind.RUN,
         terminal="sockets",
         essential=True,
@@ -132,7 +134,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         arguments=_TARGET,
         keywords=("queue|listen-queues|accept-queue|backlog|listener|listening", "listen-queue !<exact-playbook>"),
         access=Access.GUEST,
-        handler=lambda bot, request: bot.runs.ask(request.job),
+        handler=lambda bot, request: bot.runs.run(request.job),
         kind=JobKind.RUN,
         terminal="queues",
         essential=True,
@@ -145,7 +147,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         arguments=Arguments("TARGET [KEY]", TargetSyntax(extra=r".+"), collectors.collect_key),
         keywords=("sysctl|kernel-parameter|kernel-setting|tunable", "<key>", f"{SHOW}|value <key>"),
         access=Access.GUEST,
-        handler=lambda bot, request: bot.runs.ask(request.job),
+        handler=lambda bot, request: bot.runs.run(request.job),
         kind=JobKind.RUN,
         terminal="sysctl",
     ),
@@ -164,7 +166,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
             "set <host> !<topic>|<interface>",
         ),
         access=Access.POLICY_USER,
-        handler=lambda bot, request: bot.wishes.ask(request.job),
+        handler=lambda bot, request: bot.change_requests.propose(request.job),
         kind=JobKind.CHANGE,
         terminal="propose",
         essential=True,
@@ -182,7 +184,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
             f"{SHOW} {IPVS} timeout|table|{REAL_SERVER}",
         ),
         access=Access.GUEST,
-        handler=lambda bot, request: bot.runs.ask(request.job),
+        handler=lambda bot, request: bot.runs.run(request.job),
         kind=JobKind.RUN,
         aliases=("ipvsadm",),
         terminal="ipvs-table",
@@ -205,7 +207,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
             f"{REMOVE} {REAL_SERVER}|{IPVS}|server stale|dead|old|<endpoint>|<address>",
         ),
         access=Access.POLICY_USER,
-        handler=lambda bot, request: bot.wishes.ask(request.job),
+        handler=lambda bot, request: bot.change_requests.propose(request.job),
         kind=JobKind.CHANGE,
         terminal="propose",
         essential=True,
@@ -220,7 +222,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         ),
         keywords=(f"{SET} timeout|tcpfin !<key>", f"{SET} timeout|tcpfin {IPVS}|tcp|udp|fin|fin-wait|fin_wait !<key>"),
         access=Access.POLICY_USER,
-        handler=lambda bot, request: bot.wishes.ask(request.job),
+        handler=lambda bot, request: bot.change_requests.propose(request.job),
         kind=JobKind.CHANGE,
         terminal="propose",
         essential=True,
@@ -239,7 +241,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
             f"{_RESTART} <host> <unknown>|<name> !container|pod|{REAL_SERVER}",
         ),
         access=Access.POLICY_USER,
-        handler=lambda bot, request: bot.wishes.ask(request.job),
+        handler=lambda bot, request: bot.change_requests.propose(request.job),
         kind=JobKind.CHANGE,
         terminal="propose",
     ),
@@ -257,7 +259,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
             f"run|execute|launch|trigger {_SCRIPT} <name>|<unknown>",
         ),
         access=Access.POLICY_USER,
-        handler=lambda bot, request: bot.wishes.ask(request.job),
+        handler=lambda bot, request: bot.change_requests.propose(request.job),
         kind=JobKind.CHANGE,
         terminal="propose",
     ),
@@ -275,7 +277,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
             *(pattern for patterns in ACTION_KEYWORDS.values() for pattern in patterns),
         ),
         access=Access.POLICY_USER,
-        handler=lambda bot, request: bot.wishes.ask(request.job),
+        handler=lambda bot, request: bot.change_requests.propose(request.job),
         kind=JobKind.CHANGE,
         terminal="propose",
     ),
@@ -313,7 +315,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
             "put|change|set|switch back <key> !<number>",
         ),
         access=Access.MEMBER,
-        handler=lambda bot, request: bot.changes.roll_back(request.where, request.command),
+        handler=lambda bot, request: bot.changes.roll_back(request.origin, request.command),
         aliases=("undo", "revert"),
         terminal="rollback",
         essential=True,
@@ -384,7 +386,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
             "how-about|what-about|and now <thread> !<host>|<topic>",
         ),
         access=Access.GUEST,
-        handler=lambda bot, request: bot.runs.ask(request.job),  # the parser substitutes the thread's command
+        handler=lambda bot, request: bot.runs.run(request.job),  # the parser substitutes the thread's command
         kind=JobKind.RUN,
     ),
     CommandSpec(
@@ -432,7 +434,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         arguments=_TARGET,
         keywords=("pod|namespace|netns", f"list|show|which|what pod|namespace|container !{SYMPTOM}"),
         access=Access.GUEST,
-        handler=lambda bot, request: bot.runs.ask(request.job),
+        handler=lambda bot, request: bot.runs.run(request.job),
         kind=JobKind.RUN,
         terminal="pods",
     ),
@@ -472,7 +474,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
             "what|which did|has <unknown>|i change|changed|approve|approved|request|requested",
         ),
         access=Access.MEMBER,
-        handler=lambda bot, request: bot.changes.show_audit_log(request.where, request.command),
+        handler=lambda bot, request: bot.changes.show_audit_log(request.origin, request.command),
         terminal="audit list",
         reserved=True,
     ),
@@ -507,7 +509,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
             "what|show find|found|diagnosis|result last|latest|recent alert",
         ),
         access=Access.MEMBER,
-        handler=lambda bot, request: bot.timelines.show(request.where, request.command, request.job.key),
+        handler=lambda bot, request: bot.timelines.show(request.origin, request.command, request.job.key),
         terminal="timeline",
         reserved=True,
     ),
@@ -679,7 +681,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
             f"kill-switch|killswitch|{CHANGES} on|active|halted|stopped|frozen|allowed|paused <question> !<host>",
         ),
         access=Access.GUEST,
-        handler=lambda bot, request: bot.queries.show_status(request.where.actor),
+        handler=lambda bot, request: bot.queries.show_status(request.origin.actor),
         terminal="status",
         reserved=True,
     ),

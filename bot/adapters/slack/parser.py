@@ -4,7 +4,7 @@ Text in a command's exact syntax is that command. Anything else is read as a sen
 best collects its arguments from it, and the result is parsed as if it had been typed.
 
 Inventory names take precedence over keywords, and the target is optional in a thread. A sentence runs a command that
-only reads. A command that changes state is offered instead (`Misread`), or opens a form. No word is dropped silently:
+only reads. A command that changes state is offered instead (`AmbiguousCommand`), or opens a form. No word is dropped silently:
 an unknown one is an error, or is listed in `Command.ignored`.
 """
 
@@ -14,7 +14,7 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
-from bot.adapters.slack.command import Command, CommandWord, is_whole_wish
+from bot.adapters.slack.command import Command, CommandWord, is_complete_change_request
 from bot.adapters.slack.command_spec import CommandSpec
 from bot.adapters.slack.command_table import BY_NAME, COMMANDS, find_spec
 from bot.adapters.slack.phrasing import vocabulary
@@ -22,8 +22,15 @@ from bot.adapters.slack.phrasing.collectors import find_target
 from bot.adapters.slack.phrasing.help_topics import HELP_TOPICS, find_help_topic
 from bot.adapters.slack.phrasing.patterns import is_topic, list_keywords, list_verbs, score_pattern
 from bot.adapters.slack.phrasing.sentence import Kind, Sentence, Token, read_sentence, split_reason
-from bot.adapters.slack.typed_names import Misread, ThreadSubject, TypedNames, UsageError, ask_for_name, clean_word
-from bot.adapters.slack.typed_text import undo_formatting
+from bot.adapters.slack.typed_names import (
+    AmbiguousCommand,
+    ThreadSubject,
+    TypedNames,
+    UsageError,
+    clean_word,
+    unknown_name_error,
+)
+from bot.adapters.slack.typed_text import strip_formatting
 from bot.core.errors import RequestError
 from bot.core.hosts.url import is_url
 from bot.core.text import sanitize_text
@@ -35,7 +42,7 @@ MAX_OFFERS = 5
 SHORT_COMMAND = 3
 """Up to this many words, an unknown word after a command's name is a mistake and not part of a sentence."""
 
-_OWN_NAME = re.compile(r"^[\s:,]*(?:[/@]?netdiag(?=[\s:,]|$)[\s:,]*)*", re.IGNORECASE)
+_BOT_NAME = re.compile(r"^[\s:,]*(?:[/@]?netdiag(?=[\s:,]|$)[\s:,]*)*", re.IGNORECASE)
 _DEFINITION = re.compile(r"(?:what(?: is|'?s) an?|define|explain|what does(?=.* mean\b)) (.+?)(?: mean)?[?.]*", re.I)
 _DIAGNOSE = BY_NAME["diagnose"]
 _KEYWORDS = frozenset().union(
@@ -66,39 +73,39 @@ def parse_command(
     if len(text) > MAX_LENGTH:
         raise RequestError(f"the command is too long ({len(text)} characters, the limit is {MAX_LENGTH})")
     names = TypedNames(targets, playbooks, thread, _KEYWORDS, hosts)
-    said = undo_formatting(text.lstrip(":, "), partial(_is_exact_name, names))
-    if said.partition(" ")[0] not in targets:
-        said = _OWN_NAME.sub("", said)
-    if not said:
+    cleaned = strip_formatting(text.lstrip(":, "), partial(_is_exact_name, names))
+    if cleaned.partition(" ")[0] not in targets:
+        cleaned = _BOT_NAME.sub("", cleaned)
+    if not cleaned:
         return Command(CommandWord.FORM)
-    spec, arguments = _split_command(said, names)
-    count = len(split_reason(said)[0].split())
+    spec, arguments = _split_command(cleaned, names)
+    count = len(split_reason(cleaned)[0].split())
     too_long = RequestError(f"the command is too long ({count} words, the limit is {MAX_WORDS})")
     if count > MAX_WORDS and not (spec and spec.changes_state):
         raise too_long
     if spec is None:
-        return _parse_sentence(said, names)
+        return _parse_sentence(cleaned, names)
     try:
         return _parse_arguments(spec, arguments, names)
     except RequestError as error:
         if count > MAX_WORDS:
             raise too_long from None
-        return _parse_sentence_instead(said, names, spec, error)
+        return _parse_sentence_instead(cleaned, names, spec, error)
 
 
 def _is_exact_name(names: TypedNames, word: str) -> bool:
     return bool(names.find_name(word) or names.find_playbook(word)) or word.lower() in BY_NAME
 
 
-def _split_command(said: str, names: TypedNames) -> tuple[CommandSpec | None, str]:
+def _split_command(text: str, names: TypedNames) -> tuple[CommandSpec | None, str]:
     """The command that the first word names, and its arguments. A target starts a diagnosis."""
-    first, rest = (*said.split(maxsplit=1), "")[:2]
+    first, rest = (*text.split(maxsplit=1), "")[:2]
     spec = BY_NAME.get(clean_word(first).rstrip(":").lower() or first)
     if spec and spec.reserved and first not in names.targets:
         return spec, rest
     is_label = "=" in first and "." not in first.partition("=")[0] and not names.find_playbook(rest)
     if names.find_target(first) or names.find_playbook(first) or is_label or (is_url(first) and not rest):
-        return _DIAGNOSE, said
+        return _DIAGNOSE, text
     return spec, rest
 
 
@@ -108,37 +115,41 @@ def _parse_arguments(spec: CommandSpec, arguments: str, names: TypedNames) -> Co
     except UsageError as error:
         raise RequestError(f"{error}: {spec.usage}") from None
     if command.word is CommandWord.AGAIN:
-        return parse_command(names.thread.again, names.playbooks, names.targets)
+        return parse_command(names.thread.rerun_command, names.playbooks, names.targets)
     return command
 
 
-def _parse_sentence_instead(said: str, names: TypedNames, spec: CommandSpec, error: RequestError) -> Command:
+def _parse_sentence_instead(text: str, names: TypedNames, spec: CommandSpec, error: RequestError) -> Command:
     """Read text that starts like a command as a sentence. If that finds nothing better, the syntax error stands."""
     try:
-        command = _parse_sentence(said, names)
-    except Misread as misread:
-        if isinstance(error, Misread) and error.meant and (spec.changes_state or not misread.meant):
+        command = _parse_sentence(text, names)
+    except AmbiguousCommand as misread:
+        if (
+            isinstance(error, AmbiguousCommand)
+            and error.suggestions
+            and (spec.changes_state or not misread.suggestions)
+        ):
             raise error from None
         if spec.changes_state:
-            raise Misread(f"{error}. {misread}", misread.names, misread.meant) from None
+            raise AmbiguousCommand(f"{error}. {misread}", misread.names, misread.suggestions) from None
         raise
     except RequestError:
         raise error from None
-    is_terse = len(said.split()) <= SHORT_COMMAND and "'s " not in said  # a possessive makes it a sentence
+    is_terse = len(text.split()) <= SHORT_COMMAND and "'s " not in text  # a possessive makes it a sentence
     is_mistyped = command.ignored and is_terse and command.word is spec.word
     if is_mistyped or (command.word is CommandWord.FORM and spec is not _DIAGNOSE):
         raise error
     if spec.changes_state and command.word in (CommandWord.SWEEPS, CommandWord.SILENCES):
-        raise Misread(str(error), (), [command.word.value])  # the list has the missing name or id
+        raise AmbiguousCommand(str(error), (), [command.word.value])  # the list has the missing name or id
     return command
 
 
-def _parse_sentence(said: str, names: TypedNames) -> Command:
-    request, reason = split_reason(said)
+def _parse_sentence(text: str, names: TypedNames) -> Command:
+    request, reason = split_reason(text)
     sentence = read_sentence(request, names, _VERBS, reason)
     if topic := find_help_topic(sentence):
         return Command(CommandWord.HELP, topic)
-    if (definition := _DEFINITION.fullmatch(said)) and not find_target(sentence) and not names.thread.target:
+    if (definition := _DEFINITION.fullmatch(text)) and not find_target(sentence) and not names.thread.target:
         return Command(CommandWord.HELP, rest=definition[1])
     specs = _find_best(sentence, COMMANDS)
     if reason and not any(spec.changes_state for spec in specs):  # only a change has a reason
@@ -150,7 +161,7 @@ def _parse_sentence(said: str, names: TypedNames) -> Command:
         specs = [_DIAGNOSE]
     offers = _list_offers((spec, sentence) for spec in specs)
     if len(offers) > 1:
-        raise Misread("Did you mean one of these?", (), offers)
+        raise AmbiguousCommand("Did you mean one of these?", (), offers)
     spec = next((spec for spec in specs if _list_offers([(spec, sentence)])), specs[0])
     return _build_command(spec, sentence)
 
@@ -159,10 +170,10 @@ def _find_best(sentence: Sentence, specs: Iterable[CommandSpec]) -> list[Command
     """The commands with the best score. Among them, those that know more of the words win."""
     ranks = []
     for spec in specs:
-        score = max(score_pattern(pattern, sentence, is_order=spec.changes_state) for pattern in spec.keywords)
+        score = max(score_pattern(pattern, sentence, imperative=spec.changes_state) for pattern in spec.keywords)
         if score:
-            own = list_keywords(spec.keywords) - vocabulary.FILLER
-            ranks.append(((score, sum(bool(token.keywords & own) for token in sentence.tokens)), spec))
+            keywords = list_keywords(spec.keywords) - vocabulary.FILLER
+            ranks.append(((score, sum(bool(token.keywords & keywords) for token in sentence.tokens)), spec))
     best = max((rank for rank, _ in ranks), default=None)
     return sorted((spec for rank, spec in ranks if rank == best), key=lambda spec: spec.changes_state)
 
@@ -170,46 +181,46 @@ def _find_best(sentence: Sentence, specs: Iterable[CommandSpec]) -> list[Command
 def _check_spelling(sentence: Sentence, spec: CommandSpec) -> None:
     """Raise Misread for a word that is close to the name of a host or playbook. A host is never guessed."""
     names = sentence.names
-    doubtful = [token for token in sentence.find(Kind.HOST, Kind.NAME) if not names.find_target(token.value)]
+    unmatched = [token for token in sentence.find(Kind.HOST, Kind.NAME) if not names.find_target(token.value)]
     if not find_target(sentence) and len(unknown := sentence.find(Kind.UNKNOWN)) == 1:
-        doubtful += unknown
-    for token in doubtful:
+        unmatched += unknown
+    for token in unmatched:
         typed = names.find_unknown(token.text)
         close = names.find_close(typed)[1]
         if hosts := [name for name in close if name in names.targets]:
             corrected = (sentence.with_host(token.text.replace(typed, host, 1), token) for host in hosts)
-            raise ask_for_name("host", typed, hosts, _list_offers((spec, one) for one in corrected))
+            raise unknown_name_error("host", typed, hosts, _list_offers((spec, other) for other in corrected))
         if close and token.kind is Kind.NAME and spec is _DIAGNOSE:
             corrected = (sentence.with_keyword(playbook, token) for playbook in close)
-            raise ask_for_name("playbook", typed, close, _list_offers((spec, one) for one in corrected))
+            raise unknown_name_error("playbook", typed, close, _list_offers((spec, other) for other in corrected))
 
 
 def _check_is_diagnosis(sentence: Sentence) -> None:
     """Raise Misread unless a sentence without a command's keywords can be answered with a diagnosis."""
     hosts = [token.value for token in sentence.find(Kind.HOST) if not token.negated]
     offers = _list_offers([(_DIAGNOSE, sentence)]) if hosts else []
-    is_asked = sentence.has(f"{vocabulary.CHECK}|{vocabulary.SYMPTOM}|{vocabulary.HEALTH}")
-    if not is_asked and any(token.negated and token.word in _VERBS for token in sentence.tokens):
-        raise Misread("No change was requested. Did you mean one of these?", (), [*offers, "approve"])
+    is_requested = sentence.has(f"{vocabulary.CHECK}|{vocabulary.SYMPTOM}|{vocabulary.HEALTH}")
+    if not is_requested and any(token.negated and token.word in _VERBS for token in sentence.tokens):
+        raise AmbiguousCommand("No change was requested. Did you mean one of these?", (), [*offers, "approve"])
     first = next((token for token in sentence.tokens if token.leads), None)
-    if first is not None and first.kind is Kind.WORD and first.word in _VERBS and first.imperative and not is_asked:
-        said = f'I cannot "{first.text}" that. To choose from the changes that I can make, use propose.'
-        raise Misread(said, ("propose",), [*offers, f"propose {','.join(hosts)}".strip()])
+    if first is not None and first.kind is Kind.WORD and first.word in _VERBS and first.imperative and not is_requested:
+        message = f'I cannot "{first.text}" that. To choose from the changes that I can make, use propose.'
+        raise AmbiguousCommand(message, ("propose",), [*offers, f"propose {','.join(hosts)}".strip()])
     if (
         sentence.names.thread.target
         and not sentence.has("check|look")
-        and all(one.is_filler for one in sentence.tokens)
+        and all(token.is_filler for token in sentence.tokens)
     ):
-        raise Misread("That is not a command.", (), ())  # "thanks" must not start a diagnosis
+        raise AmbiguousCommand("That is not a command.", (), ())  # "thanks" must not start a diagnosis
     unknown = sentence.find(Kind.UNKNOWN)
-    is_about_host = hosts or sentence.find(Kind.ALL) or any(is_topic(one, sentence) for one in sentence.tokens)
-    if not unknown or is_asked or (is_about_host and (sentence.is_question or unknown[0] is not first)):
+    is_about_host = hosts or sentence.find(Kind.ALL) or any(is_topic(token, sentence) for token in sentence.tokens)
+    if not unknown or is_requested or (is_about_host and (sentence.is_question or unknown[0] is not first)):
         return
     if len(sentence.tokens) == 1 and not sentence.names.thread.target:
         return  # the engine resolves the target, or lists the hosts
     shown = sanitize_text(unknown[0].text, 60)  # "reboot node-3" must not be answered with a diagnosis
-    said = f'"{shown}" is not a command, host or playbook: "help", "hosts" and "playbooks" list them.'
-    raise Misread(said, (shown,), offers or ([] if sentence.names.thread.target else ["help"]))
+    message = f'"{shown}" is not a command, host or playbook: "help", "hosts" and "playbooks" list them.'
+    raise AmbiguousCommand(message, (shown,), offers or ([] if sentence.names.thread.target else ["help"]))
 
 
 def _write_arguments(spec: CommandSpec, sentence: Sentence) -> str:
@@ -224,7 +235,7 @@ def _list_offers(readings: Iterable[tuple[CommandSpec, Sentence]]) -> list[str]:
         with suppress(RequestError):
             command = _parse_arguments(spec, arguments, sentence.names)
             is_run = command.word is CommandWord.RUN
-            offers.append(command.typed("").strip() if is_run else f"{spec.name} {arguments}".strip() or "diagnose")
+            offers.append(command.to_text("").strip() if is_run else f"{spec.name} {arguments}".strip() or "diagnose")
     return list(dict.fromkeys(offers))[:MAX_OFFERS]
 
 
@@ -234,7 +245,7 @@ def _build_command(spec: CommandSpec, sentence: Sentence) -> Command:
         command = _parse_arguments(spec, arguments, sentence.names)
     except RequestError as error:
         if offers := _offer_other_targets(spec, sentence):
-            raise Misread(f"{error}.", (), offers) from None
+            raise AmbiguousCommand(f"{error}.", (), offers) from None
         raise
     typed = f"{spec.name} {arguments}".strip()
     ignored = _list_ignored(spec, sentence, f"{typed} {command.target}")
@@ -242,10 +253,10 @@ def _build_command(spec: CommandSpec, sentence: Sentence) -> Command:
         return replace(command, ignored=ignored)
     is_certain = not ignored and not any(token.corrected for token in sentence.tokens)
     is_named = sentence.tokens[0].word == spec.name
-    if command.word is CommandWord.PROPOSE and is_certain and (is_named or not is_whole_wish(command)):
+    if command.word is CommandWord.PROPOSE and is_certain and (is_named or not is_complete_change_request(command)):
         return command  # an incomplete request opens its form
     note = f" Ignored: {sanitize_text(', '.join(ignored), 200)}." if ignored else ""
-    raise Misread(f"Did you mean this? {sanitize_text(typed, 500)}{note and '.'}{note}", (typed,), [typed])
+    raise AmbiguousCommand(f"Did you mean this? {sanitize_text(typed, 500)}{note and '.'}{note}", (typed,), [typed])
 
 
 def _offer_other_targets(spec: CommandSpec, sentence: Sentence) -> list[str]:
@@ -262,13 +273,13 @@ def _offer_other_targets(spec: CommandSpec, sentence: Sentence) -> list[str]:
 
 def _list_ignored(spec: CommandSpec, sentence: Sentence, typed: str) -> tuple[str, ...]:
     """The words that the command does not reflect. A change is stricter: it reports even common words."""
-    own = list_keywords(spec.keywords) | vocabulary.PLACEHOLDERS
+    keywords = list_keywords(spec.keywords) | vocabulary.PLACEHOLDERS
 
     def is_understood(token: Token) -> bool:
         if token.is_filler or token.value.lstrip(":@").replace(",", "") in typed.replace(",", ""):
             return True
         if spec.changes_state:
-            return bool(token.keywords & own)
+            return bool(token.keywords & keywords)
         return token.kind in (Kind.WORD, Kind.ALL) or token.text in typed
 
     return tuple(dict.fromkeys(token.text for token in sentence.tokens if not is_understood(token)))

@@ -10,7 +10,7 @@ from typing import Any, Self
 from bot.core.change.approval import ChangeRecord
 from bot.core.report.report import HostReport, Report
 from bot.engine.ports import value_kinds
-from bot.engine.ports.store import Journal
+from bot.engine.ports.store import StorePort
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,14 +27,14 @@ class RunThread:
     command: str = ""
 
     @classmethod
-    async def of(cls, journal: Journal, run: str) -> Self | None:
-        value = await journal.recall(value_kinds.THREAD, run) if run else None
+    async def read(cls, store: StorePort, run: str) -> Self | None:
+        value = await store.get_value(value_kinds.THREAD, run) if run else None
         return cls(**value) if value is not None else None
 
-    async def keep(self, journal: Journal, run: str) -> None:
-        await journal.replace(value_kinds.THREAD, run, asdict(self))
+    async def save(self, store: StorePort, run: str) -> None:
+        await store.put_value(value_kinds.THREAD, run, asdict(self))
         if self.ts:
-            await journal.remember(value_kinds.SLACK_THREAD_RUN, f"{self.channel}:{self.ts}", {"run": run})
+            await store.put_if_absent(value_kinds.SLACK_THREAD_RUN, f"{self.channel}:{self.ts}", {"run": run})
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,12 +48,12 @@ class CardReceipt:
     shown: str = ""
 
     @classmethod
-    async def of(cls, journal: Journal, change: str) -> Self | None:
-        value = await journal.recall(value_kinds.CARD, change)
+    async def read(cls, store: StorePort, change: str) -> Self | None:
+        value = await store.get_value(value_kinds.CARD, change)
         return cls(**value) if value is not None else None
 
-    async def keep(self, journal: Journal, change: str) -> None:
-        await journal.replace(value_kinds.CARD, change, asdict(self))
+    async def save(self, store: StorePort, change: str) -> None:
+        await store.put_value(value_kinds.CARD, change, asdict(self))
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,12 +64,12 @@ class CardCopy:
     user: str
 
     @classmethod
-    async def at(cls, journal: Journal, channel: str, ts: str) -> Self | None:
-        value = await journal.recall(value_kinds.SLACK_CARD_COPY, f"{channel}:{ts}")
+    async def read(cls, store: StorePort, channel: str, ts: str) -> Self | None:
+        value = await store.get_value(value_kinds.SLACK_CARD_COPY, f"{channel}:{ts}")
         return cls(**value) if value is not None else None
 
-    async def keep(self, journal: Journal, channel: str, ts: str) -> None:
-        await journal.replace(value_kinds.SLACK_CARD_COPY, f"{channel}:{ts}", asdict(self))
+    async def save(self, store: StorePort, channel: str, ts: str) -> None:
+        await store.put_value(value_kinds.SLACK_CARD_COPY, f"{channel}:{ts}", asdict(self))
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,43 +100,43 @@ class ParentMessage:
     """By fingerprint, the start (UTC) of the last diagnosis that did not find it."""
 
     @classmethod
-    async def of(cls, journal: Journal, run: str) -> Self | None:
-        value = await journal.recall(value_kinds.SLACK_VERDICT, run) if run else None
+    async def read(cls, store: StorePort, run: str) -> Self | None:
+        value = await store.get_value(value_kinds.SLACK_VERDICT, run) if run else None
         if value is None:
             return None
-        roots = tuple((str(host), str(mark), str(name)) for host, mark, name in value["roots"])
-        absent = tuple((str(host), str(mark)) for host, mark in value.get("absent", ()))
+        roots = tuple((str(host), str(fingerprint), str(name)) for host, fingerprint, name in value["roots"])
+        absent = tuple((str(host), str(fingerprint)) for host, fingerprint in value.get("absent", ()))
         firing = tuple(map(str, value.get("firing", ())))
         return cls(**{**value, "blocks": tuple(value["blocks"]), "roots": roots, "absent": absent, "firing": firing})
 
-    async def keep(self, journal: Journal, run: str) -> None:
-        await journal.replace(value_kinds.SLACK_VERDICT, run, asdict(self))
+    async def save(self, store: StorePort, run: str) -> None:
+        await store.put_value(value_kinds.SLACK_VERDICT, run, asdict(self))
 
 
-async def keep_evidence(journal: Journal, report: Report) -> None:
+async def save_evidence(store: StorePort, report: Report) -> None:
     """Store a report for the *Evidence* button. One host takes about 2 kB compressed."""
     hosts = tuple(map(_drop_bulk, report.hosts))
     document = report.model_copy(update={"hosts": hosts, "summary": None}).model_dump_json(by_alias=True)
     packed = b64encode(zlib.compress(document.encode("utf-8", "surrogatepass"))).decode()
-    await journal.replace(value_kinds.SLACK_EVIDENCE, report.run, {"report": packed})
+    await store.put_value(value_kinds.SLACK_EVIDENCE, report.run, {"report": packed})
 
 
-async def add_evidence(journal: Journal, run: str, more: Report) -> Report:
+async def add_evidence(store: StorePort, run: str, more: Report) -> Report:
     """Merge another report into a run's evidence when one message covers both. Returns the merged report."""
-    known = await recall_evidence(journal, run) or more.model_copy(update={"run": run})
-    hosts = {host.host: host for host in (*known.hosts, *more.hosts)}
+    stored = await read_evidence(store, run) or more.model_copy(update={"run": run})
+    hosts = {host.host: host for host in (*stored.hosts, *more.hosts)}
     update = {
         "hosts": tuple(hosts.values()),
         "target": ",".join(hosts),
-        "playbooks": tuple(dict.fromkeys((*known.playbooks, *more.playbooks))),
+        "playbooks": tuple(dict.fromkeys((*stored.playbooks, *more.playbooks))),
     }
-    whole = known.model_copy(update=update)
-    await keep_evidence(journal, whole)
-    return whole
+    merged = stored.model_copy(update=update)
+    await save_evidence(store, merged)
+    return merged
 
 
-async def recall_evidence(journal: Journal, run: str) -> Report | None:
-    value = await journal.recall(value_kinds.SLACK_EVIDENCE, run) if run else None
+async def read_evidence(store: StorePort, run: str) -> Report | None:
+    value = await store.get_value(value_kinds.SLACK_EVIDENCE, run) if run else None
     if value is None:
         return None
     return Report.model_validate(json.loads(zlib.decompress(b64decode(value["report"]))))
@@ -145,8 +145,8 @@ async def recall_evidence(journal: Journal, run: str) -> Report | None:
 def _drop_bulk(host: HostReport) -> HostReport:
     """Leave out what the history, the changes and the audit log already store."""
     refused = tuple(proposal for proposal in host.proposals if proposal.refused is not None)
-    lost = tuple(part for part in host.coverage if part.state != "ok")
-    return host.model_copy(update={"measures": (), "unkept": {}, "proposals": refused, "coverage": lost})
+    incomplete = tuple(part for part in host.coverage if part.state != "ok")
+    return host.model_copy(update={"measures": (), "unkept": {}, "proposals": refused, "coverage": incomplete})
 
 
 @dataclass(frozen=True, slots=True)
@@ -162,19 +162,19 @@ class MessageReceipt:
     unsent: Mapping[str, Any] | None = None
 
     @classmethod
-    async def of(cls, journal: Journal, key: str) -> Self | None:
-        value = await journal.recall(value_kinds.SLACK_POST, key)
+    async def read(cls, store: StorePort, key: str) -> Self | None:
+        value = await store.get_value(value_kinds.SLACK_POST, key)
         return cls(**value) if value is not None else None
 
-    async def keep(self, journal: Journal, key: str) -> None:
-        await journal.replace(value_kinds.SLACK_POST, key, asdict(self))
+    async def save(self, store: StorePort, key: str) -> None:
+        await store.put_value(value_kinds.SLACK_POST, key, asdict(self))
 
 
-async def find_change_by_token(journal: Journal, token: str) -> str | None:
-    value: Mapping[str, Any] | None = await journal.recall(value_kinds.SLACK_TOKEN, token)
+async def find_change_by_token(store: StorePort, token: str) -> str | None:
+    value: Mapping[str, Any] | None = await store.get_value(value_kinds.SLACK_TOKEN, token)
     return str(value["change"]) if value is not None else None
 
 
-async def find_record_by_token(journal: Journal, token: str) -> ChangeRecord | None:
-    change = await find_change_by_token(journal, token) if token else None
-    return await journal.get(change) if change else None
+async def find_record_by_token(store: StorePort, token: str) -> ChangeRecord | None:
+    change = await find_change_by_token(store, token) if token else None
+    return await store.get(change) if change else None

@@ -22,8 +22,8 @@ from bot.adapters.slack.errors import CALL_ERRORS, TOKEN_REFUSED, error_code, is
 from bot.adapters.slack.outbound.call_queue import CallQueue, Urgency
 from bot.core.errors import ConfigError, Unavailable
 from bot.core.url_credentials import normalize_proxy_url
-from bot.engine.comeback import Pauses
-from bot.engine.lease import confirm_work
+from bot.engine.lease import require_ownership
+from bot.engine.retry import Backoff
 
 BOT_TOKEN, APP_TOKEN = "bot token (xoxb-...)", "app-level token (xapp-..., scope connections:write)"
 TIMEOUT = 15
@@ -48,7 +48,7 @@ SCOPES = frozenset(
 )
 """Scopes that the bot token needs. slack-manifest.yaml requests the same ones."""
 
-REPEATABLE = frozenset(
+IDEMPOTENT_METHODS = frozenset(
     {
         "chat.delete",
         "chat.postEphemeral",
@@ -61,7 +61,7 @@ REPEATABLE = frozenset(
     }
 )
 """Methods whose call may be repeated after an outage, because a second one is harmless."""
-PATIENCE: Mapping[str, float] = {
+MAX_WAIT_SECONDS: Mapping[str, float] = {
     "apps.connections.open": 60,
     "auth.test": 60,
     "views.open": 2,  # the trigger of a form is valid for three seconds
@@ -69,7 +69,7 @@ PATIENCE: Mapping[str, float] = {
     "views.update": 2,
 }
 """Seconds after which a call is pointless. Other calls wait until Slack accepts them."""
-OUTAGE_PATIENCE: Mapping[str, float] = dict.fromkeys(
+OUTAGE_RETRY_SECONDS: Mapping[str, float] = dict.fromkeys(
     ("chat.postEphemeral", "conversations.info", "usergroups.users.list", "users.info"), 300
 )
 """Seconds that a call is retried during an outage. A rate-limited call is always retried."""
@@ -91,7 +91,7 @@ class BotIdentity:
     bot: str
     url: str
     answer: AsyncSlackResponse
-    organisation: str = ""
+    organization: str = ""
 
 
 def is_loopback(base_url: str) -> bool:
@@ -105,21 +105,21 @@ def clean_environment(base_url: str) -> Iterator[None]:
     Each client of the SDK reads the proxy variables and ignores NO_PROXY, so a loopback API would be called through the
     proxy. Bolt switches to OAuth when it finds a client id and secret.
     """
-    kept = {name: os.environ.pop(name) for name in BOLT_VARIABLES + PROXY_VARIABLES if name in os.environ}
+    saved = {name: os.environ.pop(name) for name in BOLT_VARIABLES + PROXY_VARIABLES if name in os.environ}
     if not is_loopback(base_url):
-        os.environ.update({name: normalize_proxy_url(kept[name]) for name in PROXY_VARIABLES if name in kept})
+        os.environ.update({name: normalize_proxy_url(saved[name]) for name in PROXY_VARIABLES if name in saved})
     try:
         yield
     finally:
-        os.environ.update(kept)
+        os.environ.update(saved)
 
 
-class CountedClient(AsyncWebClient):
-    """A Slack client that rate-limits its calls and reports each outcome to `called`."""
+class RateLimitedClient(AsyncWebClient):
+    """A Slack client that rate-limits its calls and reports each outcome to `on_call`."""
 
-    called: CallObserver | None = None
+    on_call: CallObserver | None = None
     queue: CallQueue
-    refused: str = ""
+    token_error_code: str = ""
     """The error code if Slack rejected the bot token in the latest calls."""
     failing: bool = False
     """Whether the last call failed because of an outage."""
@@ -128,26 +128,26 @@ class CountedClient(AsyncWebClient):
         self, api_method: str, *, urgency: Urgency = Urgency.RESULT, patience: float | None = None, **arguments: Any
     ) -> AsyncSlackResponse:
         """Make the call as soon as the rate limit allows. After `patience` seconds, the last error is raised."""
-        given = arguments.get("json") or arguments.get("params") or {}
-        channel = str(given.get("channel") or "")
-        until = self.queue.now() + (PATIENCE.get(api_method, inf) if patience is None else patience)
-        attempt, away = 0, inf
+        payload = arguments.get("json") or arguments.get("params") or {}
+        channel = str(payload.get("channel") or "")
+        until = self.queue.now() + (MAX_WAIT_SECONDS.get(api_method, inf) if patience is None else patience)
+        attempt, outage_start = 0, inf
         while True:
-            await self.queue.wait_turn(api_method, channel, urgency, until - self.queue.now())
-            await confirm_work()
+            await self.queue.acquire(api_method, channel, urgency, until - self.queue.now())
+            await require_ownership()
             try:
                 return await self._call_once(api_method, arguments)
             except CALL_ERRORS as error:
-                put_off = read_retry_after(error)
-                if put_off is not None:
-                    self.queue.close_method(api_method, channel, put_off)
-                elif not is_outage(error) or api_method not in REPEATABLE:
+                retry_after = read_retry_after(error)
+                if retry_after is not None:
+                    self.queue.block_method(api_method, channel, retry_after)
+                elif not is_outage(error) or api_method not in IDEMPOTENT_METHODS:
                     raise
-                delay = find_retry_delay(attempt) if put_off is None else put_off
-                away = min(away, self.queue.now()) if put_off is None else inf
-                if self.queue.now() + delay > min(until, away + OUTAGE_PATIENCE.get(api_method, inf)):
+                delay = find_retry_delay(attempt) if retry_after is None else retry_after
+                outage_start = min(outage_start, self.queue.now()) if retry_after is None else inf
+                if self.queue.now() + delay > min(until, outage_start + OUTAGE_RETRY_SECONDS.get(api_method, inf)):
                     raise
-            if put_off is None:
+            if retry_after is None:
                 await self.queue.pause(delay)
             attempt += 1
 
@@ -161,14 +161,16 @@ class CountedClient(AsyncWebClient):
             raise
         finally:
             if api_method != "apps.connections.open":  # that call uses the app-level token
-                self.refused = outcome if outcome in TOKEN_REFUSED else "" if outcome == "ok" else self.refused
-            if self.called is not None:
-                self.called(api_method, outcome)
+                self.token_error_code = (
+                    outcome if outcome in TOKEN_REFUSED else "" if outcome == "ok" else self.token_error_code
+                )
+            if self.on_call is not None:
+                self.on_call(api_method, outcome)
         return answer
 
 
 def find_retry_delay(attempt: int) -> float:
-    return Pauses(0.5, 30.0).delay(attempt)
+    return Backoff(0.5, 30.0).delay(attempt)
 
 
 class SlackSession:
@@ -179,16 +181,16 @@ class SlackSession:
         bot_token: str,
         app_token: str,
         base_url: str = "https://slack.com/api/",
-        called: CallObserver | None = None,
+        on_call: CallObserver | None = None,
         queue: CallQueue | None = None,
     ) -> None:
         self.queue = queue or CallQueue()
         self.base_url = base_url if base_url.endswith("/") else f"{base_url}/"
         self.app_token = app_token
         self._bot_token = bot_token
-        self._called = called
+        self._on_call = on_call
         self._session: aiohttp.ClientSession | None = None
-        self._client: CountedClient | None = None
+        self._client: RateLimitedClient | None = None
         self._me: BotIdentity | None = None
         self._scope_error: ConfigError | None = None
         """The error for missing scopes. Features that do not need them still work."""
@@ -196,7 +198,7 @@ class SlackSession:
         self._app_refused = ""
 
     @property
-    def client(self) -> CountedClient:
+    def client(self) -> RateLimitedClient:
         """The client. Raises RuntimeError before :meth:`open`."""
         if self._client is None:
             raise RuntimeError("the Slack client is not open")
@@ -231,21 +233,21 @@ class SlackSession:
         await self.close()
         self.queue.closing = False
         self._session = aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=TIMEOUT))
-        client = self._client = CountedClient(
+        client = self._client = RateLimitedClient(
             token=self._bot_token, base_url=self.base_url, timeout=TIMEOUT, session=self._session, retry_handlers=[]
         )
-        client.called, client.queue = self._called, self.queue
+        client.on_call, client.queue = self._on_call, self.queue
         try:
             answer = await self._client.auth_test()
             self._scope_error = _explain_missing_scopes(answer)
-            organisation = answer.get("enterprise_id") or ""
+            organization = answer.get("enterprise_id") or ""
             self._me = BotIdentity(
-                organisation if answer.get("is_enterprise_install") else answer.get("team_id", ""),
+                organization if answer.get("is_enterprise_install") else answer.get("team_id", ""),
                 answer.get("user_id", ""),
                 answer.get("bot_id", ""),
                 answer.get("url", ""),
                 answer,
-                organisation,
+                organization,
             )
             self._checked = self.queue.now()
         except CALL_ERRORS as error:
@@ -262,11 +264,11 @@ class SlackSession:
 
     def is_token_refused(self, *, connected: bool) -> bool:
         """Whether Slack last refused the bot token or, while there is no connection, the app-level token."""
-        return bool((self._client and self._client.refused) or (self._app_refused and not connected))
+        return bool((self._client and self._client.token_error_code) or (self._app_refused and not connected))
 
-    async def find_trouble(self) -> str:
+    async def find_problem(self) -> str:
         """The reason why calls to Slack fail, or "". Checks at most once a minute, unless a call has failed."""
-        if self.queue.now() - self._checked >= CHECK_INTERVAL or self.client.refused or self.client.failing:
+        if self.queue.now() - self._checked >= CHECK_INTERVAL or self.client.token_error_code or self.client.failing:
             self._checked = -inf  # the caller may be cancelled before Slack responds
             try:
                 self._scope_error = _explain_missing_scopes(await self.client.api_call("auth.test", patience=0))
@@ -274,10 +276,10 @@ class SlackSession:
                 if is_outage(error):
                     return f"Slack's Web API is not responding: {error_code(error)}"
             self._checked = self.queue.now()
-        refused = self.client.refused
-        return str(_token_error(BOT_TOKEN, refused) if refused else self._scope_error or "")
+        token_error_code = self.client.token_error_code
+        return str(_token_error(BOT_TOKEN, token_error_code) if token_error_code else self._scope_error or "")
 
-    async def find_app_trouble(self) -> str:
+    async def find_app_problem(self) -> str:
         """The error if Slack is rejecting the app-level token, or "". Checks at most every five minutes."""
         if self.queue.now() - self._app_checked >= APP_CHECK_INTERVAL:
             self._app_checked, self._app_refused = self.queue.now(), ""
@@ -306,18 +308,18 @@ def _explain_missing_scopes(answer: AsyncSlackResponse) -> ConfigError | None:
     if granted is None:
         return None
     missing = SCOPES - {scope.strip() for scope in granted.split(",")}
-    remedy = "update the app from slack-manifest.yaml and reinstall it to the workspace"
+    advice = "update the app from slack-manifest.yaml and reinstall it to the workspace"
     problem = f"Slack: the bot token lacks {', '.join(sorted(missing))}"
-    return ConfigError.with_remedy(problem, remedy) if missing else None
+    return ConfigError.with_advice(problem, advice) if missing else None
 
 
-def _explain_failure(which: str, base_url: str, error: BaseException) -> Unavailable:
+def _explain_failure(token_name: str, base_url: str, error: BaseException) -> Unavailable:
     if isinstance(error, SlackApiError) and not is_outage(error):
-        return _token_error(which, error_code(error))
+        return _token_error(token_name, error_code(error))
     problem = f"Slack is not reachable at {base_url}: {error_code(error)} {error}".rstrip()
-    return Unavailable.with_remedy(problem, "check the network and proxy")
+    return Unavailable.with_advice(problem, "check the network and proxy")
 
 
-def _token_error(which: str, code: str) -> Unavailable:
-    remedy = "create a new one in the app's settings (netdiag manual setup)"
-    return Unavailable.with_remedy(f"Slack refused the {which}: {code}", remedy)
+def _token_error(token_name: str, code: str) -> Unavailable:
+    advice = "create a new one in the app's settings (netdiag manual setup)"
+    return Unavailable.with_advice(f"Slack refused the {token_name}: {code}", advice)

@@ -12,7 +12,7 @@ import structlog
 from slack_bolt.adapter.socket_mode.aiohttp import AsyncSocketModeHandler
 from slack_bolt.app.async_app import AsyncApp
 
-from bot.engine.right_of_way import go_first
+from bot.engine.priority import prioritized
 
 log = structlog.get_logger()
 
@@ -26,19 +26,19 @@ class _Handler(AsyncSocketModeHandler):
     """Gives incoming payloads priority over all other work until they are acknowledged."""
 
     async def handle(self, client: Any, req: Any) -> None:
-        with go_first(watched=True):
+        with prioritized(interactive=True):
             await super().handle(client, req)
 
 
 class SocketConnection:
-    """One Socket Mode connection, created inside a running loop. `greeted` receives the app id at each hello."""
+    """One Socket Mode connection, created inside a running loop. `on_hello` receives the app id at each hello."""
 
     def __init__(
-        self, app: AsyncApp, app_token: str, greeted: Callable[[str], None], *, watch: float = CHECK_INTERVAL
+        self, app: AsyncApp, app_token: str, on_hello: Callable[[str], None], *, check_interval: float = CHECK_INTERVAL
     ) -> None:
         self._handler = _Handler(app, app_token, ping_interval=PING_INTERVAL)
         self._handler.client.message_listeners.append(self._read_hello)
-        self._watch, self._greeted = watch, greeted
+        self._check_interval, self._on_hello = check_interval, on_hello
         self.ready = asyncio.Event()
         self.connections = 0
 
@@ -50,7 +50,7 @@ class SocketConnection:
         if message.get("type") != "hello":
             return
         app_id = str((message.get("connection_info") or {}).get("app_id") or "")
-        self._greeted(app_id)
+        self._on_hello(app_id)
         self.connections = int(message.get("num_connections") or 0)
         log.info("slack.hello", app=app_id, connections=self.connections)
         if self.connections > 1:
@@ -66,7 +66,7 @@ class SocketConnection:
 
     async def _watch_connection(self) -> None:
         while True:
-            await asyncio.sleep(self._watch)
+            await asyncio.sleep(self._check_interval)
             if not await self._handler.client.is_connected():
                 self.ready.clear()
                 self._handler.client.wss_uri = None

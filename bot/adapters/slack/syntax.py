@@ -9,14 +9,14 @@ from bot.adapters.slack.phrasing.help_topics import HELP_TOPICS
 from bot.adapters.slack.phrasing.sentence import split_reason
 from bot.adapters.slack.phrasing.vocabulary import PLACEHOLDERS
 from bot.adapters.slack.typed_audit import read_audit_filters
-from bot.adapters.slack.typed_names import Misread, TypedNames, UsageError, clean_word
+from bot.adapters.slack.typed_changes import ChangeVerb, find_sysctl_key, parse_typed_change
+from bot.adapters.slack.typed_names import AmbiguousCommand, TypedNames, UsageError, clean_word
 from bot.adapters.slack.typed_text import split_words
-from bot.adapters.slack.typed_wishes import WishVerb, find_sysctl_key, read_typed_wish
 from bot.core.durations import parse_duration
 from bot.core.errors import RequestError
 from bot.core.faults import silence
 from bot.core.path.question import CAPTURE, parse_question
-from bot.core.report.watch import OFFERED_WATCH, parse_watch
+from bot.core.report.watch import SUGGESTED_WATCH, parse_watch
 from bot.core.text import sanitize_text
 
 AUDIT_USAGE = "[TARGET] [by PERSON] [since TIME] [until TIME] [csv]"
@@ -41,7 +41,7 @@ def parse_nothing(word: CommandWord, text: str, names: TypedNames) -> Command:
 
 
 def parse_thread_command(word: CommandWord, text: str, names: TypedNames) -> Command:
-    if not names.thread.again:
+    if not names.thread.rerun_command:
         raise RequestError(f'"{word}" only works in the thread of a diagnosis: name a host instead')
     return parse_nothing(word, text, names)
 
@@ -84,7 +84,9 @@ class TargetSyntax:
         if self.required and not target:
             raise UsageError(f'"{word}" needs a target')
         if word is CommandWord.SYSCTL and "=" in extra:
-            raise Misread("sysctl only reads. Use set to request a change.", ("set",), (f"set {target} {extra}",))
+            raise AmbiguousCommand(
+                "sysctl only reads. Use set to request a change.", ("set",), (f"set {target} {extra}",)
+            )
         return Command(word, target, rest=extra)
 
     def _is_extra(self, word: str, names: TypedNames) -> bool:
@@ -96,8 +98,8 @@ class TargetSyntax:
             return names.thread.host if self.single_host else names.thread.target
         if len(words) == 1 and not names.is_keyword(words[0]) and not words[0][:1].isdigit():
             return names.find_target(words[0]) or clean_word(words[0])  # the log also has hosts that were removed
-        for place, piece in enumerate(words):
-            if not names.find_target(piece) or (place > 0 and self.single_host):
+        for index, piece in enumerate(words):
+            if not names.find_target(piece) or (index > 0 and self.single_host):
                 raise _unexpected(piece)
         return ",".join(map(names.find_target, words))
 
@@ -114,16 +116,16 @@ def parse_diagnosis(_word: CommandWord, text: str, names: TypedNames) -> Command
     playbooks: list[str] = []
     params: dict[str, str] = {}
     words = _split(watch["diagnosis"] if watch else text, names)
-    for place, piece in enumerate(words):
+    for index, piece in enumerate(words):
         target, playbook = names.find_target(piece), names.find_playbook(piece)
-        if "=" in piece and place > 0 and not words[place - 1].endswith(","):
+        if "=" in piece and index > 0 and not words[index - 1].endswith(","):
             _add_parameter(params, piece)
         elif playbook and (targets or not target):
             playbooks.append(playbook)
-        elif target or "=" in piece or (place == 0 and _is_unknown_target(words, names)):
+        elif target or "=" in piece or (index == 0 and _is_unknown_target(words, names)):
             targets.append(target or clean_word(piece))
         else:
-            raise names.explain(words, place)
+            raise names.explain(words, index)
     target = ",".join(targets) or names.thread.target
     chosen = tuple(dict.fromkeys(playbooks))
     if watch is None:
@@ -142,7 +144,7 @@ def _is_unknown_target(words: Sequence[str], names: TypedNames) -> bool:
 
 
 def parse_watch_command(word: CommandWord, text: str, names: TypedNames) -> Command:
-    return parse_diagnosis(word, text if _WATCH.fullmatch(text) else f"{text} for {OFFERED_WATCH}", names)
+    return parse_diagnosis(word, text if _WATCH.fullmatch(text) else f"{text} for {SUGGESTED_WATCH}", names)
 
 
 def _add_parameter(params: dict[str, str], piece: str) -> None:
@@ -160,14 +162,16 @@ def _add_parameter(params: dict[str, str], piece: str) -> None:
 class ChangeSyntax:
     """`HOST VALUES because REASON`. Missing parts stay empty, and a form asks for them."""
 
-    verb: WishVerb
+    verb: ChangeVerb
 
     def __call__(self, word: CommandWord, text: str, names: TypedNames) -> Command:
-        wish = read_typed_wish(self.verb, text, names, split_words)
+        request = parse_typed_change(self.verb, text, names, split_words)
         filler = [piece for piece in split_reason(text)[0].split() if names.is_filler(piece)]
-        if filler and not wish.params:  # "timeouts on web-1" is a symptom
+        if filler and not request.params:  # "timeouts on web-1" is a symptom
             raise _unexpected(filler[0])
-        return Command(word, wish.target, (wish.action,) if wish.action else (), dict(wish.params), wish.reason)
+        return Command(
+            word, request.target, (request.action,) if request.action else (), dict(request.params), request.reason
+        )
 
 
 def parse_silence(word: CommandWord, text: str, names: TypedNames) -> Command:
@@ -210,19 +214,19 @@ def parse_sweep(word: CommandWord, text: str, _names: TypedNames) -> Command:
     return Command(word, name, rest=_check_sweep_action(name, action.strip()))
 
 
-def _check_sweep_action(name: str, act: str) -> str:
+def _check_sweep_action(name: str, action: str) -> str:
     """Check the action of `sweep NAME ACTION` and return it in its normal form. Raises RequestError."""
-    verb, _, rest = act.partition(" ")
+    verb, _, rest = action.partition(" ")
     verb = verb.lower()
     if verb not in ("now", "pause", "resume"):
-        said = f'unknown sweep action "{verb}"' if verb else f"no action given for sweep {name}"
-        raise UsageError(f"{said}")
+        message = f'unknown sweep action "{verb}"' if verb else f"no action given for sweep {name}"
+        raise UsageError(f"{message}")
     if verb != "pause":
         if rest.strip():
             raise UsageError(f'unexpected "{rest.strip()}" after "{verb}"')
         return verb
-    _, why = parse_pause(rest)
-    if not why:
+    _, reason = parse_pause(rest)
+    if not reason:
         raise UsageError("a pause needs a reason")
     return f"pause {rest.strip()}"
 
@@ -236,28 +240,30 @@ def parse_pause(text: str) -> tuple[int, str]:
             seconds = int(parse_duration(" ".join(words[:count])))
         except RequestError:
             continue
-        why = words[count:]
-        return seconds, " ".join(why[1:] if why[:1] == ["because"] else why)
+        reason = words[count:]
+        return seconds, " ".join(reason[1:] if reason[:1] == ["because"] else reason)
     raise UsageError("missing or invalid duration")
 
 
 def parse_path(_word: CommandWord, text: str, names: TypedNames) -> Command:
-    ends = [word for word in _split(text, names) if word.lower() not in ("from", "to")]
-    captures = len(ends) > 1 and ends[-1].lower().lstrip("-") == CAPTURE and ends[-1] not in names.targets
-    if names.thread.host and len(ends) == 1 + captures:
-        ends.insert(0, names.thread.host)
-    is_prose = any(names.is_keyword(end) and not names.find_target(end) for end in ends[:2])
-    if len(ends) != 2 + captures or is_prose or re.search(r"\bto \S+ from\b", text):
+    endpoints = [word for word in _split(text, names) if word.lower() not in ("from", "to")]
+    captures = (
+        len(endpoints) > 1 and endpoints[-1].lower().lstrip("-") == CAPTURE and endpoints[-1] not in names.targets
+    )
+    if names.thread.host and len(endpoints) == 1 + captures:
+        endpoints.insert(0, names.thread.host)
+    is_prose = any(names.is_keyword(end) and not names.find_target(end) for end in endpoints[:2])
+    if len(endpoints) != 2 + captures or is_prose or re.search(r"\bto \S+ from\b", text):
         raise UsageError("a path needs a source and a destination")
-    begin, end = map(names.read_place, ends[:2])
-    return ask_for_path(begin, f"{end} {CAPTURE}" if captures else end)
+    source, end = map(names.parse_endpoint, endpoints[:2])
+    return build_path_command(source, f"{end} {CAPTURE}" if captures else end)
 
 
-def ask_for_path(begin: str, end: str) -> Command:
+def build_path_command(source: str, end: str) -> Command:
     """The `path` command for these endpoints. Raises RequestError."""
-    question = parse_question(begin, end)
+    question = parse_question(source, end)
     if question.url and question.url.query:
         raise RequestError(
             "a query string can hold a secret, and commands from Slack are stored: remove it, or use the netdiag CLI"
         )
-    return Command(CommandWord.PATH, question.begin, rest=question.typed_end)
+    return Command(CommandWord.PATH, question.source, rest=question.target_arguments)

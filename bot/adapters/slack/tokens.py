@@ -7,7 +7,7 @@ from itertools import chain
 
 BOT_PREFIX, APP_PREFIX = "xoxb-", "xapp-"
 BOT_TOKEN, APP_TOKEN = f"the bot token ({BOT_PREFIX}…)", f"the app-level token ({APP_PREFIX}…)"
-COPY: Mapping[str, str] = {
+COPY_ADVICE: Mapping[str, str] = {
     BOT_PREFIX: f"copy the Bot User OAuth Token ({BOT_PREFIX}…) from the app's OAuth & Permissions page",
     APP_PREFIX: f"copy an app-level token ({APP_PREFIX}…) with the scope connections:write from Basic Information",
 }
@@ -27,34 +27,34 @@ KINDS: Mapping[str, str] = {
 
 
 @dataclass(frozen=True, slots=True)
-class TokenFault:
+class TokenProblem:
     """What is wrong with the token of a setting, and the remedy."""
 
-    about: str
-    remedy: str
+    message: str
+    advice: str
 
     def __str__(self) -> str:
-        return f"{self.about}; {self.remedy}"
+        return f"{self.message}; {self.advice}"
 
 
-def find_token_faults(bot_token: str, app_token: str) -> tuple[TokenFault, ...]:
-    given = {"slack_bot_token": (bot_token, BOT_PREFIX), "slack_app_token": (app_token, APP_PREFIX)}
+def find_token_problems(bot_token: str, app_token: str) -> tuple[TokenProblem, ...]:
+    tokens = {"slack_bot_token": (bot_token, BOT_PREFIX), "slack_app_token": (app_token, APP_PREFIX)}
     if _strip_quotes(bot_token).startswith(APP_PREFIX) and _strip_quotes(app_token).startswith(BOT_PREFIX):
         swapped = f"the tokens are swapped: slack_bot_token has {APP_TOKEN}, and slack_app_token {BOT_TOKEN}"
-        return (TokenFault(swapped, "swap them"),)
-    return tuple(chain.from_iterable(_find_faults(name, *token) for name, token in given.items()))
+        return (TokenProblem(swapped, "swap them"),)
+    return tuple(chain.from_iterable(_find_problems(name, *token) for name, token in tokens.items()))
 
 
 def _strip_quotes(token: str) -> str:
     return token.strip().strip("\"'“”")
 
 
-def _find_faults(name: str, token: str, prefix: str) -> Iterator[TokenFault]:
+def _find_problems(name: str, token: str, prefix: str) -> Iterator[TokenProblem]:
     bare = _strip_quotes(token)
     if not bare.startswith(prefix):
         kind = next((words for pattern, words in KINDS.items() if re.fullmatch(pattern, bare, re.DOTALL)), "no token")
-        yield TokenFault(f"{name} has {kind}", COPY[prefix])
+        yield TokenProblem(f"{name} has {kind}", COPY_ADVICE[prefix])
     elif bare != token.strip():
-        yield TokenFault(f"{name} has quotation marks around the token", "remove them")
+        yield TokenProblem(f"{name} has quotation marks around the token", "remove them")
     elif not re.fullmatch(r"[\w.-]+", token, re.ASCII):
-        yield TokenFault(f"{name} has a space, a line break or another invalid character", "remove it")
+        yield TokenProblem(f"{name} has a space, a line break or another invalid character", "remove it")

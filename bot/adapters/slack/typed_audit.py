@@ -20,7 +20,7 @@ def read_audit_filters(words: Sequence[str], names: TypedNames, usage: str) -> t
     log also has hosts that are no longer in the inventory.
     """
     hosts: list[str] = []
-    found: dict[str, str] = {}
+    filters: dict[str, str] = {}
     label = last = ""
     for word in map(clean_word, words):
         name, _, value = word.partition("=")
@@ -29,18 +29,18 @@ def read_audit_filters(words: Sequence[str], names: TypedNames, usage: str) -> t
         if not word or (not label and (names.is_filler(word) or word.lower() == "log")):
             continue
         if not label and last in ("since", "until") and _TIME_OF_DAY_OR_UNIT.fullmatch(word):
-            found[last] += f" {word}"
+            filters[last] += f" {word}"
         elif not label and (names.find_target(word) or re.fullmatch(r"[^\d@].*[\d=].*", word)):
             hosts.append(names.find_target(word) or word)
         elif not label and word.lower() not in ("csv", "me", "today") and names.is_keyword(word):
             raise RequestError(f'unexpected "{sanitize_text(word, 60)}": {usage}')
         else:
-            timed = word[0].isdigit() or word.lower() == "today"
-            last = label or ("format" if word.lower() == "csv" else "since" if timed else "by")
-            is_prose = last != "by" and not timed and word.lower() in _RELATIVE_TIMES
-            if last in found or is_prose or (last == "format" and word.lower() != "csv"):
+            is_time = word[0].isdigit() or word.lower() == "today"
+            last = label or ("format" if word.lower() == "csv" else "since" if is_time else "by")
+            is_prose = last != "by" and not is_time and word.lower() in _RELATIVE_TIMES
+            if last in filters or is_prose or (last == "format" and word.lower() != "csv"):
                 raise RequestError(f'unexpected "{sanitize_text(word, 60)}": {usage}')
-            found[last], label = word.removeprefix("@"), ""
+            filters[last], label = word.removeprefix("@"), ""
     if label:
         raise RequestError(f'"{label}" needs a value: {usage}')
-    return ",".join(hosts) or names.thread.target, found
+    return ",".join(hosts) or names.thread.target, filters

@@ -13,29 +13,31 @@ from bot.core.hosts.cluster import OBJECT_NAME
 from bot.core.hosts.url import is_url
 from bot.core.text import sanitize_text
 
-_SAME_TARGETS = {"all": "all", "everything": "all", "everyone": "all"}
+_TARGET_SYNONYMS = {"all": "all", "everything": "all", "everyone": "all"}
 
 
-ALIKE = 0.75
+MIN_SIMILARITY = 0.75
 """The similarity (0 to 1) at which a word counts as a possible misspelling."""
 _DASHES = str.maketrans(dict.fromkeys("‐‑‒–—―−", "-"))  # noqa: RUF001 - phones insert dashes
 
 
-class Misread(RequestError):
-    """An ambiguous command. `meant` are the suggested commands, and `names` the words to emphasize."""
+class AmbiguousCommand(RequestError):
+    """An ambiguous command. `suggestions` are the suggested commands, and `names` the words to emphasize."""
 
-    def __init__(self, said: str, names: Sequence[str], meant: Sequence[str]) -> None:
-        super().__init__(said)
-        self.names, self.meant = tuple(names), tuple(meant)
+    def __init__(self, message: str, names: Sequence[str], suggestions: Sequence[str]) -> None:
+        super().__init__(message)
+        self.names, self.suggestions = tuple(names), tuple(suggestions)
 
 
 class UsageError(RequestError):
     """The arguments do not fit the command's syntax. The parser adds the usage to the message."""
 
 
-def ask_for_name(kind: str, typed: str, names: Sequence[str], meant: Sequence[str]) -> Misread:
+def unknown_name_error(kind: str, typed: str, names: Sequence[str], suggestions: Sequence[str]) -> AmbiguousCommand:
     shown = sanitize_text(typed, 60)
-    return Misread(f"There is no {kind} {shown}. Did you mean {' or '.join(names)}?", (shown, *names), meant)
+    return AmbiguousCommand(
+        f"There is no {kind} {shown}. Did you mean {' or '.join(names)}?", (shown, *names), suggestions
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +45,7 @@ class ThreadSubject:
     """The target that a thread is about, and the command that repeats its diagnosis. Both are empty elsewhere."""
 
     target: str = ""
-    again: str = ""
+    rerun_command: str = ""
     host: str = ""
     """The target, if it is a single host. A change is never requested for several hosts that nobody named."""
 
@@ -67,7 +69,7 @@ class TypedNames:
         self.targets, self.playbooks, self.thread = dict.fromkeys(targets), playbooks, thread or ThreadSubject()
         self._folded = {name.casefold(): name for name in targets}
         self._playbooks = {name.casefold(): name for name in playbooks}
-        self._alike: dict[bool, list[str]] = {}
+        self._candidates: dict[bool, list[str]] = {}
         self._close: dict[str, tuple[float, tuple[str, ...]]] = {}
 
     def find_name(self, typed: str) -> str:
@@ -89,18 +91,18 @@ class TypedNames:
         if set(name) & set("*?["):
             globs = (glob for glob in (name, name.lower()) if any(fnmatchcase(known, glob) for known in self.targets))
             return sign + next(globs, name)
-        known = self.find_name(name) or _SAME_TARGETS.get(name.lower(), "")
+        known = self.find_name(name) or _TARGET_SYNONYMS.get(name.lower(), "")
         if OBJECT_NAME.fullmatch(name) and not self.find_name(name.partition("/")[0]) and looks_like_host(name):
             known = name  # a pod, whose node is looked up later
         return sign + known if known else ""
 
-    def read_place(self, word: str) -> str:
+    def parse_endpoint(self, word: str) -> str:
         """One end of a path, with the inventory's spelling of its host: `node-3/shop`, `db-1:5432`."""
         if is_url(word):
             return word.lstrip("`'\"(").rstrip("`'\".,;!?)")
-        place = clean_word(word)
-        host = re.split(r"[/:]", place, maxsplit=1)[0]
-        return (self.find_name(host) or host) + place[len(host) :]
+        endpoint = clean_word(word)
+        host = re.split(r"[/:]", endpoint, maxsplit=1)[0]
+        return (self.find_name(host) or host) + endpoint[len(host) :]
 
     def is_filler(self, word: str) -> bool:
         return not self.find_target(word) and (clean_word(word).lower() or "and") in FILLER
@@ -118,8 +120,8 @@ class TypedNames:
         """Join a name that was typed or dictated as two words: "node 3"."""
         joined: list[str] = []
         for word in words:
-            whole = self.find_name(f"{joined[-1]}-{word}") if joined and clean_word(word).isdigit() else ""
-            joined[len(joined) - bool(whole) :] = [whole or word]
+            full_name = self.find_name(f"{joined[-1]}-{word}") if joined and clean_word(word).isdigit() else ""
+            joined[len(joined) - bool(full_name) :] = [full_name or word]
         return joined
 
     def find_unknown(self, word: str) -> str:
@@ -129,10 +131,12 @@ class TypedNames:
     def find_close(self, word: str) -> tuple[float, tuple[str, ...]]:
         if word not in self._close:
             kind = looks_like_host(word)
-            if kind not in self._alike:  # an inventory may have thousands of names, most of which cannot match
+            if kind not in self._candidates:  # an inventory may have thousands of names, most of which cannot match
                 known = (*self.targets, *self._playbooks.values())
-                self._alike[kind] = [name for name in known if looks_like_host(name) is kind and not name[:1].isdigit()]
-            self._close[word] = find_closest(word, self._alike[kind])
+                self._candidates[kind] = [
+                    name for name in known if looks_like_host(name) is kind and not name[:1].isdigit()
+                ]
+            self._close[word] = find_closest(word, self._candidates[kind])
         return self._close[word]
 
     def explain(self, words: Sequence[str], number: int) -> RequestError:
@@ -140,20 +144,22 @@ class TypedNames:
         _, close = self.find_close(unknown)
         if not close:
             shown, hosts = sanitize_text(unknown, 60), ",".join(filter(None, map(self.find_target, words)))
-            said = f'"{shown}" is not a command, host or playbook: "help", "hosts" and "playbooks" list them.'
-            return Misread(said, (shown,), [hosts] if hosts else [])
+            message = f'"{shown}" is not a command, host or playbook: "help", "hosts" and "playbooks" list them.'
+            return AmbiguousCommand(message, (shown,), [hosts] if hosts else [])
         around = (words[:number], words[number + 1 :])
         before, after = ([word for word in part if not self.is_filler(word)] for part in around)
         typed = clean_word(words[number])
-        meant = [[*before, typed.replace(unknown, name, 1), *after] for name in close]
+        suggestions = [[*before, typed.replace(unknown, name, 1), *after] for name in close]
         kind = "host" if close[0] in self.targets else "playbook"
-        return ask_for_name(kind, unknown, close, [" ".join(map(quote_word, one)) for one in meant])
+        return unknown_name_error(
+            kind, unknown, close, [" ".join(map(quote_word, suggestion)) for suggestion in suggestions]
+        )
 
 
 def clean_word(word: str) -> str:
     """Strip what phones and Slack add to a name: backticks, punctuation, `https://`, invisible characters."""
-    seen = "".join(char for char in word.translate(_DASHES) if unicodedata.category(char) != "Cf")
-    return re.sub(r"^https?://([^/]+).*", r"\1", seen).lstrip("`'\"(").rstrip("`'\".,;!?…)")
+    visible = "".join(char for char in word.translate(_DASHES) if unicodedata.category(char) != "Cf")
+    return re.sub(r"^https?://([^/]+).*", r"\1", visible).lstrip("`'\"(").rstrip("`'\".,;!?…)")
 
 
 def looks_like_host(word: str) -> bool:
@@ -165,10 +171,10 @@ def find_closest(word: str, names: Iterable[str]) -> tuple[float, tuple[str, ...
     """The best similarity (0 to 1) between a word and the names, and the names that reach it."""
     folded = {name.casefold(): name for name in names}
     typed = word.casefold()
-    close = get_close_matches(typed, folded, n=3, cutoff=ALIKE)
-    likeness = [SequenceMatcher(None, name, typed).ratio() for name in close]
-    best = max(likeness, default=0.0)
-    return best, tuple(folded[name] for name, alike in zip(close, likeness, strict=True) if alike == best)
+    close = get_close_matches(typed, folded, n=3, cutoff=MIN_SIMILARITY)
+    scores = [SequenceMatcher(None, name, typed).ratio() for name in close]
+    best = max(scores, default=0.0)
+    return best, tuple(folded[name] for name, score in zip(close, scores, strict=True) if score == best)
 
 
 def quote_word(piece: str) -> str:

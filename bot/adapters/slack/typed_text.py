@@ -16,16 +16,16 @@ _REASON = re.compile(r"\b(?:because|halt|pause)\s", re.IGNORECASE)
 _LABELED_LINK = re.compile(r"<(?P<url>https?://(?P<rest>[^|<>]*))\|(?P<label>[^<>]*)>")
 
 
-def undo_formatting(text: str, is_name: Callable[[str], bool]) -> str:
+def strip_formatting(text: str, is_name: Callable[[str], bool]) -> str:
     """Remove links, HTML entities, curly quotes, code style and emphasis. A reason keeps its code style and emphasis.
 
     Slack sends bold text as `*node-3*`, which is also a glob. It counts as bold if it starts or ends with an exact
     name (`is_name`), because the glob would also select node-30.
     """
     text = _LABELED_LINK.sub(_keep_url, text)
-    shown = re.sub(r"<(?:https?://|mailto:|tel:)[^|>]*\|([^>]*)>", r"\1", text)  # a linked host name: keep its label
-    shown = re.sub(r"<((?:https?://|mailto:|tel:)[^>]*)>", r"\1", shown)
-    shown = re.sub(r"[^\S\r\n]", " ", unescape(shown).translate(_QUOTES))
+    plain = re.sub(r"<(?:https?://|mailto:|tel:)[^|>]*\|([^>]*)>", r"\1", text)  # a linked host name: keep its label
+    plain = re.sub(r"<((?:https?://|mailto:|tel:)[^>]*)>", r"\1", plain)
+    plain = re.sub(r"[^\S\r\n]", " ", unescape(plain).translate(_QUOTES))
 
     def unwrap(span: re.Match[str]) -> str:
         words = re.split(r"[\s,]+", span[2].strip("_~"))
@@ -34,8 +34,8 @@ def undo_formatting(text: str, is_name: Callable[[str], bool]) -> str:
         return span[0] if keep else span[2]
 
     for style in (_CODE, _EMPHASIS, _EMPHASIS):  # twice, for bold italics
-        shown = style.sub(unwrap, shown)
-    return shown.strip()
+        plain = style.sub(unwrap, plain)
+    return plain.strip()
 
 
 def _keep_url(link: re.Match[str]) -> str:

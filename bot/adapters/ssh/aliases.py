@@ -9,11 +9,13 @@ _DEPTH = 5
 
 def list_aliases(config: str | None = None) -> frozenset[str]:
     machine = ThisMachine()
-    folder = f"{machine.home}/.ssh"
-    return frozenset(() if config == "none" else _read_names(machine, config or f"{folder}/config", folder, _DEPTH))
+    directory = f"{machine.home}/.ssh"
+    return frozenset(
+        () if config == "none" else _read_names(machine, config or f"{directory}/config", directory, _DEPTH)
+    )
 
 
-def _read_names(machine: ThisMachine, file: str, folder: str, depth: int) -> Iterator[str]:
+def _read_names(machine: ThisMachine, file: str, directory: str, depth: int) -> Iterator[str]:
     try:
         lines = machine.read_lines(file, checked=False)
     except OSError:
@@ -24,5 +26,5 @@ def _read_names(machine: ThisMachine, file: str, folder: str, depth: int) -> Ite
         elif line.keyword == "include" and depth:
             for pattern in line.words or ():
                 path = pattern.replace("~", machine.home, 1) if pattern.startswith("~/") else pattern
-                for found in machine.find_files(path if path.startswith("/") else f"{folder}/{path}"):
-                    yield from _read_names(machine, found, folder, depth - 1)
+                for found in machine.find_files(path if path.startswith("/") else f"{directory}/{path}"):
+                    yield from _read_names(machine, found, directory, depth - 1)

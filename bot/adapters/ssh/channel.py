@@ -5,12 +5,12 @@ import asyncio
 import asyncssh
 
 from bot.adapters.ssh.dialogue import NO_SUDO, ShellDialogue
-from bot.adapters.ssh.sudo import SudoRefusal, explain_complaint
-from bot.core.gate.requests import GATE, REINSTALL
+from bot.adapters.ssh.sudo import SudoRefusal, explain_sudo_error
+from bot.core.gate.requests import GATE_PATH, REINSTALL_ADVICE
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 
 ROOT = "root"
-_START_GATE = f"sudo -n {GATE}"
+_START_GATE = f"sudo -n {GATE_PATH}"
 _WINDOW = 1_048_576
 
 
@@ -23,7 +23,7 @@ class _Session(asyncssh.SSHClientSession[bytes]):
 
     def data_received(self, data: bytes, datatype: asyncssh.DataType) -> None:
         if datatype == asyncssh.EXTENDED_DATA_STDERR:
-            self._dialogue.err(data)
+            self._dialogue.feed_stderr(data)
             return
         if not self._output:
             asyncio.get_running_loop().call_soon(self._pass_output)
@@ -43,7 +43,7 @@ class _Session(asyncssh.SSHClientSession[bytes]):
 
     def _pass_output(self) -> None:
         if self._output:
-            self._dialogue.out(b"".join(self._output))
+            self._dialogue.feed_stdout(b"".join(self._output))
             self._output.clear()
 
 
@@ -86,15 +86,15 @@ async def open_channel(connection: asyncssh.SSHClientConnection, host: Host) -> 
         if uid is not None and not dialogue.confinement:
             return ShellChannel(dialogue, pipe, uid, "sudo did not run sh as root")
         pipe.abort()
-        refusal = dialogue.confinement or explain_complaint(dialogue.complaint)
+        refusal = dialogue.confinement or explain_sudo_error(dialogue.stderr_message)
     dialogue, pipe, uid = await _start_shell(connection, "sh")
     if uid is not None:
         return ShellChannel(dialogue, pipe, uid, refusal.reason, refusal.options)
     pipe.abort()
-    said = f": {dialogue.complaint}" if dialogue.complaint else ""
+    detail = f": {dialogue.stderr_message}" if dialogue.stderr_message else ""
     return HostFailure(
         cause=FailureCause.PROTOCOL,
-        reason=f"{host.name}: cannot start a shell for user {host.user}{said}",
+        reason=f"{host.name}: cannot start a shell for user {host.user}{detail}",
         remedy=f"check ForceCommand and the login shell of {host.user} on the host: `ssh {host.user}@… sh` must run sh",
     )
 
@@ -105,12 +105,12 @@ async def _open_gate(connection: asyncssh.SSHClientConnection, host: Host) -> Sh
     if uid == 0 and not dialogue.confinement:
         return ShellChannel(dialogue, pipe, uid, "")
     pipe.abort()
-    refusal = dialogue.confinement or explain_complaint(dialogue.complaint or "no response")
+    refusal = dialogue.confinement or explain_sudo_error(dialogue.stderr_message or "no response")
     exempt = f"add to sudoers: Defaults:{host.user} {', '.join(f'!{option}' for option in refusal.options)}"
     return HostFailure(
         cause=FailureCause.PROTOCOL,
         reason=f"{host.name}: the gate failed to start: {refusal.reason}",
-        remedy=exempt if refusal.options else REINSTALL,
+        remedy=exempt if refusal.options else REINSTALL_ADVICE,
     )
 
 
@@ -123,7 +123,7 @@ async def _start_shell(
         lambda: _Session(dialogue), command, encoding=None, request_pty=False, window=_WINDOW, send_env=None, env=None
     )
     try:
-        uid = await dialogue.hello(pipe.write)
+        uid = await dialogue.handshake(pipe.write)
     except BrokenPipeError:
         await pipe.wait_closed()  # the command ended at once: read its whole error message
         uid = None

@@ -11,13 +11,13 @@ from functools import lru_cache
 from hashlib import sha1
 from typing import Protocol
 
-WHOLE_LINE = frozenset({"knownhostscommand", "localcommand", "proxycommand", "remotecommand"})
+COMMAND_OPTIONS = frozenset({"knownhostscommand", "localcommand", "proxycommand", "remotecommand"})
 
-COLLECTED = frozenset({"certificatefile", "identityfile"})
+REPEATABLE_OPTIONS = frozenset({"certificatefile", "identityfile"})
 
-_OTHER_NAMES = {"pubkeyacceptedkeytypes": "pubkeyacceptedalgorithms"}
+_ALIASES = {"pubkeyacceptedkeytypes": "pubkeyacceptedalgorithms"}
 _EXCLUSIVE = frozenset({"proxycommand", "proxyjump"})
-_DEPTH = 16
+_MAX_INCLUDE_DEPTH = 16
 
 _LINE = re.compile(r"""["']?(?P<keyword>[^\s="']+)["']?[ \t]*=?[ \t]*(?P<rest>.*)""")
 _ABSOLUTE = re.compile(r"[0-9.]+|.*[:%].*|.*\.")
@@ -30,7 +30,7 @@ _VARIABLE = re.compile(r"\$\{([^}]*)\}")
 class ConfigLine:
     """A line of a configuration file. `words` is None if its quotes are not balanced."""
 
-    place: str
+    location: str
     keyword: str
     rest: str
     words: tuple[str, ...] | None
@@ -41,7 +41,7 @@ class ConfigValue:
     """The value of an option and its origin, usually `FILE:LINE`."""
 
     words: tuple[str, ...]
-    place: str
+    location: str
 
     @property
     def text(self) -> str:
@@ -76,7 +76,7 @@ def parse_lines(text: str, file: str) -> Iterator[ConfigLine]:
         if found and not found["keyword"].startswith("#"):
             keyword = found["keyword"].lower()
             yield ConfigLine(
-                f"{file}:{number}", _OTHER_NAMES.get(keyword, keyword), found["rest"], split_words(found["rest"])
+                f"{file}:{number}", _ALIASES.get(keyword, keyword), found["rest"], split_words(found["rest"])
             )
 
 
@@ -117,13 +117,13 @@ def matches_patterns(text: str, patterns: Sequence[str]) -> bool:
 
 @dataclass(slots=True)
 class ClientOptions:
-    """The options for one destination. Command-line options (`given`) win. `may_run` enables `Match exec`."""
+    """The options for one destination. Command-line options (`overrides`) win. `allow_exec` enables `Match exec`."""
 
     machine: Machine
     destination: str
-    given: Mapping[str, Sequence[ConfigValue]]
-    may_run: bool = True
-    left_out: list[str] = field(default_factory=list)
+    overrides: Mapping[str, Sequence[ConfigValue]]
+    allow_exec: bool = True
+    skipped: list[str] = field(default_factory=list)
     unresolved: str = ""
     """Why `ssh` would not connect: the name is in none of the `CanonicalDomains`, and there is no fallback."""
     _values: dict[str, list[ConfigValue]] = field(default_factory=dict)
@@ -136,7 +136,7 @@ class ClientOptions:
 
         `Match final` and `CanonicalizeHostname` trigger a second pass, in which `Host` matches the `HostName` value.
         """
-        self._values = {name: list(values) for name, values in self.given.items()}
+        self._values = {name: list(values) for name, values in self.overrides.items()}
         self._name = self.destination
         self._read_files(files)
         mode = self.get_text("canonicalizehostname").lower()
@@ -146,7 +146,7 @@ class ClientOptions:
         if self._wants_final or mode in ("yes", "true", "always"):
             self._final, self._name = True, self.hostname.lower()
             self._read_files(files)
-        self.left_out = list(dict.fromkeys(self.left_out))
+        self.skipped = list(dict.fromkeys(self.skipped))
         return self
 
     def _canonicalize(self) -> None:
@@ -156,9 +156,9 @@ class ClientOptions:
             return
         names = [f"{host}.{domain}" for domain in domains.words if domain.lower() != "none"]
         if found := next((name for name in names if self.machine.resolves(f"{name}.")), None):
-            self._values["hostname"] = [ConfigValue((found,), domains.place)]
+            self._values["hostname"] = [ConfigValue((found,), domains.location)]
         elif self.get_text("canonicalizefallbacklocal").lower() in ("no", "false"):
-            self.unresolved = f"cannot resolve {' or '.join(names) or host} (CanonicalDomains in {domains.place})"
+            self.unresolved = f"cannot resolve {' or '.join(names) or host} (CanonicalDomains in {domains.location})"
 
     def get(self, option: str) -> ConfigValue | None:
         return next(iter(self._values.get(option, ())), None)
@@ -203,17 +203,17 @@ class ClientOptions:
         }
 
     def _read_files(self, files: Sequence[tuple[str, str, bool]]) -> None:
-        for file, folder, checked in files:
-            self._read_file(file, folder, checked=checked, live=True, active=True, depth=0)
+        for file, directory, checked in files:
+            self._read_file(file, directory, checked=checked, live=True, active=True, depth=0)
 
-    def _read_file(self, file: str, folder: str, *, checked: bool, live: bool, active: bool, depth: int) -> None:
+    def _read_file(self, file: str, directory: str, *, checked: bool, live: bool, active: bool, depth: int) -> None:
         """Apply a file's options. `live` is false inside an inactive `Include`, where no `Host` or `Match` applies."""
         try:
             lines = self.machine.read_lines(file, checked=checked)
         except FileNotFoundError:
             return
         except OSError as error:
-            self.left_out.append(f"{file} was skipped: {error.strerror or error}")
+            self.skipped.append(f"{file} was skipped: {error.strerror or error}")
             return
         for line in lines:
             if line.keyword == "host":
@@ -221,28 +221,28 @@ class ClientOptions:
             elif line.keyword == "match":
                 active = live and self._matches(line)
             elif line.keyword == "include":
-                for pattern in line.words or () if depth < _DEPTH else ():
+                for pattern in line.words or () if depth < _MAX_INCLUDE_DEPTH else ():
                     path = self.expand_file(pattern)
-                    for found in self.machine.find_files(path if path.startswith("/") else f"{folder}/{path}"):
-                        self._read_file(found, folder, checked=True, live=active, active=active, depth=depth + 1)
+                    for found in self.machine.find_files(path if path.startswith("/") else f"{directory}/{path}"):
+                        self._read_file(found, directory, checked=True, live=active, active=active, depth=depth + 1)
             elif active and not (self._final and line.keyword == "hostname"):
-                self._take(line)
+                self._apply_line(line)
 
-    def _take(self, line: ConfigLine) -> None:
-        words = (line.rest,) if line.keyword in WHOLE_LINE else line.words
+    def _apply_line(self, line: ConfigLine) -> None:
+        words = (line.rest,) if line.keyword in COMMAND_OPTIONS else line.words
         if not words:
-            self.left_out.append(f"{line.place} has no valid value")
+            self.skipped.append(f"{line.location} has no valid value")
             return
         before = self._values.setdefault(line.keyword, [])
-        if line.keyword in COLLECTED:
+        if line.keyword in REPEATABLE_OPTIONS:
             if all(value.words != words for value in before):
-                before.append(ConfigValue(words, line.place))
+                before.append(ConfigValue(words, line.location))
         elif not before and not (line.keyword in _EXCLUSIVE and any(map(self._values.get, _EXCLUSIVE))):
-            before.append(ConfigValue(words, line.place))
+            before.append(ConfigValue(words, line.location))
 
     def _matches(self, line: ConfigLine) -> bool:
         words = list(line.words or ())
-        holds = bool(words)
+        matched = bool(words)
         while words:
             name, equals, pattern = words.pop(0).partition("=")
             negated, name = name.startswith("!"), name.removeprefix("!").lower()
@@ -253,22 +253,22 @@ class ClientOptions:
                 hit = True
             else:
                 pattern = pattern if equals else words.pop(0) if words else ""
-                hit = holds and self._matches_condition(name, pattern, line.place)
-            holds = holds and hit != negated
-        return holds
+                hit = matched and self._matches_condition(name, pattern, line.location)
+            matched = matched and hit != negated
+        return matched
 
-    def _matches_condition(self, name: str, pattern: str, place: str) -> bool:
-        if name == "exec" and self.may_run:
+    def _matches_condition(self, name: str, pattern: str, location: str) -> bool:
+        if name == "exec" and self.allow_exec:
             return self.machine.succeeds(self.expand(pattern))
-        seen = {
+        criteria = {
             "host": self.hostname.lower(),
             "originalhost": self.destination.lower(),
             "user": self.get_text("user") or self.machine.user,
             "localuser": self.machine.user,
             "tagged": self.get_text("tag"),
         }
-        if name not in seen:
-            self.left_out.append(f"{place}: netdiag does not support `Match {name}` and treats it as not matching")
+        if name not in criteria:
+            self.skipped.append(f"{location}: netdiag does not support `Match {name}` and treats it as not matching")
             return False
         fold = name in ("host", "originalhost")
-        return matches_patterns(seen[name], (pattern.lower() if fold else pattern).split(","))
+        return matches_patterns(criteria[name], (pattern.lower() if fold else pattern).split(","))

@@ -17,12 +17,12 @@ from bot.core.hosts.host import FailureCause, Host, HostFailure
 ClientKey = Any
 """One entry of asyncssh's `client_keys`: a key, a key with its certificate, or a key of the agent."""
 
-_ON_DEVICE = b"sk-"
-_OF_UNITS = "/run/credentials/"
+_SECURITY_KEY_PREFIX = b"sk-"
+_SYSTEMD_CREDENTIALS = "/run/credentials/"
 
 
 @dataclass(slots=True)
-class Offer:
+class CredentialOffer:
     """The credentials to offer a host, in order."""
 
     pairs: list[ClientKey] = field(default_factory=list)
@@ -37,7 +37,7 @@ class _Identity:
 
     private: asyncssh.SSHKey | None
     public: bytes
-    fault: Exception | None = None
+    failure: Exception | None = None
 
 
 class Credentials:
@@ -47,41 +47,41 @@ class Credentials:
         self._parsed: dict[str, tuple[tuple[int, int], Any]] = {}
         self._agents: dict[str, asyncssh.SSHAgentClient] = {}
 
-    async def of(self, host: Host) -> list[ClientKey] | HostFailure:
+    async def for_host(self, host: Host) -> list[ClientKey] | HostFailure:
         """The credentials to offer `host`, strongest first, or an AUTH failure that says what to configure."""
         offer = await self.offer(LoginPlanner().plan(host))
-        return offer.pairs if isinstance(offer, Offer) else offer
+        return offer.pairs if isinstance(offer, CredentialOffer) else offer
 
-    async def offer(self, plan: LoginPlan) -> Offer | HostFailure:
+    async def offer(self, plan: LoginPlan) -> CredentialOffer | HostFailure:
         """The credentials for a login, or an AUTH failure. They are in ssh's order: servers allow only a few tries."""
         host = plan.host
-        held = await self._ask_agent(plan)
-        if isinstance(held, HostFailure):
-            return held
-        offer, last = Offer(notes=self._check_certificates(plan)), Offer()
-        fault: HostFailure | None = None
-        rest = list(held)
+        agent_keys = await self._list_agent_keys(plan)
+        if isinstance(agent_keys, HostFailure):
+            return agent_keys
+        offer, last = CredentialOffer(notes=self._check_certificates(plan)), CredentialOffer()
+        failure: HostFailure | None = None
+        rest = list(agent_keys)
         for file in plan.keys:
             try:
                 identity = self._read_cached(file, _read_identity)
             except OSError as error:
                 identity = _Identity(None, _read_public_key(f"{file}.pub"), error)
-            in_agent = [pair for pair in held if pair.key_public_data == identity.public]
+            in_agent = [pair for pair in agent_keys if pair.key_public_data == identity.public]
             certificates = self._find_certificates([f"{file}-cert.pub", *plan.certificates], identity.public)
             if identity.private is None and not in_agent:
-                reason, remedy = _explain_unusable_key(plan, file, identity)
-                if plan.named or identity.public:
-                    offer.notes.append(f"{reason}: {remedy}")
-                fault = fault or _make_auth_failure(host, reason, remedy)
+                reason, advice = _explain_unusable_key(plan, file, identity)
+                if plan.has_explicit_keys or identity.public:
+                    offer.notes.append(f"{reason}: {advice}")
+                failure = failure or _make_auth_failure(host, reason, advice)
                 continue
-            to = offer if plan.named or in_agent else last
-            to.names.append(f"key {file}")
+            target = offer if plan.has_explicit_keys or in_agent else last
+            target.names.append(f"key {file}")
             if identity.private is not None:
-                to.pairs += [*((identity.private, certificate) for certificate in certificates), identity.private]
+                target.pairs += [*((identity.private, certificate) for certificate in certificates), identity.private]
             else:
-                to.pairs += [*(_certify(in_agent[0], certificate) for certificate in certificates), *in_agent]
+                target.pairs += [*(_certify(in_agent[0], certificate) for certificate in certificates), *in_agent]
             rest = [pair for pair in rest if pair not in in_agent]
-        if plan.whole_agent and rest:
+        if plan.all_agent_keys and rest:
             for pair in rest:
                 certificates = self._find_certificates(plan.certificates, pair.key_public_data)
                 offer.pairs += [*(_certify(pair, certificate) for certificate in certificates), pair]
@@ -90,12 +90,12 @@ class Credentials:
         offer.names += last.names
         if offer.pairs:
             return offer
-        remedy = "set key: FILE, or start ssh-agent, ssh-add the key and give netdiag its SSH_AUTH_SOCK"
-        return fault or _make_auth_failure(host, "no SSH key found", remedy)
+        advice = "set key: FILE, or start ssh-agent, ssh-add the key and give netdiag its SSH_AUTH_SOCK"
+        return failure or _make_auth_failure(host, "no SSH key found", advice)
 
-    async def _ask_agent(self, plan: LoginPlan) -> Sequence[Any] | HostFailure:
+    async def _list_agent_keys(self, plan: LoginPlan) -> Sequence[Any] | HostFailure:
         """The keys of the agent. Without an agent there are none, which is a failure if the inventory asks for it."""
-        why = "no SSH agent: SSH_AUTH_SOCK is not set"
+        reason = "no SSH agent: SSH_AUTH_SOCK is not set"
         if plan.agent:
             agent = self._agents.setdefault(plan.agent, asyncssh.SSHAgentClient(plan.agent))
             try:
@@ -103,9 +103,9 @@ class Credentials:
             except (OSError, ValueError, asyncssh.Error) as error:
                 agent.close()
                 del self._agents[plan.agent]
-                why = f"the SSH agent is not responding: {error}"
-        remedy = "start ssh-agent with SSH_AUTH_SOCK in netdiag's environment and ssh-add the key, or set key: FILE"
-        return _make_auth_failure(plan.host, why, remedy) if plan.host.agent and not plan.keys else []
+                reason = f"the SSH agent is not responding: {error}"
+        advice = "start ssh-agent with SSH_AUTH_SOCK in netdiag's environment and ssh-add the key, or set key: FILE"
+        return _make_auth_failure(plan.host, reason, advice) if plan.host.agent and not plan.keys else []
 
     def _find_certificates(self, files: Sequence[str], public: bytes) -> list[Any]:
         found = []
@@ -130,8 +130,8 @@ class Credentials:
     def certificates(self) -> Mapping[str, tuple[int, int]]:
         """The validity period of each certificate file offered so far, in Unix seconds."""
         found = {}
-        for file, (_, known) in tuple(self._parsed.items()):
-            if isinstance(known, asyncssh.SSHCertificate) and not known.is_x509:
+        for file, (_, parsed) in tuple(self._parsed.items()):
+            if isinstance(parsed, asyncssh.SSHCertificate) and not parsed.is_x509:
                 with suppress(OSError, ValueError):  # it was removed since: it is not offered any more
                     found[file] = _read_validity(self._read_cached(file, asyncssh.read_certificate))
         return found
@@ -175,15 +175,15 @@ def _read_identity(file: str) -> _Identity:
         data = source.read()
     try:
         key = asyncssh.import_private_key(data)
-        if not key.algorithm.startswith(_ON_DEVICE) or sk_available:
+        if not key.algorithm.startswith(_SECURITY_KEY_PREFIX) or sk_available:
             return _Identity(key, key.public_data)
         return _Identity(None, key.public_data, ValueError("it is on a security key"))
     except ValueError as error:
-        fault = error if b"PRIVATE KEY" in data else ValueError("it is not a private key")
+        failure = error if b"PRIVATE KEY" in data else ValueError("it is not a private key")
     try:  # this also reads the public part of a private key with a passphrase
-        return _Identity(None, asyncssh.import_public_key(data).public_data, fault)
+        return _Identity(None, asyncssh.import_public_key(data).public_data, failure)
     except ValueError:
-        return _Identity(None, _read_public_key(f"{file}.pub"), fault)
+        return _Identity(None, _read_public_key(f"{file}.pub"), failure)
 
 
 def _read_public_key(file: str) -> bytes:
@@ -194,26 +194,26 @@ def _read_public_key(file: str) -> bytes:
 
 
 def _explain_unusable_key(plan: LoginPlan, file: str, identity: _Identity) -> tuple[str, str]:
-    error = identity.fault or ValueError("it contains no key")
-    why = getattr(error, "strerror", None) or str(error)
-    if why.startswith("Passphrase"):
-        why = "it has a passphrase, and netdiag cannot prompt for it"
+    error = identity.failure or ValueError("it contains no key")
+    reason = getattr(error, "strerror", None) or str(error)
+    if reason.startswith("Passphrase"):
+        reason = "it has a passphrase, and netdiag cannot prompt for it"
     add = f"ssh-add {file}" if plan.agent else f"start ssh-agent, ssh-add {file}, and give netdiag its SSH_AUTH_SOCK"
     if identity.public:
-        remedy = add
-    elif isinstance(error, FileNotFoundError) and file.startswith(_OF_UNITS):
-        unit = file.removeprefix(_OF_UNITS).partition("/")[0]
-        remedy = f"start the bot (systemctl start {unit}): systemd provides the key only while the bot is running"
+        advice = add
+    elif isinstance(error, FileNotFoundError) and file.startswith(_SYSTEMD_CREDENTIALS):
+        unit = file.removeprefix(_SYSTEMD_CREDENTIALS).partition("/")[0]
+        advice = f"start the bot (systemctl start {unit}): systemd provides the key only while the bot is running"
     elif isinstance(error, FileNotFoundError):
-        remedy = f"create the key (ssh-keygen -t ed25519 -f {file}) and authorize it on the host, or set key: FILE"
-    elif isinstance(error, PermissionError) and file.startswith(_OF_UNITS):
-        remedy = "only the bot's user can read this key: run this command with sudo, or use Slack"
+        advice = f"create the key (ssh-keygen -t ed25519 -f {file}) and authorize it on the host, or set key: FILE"
+    elif isinstance(error, PermissionError) and file.startswith(_SYSTEMD_CREDENTIALS):
+        advice = "only the bot's user can read this key: run this command with sudo, or use Slack"
     elif isinstance(error, PermissionError):
-        remedy = "run this command as the user who runs the bot. If that is you, you need read access to the key"
+        advice = "run this command as the user who runs the bot. If that is you, you need read access to the key"
     else:
-        remedy = "use a key without a passphrase that only netdiag's user can read"
-    return f"key {file} cannot be used: {why}", remedy
+        advice = "use a key without a passphrase that only netdiag's user can read"
+    return f"key {file} cannot be used: {reason}", advice
 
 
-def _make_auth_failure(host: Host, reason: str, remedy: str) -> HostFailure:
-    return HostFailure(cause=FailureCause.AUTH, reason=f"{host.name}: {reason}", remedy=remedy)
+def _make_auth_failure(host: Host, reason: str, advice: str) -> HostFailure:
+    return HostFailure(cause=FailureCause.AUTH, reason=f"{host.name}: {reason}", remedy=advice)

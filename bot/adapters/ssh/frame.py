@@ -13,7 +13,7 @@ _STATUS_DIGITS = 3
 _PIECE_CHARACTERS = 32_768
 
 
-class Doubt(StrEnum):
+class FrameError(StrEnum):
     """Why an answer cannot be trusted."""
 
     STRAY_BEFORE = "unexpected output before the program started"
@@ -51,9 +51,9 @@ def wrap_text(name: str, text: str, nonce: str, *, bulk: bool = False) -> bytes:
     """
     if not bulk:
         return f"{name}={_quote(text)}\n".encode()
-    whole = f"{text}\n#{nonce}".encode()
+    payload = f"{text}\n#{nonce}".encode()
     check = f'\ncase ${name} in *"#{nonce}") ;; *) {name}= ;; esac\n'
-    return f"{name}=$(head -c {len(whole)})\n".encode() + whole + check.encode()
+    return f"{name}=$(head -c {len(payload)})\n".encode() + payload + check.encode()
 
 
 def wrap_upload(name: str, text: str, nonce: str, *, bulk: bool = False) -> bytes:
@@ -74,27 +74,27 @@ def _quote(text: str) -> str:
 
 
 class OutputFrame:
-    """Collects a program's output until it is `over`. Up to `noise` bytes from login scripts may precede it."""
+    """Collects a program's output until it is `finished`. Up to `banner_bytes` bytes from login scripts may precede it."""
 
-    over = False
+    finished = False
 
-    def __init__(self, nonce: str, max_bytes: int, noise: int = 0) -> None:
+    def __init__(self, nonce: str, max_bytes: int, banner_bytes: int = 0) -> None:
         self._begin = f"b{nonce}\n".encode()
         self._end = f"\ne{nonce} ".encode()
         self._max = max_bytes
-        self._noise = noise
+        self._banner_bytes = banner_bytes
         self._data = bytearray()
         self._start = -1
         """Offset of the program's output; -1 until the first line arrived."""
         self.stdout = b""
         self.status: int | None = None
-        self.doubt: Doubt | None = None
+        self.error: FrameError | None = None
 
     def feed(self, data: bytes) -> None:
-        """Add output from the shell. Any output after `over` invalidates even a complete answer."""
-        if self.over:
+        """Add output from the shell. Any output after `finished` invalidates even a complete answer."""
+        if self.finished:
             if data:
-                self._mark_doubtful(Doubt.STRAY_AFTER)
+                self._fail(FrameError.STRAY_AFTER)
             return
         before = len(self._data)
         self._data += data
@@ -105,24 +105,24 @@ class OutputFrame:
         if at >= 0:
             self._find_end(at)
         elif len(self._data) - self._start > self._max + last:
-            self._mark_doubtful(Doubt.OVERFLOW)
+            self._fail(FrameError.OVERFLOW)
 
     def overflow(self) -> None:
         """Stop because of too much output elsewhere (on standard error)."""
-        self._mark_doubtful(Doubt.OVERFLOW)
+        self._fail(FrameError.OVERFLOW)
 
-    def cut(self) -> bytes:
-        if self.over:
+    def partial_stdout(self) -> bytes:
+        if self.finished:
             return self.stdout
         return bytes(self._data[self._start : self._start + self._max]) if self._start >= 0 else b""
 
     def _find_start(self, before: int) -> bool:
-        at = self._data.find(self._begin, max(0, before - len(self._begin)), self._noise + len(self._begin))
+        at = self._data.find(self._begin, max(0, before - len(self._begin)), self._banner_bytes + len(self._begin))
         if at >= 0:
             self._start = at + len(self._begin)
             return True
-        if len(self._data) >= self._noise + len(self._begin):
-            self._mark_doubtful(Doubt.STRAY_BEFORE)
+        if len(self._data) >= self._banner_bytes + len(self._begin):
+            self._fail(FrameError.STRAY_BEFORE)
         return False
 
     def _find_end(self, at: int) -> None:
@@ -131,20 +131,20 @@ class OutputFrame:
         if not newline and len(digits) <= _STATUS_DIGITS:
             return
         if not newline or not digits.isdigit() or len(digits) > _STATUS_DIGITS:
-            self._mark_doubtful(Doubt.GARBLED)
+            self._fail(FrameError.GARBLED)
             return
         self.stdout = bytes(self._data[self._start : at])
         if len(self.stdout) > self._max:
-            self._mark_doubtful(Doubt.OVERFLOW)
+            self._fail(FrameError.OVERFLOW)
         elif after:
-            self._mark_doubtful(Doubt.STRAY_AFTER)
+            self._fail(FrameError.STRAY_AFTER)
         else:
-            self.status, self.over = int(digits), True
+            self.status, self.finished = int(digits), True
 
-    def _mark_doubtful(self, doubt: Doubt) -> None:
-        if self.doubt is not None:
+    def _fail(self, error: FrameError) -> None:
+        if self.error is not None:
             return
         if not self.stdout and self._start >= 0:
             self.stdout = bytes(self._data[self._start : self._start + self._max])
         self.stdout = self.stdout[: self._max]
-        self.status, self.doubt, self.over = None, doubt, True
+        self.status, self.error, self.finished = None, error, True

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 import asyncssh
 
-from bot.adapters.ssh.login import LoginWitness, log_in
+from bot.adapters.ssh.login import LoginRecorder, log_in
 from bot.adapters.ssh.login_failure import explain_login_error
 from bot.adapters.ssh.remote import RemoteShell
 from bot.adapters.ssh.trust import TrustedKeys, format_known_hosts_name
@@ -13,14 +13,14 @@ from bot.core.hosts.host import FailureCause, Host, HostFailure
 
 _KINDS = {"ssh-ed25519": "ED25519", "ssh-rsa": "RSA"}
 """Key type names as `ssh-keygen -l` prints them. All other types are ECDSA."""
-_REMEDY = (
+_CHANGED_KEY_ADVICE = (
     "do not log in with other tools either. Find out why the key changed, and only then run: "
     "ssh-keygen -R '{}' -f {} ; then `netdiag init` shows the new key"
 )
 
 
 @dataclass(frozen=True, slots=True)
-class ShownKey:
+class PresentedKey:
     """The key that a host presented."""
 
     host: str
@@ -40,24 +40,24 @@ class HostKeyReader(RemoteShell):
 
     def lacks_key(self, host: Host, file: str) -> bool:
         plan = self._planner.plan(host)
-        return isinstance(self._known_hosts.of(plan.host, (file,), plan.alias), HostFailure)
+        return isinstance(self._known_hosts.find_trusted(plan.host, (file,), plan.alias), HostFailure)
 
-    async def read(self, host: Host) -> ShownKey | HostFailure:
+    async def read(self, host: Host) -> PresentedKey | HostFailure:
         """Fetch a host's key, preferring one that ssh already trusts. A changed key is a failure."""
         as_ssh = host.model_copy(update={"known_hosts": None})
         plan = await asyncio.to_thread(self._planner.plan, as_ssh)
-        known = (plan.host, plan.known_hosts, plan.alias, plan.revoked_keys)
-        found = self._known_hosts.of(*known)
-        trust = found if isinstance(found, TrustedKeys) else self._known_hosts.find_revoked(*known)
+        lookup = (plan.host, plan.known_hosts, plan.alias, plan.revoked_keys)
+        found = self._known_hosts.find_trusted(*lookup)
+        trust = found if isinstance(found, TrustedKeys) else self._known_hosts.find_revoked(*lookup)
         if isinstance(trust, HostFailure):
             return trust
         tunnel = await self._open_tunnel(plan, ()) if plan.jump is not None else None
         if isinstance(tunnel, HostFailure):
             return tunnel
-        witness = LoginWitness(only_looks=True)
-        async with self._logins.take():
-            failure = await log_in(plan.host, trust, [], tunnel, plan=plan, witness=witness)
-        key, name = witness.key, plan.alias or format_known_hosts_name(plan.host)
+        recorder = LoginRecorder(key_scan_only=True)
+        async with self._logins.acquire():
+            failure = await log_in(plan.host, trust, [], tunnel, plan=plan, recorder=recorder)
+        key, name = recorder.key, plan.alias or format_known_hosts_name(plan.host)
         if key is None:
             assert isinstance(failure, HostFailure)
             return failure
@@ -65,17 +65,19 @@ class HostKeyReader(RemoteShell):
             where = format_known_hosts_name(plan.host)
             return HostFailure(
                 cause=FailureCause.HOST_KEY_CHANGED,
-                reason=f"{host.name} ({where}) presented a revoked key: {witness.shown}",
+                reason=f"{host.name} ({where}) presented a revoked key: {recorder.presented_key}",
                 remedy="do not log in with other tools either: anyone who has this key can impersonate the host. "
                 "Generate a new host key, then run `netdiag init` to see it",
             )
         if trust.keys and not trust.authorities and key not in trust.keys:
-            changed = explain_login_error(asyncssh.HostKeyNotVerifiable("changed"), plan.host, trust, witness.shown)
-            return changed.model_copy(update={"remedy": _REMEDY.format(name, trust.source)})
-        lines = [f"{name} {_write_key(one)}" for one in trust.keys]
-        lines += [f"@cert-authority {name} {_write_key(one)}" for one in trust.authorities]
+            changed = explain_login_error(
+                asyncssh.HostKeyNotVerifiable("changed"), plan.host, trust, recorder.presented_key
+            )
+            return changed.model_copy(update={"remedy": _CHANGED_KEY_ADVICE.format(name, trust.source)})
+        lines = [f"{name} {_write_key(key)}" for key in trust.keys]
+        lines += [f"@cert-authority {name} {_write_key(authority)}" for authority in trust.authorities]
         algorithm = key.get_algorithm()
-        return ShownKey(
+        return PresentedKey(
             host=host.name,
             fingerprint=key.get_fingerprint("sha256"),
             kind=_KINDS.get(algorithm, "ECDSA"),

@@ -10,7 +10,14 @@ from bot.core.change.host_preflight import PREFLIGHT
 from bot.core.change.host_program import DEFAULT_LAYOUT, HostLayout, list_library_files
 from bot.core.errors import RequestError
 from bot.core.gate import requests
-from bot.core.gate.requests import GATE, PROTOCOL, REINSTALL, SECURITY_REVISION, make_digest, name_probe_file
+from bot.core.gate.requests import (
+    GATE_PATH,
+    PROTOCOL,
+    REINSTALL_ADVICE,
+    SECURITY_REVISION,
+    make_digest,
+    probe_file_name,
+)
 from bot.core.gate.table import write_table
 from bot.core.runbooks.host_programs import READ_DECLARATIONS, WORD_FUNCTIONS
 from bot.core.visit.program import compose_library, compose_probe_file
@@ -18,17 +25,17 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import LIMITS
 from bot.engine.diagnosis.check_access import SCRIPTS
 from bot.engine.diagnosis.observe import SUDO_RULE
-from bot.probes.failing_flows.second_look import IDLE_LOGS, RARE_FAILURES
+from bot.probes.failing_flows.follow_up import IDLE_LOGS, RARE_FAILURES
 from bot.probes.listen_queues import EVERY_LISTENER
 from bot.probes.sysctl_net import widen_probe
 
-DIRECTORY = GATE.rpartition("/")[0]
-PLACES = (DIRECTORY, "/var/lib/netdiag-gate", "/etc/netdiag-gate")
+DIRECTORY = GATE_PATH.rpartition("/")[0]
+INSTALL_DIRECTORIES = (DIRECTORY, "/var/lib/netdiag-gate", "/etc/netdiag-gate")
 """The installer uses the first of these that is neither read-only nor noexec."""
 MAX_PER_HOUR = 100
 MAX_HOLD = 1800
 """Seconds of holding the change lock after which a request starts no further command."""
-FIRST_LIMITS = """\
+DEFAULT_LIMITS = """\
 # What netdiag's key may do on this host. Everything else is refused. See `netdiag manual gate`.
 allow read
 # allow connect anywhere 10.0.0.0/8
@@ -49,9 +56,14 @@ def list_files(
 ) -> Mapping[str, str]:
     """The files of one release by their path below `directory`/current, including those of plugins."""
     # The installer rewrites DIR, and sets KEYS to the user's authorized_keys.
-    places = {"DIR": directory, "KEYS": "", "LIMITS": limits, "LEDGER": layout.ledger, "SEARCH_PATH": layout.path}
+    variables = {"DIR": directory, "KEYS": "", "LIMITS": limits, "LEDGER": layout.ledger, "SEARCH_PATH": layout.path}
     gate = read_script(
-        requests.__name__, "gate.sh", **places, PROTOCOL=PROTOCOL, MAX_PER_HOUR=MAX_PER_HOUR, REINSTALL=REINSTALL
+        requests.__name__,
+        "gate.sh",
+        **variables,
+        PROTOCOL=PROTOCOL,
+        MAX_PER_HOUR=MAX_PER_HOUR,
+        REINSTALL=REINSTALL_ADVICE,
     )
     scripts = {"hello": HELLO, "greet": 'echo "netdiag-hello $1"', "preflight": PREFLIGHT, **SCRIPTS}
     variants = (*probes.catalog().values(), EVERY_LISTENER, RARE_FAILURES, IDLE_LOGS, widen_probe(""))
@@ -67,7 +79,7 @@ def list_files(
         "change": library["change"] + read_script(requests.__name__, "change.sh", MAX_HOLD=MAX_HOLD) + targets,
         "targets": targets,
         **{f"scripts/{name}": f"{text}\n" for name, text in scripts.items()},
-        **{f"probes/{name_probe_file(probe)}": compose_probe_file(probe) for probe in variants},
+        **{f"probes/{probe_file_name(probe)}": compose_probe_file(probe) for probe in variants},
     }
 
 
@@ -78,7 +90,7 @@ def restrict_key(key: str, source: str = "") -> str:
     if not re.fullmatch(r"[A-Za-z0-9.:/*?!,_-]*", source):
         raise RequestError("--from takes addresses or networks separated by commas, such as 10.0.0.5,10.1.0.0/24")
     origin = f'from="{source}",' if source else ""
-    return f'restrict,{origin}command="sudo -n {GATE}" {found[1]} netdiag'
+    return f'restrict,{origin}command="sudo -n {GATE_PATH}" {found[1]} netdiag'
 
 
 def write_installer(keys: Sequence[str], user: str = "netdiag", source: str = "") -> str:
@@ -90,9 +102,14 @@ def write_installer(keys: Sequence[str], user: str = "netdiag", source: str = ""
         end = f"END_{make_digest(text)}"  # a text cannot contain its own digest
         unpack += f"cat >{quote(name)} <<'{end}'\n{text}{end}\n"
     lines = "\n".join(dict.fromkeys(restrict_key(key, source) for key in keys))
-    places = {"PLACES": " ".join(PLACES), "LIMITS": LIMITS, "FIRST_LIMITS": FIRST_LIMITS, "ROOT_RULE": SUDO_RULE}
+    variables = {
+        "PLACES": " ".join(INSTALL_DIRECTORIES),
+        "LIMITS": LIMITS,
+        "FIRST_LIMITS": DEFAULT_LIMITS,
+        "ROOT_RULE": SUDO_RULE,
+    }
     main = read_script(requests.__name__, "sessions.sh")
-    main += read_script(requests.__name__, "install.sh", LOGIN=user, AUTHORIZED_KEYS=lines, **places)
+    main += read_script(requests.__name__, "install.sh", LOGIN=user, AUTHORIZED_KEYS=lines, **variables)
     # Nothing runs before the last line, so a truncated copy changes nothing.
     head = "#!/bin/sh\n# Installs the netdiag gate. Run as root: sh FILE [install | prune | uninstall]\n"
     return f'{head}main() {{\n{main}}}\nunpack() {{\n{unpack}}}\nmain "$@"\n'

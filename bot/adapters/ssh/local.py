@@ -8,8 +8,8 @@ from contextlib import suppress
 from typing import cast
 
 from bot.adapters.ssh.dialogue import NO_SUDO, ShellDialogue
-from bot.adapters.ssh.frame import Doubt, check_program
-from bot.adapters.ssh.sudo import SudoRefusal, explain_complaint
+from bot.adapters.ssh.frame import FrameError, check_program
+from bot.adapters.ssh.sudo import SudoRefusal, explain_sudo_error
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.engine.ports.hosts import ProgramOutput
 
@@ -21,20 +21,20 @@ class _ProcessOutput(asyncio.SubprocessProtocol):
     def __init__(self, dialogue: ShellDialogue) -> None:
         self._dialogue = dialogue
         self.exited = asyncio.Event()
-        self.complained = asyncio.Event()
+        self.stderr_closed = asyncio.Event()
 
     def process_exited(self) -> None:
         self.exited.set()
 
     def pipe_data_received(self, fd: int, data: bytes) -> None:
-        (self._dialogue.out if fd == 1 else self._dialogue.err)(data)
+        (self._dialogue.feed_stdout if fd == 1 else self._dialogue.feed_stderr)(data)
 
     def pipe_connection_lost(self, fd: int, exc: Exception | None) -> None:
         del exc
         if fd == 1:
             self._dialogue.end()
         if fd == 2:  # noqa: PLR2004 - standard error
-            self.complained.set()
+            self.stderr_closed.set()
 
 
 class _LocalProcess:
@@ -66,14 +66,14 @@ class _LocalProcess:
             os.killpg(self._transport.get_pid(), signal.SIGKILL)
         self.end()
 
-    async def heard_out(self) -> str:
+    async def read_stderr(self) -> str:
         """The error message of the shell, which may arrive shortly after its output ended."""
         with suppress(TimeoutError):
             async with asyncio.timeout(_REAP_WITHIN):
-                await self._pipes.complained.wait()
-        return self.dialogue.complaint
+                await self._pipes.stderr_closed.wait()
+        return self.dialogue.stderr_message
 
-    async def gone(self) -> None:
+    async def wait_exited(self) -> None:
         with suppress(TimeoutError):
             async with asyncio.timeout(_REAP_WITHIN):
                 await self._pipes.exited.wait()
@@ -87,9 +87,9 @@ class LocalShell:
     ) -> ProgramOutput | HostFailure:
         """See `ports.Shell.run`. There is no connection, so every run is `fresh`."""
         del fresh
-        if fault := check_program(program):
+        if problem := check_program(program):
             return HostFailure(
-                cause=FailureCause.PROTOCOL, reason=f"{host.name}: {fault}", remedy="correct the parameters"
+                cause=FailureCause.PROTOCOL, reason=f"{host.name}: {problem}", remedy="correct the parameters"
             )
         until = asyncio.get_running_loop().time() + deadline
         try:
@@ -106,8 +106,8 @@ class LocalShell:
             return _make_failure(FailureCause.PROTOCOL, f"{host.name}: sh is not responding on this machine")
         frame, timed_out = None, False
         try:
-            frame = await process.dialogue.ask(
-                process.write, program, max_bytes=max_bytes, until=until, silence=silence
+            frame = await process.dialogue.run(
+                process.write, program, max_bytes=max_bytes, until=until, idle_timeout=silence
             )
         except TimeoutError:
             timed_out = True
@@ -118,14 +118,14 @@ class LocalShell:
                 process.end()
             else:
                 process.kill()
-        await process.gone()
+        await process.wait_exited()
         return ProgramOutput(
-            stdout=frame.cut() if frame is not None else process.dialogue.cut,
+            stdout=frame.partial_stdout() if frame is not None else process.dialogue.partial_stdout,
             status=frame.status if frame is not None else None,
             root=uid == 0,
             root_reason="" if uid == 0 else refusal.reason,
             host_key=HOST_KEY,
-            truncated=frame is not None and frame.doubt is Doubt.OVERFLOW,
+            truncated=frame is not None and frame.error is FrameError.OVERFLOW,
             timed_out=timed_out,
             hung=process.dialogue.hung,
             sudo_options=refusal.options,
@@ -150,10 +150,10 @@ async def _open_shell(host: Host) -> tuple[_LocalProcess, int | None, SudoRefusa
                 return process, uid, SudoRefusal("sudo did not run sh as root")
             if confinement:
                 process.end()
-            complaint = await process.heard_out()
-            await process.gone()  # asyncio prints a warning if a process is closed while it is exiting
+            stderr = await process.read_stderr()
+            await process.wait_exited()  # asyncio prints a warning if a process is closed while it is exiting
             process.kill()
-            refusal = confinement or explain_complaint(complaint)
+            refusal = confinement or explain_sudo_error(stderr)
     process, uid = await _start_shell("sh")
     return process, uid, refusal
 
@@ -161,7 +161,7 @@ async def _open_shell(host: Host) -> tuple[_LocalProcess, int | None, SudoRefusa
 async def _start_shell(*argv: str) -> tuple[_LocalProcess, int | None]:
     process = await _LocalProcess.start(*argv)
     try:
-        return process, await process.dialogue.hello(process.write)
+        return process, await process.dialogue.handshake(process.write)
     except BaseException:
         process.kill()
         raise

@@ -18,7 +18,7 @@ from asyncssh.mac import get_default_mac_algs, get_mac_algs
 
 from bot.adapters.ssh.client_config import ClientOptions
 from bot.adapters.ssh.credentials import ClientKey
-from bot.adapters.ssh.login_failure import LOGIN_WITHIN, SlowLoginError, explain_login_error, explain_old_algorithms
+from bot.adapters.ssh.login_failure import LOGIN_TIMEOUT, SlowLoginError, explain_login_error, explain_old_algorithms
 from bot.adapters.ssh.plan import LoginPlan
 from bot.adapters.ssh.trust import TrustedKeys
 from bot.core.hosts.host import Host, HostFailure
@@ -32,10 +32,10 @@ IDLE_KEEPALIVE = 60
 """The same while no program is running. Thousands of connections wait for the next sweep, and after authentication sshd
 answers nothing until PAM has opened the session."""
 
-_CONNECT_WITHIN = 10.0
+_CONNECT_TIMEOUT = 10.0
 """Seconds until an SSH server has to answer with its version. Without that the host counts as dead."""
-_ADDRESSES = 3
-_TYPES = (
+_MAX_ADDRESSES = 3
+_KEY_TYPES = (
     "ssh-ed25519",
     "ecdsa-sha2-nistp256",
     "ecdsa-sha2-nistp384",
@@ -44,7 +44,7 @@ _TYPES = (
     "rsa-sha2-256",
     "sk-ssh-ed25519@openssh.com",
 )
-_OLD_TYPES = ("ssh-rsa",)
+_LEGACY_KEY_TYPES = ("ssh-rsa",)
 """Key types that `ssh` accepts only if `HostKeyAlgorithms` says so."""
 
 
@@ -70,9 +70,9 @@ class HostNames(str):
     names: frozenset[str]
 
     def __new__(cls, name: str, others: Sequence[str]) -> "HostNames":
-        made = super().__new__(cls, name)
-        made.names = frozenset((name, *others))
-        return made
+        instance = super().__new__(cls, name)
+        instance.names = frozenset((name, *others))
+        return instance
 
     def __eq__(self, other: object) -> bool:
         return other in self.names
@@ -81,15 +81,15 @@ class HostNames(str):
         return super().__hash__()
 
 
-class LoginWitness(asyncssh.SSHClient):
+class LoginRecorder(asyncssh.SSHClient):
     """Records how far a login got and which host key was rejected, for the error message."""
 
-    def __init__(self, *, only_looks: bool = False) -> None:
-        self.only_looks = only_looks
+    def __init__(self, *, key_scan_only: bool = False) -> None:
+        self.key_scan_only = key_scan_only
         """Whether to reject every host key, even a trusted one, so that no login happens."""
         self.key: asyncssh.SSHKey | None = None
-        self.shown = ""
-        self.asked = ""
+        self.presented_key = ""
+        self.auth_method = ""
         """What the host asks for after it refused all keys: "password" or "keyboard-interactive"."""
         self.connection: asyncssh.SSHClientConnection | None = None
 
@@ -112,21 +112,21 @@ class LoginWitness(asyncssh.SSHClient):
     def validate_host_public_key(self, host: str, addr: str, port: int, key: asyncssh.SSHKey) -> bool:
         del host, addr, port
         self.key = key
-        self.shown = f"{key.get_fingerprint('sha256')} ({key.get_algorithm()})"
+        self.presented_key = f"{key.get_fingerprint('sha256')} ({key.get_algorithm()})"
         return False
 
     def validate_host_ca_key(self, host: str, addr: str, port: int, key: asyncssh.SSHKey) -> bool:
         del host, addr, port
-        self.shown = f"a certificate by {key.get_fingerprint('sha256')}"
+        self.presented_key = f"a certificate by {key.get_fingerprint('sha256')}"
         return False
 
     def kbdint_auth_requested(self) -> None:
         """Record that the host offers keyboard-interactive authentication. Nothing is sent."""
-        self.asked = self.asked or "keyboard-interactive"
+        self.auth_method = self.auth_method or "keyboard-interactive"
 
     def password_auth_requested(self) -> None:
         """Record that the host offers password authentication. Nothing is sent."""
-        self.asked = "password"
+        self.auth_method = "password"
 
 
 async def log_in(
@@ -136,18 +136,18 @@ async def log_in(
     tunnel: asyncssh.SSHClientConnection | None,
     *,
     plan: LoginPlan | None = None,
-    witness: LoginWitness | None = None,
+    recorder: LoginRecorder | None = None,
     offered: str = "",
 ) -> asyncssh.SSHClientConnection | HostFailure:
     """Open a connection, directly or through `tunnel` or the plan's proxy. `offered` names the keys in errors."""
-    witness = witness or LoginWitness()
-    options = _build_options(host, trust, pairs, witness)
-    within, family = _CONNECT_WITHIN, socket.AF_UNSPEC
+    recorder = recorder or LoginRecorder()
+    options = _build_options(host, trust, pairs, recorder)
+    timeout_seconds, family = _CONNECT_TIMEOUT, socket.AF_UNSPEC
     try:
         if plan is not None:
             options |= _build_chosen_options(plan)
-            options["server_host_key_algs"] += _OLD_TYPES if _accepts_old_keys(plan.options) else ()
-            within = _parse_seconds(plan.options.get_text("connecttimeout")) or within
+            options["server_host_key_algs"] += _LEGACY_KEY_TYPES if _accepts_old_keys(plan.options) else ()
+            timeout_seconds = _parse_seconds(plan.options.get_text("connecttimeout")) or timeout_seconds
             family = _FAMILIES.get(plan.options.get_text("addressfamily").lower(), family)
             if plan.command:
                 options["sock"] = await _start_proxy_command(plan.command)
@@ -155,20 +155,20 @@ async def log_in(
         addresses = await _resolve_address(host, family) if direct else [host.address]
         for address in addresses[:-1]:
             try:
-                return await _connect(address, host.port, tunnel, witness, options, within=within)
+                return await _connect(address, host.port, tunnel, recorder, options, timeout_seconds=timeout_seconds)
             except SlowLoginError:
                 raise
             except OSError:
                 continue  # the name has several addresses: try the next one
-        return await _connect(addresses[-1], host.port, tunnel, witness, options, within=within)
+        return await _connect(addresses[-1], host.port, tunnel, recorder, options, timeout_seconds=timeout_seconds)
     except asyncssh.PermissionDenied as error:
         return explain_login_error(error, host, trust, offered)
     except (OSError, ValueError, asyncssh.Error, TimeoutError) as error:
-        if isinstance(error, _DISCONNECTS) and witness.in_key_exchange:
-            theirs = await _find_old_key_types(host, tunnel, plan, options, within=within)
-            if theirs:
-                return explain_old_algorithms(host, "host key", ",".join(theirs))
-        return explain_login_error(error, host, trust, witness.shown)
+        if isinstance(error, _DISCONNECTS) and recorder.in_key_exchange:
+            server_types = await _find_old_key_types(host, tunnel, plan, options, timeout_seconds=timeout_seconds)
+            if server_types:
+                return explain_old_algorithms(host, "host key", ",".join(server_types))
+        return explain_login_error(error, host, trust, recorder.presented_key)
 
 
 async def _find_old_key_types(
@@ -177,51 +177,51 @@ async def _find_old_key_types(
     plan: LoginPlan | None,
     options: Mapping[str, Any],
     *,
-    within: float,
+    timeout_seconds: float,
 ) -> list[str]:
     """Return the obsolete host key type of a server that hung up during the key exchange, if it has one.
 
     A server that supports none of our types hangs up without saying why, so a second connection asks for the obsolete
     ones. It trusts no key and therefore ends before authentication.
     """
-    witness = LoginWitness(only_looks=True)
-    obsolete = [name for name in (*_OLD_TYPES, "ssh-dss") if name not in options["server_host_key_algs"]]
-    again = {**options, "client_factory": lambda: witness, "known_hosts": ([], [], [])}
-    again["server_host_key_algs"] = obsolete
+    recorder = LoginRecorder(key_scan_only=True)
+    obsolete = [name for name in (*_LEGACY_KEY_TYPES, "ssh-dss") if name not in options["server_host_key_algs"]]
+    scan_options = {**options, "client_factory": lambda: recorder, "known_hosts": ([], [], [])}
+    scan_options["server_host_key_algs"] = obsolete
     with suppress(OSError, ValueError, asyncssh.Error):  # the caller reports the first error
         if plan is not None and plan.command:
-            again["sock"] = await _start_proxy_command(plan.command)
-        async with asyncio.timeout(within):
-            (await asyncssh.connect(host.address, host.port, tunnel=tunnel, config=None, **again)).close()
-    return witness.read_host_key_types()
+            scan_options["sock"] = await _start_proxy_command(plan.command)
+        async with asyncio.timeout(timeout_seconds):
+            (await asyncssh.connect(host.address, host.port, tunnel=tunnel, config=None, **scan_options)).close()
+    return recorder.read_host_key_types()
 
 
 async def _connect(
     address: str,
     port: int,
     tunnel: asyncssh.SSHClientConnection | None,
-    witness: LoginWitness,
+    recorder: LoginRecorder,
     options: Mapping[str, Any],
     *,
-    within: float,
+    timeout_seconds: float,
 ) -> asyncssh.SSHClientConnection:
     """Connect and log in, with two timeouts: asyncssh's `connect_timeout` cannot tell a dead host from a slow login."""
     loop = asyncio.get_running_loop()
-    witness.connection = None  # of another address
+    recorder.connection = None  # of another address
 
-    def give_up_on_silence() -> None:
-        if not witness.answered:
+    def expire_if_unanswered() -> None:
+        if not recorder.answered:
             limit.reschedule(loop.time())
 
     try:
-        async with asyncio.timeout(LOGIN_WITHIN) as limit:
-            look = loop.call_later(within, give_up_on_silence)
+        async with asyncio.timeout(LOGIN_TIMEOUT) as limit:
+            timer = loop.call_later(timeout_seconds, expire_if_unanswered)
             try:
                 return await asyncssh.connect(address, port, tunnel=tunnel, config=None, **options)
             finally:
-                look.cancel()
+                timer.cancel()
     except TimeoutError as error:
-        if witness.answered:
+        if recorder.answered:
             raise SlowLoginError from error
         raise
 
@@ -232,7 +232,7 @@ async def _resolve_address(host: Host, family: int) -> list[str]:
         return [host.address]  # skip the resolver, which needs a thread
     loop = asyncio.get_running_loop()
     found = await loop.getaddrinfo(host.address, host.port, family=family, type=socket.SOCK_STREAM)
-    return list(dict.fromkeys(str(entry[4][0]) for entry in found))[:_ADDRESSES]
+    return list(dict.fromkeys(str(entry[4][0]) for entry in found))[:_MAX_ADDRESSES]
 
 
 async def _start_proxy_command(command: str) -> socket.socket:
@@ -246,15 +246,15 @@ async def _start_proxy_command(command: str) -> socket.socket:
     return ours
 
 
-def _build_options(host: Host, trust: TrustedKeys, pairs: list[ClientKey], witness: LoginWitness) -> dict[str, Any]:
+def _build_options(host: Host, trust: TrustedKeys, pairs: list[ClientKey], recorder: LoginRecorder) -> dict[str, Any]:
     """All options are explicit, so that asyncssh reads nothing from ~/.ssh and only public keys are tried.
 
-    The other two methods are enabled only so that `LoginWitness` can record that the host offers them.
+    The other two methods are enabled only so that `LoginRecorder` can record that the host offers them.
     """
     known = (list(trust.keys), list(trust.authorities), list(trust.revoked))
     return {
-        "client_factory": lambda: witness,
-        "known_hosts": ([], [], []) if witness.only_looks else known,
+        "client_factory": lambda: recorder,
+        "known_hosts": ([], [], []) if recorder.key_scan_only else known,
         "host_key_alias": HostNames(trust.identity, trust.other_names),
         "server_host_key_algs": _order_key_types(trust),
         "x509_trusted_certs": None,
@@ -284,7 +284,7 @@ def _build_options(host: Host, trust: TrustedKeys, pairs: list[ClientKey], witne
 def _build_chosen_options(plan: LoginPlan) -> dict[str, Any]:
     options, chosen = plan.options, dict[str, Any]()
     for option, (argument, *_) in _ALGORITHMS.items():
-        if (wanted := options.get_text(option)) and (algorithms := _choose_algorithms(option, wanted)):
+        if (configured := options.get_text(option)) and (algorithms := _choose_algorithms(option, configured)):
             chosen[argument] = algorithms
     if address := options.get_text("bindaddress"):
         chosen["local_addr"] = (address, 0)
@@ -292,23 +292,25 @@ def _build_chosen_options(plan: LoginPlan) -> dict[str, Any]:
 
 
 @lru_cache(maxsize=64)
-def _choose_algorithms(option: str, wanted: str) -> Sequence[str]:
+def _choose_algorithms(option: str, configured: str) -> Sequence[str]:
     """The algorithms of a list such as `+a,b*` that asyncssh has, with its defaults if the list changes these."""
     _, get_known, get_default = _ALGORITHMS[option]
     default = [name.decode() for name in get_default()]
-    patterns = wanted.lstrip("+-^").split(",")
-    chosen = [name.decode() for one in patterns for name in get_known() if fnmatchcase(name.decode(), one)]
+    patterns = configured.lstrip("+-^").split(",")
+    chosen = [name.decode() for pattern in patterns for name in get_known() if fnmatchcase(name.decode(), pattern)]
     by_sign = {
         "+": [*default, *chosen],
         "-": [name for name in default if name not in chosen],
         "^": [*chosen, *default],
     }
-    return tuple(dict.fromkeys(by_sign.get(wanted[0], chosen)))
+    return tuple(dict.fromkeys(by_sign.get(configured[0], chosen)))
 
 
 def _accepts_old_keys(options: ClientOptions) -> bool:
-    wanted = options.get_text("hostkeyalgorithms")
-    return not wanted.startswith("-") and any(fnmatchcase(_OLD_TYPES[0], one) for one in wanted.lstrip("+^").split(","))
+    configured = options.get_text("hostkeyalgorithms")
+    return not configured.startswith("-") and any(
+        fnmatchcase(_LEGACY_KEY_TYPES[0], item) for item in configured.lstrip("+^").split(",")
+    )
 
 
 _UNITS = {"s": 1, "m": 60, "h": 3600, "d": 86_400, "w": 604_800}
@@ -325,6 +327,6 @@ def _order_key_types(trust: TrustedKeys) -> list[str]:
     known = {key.get_algorithm() for key in trust.keys}
     if "ssh-rsa" in known:
         known |= {"rsa-sha2-512", "rsa-sha2-256"}
-    plain = sorted(_TYPES, key=lambda name: name not in known)
-    certified = [f"{name.removesuffix('@openssh.com')}-cert-v01@openssh.com" for name in _TYPES]
+    plain = sorted(_KEY_TYPES, key=lambda name: name not in known)
+    certified = [f"{name.removesuffix('@openssh.com')}-cert-v01@openssh.com" for name in _KEY_TYPES]
     return [*certified, *plain] if trust.authorities else plain

@@ -10,7 +10,7 @@ from bot.adapters.ssh.trust import TrustedKeys, describe_key_check, format_known
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.core.text import sanitize_text
 
-LOGIN_WITHIN = 60.0
+LOGIN_TIMEOUT = 60.0
 """Seconds allowed for a login. PAM, LDAP or DNS can be slow on a healthy host."""
 
 
@@ -18,77 +18,79 @@ class SlowLoginError(TimeoutError):
     """The host answered, but the login did not end in time."""
 
 
-def explain_login_error(error: BaseException, host: Host, trust: TrustedKeys, shown: str = "") -> HostFailure:
-    """The reason and remedy for a login error. `shown` is the rejected host key, or the keys that were offered."""
-    where, said = f"{host.name} ({format_known_hosts_name(host)})", sanitize_text(str(error))
-    lost = isinstance(error, asyncssh.ConnectionLost | ConnectionResetError)
+def explain_login_error(error: BaseException, host: Host, trust: TrustedKeys, key_text: str = "") -> HostFailure:
+    """The reason and remedy for a login error. `key_text` is the rejected host key, or the keys that were offered."""
+    host_label, detail = f"{host.name} ({format_known_hosts_name(host)})", sanitize_text(str(error))
+    disconnected = isinstance(error, asyncssh.ConnectionLost | ConnectionResetError)
     cause = FailureCause.UNREACHABLE
     # The first match counts, so special types come before general ones.
     match error:
         case asyncssh.HostKeyNotVerifiable():
-            return _explain_changed_key(error, host, trust, shown)
+            return _explain_changed_key(error, host, trust, key_text)
         case asyncssh.PermissionDenied():
-            return _explain_denied_login(host, shown)
+            return _explain_denied_login(host, key_text)
         case asyncssh.KeyExchangeFailed() if (old := _NO_ALGORITHM.search(str(error))) and old[1] in _OPTION_OF:
             return explain_old_algorithms(host, old[1], old[2])
         case asyncssh.ChannelOpenError():
-            reason = f"jump host {host.jump} cannot reach {where}: {said}"
-            remedy = "check the address as the jump host sees it, and AllowTcpForwarding there"
+            reason = f"jump host {host.jump} cannot reach {host_label}: {detail}"
+            advice = "check the address as the jump host sees it, and AllowTcpForwarding there"
         case SlowLoginError():
             cause = FailureCause.TIMEOUT
-            reason = f"{where} responds, but the login did not complete within {LOGIN_WITHIN:.0f} s"
-            remedy = (
+            reason = f"{host_label} responds, but the login did not complete within {LOGIN_TIMEOUT:.0f} s"
+            advice = (
                 f"check what is delaying logins of {host.user}: PAM, LDAP, the home directory, DNS (UseDNS), or load"
             )
-        case _ if isinstance(error, TimeoutError) or (lost and "timeout" in str(error).lower()):
-            cause, reason = FailureCause.TIMEOUT, f"{where} is not responding: connection timed out"
-            remedy = "check that the host is up and that no firewall drops the port"
-        case _ if lost:
-            reason = f"{where} closed the connection during login: {said}"
-            remedy = "check sshd's log there; common causes: MaxStartups, PerSourcePenalties, AllowUsers, a full disk"
+        case _ if isinstance(error, TimeoutError) or (disconnected and "timeout" in str(error).lower()):
+            cause, reason = FailureCause.TIMEOUT, f"{host_label} is not responding: connection timed out"
+            advice = "check that the host is up and that no firewall drops the port"
+        case _ if disconnected:
+            reason = f"{host_label} closed the connection during login: {detail}"
+            advice = "check sshd's log there; common causes: MaxStartups, PerSourcePenalties, AllowUsers, a full disk"
         case asyncssh.DisconnectError() if "too many authentication failures" in str(error).lower():
             cause = FailureCause.AUTH
             reason = f"{host.name} rejected user {host.user}: too many authentication failures (MaxAuthTries)"
-            remedy = "specify the key: set key: FILE, or IdentityFile and IdentitiesOnly in ~/.ssh/config"
+            advice = "specify the key: set key: FILE, or IdentityFile and IdentitiesOnly in ~/.ssh/config"
         case socket.gaierror():
             reason = f"{host.name}: cannot resolve {sanitize_text(host.address)} ({error.strerror})"
-            remedy = "correct its address in the inventory, or fix DNS on this machine"
+            advice = "correct its address in the inventory, or fix DNS on this machine"
         case OSError():
-            why, remedy = _UNREACHABLE.get(error.errno or 0, (f"cannot be reached: {said}", "check address and port"))
-            reason = f"{where} {why}"
+            explanation, advice = _UNREACHABLE.get(
+                error.errno or 0, (f"cannot be reached: {detail}", "check address and port")
+            )
+            reason = f"{host_label} {explanation}"
         case _:
             cause = FailureCause.PROTOCOL
-            reason = f"{where} sent an invalid SSH response: {said or type(error).__name__}"
-            remedy = f"check that an up-to-date SSH server is listening there: ssh -v -p {host.port} {host.address}"
-    return HostFailure(cause=cause, reason=reason, remedy=remedy)
+            reason = f"{host_label} sent an invalid SSH response: {detail or type(error).__name__}"
+            advice = f"check that an up-to-date SSH server is listening there: ssh -v -p {host.port} {host.address}"
+    return HostFailure(cause=cause, reason=reason, remedy=advice)
 
 
-def _explain_changed_key(error: BaseException, host: Host, trust: TrustedKeys, shown: str) -> HostFailure:
+def _explain_changed_key(error: BaseException, host: Host, trust: TrustedKeys, key_text: str) -> HostFailure:
     name = format_known_hosts_name(host)
-    if shown:
+    if key_text:
         reason = (
-            f"THE HOST KEY OF {host.name} ({name}) CHANGED: the host sent {shown}, but {trust.source} has "
+            f"THE HOST KEY OF {host.name} ({name}) CHANGED: the host sent {key_text}, but {trust.source} has "
             f"{trust.fingerprints}. This may be a man-in-the-middle attack, or the host was reinstalled"
         )
-        remedy = (
+        advice = (
             "do not log in with other tools either. Find out why the key changed, and only then run: "
             f"ssh-keygen -R '{name}' -f {trust.source} ; then {describe_key_check(host)}"
         )
     else:
         principals = " or ".join((trust.identity, *trust.other_names))
         reason = f"the host key of {host.name} ({name}) was rejected: {sanitize_text(str(error))}"
-        remedy = f"check the certificate's dates and principals (one must be {principals}), and {trust.source}"
-    return HostFailure(cause=FailureCause.HOST_KEY_CHANGED, reason=reason, remedy=remedy)
+        advice = f"check the certificate's dates and principals (one must be {principals}), and {trust.source}"
+    return HostFailure(cause=FailureCause.HOST_KEY_CHANGED, reason=reason, remedy=advice)
 
 
 def _explain_denied_login(host: Host, offered: str) -> HostFailure:
     offered = offered or (f"key {host.key}" if host.key else "the agent's keys" if host.agent else "the default keys")
-    remedy = f"check user and key in the inventory, and ~{host.user}/.ssh/authorized_keys on the host"
+    advice = f"check user and key in the inventory, and ~{host.user}/.ssh/authorized_keys on the host"
     if host.sudo and host.user != "root":  # this is a dedicated user, which may not exist yet
         create = f"follow the setup step that `netdiag init` prints, which creates {host.user} with this key"
-        remedy = f"{create}. If that is done, {remedy}"
+        advice = f"{create}. If that is done, {advice}"
     return HostFailure(
-        cause=FailureCause.AUTH, reason=f"{host.name} rejected user {host.user} with {offered}", remedy=remedy
+        cause=FailureCause.AUTH, reason=f"{host.name} rejected user {host.user} with {offered}", remedy=advice
     )
 
 
@@ -101,12 +103,12 @@ _UNREACHABLE = {
 }
 
 
-def explain_old_algorithms(host: Host, purpose: str, theirs: str) -> HostFailure:
-    theirs = sanitize_text(theirs, 160)
-    allow = f"{_OPTION_OF[purpose]} +{theirs.split(',')[0]}"
+def explain_old_algorithms(host: Host, purpose: str, offered: str) -> HostFailure:
+    offered = sanitize_text(offered, 160)
+    allow = f"{_OPTION_OF[purpose]} +{offered.split(',')[0]}"
     return HostFailure(
         cause=FailureCause.PROTOCOL,
-        reason=f"{host.name} ({format_known_hosts_name(host)}) only offers legacy {purpose} algorithms: {theirs}",
+        reason=f"{host.name} ({format_known_hosts_name(host)}) only offers legacy {purpose} algorithms: {offered}",
         remedy=f"update its SSH server, or enable one of them in ~/.ssh/config, as you would for `ssh`: {allow}",
     )
 

@@ -32,7 +32,7 @@ _SYSTEM_KNOWN_HOSTS = (f"{_SYSTEM}/ssh_known_hosts", f"{_SYSTEM}/ssh_known_hosts
 _NO_FILE = frozenset({"none", "/dev/null"})
 _YES = frozenset({"yes", "true"})
 
-_UNKNOWN_OPTIONS = {
+_UNSUPPORTED_OPTIONS = {
     "BindInterface": "set BindAddress instead",
     "CanonicalizePermittedCNAMEs": "set HostName to the target of the CNAME",
     "KnownHostsCommand": "write its keys to a known_hosts file",
@@ -52,11 +52,11 @@ class LoginPlan:
     options: ClientOptions
     keys: tuple[str, ...]
     """Files with a private key, or with the public one of a key in the agent, in order."""
-    named: bool
+    has_explicit_keys: bool
     """Whether the inventory or a configuration names these keys. If not, they are the defaults of ssh."""
     certificates: tuple[str, ...]
     agent: str
-    whole_agent: bool
+    all_agent_keys: bool
     """Whether all keys of the agent are offered, and not only those that `keys` names."""
     known_hosts: tuple[str, ...]
     alias: str
@@ -65,7 +65,7 @@ class LoginPlan:
     command: str
     sources: dict[str, str]
     """Where each setting is from: the inventory, a line of a configuration, or the defaults."""
-    left_out: tuple[str, ...]
+    ignored: tuple[str, ...]
     """Notes on what `ssh` would do and netdiag does not."""
     refusal: str = ""
     """Why this login must not be attempted; empty if it may be."""
@@ -78,7 +78,7 @@ class LoginPlan:
         return "" if file.lower() == "none" else self.options.expand_file(file)
 
     def describe(self) -> list[tuple[str, str, str]]:
-        others = " with all its keys" if self.whole_agent else " for these keys only"
+        others = " with all its keys" if self.all_agent_keys else " for these keys only"
         shown = {
             "address": self.host.address,
             "port": str(self.host.port),
@@ -113,7 +113,7 @@ class LoginPlan:
             "command": self.command or None,
             "known_hosts": self.known_hosts,
             "from": self.sources,
-            "not_followed": self.left_out,
+            "not_followed": self.ignored,
         }
 
 
@@ -126,52 +126,52 @@ class LoginPlanner:
         self.machine: Machine = machine or ThisMachine()
         self._config = config
         self._trusts_inventory = trusts_inventory
-        self.may_wait = True
+        self.may_block = True
         """Whether a plan may have to wait for `Match exec` or a DNS lookup. Known after the first one."""
 
-    def plan(self, host: Host, *, behind: LoginPlan | None = None) -> LoginPlan:
-        """Plan the login to `host`. `behind` is the login that needs it as a jump host outside the inventory."""
+    def plan(self, host: Host, *, target_plan: LoginPlan | None = None) -> LoginPlan:
+        """Plan the login to `host`. `target_plan` is the login that needs it as a jump host outside the inventory."""
         sources: dict[str, str] = {}
         options = self._read_options(host)
 
         def choose(name: str, option: str, default: str) -> str:
             value = options.get(option)
-            sources[name] = value.place if value else DEFAULT
+            sources[name] = value.location if value else DEFAULT
             return value.text if value else default
 
         address = options.hostname
-        sources["address"] = value.place if (value := options.get("hostname")) else INVENTORY
-        user = choose("user", "user", host.user if behind is None else self.machine.user)
+        sources["address"] = value.location if (value := options.get("hostname")) else INVENTORY
+        user = choose("user", "user", host.user if target_plan is None else self.machine.user)
         port = choose("port", "port", "22")
         if not port.isdecimal() or not 0 < int(port) <= 65535:  # noqa: PLR2004
-            options.left_out.append(f"{sources['port']}: {port} is not a valid port")
+            options.skipped.append(f"{sources['port']}: {port} is not a valid port")
             port = "22"
-        keys, named = self._choose_keys(options, sources)
-        if behind is not None:
-            keys += tuple(key for key in behind.keys if behind.named and key not in keys)
-        agent, whole_agent = self._choose_agent(host, options, sources)
+        keys, has_explicit_keys = self._choose_keys(options, sources)
+        if target_plan is not None:
+            keys += tuple(key for key in target_plan.keys if target_plan.has_explicit_keys and key not in keys)
+        agent, all_agent_keys = self._choose_agent(host, options, sources)
         jump, command = self._choose_proxy(host, options, sources)
         may_run = self._may_run(options.get("proxycommand"), options)
         refused = bool(command) and not may_run
         used = {"address": address, "user": user, "port": int(port), "jump": jump.destination if jump else None}
-        for option, alternative in _UNKNOWN_OPTIONS.items():
+        for option, alternative in _UNSUPPORTED_OPTIONS.items():
             if (found := options.get(option.lower())) and found.text.lower() not in ("no", "none"):
-                options.left_out.append(f"{found.place}: netdiag does not support {option}; {alternative}")
-        self.may_wait = self.machine.runs_commands
+                options.skipped.append(f"{found.location}: netdiag does not support {option}; {alternative}")
+        self.may_block = self.machine.runs_commands
         return LoginPlan(
             host=host.model_copy(update=used),
             options=options,
             keys=keys,
-            named=named,
+            has_explicit_keys=has_explicit_keys,
             certificates=tuple(self._expand_files(options, "certificatefile", sources, "certificate")),
             agent=agent,
-            whole_agent=whole_agent,
+            all_agent_keys=all_agent_keys,
             known_hosts=self._choose_known_hosts(host, options, sources),
             alias=options.get_text("hostkeyalias"),
             jump=jump,
             command=command,
             sources=sources,
-            left_out=tuple(options.left_out),
+            ignored=tuple(options.skipped),
             refusal=f"the service does not run a ProxyCommand from the inventory ({command})" if refused else "",
             fallback=options.expand(options.get_text("proxycommand")) if jump and jump.netcat and may_run else "",
         )
@@ -180,76 +180,80 @@ class LoginPlanner:
         """The last jump host of a plan, from `listed_hosts` (by name or address) or ssh's config. Raises ValueError."""
         assert plan.jump is not None
         *before, last = plan.jump.destination.split(",")
-        there = parse_destination(last)
-        changes = {"user": there.user, "port": there.port, "jump": ",".join(before)}
-        given: dict[str, Any] = {name: value for name, value in changes.items() if value}
-        listed = listed_hosts.get(there.host)
+        destination = parse_destination(last)
+        changes = {"user": destination.user, "port": destination.port, "jump": ",".join(before)}
+        overrides: dict[str, Any] = {name: value for name, value in changes.items() if value}
+        listed = listed_hosts.get(destination.host)
         if listed is not None:
-            return listed.model_copy(update=given) if given else listed
+            return listed.model_copy(update=overrides) if overrides else listed
         if plan.sources.get("known_hosts") == INVENTORY:
             files = [file for file in plan.known_hosts if file.startswith("/")]
-            given["known_hosts"] = (*files, f"{self.machine.home}/.ssh/known_hosts", *_SYSTEM_KNOWN_HOSTS)
+            overrides["known_hosts"] = (*files, f"{self.machine.home}/.ssh/known_hosts", *_SYSTEM_KNOWN_HOSTS)
         arguments = plan.jump.arguments
         if config := self._find_jump_config(plan.host.ssh_args, arguments):
             arguments = f"-F {shlex.quote(config)} {arguments}".strip()
-        name = str(Destination(there.host, there.user, there.port))
-        return Host(name=name, address=there.host, sudo=False, ssh_args=arguments, **given)
+        name = str(Destination(destination.host, destination.user, destination.port))
+        return Host(name=name, address=destination.host, sudo=False, ssh_args=arguments, **overrides)
 
     @staticmethod
-    def _find_jump_config(own_arguments: str, arguments: str) -> str | None:
+    def _find_jump_config(host_arguments: str, arguments: str) -> str | None:
         """The configuration that `-F` names for a jump host, else that of the host behind it, as for `ssh -J`.
 
         A project's configuration often names itself, as in `ProxyCommand ssh -F ssh.cfg -W %h:%p bastion`.
         """
-        own, config = _parse_arguments(own_arguments).config, _parse_arguments(arguments).config
-        if own is None or config is None:
-            return config or own
-        beside = os.path.join(os.path.dirname(own), config)
-        return beside if os.path.isfile(beside) else config
+        host_config, config = _parse_arguments(host_arguments).config, _parse_arguments(arguments).config
+        if host_config is None or config is None:
+            return config or host_config
+        sibling = os.path.join(os.path.dirname(host_config), config)
+        return sibling if os.path.isfile(sibling) else config
 
     def _read_options(self, host: Host) -> ClientOptions:
         arguments = _parse_arguments(host.ssh_args)  # which the inventory has checked
-        given: dict[str, list[ConfigValue]] = {}
-        own = [("user", host.user), ("port", str(host.port)), ("identityfile", host.key)]
-        own.append(("certificatefile", host.certificate))
-        said = [(option, value) for option, value in own if value and host.says(_SETTINGS.get(option, option))]
-        for option, value in (*said, *arguments.options):
+        overrides: dict[str, list[ConfigValue]] = {}
+        host_options = [("user", host.user), ("port", str(host.port)), ("identityfile", host.key)]
+        host_options.append(("certificatefile", host.certificate))
+        explicit = [
+            (option, value)
+            for option, value in host_options
+            if value and host.is_explicit(_SETTINGS.get(option, option))
+        ]
+        for option, value in (*explicit, *arguments.options):
             words = tuple(value.split()) if option.endswith("knownhostsfile") else (value,)
-            if option not in given or option in ("identityfile", "certificatefile"):
-                given.setdefault(option, []).append(ConfigValue(words, INVENTORY))
-        ssh_folder = f"{self.machine.home}/.ssh"
+            if option not in overrides or option in ("identityfile", "certificatefile"):
+                overrides.setdefault(option, []).append(ConfigValue(words, INVENTORY))
+        ssh_directory = f"{self.machine.home}/.ssh"
         config = arguments.config or self._config
-        left_out: list[str] = []
-        files = [(f"{ssh_folder}/config", ssh_folder, True), (f"{_SYSTEM}/ssh_config", _SYSTEM, False)]
+        ignored: list[str] = []
+        files = [(f"{ssh_directory}/config", ssh_directory, True), (f"{_SYSTEM}/ssh_config", _SYSTEM, False)]
         if config is not None:
             file = os.path.expanduser(config)
-            files = [(file, ssh_folder, False)] if config != "none" else []
+            files = [(file, ssh_directory, False)] if config != "none" else []
             if files and not os.path.isfile(file):
-                left_out.append(f"it needs {file} (-F), which does not exist")
+                ignored.append(f"it needs {file} (-F), which does not exist")
         may_run = self._trusts_inventory or arguments.config is None
-        return ClientOptions(self.machine, host.address, given, may_run, left_out).read(files)
+        return ClientOptions(self.machine, host.address, overrides, may_run, ignored).read(files)
 
     def _choose_keys(self, options: ClientOptions, sources: dict[str, str]) -> tuple[tuple[str, ...], bool]:
         """The key files, and whether they were set explicitly. A key in the inventory overrides ssh's config."""
         found = options.get_all("identityfile")
-        of_inventory = [value for value in found if value.place == INVENTORY]
+        of_inventory = [value for value in found if value.location == INVENTORY]
         if not found:
-            there = self.machine.find_files(f"{self.machine.home}/.ssh/id_*")
-            usual = (f"{self.machine.home}/.ssh/{name}" for name in DEFAULT_KEYS)
-            return tuple(file for file in usual if file in there), False
-        sources["key"] = found[0].place
+            existing = self.machine.find_files(f"{self.machine.home}/.ssh/id_*")
+            defaults = (f"{self.machine.home}/.ssh/{name}" for name in DEFAULT_KEYS)
+            return tuple(file for file in defaults if file in existing), False
+        sources["key"] = found[0].location
         names = [value.text for value in of_inventory or found if value.text.lower() != "none"]
         return tuple(options.expand_file(name) for name in names), True
 
     def _choose_agent(self, host: Host, options: ClientOptions, sources: dict[str, str]) -> tuple[str, bool]:
         """The socket of the agent, and whether all of its keys are offered."""
-        if host.says("agent"):
+        if host.is_explicit("agent"):
             sources["agent"] = INVENTORY
             if not host.agent:
                 return "", False
         socket = self.machine.variable("SSH_AUTH_SOCK") or ""
         if (value := options.get("identityagent")) is not None and value.text != "SSH_AUTH_SOCK":
-            sources["agent"] = value.place
+            sources["agent"] = value.location
             if value.text.startswith("$") and not value.text.startswith("${"):
                 socket = self.machine.variable(value.text[1:]) or ""
             else:
@@ -258,17 +262,20 @@ class LoginPlanner:
 
     def _choose_known_hosts(self, host: Host, options: ClientOptions, sources: dict[str, str]) -> tuple[str, ...]:
         """The known_hosts files. Values that disable the check, such as /dev/null, are ignored."""
-        own = f"{self.machine.home}/.ssh/known_hosts"
-        if host.known_hosts is not None and host.known_hosts != own:
+        user_file = f"{self.machine.home}/.ssh/known_hosts"
+        if host.known_hosts is not None and host.known_hosts != user_file:
             sources["known_hosts"] = INVENTORY
             return (host.known_hosts,) if isinstance(host.known_hosts, str) else host.known_hosts
         files: list[str] = []
-        for option, usual in (("userknownhostsfile", (own, f"{own}2")), ("globalknownhostsfile", _SYSTEM_KNOWN_HOSTS)):
+        for option, defaults in (
+            ("userknownhostsfile", (user_file, f"{user_file}2")),
+            ("globalknownhostsfile", _SYSTEM_KNOWN_HOSTS),
+        ):
             value = options.get(option)
             chosen = [options.expand_file(word) for word in value.words if word not in _NO_FILE] if value else []
             if value and chosen:
-                sources.setdefault("known_hosts", value.place)
-            files += chosen or usual
+                sources.setdefault("known_hosts", value.location)
+            files += chosen or defaults
         return tuple(files)
 
     def _choose_proxy(
@@ -284,19 +291,19 @@ class LoginPlanner:
             return through if through and through.destination == host.jump else JumpCommand(host.jump, ""), ""
         if value is None or not text:
             return None, ""
-        sources["jump"] = value.place
+        sources["jump"] = value.location
         if through is not None:
             return (None if _leads_to(through, host) else through), ""
         return None, options.expand(text)
 
     def _may_run(self, command: ConfigValue | None, options: ClientOptions) -> bool:
-        return self._trusts_inventory or (options.may_run and command is not None and command.place != INVENTORY)
+        return self._trusts_inventory or (options.allow_exec and command is not None and command.location != INVENTORY)
 
     @staticmethod
     def _expand_files(options: ClientOptions, option: str, sources: dict[str, str], name: str) -> list[str]:
         values = [value for value in options.get_all(option) if value.text.lower() != "none"]
         if values:
-            sources[name] = values[0].place
+            sources[name] = values[0].location
         return [options.expand_file(value.text) for value in values]
 
 

@@ -9,47 +9,59 @@ from weakref import WeakValueDictionary
 
 import asyncssh
 
-from bot.adapters.ssh.as_ssh import compare_with_ssh
 from bot.adapters.ssh.capacity import reserve_connections
 from bot.adapters.ssh.channel import ShellChannel, open_channel
 from bot.adapters.ssh.credentials import Credentials
 from bot.adapters.ssh.dialogue import ShellDialogue
-from bot.adapters.ssh.frame import Doubt, check_program
-from bot.adapters.ssh.login import IDLE_KEEPALIVE, KEEPALIVE, LoginWitness, log_in
+from bot.adapters.ssh.frame import FrameError, check_program
+from bot.adapters.ssh.login import IDLE_KEEPALIVE, KEEPALIVE, LoginRecorder, log_in
 from bot.adapters.ssh.login_failure import explain_login_error
+from bot.adapters.ssh.openssh_hints import compare_with_ssh
 from bot.adapters.ssh.plan import LoginPlan, LoginPlanner
 from bot.adapters.ssh.trust import KnownHosts, TrustedKeys, format_known_hosts_name
-from bot.core.hosts.host import FIND_HUNG, FailureCause, Host, HostFailure, Inventory, Transport
-from bot.engine.ports.hosts import SLOW_LOGIN, ProgramOutput
+from bot.core.hosts.host import FIND_HUNG_COMMAND, FailureCause, Host, HostFailure, Inventory, Transport
+from bot.engine.ports.hosts import SLOW_LOGIN_SECONDS, ProgramOutput
 from bot.engine.slots import Slots
 
-LOGINS = 64
+MAX_CONCURRENT_LOGINS = 64
 """Maximum number of concurrent logins, each of which costs CPU on both sides."""
 
-LATE_LOGIN = 2.0
+LOGIN_SLOT_SECONDS = 2.0
 """Seconds after which a slow login gives up its slot."""
 
 LOGINS_PER_ADDRESS = 8
 """Maximum concurrent logins per address. From 10 on, OpenSSH drops connections at random (MaxStartups)."""
 
-SPOILT_CHANNELS = 7
+MAX_ABORTED_CHANNELS = 7
 """Aborted channels until the connection is closed: the host may still count them, and allows 10 (MaxSessions)."""
 
-_UNWATCHED = 2.0
+_TIMER_PAUSE_SECONDS = 2.0
 """Maximum seconds from a program's start during which its connection has no timer. Short programs end sooner."""
 
-_SHELL_WITHIN = SLOW_LOGIN
+_SHELL_TIMEOUT = SLOW_LOGIN_SECONDS
 """Seconds until a shell has to start on an open connection. Both sshd and sudo may wait for PAM, LDAP or DNS first."""
-_CONNECT_DEADLINE = 10 * SLOW_LOGIN  # a last resort: each step of a login has its own timeout
+_CONNECT_DEADLINE = 10 * SLOW_LOGIN_SECONDS  # a last resort: each step of a login has its own timeout
 _JITTER = 0.05
-_CLOSE_WITHIN = 2.0
+_CLOSE_TIMEOUT = 2.0
 
-# What logins and channels cost in round trips, for `ProgramOutput.trips`: TCP, version and key exchange (2), service,
+# What logins and channels cost in round trips, for `ProgramOutput.round_trips`: TCP, version and key exchange (2), service,
 # authentication methods, key offer and signature; then session, command and hello.
 _TRIPS_LOGIN = 7
 _TRIPS_CHANNEL = 3
 
-_ROUTE = ("address", "port", "user", "sudo", "gate", "known_hosts", "key", "certificate", "agent", "jump", "ssh_args")
+_CONNECTION_FIELDS = (
+    "address",
+    "port",
+    "user",
+    "sudo",
+    "gate",
+    "known_hosts",
+    "key",
+    "certificate",
+    "agent",
+    "jump",
+    "ssh_args",
+)
 
 
 @dataclass(slots=True, eq=False)
@@ -60,8 +72,8 @@ class _HostLink:
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
     connection: asyncssh.SSHClientConnection | None = None
     channel: ShellChannel | None = None
-    spoilt: int = 0
-    closely_watched: bool = False
+    aborted_channels: int = 0
+    fast_keepalive: bool = False
     fingerprint: str = ""
     login_seconds: float = 0.0
     user: str = ""
@@ -81,18 +93,18 @@ class _HostLink:
         self.fingerprint = str(key.get_fingerprint("sha256")) if key is not None else ""
         self.user = str(connection.get_extra_info("username") or self.host.user)
 
-    def spoil(self) -> None:
+    def abort_channel(self) -> None:
         if self.channel is not None:
             self.channel.close()
             self.channel = None
-            self.spoilt += 1
-        if self.spoilt >= SPOILT_CHANNELS:
+            self.aborted_channels += 1
+        if self.aborted_channels >= MAX_ABORTED_CHANNELS:
             self.drop()
 
     def drop(self) -> None:
         if self.connection is not None:
             self.connection.abort()
-        self.connection, self.channel, self.spoilt = None, None, 0
+        self.connection, self.channel, self.aborted_channels = None, None, 0
 
 
 class RemoteShell:
@@ -109,10 +121,10 @@ class RemoteShell:
         """The least recently used link is first."""
         self._max_idle = reserve_connections()
         self._listed: tuple[Mapping[str, Host], Mapping[str, Host]] = ({}, {})
-        self._logins = Slots(LOGINS, LATE_LOGIN)
+        self._logins = Slots(MAX_CONCURRENT_LOGINS, LOGIN_SLOT_SECONDS)
         self._login_slots: WeakValueDictionary[tuple[str, int], asyncio.Semaphore] = WeakValueDictionary()
-        self._unwatched: dict[_HostLink, ShellDialogue] = {}
-        self._next_watch = 0.0
+        self._suspended: dict[_HostLink, ShellDialogue] = {}
+        self._resume_at = 0.0
 
     def certificates(self) -> Mapping[str, tuple[int, int]]:
         return self._credentials.certificates()
@@ -121,9 +133,9 @@ class RemoteShell:
         self, host: Host, program: str, *, deadline: float, max_bytes: int, fresh: bool = False, silence: float = 0
     ) -> ProgramOutput | HostFailure:
         """See `ports.Shell.run`. `fresh` uses a new login and shell, and closes them afterwards."""
-        if fault := check_program(program):
+        if problem := check_program(program):
             return HostFailure(
-                cause=FailureCause.PROTOCOL, reason=f"{host.name}: {fault}", remedy="correct the parameters"
+                cause=FailureCause.PROTOCOL, reason=f"{host.name}: {problem}", remedy="correct the parameters"
             )
         until = asyncio.get_running_loop().time() + deadline
         link = _HostLink(host) if fresh else self._get_link(self._links, host)
@@ -162,7 +174,7 @@ class RemoteShell:
                 connection.close()
             waits = [connection.wait_closed() for connection in connections]
             try:
-                async with asyncio.timeout(_CLOSE_WITHIN):
+                async with asyncio.timeout(_CLOSE_TIMEOUT):
                     await asyncio.gather(*waits, return_exceptions=True)
             except TimeoutError:
                 for connection in connections:
@@ -174,20 +186,22 @@ class RemoteShell:
         link = links.get(key)
         if link is not None and link.host is host:
             return link
-        if link is None or any(getattr(link.host, name) != getattr(host, name) for name in _ROUTE):
+        if link is None or any(getattr(link.host, name) != getattr(host, name) for name in _CONNECTION_FIELDS):
             if link is not None:
                 link.drop()
             link = links[key] = _HostLink(host)
         return link
 
     async def _run_on_link(
-        self, link: _HostLink, program: str, until: float, max_bytes: int, silence: float
+        self, link: _HostLink, program: str, until: float, max_bytes: int, idle_timeout: float
     ) -> ProgramOutput | HostFailure:
         trips = await self._prepare(link, until)
         if isinstance(trips, HostFailure):
             return trips
-        self._suspend_watch(link)
-        return await _run_program(link, program, until=until, max_bytes=max_bytes, silence=silence, trips=trips + 1)
+        self._suspend_timers(link)
+        return await _run_program(
+            link, program, until=until, max_bytes=max_bytes, idle_timeout=idle_timeout, trips=trips + 1
+        )
 
     async def _prepare(self, link: _HostLink, until: float) -> int | HostFailure:
         """Open a shell unless one is ready. Returns the number of round trips."""
@@ -204,37 +218,37 @@ class RemoteShell:
             link.login_seconds = time.monotonic() - began
         return opened
 
-    def _suspend_watch(self, link: _HostLink) -> None:
+    def _suspend_timers(self, link: _HostLink) -> None:
         """Suspend the timers briefly: asyncssh restarts one per packet, which adds a sixth to a short answer's cost."""
         assert link.connection is not None
         assert link.channel is not None
         link.connection.set_keepalive(0)
-        link.closely_watched = False
+        link.fast_keepalive = False
         loop = asyncio.get_running_loop()
-        if not self._next_watch:
-            self._next_watch = loop.time() + _UNWATCHED
-            loop.call_at(self._next_watch, self._resume_watch)
-        self._unwatched[link] = link.channel.dialogue
-        link.channel.dialogue.next_check = self._next_watch
+        if not self._resume_at:
+            self._resume_at = loop.time() + _TIMER_PAUSE_SECONDS
+            loop.call_at(self._resume_at, self._resume_timers)
+        self._suspended[link] = link.channel.dialogue
+        link.channel.dialogue.next_check = self._resume_at
 
-    def _resume_watch(self) -> None:
+    def _resume_timers(self) -> None:
         """Watch all connections and programs again, closely where a program still runs."""
-        unwatched, self._unwatched, self._next_watch = self._unwatched, {}, 0.0
-        for dialogue in unwatched.values():
+        suspended, self._suspended, self._resume_at = self._suspended, {}, 0.0
+        for dialogue in suspended.values():
             dialogue.check()
-        for link, dialogue in unwatched.items():
+        for link, dialogue in suspended.items():
             if link.connection is not None and not link.connection.is_closed():
                 # A keepalive would wait behind an upload. The program's limit on silence detects a dead host instead.
-                link.closely_watched = link.lock.locked() and not dialogue.uploaded
-                link.connection.set_keepalive(KEEPALIVE if link.closely_watched else IDLE_KEEPALIVE)
+                link.fast_keepalive = link.lock.locked() and not dialogue.uploaded
+                link.connection.set_keepalive(KEEPALIVE if link.fast_keepalive else IDLE_KEEPALIVE)
 
     async def _open_shell(self, link: _HostLink) -> int | HostFailure:
         """Open a shell and return the number of round trips. Nothing was sent yet, so a dead connection is replaced."""
-        link.spoil()
-        kept = not link.dead
-        for attempt in range(2 if kept else 1):
+        link.abort_channel()
+        is_reused = not link.dead
+        for attempt in range(2 if is_reused else 1):
             trips = _TRIPS_CHANNEL
-            if not kept or attempt:
+            if not is_reused or attempt:
                 link.drop()
                 connection = await self._open_connection(link.host)
                 if isinstance(connection, HostFailure):
@@ -243,14 +257,14 @@ class RemoteShell:
                 trips += _TRIPS_LOGIN
             assert link.connection is not None
             try:
-                async with asyncio.timeout(_SHELL_WITHIN):
+                async with asyncio.timeout(_SHELL_TIMEOUT):
                     channel = await open_channel(link.connection, link.host.model_copy(update={"user": link.user}))
             except TimeoutError:
                 link.drop()
                 return HostFailure(
                     cause=FailureCause.TIMEOUT,
-                    reason=f"{link.host.name} accepted the login, but no shell started within {_SHELL_WITHIN:.0f} s",
-                    remedy=f"look for hung processes: {FIND_HUNG}. LDAP or NFS may be blocking sudo or the login",
+                    reason=f"{link.host.name} accepted the login, but no shell started within {_SHELL_TIMEOUT:.0f} s",
+                    remedy=f"look for hung processes: {FIND_HUNG_COMMAND}. LDAP or NFS may be blocking sudo or the login",
                 )
             except (OSError, asyncssh.Error) as error:
                 failure = _explain_missing_session(
@@ -265,22 +279,22 @@ class RemoteShell:
         return failure
 
     async def _open_connection(
-        self, host: Host, behind: tuple[LoginPlan, ...] = ()
+        self, host: Host, dependents: tuple[LoginPlan, ...] = ()
     ) -> asyncssh.SSHClientConnection | HostFailure:
-        """Log in as the plan says. `behind` are the logins that need this host as a jump host, the last one first."""
-        outside = behind[0] if behind and host.name not in self.inventory.hosts else None
-        if self._planner.may_wait or "canonical" in host.ssh_args.lower():
-            plan = await asyncio.to_thread(self._planner.plan, host, behind=outside)
+        """Log in as the plan says. `dependents` are the logins that need this host as a jump host, the last one first."""
+        target_plan = dependents[0] if dependents and host.name not in self.inventory.hosts else None
+        if self._planner.may_block or "canonical" in host.ssh_args.lower():
+            plan = await asyncio.to_thread(self._planner.plan, host, target_plan=target_plan)
         else:
-            plan = self._planner.plan(host, behind=outside)
+            plan = self._planner.plan(host, target_plan=target_plan)
         if refusal := plan.refusal or plan.options.unresolved:
-            remedy = "move it to the ~/.ssh/config of netdiag's user, where commands are allowed, or use ProxyJump"
-            remedy = remedy if plan.refusal else "correct the name, or fix DNS on this machine"
-            return HostFailure(cause=FailureCause.UNREACHABLE, reason=f"{host.name}: {refusal}"[:300], remedy=remedy)
-        trust = self._known_hosts.of(plan.host, plan.known_hosts, plan.alias, plan.revoked_keys)
+            advice = "move it to the ~/.ssh/config of netdiag's user, where commands are allowed, or use ProxyJump"
+            advice = advice if plan.refusal else "correct the name, or fix DNS on this machine"
+            return HostFailure(cause=FailureCause.UNREACHABLE, reason=f"{host.name}: {refusal}"[:300], remedy=advice)
+        trust = self._known_hosts.find_trusted(plan.host, plan.known_hosts, plan.alias, plan.revoked_keys)
         if isinstance(trust, HostFailure):
             return compare_with_ssh(trust, plan, self._known_hosts)
-        tunnel = await self._open_tunnel(plan, behind) if plan.jump is not None else None
+        tunnel = await self._open_tunnel(plan, dependents) if plan.jump is not None else None
         if isinstance(tunnel, HostFailure):
             return tunnel
         offer = await self._credentials.offer(plan)
@@ -289,19 +303,21 @@ class RemoteShell:
         login_slots = self._login_slots.setdefault(
             (plan.host.address, plan.host.port), asyncio.Semaphore(LOGINS_PER_ADDRESS)
         )
-        crowded = login_slots.locked() or self._logins.full
-        witness = LoginWitness()
-        async with login_slots, self._logins.take():
-            if crowded:
+        is_contended = login_slots.locked() or self._logins.is_full
+        recorder = LoginRecorder()
+        async with login_slots, self._logins.acquire():
+            if is_contended:
                 await asyncio.sleep(secrets.randbelow(1000) / 1000 * _JITTER)
             offered = " and ".join(offer.names)
-            found = await log_in(plan.host, trust, offer.pairs, tunnel, plan=plan, witness=witness, offered=offered)
-            if isinstance(found, HostFailure) and plan.fallback and witness.connection is None:
+            result = await log_in(plan.host, trust, offer.pairs, tunnel, plan=plan, recorder=recorder, offered=offered)
+            if isinstance(result, HostFailure) and plan.fallback and recorder.connection is None:
                 plan = replace(plan, jump=None, command=plan.fallback)
-                found = await log_in(plan.host, trust, offer.pairs, None, plan=plan, witness=witness, offered=offered)
-        if isinstance(found, HostFailure):
-            return compare_with_ssh(found, plan, self._known_hosts, offer, witness.asked)
-        return found
+                result = await log_in(
+                    plan.host, trust, offer.pairs, None, plan=plan, recorder=recorder, offered=offered
+                )
+        if isinstance(result, HostFailure):
+            return compare_with_ssh(result, plan, self._known_hosts, offer, recorder.auth_method)
+        return result
 
     def _get_listed_hosts(self) -> Mapping[str, Host]:
         hosts = self.inventory.hosts
@@ -312,7 +328,7 @@ class RemoteShell:
         return self._listed[1]
 
     async def _open_tunnel(
-        self, plan: LoginPlan, behind: tuple[LoginPlan, ...]
+        self, plan: LoginPlan, dependents: tuple[LoginPlan, ...]
     ) -> asyncssh.SSHClientConnection | HostFailure:
         """The connection to the jump host. All hosts behind it share it, and no program runs on it."""
         name, listed_hosts = plan.host.name, self._get_listed_hosts()
@@ -320,16 +336,18 @@ class RemoteShell:
             jump = self._planner.plan_jump_host(plan, listed_hosts)
         except ValueError as error:
             return HostFailure(cause=FailureCause.UNREACHABLE, reason=f"{name}: {error}", remedy="correct it")
-        if jump.name in [before.host.name for before in (plan, *behind)]:
+        if jump.name in [before.host.name for before in (plan, *dependents)]:
             reason = f"{name}: its jump hosts form a loop ({jump.name})"
             return HostFailure(
                 cause=FailureCause.UNREACHABLE, reason=reason, remedy="correct `jump` in the inventory, or ProxyJump"
             )
         listed = jump is listed_hosts.get(jump.name)
-        link = self._get_link(self._tunnels, jump, "" if listed else str([getattr(jump, name) for name in _ROUTE]))
+        link = self._get_link(
+            self._tunnels, jump, "" if listed else str([getattr(jump, name) for name in _CONNECTION_FIELDS])
+        )
         async with link.lock:
             if link.connection is None or link.dead:
-                connection = await self._open_connection(jump, (plan, *behind))
+                connection = await self._open_connection(jump, (plan, *dependents))
                 if isinstance(connection, HostFailure):
                     reason = f"{name}: cannot connect to jump host {jump.name}: {connection.reason}"
                     return connection.model_copy(update={"reason": reason})
@@ -340,7 +358,7 @@ class RemoteShell:
 
 
 async def _run_program(
-    link: _HostLink, program: str, *, until: float, max_bytes: int, silence: float, trips: int
+    link: _HostLink, program: str, *, until: float, max_bytes: int, idle_timeout: float, trips: int
 ) -> ProgramOutput:
     """Send the program and read its answer. From here on the program may have run, even if this fails."""
     channel, connection = link.channel, link.connection
@@ -348,36 +366,38 @@ async def _run_program(
     assert connection is not None
     timed_out, frame = False, None
     try:
-        frame = await channel.dialogue.ask(channel.write, program, max_bytes=max_bytes, until=until, silence=silence)
+        frame = await channel.dialogue.run(
+            channel.write, program, max_bytes=max_bytes, until=until, idle_timeout=idle_timeout
+        )
     except TimeoutError:
         timed_out = True
     except (OSError, asyncssh.Error):
         pass  # the channel broke while the program was sent: it is unknown how much arrived
     finally:
         if not channel.usable:
-            link.spoil()
-        if link.closely_watched and not connection.is_closed():
+            link.abort_channel()
+        if link.fast_keepalive and not connection.is_closed():
             connection.set_keepalive(IDLE_KEEPALIVE)
     return ProgramOutput(
-        stdout=frame.cut() if frame is not None else channel.dialogue.cut,
+        stdout=frame.partial_stdout() if frame is not None else channel.dialogue.partial_stdout,
         status=frame.status if frame is not None else None,
         root=channel.root,
         root_reason=channel.root_reason,
         host_key=link.fingerprint,
-        truncated=frame is not None and frame.doubt is Doubt.OVERFLOW,
+        truncated=frame is not None and frame.error is FrameError.OVERFLOW,
         timed_out=timed_out,
         hung=channel.dialogue.hung,
-        trips=trips,
+        round_trips=trips,
         user=link.user,
         sudo_options=channel.sudo_options,
         login_seconds=link.login_seconds,
     )
 
 
-def _make_timeout(host: Host, why: str) -> HostFailure:
+def _make_timeout(host: Host, reason: str) -> HostFailure:
     return HostFailure(
         cause=FailureCause.TIMEOUT,
-        reason=f"{host.name} ({format_known_hosts_name(host)}) timed out: {why}",
+        reason=f"{host.name} ({format_known_hosts_name(host)}) timed out: {reason}",
         remedy="check that the host is up and not overloaded, and that no firewall drops the port",
     )
 

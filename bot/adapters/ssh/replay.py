@@ -4,7 +4,7 @@ from pathlib import Path
 
 from bot.core.errors import ConfigError
 from bot.core.hosts.host import FailureCause, Host, HostFailure
-from bot.core.visit.recording import MAX_FILE, Recording, load_recording, replay_recording
+from bot.core.visit.recording import MAX_FILE_LENGTH, Recording, load_recording, replay_recording
 from bot.engine.ports.hosts import ProgramOutput
 
 HOST_KEY = "replay"
@@ -24,18 +24,18 @@ class ReplayShell:
             recording = self._load_recording(host.recording or "")
             stdout = replay_recording(recording, program)
         except OSError as error:
-            why = f"{host.name}: recording {host.recording} cannot be read: {error.strerror}"
+            reason = f"{host.name}: recording {host.recording} cannot be read: {error.strerror}"
             return HostFailure(
-                cause=FailureCause.UNREACHABLE, reason=why, remedy="correct `recording` in the inventory"
+                cause=FailureCause.UNREACHABLE, reason=reason, remedy="correct `recording` in the inventory"
             )
         except (ConfigError, UnicodeDecodeError) as error:
-            why = f"{host.name}: recording {host.recording} is invalid: {error}"
+            reason = f"{host.name}: recording {host.recording} is invalid: {error}"
             return HostFailure(
-                cause=FailureCause.UNREACHABLE, reason=why, remedy="record it again: netdiag record HOST"
+                cause=FailureCause.UNREACHABLE, reason=reason, remedy="record it again: netdiag record HOST"
             )
         except ValueError as error:
-            why = f"{host.name} is a recording, not a live host: {error}"
-            return HostFailure(cause=FailureCause.UNREACHABLE, reason=why, remedy="use a live host")
+            reason = f"{host.name} is a recording, not a live host: {error}"
+            return HostFailure(cause=FailureCause.UNREACHABLE, reason=reason, remedy="use a live host")
         return ProgramOutput(
             stdout=stdout[:max_bytes],
             status=0 if len(stdout) <= max_bytes else None,
@@ -52,8 +52,8 @@ class ReplayShell:
         path = Path(file)
         status = path.stat()
         version = status.st_mtime_ns, status.st_size
-        kept = self._loaded.get(file)
-        if kept is None or kept[0] != version:
+        cached = self._loaded.get(file)
+        if cached is None or cached[0] != version:
             with path.open(encoding="utf-8") as opened:
-                kept = self._loaded[file] = version, load_recording(opened.read(MAX_FILE + 1), file)
-        return kept[1]
+                cached = self._loaded[file] = version, load_recording(opened.read(MAX_FILE_LENGTH + 1), file)
+        return cached[1]

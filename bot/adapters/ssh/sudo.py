@@ -38,6 +38,6 @@ def explain_confinement(lines: Collection[bytes]) -> SudoRefusal | None:
     return SudoRefusal("sudoers sets log_subcmds or intercept, which breaks diagnoses and rollbacks", options)
 
 
-def explain_complaint(complaint: str) -> SudoRefusal:
-    options = ("requiretty",) if _NEEDS_TTY.search(complaint) else ()
-    return SudoRefusal(complaint or "sudo -n sh ended without a message", options)
+def explain_sudo_error(stderr: str) -> SudoRefusal:
+    options = ("requiretty",) if _NEEDS_TTY.search(stderr) else ()
+    return SudoRefusal(stderr or "sudo -n sh ended without a message", options)

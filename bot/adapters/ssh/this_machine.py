@@ -10,7 +10,7 @@ from glob import glob, has_magic
 
 from bot.adapters.ssh.client_config import ConfigLine, parse_lines
 
-_COMMAND_WITHIN = 10.0
+_COMMAND_TIMEOUT = 10.0
 _WRITABLE_BY_OTHERS = stat.S_IWGRP | stat.S_IWOTH
 
 
@@ -30,7 +30,7 @@ class ThisMachine:
         self.home = os.path.expanduser("~")
         self.name = socket.gethostname()
         self.runs_commands = False
-        self._found: dict[str, tuple[int, Sequence[str]]] = {}
+        self._glob_cache: dict[str, tuple[int, Sequence[str]]] = {}
         self._parsed: dict[str, tuple[tuple[int, int, int], Sequence[ConfigLine]]] = {}
 
     def variable(self, name: str) -> str | None:
@@ -42,26 +42,26 @@ class ThisMachine:
         if checked and (status.st_uid not in (0, self.uid) or status.st_mode & _WRITABLE_BY_OTHERS):
             raise PermissionError(0, f"it is writable by other users, which ssh also rejects: chmod go-w {file}")
         version = status.st_mtime_ns, status.st_size, status.st_ino
-        known = self._parsed.get(file)
-        if known is None or known[0] != version:
+        cached = self._parsed.get(file)
+        if cached is None or cached[0] != version:
             with open(file, encoding="utf-8-sig", errors="replace") as text:
-                known = self._parsed[file] = version, tuple(parse_lines(text.read(), file))
-            self.runs_commands |= any(map(_may_block, known[1]))
-        return known[1]
+                cached = self._parsed[file] = version, tuple(parse_lines(text.read(), file))
+            self.runs_commands |= any(map(_may_block, cached[1]))
+        return cached[1]
 
     def find_files(self, pattern: str) -> Sequence[str]:
         """The files that match a glob, in order. The result is cached until their directory changes."""
-        folder = pattern.rpartition("/")[0]
-        if has_magic(folder):
+        directory = pattern.rpartition("/")[0]
+        if has_magic(directory):
             return sorted(glob(pattern))
         try:
-            version = os.stat(folder or "/").st_mtime_ns
+            version = os.stat(directory or "/").st_mtime_ns
         except OSError:
             return ()
-        known = self._found.get(pattern)
-        if known is None or known[0] != version:
-            known = self._found[pattern] = version, sorted(glob(pattern))
-        return known[1]
+        cached = self._glob_cache.get(pattern)
+        if cached is None or cached[0] != version:
+            cached = self._glob_cache[pattern] = version, sorted(glob(pattern))
+        return cached[1]
 
     def resolves(self, name: str) -> bool:
         try:
@@ -76,7 +76,7 @@ class ThisMachine:
             done = subprocess.run(
                 [shell, "-c", command],
                 stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
-                timeout=_COMMAND_WITHIN, check=False,
+                timeout=_COMMAND_TIMEOUT, check=False,
             )  # fmt: skip
         except (OSError, subprocess.TimeoutExpired):
             return False

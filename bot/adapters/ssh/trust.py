@@ -87,7 +87,7 @@ class _KnownHostsFile:
 
     def __init__(self, file: str, version: tuple[int, int]) -> None:
         self.version = version
-        self.lines = {mark: _Lines() for mark in ("", _AUTHORITY, _REVOKED)}
+        self.lines = {marker: _Lines() for marker in ("", _AUTHORITY, _REVOKED)}
         with open(file, encoding="utf-8", errors="replace") as source:
             for text in source:
                 words = text.split(None, 2 if text.lstrip().startswith("@") else 1)
@@ -103,9 +103,9 @@ class KnownHosts:
 
     def __init__(self) -> None:
         self._files: dict[str, _KnownHostsFile] = {}
-        self._found: dict[tuple[object, ...], TrustedKeys] = {}
+        self._cache: dict[tuple[object, ...], TrustedKeys] = {}
 
-    def of(
+    def find_trusted(
         self, host: Host, sources: Sequence[str] = (), alias: str = "", revoked_keys: str = ""
     ) -> TrustedKeys | HostFailure:
         """The trusted keys of `host`, or a HOST_KEY_UNKNOWN failure with the reason and remedy.
@@ -114,11 +114,11 @@ class KnownHosts:
         that the files have for the host (HostKeyAlias). `revoked_keys` is a file with keys that no host may have.
         """
         if revoked_keys:
-            trust = self.of(host, sources, alias)
+            trust = self.find_trusted(host, sources, alias)
             return _revoke_keys(trust, host, revoked_keys) if isinstance(trust, TrustedKeys) else trust
         if not sources:
-            own = host.known_hosts
-            sources = (own,) if isinstance(own, str) else own or ()
+            configured = host.known_hosts
+            sources = (configured,) if isinstance(configured, str) else configured or ()
         inline = [source for source in sources if source.startswith(_INLINE)]
         if inline:
             return _trust_inline_keys(host, inline)
@@ -131,14 +131,14 @@ class KnownHosts:
         if not files:
             return _explain_unknown_key(host, (missing or ["no known_hosts is configured for it"])[0], sources)
         key = (*sources, *(file.version for file in files), host.name, host.address, host.port, alias)
-        if key not in self._found:
-            self._found[key] = _match_host(files, host, alias, " or ".join(sources))
-        trust = self._found[key]
+        if key not in self._cache:
+            self._cache[key] = _match_host(files, host, alias, " or ".join(sources))
+        trust = self._cache[key]
         if trust.keys or trust.authorities:
             return trust
-        there = [source for source in sources if source in self._files]
-        why = f"{' and '.join(there)} {'have' if there[1:] else 'has'} no key for {alias or 'it'}"
-        return _explain_unknown_key(host, why, there, alias)
+        readable = [source for source in sources if source in self._files]
+        reason = f"{' and '.join(readable)} {'have' if readable[1:] else 'has'} no key for {alias or 'it'}"
+        return _explain_unknown_key(host, reason, readable, alias)
 
     def find_revoked(
         self, host: Host, sources: Sequence[str], alias: str = "", revoked_keys: str = ""
@@ -154,11 +154,11 @@ class KnownHosts:
     def _read_cached(self, source: str) -> _KnownHostsFile:
         status = os.stat(source)
         version = status.st_mtime_ns, status.st_size
-        known = self._files.get(source)
-        if known is None or known.version != version:
-            known = self._files[source] = _KnownHostsFile(source, version)
-            self._found.clear()
-        return known
+        cached = self._files.get(source)
+        if cached is None or cached.version != version:
+            cached = self._files[source] = _KnownHostsFile(source, version)
+            self._cache.clear()
+        return cached
 
 
 def _match_host(files: Sequence[_KnownHostsFile], host: Host, alias: str, source: str) -> TrustedKeys:
@@ -174,8 +174,8 @@ def _match_host(files: Sequence[_KnownHostsFile], host: Host, alias: str, source
     for name in names:
         keys = keys or _find_keys(files, "", name, port)
     authorities = {name: found for name in names if (found := _find_keys(files, _AUTHORITY, name, port))}
-    places = [(name, place) for name in names for place in dict.fromkeys((port, None))]
-    revoked = [line for name, place in places for line in _find_lines(files, _REVOKED, name, place)]
+    lookups = [(name, lookup_port) for name in names for lookup_port in dict.fromkeys((port, None))]
+    revoked = [line for name, lookup_port in lookups for line in _find_lines(files, _REVOKED, name, lookup_port)]
     identity, *others = authorities or (first,)
     trusted = [*keys, *(pair for found in authorities.values() for pair in found)]
     return TrustedKeys(
@@ -189,18 +189,18 @@ def _match_host(files: Sequence[_KnownHostsFile], host: Host, alias: str, source
 
 
 def _find_keys(
-    files: Sequence[_KnownHostsFile], mark: str, name: str, port: int | None
+    files: Sequence[_KnownHostsFile], marker: str, name: str, port: int | None
 ) -> list[tuple[asyncssh.SSHKey, str]]:
     """The keys of a host, each with its file: those for its port, or else those for no port."""
-    for place in dict.fromkeys((port, None)):
-        if found := list(_parse_keys(_find_lines(files, mark, name, place))):
+    for lookup_port in dict.fromkeys((port, None)):
+        if found := list(_parse_keys(_find_lines(files, marker, name, lookup_port))):
             return found
     return []
 
 
-def _find_lines(files: Sequence[_KnownHostsFile], mark: str, name: str, port: int | None) -> Iterator[_Line]:
+def _find_lines(files: Sequence[_KnownHostsFile], marker: str, name: str, port: int | None) -> Iterator[_Line]:
     for file in files:
-        yield from file.lines[mark].find(name.lower(), port)
+        yield from file.lines[marker].find(name.lower(), port)
 
 
 def _revoke_keys(trust: TrustedKeys, host: Host, file: str) -> TrustedKeys | HostFailure:
@@ -210,8 +210,8 @@ def _revoke_keys(trust: TrustedKeys, host: Host, file: str) -> TrustedKeys | Hos
             lines = [line for line in text if line.strip() and not line.startswith("#")]
         keys = [asyncssh.import_public_key(line) for line in lines]
     except (OSError, ValueError) as error:
-        why = getattr(error, "strerror", None) or "it is not a list of public keys"
-        return _explain_unknown_key(host, f"RevokedHostKeys {file} cannot be read: {why}")
+        reason = getattr(error, "strerror", None) or "it is not a list of public keys"
+        return _explain_unknown_key(host, f"RevokedHostKeys {file} cannot be read: {reason}")
     return replace(trust, revoked=(*trust.revoked, *keys))
 
 
@@ -230,10 +230,10 @@ def _trust_inline_keys(host: Host, lines: Sequence[str]) -> TrustedKeys | HostFa
     return TrustedKeys(keys, (), (), host.address, "the inventory")
 
 
-def _explain_unknown_key(host: Host, why: str, files: Sequence[str] = (), alias: str = "") -> HostFailure:
+def _explain_unknown_key(host: Host, reason: str, files: Sequence[str] = (), alias: str = "") -> HostFailure:
     return HostFailure(
         cause=FailureCause.HOST_KEY_UNKNOWN,
-        reason=f"the host key of {host.name} ({format_known_hosts_name(host)}) is not known: {why}",
+        reason=f"the host key of {host.name} ({format_known_hosts_name(host)}) is not known: {reason}",
         remedy=describe_key_check(host, files[0] if files else "", alias),
     )
 
@@ -243,8 +243,8 @@ def format_known_hosts_name(host: Host) -> str:
 
 
 def describe_key_check(host: Host, file: str = "", alias: str = "") -> str:
-    own = host.known_hosts if isinstance(host.known_hosts, str) else next(iter(host.known_hosts or ()), "")
-    file = file or ("" if own.startswith(_INLINE) else own) or "known_hosts"
+    configured = host.known_hosts if isinstance(host.known_hosts, str) else next(iter(host.known_hosts or ()), "")
+    file = file or ("" if configured.startswith(_INLINE) else configured) or "known_hosts"
     scan = f"ssh-keyscan -t ed25519 -p {host.port} {host.address}"
     renamed = f"{scan} | sed 's/^[^ ]*/{alias}/'" if alias else scan
     return (

@@ -22,20 +22,20 @@ from sqlalchemy.ext.asyncio import AsyncEngine, create_async_engine
 from sqlalchemy.pool import ConnectionPoolEntry
 
 from bot.adapters.store.server import build_url, create_server_engine
-from bot.adapters.store.silent_server import follow_connections
 from bot.adapters.store.state_dir import share_new_files
+from bot.adapters.store.unresponsive_server import track_connections
 from bot.core.errors import ConfigError
 from bot.core.store_url import is_sqlite_file
 
-BUSY_TIMEOUT = 15_000
+BUSY_TIMEOUT_MS = 15_000
 """Milliseconds that a writer waits for the lock."""
 
-_RETRY_DELAY = 20
+_RETRY_DELAY_MS = 20
 
 READ_OPTIONS = {"netdiag_read": True}
 """Execution options for a read-only transaction, which does not wait for writers."""
 
-ALONE_OPTIONS = {"netdiag_alone": True}
+EXCLUSIVE_OPTIONS = {"netdiag_alone": True}
 """Execution options for a transaction that requires exclusive access to an SQLite database."""
 
 _EXAMPLE = "for example postgresql://user@host/netdiag (driver: pip install asyncpg)"
@@ -52,7 +52,7 @@ def immutable_url(path: Path) -> str:
     return f"sqlite+aiosqlite:///file:{quote(str(path))}?immutable=1&mode=ro&uri=true"
 
 
-def find_folder(url: URL) -> Path | None:
+def find_directory(url: URL) -> Path | None:
     if url.get_backend_name() != "sqlite" or not url.database:
         return None
     is_uri = url.database.startswith("file:")  # as `immutable_url` writes it
@@ -65,7 +65,7 @@ def connect_database(url: str) -> AsyncEngine:
         parsed = make_url(url) if is_sqlite_file(url) else build_url(url)
         if parsed.get_backend_name() != "sqlite":
             server = create_server_engine(parsed, pool_pre_ping=True)
-            follow_connections(server)
+            track_connections(server)
             return server
         # Without isolation_level=None the driver begins deferred transactions: two could read before either writes.
         engine = create_async_engine(parsed, connect_args={"isolation_level": None, "factory": _ClosingConnection})
@@ -106,7 +106,7 @@ class _ClosingConnection(sqlite3.Connection):
 def _prepare_connection(database: str | None, connection: DBAPIConnection, _: ConnectionPoolEntry) -> None:
     async def prepare(driver: aiosqlite.Connection) -> None:
         with share_new_files(database):
-            await driver.execute_fetchall(f"PRAGMA busy_timeout={BUSY_TIMEOUT}")
+            await driver.execute_fetchall(f"PRAGMA busy_timeout={BUSY_TIMEOUT_MS}")
             await _enable_write_ahead_log(driver)
             await driver.execute_fetchall("PRAGMA synchronous=FULL")
             await driver.execute_fetchall("PRAGMA foreign_keys=ON")
@@ -116,13 +116,13 @@ def _prepare_connection(database: str | None, connection: DBAPIConnection, _: Co
 
 async def _enable_write_ahead_log(driver: aiosqlite.Connection) -> None:
     """Enable WAL, retrying while other processes do the same: SQLite ignores `busy_timeout` here."""
-    for _ in range(BUSY_TIMEOUT // _RETRY_DELAY):
+    for _ in range(BUSY_TIMEOUT_MS // _RETRY_DELAY_MS):
         try:
             await driver.execute_fetchall("PRAGMA journal_mode=WAL")
         except sqlite3.OperationalError as error:
             if error.sqlite_errorcode != sqlite3.SQLITE_BUSY:
                 raise
-            await asyncio.sleep(_RETRY_DELAY / 1000)
+            await asyncio.sleep(_RETRY_DELAY_MS / 1000)
         else:
             return
     await driver.execute_fetchall("PRAGMA journal_mode=WAL")

@@ -10,36 +10,36 @@ from bot.adapters.store.state_dir import DATABASE, HEADS
 from bot.adapters.store.tables import MOVED
 from bot.core.errors import ConfigError, NoStore
 
-USUAL = (Path("/var/lib/netdiag"), Path("/state"))
+DEFAULT_STATE_DIRS = (Path("/var/lib/netdiag"), Path("/state"))
 """The state directories of the systemd unit and of the container."""
 PROGRAM = "netdiag"
 PROCESSES = Path("/proc")
-USED = """SELECT EXISTS (SELECT 1 FROM changes) OR EXISTS (SELECT 1 FROM visits)
+WAS_USED_QUERY = """SELECT EXISTS (SELECT 1 FROM changes) OR EXISTS (SELECT 1 FROM visits)
     OR EXISTS (SELECT 1 FROM fires) OR EXISTS (SELECT 1 FROM silences)"""
-NONE_YET = "It is created by the first `netdiag diagnose` or `netdiag serve`"
+FIRST_RUN_HINT = "It is created by the first `netdiag diagnose` or `netdiag serve`"
 
 
 def has_store(state: Path) -> bool:
     """Whether a state directory holds an SQLite store. Raises ConfigError if permission is denied."""
     database = state / DATABASE
     try:
-        begun = database.stat().st_size > 0
-        closed = not os.access(database, os.R_OK, effective_ids=True)
+        has_data = database.stat().st_size > 0
+        denied = not os.access(database, os.R_OK, effective_ids=True)
     except PermissionError:
-        begun = closed = True
+        has_data = denied = True
     except (FileNotFoundError, NotADirectoryError):
         return False
     except OSError:
         return True  # the disk is unavailable; opening the store reports that
-    if closed:
+    if denied:
         owner = _name_owner(state)
-        remedy = f"run `sudo -u {owner} netdiag …`, or share the state directory (see `netdiag manual operations`)"
-        error = ConfigError.with_remedy(f"{state}: only {owner} can access this store", remedy)
+        advice = f"run `sudo -u {owner} netdiag …`, or share the state directory (see `netdiag manual operations`)"
+        error = ConfigError.with_advice(f"{state}: only {owner} can access this store", advice)
         raise error from PermissionError(str(database))
-    return begun
+    return has_data
 
 
-def holds_store(state: Path) -> bool:
+def has_active_store(state: Path) -> bool:
     if not has_store(state):
         return False
     try:
@@ -51,16 +51,16 @@ def holds_store(state: Path) -> bool:
 
 def missing_store_error(state: Path) -> NoStore:
     missing = f"{state}: there is no store in this directory"
-    if error := _point_elsewhere(state, missing):
+    if error := _suggest_other_store(state, missing):
         return error
     if (state / HEADS).exists():
         problem = f"{missing}, only its signed checkpoints"
-        return NoStore.with_remedy(problem, "the store is in another database, so set NETDIAG_STORE", ": ")
+        return NoStore.with_advice(problem, "the store is in another database, so set NETDIAG_STORE", ": ")
     return first_run_error(f"{missing}; to use the bot's store, pass --state or set NETDIAG_STATE")
 
 
 def first_run_error(message: str) -> NoStore:
-    error = NoStore(f"{message}. {NONE_YET}")
+    error = NoStore(f"{message}. {FIRST_RUN_HINT}")
     error.first_run = True
     return error
 
@@ -69,7 +69,7 @@ def leftover_error(state: Path) -> NoStore | None:
     """The error for an unused store when this machine has another one. 0.1.0 created such stores by accident."""
     if not has_store(state) or _was_used(state):
         return None
-    return _point_elsewhere(state, f"{state}: the store in this directory has never been used")
+    return _suggest_other_store(state, f"{state}: the store in this directory has never been used")
 
 
 def explain_missing_store(state: Path) -> str:
@@ -83,19 +83,19 @@ def explain_leftover(state: Path) -> str:
 def _was_used(state: Path) -> bool:
     try:
         with open_read_only(state / DATABASE) as opened:
-            return bool(opened.execute(USED).fetchone()[0])
+            return bool(opened.execute(WAS_USED_QUERY).fetchone()[0])
     except sqlite3.Error:
         return True  # corrupt or an older schema; opening it gives a better error
 
 
-def _point_elsewhere(state: Path, problem: str) -> NoStore | None:
-    for place in dict.fromkeys([*_find_open_stores(), *USUAL]):
+def _suggest_other_store(state: Path, problem: str) -> NoStore | None:
+    for candidate in dict.fromkeys([*_find_open_stores(), *DEFAULT_STATE_DIRS]):
         try:
-            if place != state and has_store(place):
-                remedy = f"add --state {place}, or set `state` in /etc/netdiag/netdiag.toml"
-                return NoStore.with_remedy(f"{problem}, but there is one in {place}", remedy, ": ")
+            if candidate != state and has_store(candidate):
+                advice = f"add --state {candidate}, or set `state` in /etc/netdiag/netdiag.toml"
+                return NoStore.with_advice(f"{problem}, but there is one in {candidate}", advice, ": ")
         except ConfigError as error:
-            return NoStore.with_remedy(problem, f"The right one may be in {error}", ". ")
+            return NoStore.with_advice(problem, f"The right one may be in {error}", ". ")
     return None
 
 

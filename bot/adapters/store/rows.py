@@ -13,7 +13,7 @@ from bot.adapters.store import tables
 from bot.core.audit import AuditEntry
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.legacy_text import read_denial
-from bot.engine.ports.store import Place, Values
+from bot.engine.ports.store import ValueKey, Values
 
 _VALUE = select(tables.memory.c.value).where(
     tables.memory.c.kind == bindparam("kind"), tables.memory.c.key == bindparam("key")
@@ -36,18 +36,18 @@ async def fetch_value(connection: AsyncConnection, kind: str, key: str) -> Mappi
     return None if row is None else dict(json.loads(row["value"]))
 
 
-async def fetch_values(connection: AsyncConnection, places: Sequence[Place]) -> Values:
-    kept = tables.memory.c
-    here = or_(*((kept.kind == kind) & (kept.key == key) for kind, key in places))
-    found = await fetch_all(connection, select(kept.kind, kept.key, kept.value).where(here))
+async def fetch_values(connection: AsyncConnection, keys: Sequence[ValueKey]) -> Values:
+    columns = tables.memory.c
+    condition = or_(*((columns.kind == kind) & (columns.key == key) for kind, key in keys))
+    found = await fetch_all(connection, select(columns.kind, columns.key, columns.value).where(condition))
     return {(row["kind"], row["key"]): dict(json.loads(row["value"])) for row in found}
 
 
 async def fetch_recent_values(connection: AsyncConnection, kind: str, since: datetime) -> Sequence[Mapping[str, Any]]:
     """The small values of a kind that were set at `since` or later, the oldest first."""
-    kept = tables.memory.c
-    wanted = select(kept.value).where(kept.kind == kind, kept.at >= since).order_by(kept.at, kept.key)
-    return [dict(json.loads(row["value"])) for row in await fetch_all(connection, wanted)]
+    columns = tables.memory.c
+    query = select(columns.value).where(columns.kind == kind, columns.at >= since).order_by(columns.at, columns.key)
+    return [dict(json.loads(row["value"])) for row in await fetch_all(connection, query)]
 
 
 def parse_entry(row: RowMapping, epoch: str) -> AuditEntry:

@@ -25,7 +25,7 @@ from bot.core.audit import ChainHead
 from bot.core.errors import ConfigError
 
 KEY, PUBLIC = "audit.key", "audit.pub"
-RESTORE = "restore it from a backup"
+RESTORE_ADVICE = "restore it from a backup"
 NO_KEY = "it is empty or contains no key"
 
 
@@ -36,14 +36,14 @@ class SigningKeys:
     public: bytes
     """32 raw bytes. Empty if both key files are lost."""
     private: Ed25519PrivateKey | None
-    trouble: str = ""
+    error_message: str = ""
     """The reason the log cannot be signed, with the remedy. Empty if the key merely belongs to another user."""
     error: ConfigError | None = None
 
     def sign(self, head: ChainHead) -> ChainHead | None:
         if self.private is None:
             return None
-        return ChainHead(head.epoch, head.seq, head.hash, self.private.sign(head.message()).hex())
+        return ChainHead(head.epoch, head.seq, head.hash, self.private.sign(head.signed_bytes()).hex())
 
 
 def load_keys(state: Path, *, create: bool = True) -> SigningKeys:
@@ -51,11 +51,11 @@ def load_keys(state: Path, *, create: bool = True) -> SigningKeys:
     private, public = state / KEY, state / PUBLIC
     # Check for the log first: a process that is creating one right now has already written the keys. An empty database
     # file is what a full disk leaves after the first start.
-    begun = any((state / name).exists() and (state / name).stat().st_size for name in (DATABASE, HEADS))
-    signer, private_key_error = _load_signer(private, create=create and not begun and not public.exists())
-    known, public_key_error = _load_public_half(public, signer, write=create)
+    has_log = any((state / name).exists() and (state / name).stat().st_size for name in (DATABASE, HEADS))
+    signer, private_key_error = _load_signer(private, create=create and not has_log and not public.exists())
+    public_key, public_key_error = _load_public_half(public, signer, write=create)
     error = private_key_error or public_key_error
-    return SigningKeys(known, signer, str(error or ""), error)
+    return SigningKeys(public_key, signer, str(error or ""), error)
 
 
 def read_public_key(path: Path) -> bytes:
@@ -64,9 +64,9 @@ def read_public_key(path: Path) -> bytes:
         key = load_pem_public_key(path.read_bytes())
         return key.public_bytes(Encoding.Raw, PublicFormat.Raw)
     except (OSError, ValueError) as error:
-        why = error.strerror if isinstance(error, OSError) else NO_KEY
-        raise ConfigError.with_remedy(
-            f"{path}: cannot be read as the public key of the log ({why})", RESTORE
+        reason = error.strerror if isinstance(error, OSError) else NO_KEY
+        raise ConfigError.with_advice(
+            f"{path}: cannot be read as the public key of the log ({reason})", RESTORE_ADVICE
         ) from error
 
 
@@ -82,12 +82,12 @@ def _read_private_key(path: Path) -> Ed25519PrivateKey:
     try:
         key = load_pem_private_key(path.read_bytes(), None)
     except FileNotFoundError as error:
-        raise ConfigError.with_remedy(f"{path}: the signing key of the log is missing", RESTORE) from error
+        raise ConfigError.with_advice(f"{path}: the signing key of the log is missing", RESTORE_ADVICE) from error
     except (ValueError, TypeError) as error:
         problem = f"{path}: cannot be read as the signing key of the log ({NO_KEY})"
-        raise ConfigError.with_remedy(problem, RESTORE) from error
+        raise ConfigError.with_advice(problem, RESTORE_ADVICE) from error
     if not isinstance(key, Ed25519PrivateKey):
-        raise ConfigError.with_remedy(
+        raise ConfigError.with_advice(
             f"{path}: not an Ed25519 key", "restore the key that signed this log from a backup"
         )
     return key
@@ -102,12 +102,12 @@ def _load_signer(private: Path, *, create: bool) -> tuple[Ed25519PrivateKey | No
     except ConfigError as error:
         return None, error
     except OSError as error:
-        closed = isinstance(error, PermissionError) and private.exists()
-        if closed and os.geteuid() not in {private.stat().st_uid, private.parent.stat().st_uid}:
+        denied = isinstance(error, PermissionError) and private.exists()
+        if denied and os.geteuid() not in {private.stat().st_uid, private.parent.stat().st_uid}:
             return None, None  # it belongs to another user, as is normal for approvers at the terminal
-        remedy = "make the bot's user its owner (chown, chmod 600)"
+        advice = "make the bot's user its owner (chown, chmod 600)"
         problem = f"{private}: the signing key of the log cannot be read or created ({error.strerror})"
-        return None, ConfigError.with_remedy(problem, remedy)
+        return None, ConfigError.with_advice(problem, advice)
 
 
 def _load_public_half(
@@ -122,18 +122,20 @@ def _load_public_half(
                 _write_new_file(public, derived.public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo), 0o644)
         return raw, None
     try:
-        known = read_public_key(public)
+        public_key = read_public_key(public)
     except ConfigError as error:
         return raw, error
-    if raw and known != raw:
-        return known, ConfigError.with_remedy(f"{public.with_name(KEY)}: this key does not match {public}", RESTORE)
-    return known, None
+    if raw and public_key != raw:
+        return public_key, ConfigError.with_advice(
+            f"{public.with_name(KEY)}: this key does not match {public}", RESTORE_ADVICE
+        )
+    return public_key, None
 
 
 def _write_new_file(path: Path, content: bytes, mode: int) -> None:
     """Create a file atomically. If several processes race, the first one wins."""
-    draft = path.with_name(f"{path.name}.{os.getpid()}")
-    handle = open_or_create(draft, os.O_WRONLY | os.O_TRUNC, mode)
+    temp_file = path.with_name(f"{path.name}.{os.getpid()}")
+    handle = open_or_create(temp_file, os.O_WRONLY | os.O_TRUNC, mode)
     try:
         os.write(handle, content)
         os.fsync(handle)
@@ -141,6 +143,6 @@ def _write_new_file(path: Path, content: bytes, mode: int) -> None:
         os.close(handle)
     try:
         with suppress(FileExistsError):
-            os.link(draft, path)
+            os.link(temp_file, path)
     finally:
-        draft.unlink()
+        temp_file.unlink()

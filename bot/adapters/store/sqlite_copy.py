@@ -11,18 +11,18 @@ from bot.adapters.store.state_dir import open_or_create
 
 def copy_database(source: Path, target: Path, mode: int | None = None) -> None:
     """Copy atomically, with `mode` or the source's mode. Raises OSError, or sqlite3.Error if the source is corrupt."""
-    draft = target.with_name(f"{target.name}.{os.getpid()}")
-    draft.unlink(missing_ok=True)
-    os.close(open_or_create(draft, os.O_RDWR, source.stat().st_mode & 0o777 if mode is None else mode))
+    temp_file = target.with_name(f"{target.name}.{os.getpid()}")
+    temp_file.unlink(missing_ok=True)
+    os.close(open_or_create(temp_file, os.O_RDWR, source.stat().st_mode & 0o777 if mode is None else mode))
     try:
-        with open_read_only(source) as reading, closing(sqlite3.connect(draft)) as writing:
+        with open_read_only(source) as reader, closing(sqlite3.connect(temp_file)) as writer:
             # One step is a single read transaction, which in WAL mode does not block writers.
-            reading.backup(writing)
-            writing.execute("PRAGMA journal_mode=DELETE")
-        flush_to_disk(draft)
-        draft.replace(target)
+            reader.backup(writer)
+            writer.execute("PRAGMA journal_mode=DELETE")
+        flush_to_disk(temp_file)
+        temp_file.replace(target)
     finally:
-        draft.unlink(missing_ok=True)
+        temp_file.unlink(missing_ok=True)
     flush_to_disk(target.parent)
 
 

@@ -19,7 +19,9 @@ from bot.core.text import sanitize_text
 DATABASE, HALT, HEADS = "netdiag.db", "halt", "heads.log"
 SQLITE_SIDE_FILES = (f"{DATABASE}-wal", f"{DATABASE}-shm", f"{DATABASE}-journal")
 """SQLite's side files. A replacement database would mistake them for its own."""
-PASSING = frozenset({errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EIO, errno.ESTALE, errno.ENOTCONN, errno.ETIMEDOUT})
+TRANSIENT_ERRNOS = frozenset(
+    {errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EIO, errno.ESTALE, errno.ENOTCONN, errno.ETIMEDOUT}
+)
 """Errors that may clear without intervention: a disk that is full, read-only or not mounted yet."""
 
 
@@ -35,16 +37,16 @@ class StateDir:
         return self.path / DATABASE
 
     @property
-    def halt(self) -> str | None:
-        """The first line of the `halt` file, which stops all changes even without a database. None if it is absent."""
+    def halt_reason(self) -> str | None:
+        """The first line of the `halt_reason` file, which stops all changes even without a database. None if it is absent."""
         file = self.path / HALT
         try:
-            said = file.read_text(errors="replace").strip()
+            content = file.read_text(errors="replace").strip()
         except FileNotFoundError:
             return None
         except OSError as error:
             return f"{file} cannot be read ({error.strerror})"
-        return f"{sanitize_text(said.partition(chr(10))[0]) or 'no reason given'} ({file})"
+        return f"{sanitize_text(content.partition(chr(10))[0]) or 'no reason given'} ({file})"
 
 
 def prepare_state_dir(state: Path) -> StateDir:
@@ -105,33 +107,33 @@ def share_new_files(database: str | None) -> Iterator[None]:
                 os.umask(mask)
 
 
-def create_database_file(place: StateDir) -> None:
+def create_database_file(state_dir: StateDir) -> None:
     """Create the database file with its mode. SQLite gives its journal files the same mode and owner."""
-    if not place.database.exists():
+    if not state_dir.database.exists():
         try:
-            os.close(open_or_create(place.database, os.O_RDWR, place.file))
+            os.close(open_or_create(state_dir.database, os.O_RDWR, state_dir.file))
         except OSError as error:
-            raise _explain(f"{place.database}: cannot be created", error) from error
+            raise _explain(f"{state_dir.database}: cannot be created", error) from error
 
 
-def _explain(what: str, error: OSError) -> ConfigError:
-    return (Unavailable if error.errno in PASSING else ConfigError)(f"{what} ({error.strerror})")
+def _explain(message: str, error: OSError) -> ConfigError:
+    return (Unavailable if error.errno in TRANSIENT_ERRNOS else ConfigError)(f"{message} ({error.strerror})")
 
 
-def share_database_files(place: StateDir) -> tuple[Sequence[str], str]:
+def share_database_files(state_dir: StateDir) -> tuple[Sequence[str], str]:
     """Make a database group-writable if its directory was shared later. Returns the changed files and any error."""
-    if not place.file & stat.S_IWGRP:
+    if not state_dir.file & stat.S_IWGRP:
         return (), ""
-    group, done = place.path.stat().st_gid, []
-    for file in (place.database, *(place.path / name for name in SQLITE_SIDE_FILES)):
+    group, done = state_dir.path.stat().st_gid, []
+    for file in (state_dir.database, *(state_dir.path / name for name in SQLITE_SIDE_FILES)):
         try:
-            if _share_file(file, group, place.file):
+            if _share_file(file, group, state_dir.file):
                 done.append(file.name)
         except FileNotFoundError:
             continue
         except OSError as error:
-            remedy = f"run `chgrp {group} {place.path}/*` as root, and start netdiag again"
-            return done, f"{file}: {error.strerror}; {remedy}"
+            advice = f"run `chgrp {group} {state_dir.path}/*` as root, and start netdiag again"
+            return done, f"{file}: {error.strerror}; {advice}"
     return done, ""
 
 
@@ -142,13 +144,13 @@ def _share_file(file: Path, group: int, added: int) -> bool:
     """
     handle = os.open(file, os.O_PATH | os.O_NOFOLLOW)  # closing a regular descriptor would release SQLite's locks
     try:
-        known, opened = os.fstat(handle), f"/proc/self/fd/{handle}"
-        mode = stat.S_IMODE(known.st_mode)
-        if not stat.S_ISREG(known.st_mode) or known.st_uid != os.geteuid() != 0:
+        info, opened = os.fstat(handle), f"/proc/self/fd/{handle}"
+        mode = stat.S_IMODE(info.st_mode)
+        if not stat.S_ISREG(info.st_mode) or info.st_uid != os.geteuid() != 0:
             return False
-        if (known.st_gid, mode) == (group, mode | added):
+        if (info.st_gid, mode) == (group, mode | added):
             return False
-        if known.st_gid != group:
+        if info.st_gid != group:
             os.chown(opened, -1, group)  # before chmod, or the old group would briefly gain access
         os.chmod(opened, mode | added)
         return True

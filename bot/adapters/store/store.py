@@ -12,16 +12,16 @@ import structlog
 from sqlalchemy import RowMapping, select
 
 from bot.adapters.store import rows, tables
+from bot.adapters.store.checkpoints import CheckpointLog
 from bot.adapters.store.connect import connect_database, sqlite_url
 from bot.adapters.store.find import has_store, missing_store_error
 from bot.adapters.store.history import HistoryStore
 from bot.adapters.store.history.rows import split_items
 from bot.adapters.store.open import OpenedStore, open_store
-from bot.adapters.store.signed_head import SignedHeads
 from bot.adapters.store.signing_key import SigningKeys, load_keys
-from bot.adapters.store.silent_server import abort_connections, answers
 from bot.adapters.store.state_dir import DATABASE, StateDir, find_state_dir, prepare_state_dir, share_database_files
 from bot.adapters.store.transaction import WriteTransaction, explain_unsigned
+from bot.adapters.store.unresponsive_server import abort_connections, is_responding
 from bot.adapters.store.upgrade import HEARTBEAT_KEY, require_no_running_bot, upgrade_schema
 from bot.adapters.store.write_lock import Transactions
 from bot.core.audit import AuditEntry, AuditEvent, ChainHead, LogVerifier, Verification
@@ -31,13 +31,13 @@ from bot.core.errors import ConfigError
 from bot.core.timestamps import format_timestamp
 from bot.core.trends.retention import Retention
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.store import Admit, Amend, Decide, JournalDown, Place, Values
+from bot.engine.ports.store import Admit, Decide, StoreUnavailable, UpdateValues, ValueKey, Values
 
 log = structlog.get_logger()
 
 ID_PREFIX_LENGTH = 6
 """Shortest prefix of a change id that `get` accepts, in characters."""
-PATIENCE = 3.0
+SHUTDOWN_TIMEOUT_SECONDS = 3.0
 """Seconds to wait for a database server during shutdown."""
 CLOSE_TIMEOUT = 1.0
 """Seconds to wait for connections to a server to close. SQLite is always closed cleanly."""
@@ -45,16 +45,16 @@ IDS_PER_QUERY = 1_000
 
 
 class Store:
-    """Implements `ports.Journal` on a database. `history` implements `FleetHistory` on the same one."""
+    """Implements `ports.StorePort` on a database. `history` implements `FleetHistory` on the same one."""
 
     def __init__(
-        self, begun: OpenedStore, place: StateDir, keys: SigningKeys, clock: Clock, retention: Retention
+        self, opened: OpenedStore, state_dir: StateDir, keys: SigningKeys, clock: Clock, retention: Retention
     ) -> None:
-        self._place, self._clock = place, clock
-        self.epoch, self.schema, self._frozen = begun.epoch, begun.schema, begun.frozen
-        self._line = Transactions(begun.engine)
-        self._seal = SignedHeads(place.path, keys, begun.epoch, begun.heads)
-        self.history = HistoryStore(self._line, retention)
+        self._state_dir, self._clock = state_dir, clock
+        self.epoch, self.schema, self._read_only = opened.epoch, opened.schema, opened.read_only
+        self._transactions = Transactions(opened.engine)
+        self._checkpoints = CheckpointLog(state_dir.path, keys, opened.epoch, opened.checkpoints)
+        self.history = HistoryStore(self._transactions, retention)
 
     @classmethod
     async def open(
@@ -68,78 +68,82 @@ class Store:
     ) -> Self:
         """Open, create or upgrade the store: `netdiag.db` in the state directory, or the database at `url`.
 
-        If the disk is read-only or the upgrade fails, reads work and writes raise JournalDown. If the signing key is
-        missing or wrong, only changes are blocked (`unsigned`). Raises the errors of `open_store`, and JournalDown.
+        If the disk is read-only or the upgrade fails, reads work and writes raise StoreUnavailable. If the signing key is
+        missing or wrong, only changes are blocked (`unsigned_reason`). Raises the errors of `open_store`, and StoreUnavailable.
         """
-        there = url is None and has_store(state)
-        if not (there or create or url):
+        exists = url is None and has_store(state)
+        if not (exists or create or url):
             raise missing_store_error(state)
-        place = prepare_state_dir(state)
-        if there:
-            changed, problem = share_database_files(place)
+        state_dir = prepare_state_dir(state)
+        if exists:
+            changed, problem = share_database_files(state_dir)
             if changed:
                 log.info("store.shared", files=changed)
             if problem:
                 log.warning("store.unshared", why=problem)
         keys = load_keys(state)
-        store = cls(await open_store(place, url, create=create), place, keys, clock, retention or Retention())
+        store = cls(await open_store(state_dir, url, create=create), state_dir, keys, clock, retention or Retention())
         try:
-            await store._upgrade_schema(None if url else place.database)
+            await store._upgrade_schema(None if url else state_dir.database)
             await store._write_first_entry()
-        except JournalDown:
+        except StoreUnavailable:
             await store.close()
             raise
-        if store.unsigned:
-            log.warning("store.unsigned", why=store.unsigned)
+        if store.unsigned_reason:
+            log.warning("store.unsigned", why=store.unsigned_reason)
         return store
 
     @classmethod
-    def expect(
-        cls, state: Path, clock: Clock, why: str, *, url: str | None = None, retention: Retention | None = None
+    def placeholder(
+        cls, state: Path, clock: Clock, reason: str, *, url: str | None = None, retention: Retention | None = None
     ) -> Self:
-        """A placeholder that raises JournalDown(`why`) until `replace_with`. The `halt` file still applies."""
+        """A placeholder that raises StoreUnavailable(`reason`) until `replace_with`. The `halt` file still applies."""
         engine = connect_database(url or sqlite_url(state / DATABASE))  # connects lazily
-        nobody, place = SigningKeys(b"", None), StateDir(state, 0o600)
-        store = cls(OpenedStore(engine, "", tables.SCHEMA), place, nobody, clock, retention or Retention())
-        store._line.away = why
+        no_keys, state_dir = SigningKeys(b"", None), StateDir(state, 0o600)
+        store = cls(OpenedStore(engine, "", tables.SCHEMA), state_dir, no_keys, clock, retention or Retention())
+        store._transactions.unavailable_reason = reason
         return store
 
     async def replace_with(self, other: Self) -> None:
         """Switch to a store that was opened later, transparently to everything that holds this one."""
-        before = self._line.engine
-        self.epoch, self.schema, self._frozen = other.epoch, other.schema, other._frozen
-        self._place, self._seal = other._place, other._seal
-        self._line.take(other._line)
+        before = self._transactions.engine
+        self.epoch, self.schema, self._read_only = other.epoch, other.schema, other._read_only
+        self._state_dir, self._checkpoints = other._state_dir, other._checkpoints
+        self._transactions.replace_with(other._transactions)
         await before.dispose()
 
     @property
     def is_open(self) -> bool:
-        return not self._line.away
+        return not self._transactions.unavailable_reason
 
     @property
-    def hindrance(self) -> str:
+    def reopen_reason(self) -> str:
         """The reason the store must be reopened before it can be written, or ""."""
-        frozen = f"{self._place.path}: the disk could not be written when the store was opened" if self._frozen else ""
-        return self._line.away or self._line.outdated or frozen
+        frozen = (
+            f"{self._state_dir.path}: the disk could not be written when the store was opened"
+            if self._read_only
+            else ""
+        )
+        return self._transactions.unavailable_reason or self._transactions.outdated_reason or frozen
 
     @classmethod
-    async def look(cls, state: Path, clock: Clock, *, url: str | None = None) -> Self:
+    async def open_read_only(cls, state: Path, clock: Clock, *, url: str | None = None) -> Self:
         """Open a store read-only, without creating or upgrading it. Raises NoStore or ConfigError."""
         if not url and not has_store(state):
             raise missing_store_error(state)
-        place = find_state_dir(state)
-        begun = await open_store(place, url, create=False)
-        store = cls(begun, place, load_keys(state, create=False), clock, Retention())
-        store._line.only_read = True
+        state_dir = find_state_dir(state)
+        opened = await open_store(state_dir, url, create=False)
+        store = cls(opened, state_dir, load_keys(state, create=False), clock, Retention())
+        store._transactions.read_only = True
         if store.schema != tables.SCHEMA:
-            store._line.outdated = (
+            store._transactions.outdated_reason = (
                 f"schema {store.schema}: the bot will upgrade it to {tables.SCHEMA} at its next start"
             )
         return store
 
     @property
     def _is_file(self) -> bool:
-        return self._line.engine.url.get_backend_name() == "sqlite"
+        return self._transactions.engine.url.get_backend_name() == "sqlite"
 
     async def __aenter__(self) -> Self:
         return self
@@ -151,70 +155,70 @@ class Store:
         """Close all connections, dropping unresponsive ones. Safe to call twice."""
         with suppress(TimeoutError):
             async with asyncio.timeout(None if self._is_file else CLOSE_TIMEOUT):
-                await self._line.engine.dispose()
+                await self._transactions.engine.dispose()
 
-    async def give_up_silence(self) -> None:
+    async def abort_when_unresponsive(self) -> None:
         """Wait until the database server stops responding, then abort its connections so that calls fail fast."""
         if self._is_file:
             return
-        while await answers(self._line.engine.url, PATIENCE):  # noqa: ASYNC110 - an unresponsive server raises no event
+        while await is_responding(self._transactions.engine.url, SHUTDOWN_TIMEOUT_SECONDS):  # noqa: ASYNC110 - an unresponsive server raises no event
             await asyncio.sleep(1)
-        log.warning("store.silent", seconds=PATIENCE)
-        self._line.away = "the database is not responding"
-        abort_connections(self._line.engine)
+        log.warning("store.silent", seconds=SHUTDOWN_TIMEOUT_SECONDS)
+        self._transactions.unavailable_reason = "the database is not responding"
+        abort_connections(self._transactions.engine)
 
     async def create(self, record: ChangeRecord, events: Sequence[AuditEvent]) -> None:
-        """Store a new change and its events, atomically. Raises JournalDown, also when the id is taken."""
-        async with self._write_transaction() as writing:
-            await writing.put(record, events, born=True)
+        """Store a new change and its events, atomically. Raises StoreUnavailable, also when the id is taken."""
+        async with self._write_transaction() as transaction:
+            await transaction.put(record, events, is_new=True)
 
     async def admit(self, host: str, decide: Admit) -> Admission:
-        async with self._write_transaction() as writing:
-            known = await writing.open_changes(host)
-            admission = decide(known)
-            stored = {record.change.id for record in known}
-            for move in admission.moves:
-                await writing.put(move.record, move.events, born=move.record.change.id not in stored)
+        async with self._write_transaction() as transaction:
+            existing = await transaction.open_changes(host)
+            admission = decide(existing)
+            stored = {record.change.id for record in existing}
+            for move in admission.transitions:
+                await transaction.put(move.record, move.events, is_new=move.record.change.id not in stored)
             return admission
 
     async def transact(self, change: str, decide: Decide) -> Decision:
-        async with self._write_transaction() as writing:
-            record = await writing.record(change)
+        async with self._write_transaction() as transaction:
+            record = await transaction.record(change)
             decision = decide(record)
             if isinstance(decision, Transitioned) and decision.record.state is ChangeState.CLAIMED:
-                other = await writing.in_flight(record.change.host, but=change)
+                other = await transaction.in_flight(record.change.host, exclude=change)
                 decision = decision if other is None else refuse_busy_host(record, other, self._clock.now())
             if isinstance(decision, Transitioned):
-                await writing.put(decision.record, decision.events)
+                await transaction.put(decision.record, decision.events)
             elif decision.events:
-                await writing.append(decision.events)
+                await transaction.append(decision.events)
             return decision
 
     async def get(self, change: str) -> ChangeRecord | None:
         column = tables.changes.c.id
         exact = select(tables.changes).where(column == change)
-        wide = select(tables.changes).where(column.startswith(change, autoescape=True)).limit(2)
-        async with self._line.read() as connection:
+        by_prefix = select(tables.changes).where(column.startswith(change, autoescape=True)).limit(2)
+        async with self._transactions.read() as connection:
             row = await rows.fetch_first(connection, exact)
             if row is not None:
                 return rows.parse_record(row)
-            found = await rows.fetch_all(connection, wide) if len(change) >= ID_PREFIX_LENGTH else []
+            found = await rows.fetch_all(connection, by_prefix) if len(change) >= ID_PREFIX_LENGTH else []
             return rows.parse_record(found[0]) if len(found) == 1 else None
 
     async def list(
         self, *, states: Sequence[str] = (), host: str | None = None, limit: int = 200
     ) -> Sequence[ChangeRecord]:
-        wanted = select(tables.changes).order_by(tables.changes.c.born.desc()).limit(limit)
+        query = select(tables.changes).order_by(tables.changes.c.born.desc()).limit(limit)
         if states:
-            wanted = wanted.where(tables.changes.c.state.in_(states))
+            query = query.where(tables.changes.c.state.in_(states))
         if host is not None:
-            wanted = wanted.where(tables.changes.c.host == host)
-        async with self._line.read() as connection:
-            return [rows.parse_record(row) for row in await rows.fetch_all(connection, wanted)]
+            query = query.where(tables.changes.c.host == host)
+        async with self._transactions.read() as connection:
+            return [rows.parse_record(row) for row in await rows.fetch_all(connection, query)]
 
     async def changed_since(self, serial: int) -> Sequence[tuple[int, ChangeRecord]]:
         column = tables.changes.c.serial
-        async with self._line.read() as connection:
+        async with self._transactions.read() as connection:
             found = await rows.fetch_all(connection, select(tables.changes).where(column > serial).order_by(column))
             return [(row["serial"], rows.parse_record(row)) for row in found]
 
@@ -223,17 +227,17 @@ class Store:
         if self.schema == tables.SCHEMA:
             return
         try:
-            await require_no_running_bot(lambda: self.recall(*HEARTBEAT_KEY), self._clock.now())
-            async with self._write_transaction() as writing:
-                upgraded = await upgrade_schema(writing.connection, database, self._clock.now())
+            await require_no_running_bot(lambda: self.get_value(*HEARTBEAT_KEY), self._clock.now())
+            async with self._write_transaction() as transaction:
+                upgraded = await upgrade_schema(transaction.connection, database, self._clock.now())
                 if upgraded is not None:
                     data = {"from": upgraded.before, "to": upgraded.after, "copy": upgraded.copy}
-                    await writing.append(
+                    await transaction.append(
                         [AuditEvent("StoreUpgraded", "system:store", format_timestamp(self._clock.now()), data=data)]
                     )
-        except (JournalDown, OSError) as error:
-            why = f"the store has schema {self.schema}, this netdiag needs {tables.SCHEMA}, and cannot be upgraded"
-            self._line.outdated = f"{why} ({error}): the store is read-only"
+        except (StoreUnavailable, OSError) as error:
+            reason = f"the store has schema {self.schema}, this netdiag needs {tables.SCHEMA}, and cannot be upgraded"
+            self._transactions.outdated_reason = f"{reason} ({error}): the store is read-only"
             log.warning("store.outdated", schema=self.schema, why=str(error))
             return
         self.schema = tables.SCHEMA
@@ -242,27 +246,27 @@ class Store:
 
     async def append(self, events: Sequence[AuditEvent]) -> None:
         if events:
-            async with self._write_transaction() as writing:
-                await writing.append(events)
+            async with self._write_transaction() as transaction:
+                await transaction.append(events)
 
     async def _write_first_entry(self) -> None:
         """Write the signed first entry of a new log, so that an empty log is evidence of deletion."""
-        async with self._line.read() as connection:
+        async with self._transactions.read() as connection:
             end = await rows.fetch_first(connection, select(tables.tail.c.seq))
         if end is not None and end["seq"] == 0:
-            async with self._write_transaction() as writing:
-                if (await writing.lock())["seq"] == 0:  # unless another process was first
+            async with self._write_transaction() as transaction:
+                if (await transaction.lock())["seq"] == 0:  # unless another process was first
                     opened = AuditEvent(
                         "LogOpened", "system:store", format_timestamp(self._clock.now()), data={"epoch": self.epoch}
                     )
-                    await writing.append([opened])
+                    await transaction.append([opened])
 
     async def entries(self, *, first: int = 1) -> AsyncIterator[AuditEntry]:
         """The entries in order, read in pages so that a long log uses little memory and blocks no writer."""
         while True:
-            wanted = select(tables.audit).where(tables.audit.c.seq >= first).order_by(tables.audit.c.seq).limit(500)
-            async with self._line.read() as connection:
-                found = await rows.fetch_all(connection, wanted)
+            query = select(tables.audit).where(tables.audit.c.seq >= first).order_by(tables.audit.c.seq).limit(500)
+            async with self._transactions.read() as connection:
+                found = await rows.fetch_all(connection, query)
             for row in found:
                 yield rows.parse_entry(row, self.epoch)
             if not found:
@@ -272,27 +276,27 @@ class Store:
     async def newest_entries(self, count: int, *, first: int = 1, change: str = "") -> Sequence[AuditEntry]:
         """The latest entries from `first` on, in order. `change` filters by a change ID prefix."""
         entry = tables.audit.c
-        wanted = select(tables.audit).where(entry.seq >= first).order_by(entry.seq.desc()).limit(count)
+        query = select(tables.audit).where(entry.seq >= first).order_by(entry.seq.desc()).limit(count)
         if change:
             begins = select(entry.change).where(entry.change.startswith(change, autoescape=True)).distinct()
-            wanted = wanted.where(entry.change.in_(begins))
-        async with self._line.read() as connection:
-            return [rows.parse_entry(row, self.epoch) for row in await rows.fetch_all(connection, wanted)][::-1]
+            query = query.where(entry.change.in_(begins))
+        async with self._transactions.read() as connection:
+            return [rows.parse_entry(row, self.epoch) for row in await rows.fetch_all(connection, query)][::-1]
 
     async def entries_of(self, changes: Collection[str]) -> Sequence[AuditEntry]:
         found: list[RowMapping] = []
-        async with self._line.read() as connection:
+        async with self._transactions.read() as connection:
             for part in split_items(sorted(changes), IDS_PER_QUERY):
                 found += await rows.fetch_all(connection, select(tables.audit).where(tables.audit.c.change.in_(part)))
         return sorted((rows.parse_entry(row, self.epoch) for row in found), key=attrgetter("seq"))
 
     async def heads(self) -> Sequence[ChainHead]:
-        async with self._line.read() as connection:
+        async with self._transactions.read() as connection:
             found = await rows.fetch_all(connection, select(tables.heads).order_by(tables.heads.c.seq))
             return [ChainHead(self.epoch, row["seq"], row["hash"], row["signature"]) for row in found]
 
     async def head(self) -> ChainHead | None:
-        async with self._line.read() as connection:
+        async with self._transactions.read() as connection:
             row = await rows.fetch_first(connection, select(tables.heads).order_by(tables.heads.c.seq.desc()).limit(1))
             return None if row is None else ChainHead(self.epoch, row["seq"], row["hash"], row["signature"])
 
@@ -300,89 +304,91 @@ class Store:
         self, anchors: Sequence[ChainHead] = (), *, first: int = 1, key: bytes | None = None
     ) -> Verification:
         """Verify the log against its signatures, `heads.log` and external anchors. `key` overrides the public key."""
-        outside = (*self._seal.all(), *anchors)
-        verifier = LogVerifier(await self.heads(), key or self.public_key or None, outside, first)
+        all_anchors = (*self._checkpoints.all(), *anchors)
+        verifier = LogVerifier(await self.heads(), key or self.public_key or None, all_anchors, first)
         async for entry in self.entries(first=first):
-            if not verifier.take(entry):
+            if not verifier.add_entry(entry):
                 break
         return verifier.result()
 
     @property
-    def outdated(self) -> str:
-        return self._line.outdated
+    def outdated_reason(self) -> str:
+        return self._transactions.outdated_reason
 
     @property
     def public_key(self) -> bytes:
         """The public key of the log, 32 raw bytes. Empty if it is lost."""
-        return self._seal.keys.public
+        return self._checkpoints.keys.public
 
     @property
-    def unsigned(self) -> str:
-        problem = self._seal.trouble
+    def unsigned_reason(self) -> str:
+        problem = self._checkpoints.error_message
         return explain_unsigned(problem) if problem else ""
 
     @property
     def key_error(self) -> ConfigError | None:
-        return self._seal.error
+        return self._checkpoints.error
 
-    async def remember(self, kind: str, key: str, value: Mapping[str, Any], events: Sequence[AuditEvent] = ()) -> bool:
-        async with self._write_transaction() as writing:
-            await writing.lock()
-            if await rows.fetch_value(writing.connection, kind, key) is not None:
+    async def put_if_absent(
+        self, kind: str, key: str, value: Mapping[str, Any], events: Sequence[AuditEvent] = ()
+    ) -> bool:
+        async with self._write_transaction() as transaction:
+            await transaction.lock()
+            if await rows.fetch_value(transaction.connection, kind, key) is not None:
                 return False
-            await writing.remember(kind, key, value, self._clock.now())
+            await transaction.put_value(kind, key, value, self._clock.now())
             if events:
-                await writing.append(events)
+                await transaction.append(events)
             return True
 
-    async def recall(self, kind: str, key: str) -> Mapping[str, Any] | None:
-        async with self._line.read() as connection:
+    async def get_value(self, kind: str, key: str) -> Mapping[str, Any] | None:
+        async with self._transactions.read() as connection:
             return await rows.fetch_value(connection, kind, key)
 
-    async def replace(self, kind: str, key: str, value: Mapping[str, Any]) -> None:
-        async with self._write_transaction() as writing:
-            await writing.lock()
-            await writing.remember(kind, key, value, self._clock.now())
+    async def put_value(self, kind: str, key: str, value: Mapping[str, Any]) -> None:
+        async with self._write_transaction() as transaction:
+            await transaction.lock()
+            await transaction.put_value(kind, key, value, self._clock.now())
 
-    async def amend(self, places: Sequence[Place], to: Amend) -> Values:
-        async with self._write_transaction() as writing:
-            await writing.lock()
-            stored = to(await rows.fetch_values(writing.connection, places))
-            await writing.put_values(stored, self._clock.now())
+    async def update_values(self, keys: Sequence[ValueKey], transform: UpdateValues) -> Values:
+        async with self._write_transaction() as transaction:
+            await transaction.lock()
+            stored = transform(await rows.fetch_values(transaction.connection, keys))
+            await transaction.put_values(stored, self._clock.now())
             return stored
 
-    async def recent(self, kind: str, *, since: datetime) -> Sequence[Mapping[str, Any]]:
-        async with self._line.read() as connection:
+    async def list_recent_values(self, kind: str, *, since: datetime) -> Sequence[Mapping[str, Any]]:
+        async with self._transactions.read() as connection:
             return await rows.fetch_recent_values(connection, kind, since)
 
-    async def halted(self) -> str:
-        file = self._place.halt
+    async def read_halt_reason(self) -> str:
+        file = self._state_dir.halt_reason
         if file is not None:
             return file
-        switch = await self.recall(*KILL_SWITCH_KEY)
-        return KillSwitch.model_validate(switch).words if switch else ""
+        switch = await self.get_value(*KILL_SWITCH_KEY)
+        return KillSwitch.model_validate(switch).description if switch else ""
 
-    async def switch(self, decide: Callable[[KillSwitch | None], KillSwitchDecision]) -> KillSwitchDecision:
-        async with self._write_transaction() as writing:
-            await writing.lock()
-            known = await rows.fetch_value(writing.connection, *KILL_SWITCH_KEY)
-            switched = decide(KillSwitch.model_validate(known) if known else None)
-            if switched.moved:
-                value = switched.halt.model_dump() if switched.halt else {}
-                await writing.remember(*KILL_SWITCH_KEY, value, self._clock.now())
-            await writing.append(switched.events)
+    async def update_kill_switch(self, decide: Callable[[KillSwitch | None], KillSwitchDecision]) -> KillSwitchDecision:
+        async with self._write_transaction() as transaction:
+            await transaction.lock()
+            existing = await rows.fetch_value(transaction.connection, *KILL_SWITCH_KEY)
+            switched = decide(KillSwitch.model_validate(existing) if existing else None)
+            if switched.changed:
+                value = switched.switch.model_dump() if switched.switch else {}
+                await transaction.put_value(*KILL_SWITCH_KEY, value, self._clock.now())
+            await transaction.append(switched.events)
             return switched
 
     @asynccontextmanager
     async def _write_transaction(self) -> AsyncIterator[WriteTransaction]:
         """An exclusive write transaction. Its signed checkpoints are appended to `heads.log` after the commit."""
         consequence = ": no change can start"
-        self._line.check_writable(consequence)
-        self._seal.reload_keys()
-        if unsealed := self._seal.catch_up():
-            raise JournalDown(f"{unsealed}{consequence}")
-        async with self._line.write(consequence) as connection:
-            writing = WriteTransaction(connection, self._seal, self.epoch)
-            yield writing
-        for head in writing.signed:
-            self._seal.note(head)
+        self._transactions.check_writable(consequence)
+        self._checkpoints.reload_keys()
+        if flush_error := self._checkpoints.flush():
+            raise StoreUnavailable(f"{flush_error}{consequence}")
+        async with self._transactions.write(consequence) as connection:
+            transaction = WriteTransaction(connection, self._checkpoints, self.epoch)
+            yield transaction
+        for head in transaction.signed:
+            self._checkpoints.append(head)

@@ -11,11 +11,11 @@ from sqlalchemy import bindparam, insert, select, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from bot.adapters.store import rows, tables
+from bot.adapters.store.checkpoints import CheckpointLog
 from bot.adapters.store.history.rows import upsert_rows
-from bot.adapters.store.signed_head import SignedHeads
 from bot.core.audit import AuditEvent, ChainHead, link_events
 from bot.core.change.approval import FINAL_STATES, IN_FLIGHT_STATES, OPEN_STATES, ChangeRecord, ChangeState
-from bot.engine.ports.store import JournalDown, Values
+from bot.engine.ports.store import StoreUnavailable, Values
 
 SETTLED_STATES = FINAL_STATES | {ChangeState.UNKNOWN}
 
@@ -31,9 +31,9 @@ _RECORD = (
 )
 
 
-def explain_unsigned(trouble: str) -> str:
+def explain_unsigned(problem: str) -> str:
     help_ = "If there is no backup, see: netdiag manual maintenance"
-    return f"{trouble}. Until then, no change can start; diagnoses still work. {help_}"
+    return f"{problem}. Until then, no change can start; diagnoses still work. {help_}"
 
 
 @dataclass(slots=True)
@@ -41,23 +41,23 @@ class WriteTransaction:
     """A write transaction. `signed` holds the checkpoints to append to `heads.log` after the commit."""
 
     connection: AsyncConnection
-    seal: SignedHeads
+    checkpoints: CheckpointLog
     epoch: str
     signed: list[ChainHead] = field(default_factory=list)
-    _end: Mapping[str, Any] | None = None
+    _tail: Mapping[str, Any] | None = None
 
     async def lock(self) -> Mapping[str, Any]:
         """Lock the end of the log until the transaction ends, and return it. Every writer does this first."""
-        if self._end is not None:
-            return self._end
+        if self._tail is not None:
+            return self._tail
         row = await rows.fetch_first(self.connection, _TAIL)
         if row is None:
-            raise JournalDown("the audit log has no end marker: the store is corrupt; restore it from a backup")
-        self._end = dict(row)
-        return self._end
+            raise StoreUnavailable("the audit log has no end marker: the store is corrupt; restore it from a backup")
+        self._tail = dict(row)
+        return self._tail
 
     async def record(self, change: str) -> ChangeRecord:
-        """The stored record. Raises KeyError if it is missing, JournalDown if it differs from its hash in the log."""
+        """The stored record. Raises KeyError if it is missing, StoreUnavailable if it differs from its hash in the log."""
         await self.lock()
         row = await rows.fetch_first(self.connection, _RECORD, {"change": change})
         if row is None:
@@ -66,43 +66,45 @@ class WriteTransaction:
         record = rows.parse_record(row)
         columns = (record.change.id, record.change.host, record.state)
         if logged != rows.hash_record(row["record"]) or columns != (row["id"], row["host"], row["state"]):
-            raise JournalDown(f"the stored change {change} does not match the audit log: it was edited outside netdiag")
+            raise StoreUnavailable(
+                f"the stored change {change} does not match the audit log: it was edited outside netdiag"
+            )
         return record
 
     async def open_changes(self, host: str) -> Sequence[ChangeRecord]:
         states = [state.value for state in OPEN_STATES]
-        here = select(tables.changes.c.id).where(tables.changes.c.host == host, tables.changes.c.state.in_(states))
+        query = select(tables.changes.c.id).where(tables.changes.c.host == host, tables.changes.c.state.in_(states))
         await self.lock()
         found = []
-        for row in await rows.fetch_all(self.connection, here.order_by(tables.changes.c.born)):
-            with suppress(JournalDown):
+        for row in await rows.fetch_all(self.connection, query.order_by(tables.changes.c.born)):
+            with suppress(StoreUnavailable):
                 found.append(await self.record(row["id"]))
         return found
 
-    async def in_flight(self, host: str, *, but: str) -> str | None:
+    async def in_flight(self, host: str, *, exclude: str) -> str | None:
         states = [state.value for state in IN_FLIGHT_STATES]
         other = select(tables.changes.c.id).where(
-            tables.changes.c.host == host, tables.changes.c.state.in_(states), tables.changes.c.id != but
+            tables.changes.c.host == host, tables.changes.c.state.in_(states), tables.changes.c.id != exclude
         )
         row = await rows.fetch_first(self.connection, other.limit(1))
         return None if row is None else str(row["id"])
 
-    async def put(self, record: ChangeRecord, events: Sequence[AuditEvent], *, born: bool = False) -> None:
+    async def put(self, record: ChangeRecord, events: Sequence[AuditEvent], *, is_new: bool = False) -> None:
         """Store a record and log its events. While the log is unsigned, only settled states are allowed."""
         if not events:
-            raise JournalDown(f"change {record.change.id} would be written without an audit entry")
-        if record.state not in SETTLED_STATES and (problem := self.seal.trouble):
-            raise JournalDown(explain_unsigned(problem))
+            raise StoreUnavailable(f"change {record.change.id} would be written without an audit entry")
+        if record.state not in SETTLED_STATES and (problem := self.checkpoints.error_message):
+            raise StoreUnavailable(explain_unsigned(problem))
         text = record.model_dump_json(by_alias=True)
         marked = [replace(event, data={**event.data, "record": rows.hash_record(text)}) for event in events]
         seq, serial = await self.append(marked)
         fields = {"host": record.change.host, "state": record.state.value, "serial": serial, "record": text}
-        if born:
+        if is_new:
             added = insert(tables.changes).values(id=record.change.id, born=serial, entry=seq, **fields)
             await self.connection.execute(added)
         else:
-            here = tables.changes.c.id == record.change.id
-            await self.connection.execute(update(tables.changes).where(here).values(entry=seq, **fields))
+            condition = tables.changes.c.id == record.change.id
+            await self.connection.execute(update(tables.changes).where(condition).values(entry=seq, **fields))
 
     async def append(self, events: Sequence[AuditEvent]) -> tuple[int, int]:
         """Append events to the log; return the number of the last entry and the new serial."""
@@ -117,15 +119,15 @@ class WriteTransaction:
         last, serial = entries[-1], end["serial"] + 1
         fields = {"seq": last.seq, "hash": last.hash, "serial": serial}
         await self.connection.execute(_MOVE_TAIL, fields)
-        self._end = {**end, **fields}
-        head = self.seal.sign(last.seq, last.hash)
+        self._tail = {**end, **fields}
+        head = self.checkpoints.sign(last.seq, last.hash)
         if head is not None:
             signed = {"seq": head.seq, "hash": head.hash, "signature": head.signature}
             await self.connection.execute(_ADD_HEAD, signed)
             self.signed.append(head)
         return last.seq, serial
 
-    async def remember(self, kind: str, key: str, value: Mapping[str, Any], now: datetime) -> None:
+    async def put_value(self, kind: str, key: str, value: Mapping[str, Any], now: datetime) -> None:
         await self.put_values({(kind, key): value}, now)
 
     async def put_values(self, values: Values, now: datetime) -> None:
@@ -136,13 +138,13 @@ class WriteTransaction:
         await upsert_rows(self.connection, tables.memory, stored)
 
     async def _check_signed_head(self) -> None:
-        known = self.seal.newest
-        if known is None:
+        checkpoint = self.checkpoints.newest
+        if checkpoint is None:
             return
-        row = await rows.fetch_first(self.connection, _HASH, {"entry": known.seq})
-        if row is None or row["hash"] != known.hash:
-            raise JournalDown(
-                f"audit log entry {known.seq} is missing or differs from the signed one: it was removed or "
+        row = await rows.fetch_first(self.connection, _HASH, {"entry": checkpoint.seq})
+        if row is None or row["hash"] != checkpoint.hash:
+            raise StoreUnavailable(
+                f"audit log entry {checkpoint.seq} is missing or differs from the signed one: it was removed or "
                 "rewritten, or an old backup was restored. Run `netdiag audit verify`; to keep a restored "
                 "backup, move heads.log away"
             )

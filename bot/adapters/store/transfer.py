@@ -17,13 +17,13 @@ from sqlalchemy.exc import SQLAlchemyError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from bot.adapters.store import tables
-from bot.adapters.store.connect import ALONE_OPTIONS, READ_OPTIONS, connect_database, lock_schema, sqlite_url
-from bot.adapters.store.find import holds_store
+from bot.adapters.store.checkpoints import HEADS_FILE
+from bot.adapters.store.connect import EXCLUSIVE_OPTIONS, READ_OPTIONS, connect_database, lock_schema, sqlite_url
+from bot.adapters.store.find import has_active_store
 from bot.adapters.store.history.tables import metadata
 from bot.adapters.store.open import create_tables, explain_move, read_meta
 from bot.adapters.store.rows import fetch_all, fetch_first, parse_entry
 from bot.adapters.store.server import name_database
-from bot.adapters.store.signed_head import HEADS_FILE
 from bot.adapters.store.signing_key import PUBLIC, read_public_key
 from bot.adapters.store.sqlite_copy import flush_to_disk
 from bot.adapters.store.state_dir import SQLITE_SIDE_FILES, StateDir, open_or_create, prepare_state_dir
@@ -32,67 +32,69 @@ from bot.adapters.store.write_lock import describe_database_error
 from bot.core.audit import ChainHead, LogState, LogVerifier, Verification, find_anchors
 from bot.core.errors import ConfigError, NoStore, Unavailable
 
-ROWS = 1_000
+BATCH_ROWS = 1_000
 """Rows per batch. The largest are a few hundred kilobytes each."""
-PATIENCE = 20
+MAX_SESSION_POLLS = 20
 """Tenths of a second for which PostgreSQL may still list a closed connection."""
 
-Tell = Callable[[int, int], None]
+OnProgress = Callable[[int, int], None]
 
 
 @dataclass(frozen=True, slots=True)
 class MoveResult:
     """A finished move: the new location, redacted, and the result of verifying the log there."""
 
-    where: str
-    checked: Verification
+    location: str
+    verification: Verification
 
 
-async def move_store(state: Path, url: str | None, target: str | None, tell: Tell) -> MoveResult:
+async def move_store(state: Path, url: str | None, target: str | None, on_progress: OnProgress) -> MoveResult:
     """Move the store between databases; None means SQLite in `state`. Repeating an interrupted move completes it.
 
     The old database keeps its data but is marked as moved. Raises ConfigError, without changing anything, if it is in
     use, the target is not empty, or the log fails verification.
     """
-    place = prepare_state_dir(state)
-    where = f"SQLite in {state}" if target is None else name_database(connect_database(target))
-    draft = None if target or holds_store(state) else place.database.with_name(f"{place.database.name}.moving")
-    if draft is not None:
-        draft.unlink(missing_ok=True)
-        os.close(open_or_create(draft, os.O_RDWR, place.file))
+    state_dir = prepare_state_dir(state)
+    location = f"SQLite in {state}" if target is None else name_database(connect_database(target))
+    temp_file = (
+        None if target or has_active_store(state) else state_dir.database.with_name(f"{state_dir.database.name}.moving")
+    )
+    if temp_file is not None:
+        temp_file.unlink(missing_ok=True)
+        os.close(open_or_create(temp_file, os.O_RDWR, state_dir.file))
     try:
-        async with _begin(url or sqlite_url(place.database), ALONE_OPTIONS) as source:
+        async with _begin(url or sqlite_url(state_dir.database), EXCLUSIVE_OPTIONS) as source:
             if moved := (await source.run_sync(read_meta)).get(tables.MOVED):
                 raise ConfigError(explain_move(moved))
-            await _refuse_others(source)
-            async with _begin(target or sqlite_url(draft or place.database), ALONE_OPTIONS) as copy:
-                if not await _is_copy(source, copy, where):
+            await _require_no_other_sessions(source)
+            async with _begin(target or sqlite_url(temp_file or state_dir.database), EXCLUSIVE_OPTIONS) as copy:
+                if not await _is_copy(source, copy, location):
                     await _verify_log(source, state)  # fail early: copying a large store takes minutes
-                    await _copy_rows(source, copy, tell)
-                checked = await _verify_log(copy, state)
-                await _refuse_others(source)
+                    await _copy_rows(source, copy, on_progress)
+                verification = await _verify_log(copy, state)
+                await _require_no_other_sessions(source)
                 # Mark the source before committing the copy, so that a failure leaves only one usable store.
-                await source.execute(insert(tables.meta).values(key=tables.MOVED, value=where))
-            if draft is not None:
-                _put_in_place(draft, place)
+                await source.execute(insert(tables.meta).values(key=tables.MOVED, value=location))
+            if temp_file is not None:
+                _put_in_place(temp_file, state_dir)
     except (SQLAlchemyError, OSError) as error:
-        why = describe_database_error(error)
+        reason = describe_database_error(error)
         if getattr(getattr(error, "orig", None), "sqlite_errorcode", 0) & 0xFF == sqlite3.SQLITE_BUSY:
-            raise ConfigError(f"{place.database}: the store is in use; stop netdiag, then move it") from error
-        raise ConfigError(f"{where}: the move failed, and the old store is unchanged ({why})") from error
+            raise ConfigError(f"{state_dir.database}: the store is in use; stop netdiag, then move it") from error
+        raise ConfigError(f"{location}: the move failed, and the old store is unchanged ({reason})") from error
     finally:
-        if draft is not None:
-            draft.unlink(missing_ok=True)
-    return MoveResult(where, checked)
+        if temp_file is not None:
+            temp_file.unlink(missing_ok=True)
+    return MoveResult(location, verification)
 
 
 async def copy_to_file(url: str, file: Path) -> None:
     """Copy a snapshot of a live store into an empty SQLite file. Raises SQLAlchemyError or OSError."""
-    async with _begin(url, READ_OPTIONS) as source, _begin(sqlite_url(file), ALONE_OPTIONS) as copy:
-        known = await source.run_sync(read_meta)
-        if not known:
+    async with _begin(url, READ_OPTIONS) as source, _begin(sqlite_url(file), EXCLUSIVE_OPTIONS) as copy:
+        meta = await source.run_sync(read_meta)
+        if not meta:
             raise NoStore(f"{name_database(source.engine)}: there is no store in this database; check NETDIAG_STORE")
-        if known.get("schema") != str(tables.SCHEMA):
+        if meta.get("schema") != str(tables.SCHEMA):
             raise ConfigError(f"{name_database(source.engine)}: start the bot first, which upgrades this store")
         await _copy_rows(source, copy)
 
@@ -101,7 +103,7 @@ async def copy_to_file(url: str, file: Path) -> None:
 async def copy_from_file(file: Path, url: str) -> AsyncIterator[None]:
     """Copy an SQLite store into an empty database, committing only if the block succeeds. Raises ConfigError."""
     try:
-        async with _begin(sqlite_url(file), READ_OPTIONS) as source, _begin(url, ALONE_OPTIONS) as copy:
+        async with _begin(sqlite_url(file), READ_OPTIONS) as source, _begin(url, EXCLUSIVE_OPTIONS) as copy:
             await copy.run_sync(lock_schema)
             if await copy.run_sync(read_meta):
                 raise ConfigError(
@@ -113,14 +115,14 @@ async def copy_from_file(file: Path, url: str) -> AsyncIterator[None]:
         raise ConfigError(f"the database cannot be written ({describe_database_error(error)})") from error
 
 
-def _put_in_place(draft: Path, place: StateDir) -> None:
-    flush_to_disk(draft)
-    if place.database.exists():  # left over from an earlier move
-        place.database.replace(place.database.with_name(f"{place.database.name}.moved"))
+def _put_in_place(temp_file: Path, state_dir: StateDir) -> None:
+    flush_to_disk(temp_file)
+    if state_dir.database.exists():  # left over from an earlier move
+        state_dir.database.replace(state_dir.database.with_name(f"{state_dir.database.name}.moved"))
     for name in SQLITE_SIDE_FILES:  # left by a killed process; SQLite would apply them to the new database
-        (place.path / name).unlink(missing_ok=True)
-    draft.replace(place.database)
-    flush_to_disk(place.path)
+        (state_dir.path / name).unlink(missing_ok=True)
+    temp_file.replace(state_dir.database)
+    flush_to_disk(state_dir.path)
 
 
 @asynccontextmanager
@@ -140,7 +142,7 @@ async def _begin(url: str, options: Mapping[str, Any]) -> AsyncIterator[AsyncCon
         await engine.dispose()
 
 
-async def _refuse_others(connection: AsyncConnection) -> None:
+async def _require_no_other_sessions(connection: AsyncConnection) -> None:
     """Raise ConfigError if other PostgreSQL sessions are open, since their writes would be lost."""
     if connection.dialect.name != "postgresql":
         return
@@ -148,7 +150,7 @@ async def _refuse_others(connection: AsyncConnection) -> None:
         "SELECT count(*) FROM pg_stat_activity "
         "WHERE datname = current_database() AND usename = current_user AND pid <> pg_backend_pid()"
     )
-    for _ in range(PATIENCE):
+    for _ in range(MAX_SESSION_POLLS):
         await connection.execute(text("SELECT pg_stat_clear_snapshot()"))
         if not (await connection.execute(others)).scalar_one():
             return
@@ -156,35 +158,35 @@ async def _refuse_others(connection: AsyncConnection) -> None:
     raise ConfigError("the store is in use: stop netdiag on every machine, then move it")
 
 
-async def _is_copy(source: AsyncConnection, copy: AsyncConnection, where: str) -> bool:
+async def _is_copy(source: AsyncConnection, copy: AsyncConnection, location: str) -> bool:
     """Whether the target holds the copy from an interrupted move. Raises ConfigError if it holds anything else."""
     await copy.run_sync(lock_schema)
-    known = await copy.run_sync(read_meta)
-    if not known:
+    meta = await copy.run_sync(read_meta)
+    if not meta:
         return False
     end = await fetch_first(source, select(tables.tail))
-    if end is not None and known.get("epoch") == (await source.run_sync(read_meta))["epoch"]:
-        here = (tables.audit.c.seq == end["seq"]) & (tables.audit.c.hash == end["hash"])
-        if tables.MOVED not in known and await fetch_first(copy, select(tables.audit.c.seq).where(here)):
+    if end is not None and meta.get("epoch") == (await source.run_sync(read_meta))["epoch"]:
+        condition = (tables.audit.c.seq == end["seq"]) & (tables.audit.c.hash == end["hash"])
+        if tables.MOVED not in meta and await fetch_first(copy, select(tables.audit.c.seq).where(condition)):
             newest = await fetch_first(copy, select(tables.tail.c.seq))
             used = newest is not None and newest["seq"] > end["seq"]
             if used or not await _list_incomplete(copy, await _count_all(source)):  # the source may have grown since
                 return True
-    raise ConfigError(f"{where}: not empty; specify an empty database")
+    raise ConfigError(f"{location}: not empty; specify an empty database")
 
 
 async def _copy_rows(
-    source: AsyncConnection, copy: AsyncConnection, on_progress: Tell = lambda _done, _total: None
+    source: AsyncConnection, copy: AsyncConnection, on_progress: OnProgress = lambda _done, _total: None
 ) -> None:
     """Create the tables and copy every row. Raises ConfigError if the row counts differ afterwards."""
-    wanted = await _count_all(source)
+    row_counts = await _count_all(source)
     await copy.run_sync(create_tables)
-    done, total = 0, sum(wanted.values())
-    for part in wanted:
+    done, total = 0, sum(row_counts.values())
+    for part in row_counts:
         # Copy times as raw integers, which avoids converting them.
         plain = table(part.name, *(column(c.name, c.type.impl if isinstance(c.type, Time) else c.type) for c in part.c))
-        found = await source.stream(select(plain), execution_options={"yield_per": ROWS})
-        async for rows in found.partitions(ROWS):
+        found = await source.stream(select(plain), execution_options={"yield_per": BATCH_ROWS})
+        async for rows in found.partitions(BATCH_ROWS):
             await _write_rows(copy, plain, [tuple(row) for row in rows])
             done += len(rows)
             on_progress(done, total)
@@ -192,7 +194,7 @@ async def _copy_rows(
         if number is not None and copy.dialect.name == "postgresql":
             counter = func.pg_get_serial_sequence(part.name, number.name)
             await copy.execute(select(func.setval(counter, func.coalesce(func.max(number), 1))))
-    if lost := await _list_incomplete(copy, wanted):
+    if lost := await _list_incomplete(copy, row_counts):
         raise ConfigError(f"the copy is incomplete ({', '.join(lost)}); the old store is unchanged")
 
 
@@ -216,9 +218,9 @@ async def _count_all(connection: AsyncConnection) -> Mapping[Table, int]:
     return dict(zip(parts, (await connection.execute(select(*counts))).one(), strict=True))
 
 
-async def _list_incomplete(copy: AsyncConnection, wanted: Mapping[Table, int]) -> Sequence[str]:
+async def _list_incomplete(copy: AsyncConnection, row_counts: Mapping[Table, int]) -> Sequence[str]:
     found = await _count_all(copy)
-    return [part.name for part, rows in wanted.items() if found[part] != rows]
+    return [part.name for part, rows in row_counts.items() if found[part] != rows]
 
 
 async def _verify_log(connection: AsyncConnection, state: Path) -> Verification:
@@ -227,15 +229,15 @@ async def _verify_log(connection: AsyncConnection, state: Path) -> Verification:
     signed = await fetch_all(connection, select(tables.heads).order_by(tables.heads.c.seq))
     heads = [ChainHead(epoch, row["seq"], row["hash"], row["signature"]) for row in signed]
     file = state / HEADS_FILE
-    outside = find_anchors(file.read_text(errors="replace")) if file.exists() else ()
-    verifier = LogVerifier(heads, read_public_key(state / PUBLIC), [head for head in outside if head.epoch == epoch])
+    anchors = find_anchors(file.read_text(errors="replace")) if file.exists() else ()
+    verifier = LogVerifier(heads, read_public_key(state / PUBLIC), [head for head in anchors if head.epoch == epoch])
     log = await connection.stream(
-        select(tables.audit).order_by(tables.audit.c.seq), execution_options={"yield_per": ROWS}
+        select(tables.audit).order_by(tables.audit.c.seq), execution_options={"yield_per": BATCH_ROWS}
     )
     async for row in log.mappings():
-        if not verifier.take(parse_entry(row, epoch)):
+        if not verifier.add_entry(parse_entry(row, epoch)):
             break
-    checked = verifier.result()
-    if checked.verdict is not LogState.OK:
-        raise ConfigError(f"the log is {checked.verdict}: {checked.reason}; run `netdiag audit verify`")
-    return checked
+    verification = verifier.result()
+    if verification.verdict is not LogState.OK:
+        raise ConfigError(f"the log is {verification.verdict}: {verification.reason}; run `netdiag audit verify`")
+    return verification

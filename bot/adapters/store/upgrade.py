@@ -21,14 +21,14 @@ from bot.adapters.store.sqlite_copy import copy_database
 from bot.adapters.store.times import to_microseconds
 from bot.core.timestamps import parse_timestamp
 from bot.engine.ports import value_kinds
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 
 SCRIPTS = Path(__file__).parent / "migrations"
 HEARTBEAT_KEY = (value_kinds.WORKER, "drive")
 """The heartbeat that a running bot of any release updates every 5 seconds."""
-HEARTBEAT_WITHIN = 12
+HEARTBEAT_WAIT_SECONDS = 12
 """Seconds within which a running bot updates its heartbeat, even on a busy machine."""
-LONG_GONE = timedelta(minutes=1)
+STALE_HEARTBEAT_AGE = timedelta(minutes=1)
 """A heartbeat this old is stale, even allowing for clock skew."""
 
 
@@ -44,7 +44,7 @@ class UpgradeResult:
 async def upgrade_schema(connection: AsyncConnection, database: Path | None, now: datetime) -> UpgradeResult | None:
     """Upgrade the store, first copying the SQLite file `database`. None if another process has already done so.
 
-    Small values without a timestamp get `now`. Raises JournalDown if the copy fails.
+    Small values without a timestamp get `now`. Raises StoreUnavailable if the copy fails.
     """
     await connection.run_sync(lock_schema)
     before = int((await connection.execute(select(tables.meta.c.value).where(_SCHEMA))).scalar_one())
@@ -56,7 +56,7 @@ async def upgrade_schema(connection: AsyncConnection, database: Path | None, now
         try:
             await asyncio.to_thread(copy_database, database, database.with_name(copy))
         except (OSError, sqlite3.Error) as error:
-            raise JournalDown(f"the store cannot be copied before the upgrade: {error}") from error
+            raise StoreUnavailable(f"the store cannot be copied before the upgrade: {error}") from error
     await connection.run_sync(_run_scripts, to_microseconds(now))
     await connection.execute(update(tables.meta).where(_SCHEMA).values(value=str(tables.SCHEMA)))
     return UpgradeResult(before, tables.SCHEMA, copy)
@@ -67,15 +67,15 @@ async def require_no_running_bot(
     now: datetime,
     pause: Callable[[float], Awaitable[None]] = asyncio.sleep,
 ) -> None:
-    """Raise JournalDown if the heartbeat from `read` is still moving: that older bot could not read the new schema."""
+    """Raise StoreUnavailable if the heartbeat from `read` is still moving: that older bot could not read the new schema."""
     first = await read()
-    if not first or not first["at"] or now - parse_timestamp(first["at"]) > LONG_GONE:
+    if not first or not first["at"] or now - parse_timestamp(first["at"]) > STALE_HEARTBEAT_AGE:
         return
-    for _ in range(HEARTBEAT_WITHIN):
+    for _ in range(HEARTBEAT_WAIT_SECONDS):
         await pause(1)
         if (later := await read()) != first:
             if later and later["at"]:
-                raise JournalDown("an older version of the bot is still running: stop it")
+                raise StoreUnavailable("an older version of the bot is still running: stop it")
             return
 
 

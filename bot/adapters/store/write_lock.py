@@ -1,7 +1,7 @@
 """Runs the store's transactions, with one writer at a time across all processes.
 
 Writers are serialised by a queue in this process, by BEGIN IMMEDIATE in SQLite, and by a row lock on `tail` in
-PostgreSQL, so whatever a write transaction reads stays valid until it ends. Database errors become JournalDown.
+PostgreSQL, so whatever a write transaction reads stays valid until it ends. Database errors become StoreUnavailable.
 """
 
 import asyncio
@@ -17,57 +17,62 @@ from sqlalchemy.exc import DBAPIError, SQLAlchemyError
 from sqlalchemy.ext.asyncio import AsyncConnection, AsyncEngine
 
 from bot.adapters.store import tables
-from bot.adapters.store.connect import READ_OPTIONS, find_folder
-from bot.engine.ports.store import JournalDown
-from bot.engine.right_of_way import go_first, goes_first
+from bot.adapters.store.connect import READ_OPTIONS, find_directory
+from bot.engine.ports.store import StoreUnavailable
+from bot.engine.priority import has_priority, prioritized
 
-LEAST_SPACE = 1 << 16
+MIN_FREE_BYTES = 1 << 16
 """Free bytes that SQLite needs to start: its shared memory alone takes 32 KiB."""
 
 
-TURNS_IN_A_ROW = 4
+MAX_PRIORITY_STREAK = 4
 """Consecutive turns for priority writers. The limit keeps them from starving heartbeats."""
 
 
-class WritingTurn:
+class WriteLock:
     """Admits one writer at a time, preferring those that a user is waiting for."""
 
     def __init__(self) -> None:
-        self._taken, self._in_a_row = False, 0
+        self._locked, self._streak = False, 0
         self._waiting: Mapping[bool, deque[asyncio.Future[None]]] = {True: deque(), False: deque()}
 
     @asynccontextmanager
-    async def take(self) -> AsyncIterator[None]:
-        if self._taken:
+    async def hold(self) -> AsyncIterator[None]:
+        if self._locked:
             await self._wait()
-        self._taken = True
+        self._locked = True
         try:
             yield
         finally:
-            self._pass_on()
+            self._release()
 
     async def _wait(self) -> None:
         waiter = asyncio.get_running_loop().create_future()
-        self._waiting[goes_first()].append(waiter)
+        self._waiting[has_priority()].append(waiter)
         try:
             await waiter
         except asyncio.CancelledError:
             if not waiter.cancelled():  # it was granted the turn just as it was cancelled
-                self._pass_on()
+                self._release()
             raise
 
-    def _pass_on(self) -> None:
-        order = (True, False) if self._in_a_row < TURNS_IN_A_ROW else (False, True)
-        waiting = ((first, one) for first in order for one in _take_all(self._waiting[first]) if not one.done())
-        first, following = next(waiting, (False, None))
-        self._in_a_row = self._in_a_row + 1 if first and self._waiting[False] else 0
+    def _release(self) -> None:
+        order = (True, False) if self._streak < MAX_PRIORITY_STREAK else (False, True)
+        waiting = (
+            (has_priority, item)
+            for has_priority in order
+            for item in _drain(self._waiting[has_priority])
+            if not item.done()
+        )
+        has_priority, following = next(waiting, (False, None))
+        self._streak = self._streak + 1 if has_priority and self._waiting[False] else 0
         if following is None:
-            self._taken = False
+            self._locked = False
         else:
             following.set_result(None)
 
 
-def _take_all(waiting: "deque[asyncio.Future[None]]") -> Iterator["asyncio.Future[None]"]:
+def _drain(waiting: "deque[asyncio.Future[None]]") -> Iterator["asyncio.Future[None]"]:
     while waiting:
         yield waiting.popleft()
 
@@ -90,38 +95,42 @@ def _keep_cancellation() -> Iterator[None]:
 
 
 class Transactions:
-    """Transactions on one engine. `outdated`, `away` and `only_read` record why writes or reads are refused."""
+    """Transactions on one engine. `outdated_reason`, `unavailable_reason` and `read_only` record why writes or reads are refused."""
 
     def __init__(self, engine: AsyncEngine) -> None:
         self.engine, self._reading = engine, engine.execution_options(**READ_OPTIONS)
-        self.outdated, self.away, self.only_read = "", "", False
-        self._turn = WritingTurn()
+        self.outdated_reason, self.unavailable_reason, self.read_only = "", "", False
+        self._lock = WriteLock()
 
-    def take(self, other: "Transactions") -> None:
+    def replace_with(self, other: "Transactions") -> None:
         self.engine, self._reading = other.engine, other._reading
-        self.outdated, self.away = other.outdated, other.away
+        self.outdated_reason, self.unavailable_reason = other.outdated_reason, other.unavailable_reason
 
     def check_writable(self, consequence: str = "") -> None:
-        """Raise JournalDown, with `consequence` appended, if the store is not writable."""
-        why = self.away or self.outdated or ("the store was opened read-only" if self.only_read else "")
-        if why:
-            raise JournalDown(f"{why}{consequence}")
+        """Raise StoreUnavailable, with `consequence` appended, if the store is not writable."""
+        reason = (
+            self.unavailable_reason
+            or self.outdated_reason
+            or ("the store was opened read-only" if self.read_only else "")
+        )
+        if reason:
+            raise StoreUnavailable(f"{reason}{consequence}")
 
     @asynccontextmanager
     async def write(self, consequence: str = "") -> AsyncIterator[AsyncConnection]:
-        """A write transaction. It has priority over long computations, as it blocks all writers. Raises JournalDown."""
+        """A write transaction. It has priority over long computations, as it blocks all writers. Raises StoreUnavailable."""
         self.check_writable(consequence)
         try:
-            async with self._turn.take():
-                with go_first(), _keep_cancellation():
+            async with self._lock.hold():
+                with prioritized(), _keep_cancellation():
                     async with self.engine.begin() as connection:
                         yield connection
         except (SQLAlchemyError, OSError) as error:
-            why = describe_database_error(error, find_folder(self.engine.url))
-            raise JournalDown(f"the store cannot be written ({why}){consequence}") from error
+            reason = describe_database_error(error, find_directory(self.engine.url))
+            raise StoreUnavailable(f"the store cannot be written ({reason}){consequence}") from error
 
     @asynccontextmanager
-    async def alone(self) -> AsyncIterator[AsyncConnection]:
+    async def exclusive(self) -> AsyncIterator[AsyncConnection]:
         """Like `write`, but also lock `tail`, which excludes other processes in PostgreSQL."""
         async with self.write() as connection:
             await connection.execute(select(tables.tail.c.id).with_for_update())
@@ -129,40 +138,40 @@ class Transactions:
 
     @asynccontextmanager
     async def read(self) -> AsyncIterator[AsyncConnection]:
-        """A read transaction on a consistent snapshot. Raises JournalDown."""
-        if self.away:
-            raise JournalDown(self.away)
+        """A read transaction on a consistent snapshot. Raises StoreUnavailable."""
+        if self.unavailable_reason:
+            raise StoreUnavailable(self.unavailable_reason)
         try:
             with _keep_cancellation():
                 async with self._reading.begin() as connection:
                     yield connection
         except (SQLAlchemyError, OSError) as error:  # the driver raises OSError if the server is down
-            raise JournalDown(f"the store cannot be read ({describe_database_error(error)})") from error
+            raise StoreUnavailable(f"the store cannot be read ({describe_database_error(error)})") from error
 
     @asynccontextmanager
-    async def read_past(self) -> AsyncIterator[AsyncConnection]:
-        """Like `read`, for tables that older schemas lack. Raises JournalDown if the store is outdated."""
-        if self.outdated:
-            raise JournalDown(self.outdated)
+    async def read_history(self) -> AsyncIterator[AsyncConnection]:
+        """Like `read`, for tables that older schemas lack. Raises StoreUnavailable if the store is outdated."""
+        if self.outdated_reason:
+            raise StoreUnavailable(self.outdated_reason)
         async with self.read() as connection:
             yield connection
 
 
-def describe_database_error(fault: BaseException, folder: Path | None = None) -> str:
-    """The database's message without the SQL. `folder` detects a full disk, which SQLite reports in many ways."""
-    if isinstance(fault, TimeoutError):  # it has no message
+def describe_database_error(error: BaseException, directory: Path | None = None) -> str:
+    """The database's message without the SQL. `directory` detects a full disk, which SQLite reports in many ways."""
+    if isinstance(error, TimeoutError):  # it has no message
         return "timed out"
-    if not isinstance(fault, DBAPIError) or fault.orig is None:
-        return str(fault)
-    if folder is not None and _is_full(folder, getattr(fault.orig, "sqlite_errorcode", 0) & 0xFF):
-        return f"the disk is full: free some space in {folder}"
-    return str(fault.orig)
+    if not isinstance(error, DBAPIError) or error.orig is None:
+        return str(error)
+    if directory is not None and _is_full(directory, getattr(error.orig, "sqlite_errorcode", 0) & 0xFF):
+        return f"the disk is full: free some space in {directory}"
+    return str(error.orig)
 
 
-def _is_full(folder: Path, code: int) -> bool:
+def _is_full(directory: Path, code: int) -> bool:
     if code not in (sqlite3.SQLITE_READONLY, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_CANTOPEN):
         return code == sqlite3.SQLITE_FULL
     try:
-        return shutil.disk_usage(folder).free < LEAST_SPACE
+        return shutil.disk_usage(directory).free < MIN_FREE_BYTES
     except OSError:
         return False

@@ -15,7 +15,7 @@ from psycopg import AsyncConnection, Error
 from psycopg.conninfo import make_conninfo
 from psycopg.pq import Conninfo
 
-from bot.adapters.workers.handout import Worker
+from bot.adapters.workers.assignments import Worker
 from bot.core.errors import Unavailable
 from bot.core.store_url import StoreUrl, parse_store_url, redact_url
 
@@ -30,19 +30,19 @@ CREATE UNLOGGED TABLE answers (
     PRIMARY KEY (run, host)
 );
 """
-SILENCE = 15.0
+TIMEOUT_SECONDS = 15.0
 """Seconds without a heartbeat or response after which a worker or the database is considered down."""
-LIMITS = {
+CONNECTION_TIMEOUTS = {
     "connect_timeout": 10,
     "keepalives_idle": 5,
     "keepalives_interval": 5,
     "keepalives_count": 2,
-    "tcp_user_timeout": int(SILENCE * 1_000),
+    "tcp_user_timeout": int(TIMEOUT_SECONDS * 1_000),
 }
 """Timeouts for connections over a hung network, which by default can last hours."""
-FRESH = 600
+RESULT_TTL_SECONDS = 600
 """Seconds for which a result stays valid. A leader that takes over a run reuses existing results."""
-PAGE = 100
+PAGE_SIZE = 100
 TASK = "read"
 _LOCK = 0x6E657477
 """The advisory lock for creating the schema. It must differ from the one in `bot.adapters.store.connect`."""
@@ -56,60 +56,61 @@ class WorkerDatabase:
 
     async def register(self, machine: str, token: str, playbooks: Mapping[str, str]) -> Worker:
         for number in count(1):
-            taken = await self._ask(
+            taken = await self._query(
                 "INSERT INTO workers (name, token, playbooks) VALUES (%(name)s, %(token)s, %(playbooks)s)"
                 " ON CONFLICT (name) DO UPDATE"
                 " SET token = excluded.token, playbooks = excluded.playbooks, seen = excluded.seen"
                 " WHERE workers.seen < now() - make_interval(secs => %(silence)s) RETURNING name",
-                name=f"{machine}/{number}", token=token, playbooks=dict(playbooks), silence=SILENCE,
+                name=f"{machine}/{number}", token=token, playbooks=dict(playbooks), silence=TIMEOUT_SECONDS,
             )  # fmt: skip
             if taken:
                 return Worker(taken[0]["name"], token, playbooks)
         raise AssertionError("unreachable: count() is infinite")
 
-    async def beat(self, worker: Worker, playbooks: Mapping[str, str]) -> bool:
+    async def heartbeat(self, worker: Worker, playbooks: Mapping[str, str]) -> bool:
         """Send a heartbeat. Returns False if the worker was deregistered for missing heartbeats."""
         query: LiteralString = (
             "UPDATE workers SET seen = now(), playbooks = %(playbooks)s WHERE token = %(token)s RETURNING name"
         )
-        return bool(await self._ask(query, token=worker.token, playbooks=dict(playbooks)))
+        return bool(await self._query(query, token=worker.token, playbooks=dict(playbooks)))
 
-    async def sign_off(self, worker: Worker) -> None:
-        await self._ask("DELETE FROM workers WHERE token = %(token)s RETURNING name", token=worker.token)
+    async def deregister(self, worker: Worker) -> None:
+        await self._query("DELETE FROM workers WHERE token = %(token)s RETURNING name", token=worker.token)
 
     async def list_workers(self) -> Sequence[Worker]:
-        found = await self._ask(
+        found = await self._query(
             "SELECT name, token, playbooks FROM workers WHERE seen > now() - make_interval(secs => %(silence)s)"
             " ORDER BY name",
-            silence=SILENCE,
+            silence=TIMEOUT_SECONDS,
         )
         return [Worker(**row) for row in found]
 
-    async def hand_over(self, worker: Worker, batch: str) -> None:
-        async with _limit_silence():
+    async def enqueue(self, worker: Worker, batch: str) -> None:
+        async with _with_timeout():
             await self.queue.configure_task(TASK, queue=worker.token).defer_async(batch=batch)
 
     async def list_busy(self) -> frozenset[str]:
         """The tokens of workers with a batch that they have not started yet."""
-        async with _limit_silence():
+        async with _with_timeout():
             queues = await self.queue.job_manager.list_queues_async()
-        return frozenset(one["name"] for one in queues if one["todo"])
+        return frozenset(queue["name"] for queue in queues if queue["todo"])
 
-    async def clear(self) -> None:
-        await self._ask(
+    async def delete_stale(self) -> None:
+        await self._query(
             "DELETE FROM workers WHERE seen < now() - make_interval(secs => %(silence)s) RETURNING name",
-            silence=SILENCE,
+            silence=TIMEOUT_SECONDS,
         )
-        await self._ask(
+        await self._query(
             "DELETE FROM procrastinate_jobs WHERE queue_name NOT IN (SELECT token FROM workers) RETURNING id"
         )
-        await self._ask(
-            "DELETE FROM answers WHERE at < now() - make_interval(secs => %(fresh)s) RETURNING 1", fresh=FRESH
+        await self._query(
+            "DELETE FROM answers WHERE at < now() - make_interval(secs => %(fresh)s) RETURNING 1",
+            fresh=RESULT_TTL_SECONDS,
         )
 
-    async def store_answers(self, run: str, answers: Mapping[str, bytes | None]) -> None:
+    async def store_results(self, run: str, answers: Mapping[str, bytes | None]) -> None:
         """Store or replace results by host. Sorting prevents deadlocks between workers with overlapping hosts."""
-        await self._ask(
+        await self._query(
             "INSERT INTO answers (run, host, answer)"
             " SELECT %(run)s, host, answer FROM unnest(%(hosts)s::text[], %(answers)s::bytea[]) AS found (host, answer)"
             " ORDER BY host"
@@ -117,31 +118,31 @@ class WorkerDatabase:
             run=run, hosts=list(answers), answers=list(answers.values()),
         )  # fmt: skip
 
-    async def take_answers(self, run: str, leader: str) -> AsyncIterator[tuple[str, bytes | None]]:
+    async def take_results(self, run: str, leader: str) -> AsyncIterator[tuple[str, bytes | None]]:
         """The results that this leader has not seen yet. A second leader of the same run also gets all of them."""
         while True:
-            found = await self._ask(
+            found = await self._query(
                 "UPDATE answers SET leaders = leaders || %(leader)s::text WHERE run = %(run)s AND host IN"
                 " (SELECT host FROM answers WHERE run = %(run)s AND %(leader)s <> ALL (leaders)"
                 " AND at > now() - make_interval(secs => %(fresh)s) LIMIT %(page)s FOR UPDATE SKIP LOCKED)"
                 " RETURNING host, answer",
-                run=run, leader=leader, fresh=FRESH, page=PAGE,
+                run=run, leader=leader, fresh=RESULT_TTL_SECONDS, page=PAGE_SIZE,
             )  # fmt: skip
             for row in found:
                 yield row["host"], row["answer"]
-            if len(found) < PAGE:
+            if len(found) < PAGE_SIZE:
                 return
 
-    async def _ask(self, query: LiteralString, **values: Any) -> list[dict[str, Any]]:
-        async with _limit_silence():
+    async def _query(self, query: LiteralString, **values: Any) -> list[dict[str, Any]]:
+        async with _with_timeout():
             return await self.queue.connector.execute_query_all_async(query, **values)
 
 
 @asynccontextmanager
-async def _limit_silence() -> AsyncIterator[None]:
+async def _with_timeout() -> AsyncIterator[None]:
     """Raise ConnectorException on a timeout: a hung server keeps its connections open."""
     try:
-        async with asyncio.timeout(SILENCE):
+        async with asyncio.timeout(TIMEOUT_SECONDS):
             yield
     except TimeoutError:
         raise ConnectorException("the database is not responding") from None
@@ -150,18 +151,18 @@ async def _limit_silence() -> AsyncIterator[None]:
 @asynccontextmanager
 async def open_database(url: str, *, create: bool = False) -> AsyncIterator[WorkerDatabase | None]:
     """Connect, yielding None if no worker has ever run and `create` is false. Raises Unavailable on any outage."""
-    where, shown = _convert_url(parse_store_url(url)), redact_url(url)
+    conninfo, redacted = _convert_url(parse_store_url(url)), redact_url(url)
     try:
-        async with await AsyncConnection.connect(where) as connection:
-            there = await _find_or_create(connection, create=create)
-        if not there:
+        async with await AsyncConnection.connect(conninfo) as connection:
+            exists = await _find_or_create(connection, create=create)
+        if not exists:
             yield None
             return
-        pool = procrastinate.PsycopgConnector(conninfo=where, min_size=1, max_size=4)
+        pool = procrastinate.PsycopgConnector(conninfo=conninfo, min_size=1, max_size=4)
         async with procrastinate.App(connector=pool).open_async() as queue:
             yield WorkerDatabase(queue)
     except (Error, ConnectorException) as error:
-        raise Unavailable(f"{shown}: {describe_error(error)}") from error
+        raise Unavailable(f"{redacted}: {describe_error(error)}") from error
 
 
 def describe_error(error: BaseException) -> str:
@@ -179,11 +180,11 @@ async def _find_or_create(connection: AsyncConnection[Any], *, create: bool) -> 
         return True
     if found is not None:
         others = await connection.execute(
-            "SELECT name FROM workers WHERE seen > now() - make_interval(secs => %s)", [SILENCE]
+            "SELECT name FROM workers WHERE seen > now() - make_interval(secs => %s)", [TIMEOUT_SECONDS]
         )
         if names := [name for (name,) in await others.fetchall()]:
-            remedy = f"stop {', '.join(names)}, or install the same packages here"
-            raise Unavailable(f"some workers use another version of the queue ({found}; here {FORMAT}): {remedy}")
+            advice = f"stop {', '.join(names)}, or install the same packages here"
+            raise Unavailable(f"some workers use another version of the queue ({found}; here {FORMAT}): {advice}")
     if not create:
         return False
     await connection.execute(f"DROP SCHEMA IF EXISTS {SCHEMA} CASCADE")
@@ -195,7 +196,7 @@ async def _find_or_create(connection: AsyncConnection[Any], *, create: bool) -> 
 
 
 def _convert_url(parsed: StoreUrl) -> str:
-    given = {
+    parameters = {
         "host": parsed.host,
         "port": parsed.port,
         "user": parsed.user,
@@ -203,7 +204,7 @@ def _convert_url(parsed: StoreUrl) -> str:
         "dbname": parsed.database,
         **{name: ",".join(values) for name, values in parsed.options.items()},
     }
-    given["sslmode"] = given.pop("ssl", given.get("sslmode"))
+    parameters["sslmode"] = parameters.pop("ssl", parameters.get("sslmode"))
     known = {option.keyword.decode() for option in Conninfo.get_defaults()}
-    options = {name: value for name, value in given.items() if name in known}
-    return make_conninfo("", **LIMITS | options | {"options": f"-c search_path={SCHEMA}"})
+    options = {name: value for name, value in parameters.items() if name in known}
+    return make_conninfo("", **CONNECTION_TIMEOUTS | options | {"options": f"-c search_path={SCHEMA}"})

@@ -10,16 +10,16 @@ from typing import NoReturn
 import structlog
 from procrastinate.exceptions import ConnectorException
 
-from bot.adapters.workers.answers import write_answer
-from bot.adapters.workers.database import SILENCE, TASK, WorkerDatabase, describe_error, open_database
-from bot.adapters.workers.handout import Worker
+from bot.adapters.workers.assignments import Worker
+from bot.adapters.workers.database import TASK, TIMEOUT_SECONDS, WorkerDatabase, describe_error, open_database
+from bot.adapters.workers.results import encode_result
 from bot.core.errors import Unavailable
 from bot.core.report.report import HostReport
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.batch import Batch, BatchReader
 
 STORE_INTERVAL = 0.1
-BEATS = 6
+HEARTBEATS_PER_TIMEOUT = 6
 
 log = structlog.get_logger()
 
@@ -28,29 +28,29 @@ async def work(url: str, reader: BatchReader, machine: str) -> None:
     """Work until cancelled. Raises Unavailable if the database is down or has deregistered this worker."""
     async with open_database(url, create=True) as database:
         assert database is not None, "it was created"
-        me = await database.register(machine, secrets.token_hex(8), reader.mark_playbooks())
-        log.info("worker.ready", worker=me.name, hosts_at_once=reader.concurrency)
+        worker = await database.register(machine, secrets.token_hex(8), reader.hash_playbooks())
+        log.info("worker.ready", worker=worker.name, hosts_at_once=reader.concurrency)
         session = _Session(database, reader)
         try:
             async with asyncio.TaskGroup() as tasks:
                 session.accept_batches(tasks)
-                tasks.create_task(session.store_answers())
+                tasks.create_task(session.flush_periodically())
                 serving = tasks.create_task(
                     database.queue.run_worker_async(
-                        queues=[me.token],
+                        queues=[worker.token],
                         install_signal_handlers=False,
                         delete_jobs="always",
                         shutdown_graceful_timeout=0,
                     )
                 )
-                await session.show_life(me, serving)
+                await session.send_heartbeats(worker, serving)
         except* (ConnectorException, Unavailable) as group:
-            lost = describe_error(group.exceptions[0])
+            reason = describe_error(group.exceptions[0])
         finally:
             with suppress(ConnectorException):
-                await session.store_ready()
-                await database.sign_off(me)
-    raise Unavailable(lost)
+                await session.flush()
+                await database.deregister(worker)
+    raise Unavailable(reason)
 
 
 class _Session:
@@ -67,38 +67,38 @@ class _Session:
         async def read(batch: str) -> None:
             part = Batch(**json.loads(batch))
 
-            async def answer(host: str, found: tuple[Snapshot, HostReport] | None) -> None:
+            async def on_result(host: str, result: tuple[Snapshot, HostReport] | None) -> None:
                 try:
-                    written = write_answer(*found) if found else None
+                    encoded = encode_result(*result) if result else None
                 except (TypeError, ValueError):  # host output may not be encodable
                     log.exception("worker.host.failed", host=host)
-                    written = None
-                self._ready[part.run][host] = written
+                    encoded = None
+                self._ready[part.run][host] = encoded
                 await self._stored.wait()
 
             try:
-                await self._reader.begin(part, tasks, answer)
+                await self._reader.start(part, tasks, on_result)
             except Exception:  # the leader retries these hosts and reports the error
                 log.exception("worker.batch.failed")
                 for host in part.hosts:
                     self._ready[part.run].setdefault(host, None)
 
-    async def show_life(self, me: Worker, serving: "asyncio.Task[None]") -> NoReturn:
+    async def send_heartbeats(self, worker: Worker, serving: "asyncio.Task[None]") -> NoReturn:
         """Send heartbeats with the loaded playbooks. Raises Unavailable when the worker cannot continue."""
         while not serving.done():
-            if not await self._database.beat(me, self._reader.mark_playbooks()):
+            if not await self._database.heartbeat(worker, self._reader.hash_playbooks()):
                 raise Unavailable("this worker missed its heartbeats, so its hosts were reassigned")
-            await asyncio.wait([serving], timeout=SILENCE / BEATS)
+            await asyncio.wait([serving], timeout=TIMEOUT_SECONDS / HEARTBEATS_PER_TIMEOUT)
         raise Unavailable("the connection to the database was lost")
 
-    async def store_answers(self) -> None:
+    async def flush_periodically(self) -> None:
         while True:
             await asyncio.sleep(STORE_INTERVAL)
-            await self.store_ready()
+            await self.flush()
 
-    async def store_ready(self) -> None:
+    async def flush(self) -> None:
         ready, self._ready = self._ready, defaultdict(dict)
         stored, self._stored = self._stored, asyncio.Event()
         for run, answers in ready.items():
-            await self._database.store_answers(run, answers)
+            await self._database.store_results(run, answers)
         stored.set()

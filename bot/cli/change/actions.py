@@ -23,13 +23,13 @@ def list_actions(output: FormatOption = Format.TEXT) -> None:
     """
     from bot.actions import catalog  # noqa: PLC0415 - not needed for --help
 
-    known = [describe_action(action) for action in catalog().values()]
+    available = [describe_action(action) for action in catalog().values()]
     if output is Format.JSON:
-        terminal.print_json([asdict(one) for one in known])
+        terminal.print_json([asdict(action_help) for action_help in available])
         return
     table = terminal.create_table("action", "description", "risk", "rollback")
-    for one in known:
-        table.add_row(one.action, one.title, one.risk, one.undo)
+    for action_help in available:
+        table.add_row(action_help.action, action_help.title, action_help.risk, action_help.undo)
     terminal.stdout().print(table)
 
 
@@ -41,38 +41,40 @@ def show(action: ActionArgument, output: FormatOption = Format.TEXT) -> None:
     """
     from bot.actions import catalog  # noqa: PLC0415
 
-    known = catalog()
-    if action not in known:
-        raise RequestError(f'there is no action "{action}"{suggest_name(action, known)}; see `netdiag actions list`')
-    description = describe_action(known[action])
+    available = catalog()
+    if action not in available:
+        raise RequestError(
+            f'there is no action "{action}"{suggest_name(action, available)}; see `netdiag actions list`'
+        )
+    description = describe_action(available[action])
     if output is Format.JSON:
         terminal.print_json(asdict(description))
     else:
         terminal.stdout().print(render_action(description), crop=False)
 
 
-def render_action(told: ActionHelp) -> RenderableType:
+def render_action(description: ActionHelp) -> RenderableType:
     grid = terminal.Table.grid(padding=(0, 2))
     grid.add_column(no_wrap=True)
     grid.add_column(overflow="fold")
     values = terminal.create_table("key", "allowed values")
-    for parameter in told.parameters:
+    for parameter in description.parameters:
         grid.add_row(parameter.name, Text("\n".join((parameter.about, _describe_limits(parameter)))))
-    for parameter in told.parameters:
+    for parameter in description.parameters:
         for value, limits in parameter.known.items():
             values.add_row(value, limits)
-    example = f'netdiag propose HOST {" ".join((told.action, *told.example))} --reason "..."'
+    example = f'netdiag propose HOST {" ".join((description.action, *description.example))} --reason "..."'
     keys: list[RenderableType] = [Text(""), terminal.indent_lines(values)] if values.row_count else []
     typed: list[RenderableType] = [Text("\nexample", style="bold cyan"), terminal.command_line(example, 2)]
     return Group(
-        Text.assemble((told.action, "bold"), f": {told.title}"),
-        *(terminal.indent_lines(Text(" ".join(part.split()))) for part in told.about.split("\n\n")),
+        Text.assemble((description.action, "bold"), f": {description.title}"),
+        *(terminal.indent_lines(Text(" ".join(part.split()))) for part in description.about.split("\n\n")),
         Text("\nparameters", style="bold cyan"),
         terminal.indent_lines(grid),
         *keys,
-        Text.assemble(("\nrisk", "bold cyan"), f"  {told.risk}"),
-        Text.assemble(("rollback", "bold cyan"), f"  {told.undo}"),
-        *(typed if told.example else ()),
+        Text.assemble(("\nrisk", "bold cyan"), f"  {description.risk}"),
+        Text.assemble(("rollback", "bold cyan"), f"  {description.undo}"),
+        *(typed if description.example else ()),
     )
 
 

@@ -27,23 +27,23 @@ from bot.core.audit import (
     AuditEvent,
     LogState,
     collect_names,
+    describe_entry,
+    format_sentence,
+    format_verdict,
     list_changes,
-    locate_fault,
-    tell_entry,
-    write_sentence,
 )
 from bot.core.audit.filters import AuditFilter
 from bot.core.change.policy import find_person
 from bot.core.errors import RequestError
-from bot.core.people import name_actor
+from bot.core.people import format_actor
 from bot.core.text import sanitize_text
 from bot.core.timeline.timeline import parse_moment
-from bot.core.timestamps import format_stamp
+from bot.core.timestamps import format_stored_time
 
 audit = typer.Typer(no_args_is_help=True, help="List, export and verify the audit log.")
 cli.add_typer(audit, name="audit", rich_help_panel="Change")
 
-VERDICT_STYLES = {LogState.OK: ("green", 0), LogState.TAMPERED: ("bold red", 1), LogState.CANNOT_TELL: ("yellow", 2)}
+VERDICT_STYLES = {LogState.OK: ("green", 0), LogState.TAMPERED: ("bold red", 1), LogState.INCONCLUSIVE: ("yellow", 2)}
 """Style and exit status of each verdict."""
 LABEL_WIDTH = 14
 """The width of the labels, so that the entries of a change line up."""
@@ -55,20 +55,26 @@ Row = tuple[AuditEntry, dict[str, Any]]
 
 
 def _read_rows(
-    first: int, inventory: list[Path] | None, state: Path | None, file: Path | None, *, about: str = "", most: int = 0
+    first: int,
+    inventory: list[Path] | None,
+    state: Path | None,
+    file: Path | None,
+    *,
+    change_id: str = "",
+    limit: int = 0,
 ) -> list[Row]:
-    """The entries from `first` on, at most `most` (0: all). `about` keeps those that may concern that change."""
-    wanted = tuple(text.encode() for text in (about, "PolicyText")) if about else (b"",)
+    """The entries from `first` on, at most `limit` (0: all). `change_id` keeps those that may concern that change."""
+    needles = tuple(text.encode() for text in (change_id, "PolicyText")) if change_id else (b"",)
 
     async def work() -> list[AuditEntry]:
         from bot.app import open_audit_log, terminal_actor  # noqa: PLC0415
 
         async with open_audit_log(command_settings(inventory=inventory, state=state)) as log:
             found = []
-            async with aclosing(log.journal.entries(first=first)) as entries:  # type: ignore[type-var]
+            async with aclosing(log.store.entries(first=first)) as entries:  # type: ignore[type-var]
                 async for entry in entries:
-                    found += [entry] if any(text in entry.body for text in wanted) else []
-                    if 0 < most == len(found):
+                    found += [entry] if any(text in entry.body for text in needles) else []
+                    if 0 < limit == len(found):
                         break
             terminal.warn_unlogged(await log.log_read(terminal_actor(), f"audit from {first}"))
             return found
@@ -87,8 +93,8 @@ class _NewestEntries:
     """The entries to list, the entries that supply the names of their changes, and a function that names actors."""
 
     rows: Sequence[Row]
-    telling: Sequence[Row]
-    name: Callable[[str], str] = name_actor
+    context_rows: Sequence[Row]
+    name: Callable[[str], str] = format_actor
 
 
 def _list_stored(
@@ -102,17 +108,17 @@ def _list_stored(
             policy = log.policy.current()
 
             def name(key: str) -> str:
-                return find_person(policy, key) or name_actor(key)
+                return find_person(policy, key) or format_actor(key)
 
             if wanted == AuditFilter(change=wanted.change):
-                rows = _parse_rows(await log.journal.newest_entries(last, first=first, change=wanted.change))
+                rows = _parse_rows(await log.store.newest_entries(last, first=first, change=wanted.change))
             else:
-                rows = await _search(log.journal.entries(first=first), wanted, name, last)
+                rows = await _search(log.store.entries(first=first), wanted, name, last)
             named = frozenset[str]().union(*(list_changes(_read_event(body)) for _, body in rows))
-            related = _parse_rows(await log.journal.entries_of(named))
+            related = _parse_rows(await log.store.entries_of(named))
             terminal.warn_unlogged(await log.log_read(terminal_actor(), f"audit from {first}"))
-            if log.policy.trouble:
-                terminal.print_error(f"{log.policy.trouble}; users are shown by id")
+            if log.policy.error_message:
+                terminal.print_error(f"{log.policy.error_message}; users are shown by id")
             return _NewestEntries(rows, [*related, *rows], name)
 
     return run_coroutine(work)
@@ -166,16 +172,16 @@ def list_entries(
         found = _list_stored(first, last, wanted, inventory, state)
     else:
         rows = _read_export(first, file)
-        found = _NewestEntries([row for row in rows if wanted.matches(_read_event(row[1]), name_actor)][-last:], rows)
+        found = _NewestEntries([row for row in rows if wanted.matches(_read_event(row[1]), format_actor)][-last:], rows)
     if output is Format.JSON:
         terminal.print_json([_entry_document(entry, body) for entry, body in found.rows])
         return
-    names = collect_names(_read_event(body) for _, body in found.telling)
+    names = collect_names(_read_event(body) for _, body in found.context_rows)
     table = terminal.create_table("entry", "time", "event")
     for entry, body in found.rows:
         event = _read_event(body)
         table.add_row(
-            str(entry.seq), format_stamp(event.at, terminal.today()), write_sentence(event, names, found.name)
+            str(entry.seq), format_stored_time(event.at, terminal.today()), format_sentence(event, names, found.name)
         )
     terminal.stdout().print(table if found.rows else "no matching entries")
 
@@ -219,7 +225,7 @@ def show(
     """
     wanted = str(seq)  # a program written for 0.1.0 passes a number
     if wanted.isdecimal():
-        rows = _read_rows(int(wanted), inventory, state, file, most=1)
+        rows = _read_rows(int(wanted), inventory, state, file, limit=1)
         if not rows or rows[0][0].seq != int(wanted):
             raise RequestError(f"no entry {wanted}; `netdiag audit list` shows all entries")
         if output is Format.TEXT:
@@ -227,7 +233,7 @@ def show(
         else:
             terminal.print_json(_entry_document(*rows[0]))
         return
-    rows = _read_rows(1, inventory, state, file, about=wanted)
+    rows = _read_rows(1, inventory, state, file, change_id=wanted)
     change_rows = _find_change_rows(rows, wanted)
     if output is Format.JSON:
         terminal.print_json([_entry_document(entry, body) for entry, body in change_rows])
@@ -244,19 +250,19 @@ def _find_change_rows(rows: Sequence[Row], change: str) -> list[Row]:
         several = f'{len(found)} changes start with "{change}": give more of the id'
         none = f'the log has no change "{change}"; `netdiag audit list` shows all entries'
         raise RequestError(several if found else none)
-    whole = change if change in found else next(iter(found))
-    return [(entry, body) for entry, body in rows if _change_of(body) == whole]
+    full_id = change if change in found else next(iter(found))
+    return [(entry, body) for entry, body in rows if _change_of(body) == full_id]
 
 
 def _print_entry(entry: AuditEntry, body: dict[str, Any]) -> None:
     """Print an entry in full. Its texts are indented, so that none can pass for the heading of another entry."""
     out, event = terminal.stdout(), _read_event(body)
-    heading = f"{entry.seq}  {format_stamp(event.at)}  {event.kind}  {event.actor}  {event.change or ''}"
+    heading = f"{entry.seq}  {format_stored_time(event.at)}  {event.kind}  {event.actor}  {event.change or ''}"
     out.print(Text(sanitize_text(heading.rstrip(), 600), style="bold"))
     grid = terminal.Table.grid(padding=(0, 2))
     grid.add_column(style="dim", no_wrap=True, min_width=LABEL_WIDTH)
     grid.add_column(overflow="fold")
-    for label, lines in tell_entry(event):
+    for label, lines in describe_entry(event):
         grid.add_row(label, Text("\n".join(lines)))
     out.print(terminal.indent_lines(grid))
 
@@ -316,11 +322,13 @@ def verify(
     from bot.app import verify_audit_log  # noqa: PLC0415
 
     settings = command_settings(inventory=inventory, state=state)
-    found = run_coroutine(lambda: verify_audit_log(settings, file=file, anchors=anchors, key=key, first=first))
-    style, status = VERDICT_STYLES[found.verdict]
+    result = run_coroutine(lambda: verify_audit_log(settings, file=file, anchors=anchors, key=key, first_seq=first))
+    style, status = VERDICT_STYLES[result.verdict]
     if output is Format.JSON:
-        terminal.print_json(asdict(found))
+        terminal.print_json(asdict(result))
     else:
-        words = found.reason or f"{found.checked} entries, signed up to {found.signed}, anchored up to {found.anchored}"
-        terminal.stdout().print(Text.assemble((f"{locate_fault(found)}: ", style), sanitize_text(words, 600)))
+        summary = (
+            result.reason or f"{result.checked} entries, signed up to {result.signed}, anchored up to {result.anchored}"
+        )
+        terminal.stdout().print(Text.assemble((f"{format_verdict(result)}: ", style), sanitize_text(summary, 600)))
     raise typer.Exit(status)

@@ -31,16 +31,16 @@ from bot.cli.options import (
 from bot.cli.terminal import indent_lines
 from bot.cli.views import change as view
 from bot.cli.views.change import STYLES
-from bot.core.change.approval import ChangeRecord, ChangeState, Decision, Declined, approve_change, is_under_way
+from bot.core.change.approval import ChangeRecord, ChangeState, Decision, Declined, approve_change, is_in_progress
 from bot.core.change.policy import Policy
-from bot.core.change.sequence import whole_risk
-from bot.core.change.wording import describe_keeping
+from bot.core.change.sequence import overall_risk
+from bot.core.change.wording import describe_persistence
 from bot.core.hosts.host import Host
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 from bot.core.status.change import ChangeStatus, Records, change_status
 from bot.core.text import format_count, sanitize_text
-from bot.core.timestamps import spell_times
-from bot.engine.ports.store import JournalDown
+from bot.core.timestamps import humanize_timestamps
+from bot.engine.ports.store import StoreUnavailable
 from bot.engine.status import read_change_status, read_related
 
 if TYPE_CHECKING:
@@ -54,7 +54,7 @@ cli.add_typer(changes, name="changes", rich_help_panel="Change")
 EXIT_UNKNOWN = 3
 
 
-class SeenOutcome(StrEnum):
+class ManualOutcome(StrEnum):
     """The outcomes that a user can record manually."""
 
     DONE = ChangeState.DONE.value
@@ -78,14 +78,14 @@ def list_changes(
     """
     states = [ChangeState.PENDING] if waiting else []
 
-    async def work(app: "App", _user: Standing) -> tuple[Sequence[ChangeRecord], Records, Policy]:
+    async def work(app: "App", _user: AccountStatus) -> tuple[Sequence[ChangeRecord], Records, Policy]:
         policy = app.policy.current()
-        if app.policy.trouble:
-            terminal.print_error(app.policy.trouble)
-        records = await app.journal.list(states=states, host=host)
-        return records, await read_related(app.journal, records), policy
+        if app.policy.error_message:
+            terminal.print_error(app.policy.error_message)
+        records = await app.store.list(states=states, host=host)
+        return records, await read_related(app.store, records), policy
 
-    records, related, policy = _run_settled(work, looks=True, inventory=inventory, state=state)
+    records, related, policy = _run_reconciled(work, read_only=True, inventory=inventory, state=state)
     now = datetime.now(UTC)
     if output is Format.JSON:
         terminal.print_json([_change_document(change_status(record, related, now)) for record in records])
@@ -108,10 +108,10 @@ def show(
     Example: netdiag changes show c0ffee
     """
 
-    async def work(app: "App", _user: Standing) -> ChangeStatus:
-        return await read_change_status(app.journal, await app.remedy.get_record(change), app.clock.now())
+    async def work(app: "App", _user: AccountStatus) -> ChangeStatus:
+        return await read_change_status(app.store, await app.change_service.get_record(change), app.clock.now())
 
-    status = _run_settled(work, looks=True, inventory=inventory, state=state)
+    status = _run_reconciled(work, read_only=True, inventory=inventory, state=state)
     if output is Format.JSON:
         terminal.print_json(json.loads(status.record.model_dump_json(by_alias=True)) | status.document())
         return
@@ -121,7 +121,7 @@ def show(
 @changes.command()
 def settle(
     change: ChangeArgument,
-    outcome: Annotated[SeenOutcome, typer.Option("--as", help="The outcome of the change.")],
+    outcome: Annotated[ManualOutcome, typer.Option("--as", help="The outcome of the change.")],
     reason: Annotated[str, typer.Option("--reason", help="What you saw on the host, for the audit log.")],
     output: FormatOption = Format.TEXT,
     inventory: InventoryOption = None,
@@ -138,28 +138,28 @@ def settle(
     Example: netdiag changes settle c0ffee --as done --reason "somaxconn is 4096"
     """
 
-    async def work(app: "App", user: Standing) -> tuple[ChangeRecord, str]:
-        decision = await app.desk.settle(change, user, ChangeState(outcome), reason)
+    async def work(app: "App", user: AccountStatus) -> tuple[ChangeRecord, str]:
+        decision = await app.operations.settle(change, user, ChangeState(outcome), reason)
         if isinstance(decision, Declined):
             return decision.record, decision.reason
-        return await app.remedy.finish(decision.record.change.id), ""
+        return await app.change_service.wait_until_settled(decision.record.change.id), ""
 
-    record, refused = _run_settled(work, inventory=inventory, playbooks=playbooks, state=state)
-    _report_result(record, refused, output, done=ChangeState(outcome))
+    record, refused = _run_reconciled(work, inventory=inventory, playbooks=playbooks, state=state)
+    _report_result(record, refused, output, success_state=ChangeState(outcome))
 
 
-def _run_settled(work: UserWork[T], *, looks: bool = False, **places: Any) -> T:
-    """Reconcile abandoned changes, then work as the current user. `looks` tolerates an error in policy.yaml."""
+def _run_reconciled(work: UserWork[T], *, read_only: bool = False, **paths: Any) -> T:
+    """Reconcile abandoned changes, then work as the current user. `read_only` tolerates an error in policy.yaml."""
 
-    async def run(app: "App", user: Standing) -> T:
+    async def run(app: "App", user: AccountStatus) -> T:
         with terminal.stderr().status("checking the outcome of earlier changes"):
-            problem = await app.remedy.settle_abandoned()
+            problem = await app.change_service.settle_abandoned()
         done = await work(app, user)
         if problem:
             terminal.print_error(f"earlier changes could not be settled: {problem}")
         return done
 
-    return run_in_app(run, command_settings(**places), create=False, looks=looks)
+    return run_in_app(run, command_settings(**paths), create=False, looks=read_only)
 
 
 @cli.command(rich_help_panel="Change")
@@ -182,51 +182,51 @@ def approve(
       netdiag approve c0ffee
       netdiag approve c0ffee --yes --reason INC-4711
     """
-    places: dict[str, Any] = {"inventory": inventory, "playbooks": playbooks, "state": state}
-    asked = output is Format.TEXT and not yes and terminal.is_interactive()
-    if asked:
-        change = _ask_before(change, **places)
+    paths: dict[str, Any] = {"inventory": inventory, "playbooks": playbooks, "state": state}
+    should_prompt = output is Format.TEXT and not yes and terminal.is_interactive()
+    if should_prompt:
+        change = _confirm_approval(change, **paths)
 
-    others: dict[str, ChangeRecord] = {}
+    related: dict[str, ChangeRecord] = {}
 
-    async def work(app: "App", user: Standing) -> tuple[ChangeRecord, str]:
-        if output is Format.TEXT and not asked:
-            _show_plan(await app.remedy.get_record(change))
-        decision = await app.desk.approve(change, user, reason)
+    async def work(app: "App", user: AccountStatus) -> tuple[ChangeRecord, str]:
+        if output is Format.TEXT and not should_prompt:
+            _show_plan(await app.change_service.get_record(change))
+        decision = await app.operations.approve(change, user, reason)
         if isinstance(decision, Declined):
             return decision.record, decision.reason
         if decision.record.state is ChangeState.PENDING:
             return decision.record, ""
         with terminal.stderr().status(f"applying {decision.record.change.id} on {decision.record.change.host}"):
             try:
-                done = await app.remedy.finish(decision.record.change.id)
-                others.update(await read_related(app.journal, [done]))
-            except JournalDown as error:
+                done = await app.change_service.wait_until_settled(decision.record.change.id)
+                related.update(await read_related(app.store, [done]))
+            except StoreUnavailable as error:
                 return decision.record, f"the approval is stored, but this process cannot apply it: {error}"
             return done, ""
 
-    record, refused = _run_settled(work, **places)
-    _report_result(record, refused, output, others=others)
+    record, refused = _run_reconciled(work, **paths)
+    _report_result(record, refused, output, related=related)
 
 
-def _ask_before(change: str, **places: Any) -> str:
+def _confirm_approval(change: str, **paths: Any) -> str:
     """Show the change and prompt for approval, unless it would be refused anyway. Returns its full id, or exits."""
 
-    async def look(app: "App", user: Standing) -> tuple[ChangeRecord, Decision, str]:
-        record = await app.remedy.get_record(change)
+    async def preview(app: "App", user: AccountStatus) -> tuple[ChangeRecord, Decision, str]:
+        record = await app.change_service.get_record(change)
         host = app.inventory.hosts.get(record.change.host) or Host(name=record.change.host, address="")
-        conditions = await app.remedy.ground(host)
-        return record, approve_change(record, user, conditions), conditions.halted
+        conditions = await app.change_service.read_conditions(host)
+        return record, approve_change(record, user, conditions), conditions.halt_reason
 
-    record, decision, halted = _run_settled(look, **places)
+    record, decision, halted = _run_reconciled(preview, **paths)
     if isinstance(decision, Declined) or decision.record.state is ChangeState.EXPIRED:
         return record.change.id
     _show_plan(record)
-    left = decision.record.people - len(decision.record.votes)
-    when = f"It will run after {format_count(left, 'more approval')}." if left else "It will run immediately."
+    remaining = decision.record.people - len(decision.record.votes)
+    when = f"It will run after {format_count(remaining, 'more approval')}." if remaining else "It will run immediately."
     if halted:
-        when = f"It will be on hold, because all changes are stopped: {spell_times(halted, terminal.today())}."
-    if not terminal.ask(f"{when} Approve?"):
+        when = f"It will be on hold, because all changes are stopped: {humanize_timestamps(halted, terminal.today())}."
+    if not terminal.confirm(f"{when} Approve?"):
         terminal.print_error("not approved, nothing was changed")
         raise typer.Exit(EXIT_NOT_DONE)
     return record.change.id
@@ -249,11 +249,14 @@ def deny(
 
     Example: netdiag deny c0ffee --reason "wrong host"
     """
-    decision = _run_settled(
-        lambda app, user: app.desk.deny(change, user, reason), inventory=inventory, playbooks=playbooks, state=state
+    decision = _run_reconciled(
+        lambda app, user: app.operations.deny(change, user, reason),
+        inventory=inventory,
+        playbooks=playbooks,
+        state=state,
     )
     refused = decision.reason if isinstance(decision, Declined) else ""
-    _report_result(decision.record, refused, output, done=ChangeState.DENIED)
+    _report_result(decision.record, refused, output, success_state=ChangeState.DENIED)
 
 
 @cli.command("rollback", rich_help_panel="Change")
@@ -269,10 +272,10 @@ def revert(
 
     Example: netdiag rollback c0ffee
     """
-    record = _run_settled(
-        lambda app, user: app.desk.revert(change, user), inventory=inventory, playbooks=playbooks, state=state
+    record = _run_reconciled(
+        lambda app, user: app.operations.revert(change, user), inventory=inventory, playbooks=playbooks, state=state
     )
-    _report_result(record, "", output, done=ChangeState.PENDING)
+    _report_result(record, "", output, success_state=ChangeState.PENDING)
 
 
 def _report_result(
@@ -280,38 +283,40 @@ def _report_result(
     refused: str,
     output: Format,
     *,
-    done: ChangeState = ChangeState.DONE,
-    others: Mapping[str, ChangeRecord] = MappingProxyType({}),
+    success_state: ChangeState = ChangeState.DONE,
+    related: Mapping[str, ChangeRecord] = MappingProxyType({}),
 ) -> None:
-    status = change_status(record, others, datetime.now(UTC))
+    status = change_status(record, related, datetime.now(UTC))
     if output is Format.JSON:
         terminal.print_json({**_change_document(status), "refused": refused or None})
     else:
         out = terminal.stdout()
         line = Text.assemble((record.change.id, "bold"), " ", (str(record.state), STYLES.get(record.state, "")))
         reason = refused or record.reason
-        line.append(f": {spell_times(sanitize_text(reason, 600), terminal.today())}" if reason else "")
+        line.append(f": {humanize_timestamps(sanitize_text(reason, 600), terminal.today())}" if reason else "")
         out.print(line)
         if record.effect_note:
             out.print(indent_lines(Text(view.describe_effect(record))))
-        if record.state is ChangeState.DONE and (keep := describe_keeping(record.change)):
+        if record.state is ChangeState.DONE and (keep := describe_persistence(record.change)):
             out.print(indent_lines(Text(f"not persistent: {sanitize_text(keep, 600)}")))
         if record.state is ChangeState.PENDING and not refused:
             needs = f"needs {record.approval}, {len(record.votes)} so far"
             out.print(Text(f"  {needs}: netdiag approve {record.change.id}"))
-        if is_under_way(record):
+        if is_in_progress(record):
             waits = f"the remaining steps have not finished: netdiag changes show {record.change.later[0].change}"
             out.print(indent_lines(Text(waits)))
         if record.follow_up:
             step = f"next step: {view.describe_action(record)}netdiag approve {record.follow_up}"
             out.print(indent_lines(Text(step)))
         if status.hosts:
-            out.print(indent_lines(Text(f"{status.count}: {view.describe_hosts(status, terminal.today())}")))
+            out.print(indent_lines(Text(f"{status.progress_text}: {view.describe_hosts(status, terminal.today())}")))
         out.print(Group(*view.output_lines(record), *view.settling_lines(record)), crop=False)
     if refused:
         raise typer.Exit(EXIT_NOT_DONE)
-    if record.state in {done, ChangeState.PENDING}:
-        good = not is_under_way(record) and len(record.change.others) <= sum(one.changed for one in status.hosts[1:])
+    if record.state in {success_state, ChangeState.PENDING}:
+        good = not is_in_progress(record) and len(record.change.others) <= sum(
+            host.changed for host in status.hosts[1:]
+        )
         raise typer.Exit(0 if good or record.state is ChangeState.PENDING else EXIT_NOT_DONE)
     raise typer.Exit(EXIT_UNKNOWN if record.state is ChangeState.UNKNOWN else EXIT_NOT_DONE)
 
@@ -327,7 +332,7 @@ def _change_document(status: ChangeStatus) -> dict[str, object]:
         "with": dict(change.with_),
         "summary": change.plan.summary,
         "say": change.say,
-        "risk": whole_risk(change),
+        "risk": overall_risk(change),
         "digest": record.digest,
         "requester": change.requester,
         "votes": [vote.person for vote in record.votes],
@@ -339,7 +344,7 @@ def _change_document(status: ChangeStatus) -> dict[str, object]:
         "effect_note": record.effect_note,
         "follow_up": record.follow_up,
         "reverts": change.reverts,
-        "others": [one.model_dump() for one in change.others],
-        "later": [{"change": one.change, "action": one.action, "with": dict(one.with_)} for one in change.later],
+        "others": [other.model_dump() for other in change.others],
+        "later": [{"change": step.change, "action": step.action, "with": dict(step.with_)} for step in change.later],
         **status.document(),
     }

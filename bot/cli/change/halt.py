@@ -16,11 +16,11 @@ from bot.cli.options import (
     command_settings,
     run_coroutine,
 )
-from bot.core.change.kill_switch import KillSwitchDecision, Standstill
+from bot.core.change.kill_switch import HaltStatus, KillSwitchDecision
 from bot.core.change.wording import label_steps
 from bot.core.errors import NoStore
 from bot.core.text import format_count, sanitize_text
-from bot.core.timestamps import spell_times
+from bot.core.timestamps import humanize_timestamps
 
 
 @cli.command(rich_help_panel="Change")
@@ -38,23 +38,23 @@ def halt(
 
     Example: netdiag halt --reason "bad rollout"
     """
-    from bot.app.commands import create_store, operate_kill_switch  # noqa: PLC0415
+    from bot.app.commands import create_store, set_or_clear_kill_switch  # noqa: PLC0415
 
     settings = command_settings(inventory=inventory, state=state)
     try:
-        done, halted = run_coroutine(lambda: operate_kill_switch(settings, reason))
+        decision, halted = run_coroutine(lambda: set_or_clear_kill_switch(settings, reason))
     except NoStore as error:
         # A script may halt a new installation before its first start. Without --state, it is probably a mistake.
         if state is None or not error.first_run:
             raise
         run_coroutine(lambda: create_store(settings))
         terminal.print_note(f"created a new store for {state}. A bot that uses another store is NOT halted")
-        done, halted = run_coroutine(lambda: operate_kill_switch(settings, reason))
+        decision, halted = run_coroutine(lambda: set_or_clear_kill_switch(settings, reason))
     if not halted:
         terminal.print_note(
             f"changes are not stopped. To stop them with a halt file: echo REASON > {settings.state}/halt"
         )
-    _report_kill_switch(done, halted, output)
+    _report_kill_switch(decision, halted, output)
 
 
 @cli.command(rich_help_panel="Change")
@@ -74,20 +74,20 @@ def resume(
 
     Example: netdiag resume
     """
-    from bot.app import operate_kill_switch, read_kill_switch  # noqa: PLC0415
+    from bot.app import read_kill_switch, set_or_clear_kill_switch  # noqa: PLC0415
 
     settings = command_settings(inventory=inventory, state=state)
     if not yes and output is Format.TEXT and sys.stdin.isatty():
         _confirm_resume(run_coroutine(lambda: read_kill_switch(settings)))
-    _report_kill_switch(*run_coroutine(lambda: operate_kill_switch(settings)), output)
+    _report_kill_switch(*run_coroutine(lambda: set_or_clear_kill_switch(settings)), output)
 
 
-def _confirm_resume(stop: Standstill) -> None:
-    if not stop.ready:
+def _confirm_resume(status: HaltStatus) -> None:
+    if not status.approved:
         return
     out = terminal.stdout()
-    out.print(Text(f"As soon as changes resume, {format_count(len(stop.ready), 'approved change')} will run:"))
-    for record in stop.ready:
+    out.print(Text(f"As soon as changes resume, {format_count(len(status.approved), 'approved change')} will run:"))
+    for record in status.approved:
         change = record.change
         out.print(Text(f"  {change.host}: {label_steps(change)} (approved by {record.voters})"))
         out.print(Text(f'    to cancel it: netdiag deny {change.id} --reason "..."', style="dim"))
@@ -95,14 +95,18 @@ def _confirm_resume(stop: Standstill) -> None:
         raise typer.Exit(EXIT_NOT_DONE)
 
 
-def _report_kill_switch(done: KillSwitchDecision, halted: str, output: Format) -> None:
+def _report_kill_switch(decision: KillSwitchDecision, halted: str, output: Format) -> None:
     """Print the state of the kill switch. `halted` is the reason from the switch or the halt file."""
     if output is Format.JSON:
-        clearing = list(done.halt.clearing) if done.halt else []
-        terminal.print_json({"moved": done.moved, "say": done.say, "halted": halted or None, "clearing": clearing})
+        clearing = list(decision.switch.clearing) if decision.switch else []
+        terminal.print_json(
+            {"moved": decision.changed, "say": decision.message, "halted": halted or None, "clearing": clearing}
+        )
     else:
         out = terminal.stdout()
-        out.print(Text(spell_times(sanitize_text(done.say, 600), terminal.today())))
-        if done.halt is None and halted:
-            out.print(Text(f"changes are still stopped: {spell_times(sanitize_text(halted, 600))}", style="bold"))
-    raise typer.Exit(0 if done.moved else EXIT_NOT_DONE)
+        out.print(Text(humanize_timestamps(sanitize_text(decision.message, 600), terminal.today())))
+        if decision.switch is None and halted:
+            out.print(
+                Text(f"changes are still stopped: {humanize_timestamps(sanitize_text(halted, 600))}", style="bold")
+            )
+    raise typer.Exit(0 if decision.changed else EXIT_NOT_DONE)

@@ -21,10 +21,10 @@ from bot.cli.options import (
 from bot.cli.progress import show_progress
 from bot.cli.views import change as view
 from bot.core.change.approval import ChangeRecord
+from bot.core.change.change_request import DirectChangeRequest, NotProposed
 from bot.core.change.policy import Policy
-from bot.core.change.wish import ChangeWish, NotProposed
 from bot.core.errors import RequestError
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 
 if TYPE_CHECKING:
     from bot.app import App
@@ -61,11 +61,11 @@ def propose(
       netdiag propose lb-1 ipvs.prune service=10.96.0.10:6379 real_server=10.244.1.7:80 --reason "the pod is gone"
       netdiag propose node-3 service.restart unit=nginx --reason "socket leak"
     """
-    wish = ChangeWish(host, action, parse_words(parameters or []), reason)
+    change_request = DirectChangeRequest(host, action, parse_words(parameters or []), reason)
 
-    async def work(app: "App", user: Standing) -> tuple[ChangeRecord, Policy]:
+    async def work(app: "App", user: AccountStatus) -> tuple[ChangeRecord, Policy]:
         with show_progress() as on_progress:
-            return await app.desk.ask_for_change(wish, user, on_progress), app.policy.policy()
+            return await app.operations.request_change(change_request, user, on_progress), app.policy.policy()
 
     try:
         record, policy = run_as_user(work, inventory=inventory, playbooks=playbooks, state=state)
@@ -82,12 +82,12 @@ def propose(
 
 def parse_words(words: list[str]) -> dict[str, str]:
     """Parse `NAME=VALUE` words. Raises RequestError."""
-    found: dict[str, str] = {}
+    params: dict[str, str] = {}
     for word in words:
         name, equals, value = word.partition("=")
         if not equals or not name:
             raise RequestError(f'"{word}" is not a parameter: use NAME=VALUE, see `netdiag actions show ACTION`')
-        if name in found:
+        if name in params:
             raise RequestError(f'"{name}" is given twice')
-        found[name] = value
-    return found
+        params[name] = value
+    return params

@@ -27,11 +27,13 @@ def backup(
     """
     from bot.app.backup_log import back_up_and_log  # noqa: PLC0415
 
-    chosen = command_settings(state=state)
-    made, unlogged = run_coroutine(lambda: back_up_and_log(chosen, file.absolute(), key=with_key))
-    about = f"{made.size / MEGABYTE:.1f} MB, schema {made.store.schema}, {made.store.entries} log entries"
-    key = "includes the audit signing key: keep it secret" if made.key else "without audit.key: back that up separately"
-    terminal.print_line(f"{made.file}: {about}, {key}")
+    settings = command_settings(state=state)
+    result, unlogged = run_coroutine(lambda: back_up_and_log(settings, file.absolute(), include_key=with_key))
+    summary = f"{result.size / MEGABYTE:.1f} MB, schema {result.store.schema}, {result.store.entries} log entries"
+    key = (
+        "includes the audit signing key: keep it secret" if result.key else "without audit.key: back that up separately"
+    )
+    terminal.print_line(f"{result.file}: {summary}, {key}")
     terminal.warn_unlogged(unlogged)
 
 
@@ -52,11 +54,11 @@ def restore(
     """
     from bot.app.backup_log import restore_and_log  # noqa: PLC0415
 
-    chosen = command_settings(state=state)
-    done, unlogged = run_coroutine(lambda: restore_and_log(chosen, file.absolute(), force=force))
-    kept = f"; the previous store is in {done.replaced}" if done.replaced else ""
-    where = "the database" if chosen.store else chosen.state
-    terminal.print_line(f"{where}: restored, {done.checked.checked} log entries verified{kept}")
-    if done.halt:
-        terminal.print_line(f"the kill switch is still set: delete {done.halt} to allow changes again")
+    settings = command_settings(state=state)
+    result, unlogged = run_coroutine(lambda: restore_and_log(settings, file.absolute(), force=force))
+    note = f"; the previous store is in {result.replaced}" if result.replaced else ""
+    location = "the database" if settings.store else settings.state
+    terminal.print_line(f"{location}: restored, {result.verification.checked} log entries verified{note}")
+    if result.halt:
+        terminal.print_line(f"the kill switch is still set: delete {result.halt} to allow changes again")
     terminal.warn_unlogged(unlogged)

@@ -58,18 +58,18 @@ def demo(
 
     Example: netdiag demo --port 0 --open
     """
-    base = load_settings({"state": state, "playbooks": playbooks}, shared=False)
+    base = load_settings({"state": state, "playbooks": playbooks}, use_system_file=False)
     quiet = {"log_level": "warning"} if base.log_level == "info" else {}  # keeps the panel readable
     configure_logging(base.model_copy(update=quiet))
     directory = base.state if state else base.state / "demo"
 
     async def work() -> None:
         with _exclusive_demo(directory):
-            async with _run_slack_and_hosts(directory, port, hosts, full=full) as (overrides, story):
-                chosen = base.model_copy(update=overrides)
-                (directory / "demo.json").write_text(json.dumps(story, indent=2), encoding="utf-8")
-                _write_command(directory / COMMAND_FILE, story)
-                await _run_demo(chosen, story, directory, open_page=open_page)
+            async with _run_slack_and_hosts(directory, port, hosts, full=full) as (overrides, demo_info):
+                settings = base.model_copy(update=overrides)
+                (directory / "demo.json").write_text(json.dumps(demo_info, indent=2), encoding="utf-8")
+                _write_command(directory / COMMAND_FILE, demo_info)
+                await _run_demo(settings, demo_info, directory, open_page=open_page)
 
     run_coroutine(work)
 
@@ -82,8 +82,8 @@ def _exclusive_demo(directory: Path) -> Iterator[None]:
         try:
             flock(lock, LOCK_EX | LOCK_NB)
         except OSError:
-            remedy = "stop it, or start this one with --state DIR"
-            raise ConfigError(f"another demo is running in {directory}: {remedy}") from None
+            advice = "stop it, or start this one with --state DIR"
+            raise ConfigError(f"another demo is running in {directory}: {advice}") from None
         (directory / READY_FILE).unlink(missing_ok=True)
         shutil.rmtree(directory / "store", ignore_errors=True)
         try:
@@ -113,11 +113,11 @@ async def _run_slack_and_hosts(
         else channel
         for channel in default_channels(PEOPLE)
     ]
-    slack = await LocalSlack.start(port=port, rooms=demo_channels)
+    slack = await LocalSlack.start(port=port, channels=demo_channels)
     try:
         people = {name: {"slack": slack.people[name]} for name in ("alice", "bob", "carol")}
-        me = terminal_actor().id
-        people.setdefault(me, {})["terminal"] = me
+        login = terminal_actor().id
+        people.setdefault(login, {})["terminal"] = login
         channels = {channel.name: channel.id for channel in demo_channels}
         sweep = (datetime.now(UTC) + _FIRST_SWEEP).replace(second=0, microsecond=0)
         overrides = {
@@ -129,7 +129,7 @@ async def _run_slack_and_hosts(
             "slack_api_url": slack.api_url,
             "slack_audit_channel": channels["netdiag-audit"],
         }
-        story = {
+        demo_info = {
             "url": slack.url,
             "pid": os.getpid(),
             "state": str(directory / "store"),
@@ -143,7 +143,7 @@ async def _run_slack_and_hosts(
             if full or hosts != _NODES:
                 terminal.print_note("Ignoring --hosts and --full: they do not apply to recorded hosts.")
             inventory_files.write_sweeps(inventory, "alice", channels["netops"], first=sweep)
-            yield {**overrides, "inventory": inventory}, {**story, "inventory": str(inventory)}
+            yield {**overrides, "inventory": inventory}, {**demo_info, "inventory": str(inventory)}
             return
         parts = FULL_DEMO_PARTS if full else ()
         reason = fleet_unavailable_reason(parts)
@@ -155,12 +155,15 @@ async def _run_slack_and_hosts(
         async with up as fleet, control.serve_requests(fleet):
             inventory = fleet.inventory_dir
             inventory_files.write_sweeps(inventory, "alice", channels["netops"], first=sweep)
-            yield {**overrides, "inventory": inventory}, {**story, "inventory": str(inventory), "fleet": fleet.instance}
+            yield (
+                {**overrides, "inventory": inventory},
+                {**demo_info, "inventory": str(inventory), "fleet": fleet.instance},
+            )
     finally:
         await slack.stop()
 
 
-async def _run_demo(chosen: Any, story: dict[str, Any], directory: Path, *, open_page: bool) -> None:
+async def _run_demo(settings: Any, demo_info: dict[str, Any], directory: Path, *, open_page: bool) -> None:
     from bot.app import open_app  # noqa: PLC0415
     from bot.app.serve import run_bot  # noqa: PLC0415
 
@@ -171,15 +174,15 @@ async def _run_demo(chosen: Any, story: dict[str, Any], directory: Path, *, open
 
     async def announce() -> None:
         await ready.wait()
-        terminal.stdout().print(_ready_message(story), crop=False)
+        terminal.stdout().print(_ready_message(demo_info), crop=False)
         (directory / READY_FILE).touch()
         if open_page:
-            webbrowser.open(story["url"])
-        if not story["replayed"]:
-            await _report_clients(story["fleet"], story["sick"])
+            webbrowser.open(demo_info["url"])
+        if not demo_info["replayed"]:
+            await _report_clients(demo_info["fleet"], demo_info["sick"])
 
     terminal.print_note("Starting the bot.")
-    async with open_app(chosen) as app, asyncio.TaskGroup() as tasks:
+    async with open_app(settings) as app, asyncio.TaskGroup() as tasks:
         tasks.create_task(run_bot(app, stop=stop, ready=ready))
         announcer = tasks.create_task(announce())
         await stop.wait()
@@ -195,11 +198,13 @@ async def _report_clients(fleet: int, host: str) -> None:
         terminal.stdout().print(Text(f"{datetime.now(UTC).astimezone():%H:%M:%S} {line}", "red" if failed else "green"))
 
 
-def _write_command(path: Path, story: dict[str, Any]) -> None:
+def _write_command(path: Path, demo_info: dict[str, Any]) -> None:
     """Write a script that runs this netdiag with the demo's settings. `-P`: do not import `bot` from the cwd."""
-    places = {"STATE": "state", "INVENTORY": "inventory", "CONFIG": "inventory"}
-    own = shlex.join(["-u", "NETDIAG_STORE", *(f"NETDIAG_{name}={story[key]}" for name, key in places.items())])
-    path.write_text(f'#!/bin/sh\nexec env {own} {shlex.quote(sys.executable)} -P -m bot "$@"\n', encoding="utf-8")
+    variables = {"STATE": "state", "INVENTORY": "inventory", "CONFIG": "inventory"}
+    env_args = shlex.join(
+        ["-u", "NETDIAG_STORE", *(f"NETDIAG_{name}={demo_info[key]}" for name, key in variables.items())]
+    )
+    path.write_text(f'#!/bin/sh\nexec env {env_args} {shlex.quote(sys.executable)} -P -m bot "$@"\n', encoding="utf-8")
     path.chmod(0o755)
 
 
@@ -211,28 +216,28 @@ def _demo_command(path: str) -> str:
     return f"~/{shlex.quote(path.removeprefix(home))}" if path.startswith(home) else shlex.quote(path)
 
 
-def _ready_message(story: dict[str, Any]) -> RenderableType:
+def _ready_message(demo_info: dict[str, Any]) -> RenderableType:
     """The next steps. Commands are outside the panel and unwrapped, so that they can be copied."""
     from netdiag_demo.fleet.replay import format_notice  # noqa: PLC0415
 
-    faulty_host, command = story["sick"], _demo_command(story["command"])
-    sweep = datetime.fromisoformat(story["first_sweep"]).astimezone()
+    faulty_host, command = demo_info["sick"], _demo_command(demo_info["command"])
+    sweep = datetime.fromisoformat(demo_info["first_sweep"]).astimezone()
     fix = "Switch to Bob (bottom left), open the thread and approve the fix.\n   Nobody can approve their own request."
-    if story["replayed"]:
+    if demo_info["replayed"]:
         fix = "Click Evidence to see the measurements behind the diagnosis."
     text = Text.assemble(
         (f"{faulty_host} is broken: try ", "bold"), (f"/netdiag {faulty_host}", "bold cyan"), "\n\n",
-        "1. Open  ", (story["url"], "bold cyan"), "\n",
+        "1. Open  ", (demo_info["url"], "bold cyan"), "\n",
         "2. In #netops, as Alice, type  ", (f"/netdiag {faulty_host}", "bold"), "\n",
         f"3. {fix}\n",
         f"4. At {sweep:%H:%M}, a scheduled sweep checks all hosts and posts in #netops.\n\n",
         ("Ctrl-C stops everything.", "dim"),
     )  # fmt: skip
-    if story["replayed"]:
-        text.append(f"\n\n{format_notice(story['replayed'])}", "yellow")
+    if demo_info["replayed"]:
+        text.append(f"\n\n{format_notice(demo_info['replayed'])}", "yellow")
     commands = (
         f"diagnose {faulty_host}",
-        f"queues {faulty_host}" if story["replayed"] else "changes list",
+        f"queues {faulty_host}" if demo_info["replayed"] else "changes list",
         f"timeline {faulty_host}",
     )
     return Group(

@@ -5,12 +5,12 @@ from typing import Annotated
 
 import typer
 
-from bot.cli import cli, config_folder, terminal
+from bot.cli import cli, config_directory, terminal
 from bot.cli.logs import configure_logging
 from bot.cli.options import Format, FormatOption, InventoryOption, PlaybooksOption, StateOption, run_coroutine
 from bot.settings import load_settings
 
-EXIT_FAULT = 1
+EXIT_PROBLEM = 1
 EXIT_UNKNOWN = 3
 
 
@@ -41,14 +41,14 @@ def doctor(
     from bot.app.doctor_checks import run_checks  # noqa: PLC0415
     from bot.cli.views.doctor import render_findings  # noqa: PLC0415
 
-    given = {"config": config_folder.get(), "inventory": inventory, "playbooks": playbooks, "state": state}
-    settings = load_settings(given, lenient=True)
+    overrides = {"config": config_directory.get(), "inventory": inventory, "playbooks": playbooks, "state": state}
+    settings = load_settings(overrides, lenient=True)
     configure_logging(settings)
     with terminal.stderr().status("checking"):
-        findings = run_coroutine(lambda: run_checks(settings, target, running=running))
+        findings = run_coroutine(lambda: run_checks(settings, target, compare_running=running))
     if output is Format.JSON:
         terminal.print_json([asdict(item) for item in findings])
     else:
         terminal.stdout().print(render_findings(findings, terminal.today()))
     states = {item.state for item in findings}
-    raise typer.Exit(EXIT_FAULT if "fault" in states else EXIT_UNKNOWN if "unknown" in states else 0)
+    raise typer.Exit(EXIT_PROBLEM if "fault" in states else EXIT_UNKNOWN if "unknown" in states else 0)

@@ -50,8 +50,8 @@ def script(
 
 def _find_keys(settings: Settings) -> list[str]:
     """The public keys of the gate hosts, or of all hosts if none has been moved to the gate yet."""
-    from bot.app.first_day import find_public_key, is_personal_key, plan_logins  # noqa: PLC0415
     from bot.app.hosts import load_hosts  # noqa: PLC0415
+    from bot.app.init_plan import find_public_key, is_personal_key, plan_logins  # noqa: PLC0415
 
     plans = plan_logins(settings, load_hosts(settings))
     plans = [plan for plan in plans if plan.host.gate] or plans

@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from bot.cli import cli, config_folder, terminal
+from bot.cli import cli, config_directory, terminal
 from bot.cli.dialogue import Dialogue
-from bot.cli.host_keys import SHOW_KEY, confirm_host_keys
+from bot.cli.host_keys import FINGERPRINT_COMMAND, confirm_host_keys
 from bot.cli.options import InventoryOption, StateOption, command_settings, run_coroutine
 from bot.core.errors import RequestError
 from bot.core.hosts.host import HostFailure, Inventory, Transport
@@ -16,13 +16,13 @@ from bot.core.text import format_first_names
 from bot.settings import Settings
 
 if TYPE_CHECKING:
-    from bot.adapters.files.first_files import FirstPerson
+    from bot.adapters.files.initial_config import InitialUser
     from bot.adapters.files.write_files import FileChange
-    from bot.app.first_day import Setup
+    from bot.app.init_plan import Setup
 
 EXIT_UNREACHABLE = 3
 GATE_USER = "netdiag"
-_USUAL = "--yes for the defaults"
+_DEFAULTS_HINT = "--yes for the defaults"
 
 
 @cli.command(rich_help_panel="Operate")
@@ -52,7 +52,7 @@ def init(
         typer.Option(
             "--fingerprints",
             metavar="FILE",
-            help=f"Accept the host keys whose fingerprints are in this file, as printed by `{SHOW_KEY}`. "
+            help=f"Accept the host keys whose fingerprints are in this file, as printed by `{FINGERPRINT_COMMAND}`. "
             "A line that starts with a host name applies only to that host.",
         ),
     ] = None,
@@ -92,36 +92,36 @@ def init(
     """
     from bot.adapters.files.policy import FILE as POLICY  # noqa: PLC0415 - the help needs none of it
     from bot.adapters.files.sweeps import FILE as SWEEPS  # noqa: PLC0415
-    from bot.adapters.files.write_files import explain_obstacle  # noqa: PLC0415
-    from bot.app import first_day  # noqa: PLC0415
+    from bot.adapters.files.write_files import explain_unwritable  # noqa: PLC0415
+    from bot.app import init_plan  # noqa: PLC0415
     from bot.cli.file_changes import show_changes, write_changes  # noqa: PLC0415
 
-    config, dialogue = config_folder.get(), Dialogue(yes)
+    config, dialogue = config_directory.get(), Dialogue(yes)
     settings = _load_settings(inventory, state, config)
     setup, new = _ask_hosts(dialogue, settings, config, " ".join(hosts or []))
     login, gate = _ask_user(dialogue, setup, new, user, gate=gate)
-    listed, changes = first_day.plan_hosts(setup, new, login, gate=gate)
-    team: Sequence[FirstPerson] = ()
-    if not setup.has(POLICY):
+    listed, changes = init_plan.plan_hosts(setup, new, login, gate=gate)
+    team: Sequence[InitialUser] = ()
+    if not setup.has_file(POLICY):
         team = _ask_people(dialogue, people)
-        changes += first_day.plan_policy(setup, team)
+        changes += init_plan.plan_policy(setup, team)
     elif people:
         terminal.print_note(f"{POLICY} already exists and was not changed: use `netdiag people add`")
-    if not setup.has(SWEEPS):
-        owner = team[0].name if team else first_day.find_owner(setup)
-        changes += first_day.plan_sweeps(setup, owner, _ask_channel(dialogue, channel))
+    if not setup.has_file(SWEEPS):
+        owner = team[0].name if team else init_plan.find_owner(setup)
+        changes += init_plan.plan_sweeps(setup, owner, _ask_channel(dialogue, channel))
     elif channel:
         terminal.print_note(f"{SWEEPS} already exists and was not changed: set `channel: {channel}` there")
-    changes += first_day.plan_settings(setup, config)
-    if created := first_day.provide_gate_key(listed, asked=gate):
+    changes += init_plan.plan_settings(setup, config)
+    if created := init_plan.ensure_gate_key(listed, requested=gate):
         terminal.print_line(f"created {created}, an SSH key for the gate only")
     keys, missing = confirm_host_keys(dialogue, setup, listed, fingerprints, accept_all=accept_new_host_keys)
-    changes += first_day.plan_known_hosts(setup, list(keys.values()))
-    if any(map(explain_obstacle, changes)):
+    changes += init_plan.plan_known_hosts(setup, list(keys.values()))
+    if any(map(explain_unwritable, changes)):
         show_changes(changes)
     write_changes(changes, yes=True)
     _print_files(changes)
-    wanted = list(new if setup.listed.hosts and new else listed.hosts)
+    wanted = list(new if setup.existing.hosts and new else listed.hosts)
     raise typer.Exit(_finish(setup, listed, wanted, missing, {"inventory": inventory, "state": state}))
 
 
@@ -129,98 +129,110 @@ def _load_settings(inventory: list[Path] | None, state: Path | None, config: Pat
     """Load the settings even if the --config directory does not exist yet."""
     if config is None or config.exists():
         return command_settings(inventory=inventory, state=state)
-    config_folder.set(None)
+    config_directory.set(None)
     try:
         return command_settings(inventory=inventory, state=state)
     finally:
-        config_folder.set(config)
+        config_directory.set(config)
 
 
 def _ask_hosts(
-    dialogue: Dialogue, settings: Settings, config: Path | None, given: str
+    dialogue: Dialogue, settings: Settings, config: Path | None, option_value: str
 ) -> tuple["Setup", Mapping[str, Mapping[str, object]]]:
-    from bot.adapters.files.first_files import parse_hosts  # noqa: PLC0415
-    from bot.app.first_day import find_offer, find_setup  # noqa: PLC0415
+    from bot.adapters.files.initial_config import parse_hosts  # noqa: PLC0415
+    from bot.app.init_plan import find_setup, suggest_inventory  # noqa: PLC0415
 
-    offer = find_offer(settings)
+    default_inventory = suggest_inventory(settings)
     # Once netdiag has its own files for an Ansible inventory, the question is not repeated.
-    setup = find_setup(settings, config, offer if settings.config else None)
+    setup = find_setup(settings, config, default_inventory if settings.config else None)
 
     def read(text: str) -> tuple["Setup", Mapping[str, Mapping[str, object]]]:
-        named = Path(text).expanduser() if text else offer
-        if named is not None and (named == offer or named.exists()):
+        named = Path(text).expanduser() if text else default_inventory
+        if named is not None and (named == default_inventory or named.exists()):
             return find_setup(settings, config, named), {}
         if not text:
             raise RequestError("specify the hosts to diagnose: netdiag init web-1 web-2")
         return setup, parse_hosts(text)
 
-    if given or setup.listed.hosts:
-        new = {name: how for name, how in parse_hosts(given).items() if name not in setup.listed.hosts}
-        if new and setup.foreign:
+    if option_value or setup.existing.hosts:
+        new = {
+            name: host_settings
+            for name, host_settings in parse_hosts(option_value).items()
+            if name not in setup.existing.hosts
+        }
+        if new and setup.is_ansible:
             raise RequestError(
                 f"{', '.join(new)}: add new hosts to {setup.inventory}: netdiag does not edit Ansible inventories"
             )
         return setup, new
     hints = ["web-[01:20], db-1, ops@gw-1:2222, or the path of an Ansible inventory"]
-    hints += [f"Enter: the hosts in {offer}, the default Ansible inventory"] if offer else []
+    hints += [f"Enter: the hosts in {default_inventory}, the default Ansible inventory"] if default_inventory else []
     return dialogue.answer(None, "Which hosts?", hints, "the hosts as arguments: netdiag init web-1 web-2", read)
 
 
 def _ask_user(
-    dialogue: Dialogue, setup: "Setup", new: Mapping[str, Mapping[str, object]], given: str | None, *, gate: bool
+    dialogue: Dialogue, setup: "Setup", new: Mapping[str, Mapping[str, object]], option_value: str | None, *, gate: bool
 ) -> tuple[str, bool]:
     """The login user of new hosts, and whether they use the gate. Scripts get the gate only with --gate."""
-    from bot.app.first_day import choose_gate_key, plan_hosts, plan_logins  # noqa: PLC0415
+    from bot.app.init_plan import choose_gate_key, plan_hosts, plan_logins  # noqa: PLC0415
 
     if gate and not new:
-        prefix = "netdiag_" * setup.foreign
-        wanted = f"`{prefix}gate: true` and `{prefix}key: {choose_gate_key(setup.listed)}`"
+        prefix = "netdiag_" * setup.is_ansible
+        wanted = f"`{prefix}gate: true` and `{prefix}key: {choose_gate_key(setup.existing)}`"
         terminal.print_note(f"{setup.inventory} was not changed: set {wanted} there")
     if gate:
-        return given or GATE_USER, True
-    if setup.listed.hosts or not new:
-        if given:
+        return option_value or GATE_USER, True
+    if setup.existing.hosts or not new:
+        if option_value:
             terminal.print_note(f"{setup.inventory} was not changed: set the login user there")
         return "", False
-    if all("user" in how or "transport" in how for how in new.values()):
+    if all("user" in host_settings or "transport" in host_settings for host_settings in new.values()):
         return "", False
     planned = {plan.host.user for plan in plan_logins(setup.settings, plan_hosts(setup, new, "")[0])}
-    usual = planned.pop() if len(planned) == 1 else ""
+    default_user = planned.pop() if len(planned) == 1 else ""
     hints = [
         "Enter: through the gate (recommended). The SSH key can only do what each host's owner allows",
-        f"Or a user name, such as {usual or GATE_USER}: root mode. The SSH key is root on every host",
+        f"Or a user name, such as {default_user or GATE_USER}: root mode. The SSH key is root on every host",
     ]
 
     def read(text: str) -> tuple[str, bool]:
         if any(char.isspace() or not char.isprintable() for char in text):
             raise RequestError(f'"{text}" is not a valid user name')
-        return (text or usual, False) if text or dialogue.yes else (GATE_USER, True)
+        return (text or default_user, False) if text or dialogue.yes else (GATE_USER, True)
 
-    return dialogue.answer(given, "How should netdiag log in?", hints, f"--gate, --user LOGIN, or {_USUAL}", read)
+    return dialogue.answer(
+        option_value, "How should netdiag log in?", hints, f"--gate, --user LOGIN, or {_DEFAULTS_HINT}", read
+    )
 
 
-def _ask_people(dialogue: Dialogue, given: str | None) -> "Sequence[FirstPerson]":
-    from bot.adapters.files.first_files import FirstPerson, parse_people  # noqa: PLC0415
+def _ask_people(dialogue: Dialogue, option_value: str | None) -> "Sequence[InitialUser]":
+    from bot.adapters.files.initial_config import InitialUser, parse_people  # noqa: PLC0415
     from bot.app import terminal_actor  # noqa: PLC0415
 
-    me = terminal_actor().id
+    login = terminal_actor().id
 
-    def read(text: str) -> "Sequence[FirstPerson]":
-        return parse_people(text, me) or [FirstPerson(me, terminal=me)]
+    def read(text: str) -> "Sequence[InitialUser]":
+        return parse_people(text, login) or [InitialUser(login, terminal=login)]
 
     hints = [
         "alice U024BE7LH, bob U061F7AUR: yourself first, with Slack member IDs (Profile > More > Copy member ID)",
-        f"Enter: only you, as {me} in the terminal",
+        f"Enter: only you, as {login} in the terminal",
     ]
-    return dialogue.answer(given, "Who may approve changes?", hints, f"--people NAMES, or {_USUAL}", read)
+    return dialogue.answer(
+        option_value, "Who may approve changes?", hints, f"--people NAMES, or {_DEFAULTS_HINT}", read
+    )
 
 
-def _ask_channel(dialogue: Dialogue, given: str | None) -> str:
-    from bot.adapters.files.first_files import check_channel  # noqa: PLC0415
+def _ask_channel(dialogue: Dialogue, option_value: str | None) -> str:
+    from bot.adapters.files.initial_config import check_channel  # noqa: PLC0415
 
     hints = ["The channel ID, shown at the bottom of the channel details: C024BE7LH", "Enter: none yet"]
     return dialogue.answer(
-        given, "Which Slack channel should receive sweep results?", hints, f"--channel ID, or {_USUAL}", check_channel
+        option_value,
+        "Which Slack channel should receive sweep results?",
+        hints,
+        f"--channel ID, or {_DEFAULTS_HINT}",
+        check_channel,
     )
 
 
@@ -233,7 +245,7 @@ def _print_files(changes: "Sequence[FileChange]") -> None:
 
 
 def _finish(
-    setup: "Setup", listed: Inventory, wanted: Sequence[str], missing: set[str], places: Mapping[str, Any]
+    setup: "Setup", listed: Inventory, wanted: Sequence[str], missing: set[str], paths: Mapping[str, Any]
 ) -> int:
     """Run `netdiag doctor` on the hosts that are set up, print the next step, and return the exit status."""
     from bot.app import check_hosts  # noqa: PLC0415
@@ -243,7 +255,7 @@ def _finish(
         return "all" if len(names) == len(listed.hosts) else ",".join(names)
 
     reachable = [name for name in wanted if name not in missing]
-    settings = command_settings(**places)
+    settings = command_settings(**paths)
     found = run_coroutine(lambda: check_hosts(settings, select(reachable), lambda *_: None)) if reachable else ()
     # A host that rejects the login or does not grant root is not at fault: it has not been set up yet.
     pending = {
@@ -252,19 +264,19 @@ def _finish(
         if listed.hosts[name].transport is Transport.SSH
         and (access.cause in ("auth", "protocol") if isinstance(access, HostFailure) else not access.root)
     }
-    shown = _write_host_setup(setup, listed, pending | missing)
-    ready = [name for name in reachable if name not in pending or not shown]
+    instructions = _write_host_setup(setup, listed, pending | missing)
+    ready = [name for name in reachable if name not in pending or not instructions]
     status = 0
     if ready:
         terminal.print_line("")
         try:
-            doctor(select(ready), **places)
+            doctor(select(ready), **paths)
         except typer.Exit as end:
             status = end.exit_code
     terminal.print_line("")
-    if shown:
+    if instructions:
         terminal.print_line(f"Next step: give netdiag access to {format_first_names(sorted(pending | missing))}.")
-        for line in shown:
+        for line in instructions:
             terminal.stdout().print(terminal.command_line(line, 0), soft_wrap=True)
         terminal.print_line("Then run `netdiag init` again to check the access.")
     elif status or missing:
@@ -275,18 +287,20 @@ def _finish(
 
 
 def _write_host_setup(setup: "Setup", listed: Inventory, names: set[str]) -> Sequence[str]:
-    from bot.app.first_day import NO_KEY, find_public_key, plan_logins, write_host_setup  # noqa: PLC0415
+    from bot.app.init_plan import KEY_PLACEHOLDER, find_public_key, format_host_setup, plan_logins  # noqa: PLC0415
 
-    ours = [plan for plan in plan_logins(setup.settings, listed) if plan.host.name in names]
-    if not (text := write_host_setup(ours, ansible=setup.foreign)):
+    plans = [plan for plan in plan_logins(setup.settings, listed) if plan.host.name in names]
+    if not (text := format_host_setup(plans, ansible=setup.is_ansible)):
         return ()
     lines = []
-    if not any(map(find_public_key, ours)):
-        lines += [f"There is no public SSH key here{f' for {NO_KEY}' * (NO_KEY in text)}. Create a key pair first:"]
+    if not any(map(find_public_key, plans)):
+        lines += [
+            f"There is no public SSH key here{f' for {KEY_PLACEHOLDER}' * (KEY_PLACEHOLDER in text)}. Create a key pair first:"
+        ]
         lines += ["", "    ssh-keygen -t ed25519 -N ''", ""]
-    if not all(plan.host.gate for plan in ours):
+    if not all(plan.host.gate for plan in plans):
         lines += [
             "These steps make the SSH key root on the hosts. `netdiag manual gate` has the recommended alternative."
         ]
-        lines += ["Run this play:" if setup.foreign else "Run these commands as root on each host:"]
+        lines += ["Run this play:" if setup.is_ansible else "Run these commands as root on each host:"]
     return [*lines, "", *(f"    {line}" for line in text.splitlines()), ""]

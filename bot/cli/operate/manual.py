@@ -12,7 +12,7 @@ from bot.core.errors import ConfigError, RequestError, suggest_name
 
 _PACKAGE: Final = Path(__file__).parents[2]
 _PACKAGED: Final = _PACKAGE / "_manual"
-_PARTS: Final = (
+_FILE_GLOBS: Final = (
     "README.md", "CHANGELOG.md", "docs/*.md", "docs/reference/*.md", "docs/contributing/*.md",
     "slack-manifest.yaml", "inventory/*.yaml", "deploy/*", "docs/findings/*.md",
 )  # fmt: skip
@@ -45,24 +45,24 @@ def manual(
       netdiag manual policy.yaml > policy.yaml
     """
     root = _PACKAGED if _PACKAGED.is_dir() else _PACKAGE.parent
-    files = [file for part in _PARTS for file in sorted(root.glob(part))]
-    known: dict[str, Path] = {}
+    files = [file for part in _FILE_GLOBS for file in sorted(root.glob(part))]
+    by_name: dict[str, Path] = {}
     for file in files:
         for key in (file.relative_to(root).as_posix(), file.name, file.stem):
-            known.setdefault(key, file)
+            by_name.setdefault(key, file)
     if name is None:
         table = terminal.create_table("page or file", "about")
         for file in files:
-            if file.parent.name != "findings" and known[file.name] == file:
+            if file.parent.name != "findings" and by_name[file.name] == file:
                 table.add_row(file.stem if file.suffix == ".md" else file.name, _read_title(file))
         table.add_row("FINDING", "A finding's page, by ID or keyword: accept-queue-overflow, oom")
         terminal.stdout().print(table)
         return
     stem = name.removeprefix("docs/").removesuffix(".md")
-    page = known.get(name) or known.get(f"docs/{stem}.md") or known.get(_ALIASES.get(stem, stem))
-    text = page.read_text(encoding="utf-8") if page else _look_up_finding(name, known)
+    page = by_name.get(name) or by_name.get(f"docs/{stem}.md") or by_name.get(_ALIASES.get(stem, stem))
+    text = page.read_text(encoding="utf-8") if page else _look_up_finding(name, by_name)
     if text is None:
-        hint = suggest_name(name, known) or "; run `netdiag manual` to list the pages"
+        hint = suggest_name(name, by_name) or "; run `netdiag manual` to list the pages"
         raise RequestError(f'the manual has no page "{name}"{hint}')
     terminal.print_file(text)
 
@@ -76,19 +76,19 @@ def _look_up_finding(term: str, pages: Mapping[str, Path]) -> str | None:
     from bot.core.trends.finding_index import index_findings  # noqa: PLC0415
 
     try:
-        folders = command_settings().playbooks
-        index = index_findings(load_playbooks(folders, probes.catalog(), actions.catalog(), tuned=False).values())
+        directories = command_settings().playbooks
+        index = index_findings(load_playbooks(directories, probes.catalog(), actions.catalog(), tuned=False).values())
     except ConfigError as error:
         raise RequestError(f'the manual has no page "{term}", and your playbooks have errors:\n{error}') from None
     matches = index.search(term)
     if not matches.candidates:
         return None
     if len(matches.candidates) > 1:
-        return "\n  ".join(matches.describe_choice("read one with `netdiag manual ID`", most=None)) + "\n"
+        return "\n  ".join(matches.describe_choice("read one with `netdiag manual ID`", limit=None)) + "\n"
     finding = matches.candidates[0].id
     if packaged := pages.get(f"docs/findings/{finding}.md"):
         return packaged.read_text(encoding="utf-8")
-    return build_finding_page(finding, folders, probes.catalog(), actions.catalog())
+    return build_finding_page(finding, directories, probes.catalog(), actions.catalog())
 
 
 def _read_title(file: Path) -> str:

@@ -33,16 +33,16 @@ def mcp(
     except ModuleNotFoundError as error:
         if not (error.name or "").startswith("mcp"):
             raise
-        remedy = f"pipx inject netdiag-fleet mcp, or {sys.executable} -m pip install mcp"
-        raise ConfigError(f"the MCP library is not installed: {remedy}") from None
+        advice = f"pipx inject netdiag-fleet mcp, or {sys.executable} -m pip install mcp"
+        raise ConfigError(f"the MCP library is not installed: {advice}") from None
     settings = command_settings(inventory=inventory, playbooks=playbooks, state=state)
     if url is not None:
         if settings.api_token is None:
             raise ConfigError("no token for --url: set NETDIAG_API_TOKEN, or `api_token` in netdiag.toml")
-        from bot.adapters.http.client import ask_bot  # noqa: PLC0415 - loaded only if used
+        from bot.adapters.http.client import make_bot_client  # noqa: PLC0415 - loaded only if used
 
-        there = ask_bot(url, settings.api_token.get_secret_value())
-        run_coroutine(lambda: serve_stdio(lambda _client, name, asked: there(name, asked)))
+        call_bot = make_bot_client(url, settings.api_token.get_secret_value())
+        run_coroutine(lambda: serve_stdio(lambda _client, name, arguments: call_bot(name, arguments)))
         return
 
     async def work() -> None:
@@ -51,14 +51,14 @@ def mcp(
 
         async with open_app(settings) as app:
 
-            async def ask(client: str, name: str, asked: Mapping[str, Any]) -> Mapping[str, Any]:
+            async def call_operation(client: str, name: str, arguments: Mapping[str, Any]) -> Mapping[str, Any]:
                 user = terminal_actor()
                 person = find_person(app.policy.policy(), user)
                 if person is None:
-                    remedy = f"add `terminal: {user.id}` to a person in policy.yaml"
-                    raise RequestError(f"{user.id} is not in the access policy: {remedy}")
-                return await app.assistants().answer(Caller(person, client), name, asked)
+                    advice = f"add `terminal: {user.id}` to a person in policy.yaml"
+                    raise RequestError(f"{user.id} is not in the access policy: {advice}")
+                return await app.assistant_service().call_as_json(Caller(person, client), name, arguments)
 
-            await serve_stdio(ask)
+            await serve_stdio(call_operation)
 
     run_coroutine(work)

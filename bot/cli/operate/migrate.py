@@ -10,7 +10,7 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, T
 from bot.cli import cli, terminal
 from bot.cli.options import StateOption, command_settings, run_coroutine
 from bot.core.errors import ConfigError
-from bot.settings import MACHINE_FILE
+from bot.settings import SYSTEM_CONFIG_FILE
 
 SQLITE = "sqlite"
 
@@ -36,26 +36,26 @@ def migrate(
     """
     from bot.app.backup_log import move_and_log  # noqa: PLC0415
 
-    chosen = command_settings(state=state)
-    url = None if target == SQLITE else _read_url(target) or chosen.store
+    settings = command_settings(state=state)
+    url = None if target == SQLITE else _read_url(target) or settings.store
     columns = (TextColumn("rows"), BarColumn(), MofNCompleteColumn(), TimeRemainingColumn())
     with Progress(*columns, console=terminal.stderr(), transient=True, disable=not sys.stderr.isatty()) as bar:
         task = bar.add_task("rows", total=None)
         moved, unlogged = run_coroutine(
-            lambda: move_and_log(chosen, url, lambda done, total: bar.update(task, completed=done, total=total))
+            lambda: move_and_log(settings, url, lambda done, total: bar.update(task, completed=done, total=total))
         )
-    terminal.print_line(f"{moved.where}: migration complete, {moved.checked.checked} log entries verified")
+    terminal.print_line(f"{moved.location}: migration complete, {moved.verification.checked} log entries verified")
     terminal.warn_unlogged(unlogged)
-    if chosen.store != url:
-        step = _name_next_step(chosen.origins.get("store", ""), back=url is None)
+    if settings.store != url:
+        step = _name_next_step(settings.origins.get("store", ""), to_sqlite=url is None)
         terminal.print_line(f"before you start the bot, {step}")
 
 
-def _name_next_step(origin: str, *, back: bool) -> str:
+def _name_next_step(origin: str, *, to_sqlite: bool) -> str:
     """The settings change that the migration needs. `origin` is where `store` is currently set, or ""."""
     if origin.startswith("NETDIAG_"):
-        return f"unset {origin}" if back else f"set {origin} to it"
-    return f"remove `store` from {origin}" if back else f"set `store` to it in {origin or MACHINE_FILE}"
+        return f"unset {origin}" if to_sqlite else f"set {origin} to it"
+    return f"remove `store` from {origin}" if to_sqlite else f"set `store` to it in {origin or SYSTEM_CONFIG_FILE}"
 
 
 def _read_url(target: str | None) -> str | None:

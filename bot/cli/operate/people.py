@@ -30,7 +30,11 @@ def list_people(output: FormatOption = Format.TEXT, inventory: InventoryOption =
     """
     files = _read_files(inventory)
     rows = [
-        {"person": name, "ids": _list_ids(entry), "places": [place.words for place in files.find(name)[::-1]]}
+        {
+            "person": name,
+            "ids": _list_ids(entry),
+            "places": [reference.description for reference in files.find(name)[::-1]],
+        }
         for name, entry in files.people.items()
     ]
     if output is Format.JSON:
@@ -38,13 +42,15 @@ def list_people(output: FormatOption = Format.TEXT, inventory: InventoryOption =
         return
     table = terminal.create_table("person", "ids", "referenced as")
     for row in rows:
-        named = [place.words for place in files.find(str(row["person"]))[::-1] if place.path[0] != "people"]
+        named = [
+            reference.description for reference in files.find(str(row["person"]))[::-1] if reference.path[0] != "people"
+        ]
         table.add_row(str(row["person"]), ", ".join(row["ids"]), ", ".join(named))
     if rows:
         terminal.stdout().print(table)
     else:
-        place = files.paths["policy.yaml"].absolute()
-        terminal.print_line(f"no people in {place}: run `netdiag init` to create a policy")
+        reference = files.paths["policy.yaml"].absolute()
+        terminal.print_line(f"no people in {reference}: run `netdiag init` to create a policy")
 
 
 @people.command()
@@ -67,7 +73,7 @@ def add(
       netdiag people add dave --slack U024BE7LH
       netdiag people add erin --terminal erin --group net-oncall --yes
     """
-    from bot.adapters.files.first_files import check_person_name  # noqa: PLC0415 - not needed for --help
+    from bot.adapters.files.initial_config import check_person_name  # noqa: PLC0415 - not needed for --help
     from bot.app.people import read_policy_after  # noqa: PLC0415
     from bot.cli.file_changes import show_changes, write_changes  # noqa: PLC0415
 
@@ -117,18 +123,22 @@ def remove(
     """
     from bot.adapters.files.people import find_comments  # noqa: PLC0415 - not needed for --help
     from bot.adapters.files.policy import load_policy  # noqa: PLC0415
-    from bot.app.people import list_accounts, list_gaps, list_open_business, read_policy_after  # noqa: PLC0415
+    from bot.app.people import describe_remaining_accounts, list_approval_gaps, list_open_items, read_policy_after  # noqa: PLC0415
     from bot.cli.file_changes import show_changes, write_changes  # noqa: PLC0415
 
     files = _read_files(inventory)
     changes = files.remove(name, successor)
     settings = command_settings(inventory=inventory, state=state)
     policy = load_policy(settings.own_files)
-    left = run_coroutine(lambda: list_open_business(settings, policy, name))
-    gaps = [gap for gap in list_gaps(read_policy_after(files, changes)) if gap not in set(list_gaps(policy))]
+    open_items = run_coroutine(lambda: list_open_items(settings, policy, name))
+    gaps = [
+        gap
+        for gap in list_approval_gaps(read_policy_after(files, changes))
+        if gap not in set(list_approval_gaps(policy))
+    ]
     show_changes(changes)
-    named = [f"{place}: a comment still names {name}" for place in find_comments(changes, name)]
-    for line in (*gaps, *left, *list_accounts(settings, policy, name), *named):
+    named = [f"{reference}: a comment still names {name}" for reference in find_comments(changes, name)]
+    for line in (*gaps, *open_items, *describe_remaining_accounts(settings, policy, name), *named):
         terminal.print_note(f"- {line}")
     if not diff:
         write_changes(changes, yes=yes)

@@ -29,39 +29,39 @@ def serve(inventory: InventoryOption = None, playbooks: PlaybooksOption = None, 
 
     Example: netdiag serve --inventory /etc/netdiag
     """
-    from bot.adapters.slack.tokens import find_token_faults  # noqa: PLC0415 - Slack's libraries load only when needed
+    from bot.adapters.slack.tokens import find_token_problems  # noqa: PLC0415 - Slack's libraries load only when needed
     from bot.app import open_app  # noqa: PLC0415
     from bot.app.serve import run_bot  # noqa: PLC0415
-    from bot.app.watchdog import report_life  # noqa: PLC0415
+    from bot.app.watchdog import ping_watchdog  # noqa: PLC0415
 
-    chosen = command_settings(inventory=inventory, playbooks=playbooks, state=state)
-    for key, why in chosen.unread.items():
-        raise ConfigError(f"setting {key}: {why}")
+    settings = command_settings(inventory=inventory, playbooks=playbooks, state=state)
+    for key, reason in settings.unread.items():
+        raise ConfigError(f"setting {key}: {reason}")
     tokens = []
-    for name, value in (("SLACK_BOT_TOKEN", chosen.slack_bot_token), ("SLACK_APP_TOKEN", chosen.slack_app_token)):
+    for name, value in (("SLACK_BOT_TOKEN", settings.slack_bot_token), ("SLACK_APP_TOKEN", settings.slack_app_token)):
         if value is None:
             raise ConfigError(f"NETDIAG_{name} is not set: create the Slack app, see `netdiag manual setup`")
         tokens.append(value.get_secret_value())
-    if faults := find_token_faults(*tokens):  # fixing these needs a restart
-        raise ConfigError("Slack: " + "; ".join(map(str, faults)))
+    if problems := find_token_problems(*tokens):  # fixing these needs a restart
+        raise ConfigError("Slack: " + "; ".join(map(str, problems)))
 
     ready = asyncio.Event()
 
     async def work() -> None:
-        stop, reload, attended = asyncio.Event(), asyncio.Event(), _has_terminal()
+        stop, reload, had_terminal = asyncio.Event(), asyncio.Event(), _has_terminal()
         loop = asyncio.get_running_loop()
         for number in (signal.SIGINT, signal.SIGTERM):
             loop.add_signal_handler(number, stop.set)
 
-        def hang_up() -> None:
+        def on_sighup() -> None:
             """Distinguish `systemctl reload` from a closed terminal, since both send SIGHUP."""
-            (stop if attended and not _has_terminal() else reload).set()
+            (stop if had_terminal and not _has_terminal() else reload).set()
 
-        loop.add_signal_handler(signal.SIGHUP, hang_up)
+        loop.add_signal_handler(signal.SIGHUP, on_sighup)
         async with asyncio.TaskGroup() as tasks:
-            heartbeat = tasks.create_task(report_life())  # before the store opens, since a large upgrade can be slow
-            async with open_app(chosen, service=True) as app:
-                app.files.begin()
+            heartbeat = tasks.create_task(ping_watchdog())  # before the store opens, since a large upgrade can be slow
+            async with open_app(settings, is_service=True) as app:
+                app.file_watcher.start()
                 await run_bot(app, stop=stop, ready=ready, reload=reload)
             heartbeat.cancel()
 

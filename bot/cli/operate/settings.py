@@ -23,9 +23,11 @@ def settings(
 
     Example: netdiag settings
     """
-    chosen = command_settings(inventory=inventory, playbooks=playbooks, state=state)
-    rows = {key: (_format_value(chosen, key), chosen.origins.get(key, "default")) for key in Settings.model_fields}
-    rows |= {key: ("unreadable", why) for key, why in chosen.unread.items()}
+    effective = command_settings(inventory=inventory, playbooks=playbooks, state=state)
+    rows = {
+        key: (_format_value(effective, key), effective.origins.get(key, "default")) for key in Settings.model_fields
+    }
+    rows |= {key: ("unreadable", reason) for key, reason in effective.unread.items()}
     if output is Format.JSON:
         terminal.print_json({key: {"value": value, "from": origin} for key, (value, origin) in rows.items()})
         return
@@ -36,8 +38,8 @@ def settings(
     terminal.stdout().print(table)
 
 
-def _format_value(chosen: Settings, key: str) -> str:
-    value = getattr(chosen, key)
+def _format_value(effective: Settings, key: str) -> str:
+    value = getattr(effective, key)
     if value is None:
         return "none"
     if key in SECRETS:

@@ -15,18 +15,18 @@ def worker(inventory: InventoryOption = None, playbooks: PlaybooksOption = None)
 
     Example: netdiag worker --inventory /etc/netdiag
     """
-    from bot.app.watchdog import report_life  # noqa: PLC0415 - not needed for --help
+    from bot.app.watchdog import ping_watchdog  # noqa: PLC0415 - not needed for --help
     from bot.app.worker import run_worker  # noqa: PLC0415
 
-    chosen = command_settings(inventory=inventory, playbooks=playbooks)
+    settings = command_settings(inventory=inventory, playbooks=playbooks)
 
     async def work() -> None:
         stop, reload = asyncio.Event(), asyncio.Event()
         for number, event in ((signal.SIGINT, stop), (signal.SIGTERM, stop), (signal.SIGHUP, reload)):
             asyncio.get_running_loop().add_signal_handler(number, event.set)
         async with asyncio.TaskGroup() as tasks:
-            heartbeat = tasks.create_task(report_life())
-            await run_worker(chosen, stop, reload)
+            heartbeat = tasks.create_task(ping_watchdog())
+            await run_worker(settings, stop, reload)
             heartbeat.cancel()
 
     run_coroutine(work)

@@ -8,28 +8,28 @@ from rich.text import Text
 
 from bot.cli.terminal import Table, command_line, indent_lines, make_cell
 from bot.core.audit import format_command
-from bot.core.change.approval import CLOSING_STATES, ChangeRecord, ChangeState
+from bot.core.change.approval import MANUAL_OUTCOMES, ChangeRecord, ChangeState
 from bot.core.change.approvers import list_missing_approvers
 from bot.core.change.change import Change, FollowUp, HostCheck
 from bot.core.change.policy import Policy
-from bot.core.change.sequence import list_steps, list_undo_commands, whole_risk
+from bot.core.change.sequence import list_steps, list_undo_commands, overall_risk
 from bot.core.change.wording import (
+    describe_benefit,
+    describe_change_hosts,
     describe_failure,
-    describe_gain,
     describe_impact,
-    describe_keeping,
     describe_next_step,
-    describe_others,
-    describe_proof,
+    describe_other_hosts,
+    describe_persistence,
     describe_undo,
+    describe_verification,
     format_step,
     label_steps,
-    name_hosts,
 )
-from bot.core.people import name_actor
+from bot.core.people import format_actor
 from bot.core.status.change import ChangeStatus, Phase, Records, change_status, find_phase, is_expired
 from bot.core.text import sanitize_text
-from bot.core.timestamps import format_utc, parse_timestamp, spell_times
+from bot.core.timestamps import format_utc, humanize_timestamps, parse_timestamp
 
 STYLES = {
     ChangeState.PENDING: "yellow",
@@ -43,10 +43,10 @@ STYLES = {
 }
 LABEL_WIDTH = 13
 """The width of the labels, so that the rows line up."""
-TOLD_REASONS = frozenset({ChangeState.FAILED, ChangeState.DENIED, ChangeState.UNKNOWN})
+STATES_WITH_REASON = frozenset({ChangeState.FAILED, ChangeState.DENIED, ChangeState.UNKNOWN})
 
 
-def name_plan(record: ChangeRecord) -> str:
+def format_title(record: ChangeRecord) -> str:
     return sanitize_text(label_steps(record.change), 300)
 
 
@@ -63,8 +63,8 @@ def render_changes(
         state = ChangeState.EXPIRED if is_expired(record, now) else record.state
         style = "yellow" if status.phase is Phase.INCOMPLETE else STYLES.get(state, "dim")
         head = Table.grid(padding=(0, 1))
-        host = Text(f"{sanitize_text(name_hosts(record.change))}:", style="bold", no_wrap=True)
-        head.add_row(host, Text(f"{name_plan(record)}  ").append(status.label, style=style))
+        host = Text(f"{sanitize_text(describe_change_hosts(record.change))}:", style="bold", no_wrap=True)
+        head.add_row(host, Text(f"{format_title(record)}  ").append(status.label, style=style))
         lines.append(head)
         people = "; ".join(
             filter(None, (*_describe_people(record, state, policy, today), describe_hosts(status, today)))
@@ -83,9 +83,9 @@ def _describe_people(record: ChangeRecord, state: ChangeState, policy: Policy, n
         expires = format_utc(parse_timestamp(record.change.expires), now)
         yield f"{name_approvers(record, policy)} can approve until {expires}"
         return
-    taken_back = state is ChangeState.REVERTED and not record.reverted_by
-    if (state in TOLD_REASONS or taken_back) and record.reason:
-        yield spell_times(sanitize_text(record.reason, 300), now)
+    auto_reverted = state is ChangeState.REVERTED and not record.reverted_by
+    if (state in STATES_WITH_REASON or auto_reverted) and record.reason:
+        yield humanize_timestamps(sanitize_text(record.reason, 300), now)
     yield format_utc(parse_timestamp(record.settled_at or record.intent_at or record.change.created), now)
 
 
@@ -95,38 +95,38 @@ def name_approvers(record: ChangeRecord, policy: Policy) -> str:
 
 
 def describe_approval(record: ChangeRecord, policy: Policy) -> str:
-    left = record.people - len(record.votes)
-    if left <= 1:
+    remaining = record.people - len(record.votes)
+    if remaining <= 1:
         return f"{name_approvers(record, policy)} can approve"
-    return f"needs {left} of {', '.join(one.name for one in list_missing_approvers(record, policy)) or 'nobody'}"
+    return f"needs {remaining} of {', '.join(approver.name for approver in list_missing_approvers(record, policy)) or 'nobody'}"
 
 
 def _name_requester(record: ChangeRecord) -> str:
     requester = record.asker if record.asker.startswith("assistant:") else record.change.requester
-    return sanitize_text(name_actor(requester) if ":" in requester else requester)
+    return sanitize_text(format_actor(requester) if ":" in requester else requester)
 
 
 def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
     change, plan = record.change, record.change.plan
     host, undo = sanitize_text(change.host), describe_undo(change)
-    where = sanitize_text(name_hosts(change))
-    parts: list[RenderableType] = [Text.assemble((where, "bold"), (f": {name_plan(record)}", "bold"))]
-    parts += [indent_lines(Text(sanitize_text(said, 1_000))) for said in (describe_gain(change), change.say) if said]
+    hosts = sanitize_text(describe_change_hosts(change))
+    parts: list[RenderableType] = [Text.assemble((hosts, "bold"), (f": {format_title(record)}", "bold"))]
+    parts += [indent_lines(Text(sanitize_text(text, 1_000))) for text in (describe_benefit(change), change.say) if text]
     parts += [_label_rows((("why", change.because), ("reason", change.reason)))]
     for number, step in enumerate(list_steps(change)):
         parts += _command_lines(f"then, {step.plan.risk} risk" if number else f"runs on {host}", step.plan.shown_steps)
         parts += _command_lines("once it is confirmed, to make it persistent", step.plan.lasting)
     for other in change.others:
         parts += _command_lines(f"then on {other.host}", other.steps) if other.steps != plan.shown_steps else []
-    alone = f"automatic if {host} is unreachable for {change.confirm_within} s"
+    automatic = f"automatic if {host} is unreachable for {change.confirm_within} s"
     rows = (
-        ("risk", f"{whole_risk(change)}: {describe_impact(change)}"),
-        ("rollback", f"{undo}; {alone}" if undo else "none, this change is irreversible"),
+        ("risk", f"{overall_risk(change)}: {describe_impact(change)}"),
+        ("rollback", f"{undo}; {automatic}" if undo else "none, this change is irreversible"),
         ("on failure", describe_failure(change)),
         ("does not fix", list_steps(change)[-1].plan.not_fixed),
-        ("not persistent", describe_keeping(change)),
-        ("verification", describe_proof(change)),
-        ("then", describe_others(change)),
+        ("not persistent", describe_persistence(change)),
+        ("verification", describe_verification(change)),
+        ("then", describe_other_hosts(change)),
         ("sequence", format_step(change)),
         ("then", _describe_later(later) if (later := change.then) and not record.effect_note else ""),
         ("requested by", f"{_name_requester(record)}, {format_utc(parse_timestamp(change.created), now)}"),
@@ -144,7 +144,7 @@ def _describe_later(later: FollowUp) -> str:
 
 def render_details(record: ChangeRecord, now: datetime | None, status: ChangeStatus | None = None) -> RenderableType:
     change, plan = record.change, record.change.plan
-    reason = f": {spell_times(record.reason, now)}" if record.reason else ""
+    reason = f": {humanize_timestamps(record.reason, now)}" if record.reason else ""
     votes = [
         f"{vote.person}, {format_utc(parse_timestamp(vote.at), now)}{f': {vote.why}' if vote.why else ''}"
         for vote in record.votes
@@ -199,8 +199,8 @@ def _label_rows(rows: Sequence[tuple[str, str | Sequence[str]]]) -> RenderableTy
     grid = Table.grid(padding=(0, 1))
     grid.add_column(style="dim", no_wrap=True, min_width=LABEL_WIDTH)
     grid.add_column(overflow="fold")
-    for label, said in rows:
-        lines = [said] if isinstance(said, str) else list(said)
+    for label, text in rows:
+        lines = [text] if isinstance(text, str) else list(text)
         if any(lines):
             grid.add_row(label, make_cell(lines))
     return indent_lines(grid) if grid.row_count else Group()
@@ -224,11 +224,13 @@ def describe_action(record: ChangeRecord) -> str:
 
 
 def describe_hosts(status: ChangeStatus, now: datetime | None) -> str:
-    return spell_times(sanitize_text(status.describe_hosts(), 2_000), now)
+    return humanize_timestamps(sanitize_text(status.describe_hosts(), 2_000), now)
 
 
 def settling_lines(record: ChangeRecord) -> Iterator[RenderableType]:
     """Instructions for manually resolving an unknown outcome."""
     if record.state is ChangeState.UNKNOWN:
         yield indent_lines(Text("if the outcome stays unknown, check the host and record it:"))
-        yield command_line(f"netdiag changes settle {record.change.id} --as {'|'.join(CLOSING_STATES)} --reason ...", 4)
+        yield command_line(
+            f"netdiag changes settle {record.change.id} --as {'|'.join(MANUAL_OUTCOMES)} --reason ...", 4
+        )

@@ -10,7 +10,7 @@ from rich.text import Text
 from bot.app.doctor_finding import DoctorFinding
 from bot.cli import terminal
 from bot.core.text import format_count, format_first_names, sanitize_text
-from bot.core.timestamps import spell_times
+from bot.core.timestamps import humanize_timestamps
 
 STATE_STYLES: Mapping[str, tuple[str, str]] = {
     "fault": ("✖", "bold red"),
@@ -21,7 +21,7 @@ STATE_STYLES: Mapping[str, tuple[str, str]] = {
 """Mark and style of each state, in the order in which they are shown."""
 MAX_LINES = 12
 MAX_LINE = 600
-HOSTS_SHOWN = 5
+MAX_HEALTHY_ROWS = 5
 """If more hosts than this are healthy, they share one line."""
 
 
@@ -33,23 +33,23 @@ def render_findings(findings: Sequence[DoctorFinding], now: datetime | None = No
     lines: list[RenderableType] = []
     printed: set[str] = set()
     for item in shown:
-        once = replace(item, remedy="", command="") if item.command and item.command in printed else item
-        lines += _render_finding(once, width, now)
+        deduplicated = replace(item, remedy="", command="") if item.command and item.command in printed else item
+        lines += _render_finding(deduplicated, width, now)
         printed.add(item.command)
-    return Group(*lines, Text(), _sum_up(findings))
+    return Group(*lines, Text(), _summarize(findings))
 
 
 def _join_hosts(findings: Sequence[DoctorFinding]) -> Iterable[DoctorFinding]:
-    well = [item for item in findings if item.check == "hosts" and item.state == "ok"]
-    if len(well) <= HOSTS_SHOWN:
+    healthy = [item for item in findings if item.check == "hosts" and item.state == "ok"]
+    if len(healthy) <= MAX_HEALTHY_ROWS:
         return findings
     joined = []
-    for mode in dict.fromkeys(item.mode for item in well):
-        names = [item.about for item in well if item.mode == mode]
+    for mode in dict.fromkeys(item.mode for item in healthy):
+        names = [item.about for item in healthy if item.mode == mode]
         joined.append(
             DoctorFinding("hosts", "ok", f"{mode}: {format_count(len(names), 'host')} ({format_first_names(names)})")
         )
-    return [*(item for item in findings if item not in well), *joined]
+    return [*(item for item in findings if item not in healthy), *joined]
 
 
 def _render_finding(item: DoctorFinding, width: int, now: datetime | None) -> Iterator[RenderableType]:
@@ -60,7 +60,7 @@ def _render_finding(item: DoctorFinding, width: int, now: datetime | None) -> It
     grid.add_column(overflow="fold")
     lines = [sanitize_text(line, MAX_LINE) for line in item.detail.splitlines()]
     more = [f"and {len(lines) - MAX_LINES} more"] if len(lines) > MAX_LINES else []
-    words = Text(spell_times("\n".join(lines[:MAX_LINES] + more), now))
+    words = Text(humanize_timestamps("\n".join(lines[:MAX_LINES] + more), now))
     if item.remedy:
         words.append(f"\n→ {sanitize_text(item.remedy, MAX_LINE)}{':' * bool(item.command)}")
     if item.state == "skipped":
@@ -71,7 +71,7 @@ def _render_finding(item: DoctorFinding, width: int, now: datetime | None) -> It
         yield terminal.command_line(item.command, width + 7)
 
 
-def _sum_up(findings: Sequence[DoctorFinding]) -> Text:
+def _summarize(findings: Sequence[DoctorFinding]) -> Text:
     parts = [
         (format_count(len(items), "problem") if state == "fault" else f"{len(items)} not checked", items, state)
         for state in ("fault", "unknown")

@@ -7,33 +7,33 @@ from rich.console import ConsoleOptions, Group, RenderableType, RenderResult
 from rich.text import Text
 
 from bot.cli.terminal import WIDTH_WHEN_PIPED, create_table, indent_lines
-from bot.core.playbook.facts_catalogue import Catalogue, Fact, describe_reading, explain_items, write_example
+from bot.core.playbook.facts_catalog import Catalog, Fact, describe_sampling, explain_items, format_example
 
 
-def render_overview(known: Catalogue) -> RenderableType:
+def render_overview(catalog: Catalog) -> RenderableType:
     table = create_table("probe", "question")
-    for probe in known.probes:
+    for probe in catalog.probes:
         table.add_row(probe.name, probe.question)
     more = "`netdiag playbooks facts PROBE` shows a probe's facts. Any other word is used as a search term."
-    given = Text("\nOther variables", style="bold")
-    return Group(table, given, _FactList(known.given), *_render_names(known), Text(f"\n{more}", style="dim"))
+    heading = Text("\nOther variables", style="bold")
+    return Group(table, heading, _FactList(catalog.given), *_render_names(catalog), Text(f"\n{more}", style="dim"))
 
 
-def render_probe(found: Catalogue) -> RenderableType:
-    (probe,) = found.probes
+def render_probe(selection: Catalog) -> RenderableType:
+    (probe,) = selection.probes
     return Group(
         Text.assemble((probe.name, "bold"), f": {probe.question}"),
         Text(probe.about),
-        Text(describe_reading(probe)),
+        Text(describe_sampling(probe)),
         Text(f"{explained}\n" if (explained := explain_items(probe.facts)) else ""),
         _FactList(probe.facts),
-        *_render_names(found),
+        *_render_names(selection),
     )
 
 
-def render_matches(found: Catalogue) -> RenderableType:
-    facts = [fact for probe in found.probes for fact in probe.facts]
-    return Group(_FactList([*facts, *found.given]), *_render_names(found))
+def render_matches(selection: Catalog) -> RenderableType:
+    facts = [fact for probe in selection.probes for fact in probe.facts]
+    return Group(_FactList([*facts, *selection.given]), *_render_names(selection))
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,23 +48,23 @@ class _FactList:
         elif self.facts:
             table = create_table("fact", "type", "unit", "example", "meaning")
             for fact in self.facts:
-                table.add_row(fact.path, fact.kind, fact.unit, write_example(fact), fact.about)
+                table.add_row(fact.path, fact.kind, fact.unit, format_example(fact), fact.about)
             yield table
 
 
 def _make_paragraph(fact: Fact) -> RenderableType:
-    place, _, name = fact.path.rpartition(".")
-    example = write_example(fact)
-    first = Text.assemble((f"{place}.", "dim"), (name, "bold"), (f" = {example}" if example else "", "dim"))
+    prefix, _, name = fact.path.rpartition(".")
+    example = format_example(fact)
+    first = Text.assemble((f"{prefix}.", "dim"), (name, "bold"), (f" = {example}" if example else "", "dim"))
     kind = f"{fact.kind}, {fact.unit}" if fact.unit else fact.kind
     return Group(first, indent_lines(Text.assemble((f"{kind}: ", "cyan"), fact.about), 2))
 
 
-def _render_names(known: Catalogue) -> Iterator[RenderableType]:
+def _render_names(catalog: Catalog) -> Iterator[RenderableType]:
     parts = (
-        ("Functions", "\n".join(known.functions.values())),
-        ("Keys for sysctl()", " ".join(known.sysctls)),
-        ("Counters for delta(), rate() and counter() (these vary by kernel)", " ".join(known.counters)),
+        ("Functions", "\n".join(catalog.functions.values())),
+        ("Keys for sysctl()", " ".join(catalog.sysctls)),
+        ("Counters for delta(), rate() and counter() (these vary by kernel)", " ".join(catalog.counters)),
     )
     for title, text in parts:
         if text:

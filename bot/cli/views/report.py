@@ -12,7 +12,7 @@ from bot.core.audit import format_command
 from bot.core.change.wording import describe_fix
 from bot.core.faults.expected import list_candidates
 from bot.core.report import order
-from bot.core.report.coverage import describe_coverage, name_all_clear
+from bot.core.report.coverage import describe_all_clear, describe_coverage
 from bot.core.report.report import (
     Finding,
     HostReport,
@@ -26,11 +26,11 @@ from bot.core.report.report import (
     UnknownReason,
 )
 from bot.core.text import format_count, format_first_names, sanitize_text
-from bot.core.timestamps import format_stamp
+from bot.core.timestamps import format_stored_time
 
 MAX_DETAILED_HOSTS = 4
 """If more hosts than this have findings, all of them are shown in brief."""
-MAX_DETAILED_PLACES = 3
+MAX_DETAILED_OCCURRENCES = 3
 MAX_NAMES = 12
 MAX_EVIDENCE = 6
 """The number of evidence values that are shown. Playbooks list the most important ones first."""
@@ -39,85 +39,94 @@ WIDTH = 80
 
 
 def render_report(
-    answer: Report,
-    pages: str | None = None,
+    report: Report,
+    docs_url: str | None = None,
     *,
-    whole: bool = False,
+    verbose: bool = False,
     approvers: Mapping[str, str] | None = None,
-    named: Sequence[str] = (),
+    requested: Sequence[str] = (),
 ) -> RenderableType:
-    """Render the report. `pages` is the base URL of the documentation of findings.
+    """Render the report. `docs_url` is the base URL of the documentation of findings.
 
-    `approvers` describes each change's approvers by id. `named` are the playbooks that were requested explicitly, so
+    `approvers` describes each change's approvers by id. `requested` are the playbooks that were requested explicitly, so
     that it is reported if one does not apply.
     """
-    who = approvers or {}
-    hosts = order.sort_worst_first(answer.hosts)
+    approvers_by_change = approvers or {}
+    hosts = order.sort_worst_first(report.hosts)
     notable = [host for host in hosts if host.status is not Status.OK or host.findings]
     quiet = [host for host in hosts if host not in notable]
-    parts: list[RenderableType] = [*_fleet_summary(answer)] if len(hosts) > 1 else []
+    parts: list[RenderableType] = [*_fleet_summary(report)] if len(hosts) > 1 else []
     detailed = len([host for host in notable if order.root_causes(host)]) <= MAX_DETAILED_HOSTS
     for host in notable:
-        parts.extend(_host_section(answer, host, pages if detailed else None, detailed=detailed, whole=whole, who=who))
+        parts.extend(
+            _host_section(
+                report,
+                host,
+                docs_url if detailed else None,
+                detailed=detailed,
+                verbose=verbose,
+                approvers_by_change=approvers_by_change,
+            )
+        )
         parts.append(Text(""))
     if not detailed:
         parts.append(Text("For details: netdiag diagnose HOST, or --format json", style="dim"))
-    parts += _healthy_hosts(answer, [host for host in quiet if host.passed], whole=whole)
-    if unchecked := [host.host for host in quiet if not host.passed and not host.idle.keys() & set(named)]:
+    parts += _healthy_hosts(report, [host for host in quiet if host.passed], verbose=verbose)
+    if unchecked := [host.host for host in quiet if not host.passed and not host.idle.keys() & set(requested)]:
         parts.append(Text.assemble("· ", (_format_hosts(unchecked), "bold"), "  no checks apply"))
-    parts += _coverage_line(answer)
-    parts += _idle_playbooks(hosts, named)
+    parts += _coverage_line(report)
+    parts += _idle_playbooks(hosts, requested)
     parts += (line for host in hosts for line in _expected_lines(host))
-    parts += map(_still_open_line, answer.still_open[:MAX_NAMES])
-    parts += (Text(f"· {sanitize_text(override, 1_000)}", style="dim") for override in order.describe_overrides(answer))
-    return Group(*parts, *watch_lines(answer, named))
+    parts += map(_still_open_line, report.still_open[:MAX_NAMES])
+    parts += (Text(f"· {sanitize_text(override, 1_000)}", style="dim") for override in order.describe_overrides(report))
+    return Group(*parts, *watch_lines(report, requested))
 
 
 def _expected_lines(host: HostReport) -> Iterator[Text]:
     """One line for each entry that matched, even if it covers several findings."""
-    for one in {one.silence: one for one in reversed(host.expected)}.values():
-        said = f"· {sanitize_text(host.host)}: expected: {sanitize_text(one.harm, 300)} ({sanitize_text(one.why, 300)})"
-        yield Text(f"{said}  {one.silence}", style="dim")
+    for finding in {finding.silence: finding for finding in reversed(host.expected)}.values():
+        text = f"· {sanitize_text(host.host)}: expected: {sanitize_text(finding.harm, 300)} ({sanitize_text(finding.why, 300)})"
+        yield Text(f"{text}  {finding.silence}", style="dim")
 
 
-def _coverage_line(answer: Report) -> Iterator[RenderableType]:
+def _coverage_line(report: Report) -> Iterator[RenderableType]:
     """The period for which the healthy hosts are known to have been healthy."""
-    healthy = tuple(host for host in answer.hosts if host.status is Status.OK and host.passed)
+    healthy = tuple(host for host in report.hosts if host.status is Status.OK and host.passed)
     if healthy:
-        covered = describe_coverage(answer.model_copy(update={"hosts": healthy}))
-        said = name_all_clear(covered, earlier=any(host.earlier_events for host in healthy))
-        which = "" if len(healthy) == len(answer.hosts) else "On the hosts that are ok: "
-        yield indent_lines(Text(f"{which}{said}." if which else f"{said.capitalize()}.", style="dim"))
+        covered = describe_coverage(report.model_copy(update={"hosts": healthy}))
+        text = describe_all_clear(covered, has_earlier_events=any(host.earlier_events for host in healthy))
+        which = "" if len(healthy) == len(report.hosts) else "On the hosts that are ok: "
+        yield indent_lines(Text(f"{which}{text}." if which else f"{text.capitalize()}.", style="dim"))
 
 
-def _still_open_line(one: OpenFinding) -> Text:
-    mark, style = STATUS_STYLES[one.severity]
-    said = f": still open from {format_stamp(one.since)}, not checked in this run: {sanitize_text(one.harm, 300)}  "
-    return Text.assemble((f"{mark} ", style), (sanitize_text(one.host), "bold"), said, (one.id, "dim"))
+def _still_open_line(finding: OpenFinding) -> Text:
+    mark, style = STATUS_STYLES[finding.severity]
+    text = f": still open from {format_stored_time(finding.since)}, not checked in this run: {sanitize_text(finding.harm, 300)}  "
+    return Text.assemble((f"{mark} ", style), (sanitize_text(finding.host), "bold"), text, (finding.id, "dim"))
 
 
-def _fleet_summary(answer: Report) -> Iterator[RenderableType]:
-    short = order.summarise_report(answer)
-    head = Text.assemble((format_count(len(answer.hosts), "host"), "bold"), f": {order.count_by_status(answer)}")
-    yield head.append(f"  {answer.seconds:.1f} s", style="dim")
-    for lead in short.causes:
-        if lead.severity is not Severity.INFO:
-            yield indent_lines(_cause_line(lead))
+def _fleet_summary(report: Report) -> Iterator[RenderableType]:
+    short = order.summarize_report(report)
+    head = Text.assemble((format_count(len(report.hosts), "host"), "bold"), f": {order.count_by_status(report)}")
+    yield head.append(f"  {report.seconds:.1f} s", style="dim")
+    for cause in short.causes:
+        if cause.severity is not Severity.INFO:
+            yield indent_lines(_cause_line(cause))
     for unknown in short.unknown:
         yield indent_lines(_unknown_line(unknown, f"on {_format_hosts(unknown.hosts)}: "))
     yield Text("")
 
 
-def _cause_line(lead: RootCause) -> Text:
-    where = _format_hosts(lead.hosts) + (f" ({lead.places} places)" if lead.places > len(lead.hosts) else "")
-    line = impact_line(lead.severity, where, lead.harm or lead.summary, lead.id, alone=len(lead.hosts) == 1)
-    return line.append(f"  (symptoms on {_format_hosts(lead.affects)})", style="dim") if lead.affects else line
+def _cause_line(cause: RootCause) -> Text:
+    where = _format_hosts(cause.hosts) + (f" ({cause.places} places)" if cause.places > len(cause.hosts) else "")
+    line = impact_line(cause.severity, where, cause.harm or cause.summary, cause.id, single_host=len(cause.hosts) == 1)
+    return line.append(f"  (symptoms on {_format_hosts(cause.affects)})", style="dim") if cause.affects else line
 
 
-def impact_line(severity: Severity, where: str, impact: str, small: str, *, alone: bool) -> Text:
+def impact_line(severity: Severity, where: str, impact: str, note: str, *, single_host: bool) -> Text:
     mark, style = STATUS_STYLES[severity]
-    said = f"{':' if alone else ', for example:'} {sanitize_text(impact, 300)}  "
-    return Text.assemble((f"{mark} ", style), (where, "bold"), said, (small, "dim"))
+    text = f"{':' if single_host else ', for example:'} {sanitize_text(impact, 300)}  "
+    return Text.assemble((f"{mark} ", style), (where, "bold"), text, (note, "dim"))
 
 
 def _format_hosts(names: Sequence[str]) -> str:
@@ -126,7 +135,13 @@ def _format_hosts(names: Sequence[str]) -> str:
 
 
 def _host_section(
-    answer: Report, host: HostReport, pages: str | None, *, detailed: bool, whole: bool, who: Mapping[str, str]
+    report: Report,
+    host: HostReport,
+    docs_url: str | None,
+    *,
+    detailed: bool,
+    verbose: bool,
+    approvers_by_change: Mapping[str, str],
 ) -> Iterator[RenderableType]:
     roots = order.root_causes(host)
     yield _host_header(host, roots)
@@ -138,11 +153,18 @@ def _host_section(
     serious = [finding for finding in roots if finding.severity is not Severity.INFO]
     groups = order.group_same_findings(serious)
     # with several hosts the summary lists all causes
-    listed = not detailed or (len(groups) > 1 and len(answer.hosts) == 1)
+    listed = not detailed or (len(groups) > 1 and len(report.hosts) == 1)
     yield from (indent_lines(_finding_line(group)) for group in groups if listed)
     if detailed:
         for number, group in enumerate(groups):
-            details = _cause_details(host, group, pages, apart=listed or number > 0, whole=whole, who=who)
+            details = _cause_details(
+                host,
+                group,
+                docs_url,
+                separated=listed or number > 0,
+                verbose=verbose,
+                approvers_by_change=approvers_by_change,
+            )
             yield Constrain(Group(*details), WIDTH)
     else:
         yield from (indent_lines(_fix_line(proposal), 2) for proposal in host.proposals if not proposal.refused)
@@ -158,29 +180,29 @@ def _host_section(
     yield from (indent_lines(_unknown_line(unknown)) for unknown in unknowns)
     if unknowns and host.not_root:
         yield indent_lines(Text(f"→ checked without root: {sanitize_text(host.not_root, 600)}", style="dim"))
-    if whole:
+    if verbose:
         yield from _accept_commands(host)
-    if detailed or whole:
-        yield from _healthy_line(answer, host, whole=whole)
+    if detailed or verbose:
+        yield from _healthy_line(report, host, verbose=verbose)
 
 
 def _accept_commands(host: HostReport) -> Iterator[RenderableType]:
     for candidate in list_candidates([host])[:MAX_NAMES]:
         words = [word for selector in candidate.selectors for word in ("+", *selector.words)][1:]
-        yield indent_lines(Text(f"if this is expected ({sanitize_text(candidate.harm)}):", style="dim"))
+        yield indent_lines(Text(f"if this is expected ({sanitize_text(candidate.impact)}):", style="dim"))
         yield command_line(format_command(["netdiag", "expected", "add", host.host, *words, "--reason", "REASON"]), 4)
 
 
 def _host_header(host: HostReport, roots: Sequence[Finding]) -> Text:
     head = Text.assemble((sanitize_text(host.host), "bold"), "  ", format_status(host.status))
-    folded = sum(len(order.symptoms_of(host, root)) for root in roots)
+    symptoms = sum(len(order.symptoms_of(host, root)) for root in roots)
     fixes = sum(not proposal.refused for proposal in host.proposals)
     serious = len(order.group_same_findings([root for root in roots if root.severity is not Severity.INFO]))
-    said = [format_count(serious, "cause")] if serious > 1 else []
-    said += [f"{format_count(folded, 'symptom')} explained"] if folded else []
-    said += [f"{fixes} fix{'es' * (fixes != 1)} proposed"] if fixes else []
-    said += [f"{host.seconds:.1f} s"] if host.seconds else []
-    return head.append(f"  {', '.join(said)}", style="dim") if said else head
+    parts = [format_count(serious, "cause")] if serious > 1 else []
+    parts += [f"{format_count(symptoms, 'symptom')} explained"] if symptoms else []
+    parts += [f"{fixes} fix{'es' * (fixes != 1)} proposed"] if fixes else []
+    parts += [f"{host.seconds:.1f} s"] if host.seconds else []
+    return head.append(f"  {', '.join(parts)}", style="dim") if parts else head
 
 
 def _finding_line(group: Sequence[Finding]) -> Text:
@@ -189,56 +211,62 @@ def _finding_line(group: Sequence[Finding]) -> Text:
     return _headline(first).append(more, style="dim")
 
 
-def _headline(finding: Finding, pages: str | None = None) -> Text:
-    link = f"link {pages.rstrip('/')}/{finding.id}.md" if pages else ""
+def _headline(finding: Finding, docs_url: str | None = None) -> Text:
+    link = f"link {docs_url.rstrip('/')}/{finding.id}.md" if docs_url else ""
     if finding.harm:
-        harm = format_status(finding.severity, sanitize_text(finding.harm))
-        return Text.assemble(harm, "  ", (finding.id, f"dim {link}"))
+        impact = format_status(finding.severity, sanitize_text(finding.harm))
+        return Text.assemble(impact, "  ", (finding.id, f"dim {link}"))
     name = format_status(finding.severity, finding.id)
     name.stylize(link)
     return Text.assemble(name, "  ", (sanitize_text(finding.summary, 600), "bold"))
 
 
 def _cause_details(
-    host: HostReport, group: Sequence[Finding], pages: str | None, *, apart: bool, whole: bool, who: Mapping[str, str]
+    host: HostReport,
+    group: Sequence[Finding],
+    docs_url: str | None,
+    *,
+    separated: bool,
+    verbose: bool,
+    approvers_by_change: Mapping[str, str],
 ) -> Iterator[RenderableType]:
-    if apart:
+    if separated:
         yield Text("")
-    for number, finding in enumerate(group[:MAX_DETAILED_PLACES]):
-        yield indent_lines(_headline(finding, pages))
+    for number, finding in enumerate(group[:MAX_DETAILED_OCCURRENCES]):
+        yield indent_lines(_headline(finding, docs_url))
         cause = finding.short or finding.cause
         if cause and (not number or cause != (group[0].short or group[0].cause)):
             yield indent_lines(Text(sanitize_text(cause, 1200)), 2)
         for proposal in order.proposals_for(host, finding):
-            yield from proposal_lines(proposal, who.get(proposal.change, ""))
+            yield from proposal_lines(proposal, approvers_by_change.get(proposal.change, ""))
         for proposal in order.proposals_fixing_both(host, finding):
             yield indent_lines(Text.assemble(("fix  ", "bold cyan"), f"{proposal.change} above also applies here"), 2)
         yield from _manual_steps(finding.by_hand)
         if finding.evidence:
-            yield indent_lines(_evidence_line(host, finding, None if whole else MAX_EVIDENCE), 2)
+            yield indent_lines(_evidence_line(host, finding, None if verbose else MAX_EVIDENCE), 2)
         if finding.inspect:
             yield indent_lines(Text("to confirm, as root:", style="dim"), 2)
             yield from (command_line(command, 7) for command in finding.inspect)
-        folded = order.symptoms_of(host, finding)
-        if folded:
-            names = format_first_names(list(dict.fromkeys(part.id for part in folded)), MAX_NAMES)
-            yield indent_lines(Text(f"explains {format_count(len(folded), 'more finding')}: {names}", style="dim"), 2)
-    if len(group) > MAX_DETAILED_PLACES:
-        left = [sanitize_text(finding.summary, 160) for finding in group[MAX_DETAILED_PLACES:]]
-        yield indent_lines(Text(f"also in {format_count(len(left), 'more place')}:", style="dim"), 2)
-        yield from (indent_lines(Text(f"· {said}", style="dim"), 3) for said in left[:MAX_NAMES])
-        if len(left) > MAX_NAMES:
-            yield indent_lines(Text(f"· and {len(left) - MAX_NAMES} more: --format json", style="dim"), 3)
+        symptoms = order.symptoms_of(host, finding)
+        if symptoms:
+            names = format_first_names(list(dict.fromkeys(part.id for part in symptoms)), MAX_NAMES)
+            yield indent_lines(Text(f"explains {format_count(len(symptoms), 'more finding')}: {names}", style="dim"), 2)
+    if len(group) > MAX_DETAILED_OCCURRENCES:
+        omitted = [sanitize_text(finding.summary, 160) for finding in group[MAX_DETAILED_OCCURRENCES:]]
+        yield indent_lines(Text(f"also in {format_count(len(omitted), 'more place')}:", style="dim"), 2)
+        yield from (indent_lines(Text(f"· {text}", style="dim"), 3) for text in omitted[:MAX_NAMES])
+        if len(omitted) > MAX_NAMES:
+            yield indent_lines(Text(f"· and {len(omitted) - MAX_NAMES} more: --format json", style="dim"), 3)
 
 
-def _evidence_line(host: HostReport, finding: Finding, most: int | None) -> Text:
+def _evidence_line(host: HostReport, finding: Finding, limit: int | None) -> Text:
     """The evidence in one paragraph: `Dropped: 496 connections a second · Waiting: 129 connections`."""
     line, found = Text(), order.describe_evidence(finding, host.sample_seconds)
-    for label, value in found[:most]:
+    for label, value in found[:limit]:
         line.append(" · " if line else "", style="dim")
         line.append(f"{sanitize_text(label)}: ", style="dim").append(sanitize_text(value, 400))
-    left = len(found[most:]) if most else 0
-    return line.append(f" · {left} more with --all", style="dim") if left else line
+    omitted = len(found[limit:]) if limit else 0
+    return line.append(f" · {omitted} more with --all", style="dim") if omitted else line
 
 
 def _manual_steps(steps: Sequence[ManualStep]) -> Iterator[RenderableType]:
@@ -260,11 +288,11 @@ def _fix_line(proposal: Proposal) -> Text:
 
 def proposal_lines(proposal: Proposal, approvers: str = "") -> Iterator[RenderableType]:
     if proposal.refused:
-        why = f"{proposal.action}: {sanitize_text(proposal.refused, 600)}"
-        yield indent_lines(Text.assemble(("no fix proposed  ", "yellow"), why), 2)
+        reason = f"{proposal.action}: {sanitize_text(proposal.refused, 600)}"
+        yield indent_lines(Text.assemble(("no fix proposed  ", "yellow"), reason), 2)
         return
     yield indent_lines(Text.assemble(("fix  ", "bold cyan"), (sanitize_text(describe_fix(proposal), 400), "bold")), 2)
-    yield from (indent_lines(Text(sanitize_text(said, 1_000)), 4) for said in (proposal.does, proposal.say) if said)
+    yield from (indent_lines(Text(sanitize_text(text, 1_000)), 4) for text in (proposal.does, proposal.say) if text)
     undo = "can be rolled back" if proposal.reversible else "cannot be rolled back"
     details = (
         ("", f"{proposal.risk} risk: {proposal.impact}; {undo}"),
@@ -286,21 +314,21 @@ def _unknown_line(unknown: UnknownReason, where: str = "") -> Text:
     """`? 9 checks  needs root  (a, b, c and 6 more)`. Checks that found nothing in partial data are "incomplete"."""
     what = [format_count(len(unknown.checks), "check")] if unknown.checks else []
     what += [f"probe {format_first_names(unknown.probes, 4)}"] if unknown.probes else []
-    said = " and ".join(what) or "unknown"
-    line = Text.assemble(format_status(Status.UNKNOWN, f"{said} incomplete" if unknown.clear else said), f"  {where}")
+    text = " and ".join(what) or "unknown"
+    line = Text.assemble(format_status(Status.UNKNOWN, f"{text} incomplete" if unknown.clear else text), f"  {where}")
     line.append(sanitize_text(unknown.reason, 400))
     return line.append(f"  ({format_first_names(unknown.checks)})", style="dim") if unknown.checks else line
 
 
-def _healthy_line(answer: Report, host: HostReport, *, whole: bool) -> Iterator[RenderableType]:
+def _healthy_line(report: Report, host: HostReport, *, verbose: bool) -> Iterator[RenderableType]:
     if passed := host.passed:
         names = f": {format_first_names(passed, MAX_NAMES)}" if len(passed) <= MAX_NAMES else ""
-        if whole and not names:
-            names = f": all of {format_first_names(order.playbooks_without_findings(answer, host), 100)}"
+        if verbose and not names:
+            names = f": all of {format_first_names(order.playbooks_without_findings(report, host), 100)}"
         skipped = order.list_inapplicable(host)
-        rest = "" if whole or not skipped else f", {len(skipped)} do not apply"
+        rest = "" if verbose or not skipped else f", {len(skipped)} do not apply"
         yield indent_lines(Text(f"✔ {format_count(len(passed), 'check')} passed{names}{rest}", style="dim"))
-    if whole:
+    if verbose:
         yield from _not_applicable_line([host])
 
 
@@ -310,31 +338,31 @@ def _not_applicable_line(hosts: Sequence[HostReport]) -> Iterator[RenderableType
     )
     names = list(dict.fromkeys(listed))
     if names:
-        said = f"· {format_count(len(names), 'check')} not applicable here: {format_first_names(names, 100)}"
-        yield indent_lines(Text(said, style="dim"))
+        text = f"· {format_count(len(names), 'check')} not applicable here: {format_first_names(names, 100)}"
+        yield indent_lines(Text(text, style="dim"))
 
 
-def _healthy_hosts(answer: Report, hosts: Sequence[HostReport], *, whole: bool) -> Iterator[RenderableType]:
+def _healthy_hosts(report: Report, hosts: Sequence[HostReport], *, verbose: bool) -> Iterator[RenderableType]:
     if not hosts:
         return
     mark, style = STATUS_STYLES[Status.OK]
     names = format_first_names([sanitize_text(host.host) for host in hosts], 40)
     label = "" if len(hosts) == 1 else f"{len(hosts)} hosts: "
-    seconds = f", {answer.seconds:.1f} s" if len(answer.hosts) == 1 else ""
+    seconds = f", {report.seconds:.1f} s" if len(report.hosts) == 1 else ""
     checks = format_count(max(len(host.passed) for host in hosts), "check")
-    scope = f" in {format_first_names(answer.playbooks, 3)}" if answer.partial else ""
+    scope = f" in {format_first_names(report.playbooks, 3)}" if report.partial else ""
     yield Text.assemble(
         (f"{mark} ok", style), f"  {label}", (names, "bold"), (f"  {checks}{scope}, all passed{seconds}", "dim")
     )
-    if whole:
-        yield indent_lines(Text(f"checked: {format_first_names(answer.playbooks, 100)}", style="dim"))
+    if verbose:
+        yield indent_lines(Text(f"checked: {format_first_names(report.playbooks, 100)}", style="dim"))
         yield from _not_applicable_line(hosts)
 
 
-def _idle_playbooks(hosts: Sequence[HostReport], named: Sequence[str]) -> Iterator[RenderableType]:
-    for name in named:
+def _idle_playbooks(hosts: Sequence[HostReport], requested: Sequence[str]) -> Iterator[RenderableType]:
+    for name in requested:
         idle = [host for host in hosts if name in host.idle]
         if idle:
-            why = sanitize_text(idle[0].idle[name], 600)
+            reason = sanitize_text(idle[0].idle[name], 600)
             where = _format_hosts([host.host for host in idle])
-            yield Text.assemble("· ", (where, "bold"), f"  nothing to check for {name}: {why}")
+            yield Text.assemble("· ", (where, "bold"), f"  nothing to check for {name}: {reason}")

@@ -8,16 +8,16 @@ from rich.console import Group, RenderableType
 from rich.text import Text
 
 from bot.cli.terminal import create_table
-from bot.core.sweep.digest_text import format_age, summarize_news
+from bot.core.sweep.digest_text import format_age, summarize_updates
 from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.text import format_count, sanitize_text
 from bot.core.timestamps import format_timestamp, format_utc
-from bot.engine.ports.desks import SweepList, SweepStatus
+from bot.engine.ports.operations import SweepList, SweepStatus
 
 HEADINGS = ("Sweep", "Schedule", "Next", "Last", "Owner")
 PHASE_STYLES = {
-    RunPhase.TOLD: "",
-    RunPhase.JUDGED: "yellow",
+    RunPhase.POSTED: "",
+    RunPhase.EVALUATED: "yellow",
     RunPhase.FAILED: "bold red",
     RunPhase.MISSED: "yellow",
     RunPhase.SKIPPED: "dim",
@@ -25,13 +25,13 @@ PHASE_STYLES = {
 NO_SWEEPS = "No sweeps are configured: define them in inventory/sweeps.yaml (see `netdiag manual sweeps`)."
 
 
-def render_sweeps(known: SweepList, now: datetime) -> RenderableType:
-    parts: list[RenderableType] = [Text(f"▲ {line}", style="yellow") for line in known.trouble.split("\n") if line]
-    if not known.sweeps:
+def render_sweeps(listing: SweepList, now: datetime) -> RenderableType:
+    parts: list[RenderableType] = [Text(f"▲ {line}", style="yellow") for line in listing.error.split("\n") if line]
+    if not listing.sweeps:
         return Group(*parts, Text(NO_SWEEPS))
     table = create_table(*HEADINGS)
     table.padding = (0, 2, 0, 0)
-    for line in known.sweeps:
+    for line in listing.sweeps:
         name = Text(line.sweep.name, style="bold" if line.sweep.enabled else "dim")
         if line.sweep.title:
             name.append(f"\n{sanitize_text(line.sweep.title, 60)}", style="dim")
@@ -41,45 +41,45 @@ def render_sweeps(known: SweepList, now: datetime) -> RenderableType:
 
 
 def _format_next_run(line: SweepStatus, now: datetime) -> Text:
-    if line.next is None:
+    if line.next_due is None:
         return Text("disabled", style="dim")
     if line.pause is not None:
         until = format_utc(line.pause.until, now)
-        said = Text(f"paused until {until}", style="yellow")
-        return said.append(f"\nby {sanitize_text(line.pause.by, 60)}: {sanitize_text(line.pause.why, 120)}", "dim")
-    said = Text(format_utc(line.next, now))
-    return said.append(f"\nin {format_age(now, line.next)}", style="dim")
+        text = Text(f"paused until {until}", style="yellow")
+        return text.append(f"\nby {sanitize_text(line.pause.by, 60)}: {sanitize_text(line.pause.why, 120)}", "dim")
+    text = Text(format_utc(line.next_due, now))
+    return text.append(f"\nin {format_age(now, line.next_due)}", style="dim")
 
 
 def _format_last_run(line: SweepStatus, now: datetime) -> Text:
-    said = Text()
+    text = Text()
     if line.running is not None:
-        said.append(f"running for {format_age(line.running.begun or line.running.due, now)}\n", style="cyan")
-    if line.last is None:
-        return said.append("never", style="dim")
-    said.append(describe_result(line.last), style=PHASE_STYLES.get(line.last.phase, ""))
-    return said.append(f"\n{format_age(line.last.due, now)} ago", style="dim")
+        text.append(f"running for {format_age(line.running.begun or line.running.due, now)}\n", style="cyan")
+    if line.last_run is None:
+        return text.append("never", style="dim")
+    text.append(describe_result(line.last_run), style=PHASE_STYLES.get(line.last_run.phase, ""))
+    return text.append(f"\n{format_age(line.last_run.due, now)} ago", style="dim")
 
 
-def describe_result(fire: SweepRun) -> str:
-    if fire.digest is not None:
-        unhealthy = {status: number for status, number in fire.digest.hosts.items() if number and status != "ok"}
+def describe_result(sweep_run: SweepRun) -> str:
+    if sweep_run.digest is not None:
+        unhealthy = {status: number for status, number in sweep_run.digest.hosts.items() if number and status != "ok"}
         hosts = ", ".join(f"{number} {status}" for status, number in unhealthy.items())
-        unposted = "; not posted yet" if fire.phase is RunPhase.JUDGED else ""
-        hosts = hosts or f"{format_count(sum(fire.digest.hosts.values()), 'host')} ok"
-        return f"{summarize_news(fire.digest)} ({hosts}){unposted}"
-    return f"{fire.phase}{': ' if fire.why else ''}{sanitize_text(fire.why, 160)}"
+        unposted = "; not posted yet" if sweep_run.phase is RunPhase.EVALUATED else ""
+        hosts = hosts or f"{format_count(sum(sweep_run.digest.hosts.values()), 'host')} ok"
+        return f"{summarize_updates(sweep_run.digest)} ({hosts}){unposted}"
+    return f"{sweep_run.phase}{': ' if sweep_run.why else ''}{sanitize_text(sweep_run.why, 160)}"
 
 
-def sweeps_document(known: SweepList) -> str:
+def sweeps_document(listing: SweepList) -> str:
     """The list as one JSON object, `netdiag.sweeps/1`."""
-    sweeps = [_sweep_document(line) for line in known.sweeps]
-    value = {"schema": "netdiag.sweeps/1", "trouble": known.trouble, "sweeps": sweeps}
+    sweeps = [_sweep_document(line) for line in listing.sweeps]
+    value = {"schema": "netdiag.sweeps/1", "trouble": listing.error, "sweeps": sweeps}
     return json.dumps(value, indent=2, ensure_ascii=False)
 
 
 def _sweep_document(line: SweepStatus) -> dict[str, Any]:
-    sweep, pause, last = line.sweep, line.pause, line.last
+    sweep, pause, last = line.sweep, line.pause, line.last_run
     return {
         "name": sweep.name,
         "title": sweep.title,
@@ -90,7 +90,7 @@ def _sweep_document(line: SweepStatus) -> dict[str, Any]:
         "channel": sweep.channel or None,
         "owner": sweep.owner or None,
         "enabled": sweep.enabled,
-        "next": _optional_timestamp(line.next),
+        "next": _optional_timestamp(line.next_due),
         "last": None if last is None else _run_document(last),
         "running": None if line.running is None else _run_document(line.running),
         "pause": None if pause is None else {"by": pause.by, "why": pause.why, "until": format_timestamp(pause.until)},

@@ -8,23 +8,23 @@ from rich.text import Text
 from bot.cli.terminal import format_status, indent_lines
 from bot.core.audit import format_command
 from bot.core.report.report import Period, Report, Status
-from bot.core.report.watch import MAX_WATCHED_HOSTS, OFFERED_WATCH, list_sightings
+from bot.core.report.watch import MAX_WATCHED_HOSTS, SUGGESTED_WATCH, list_sightings
 from bot.core.text import format_count, sanitize_text
 
 
-def watch_lines(report: Report, named: Sequence[str]) -> Iterator[RenderableType]:
-    """`named` are the playbooks that were requested."""
+def watch_lines(report: Report, requested: Sequence[str]) -> Iterator[RenderableType]:
+    """`requested` are the playbooks that were requested."""
     if report.watch is None:
         healthy = all(host.status is Status.OK and host.passed for host in report.hosts)
         if healthy and report.target and len(report.hosts) <= MAX_WATCHED_HOSTS:
-            command = format_command(["netdiag", "diagnose", report.target, *named, "--for", OFFERED_WATCH])
+            command = format_command(["netdiag", "diagnose", report.target, *requested, "--for", SUGGESTED_WATCH])
             yield Text(f"· for an intermittent fault: {command}", style="dim")
         return
     visits = format_count(report.watch.visits, "visit")
     yield Text.assemble(("Watched", "bold"), f" {describe_period(report.watch.period)} in {visits}")
-    for finding, seen in list_sightings(report):
-        host = f"{sanitize_text(seen.host)}: " if len(report.hosts) > 1 else ""
-        times = f"  {seen.visits} of {visits}, {describe_period(seen.period)}"
+    for finding, sighting in list_sightings(report):
+        host = f"{sanitize_text(sighting.host)}: " if len(report.hosts) > 1 else ""
+        times = f"  {sighting.visits} of {visits}, {describe_period(sighting.period)}"
         yield indent_lines(Text.assemble(format_status(finding.severity, f"{host}{finding.id}"), times))
         yield indent_lines(Text(sanitize_text(finding.summary, 300), style="dim"), 2)
 

@@ -17,7 +17,7 @@ MAX_DEPTH = 8
 MAX_DIGITS = 32
 MAX_ALERTS = 5_000
 MAX_LABELS = 128
-LONGEST_NAME, LONGEST_LABEL, LONGEST_NOTE = 200, 1_000, 600
+MAX_NAME_LENGTH, MAX_LABEL_LENGTH, MAX_ANNOTATION_LENGTH = 200, 1_000, 600
 
 _TOKEN = re.compile(r'"(?:[^"\\]|\\.|\\\Z)*+(?:"|\Z)|[\[{]|[\]}]|[-+.0-9eE]+', re.DOTALL)
 _FINGERPRINT = re.compile(r"[0-9A-Za-z]{1,64}")
@@ -28,22 +28,22 @@ class MalformedWebhook(ValueError):
     """The body is not a valid Alertmanager webhook. The message says what is wrong and where."""
 
 
-def _bounded_texts(longest: int) -> Any:
-    def cut(value: Mapping[str, str]) -> Mapping[str, str]:
+def _bounded_texts(max_length: int) -> Any:
+    def truncate(value: Mapping[str, str]) -> Mapping[str, str]:
         if len(value) > MAX_LABELS:
             raise ValueError(f"{len(value)} labels, but at most {MAX_LABELS} are allowed")
-        return {sanitize_text(name, LONGEST_NAME): sanitize_text(text, longest) for name, text in value.items()}
+        return {sanitize_text(name, MAX_NAME_LENGTH): sanitize_text(text, max_length) for name, text in value.items()}
 
-    return AfterValidator(cut)
+    return AfterValidator(truncate)
 
 
 def _null_to_empty(value: Any) -> Any:
     return {} if value is None else value  # Go writes an empty map as null
 
 
-Labels = Annotated[Mapping[str, str], BeforeValidator(_null_to_empty), _bounded_texts(LONGEST_LABEL)]
-Annotations = Annotated[Mapping[str, str], BeforeValidator(_null_to_empty), _bounded_texts(LONGEST_NOTE)]
-ShortText = Annotated[str, AfterValidator(lambda text: sanitize_text(text, LONGEST_LABEL))]
+Labels = Annotated[Mapping[str, str], BeforeValidator(_null_to_empty), _bounded_texts(MAX_LABEL_LENGTH)]
+Annotations = Annotated[Mapping[str, str], BeforeValidator(_null_to_empty), _bounded_texts(MAX_ANNOTATION_LENGTH)]
+ShortText = Annotated[str, AfterValidator(lambda text: sanitize_text(text, MAX_LABEL_LENGTH))]
 
 
 def _to_utc(moment: datetime) -> datetime:
@@ -71,10 +71,10 @@ class Alert(_Value):
     @property
     def key(self) -> str:
         """Fingerprint and start time as one string. Without a valid fingerprint, a hash of the labels is used."""
-        mark = self.fingerprint
-        if not _FINGERPRINT.fullmatch(mark):
-            mark = hashlib.sha256(json.dumps(sorted(self.labels.items())).encode()).hexdigest()[:16]
-        return f"{mark}@{(self.starts - _EPOCH).total_seconds():.6f}"
+        fingerprint = self.fingerprint
+        if not _FINGERPRINT.fullmatch(fingerprint):
+            fingerprint = hashlib.sha256(json.dumps(sorted(self.labels.items())).encode()).hexdigest()[:16]
+        return f"{fingerprint}@{(self.starts - _EPOCH).total_seconds():.6f}"
 
     @property
     def name(self) -> str:
@@ -110,11 +110,11 @@ class Delivery(_Value):
         except ValidationError as error:
             raise MalformedWebhook(_format_errors(error)) from None
 
-    def kept(self) -> dict[str, Any]:
+    def to_stored(self) -> dict[str, Any]:
         return self.model_dump(mode="json")
 
     @classmethod
-    def stored(cls, value: Mapping[str, Any]) -> Self:
+    def from_stored(cls, value: Mapping[str, Any]) -> Self:
         return cls.model_validate_json(json.dumps(value))
 
 
@@ -125,23 +125,24 @@ def _reject_expensive_json(text: str) -> None:
         if first in "[{":
             depth += 1
             if depth > MAX_DEPTH:
-                where = _format_position(text, match.start())
-                raise MalformedWebhook(f"{where}: nested deeper than {MAX_DEPTH} levels")
+                position = _format_position(text, match.start())
+                raise MalformedWebhook(f"{position}: nested deeper than {MAX_DEPTH} levels")
         elif first in "]}":
             depth -= 1
         elif first != '"' and match.end() - match.start() > MAX_DIGITS:
-            where = _format_position(text, match.start())
-            raise MalformedWebhook(f"{where}: a number of more than {MAX_DIGITS} characters")
+            position = _format_position(text, match.start())
+            raise MalformedWebhook(f"{position}: a number of more than {MAX_DIGITS} characters")
 
 
-def _format_position(text: str, at: int) -> str:
-    return f"line {text.count(chr(10), 0, at) + 1} column {at - text.rfind(chr(10), 0, at)}"
+def _format_position(text: str, offset: int) -> str:
+    return f"line {text.count(chr(10), 0, offset) + 1} column {offset - text.rfind(chr(10), 0, offset)}"
 
 
-def _format_errors(fault: ValidationError) -> str:
-    found = fault.errors(include_url=False, include_input=False)
+def _format_errors(error: ValidationError) -> str:
+    errors = error.errors(include_url=False, include_input=False)
     lines = [
-        f"{'.'.join(sanitize_text(str(part), 60) for part in one['loc']) or 'body'}: {one['msg']}" for one in found[:3]
+        f"{'.'.join(sanitize_text(str(part), 60) for part in detail['loc']) or 'body'}: {detail['msg']}"
+        for detail in errors[:3]
     ]
-    more = f"; and {len(found) - 3} more" if len(found) > 3 else ""  # noqa: PLR2004 - the three above
+    more = f"; and {len(errors) - 3} more" if len(errors) > 3 else ""  # noqa: PLR2004 - the three above
     return sanitize_text("; ".join(lines) + more, 1_000)

@@ -12,7 +12,7 @@ from bot.core.alert.alert import Alert, Delivery
 from bot.core.alert.route import HOST_LABELS, AlertRoute, AlertRouting, hosts_of_alert, route_params
 from bot.core.hosts.host import Host, Inventory
 
-MAX_KEPT = 500
+MAX_ITEMS_PER_GROUP = 500
 """Maximum number of alerts, and of diagnoses, kept per group. Further alerts are only counted."""
 STALE_AFTER = timedelta(days=1)
 """A group without updates for this long has ended. Alertmanager can be configured not to send resolved alerts."""
@@ -43,9 +43,9 @@ class AlertState(_Value):
 class DiagnosisStep(StrEnum):
     """The state of a diagnosis. READ: stored but not yet posted. GIVEN_UP: `why` has the reason."""
 
-    WANTED = "wanted"
-    READ = "read"
-    TOLD = "told"
+    PENDING = "wanted"
+    DIAGNOSED = "read"
+    POSTED = "told"
     GIVEN_UP = "given up"
 
 
@@ -59,7 +59,7 @@ class AlertDiagnosis(_Value):
     playbooks: tuple[str, ...] = ()
     params: Mapping[str, str] = Field(default_factory=dict)
     at: datetime
-    step: DiagnosisStep = DiagnosisStep.WANTED
+    step: DiagnosisStep = DiagnosisStep.PENDING
     attempt: int = 0
     run: str = ""
     why: str = ""
@@ -94,11 +94,13 @@ class AlertGroup(_Value):
 
     @property
     def due(self) -> tuple[AlertDiagnosis, ...]:
-        return tuple(look for look in self.looks if look.step in (DiagnosisStep.WANTED, DiagnosisStep.READ))
+        return tuple(
+            diagnosis for diagnosis in self.looks if diagnosis.step in (DiagnosisStep.PENDING, DiagnosisStep.DIAGNOSED)
+        )
 
-    def having(self, look: AlertDiagnosis) -> "AlertGroup":
-        looks = tuple(look if one.number == look.number else one for one in self.looks)
-        return self.model_copy(update={"looks": looks})
+    def with_diagnosis(self, diagnosis: AlertDiagnosis) -> "AlertGroup":
+        diagnoses = tuple(diagnosis if existing.number == diagnosis.number else existing for existing in self.looks)
+        return self.model_copy(update={"looks": diagnoses})
 
 
 def alert_group_id(delivery: Delivery, channel: str) -> str:
@@ -106,24 +108,24 @@ def alert_group_id(delivery: Delivery, channel: str) -> str:
     return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
-def diagnosis_run_id(group: AlertGroup, look: AlertDiagnosis) -> str:
-    return f"r{hashlib.sha256(f'{group.key}:{look.number}'.encode()).hexdigest()[:10]}"
+def diagnosis_run_id(group: AlertGroup, diagnosis: AlertDiagnosis) -> str:
+    return f"r{hashlib.sha256(f'{group.key}:{diagnosis.number}'.encode()).hexdigest()[:10]}"
 
 
 def alerts_by_channel(delivery: Delivery, routing: AlertRouting) -> Mapping[str, Sequence[tuple[Alert, AlertRoute]]]:
-    found: dict[str, list[tuple[Alert, AlertRoute]]] = {}
+    by_channel: dict[str, list[tuple[Alert, AlertRoute]]] = {}
     for alert in delivery.alerts:
-        route = routing.of(alert)
+        route = routing.find_route(alert)
         if route is not None:
-            found.setdefault(route.channel, []).append((alert, route))
-    return found
+            by_channel.setdefault(route.channel, []).append((alert, route))
+    return by_channel
 
 
 def apply_delivery(
-    known: AlertGroup | None,
+    existing: AlertGroup | None,
     delivery: Delivery,
     channel: str,
-    told: Sequence[tuple[Alert, AlertRoute]],
+    routed_alerts: Sequence[tuple[Alert, AlertRoute]],
     *,
     routing: AlertRouting,
     inventory: Inventory,
@@ -131,38 +133,40 @@ def apply_delivery(
     resolved: Mapping[str, Sequence[str]] = MappingProxyType({}),
 ) -> AlertGroup | None:
     """Apply a delivery to a group, idempotently. Returns None if the group is unknown and nothing is firing."""
-    known = known and end_unlisted_alerts(known, delivery, now)
-    group = _current_group(known, delivery, channel, [alert.key for alert, _ in told if alert.status == "firing"], now)
+    existing = existing and end_unlisted_alerts(existing, delivery, now)
+    group = _current_group(
+        existing, delivery, channel, [alert.key for alert, _ in routed_alerts if alert.status == "firing"], now
+    )
     if group is None:
         return None
     alerts = {alert.key: alert for alert in group.alerts}
     new: list[tuple[str, Alert, AlertRoute]] = []
-    over = 0
-    for alert, _ in told:
+    overflow = 0
+    for alert, _ in routed_alerts:
         if alert.key in alerts:
             firing = alert.status == "firing"
             state = {"firing": firing, "ends": None if firing else alert.ends, "lapsed": False}
             alerts[alert.key] = alerts[alert.key].model_copy(update=state)
-    for alert, route in told:
+    for alert, route in routed_alerts:
         if alert.key in alerts or alert.status != "firing":
             continue
-        if len(alerts) < MAX_KEPT or _drop_resolved_alert(alerts):
+        if len(alerts) < MAX_ITEMS_PER_GROUP or _drop_resolved_alert(alerts):
             alerts[alert.key] = _new_alert_state(alert, route, hosts_of_alert(route, alert, inventory, resolved))
             new.append((alert.key, alert, route))
         else:
-            over += 1
-    looks = group.looks
+            overflow += 1
+    diagnoses = group.looks
     for key, alert, route in new:
-        seen = alerts[key]
-        if seen.hosts and not seen.trouble:
-            number = looks[-1].number + 1 if looks else 1
-            looks, alerts[key] = _add_to_diagnoses(
-                looks, seen, _new_diagnosis(number, seen, alert, route, now), routing
+        alert_state = alerts[key]
+        if alert_state.hosts and not alert_state.trouble:
+            number = diagnoses[-1].number + 1 if diagnoses else 1
+            diagnoses, alerts[key] = _add_to_diagnoses(
+                diagnoses, alert_state, _new_diagnosis(number, alert_state, alert, route, now), routing
             )
     update = {
         "alerts": tuple(alerts.values()),
-        "looks": _drop_old_diagnoses(looks),
-        "more": over + delivery.truncated,
+        "looks": _drop_old_diagnoses(diagnoses),
+        "more": overflow + delivery.truncated,
         "last": now,
     }
     return group.model_copy(update=update)
@@ -176,28 +180,30 @@ def end_unlisted_alerts(group: AlertGroup, delivery: Delivery | None, now: datet
     """
     listed = {alert.key.partition("@")[0]: alert for alert in delivery.alerts} if delivery else {}
 
-    def follow(known: AlertState) -> AlertState:
-        sent = listed.get(known.key.partition("@")[0])
-        if not known.firing or (sent.starts <= known.starts if sent else delivery and delivery.truncated):
-            return known
-        ends = now if sent is None else sent.starts if sent.status == "firing" else sent.ends
-        return known.model_copy(update={"firing": False, "ends": ends, "lapsed": sent is None})
+    def end_if_unlisted(existing: AlertState) -> AlertState:
+        sent = listed.get(existing.key.partition("@")[0])
+        if not existing.firing or (sent.starts <= existing.starts if sent else delivery and delivery.truncated):
+            return existing
+        ended_at = now if sent is None else sent.starts if sent.status == "firing" else sent.ends
+        return existing.model_copy(update={"firing": False, "ends": ended_at, "lapsed": sent is None})
 
-    return group.model_copy(update={"alerts": tuple(map(follow, group.alerts))})
+    return group.model_copy(update={"alerts": tuple(map(end_if_unlisted, group.alerts))})
 
 
 def _drop_resolved_alert(alerts: dict[str, AlertState]) -> bool:
     """Drop the resolved alert that ended first. Returns False if all alerts still fire: those are never dropped."""
-    over = [alert for alert in alerts.values() if not alert.firing]
-    if over:
-        del alerts[min(over, key=lambda alert: alert.ends or alert.starts).key]
-    return bool(over)
+    resolved = [alert for alert in alerts.values() if not alert.firing]
+    if resolved:
+        del alerts[min(resolved, key=lambda alert: alert.ends or alert.starts).key]
+    return bool(resolved)
 
 
-def _drop_old_diagnoses(looks: tuple[AlertDiagnosis, ...]) -> tuple[AlertDiagnosis, ...]:
-    done = [look.number for look in looks if look.step in (DiagnosisStep.TOLD, DiagnosisStep.GIVEN_UP)]
-    gone = set(done[: max(0, len(looks) - MAX_KEPT)])
-    return tuple(look for look in looks if look.number not in gone) if gone else looks
+def _drop_old_diagnoses(diagnoses: tuple[AlertDiagnosis, ...]) -> tuple[AlertDiagnosis, ...]:
+    done = [
+        diagnosis.number for diagnosis in diagnoses if diagnosis.step in (DiagnosisStep.POSTED, DiagnosisStep.GIVEN_UP)
+    ]
+    dropped = set(done[: max(0, len(diagnoses) - MAX_ITEMS_PER_GROUP)])
+    return tuple(diagnosis for diagnosis in diagnoses if diagnosis.number not in dropped) if dropped else diagnoses
 
 
 def _first_episode(now: datetime) -> int:
@@ -206,19 +212,19 @@ def _first_episode(now: datetime) -> int:
 
 
 def _current_group(
-    known: AlertGroup | None, delivery: Delivery, channel: str, firing: Sequence[str], now: datetime
+    existing: AlertGroup | None, delivery: Delivery, channel: str, firing: Sequence[str], now: datetime
 ) -> AlertGroup | None:
-    if known is None:
+    if existing is None:
         if not firing:
             return None
         return AlertGroup(
             id=alert_group_id(delivery, channel), channel=channel, episode=_first_episode(now), begun=now, last=now
         )
-    old = {alert.key for alert in known.alerts if not alert.lapsed}
-    over = not known.firing or now - known.last > STALE_AFTER
-    if over and any(key not in old for key in firing):
-        return AlertGroup(id=known.id, channel=channel, episode=known.episode + 1, begun=now, last=now)
-    return known
+    existing_keys = {alert.key for alert in existing.alerts if not alert.lapsed}
+    has_ended = not existing.firing or now - existing.last > STALE_AFTER
+    if has_ended and any(key not in existing_keys for key in firing):
+        return AlertGroup(id=existing.id, channel=channel, episode=existing.episode + 1, begun=now, last=now)
+    return existing
 
 
 def _new_alert_state(alert: Alert, route: AlertRoute, hosts: tuple[Host, ...] | str) -> AlertState:
@@ -235,12 +241,14 @@ def _new_alert_state(alert: Alert, route: AlertRoute, hosts: tuple[Host, ...] | 
     )
 
 
-def _new_diagnosis(number: int, seen: AlertState, alert: Alert, route: AlertRoute, now: datetime) -> AlertDiagnosis:
+def _new_diagnosis(
+    number: int, alert_state: AlertState, alert: Alert, route: AlertRoute, now: datetime
+) -> AlertDiagnosis:
     return AlertDiagnosis(
         number=number,
         route=route.name,
         owner=route.owner,
-        hosts=seen.hosts,
+        hosts=alert_state.hosts,
         playbooks=route.playbooks,
         params=dict(route_params(route, alert)),
         at=now,
@@ -248,26 +256,35 @@ def _new_diagnosis(number: int, seen: AlertState, alert: Alert, route: AlertRout
 
 
 def _add_to_diagnoses(
-    looks: tuple[AlertDiagnosis, ...], seen: AlertState, want: AlertDiagnosis, routing: AlertRouting
+    diagnoses: tuple[AlertDiagnosis, ...], alert_state: AlertState, candidate: AlertDiagnosis, routing: AlertRouting
 ) -> tuple[tuple[AlertDiagnosis, ...], AlertState]:
     """Add a new alert's hosts to a similar waiting diagnosis, or to a new one. Recently diagnosed hosts are skipped."""
-    alike = [
-        look for look in looks if _is_same_kind(look, want) and want.at - look.at < timedelta(seconds=routing.again)
+    similar = [
+        diagnosis
+        for diagnosis in diagnoses
+        if _is_same_kind(diagnosis, candidate)
+        and candidate.at - diagnosis.at < timedelta(seconds=routing.cooldown_seconds)
     ]
-    hosts = tuple(host for host in want.hosts if not any(host in look.hosts for look in alike))
-    waiting = next((look for look in alike if look.step is DiagnosisStep.WANTED and not look.attempt), None)
-    room = max(0, routing.hosts_at_once - (len(waiting.hosts) if waiting else 0))
-    if len(hosts) > room:
-        trouble = f"the limit is {routing.hosts_at_once} hosts per diagnosis; diagnose the others manually"
-        seen = seen.model_copy(update={"trouble": trouble})
-        hosts = hosts[:room]
+    hosts = tuple(host for host in candidate.hosts if not any(host in diagnosis.hosts for diagnosis in similar))
+    waiting = next(
+        (diagnosis for diagnosis in similar if diagnosis.step is DiagnosisStep.PENDING and not diagnosis.attempt), None
+    )
+    capacity = max(0, routing.hosts_at_once - (len(waiting.hosts) if waiting else 0))
+    if len(hosts) > capacity:
+        problem = f"the limit is {routing.hosts_at_once} hosts per diagnosis; diagnose the others manually"
+        alert_state = alert_state.model_copy(update={"trouble": problem})
+        hosts = hosts[:capacity]
     if not hosts:
-        return looks, seen
+        return diagnoses, alert_state
     if waiting is None:
-        return (*looks, want.model_copy(update={"hosts": hosts})), seen
-    grown = waiting.model_copy(update={"hosts": (*waiting.hosts, *hosts)})
-    return tuple(grown if look.number == grown.number else look for look in looks), seen
+        return (*diagnoses, candidate.model_copy(update={"hosts": hosts})), alert_state
+    extended = waiting.model_copy(update={"hosts": (*waiting.hosts, *hosts)})
+    return tuple(extended if diagnosis.number == extended.number else diagnosis for diagnosis in diagnoses), alert_state
 
 
-def _is_same_kind(look: AlertDiagnosis, want: AlertDiagnosis) -> bool:
-    return (look.route, look.playbooks, dict(look.params)) == (want.route, want.playbooks, dict(want.params))
+def _is_same_kind(diagnosis: AlertDiagnosis, candidate: AlertDiagnosis) -> bool:
+    return (diagnosis.route, diagnosis.playbooks, dict(diagnosis.params)) == (
+        candidate.route,
+        candidate.playbooks,
+        dict(candidate.params),
+    )

@@ -25,11 +25,11 @@ HOST_LABELS = (
 """Labels that name a host, most reliable first. If `node` is set, `instance` may be an exporter on another host."""
 WEB_LABELS = frozenset({"host"})
 """Labels that may also hold the name of a web site."""
-LABEL_SLOT = re.compile(r"\{([A-Za-z_][A-Za-z0-9_]*)\}")
+LABEL_PLACEHOLDER = re.compile(r"\{([A-Za-z_][A-Za-z0-9_]*)\}")
 _PORT = re.compile(r"(?:\[(?P<six>[^\]]+)\]|(?P<name>[^:/\s]+))(?::[0-9]{1,5})?")
 _PATH = re.compile(r"(?<=:)(\d{1,5})/.*", re.DOTALL)
 _WEB = re.compile(r"://|:(80|443)$|:\d{1,5}/")
-_PROBES = re.compile(r"blackbox|probe", re.IGNORECASE)
+_PROBE_JOBS = re.compile(r"blackbox|probe", re.IGNORECASE)
 """Jobs that probe other hosts from outside, including third-party ones."""
 _SCHEME = re.compile(r"[a-z][a-z0-9+.-]*://", re.IGNORECASE)
 
@@ -42,7 +42,7 @@ class LabelMatch:
     equal: str = ""
     pattern: Pattern | None = None
 
-    def holds(self, labels: Mapping[str, str]) -> bool:
+    def matches(self, labels: Mapping[str, str]) -> bool:
         value = labels.get(self.label, "")
         return value == self.equal if self.pattern is None else self.pattern.matches(value)
 
@@ -54,14 +54,14 @@ class AlertRoute:
     name: str
     match: tuple[LabelMatch, ...] = ()
     host: str = ANY_HOST
-    """A template with label names in braces. With `by`, the result is compared with that inventory label."""
-    by: str = ""
+    """A template with label names in braces. With `inventory_label`, the result is compared with that inventory label."""
+    inventory_label: str = ""
     playbooks: tuple[str, ...] = ()
     params: Mapping[str, str] = field(default_factory=dict)
     channel: str = ""
     owner: str = ""
     diagnose: bool = True
-    place: str = ""
+    location: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +69,7 @@ class AlertRouting:
     """The contents of `alerts.yaml`. `version` is the SHA-256 of the file, or "none" if there is no file.
 
     New messages and diagnoses are limited per hour. Sweep messages in the same channel count too. Messages over the
-    limit wait and are summarised. `hosts_at_once` limits one diagnosis. Within `again` seconds, a host of a group is
+    limit wait and are summarised. `hosts_at_once` limits one diagnosis. Within `cooldown_seconds` seconds, a host of a group is
     not read again by the same route.
     """
 
@@ -77,7 +77,7 @@ class AlertRouting:
     messages_per_hour: int = 20
     diagnoses_per_hour: int = 60
     hosts_at_once: int = 10
-    again: int = 900
+    cooldown_seconds: int = 900
     version: str = "none"
     repeat_interval: int = 4 * 3600
     """Seconds after which Alertmanager sends a firing group again."""
@@ -87,50 +87,52 @@ class AlertRouting:
         """How long without a delivery until a group counts as ended. A repeat can be a whole `group_interval` late."""
         return timedelta(seconds=3 * self.repeat_interval)
 
-    def of(self, alert: Alert) -> AlertRoute | None:
-        return next((route for route in self.routes if all(one.holds(alert.labels) for one in route.match)), None)
+    def find_route(self, alert: Alert) -> AlertRoute | None:
+        return next(
+            (route for route in self.routes if all(condition.matches(alert.labels) for condition in route.match)), None
+        )
 
 
 @dataclass(frozen=True, slots=True)
 class HostReference:
-    """A host name or address from a label. With `whole`, a partial name does not match."""
+    """A host name or address from a label. With `exact`, a partial name does not match."""
 
     host: str
-    whole: bool = False
+    exact: bool = False
 
 
 def hosts_of_alert(
     route: AlertRoute, alert: Alert, inventory: Inventory, resolved: Mapping[str, Sequence[str]] = MappingProxyType({})
 ) -> tuple[Host, ...] | str:
     """The alert's hosts, or why none was found. `resolved` maps addresses to hosts that are known only by name."""
-    if route.by:
+    if route.inventory_label:
         return _find_labelled_hosts(route, alert, inventory)
-    places = places_of_alert(route, alert)
-    if not places:
+    references = list_host_references(route, alert)
+    if not references:
         return _explain_missing_label(route, alert)
-    index = _index_hosts(_Same(pin(inventory.hosts)))
-    for place in places:
-        if found := index.find(place) or tuple(
-            inventory.hosts[name] for name in resolved.get(normalize_address(place.host), ())
+    index = _index_hosts(_IdentityKey(pin(inventory.hosts)))
+    for reference in references:
+        if matches := index.find(reference) or tuple(
+            inventory.hosts[name] for name in resolved.get(normalize_address(reference.host), ())
         ):
-            return found
-    first = places[0]
-    alike = index.parts.get(first.host.lower().partition(".")[0], ()) if first.whole else ()
-    near = "" if first.whole else suggest_name(first.host, inventory.hosts)
-    if len(alike) == 1:
-        near = f"; if it is {alike[0].name}, set this name as that host's address"
-    return f'no host "{sanitize_text(first.host, 80)}" in the inventory{near}'
+            return matches
+    first = references[0]
+    similar = index.short_names.get(first.host.lower().partition(".")[0], ()) if first.exact else ()
+    hint = "" if first.exact else suggest_name(first.host, inventory.hosts)
+    if len(similar) == 1:
+        hint = f"; if it is {similar[0].name}, set this name as that host's address"
+    return f'no host "{sanitize_text(first.host, 80)}" in the inventory{hint}'
 
 
-def places_of_alert(route: AlertRoute, alert: Alert) -> Sequence[HostReference]:
+def list_host_references(route: AlertRoute, alert: Alert) -> Sequence[HostReference]:
     if route.host != ANY_HOST:
         text = fill_template(route.host, alert.labels)
-        return [] if text is None else [read_place(text)]
-    probed = _PROBES.search(alert.labels.get("job", "")) is not None
+        return [] if text is None else [parse_host_reference(text)]
+    probed = _PROBE_JOBS.search(alert.labels.get("job", "")) is not None
     names = [name for name in HOST_LABELS if alert.labels.get(name)]
     if _is_instance_of_exporter(alert):
         names = [name for name in names if name != "instance"]
-    return [read_place(alert.labels[name], whole=probed or name in WEB_LABELS) for name in names]
+    return [parse_host_reference(alert.labels[name], exact=probed or name in WEB_LABELS) for name in names]
 
 
 def _is_instance_of_exporter(alert: Alert) -> bool:
@@ -140,19 +142,21 @@ def _is_instance_of_exporter(alert: Alert) -> bool:
 
 def _explain_missing_label(route: AlertRoute, alert: Alert) -> str:
     if route.host == ANY_HOST:
-        return f"the alert has no node or instance label that identifies a host ({route.place})"
-    missing = next(name for name in LABEL_SLOT.findall(route.host) if not alert.labels.get(name))
-    return f'the alert has no label "{missing}", which the route uses to find its host ({route.place})'
+        return f"the alert has no node or instance label that identifies a host ({route.location})"
+    missing = next(name for name in LABEL_PLACEHOLDER.findall(route.host) if not alert.labels.get(name))
+    return f'the alert has no label "{missing}", which the route uses to find its host ({route.location})'
 
 
 def _find_labelled_hosts(route: AlertRoute, alert: Alert, inventory: Inventory) -> tuple[Host, ...] | str:
     text = fill_template(route.host, alert.labels)
     if text is None:
         return _explain_missing_label(route, alert)
-    hosts = tuple(host for host in inventory.hosts.values() if host.labels.get(route.by) == text)
-    values = {host.labels[route.by] for host in inventory.hosts.values() if route.by in host.labels}
-    said = f'no host in the inventory has the label "{route.by}={sanitize_text(text, 80)}"{suggest_name(text, values)}'
-    return hosts or said
+    hosts = tuple(host for host in inventory.hosts.values() if host.labels.get(route.inventory_label) == text)
+    values = {
+        host.labels[route.inventory_label] for host in inventory.hosts.values() if route.inventory_label in host.labels
+    }
+    problem = f'no host in the inventory has the label "{route.inventory_label}={sanitize_text(text, 80)}"{suggest_name(text, values)}'
+    return hosts or problem
 
 
 @dataclass(frozen=True, slots=True)
@@ -161,42 +165,42 @@ class _HostIndex:
 
     names: Mapping[str, Sequence[Host]]
     addresses: Mapping[str, Sequence[Host]]
-    parts: Mapping[str, Sequence[Host]]
+    short_names: Mapping[str, Sequence[Host]]
 
-    def find(self, place: HostReference) -> tuple[Host, ...]:
-        text = place.host.lower()
-        if found := self.names.get(text) or self.addresses.get(normalize_address(text)):
-            return tuple(host for host in found if host.name == place.host) or tuple(found)
+    def find(self, reference: HostReference) -> tuple[Host, ...]:
+        text = reference.host.lower()
+        if matches := self.names.get(text) or self.addresses.get(normalize_address(text)):
+            return tuple(host for host in matches if host.name == reference.host) or tuple(matches)
         short = text.partition(".")[0]
-        alike = tuple(self.parts.get(short, ()))
-        if len(alike) != 1 or not any(char.isalpha() for char in short):  # the first part of an address is not a name
+        similar = tuple(self.short_names.get(short, ()))
+        if len(similar) != 1 or not any(char.isalpha() for char in short):  # the first part of an address is not a name
             return ()
-        full = [name for name in (alike[0].name, alike[0].address) if name.lower().startswith(f"{short}.")]
-        return alike if "." not in text or not (place.whole or full) else ()
+        full = [name for name in (similar[0].name, similar[0].address) if name.lower().startswith(f"{short}.")]
+        return similar if "." not in text or not (reference.exact or full) else ()
 
 
 @dataclass(frozen=True, slots=True, eq=False)
-class _Same:
+class _IdentityKey:
     """Compares by identity, so that the index is cached per inventory."""
 
     hosts: Mapping[str, Host]
 
     def __eq__(self, other: object) -> bool:
-        return isinstance(other, _Same) and other.hosts is self.hosts
+        return isinstance(other, _IdentityKey) and other.hosts is self.hosts
 
     def __hash__(self) -> int:
         return id(self.hosts)
 
 
 @lru_cache(maxsize=2)
-def _index_hosts(known: _Same) -> _HostIndex:
+def _index_hosts(cache_key: _IdentityKey) -> _HostIndex:
     index = _HostIndex({}, {}, {})
-    for host in known.hosts.values():
+    for host in cache_key.hosts.values():
         name = host.name.lower()
-        keys = ((index.names, name), (index.addresses, normalize_address(host.address)), (index.parts, name))
-        for where, key in keys:
-            found: Any = where
-            found.setdefault(key.partition(".")[0] if where is index.parts else key, []).append(host)
+        keys = ((index.names, name), (index.addresses, normalize_address(host.address)), (index.short_names, name))
+        for table, key in keys:
+            matches: Any = table
+            matches.setdefault(key.partition(".")[0] if table is index.short_names else key, []).append(host)
     return index
 
 
@@ -212,9 +216,9 @@ def normalize_address(text: str) -> str:
     return str(ip_address(text)) if is_ip_address(text) else text.lower()
 
 
-def read_place(text: str, *, whole: bool = False) -> HostReference:
+def parse_host_reference(text: str, *, exact: bool = False) -> HostReference:
     """Parse a label that names a host. A URL must match in full, because other domains have an `api.` too."""
-    return HostReference(strip_port(text), whole or _WEB.search(text) is not None)
+    return HostReference(strip_port(text), exact or _WEB.search(text) is not None)
 
 
 def strip_port(text: str) -> str:
@@ -230,11 +234,11 @@ def strip_port(text: str) -> str:
 
 
 def fill_template(template: str, labels: Mapping[str, str]) -> str | None:
-    if any(not labels.get(name) for name in LABEL_SLOT.findall(template)):
+    if any(not labels.get(name) for name in LABEL_PLACEHOLDER.findall(template)):
         return None
-    return LABEL_SLOT.sub(lambda match: labels[match[1]], template)
+    return LABEL_PLACEHOLDER.sub(lambda match: labels[match[1]], template)
 
 
 def route_params(route: AlertRoute, alert: Alert) -> Mapping[str, str]:
-    filling = {name: fill_template(text, alert.labels) for name, text in route.params.items()}
-    return {name: text for name, text in filling.items() if text is not None}
+    filled = {name: fill_template(text, alert.labels) for name, text in route.params.items()}
+    return {name: text for name, text in filled.items() if text is not None}

@@ -23,18 +23,20 @@ _WORST_FIRST = (Status.CRITICAL, Status.WARNING, Status.UNKNOWN, Status.OK)
 def format_alert_message(group: AlertGroup) -> tuple[str, Sequence[str]]:
     alerts = sorted(group.alerts, key=lambda alert: (not alert.firing, alert.starts))
     names = list(dict.fromkeys(alert.name for alert in alerts))
-    firing, gone = group.firing, len(alerts) - group.firing
-    end = _name_end(group)
+    firing, ended_count = group.firing, len(alerts) - group.firing
+    end_label = _describe_end(group)
     count = (
-        f"▲ {format_count(firing, 'alert')} firing" if firing else f"{'?' if end == LAPSED else RESOLVED_MARK} {end}"
+        f"▲ {format_count(firing, 'alert')} firing"
+        if firing
+        else f"{'?' if end_label == LAPSED else RESOLVED_MARK} {end_label}"
     )
-    title = f"{count}{f', {gone} {end}' if firing and gone else ''}: {format_first_names(names, MAX_NAMES)}"
+    title = f"{count}{f', {ended_count} {end_label}' if firing and ended_count else ''}: {format_first_names(names, MAX_NAMES)}"
     lines = [_alert_line(alert) for alert in alerts[:MAX_LINES]]
-    left = max(0, len(alerts) - MAX_LINES) + group.more
-    lines += [f"and {left} more alerts"] if left else []
+    omitted = max(0, len(alerts) - MAX_LINES) + group.more
+    lines += [f"and {omitted} more alerts"] if omitted else []
     problems = Counter(alert.trouble for alert in alerts if alert.trouble)
-    for problem, times in problems.most_common(MAX_LINES):
-        lines.append(f"not diagnosed: {problem}{f' ({times} alerts)' if times > 1 else ''}")
+    for problem, occurrences in problems.most_common(MAX_LINES):
+        lines.append(f"not diagnosed: {problem}{f' ({occurrences} alerts)' if occurrences > 1 else ''}")
     if len(problems) > MAX_LINES:
         lines.append(f"not diagnosed for {len(problems) - MAX_LINES} more reasons")
     return title, (*lines, *_diagnosis_lines(group.looks))
@@ -42,19 +44,19 @@ def format_alert_message(group: AlertGroup) -> tuple[str, Sequence[str]]:
 
 def describe_alert_end(group: AlertGroup) -> str:
     names = format_first_names(list(dict.fromkeys(alert.name for alert in group.alerts)), MAX_NAMES)
-    return "" if group.firing else f"{_name_end(group).capitalize()}: {names}"
+    return "" if group.firing else f"{_describe_end(group).capitalize()}: {names}"
 
 
-def _name_end(group: AlertGroup) -> str:
+def _describe_end(group: AlertGroup) -> str:
     return LAPSED if any(alert.lapsed for alert in group.alerts) else "resolved"
 
 
-def _diagnosis_lines(looks: Sequence[AlertDiagnosis]) -> Sequence[str]:
+def _diagnosis_lines(diagnoses: Sequence[AlertDiagnosis]) -> Sequence[str]:
     lines: list[str] = []
-    for number, look in enumerate(reversed(looks)):
-        outcome = _outcome_lines(look)
+    for number, diagnosis in enumerate(reversed(diagnoses)):
+        outcome = _outcome_lines(diagnosis)
         if lines and len(lines) + len(outcome) > MAX_DIAGNOSIS_LINES:
-            return (f"{format_count(len(looks) - number, 'earlier result')} in the thread", *lines)
+            return (f"{format_count(len(diagnoses) - number, 'earlier result')} in the thread", *lines)
         lines[:0] = outcome
     return lines
 
@@ -73,8 +75,8 @@ def diagnosis_outcome(report: Report) -> tuple[str, ...]:
     lines = []
     for host in sorted(report.hosts, key=lambda host: _WORST_FIRST.index(host.status)):
         roots = [finding.summary for finding in host.findings if finding.explained_by is None]
-        said = format_first_reasons(roots, MAX_CAUSES) or _explain_no_findings(host)
-        lines.append(f"{host.host}: {host.status}: {said}")
+        summary = format_first_reasons(roots, MAX_CAUSES) or _explain_no_findings(host)
+        lines.append(f"{host.host}: {host.status}: {summary}")
     return tuple(lines)
 
 
@@ -101,9 +103,9 @@ def _alert_line(alert: AlertState) -> str:
     return f"{name}, {since}{until} UTC{f': {alert.summary}' if alert.summary else ''}"
 
 
-def _outcome_lines(look: AlertDiagnosis) -> Sequence[str]:
-    if look.step is DiagnosisStep.GIVEN_UP:
-        return (f"not diagnosed ({', '.join(look.hosts)}): {look.why}",)
-    if look.step is DiagnosisStep.WANTED:
-        return (f"diagnosis pending: {', '.join(look.hosts)}",)
-    return look.outcome[:MAX_LINES]
+def _outcome_lines(diagnosis: AlertDiagnosis) -> Sequence[str]:
+    if diagnosis.step is DiagnosisStep.GIVEN_UP:
+        return (f"not diagnosed ({', '.join(diagnosis.hosts)}): {diagnosis.why}",)
+    if diagnosis.step is DiagnosisStep.PENDING:
+        return (f"diagnosis pending: {', '.join(diagnosis.hosts)}",)
+    return diagnosis.outcome[:MAX_LINES]

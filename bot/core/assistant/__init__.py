@@ -1,3 +1,3 @@
 """Request and response models for AI assistants and scripts that act on behalf of a user."""
 
-ASK_FIRST = "changes are not proposed automatically for assistants: use `propose`"
+USE_PROPOSE_MESSAGE = "changes are not proposed automatically for assistants: use `propose`"

@@ -5,14 +5,14 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any, TypeVar
 
-from bot.core.assistant import ASK_FIRST, values
+from bot.core.assistant import USE_PROPOSE_MESSAGE, values
 from bot.core.change.approval import ChangeRecord, Effect
 from bot.core.change.approval.votes import is_by_assistant
-from bot.core.change.sequence import is_reversible, list_commands, list_undo_commands, whole_risk
-from bot.core.change.wording import describe_gain, describe_steps
+from bot.core.change.sequence import is_reversible, list_commands, list_undo_commands, overall_risk
+from bot.core.change.wording import describe_benefit, describe_steps
 from bot.core.errors import RequestError
 from bot.core.faults.fault import ENDED_STAGES, Fault
-from bot.core.path.answer import PathReport, find_steps, locate_cause
+from bot.core.path.answer import PathReport, list_manual_steps, locate_cause
 from bot.core.playbook.playbook import Playbook
 from bot.core.report import order
 from bot.core.report.measure import format_scope, split_measure_key
@@ -26,7 +26,7 @@ from bot.core.trends.host_history import MeasureHistory
 
 MAX_FAULTS, MAX_ROWS, MAX_CHANGES = 12, 20, 20
 """Items per response. All of them end up in the assistant's context."""
-MAX_TEXT = 400
+MAX_TEXT_LENGTH = 400
 MAX_EVIDENCE = 8
 MAX_NAMES = 20
 
@@ -35,37 +35,45 @@ Item = TypeVar("Item")
 
 def answer_diagnosis(report: Report) -> values.DiagnosisAnswer:
     assert report.summary is not None
-    found = [
+    causes = [
         (SEVERITY_RANK[finding.severity], host, finding)
         for host in order.sort_worst_first(report.hosts)
         for finding in order.root_causes(host)
     ]
-    found.sort(key=lambda one: one[0])
-    ids = [finding.id for _rank, _host, finding in found]
-    shown, left_out = _cut_list(_put_each_first(found, ids), MAX_FAULTS, "faults", "select one host or one playbook")
-    unknown, omitted = _cut_list(report.summary.unknown, MAX_ROWS, "reasons for unknown results", "select one host")
-    left = report.still_open[:MAX_ROWS]
-    accepting = [host for host in report.hosts if host.expected][:MAX_ROWS]
+    causes.sort(key=lambda item: item[0])
+    ids = [finding.id for _rank, _host, finding in causes]
+    shown, omission_note = _truncate_list(
+        _interleave_by_id(causes, ids), MAX_FAULTS, "faults", "select one host or one playbook"
+    )
+    unknown, omitted = _truncate_list(
+        report.summary.unknown, MAX_ROWS, "reasons for unknown results", "select one host"
+    )
+    still_open = report.still_open[:MAX_ROWS]
+    hosts_with_expected = [host for host in report.hosts if host.expected][:MAX_ROWS]
     return values.DiagnosisAnswer(
         run=report.run,
         status=report.summary.status,
         hosts={status.value: count for status, count in report.summary.hosts.items()},
         causes=dict(Counter(ids).most_common(MAX_ROWS)),
-        faults=tuple(_found_fault(host, finding) for _rank, host, finding in sorted(shown, key=lambda one: one[0])),
+        faults=tuple(_found_fault(host, finding) for _rank, host, finding in sorted(shown, key=lambda item: item[0])),
         unknown=tuple(
             values.NotKnown(
                 hosts=reason.hosts[:MAX_NAMES],
                 more_hosts=max(0, len(reason.hosts) - MAX_NAMES),
                 checks=(reason.checks or reason.probes)[:MAX_NAMES],
-                from_host=values.ReasonText(reason=_cut(reason.reason)),
+                from_host=values.ReasonText(reason=_truncate(reason.reason)),
             )
             for reason in unknown
         ),
         healthy=report.summary.checks,
         partial=report.partial,
-        still_open={one.host: tuple(it.id for it in left if it.host == one.host) for one in left},
-        expected={host.host: tuple(dict.fromkeys(one.id for one in host.expected)) for host in accepting},
-        left_out="; ".join(filter(None, (left_out, omitted))),
+        still_open={
+            finding.host: tuple(it.id for it in still_open if it.host == finding.host) for finding in still_open
+        },
+        expected={
+            host.host: tuple(dict.fromkeys(finding.id for finding in host.expected)) for host in hosts_with_expected
+        },
+        left_out="; ".join(filter(None, (omission_note, omitted))),
     )
 
 
@@ -80,12 +88,12 @@ def _found_fault(host: HostReport, finding: Finding) -> values.FoundFault:
         explains=tuple(dict.fromkeys(symptom.id for symptom in order.symptoms_of(host, finding))),
         changes=tuple(_offered_change(proposal) for proposal in order.proposals_for(host, finding)),
         from_host=values.FindingText(
-            harm=_cut(finding.harm),
-            summary=_cut(finding.summary),
-            cause=_cut(finding.cause),
-            place=_cut(order.describe_place(finding)),
-            evidence={label: _cut(text) for label, text in evidence[:MAX_EVIDENCE]},
-            by_hand=_write_steps(finding.by_hand),
+            harm=_truncate(finding.harm),
+            summary=_truncate(finding.summary),
+            cause=_truncate(finding.cause),
+            place=_truncate(order.describe_finding_scope(finding)),
+            evidence={label: _truncate(text) for label, text in evidence[:MAX_EVIDENCE]},
+            by_hand=_format_steps(finding.by_hand),
         ),
     )
 
@@ -97,67 +105,67 @@ def _offered_change(proposal: Proposal) -> values.OfferedChange:
         reversible=proposal.reversible,
         change=proposal.change,
         from_host=values.FixText(
-            title=_cut(proposal.title or proposal.summary),
-            does=_cut(proposal.does),
-            with_=_cut_values(proposal.with_),
-            why_not="" if proposal.refused == ASK_FIRST else _cut(proposal.refused or ""),
+            title=_truncate(proposal.title or proposal.summary),
+            does=_truncate(proposal.does),
+            with_=_format_params(proposal.with_),
+            why_not="" if proposal.refused == USE_PROPOSE_MESSAGE else _truncate(proposal.refused or ""),
         ),
     )
 
 
 def answer_path(report: PathReport) -> values.PathAnswer:
-    found = locate_cause(report)
+    cause = locate_cause(report)
     return values.PathAnswer(
         run=report.run,
         status=report.status,
         sent=report.attempts.sent,
         answered=report.attempts.answered,
         broken_at=report.broken_at or "",
-        cause=found[1].id if found else "",
+        cause=cause[1].id if cause else "",
         request=report.request,
         hops=tuple(
             values.PathStep(
-                host=hop.host, role=hop.role, state=hop.state, from_host=values.HopText(summary=_cut(hop.summary))
+                host=hop.host, role=hop.role, state=hop.state, from_host=values.HopText(summary=_truncate(hop.summary))
             )
             for hop in report.hops[:MAX_ROWS]
         ),
         changes=tuple(_offered_change(proposal) for proposal in report.proposals),
         from_host=values.PathText(
-            summary=_cut(report.summary),
-            unknown=tuple(map(_cut, report.unknown[:MAX_ROWS])),
-            by_hand=_write_steps(find_steps(report)),
+            summary=_truncate(report.summary),
+            unknown=tuple(map(_truncate, report.unknown[:MAX_ROWS])),
+            by_hand=_format_steps(list_manual_steps(report)),
         ),
     )
 
 
 def answer_pods(report: PodsReport) -> values.PodsAnswer:
-    hosts, left_out = _cut_list(report.hosts, MAX_FAULTS, "hosts", "select one of them")
-    most = max(1, 2 * MAX_ROWS // max(1, len(hosts)))
+    hosts, omission_note = _truncate_list(report.hosts, MAX_FAULTS, "hosts", "select one of them")
+    limit = max(1, 2 * MAX_ROWS // max(1, len(hosts)))
     return values.PodsAnswer(
-        columns={column.name: column.about for column in COLUMNS},
+        columns={column.name: column.description for column in COLUMNS},
         hosts=tuple(
             values.HostPodsAnswer(
                 host=host.host,
                 from_host=values.PodsText(
-                    rows=tuple(map(_pod_text, host.rows[:most])),
+                    rows=tuple(map(_pod_text, host.rows[:limit])),
                     unknown=(
-                        *((_cut(host.failure.reason),) if host.failure else ()),
-                        *(_cut(part.reason or part.probe) for part in host.coverage if part.state != "ok"),
-                        *map(_cut, host.unread[:MAX_EVIDENCE]),
+                        *((_truncate(host.failure.reason),) if host.failure else ()),
+                        *(_truncate(part.reason or part.probe) for part in host.coverage if part.state != "ok"),
+                        *map(_truncate, host.unread[:MAX_EVIDENCE]),
                     ),
                 ),
             )
             for host in hosts
         ),
-        left_out=left_out or ("more rows: select one host" if any(len(h.rows) > most for h in hosts) else ""),
+        left_out=omission_note or ("more rows: select one host" if any(len(h.rows) > limit for h in hosts) else ""),
     )
 
 
 def _pod_text(row: PodsRow) -> values.PodText:
     return values.PodText(
-        label=_cut(row.label),
-        process=_cut(row.process),
-        problems=tuple(_cut(problem.say) for problem in row.hurts),
+        label=_truncate(row.label),
+        process=_truncate(row.process),
+        problems=tuple(_truncate(problem.say) for problem in row.hurts),
         numbers={name: float(value) for name, value in row.values.items() if value is not None},
         at_least=row.at_least,
     )
@@ -169,10 +177,10 @@ def answer_faults(faults: Sequence[Fault], titles: Mapping[str, str]) -> values.
         return fault.stage in ENDED_STAGES, SEVERITY_RANK[fault.severity]
 
     ordered = sorted(faults, key=rank)
-    each = _put_each_first(ordered, [fault.id for fault in ordered])
-    shown, left_out = _cut_list(each, MAX_ROWS, "faults", "select fewer hosts")
+    interleaved = _interleave_by_id(ordered, [fault.id for fault in ordered])
+    shown, omission_note = _truncate_list(interleaved, MAX_ROWS, "faults", "select fewer hosts")
     return values.FaultsAnswer(
-        faults=tuple(_known_fault(fault, titles) for fault in sorted(shown, key=rank)), left_out=left_out
+        faults=tuple(_known_fault(fault, titles) for fault in sorted(shown, key=rank)), left_out=omission_note
     )
 
 
@@ -186,26 +194,26 @@ def _known_fault(fault: Fault, titles: Mapping[str, str]) -> values.KnownFault:
         since=format_timestamp(fault.since),
         last=format_timestamp(fault.last),
         times=fault.times,
-        from_host=values.KnownFaultText(harm=_cut(fault.harm), summary=_cut(fault.summary)),
+        from_host=values.KnownFaultText(harm=_truncate(fault.harm), summary=_truncate(fault.summary)),
     )
 
 
 def answer_history(
-    past: HostHistory, measures: Sequence[MeasureHistory], titles: Mapping[str, str]
+    history: HostHistory, measures: Sequence[MeasureHistory], titles: Mapping[str, str]
 ) -> values.HistoryAnswer:
-    shown, left_out = _cut_list(measures, MAX_ROWS, "measures", "select one with `measure`")
+    shown, omission_note = _truncate_list(measures, MAX_ROWS, "measures", "select one with `measure`")
     return values.HistoryAnswer(
-        host=past.host,
-        since=format_timestamp(past.since),
+        host=history.host,
+        since=format_timestamp(history.since),
         measures=tuple(map(_known_measure, shown)),
-        faults=answer_faults(past.faults, titles).faults,
-        left_out=left_out,
+        faults=answer_faults(history.faults, titles).faults,
+        left_out=omission_note,
     )
 
 
 def _known_measure(series: MeasureHistory) -> values.KnownMeasure:
-    name, place = split_measure_key(series.curve.key)
-    ahead = series.ahead
+    name, scope = split_measure_key(series.curve.key)
+    forecast = series.forecast
     return values.KnownMeasure(
         id=name,
         title=series.curve.title,
@@ -213,18 +221,20 @@ def _known_measure(series: MeasureHistory) -> values.KnownMeasure:
         now=series.curve.points[-1].mean,
         limit=series.limit,
         per_hour=series.rate * 3600,
-        confidence=ahead.confidence if ahead else "",
-        soonest_seconds=ahead.soonest if ahead else None,
-        latest_seconds=ahead.latest if ahead else None,
-        from_host=values.MeasureText(scope=_cut(format_scope(place))),
+        confidence=forecast.confidence if forecast else "",
+        soonest_seconds=forecast.soonest if forecast else None,
+        latest_seconds=forecast.latest if forecast else None,
+        from_host=values.MeasureText(scope=_truncate(format_scope(scope))),
     )
 
 
 def answer_changes(
     records: Sequence[ChangeRecord], related: Records | None = None, now: datetime = EPOCH
 ) -> values.ChangesAnswer:
-    shown, left_out = _cut_list(records, MAX_CHANGES, "changes", "select one host")
-    return values.ChangesAnswer(changes=tuple(answer_change(one, related, now) for one in shown), left_out=left_out)
+    shown, omission_note = _truncate_list(records, MAX_CHANGES, "changes", "select one host")
+    return values.ChangesAnswer(
+        changes=tuple(answer_change(record, related, now) for record in shown), left_out=omission_note
+    )
 
 
 def answer_change(record: ChangeRecord, related: Records | None = None, now: datetime = EPOCH) -> values.KnownChange:
@@ -235,7 +245,7 @@ def answer_change(record: ChangeRecord, related: Records | None = None, now: dat
         action=change.action,
         finding=change.finding,
         state=record.state,
-        risk=whole_risk(change),
+        risk=overall_risk(change),
         reversible=is_reversible(change),
         requester=change.requester,
         by_assistant=is_by_assistant(record),
@@ -245,23 +255,23 @@ def answer_change(record: ChangeRecord, related: Records | None = None, now: dat
         effect="" if record.effect is Effect.NOT_CHECKED else record.effect,
         **status.document(),
         from_host=values.ChangeText(
-            title=_cut(describe_steps(change)),
-            does=_cut(describe_gain(change)),
-            commands=tuple(_cut(" ".join(argv)) for argv in list_commands(change)[:MAX_EVIDENCE]),
-            undo=tuple(_cut(" ".join(argv)) for argv in list_undo_commands(change)[:MAX_EVIDENCE]),
-            outcome=_cut(status.describe_hosts() or record.effect_note or record.reason),
+            title=_truncate(describe_steps(change)),
+            does=_truncate(describe_benefit(change)),
+            commands=tuple(_truncate(" ".join(argv)) for argv in list_commands(change)[:MAX_EVIDENCE]),
+            undo=tuple(_truncate(" ".join(argv)) for argv in list_undo_commands(change)[:MAX_EVIDENCE]),
+            outcome=_truncate(status.describe_hosts() or record.effect_note or record.reason),
         ),
     )
 
 
 def answer_refusal(error: Exception) -> Mapping[str, Any]:
-    apart = error.without_host if isinstance(error, RequestError) else ""
-    found = (
-        values.Refusal(error=apart, from_host=values.ReasonText(reason=_cut(str(error))))
-        if apart
+    safe_message = error.message_without_host_text if isinstance(error, RequestError) else ""
+    refusal = (
+        values.Refusal(error=safe_message, from_host=values.ReasonText(reason=_truncate(str(error))))
+        if safe_message
         else values.Refusal(error=str(error))
     )
-    return found.model_dump(exclude_none=True)
+    return refusal.model_dump(exclude_none=True)
 
 
 def answer_playbooks(playbooks: Iterable[Playbook]) -> values.PlaybooksAnswer:
@@ -269,7 +279,7 @@ def answer_playbooks(playbooks: Iterable[Playbook]) -> values.PlaybooksAnswer:
         playbooks=tuple(
             values.ListedPlaybook(
                 name=playbook.name,
-                about=playbook.about,
+                about=playbook.description,
                 findings={check.id: check.title for check in playbook.checks},
                 params={name: spec.about for name, spec in playbook.params.items()},
             )
@@ -278,13 +288,13 @@ def answer_playbooks(playbooks: Iterable[Playbook]) -> values.PlaybooksAnswer:
     )
 
 
-def _write_steps(steps: Sequence[ManualStep]) -> tuple[str, ...]:
+def _format_steps(steps: Sequence[ManualStep]) -> tuple[str, ...]:
     return tuple(
-        _cut(f"{order.describe_step(step)}{f': {step.run}' if step.run else ''}") for step in steps[:MAX_EVIDENCE]
+        _truncate(f"{order.describe_step(step)}{f': {step.run}' if step.run else ''}") for step in steps[:MAX_EVIDENCE]
     )
 
 
-def _cut_values(params: Mapping[str, Any]) -> dict[str, Any]:
+def _format_params(params: Mapping[str, Any]) -> dict[str, Any]:
     """The parameters of a change. They are never truncated, because the client sends them back to `propose`."""
     return {
         name: value if isinstance(value, int | float | bool) else order.format_evidence(value)
@@ -292,20 +302,20 @@ def _cut_values(params: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def _cut(text: str) -> str:
-    return sanitize_text(text, MAX_TEXT)
+def _truncate(text: str) -> str:
+    return sanitize_text(text, MAX_TEXT_LENGTH)
 
 
-def _put_each_first(items: Sequence[Item], ids: Sequence[str]) -> Sequence[Item]:
+def _interleave_by_id(items: Sequence[Item], ids: Sequence[str]) -> Sequence[Item]:
     """Move the first item of each ID to the front, so that truncation drops only repeats."""
-    times: Counter[str] = Counter()
+    counts: Counter[str] = Counter()
     ranked = []
     for item, ident in zip(items, ids, strict=True):
-        ranked.append((times[ident], item))
-        times[ident] += 1
-    return [item for _time, item in sorted(ranked, key=lambda one: one[0])]
+        ranked.append((counts[ident], item))
+        counts[ident] += 1
+    return [item for _time, item in sorted(ranked, key=lambda item: item[0])]
 
 
-def _cut_list(items: Sequence[Item], most: int, what: str, how: str) -> tuple[Sequence[Item], str]:
-    more = len(items) - most
-    return items[:most], f"{more} more {what}: {how}" if more > 0 else ""
+def _truncate_list(items: Sequence[Item], limit: int, noun: str, hint: str) -> tuple[Sequence[Item], str]:
+    more = len(items) - limit
+    return items[:limit], f"{more} more {noun}: {hint}" if more > 0 else ""

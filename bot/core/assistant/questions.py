@@ -7,7 +7,7 @@ from pydantic import BeforeValidator, Field, field_serializer
 
 from bot.core.frozen_model import FrozenModel
 from bot.core.hosts.url import MAX_LENGTH, hide_secrets
-from bot.core.path.question import ATTEMPTS, MAX_ATTEMPTS
+from bot.core.path.question import DEFAULT_ATTEMPTS, MAX_ATTEMPTS
 
 
 def _format_scalar(value: Any) -> Any:
@@ -57,7 +57,7 @@ class AskPath(FrozenModel):
         "URL is requested with GET, and timed by phase.",
     )
     udp: bool = False
-    attempts: int = Field(default=ATTEMPTS, ge=1, le=MAX_ATTEMPTS)
+    attempts: int = Field(default=DEFAULT_ATTEMPTS, ge=1, le=MAX_ATTEMPTS)
 
     @field_serializer("to")
     def _hide_secrets(self, to: str) -> str:

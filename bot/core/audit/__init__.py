@@ -1,5 +1,6 @@
 """Keeps the audit log tamper-evident: a hash chain over canonical bytes, with signed checkpoints and anchors."""
 
+from bot.core.audit.entry_text import describe_entry, format_command, summarize_entry
 from bot.core.audit.export import find_anchors, format_entry, parse_entry
 from bot.core.audit.hash_chain import (
     ENTRY_DOMAIN,
@@ -13,6 +14,12 @@ from bot.core.audit.hash_chain import (
     link_events,
 )
 from bot.core.audit.limits import limit_reason, limit_values
-from bot.core.audit.sentences import LogNames, collect_names, list_changes, name_change, name_findings, write_sentence
-from bot.core.audit.verification import LogState, LogVerifier, Verification, is_signed_by, locate_fault, verify_log
-from bot.core.audit.words import format_command, summarize_entry, tell_entry
+from bot.core.audit.sentences import (
+    LogNames,
+    collect_names,
+    describe_finding_pattern,
+    format_change_name,
+    format_sentence,
+    list_changes,
+)
+from bot.core.audit.verification import LogState, LogVerifier, Verification, format_verdict, is_signed_by, verify_log

@@ -32,5 +32,8 @@ _ANCHOR = re.compile(rf"{re.escape(HEAD_DOMAIN)} ([0-9a-f-]{{36}}) (\d{{1,18}}) 
 
 def find_anchors(text: str) -> tuple[ChainHead, ...]:
     """Find every checkpoint in a text such as a channel export or a syslog file, anywhere in a line."""
-    found = (match.groups() for match in _ANCHOR.finditer(text.replace("\\/", "/")))  # JSON may escape slashes
-    return tuple(ChainHead(epoch, int(seq), hash_, "" if sign == "-" else sign) for epoch, seq, hash_, sign in found)
+    matches = (match.groups() for match in _ANCHOR.finditer(text.replace("\\/", "/")))  # JSON may escape slashes
+    return tuple(
+        ChainHead(epoch, int(seq), hash_, "" if signature == "-" else signature)
+        for epoch, seq, hash_, signature in matches
+    )

@@ -58,10 +58,10 @@ class ChainHead:
     hash: str
     signature: str = ""
 
-    def message(self) -> bytes:
+    def signed_bytes(self) -> bytes:
         return "\n".join((HEAD_DOMAIN, self.epoch, str(self.seq), self.hash)).encode()
 
-    def line(self) -> str:
+    def format_line(self) -> str:
         return f"{HEAD_DOMAIN} {self.epoch} {self.seq} {self.hash} {self.signature or '-'}"
 
 

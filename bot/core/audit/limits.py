@@ -7,42 +7,42 @@ from typing import Any
 
 from bot.core.text import sanitize_text
 
-MAX_VALUE = 2_000
+MAX_VALUE_LENGTH = 2_000
 """Maximum characters per value."""
-MAX_VALUES = 16_000
+MAX_TOTAL_LENGTH = 16_000
 """Maximum characters for all values together."""
-MAX_REASON = 500
+MAX_REASON_LENGTH = 500
 """Maximum characters in the reason for a decision."""
 
-CutValues = dict[str, dict[str, Any]]
+TruncatedValues = dict[str, dict[str, Any]]
 """The truncated values by name, each with the length and SHA-256 of the original."""
 
 
 def limit_values(
-    values: Mapping[str, Any], each: int = MAX_VALUE, whole: int = MAX_VALUES
-) -> tuple[dict[str, Any], CutValues]:
+    values: Mapping[str, Any], max_each: int = MAX_VALUE_LENGTH, max_total: int = MAX_TOTAL_LENGTH
+) -> tuple[dict[str, Any], TruncatedValues]:
     """The sanitized values, and which were truncated. Oversized non-strings become a prefix of their JSON."""
-    kept: dict[str, Any] = {}
-    cut: CutValues = {}
+    sanitized: dict[str, Any] = {}
+    truncated: TruncatedValues = {}
     for name, value in values.items():
         text = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False, default=str)
-        room = min(each, whole)
-        safe = sanitize_text(text[: room + 1], 10 * (room + 1))  # an escaped character takes up to 10
-        if len(safe) > room:
-            exact = text.encode("utf-8", "backslashreplace")
-            cut[name] = {"characters": len(text), "sha256": hashlib.sha256(exact).hexdigest()}
-            safe = f"{safe[: room - 1]}…" if room > 0 else ""
+        limit = min(max_each, max_total)
+        safe = sanitize_text(text[: limit + 1], 10 * (limit + 1))  # an escaped character takes up to 10
+        if len(safe) > limit:
+            original = text.encode("utf-8", "backslashreplace")
+            truncated[name] = {"characters": len(text), "sha256": hashlib.sha256(original).hexdigest()}
+            safe = f"{safe[: limit - 1]}…" if limit > 0 else ""
         if safe or not text:
-            unchanged = name not in cut and not isinstance(value, str) and _is_plain_json(value)
-            kept[name] = value if unchanged else safe
-        whole -= len(safe)
-    return kept, cut
+            unchanged = name not in truncated and not isinstance(value, str) and _is_plain_json(value)
+            sanitized[name] = value if unchanged else safe
+        max_total -= len(safe)
+    return sanitized, truncated
 
 
 def limit_reason(reason: str) -> dict[str, Any]:
     """The entry fields for a decision's reason: `why`, plus `cut` if it was truncated. Empty without a reason."""
-    kept, cut = limit_values({"why": reason.strip()}, MAX_REASON)
-    return {**kept, **({"cut": cut} if cut else {})} if kept["why"] else {}
+    sanitized, truncated = limit_values({"why": reason.strip()}, MAX_REASON_LENGTH)
+    return {**sanitized, **({"cut": truncated} if truncated else {})} if sanitized["why"] else {}
 
 
 def _is_plain_json(value: Any) -> bool:

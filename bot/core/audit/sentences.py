@@ -7,19 +7,19 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from bot.core import people
+from bot.core.audit.entry_text import fill_template, summarize_entry
 from bot.core.audit.hash_chain import AuditEvent
-from bot.core.audit.words import fill_template, summarize_entry
 from bot.core.text import format_first_names, sanitize_text
-from bot.core.timestamps import spell_times
+from bot.core.timestamps import humanize_timestamps
 
-MAX_SENTENCE = 1_000
+MAX_SENTENCE_LENGTH = 1_000
 MAX_FINDINGS = 3
 _NAMESPACE_NUMBER = re.compile(r" \(net:\[\d+\]\)")
 WORST_FIRST = ("critical", "warning", "unknown", "ok")
 
 _VARIANTS = {"ChangeProposed": "covered", "ChangeSettled": "state", "EffectObserved": "effect", "HostsRead": "view"}
 """Kinds with several sentences, and the field that selects one: `ChangeSettled done`."""
-_WHY = ": {why:quote}"
+_REASON_SUFFIX = ": {why:quote}"
 
 SENTENCES: Mapping[str, tuple[str, ...]] = {
     "ChangeProposed": ("netdiag proposed {CHANGE}", ", requested by {WHO}", ": {change.reason:quote}"),
@@ -28,9 +28,9 @@ SENTENCES: Mapping[str, tuple[str, ...]] = {
     "ProposalRefused": ("netdiag could not propose {summary:quote} on {host}", ": {reason}"),
     "ChangeAskedAgain": ("{WHO} requested {CHANGE} again while it was still open",),
     "ChangeReplaced": ("{CHANGE} was {reason}",),
-    "VoteCast": ("{WHO} approved {CHANGE}", ", {votes} of {needed} approvals", _WHY),
-    "ChangeApproved": ("{WHO} approved {CHANGE}", _WHY),
-    "ChangeDenied": ("{WHO} denied {CHANGE}", _WHY),
+    "VoteCast": ("{WHO} approved {CHANGE}", ", {votes} of {needed} approvals", _REASON_SUFFIX),
+    "ChangeApproved": ("{WHO} approved {CHANGE}", _REASON_SUFFIX),
+    "ChangeDenied": ("{WHO} denied {CHANGE}", _REASON_SUFFIX),
     "VoteRevoked": ("{WHO} withdrew their approval of {CHANGE}",),
     "VotesVoided": ("{CHANGE} needs approval again", ": {reason}"),
     "ChangeExpired": ("{CHANGE} expired without being applied",),
@@ -75,15 +75,15 @@ SENTENCES: Mapping[str, tuple[str, ...]] = {
     "HostKeyRefused": ("host key verification failed: {hosts:fields}",),
     "LogRead": ("{WHO} read the audit log", ": {what}"),
     "LogOpened": ("the audit log was created",),
-    "SilenceAdded": ("{WHO} silenced {findings} on {hosts} until {until:time}", _WHY),
+    "SilenceAdded": ("{WHO} silenced {findings} on {hosts} until {until:time}", _REASON_SUFFIX),
     "SilenceEnded": ("{WHO} ended the silence on {findings} for {hosts}",),
-    "ExpectedAdded": ("{WHO} marked {findings} on {hosts} as expected", _WHY),
+    "ExpectedAdded": ("{WHO} marked {findings} on {hosts} as expected", _REASON_SUFFIX),
     "ExpectedRemoved": ("{WHO} removed {findings} on {hosts} from the expected findings",),
     "SilenceRefused": ("{WHO} could not add a silence", ": {reason}"),
-    "SweepPaused": ("{WHO} paused sweep {sweep} until {until:time}", _WHY),
+    "SweepPaused": ("{WHO} paused sweep {sweep} until {until:time}", _REASON_SUFFIX),
     "SweepResumed": ("{WHO} resumed sweep {sweep}",),
     "SweepAsked": ("{WHO} started sweep {sweep}",),
-    "ChangesHalted": ("{WHO} stopped all changes", _WHY),
+    "ChangesHalted": ("{WHO} stopped all changes", _REASON_SUFFIX),
     "ResumeAsked": ("{WHO} voted to resume changes", " ({asked} of {needed})"),
     "ChangesResumed": ("{WHO} resumed changes",),
     "HaltRefused": ("{WHO} could not change the kill switch", ": {reason}"),
@@ -116,7 +116,9 @@ def collect_names(events: Iterable[AuditEvent]) -> LogNames:
             plan = body.get("plan")
             plan_fields = plan if isinstance(plan, Mapping) else {}
             title = str(plan_fields.get("title") or plan_fields.get("summary"))
-            changes[event.change] = name_change(choose_label(title, str(plan_fields.get("done", ""))), body.get("host"))
+            changes[event.change] = format_change_name(
+                choose_label(title, str(plan_fields.get("done", ""))), body.get("host")
+            )
             if ":" not in (requester := str(body.get("requester") or ":")):
                 persons.setdefault(event.actor, requester)
         elif person := event.data.get("person"):
@@ -129,32 +131,36 @@ def list_changes(event: AuditEvent) -> frozenset[str]:
     return frozenset(ident for ident in others if isinstance(ident, str) and ident)
 
 
-def choose_label(title: str, done: str) -> str:
+def choose_label(title: str, done_title: str) -> str:
     """A step in a list, where it may not have run: a setting and both values, or else the instruction."""
-    return done if "→" in done else title
+    return done_title if "→" in done_title else title
 
 
-def name_change(title: object, host: object) -> str:
+def format_change_name(title: object, host: object) -> str:
     """A change's title, with its host if given. Namespace inode numbers mean nothing to readers and are dropped."""
-    said = _NAMESPACE_NUMBER.sub("", sanitize_text(str(title), 300))
-    return f"'{said}' on {sanitize_text(str(host))}" if host else f"'{said}'"
+    text = _NAMESPACE_NUMBER.sub("", sanitize_text(str(title), 300))
+    return f"'{text}' on {sanitize_text(str(host))}" if host else f"'{text}'"
 
 
-def write_sentence(
-    event: AuditEvent, names: LogNames, name_actor: Callable[[str], str], *, identify: bool = True
+def format_sentence(
+    event: AuditEvent, names: LogNames, name_actor: Callable[[str], str], *, include_id: bool = True
 ) -> str:
-    """Render an entry. `name_actor` names actors that are not in `names`; `identify` appends the change's id."""
+    """Render an entry. `name_actor` names actors that are not in `names`; `include_id` appends the change's id."""
     variant = event.data.get(_VARIANTS.get(event.kind, ""))
     sentence = SENTENCES.get(f"{event.kind} {variant}") or SENTENCES.get(event.kind)
     # The log maps an assistant to its owner, but a program must never be shown as a person.
-    program = people.name_actor(event.actor) if people.is_program(event.actor) else ""
-    who = program or names.people.get(event.actor) or name_actor(event.actor)
-    known = names.changes.get(event.change or "")
-    data = {**event.data, "WHO": who, "CHANGE": known or f"change {event.change} on {event.data.get('host')}"}
+    program = people.format_actor(event.actor) if people.is_automated(event.actor) else ""
+    actor_name = program or names.people.get(event.actor) or name_actor(event.actor)
+    change_name = names.changes.get(event.change or "")
+    data = {
+        **event.data,
+        "WHO": actor_name,
+        "CHANGE": change_name or f"change {event.change} on {event.data.get('host')}",
+    }
     others = {key: value for key in _OTHER_CHANGES if isinstance(value := data.get(key), str) and value}
     for key, other in others.items():
         name = names.changes.get(other, f"change {other}")
-        data[key] = "a newer one" if name == known else name
+        data[key] = "a newer one" if name == change_name else name
         if isinstance(reason := data.get("reason"), str):
             data["reason"] = reason.replace(f"change {other}", data[key])
     if isinstance(data.get("hosts"), Mapping) and event.kind == "HostsRead":
@@ -163,28 +169,28 @@ def write_sentence(
             _count_statuses(counts) if isinstance(counts, Mapping) else _describe_health(data["hosts"], names)
         )
     if isinstance(pattern := data.get("findings"), str):
-        data["findings"] = name_findings(pattern, names)
+        data["findings"] = describe_finding_pattern(pattern, names)
     main, *endings = [fill_template(part, data) for part in sentence or ("",)]
     if not sentence or main is None:
-        return sanitize_text(f"{who}: {event.kind} {summarize_entry(event)}".strip(), MAX_SENTENCE)
-    said = "".join(", ".join(part) for part in (main, *endings) if part)
-    ident = f" (change {event.change})" if known and identify else ""
-    return f"{sanitize_text(spell_times(said), MAX_SENTENCE)}{ident}"
+        return sanitize_text(f"{actor_name}: {event.kind} {summarize_entry(event)}".strip(), MAX_SENTENCE_LENGTH)
+    text = "".join(", ".join(part) for part in (main, *endings) if part)
+    ident = f" (change {event.change})" if change_name and include_id else ""
+    return f"{sanitize_text(humanize_timestamps(text), MAX_SENTENCE_LENGTH)}{ident}"
 
 
-def name_findings(pattern: str, names: LogNames) -> str:
-    return "every finding" if pattern == "*" else _name_finding(pattern, names)
+def describe_finding_pattern(pattern: str, names: LogNames) -> str:
+    return "every finding" if pattern == "*" else _format_finding(pattern, names)
 
 
-def _name_finding(ident: str, names: LogNames) -> str:
+def _format_finding(ident: str, names: LogNames) -> str:
     return f"'{sanitize_text(names.findings[ident], 200)}'" if names.findings.get(ident) else ident
 
 
 def _describe_health(hosts: Mapping[str, Any], names: LogNames) -> str:
-    found = [host for host in hosts.values() if isinstance(host, Mapping)]
-    statuses = [str(host.get("status")) for host in found]
-    if len(found) == 1:
-        findings = [_name_finding(str(name), names) for name in found[0].get("findings") or ()]
+    host_results = [host for host in hosts.values() if isinstance(host, Mapping)]
+    statuses = [str(host.get("status")) for host in host_results]
+    if len(host_results) == 1:
+        findings = [_format_finding(str(name), names) for name in host_results[0].get("findings") or ()]
         return ", ".join([*statuses, *([format_first_names(findings, MAX_FINDINGS)] if findings else [])])
     return _count_statuses(Counter(statuses))
 

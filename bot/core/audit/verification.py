@@ -19,7 +19,7 @@ class LogState(StrEnum):
 
     OK = "ok"
     TAMPERED = "tampered"
-    CANNOT_TELL = "cannot tell"
+    INCONCLUSIVE = "cannot tell"
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,14 +38,14 @@ class Verification:
     anchored: int = 0
 
 
-def locate_fault(found: Verification) -> str:
-    return f"{found.verdict}{'' if found.seq is None else f' at entry {found.seq}'}"
+def format_verdict(verification: Verification) -> str:
+    return f"{verification.verdict}{'' if verification.seq is None else f' at entry {verification.seq}'}"
 
 
 def is_signed_by(head: ChainHead, public_key: bytes) -> bool:
     """`public_key` is a raw 32-byte Ed25519 key."""
     try:
-        Ed25519PublicKey.from_public_bytes(public_key).verify(bytes.fromhex(head.signature), head.message())
+        Ed25519PublicKey.from_public_bytes(public_key).verify(bytes.fromhex(head.signature), head.signed_bytes())
     except (InvalidSignature, ValueError):
         return False
     return True
@@ -61,33 +61,33 @@ class LogVerifier:
         anchored: Iterable[ChainHead] = (),
         first: int = 1,
     ) -> None:
-        self._signed, self._outside = _group_by_number(heads, first), _group_by_number(anchored, first)
+        self._checkpoints, self._anchors = _group_by_number(heads, first), _group_by_number(anchored, first)
         self._key, self._first = public_key, first
         self._last: AuditEntry | None = None
         self._count = 0
-        self._wrong = self._find_forged_head()
+        self._failure = self._find_forged_head()
 
-    def take(self, entry: AuditEntry) -> bool:
-        if self._wrong is None:
-            fault = self._find_entry_fault(entry)
-            if fault:
-                self._wrong = self._tampered_result(fault, self._next_number)
+    def add_entry(self, entry: AuditEntry) -> bool:
+        if self._failure is None:
+            problem = self._find_entry_problem(entry)
+            if problem:
+                self._failure = self._tampered_result(problem, self._next_number)
             else:
                 self._last, self._count = entry, self._count + 1
-        return self._wrong is None
+        return self._failure is None
 
     def result(self) -> Verification:
         """The verdict so far. Without a key or signed checkpoints a rewrite is undetectable, which is CANNOT_TELL."""
-        wrong = self._wrong or self._find_cut_end()
-        if wrong is not None:
-            return wrong
-        signed = max(self._signed, default=0) if self._key is not None else 0
-        anchored = max(self._outside, default=0)
+        failure = self._failure or self._find_truncation()
+        if failure is not None:
+            return failure
+        signed = max(self._checkpoints, default=0) if self._key is not None else 0
+        anchored = max(self._anchors, default=0)
         caveat = self._explain_caveat(signed, anchored)
-        behind = self._next_number - 1 - max(signed, anchored)
-        note = f"; the newest {behind} not signed yet" if behind > 0 else ""
+        unsigned_count = self._next_number - 1 - max(signed, anchored)
+        note = f"; the newest {unsigned_count} not signed yet" if unsigned_count > 0 else ""
         reason = caveat or f"{self._count} entries in order{note}"
-        verdict = LogState.CANNOT_TELL if caveat else LogState.OK
+        verdict = LogState.INCONCLUSIVE if caveat else LogState.OK
         return Verification(verdict, reason, None, self._count, signed, anchored)
 
     @property
@@ -99,15 +99,15 @@ class LogVerifier:
 
     def _find_forged_head(self) -> Verification | None:
         """The first checkpoint with a bad signature. An anchor may be unsigned: its location makes it trustworthy."""
-        heads = [head for kept in self._signed.values() for head in kept]
-        heads += [head for kept in self._outside.values() for head in kept if head.signature]
+        heads = [head for group in self._checkpoints.values() for head in group]
+        heads += [head for group in self._anchors.values() for head in group if head.signature]
         for head in sorted(heads, key=lambda head: head.seq):
             if self._key is not None and not is_signed_by(head, self._key):
                 reason = f"the checkpoint at entry {head.seq} is not signed by this key"
                 return Verification(LogState.TAMPERED, reason, head.seq)
         return None
 
-    def _find_entry_fault(self, entry: AuditEntry) -> str:
+    def _find_entry_problem(self, entry: AuditEntry) -> str:
         if entry.seq != self._next_number:
             return f"entry {self._next_number} is missing: the log continues with {entry.seq}"
         if self._last and entry.epoch != self._last.epoch:
@@ -116,9 +116,9 @@ class LogVerifier:
             return f"entry {entry.seq} does not follow the entry before it"
         if entry.hash != entry_hash(entry.epoch, entry.seq, entry.prev, entry.body):
             return f"entry {entry.seq} does not match its hash"
-        for heads, what in ((self._signed, "signed checkpoint"), (self._outside, "anchor")):
+        for heads, label in ((self._checkpoints, "signed checkpoint"), (self._anchors, "anchor")):
             if any((head.hash, head.epoch) != (entry.hash, entry.epoch) for head in heads.get(entry.seq, ())):
-                return f"entry {entry.seq} differs from the {what}: the log was rewritten"
+                return f"entry {entry.seq} differs from the {label}: the log was rewritten"
         return ""
 
     def _expected_previous_hash(self, entry: AuditEntry) -> str:
@@ -126,11 +126,11 @@ class LogVerifier:
             return self._last.hash
         return genesis_hash(entry.epoch) if self._first == 1 else entry.prev
 
-    def _find_cut_end(self) -> Verification | None:
+    def _find_truncation(self) -> Verification | None:
         end = self._next_number - 1
-        for heads, what in ((self._signed, "signed"), (self._outside, "anchored")):
+        for heads, label in ((self._checkpoints, "signed"), (self._anchors, "anchored")):
             if heads and max(heads) > end:
-                reason = f"the log ends at entry {end}, but was {what} up to entry {max(heads)}: it was truncated"
+                reason = f"the log ends at entry {end}, but was {label} up to entry {max(heads)}: it was truncated"
                 return self._tampered_result(reason, end + 1)
         return None
 
@@ -139,8 +139,8 @@ class LogVerifier:
             return "there are no entries: the log was never started, or all of it was deleted"
         if anchored or signed:
             return ""
-        alike = "a completely rewritten log would look the same"
-        return f"the chain is complete, but {'no checkpoint was signed' if self._key else 'there is no key'}: {alike}"
+        caveat = "a completely rewritten log would look the same"
+        return f"the chain is complete, but {'no checkpoint was signed' if self._key else 'there is no key'}: {caveat}"
 
 
 def verify_log(
@@ -153,14 +153,14 @@ def verify_log(
 ) -> Verification:
     verifier = LogVerifier(heads, public_key, anchored, first)
     for entry in entries:
-        if not verifier.take(entry):
+        if not verifier.add_entry(entry):
             break
     return verifier.result()
 
 
 def _group_by_number(heads: Iterable[ChainHead], first: int) -> dict[int, set[ChainHead]]:
-    found: dict[int, set[ChainHead]] = {}
+    by_seq: dict[int, set[ChainHead]] = {}
     for head in heads:
         if head.seq >= first:
-            found.setdefault(head.seq, set()).add(head)
-    return found
+            by_seq.setdefault(head.seq, set()).add(head)
+    return by_seq

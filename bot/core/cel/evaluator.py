@@ -8,13 +8,13 @@ from functools import cached_property, lru_cache
 from typing import Any
 
 from bot.core.cel import parser
-from bot.core.cel.code_writer import CodeWriter, is_part, joins_conditions, parse_expression
-from bot.core.cel.operations import Undecided
+from bot.core.cel.code_writer import CodeWriter, has_short_circuit, is_selection, parse_expression
+from bot.core.cel.operations import NeedsLibrary
 from bot.core.cel.variables import MAX_ITEMS, NoValue, VariableValues
 from bot.core.visit.probe import NoEvidence
 
 
-class Steps:
+class CompiledExpression:
     """An expression compiled to two functions.
 
     The quick one assumes that all values exist. If one is missing, the careful one reports why, or finds that it does
@@ -24,36 +24,36 @@ class Steps:
     def __init__(self, tree: parser.Node) -> None:
         """Raises KeyError for a function that only the library has, and RecursionError if the tree is too deep."""
         self._tree = tree
-        self._quick = self._compile(careful=False)
-        self._joins = joins_conditions(tree)
-        self.makes = not is_part(tree)
+        self._fast_path = self._compile(slow_path=False)
+        self._short_circuits = has_short_circuit(tree)
+        self.creates_value = not is_selection(tree)
         """Whether the result is a new value, rather than a reference into the facts."""
 
-    def _compile(self, *, careful: bool) -> Callable[..., Any]:
-        writer = CodeWriter(careful=careful)
+    def _compile(self, *, slow_path: bool) -> Callable[..., Any]:
+        writer = CodeWriter(slow_path=slow_path)
         return writer.compile(f"return {writer.write(self._tree)}")
 
     @cached_property
-    def _careful(self) -> Callable[..., Any]:
-        return self._compile(careful=True)
+    def _slow_path(self) -> Callable[..., Any]:
+        return self._compile(slow_path=True)
 
-    def __call__(self, world: VariableValues) -> Any:
+    def __call__(self, variables: VariableValues) -> Any:
         """Raises NoValue or NoEvidence if there is no value, and Undecided if the library must decide."""
-        world.left = MAX_ITEMS
+        variables.left = MAX_ITEMS
         try:
-            return self._quick(world, world.values)
+            return self._fast_path(variables, variables.values)
         except (NoValue, NoEvidence):
-            if not self._joins:
+            if not self._short_circuits:
                 raise
-        except (KeyError, TypeError, Undecided):
+        except (KeyError, TypeError, NeedsLibrary):
             pass
-        world.left = MAX_ITEMS
-        return self._careful(world, world.values)
+        variables.left = MAX_ITEMS
+        return self._slow_path(variables, variables.values)
 
 
 @lru_cache(maxsize=4096)
-def compile_steps(source: str) -> Steps | None:
+def compile_expression(source: str) -> CompiledExpression | None:
     try:
-        return Steps(parse_expression(source))
+        return CompiledExpression(parse_expression(source))
     except (KeyError, RecursionError):
         return None

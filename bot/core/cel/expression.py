@@ -15,20 +15,20 @@ from typing import Any
 from cel_expr_python import cel
 
 from bot.core.cel.errors import ExpressionError, InvalidExpression, describe_type, explain_errors, strip_status
-from bot.core.cel.evaluator import Steps, compile_steps
+from bot.core.cel.evaluator import CompiledExpression, compile_expression
 from bot.core.cel.functions import FUNCTIONS, ReadProbe
 from bot.core.cel.labels import allow_missing_labels
-from bot.core.cel.operations import Undecided
+from bot.core.cel.operations import NeedsLibrary
 from bot.core.cel.types import FactsSchema, parse_type
-from bot.core.cel.values import MAX_WEIGHT, check_plain_value, to_plain_value
+from bot.core.cel.values import MAX_VALUE_ITEMS, check_plain_value, to_plain_value
 from bot.core.cel.variables import MAX_ITEMS, NoValue, VariableValues
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import NoEvidence, NotApplicable, Unknown
 
-MAX_SOURCE = 4_096
+MAX_SOURCE_LENGTH = 4_096
 MAX_LOOPS = 4
 """Comprehensions per expression. Nested ones multiply the time and memory needed."""
-MAX_SUMS = 24
+MAX_ADDITIONS = 24
 """Plus signs per expression. With the limits in `values`, this bounds memory; the library limits only iterations."""
 
 Truth = bool | Unknown
@@ -44,7 +44,7 @@ _QUOTED = re.compile(r'"(?:\\.|[^"\\])*(?:"|$)|\'(?:\\.|[^\'\\])*(?:\'|$)')
 _NO_VALUE = re.compile(r'No value with name "(\w+)" found')
 _NO_KEY = re.compile(r'Key not found in map : "(.*)"', re.DOTALL)
 _FUNCTIONS = frozenset(function.name for function in FUNCTIONS)
-_READ: ContextVar[ReadProbe] = ContextVar("read")
+_PROBE_READER: ContextVar[ReadProbe] = ContextVar("read")
 _NOT_APPLICABLE = "not applicable: "
 """Marks the message of a `NotApplicable`, because the library passes on only the text of an exception."""
 
@@ -53,7 +53,7 @@ def _wrap_function(apply: Callable[..., Any], *, reads: bool) -> Callable[..., A
     # The library passes on the text of a ValueError only. Any other exception loses its message or its cause.
     def call(*args: Any) -> Any:
         try:
-            return apply(_READ.get(), *args) if reads else apply(*args)
+            return apply(_PROBE_READER.get(), *args) if reads else apply(*args)
         except NotApplicable as error:
             raise ValueError(f"{_NOT_APPLICABLE}{error}") from None
         except (NoEvidence, KeyError, TypeError, ArithmeticError) as error:
@@ -67,18 +67,18 @@ _OVERLOADS = [
     for function in FUNCTIONS
     for number, (parameters, result) in enumerate(function.overloads)
 ]
-_DECLARED = [
+_DECLARATIONS = [
     cel.FunctionDecl(
         function.name,
         [
-            cel.Overload(label, return_type=result, parameters=list(parameters), is_member=function.member)
+            cel.Overload(label, return_type=result, parameters=list(parameters), is_member=function.is_method)
             for owner, label, parameters, result in _OVERLOADS
             if owner is function
         ],
     )
     for function in FUNCTIONS
 ]
-_IMPLEMENTED = {
+_IMPLEMENTATIONS = {
     label: _wrap_function(function.apply, reads=bool(function.reads))
     for function, label, _parameters, _result in _OVERLOADS
 }
@@ -94,7 +94,7 @@ class VariableTypes:
     @cached_property
     def env(self) -> cel.Env:
         """An environment is large, so use `find_environment` to share one."""
-        return cel.NewEnv(self.schema.pool, variables=dict(self.types), functions=_DECLARED)
+        return cel.NewEnv(self.schema.pool, variables=dict(self.types), functions=_DECLARATIONS)
 
     @cached_property
     def type_names(self) -> Mapping[str, str]:
@@ -102,14 +102,14 @@ class VariableTypes:
 
     def find_environment(self, words: frozenset[str]) -> cel.Env:
         """Reuse an environment in which all these words have the same types as here."""
-        for known, env in self.schema.environments:
-            if all(known.get(word) == self.type_names.get(word) for word in words):
+        for cached_types, env in self.schema.environments:
+            if all(cached_types.get(word) == self.type_names.get(word) for word in words):
                 return env
         self.schema.environments.append((self.type_names, self.env))
         return self.env
 
     @staticmethod
-    def of(schema: FactsSchema) -> "VariableTypes":
+    def from_schema(schema: FactsSchema) -> "VariableTypes":
         return VariableTypes(schema, schema.types)
 
     def bind(self, name: str, kind: cel.Type) -> "VariableTypes":
@@ -118,7 +118,9 @@ class VariableTypes:
 
 @cache
 def _runtime_environment(names: frozenset[str]) -> cel.Env:
-    return cel.NewEnv(variables=dict.fromkeys(names, cel.Type.DYN), functions=_DECLARED, function_impls=_IMPLEMENTED)
+    return cel.NewEnv(
+        variables=dict.fromkeys(names, cel.Type.DYN), functions=_DECLARATIONS, function_impls=_IMPLEMENTATIONS
+    )
 
 
 @lru_cache(maxsize=4096)
@@ -146,12 +148,12 @@ class Expression:
         code = _QUOTED.sub('""', source)
         words = frozenset(_WORD.findall(code))
         kind = ANY_TYPE
-        if names.schema.checks:
+        if names.schema.check_types:
             kind = _check_types(names.find_environment(words), source, names).return_type()
         if expect and kind.name().partition("<")[0] not in ("DYN", expect):
-            remedy = "; use a comparison, such as x > 0" if expect == "BOOL" else ""
+            advice = "; use a comparison, such as x > 0" if expect == "BOOL" else ""
             raise InvalidExpression(
-                ExpressionError(f"must be {describe_type(expect)}, but is {describe_type(kind.name())}{remedy}")
+                ExpressionError(f"must be {describe_type(expect)}, but is {describe_type(kind.name())}{advice}")
             )
         called = _FUNCTIONS & frozenset(_CALL.findall(code))
         path = tuple(source.strip().split(".")) if _PATH.fullmatch(source.strip()) else ()
@@ -162,59 +164,63 @@ class Expression:
         return frozenset(function.reads for function in FUNCTIONS if function.reads and function.name in self.calls)
 
     @cached_property
-    def _steps(self) -> Steps | None:
-        return compile_steps(self.source)
+    def _compiled(self) -> CompiledExpression | None:
+        return compile_expression(self.source)
 
     def prepare(self) -> bool:
         """Compile it ahead of its first evaluation. Returns False if only the library can evaluate it."""
-        return self._steps is not None
+        return self._compiled is not None
 
-    def value(self, world: VariableValues, *, weight: int = MAX_WEIGHT) -> Any:
+    def value(self, variables: VariableValues, *, max_items: int = MAX_VALUE_ITEMS) -> Any:
         """The value in JSON types, or Unknown with a reason. Never raises."""
-        if self._steps is None:
-            return self.ask_library(world, weight=weight)
+        if self._compiled is None:
+            return self.evaluate_with_library(variables, max_items=max_items)
         try:
-            value = self._steps(world)
-        except NoValue as lack:
-            return _explain_no_value(lack, world, self.names)
-        except NoEvidence as lack:
-            return Unknown(sanitize_text(str(lack)), applies=not isinstance(lack, NotApplicable))
-        except (Undecided, RecursionError):
-            return self.ask_library(world, weight=weight)
+            value = self._compiled(variables)
+        except NoValue as error:
+            return _explain_no_value(error, variables, self.names)
+        except NoEvidence as error:
+            return Unknown(sanitize_text(str(error)), applies=not isinstance(error, NotApplicable))
+        except (NeedsLibrary, RecursionError):
+            return self.evaluate_with_library(variables, max_items=max_items)
         if value is True or value is False:
             return value
         # A reference into the facts is not a copy, so the size limit does not apply.
-        return value if not self._steps.makes and isinstance(value, list | dict) else check_plain_value(value, weight)
+        return (
+            value
+            if not self._compiled.creates_value and isinstance(value, list | dict)
+            else check_plain_value(value, max_items)
+        )
 
-    def ask_library(self, world: VariableValues, *, weight: int = MAX_WEIGHT) -> Any:
+    def evaluate_with_library(self, variables: VariableValues, *, max_items: int = MAX_VALUE_ITEMS) -> Any:
         """Like `value`, but evaluated by the CEL library, which is authoritative and about 30 times slower."""
         data = {}
         for name in self.names:
             with suppress(NoValue):
-                data[name] = world[name]
-        token = _READ.set(world.read)
+                data[name] = variables[name]
+        token = _PROBE_READER.set(variables.read)
         try:
             env, program = _compile_untyped(self.source, self.names)
             result = program.eval(env.Activation(data))
             if result.type() == cel.Type.ERROR:
-                return _explain_failure(str(result.value()), world, self.names)
-            return to_plain_value(result, weight)
+                return _explain_failure(str(result.value()), variables, self.names)
+            return to_plain_value(result, max_items)
         except (RuntimeError, MemoryError) as error:
-            return _explain_failure(str(error), world, self.names)
+            return _explain_failure(str(error), variables, self.names)
         finally:
-            _READ.reset(token)
+            _PROBE_READER.reset(token)
 
-    def looked_up(self, world: VariableValues) -> Any:
+    def look_up_path(self, variables: VariableValues) -> Any:
         name, *fields = self.path
         try:
-            value = world[name]
-        except NoValue as lack:
-            return _explain_no_value(lack, world, self.names)
-        for depth, place in enumerate(fields, 2):
-            if not isinstance(value, dict) or place not in value:
-                why = world.missing.get(".".join(self.path[:depth]))
-                return why or Unknown(f"{self.source}: the facts have no {place}")
-            value = value[place]
+            value = variables[name]
+        except NoValue as error:
+            return _explain_no_value(error, variables, self.names)
+        for depth, field_name in enumerate(fields, 2):
+            if not isinstance(value, dict) or field_name not in value:
+                reason = variables.missing.get(".".join(self.path[:depth]))
+                return reason or Unknown(f"{self.source}: the facts have no {field_name}")
+            value = value[field_name]
         return value
 
 
@@ -228,8 +234,8 @@ class Condition:
     def compile(source: str, names: VariableTypes) -> "Condition":
         return Condition(Expression.compile(source, names, expect="BOOL"))
 
-    def truth(self, world: VariableValues) -> Truth:
-        value = self.expression.value(world)
+    def evaluate(self, variables: VariableValues) -> Truth:
+        value = self.expression.value(variables)
         if value is True or value is False or isinstance(value, Unknown):
             return value
         return Unknown(sanitize_text(f"{self.expression.source} must be a boolean, but is {value!r}"))
@@ -249,14 +255,16 @@ def iterated_types(kind: cel.Type) -> tuple[cel.Type, cel.Type] | None:
 
 
 def _check_limits(source: str) -> None:
-    if len(source) > MAX_SOURCE:
-        raise InvalidExpression(ExpressionError(f"longer than {MAX_SOURCE} characters"))
+    if len(source) > MAX_SOURCE_LENGTH:
+        raise InvalidExpression(ExpressionError(f"longer than {MAX_SOURCE_LENGTH} characters"))
     if not source.strip():
         raise InvalidExpression(ExpressionError("is empty"))
-    sums = _QUOTED.sub("", source).count("+")
-    if sums > MAX_SUMS:
+    additions = _QUOTED.sub("", source).count("+")
+    if additions > MAX_ADDITIONS:
         raise InvalidExpression(
-            ExpressionError(f"has {sums} plus signs; at most {MAX_SUMS} are allowed: move part of it to a let variable")
+            ExpressionError(
+                f"has {additions} plus signs; at most {MAX_ADDITIONS} are allowed: move part of it to a let variable"
+            )
         )
     loops = len(_LOOP.findall(_QUOTED.sub("", source)))
     if loops > MAX_LOOPS:
@@ -272,23 +280,23 @@ def _check_types(env: cel.Env, source: str, names: VariableTypes) -> cel.Express
         raise explain_errors(str(error), names.types, names.schema.fields, source) from None
 
 
-def _explain_no_value(lack: NoValue, world: VariableValues, names: Iterable[str]) -> Unknown:
-    if lack.key:
-        parts = (world.missing.get(f"{name}.{lack.name}") for name in names)
-        return next(filter(None, parts), Unknown(sanitize_text(f"{lack.name} was not read")))
-    if lack.name:
-        return world.missing.get(lack.name, Unknown(f"{lack.name} was not run"))
+def _explain_no_value(error: NoValue, variables: VariableValues, names: Iterable[str]) -> Unknown:
+    if error.key:
+        parts = (variables.missing.get(f"{name}.{error.name}") for name in names)
+        return next(filter(None, parts), Unknown(sanitize_text(f"{error.name} was not read")))
+    if error.name:
+        return variables.missing.get(error.name, Unknown(f"{error.name} was not run"))
     return Unknown("a required value was not read (null)")
 
 
-def _explain_failure(said: str, world: VariableValues, names: Iterable[str]) -> Unknown:
-    if found := _NO_VALUE.search(said):
-        return _explain_no_value(NoValue(found[1]), world, names)
-    if "Iteration budget exceeded" in said:
+def _explain_failure(message: str, variables: VariableValues, names: Iterable[str]) -> Unknown:
+    if match := _NO_VALUE.search(message):
+        return _explain_no_value(NoValue(match[1]), variables, names)
+    if "Iteration budget exceeded" in message:
         return Unknown(f"the condition iterates over more than {MAX_ITEMS:,} items")
-    if missing := _NO_KEY.search(said):
-        return _explain_no_value(NoValue(missing[1], key=True), world, names)
-    if "No matching overloads" in said and "null_type" in said:
-        return _explain_no_value(NoValue(), world, names)
-    text = strip_status(said)
+    if missing := _NO_KEY.search(message):
+        return _explain_no_value(NoValue(missing[1], key=True), variables, names)
+    if "No matching overloads" in message and "null_type" in message:
+        return _explain_no_value(NoValue(), variables, names)
+    text = strip_status(message)
     return Unknown(sanitize_text(text.removeprefix(_NOT_APPLICABLE)), applies=not text.startswith(_NOT_APPLICABLE))

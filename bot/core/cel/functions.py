@@ -10,12 +10,12 @@ from cel_expr_python import cel
 
 from bot.core.errors import RequestError, suggest_name
 from bot.core.hosts.destination import find_destinations, parse_destination, read_destination
-from bot.core.numbers import round_as_spoken
+from bot.core.numbers import format_approximate
 from bot.core.visit.probe import NoEvidence, NotApplicable
 
 _INT, _DOUBLE, _STRING, _DYN = cel.Type.INT, cel.Type.DOUBLE, cel.Type.STRING, cel.Type.DYN
 _LIST = cel.Type.List(_DYN)
-_MAX_JOINED = 2_000
+_MAX_JOIN_LENGTH = 2_000
 HOST_NETNS = "host"
 """Stands for the id of the host's own network namespace, as it does in the parameters of actions."""
 
@@ -28,33 +28,33 @@ class CelFunction:
     """A CEL function. `reads` names the probe that a playbook must list in order to call it."""
 
     name: str
-    about: str
+    description: str
     overloads: tuple[tuple[tuple[cel.Type, ...], cel.Type], ...]
     apply: Callable[..., Any]
     """If `reads` is set, this takes a `ReadProbe` before the arguments of the call."""
     reads: str = ""
-    member: bool = False
-    place: tuple[str | int, ...] = ()
+    is_method: bool = False
+    lookup_path: tuple[str | int, ...] = ()
     """The path to the value in the probe's facts; an integer stands for that argument. `apply` handles a miss."""
     arguments: str = ""
 
     @property
-    def call(self) -> str:
-        return f"{'list.' if self.member else ''}{self.name}({self.arguments})"
+    def signature(self) -> str:
+        return f"{'list.' if self.is_method else ''}{self.name}({self.arguments})"
 
 
 def _read_namespace(read: ReadProbe, probe: str, netns: str) -> Mapping[str, Any]:
     """A probe's facts for one network namespace, given by its id or as "host"."""
     namespaces: Mapping[str, Mapping[str, Any]] = read(probe)["namespaces"]
     if netns == HOST_NETNS and netns not in namespaces:
-        netns = next((key for key, space in read("netns")["namespaces"].items() if space["host"]), netns)
+        netns = next((key for key, namespace in read("netns")["namespaces"].items() if namespace["host"]), netns)
     if netns not in namespaces:
         raise NoEvidence(f"{probe} has no data for network namespace {netns}")
     return namespaces[netns]
 
 
 def _make_counter_function(part: str, convert: Callable[[Any], Any]) -> Callable[[ReadProbe, str, str], Any]:
-    def look(read: ReadProbe, netns: str, name: str) -> Any:
+    def read_counter(read: ReadProbe, netns: str, name: str) -> Any:
         counters = _read_namespace(read, "tcp_ext", netns)
         if part not in counters:
             raise NoEvidence(f"tcp_ext has no {part} for network namespace {netns}")
@@ -64,13 +64,13 @@ def _make_counter_function(part: str, convert: Callable[[Any], Any]) -> Callable
             raise NoEvidence(f"{name} in network namespace {netns} decreased: the counters were reset")
         raise NotApplicable(f"this kernel has no counter {name}")
 
-    return look
+    return read_counter
 
 
 def _read_sysctl(read: ReadProbe, netns: str, key: str) -> str:
-    own, namespaces = _read_namespace(read, "sysctl_net", netns), read("sysctl_net")["namespaces"]
+    netns_values, namespaces = _read_namespace(read, "sysctl_net", netns), read("sysctl_net")["namespaces"]
     # Kernel-wide keys such as tcp_mem are listed only under the host's namespace.
-    value = next((space[key] for space in (own, *namespaces.values()) if key in space), None)
+    value = next((namespace[key] for namespace in (netns_values, *namespaces.values()) if key in namespace), None)
     if value is None:
         hint = _suggest_setting(key, frozenset(next(iter(namespaces.values()))))
         raise NoEvidence(f"{key} was not read in network namespace {netns}{hint}")
@@ -78,9 +78,9 @@ def _read_sysctl(read: ReadProbe, netns: str, key: str) -> str:
 
 
 @lru_cache(maxsize=64)
-def _suggest_setting(key: str, known: frozenset[str]) -> str:
+def _suggest_setting(key: str, known_keys: frozenset[str]) -> str:
     """Cached, because the same suggestion is needed for every namespace of a host."""
-    return suggest_name(key, known)
+    return suggest_name(key, known_keys)
 
 
 def _read_check(read: ReadProbe, name: str) -> Any:
@@ -107,10 +107,10 @@ def _sum_numbers(items: Sequence[Any]) -> Any:
     return sum(items)
 
 
-def _join_items(items: Sequence[Any], by: str) -> str:
-    text = by.join(str(item) for item in items[: _MAX_JOINED + 1])
-    if len(items) > _MAX_JOINED or len(text) > _MAX_JOINED:
-        raise NoEvidence(f"join() cannot take more than {_MAX_JOINED} items or characters: use take() first")
+def _join_items(items: Sequence[Any], separator: str) -> str:
+    text = separator.join(str(item) for item in items[: _MAX_JOIN_LENGTH + 1])
+    if len(items) > _MAX_JOIN_LENGTH or len(text) > _MAX_JOIN_LENGTH:
+        raise NoEvidence(f"join() cannot take more than {_MAX_JOIN_LENGTH} items or characters: use take() first")
     return text
 
 
@@ -124,9 +124,9 @@ def _count_repeats(items: Sequence[Any]) -> Sequence[str]:
 
 
 def _covers_destination(patterns: Sequence[Any], address: str, port: int = 0) -> bool:
-    seen = read_destination(address, port)
+    destination = read_destination(address, port)
     try:
-        return any(parse_destination(str(pattern)).covers(seen) for pattern in patterns)
+        return any(parse_destination(str(pattern)).covers(destination) for pattern in patterns)
     except RequestError as error:
         raise NoEvidence(f"covers(): {error}") from None
 
@@ -153,7 +153,7 @@ FUNCTIONS: tuple[CelFunction, ...] = (
         ((_TWO_STRINGS, _INT),),
         _make_counter_function("delta", int),
         reads="tcp_ext",
-        place=("namespaces", 0, "delta", 1),
+        lookup_path=("namespaces", 0, "delta", 1),
         arguments='netns, "Counter"',
     ),
     CelFunction(
@@ -162,7 +162,7 @@ FUNCTIONS: tuple[CelFunction, ...] = (
         ((_TWO_STRINGS, _DOUBLE),),
         _make_counter_function("rate", float),
         reads="tcp_ext",
-        place=("namespaces", 0, "rate", 1),
+        lookup_path=("namespaces", 0, "rate", 1),
         arguments='netns, "Counter"',
     ),
     CelFunction(
@@ -171,7 +171,7 @@ FUNCTIONS: tuple[CelFunction, ...] = (
         ((_TWO_STRINGS, _INT),),
         _make_counter_function("value", int),
         reads="tcp_ext",
-        place=("namespaces", 0, "value", 1),
+        lookup_path=("namespaces", 0, "value", 1),
         arguments='netns, "Counter"',
     ),
     CelFunction(
@@ -180,7 +180,7 @@ FUNCTIONS: tuple[CelFunction, ...] = (
         ((_TWO_STRINGS, _STRING),),
         _read_sysctl,
         reads="sysctl_net",
-        place=("namespaces", 0, 1),
+        lookup_path=("namespaces", 0, 1),
         arguments='netns, "key"',
     ),
     CelFunction(
@@ -189,7 +189,7 @@ FUNCTIONS: tuple[CelFunction, ...] = (
         (((_STRING,), _DYN),),
         _read_check,
         reads="checks",
-        place=("results", 0),
+        lookup_path=("results", 0),
         arguments='"name"',
     ),
     CelFunction(
@@ -210,34 +210,34 @@ FUNCTIONS: tuple[CelFunction, ...] = (
         "about",
         'a rounded number for messages: 496 becomes "about 500"',
         (((_INT,), _STRING), ((_DOUBLE,), _STRING)),
-        round_as_spoken,
+        format_approximate,
         arguments="n",
     ),
     CelFunction("min", "the smaller number", _NUMBERS, _compare_numbers(min), arguments="a, b"),
     CelFunction("max", "the larger number", _NUMBERS, _compare_numbers(max), arguments="a, b"),
-    CelFunction("sum", "the sum of a list of numbers", (((_LIST,), _DYN),), _sum_numbers, member=True),
+    CelFunction("sum", "the sum of a list of numbers", (((_LIST,), _DYN),), _sum_numbers, is_method=True),
     CelFunction(
         "take",
         "the first n items",
         (((_LIST, _INT), _LIST),),
         lambda items, count: items[: max(0, count)],
-        member=True,
+        is_method=True,
         arguments="n",
     ),
-    CelFunction("distinct", "the items without duplicates", (((_LIST,), _LIST),), _drop_repeats, member=True),
+    CelFunction("distinct", "the items without duplicates", (((_LIST,), _LIST),), _drop_repeats, is_method=True),
     CelFunction(
         "tally",
         'the distinct items with their counts, most frequent first: "10.0.0.9:443 (7 times)"',
         (((_LIST,), _LIST),),
         _count_repeats,
-        member=True,
+        is_method=True,
     ),
     CelFunction(
         "join",
         "the items joined into one string",
         (((_LIST, _STRING), _STRING),),
         _join_items,
-        member=True,
+        is_method=True,
         arguments='", "',
     ),
     CelFunction(
@@ -245,7 +245,7 @@ FUNCTIONS: tuple[CelFunction, ...] = (
         "whether a listed address, network or port matches this destination; the port may be part of the address",
         (((_LIST, _STRING, _INT), cel.Type.BOOL), ((_LIST, _STRING), cel.Type.BOOL)),
         _covers_destination,
-        member=True,
+        is_method=True,
         arguments="address, port",
     ),
     CelFunction(

@@ -14,12 +14,12 @@ _ACCESS = re.compile(
 
 
 def allow_missing_labels(source: str) -> str:
-    return _ACCESS.sub(_write_access, source) if ".labels" in source else source
+    return _ACCESS.sub(_rewrite_access, source) if ".labels" in source else source
 
 
-def _write_access(found: "re.Match[str]") -> str:
-    of = found["of"]
-    if of is None:
-        return found[0]
-    key = found["key"] or f'"{found["name"]}"'
-    return f'({key} in {of} ? {of}[{key}] : "")'
+def _rewrite_access(match: "re.Match[str]") -> str:
+    labels = match["of"]
+    if labels is None:
+        return match[0]
+    key = match["key"] or f'"{match["name"]}"'
+    return f'({key} in {labels} ? {labels}[{key}] : "")'

@@ -20,9 +20,9 @@ class Name(NamedTuple):
 
 
 class Select(NamedTuple):
-    """`of.field`. With `test`, whether there is such a field: `has(of.field)`."""
+    """`operand.field`. With `test`, whether there is such a field: `has(of.field)`."""
 
-    of: "Node"
+    operand: "Node"
     field: str
     test: bool = False
 
@@ -38,7 +38,7 @@ class Loop(NamedTuple):
     """A macro that evaluates `body` for each item. `where` selects the items of `map` with three arguments."""
 
     kind: str
-    over: "Node"
+    iterable: "Node"
     name: str
     body: "Node"
     where: "Node | None" = None
@@ -48,7 +48,7 @@ class Items(NamedTuple):
     """A list, or a map's alternating keys and values."""
 
     items: tuple["Node", ...]
-    pairs: bool = False
+    is_map: bool = False
 
 
 Node = Literal | Name | Select | Call | Loop | Items
@@ -69,15 +69,15 @@ _ESCAPED = {"n": "\n", "t": "\t"}
 _READ_LITERAL: Mapping[str, Callable[[str], Any]] = {
     "int": int,
     "float": float,
-    "text": lambda text: _ESCAPE.sub(lambda found: _ESCAPED.get(found[1], found[1]), text[1:-1]),
+    "text": lambda text: _ESCAPE.sub(lambda match: _ESCAPED.get(match[1], match[1]), text[1:-1]),
 }
-_LONGEST = {"int": 18, "float": 40, "text": 4_096}
+_MAX_LITERAL_LENGTH = {"int": 18, "float": 40, "text": 4_096}
 """Maximum length of a literal. A longer integer might not fit in 64 bits."""
 _BRACKETS = {"[": "]", "{": "}"}
 _CONSTANTS = {"true": True, "false": False, "null": None}
 _LEVELS = (("||",), ("&&",), ("==", "!=", "<", "<=", ">", ">=", "in"), ("+", "-"), ("*", "/", "%"))
 """Binary operators, from lowest to highest precedence."""
-_LEVEL_OF = {sign: level for level, signs in enumerate(_LEVELS) for sign in signs}
+_PRECEDENCE = {operator: level for level, operators in enumerate(_LEVELS) for operator in operators}
 
 
 class _NotSupported(Exception):
@@ -98,103 +98,103 @@ class _Parser:
         self._kind, self._text = next(self._tokens)
 
     def parse_all(self) -> Node:
-        found = self._parse_choice()
+        node = self._parse_conditional()
         if self._kind != "end":
             raise _NotSupported(self._text)
-        return found
+        return node
 
-    def _move(self) -> str:
+    def _advance(self) -> str:
         """Return the current token's text and advance."""
         text = self._text
         self._kind, self._text = next(self._tokens)
         return text
 
-    def _at(self, *texts: str) -> bool:
+    def _is_at(self, *texts: str) -> bool:
         return self._text in texts and self._kind in {"sign", "name"}
 
-    def _take(self, text: str) -> None:
-        if not self._at(text):
+    def _expect(self, text: str) -> None:
+        if not self._is_at(text):
             raise _NotSupported(self._text)
-        self._move()
+        self._advance()
 
-    def _take_name(self) -> str:
+    def _expect_name(self) -> str:
         if self._kind != "name":
             raise _NotSupported(self._text)
-        return self._move()
+        return self._advance()
 
-    def _parse_choice(self) -> Node:
+    def _parse_conditional(self) -> Node:
         condition = self._parse_binary()
-        if not self._at("?"):
+        if not self._is_at("?"):
             return condition
-        self._move()
+        self._advance()
         then = self._parse_binary()
-        self._take(":")
-        return Call("?:", (condition, then, self._parse_choice()))
+        self._expect(":")
+        return Call("?:", (condition, then, self._parse_conditional()))
 
-    def _parse_binary(self, loosest: int = 0) -> Node:
-        found = self._parse_unary()
-        while self._kind in {"sign", "name"} and (level := _LEVEL_OF.get(self._text, -1)) >= loosest:
-            found = Call(self._move(), (found, self._parse_binary(level + 1)))
-        return found
+    def _parse_binary(self, min_precedence: int = 0) -> Node:
+        node = self._parse_unary()
+        while self._kind in {"sign", "name"} and (level := _PRECEDENCE.get(self._text, -1)) >= min_precedence:
+            node = Call(self._advance(), (node, self._parse_binary(level + 1)))
+        return node
 
     def _parse_unary(self) -> Node:
-        if self._at("!", "-"):
-            sign = self._move()
-            if sign == "-" and self._kind in {"int", "float"}:  # part of the number, before any `.` or `[`
+        if self._is_at("!", "-"):
+            operator = self._advance()
+            if operator == "-" and self._kind in {"int", "float"}:  # part of the number, before any `.` or `[`
                 self._text = f"-{self._text}"
                 return self._parse_member()
-            return Call(f"{sign}x", (self._parse_unary(),))
+            return Call(f"{operator}x", (self._parse_unary(),))
         return self._parse_member()
 
     def _parse_member(self) -> Node:
-        found = self._parse_primary()
-        while self._at(".", "["):
-            if self._move() == "[":
-                found = Call("[]", (found, self._parse_choice()))
-                self._take("]")
+        node = self._parse_primary()
+        while self._is_at(".", "["):
+            if self._advance() == "[":
+                node = Call("[]", (node, self._parse_conditional()))
+                self._expect("]")
                 continue
-            name = self._take_name()
-            if not self._at("("):
-                found = Select(found, name)
+            name = self._expect_name()
+            if not self._is_at("("):
+                node = Select(node, name)
             elif name in LOOPS:
-                found = self._parse_loop(name, found)
+                node = self._parse_loop(name, node)
             else:
-                self._move()
-                found = Call(name, (found, *self._parse_items(")")))
-        return found
+                self._advance()
+                node = Call(name, (node, *self._parse_items(")")))
+        return node
 
-    def _parse_loop(self, kind: str, over: Node) -> Node:
-        self._take("(")
-        name = self._take_name()
-        self._take(",")
-        body, *more = self._parse_items(")")
-        if not more:
-            return Loop(kind, over, name, body)
-        if kind != "map" or len(more) > 1:
+    def _parse_loop(self, kind: str, iterable: Node) -> Node:
+        self._expect("(")
+        name = self._expect_name()
+        self._expect(",")
+        body, *extra_args = self._parse_items(")")
+        if not extra_args:
+            return Loop(kind, iterable, name, body)
+        if kind != "map" or len(extra_args) > 1:
             raise _NotSupported(kind)
-        return Loop(kind, over, name, more[0], where=body)
+        return Loop(kind, iterable, name, extra_args[0], where=body)
 
     def _parse_primary(self) -> Node:
-        kind, text = self._kind, self._move()
-        if kind in _READ_LITERAL and len(text) <= _LONGEST[kind]:
+        kind, text = self._kind, self._advance()
+        if kind in _READ_LITERAL and len(text) <= _MAX_LITERAL_LENGTH[kind]:
             return Literal(_READ_LITERAL[kind](text))
         if kind == "name":
             return self._parse_name(text)
         if text == "(":
-            found = self._parse_choice()
-            self._take(")")
-            return found
+            node = self._parse_conditional()
+            self._expect(")")
+            return node
         if text in _BRACKETS:
-            pairs = text == "{"
-            return Items(self._parse_items(_BRACKETS[text], pairs=pairs), pairs)
+            is_map = text == "{"
+            return Items(self._parse_items(_BRACKETS[text], is_map=is_map), is_map)
         raise _NotSupported(text)
 
     def _parse_name(self, text: str) -> Node:
         if text in _CONSTANTS:
             return Literal(_CONSTANTS[text])
-        if not self._at("("):
+        if not self._is_at("("):
             return Name(text)
-        self._move()
+        self._advance()
         args = self._parse_items(")")
         if text != "has":
             return Call(text, args)
@@ -202,24 +202,24 @@ class _Parser:
             raise _NotSupported(text)
         return args[0]._replace(test=True)
 
-    def _parse_items(self, end: str, *, pairs: bool = False) -> tuple[Node, ...]:
+    def _parse_items(self, end: str, *, is_map: bool = False) -> tuple[Node, ...]:
         items: list[Node] = []
-        while items or not self._at(end):
-            items.append(self._parse_choice())
-            if pairs:
-                self._take(":")
-                items.append(self._parse_choice())
-            if self._at(end):
+        while items or not self._is_at(end):
+            items.append(self._parse_conditional())
+            if is_map:
+                self._expect(":")
+                items.append(self._parse_conditional())
+            if self._is_at(end):
                 break
-            self._take(",")
-        self._move()
+            self._expect(",")
+        self._advance()
         return tuple(items)
 
 
 def _split_tokens(source: str) -> Iterator[tuple[str, str]]:
-    place = 0
-    while found := _TOKEN.match(source, place):
-        place = found.end()
-        kind = str(found.lastgroup)
-        yield kind, found[kind]
-    raise _NotSupported(source[place:])
+    offset = 0
+    while match := _TOKEN.match(source, offset):
+        offset = match.end()
+        kind = str(match.lastgroup)
+        yield kind, match[kind]
+    raise _NotSupported(source[offset:])

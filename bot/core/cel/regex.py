@@ -9,23 +9,23 @@ from typing import Any
 
 from cel_expr_python import cel
 
-LONGEST = 1_000
+MAX_PATTERN_LENGTH = 1_000
 
 
 @dataclass(frozen=True, slots=True)
 class Pattern:
-    """A pattern in RE2's syntax. Create it with `compiled`, which checks it."""
+    """A pattern in RE2's syntax. Create it with `parse`, which checks it."""
 
     source: str
 
     @staticmethod
-    def compiled(source: str) -> "Pattern":
+    def parse(source: str) -> "Pattern":
         """Check a pattern. Raises ValueError with RE2's message."""
-        if len(source) > LONGEST:
-            raise ValueError(f"longer than {LONGEST} characters")
-        answer = _match_with_re2("", source)  # unwrapped: the brackets of matches() could hide an unbalanced one
-        if answer not in (True, False):
-            raise ValueError(str(answer).partition("invalid regular expression: ")[2] or str(answer))
+        if len(source) > MAX_PATTERN_LENGTH:
+            raise ValueError(f"longer than {MAX_PATTERN_LENGTH} characters")
+        result = _match_with_re2("", source)  # unwrapped: the brackets of matches() could hide an unbalanced one
+        if result not in (True, False):
+            raise ValueError(str(result).partition("invalid regular expression: ")[2] or str(result))
         return Pattern(source)
 
     def matches(self, text: str) -> bool:
@@ -36,8 +36,8 @@ class Pattern:
 @lru_cache(maxsize=1_024)
 def search_text(text: str, pattern: str) -> bool | None:
     """Return None for an invalid pattern. Cached, because many hosts have the same names."""
-    found = _match_with_re2(text, pattern)
-    return found if isinstance(found, bool) else None
+    result = _match_with_re2(text, pattern)
+    return result if isinstance(result, bool) else None
 
 
 def _match_with_re2(text: str, pattern: str) -> Any:

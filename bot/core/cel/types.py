@@ -34,17 +34,17 @@ class FactsSchema:
     fields: Mapping[str, tuple[str, ...]]
     environments: list[tuple[Mapping[str, str], cel.Env]] = field(default_factory=list, compare=False)
     """Cached checker environments with their variable types. Each takes a millisecond to create."""
-    checks: bool = True
+    check_types: bool = True
     """Whether to type-check expressions. Checking all built-in playbooks takes a second."""
 
     @staticmethod
-    def of(models: Mapping[str, type[BaseModel]]) -> "FactsSchema":
+    def from_models(models: Mapping[str, type[BaseModel]]) -> "FactsSchema":
         file = _DescriptorFile()
         types = {name: cel.Type(file.message(model)) for name, model in models.items()}
         pool = descriptor_pool.DescriptorPool()
-        for known in (struct_pb2, wrappers_pb2):
+        for proto_module in (struct_pb2, wrappers_pb2):
             copy = descriptor_pb2.FileDescriptorProto()
-            known.DESCRIPTOR.CopyToProto(copy)
+            proto_module.DESCRIPTOR.CopyToProto(copy)
             pool.Add(copy)
         pool.Add(file.proto)
         return FactsSchema(pool, types, file.fields)
@@ -57,15 +57,15 @@ def parse_type(name: str) -> cel.Type:
     if name.startswith("MAP<"):
         key, _, value = name[4:-1].partition(", ")
         return cel.Type.Map(parse_type(key), parse_type(value))
-    known = getattr(cel.Type, name, None)
-    if isinstance(known, cel.Type):
-        return known
+    builtin = getattr(cel.Type, name, None)
+    if isinstance(builtin, cel.Type):
+        return builtin
     return cel.Type(name) if name.startswith(f"{_PACKAGE}.") else cel.Type.DYN
 
 
-def assume_types(names: Iterable[str]) -> FactsSchema:
+def make_untyped_schema(names: Iterable[str]) -> FactsSchema:
     """A schema without types, for expressions that are known to be valid."""
-    return FactsSchema(descriptor_pool.DescriptorPool(), dict.fromkeys(names, cel.Type.DYN), {}, checks=False)
+    return FactsSchema(descriptor_pool.DescriptorPool(), dict.fromkeys(names, cel.Type.DYN), {}, check_types=False)
 
 
 class _DescriptorFile:

@@ -7,21 +7,21 @@ from cel_expr_python import cel
 
 from bot.core.visit.probe import Unknown
 
-MAX_TEXT = 2_000
-MAX_WEIGHT = 20_000
+MAX_TEXT_LENGTH = 2_000
+MAX_VALUE_ITEMS = 20_000
 """Maximum number of items in a computed value."""
 
 
-def to_plain_value(value: cel.Value, weight: int) -> Any:
-    """The value in JSON types, or Unknown if it has more than `weight` items or no JSON type."""
-    left = weight
+def to_plain_value(value: cel.Value, max_items: int) -> Any:
+    """The value in JSON types, or Unknown if it has more than `max_items` items or no JSON type."""
+    remaining = max_items
 
     def convert(packed: cel.Value) -> Any:
         # Shared parts are copied, so count while converting rather than afterwards.
-        nonlocal left
-        left -= 1
-        if left < 0:
-            raise OverflowError(f"the value is too large (more than {weight} items)")
+        nonlocal remaining
+        remaining -= 1
+        if remaining < 0:
+            raise OverflowError(f"the value is too large (more than {max_items} items)")
         item = packed.value()
         if isinstance(item, list):
             return [convert(part) for part in item]
@@ -32,25 +32,25 @@ def to_plain_value(value: cel.Value, weight: int) -> Any:
         raise TypeError(f"a value of type {type(item).__name__} cannot be used")
 
     try:
-        return check_plain_value(convert(value), weight)
+        return check_plain_value(convert(value), max_items)
     except (OverflowError, TypeError) as error:
         return Unknown(str(error))
 
 
-def check_plain_value(value: Any, weight: int) -> Any:
+def check_plain_value(value: Any, max_items: int) -> Any:
     """Return a value that is already in JSON types, or Unknown if it is too large or not finite."""
     if type(value) is int or value is True or value is False:
         return value
-    left, waiting = weight, [value]
-    while waiting and left >= 0:
-        item = waiting.pop()
-        left -= 1
+    remaining, pending = max_items, [value]
+    while pending and remaining >= 0:
+        item = pending.pop()
+        remaining -= 1
         if type(item) is dict:
-            waiting.extend(item.values())
+            pending.extend(item.values())
         elif type(item) is list:
-            waiting.extend(item)
-        elif type(item) is str and len(item) > MAX_TEXT:
-            return Unknown(f"the string is too long (more than {MAX_TEXT} characters)")
+            pending.extend(item)
+        elif type(item) is str and len(item) > MAX_TEXT_LENGTH:
+            return Unknown(f"the string is too long (more than {MAX_TEXT_LENGTH} characters)")
         elif type(item) is float and not math.isfinite(item):
             return Unknown("not a finite number (division by zero?)")
-    return value if left >= 0 else Unknown(f"the value is too large (more than {weight} items)")
+    return value if remaining >= 0 else Unknown(f"the value is too large (more than {max_items} items)")

@@ -17,14 +17,14 @@ class NoValue(Exception):
         self.name, self.key = name, key
 
 
-class Computed(Protocol):
+class LetExpression(Protocol):
     """The expression of a `let` value."""
 
     @property
     def names(self) -> frozenset[str]:
         """The variables that it uses."""
 
-    def value(self, world: "VariableValues") -> Any:
+    def value(self, variables: "VariableValues") -> Any:
         """Its plain value, or Unknown."""
 
 
@@ -41,63 +41,63 @@ class VariableValues:
         values: Mapping[str, Any] | None = None,
         missing: Mapping[str, Unknown] | None = None,
         host: str = "",
-        lets: Mapping[str, Computed] | None = None,
+        lets: Mapping[str, LetExpression] | None = None,
     ) -> None:
         self.values: dict[str, Any] = dict(values or {})
         self.missing, self.host, self.lets, self.left = missing or {}, host, lets or {}, MAX_ITEMS
 
-    def bind(self, values: Mapping[str, Any], lets: Mapping[str, Computed] | None = None) -> "VariableValues":
+    def bind(self, values: Mapping[str, Any], lets: Mapping[str, LetExpression] | None = None) -> "VariableValues":
         """Return a copy with more variables. An Unknown value marks its name as missing."""
         bound = VariableValues(self.values, self.missing, self.host, self.lets)
         for name, value in values.items():
             bound._set(name, value)
         if not lets:
             return bound
-        hidden = bound._find_hidden(lets)
-        if _need_order(lets, hidden):
+        shadowed = bound._find_shadowed(lets)
+        if _needs_eager_evaluation(lets, shadowed):
             for name, computed in lets.items():
                 bound._set(name, computed.value(bound))
             return bound
-        bound._forget(hidden)
+        bound._unbind(shadowed)
         bound.lets = {**bound.lets, **lets} if bound.lets else lets
         return bound
 
     def bind_each(
-        self, names: Sequence[str], items: Iterable[Sequence[Any]], lets: Mapping[str, Computed]
+        self, names: Sequence[str], items: Iterable[Sequence[Any]], lets: Mapping[str, LetExpression]
     ) -> Iterator["VariableValues"]:
         """Yield the variables with each item bound in turn. The object is reused: call `bind` to keep a copy."""
-        own = (*names, *lets)
-        here, hidden = self, self._find_hidden(own)
-        if hidden:
-            if not lets.keys().isdisjoint(names) or _need_order(lets, hidden):
+        local_names = (*names, *lets)
+        scope, shadowed = self, self._find_shadowed(local_names)
+        if shadowed:
+            if not lets.keys().isdisjoint(names) or _needs_eager_evaluation(lets, shadowed):
                 yield from (self.bind(dict(zip(names, item, strict=True)), lets) for item in items)
                 return
-            here = self.bind({})
-            here._forget(hidden)
-        known, outer, missing = here.values, here.lets, here.missing
-        size = len(known) + len(names)
-        here.lets = {**outer, **lets} if outer else lets
+            scope = self.bind({})
+            scope._unbind(shadowed)
+        values, outer, missing = scope.values, scope.lets, scope.missing
+        size = len(values) + len(names)
+        scope.lets = {**outer, **lets} if outer else lets
         try:
             for item in items:
-                known.update(zip(names, item, strict=True))
-                yield here
-                if len(known) > size or here.missing is not missing:  # a `let` was evaluated for this item
-                    here.missing = missing
-                    here._forget(lets)
+                values.update(zip(names, item, strict=True))
+                yield scope
+                if len(values) > size or scope.missing is not missing:  # a `let` was evaluated for this item
+                    scope.missing = missing
+                    scope._unbind(lets)
         finally:
-            here.lets, here.missing = outer, missing
-            here._forget(own)
+            scope.lets, scope.missing = outer, missing
+            scope._unbind(local_names)
 
-    def _find_hidden(self, names: Iterable[str]) -> frozenset[str]:
-        known, missing = self.values, self.missing
-        return frozenset([name for name in names if name in known or name in missing])
+    def _find_shadowed(self, names: Iterable[str]) -> frozenset[str]:
+        values, missing = self.values, self.missing
+        return frozenset([name for name in names if name in values or name in missing])
 
-    def _forget(self, names: Iterable[str]) -> None:
+    def _unbind(self, names: Iterable[str]) -> None:
         for name in names:
             if name in self.values:
                 del self.values[name]
             if name in self.missing:
-                self.missing = {other: why for other, why in self.missing.items() if other != name}
+                self.missing = {other: reason for other, reason in self.missing.items() if other != name}
 
     def _set(self, name: str, value: Any) -> None:
         if isinstance(value, Unknown):
@@ -111,9 +111,9 @@ class VariableValues:
             return self.values[name]
         if name in self.missing or name not in self.lets:
             raise NoValue(name)
-        left = self.left
+        budget = self.left
         value = self.lets[name].value(self)
-        self.left = left
+        self.left = budget
         self._set(name, value)
         if isinstance(value, Unknown):
             raise NoValue(name)
@@ -123,14 +123,14 @@ class VariableValues:
         """Return a probe's facts. Raises NoEvidence or NotApplicable."""
         if probe in self.values:
             return self.values[probe]
-        why = self.missing.get(probe, Unknown(f"{probe} was not run"))
-        raise NoEvidence(why.reason) if why.applies else NotApplicable(why.reason)
+        reason = self.missing.get(probe, Unknown(f"{probe} was not run"))
+        raise NoEvidence(reason.reason) if reason.applies else NotApplicable(reason.reason)
 
 
-def _need_order(lets: Mapping[str, Computed], hidden: frozenset[str]) -> bool:
+def _needs_eager_evaluation(lets: Mapping[str, LetExpression], shadowed: frozenset[str]) -> bool:
     """Whether a `let` shadows a name that it or an earlier `let` uses, which rules out lazy evaluation."""
-    for name, computed in lets.items() if hidden else ():
-        if not hidden.isdisjoint(computed.names):
+    for name, computed in lets.items() if shadowed else ():
+        if not shadowed.isdisjoint(computed.names):
             return True
-        hidden -= {name}
+        shadowed -= {name}
     return False

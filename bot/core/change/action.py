@@ -40,7 +40,7 @@ class Refused:
 class Action(Generic[P]):
     """One kind of change. `plan` is pure; it needs the probes in `reads`, and uses those in `may_read` if present.
 
-    An action that refuses to set certain states provides `judge_undo`, because a rollback could restore such a state.
+    An action that refuses to set certain states provides `evaluate_undo`, because a rollback could restore such a state.
     It is called for every requested rollback with the change's parameters and plan: `precondition` describes the state
     to be restored, and `inverse` has the commands. It returns why that state is refused, or None.
     """
@@ -50,23 +50,23 @@ class Action(Generic[P]):
     params: type[P]
     reads: tuple[str, ...]
     plan: Callable[[P, Snapshot], Plan | Refused]
-    judge_undo: Callable[[P, Plan], Refused | None] | None = None
+    evaluate_undo: Callable[[P, Plan], Refused | None] | None = None
     may_read: tuple[str, ...] = ()
-    judge_params: Callable[[Mapping[str, Any]], Mapping[str, str]] | None = None
+    validate_params: Callable[[Mapping[str, Any]], Mapping[str, str]] | None = None
     """Returns, by parameter name, why a value would be refused on every host. It is called when a playbook is loaded,
     with the parameters that do not depend on the host."""
-    judge_offer: Callable[[Mapping[str, Any]], Mapping[str, str]] | None = None
-    """Like `judge_params`, for rules that apply only to offers in playbooks."""
+    validate_offer: Callable[[Mapping[str, Any]], Mapping[str, str]] | None = None
+    """Like `validate_params`, for rules that apply only to offers in playbooks."""
     guide: Guide | None = None
     """How users request it directly. Without a guide, they type the parameters as playbooks do."""
-    completes: bool = False
+    activates_settings: bool = False
     """Whether it activates earlier settings, as a reload does. When a fix that ends with it is rolled back, it runs
     again after the other steps."""
     reads_late: tuple[str, ...] = ()
     """Probes that are read in a short visit of their own, only when this action is about to be proposed."""
     package: str = ""
     """The plugin that provides it, with its version. netdiag sets this when it loads the plugin."""
-    judge_result: Callable[[P, Snapshot], str] | None = None
+    evaluate_result: Callable[[P, Snapshot], str] | None = None
     """Checks whether an applied change will last, from a new visit with `reads` and `reads_late`. It is called only for
     plans that wait (`Plan.takes`), and returns "" if there is nothing to report."""
     commands: tuple[Command, ...] = ()

@@ -62,37 +62,37 @@ def describe_action(action: Action[Any]) -> ActionHelp:
 
 def describe_parameters(action: Action[Any]) -> tuple[ParameterHelp, ...]:
     schema, guide = action.params.model_json_schema(), action.guide
-    texts, needed = read_field_texts(action.params), schema.get("required", ())
-    found = []
-    for name, part in schema.get("properties", {}).items():
-        netns = name == "netns"
+    texts, required_names = read_field_texts(action.params), schema.get("required", ())
+    parameters = []
+    for name, field_schema in schema.get("properties", {}).items():
+        is_netns = name == "netns"
         parameter = ParameterHelp(
             name=name,
-            takes=_describe_values(part),
+            takes=_describe_values(field_schema),
             about=" ".join(texts.get(name, "").split()),
-            required=name in needed and not netns and not (guide and name in guide.finds),
-            default="host" if netns else str(part["default"]).lower() if "default" in part else "",
+            required=name in required_names and not is_netns and not (guide and name in guide.discovered_params),
+            default="host" if is_netns else str(field_schema["default"]).lower() if "default" in field_schema else "",
             example=guide.example.get(name, "") if guide else "",
-            choices=tuple(map(str, part.get("enum", ()))),
-            known=dict(guide.known.get(name, {})) if guide else {},
-            found=bool(guide and name in guide.finds),
-            sets=bool(guide and name in guide.sets),
+            choices=tuple(map(str, field_schema.get("enum", ()))),
+            known=dict(guide.known_values.get(name, {})) if guide else {},
+            found=bool(guide and name in guide.discovered_params),
+            sets=bool(guide and name in guide.value_params),
         )
-        found.append(parameter)
-    return tuple(sorted(found, key=lambda one: (not one.required, one.sets)))
+        parameters.append(parameter)
+    return tuple(sorted(parameters, key=lambda parameter_help: (not parameter_help.required, parameter_help.sets)))
 
 
-def _describe_values(part: Mapping[str, Any]) -> str:
-    if "enum" in part:
-        *first, last = (str(one) for one in part["enum"] if one != "")
+def _describe_values(field_schema: Mapping[str, Any]) -> str:
+    if "enum" in field_schema:
+        *first, last = (str(item) for item in field_schema["enum"] if item != "")
         return f"{', '.join(first)} or {last}" if first else last
-    least, most = part.get("minimum"), part.get("maximum")
-    if (above := part.get("exclusiveMinimum")) is not None:
-        least = above + 1
-    if part.get("type") == "integer":
-        limits = f" from {least}" * (least is not None) + f" to {most}" * (most is not None)
+    minimum, maximum = field_schema.get("minimum"), field_schema.get("maximum")
+    if (exclusive_minimum := field_schema.get("exclusiveMinimum")) is not None:
+        minimum = exclusive_minimum + 1
+    if field_schema.get("type") == "integer":
+        limits = f" from {minimum}" * (minimum is not None) + f" to {maximum}" * (maximum is not None)
         return f"a number{limits}"
-    if part.get("type") == "boolean":
+    if field_schema.get("type") == "boolean":
         return "true or false"
-    longest = part.get("maxLength")
-    return f"text of at most {longest} characters" if longest else "text"
+    max_length = field_schema.get("maxLength")
+    return f"text of at most {max_length} characters" if max_length else "text"

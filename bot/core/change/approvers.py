@@ -7,30 +7,30 @@ from bot.core.change.approval.record import ChangeRecord
 from bot.core.change.approval.votes import may_requester_vote
 from bot.core.change.policy import Policy
 
-MAX_ASKED = 3
+MAX_MENTIONED = 3
 """The most people to ask by name. Above this, their groups are mentioned instead."""
 
 
 @dataclass(frozen=True, slots=True)
 class Approver:
-    """A person or a group. `slack` is the id to mention (U…, W…, S…), or "" if Slack does not know them."""
+    """A person or a group. `slack_id` is the id to mention (U…, W…, S…), or "" if Slack does not know them."""
 
     name: str
-    slack: str = ""
+    slack_id: str = ""
 
 
 def list_missing_approvers(record: ChangeRecord, policy: Policy) -> tuple[Approver, ...]:
-    own = set() if may_requester_vote(record, policy) else {record.change.requester}
-    out = {vote.person for vote in record.votes} | own
-    return name_approvers(policy, record.groups, out)
+    requesters = set() if may_requester_vote(record, policy) else {record.change.requester}
+    excluded = {vote.person for vote in record.votes} | requesters
+    return select_approvers(policy, record.groups, excluded)
 
 
-def name_approvers(policy: Policy, names: Sequence[str], out: Collection[str]) -> tuple[Approver, ...]:
+def select_approvers(policy: Policy, names: Sequence[str], excluded: Collection[str]) -> tuple[Approver, ...]:
     groups = [(name, policy.groups[name]) for name in names if name in policy.groups]
-    people = dict.fromkeys(person for _, group in groups for person in group.people if person not in out)
-    outside = [Approver(name, group.slack_usergroup) for name, group in groups if group.slack_usergroup]
-    if len(people) + len(outside) <= MAX_ASKED:
-        return (*(Approver(name, find_slack_id(policy, name)) for name in people), *outside)
+    people = dict.fromkeys(person for _, group in groups for person in group.people if person not in excluded)
+    slack_groups = [Approver(name, group.slack_usergroup) for name, group in groups if group.slack_usergroup]
+    if len(people) + len(slack_groups) <= MAX_MENTIONED:
+        return (*(Approver(name, find_slack_id(policy, name)) for name in people), *slack_groups)
     return tuple(Approver(name, group.slack_usergroup or "") for name, group in groups)
 
 

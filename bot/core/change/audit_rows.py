@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.wording import label_steps
-from bot.core.people import is_program, name_actor
+from bot.core.people import format_actor, is_automated
 from bot.core.text import sanitize_text
 
 
@@ -35,9 +35,9 @@ class AuditActivity(NamedTuple):
 def build_audit_row(record: ChangeRecord, outcome: str) -> AuditRow:
     change = record.change
     title = f"rollback: {label_steps(change)}" if change.reverts else label_steps(change)
-    key = record.asker if is_program(record.asker) else change.requester
+    key = record.asker if is_automated(record.asker) else change.requester
     return AuditRow(
-        *(record.intent_at or change.created, change.host, title, name_actor(key), record.voters),
+        *(record.intent_at or change.created, change.host, title, format_actor(key), record.voters),
         *(record.denied_by or "", outcome, change.reason or change.because, change.id),
     )
 
@@ -45,7 +45,7 @@ def build_audit_row(record: ChangeRecord, outcome: str) -> AuditRow:
 def list_participants(record: ChangeRecord) -> set[str]:
     """The names and actor keys of everyone who requested, approved or denied a change, in lower case."""
     voters = (name for vote in record.votes for name in (vote.person, vote.actor))
-    program = record.asker.partition(":")[2].split("/") if is_program(record.asker) else ()
+    program = record.asker.partition(":")[2].split("/") if is_automated(record.asker) else ()
     return {name.lower() for name in (record.change.requester, record.asker, record.denied_by or "", *voters, *program)}
 
 

@@ -22,7 +22,7 @@ class CompareMode(StrEnum):
     DIFFERS = "differs"
 
 
-def _later(default: Any = "", **limits: Any) -> Any:
+def _omit_if_empty(default: Any = "", **limits: Any) -> Any:
     """A field that older changes lack. It is omitted while empty, which keeps their hash and their format."""
     return Field(default=default, exclude_if=lambda value: not value, **limits)
 
@@ -35,7 +35,7 @@ class HostCheck(FrozenModel):
     argv: Argv
     expect: str
     compare: CompareMode = CompareMode.EQUALS
-    namespace: str = _later()
+    namespace: str = _omit_if_empty()
     """The label of the network namespace, if this check reads the configuration entry that the change sets."""
 
 
@@ -48,10 +48,10 @@ class Undo(FrozenModel):
     not_fixed: str = ""
     risk: Risk | None = None
     """None: the risk of the change itself."""
-    title: str = _later()
-    does: str = _later()
-    done: str = _later()
-    runs: Argv = _later(())
+    title: str = _omit_if_empty()
+    does: str = _omit_if_empty()
+    done: str = _omit_if_empty()
+    runs: Argv = _omit_if_empty(())
     """These four are like those of `Plan`."""
 
 
@@ -85,30 +85,30 @@ class Plan(FrozenModel):
     rests: int = Field(default=0, ge=0, le=600)
     """Seconds to wait after the proposal before anything is written. The precondition then proves that the state is
     stable, and not someone's work in progress."""
-    undo: Undo | None = _later(None)
-    lasting: tuple[Argv, ...] = _later(())
+    undo: Undo | None = _omit_if_empty(None)
+    lasting: tuple[Argv, ...] = _omit_if_empty(())
     """Commands that run only after the change is confirmed, such as writing the file that makes it persistent. They may
     run more than once. If one fails, the change stays applied and is reported as not persistent."""
-    lasts: tuple[HostCheck, ...] = _later(())
+    lasts: tuple[HostCheck, ...] = _omit_if_empty(())
     """Checks that must hold after `lasting` has run, and are not used otherwise."""
-    step_limit: int = _later(0, ge=0, le=600)
+    step_limit: int = _omit_if_empty(0, ge=0, le=600)
     """The timeout of one step in seconds, if it is longer than the default (0). A reversible step is then killed and
     rolled back. Any other step keeps running, and the change stays in progress."""
-    title: str = _later()
+    title: str = _omit_if_empty()
     """A short instruction without the host: "raise somaxconn 128 → 4096", "restart nginx"."""
-    does: str = _later()
+    does: str = _omit_if_empty()
     """The effect, in one sentence with figures."""
-    told: tuple[str, ...] = _later(())
+    told: tuple[str, ...] = _omit_if_empty(())
     """One sentence for each of `steps`, where the commands are too long to read on a phone."""
-    bare_summary: str = _later()
+    bare_summary: str = _omit_if_empty()
     """For a rollback: `summary` without the ID of the change that it reverts."""
-    keep: str = _later()
+    keep: str = _omit_if_empty()
     """Why it is not persistent, or how to make it so: "/etc/sysctl.conf:12 sets 128 at boot."."""
-    done: str = _later()
+    done: str = _omit_if_empty()
     """The title as a result: "somaxconn 128 → 4096", "nginx.service restarted". Without it, the title is shown."""
-    other_sysctl: str = _later()
+    other_sysctl: str = _omit_if_empty()
     """The key that it sets, if netdiag has no safe range for that key. The policy must list it in `other_sysctls`."""
-    runs: Argv = _later(())
+    runs: Argv = _omit_if_empty(())
     """The command that the host runs for a step that only names a declared script."""
 
     @property
@@ -127,12 +127,12 @@ class FollowUp(FrozenModel):
     params: Mapping[str, Any]
     say: str = ""
     then: "FollowUp | None" = None
-    title: str = _later()
-    expected: bool = _later(False)
+    title: str = _omit_if_empty()
+    expected: bool = _omit_if_empty(False)
     """Whether this step is always needed, and so is counted as part of the fix ("step 1 of 2")."""
-    together: bool = _later(False)
+    together: bool = _omit_if_empty(False)
     """Whether it is approved with the step before it, where one approval can cover both."""
-    keeps: bool = _later(False)
+    keeps: bool = _omit_if_empty(False)
     """As `Change.keeps`, for the steps after it."""
 
 
@@ -188,43 +188,43 @@ class Change(FrozenModel):
     then: FollowUp | None = None
     """What to offer next if the symptom remains after this change and its later steps."""
     reverts: str | None = None
-    because: str = _later()
-    say: str = _later()
+    because: str = _omit_if_empty()
+    say: str = _omit_if_empty()
     """The playbook's note to approvers: "Helps if the server requests a longer backlog"."""
-    step: int = _later(0, ge=0)
+    step: int = _omit_if_empty(0, ge=0)
     """Which step of a fix this is, counted from 1. 0: it is the only one."""
-    steps: int = _later(0, ge=0)
-    reason: str = _later()
+    steps: int = _omit_if_empty(0, ge=0)
+    reason: str = _omit_if_empty()
     """The requester's reason, or the reason for an automatic rollback. Empty for a fix that a finding offers."""
-    later: tuple[LaterStep, ...] = _later(())
+    later: tuple[LaterStep, ...] = _omit_if_empty(())
     """The steps that belong to it, in order (`bot.core.change.sequence`). One approval covers all of them."""
-    keeps: bool = _later(False)
+    keeps: bool = _omit_if_empty(False)
     """Whether applied steps are kept if a later step fails. Otherwise they are rolled back in reverse order."""
-    others: tuple[OtherHost, ...] = _later(())
+    others: tuple[OtherHost, ...] = _omit_if_empty(())
     """The hosts that follow if this one succeeds. One approval covers all of them."""
-    follows: str = _later()
+    follows: str = _omit_if_empty()
     """The ID of the change whose approval covers this one."""
 
-    def canonical(self) -> bytes:
+    def canonical_json(self) -> bytes:
         document = self.model_dump(mode="json", by_alias=True)
         # Release 0.1.0 lacked these fields, and later releases serialize them even when they are 0.
-        for later in ("takes", "rests"):
-            if not document["plan"][later]:
-                del document["plan"][later]
+        for field_name in ("takes", "rests"):
+            if not document["plan"][field_name]:
+                del document["plan"][field_name]
         return write_canonical_json(document)
 
     @property
     def digest(self) -> str:
-        return hashlib.sha256(self.canonical()).hexdigest()
+        return hashlib.sha256(self.canonical_json()).hexdigest()
 
 
-def list_expected_steps(then: FollowUp | None) -> tuple[FollowUp, ...]:
-    return (then, *list_expected_steps(then.then)) if then is not None and then.expected else ()
+def list_expected_steps(follow_up: FollowUp | None) -> tuple[FollowUp, ...]:
+    return (follow_up, *list_expected_steps(follow_up.then)) if follow_up is not None and follow_up.expected else ()
 
 
-def number_steps(then: FollowUp | None, before: Change | None = None) -> tuple[int, int]:
-    """(step, steps) of the change between `before` and `then`, or (0, 0) if it is alone. Fallbacks are not counted."""
-    if before is not None and before.step and before.then is not None and before.then.expected:
-        return before.step + 1, max(before.steps, before.step + 1)
-    later = len(list_expected_steps(then))
-    return (1, 1 + later) if later else (0, 0)
+def number_steps(follow_up: FollowUp | None, previous: Change | None = None) -> tuple[int, int]:
+    """(step, steps) of the change between `previous` and `follow_up`, or (0, 0) if it is alone. Fallbacks are not counted."""
+    if previous is not None and previous.step and previous.then is not None and previous.then.expected:
+        return previous.step + 1, max(previous.steps, previous.step + 1)
+    remaining = len(list_expected_steps(follow_up))
+    return (1, 1 + remaining) if remaining else (0, 0)

@@ -11,9 +11,9 @@ from bot.core.change.change import Argv
 NUMBER = "0|[1-9][0-9]*"
 NAME = "[A-Za-z0-9_][A-Za-z0-9_.@-]*"
 ADDRESS = "[0-9]+[.][0-9.]+|[0-9a-fA-F]*:[0-9a-fA-F:.]*"
-CONFIDENTIAL = "secret|_key$"
+SECRET_SYSCTL_PATTERN = "secret|_key$"
 """Matches the sysctls that hold secrets."""
-HOLE = re.compile(r"<(?:([a-z-]+):)?([a-z]+(?:\.\.\.)?)>")
+PLACEHOLDER = re.compile(r"<(?:([a-z-]+):)?([a-z]+(?:\.\.\.)?)>")
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,31 +38,31 @@ class Command:
     netns: bool = False
     types: Mapping[str, str] = field(default_factory=dict)
 
-    def list_holes(self) -> Mapping[str, str]:
+    def list_placeholders(self) -> Mapping[str, str]:
         """The type of each hole, in order."""
-        holes = HOLE.findall(self.template)
-        types = {name: (self.types.get(name, NUMBER), keyword) for keyword, name in holes}
+        placeholders = PLACEHOLDER.findall(self.template)
+        types = {name: (self.types.get(name, NUMBER), keyword) for keyword, name in placeholders}
         return {name: f"({kind})?" if optional else kind for name, (kind, optional) in types.items()}
 
     def match(self, argv: Argv) -> list[str] | None:
         """The values of the holes, or None if `argv` has another shape. The gate checks them again."""
-        holes = list(self.list_holes())
+        placeholders = list(self.list_placeholders())
         seen: set[str] = set()
 
         def capture(name: str) -> str:
-            group, repeated = f"h{holes.index(name)}", name in seen
+            group, repeated = f"h{placeholders.index(name)}", name in seen
             seen.add(name)
             kind = ".+" if name.endswith("...") else self.types.get(name, NUMBER).partition("!")[0]
             return f"(?P={group})" if repeated else f"(?P<{group}>{kind})"
 
         pattern = ""
         for word in shlex.split(self.template):
-            first, *rest = HOLE.split(word)
+            first, *rest = PLACEHOLDER.split(word)
             parts = zip(rest[::3], rest[1::3], rest[2::3], strict=True)
             inner = "".join((f"{key}\0" if key else "") + capture(name) + re.escape(text) for key, name, text in parts)
-            pattern += f"(?:{re.escape(first)}{inner}\0)" + "?" * bool(HOLE.fullmatch(word))
-        found = re.fullmatch(pattern, "\0".join((*argv, "")))
-        return [(value or "").replace("\0", ";") for value in found.groupdict().values()] if found else None
+            pattern += f"(?:{re.escape(first)}{inner}\0)" + "?" * bool(PLACEHOLDER.fullmatch(word))
+        matched = re.fullmatch(pattern, "\0".join((*argv, "")))
+        return [(value or "").replace("\0", ";") for value in matched.groupdict().values()] if matched else None
 
 
 def write_script_call(script: str, arguments: str = "") -> str:

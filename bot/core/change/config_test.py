@@ -9,7 +9,7 @@ from bot.core.visit.scripts import read_script
 TEST_CONFIG_COMMAND = "netdiag-test-config"
 """The command of a plan for which the host program runs `TEST_CONFIG`. Its argument is the service."""
 
-TESTS = {
+CONFIG_TESTS = {
     "nginx": "nginx -t",
     "haproxy": "haproxy -c",
     "php-fpm": "php-fpm -t",

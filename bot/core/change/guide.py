@@ -25,15 +25,15 @@ class Guide:
     """Example parameters, as a user would type them."""
     undo: str = ""
     """What a rollback restores. Empty if the action is irreversible."""
-    sets: frozenset[str] = frozenset()
+    value_params: frozenset[str] = frozenset()
     """The parameters that give the new value. All others identify the target."""
-    known: Mapping[str, Mapping[str, str]] = field(default_factory=lambda: MappingProxyType({}))
+    known_values: Mapping[str, Mapping[str, str]] = field(default_factory=lambda: MappingProxyType({}))
     """By parameter, the values that are known without reading a host, each with its limits."""
-    finds: frozenset[str] = frozenset()
+    discovered_params: frozenset[str] = frozenset()
     """The parameters that `complete` finds on the host."""
-    read: Callable[[Mapping[str, Any]], Mapping[str, Any]] = lambda typed: typed
+    expand_shorthand: Callable[[Mapping[str, Any]], Mapping[str, Any]] = lambda raw_params: raw_params
     """Expands shorthand parameters. Raises RequestError."""
-    complete: Callable[[Mapping[str, Any], Snapshot], Mapping[str, Any]] = lambda typed, _seen: typed
+    complete: Callable[[Mapping[str, Any], Snapshot], Mapping[str, Any]] = lambda raw_params, _snapshot: raw_params
     """Completes the parameters from the host's facts: `nginx` becomes `nginx.service`."""
-    list_targets: Callable[[Snapshot], Sequence[Target]] = lambda _seen: ()
+    list_targets: Callable[[Snapshot], Sequence[Target]] = lambda _snapshot: ()
     """Lists what can currently be changed on a host."""

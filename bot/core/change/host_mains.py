@@ -3,7 +3,7 @@
 The rollback must work on a host where nothing can be written, so it keeps its whole text in memory.
 """
 
-from bot.core.change.host_session import KILLED_AT_LOGOUT, SESSION, SPARE_USER
+from bot.core.change.host_session import EXCLUDE_USER_ADVICE, KILLED_AT_LOGOUT, SESSION
 from bot.core.change.host_tools import PROGRAM_TOOLS
 from bot.core.visit.scripts import read_script
 
@@ -12,7 +12,7 @@ APPLY = rf"""{SESSION}
 outlive() {{
   in_session || return 0
   leave_session "netdiag-$ID.scope" || ! killed_at_logout ||
-    refuse unarmed "{KILLED_AT_LOGOUT}: {SPARE_USER.format(user="$WHO")}"
+    refuse unarmed "{KILLED_AT_LOGOUT}: {EXCLUDE_USER_ADVICE.format(user="$WHO")}"
 }}
 
 TOOLS='{" ".join(PROGRAM_TOOLS)}'
@@ -23,4 +23,4 @@ CONFIRM = read_script(__name__, "host_confirm.sh")
 
 INQUIRE = read_script(__name__, "host_inquire.sh")
 
-DEADMAN = read_script(__name__, "host_rollback.sh")
+AUTO_ROLLBACK = read_script(__name__, "host_rollback.sh")

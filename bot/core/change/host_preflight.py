@@ -12,7 +12,7 @@ from bot.core.visit.scripts import read_script
 PREFLIGHT = SESSION + read_script(__name__, "host_preflight.sh")
 
 
-class AtLogout(StrEnum):
+class LogoutBehavior(StrEnum):
     """What happens to the automatic rollback when netdiag's SSH session ends."""
 
     SPARED = "spared"
@@ -27,7 +27,7 @@ class Preflight:
     """The tools that are missing, and the fate of the automatic rollback. `user` is set if it would be killed."""
 
     missing: tuple[str, ...]
-    at_logout: AtLogout
+    at_logout: LogoutBehavior
     user: str = ""
 
 
@@ -41,6 +41,6 @@ def parse_preflight(stdout: bytes, tools: Sequence[str]) -> Preflight | None:
     lines = stdout.decode("utf-8", "replace").splitlines()
     missing = tuple(tool for number, tool in enumerate(tools) if f"missing {number}" in lines)
     match [line.split() for line in lines[-2:]]:
-        case [["logout", "spared" | "escaped" | "killed" as fate, *user], ["netdiag-preflight-end"]]:
-            return Preflight(missing, AtLogout(fate), sanitize_text(" ".join(user), 64))
+        case [["logout", "spared" | "escaped" | "killed" as outcome, *user], ["netdiag-preflight-end"]]:
+            return Preflight(missing, LogoutBehavior(outcome), sanitize_text(" ".join(user), 64))
     return None

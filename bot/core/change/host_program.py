@@ -8,13 +8,13 @@ from dataclasses import dataclass
 
 from bot.core.change.change import Argv, Change, CompareMode, HostCheck, Plan
 from bot.core.change.host_functions import FUNCTIONS
-from bot.core.change.host_mains import APPLY, CONFIRM, DEADMAN, INQUIRE
+from bot.core.change.host_mains import APPLY, AUTO_ROLLBACK, CONFIRM, INQUIRE
 from bot.core.change.host_tools import ROLLBACK_TOOL
 
-MAX_SKEW = 30
+MAX_SKEW_SECONDS = 30
 """Maximum difference in seconds between the host's clock and the bot's. With more, the host refuses."""
 
-START_WITHIN = 30
+START_WINDOW_SECONDS = 30
 """Seconds after its composition in which a program may still start to act, on the host's clock."""
 
 MAX_BYTES = 262_144
@@ -25,25 +25,25 @@ MAX_BYTES = 262_144
 class HostLayout:
     """Where the host keeps its ledger and lock, the search path for tools, and time limits in seconds.
 
-    `wait` limits the wait for the lock, `look` one read, `step` one step (unless the plan says more), `settle` the
-    reads until a state is visible. A step that cannot be undone is not cut off half-way: it may `linger` longer.
-    A program must give way once it has held the lock, and a rollback has waited for it, for a `turn`.
+    `lock_timeout` limits the wait for the lock, `check_timeout` one read, `step_seconds` one step (unless the plan says more), `settle_timeout` the
+    reads until a state is visible. A step that cannot be undone is not cut off half-way: it may `linger_seconds` longer.
+    A program must give way once it has held the lock, and a rollback has waited for it, for a `yield_after_seconds`.
     """
 
     ledger: str = "/var/lib/netdiag/changes"
     lock: str = "/run/netdiag.lock"
     path: str = "/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin"
     shell: str = "sh"
-    wait: int = 10
-    look: int = 10
-    step: int = 60
-    settle: int = 5
-    linger: int = 600
-    turn: int = 20
+    lock_timeout: int = 10
+    check_timeout: int = 10
+    step_seconds: int = 60
+    settle_timeout: int = 5
+    linger_seconds: int = 600
+    yield_after_seconds: int = 20
 
 
 DEFAULT_LAYOUT = HostLayout()
-_DEADLINE = f"NOT_AFTER=$((BOT_NOW + {START_WITHIN}))\nSKEW={MAX_SKEW}"
+_DEADLINE = f"NOT_AFTER=$((BOT_NOW + {START_WINDOW_SECONDS}))\nSKEW={MAX_SKEW_SECONDS}"
 
 
 def compose_apply_program(change: Change, *, nonce: str, now: int, layout: HostLayout = DEFAULT_LAYOUT) -> str:
@@ -65,7 +65,13 @@ def compose_confirm_program(change: Change, *, nonce: str, layout: HostLayout = 
     """The program that cancels the automatic rollback and then runs `Plan.lasting`, each time that it is sent."""
     plan = change.plan
     return _compose_program(
-        change, nonce, layout, _define_checks(plan), _define_lasts(plan), _define_persistence(plan), CONFIRM
+        change,
+        nonce,
+        layout,
+        _define_checks(plan),
+        _define_persistence_checks(plan),
+        _define_persistence(plan),
+        CONFIRM,
     )
 
 
@@ -77,14 +83,20 @@ def compose_inquiry_program(change: Change, *, nonce: str, layout: HostLayout = 
         layout,
         _define_texts(change, layout),
         _define_checks(change.plan),
-        _define_lasts(change.plan),
+        _define_persistence_checks(change.plan),
         INQUIRE,
     )
 
 
 def compose_undo_program(change: Change, layout: HostLayout = DEFAULT_LAYOUT) -> str:
     """The file `undo` in the ledger: the automatic revert, and the manual revert (`sh undo now`)."""
-    parts = (_define_settings(change, "none", layout), FUNCTIONS, _define_checks(change.plan), DEADMAN, 'main "$@"')
+    parts = (
+        _define_settings(change, "none", layout),
+        FUNCTIONS,
+        _define_checks(change.plan),
+        AUTO_ROLLBACK,
+        'main "$@"',
+    )
     return "\n".join(parts) + "\n"
 
 
@@ -95,25 +107,31 @@ def list_library_files(layout: HostLayout) -> Mapping[str, str]:
         "apply": f"{_DEADLINE}\n{APPLY}",
         "confirm": CONFIRM,
         "inquire": INQUIRE,
-        "rollback": f'{DEADMAN}main "$@"\n',
+        "rollback": f'{AUTO_ROLLBACK}main "$@"\n',
     }
 
 
 def step_timeout(plan: Plan, layout: HostLayout = DEFAULT_LAYOUT) -> int:
     """Seconds after which the host kills a step."""
-    return step_limit(plan, layout) + (0 if plan.inverse else layout.linger)
+    return step_limit(plan, layout) + (0 if plan.inverse else layout.linger_seconds)
 
 
-def longest_duration(change: Change, layout: HostLayout = DEFAULT_LAYOUT) -> float:
+def max_duration(change: Change, layout: HostLayout = DEFAULT_LAYOUT) -> float:
     """The sum of the time limits. An irreversible step or a retried rollback can take longer than this."""
     plan = change.plan
     reads = len(plan.precondition) * 2 + len(plan.verify) + len(plan.steps)
-    acts = len(plan.steps) + len(plan.inverse)
-    return float(layout.wait + layout.look * reads + step_limit(plan, layout) * acts + layout.settle * 2 + 10)
+    commands = len(plan.steps) + len(plan.inverse)
+    return float(
+        layout.lock_timeout
+        + layout.check_timeout * reads
+        + step_limit(plan, layout) * commands
+        + layout.settle_timeout * 2
+        + 10
+    )
 
 
 def step_limit(plan: Plan, layout: HostLayout = DEFAULT_LAYOUT) -> int:
-    return max(layout.step, plan.step_limit)
+    return max(layout.step_seconds, plan.step_limit)
 
 
 def invariant_checks(plan: Plan) -> tuple[HostCheck, ...]:
@@ -121,7 +139,7 @@ def invariant_checks(plan: Plan) -> tuple[HostCheck, ...]:
     return tuple(check for check in plan.precondition if check in plan.verify)
 
 
-def lasting_checks(plan: Plan) -> tuple[HostCheck, ...]:
+def persistence_checks(plan: Plan) -> tuple[HostCheck, ...]:
     return plan.lasts if plan.lasting else ()
 
 
@@ -151,9 +169,9 @@ def _define_settings(change: Change, nonce: str, layout: HostLayout) -> str:
     # A reversible change needs a process that outlives the session. REVERSIBLE is the tool for it, or empty.
     tool = ROLLBACK_TOOL if change.plan.inverse else ""
     step = step_timeout(change.plan, layout)
-    own = _assign(NONCE=nonce, ID=change.id, STEP=step, WITHIN=change.confirm_within, REVERSIBLE=tool)
+    settings = _assign(NONCE=nonce, ID=change.id, STEP=step, WITHIN=change.confirm_within, REVERSIBLE=tool)
     subject = _assign(NAMESPACES=_list_namespaces(change.plan), REVERTS=change.reverts or "")
-    return f"{own}\n{subject}\n{_define_layout(layout)}"
+    return f"{settings}\n{subject}\n{_define_layout(layout)}"
 
 
 def _list_namespaces(plan: Plan) -> str:
@@ -166,8 +184,8 @@ def _list_namespaces(plan: Plan) -> str:
 
 
 def _define_layout(layout: HostLayout) -> str:
-    places = _assign(LEDGER=layout.ledger, LOCK=layout.lock, PATH=layout.path, SH=layout.shell, LC_ALL="C", LANG="C")
-    return f"{places}\n{_assign(WAIT=layout.wait, LOOK=layout.look, SETTLE=layout.settle, TURN=layout.turn)}"
+    paths = _assign(LEDGER=layout.ledger, LOCK=layout.lock, PATH=layout.path, SH=layout.shell, LC_ALL="C", LANG="C")
+    return f"{paths}\n{_assign(WAIT=layout.lock_timeout, LOOK=layout.check_timeout, SETTLE=layout.settle_timeout, TURN=layout.yield_after_seconds)}"
 
 
 def _assign(**values: str | int) -> str:
@@ -175,7 +193,7 @@ def _assign(**values: str | int) -> str:
 
 
 def _define_texts(change: Change, layout: HostLayout) -> str:
-    text = change.canonical().decode()
+    text = change.canonical_json().decode()
     return f"CHANGE={quote_word(text)}\nUNDO={quote_word(compose_undo_program(change, layout))}"
 
 
@@ -198,8 +216,8 @@ def _define_steps(plan: Plan) -> str:
     )
 
 
-def _define_lasts(plan: Plan) -> str:
-    return _define_check_function("LASTS", "last", lasting_checks(plan))
+def _define_persistence_checks(plan: Plan) -> str:
+    return _define_check_function("LASTS", "last", persistence_checks(plan))
 
 
 def _define_persistence(plan: Plan) -> str:

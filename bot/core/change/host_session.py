@@ -12,4 +12,4 @@ KILLED_AT_LOGOUT = (
     "logind would kill the automatic rollback at logout (KillUserProcesses), and systemd cannot be reached through"
     " busctl to run it outside the session"
 )
-SPARE_USER = "add {user} to KillExcludeUsers= in logind.conf and restart systemd-logind"
+EXCLUDE_USER_ADVICE = "add {user} to KillExcludeUsers= in logind.conf and restart systemd-logind"

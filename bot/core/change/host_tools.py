@@ -69,7 +69,7 @@ def _find_tools(argv: Argv) -> Iterator[str]:
             yield from (tool for tool in called if tool in PACKAGES and tool not in _OPTIONAL.findall(script))
 
 
-def name_tools(tools: Sequence[str]) -> str:
+def describe_tools(tools: Sequence[str]) -> str:
     """The tools with their packages: "sysctl (package procps or procps-ng), od, tr (package coreutils)"."""
     packages = dict.fromkeys(PACKAGES.get(tool, "") for tool in tools)
     return ", ".join(

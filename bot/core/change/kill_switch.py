@@ -9,10 +9,10 @@ from bot.core.audit import AuditEvent
 from bot.core.change import policy as policy_rules
 from bot.core.change.approval.record import ChangeRecord
 from bot.core.change.approval.transition_table import ChangeState
-from bot.core.change.approvers import Approver, name_approvers
+from bot.core.change.approvers import Approver, select_approvers
 from bot.core.change.policy import Policy, PolicyDenial
 from bot.core.frozen_model import FrozenModel
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 from bot.core.timestamps import format_timestamp, parse_timestamp
 
 KILL_SWITCH_KEY = ("halt", "switch")
@@ -27,7 +27,7 @@ class KillSwitch(FrozenModel):
     clearing: tuple[str, ...] = ()
 
     @property
-    def words(self) -> str:
+    def description(self) -> str:
         return f"{self.why} ({self.by}, {self.at})"
 
 
@@ -35,24 +35,24 @@ class KillSwitch(FrozenModel):
 class KillSwitchDecision:
     """The switch now (None: not set), whether it changed, the answer to show, and the events to log."""
 
-    halt: KillSwitch | None
-    moved: bool
-    say: str
+    switch: KillSwitch | None
+    changed: bool
+    message: str
     events: tuple[AuditEvent, ...]
-    ended: KillSwitch | None = None
+    cleared_switch: KillSwitch | None = None
 
 
 @dataclass(frozen=True, slots=True)
-class Standstill:
+class HaltStatus:
     """Whether all changes are stopped, and which ones are waiting. False while changes are allowed."""
 
     reason: str = ""
     switch: KillSwitch | None = None
     """None if the stop comes from a file in the state directory."""
-    people: int = 0
+    quorum: int = 0
     """The number of votes needed to resume."""
-    missing: tuple[Approver, ...] = ()
-    ready: tuple[ChangeRecord, ...] = ()
+    missing_approvers: tuple[Approver, ...] = ()
+    approved: tuple[ChangeRecord, ...] = ()
     """Approved changes, which will run as soon as changes resume."""
     pending: tuple[ChangeRecord, ...] = ()
 
@@ -60,41 +60,41 @@ class Standstill:
         return bool(self.reason)
 
     @property
-    def brief(self) -> str:
+    def short_reason(self) -> str:
         return f"{self.switch.why} ({self.switch.by})" if self.switch else self.reason
 
     @property
-    def needed(self) -> int:
-        return max(0, self.people - len(self.switch.clearing)) if self.switch else 0
+    def votes_needed(self) -> int:
+        return max(0, self.quorum - len(self.switch.clearing)) if self.switch else 0
 
     @property
     def key(self) -> str:
         return _hash(self.switch.at, self.switch.by) if self.switch else _hash(self.reason)
 
     @property
-    def mark(self) -> str:
+    def approved_digest(self) -> str:
         """Identifies the changes that would run, so that a vote cannot resume more than the voter was shown."""
-        return _hash(self.key, *sorted(record.change.id for record in self.ready))
+        return _hash(self.key, *sorted(record.change.id for record in self.approved))
 
 
-def describe_standstill(
+def describe_halt_status(
     reason: str, switch: KillSwitch | None, records: Iterable[ChangeRecord], policy: Policy, now: datetime
-) -> Standstill:
-    if switch is not None and switch.words != reason:
+) -> HaltStatus:
+    if switch is not None and switch.description != reason:
         switch = None
-    waiting = [record for record in records if parse_timestamp(record.change.expires) > now]
-    return Standstill(
+    unexpired = [record for record in records if parse_timestamp(record.change.expires) > now]
+    return HaltStatus(
         reason,
         switch,
-        policy.unhalt,
-        _list_missing(policy, switch.clearing) if switch else (),
-        tuple(record for record in waiting if record.state is ChangeState.APPROVED),
-        tuple(record for record in waiting if record.state is ChangeState.PENDING),
+        policy.resume_quorum,
+        _list_missing_approvers(policy, switch.clearing) if switch else (),
+        tuple(record for record in unexpired if record.state is ChangeState.APPROVED),
+        tuple(record for record in unexpired if record.state is ChangeState.PENDING),
     )
 
 
-def _list_missing(policy: Policy, clearing: tuple[str, ...]) -> tuple[Approver, ...]:
-    return name_approvers(policy, policy_rules.approver_groups(policy), clearing)
+def _list_missing_approvers(policy: Policy, clearing: tuple[str, ...]) -> tuple[Approver, ...]:
+    return select_approvers(policy, policy_rules.approver_groups(policy), clearing)
 
 
 def _hash(*parts: str) -> str:
@@ -102,45 +102,52 @@ def _hash(*parts: str) -> str:
 
 
 def set_kill_switch(
-    current: KillSwitch | None, standing: Standing, why: str, policy: Policy, now: datetime
+    current: KillSwitch | None, account: AccountStatus, reason: str, policy: Policy, now: datetime
 ) -> KillSwitchDecision:
     """Set the kill switch. Setting it again keeps the first reason and drops the requests to clear it."""
-    person = policy_rules.find_eligible_voter(policy, policy_rules.approver_groups(policy), standing)
+    person = policy_rules.find_eligible_voter(policy, policy_rules.approver_groups(policy), account)
     if isinstance(person, PolicyDenial):
-        return _refuse_switch(current, standing, now, person.reason)
-    why = why.strip() or "no reason given"
+        return _refuse_switch(current, account, now, person.reason)
+    reason = reason.strip() or "no reason given"
     switch = (
         current.model_copy(update={"clearing": ()})
         if current
-        else KillSwitch(by=person, at=format_timestamp(now), why=why)
+        else KillSwitch(by=person, at=format_timestamp(now), why=reason)
     )
-    event = AuditEvent("ChangesHalted", standing.actor.key, format_timestamp(now), data={"person": person, "why": why})
-    return KillSwitchDecision(switch, True, f"all changes are stopped: {switch.words}", (event,))
+    event = AuditEvent(
+        "ChangesHalted", account.actor.key, format_timestamp(now), data={"person": person, "why": reason}
+    )
+    return KillSwitchDecision(switch, True, f"all changes are stopped: {switch.description}", (event,))
 
 
 def clear_kill_switch(
-    current: KillSwitch | None, standing: Standing, policy: Policy, now: datetime
+    current: KillSwitch | None, account: AccountStatus, policy: Policy, now: datetime
 ) -> KillSwitchDecision:
-    person = policy_rules.find_eligible_voter(policy, policy_rules.approver_groups(policy), standing)
+    person = policy_rules.find_eligible_voter(policy, policy_rules.approver_groups(policy), account)
     if isinstance(person, PolicyDenial):
-        return _refuse_switch(current, standing, now, person.reason)
+        return _refuse_switch(current, account, now, person.reason)
     if current is None:
-        return _refuse_switch(current, standing, now, "the kill switch is not set")
+        return _refuse_switch(current, account, now, "the kill switch is not set")
     if person in current.clearing:
-        return _refuse_switch(current, standing, now, f"{person} has already voted; another approver must agree")
+        return _refuse_switch(current, account, now, f"{person} has already voted; another approver must agree")
     clearing = (*current.clearing, person)
-    data = {"person": person, "asked": len(clearing), "needed": policy.unhalt}
-    if len(clearing) < policy.unhalt:
-        event = AuditEvent("ResumeAsked", standing.actor.key, format_timestamp(now), data=data)
-        left, names = policy.unhalt - len(clearing), [one.name for one in _list_missing(policy, clearing)]
-        say = f"{len(clearing)} of {policy.unhalt} votes to clear the kill switch; "
-        say += f"{left} more needed from {' or '.join(names) or 'another approver, but there is none'}"
-        return KillSwitchDecision(current.model_copy(update={"clearing": clearing}), True, say, (event,))
-    event = AuditEvent("ChangesResumed", standing.actor.key, format_timestamp(now), data=data)
+    data = {"person": person, "asked": len(clearing), "needed": policy.resume_quorum}
+    if len(clearing) < policy.resume_quorum:
+        event = AuditEvent("ResumeAsked", account.actor.key, format_timestamp(now), data=data)
+        remaining, names = (
+            policy.resume_quorum - len(clearing),
+            [approver.name for approver in _list_missing_approvers(policy, clearing)],
+        )
+        message = f"{len(clearing)} of {policy.resume_quorum} votes to clear the kill switch; "
+        message += f"{remaining} more needed from {' or '.join(names) or 'another approver, but there is none'}"
+        return KillSwitchDecision(current.model_copy(update={"clearing": clearing}), True, message, (event,))
+    event = AuditEvent("ChangesResumed", account.actor.key, format_timestamp(now), data=data)
     ended = current.model_copy(update={"clearing": clearing})
     return KillSwitchDecision(None, True, f"changes have resumed ({', '.join(clearing)})", (event,), ended)
 
 
-def _refuse_switch(current: KillSwitch | None, standing: Standing, now: datetime, reason: str) -> KillSwitchDecision:
-    event = AuditEvent("HaltRefused", standing.actor.key, format_timestamp(now), data={"reason": reason})
+def _refuse_switch(
+    current: KillSwitch | None, account: AccountStatus, now: datetime, reason: str
+) -> KillSwitchDecision:
+    event = AuditEvent("HaltRefused", account.actor.key, format_timestamp(now), data={"reason": reason})
     return KillSwitchDecision(current, False, reason, (event,))

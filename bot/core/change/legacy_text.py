@@ -15,16 +15,20 @@ def read_denial(reason: str, denied_by: str) -> str:
     return reason.partition(f"denied by {denied_by}: ")[2]
 
 
-def read_suppression(why: str) -> dict[str, str | bool]:
+def read_suppression(reason: str) -> dict[str, str | bool]:
     """`Suppressed.rate_capped` and `Suppressed.brief`, from "rate cap: …" or "silenced by slack:U1: known"."""
-    brief = re.sub(r"^silenced by slack:\S+(?=:)", "silenced", why)
-    return {"rate_capped": why.startswith("rate cap"), "brief": "" if brief == why else brief}
+    brief = re.sub(r"^silenced by slack:\S+(?=:)", "silenced", reason)
+    return {"rate_capped": reason.startswith("rate cap"), "brief": "" if brief == reason else brief}
 
 
 def read_sysctl_checks(change: Change) -> list[tuple[str, str]]:
     """`HostCheck.namespace` and the expected value of each check that is about "net.core.somaxconn in shop"."""
     prefix = f"{change.with_.get('key')} in "
-    return [(one.about.removeprefix(prefix), one.expect) for one in change.plan.verify if one.about.startswith(prefix)]
+    return [
+        (check.about.removeprefix(prefix), check.expect)
+        for check in change.plan.verify
+        if check.about.startswith(prefix)
+    ]
 
 
 def read_bare_summary(change: Change) -> str:

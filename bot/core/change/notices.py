@@ -9,7 +9,7 @@ from types import MappingProxyType
 from bot.core.change.approval.record import ChangeRecord
 from bot.core.change.approval.transition_table import ChangeState
 from bot.core.change.approval.votes import may_requester_vote, names_of_requester
-from bot.core.change.approvers import MAX_ASKED, Approver, find_slack_id
+from bot.core.change.approvers import MAX_MENTIONED, Approver, find_slack_id
 from bot.core.change.policy import Policy, find_person
 from bot.core.durations import MINUTE
 from bot.core.frozen_model import FrozenModel
@@ -44,13 +44,13 @@ class NoticeRules:
     on_call: Mapping[str, tuple[OnCallSource, ...]] = field(default_factory=lambda: MappingProxyType({}))
     """The escalation levels of each policy group, in order."""
     pagerduty: Mapping[str, str] = field(default_factory=lambda: MappingProxyType({}))
-    next_after: int = 10 * MINUTE
+    escalate_after: int = 10 * MINUTE
     """How long to wait for a response before escalating."""
     remind_before: int = 10 * MINUTE
     """How long before expiry the notified approvers are reminded."""
-    per_hour: int = 10
+    max_per_hour: int = 10
     """Maximum notifications per person per hour, across all changes."""
-    sweeps: bool = False
+    notify_for_sweeps: bool = False
     """Whether changes proposed by sweeps, which nobody is waiting for, trigger notifications."""
     version: str = "none"
 
@@ -58,10 +58,10 @@ class NoticeRules:
 class NoticeStep(StrEnum):
     """The reason for a notification."""
 
-    ASK = "ask"
-    NEXT = "next"
+    INITIAL = "ask"
+    ESCALATE = "next"
     """The previous level did not respond."""
-    MORE = "more"
+    MORE_APPROVALS = "more"
     """Someone approved, and another approval is needed."""
     REMIND = "remind"
 
@@ -93,7 +93,7 @@ class NoticeState(FrozenModel):
 
 
 @dataclass(frozen=True, slots=True)
-class OnDuty:
+class EscalationLevel:
     """One escalation level. `slack` is its user group, or ""."""
 
     name: str
@@ -105,12 +105,14 @@ def is_waiting(record: ChangeRecord, now: datetime) -> bool:
     return record.state is ChangeState.PENDING and now < parse_timestamp(record.change.expires)
 
 
-def is_taken(record: ChangeRecord, state: NoticeState) -> bool:
+def is_acknowledged(record: ChangeRecord, state: NoticeState) -> bool:
     """Whether someone is handling it and has not approved yet. After their approval, others may be needed."""
     return bool(state.taken_by) and all(vote.actor != state.taken_by for vote in record.votes)
 
 
-def list_alike(record: ChangeRecord, records: Iterable[ChangeRecord], now: datetime) -> tuple[ChangeRecord, ...]:
+def list_similar_pending(
+    record: ChangeRecord, records: Iterable[ChangeRecord], now: datetime
+) -> tuple[ChangeRecord, ...]:
     kind = (record.change.action, record.change.finding, record.change.reverts is None)
     return tuple(
         other
@@ -122,64 +124,68 @@ def list_alike(record: ChangeRecord, records: Iterable[ChangeRecord], now: datet
 
 
 def find_due_step(record: ChangeRecord, state: NoticeState, rules: NoticeRules, now: datetime) -> NoticeStep | None:
-    if not is_waiting(record, now) or is_taken(record, state):
+    if not is_waiting(record, now) or is_acknowledged(record, state):
         return None
-    begun, end = parse_timestamp(record.change.created), parse_timestamp(record.change.expires)
-    late = max(end - timedelta(seconds=rules.remind_before), begun + (end - begun) / 2)
+    started, end = parse_timestamp(record.change.created), parse_timestamp(record.change.expires)
+    remind_at = max(end - timedelta(seconds=rules.remind_before), started + (end - started) / 2)
     reminded = any(notice.step is NoticeStep.REMIND for notice in state.notices)
-    escalate_after = timedelta(seconds=rules.next_after)
+    escalate_after = timedelta(seconds=rules.escalate_after)
     steps = {
-        NoticeStep.ASK: not state.since,
-        NoticeStep.MORE: len(record.votes) > state.votes,
-        NoticeStep.REMIND: rules.remind_before > 0 and not reminded and now >= late,
-        NoticeStep.NEXT: rules.next_after > 0
+        NoticeStep.INITIAL: not state.since,
+        NoticeStep.MORE_APPROVALS: len(record.votes) > state.votes,
+        NoticeStep.REMIND: rules.remind_before > 0 and not reminded and now >= remind_at,
+        NoticeStep.ESCALATE: rules.escalate_after > 0
         and bool(state.since)
         and now >= parse_timestamp(state.since) + escalate_after,
     }
     return next((step for step, due in steps.items() if due), None)
 
 
-def list_asked(record: ChangeRecord, state: NoticeState, voters: Collection[str] | None = None) -> tuple[Notice, ...]:
+def list_notified(
+    record: ChangeRecord, state: NoticeState, voters: Collection[str] | None = None
+) -> tuple[Notice, ...]:
     """The latest notice to each person or group that has not approved, limited to `voters` if given."""
-    out = {vote.person for vote in record.votes}
-    newest = {notice.name: notice for notice in state.notices if notice.name not in out}
-    return tuple(one for one in newest.values() if voters is None or one.name in voters or one.slack.startswith("S"))
+    excluded = {vote.person for vote in record.votes}
+    newest = {notice.name: notice for notice in state.notices if notice.name not in excluded}
+    return tuple(
+        notice for notice in newest.values() if voters is None or notice.name in voters or notice.slack.startswith("S")
+    )
 
 
 def list_voters(record: ChangeRecord, policy: Policy, members: Mapping[str, Collection[str]]) -> tuple[str, ...]:
     """The people whose approval would still count. `members` maps policy groups to their Slack members."""
-    own = frozenset[str]() if may_requester_vote(record, policy) else names_of_requester(record, policy)
-    out = {vote.person for vote in record.votes} | own
+    requesters = frozenset[str]() if may_requester_vote(record, policy) else names_of_requester(record, policy)
+    excluded = {vote.person for vote in record.votes} | requesters
     groups = [(name, policy.groups[name]) for name in record.groups if name in policy.groups]
-    known = (person for name, group in groups for person in (*group.people, *members.get(name, ())))
-    return tuple(person for person in dict.fromkeys(known) if person not in out)
+    candidates = (person for name, group in groups for person in (*group.people, *members.get(name, ())))
+    return tuple(person for person in dict.fromkeys(candidates) if person not in excluded)
 
 
-def name_people(keys: Collection[str], policy: Policy, rules: NoticeRules) -> Mapping[str, str]:
+def resolve_people(keys: Collection[str], policy: Policy, rules: NoticeRules) -> Mapping[str, str]:
     """Map on-call identities to names in the policy, or to "". Matching is by id only."""
     return {key: rules.pagerduty.get(key.removeprefix("pagerduty:")) or find_person(policy, key) or "" for key in keys}
 
 
-def choose_next(
-    policy: Policy, voters: Collection[str], duties: Sequence[OnDuty], asked: Collection[str], needed: int
+def choose_next_approvers(
+    policy: Policy, voters: Collection[str], levels: Sequence[EscalationLevel], notified: Collection[str], needed: int
 ) -> tuple[tuple[Approver, ...], tuple[str, ...]]:
     """The next approvers in escalation order, and everyone they reach. A large level is notified as a user group."""
     chosen: dict[str, Approver] = {}
     reached: dict[str, None] = {}
-    for duty in duties:
-        fresh = [
+    for level in levels:
+        unnotified = [
             person
-            for person in duty.people
-            if person in voters and person not in {*asked, *reached} and find_slack_id(policy, person)
+            for person in level.people
+            if person in voters and person not in {*notified, *reached} and find_slack_id(policy, person)
         ]
-        room = MAX_ASKED - len(chosen)
-        unknown = duty.slack and not duty.people and duty.name not in asked
-        if duty.slack and (len(fresh) > room or unknown):
-            chosen[duty.name] = Approver(duty.name, duty.slack)
-            reached |= dict.fromkeys(fresh or [duty.name])
+        capacity = MAX_MENTIONED - len(chosen)
+        members_unknown = level.slack and not level.people and level.name not in notified
+        if level.slack and (len(unnotified) > capacity or members_unknown):
+            chosen[level.name] = Approver(level.name, level.slack)
+            reached |= dict.fromkeys(unnotified or [level.name])
             break
-        chosen |= {person: Approver(person, find_slack_id(policy, person)) for person in fresh[:room]}
-        reached |= dict.fromkeys(fresh[:room])
-        if len(reached) >= needed or len(chosen) == MAX_ASKED:
+        chosen |= {person: Approver(person, find_slack_id(policy, person)) for person in unnotified[:capacity]}
+        reached |= dict.fromkeys(unnotified[:capacity])
+        if len(reached) >= needed or len(chosen) == MAX_MENTIONED:
             break
     return tuple(chosen.values()), tuple(reached)

@@ -15,7 +15,7 @@ from bot.core.durations import format_exact_duration
 from bot.core.hosts.host import Host, Inventory
 from bot.core.hosts.selector import selector_includes, term_matches
 from bot.core.hosts.window import TimeWindow, open_window_reason
-from bot.core.people import Actor, Standing
+from bot.core.people import AccountStatus, Actor
 from bot.core.report.report import Risk
 
 RISK_ORDER = {Risk.LOW: 1, Risk.MEDIUM: 2, Risk.HIGH: 3}
@@ -23,14 +23,14 @@ RISK_ORDER = {Risk.LOW: 1, Risk.MEDIUM: 2, Risk.HIGH: 3}
 
 @dataclass(frozen=True, slots=True)
 class ApprovalRequirement:
-    """What a change needs: approval by `people` distinct members of `groups` within `ttl` seconds."""
+    """What a change needs: approval by `quorum` distinct members of `groups` within `ttl` seconds."""
 
-    people: int
+    quorum: int
     groups: tuple[str, ...]
     ttl: int
-    words: str
+    description: str
     """For the card: "1 of net-oncall within 30 min"."""
-    place: str = ""
+    location: str = ""
     reason: str = field(default="", compare=False)
     """Which step the rule applies to, and at which risk: "service.restart is high risk"."""
 
@@ -63,28 +63,28 @@ class ApproverGroup:
 class RuleApproval:
     """The approval that a rule requires. `ttl` is in seconds from the proposal."""
 
-    people: int
+    quorum: int
     groups: tuple[str, ...]
     ttl: int
 
 
 @dataclass(frozen=True, slots=True)
 class PolicyRule:
-    """One rule, at `place` (`file:line`). Empty `actions` (globs) means all; `approve` is None for "never"."""
+    """One rule, at `location` (`file:line`). Empty `actions` (globs) means all; `approve` is None for "never"."""
 
     hosts: str
     risks: frozenset[Risk]
     approve: RuleApproval | None
     actions: tuple[str, ...] = ()
-    place: str = ""
+    location: str = ""
 
 
 @dataclass(frozen=True, slots=True)
 class AssistantRules:
-    """Limits for assistants. `questions` is per user and hour; `tokens` maps a token's SHA-256 to (owner, name)."""
+    """Limits for assistants. `requests_per_hour` is per user and hour; `tokens` maps a token's SHA-256 to (owner, name)."""
 
     hosts: str = "all"
-    questions: int = 60
+    requests_per_hour: int = 60
     propose: bool = True
     tokens: Mapping[str, tuple[str, str]] = field(default_factory=lambda: MappingProxyType({}))
     url_paths: bool = False
@@ -96,9 +96,9 @@ class Policy:
     """The access policy from `policy.yaml`. `version` is the SHA-256 of the file, or "none" if there is no file.
 
     `people` maps a person to their identities (`slack:U0ALICE`, `slack:T0TEAM:U0ALICE`, `terminal:alice`). A Slack ID
-    without a team belongs to the home team, which `Standing` has checked. `self_approval` is the highest risk at which
-    the requester's own vote counts, or None for never. `strangers_ask` allows approving changes requested by users
-    outside the policy. `unhalt` is the quorum for clearing the kill switch. `empty` explains an empty policy in
+    without a team belongs to the home team, which `AccountStatus` has checked. `self_approval` is the highest risk at which
+    the requester's own vote counts, or None for never. `allow_unknown_requesters` allows approving changes requested by users
+    outside the policy. `resume_quorum` is the quorum for clearing the kill switch. `empty_reason` explains an empty policy in
     refusals. `text` is the file itself, for the audit log.
     """
 
@@ -108,9 +108,9 @@ class Policy:
     rules: tuple[PolicyRule, ...] = ()
     self_approval: Risk | None = None
     freezes: tuple[TimeWindow, ...] = ()
-    strangers_ask: bool = True
-    unhalt: int = 2
-    empty: str = ""
+    allow_unknown_requesters: bool = True
+    resume_quorum: int = 2
+    empty_reason: str = ""
     assistants: AssistantRules | None = None
     """None: assistants have no access."""
     text: str = ""
@@ -127,14 +127,14 @@ NO_POLICY = explain_missing_policy("inventory/policy.yaml")
 
 def unmatched_terms(policy: Policy, inventory: Inventory) -> tuple[str, ...]:
     """Terms that match no host of the inventory. With a misspelt term in a strict rule, a laxer rule would apply."""
-    selectors = [(rule.place, rule.hosts) for rule in policy.rules] + [
+    selectors = [(rule.location, rule.hosts) for rule in policy.rules] + [
         ("freeze", freeze.hosts) for freeze in policy.freezes
     ]
     selectors += [("assistants", policy.assistants.hosts)] if policy.assistants else []
     hosts = tuple(inventory.hosts.values())
     return tuple(
-        f"{f'{place}: ' if place else ''}no host matches {term!r}"
-        for place, selector in selectors
+        f"{f'{location}: ' if location else ''}no host matches {term!r}"
+        for location, selector in selectors
         for term in (part.strip().removeprefix("!").strip() for part in selector.split(","))
         if term != "all" and not any(term_matches(term, host) for host in hosts)
     )
@@ -150,16 +150,20 @@ def find_requirement(
 ) -> ApprovalRequirement | PolicyDenial:
     """The approval that a change needs, or why there is none and what to configure. The first matching rule wins."""
     if not policy.rules:
-        return PolicyDenial(policy.empty or NO_POLICY)
-    strict = effective_risk(risk, reversible=reversible)
-    what = f"{action} ({strict} risk{'' if reversible else ', irreversible'}) on {host.name}"
+        return PolicyDenial(policy.empty_reason or NO_POLICY)
+    rule_risk = effective_risk(risk, reversible=reversible)
+    subject = f"{action} ({rule_risk} risk{'' if reversible else ', irreversible'}) on {host.name}"
     for rule in policy.rules:
         covers_action = not rule.actions or any(fnmatchcase(action, pattern) for pattern in rule.actions)
-        if selector_includes(rule.hosts, host) and strict in rule.risks and covers_action:
-            asked = _requirement_of_rule(policy, rule, what)
-            why = f"is {risk} risk" if risk is strict else "cannot be rolled back, so it counts as high risk"
-            return asked if isinstance(asked, PolicyDenial) else replace(asked, reason=f"{action} {why}")
-    return PolicyDenial(f"no policy rule allows {what}: add one with risk [{strict}] for this host")
+        if selector_includes(rule.hosts, host) and rule_risk in rule.risks and covers_action:
+            requirement = _requirement_of_rule(policy, rule, subject)
+            reason = f"is {risk} risk" if risk is rule_risk else "cannot be rolled back, so it counts as high risk"
+            return (
+                requirement
+                if isinstance(requirement, PolicyDenial)
+                else replace(requirement, reason=f"{action} {reason}")
+            )
+    return PolicyDenial(f"no policy rule allows {subject}: add one with risk [{rule_risk}] for this host")
 
 
 def check_other_sysctl(policy: Policy, key: str) -> PolicyDenial | None:
@@ -169,23 +173,39 @@ def check_other_sysctl(policy: Policy, key: str) -> PolicyDenial | None:
     return PolicyDenial(f"netdiag has no safe range for {key}. To allow it, add it to `other_sysctls` in policy.yaml")
 
 
-def combine_requirements(policy: Policy, asked: Sequence[ApprovalRequirement]) -> ApprovalRequirement | PolicyDenial:
+def combine_requirements(
+    policy: Policy, requirements: Sequence[ApprovalRequirement]
+) -> ApprovalRequirement | PolicyDenial:
     """One requirement that satisfies all of these, or a denial if they need different approvers."""
-    strict, ttl = max(asked, key=lambda one: one.people), min(one.ttl for one in asked)
-    narrow = next((one for one in asked if all(set(one.groups) <= set(other.groups) for other in asked)), None)
-    if narrow is None or (narrow.groups != strict.groups and _are_fewer(policy, narrow.groups, strict.people)):
+    strictest, ttl = (
+        max(requirements, key=lambda requirement: requirement.quorum),
+        min(requirement.ttl for requirement in requirements),
+    )
+    narrowest = next(
+        (
+            requirement
+            for requirement in requirements
+            if all(set(requirement.groups) <= set(other.groups) for other in requirements)
+        ),
+        None,
+    )
+    if narrowest is None or (
+        narrowest.groups != strictest.groups and _has_too_few_members(policy, narrowest.groups, strictest.quorum)
+    ):
         return PolicyDenial(
-            f"its steps need different approvers: {' and '.join(dict.fromkeys(one.words for one in asked))}"
+            f"its steps need different approvers: {' and '.join(dict.fromkeys(requirement.description for requirement in requirements))}"
         )
-    words = _describe_requirement(strict.people, narrow.groups, ttl)
-    return ApprovalRequirement(strict.people, narrow.groups, ttl, words, strict.place, strict.reason)
+    description = _describe_requirement(strictest.quorum, narrowest.groups, ttl)
+    return ApprovalRequirement(
+        strictest.quorum, narrowest.groups, ttl, description, strictest.location, strictest.reason
+    )
 
 
-def _are_fewer(policy: Policy, names: Sequence[str], people: int) -> bool:
-    """Whether these groups have fewer than `people` members. The size of a Slack user group is unknown here."""
+def _has_too_few_members(policy: Policy, names: Sequence[str], quorum: int) -> bool:
+    """Whether these groups have fewer than `quorum` members. The size of a Slack user group is unknown here."""
     groups = [policy.groups[name] for name in names]
-    known = {person for group in groups for person in group.people}
-    return len(known) < people and not any(group.slack_usergroup for group in groups)
+    members = {person for group in groups for person in group.people}
+    return len(members) < quorum and not any(group.slack_usergroup for group in groups)
 
 
 def describe_quorum(people: int, groups: Sequence[str]) -> str:
@@ -196,22 +216,24 @@ def _describe_requirement(people: int, groups: Sequence[str], ttl: int) -> str:
     return f"{describe_quorum(people, groups)} within {format_exact_duration(ttl)}"
 
 
-def _requirement_of_rule(policy: Policy, rule: PolicyRule, what: str) -> ApprovalRequirement | PolicyDenial:
-    where = f" ({rule.place})" if rule.place else ""
+def _requirement_of_rule(policy: Policy, rule: PolicyRule, subject: str) -> ApprovalRequirement | PolicyDenial:
+    location_suffix = f" ({rule.location})" if rule.location else ""
     if rule.approve is None:
-        return PolicyDenial(f"the policy{where} never allows {what}")
+        return PolicyDenial(f"the policy{location_suffix} never allows {subject}")
     missing = [name for name in rule.approve.groups if name not in policy.groups]
-    if missing or not rule.approve.groups or rule.approve.people < 1:
-        return PolicyDenial(f"the policy{where} has no approvers for {what}: list a group with people in it")
-    words = _describe_requirement(rule.approve.people, rule.approve.groups, rule.approve.ttl)
-    return ApprovalRequirement(rule.approve.people, rule.approve.groups, rule.approve.ttl, words, rule.place)
+    if missing or not rule.approve.groups or rule.approve.quorum < 1:
+        return PolicyDenial(
+            f"the policy{location_suffix} has no approvers for {subject}: list a group with people in it"
+        )
+    description = _describe_requirement(rule.approve.quorum, rule.approve.groups, rule.approve.ttl)
+    return ApprovalRequirement(rule.approve.quorum, rule.approve.groups, rule.approve.ttl, description, rule.location)
 
 
 def find_person(policy: Policy, actor: Actor | str) -> str | None:
     key = actor if isinstance(actor, str) else actor.key
     kind, _, ident = key.partition(":")
-    wanted = {key, f"slack:{ident.rpartition(':')[2]}"} if kind == "slack" else {key}
-    return next((name for name, identities in policy.people.items() if identities & wanted), None)
+    candidate_keys = {key, f"slack:{ident.rpartition(':')[2]}"} if kind == "slack" else {key}
+    return next((name for name, identities in policy.people.items() if identities & candidate_keys), None)
 
 
 def requester_name(policy: Policy, actor: Actor) -> str:
@@ -220,16 +242,16 @@ def requester_name(policy: Policy, actor: Actor) -> str:
     return find_person(policy, actor) or actor.key
 
 
-def find_eligible_voter(policy: Policy, groups: Sequence[str], standing: Standing) -> str | PolicyDenial:
+def find_eligible_voter(policy: Policy, groups: Sequence[str], account: AccountStatus) -> str | PolicyDenial:
     """The person whose vote this actor may cast in one of `groups`, or why not. Does not check self-approval."""
-    key = standing.actor.key
-    if standing.fault:
-        return PolicyDenial(f"{key} may not approve or deny: {standing.fault}")
-    name = find_person(policy, standing.actor)
+    key = account.actor.key
+    if account.ineligible_reason:
+        return PolicyDenial(f"{key} may not approve or deny: {account.ineligible_reason}")
+    name = find_person(policy, account.actor)
     if name is None:
         return PolicyDenial(f"{key} is not in the access policy: add the id to a person under `people` in policy.yaml")
-    known = [policy.groups[group] for group in groups if group in policy.groups]
-    if any(name in group.people or group.slack_usergroup in standing.usergroups for group in known):
+    defined_groups = [policy.groups[group] for group in groups if group in policy.groups]
+    if any(name in group.people or group.slack_usergroup in account.usergroups for group in defined_groups):
         return name
     return PolicyDenial(
         f"{name} is not in {' or '.join(groups) or 'any approver group'}: approvers are "
@@ -238,28 +260,28 @@ def find_eligible_voter(policy: Policy, groups: Sequence[str], standing: Standin
     )
 
 
-def why_not_allowed_to_silence(policy: Policy, standing: Standing) -> str:
+def explain_silence_denial(policy: Policy, account: AccountStatus) -> str:
     """Why a user may not silence or pause, or "". Policy users may; with an empty policy, only terminal users."""
-    if standing.fault:
-        return standing.fault
+    if account.ineligible_reason:
+        return account.ineligible_reason
     if policy.people:
-        known = find_person(policy, standing.actor) is not None
-        return "" if known else "that id is not in the access policy: add it to a person in policy.yaml"
-    if standing.actor.kind == "terminal":
+        is_listed = find_person(policy, account.actor) is not None
+        return "" if is_listed else "that id is not in the access policy: add it to a person in policy.yaml"
+    if account.actor.kind == "terminal":
         return ""
     return "the access policy lists no users: create policy.yaml (`netdiag doctor` shows where)"
 
 
-def why_not_allowed_to_ask(policy: Policy, standing: Standing) -> str:
-    key = standing.actor.key
-    if standing.fault:
-        return f"{key} may not request changes: {standing.fault}"
-    if find_person(policy, standing.actor) or (
-        standing.actor.kind == "assistant" and standing.actor.owner in policy.people
+def explain_request_denial(policy: Policy, account: AccountStatus) -> str:
+    key = account.actor.key
+    if account.ineligible_reason:
+        return f"{key} may not request changes: {account.ineligible_reason}"
+    if find_person(policy, account.actor) or (
+        account.actor.kind == "assistant" and account.actor.owner in policy.people
     ):
         return ""
     if not policy.people:
-        return policy.empty or NO_POLICY
+        return policy.empty_reason or NO_POLICY
     return f"{key} is not in the access policy: add the id to a person under `people` in policy.yaml"
 
 
@@ -267,8 +289,11 @@ def format_approvers(policy: Policy, groups: Sequence[str], without: Collection[
     names = dict.fromkeys(
         name
         for group in groups
-        if (known := policy.groups.get(group)) is not None
-        for name in (*known.people, *([f"Slack user group {known.slack_usergroup}"] if known.slack_usergroup else ()))
+        if (definition := policy.groups.get(group)) is not None
+        for name in (
+            *definition.people,
+            *([f"Slack user group {definition.slack_usergroup}"] if definition.slack_usergroup else ()),
+        )
     )
     return ", ".join(name for name in names if name not in without) or "nobody"
 

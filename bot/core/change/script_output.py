@@ -7,7 +7,7 @@ from bot.core.change.change import Plan
 from bot.core.text import escape_lines
 from bot.core.url_credentials import hide_credentials
 
-SENT_BYTES = 2_000
+MAX_SENT_BYTES = 2_000
 """The host sends this much of the end of an output."""
 MAX_LINES = 40
 MAX_CHARACTERS = 2_000
@@ -18,18 +18,23 @@ _COLORS = re.compile(r"\x1b\[[0-9;]{0,20}m")
 
 def read_script_output(lines: Sequence[Sequence[str]]) -> str:
     """The text of the lines `output run|rollback SIZE HEX`, safe to display. Raises ValueError."""
-    parts = {verb: _decode(int(size), code) for _, verb, size, code in (line for line in lines if line[0] == "output")}
+    parts = {
+        verb: _decode(int(size), hex_text)
+        for _, verb, size, hex_text in (line for line in lines if line[0] == "output")
+    }
     run, rollback = parts.get("run", ""), parts.get("rollback", "")
     return f"[script]\n{run}\n[rollback script]\n{rollback}" if run and rollback else run or rollback
 
 
-def _decode(size: int, code: str) -> str:
-    text = bytes.fromhex(code.removeprefix("-"))[-SENT_BYTES:].decode("utf-8", "replace")
-    if size > SENT_BYTES:
+def _decode(size: int, hex_text: str) -> str:
+    text = bytes.fromhex(hex_text.removeprefix("-"))[-MAX_SENT_BYTES:].decode("utf-8", "replace")
+    if size > MAX_SENT_BYTES:
         text = text.partition("\n")[2] or text  # the first line is incomplete
-    whole = escape_lines(hide_credentials(_COLORS.sub("", text).replace("\r\n", "\n").replace("\r", "\n"))).strip("\n")
-    kept = "\n".join(whole.split("\n")[-MAX_LINES:])[-MAX_CHARACTERS:]
-    return f"{OMITTED}\n{kept}" if size > SENT_BYTES or kept != whole else kept
+    full_text = escape_lines(hide_credentials(_COLORS.sub("", text).replace("\r\n", "\n").replace("\r", "\n"))).strip(
+        "\n"
+    )
+    tail = "\n".join(full_text.split("\n")[-MAX_LINES:])[-MAX_CHARACTERS:]
+    return f"{OMITTED}\n{tail}" if size > MAX_SENT_BYTES or tail != full_text else tail
 
 
 def describe_failed_script(plan: Plan, *, restored: bool) -> str:

@@ -43,47 +43,49 @@ def _make_step(first: Change, number: int) -> Change:
     )
 
 
-def list_repeated(first: Change) -> tuple[Change, ...]:
+def list_repeated_steps(first: Change) -> tuple[Change, ...]:
     """The steps that run again at the end of a rollback to activate it, such as a reload."""
-    again = {step.change for step in first.later if step.again and not step.plan.inverse}
-    return tuple(one for one in list_steps(first) if one.id in again)
+    repeated_ids = {step.change for step in first.later if step.again and not step.plan.inverse}
+    return tuple(step for step in list_steps(first) if step.id in repeated_ids)
 
 
-def list_lasting(first: Change) -> tuple[Change, ...]:
+def list_irreversible_steps(first: Change) -> tuple[Change, ...]:
     """The steps that a rollback leaves in place: they have no inverse and are not repeated."""
-    again = {step.change for step in first.later if step.again}
-    return tuple(one for one in list_steps(first) if not one.plan.inverse and one.id not in again)
+    repeated_ids = {step.change for step in first.later if step.again}
+    return tuple(step for step in list_steps(first) if not step.plan.inverse and step.id not in repeated_ids)
 
 
 def list_commands(change: Change) -> tuple[Argv, ...]:
-    return tuple(argv for one in list_steps(change) for argv in (*one.plan.shown_steps, *one.plan.lasting))
+    return tuple(argv for step in list_steps(change) for argv in (*step.plan.shown_steps, *step.plan.lasting))
 
 
 def list_undo_commands(change: Change) -> tuple[Argv, ...]:
-    undone = (one.plan.shown_inverse for one in reversed(list_steps(change)))
+    inverses = (step.plan.shown_inverse for step in reversed(list_steps(change)))
     return tuple(
-        argv for commands in (*undone, *(one.plan.steps for one in list_repeated(change))) for argv in commands
+        argv
+        for commands in (*inverses, *(step.plan.steps for step in list_repeated_steps(change)))
+        for argv in commands
     )
 
 
 def is_reversible(change: Change) -> bool:
-    again = {one.id for one in list_repeated(change)}
-    return all(one.plan.inverse or one.id in again for one in list_steps(change))
+    repeated_ids = {step.id for step in list_repeated_steps(change)}
+    return all(step.plan.inverse or step.id in repeated_ids for step in list_steps(change))
 
 
-def whole_risk(change: Change) -> Risk:
-    return max((one.plan.risk for one in list_steps(change)), key=RISK_ORDER.__getitem__)
+def overall_risk(change: Change) -> Risk:
+    return max((step.plan.risk for step in list_steps(change)), key=RISK_ORDER.__getitem__)
 
 
 def list_risks(change: Change) -> Iterator[tuple[str, Risk, bool]]:
     """The action, risk and reversibility of everything that the approval covers, including automatic rollbacks."""
     *before, last = list_steps(change)
-    for one in (*before, last):
-        yield one.action, one.plan.risk, bool(one.plan.inverse)
-    for one in before:
-        if one.plan.inverse and not change.keeps:
-            undo = one.plan.undo
-            yield one.action, (undo and undo.risk) or one.plan.risk, True
+    for step in (*before, last):
+        yield step.action, step.plan.risk, bool(step.plan.inverse)
+    for step in before:
+        if step.plan.inverse and not change.keeps:
+            undo = step.plan.undo
+            yield step.action, (undo and undo.risk) or step.plan.risk, True
 
 
 def strictest_risk(change: Change) -> Risk:
@@ -92,12 +94,14 @@ def strictest_risk(change: Change) -> Risk:
     return max(risks, key=RISK_ORDER.__getitem__)
 
 
-def excludes(before: Plan, plan: Plan) -> bool:
+def invalidates(before: Plan, plan: Plan) -> bool:
     """Whether `before` changes state that `plan` depends on, so that `plan` must be recomputed after it."""
-    left = (*before.verify, *before.lasts)
-    return any(_contradict(one, other) for one in left for other in plan.precondition if one.argv == other.argv)
+    postconditions = (*before.verify, *before.lasts)
+    return any(
+        _contradict(check, other) for check in postconditions for other in plan.precondition if check.argv == other.argv
+    )
 
 
-def _contradict(one: HostCheck, other: HostCheck) -> bool:
-    same, modes = one.expect.split() == other.expect.split(), {one.compare, other.compare}
+def _contradict(check: HostCheck, other: HostCheck) -> bool:
+    same, modes = check.expect.split() == other.expect.split(), {check.compare, other.compare}
     return same if len(modes) > 1 else not same and modes == {CompareMode.EQUALS}

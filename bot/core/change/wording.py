@@ -6,8 +6,8 @@ from typing import Any
 from bot.core.audit.sentences import choose_label
 from bot.core.change.change import Change
 from bot.core.change.legacy_text import read_plan_title
-from bot.core.change.sequence import is_reversible, list_lasting, list_repeated, list_steps
-from bot.core.numbers import round_as_spoken
+from bot.core.change.sequence import is_reversible, list_irreversible_steps, list_repeated_steps, list_steps
+from bot.core.numbers import format_approximate
 from bot.core.report.report import EvidenceUnit, Proposal, Risk
 from bot.core.text import format_count
 
@@ -19,72 +19,78 @@ def describe_fix(proposal: Proposal) -> str:
     return ", then ".join((proposal.title or proposal.summary or proposal.action, *proposal.following))
 
 
-def describe_next_step(action: str, say: str) -> str:
-    return f"netdiag may propose {action} next (separate approval)" + (f": {say}" if say else "")
+def describe_next_step(action: str, note: str) -> str:
+    return f"netdiag may propose {action} next (separate approval)" + (f": {note}" if note else "")
 
 
-def name_hosts(change: Change) -> str:
+def describe_change_hosts(change: Change) -> str:
     """For example "node-1", or "node-1 and 4 more hosts"."""
     return f"{change.host} and {format_count(len(change.others), 'more host')}" if change.others else change.host
 
 
-def describe_others(change: Change) -> str:
-    hosts = ", ".join(one.host for one in change.others)
+def describe_other_hosts(change: Change) -> str:
+    hosts = ", ".join(other.host for other in change.others)
     return f"the same on {hosts}, stopping at the first host where it fails or does not help" if hosts else ""
 
 
-def describe_proof(change: Change) -> str:
-    proof = "the script's exit status is checked" if change.plan.runs else "the new state is read back"
-    return "" if change.finding or change.reverts else f"{proof}, but its effect is not measured"
+def describe_verification(change: Change) -> str:
+    verification = "the script's exit status is checked" if change.plan.runs else "the new state is read back"
+    return "" if change.finding or change.reverts else f"{verification}, but its effect is not measured"
 
 
 def describe_steps(change: Change) -> str:
-    return ", then ".join(read_plan_title(one.plan) for one in list_steps(change))
+    return ", then ".join(read_plan_title(step.plan) for step in list_steps(change))
 
 
 def label_steps(change: Change) -> str:
     """For lists and the audit log: "somaxconn 128 → 4096, restart nginx"."""
-    return ", ".join(choose_label(read_plan_title(one.plan), one.plan.done) for one in list_steps(change))
+    return ", ".join(choose_label(read_plan_title(step.plan), step.plan.done) for step in list_steps(change))
 
 
 def describe_result(change: Change) -> str:
     """Once it has run: "somaxconn 128 → 4096, nginx.service restarted"."""
-    return ", ".join(one.plan.done or read_plan_title(one.plan) for one in list_steps(change))
+    return ", ".join(step.plan.done or read_plan_title(step.plan) for step in list_steps(change))
 
 
-def describe_gain(change: Change) -> str:
-    return " ".join(one.plan.does for one in list_steps(change) if one.plan.does)
+def describe_benefit(change: Change) -> str:
+    return " ".join(step.plan.does for step in list_steps(change) if step.plan.does)
 
 
 def describe_impact(change: Change) -> str:
     """The impact of all steps. Low-risk steps are omitted next to a riskier one, which they would contradict."""
-    plans = [one.plan for one in list_steps(change)]
+    plans = [step.plan for step in list_steps(change)]
     risky = [plan for plan in plans if plan.risk is not Risk.LOW]
     return "; ".join(dict.fromkeys(plan.impact for plan in risky or plans))
 
 
-def describe_keeping(change: Change) -> str:
-    return " ".join(dict.fromkeys(one.plan.keep for one in list_steps(change) if one.plan.keep))
+def describe_persistence(change: Change) -> str:
+    return " ".join(dict.fromkeys(step.plan.keep for step in list_steps(change) if step.plan.keep))
 
 
 def describe_failure(change: Change) -> str:
     if not change.later:
         return ""
     *before, _last = list_steps(change)
-    if change.keeps or not any(one.plan.inverse for one in before):
+    if change.keeps or not any(step.plan.inverse for step in before):
         return "earlier steps stay applied"
-    stay = ", ".join(one.plan.title or one.plan.summary for one in list_lasting(change) if one in before)
-    return "earlier steps are rolled back" + (f", except: {stay}" if stay else "")
+    irreversible = ", ".join(
+        step.plan.title or step.plan.summary for step in list_irreversible_steps(change) if step in before
+    )
+    return "earlier steps are rolled back" + (f", except: {irreversible}" if irreversible else "")
 
 
 def describe_undo(change: Change) -> str:
     """The rollback of all steps: "somaxconn 4096 → 128, then reload shop". "" if it is irreversible."""
-    plans = [one.plan for one in reversed(list_steps(change)) if one.plan.inverse]
-    undone = [(plan.undo.title or plan.undo.summary) if plan.undo else "possible" for plan in plans]
-    return ", then ".join((*undone, *(one.plan.title for one in list_repeated(change)))) if undone else ""
+    plans = [step.plan for step in reversed(list_steps(change)) if step.plan.inverse]
+    undo_titles = [(plan.undo.title or plan.undo.summary) if plan.undo else "possible" for plan in plans]
+    return (
+        ", then ".join((*undo_titles, *(step.plan.title for step in list_repeated_steps(change))))
+        if undo_titles
+        else ""
+    )
 
 
-def spell_reversible(change: Change) -> str:
+def describe_reversibility(change: Change) -> str:
     """Completes a sentence whose subject is the change."""
     if is_reversible(change):
         return "can be rolled back"
@@ -96,10 +102,10 @@ def format_step(change: Change) -> str:
     last = change.step + len(change.later)
     if change.reverts or change.steps < 2 or (change.step, last) == (1, change.steps):  # noqa: PLR2004
         return ""
-    return f"steps {change.step} to {last} of {change.steps}" if change.later else name_step(change)
+    return f"steps {change.step} to {last} of {change.steps}" if change.later else format_step_name(change)
 
 
-def name_step(change: Change) -> str:
+def format_step_name(change: Change) -> str:
     """For example "step 1 of 2". Rollback steps are not numbered, so they are named by their title."""
     if not change.step:
         return f"the step “{change.plan.title or change.plan.summary}”"
@@ -114,17 +120,17 @@ def describe_measures(
     before: Mapping[str, Any], after: Mapping[str, Any], units: Mapping[str, EvidenceUnit]
 ) -> tuple[tuple[str, str], ...]:
     """Before and after, as ("Dropped", "about 500/s → 0"): the proving measures, or else those that changed."""
-    proofs = [key for key, unit in units.items() if unit.proves and _are_numbers(before.get(key), after.get(key))]
-    moved = [key for key in dict.fromkeys((*units, *before)) if _has_changed(before.get(key), after.get(key))]
-    plain = {key: EvidenceUnit(label=key.replace("_", " ").capitalize()) for key in before}
-    selected = {key: units.get(key) or plain[key] for key in (proofs or moved)[:MAX_MEASURES]}
+    proving_keys = [key for key, unit in units.items() if unit.proves and _are_numbers(before.get(key), after.get(key))]
+    changed_keys = [key for key in dict.fromkeys((*units, *before)) if _has_changed(before.get(key), after.get(key))]
+    default_units = {key: EvidenceUnit(label=key.replace("_", " ").capitalize()) for key in before}
+    selected = {key: units.get(key) or default_units[key] for key in (proving_keys or changed_keys)[:MAX_MEASURES]}
     return tuple((unit.label, _compare_measures(before[key], after[key], unit)) for key, unit in selected.items())
 
 
-def spell_measure(value: Any, unit: str = "") -> str:
+def format_measure(value: Any, unit: str = "") -> str:
     if isinstance(value, bool) or not isinstance(value, int | float):
         return str(value)
-    return f"{100 * value:.0f} %" if unit == "share" else f"{round_as_spoken(value)} {unit}".rstrip()
+    return f"{100 * value:.0f} %" if unit == "share" else f"{format_approximate(value)} {unit}".rstrip()
 
 
 def join_measures(measures: Iterable[tuple[str, str]]) -> str:
@@ -132,12 +138,12 @@ def join_measures(measures: Iterable[tuple[str, str]]) -> str:
 
 
 def _compare_measures(before: Any, after: Any, unit: EvidenceUnit) -> str:
-    was, now = spell_measure(before, unit.unit), spell_measure(after, unit.unit)
-    if was == now:
-        return f"still {now}" if unit.proves and after else now
+    old_text, new_text = format_measure(before, unit.unit), format_measure(after, unit.unit)
+    if old_text == new_text:
+        return f"still {new_text}" if unit.proves and after else new_text
     if unit.proves and not after:
-        return f"{was} → 0"
-    return f"{was if unit.unit == 'share' else spell_measure(before)} → {now}"
+        return f"{old_text} → 0"
+    return f"{old_text if unit.unit == 'share' else format_measure(before)} → {new_text}"
 
 
 def _has_changed(before: Any, after: Any) -> bool:

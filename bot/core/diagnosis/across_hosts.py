@@ -14,93 +14,99 @@ from typing import Any
 
 from bot.core.cel.variables import VariableValues
 from bot.core.diagnosis.checks import CheckOutcome, evaluate_check, has_no_items
-from bot.core.diagnosis.kept_visit import KeptVisit
+from bot.core.diagnosis.retained_visit import RetainedVisit
 from bot.core.diagnosis.run_index import RunIndex
 from bot.core.playbook.names import OTHERS
 from bot.core.playbook.playbook import FindingCheck
 from bot.core.text import format_first_reasons
 from bot.core.visit.probe import Unknown
 
-MAX_UNREAD = 3
-ALONE = "no other host was read in the same run"
+MAX_UNREAD_REASONS = 3
+NO_PEERS_REASON = "no other host was read in the same run"
 
 
 @dataclass
-class _Others:
+class _LazyPeers:
     """The other hosts as expressions see them, collected lazily."""
 
     check: FindingCheck
-    here: KeptVisit
+    visit: RetainedVisit
     run: RunIndex
     names: frozenset[str] = frozenset()
-    unread: list[str] = field(default_factory=list)
-    apart: list[str] = field(default_factory=list)
+    unread_reasons: list[str] = field(default_factory=list)
+    timing_reasons: list[str] = field(default_factory=list)
     """The matching hosts, if all of them were read at another time."""
-    told: list[dict[str, Any]] | Unknown | None = None
+    cached: list[dict[str, Any]] | Unknown | None = None
 
-    def value(self, _world: VariableValues) -> list[dict[str, Any]] | Unknown:
-        if self.told is None:
-            self.told = self._collect()
-        return self.told
+    def value(self, _variables: VariableValues) -> list[dict[str, Any]] | Unknown:
+        if self.cached is None:
+            self.cached = self._collect()
+        return self.cached
 
     def _collect(self) -> list[dict[str, Any]] | Unknown:
-        others = self.run.list_others(self.check, self.here)
+        others = self.run.list_peers(self.check, self.visit)
         if isinstance(others, Unknown):
             return others
-        if self.check.same_moment and not any(self.here.meets(other) for other in others):
-            self.apart = [_explain_incomparable(other) for other in others]
+        if self.check.same_moment and not any(self.visit.overlaps(other) for other in others):
+            self.timing_reasons = [_explain_incomparable(other) for other in others]
         collected = []
-        for other in (*others, *self.run.list_silent(self.check, self.here, others)):
-            facts, reasons = _facts_of_other_host(self.check, self.here, other)
-            said = {"host": other.host, "labels": dict(other.labels), "groups": list(other.member_of)}
-            collected.append({**said, **facts})
-            self.unread += reasons
+        for other in (*others, *self.run.list_unread_peers(self.check, self.visit, others)):
+            facts, reasons = _facts_of_other_host(self.check, self.visit, other)
+            host_info = {"host": other.host, "labels": dict(other.labels), "groups": list(other.member_of)}
+            collected.append({**host_info, **facts})
+            self.unread_reasons += reasons
         return collected
 
 
 def evaluate_across_hosts(
-    check: FindingCheck, here: KeptVisit, run: RunIndex, params: Mapping[str, Any]
+    check: FindingCheck, visit: RetainedVisit, run: RunIndex, params: Mapping[str, Any]
 ) -> CheckOutcome:
-    judgement = CheckOutcome()
-    if isinstance(here.seen, Unknown):
-        judgement.doubt(here.seen)
-        return judgement
-    if has_no_items(check, here.seen):
-        return judgement
-    others = _Others(check, here, run)
-    found = evaluate_check(check, here.seen, params, {OTHERS: others})
-    judgement.found, judgement.absent, judgement.clear = found.found, found.absent, found.clear
-    own = {value.reason for value in here.seen.plain.values() if isinstance(value, Unknown)}
-    for reason in found.unknown:
+    outcome = CheckOutcome()
+    if isinstance(visit.facts, Unknown):
+        outcome.add_undecided(visit.facts)
+        return outcome
+    if has_no_items(check, visit.facts):
+        return outcome
+    others = _LazyPeers(check, visit, run)
+    result = evaluate_check(check, visit.facts, params, {OTHERS: others})
+    outcome.matches, outcome.inapplicable, outcome.readable_part_healthy = (
+        result.matches,
+        result.inapplicable,
+        result.readable_part_healthy,
+    )
+    local_reasons = {value.reason for value in visit.facts.by_probe.values() if isinstance(value, Unknown)}
+    for reason in result.unknown:
         # the expression only knows that facts are missing: report why the other hosts have none
-        unread = others.unread if reason not in own else []
-        judgement.doubt(format_first_reasons(unread, MAX_UNREAD) if unread else reason)
-    if others.apart and not (found.found or found.unknown):
-        judgement.doubt(format_first_reasons(others.apart, MAX_UNREAD))
-    is_healthy = not (judgement.found or judgement.unknown or judgement.absent)
-    if check.match is not None and is_healthy and not run.has_company(check, here):
-        judgement.absent.append(ALONE)
-    return judgement
+        unread_reasons = others.unread_reasons if reason not in local_reasons else []
+        outcome.add_undecided(format_first_reasons(unread_reasons, MAX_UNREAD_REASONS) if unread_reasons else reason)
+    if others.timing_reasons and not (result.matches or result.unknown):
+        outcome.add_undecided(format_first_reasons(others.timing_reasons, MAX_UNREAD_REASONS))
+    is_healthy = not (outcome.matches or outcome.unknown or outcome.inapplicable)
+    if check.match is not None and is_healthy and not run.has_peers(check, visit):
+        outcome.inapplicable.append(NO_PEERS_REASON)
+    return outcome
 
 
-def _explain_incomparable(other: KeptVisit) -> str:
+def _explain_incomparable(other: RetainedVisit) -> str:
     return f"{other.host} was not read at the same time"
 
 
-def _facts_of_other_host(check: FindingCheck, here: KeptVisit, other: KeptVisit) -> tuple[dict[str, Any], list[str]]:
-    if isinstance(other.seen, Unknown):
-        return {}, [other.seen.reason]
-    if (check.match is None or check.same_moment) and not here.meets(other):
+def _facts_of_other_host(
+    check: FindingCheck, visit: RetainedVisit, other: RetainedVisit
+) -> tuple[dict[str, Any], list[str]]:
+    if isinstance(other.facts, Unknown):
+        return {}, [other.facts.reason]
+    if (check.match is None or check.same_moment) and not visit.overlaps(other):
         return {}, [_explain_incomparable(other)]
-    found: dict[str, Any] = {}
+    facts: dict[str, Any] = {}
     reasons = []
     for probe in check.across:
-        outcome = other.seen.plain.get(probe, Unknown(f"{probe} was not run"))
-        hidden = sorted(check.hidden_by & other.seen.unseen.keys())
+        outcome = other.facts.by_probe.get(probe, Unknown(f"{probe} was not run"))
+        partial_probes = sorted(check.masking_probes & other.facts.unread_parts.keys())
         if isinstance(outcome, Unknown):
             reasons.append(f"{other.host}: {outcome.reason}")
-        elif check.whole and hidden:
-            reasons.append(f"{other.host}: {other.seen.unseen[hidden[0]][0]}")
+        elif check.needs_complete_data and partial_probes:
+            reasons.append(f"{other.host}: {other.facts.unread_parts[partial_probes[0]][0]}")
         else:
-            found[probe] = outcome[-1]
-    return found, reasons
+            facts[probe] = outcome[-1]
+    return facts, reasons

@@ -8,8 +8,8 @@ from typing import Any
 
 from bot.core.cel.expression import Truth
 from bot.core.cel.functions import HOST_NETNS
-from bot.core.cel.values import MAX_WEIGHT, check_plain_value
-from bot.core.cel.variables import Computed, VariableValues
+from bot.core.cel.values import MAX_VALUE_ITEMS, check_plain_value
+from bot.core.cel.variables import LetExpression, VariableValues
 from bot.core.playbook.expects import EXPECT, bind_expected
 from bot.core.playbook.names import HOST
 from bot.core.playbook.playbook import Confirmation, FindingCheck, MeasureRule, Playbook
@@ -19,11 +19,11 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import PartialFacts, Unknown, qualify_reason
 from bot.core.visit.snapshot import ProbeOutcome, Snapshot
 
-_NONE: Mapping[str, Computed] = MappingProxyType({})
-_EACH_WEIGHT = 5_000_000
+_NO_LETS: Mapping[str, LetExpression] = MappingProxyType({})
+_MAX_EACH_ITEMS = 5_000_000
 """The size limit for a check's list. The probes already bound the size of the facts."""
 _MAX_LOG_SECONDS = 86_400.0
-_LOG_OVERLAP = 60.0
+_LOG_OVERLAP_SECONDS = 60.0
 """A log is read at some point during a visit, so the search reaches a little beyond the previous one."""
 
 
@@ -32,46 +32,48 @@ class CheckedItem:
     """One item in one sample: whether `when` is true, and the scope that identifies the item."""
 
     check: FindingCheck
-    world: VariableValues
+    variables: VariableValues
     truth: Truth
-    place: Mapping[str, Any]
+    raw_scope: Mapping[str, Any]
     """The scope as it was read."""
 
     @property
     def scope(self) -> Mapping[str, Any]:
-        return clean_values(self.place)
+        return clean_values(self.raw_scope)
 
     @cached_property
     def fingerprint(self) -> str:
-        return compute_fingerprint(self.check.playbook, self.check.id, self.world.host, self.place)
+        return compute_fingerprint(self.check.playbook, self.check.id, self.variables.host, self.raw_scope)
 
     def render_steps(self) -> tuple[ManualStep, ...]:
         """The manual steps that have a text for this item."""
-        world = self.world
+        variables = self.variables
         return tuple(
-            ManualStep(say=step.say.render(world), on=step.on.render(world), run=step.run.render_command(world))
-            for step in self.check.words.by_hand
-            if (text := step.say.value(world)) and not isinstance(text, Unknown)
+            ManualStep(
+                say=step.message.render(variables), on=step.on.render(variables), run=step.run.render_command(variables)
+            )
+            for step in self.check.messages.manual
+            if (text := step.message.value(variables)) and not isinstance(text, Unknown)
         )
 
     def render_inspect(self) -> tuple[str, ...]:
         """The commands that show this item's evidence. One is omitted if a value or its namespace is unknown."""
         commands = []
         for rule in self.check.inspect:
-            if rule.when and rule.when.truth(self.world) is not True:
+            if rule.when and rule.when.evaluate(self.variables) is not True:
                 continue
-            command = rule.run.render_command(self.world)
-            prefix = _enter_namespace(rule.netns.value(self.world), self.world) if rule.netns else ""
+            command = rule.run.render_command(self.variables)
+            prefix = _enter_namespace(rule.netns.value(self.variables), self.variables) if rule.netns else ""
             if command and prefix is not None:
                 commands.append(prefix + command)
         return tuple(commands)
 
 
-def _enter_namespace(netns: object, world: VariableValues) -> str | None:
+def _enter_namespace(netns: object, variables: VariableValues) -> str | None:
     """The prefix that runs a command in a network namespace: empty for the host's, and None for an unknown one."""
     if netns == HOST_NETNS:
         return ""
-    namespaces = world.values.get("netns", {}).get("namespaces", {})
+    namespaces = variables.values.get("netns", {}).get("namespaces", {})
     if not isinstance(netns, str) or netns not in namespaces:
         return None
     return "" if namespaces[netns]["host"] else f"nsenter -t {namespaces[netns]['pid']} -n "
@@ -81,18 +83,18 @@ def _enter_namespace(netns: object, world: VariableValues) -> str | None:
 class CheckOutcome:
     """The result of a check: the rows that are findings, by fingerprint, and the reasons why others are undecided.
 
-    `absent` says why a row does not apply to this host. `clear` means that everything readable was healthy, and only
+    `inapplicable` says why a row does not apply to this host. `readable_part_healthy` means that everything readable was healthy, and only
     the unreadable part is undecided.
     """
 
-    found: dict[str, CheckedItem] = field(default_factory=dict)
+    matches: dict[str, CheckedItem] = field(default_factory=dict)
     unknown: list[str] = field(default_factory=list)
-    absent: list[str] = field(default_factory=list)
-    clear: bool = False
+    inapplicable: list[str] = field(default_factory=list)
+    readable_part_healthy: bool = False
 
-    def doubt(self, reason: Unknown | str) -> None:
+    def add_undecided(self, reason: Unknown | str) -> None:
         text, applies = (reason.reason, reason.applies) if isinstance(reason, Unknown) else (reason, True)
-        reasons = self.unknown if applies else self.absent
+        reasons = self.unknown if applies else self.inapplicable
         if text not in reasons:
             reasons.append(text)
 
@@ -102,88 +104,92 @@ class PlainFacts:
     """The facts of a snapshot as plain values. Momentary probes have one value for each sample."""
 
     host: str
-    plain: Mapping[str, tuple[Any, ...] | Unknown]
+    by_probe: Mapping[str, tuple[Any, ...] | Unknown]
     expect: Mapping[str, Any] | Unknown = field(default_factory=dict)
     """What the inventory expects, or why that is not known. A part may be Unknown, too."""
-    unseen: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    unread_parts: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     """By probe, the parts that it could not read (`PartialFacts`)."""
-    expect_at: Mapping[str, str] = field(default_factory=dict)
+    expect_locations: Mapping[str, str] = field(default_factory=dict)
     labels: Mapping[str, str] = field(default_factory=dict)
     groups: tuple[str, ...] = ()
     previous_seconds_ago: float | None = None
 
     @staticmethod
-    def of(snapshot: Snapshot, probes: Set[str] | None = None) -> "PlainFacts":
+    def from_snapshot(snapshot: Snapshot, probes: Set[str] | None = None) -> "PlainFacts":
         """Convert the facts of all probes, or of these, once for the whole diagnosis."""
-        chosen = snapshot.outcomes.keys() if probes is None else probes
-        plain = {name: _dump_facts(name, outcome) for name, outcome in snapshot.outcomes.items() if name in chosen}
+        selected = snapshot.outcomes.keys() if probes is None else probes
+        by_probe = {name: _dump_facts(name, outcome) for name, outcome in snapshot.outcomes.items() if name in selected}
         return PlainFacts(
             snapshot.host,
-            plain,
+            by_probe,
             snapshot.expect,
-            collect_unseen(snapshot),
-            snapshot.expect_at,
+            collect_unread_parts(snapshot),
+            snapshot.expect_locations,
             snapshot.labels,
             snapshot.groups,
             snapshot.previous.seconds_ago if snapshot.previous else None,
         )
 
-    def expected_by(self, playbook: Playbook) -> "PlainFacts":
+    def with_expectations(self, playbook: Playbook) -> "PlainFacts":
         if not playbook.expects or isinstance(self.expect, Unknown):
             return self
-        return replace(self, expect=bind_expected(playbook, self.expect, self.expect_at))
+        return replace(self, expect=bind_expected(playbook, self.expect, self.expect_locations))
 
     @cached_property
-    def newest(self) -> VariableValues:
+    def latest_variables(self) -> VariableValues:
         ago = self.previous_seconds_ago
         host = {
             "name": self.host,
             "labels": dict(self.labels),
             "groups": list(self.groups),
             "previous_visit_seconds_ago": ago,
-            "log_seconds": 0.0 if ago is None else min(ago + _LOG_OVERLAP, _MAX_LOG_SECONDS),
+            "log_seconds": 0.0 if ago is None else min(ago + _LOG_OVERLAP_SECONDS, _MAX_LOG_SECONDS),
         }
         values: dict[str, Any] = {HOST: host}
         missing: dict[str, Unknown] = {}
-        for probe, outcome in self.plain.items():
+        for probe, outcome in self.by_probe.items():
             if isinstance(outcome, Unknown):
                 missing[probe] = outcome
             else:
                 values[probe] = outcome[-1]
-        world = VariableValues(values, missing, self.host)
+        variables = VariableValues(values, missing, self.host)
         if isinstance(self.expect, Unknown):
-            return world.bind({EXPECT: self.expect})
+            return variables.bind({EXPECT: self.expect})
         unset = {f"{EXPECT}.{name}": value for name, value in self.expect.items() if isinstance(value, Unknown)}
-        return world.bind({EXPECT: {k: v for k, v in self.expect.items() if not isinstance(v, Unknown)}, **unset})
+        return variables.bind({EXPECT: {k: v for k, v in self.expect.items() if not isinstance(v, Unknown)}, **unset})
 
-    def world(
+    def variables(
         self, params: Mapping[str, Any], momentary: frozenset[str] = frozenset(), sample: int = -1
     ) -> VariableValues:
         """The values at one sample of the momentary probes, with the latest values of all other probes.
 
         All checks of a host share this object, so it holds the parameters of the most recent call.
         """
-        world = self._worlds.get((momentary, sample)) if momentary else self.newest
-        if world is None:
-            then = {name: found[sample] for name in momentary if isinstance(found := self.plain.get(name), tuple)}
-            world = self._worlds[momentary, sample] = self.newest.bind(then) if then else self.newest
-        world.values["params"] = params
-        return world
+        variables = self._variables_cache.get((momentary, sample)) if momentary else self.latest_variables
+        if variables is None:
+            sampled = {
+                name: samples[sample] for name in momentary if isinstance(samples := self.by_probe.get(name), tuple)
+            }
+            variables = self._variables_cache[momentary, sample] = (
+                self.latest_variables.bind(sampled) if sampled else self.latest_variables
+            )
+        variables.values["params"] = params
+        return variables
 
     @cached_property
-    def _worlds(self) -> dict[tuple[frozenset[str], int], VariableValues]:
+    def _variables_cache(self) -> dict[tuple[frozenset[str], int], VariableValues]:
         return {}
 
-    def worlds(self, params: Mapping[str, Any], momentary: frozenset[str]) -> Sequence[VariableValues]:
-        sizes = [len(outcome) for name in momentary if isinstance(outcome := self.plain.get(name), tuple)]
-        return [self.world(params, momentary, sample) for sample in range(-min(sizes, default=0), 0)]
+    def sample_variables(self, params: Mapping[str, Any], momentary: frozenset[str]) -> Sequence[VariableValues]:
+        sizes = [len(outcome) for name in momentary if isinstance(outcome := self.by_probe.get(name), tuple)]
+        return [self.variables(params, momentary, sample) for sample in range(-min(sizes, default=0), 0)]
 
     def missing(self, probes: frozenset[str]) -> Sequence[Unknown]:
-        outcomes = [self.plain.get(name, Unknown(f"{name} was not run")) for name in sorted(probes)]
+        outcomes = [self.by_probe.get(name, Unknown(f"{name} was not run")) for name in sorted(probes)]
         return [outcome for outcome in outcomes if isinstance(outcome, Unknown)]
 
 
-def collect_unseen(snapshot: Snapshot) -> Mapping[str, tuple[str, ...]]:
+def collect_unread_parts(snapshot: Snapshot) -> Mapping[str, tuple[str, ...]]:
     return {
         probe: tuple(qualify_reason(probe, reason) for reason in outcome[-1].unseen)
         for probe, outcome in snapshot.outcomes.items()
@@ -198,26 +204,32 @@ def _dump_facts(probe: str, outcome: ProbeOutcome) -> tuple[Any, ...] | Unknown:
 
 
 def evaluate_check(
-    check: FindingCheck, seen: PlainFacts, params: Mapping[str, Any], lets: Mapping[str, Computed] = _NONE
+    check: FindingCheck, facts: PlainFacts, params: Mapping[str, Any], lets: Mapping[str, LetExpression] = _NO_LETS
 ) -> CheckOutcome:
     """Evaluate a check, with extra values `lets`. Findings from partial facts stand, unless it needs complete ones."""
-    part = _evaluate_rows(check, seen, params, lets)
-    hidden = [text for probe in sorted(check.hidden_by & seen.unseen.keys()) for text in seen.unseen[probe]]
-    if not hidden:
-        return part
-    is_absent = part.absent and not part.found and not part.unknown
-    if is_absent and _is_beside_the_point(check, seen.world(params).bind({}, lets)):
-        return part
-    judgement = CheckOutcome({} if check.whole else part.found, absent=part.absent)
-    judgement.clear = not (part.found or part.unknown or part.absent)
-    for reason in (*hidden, *part.unknown):
-        judgement.doubt(reason)
-    return judgement
+    partial_outcome = _evaluate_rows(check, facts, params, lets)
+    unread_reasons = [
+        text for probe in sorted(check.masking_probes & facts.unread_parts.keys()) for text in facts.unread_parts[probe]
+    ]
+    if not unread_reasons:
+        return partial_outcome
+    is_absent = partial_outcome.inapplicable and not partial_outcome.matches and not partial_outcome.unknown
+    if is_absent and _is_inapplicable(check, facts.variables(params).bind({}, lets)):
+        return partial_outcome
+    outcome = CheckOutcome(
+        {} if check.needs_complete_data else partial_outcome.matches, inapplicable=partial_outcome.inapplicable
+    )
+    outcome.readable_part_healthy = not (
+        partial_outcome.matches or partial_outcome.unknown or partial_outcome.inapplicable
+    )
+    for reason in (*unread_reasons, *partial_outcome.unknown):
+        outcome.add_undecided(reason)
+    return outcome
 
 
-def explain_missing_subject(check: FindingCheck, seen: PlainFacts, params: Mapping[str, Any]) -> str | None:
+def explain_missing_subject(check: FindingCheck, facts: PlainFacts, params: Mapping[str, Any]) -> str | None:
     """Why the host has nothing for this check to examine. None if it has, or if that is unknown."""
-    applies = check.applies.truth(seen.world(params)) if check.applies else True
+    applies = check.applies.evaluate(facts.variables(params)) if check.applies else True
     if applies is False:
         return "this host has nothing that it checks"
     if isinstance(applies, Unknown) and not applies.applies:
@@ -225,116 +237,122 @@ def explain_missing_subject(check: FindingCheck, seen: PlainFacts, params: Mappi
     return None
 
 
-def has_no_items(check: FindingCheck, seen: PlainFacts) -> bool:
-    return check.each is not None and check.each.path != () and check.each.looked_up(seen.newest) in ([], {})
+def has_no_items(check: FindingCheck, facts: PlainFacts) -> bool:
+    return (
+        check.each is not None and check.each.path != () and check.each.look_up_path(facts.latest_variables) in ([], {})
+    )
 
 
-def _is_beside_the_point(check: FindingCheck, world: VariableValues) -> bool:
+def _is_inapplicable(check: FindingCheck, variables: VariableValues) -> bool:
     """Whether a check would not apply even with complete facts, for example if the inventory expects nothing."""
-    first = next(bind_items(check, world), None)
+    first = next(bind_items(check, variables), None)
     return check.each is None or (isinstance(first, Unknown) and not first.applies)
 
 
 def _evaluate_rows(
-    check: FindingCheck, seen: PlainFacts, params: Mapping[str, Any], lets: Mapping[str, Computed]
+    check: FindingCheck, facts: PlainFacts, params: Mapping[str, Any], lets: Mapping[str, LetExpression]
 ) -> CheckOutcome:
-    judgement = CheckOutcome()
+    outcome = CheckOutcome()
     if check.confirm:
-        if has_no_items(check, seen):
-            return judgement
-        missing = seen.missing(check.momentary)
+        if has_no_items(check, facts):
+            return outcome
+        missing = facts.missing(check.momentary_probes)
         for reason in missing:
-            judgement.doubt(reason)
+            outcome.add_undecided(reason)
         if not missing:
-            _confirm_samples(judgement, check, check.confirm, seen.worlds(params, check.momentary))
-        return judgement
-    world = seen.world(params).bind({}, lets) if lets else seen.world(params)
-    for row in evaluate_items(check, world):
+            _confirm_samples(outcome, check, check.confirm, facts.sample_variables(params, check.momentary_probes))
+        return outcome
+    variables = facts.variables(params).bind({}, lets) if lets else facts.variables(params)
+    for row in evaluate_items(check, variables):
         if isinstance(row, Unknown):
-            judgement.doubt(row)
+            outcome.add_undecided(row)
         elif isinstance(row.truth, Unknown):
-            judgement.doubt(_add_inventory_line(row.truth, check, seen))
+            outcome.add_undecided(_add_inventory_line(row.truth, check, facts))
         else:
-            judgement.found.setdefault(row.fingerprint, row)
-    return judgement
+            outcome.matches.setdefault(row.fingerprint, row)
+    return outcome
 
 
-def _add_inventory_line(reason: Unknown, check: FindingCheck, seen: PlainFacts) -> Unknown:
+def _add_inventory_line(reason: Unknown, check: FindingCheck, facts: PlainFacts) -> Unknown:
     """Point to the inventory line that the item came from, unless a missing probe is the cause."""
-    if check.each is None or check.each.path[:1] != (EXPECT,) or reason in seen.plain.values():
+    if check.each is None or check.each.path[:1] != (EXPECT,) or reason in facts.by_probe.values():
         return reason
-    place = seen.expect_at.get("".join(check.each.path[1:2]), "")
-    return replace(reason, reason=f"{reason.reason} ({place})") if place else reason
+    location = facts.expect_locations.get("".join(check.each.path[1:2]), "")
+    return replace(reason, reason=f"{reason.reason} ({location})") if location else reason
 
 
 def _confirm_samples(
-    judgement: CheckOutcome, check: FindingCheck, confirm: Confirmation, worlds: Sequence[VariableValues]
+    outcome: CheckOutcome, check: FindingCheck, confirm: Confirmation, sample_variables: Sequence[VariableValues]
 ) -> None:
     """Count the agreeing samples of each scope. Undecided if samples are missing or unknown rows could decide."""
-    votes: dict[str, list[CheckedItem]] = {}
-    for world in worlds[-confirm.of :]:
-        cast: dict[str, CheckedItem] = {}
-        for row in evaluate_items(check, world):
+    rows_by_fingerprint: dict[str, list[CheckedItem]] = {}
+    for variables in sample_variables[-confirm.total :]:
+        sample_rows: dict[str, CheckedItem] = {}
+        for row in evaluate_items(check, variables):
             if isinstance(row, Unknown):
-                judgement.doubt(row)
-            elif row.fingerprint not in cast or row.truth is True:
-                cast[row.fingerprint] = row
-        for known, row in cast.items():
-            votes.setdefault(known, []).append(row)
-    for known, ballot in votes.items():
-        agreed = [row for row in ballot if row.truth is True]
-        if len(agreed) >= confirm.needed:
-            judgement.found[known] = agreed[-1]
-        elif len(ballot) >= confirm.needed:
-            for row in ballot:
+                outcome.add_undecided(row)
+            elif row.fingerprint not in sample_rows or row.truth is True:
+                sample_rows[row.fingerprint] = row
+        for fingerprint, row in sample_rows.items():
+            rows_by_fingerprint.setdefault(fingerprint, []).append(row)
+    for fingerprint, rows in rows_by_fingerprint.items():
+        matching = [row for row in rows if row.truth is True]
+        if len(matching) >= confirm.needed:
+            outcome.matches[fingerprint] = matching[-1]
+        elif len(rows) >= confirm.needed:
+            for row in rows:
                 if isinstance(row.truth, Unknown):
-                    judgement.doubt(row.truth)
-    if len(worlds) < confirm.of:
-        judgement.doubt(f"{len(worlds)} of {confirm.of} samples were taken")
+                    outcome.add_undecided(row.truth)
+    if len(sample_variables) < confirm.total:
+        outcome.add_undecided(f"{len(sample_variables)} of {confirm.total} samples were taken")
 
 
 def evaluate_items(
-    check: FindingCheck, world: VariableValues, *, holding: bool = True
+    check: FindingCheck, variables: VariableValues, *, only_matching: bool = True
 ) -> Iterator[CheckedItem | Unknown]:
-    """Yield the items that `where` selects (with `holding`, unless `when` is false), or Unknown for unlisted ones."""
-    for here in bind_items(check, world):
-        if isinstance(here, Unknown):
-            yield here
+    """Yield the items that `where` selects (with `only_matching`, unless `when` is false), or Unknown for unlisted ones."""
+    for item_variables in bind_items(check, variables):
+        if isinstance(item_variables, Unknown):
+            yield item_variables
             continue
-        applies = check.where.truth(here) if check.where else True
+        applies = check.where.evaluate(item_variables) if check.where else True
         if applies is False:
             continue
-        truth = check.when.truth(here)
+        truth = check.when.evaluate(item_variables)
         if isinstance(applies, Unknown) and truth is not False:
             truth = applies
-        if holding and truth is False:
+        if only_matching and truth is False:
             continue
-        scope = {key: expression.value(here) for key, expression in check.scope.items()}
+        scope = {key: expression.value(item_variables) for key, expression in check.scope.items()}
         unknown = next((value for value in scope.values() if isinstance(value, Unknown)), None)
         if unknown is not None:
             yield unknown
         else:
             # copying is only needed for rows that are used later
-            kept = here.bind({}) if truth is True or not holding else here
-            yield CheckedItem(check, kept, truth, scope)
+            retained = item_variables.bind({}) if truth is True or not only_matching else item_variables
+            yield CheckedItem(check, retained, truth, scope)
 
 
-def bind_items(check: FindingCheck | MeasureRule, world: VariableValues) -> Iterator[VariableValues | Unknown]:
+def bind_items(check: FindingCheck | MeasureRule, variables: VariableValues) -> Iterator[VariableValues | Unknown]:
     """Yield the values for each item, reusing one object. A check without `each` has a single unnamed item."""
     items: Iterable[Sequence[Any]] = ((),)
     if check.each is not None:
-        listed = check.each.looked_up(world) if check.each.path else check.each.value(world, weight=_EACH_WEIGHT)
-        if isinstance(listed, dict) and len(check.names) == 2:  # noqa: PLR2004 - key and value
-            items = listed.items()
-        elif isinstance(listed, list) and len(check.names) == 1:
-            items = zip(listed, strict=True)
-        elif listed in ([], {}):
+        collection = (
+            check.each.look_up_path(variables)
+            if check.each.path
+            else check.each.value(variables, max_items=_MAX_EACH_ITEMS)
+        )
+        if isinstance(collection, dict) and len(check.item_names) == 2:  # noqa: PLR2004 - key and value
+            items = collection.items()
+        elif isinstance(collection, list) and len(check.item_names) == 1:
+            items = zip(collection, strict=True)
+        elif collection in ([], {}):
             return  # the inventory may write an empty value in either form
         else:
-            fault = "was not read" if listed is None else "is not a list or map of the expected form"
-            yield listed if isinstance(listed, Unknown) else Unknown(f"{check.each.source} {fault}")
+            problem = "was not read" if collection is None else "is not a list or map of the expected form"
+            yield collection if isinstance(collection, Unknown) else Unknown(f"{check.each.source} {problem}")
             return
-    yield from world.bind_each(check.names, items, check.lets)
+    yield from variables.bind_each(check.item_names, items, check.lets)
 
 
 def clean_values(values: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -356,13 +374,16 @@ def _clean_value(value: Any) -> Any:
     return value
 
 
-def collect_evidence(check: FindingCheck, world: VariableValues) -> Mapping[str, Any]:
+def collect_evidence(check: FindingCheck, variables: VariableValues) -> Mapping[str, Any]:
     """The values that prove the finding and show the effect of a change. They are stored, so their size is limited."""
     return clean_values(
-        {key: check_plain_value(expression.value(world), MAX_WEIGHT) for key, expression in check.evidence.items()}
+        {
+            key: check_plain_value(expression.value(variables), MAX_VALUE_ITEMS)
+            for key, expression in check.evidence.items()
+        }
     )
 
 
-def find_item(found: Sequence[CheckedItem | Unknown], fingerprint: str) -> CheckedItem | None:
-    same = [row for row in found if isinstance(row, CheckedItem) and row.fingerprint == fingerprint]
-    return next((row for row in same if row.truth is True), same[0] if same else None)
+def find_item(rows: Sequence[CheckedItem | Unknown], fingerprint: str) -> CheckedItem | None:
+    matches = [row for row in rows if isinstance(row, CheckedItem) and row.fingerprint == fingerprint]
+    return next((row for row in matches if row.truth is True), matches[0] if matches else None)

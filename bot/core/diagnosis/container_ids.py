@@ -9,29 +9,40 @@ from bot.core.report.measure import Measure
 from bot.core.report.report import Finding
 
 
-def list_named_containers(seen: PlainFacts) -> Sequence[Mapping[str, Any]]:
+def list_named_containers(facts: PlainFacts) -> Sequence[Mapping[str, Any]]:
     """The namespaces that are labelled with the name of a Docker or Podman container."""
-    netns = seen.plain.get("netns")
+    netns = facts.by_probe.get("netns")
     # A plugin can replace the probe with one that has other facts.
-    spaces = netns[-1].get("namespaces", {}).values() if isinstance(netns, tuple) else ()
-    return [space for space in spaces if is_named_container(space)]
+    namespaces = netns[-1].get("namespaces", {}).values() if isinstance(netns, tuple) else ()
+    return [namespace for namespace in namespaces if is_named_container(namespace)]
 
 
-def is_named_container(space: Mapping[str, Any]) -> bool:
-    return bool(space.get("label") == space.get("container") != space.get("container_id") and space.get("container_id"))
+def is_named_container(namespace: Mapping[str, Any]) -> bool:
+    return bool(
+        namespace.get("label") == namespace.get("container") != namespace.get("container_id")
+        and namespace.get("container_id")
+    )
 
 
-def identify_findings(findings: Sequence[Finding], spaces: Sequence[Mapping[str, Any]]) -> Sequence[Finding]:
-    ids = {space["id"]: space["container_id"] for space in spaces}
+def add_container_ids_to_findings(
+    findings: Sequence[Finding], namespaces: Sequence[Mapping[str, Any]]
+) -> Sequence[Finding]:
+    ids = {namespace["id"]: namespace["container_id"] for namespace in namespaces}
     return [
-        one.model_copy(update={"container_id": found}) if (found := ids.get(str(one.scope.get("netns")))) else one
-        for one in findings
+        finding.model_copy(update={"container_id": container_id})
+        if (container_id := ids.get(str(finding.scope.get("netns"))))
+        else finding
+        for finding in findings
     ]
 
 
-def identify_measures(measures: Sequence[Measure], spaces: Sequence[Mapping[str, Any]]) -> Sequence[Measure]:
-    ids = {space["label"]: space["container_id"] for space in spaces}
+def add_container_ids_to_measures(
+    measures: Sequence[Measure], namespaces: Sequence[Mapping[str, Any]]
+) -> Sequence[Measure]:
+    ids = {namespace["label"]: namespace["container_id"] for namespace in namespaces}
     return [
-        replace(one, container_id=found) if (found := ids.get(str(one.scope.get("namespace")))) else one
-        for one in measures
+        replace(measure, container_id=container_id)
+        if (container_id := ids.get(str(measure.scope.get("namespace"))))
+        else measure
+        for measure in measures
     ]

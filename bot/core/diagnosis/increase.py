@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from bot.core.visit.counters import MACHINE, CounterFacts, Increase, Totals, get_namespace, subtract_counter
+from bot.core.visit.counters import HOST_WIDE, CounterFacts, Increase, Totals, get_namespace, subtract_counter
 from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.snapshot import ProbeOutcome, Snapshot
 from bot.core.visit.totals import NamespaceOwner, VisitTotals
@@ -23,10 +23,10 @@ def read_totals(snapshot: Snapshot, key: str) -> VisitTotals | None:
     netns = _read_fields(snapshot.facts("netns"))
     owners = {
         inode: NamespaceOwner(
-            name="" if space.host else space.pod or space.container_id or space.container,
-            started=space.start_time / _TICKS_PER_SECOND,
+            name="" if namespace.host else namespace.pod or namespace.container_id or namespace.container,
+            started=namespace.start_time / _TICKS_PER_SECOND,
         )
-        for inode, space in netns.get("namespaces", {}).items()
+        for inode, namespace in netns.get("namespaces", {}).items()
     }
     probes = {
         probe: _omit_zeros(facts.list_totals()) if facts.fixed_counters else facts.list_totals()
@@ -56,61 +56,61 @@ def _omit_zeros(totals: Totals) -> Totals:
     return {item: {name: value for name, value in counters.items() if value} for item, counters in totals.items()}
 
 
-def restate_snapshot(snapshot: Snapshot, now: VisitTotals, earlier: VisitTotals | None) -> Snapshot:
+def rebase_snapshot(snapshot: Snapshot, current: VisitTotals, earlier: VisitTotals | None) -> Snapshot:
     """The probes with counters, restated for the time since the `earlier` visit or, without one, since boot."""
-    seconds = max(now.uptime - (earlier.uptime if earlier else 0), 0.01)
-    new = _find_new_namespaces(now, earlier) if earlier else frozenset()
+    seconds = max(current.uptime - (earlier.uptime if earlier else 0), 0.01)
+    new = _find_new_namespaces(current, earlier) if earlier else frozenset()
     outcomes: dict[str, ProbeOutcome] = {}
     for probe, facts in _list_counter_facts(snapshot).items():
         if earlier is None:
-            outcomes[probe] = (facts.restate(Increase(seconds, facts.list_totals())),)
+            outcomes[probe] = (facts.with_increase(Increase(seconds, facts.list_totals())),)
         elif probe in earlier.probes:
-            grown = _subtract_totals(facts, earlier.probes[probe], new)
-            outcomes[probe] = (facts.restate(Increase(seconds, grown)),)
+            increases = _subtract_totals(facts, earlier.probes[probe], new)
+            outcomes[probe] = (facts.with_increase(Increase(seconds, increases)),)
         else:
             outcomes[probe] = Unknown("it was not read at the previous visit")
     return replace(snapshot, outcomes=outcomes)
 
 
-def _find_new_namespaces(now: VisitTotals, earlier: VisitTotals) -> frozenset[str]:
+def _find_new_namespaces(current: VisitTotals, earlier: VisitTotals) -> frozenset[str]:
     """The namespaces that were created since the earlier visit. All of their counts are from after it."""
-    younger = [inode for inode, owner in now.owners.items() if owner.started > earlier.uptime]
-    return frozenset(inode for inode in younger if _was_replaced(inode, now, earlier))
+    restarted = [inode for inode, owner in current.owners.items() if owner.started > earlier.uptime]
+    return frozenset(inode for inode in restarted if _was_replaced(inode, current, earlier))
 
 
-def _was_replaced(inode: str, now: VisitTotals, earlier: VisitTotals) -> bool:
+def _was_replaced(inode: str, current: VisitTotals, earlier: VisitTotals) -> bool:
     """Whether a namespace with a new process is new itself. If in doubt it is not, which can only understate."""
     if inode not in earlier.owners:
         return inode not in earlier.pinned
-    if earlier.owners[inode].name != now.owners[inode].name:
+    if earlier.owners[inode].name != current.owners[inode].name:
         return True
-    before, after = (one.probes.get(_NAMESPACE_PROBE, {}).get(inode) for one in (earlier, now))
+    before, after = (totals.probes.get(_NAMESPACE_PROBE, {}).get(inode) for totals in (earlier, current))
     if before is None or after is None:
         return False
     return any(subtract_counter(after.get(name, 0), value) is None for name, value in before.items())
 
 
 def _subtract_totals(facts: CounterFacts, before: Totals, new_namespaces: frozenset[str]) -> Totals:
-    read = {MACHINE, *map(get_namespace, before)}
-    grown: dict[str, Mapping[str, int]] = {}
+    read_namespaces = {HOST_WIDE, *map(get_namespace, before)}
+    increases: dict[str, Mapping[str, int]] = {}
     for item, counters in facts.list_totals().items():
         netns = get_namespace(item)
-        if netns in new_namespaces or (item not in before and netns in read):
-            grown[item] = counters
+        if netns in new_namespaces or (item not in before and netns in read_namespaces):
+            increases[item] = counters
         elif item in before:
-            was = dict.fromkeys(counters, 0) | dict(before[item]) if facts.fixed_counters else before[item]
-            grown[item] = _subtract_counters(counters, was)
-    return grown
+            previous = dict.fromkeys(counters, 0) | dict(before[item]) if facts.fixed_counters else before[item]
+            increases[item] = _subtract_counters(counters, previous)
+    return increases
 
 
-def _subtract_counters(now: Mapping[str, int], before: Mapping[str, int]) -> Mapping[str, int]:
+def _subtract_counters(current: Mapping[str, int], before: Mapping[str, int]) -> Mapping[str, int]:
     """A counter that fell by more than half was reset, and has counted its value since. A smaller fall is unknown."""
-    grown = {}
-    for name, value in now.items():
+    increases = {}
+    for name, value in current.items():
         if name not in before:
             continue
         if (increase := subtract_counter(value, before[name])) is not None:
-            grown[name] = increase
+            increases[name] = increase
         elif 2 * value < before[name]:
-            grown[name] = value
-    return grown
+            increases[name] = value
+    return increases

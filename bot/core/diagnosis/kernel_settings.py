@@ -10,40 +10,40 @@ from functools import lru_cache
 from sys import intern
 from typing import Any
 
-LIVE = frozenset({"net.netfilter.nf_conntrack_count"})
+COUNTER_KEYS = frozenset({"net.netfilter.nf_conntrack_count"})
 """Counters under `net.` that are not settings."""
-SIZED = frozenset({"net.ipv4.tcp_mem", "net.ipv4.udp_mem"})
+MEMORY_DERIVED_KEYS = frozenset({"net.ipv4.tcp_mem", "net.ipv4.udp_mem"})
 """Settings that the kernel derives from the free memory at boot. Small differences mean nothing."""
-CLOSE = 0.05
-NAMESPACES, SKIPPED, TAKEN = "\tnamespaces", "\tskipped", "\ttaken"
+TOLERANCE = 0.05
+NAMESPACES_KEY, SKIPPED_KEY, TAKEN_KEY = "\tnamespaces", "\tskipped", "\ttaken"
 """Keys of `HostReport.config`: the namespaces' labels and skipped parts by id, as JSON, and the time of the reading."""
 
 
 def comparable_settings(netns: Mapping[str, Any], sysctl_net: Mapping[str, Any]) -> Mapping[str, str]:
     """The settings by `label key`. Unnamed namespaces are omitted, because they are replaced too often to compare."""
-    found: dict[str, str] = {}
+    settings: dict[str, str] = {}
     for inode, values in sysctl_net["namespaces"].items():
-        space = netns["namespaces"].get(inode)
-        if space is None or not _keeps_its_name(space):
+        namespace = netns["namespaces"].get(inode)
+        if namespace is None or not _has_stable_name(namespace):
             continue
-        found |= {f"{space['label']} {key}": value for key, value in values.items() if key not in LIVE}
-    return found
+        settings |= {f"{namespace['label']} {key}": value for key, value in values.items() if key not in COUNTER_KEYS}
+    return settings
 
 
 def pack_config(netns: Mapping[str, Any], net_config: Mapping[str, Any], taken: datetime) -> Mapping[str, str]:
     """Return `HostReport.config`: each part as `label<TAB>part`, and tuning as in `comparable_settings`."""
-    labels = {inode: space["label"] for inode, space in netns["namespaces"].items()}
-    shared = [label for label, count in Counter(labels.values()).items() if count > 1]
-    found = {NAMESPACES: json.dumps(labels), TAKEN: taken.isoformat()}
+    labels = {inode: namespace["label"] for inode, namespace in netns["namespaces"].items()}
+    duplicate_labels = [label for label, count in Counter(labels.values()).items() if count > 1]
+    config = {NAMESPACES_KEY: json.dumps(labels), TAKEN_KEY: taken.isoformat()}
     if skipped := net_config.get("skipped"):
-        found[SKIPPED] = json.dumps(skipped)
+        config[SKIPPED_KEY] = json.dumps(skipped)
     for inode, parts in net_config["namespaces"].items():
-        if (label := labels.get(inode)) and label not in shared:
-            found |= {
+        if (label := labels.get(inode)) and label not in duplicate_labels:
+            config |= {
                 f"{label}\t{name}": _compress(json.dumps(part)) for name, part in parts.items() if name != "tuning"
             }
-            found |= {intern(f"{label} {key}"): intern(value) for key, value in parts.get("tuning", {}).items()}
-    return found
+            config |= {intern(f"{label} {key}"): intern(value) for key, value in parts.get("tuning", {}).items()}
+    return config
 
 
 @lru_cache(256)  # a sweep holds the reports of all hosts, and most have the same sysctls and firewall
@@ -52,25 +52,25 @@ def _compress(text: str) -> str:
 
 
 def list_namespaces(config: Mapping[str, str]) -> dict[str, str]:
-    return dict(json.loads(config.get(NAMESPACES, "{}")))
+    return dict(json.loads(config.get(NAMESPACES_KEY, "{}")))
 
 
 def unpack_part(packed: str) -> dict[str, str]:
     return dict(json.loads(zlib.decompress(b64decode(packed))))
 
 
-def _keeps_its_name(space: Mapping[str, Any]) -> bool:
+def _has_stable_name(namespace: Mapping[str, Any]) -> bool:
     """Whether the namespace keeps its name after a restart: the host's own, a service's, or that of a named pod."""
-    label = space["label"]
-    return bool(space["host"] or label == space["unit"] != "" or (label == space["pod"] and "/" in label))
+    label = namespace["label"]
+    return bool(namespace["host"] or label == namespace["unit"] != "" or (label == namespace["pod"] and "/" in label))
 
 
-def same_value(key: str, one: str, other: str) -> bool:
+def is_same_value(key: str, one: str, other: str) -> bool:
     """Whether two values of a setting are equal, or close enough for a setting that the kernel derives from memory."""
     if one == other:
         return True
     pairs = list(zip(one.split(), other.split(), strict=False))
-    sized = key.rpartition(" ")[2] in SIZED and len(one.split()) == len(other.split())
-    if not sized or not all(a.isdecimal() and b.isdecimal() for a, b in pairs):
+    is_memory_derived = key.rpartition(" ")[2] in MEMORY_DERIVED_KEYS and len(one.split()) == len(other.split())
+    if not is_memory_derived or not all(a.isdecimal() and b.isdecimal() for a, b in pairs):
         return False
-    return all(abs(int(a) - int(b)) <= CLOSE * max(int(a), int(b)) for a, b in pairs)
+    return all(abs(int(a) - int(b)) <= TOLERANCE * max(int(a), int(b)) for a, b in pairs)

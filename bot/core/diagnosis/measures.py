@@ -13,29 +13,37 @@ from bot.core.visit.probe import Unknown
 MAX_VALUES = 50
 
 
-def take_measure(rule: MeasureRule, world: VariableValues, *periods: VariableValues) -> tuple[tuple[Measure, ...], int]:
+def compute_measure(
+    rule: MeasureRule, variables: VariableValues, *periods: VariableValues
+) -> tuple[tuple[Measure, ...], int]:
     """Each scope gets its highest value: that of the visit, or its average over one of the longer `periods`."""
-    return choose_values(rule, (row for one in (world, *periods) for row in list_rows(rule, one)))
+    return choose_values(rule, (row for period in (variables, *periods) for row in list_rows(rule, period)))
 
 
-def list_rows(rule: MeasureRule, world: VariableValues) -> Iterator[Sequence[Any]]:
-    for here in bind_items(rule, world):
-        if isinstance(here, Unknown) or (rule.where is not None and rule.where.truth(here) is not True):
+def list_rows(rule: MeasureRule, variables: VariableValues) -> Iterator[Sequence[Any]]:
+    for item_variables in bind_items(rule, variables):
+        if isinstance(item_variables, Unknown) or (
+            rule.where is not None and rule.where.evaluate(item_variables) is not True
+        ):
             continue
-        limit = rule.limit.value(here) if rule.limit else None
-        yield rule.value.value(here), limit, *(expression.value(here) for expression in rule.scope.values())
+        limit = rule.limit.value(item_variables) if rule.limit else None
+        yield (
+            rule.value.value(item_variables),
+            limit,
+            *(expression.value(item_variables) for expression in rule.scope.values()),
+        )
 
 
 def choose_values(rule: MeasureRule, rows: Iterable[Sequence[Any]]) -> tuple[tuple[Measure, ...], int]:
-    taken = [measure for row in rows if (measure := _make_measure(rule, *row))]
-    if len(taken) > 1:
-        taken = _sort_by_closeness(taken)
-    return tuple(taken[:MAX_VALUES]), max(0, len(taken) - MAX_VALUES)
+    measures = [measure for row in rows if (measure := _make_measure(rule, *row))]
+    if len(measures) > 1:
+        measures = _sort_by_utilization(measures)
+    return tuple(measures[:MAX_VALUES]), max(0, len(measures) - MAX_VALUES)
 
 
 def _make_measure(rule: MeasureRule, value: Any, limit: Any, *parts: Any) -> Measure | None:
-    number, most = _finite_number(value), _finite_number(limit)
-    scope = _name_scope(rule, *parts)
+    number, limit_value = _finite_number(value), _finite_number(limit)
+    scope = _build_scope(rule, *parts)
     if number is None or scope is None:
         return None
     return Measure(
@@ -45,23 +53,23 @@ def _make_measure(rule: MeasureRule, value: Any, limit: Any, *parts: Any) -> Mea
         unit=rule.unit,
         scope=scope,
         value=number,
-        limit=most if most is not None and most > 0 else None,
+        limit=limit_value if limit_value is not None and limit_value > 0 else None,
         rate=rule.rate,
         notable=float(rule.notable),
         at_limit=rule.at_limit,
     )
 
 
-def _name_scope(rule: MeasureRule, *parts: Any) -> Mapping[str, Any] | None:
+def _build_scope(rule: MeasureRule, *parts: Any) -> Mapping[str, Any] | None:
     if any(part is None or isinstance(part, Unknown) for part in parts):
         return None
     scope = clean_values(dict(zip(rule.scope, parts, strict=True)))
     return {key: value for key, value in scope.items() if value != ""}
 
 
-def _sort_by_closeness(taken: Iterable[Measure]) -> list[Measure]:
+def _sort_by_utilization(measures: Iterable[Measure]) -> list[Measure]:
     by_key: dict[str, tuple[float, float, str, Measure]] = {}
-    for measure in taken:
+    for measure in measures:
         key = measure.key
         rank = (-(measure.filled or 0.0), -measure.value, key, measure)
         if key not in by_key or rank[:2] < by_key[key][:2]:

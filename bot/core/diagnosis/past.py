@@ -10,7 +10,7 @@ from typing import Any
 
 from bot.core.cel.variables import VariableValues
 from bot.core.diagnosis.checks import CheckedItem, PlainFacts, bind_items, collect_evidence
-from bot.core.diagnosis.increase import read_totals, restate_snapshot
+from bot.core.diagnosis.increase import read_totals, rebase_snapshot
 from bot.core.durations import DAY, format_duration
 from bot.core.graph import find_reachable
 from bot.core.playbook.names import COUNT
@@ -21,13 +21,13 @@ from bot.core.report.fingerprint import scopes_agree
 from bot.core.report.report import EvidenceUnit, Finding, Period, Severity
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import PreviousVisit, Snapshot
-from bot.core.visit.totals import SWEEP_KEY, PackedTotals, VisitTotals, choose_earlier, name_totals, precedes
+from bot.core.visit.totals import SWEEP_KEY, PackedTotals, VisitTotals, choose_previous_totals, precedes, totals_key
 
 SINCE_BOOT_FACTOR = 10
 """A total since boot has to be this many times `least`, because it may have built up over months."""
 STALE_AFTER = DAY
 """In a diagnosis, an increase over a longer period is only `info`: it says little about the host today."""
-CLOCKS_AGREE = 60.0
+MAX_CLOCK_DRIFT_SECONDS = 60.0
 """If the two clocks differ by more seconds than this over the period, the bot's clock has jumped."""
 _PERIOD_KEY = "period_seconds"
 COUNTER_UNITS = {COUNT_KEY: EvidenceUnit(label="Count"), _PERIOD_KEY: EvidenceUnit(label="Period", unit="seconds")}
@@ -37,7 +37,7 @@ COUNTER_UNITS = {COUNT_KEY: EvidenceUnit(label="Count"), _PERIOD_KEY: EvidenceUn
 class PastFacts:
     """A host's facts with the counters taken over `period`. `earlier` is None if it starts at boot."""
 
-    seen: PlainFacts
+    facts: PlainFacts
     period: Period
     earlier: VisitTotals | None
 
@@ -55,28 +55,28 @@ class PastGap:
 class HostPast:
     """The time that a visit covers. `fixes` has the shorter periods since each fix that was verified within it."""
 
-    now: VisitTotals
+    current: VisitTotals
     present: PlainFacts
-    whole: PastFacts
+    full_period: PastFacts
     fixes: Sequence[PastFacts]
 
     @property
     def previous(self) -> PreviousVisit | None:
-        return _date_visit(self.now, self.whole.earlier) if self.whole.earlier else None
+        return _make_previous_visit(self.current, self.full_period.earlier) if self.full_period.earlier else None
 
     def find_events(self, playbooks: Sequence[Playbook], params: Mapping[str, Any]) -> Iterator[Finding | PastGap]:
         """Yield events and gaps. A first visit has no gaps, because it claims nothing about the time before it."""
         for playbook in playbooks:
             checks = [(check, check.past) for check in playbook.checks if check.past]
             for check, rule in checks:
-                bound = bind_parameters(playbook, params)
-                present = self.present.expected_by(playbook).world(bound)
-                periods = [self.whole, *(fix for fix in self.fixes if _is_related(fix, check, playbooks))]
+                bound_params = bind_parameters(playbook, params)
+                present = self.present.with_expectations(playbook).variables(bound_params)
+                periods = [self.full_period, *(fix for fix in self.fixes if _is_related(fix, check, playbooks))]
                 for past in periods:
-                    world = past.seen.expected_by(playbook).world(bound)
-                    for row in _evaluate_past(check, rule, world, present, since_boot=past.earlier is None):
+                    variables = past.facts.with_expectations(playbook).variables(bound_params)
+                    for row in _evaluate_past(check, rule, variables, present, since_boot=past.earlier is None):
                         if isinstance(row, Unknown):
-                            if past is self.whole and past.earlier:
+                            if past is self.full_period and past.earlier:
                                 yield PastGap(playbook, check, row)
                         elif past is _choose_period(periods, row.scope):
                             yield _make_event(row, rule, past)
@@ -84,113 +84,136 @@ class HostPast:
     def select_earlier_events(self, findings: Sequence[Finding]) -> tuple[str, ...]:
         """The fingerprints of the events that are not new, with their symptoms."""
         events = [finding for finding in findings if is_counter_event(finding)]
-        known = {event.fingerprint for event in events if self._is_old_news(event)}
+        stale = {event.fingerprint for event in events if self._is_stale_event(event)}
         return tuple(
-            event.fingerprint for event in events if not known.isdisjoint((event.fingerprint, event.explained_by))
+            event.fingerprint for event in events if not stale.isdisjoint((event.fingerprint, event.explained_by))
         )
 
-    def _is_old_news(self, event: Finding) -> bool:
+    def _is_stale_event(self, event: Finding) -> bool:
         """Whether it may be very old, or is only the end of a problem that the previous visit found in progress.
 
         A sweep decides the latter itself, because it may not have posted the problem yet.
         """
-        earlier = self.whole.earlier
-        if event.period != self.whole.period:
+        earlier = self.full_period.earlier
+        if event.period != self.full_period.period:
             return False
         if earlier is None:
             return True
-        if event.severity is Severity.INFO or self.now.key.startswith(SWEEP_KEY):
+        if event.severity is Severity.INFO or self.current.key.startswith(SWEEP_KEY):
             return False
-        return self.now.uptime - earlier.uptime > STALE_AFTER or event.fingerprint in earlier.states
+        return self.current.uptime - earlier.uptime > STALE_AFTER or event.fingerprint in earlier.states
 
     def pack_totals(self, findings: Sequence[Finding]) -> PackedTotals:
         """The totals to store. `findings` are those of the present."""
-        states = tuple(one.fingerprint for one in findings if not one.period and one.severity is not Severity.INFO)
-        return self.now.model_copy(update={"states": states}).pack()
+        states = tuple(
+            finding.fingerprint for finding in findings if not finding.period and finding.severity is not Severity.INFO
+        )
+        return self.current.model_copy(update={"states": states}).pack()
 
 
-def _date_visit(now: VisitTotals, earlier: VisitTotals) -> PreviousVisit:
+def _make_previous_visit(current: VisitTotals, earlier: VisitTotals) -> PreviousVisit:
     """The earlier visit's time by today's clock. The host's uptime decides if the bot's clock has jumped since."""
-    seconds = now.uptime - earlier.uptime
-    by_uptime = now.taken - timedelta(seconds=seconds)
-    agree = abs((by_uptime - earlier.taken).total_seconds()) <= CLOCKS_AGREE and earlier.taken < now.taken
-    return PreviousVisit(earlier.taken if agree else by_uptime, seconds)
+    seconds = current.uptime - earlier.uptime
+    by_uptime = current.taken - timedelta(seconds=seconds)
+    clocks_agree = (
+        abs((by_uptime - earlier.taken).total_seconds()) <= MAX_CLOCK_DRIFT_SECONDS and earlier.taken < current.taken
+    )
+    return PreviousVisit(earlier.taken if clocks_agree else by_uptime, seconds)
 
 
 def compare_visits(
-    snapshot: Snapshot, seen: PlainFacts, playbooks: Sequence[Playbook], params: Mapping[str, Any]
+    snapshot: Snapshot, facts: PlainFacts, playbooks: Sequence[Playbook], params: Mapping[str, Any]
 ) -> HostPast | None:
     """None if the visit is not to be compared, or if the host's boot id and uptime are unknown."""
     if snapshot.comparison is None:
         return None
-    kept, names = snapshot.comparison.kept, [playbook.name for playbook in playbooks]
-    totals = read_totals(snapshot, name_totals(snapshot.comparison.sweep, names, params))
+    stored_totals, names = snapshot.comparison.stored, [playbook.name for playbook in playbooks]
+    totals = read_totals(snapshot, totals_key(snapshot.comparison.sweep, names, params))
     if totals is None:
         return None
     # A parameter can exclude items, whose increase another run then still has to report.
-    now = totals.model_copy(update={"playbooks": () if params else tuple(names), "memory": snapshot.comparison.memory})
+    current = totals.model_copy(
+        update={"playbooks": () if params else tuple(names), "memory": snapshot.comparison.memory}
+    )
 
-    def restate(earlier: VisitTotals | None) -> PastFacts:
-        counters = PlainFacts.of(restate_snapshot(snapshot, now, earlier)).plain
-        start = _date_visit(now, earlier).taken if earlier else now.taken - timedelta(seconds=now.uptime)
-        return PastFacts(replace(seen, plain={**seen.plain, **counters}), Period(start=start, end=now.taken), earlier)
+    def facts_since(earlier: VisitTotals | None) -> PastFacts:
+        counters = PlainFacts.from_snapshot(rebase_snapshot(snapshot, current, earlier)).by_probe
+        start = (
+            _make_previous_visit(current, earlier).taken_at
+            if earlier
+            else current.taken - timedelta(seconds=current.uptime)
+        )
+        return PastFacts(
+            replace(facts, by_probe={**facts.by_probe, **counters}), Period(start=start, end=current.taken), earlier
+        )
 
-    earlier = choose_earlier(now, kept, names)
-    fixes = [one for one in kept if one.fixed and precedes(one, now) and (earlier is None or precedes(earlier, one))]
-    return HostPast(now, seen, restate(earlier), [restate(one) for one in sorted(fixes, key=lambda one: one.uptime)])
+    earlier = choose_previous_totals(current, stored_totals, names)
+    fixes = [
+        total
+        for total in stored_totals
+        if total.fixed and precedes(total, current) and (earlier is None or precedes(earlier, total))
+    ]
+    return HostPast(
+        current,
+        facts,
+        facts_since(earlier),
+        [facts_since(fix) for fix in sorted(fixes, key=lambda totals: totals.uptime)],
+    )
 
 
 def _is_related(fix: PastFacts, check: FindingCheck, playbooks: Sequence[Playbook]) -> bool:
     """Whether a check is the fixed finding, one of its symptoms or one of its causes."""
     fixed = fix.earlier.fixed.id if fix.earlier and fix.earlier.fixed else ""
-    explains = {one.id: one.explains for playbook in playbooks for one in playbook.checks}
+    explains = {finding_check.id: finding_check.explains for playbook in playbooks for finding_check in playbook.checks}
     return fixed in check.explains or check.id in find_reachable([fixed], lambda name: explains.get(name, ()))
 
 
 def _choose_period(periods: Sequence[PastFacts], scope: Mapping[str, Any]) -> PastFacts:
     """The period since the latest fix in this scope, so that what it fixed is not reported again."""
-    whole, *fixes = periods
-    here = [fix for fix in fixes if fix.earlier and fix.earlier.fixed and scopes_agree(fix.earlier.fixed.scope, scope)]
-    return here[-1] if here else whole
+    full_period, *fixes = periods
+    matching = [
+        fix for fix in fixes if fix.earlier and fix.earlier.fixed and scopes_agree(fix.earlier.fixed.scope, scope)
+    ]
+    return matching[-1] if matching else full_period
 
 
 def _evaluate_past(
-    check: FindingCheck, rule: PastRule, world: VariableValues, present: VariableValues, *, since_boot: bool
+    check: FindingCheck, rule: PastRule, variables: VariableValues, present: VariableValues, *, since_boot: bool
 ) -> Iterator[CheckedItem | Unknown]:
     """Yield the items whose count is large enough, and the evidence that is missing to decide others."""
-    least = rule.least * (SINCE_BOOT_FACTOR if since_boot else 1)
-    uncounted = False
-    for item in bind_items(check, world):
+    min_count = rule.min_count * (SINCE_BOOT_FACTOR if since_boot else 1)
+    has_unknown_count = False
+    for item in bind_items(check, variables):
         if isinstance(item, Unknown):
             continue
         count = rule.count.value(item)
-        uncounted |= isinstance(count, Unknown)
-        if isinstance(count, int | float) and count >= least and (row := _judge_count(check, rule, item, count)):
+        has_unknown_count |= isinstance(count, Unknown)
+        if isinstance(count, int | float) and count >= min_count and (row := _evaluate_count(check, rule, item, count)):
             yield row
     # An increase is also unknown if only the earlier total is missing, which the next visit has.
-    if uncounted:
+    if has_unknown_count:
         yield from _list_missing_counters(check, rule, present)
 
 
-def _judge_count(
+def _evaluate_count(
     check: FindingCheck, rule: PastRule, item: VariableValues, count: float
 ) -> CheckedItem | Unknown | None:
     """The item if its count is an event, None if it is not, or the evidence that is missing to decide."""
-    traffic = rule.of.value(item) if rule.of else 0
-    if not isinstance(traffic, Unknown) and (not isinstance(traffic, int | float) or count < rule.share * traffic):
+    traffic = rule.traffic.value(item) if rule.traffic else 0
+    if not isinstance(traffic, Unknown) and (not isinstance(traffic, int | float) or count < rule.min_share * traffic):
         return None
-    here = item.bind({COUNT: int(count)})
-    truths = [condition.truth(here) for condition in (check.where, rule.when) if condition]
+    variables = item.bind({COUNT: int(count)})
+    truths = [condition.evaluate(variables) for condition in (check.where, rule.when) if condition]
     if any(truth is False for truth in truths):
         return None
-    scope = {key: expression.value(here) for key, expression in check.scope.items()}
+    scope = {key: expression.value(variables) for key, expression in check.scope.items()}
     missing = next((value for value in (traffic, *truths, *scope.values()) if isinstance(value, Unknown)), None)
-    return missing or CheckedItem(check, here, truth=True, place=scope)
+    return missing or CheckedItem(check, variables, truth=True, raw_scope=scope)
 
 
 def _list_missing_counters(check: FindingCheck, rule: PastRule, present: VariableValues) -> Iterator[Unknown]:
     for item in bind_items(check, present):
-        if isinstance(item, Unknown) or (check.where and check.where.truth(item) is False):
+        if isinstance(item, Unknown) or (check.where and check.where.evaluate(item) is False):
             continue
         if isinstance(count := rule.count.value(item), Unknown):
             yield count
@@ -199,23 +222,23 @@ def _list_missing_counters(check: FindingCheck, rule: PastRule, present: Variabl
 def _make_event(row: CheckedItem, rule: PastRule, past: PastFacts) -> Finding:
     check, seconds = row.check, (past.period.end - past.period.start).total_seconds()
     when = describe_period(past.period) if past.earlier else f"since boot ({format_duration(seconds)} ago)"
-    said = rule.say.render(row.world)
+    message = rule.message.render(row.variables)
     # The finding's own figures describe the present, so only the names are kept.
-    names = {key: value for key, value in collect_evidence(check, row.world).items() if _is_name(value)}
+    names = {key: value for key, value in collect_evidence(check, row.variables).items() if _is_name(value)}
     return Finding(
         id=check.id,
         playbook=check.playbook,
-        severity=_choose_severity(rule, row.world),
+        severity=_choose_severity(rule, row.variables),
         title=check.title,
         scope=row.scope,
-        summary=f"{said} {when}",
+        summary=f"{message} {when}",
         cause="A counter recorded this. It was not seen happening during the check.",
-        evidence={COUNT_KEY: row.world[COUNT], _PERIOD_KEY: round(seconds), **names},
+        evidence={COUNT_KEY: row.variables[COUNT], _PERIOD_KEY: round(seconds), **names},
         fingerprint=row.fingerprint,
-        harm=rule.harm.render(row.world) or said,
-        relief=check.words.relief.render(row.world),
-        short=f"{when[0].upper()}{when[1:]}, {said}.",
-        units=COUNTER_UNITS | {key: unit for key, unit in check.words.units.items() if key in names},
+        harm=rule.impact.render(row.variables) or message,
+        relief=check.messages.resolved_text.render(row.variables),
+        short=f"{when[0].upper()}{when[1:]}, {message}.",
+        units=COUNTER_UNITS | {key: unit for key, unit in check.messages.units.items() if key in names},
         by_hand=row.render_steps(),
         inspect=row.render_inspect(),
         period=past.period,
@@ -229,5 +252,5 @@ def _is_name(value: Any) -> bool:
     return isinstance(value, str) and not value.startswith("unknown: ")
 
 
-def _choose_severity(rule: PastRule, world: VariableValues) -> Severity:
-    return Severity.WARNING if rule.warning is None or rule.warning.truth(world) is True else Severity.INFO
+def _choose_severity(rule: PastRule, variables: VariableValues) -> Severity:
+    return Severity.WARNING if rule.warning is None or rule.warning.evaluate(variables) is True else Severity.INFO

@@ -4,8 +4,8 @@ from collections.abc import Iterator, Sequence
 
 from bot.core.cel.functions import FUNCTIONS
 from bot.core.docs.markdown import format_code, format_code_list, format_prose, format_table
-from bot.core.playbook import facts_catalogue
-from bot.core.playbook.facts_catalogue import Catalogue, Fact, ProbeFacts
+from bot.core.playbook import facts_catalog
+from bot.core.playbook.facts_catalog import Catalog, Fact, ProbeFacts
 
 NOTICE = "<!-- made by `netdiag playbooks facts --format markdown`: edit the probe, not this page -->"
 _INTRODUCTION = """\
@@ -20,43 +20,43 @@ hosts. Unless stated otherwise, `null` means that the value could not be read.
 """
 
 
-def render_facts_page(known: Catalogue) -> str:
+def render_facts_page(catalog: Catalog) -> str:
     lines = [
         NOTICE,
         "",
         *_INTRODUCTION.splitlines(),
         "",
         *format_table(
-            ("Probe", "Question"), ((f"[{p.name}](#{p.name})", format_prose(p.question)) for p in known.probes)
+            ("Probe", "Question"), ((f"[{p.name}](#{p.name})", format_prose(p.question)) for p in catalog.probes)
         ),
         *("", "## Other variables", ""),
-        *format_table(("Name", "Type", "Meaning"), map(_make_row, known.given)),
-        *_list_names(known),
+        *format_table(("Name", "Type", "Meaning"), map(_make_row, catalog.given)),
+        *_render_functions(catalog),
     ]
-    for probe in known.probes:
+    for probe in catalog.probes:
         lines += ["", *_render_probe(probe)]
     return "\n".join(lines) + "\n"
 
 
-def _list_names(known: Catalogue) -> Iterator[str]:
+def _render_functions(catalog: Catalog) -> Iterator[str]:
     yield from ("", "## Functions", "")
     for function in FUNCTIONS:
-        yield f"- {format_code(function.call)}: {format_prose(facts_catalogue.describe_function(function))}"
-    yield from ("", f"Keys for `sysctl`: {format_code_list(known.sysctls)}.")
-    yield from ("", f"Counters for `delta`, `rate` and `counter`: {format_code_list(known.counters)}.")
+        yield f"- {format_code(function.signature)}: {format_prose(facts_catalog.describe_function(function))}"
+    yield from ("", f"Keys for `sysctl`: {format_code_list(catalog.sysctls)}.")
+    yield from ("", f"Counters for `delta`, `rate` and `counter`: {format_code_list(catalog.counters)}.")
     yield "The available counters depend on the kernel version."
 
 
 def _render_probe(probe: ProbeFacts) -> Iterator[str]:
     yield from (f"## {probe.name}", "", f"{format_prose(probe.question)} {format_prose(probe.about)}")
-    yield from (format_prose(facts_catalogue.describe_reading(probe)), "")
+    yield from (format_prose(facts_catalog.describe_sampling(probe)), "")
     yield from format_table(
         ("Fact", "Type", "Meaning", "Example"), (_make_row(fact, f"{probe.name}.") for fact in probe.facts)
     )
 
 
-def _make_row(fact: Fact, above: str = "") -> Sequence[str]:
+def _make_row(fact: Fact, prefix: str = "") -> Sequence[str]:
     kind = f"{fact.kind}, {fact.unit}" if fact.unit else fact.kind
-    row = (format_code(fact.path.removeprefix(above)), kind, format_prose(fact.about))
-    example = facts_catalogue.write_example(fact)
-    return (*row, format_code(example) if example else "") if above else row
+    row = (format_code(fact.path.removeprefix(prefix)), kind, format_prose(fact.about))
+    example = facts_catalog.format_example(fact)
+    return (*row, format_code(example) if example else "") if prefix else row

@@ -33,7 +33,7 @@ INDEX = "README.md"
 MAX_INLINE_TEXT = 200
 MAX_CONDITION_LINE = 80
 
-_SIMILAR = 0.5
+_MIN_SIMILARITY = 0.5
 """Two sentences that share this much of their words count as one sentence with different values."""
 
 
@@ -44,46 +44,46 @@ class PlannedExample:
     case: str
     action: str
     plan: Plan
-    say: str = ""
+    note: str = ""
 
 
 @dataclass(frozen=True, slots=True)
 class PageSources:
-    """The input for the pages. `examples`, `harms` and `found` are keyed by (playbook, finding id)."""
+    """The input for the pages. `examples`, `impacts` and `findings` are keyed by (playbook, finding id)."""
 
     playbooks: Sequence[PlaybookSpec]
     probes: Mapping[str, Probe[Any]]
     actions: Mapping[str, Action[Any]]
     examples: Mapping[tuple[str, str], Sequence[PlannedExample]] = field(default_factory=dict)
-    harms: Mapping[tuple[str, str], str] = field(default_factory=dict)
+    impacts: Mapping[tuple[str, str], str] = field(default_factory=dict)
     """Overrides the impact in a page's example."""
-    found: Mapping[tuple[str, str], Sequence[Finding]] = field(default_factory=dict)
+    findings: Mapping[tuple[str, str], Sequence[Finding]] = field(default_factory=dict)
     """The findings that the test cases produce."""
 
 
-def render_pages(library: PageSources) -> Mapping[str, str]:
-    found = {INDEX: _render_index(library)}
+def render_pages(sources: PageSources) -> Mapping[str, str]:
+    pages = {INDEX: _render_index(sources)}
     by_id: dict[str, list[tuple[PlaybookSpec, FindingSpec]]] = {}
-    for playbook in library.playbooks:
+    for playbook in sources.playbooks:
         for finding in playbook.findings:
             by_id.setdefault(finding.id, []).append((playbook, finding))
-    for name, several in by_id.items():
-        body = "\n".join(line for playbook, finding in several for line in _render_page(library, playbook, finding))
-        found[f"{name}.md"] = f"{GENERATED_NOTICE}\n\n{body.rstrip()}\n"
-    for one in trend_pages.TREND_PAGES:
-        found[f"{one.id}.md"] = "\n".join((GENERATED_NOTICE, "", *trend_pages.render_page(one), ""))
-    return found
+    for name, definitions in by_id.items():
+        body = "\n".join(line for playbook, finding in definitions for line in _render_page(sources, playbook, finding))
+        pages[f"{name}.md"] = f"{GENERATED_NOTICE}\n\n{body.rstrip()}\n"
+    for page in trend_pages.TREND_PAGES:
+        pages[f"{page.id}.md"] = "\n".join((GENERATED_NOTICE, "", *trend_pages.render_page(page), ""))
+    return pages
 
 
-def _render_index(library: PageSources) -> str:
-    count = sum(len(playbook.findings) for playbook in library.playbooks)
+def _render_index(sources: PageSources) -> str:
+    count = sum(len(playbook.findings) for playbook in sources.playbooks)
     lines = [GENERATED_NOTICE, "", "# Findings", ""]
     lines.append(
         f"netdiag can report {format_count(count, 'finding')} from "
-        f"{format_count(len(library.playbooks), 'playbook')}. Each page "
+        f"{format_count(len(sources.playbooks), 'playbook')}. Each page "
         "has the fixes, limitations and the exact condition. Names and numbers on the pages are examples."
     )
-    for playbook in (playbook for playbook in library.playbooks if playbook.findings):
+    for playbook in (playbook for playbook in sources.playbooks if playbook.findings):
         lines += [
             "",
             f"## {format_prose(playbook.title)}",
@@ -98,77 +98,79 @@ def _render_index(library: PageSources) -> str:
     return "\n".join([*lines, *trend_pages.render_index()]) + "\n"
 
 
-def _render_page(library: PageSources, playbook: PlaybookSpec, finding: FindingSpec) -> Iterator[str]:
+def _render_page(sources: PageSources, playbook: PlaybookSpec, finding: FindingSpec) -> Iterator[str]:
     yield f"# {format_prose(finding.title or playbook.title)}"
     yield from ("", f"`{finding.id}` · {_severity_levels(finding)} · playbook `{playbook.name}`", "")
     key = (playbook.name, finding.id)
-    examples = [one for one in library.found.get(key, ()) if not is_counter_event(one)]
-    found = sorted(examples, key=lambda one: _rank_example(one, examples))
-    if found:
-        yield from _render_examples(found, library.harms.get(key) or found[0].harm)
+    examples = [other for other in sources.findings.get(key, ()) if not is_counter_event(other)]
+    findings = sorted(examples, key=lambda finding: _rank_example(finding, examples))
+    if findings:
+        yield from _render_examples(findings, sources.impacts.get(key) or findings[0].harm)
     elif finding.because or finding.short:
         yield from ("## Cause", "", *template_to_paragraphs(finding.short), *template_to_paragraphs(finding.because))
     if finding.offer:
         yield from ("## Fixes", "")
-        plans = {example.action: example for example in library.examples.get(key, ())}
+        plans = {example.action: example for example in sources.examples.get(key, ())}
         chains = {tuple(step.action for step in follow_chain(offer)): offer for offer in finding.offer}
         described: set[str] = set()
         variants = []
         for actions, offer in chains.items():
             if offer.action in described:
-                variants.append(", then ".join(f"*{library.actions[name].title}* (`{name}`)" for name in actions))
+                variants.append(", then ".join(f"*{sources.actions[name].title}* (`{name}`)" for name in actions))
             else:
-                yield from _render_offer(library, plans, offer)
+                yield from _render_offer(sources, plans, offer)
             described.update(actions)
         yield ""
         if variants:
             yield from (f"Depending on the host, netdiag may instead propose: {'; '.join(variants)}.", "")
-    yield from _render_manual_steps(finding, found)
+    yield from _render_manual_steps(finding, findings)
     yield from _render_list("Notes and limitations", finding.looks_like)
-    yield from _render_related(library, finding)
+    yield from _render_related(sources, finding)
     yield from _render_condition(playbook, finding)
     yield from _render_past(finding)
     yield from _render_list("Sources", finding.sources, links=True)
 
 
-def _rank_example(finding: Finding, found: Sequence[Finding]) -> tuple[bool, int, int, int]:
+def _rank_example(finding: Finding, findings: Sequence[Finding]) -> tuple[bool, int, int, int]:
     """Sort the most instructive example first: complete, typical, severe, and with a fix."""
     incomplete = bool(re.search(r"unknown|\de-\d", f"{finding.harm} {finding.short} {finding.cause}"))
-    alike = sum(_is_similar(finding.short, other.short) for other in found)
-    return incomplete, -alike, SEVERITY_RANK[finding.severity], -len(finding.offers)
+    similar_count = sum(_is_similar(finding.short, other.short) for other in findings)
+    return incomplete, -similar_count, SEVERITY_RANK[finding.severity], -len(finding.offers)
 
 
 def _is_similar(one: str, other: str) -> bool:
-    return SequenceMatcher(None, one.split(), other.split()).ratio() >= _SIMILAR
+    return SequenceMatcher(None, one.split(), other.split()).ratio() >= _MIN_SIMILARITY
 
 
 def _drop_similar(sentences: Iterable[str]) -> list[str]:
-    kept: list[str] = []
+    distinct: list[str] = []
     for sentence in sentences:
-        if not any(_is_similar(sentence, other) for other in kept):
-            kept.append(sentence)
-    return kept
+        if not any(_is_similar(sentence, other) for other in distinct):
+            distinct.append(sentence)
+    return distinct
 
 
-def _render_examples(found: Sequence[Finding], harm: str) -> Iterator[str]:
-    first, *others = _drop_similar(one.short or one.summary for one in found)
-    cause = found[0].cause.removeprefix(first).strip()
-    harm = re.sub(r"(?<= in )[\w/-]+$", r"`\g<0>`", harm)  # a namespace name would read as an ordinary word
-    yield from ("## Example", "", *([f"> **{format_prose(harm)}**", ">"] if harm else []))
+def _render_examples(findings: Sequence[Finding], impact: str) -> Iterator[str]:
+    first, *others = _drop_similar(finding.short or finding.summary for finding in findings)
+    cause = findings[0].cause.removeprefix(first).strip()
+    impact = re.sub(r"(?<= in )[\w/-]+$", r"`\g<0>`", impact)  # a namespace name would read as an ordinary word
+    yield from ("## Example", "", *([f"> **{format_prose(impact)}**", ">"] if impact else []))
     yield from (f"> {format_prose(first)}", "", *([format_prose(cause), ""] if cause else []))
     if others:
         yield from ("Other messages for this finding:", "")
         yield from (*(f"- {format_prose(other)}" for other in others), "")
 
 
-def _render_manual_steps(finding: FindingSpec, found: Sequence[Finding]) -> Iterator[str]:
+def _render_manual_steps(finding: FindingSpec, findings: Sequence[Finding]) -> Iterator[str]:
     """The steps of the first example, then the additional steps of each variant under that variant's message."""
-    cases = {one.short or one.summary: one.by_hand for one in reversed(found) if one.by_hand}
-    groups = [(text, cases.get(text, ())) for text in _drop_similar(one.short or one.summary for one in found)]
+    cases = {other.short or other.summary: other.by_hand for other in reversed(findings) if other.by_hand}
+    groups = [(text, cases.get(text, ())) for text in _drop_similar(other.short or other.summary for other in findings)]
     templates = [ManualStep(say=template_to_sentence(step.say), run=step.run) for step in finding.by_hand]
     shown: list[str] = []
     for index, (text, steps) in enumerate(groups if cases else [("", tuple(templates))]):
-        new = [_find_command(step, found) for step in steps if not any(_is_similar(step.say, say) for say in shown)]
+        new = [
+            _find_command(step, findings) for step in steps if not any(_is_similar(step.say, note) for note in shown)
+        ]
         yield from (("## Manual steps", "") if new and not shown else ())
         yield from (f'If netdiag reports "{format_prose(text.rstrip("."))}":', "") if new and index else ()
         for number, step in enumerate(new, start=1):
@@ -178,17 +180,17 @@ def _render_manual_steps(finding: FindingSpec, found: Sequence[Finding]) -> Iter
                 yield from (*(f"    {line}" for line in format_code_block([_hide_pids(step.run, finding)])), "")
 
 
-def _find_command(step: ManualStep, found: Sequence[Finding]) -> ManualStep:
+def _find_command(step: ManualStep, findings: Sequence[Finding]) -> ManualStep:
     """A test case may lack a fact that the step's command needs. Another case then supplies the command."""
-    same = (other for one in found for other in one.by_hand if other.say == step.say and other.run)
+    same = (other for finding in findings for other in finding.by_hand if other.say == step.say and other.run)
     return step if step.run else next(same, step)
 
 
 def _hide_pids(command: str, finding: FindingSpec) -> str:
     """Replace the process IDs in an example command with PID. Test cases often leave them at 0."""
     for parts in (split_template(step.run) for step in finding.by_hand):
-        if found := re.fullmatch("".join("(.*?)" if code else f"({re.escape(text)})" for text, code in parts), command):
-            pairs = zip((code and "pid" in text for text, code in parts), found.groups(), strict=True)
+        if match := re.fullmatch("".join("(.*?)" if code else f"({re.escape(text)})" for text, code in parts), command):
+            pairs = zip((code and "pid" in text for text, code in parts), match.groups(), strict=True)
             return "".join("PID" if is_pid and value.isdecimal() else value for is_pid, value in pairs)
     return command
 
@@ -204,10 +206,12 @@ def _severity_levels(finding: FindingSpec) -> str:
 def _render_condition(playbook: PlaybookSpec, finding: FindingSpec) -> Iterator[str]:
     yield from ("## Condition", "")
     items = (finding.as_,) if isinstance(finding.as_, str) else finding.as_ or ("item",)
-    looked = f"For each {format_code_list(items)} in {format_code(finding.each)}" if finding.each else "Once per host"
+    scope_text = (
+        f"For each {format_code_list(items)} in {format_code(finding.each)}" if finding.each else "Once per host"
+    )
     confirm = re.fullmatch(CONFIRM, finding.confirm or "")
-    times = f", in {confirm[1]} of {confirm[2]} samples" if confirm else ""
-    yield f"{looked}, this must be true{times}:"
+    samples_text = f", in {confirm[1]} of {confirm[2]} samples" if confirm else ""
+    yield f"{scope_text}, this must be true{samples_text}:"
     wrap = TextWrapper(
         MAX_CONDITION_LINE, subsequent_indent="    ", break_long_words=False, break_on_hyphens=False
     ).wrap
@@ -264,12 +268,12 @@ def _condition_lines(finding: FindingSpec) -> Iterator[str]:
 
 def _list_thresholds(finding: FindingSpec) -> list[str]:
     """The expressions that a page shows besides the condition: for the severity, and for an event."""
-    found: list[str | None] = []
+    findings: list[str | None] = []
     if isinstance(finding.severity, SeverityTable):
-        found += [finding.severity.critical, finding.severity.warning]
+        findings += [finding.severity.critical, finding.severity.warning]
     if past := finding.past:
-        found += [past.count, past.of, past.when, past.warning]
-    return [source for source in found if source]
+        findings += [past.count, past.of, past.when, past.warning]
+    return [source for source in findings if source]
 
 
 def _join_expressions(finding: FindingSpec) -> str:
@@ -278,28 +282,28 @@ def _join_expressions(finding: FindingSpec) -> str:
 
 
 def _render_parameter(name: str, spec: ParamSpec) -> str:
-    usual = f"default {format_prose(str(spec.default))}" if spec.default is not None else "no default"
-    return f"- {format_code(name)} ({usual}): {format_prose(spec.about or spec.type)}"
+    default_text = f"default {format_prose(str(spec.default))}" if spec.default is not None else "no default"
+    return f"- {format_code(name)} ({default_text}): {format_prose(spec.about or spec.type)}"
 
 
-def _render_related(library: PageSources, finding: FindingSpec) -> Iterator[str]:
-    causes = [other.id for playbook in library.playbooks for other in playbook.findings if finding.id in other.explains]
+def _render_related(sources: PageSources, finding: FindingSpec) -> Iterator[str]:
+    causes = [other.id for playbook in sources.playbooks for other in playbook.findings if finding.id in other.explains]
     for title, names in (("Can explain", finding.explains), ("Can be explained by", causes)):
         if unique := dict.fromkeys(names):
             yield from (f"**{title}:** {', '.join(format_link(name, f'{name}.md') for name in unique)}", "")
 
 
-def _render_offer(library: PageSources, examples: dict[str, PlannedExample], offer: OfferSpec) -> Iterator[str]:
+def _render_offer(sources: PageSources, examples: dict[str, PlannedExample], offer: OfferSpec) -> Iterator[str]:
     """Removes the examples that it uses, so that a page describes each action only once."""
     for step in follow_chain(offer):
         example = examples.pop(step.action, None)
         is_plain = not any(code for _, code in split_template(step.say))
-        say = format_prose(step.say if is_plain else example.say if example else "")
+        note = format_prose(step.say if is_plain else example.note if example else "")
         lead = "Then, with the same approval" if step.together else "Then" if step.expected else "If that does not help"
         start = "- " if step is offer else f"    - {lead}: "
         key = str(step.with_.get("key", "")).rpartition(".")[2] if step.action == "sysctl.set" else ""
-        title = f"Set `{key}`" if key.isidentifier() else library.actions[step.action].title
-        yield f"{start}**{title}** (`{step.action}`). {say}".rstrip()
+        title = f"Set `{key}`" if key.isidentifier() else sources.actions[step.action].title
+        yield f"{start}**{title}** (`{step.action}`). {note}".rstrip()
         if example:
             yield from (f"{'    ' if step is offer else '        '}- {line}" for line in _render_plan(example.plan))
 
@@ -312,8 +316,8 @@ def _render_plan(plan: Plan) -> Iterator[str]:
 
 
 def _render_list(title: str, lines: Iterable[str], *, links: bool = False) -> Iterator[str]:
-    if listed := [f"- {format_prose(line, links=links)}" for line in lines]:
-        yield from (f"## {title}", "", *listed, "")
+    if items := [f"- {format_prose(line, links=links)}" for line in lines]:
+        yield from (f"## {title}", "", *items, "")
 
 
 def _to_one_line(source: str | None) -> str:
@@ -329,8 +333,8 @@ def template_to_paragraphs(template: str) -> Iterator[str]:
     """Like `template_to_sentence`, but long alternatives become a list."""
     line = ""
     for text, code in split_template(template):
-        several = split_alternatives(text) if code else ()
-        if sum(len(value) for _, value in several) < MAX_INLINE_TEXT or len(several) == 1:
+        alternatives = split_alternatives(text) if code else ()
+        if sum(len(value) for _, value in alternatives) < MAX_INLINE_TEXT or len(alternatives) == 1:
             line += _code_to_text(text) if code else text
             continue
         if line.strip():
@@ -338,7 +342,7 @@ def template_to_paragraphs(template: str) -> Iterator[str]:
         line = ""
         yield from (
             f"- {format_prose(value)} ({f'when {format_code(condition)}' if condition else 'else'})"
-            for condition, value in several
+            for condition, value in alternatives
         )
         yield ""
     if line.strip():
@@ -346,24 +350,24 @@ def template_to_paragraphs(template: str) -> Iterator[str]:
 
 
 def _code_to_text(code: str) -> str:
-    several = split_alternatives(code)
-    if len(several) == 1:
-        return several[0][1]
-    values = [value for _, value in several if value]
+    alternatives = split_alternatives(code)
+    if len(alternatives) == 1:
+        return alternatives[0][1]
+    values = [value for _, value in alternatives if value]
     return values[0] if len(values) == 1 else f"({' | '.join(values)})"
 
 
 def split_alternatives(code: str) -> Sequence[tuple[str, str]]:
     """Split `a ? "x" : b ? "y" : "z"` into (condition, text). The last one has no condition."""
-    found: list[tuple[str, str]] = []
+    alternatives: list[tuple[str, str]] = []
     rest = _to_one_line(code)
     while True:
-        asked = _split_at(rest, "?")
-        chosen = _split_at(asked[1], ":") if asked else None
-        if asked is None or chosen is None:
-            return (*found, ("", _value_to_text(rest)))
-        found.append((asked[0].strip(), _value_to_text(chosen[0])))
-        rest = chosen[1]
+        condition_split = _split_at(rest, "?")
+        branch_split = _split_at(condition_split[1], ":") if condition_split else None
+        if condition_split is None or branch_split is None:
+            return (*alternatives, ("", _value_to_text(rest)))
+        alternatives.append((condition_split[0].strip(), _value_to_text(branch_split[0])))
+        rest = branch_split[1]
 
 
 def _value_to_text(code: str) -> str:
@@ -378,6 +382,6 @@ def _value_to_text(code: str) -> str:
     return "".join(parts)
 
 
-def _split_at(code: str, mark: str) -> tuple[str, str] | None:
-    at = find_unnested(code, mark)
-    return None if at is None else (code[:at], code[at + 1 :])
+def _split_at(code: str, separator: str) -> tuple[str, str] | None:
+    index = find_unnested(code, separator)
+    return None if index is None else (code[:index], code[index + 1 :])

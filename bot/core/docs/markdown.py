@@ -5,9 +5,9 @@ from collections.abc import Iterable, Sequence
 
 from bot.core.text import escape_lines, sanitize_text
 
-MAX_TEXT = 20_000
+MAX_TEXT_LENGTH = 20_000
 _CODE = re.compile(r"(?<!`)(`+)(?!`)(.*?[^`])\1(?!`)")
-_ACTIVE = re.compile(
+_MARKUP = re.compile(
     r"""\\(?=[!-/:-@\[-`{-~])       # an escape
     | `                             # an unclosed code span
     | \](?=[(\[:])                  # the end of a link's text
@@ -23,24 +23,26 @@ _ADDRESS = re.compile(r"\b(https?|ftp)(?=://)|\bwww(?=\.)|(?<=\w)@(?=\w)")
 def format_prose(text: str, *, links: bool = False) -> str:
     """Escape text as one line of Markdown. URLs become links only if `links` is set."""
     line = _make_line(text)
-    out, at = [], 0
+    out, offset = [], 0
     for code in _CODE.finditer(line):
-        out += [_escape(line[at : code.start()], links=links), code[0]]
-        at = code.end()
-    return "".join([*out, _escape(line[at:], links=links)])
+        out += [_escape(line[offset : code.start()], links=links), code[0]]
+        offset = code.end()
+    return "".join([*out, _escape(line[offset:], links=links)])
 
 
 def _make_line(text: str) -> str:
-    return sanitize_text(re.sub(r"[ \t\r\n]+", " ", text).strip(" "), MAX_TEXT)
+    return sanitize_text(re.sub(r"[ \t\r\n]+", " ", text).strip(" "), MAX_TEXT_LENGTH)
 
 
 def _escape(text: str, *, links: bool) -> str:
-    lone = text.count("*") == 1  # emphasis needs two
-    shown = _ACTIVE.sub(lambda found: "*" if lone and found[0] == "*" else _disarm(found[0]), text)
-    return shown if links else _ADDRESS.sub(lambda found: f"{found[0]}<!-- -->", shown)
+    has_single_asterisk = text.count("*") == 1  # emphasis needs two
+    escaped = _MARKUP.sub(
+        lambda match: "*" if has_single_asterisk and match[0] == "*" else _escape_markup(match[0]), text
+    )
+    return escaped if links else _ADDRESS.sub(lambda match: f"{match[0]}<!-- -->", escaped)
 
 
-def _disarm(mark: str) -> str:
+def _escape_markup(mark: str) -> str:
     return f"{mark}\\" if mark.isdecimal() else "".join(f"\\{char}" for char in mark)
 
 

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from bot.core.durations import format_duration
 from bot.core.faults.fault import CHECKS_UNKNOWN, HOST_UNREAD
 from bot.core.trends.baseline import MIN_PERIOD, MIN_VISITS
-from bot.core.trends.drift import REPORTED_FOR
-from bot.core.trends.finding_kinds import CHANGED, DIFFERS, LIMIT, OUTLIER
+from bot.core.trends.drift import REPORT_DURATION
+from bot.core.trends.finding_kinds import CHANGED, LIMIT_FORECAST, OUTLIER, SETTING_DIFFERS
 from bot.core.trends.forecast import MAX_EXTRAPOLATION, MIN_POINTS
-from bot.core.trends.limits_ahead import MIN_SHARE_OF_LIMIT
+from bot.core.trends.limit_forecasts import MIN_SHARE_OF_LIMIT
 from bot.core.trends.outliers import MAJORITY, MIN_PEERS, OUTLIER_FACTOR
 
 
@@ -19,16 +19,16 @@ class TrendPage:
 
     id: str
     title: str
-    levels: str
-    means: str
-    decided: str
-    looks_like: Sequence[str]
-    remedy: str
+    severities: str
+    meaning: str
+    condition: str
+    notes: Sequence[str]
+    advice: str
 
 
 TREND_PAGES: Sequence[TrendPage] = (
     TrendPage(
-        LIMIT,
+        LIMIT_FORECAST,
         "Approaching a limit",
         "critical, warning or info",
         "A metric is rising and will reach its limit within the forecast horizon. The forecast gives a time range and "
@@ -59,7 +59,7 @@ TREND_PAGES: Sequence[TrendPage] = (
         "Check the load balancer weights, and look for sticky clients or a leak.",
     ),
     TrendPage(
-        DIFFERS,
+        SETTING_DIFFERS,
         "Kernel setting is inconsistent across hosts",
         "warning",
         "A `net.*` sysctl has the same value on nearly all hosts with this role, but a different value on this host.",
@@ -74,7 +74,7 @@ TREND_PAGES: Sequence[TrendPage] = (
         "warning or info",
         "A `net.*` sysctl has changed since the last diagnosis. If netdiag made the change, the finding is "
         "informational and names the requester and approver.",
-        f"The value differs from the stored one. The finding lasts {format_duration(REPORTED_FOR.total_seconds())}.",
+        f"The value differs from the stored one. The finding lasts {format_duration(REPORT_DURATION.total_seconds())}.",
         ("A reboot can also trigger this finding, because it resets values that are not saved in /etc/sysctl.d.",),
         "If the change was not intended, restore the old value and save it in /etc/sysctl.d.",
     ),
@@ -107,11 +107,11 @@ def render_index() -> Iterator[str]:
         "[Sweeps](../sweeps.md) report these by comparing a host with its history or its peers, or if data is missing.",
         "",
     )
-    yield from (f"- [{one.title}]({one.id}.md) (`{one.id}`)" for one in TREND_PAGES)
+    yield from (f"- [{page.title}]({page.id}.md) (`{page.id}`)" for page in TREND_PAGES)
 
 
-def render_page(one: TrendPage) -> Iterator[str]:
-    yield from (f"# {one.title}", "", f"`{one.id}` · {one.levels} · reported by [sweeps](../sweeps.md)", "")
-    yield from (one.means, "", "## Manual steps", "", one.remedy, "")
-    yield from ("## Notes and limitations", "", *(f"- {line}" for line in one.looks_like), "")
-    yield from ("## Condition", "", one.decided)
+def render_page(page: TrendPage) -> Iterator[str]:
+    yield from (f"# {page.title}", "", f"`{page.id}` · {page.severities} · reported by [sweeps](../sweeps.md)", "")
+    yield from (page.meaning, "", "## Manual steps", "", page.advice, "")
+    yield from ("## Notes and limitations", "", *(f"- {line}" for line in page.notes), "")
+    yield from ("## Condition", "", page.condition)

@@ -19,24 +19,24 @@ from bot.core.report.order import root_causes, symptoms_of
 from bot.core.report.report import SEVERITY_RANK, AcceptedFinding, Finding, HostReport, Severity
 from bot.core.report.subject import CAUSE, CONTAINER_ID, GENERAL_KEYS, TO, Subject, describe_subject
 
-_LATER = timedelta(microseconds=1)
+_TIME_EPSILON = timedelta(microseconds=1)
 """The store keeps the latest notification, even if the clock was set back."""
 
 
-def set_aside_expected(
+def separate_expected(
     report: HostReport, host: Host, silences: Sequence[Silence], playbooks: Iterable[Playbook], now: datetime
 ) -> HostReport:
     """Move the expected findings from `findings` to `expected`, and update the status."""
-    lasting = [silence for silence in silences if silence.is_expected]
+    permanent = [silence for silence in silences if silence.is_expected]
     accepted = {
         finding.fingerprint: (finding, silence)
-        for finding in (report.findings if lasting else ())
-        if (silence := find_silence(lasting, host, finding.id, now, describe_subject(finding, report.findings)))
+        for finding in (report.findings if permanent else ())
+        if (silence := find_silence(permanent, host, finding.id, now, describe_subject(finding, report.findings)))
     }
     if not accepted:
         return report
     for finding in report.findings:
-        if finding.explained_by in accepted and _is_side_note(finding):
+        if finding.explained_by in accepted and _is_informational(finding):
             accepted.setdefault(finding.fingerprint, (finding, accepted[finding.explained_by][1]))
     findings = [
         _detach_symptom(finding, accepted[finding.explained_by][0]) if finding.explained_by in accepted else finding
@@ -62,7 +62,7 @@ def set_aside_expected(
     )
 
 
-def _is_side_note(symptom: Finding) -> bool:
+def _is_informational(symptom: Finding) -> bool:
     """Whether a symptom only adds information, such as a count of the packets that its cause drops."""
     return symptom.severity is Severity.INFO and TO not in describe_subject(symptom)
 
@@ -89,13 +89,13 @@ def is_expected_fault(fault: Fault, host: Host, silences: Iterable[Silence], now
 
 def close_expected_fault(fault: Fault, now: datetime) -> Fault:
     """Stop tracking a fault without a notification. If it is no longer expected later, it is reported as new."""
-    told = {
-        channel: Notified(stage=FaultStage.LEFT, severity=fault.severity, at=max(now, said.at + _LATER))
-        for channel, said in fault.told.items()
-        if said.stage not in ENDED_STAGES or said.flapping
+    notifications = {
+        channel: Notified(stage=FaultStage.UNTRACKED, severity=fault.severity, at=max(now, notified.at + _TIME_EPSILON))
+        for channel, notified in fault.told.items()
+        if notified.stage not in ENDED_STAGES or notified.flapping
     }
     closed = update_removed_fault(fault, now)
-    return closed.model_copy(update={"told": {**fault.told, **told}, "expected": True})
+    return closed.model_copy(update={"told": {**fault.told, **notifications}, "expected": True})
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,7 +104,7 @@ class Candidate:
 
     host: str
     fingerprint: str
-    harm: str
+    impact: str
     selectors: tuple[FindingSelector, ...]
 
     @property
@@ -114,30 +114,30 @@ class Candidate:
 
 def list_candidates(hosts: Iterable[HostReport], faults: Iterable[Fault] = ()) -> list[Candidate]:
     """The problems in these reports, and those among `faults` that come and go, which the reports may have missed."""
-    found: dict[str, Candidate] = {}
+    candidates: dict[str, Candidate] = {}
     for host in hosts:
         for cause in root_causes(host):
             symptoms = symptoms_of(host, cause)
             if all(finding.severity is Severity.INFO for finding in (cause, *symptoms)):
                 continue
             selectors: list[FindingSelector] = []
-            for finding in (cause, *(symptom for symptom in symptoms if not _is_side_note(symptom))):
+            for finding in (cause, *(symptom for symptom in symptoms if not _is_informational(symptom))):
                 subject = describe_subject(finding, host.findings)
                 if not any(selector.matches(finding.id, subject) for selector in selectors):
                     selectors.append(_select_exactly(finding.id, subject))
-            harm = cause.harm or cause.summary
-            found[cause.fingerprint] = Candidate(host.host, cause.fingerprint, harm, tuple(selectors))
+            impact = cause.harm or cause.summary
+            candidates[cause.fingerprint] = Candidate(host.host, cause.fingerprint, impact, tuple(selectors))
     for fault in faults:
         if fault.subject and not fault.expected and fault.playbook != NETDIAG_PLAYBOOK:
             selector = _select_exactly(fault.id, fault.subject)
             candidate = Candidate(fault.host, fault.fingerprint, fault.harm or fault.summary, (selector,))
-            found.setdefault(fault.fingerprint, candidate)
-    return list(found.values())
+            candidates.setdefault(fault.fingerprint, candidate)
+    return list(candidates.values())
 
 
 def _select_exactly(finding: str, subject: Subject) -> FindingSelector:
     """A symptom without a subject of its own, such as a counter, is accepted only while the same cause explains it."""
-    known = {key: value for key, value in subject.items() if value and key != CONTAINER_ID}
-    if known.keys() - GENERAL_KEYS:
-        known.pop(CAUSE, None)
-    return FindingSelector(finding, dict(sorted(known.items(), key=lambda item: item[0] != TO)))
+    identifying = {key: value for key, value in subject.items() if value and key != CONTAINER_ID}
+    if identifying.keys() - GENERAL_KEYS:
+        identifying.pop(CAUSE, None)
+    return FindingSelector(finding, dict(sorted(identifying.items(), key=lambda item: item[0] != TO)))

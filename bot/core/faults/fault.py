@@ -7,7 +7,7 @@ from typing import Annotated
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from bot.core.lean_model import SHARED, share_nothing
+from bot.core.lean_model import INTERNED, empty_mapping
 from bot.core.report.report import Severity
 from bot.core.timestamps import EPOCH
 
@@ -21,15 +21,15 @@ SETTING_CHANGED = "setting-changed"
 class FaultStage(StrEnum):
     """The stage of a fault. SEEN: not yet confirmed by enough sweeps. GOING: not yet absent for enough sweeps."""
 
-    SEEN = "seen"
+    UNCONFIRMED = "seen"
     OPEN = "open"
-    GOING = "going"
+    RESOLVING = "going"
     RESOLVED = "resolved"
-    LEFT = "left"
+    UNTRACKED = "left"
     """No longer tracked, so its state is unknown: its host left the inventory, or it was disabled or accepted."""
 
 
-ENDED_STAGES = frozenset({FaultStage.RESOLVED, FaultStage.LEFT})
+ENDED_STAGES = frozenset({FaultStage.RESOLVED, FaultStage.UNTRACKED})
 
 
 class Notified(BaseModel):
@@ -99,9 +99,9 @@ class Fault(BaseModel):
     short: str = ""
     """The cause in one sentence."""
     stage: FaultStage
-    first: Annotated[datetime, SHARED]
+    first: Annotated[datetime, INTERNED]
     """When the fault was first seen ever."""
-    since: Annotated[datetime, SHARED]
+    since: Annotated[datetime, INTERNED]
     """When the current occurrence was first seen, before it was confirmed."""
     last: datetime
     streak: int = 1
@@ -109,34 +109,34 @@ class Fault(BaseModel):
     times: int = 1
     shifting: int = 0
     """Consecutive observations with a severity other than `severity`. After enough of them `severity` changes."""
-    changes: Annotated[tuple[datetime, ...], SHARED] = ()
+    changes: Annotated[tuple[datetime, ...], INTERNED] = ()
     """Times at which the fault opened or ended, alternating; newest last, at most 64."""
     shifts: tuple[datetime, ...] = ()
     """Times at which the severity of the open fault changed; newest last, at most 64."""
     flapping: bool = False
     under: str = ""
     """Fingerprint of the cause that explained this fault when it was last seen. "": the fault is itself a cause."""
-    params: Annotated[Mapping[str, str], SHARED] = Field(default_factory=share_nothing)
+    params: Annotated[Mapping[str, str], INTERNED] = Field(default_factory=empty_mapping)
     """The playbook parameters with which it was found. Only a run with the same or no parameters can resolve it."""
     through: tuple[str, ...] = ()
     """Other hosts that may be at fault. Suppressing their notifications also suppresses this one."""
-    told: Annotated[Mapping[str, Notified], SHARED] = Field(default_factory=share_nothing)
+    told: Annotated[Mapping[str, Notified], INTERNED] = Field(default_factory=empty_mapping)
     """The last notification by channel. The key "" is for a sweep without a channel."""
-    cleared: Annotated[datetime | None, SHARED] = None
+    cleared: Annotated[datetime | None, INTERNED] = None
     """The start of the last run that proved the fault absent."""
-    subject: Annotated[Mapping[str, str], SHARED] = Field(default_factory=share_nothing)
+    subject: Annotated[Mapping[str, str], INTERNED] = Field(default_factory=empty_mapping)
     """What it was last about, for specific silences: see `bot.core.report.subject`."""
     expected: bool = Field(default=False, exclude_if=lambda expected: not expected)
     """Whether it is no longer tracked because it was marked as expected."""
     hold: int = 0
     """Seconds for which it must stay away, or stay less severe, before that is believed: see `bot.core.faults.hold`."""
-    peak: Annotated[datetime | None, SHARED] = None
+    peak: Annotated[datetime | None, INTERNED] = None
     """When it was last seen at its severity."""
-    live: Annotated[datetime | None, SHARED] = None
+    live: Annotated[datetime | None, INTERNED] = None
     """When it was last seen in progress while it was open."""
     revised: datetime | None = None
     """When it last had an update that its stage and severity do not show: an event, or a new process or destination."""
-    names: Annotated[tuple[str, ...], SHARED] = ()
+    names: Annotated[tuple[str, ...], INTERNED] = ()
     """The processes and destinations that it has been seen with."""
     unconfirmed_names: tuple[str, ...] = ()
     """Other such names, once for each sighting."""
@@ -148,7 +148,7 @@ class Fault(BaseModel):
 
 
 def is_open_problem(fault: Fault) -> bool:
-    return fault.stage in (FaultStage.OPEN, FaultStage.GOING) and fault.severity is not Severity.INFO
+    return fault.stage in (FaultStage.OPEN, FaultStage.RESOLVING) and fault.severity is not Severity.INFO
 
 
 def fault_end(fault: Fault) -> datetime:
@@ -156,9 +156,9 @@ def fault_end(fault: Fault) -> datetime:
     return max(end, fault.event.occurrences[-1].end) if fault.event else end
 
 
-def merge_notified(fault: Fault, told: Mapping[str, Notified]) -> Fault:
-    newest = dict(told)
-    for channel, said in fault.told.items():
-        if channel not in newest or newest[channel].at <= said.at:
-            newest[channel] = said
+def merge_notified(fault: Fault, notifications: Mapping[str, Notified]) -> Fault:
+    newest = dict(notifications)
+    for channel, notified in fault.told.items():
+        if channel not in newest or newest[channel].at <= notified.at:
+            newest[channel] = notified
     return fault.model_copy(update={"told": newest})

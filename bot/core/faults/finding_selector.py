@@ -45,18 +45,18 @@ class FindingSelector:
             subject = {**subject, NAMESPACE: subject[CONTAINER_ID]}
         unknown = {key for key in CLIENT_KEYS if subject.get(key) == ""} if same_destination else set()
         return all(
-            key in unknown or (key in subject and _matches_value(key, wanted, subject[key]))
-            for key, wanted in self.subject.items()
+            key in unknown or (key in subject and _matches_value(key, expected, subject[key]))
+            for key, expected in self.subject.items()
         )
 
 
-def _matches_value(key: str, wanted: str, seen: str) -> bool:
-    if wanted == seen:
+def _matches_value(key: str, expected: str, actual: str) -> bool:
+    if expected == actual:
         return True
-    destination = read_destination(seen)
+    destination = read_destination(actual)
     if key == TO or destination.network is not None:
         with suppress(RequestError):  # a name, which only matches itself
-            return parse_destination(wanted).covers(destination)
+            return parse_destination(expected).covers(destination)
     return False
 
 
@@ -112,28 +112,28 @@ def _unquote_value(value: str) -> str:
         raise RequestError(f"invalid escape in {sanitize_text(value, 80)}: write a backslash as \\\\") from None
 
 
-def resolve_keyword(selector: FindingSelector, known: KnownFindings, index: FindingIndex) -> FindingSelector:
+def resolve_keyword(selector: FindingSelector, known_findings: KnownFindings, index: FindingIndex) -> FindingSelector:
     """Replace a keyword with its finding's ID, so that later keywords cannot widen the silence.
 
     Raises RequestError, with the candidates, unless the keyword names exactly one finding.
     """
-    if selector.findings in known or re.search(r"[*?\[]", selector.findings):
+    if selector.findings in known_findings or re.search(r"[*?\[]", selector.findings):
         return selector
     matches = index.require(selector.findings)
-    if matches.certain is None:
+    if matches.exact_id is None:
         raise RequestError(*matches.describe_choice('use an ID, or several joined by " + "'))
-    return replace(selector, findings=matches.certain)
+    return replace(selector, findings=matches.exact_id)
 
 
-def check_selector(selector: FindingSelector, known: KnownFindings) -> None:
+def check_selector(selector: FindingSelector, known_findings: KnownFindings) -> None:
     """Raise RequestError if the selector can never match."""
-    selected = [keys for name, keys in known.items() if fnmatchcase(name, selector.findings)]
+    selected = [keys for name, keys in known_findings.items() if fnmatchcase(name, selector.findings)]
     if not selected:
-        hint = suggest_name(selector.findings, sorted(known))
+        hint = suggest_name(selector.findings, sorted(known_findings))
         raise RequestError(f'unknown finding "{sanitize_text(selector.findings, 80)}"{hint}')
     keys = frozenset().union(*filter(None, selected))
     for key, value in selector.subject.items():
-        if key not in keys and any(one is not None for one in selected):
+        if key not in keys and any(item is not None for item in selected):
             hint = suggest_name(key, keys) if len(selected) > 1 else f"; it has {', '.join(sorted(keys)) or 'none'}"
             raise RequestError(f'{sanitize_text(selector.findings, 80)} has no key "{sanitize_text(key, 80)}"{hint}')
         if sanitize_text(value, len(value)) != value:

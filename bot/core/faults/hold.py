@@ -10,19 +10,19 @@ from bot.core.durations import DAY, HOUR
 from bot.core.faults.fault import Fault, FaultStage
 from bot.core.report.report import Finding, Severity
 
-SHORTEST_HOLD, LONGEST_HOLD = HOUR, DAY
-CLEAN_VISITS = 3
+MIN_HOLD_SECONDS, MAX_HOLD_SECONDS = HOUR, DAY
+MIN_CLEAN_VISITS = 3
 """A held fault also needs this many clean visits, however far apart they are."""
 GAP_FACTOR = 4
 """A fault that came back must stay away this many times as long as it did then."""
-FEW = 5
+LOW_TRAFFIC_COUNT = 5
 """The most packets or connections that the next sample could easily lack."""
 _SAMPLE_SECONDS = 3
 _TRAFFIC_UNITS = frozenset({"", "packets", "frames", "SYNs", "cookies", "entries", "connections"})
 """Evidence in other units, such as queues or netdiag's own test connections, does not depend on the clients."""
 
 
-def measure_impact(finding: Finding) -> float | None:
+def measure_failing_traffic(finding: Finding) -> float | None:
     """How much failing traffic the sample had. None for a finding that does not rest on traffic."""
     counts = []
     for key, unit in finding.units.items():
@@ -32,36 +32,38 @@ def measure_impact(finding: Finding) -> float | None:
     return max(counts, default=None)
 
 
-def is_faint(impact: float | None) -> bool:
-    return impact is not None and impact <= FEW
+def is_low_traffic(failing_traffic: float | None) -> bool:
+    return failing_traffic is not None and failing_traffic <= LOW_TRAFFIC_COUNT
 
 
-def hold_after_sighting(fault: Fault | None, severity: Severity, impact: float | None, at: datetime) -> int:
+def hold_after_observation(fault: Fault | None, severity: Severity, failing_traffic: float | None, at: datetime) -> int:
     """The hold in seconds after a fault was seen at its severity. `fault` is its state before that."""
     if severity is Severity.INFO:
         return 0
-    least = SHORTEST_HOLD if is_faint(impact) else 0
+    min_hold = MIN_HOLD_SECONDS if is_low_traffic(failing_traffic) else 0
     if fault is None or fault.severity is Severity.INFO:
-        return least
+        return min_hold
     gap = (at - (fault.peak or fault.last)).total_seconds()
-    if fault.stage is FaultStage.RESOLVED and gap > (LONGEST_HOLD if is_faint(impact) else SHORTEST_HOLD):
-        return least  # a separate incident
-    wavered = fault.hold and fault.shifting and severity is fault.severity
-    missed = fault.stage in (FaultStage.GOING, FaultStage.RESOLVED) or wavered
-    if missed and impact is not None:
+    if fault.stage is FaultStage.RESOLVED and gap > (
+        MAX_HOLD_SECONDS if is_low_traffic(failing_traffic) else MIN_HOLD_SECONDS
+    ):
+        return min_hold  # a separate incident
+    severity_flapped = fault.hold and fault.shifting and severity is fault.severity
+    missed = fault.stage in (FaultStage.RESOLVING, FaultStage.RESOLVED) or severity_flapped
+    if missed and failing_traffic is not None:
         return extend_hold(fault.hold, gap)
-    return max(fault.hold, least)
+    return max(fault.hold, min_hold)
 
 
 def extend_hold(hold: int, gap: float) -> int:
     """The hold of a fault that has come back after `gap` seconds."""
-    return min(max(hold, SHORTEST_HOLD, int(GAP_FACTOR * gap)), LONGEST_HOLD)
+    return min(max(hold, MIN_HOLD_SECONDS, int(GAP_FACTOR * gap)), MAX_HOLD_SECONDS)
 
 
 def is_held(fault: Fault, clean_visits: int, at: datetime) -> bool:
     """Whether it is too early to believe that a fault has ended or improved."""
     if not fault.hold:
         return False
-    away = (at - (fault.peak or fault.last)).total_seconds()
+    absent_seconds = (at - (fault.peak or fault.last)).total_seconds()
     # A negative time means that the clock was set back, and then only the visits can be counted.
-    return clean_visits < CLEAN_VISITS or 0 <= away < fault.hold
+    return clean_visits < MIN_CLEAN_VISITS or 0 <= absent_seconds < fault.hold

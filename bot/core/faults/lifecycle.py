@@ -34,8 +34,8 @@ from bot.core.faults.fault import (
     Occurrence,
     is_open_problem,
 )
-from bot.core.faults.revisions import next_revision, note_continuity, note_names
-from bot.core.lean_model import share_equal, share_nothing
+from bot.core.faults.revisions import next_revision, record_continuity, record_subject_names
+from bot.core.lean_model import empty_mapping, intern_value
 from bot.core.report.events import COUNT_KEY, describe_event
 from bot.core.report.order import reasons_for_unknown, root_causes, symptoms_of
 from bot.core.report.report import SEVERITY_RANK, Finding, HostReport, Severity
@@ -76,14 +76,14 @@ class ObservedFault:
     severity: Severity
     title: str = ""
     summary: str = ""
-    under: str = ""
-    params: Mapping[str, str] = field(default_factory=share_nothing)
-    through: tuple[str, ...] = ()
-    harm: str = ""
-    relief: str = ""
-    short: str = ""
-    subject: Mapping[str, str] = field(default_factory=share_nothing)
-    impact: float | None = None
+    cause_fingerprint: str = ""
+    params: Mapping[str, str] = field(default_factory=empty_mapping)
+    suspect_hosts: tuple[str, ...] = ()
+    impact_text: str = ""
+    resolved_text: str = ""
+    short_cause: str = ""
+    subject: Mapping[str, str] = field(default_factory=empty_mapping)
+    failing_traffic: float | None = None
     """The amount of failing traffic that the severity rests on, if it rests on any."""
     occurrence: Occurrence | None = None
     """Set for an event."""
@@ -95,9 +95,9 @@ class Observation:
     """The faults that a run found on a host, and those that are provably gone. All others are undecided."""
 
     host: str
-    sights: Mapping[str, ObservedFault]
-    gone: frozenset[str] = frozenset()
-    begun: datetime | None = None
+    observed_faults: Mapping[str, ObservedFault]
+    absent: frozenset[str] = frozenset()
+    started: datetime | None = None
     """When its run started. A rollback after this supersedes the run's result."""
 
 
@@ -114,37 +114,37 @@ class CheckedScope:
     fleet: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
 
-def observe_faults(report: HostReport, asked: CheckedScope, known: Iterable[Fault]) -> Observation:
+def observe_faults(report: HostReport, checked_scope: CheckedScope, known_faults: Iterable[Fault]) -> Observation:
     if report.failure is not None:
         reason = sanitize_text(report.failure.reason)
-        where = unreadable_host_fingerprint(report.host)
+        fingerprint = unreadable_host_fingerprint(report.host)
         observed = ObservedFault(
-            where, HOST_UNREAD, NETDIAG_PLAYBOOK, Severity.WARNING, "Host could not be read", reason
+            fingerprint, HOST_UNREAD, NETDIAG_PLAYBOOK, Severity.WARNING, "Host could not be read", reason
         )
-        return Observation(report.host, {where: observed})
+        return Observation(report.host, {fingerprint: observed})
     observed_faults = {
         observed.fingerprint: observed
-        for observed in (*_observe_findings(report, asked), *_observe_unknown_checks(report))
+        for observed in (*_observe_findings(report, checked_scope), *_observe_unknown_checks(report))
     }
-    gone = (
+    absent = (
         fault.fingerprint
-        for fault in known
-        if fault.fingerprint not in observed_faults and _is_gone(fault, report, asked)
+        for fault in known_faults
+        if fault.fingerprint not in observed_faults and _is_gone(fault, report, checked_scope)
     )
-    return Observation(report.host, observed_faults, frozenset(gone))
+    return Observation(report.host, observed_faults, frozenset(absent))
 
 
-def _observe_findings(report: HostReport, asked: CheckedScope) -> Iterable[ObservedFault]:
+def _observe_findings(report: HostReport, checked_scope: CheckedScope) -> Iterable[ObservedFault]:
     causes = {finding.fingerprint for finding in root_causes(report)}
     for finding in report.findings:
-        cause = finding.fingerprint in causes
-        symptoms = symptoms_of(report, finding) if cause else ()
+        is_cause = finding.fingerprint in causes
+        symptoms = symptoms_of(report, finding) if is_cause else ()
         # An event and a state are notified in different ways, so neither takes on the severity of the other.
-        folded = [finding, *(part for part in symptoms if (part.period is None) == (finding.period is None))]
-        severity = min((part.severity for part in folded), key=SEVERITY_RANK.__getitem__)
+        related = [finding, *(part for part in symptoms if (part.period is None) == (finding.period is None))]
+        severity = min((part.severity for part in related), key=SEVERITY_RANK.__getitem__)
         if finding.period and severity is Severity.INFO:
             continue  # such as a total since boot, which says nothing about the time since the last visit
-        impacts = [hold.measure_impact(part) for part in folded if part.severity is severity]
+        impacts = [hold.measure_failing_traffic(part) for part in related if part.severity is severity]
         yield ObservedFault(
             fingerprint=finding.fingerprint,
             id=finding.id,
@@ -152,15 +152,17 @@ def _observe_findings(report: HostReport, asked: CheckedScope) -> Iterable[Obser
             severity=severity,
             title=finding.title,
             summary=finding.summary,
-            harm=finding.harm,
-            relief=finding.relief,
-            short=f"{describe_event(finding)}." if finding.period else finding.short,
-            under="" if cause else finding.explained_by or "",
-            params=asked.playbooks.get(finding.playbook) or asked.fleet.get(finding.playbook) or share_nothing(),
+            impact_text=finding.harm,
+            resolved_text=finding.relief,
+            short_cause=f"{describe_event(finding)}." if finding.period else finding.short,
+            cause_fingerprint="" if is_cause else finding.explained_by or "",
+            params=checked_scope.playbooks.get(finding.playbook)
+            or checked_scope.fleet.get(finding.playbook)
+            or empty_mapping(),
             cause_host=finding.cause_host,
-            through=finding.through,
-            subject=share_equal(describe_subject(finding, report.findings)),
-            impact=max((impact for impact in impacts if impact is not None), default=None),
+            suspect_hosts=finding.through,
+            subject=intern_value(describe_subject(finding, report.findings)),
+            failing_traffic=max((impact for impact in impacts if impact is not None), default=None),
             occurrence=_read_occurrence(finding),
         )
 
@@ -174,17 +176,23 @@ def _read_occurrence(finding: Finding) -> Occurrence | None:
 
 def _observe_unknown_checks(report: HostReport) -> Iterable[ObservedFault]:
     playbook_of = {part.id: part.playbook for part in report.undecided}
-    found: dict[str, tuple[str, dict[str, None], dict[str, None]]] = {}
+    by_fingerprint: dict[str, tuple[str, dict[str, None], dict[str, None]]] = {}
     for unknown in reasons_for_unknown(report):
         reason = sanitize_text(unknown.reason)
-        where = unknown_checks_fingerprint(report.host, reason)
-        _, probes, playbooks = found.setdefault(where, (reason, {}, {}))
+        fingerprint = unknown_checks_fingerprint(report.host, reason)
+        _, probes, playbooks = by_fingerprint.setdefault(fingerprint, (reason, {}, {}))
         probes.update(dict.fromkeys(unknown.probes))
         playbooks.update(dict.fromkeys(playbook_of[check] for check in unknown.checks))
-    for where, (reason, probes, playbooks) in found.items():
+    for fingerprint, (reason, probes, playbooks) in by_fingerprint.items():
         depends_on = {"probes": " ".join(probes), "playbooks": " ".join(playbooks)}
         yield ObservedFault(
-            where, CHECKS_UNKNOWN, NETDIAG_PLAYBOOK, Severity.WARNING, "Checks are unknown", reason, params=depends_on
+            fingerprint,
+            CHECKS_UNKNOWN,
+            NETDIAG_PLAYBOOK,
+            Severity.WARNING,
+            "Checks are unknown",
+            reason,
+            params=depends_on,
         )
 
 
@@ -197,183 +205,187 @@ def unknown_checks_fingerprint(host: str, reason: str) -> str:
     return _fingerprint(CHECKS_UNKNOWN, host, re.sub(r"[0-9]+", "#", reason))
 
 
-def _fingerprint(*place: str) -> str:
-    canonical = json.dumps([NETDIAG_PLAYBOOK, *place], separators=(",", ":"))
+def _fingerprint(*parts: str) -> str:
+    canonical = json.dumps([NETDIAG_PLAYBOOK, *parts], separators=(",", ":"))
     return hashlib.sha256(canonical.encode("utf-8", "backslashreplace")).hexdigest()[:16]
 
 
-def _is_gone(fault: Fault, report: HostReport, asked: CheckedScope) -> bool:
+def _is_gone(fault: Fault, report: HostReport, checked_scope: CheckedScope) -> bool:
     if fault.id == HOST_UNREAD:
         return True
     if any(accepted.fingerprint == fault.fingerprint for accepted in report.expected):
         return False
     if fault.id == CHECKS_UNKNOWN:
         probes = {part.probe for part in report.coverage}
-        return _was_all_read(fault, "probes", probes) and _was_all_read(fault, "playbooks", asked.playbooks)
-    if fault.fingerprint in report.unclear or not _is_in_scope(fault, asked):
+        return _was_all_read(fault, "probes", probes) and _was_all_read(fault, "playbooks", checked_scope.playbooks)
+    if fault.fingerprint in report.unclear or not _is_in_scope(fault, checked_scope):
         return False
     if any((part.playbook, part.id) == (fault.playbook, fault.id) for part in report.undecided):
         return False
     checked = fault.id in report.healthy or any(accepted.id == fault.id for accepted in report.expected)
-    return checked or any((found.playbook, found.id) == (fault.playbook, fault.id) for found in report.findings)
+    return checked or any((finding.playbook, finding.id) == (fault.playbook, fault.id) for finding in report.findings)
 
 
-def _is_in_scope(fault: Fault, asked: CheckedScope) -> bool:
-    if fault.playbook in asked.fleet:
-        same = fault.params.get("target") == asked.fleet[fault.playbook].get("target")
-        return same and _was_all_read(fault, "playbooks", asked.playbooks)
-    params = asked.playbooks.get(fault.playbook)
+def _is_in_scope(fault: Fault, checked_scope: CheckedScope) -> bool:
+    if fault.playbook in checked_scope.fleet:
+        same = fault.params.get("target") == checked_scope.fleet[fault.playbook].get("target")
+        return same and _was_all_read(fault, "playbooks", checked_scope.playbooks)
+    params = checked_scope.playbooks.get(fault.playbook)
     return params is not None and (not params or dict(params) == dict(fault.params))
 
 
-def _was_all_read(fault: Fault, what: str, read: Collection[str]) -> bool:
-    return set(fault.params.get(what, "").split()) <= set(read)
+def _was_all_read(fault: Fault, param: str, read: Collection[str]) -> bool:
+    return set(fault.params.get(param, "").split()) <= set(read)
 
 
 @dataclass(frozen=True, slots=True)
 class StageChange:
-    """The next stage: `then` after enough equal observations, `meanwhile` before that. `afresh` restarts the count."""
+    """The next stage: `confirmed` after enough equal observations, `unconfirmed` before that. `resets_count` restarts the count."""
 
-    meanwhile: FaultStage
-    then: FaultStage
-    afresh: bool = False
+    unconfirmed: FaultStage
+    confirmed: FaultStage
+    resets_count: bool = False
 
 
 TRANSITIONS: Mapping[tuple[FaultStage | None, bool], StageChange] = MappingProxyType(
     {
-        (None, True): StageChange(FaultStage.SEEN, FaultStage.OPEN, afresh=True),
-        (FaultStage.SEEN, True): StageChange(FaultStage.SEEN, FaultStage.OPEN),
+        (None, True): StageChange(FaultStage.UNCONFIRMED, FaultStage.OPEN, resets_count=True),
+        (FaultStage.UNCONFIRMED, True): StageChange(FaultStage.UNCONFIRMED, FaultStage.OPEN),
         (FaultStage.OPEN, True): StageChange(FaultStage.OPEN, FaultStage.OPEN),
-        (FaultStage.GOING, True): StageChange(FaultStage.OPEN, FaultStage.OPEN, afresh=True),
-        (FaultStage.RESOLVED, True): StageChange(FaultStage.SEEN, FaultStage.OPEN, afresh=True),
-        (FaultStage.SEEN, False): StageChange(FaultStage.RESOLVED, FaultStage.RESOLVED, afresh=True),
-        (FaultStage.OPEN, False): StageChange(FaultStage.GOING, FaultStage.RESOLVED, afresh=True),
-        (FaultStage.GOING, False): StageChange(FaultStage.GOING, FaultStage.RESOLVED),
+        (FaultStage.RESOLVING, True): StageChange(FaultStage.OPEN, FaultStage.OPEN, resets_count=True),
+        (FaultStage.RESOLVED, True): StageChange(FaultStage.UNCONFIRMED, FaultStage.OPEN, resets_count=True),
+        (FaultStage.UNCONFIRMED, False): StageChange(FaultStage.RESOLVED, FaultStage.RESOLVED, resets_count=True),
+        (FaultStage.OPEN, False): StageChange(FaultStage.RESOLVING, FaultStage.RESOLVED, resets_count=True),
+        (FaultStage.RESOLVING, False): StageChange(FaultStage.RESOLVING, FaultStage.RESOLVED),
         (FaultStage.RESOLVED, False): StageChange(FaultStage.RESOLVED, FaultStage.RESOLVED),
-        (FaultStage.LEFT, True): StageChange(FaultStage.SEEN, FaultStage.OPEN, afresh=True),
-        (FaultStage.LEFT, False): StageChange(FaultStage.RESOLVED, FaultStage.RESOLVED, afresh=True),
+        (FaultStage.UNTRACKED, True): StageChange(FaultStage.UNCONFIRMED, FaultStage.OPEN, resets_count=True),
+        (FaultStage.UNTRACKED, False): StageChange(FaultStage.RESOLVED, FaultStage.RESOLVED, resets_count=True),
     }
 )
 
-PRESENT_STAGES = frozenset({FaultStage.OPEN, FaultStage.GOING})
+PRESENT_STAGES = frozenset({FaultStage.OPEN, FaultStage.RESOLVING})
 
 
-def update_seen_fault(fault: Fault | None, host: str, sight: ObservedFault, at: datetime, tuning: FaultTuning) -> Fault:
-    if fault is not None and fault.stage is FaultStage.LEFT:  # a different machine may have this name now
-        return update_seen_fault(None, host, sight, at, tuning).model_copy(update={"told": fault.told})
-    if sight.occurrence is not None:
-        return _update_from_event(fault, host, sight, sight.occurrence, at, tuning)
-    after = _update_from_state(fault, host, sight, at, tuning)
-    if after.severity is sight.severity:
-        held = hold.hold_after_sighting(fault, sight.severity, sight.impact, at)
-        after = after.model_copy(update={"hold": held, "peak": at})
-    if is_open_problem(after) and sight.severity is not Severity.INFO:
-        after = note_continuity(fault, after, sight.impact, at)
-        after = note_names(after, at, tuning.open_after)
+def update_seen_fault(
+    fault: Fault | None, host: str, observed: ObservedFault, at: datetime, tuning: FaultTuning
+) -> Fault:
+    if fault is not None and fault.stage is FaultStage.UNTRACKED:  # a different machine may have this name now
+        return update_seen_fault(None, host, observed, at, tuning).model_copy(update={"told": fault.told})
+    if observed.occurrence is not None:
+        return _update_from_event(fault, host, observed, observed.occurrence, at, tuning)
+    after = _update_from_state(fault, host, observed, at, tuning)
+    if after.severity is observed.severity:
+        hold_seconds = hold.hold_after_observation(fault, observed.severity, observed.failing_traffic, at)
+        after = after.model_copy(update={"hold": hold_seconds, "peak": at})
+    if is_open_problem(after) and observed.severity is not Severity.INFO:
+        after = record_continuity(fault, after, observed.failing_traffic, at)
+        after = record_subject_names(after, at, tuning.open_after)
     return after
 
 
-def _describe_sight(host: str, sight: ObservedFault) -> dict[str, object]:
+def _observed_fields(host: str, observed: ObservedFault) -> dict[str, object]:
     return {
-        "host": host, "fingerprint": sight.fingerprint,  # use the new strings, or a fleet would hold two copies of each
-        "id": sight.id, "playbook": sight.playbook, "title": sight.title, "summary": sight.summary,
-        "harm": sight.harm, "relief": sight.relief, "short": sight.short, "under": sight.under,
-        "params": sight.params, "through": sight.through, "subject": sight.subject, "expected": False,
-        "cause_host": sight.cause_host,
+        "host": host, "fingerprint": observed.fingerprint,  # use the new strings, or a fleet would hold two copies of each
+        "id": observed.id, "playbook": observed.playbook, "title": observed.title, "summary": observed.summary,
+        "harm": observed.impact_text, "relief": observed.resolved_text, "short": observed.short_cause, "under": observed.cause_fingerprint,
+        "params": observed.params, "through": observed.suspect_hosts, "subject": observed.subject, "expected": False,
+        "cause_host": observed.cause_host,
     }  # fmt: skip
 
 
-def _create_fault(host: str, sight: ObservedFault, stage: FaultStage, at: datetime) -> Fault:
-    new = {"severity": sight.severity, "stage": stage, "first": at, "since": at, "last": at, "times": 0}
-    return Fault.model_validate(_describe_sight(host, sight) | new)
+def _create_fault(host: str, observed: ObservedFault, stage: FaultStage, at: datetime) -> Fault:
+    new = {"severity": observed.severity, "stage": stage, "first": at, "since": at, "last": at, "times": 0}
+    return Fault.model_validate(_observed_fields(host, observed) | new)
 
 
 def _update_from_state(
-    fault: Fault | None, host: str, sight: ObservedFault, at: datetime, tuning: FaultTuning
+    fault: Fault | None, host: str, observed: ObservedFault, at: datetime, tuning: FaultTuning
 ) -> Fault:
-    step = TRANSITIONS[fault.stage if fault else None, True]
-    streak = 1 if fault is None or step.afresh else fault.streak + 1
-    stage = step.then if streak >= _required_observations(sight, tuning) else step.meanwhile
-    fresh = _describe_sight(host, sight) | {"last": at, "stage": stage, "streak": streak}
+    transition = TRANSITIONS[fault.stage if fault else None, True]
+    streak = 1 if fault is None or transition.resets_count else fault.streak + 1
+    stage = transition.confirmed if streak >= _required_observations(observed, tuning) else transition.unconfirmed
+    update = _observed_fields(host, observed) | {"last": at, "stage": stage, "streak": streak}
     if fault is None:
-        fault = _create_fault(host, sight, FaultStage.SEEN, at)
+        fault = _create_fault(host, observed, FaultStage.UNCONFIRMED, at)
     elif fault.stage is FaultStage.RESOLVED:
-        fresh |= {"since": at, "names": (), "unconfirmed_names": (), "recurring": False}
+        update |= {"since": at, "names": (), "unconfirmed_names": (), "recurring": False}
     opened = stage in PRESENT_STAGES and fault.stage not in PRESENT_STAGES
-    shifted = False
+    severity_changed = False
     if fault.stage in PRESENT_STAGES:
-        shifting, shifted = _check_severity_change(fault, sight, at, tuning)
-        fresh |= {"shifting": shifting, "severity": sight.severity if shifted else fault.severity}
+        severity_streak, severity_changed = _check_severity_change(fault, observed, at, tuning)
+        update |= {"shifting": severity_streak, "severity": observed.severity if severity_changed else fault.severity}
     else:
-        fresh |= {"severity": sight.severity, "shifting": 0}
-    fault = fault.model_copy(update={**fresh, "times": fault.times + opened})
-    return _record_changes(fault, at, tuning, changed=opened, shifted=shifted)
+        update |= {"severity": observed.severity, "shifting": 0}
+    fault = fault.model_copy(update={**update, "times": fault.times + opened})
+    return _record_changes(fault, at, tuning, changed=opened, severity_changed=severity_changed)
 
 
 def _update_from_event(  # noqa: PLR0917
-    fault: Fault | None, host: str, sight: ObservedFault, found: Occurrence, at: datetime, tuning: FaultTuning
+    fault: Fault | None, host: str, observed: ObservedFault, reported: Occurrence, at: datetime, tuning: FaultTuning
 ) -> Fault:
-    fault = fault or _create_fault(host, sight, FaultStage.RESOLVED, found.start)
-    known = events.list_occurrences(fault)
-    occurrence = events.find_unseen_part(known, found)
+    fault = fault or _create_fault(host, observed, FaultStage.RESOLVED, reported.start)
+    recorded = events.list_occurrences(fault)
+    occurrence = events.find_new_occurrence(recorded, reported)
     if occurrence is None:
         # Either a recurring problem that another sweep has just confirmed, or nothing is happening now.
         return fault if fault.recurring and fault.stage in PRESENT_STAGES else _clear_fault(fault, at, at, tuning)
-    ends_outage = events.ends_outage(fault, found)
+    ends_outage = events.ends_outage(fault, reported)
     # A fault with a hold stays open through its events. Any other outage is over once only its trace is left.
     stays_open = is_open_problem(fault) and (bool(fault.hold) or not ends_outage)
-    same_episode = not ends_outage and events.continues_episode(fault, occurrence, sight.severity)
+    same_episode = not ends_outage and events.continues_episode(fault, occurrence, observed.severity)
     revised = None if stays_open or same_episode else next_revision(fault, at)
     event = FaultEvent(
-        occurrences=(*known, occurrence)[-events.MAX_OCCURRENCES :],
-        severity=sight.severity,
-        summary=sight.summary,
-        harm=sight.harm,
-        short=sight.short,
+        occurrences=(*recorded, occurrence)[-events.MAX_OCCURRENCES :],
+        severity=observed.severity,
+        summary=observed.summary,
+        harm=observed.impact_text,
+        short=observed.short_cause,
         found=at,
         outage=fault.since if ends_outage else None,
         revised=revised or (fault.event.revised if fault.event else None),
     )
     last = max(fault.last, occurrence.start)  # not its end, because it may predate a fix within its period
     fault = fault.model_copy(update={"event": event, "revised": revised or fault.revised, "last": last})
-    if stays_open or (events.keeps_returning(event.occurrences) and not ends_outage):
-        return _keep_open_by_event(fault, host, sight, at, tuning)
+    if stays_open or (events.is_recurring(event.occurrences) and not ends_outage):
+        return _keep_open_by_event(fault, host, observed, at, tuning)
     fault = _clear_fault(fault, at, at, tuning)
     if ends_outage or fault.stage is not FaultStage.RESOLVED:
         return fault
     since = fault.since if same_episode else occurrence.start
-    return fault.model_copy(update=_describe_sight(host, sight) | {"severity": sight.severity, "since": since})
+    return fault.model_copy(update=_observed_fields(host, observed) | {"severity": observed.severity, "since": since})
 
 
-def _keep_open_by_event(fault: Fault, host: str, sight: ObservedFault, at: datetime, tuning: FaultTuning) -> Fault:
+def _keep_open_by_event(fault: Fault, host: str, observed: ObservedFault, at: datetime, tuning: FaultTuning) -> Fault:
     """Open a fault whose event keeps returning, or keep it open. Its newest event is already recorded."""
     was_open = is_open_problem(fault)
-    recent = events.list_occurrences(fault)[-events.RECURRING_AFTER :]
+    recent = events.list_occurrences(fault)[-events.MIN_RECURRENCES :]
     gaps = [(later.start - earlier.end).total_seconds() for earlier, later in pairwise(recent)]
-    longest_gap = max((gap for gap in gaps if gap <= hold.LONGEST_HOLD), default=0.0)
-    fresh: dict[str, object] = {
+    longest_gap = max((gap for gap in gaps if gap <= hold.MAX_HOLD_SECONDS), default=0.0)
+    update: dict[str, object] = {
         "stage": FaultStage.OPEN,
         "streak": 0,  # it counts only sightings in progress
         "shifting": 0,
         "peak": at,
         "hold": hold.extend_hold(fault.hold if was_open else 0, longest_gap),
-        "severity": min(fault.severity, sight.severity, key=SEVERITY_RANK.__getitem__) if was_open else sight.severity,
+        "severity": min(fault.severity, observed.severity, key=SEVERITY_RANK.__getitem__)
+        if was_open
+        else observed.severity,
     }
     if not was_open:
-        fresh |= {"recurring": True, "since": recent[0].start, "times": fault.times + 1}
+        update |= {"recurring": True, "since": recent[0].start, "times": fault.times + 1}
     if fault.recurring or not was_open:
-        fresh |= _describe_sight(host, sight)
-    return _record_changes(fault.model_copy(update=fresh), at, tuning, changed=fault.stage not in PRESENT_STAGES)
+        update |= _observed_fields(host, observed)
+    return _record_changes(fault.model_copy(update=update), at, tuning, changed=fault.stage not in PRESENT_STAGES)
 
 
 def update_absent_fault(fault: Fault, at: datetime, tuning: FaultTuning) -> Fault:
-    if fault.stage is FaultStage.LEFT:  # the host is back in the inventory, without the fault
+    if fault.stage is FaultStage.UNTRACKED:  # the host is back in the inventory, without the fault
         return fault.model_copy(update={"stage": FaultStage.RESOLVED, "streak": 1, "changes": (at,)})
-    step = TRANSITIONS[fault.stage, False]
-    streak = 1 if step.afresh else fault.streak + 1
+    transition = TRANSITIONS[fault.stage, False]
+    streak = 1 if transition.resets_count else fault.streak + 1
     # A setting is read, not sampled, and must be resolved before it can change to the same value again.
     needed = 1 if fault.id == SETTING_CHANGED else tuning.resolve_after
-    stage = step.then if streak >= needed and not hold.is_held(fault, streak, at) else step.meanwhile
+    stage = transition.confirmed if streak >= needed and not hold.is_held(fault, streak, at) else transition.unconfirmed
     closed = stage is FaultStage.RESOLVED and fault.stage in PRESENT_STAGES
     return _record_changes(fault.model_copy(update={"stage": stage, "streak": streak}), at, tuning, changed=closed)
 
@@ -383,7 +395,7 @@ def update_removed_fault(fault: Fault, at: datetime) -> Fault:
     if fault.stage in ENDED_STAGES and not fault.flapping:
         return fault
     changes = (*fault.changes, at)[-MAX_CHANGES:] if fault.stage in PRESENT_STAGES else fault.changes
-    return fault.model_copy(update={"stage": FaultStage.LEFT, "streak": 1, "changes": changes, "flapping": False})
+    return fault.model_copy(update={"stage": FaultStage.UNTRACKED, "streak": 1, "changes": changes, "flapping": False})
 
 
 def _required_observations(observed: ObservedFault, tuning: FaultTuning) -> int:
@@ -396,54 +408,69 @@ def _check_severity_change(
     if observed.severity is fault.severity:
         return 0, False
     worse = SEVERITY_RANK[observed.severity] < SEVERITY_RANK[fault.severity]
-    shifting = fault.shifting + 1
+    severity_streak = fault.shifting + 1
     if worse:
-        enough = shifting >= tuning.open_after
+        is_confirmed = severity_streak >= tuning.open_after
     else:
-        enough = shifting >= tuning.resolve_after and not hold.is_held(fault, shifting, at)
-    return (0 if enough else shifting), enough
+        is_confirmed = severity_streak >= tuning.resolve_after and not hold.is_held(fault, severity_streak, at)
+    return (0 if is_confirmed else severity_streak), is_confirmed
 
 
-def _record_changes(fault: Fault, at: datetime, tuning: FaultTuning, *, changed: bool, shifted: bool = False) -> Fault:
+def _record_changes(
+    fault: Fault, at: datetime, tuning: FaultTuning, *, changed: bool, severity_changed: bool = False
+) -> Fault:
     """Flapping starts at `flap_changes` changes within the window, and stops below half of that."""
-    changes = share_equal((*fault.changes, at)[-MAX_CHANGES:]) if changed else fault.changes
-    shifts = (*fault.shifts, at)[-MAX_CHANGES:] if shifted else fault.shifts
+    changes = intern_value((*fault.changes, at)[-MAX_CHANGES:]) if changed else fault.changes
+    shifts = (*fault.shifts, at)[-MAX_CHANGES:] if severity_changed else fault.shifts
     recent = sum(change > at - timedelta(seconds=tuning.flap_window) for change in (*changes, *shifts))
-    most = tuning.flap_changes
-    flapping = most > 0 and (recent >= most or (fault.flapping and 2 * recent >= most))
+    threshold = tuning.flap_changes
+    flapping = threshold > 0 and (recent >= threshold or (fault.flapping and 2 * recent >= threshold))
     if (changes, shifts, flapping) == (fault.changes, fault.shifts, fault.flapping):
         return fault
     return fault.model_copy(update={"changes": changes, "shifts": shifts, "flapping": flapping})
 
 
 def update_faults(
-    known: Iterable[Fault], looks: Iterable[Observation], at: datetime, tuning: FaultTuning
+    known_faults: Iterable[Fault], observations: Iterable[Observation], at: datetime, tuning: FaultTuning
 ) -> tuple[Fault, ...]:
     by_host: dict[str, dict[str, Fault]] = {}
-    for fault in known:
+    for fault in known_faults:
         by_host.setdefault(fault.host, {})[fault.fingerprint] = fault
-    for look_ in looks:
-        here = by_host.setdefault(look_.host, {})
-        for fingerprint in look_.gone & here.keys():
-            here[fingerprint] = _clear_fault(here[fingerprint], look_.begun or at, at, tuning)
-        for fingerprint, observed in look_.sights.items():
-            known_as = here.get(fingerprint)
-            sight = _keep_known_cause(known_as, observed, look_, here)
-            here[fingerprint] = update_seen_fault(known_as, look_.host, sight, at, tuning)
-    return tuple(fault for here in by_host.values() for fault in here.values())
+    for observation in observations:
+        host_faults = by_host.setdefault(observation.host, {})
+        for fingerprint in observation.absent & host_faults.keys():
+            host_faults[fingerprint] = _clear_fault(host_faults[fingerprint], observation.started or at, at, tuning)
+        for fingerprint, observed in observation.observed_faults.items():
+            existing = host_faults.get(fingerprint)
+            with_cause = _keep_known_cause(existing, observed, observation, host_faults)
+            host_faults[fingerprint] = update_seen_fault(existing, observation.host, with_cause, at, tuning)
+    return tuple(fault for host_faults in by_host.values() for fault in host_faults.values())
 
 
-def _clear_fault(fault: Fault, begun: datetime, at: datetime, tuning: FaultTuning) -> Fault:
+def _clear_fault(fault: Fault, started: datetime, at: datetime, tuning: FaultTuning) -> Fault:
     """Update a fault that a run did not find. That proves nothing yet about a fault with a hold."""
     absent = update_absent_fault(fault, at, tuning)
-    return absent if absent.stage is FaultStage.GOING and absent.hold else absent.model_copy(update={"cleared": begun})
+    return (
+        absent
+        if absent.stage is FaultStage.RESOLVING and absent.hold
+        else absent.model_copy(update={"cleared": started})
+    )
 
 
 def _keep_known_cause(
-    known_as: Fault | None, observed: ObservedFault, seen_now: Observation, here: Mapping[str, Fault]
+    existing: Fault | None, observed: ObservedFault, observation: Observation, host_faults: Mapping[str, Fault]
 ) -> ObservedFault:
     """Keep a symptom under its known cause if this observation could not tell whether the cause is still present."""
-    if known_as is None or observed.under or not known_as.under or known_as.under in seen_now.sights:
+    if (
+        existing is None
+        or observed.cause_fingerprint
+        or not existing.under
+        or existing.under in observation.observed_faults
+    ):
         return observed
-    cause = here.get(known_as.under)
-    return observed if cause is None or cause.stage in ENDED_STAGES else replace(observed, under=known_as.under)
+    cause = host_faults.get(existing.under)
+    return (
+        observed
+        if cause is None or cause.stage in ENDED_STAGES
+        else replace(observed, cause_fingerprint=existing.under)
+    )

@@ -2,11 +2,11 @@
 
 from datetime import datetime, timedelta
 
+from bot.core.faults.equivalence import list_subject_names
 from bot.core.faults.events import continues_episode
 from bot.core.faults.fault import Fault, Occurrence, is_open_problem
-from bot.core.faults.hold import is_faint
-from bot.core.faults.sameness import list_names
-from bot.core.lean_model import share_equal
+from bot.core.faults.hold import is_low_traffic
+from bot.core.lean_model import intern_value
 
 CONTINUOUS_AFTER = 2
 """Consecutive sightings in progress after which a recurring event has become a continuous fault."""
@@ -19,34 +19,34 @@ def next_revision(fault: Fault, at: datetime) -> datetime:
     return max(at, fault.revised + timedelta(microseconds=1)) if fault.revised else at
 
 
-def note_continuity(before: Fault | None, fault: Fault, impact: float | None, at: datetime) -> Fault:
+def record_continuity(before: Fault | None, fault: Fault, failing_traffic: float | None, at: datetime) -> Fault:
     """Record that an open fault is in progress. That is an update if it was known only from its events."""
     fault = fault.model_copy(update={"live": at})
     if before is None or fault.event is None:
         return fault
     if is_open_problem(before):
-        continuous = before.recurring and fault.streak >= CONTINUOUS_AFTER and not is_faint(impact)
+        continuous = before.recurring and fault.streak >= CONTINUOUS_AFTER and not is_low_traffic(failing_traffic)
         return (
             fault.model_copy(update={"recurring": False, "revised": next_revision(fault, at)}) if continuous else fault
         )
-    if is_faint(impact) and continues_episode(before, Occurrence(start=at, end=at), fault.severity):
+    if is_low_traffic(failing_traffic) and continues_episode(before, Occurrence(start=at, end=at), fault.severity):
         return fault.model_copy(update={"recurring": True})  # the same trickle, which this time fell within the sample
     return fault.model_copy(update={"revised": next_revision(fault, at)})
 
 
-def note_names(fault: Fault, at: datetime, sightings: int) -> Fault:
-    """Record a process or destination that an open fault did not have, once it has had enough `sightings`.
+def record_subject_names(fault: Fault, at: datetime, min_observations: int) -> Fault:
+    """Record a process or destination that an open fault did not have, once it has had enough `min_observations`.
 
     They need not be consecutive, because a visit names only one of the processes that fail to reach a destination.
     """
-    for name in list_names(fault.subject):
+    for name in list_subject_names(fault.subject):
         if name in fault.names or len(fault.names) >= MAX_NAMES:
             continue
         kind = name.partition(" ")[0]
-        is_first = not any(known.startswith(f"{kind} ") for known in fault.names)
+        is_first = not any(existing.startswith(f"{kind} ") for existing in fault.names)
         if is_first:
-            update: dict[str, object] = {"names": share_equal((*fault.names, name))}
-        elif fault.unconfirmed_names.count(name) + 1 >= sightings:
+            update: dict[str, object] = {"names": intern_value((*fault.names, name))}
+        elif fault.unconfirmed_names.count(name) + 1 >= min_observations:
             update = {"names": (*fault.names, name), "revised": next_revision(fault, at)}
         else:
             update = {"unconfirmed_names": (*fault.unconfirmed_names, name)[-MAX_NAMES:]}

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 from types import MappingProxyType
 
 from bot.core.audit import AuditEvent
-from bot.core.change.policy import Policy, why_not_allowed_to_silence
+from bot.core.change.policy import Policy, explain_silence_denial
 from bot.core.durations import DAY, parse_duration
 from bot.core.errors import RequestError
 from bot.core.faults.fault import CHECKS_UNKNOWN, HOST_UNREAD
@@ -22,7 +22,7 @@ from bot.core.faults.finding_selector import (
 )
 from bot.core.hosts.host import Host
 from bot.core.hosts.selector import selector_includes
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 from bot.core.playbook.keywords import FindingIndex
 from bot.core.report.report import Finding
 from bot.core.report.subject import GENERAL_KEYS, TO, Subject, describe_subject
@@ -51,10 +51,10 @@ class Silence:
         return self.until == FOREVER
 
 
-LONGEST_SILENCE = 30 * DAY
+MAX_SILENCE_SECONDS = 30 * DAY
 """Seconds. To suppress a finding for longer, fix the fault or change the threshold."""
-SHORTEST_SILENCE = 60
-MAX_WHY = 300
+MIN_SILENCE_SECONDS = 60
+MAX_REASON_LENGTH = 300
 
 MAX_FINDINGS_TEXT = 4_000
 
@@ -73,7 +73,7 @@ class SilenceRequest:
     hosts: str
     findings: str
     seconds: int | None
-    why: str
+    reason: str
 
 
 def parse_silence(text: str) -> SilenceRequest:
@@ -110,69 +110,71 @@ def _describe_missing_part(text: str) -> str:
 
 
 def add_silence(  # noqa: PLR0917
-    wanted: SilenceRequest,
-    standing: Standing,
+    request: SilenceRequest,
+    account: AccountStatus,
     policy: Policy,
-    known: Iterable[str],
+    known_findings: Iterable[str],
     now: datetime,
-    ident: str,
+    silence_id: str,
     index: FindingIndex | None = None,
 ) -> tuple[Silence, AuditEvent]:
     """The silence and its audit entry. Raises RequestError; hosts are not validated.
 
-    `known` has all finding ids. If it is `KnownFindings`, the keys of the subjects are checked too. With an
+    `known_findings` has all finding ids. If it is `KnownFindings`, the keys of the subjects are checked too. With an
     `index`, a finding may be named by a keyword.
     """
-    _require_permission(standing, policy)
-    why = sanitize_text(wanted.why.strip(), MAX_WHY)
-    if not why:
-        raise RequestError(f"a silence needs a reason: {USAGE}" if wanted.seconds else "a reason is required")
-    if wanted.seconds is not None and not SHORTEST_SILENCE <= wanted.seconds <= LONGEST_SILENCE:
-        raise RequestError(f"a silence must last between 1 minute and {LONGEST_SILENCE // DAY} days, for example 2h")
-    if len(wanted.findings) > MAX_FINDINGS_TEXT:
+    _require_permission(account, policy)
+    reason = sanitize_text(request.reason.strip(), MAX_REASON_LENGTH)
+    if not reason:
+        raise RequestError(f"a silence needs a reason: {USAGE}" if request.seconds else "a reason is required")
+    if request.seconds is not None and not MIN_SILENCE_SECONDS <= request.seconds <= MAX_SILENCE_SECONDS:
+        raise RequestError(
+            f"a silence must last between 1 minute and {MAX_SILENCE_SECONDS // DAY} days, for example 2h"
+        )
+    if len(request.findings) > MAX_FINDINGS_TEXT:
         raise RequestError(f"too many findings: the limit is {MAX_FINDINGS_TEXT} characters")
-    keys: KnownFindings = known if isinstance(known, Mapping) else dict.fromkeys(known)
-    selectors = parse_selectors(wanted.findings)
+    keys: KnownFindings = known_findings if isinstance(known_findings, Mapping) else dict.fromkeys(known_findings)
+    selectors = parse_selectors(request.findings)
     if index is not None:
         selectors = tuple(resolve_keyword(selector, keys, index) for selector in selectors)
     for selector in selectors:
         check_selector(selector, keys)
-        if wanted.seconds is None:
+        if request.seconds is None:
             _require_specific(selector, keys)
-    until = FOREVER if wanted.seconds is None else now + timedelta(seconds=wanted.seconds)
-    made = Silence(ident, wanted.hosts, format_selectors(selectors), standing.actor.key, why, now, until)
-    entry = standing.actor.key, format_timestamp(now), None, _event_data(made)
-    return made, AuditEvent("ExpectedAdded", *entry) if made.is_expected else AuditEvent("SilenceAdded", *entry)
+    until = FOREVER if request.seconds is None else now + timedelta(seconds=request.seconds)
+    silence = Silence(silence_id, request.hosts, format_selectors(selectors), account.actor.key, reason, now, until)
+    entry = account.actor.key, format_timestamp(now), None, _event_data(silence)
+    return silence, AuditEvent("ExpectedAdded", *entry) if silence.is_expected else AuditEvent("SilenceAdded", *entry)
 
 
-def _require_specific(selector: FindingSelector, known: KnownFindings) -> None:
+def _require_specific(selector: FindingSelector, known_findings: KnownFindings) -> None:
     """Something that is accepted without an end must not cover problems that nobody has seen yet."""
     name = sanitize_text(selector.findings, 80)
     if selector.findings in (HOST_UNREAD, CHECKS_UNKNOWN):
         raise RequestError(f"{name} cannot be expected, because it would hide every problem: use a silence")
-    if selector.findings not in known:
+    if selector.findings not in known_findings:
         raise RequestError("name one finding, such as connections-failing to=192.0.2.9:5432, or use a silence")
-    keys = sorted((known[selector.findings] or frozenset()) - GENERAL_KEYS, key=lambda key: (key != TO, key))
+    keys = sorted((known_findings[selector.findings] or frozenset()) - GENERAL_KEYS, key=lambda key: (key != TO, key))
     if keys and not selector.subject.keys() - GENERAL_KEYS:
         raise RequestError(f"say which {name} is expected, with at least one of: {'=, '.join(keys)}=")
 
 
-def end_silence(silence: Silence, standing: Standing, policy: Policy, now: datetime) -> tuple[Silence, AuditEvent]:
+def end_silence(silence: Silence, account: AccountStatus, policy: Policy, now: datetime) -> tuple[Silence, AuditEvent]:
     """Return the ended silence and its log entry. Anyone who may add silences may end any; others get RequestError."""
-    _require_permission(standing, policy)
+    _require_permission(account, policy)
     ended = replace(silence, ended=now)
-    entry = standing.actor.key, format_timestamp(now), None, _event_data(ended)
+    entry = account.actor.key, format_timestamp(now), None, _event_data(ended)
     return ended, AuditEvent("ExpectedRemoved", *entry) if ended.is_expected else AuditEvent("SilenceEnded", *entry)
 
 
-def silence_refused_event(standing: Standing, why: str, now: datetime) -> AuditEvent:
-    return AuditEvent("SilenceRefused", standing.actor.key, format_timestamp(now), data={"reason": why})
+def silence_refused_event(account: AccountStatus, reason: str, now: datetime) -> AuditEvent:
+    return AuditEvent("SilenceRefused", account.actor.key, format_timestamp(now), data={"reason": reason})
 
 
-def _require_permission(standing: Standing, policy: Policy) -> None:
-    fault = why_not_allowed_to_silence(policy, standing)
-    if fault:
-        raise RequestError(f"{standing.actor.key} may not manage silences: {fault}")
+def _require_permission(account: AccountStatus, policy: Policy) -> None:
+    denial = explain_silence_denial(policy, account)
+    if denial:
+        raise RequestError(f"{account.actor.key} may not manage silences: {denial}")
 
 
 def _event_data(silence: Silence) -> dict[str, str]:
@@ -185,7 +187,7 @@ def _event_data(silence: Silence) -> dict[str, str]:
     }
 
 
-def is_in_force(silence: Silence, now: datetime) -> bool:
+def is_active(silence: Silence, now: datetime) -> bool:
     return silence.ended is None and silence.begun <= now < silence.until
 
 
@@ -193,14 +195,14 @@ def find_silence(
     silences: Iterable[Silence], host: Host, finding: str, now: datetime, subject: Subject = MappingProxyType({})
 ) -> Silence | None:
     """The silence that covers a finding on a host. If there are several, the one that ends last."""
-    held = [
+    matching = [
         silence
         for silence in silences
-        if is_in_force(silence, now)
+        if is_active(silence, now)
         and any(selector.matches(finding, subject) for selector in parse_selectors(silence.findings))
         and selector_includes(silence.hosts, host)
     ]
-    return max(held, key=lambda silence: silence.until, default=None)
+    return max(matching, key=lambda silence: silence.until, default=None)
 
 
 def omit_silenced_subjects(

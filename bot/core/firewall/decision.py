@@ -8,7 +8,7 @@ from bot.core.firewall.iptables import parse_ipsets, parse_iptables
 from bot.core.firewall.nftables import parse_nftables
 from bot.core.firewall.packet import Packet
 from bot.core.firewall.rules import Limit, Rule, Ruleset
-from bot.core.firewall.walk import Outcome, TooComplexError, Walk
+from bot.core.firewall.walk import Outcome, PacketTraversal, TooComplexError
 
 MAX_LIMITS = 20
 MAX_REPLIES = 50
@@ -57,8 +57,8 @@ def parse_ruleset(lines: Sequence[str]) -> Ruleset:
             section.append(line)
     sets = parse_ipsets(sections.pop("ipset", []))
     parse_nftables(sections.pop("nft", []), ruleset)
-    for tool, printed in sections.items():
-        parse_iptables(tool, printed, sets, ruleset)
+    for tool, output in sections.items():
+        parse_iptables(tool, output, sets, ruleset)
     for chain in ruleset.chains.values():
         if chain.policy:
             owners = {rule.owner for rule in chain.rules} & {"ufw", "Docker"}
@@ -66,22 +66,24 @@ def parse_ruleset(lines: Sequence[str]) -> Ruleset:
     return ruleset
 
 
-def decide(walk: Walk, packet: Packet) -> Decision:
+def decide(traversal: PacketTraversal, packet: Packet) -> Decision:
     """Evaluate the first packet of a connection and its reply."""
-    unread = walk.ruleset.unread
+    unread = traversal.ruleset.unread
     try:
-        outcomes = walk.send(packet)
-        arrived = list(dict.fromkeys(outcome.packet for outcome in outcomes if outcome.verdict == "accept"))
-        replies = [outcome for one in arrived[:MAX_REPLIES] for outcome in replace(walk).answer(one)]
-        limits = list(_find_rate_limits(walk, packet, outcomes))
+        outcomes = traversal.send(packet)
+        accepted = list(dict.fromkeys(outcome.packet for outcome in outcomes if outcome.verdict == "accept"))
+        replies = [outcome for other in accepted[:MAX_REPLIES] for outcome in replace(traversal).send_reply(other)]
+        limits = list(_find_rate_limits(traversal, packet, outcomes))
     except TooComplexError:
         return Decision(Verdict("unknown"), Verdict("unknown"), unread=["the rules are too complex to evaluate"])
-    sources = {one.snat for one in arrived} | {"?" for outcome in outcomes if outcome.verdict == "unknown"}
+    sources = {other.snat for other in accepted} | {"?" for outcome in outcomes if outcome.verdict == "unknown"}
     source = sources.pop() if len(sources) == 1 else "?"
     return Decision(
         request=_summarize(outcomes, complete=not unread),
         reply=_summarize(replies, complete=not unread),
-        backends=list({(one.packet.destination, one.packet.port): one for one in walk.translated}.values()),
+        backends=list(
+            {(outcome.packet.destination, outcome.packet.port): outcome for outcome in traversal.translated}.values()
+        ),
         source_nat=None if source == "?" or (unread and not source) else source,
         untracked=all(outcome.packet.state == "untracked" for outcome in outcomes),
         rate_limits=limits,
@@ -89,13 +91,15 @@ def decide(walk: Walk, packet: Packet) -> Decision:
     )
 
 
-def find_remaining_denials(walk: Walk, packet: Packet, denial: Outcome) -> tuple[Outcome | None, Outcome | None]:
+def find_remaining_denials(
+    traversal: PacketTraversal, packet: Packet, denial: Outcome
+) -> tuple[Outcome | None, Outcome | None]:
     """What would certainly still deny the request, and the reply, if the denying chains accepted the request first."""
     blocking = [denial]
     for _ in range(MAX_ALLOW_RULES):
         rules = [outcome.rule for outcome in blocking if outcome.rule]
-        chains = tuple(walk.ruleset.chains[rule.tool, rule.table, rule.chain] for rule in rules)
-        decision = decide(replace(walk, allowed_in=chains), packet)
+        chains = tuple(traversal.ruleset.chains[rule.tool, rule.table, rule.chain] for rule in rules)
+        decision = decide(replace(traversal, allowed_in=chains), packet)
         if decision.request.kind not in ("drop", "reject"):
             break
         blocking.append(decision.request.denials[-1])
@@ -113,11 +117,17 @@ def _summarize(outcomes: Sequence[Outcome], *, complete: bool) -> Verdict:
     return Verdict("unknown", list(denials.values()))
 
 
-def _find_rate_limits(walk: Walk, packet: Packet, usual: Sequence[Outcome]) -> Iterator[RateLimit]:
+def _find_rate_limits(
+    traversal: PacketTraversal, packet: Packet, normal_outcomes: Sequence[Outcome]
+) -> Iterator[RateLimit]:
     """Find the limits that deny once they are exceeded. Most others only throttle logging."""
-    denying = {outcome.rule for outcome in usual}
-    for rule, limit in [one for one in walk.limits.items() if not isinstance(one[0].steps[-1], Limit)][:MAX_LIMITS]:
-        outcomes = replace(walk, exceeded=rule).send(packet)
-        denials = [one for one in outcomes if one.verdict in ("drop", "reject") and one.rule not in denying]
+    denying = {outcome.rule for outcome in normal_outcomes}
+    for rule, limit in [item for item in traversal.limits.items() if not isinstance(item[0].steps[-1], Limit)][
+        :MAX_LIMITS
+    ]:
+        outcomes = replace(traversal, exceeded_rule=rule).send(packet)
+        denials = [
+            outcome for outcome in outcomes if outcome.verdict in ("drop", "reject") and outcome.rule not in denying
+        ]
         if denials:
             yield RateLimit(rule, limit, denials[-1])

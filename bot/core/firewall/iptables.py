@@ -52,38 +52,38 @@ def parse_ipsets(lines: Sequence[str]) -> dict[str, IpSet]:
     return sets
 
 
-def parse_iptables(tool: str, lines: Sequence[str], sets: Mapping[str, IpSet], into: Ruleset) -> None:
+def parse_iptables(tool: str, lines: Sequence[str], sets: Mapping[str, IpSet], ruleset: Ruleset) -> None:
     table = ""
     for line in lines:
         if line.startswith("*") or line == "COMMIT":
             table = line.partition("*")[2].partition(" ")[0]
-        elif found := _CHAIN.match(line):
-            name, policy, packets = found.groups()
-            chain = into.chains[tool, table, name] = Chain("ip6" if tool.startswith("ip6") else "ip")
+        elif match := _CHAIN.match(line):
+            name, policy, packets = match.groups()
+            chain = ruleset.chains[tool, table, name] = Chain("ip6" if tool.startswith("ip6") else "ip")
             if policy != "-":
                 chain.hook, chain.nat, chain.priority = name.lower(), table == "nat", PRIORITIES.get(table, 0)
                 steps = (Action(policy.lower() if policy in ("ACCEPT", "DROP") else "unknown"),)
                 chain.policy = Rule(tool, table, name, f"policy {policy}", steps, int(packets) if packets else None)
-        elif (found := _RULE.fullmatch(line)) and (tool, table, found[3]) in into.chains:
-            packets, text, name = found.groups()
+        elif (match := _RULE.fullmatch(line)) and (tool, table, match[3]) in ruleset.chains:
+            packets, text, name = match.groups()
             modules = _split_modules(_WORD.findall(text)[2:])
             comment = next((options.get("--comment", "") for _, options in modules if "--comment" in options), "")
             parsed = tuple(step for module, options in modules for step in _parse_module(module, options, sets))
             rule = Rule(tool, table, name, text, parsed, int(packets) if packets else None, comment)
-            into.chains[tool, table, name].rules.append(rule)
+            ruleset.chains[tool, table, name].rules.append(rule)
         elif line.strip() and not line.startswith("#"):
-            _add_unfamiliar_line(into, tool, table, line)
+            _add_unfamiliar_line(ruleset, tool, table, line)
     if table:
-        into.unread.append(f"the table {table} of {tool} is incomplete")
+        ruleset.unread.append(f"the table {table} of {tool} is incomplete")
 
 
-def _add_unfamiliar_line(into: Ruleset, tool: str, table: str, line: str) -> None:
+def _add_unfamiliar_line(ruleset: Ruleset, tool: str, table: str, line: str) -> None:
     """Add the line as an unknown rule to the first chain that it names. Without one, only a verdict matters."""
-    name = next((word for word in line.split() if (tool, table, word) in into.chains), None)
+    name = next((word for word in line.split() if (tool, table, word) in ruleset.chains), None)
     if name is not None:
-        into.chains[tool, table, name].rules.append(Rule(tool, table, name, line, (Action("unknown"),)))
+        ruleset.chains[tool, table, name].rules.append(Rule(tool, table, name, line, (Action("unknown"),)))
     elif _PART_OF_CHAIN.search(line):
-        into.unread.append(f"{tool} printed a line that is not a rule: {line[:60]}")
+        ruleset.unread.append(f"{tool} printed a line that is not a rule: {line[:60]}")
 
 
 def _split_modules(words: Sequence[str]) -> list[tuple[str, dict[str, str]]]:
@@ -123,29 +123,29 @@ def _parse_module(module: str, options: Mapping[str, str], sets: Mapping[str, Ip
 
 
 def _parse_match(module: str, option: str, value: str, sets: Mapping[str, IpSet], *, negated: bool) -> Match:
-    found = UNKNOWN
+    match = UNKNOWN
     if key := _KEYS.get(option):
         if option in ("-i", "-o"):
             value = re.sub(r"\+$", "*", value)
         elif option not in ("-s", "-d", "--src-range", "--dst-range", "--ctorigsrc", "--ctorigdst"):
             value = value.lower().replace(":", "-")
-        found = Match((key,), tuple((one,) for one in value.split(",")), negated)
+        match = Match((key,), tuple((item,) for item in value.split(",")), negated)
     elif option in ("--ctstate", "--state"):
-        found = rules.match_any_bit("ct state and status", value, negated=negated)
+        match = rules.match_any_bit("ct state and status", value, negated=negated)
     elif option == "--tcp-flags":
         mask, flags = value.split()
-        found = Match(("tcp flags",), ((flags,),), negated, rules.parse_bits(mask))
+        match = Match(("tcp flags",), ((flags,),), negated, rules.parse_bits(mask))
     elif option == "--mark":
         mark, _, mask = value.partition("/")
-        found = Match(("mark" if module == "mark" else "ct mark",), ((mark,),), negated, int(mask, 0) if mask else None)
+        match = Match(("mark" if module == "mark" else "ct mark",), ((mark,),), negated, int(mask, 0) if mask else None)
     elif option == "--match-set":
         name, sides = value.split()
         dimensions = zip(sets[name].kinds, sides.split(","), strict=False)
         keys = [key.format(side[:1]) for kind, side in dimensions for key in _SET_KEYS[kind]]
-        found = Match(tuple(keys[1:] if sets[name].kinds == ["port"] else keys), tuple(sets[name].members), negated)
+        match = Match(tuple(keys[1:] if sets[name].kinds == ["port"] else keys), tuple(sets[name].members), negated)
     elif option == "-f":
-        found = Match((), (), negated)
-    return found
+        match = Match((), (), negated)
+    return match
 
 
 def _parse_limit(module: str, options: Mapping[str, str]) -> Limit | Match:

@@ -40,7 +40,11 @@ def find_near_miss(ruleset: Ruleset, packet: Packet, routes: Mapping[Address, Ro
 
 def _list_candidates(ruleset: Ruleset, hook: str, packet: Packet, routes: Mapping[Address, Route]) -> list[_Candidate]:
     """The DNAT rules below a hook. Each chain is visited once, preferably through jumps that the packet takes."""
-    bases = [one for one in ruleset.chains.values() if one.hook == hook and one.family in (packet.family, "inet")]
+    bases = [
+        base_chain
+        for base_chain in ruleset.chains.values()
+        if base_chain.hook == hook and base_chain.family in (packet.family, "inet")
+    ]
     pending: deque[tuple[Chain, tuple[Match, ...]]] = deque((chain, ()) for chain in bases)
     visited: set[Chain] = set()
     candidates = []
@@ -77,11 +81,11 @@ def _list_matches(rule: Rule) -> list[Match]:
 
 def _explain(candidate: _Candidate, packet: Packet, routes: Mapping[Address, Route], *, sees_packet: bool) -> str:
     # A port in a jump does not count, or every Kubernetes Service with that port would be a near miss.
-    own = _list_matches(candidate.rule)
-    ports = [match for match in own if _name_field(match) == "dport" and not match.negated]
+    rule_matches = _list_matches(candidate.rule)
+    ports = [match for match in rule_matches if _tested_field(match) == "dport" and not match.negated]
     if not ports:
         return ""
-    matches = list(dict.fromkeys([*candidate.jump_conditions, *own]))
+    matches = list(dict.fromkeys([*candidate.jump_conditions, *rule_matches]))
     other = replace(packet, protocol="udp" if packet.protocol == "tcp" else "tcp")
     failing = [match for match in matches if evaluate(match, packet, routes) is False]
     if failing and all(evaluate(match, other, routes) for match in matches):
@@ -90,12 +94,12 @@ def _explain(candidate: _Candidate, packet: Packet, routes: Mapping[Address, Rou
         return ""
     if not sees_packet and not failing:
         return "applies only to packets that arrive from outside, not to this host's own connections"
-    if len(failing) != 1 or (subject := _SUBJECTS.get(_name_field(failing[0]))) is None:
+    if len(failing) != 1 or (subject := _SUBJECTS.get(_tested_field(failing[0]))) is None:
         return ""
     values = ", ".join(" . ".join(value) for value in (failing[0].values or ())[:3])
     return f"does not apply to {subject} {values}" if failing[0].negated else f"applies only to {subject} {values}"
 
 
-def _name_field(match: Match) -> str:
+def _tested_field(match: Match) -> str:
     """The packet's field that a match tests, without its header; "" if it tests several."""
     return match.keys[0].rpartition(" ")[2] if len(match.keys) == 1 else ""

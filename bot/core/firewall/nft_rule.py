@@ -56,19 +56,19 @@ def parse_steps(text: str, sets: Mapping[str, Sequence[Element]]) -> tuple[Step,
             steps += parser.read_statement()
         except (ValueError, LookupError):
             # the end of an unknown expression cannot be found, so only a final verdict can be trusted
-            last = next((at for at, word in enumerate(rest) if word in (*_VERDICTS, "jump", "goto")), len(rest))
+            last = next((index for index, word in enumerate(rest) if word in (*_VERDICTS, "jump", "goto")), len(rest))
             return (*steps, UNKNOWN, _parse_verdict(" ".join(rest[last:])))
     return tuple(steps)
 
 
 def _join_flags(text: str) -> str:
-    return _FLAG_LIST.sub(lambda found: found[1].replace(" | ", "|"), text) if " | " in text else text
+    return _FLAG_LIST.sub(lambda match: match[1].replace(" | ", "|"), text) if " | " in text else text
 
 
 def _parse_verdict(text: str, comment: str = "") -> Action:
     kind, _, target = text.partition(" ")
-    known = kind in (*_VERDICTS, "continue", "jump", "goto")
-    return Action(kind if known else "unknown", target.strip('"') if kind in ("jump", "goto") else "", comment)
+    is_known = kind in (*_VERDICTS, "continue", "jump", "goto")
+    return Action(kind if is_known else "unknown", target.strip('"') if kind in ("jump", "goto") else "", comment)
 
 
 @dataclass(slots=True)
@@ -131,7 +131,10 @@ class _Parser:
             return Action(kind, self.take_rest().partition(" ")[0])
         keys = self.read_keys()
         self.words.remove("map")
-        entries = [(Match(keys, (one.key,)), Action(kind, one.value, one.comment)) for one in self.read_elements()]
+        entries = [
+            (Match(keys, (element.key,)), Action(kind, element.value, element.comment))
+            for element in self.read_elements()
+        ]
         self.words.clear()
         return Lookup(tuple(entries))
 
@@ -145,15 +148,18 @@ class _Parser:
             bits = rules.parse_bits(mask) if mask else None
             elements = self.read_elements()
             yield Lookup(
-                tuple((Match(keys, (one.key,), mask=bits), _parse_verdict(one.value, one.comment)) for one in elements)
+                tuple(
+                    (Match(keys, (element.key,), mask=bits), _parse_verdict(element.value, element.comment))
+                    for element in elements
+                )
             )
             return
         operator = self.take("==", "!=", "!", "<", ">", "<=", ">=")
-        listed = self.words[0].startswith(("{", "@"))
-        values = [one.key for one in self.read_elements()] if listed else [self.read_value(len(keys))]
+        is_set = self.words[0].startswith(("{", "@"))
+        values = [element.key for element in self.read_elements()] if is_set else [self.read_value(len(keys))]
         mask = self.words.popleft() if self.take("/") else mask
         try:
-            if keys[0] in ("ct state", "ct status", "tcp flags") and operator in ("", "!") and not (listed or mask):
+            if keys[0] in ("ct state", "ct status", "tcp flags") and operator in ("", "!") and not (is_set or mask):
                 yield rules.match_any_bit(keys[0], values[0][0], negated=operator == "!")
                 return
             if operator[:1] in ("<", ">"):
@@ -176,12 +182,12 @@ class _Parser:
         if key not in ("mark", "ct mark"):
             yield from [Action("unknown")] if key.endswith(("addr", "port", "pkttype")) else []
             return
-        take, flip = rules.ALL_BITS, int(value, 0)
+        source_mask, xor_mask = rules.ALL_BITS, int(value, 0)
         while operator := self.take("&", "|", "^"):
             bits = int(self.words.popleft(), 0)
-            take &= {"&": bits, "|": ~bits, "^": rules.ALL_BITS}[operator]
-            flip = {"&": flip & bits, "|": flip | bits, "^": flip ^ bits}[operator]
-        yield SetMark("mark" if key == "mark" else "ct mark", 0, flip, source, take)
+            source_mask &= {"&": bits, "|": ~bits, "^": rules.ALL_BITS}[operator]
+            xor_mask = {"&": xor_mask & bits, "|": xor_mask | bits, "^": xor_mask ^ bits}[operator]
+        yield SetMark("mark" if key == "mark" else "ct mark", 0, xor_mask, source, source_mask)
 
     def read_keys(self) -> tuple[str, ...]:
         keys = [self.read_key()]
@@ -203,7 +209,7 @@ class _Parser:
             inputs = [pop()]
             while self.take("."):
                 inputs.append(pop())
-            return " ".join(["fib", *(one for one in inputs if one != "mark"), pop().replace("check", "oif")])
+            return " ".join(["fib", *(other for other in inputs if other != "mark"), pop().replace("check", "oif")])
         if word in ("numgen", "jhash", "symhash"):
             while pop() != "mod":
                 continue

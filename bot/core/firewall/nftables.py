@@ -31,12 +31,12 @@ class _Block:
     items: list["str | _Block"] = field(default_factory=list)
 
 
-def parse_nftables(lines: Sequence[str], into: Ruleset) -> None:
-    for item in _split_blocks(lines, into):
+def parse_nftables(lines: Sequence[str], ruleset: Ruleset) -> None:
+    for item in _split_blocks(lines, ruleset):
         if isinstance(item, _Block) and item.head.startswith("table "):
-            _add_table(into, item)
+            _add_table(ruleset, item)
         else:
-            _skip(into, item)
+            _skip(ruleset, item)
 
 
 def strip_comment(line: str) -> str:
@@ -44,11 +44,11 @@ def strip_comment(line: str) -> str:
     return _CODE.findall(line)[0] if "#" in line else line
 
 
-def _split_blocks(lines: Sequence[str], into: Ruleset) -> list[str | _Block]:
+def _split_blocks(lines: Sequence[str], ruleset: Ruleset) -> list[str | _Block]:
     """Nest the lines. A block that is not closed is reported as unread."""
     blocks = [_Block("")]
-    for printed in lines:
-        line = strip_comment(printed).strip()
+    for raw_line in lines:
+        line = strip_comment(raw_line).strip()
         if line == "}" and len(blocks) > 1:
             blocks.pop()
         elif line.endswith(" {"):
@@ -58,40 +58,40 @@ def _split_blocks(lines: Sequence[str], into: Ruleset) -> list[str | _Block]:
         elif line:
             blocks[-1].items.append(line)
     if len(blocks) > 1:
-        into.unread.append(f"the {blocks[1].head[:60]} of nft is incomplete")
+        ruleset.unread.append(f"the {blocks[1].head[:60]} of nft is incomplete")
     return blocks[0].items
 
 
-def _skip(into: Ruleset, item: str | _Block) -> None:
+def _skip(ruleset: Ruleset, item: str | _Block) -> None:
     """Ignore a line or an object outside of any chain, unless it looks like a part of one."""
     pending = [item]
     while pending:
-        one = pending.pop()
-        if isinstance(one, _Block):
-            pending += [one.head, *one.items]
-        elif _PART_OF_CHAIN.search(_QUOTED.sub("", one)):
-            into.unread.append(f"nft printed a line that is not a rule: {one[:60]}")
+        current = pending.pop()
+        if isinstance(current, _Block):
+            pending += [current.head, *current.items]
+        elif _PART_OF_CHAIN.search(_QUOTED.sub("", current)):
+            ruleset.unread.append(f"nft printed a line that is not a rule: {current[:60]}")
             return
 
 
-def _add_table(into: Ruleset, block: _Block) -> None:
+def _add_table(ruleset: Ruleset, block: _Block) -> None:
     table = " ".join(block.head.split()[1:3])
     sets: dict[str, list[Element]] = {}
     for item in block.items:
         if isinstance(item, str):
             if item.startswith("flags ") and "dormant" in item:
                 return
-            _skip(into, item)
+            _skip(ruleset, item)
             continue
         match item.head.split():
             case ["chain", name, *_]:
-                _add_chain(into, table, name, item, sets)
+                _add_chain(ruleset, table, name, item, sets)
             case ["set" | "map", name, *_]:
                 sets[name] = list(_read_elements(item))
             case ["flowtable" | "ct", *_]:
                 pass  # they have hooks and braces, but no rules
             case _:
-                _skip(into, item)
+                _skip(ruleset, item)
 
 
 def _read_elements(block: _Block) -> Iterator[Element]:
@@ -106,26 +106,28 @@ def _read_elements(block: _Block) -> Iterator[Element]:
         yield Element(("?",), "", "")  # the list has no end, so it may contain anything
 
 
-def _add_chain(into: Ruleset, table: str, name: str, block: _Block, sets: dict[str, list[Element]]) -> None:
+def _add_chain(ruleset: Ruleset, table: str, name: str, block: _Block, sets: dict[str, list[Element]]) -> None:
     family = table.partition(" ")[0]
     pending = [(name, block)]
     while pending:
         name, block = pending.pop()
-        into.chains["nft", table, name] = Chain(family if family in ("ip", "ip6", "arp") else "inet")
+        ruleset.chains["nft", table, name] = Chain(family if family in ("ip", "ip6", "arp") else "inet")
         for item in block.items:
             if isinstance(item, str) and (item.startswith("type ") or _HOOK.match(item)):
-                _set_hook(into, table, name, item)
+                _set_hook(ruleset, table, name, item)
             elif isinstance(item, str):
-                _add_rule(into, table, name, item, sets)
+                _add_rule(ruleset, table, name, item, sets)
             elif item.head.endswith(("jump", "goto")):
-                inner = f"{name[:80]} (inline chain {len(into.chains) + len(pending)})"
-                _add_rule(into, table, name, f'{item.head} "{inner}"', sets)
+                inner = f"{name[:80]} (inline chain {len(ruleset.chains) + len(pending)})"
+                _add_rule(ruleset, table, name, f'{item.head} "{inner}"', sets)
                 pending.append((inner, item))
             else:
-                into.chains["nft", table, name].rules.append(Rule("nft", table, name, item.head, (Action("unknown"),)))
+                ruleset.chains["nft", table, name].rules.append(
+                    Rule("nft", table, name, item.head, (Action("unknown"),))
+                )
 
 
-def _add_rule(into: Ruleset, table: str, name: str, line: str, sets: dict[str, list[Element]]) -> None:
+def _add_rule(ruleset: Ruleset, table: str, name: str, line: str, sets: dict[str, list[Element]]) -> None:
     counter, comment = _COUNTER.search(line), _COMMENT.search(line)
     text = _COUNTER.sub("", line).strip()
     # in a bridge table, these name the bridge's ports, which routes do not show
@@ -133,16 +135,16 @@ def _add_rule(into: Ruleset, table: str, name: str, line: str, sets: dict[str, l
     steps = parse_steps(_COMMENT.sub("", code), sets)
     packets = int(counter[1]) if counter else None
     rule = Rule("nft", table, name, text, steps, packets, comment[1] if comment else "")
-    into.chains["nft", table, name].rules.append(rule)
+    ruleset.chains["nft", table, name].rules.append(rule)
 
 
-def _set_hook(into: Ruleset, table: str, name: str, line: str) -> None:
-    chain, bridge = into.chains["nft", table, name], table.startswith("bridge ")
-    named = _HOOK.match(line)
-    if named is None or named[1] not in HOOKS:
-        into.unread.append(f"the hook of the chain {name} is not understood: {line[:60]}")
+def _set_hook(ruleset: Ruleset, table: str, name: str, line: str) -> None:
+    chain, bridge = ruleset.chains["nft", table, name], table.startswith("bridge ")
+    hook_match = _HOOK.match(line)
+    if hook_match is None or hook_match[1] not in HOOKS:
+        ruleset.unread.append(f"the hook of the chain {name} is not understood: {line[:60]}")
         return
-    chain.hook = _BRIDGE_HOOKS.get(named[1], named[1]) if bridge else named[1]
+    chain.hook = _BRIDGE_HOOKS.get(hook_match[1], hook_match[1]) if bridge else hook_match[1]
     chain.nat = line.startswith("type nat ")
     base = _BASE.fullmatch(line)
     if base is None:
@@ -156,6 +158,6 @@ def _set_hook(into: Ruleset, table: str, name: str, line: str) -> None:
     chain.policy = Rule("nft", table, name, f"policy {policy}", (Action(policy),))
     if bridge or devices:
         names = tuple((device,) for device in re.findall(r'[^\s"{},=]+', devices))
-        elsewhere = Match(("iifname" if hook == "ingress" else "oifname",), names, negated=True)
-        skip: tuple[Step, ...] = (UNKNOWN if bridge else elsewhere, Action("accept"))
+        other_devices = Match(("iifname" if hook == "ingress" else "oifname",), names, negated=True)
+        skip: tuple[Step, ...] = (UNKNOWN if bridge else other_devices, Action("accept"))
         chain.rules.append(Rule("nft", table, name, line, skip))

@@ -61,22 +61,22 @@ def evaluate(match: Match, packet: Packet, routes: Mapping[Address, Route]) -> b
     fields = [_read_field(key, packet, routes) for key in match.keys]
     if match.mask is not None:
         fields = [field & match.mask if isinstance(field, int) else None for field in fields]
-    found = _combine(
+    matched = _combine(
         (
-            _combine(map(_compare, fields, value), stop=False) if len(value) == len(fields) else None
+            _combine(map(_compare, fields, value), decisive=False) if len(value) == len(fields) else None
             for value in match.values
         ),
-        stop=True,
+        decisive=True,
     )
-    return None if found is None else found != match.negated
+    return None if matched is None else matched != match.negated
 
 
-def _combine(results: Iterable[bool | None], *, stop: bool) -> bool | None:
-    """Three-valued `any` if `stop` is true, otherwise `all`."""
-    combined: bool | None = not stop
+def _combine(results: Iterable[bool | None], *, decisive: bool) -> bool | None:
+    """Three-valued `any` if `decisive` is true, otherwise `all`."""
+    combined: bool | None = not decisive
     for result in results:
-        if result is stop:
-            return stop
+        if result is decisive:
+            return decisive
         combined = None if result is None else combined
     return combined
 

@@ -64,10 +64,10 @@ class SetMark:
     """Sets the mark `key` to `(key & keep) ^ (source & take) ^ flip`. An unknown `source` makes it unknown."""
 
     key: Literal["mark", "ct mark"]
-    keep: int = 0
-    flip: int = 0
+    keep_mask: int = 0
+    xor_mask: int = 0
     source: str = ""
-    take: int = ALL_BITS
+    source_mask: int = ALL_BITS
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,7 +134,7 @@ def remove_unfamiliar(ruleset: Ruleset) -> Ruleset | None:
     rules = (rule for chain in ruleset.chains.values() for rule in chain.rules)
     if not ruleset.unread and all(is_familiar(rule, step) for rule in rules for step in rule.steps):
         return None
-    return Ruleset({key: replace(one, rules=list(map(reduce, one.rules))) for key, one in ruleset.chains.items()})
+    return Ruleset({key: replace(chain, rules=list(map(reduce, chain.rules))) for key, chain in ruleset.chains.items()})
 
 
 def parse_bits(text: str) -> int:
@@ -149,8 +149,8 @@ def match_any_bit(key: str, names: str, *, negated: bool) -> Match:
 
 def parse_rate(text: str, *, above: bool) -> Limit:
     """Parse a rate such as `3/min`. A rate in bytes has no count."""
-    found = re.fullmatch(r"(\d{1,10})/([smhdw])[a-z]*", text)
-    return Limit(above, int(found[1]), _SECONDS[found[2]]) if found else Limit(above)
+    match = re.fullmatch(r"(\d{1,10})/([smhdw])[a-z]*", text)
+    return Limit(above, int(match[1]), _SECONDS[match[2]]) if match else Limit(above)
 
 
 def find_owner(table: str, chain: str, text: str) -> str:
@@ -161,4 +161,4 @@ def find_owner(table: str, chain: str, text: str) -> str:
 
 def find_service(text: str) -> str:
     """Return the `namespace/name` of the Service in a comment or chain name of kube-proxy, or an empty string."""
-    return found[1] if (found := _SERVICE.match(text)) else ""
+    return match[1] if (match := _SERVICE.match(text)) else ""

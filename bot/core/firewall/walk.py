@@ -31,16 +31,16 @@ class Outcome(NamedTuple):
 
 
 @dataclass(slots=True)
-class Walk:
-    """Evaluates packets. Rate limits count as not reached, except the one in the rule `exceeded`.
+class PacketTraversal:
+    """Evaluates packets. Rate limits count as not reached, except the one in the rule `exceeded_rule`.
 
-    With `marks_route`, a routing rule tests marks, so the route of a marked packet is unknown.
+    With `routes_by_mark`, a routing rule tests marks, so the route of a marked packet is unknown.
     """
 
     ruleset: Ruleset
     routes: Mapping[Address, Route]
-    marks_route: bool = False
-    exceeded: Rule | None = None
+    routes_by_mark: bool = False
+    exceeded_rule: Rule | None = None
     allowed_in: tuple[Chain, ...] = ()
     """Chains that are evaluated as if their first rule accepted the request, but not its reply."""
     limits: dict[Rule, Limit] = field(default_factory=dict, init=False)
@@ -56,38 +56,40 @@ class Walk:
             return list(dict.fromkeys(self._pass_hook("output", replace(packet, oif=self._find_interface(packet)))))
         return list(dict.fromkeys(self._pass_hook("ingress", packet)))
 
-    def answer(self, arrived: Packet) -> list[Outcome]:
+    def send_reply(self, request: Packet) -> list[Outcome]:
         """Return everything that can happen to the reply to a packet that was accepted. Raises TooComplexError."""
         reply = replace(
-            arrived, source=arrived.destination, source_port=arrived.port, destination=arrived.source,
-            port=arrived.source_port, iif="" if arrived.oif == "lo" else arrived.oif, oif="", mark=0, reply=True,
+            request, source=request.destination, source_port=request.port, destination=request.source,
+            port=request.source_port, iif="" if request.oif == "lo" else request.oif, oif="", mark=0, reply=True,
             state="established",
         )  # fmt: skip
-        if arrived.state == "untracked":  # conntrack, if it sees the reply at all, has no entry for it
-            reply = replace(reply, state="invalid" if arrived.protocol == "tcp" else "new")
+        if request.state == "untracked":  # conntrack, if it sees the reply at all, has no entry for it
+            reply = replace(reply, state="invalid" if request.protocol == "tcp" else "new")
         return self.send(reply)
 
     def _pass_hook(self, hook: str, packet: Packet) -> Iterator[Outcome]:
         """Pass this hook and all later ones."""
         chains = [
-            one for one in self.ruleset.chains.values() if one.hook == hook and one.family in (packet.family, "inet")
+            chain
+            for chain in self.ruleset.chains.values()
+            if chain.hook == hook and chain.family in (packet.family, "inet")
         ]
         chains.sort(key=lambda chain: chain.priority)
         # the kernel runs all NAT chains of a hook together, at a fixed priority
-        at = _NAT_PRIORITY.get(hook, 0)
-        stages: list[Chain | None] = [one for one in chains if not one.nat]
-        stages.insert(sum(not one.nat and one.priority < at for one in chains), None)
+        nat_priority = _NAT_PRIORITY.get(hook, 0)
+        stages: list[Chain | None] = [chain for chain in chains if not chain.nat]
+        stages.insert(sum(not chain.nat and chain.priority < nat_priority for chain in chains), None)
         packets = [packet]
         for chain in stages:
             outcomes = [
                 outcome
-                for one in packets
-                for outcome in (self._pass_base(chain, one) if chain else self._pass_nat(hook, chains, one))
+                for other in packets
+                for outcome in (self._pass_base(chain, other) if chain else self._pass_nat(hook, chains, other))
             ]
             yield from (outcome for outcome in outcomes if outcome.verdict != "accept")
             packets = list(dict.fromkeys(outcome.packet for outcome in outcomes if outcome.verdict == "accept"))
-        for one in packets:
-            yield from self._leave_hook(hook, one)
+        for other in packets:
+            yield from self._leave_hook(hook, other)
 
     def _leave_hook(self, hook: str, packet: Packet) -> Iterator[Outcome]:
         if hook == "prerouting":
@@ -100,8 +102,8 @@ class Walk:
             yield from self._pass_hook("postrouting", replace(packet, oif=self._find_interface(packet)))
         elif hook == "egress" and packet.oif == "lo":
             yield from self._pass_hook("ingress", replace(packet, iif="lo", oif=""))
-        elif later := {"ingress": "prerouting", "forward": "postrouting", "postrouting": "egress"}.get(hook):
-            yield from self._pass_hook(later, packet)
+        elif next_hook := {"ingress": "prerouting", "forward": "postrouting", "postrouting": "egress"}.get(hook):
+            yield from self._pass_hook(next_hook, packet)
         else:
             yield Outcome("accept", packet)
 
@@ -109,32 +111,32 @@ class Walk:
         route = self.routes.get(packet.destination) if packet.destination else None
         if route and route.kind == "local":
             return "lo"
-        return route.interface or None if route and not (self.marks_route and packet.mark != 0) else None
+        return route.interface or None if route and not (self.routes_by_mark and packet.mark != 0) else None
 
     def _pass_nat(self, hook: str, chains: Sequence[Chain], packet: Packet) -> Iterator[Outcome]:
-        first = packet.original or packet
+        original = packet.original or packet
         if packet.reply and hook in ("prerouting", "output"):
-            packet = replace(packet, destination=first.source)
+            packet = replace(packet, destination=original.source)
         elif packet.reply and hook in ("input", "postrouting"):
-            packet = replace(packet, source=first.destination, source_port=first.port)
+            packet = replace(packet, source=original.destination, source_port=original.port)
         packets = [packet]
         tracked_as_new = packet.state == "new" and not packet.reply and packet.iif != "lo"
         for chain in (chain for chain in chains if chain.nat and tracked_as_new):
-            outcomes = [outcome for one in packets for outcome in self._pass_base(chain, one)]
+            outcomes = [outcome for other in packets for outcome in self._pass_base(chain, other)]
             packets = list(dict.fromkeys(outcome.packet for outcome in outcomes if outcome.verdict == "accept"))
             self.translated += [outcome for outcome in outcomes if outcome.verdict == "dnat"]
             for outcome in outcomes:
                 if outcome.verdict != "accept":
                     yield Outcome("accept", outcome.packet) if outcome.verdict in ("dnat", "snat") else outcome
-        yield from (Outcome("accept", one) for one in packets)
+        yield from (Outcome("accept", other) for other in packets)
 
     def _pass_base(self, chain: Chain, packet: Packet) -> Iterator[Outcome]:
-        early = chain.hook == "ingress" or (
+        before_conntrack = chain.hook == "ingress" or (
             chain.priority <= _CONNTRACK_PRIORITY and chain.hook in ("prerouting", "output")
         )
-        seen = replace(packet, state=None) if early and packet.state != "untracked" else packet
-        for found in self._pass_chain(chain, seen, 0):
-            outcome = found._replace(packet=replace(found.packet, state=found.packet.state or packet.state))
+        visible = replace(packet, state=None) if before_conntrack and packet.state != "untracked" else packet
+        for result in self._pass_chain(chain, visible, 0):
+            outcome = result._replace(packet=replace(result.packet, state=result.packet.state or packet.state))
             if outcome.verdict == "return" and chain.policy:
                 for last in self._apply(chain.policy, chain.policy.steps, outcome.packet, 0):
                     yield Outcome("accept", last.packet) if last.verdict == "continue" else last
@@ -150,10 +152,10 @@ class Walk:
             self._steps += len(packets)
             if self._steps > MAX_STEPS or depth > MAX_DEPTH:
                 raise TooComplexError
-            results = [outcome for one in packets for outcome in self._apply(rule, rule.steps, one, depth)]
+            results = [outcome for other in packets for outcome in self._apply(rule, rule.steps, other, depth)]
             outcomes += [outcome for outcome in results if outcome.verdict != "continue"]
             packets = list(dict.fromkeys(outcome.packet for outcome in results if outcome.verdict == "continue"))
-        return list(dict.fromkeys([*outcomes, *(Outcome("return", one) for one in packets)]))
+        return list(dict.fromkeys([*outcomes, *(Outcome("return", other) for other in packets)]))
 
     def _apply(self, rule: Rule, steps: Iterable[Step], packet: Packet, depth: int) -> Iterator[Outcome]:
         for step in steps:
@@ -161,7 +163,7 @@ class Walk:
                 self.limits[rule] = step
             if isinstance(step, Match | Limit):
                 matches = (
-                    step.above == (rule is self.exceeded)
+                    step.above == (rule is self.exceeded_rule)
                     if isinstance(step, Limit)
                     else evaluate(step, packet, self.routes)
                 )
@@ -177,7 +179,7 @@ class Walk:
             elif step.kind == "notrack":
                 packet = packet if packet.state else replace(packet, state="untracked")
             else:
-                yield from self._act(rule, step, packet, depth)
+                yield from self._run_action(rule, step, packet, depth)
                 return
         yield Outcome("continue", packet)
 
@@ -187,13 +189,13 @@ class Walk:
         for match, action in sorted(lookup.entries, key=lambda entry: entry[0].values == (("*",),)):
             matches = match.values == (("*",),) or evaluate(match, packet, self.routes)
             if matches is not False:
-                yield from self._act(rule, action, packet, depth)
+                yield from self._run_action(rule, action, packet, depth)
             if matches:
                 return
         if not lookup.entries or lookup.entries[0][0].keys != ("random",):
             yield Outcome("continue", packet)
 
-    def _act(self, rule: Rule, action: Action, packet: Packet, depth: int) -> Iterator[Outcome]:
+    def _run_action(self, rule: Rule, action: Action, packet: Packet, depth: int) -> Iterator[Outcome]:
         comment = action.comment or rule.comment or (rules.find_service(rule.chain) if rule.tool == "nft" else "")
         chain = self.ruleset.chains.get((rule.tool, rule.table, action.target))
         if action.kind in ("jump", "goto") and chain:
@@ -219,9 +221,9 @@ class Walk:
             return replace(packet, snat=address or "?", source=_parse_address(address))
         destination = _parse_address(address) if address else packet.destination
         if action.kind == "redirect":
-            back = self.routes.get(packet.source) if packet.source else None
+            return_route = self.routes.get(packet.source) if packet.source else None
             loopback = ip_address("127.0.0.1" if packet.family == "ip" else "::1")
-            destination = loopback if packet.iif == "" else back.source if back else None
+            destination = loopback if packet.iif == "" else return_route.source if return_route else None
         new_port = int(port) if port.isdecimal() else None if port else packet.port
         changed = (destination, new_port) != (packet.destination, packet.port)
         return replace(packet, destination=destination, port=new_port, dnat=changed)
@@ -246,6 +248,8 @@ def _parse_address(text: str) -> Address | None:
 
 def _set_mark(step: SetMark, packet: Packet) -> Packet:
     marks = {"mark": packet.mark, "ct mark": packet.ct_mark, "": 0}
-    old, source = marks[step.key] if step.keep else 0, marks.get(step.source)
-    new = None if old is None or source is None else (old & step.keep) ^ (source & step.take) ^ step.flip
+    old, source = marks[step.key] if step.keep_mask else 0, marks.get(step.source)
+    new = (
+        None if old is None or source is None else (old & step.keep_mask) ^ (source & step.source_mask) ^ step.xor_mask
+    )
     return replace(packet, mark=new) if step.key == "mark" else replace(packet, ct_mark=new)

@@ -8,10 +8,10 @@ from bot.core.change.action import Action
 from bot.core.change.change import Argv, Change
 from bot.core.change.command import IDENTITY_CHECKS
 from bot.core.gate.requests import join_records
-from bot.core.gate.table import name_command
+from bot.core.gate.table import command_id
 
 
-def request_change(
+def format_change_request(
     verb: Literal["check", "apply", "confirm", "inquire"],
     change: Change,
     actions: Mapping[str, Action[Any]],
@@ -20,17 +20,17 @@ def request_change(
 ) -> str:
     """A request about a change. "check" only asks whether the host's limits allow it."""
     times = (now, host_program.step_timeout(change.plan), change.confirm_within)
-    head = (verb, nonce, change.id, change.reverts or "", *map(str, times))
-    return join_records(head, *_list_records(change, actions.get(change.action)))
+    header = (verb, nonce, change.id, change.reverts or "", *map(str, times))
+    return join_records(header, *_list_records(change, actions.get(change.action)))
 
 
 def _list_records(change: Change, action: Action[Any] | None) -> Iterator[Sequence[str]]:
-    plan, same, lasts = change.plan, host_program.invariant_checks, host_program.lasting_checks
+    plan, invariants, persistence = change.plan, host_program.invariant_checks, host_program.persistence_checks
     for kind, checks in {
         "pre": plan.precondition,
         "post": plan.verify,
-        "same": same(plan),
-        "last": lasts(plan),
+        "same": invariants(plan),
+        "last": persistence(plan),
     }.items():
         for check in checks:
             yield kind, *_encode(check.argv, action), check.compare, host_program.collapse_blanks(check.expect)
@@ -47,5 +47,5 @@ def _encode(argv: Argv, action: Action[Any] | None) -> Sequence[str]:
             pid = "0"
     for command in (*action.commands, *IDENTITY_CHECKS) if action else ():
         if action and (values := command.match(argv)) is not None:
-            return name_command(action.name, command), pid, *values
+            return command_id(action.name, command), pid, *values
     return "undeclared", pid

@@ -17,9 +17,9 @@ PROTOCOL = 1
 """Raise it when a request, the table or a probe file of the previous release would no longer work."""
 SECURITY_REVISION = 1
 """Raise it when a probe of an earlier release turns out to be unsafe. The installer then removes the earlier probes."""
-GATE = "/usr/libexec/netdiag/gate"
-REINSTALL = "run the installer from `netdiag gate script` on the host"
-_REFUSED = 77
+GATE_PATH = "/usr/libexec/netdiag/gate"
+REINSTALL_ADVICE = "run the installer from `netdiag gate script` on the host"
+_REFUSED_STATUS = 77
 _MAX_INTERVAL = 3000
 """The longest time between two samples that the gate accepts, in hundredths of a second."""
 
@@ -29,18 +29,18 @@ def make_digest(text: str) -> str:
 
 
 @lru_cache(maxsize=256)
-def name_probe_file(probe: Probe[Any]) -> str:
+def probe_file_name(probe: Probe[Any]) -> str:
     return f"{probe.name}.{make_digest(compose_probe_file(probe))}"
 
 
-def request_visit(probes: Sequence[Probe[Any]], *, nonce: str, window: float) -> str:
-    parameters = (("with", *one) for one in list_parameters(probes).items())
-    files = (("probe", name_probe_file(probe)) for probe in probes)
+def format_visit_request(probes: Sequence[Probe[Any]], *, nonce: str, window: float) -> str:
+    parameters = (("with", *item) for item in list_parameters(probes).items())
+    files = (("probe", probe_file_name(probe)) for probe in probes)
     interval = min(sample_interval(window), _MAX_INTERVAL)
     return join_records(("visit", nonce, str(interval)), *parameters, *files)
 
 
-def request_script(name: str, *arguments: str) -> str:
+def format_script_request(name: str, *arguments: str) -> str:
     """Run one of the installed read-only scripts."""
     return join_records(("run", name, *arguments))
 
@@ -52,5 +52,5 @@ def join_records(*records: Iterable[str]) -> str:
 
 def read_refusal(stdout: bytes, status: int | None) -> str:
     """Why the gate refused a request without running anything, or "" if it did not."""
-    refused = status == _REFUSED and stdout.startswith(b"netdiag-refused ")
+    refused = status == _REFUSED_STATUS and stdout.startswith(b"netdiag-refused ")
     return sanitize_text(stdout.decode(errors="replace").partition(" ")[2].strip(), 500) if refused else ""

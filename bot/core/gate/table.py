@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from bot.core.change.action import Action
-from bot.core.change.command import ADDRESS, HOLE, IDENTITY_CHECKS, NAME, NUMBER, Command
+from bot.core.change.command import ADDRESS, IDENTITY_CHECKS, NAME, NUMBER, PLACEHOLDER, Command
 from bot.core.gate.requests import make_digest
 from bot.core.hosts.url import PARENT_SEGMENT, URL_CHARACTERS
 
@@ -46,7 +46,7 @@ PARAMETERS = {
 """The parameters that a visit may have. They are typed like the holes of a `Command`."""
 
 
-def name_command(action: str, command: Command) -> str:
+def command_id(action: str, command: Command) -> str:
     """The ID of a shape. It changes with the shape, so the tables of two releases can be used together."""
     return _write_row(action, command).split("\t")[1]
 
@@ -55,7 +55,7 @@ def write_table(actions: Iterable[Action[Any]]) -> str:
     """Tab-separated rows: `parameter`, `command`, and a `script` row for each line of a long constant word."""
     rows = [f"parameter\t{name}\t{kind}" for name, kind in PARAMETERS.items()]
     commands = [(action.name, command) for action in actions for command in (*IDENTITY_CHECKS, *action.commands)]
-    rows += dict.fromkeys(_write_row(*one) for one in commands)
+    rows += dict.fromkeys(_write_row(*command) for command in commands)
     words = {word: _abbreviate(word) for _, command in commands for word in shlex.split(command.template)}
     for word, short in words.items():
         rows += [f"script\t{short}\t{line}" for line in word.split("\n") if short != word]
@@ -66,11 +66,11 @@ def _write_row(action: str, command: Command) -> str:
     owner = "read" if command.role == "read" and not command.target else action
     proof, expected = command.proof
     argv, proof = ("|".join(map(_abbreviate, shlex.split(text))) for text in (command.template, proof))
-    holes = (f"{name}={kind}" for name, kind in command.list_holes().items())
-    place = "anywhere" if command.netns else "host"
-    row = "\t".join((owner, command.role, place, argv, command.target, command.values, proof, expected, *holes))
+    placeholders = (f"{name}={kind}" for name, kind in command.list_placeholders().items())
+    scope = "anywhere" if command.netns else "host"
+    row = "\t".join((owner, command.role, scope, argv, command.target, command.values, proof, expected, *placeholders))
     return f"command\t{owner}-{make_digest(row)}\t{row}"
 
 
 def _abbreviate(word: str) -> str:
-    return word if HOLE.search(word) or re.fullmatch(r"[\w./=-]+", word) else f"@{make_digest(word)}"
+    return word if PLACEHOLDER.search(word) or re.fullmatch(r"[\w./=-]+", word) else f"@{make_digest(word)}"

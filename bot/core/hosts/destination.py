@@ -15,10 +15,12 @@ from bot.core.text import sanitize_text
 
 Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 
-FORMS = "ADDRESS, ADDRESS:PORT, NETWORK/PREFIX or PORT, such as 192.0.2.9:5432, [2001:db8::9]:443 or 192.0.2.0/24"
+DESTINATION_FORMATS = (
+    "ADDRESS, ADDRESS:PORT, NETWORK/PREFIX or PORT, such as 192.0.2.9:5432, [2001:db8::9]:443 or 192.0.2.0/24"
+)
 _LAST_PORT = 65535
 _IPV4_MAPPED_PREFIX = 96
-_SPELLINGS = (
+_PATTERNS = (
     re.compile(r"(?:\*?:)?(?P<port>[0-9]+)"),
     re.compile(r"\[(?P<network>[^\]]+)\](?::(?P<port>[0-9]+))?"),
     re.compile(r"(?P<network>[0-9.]+(?:/[0-9]+)?):(?P<port>[0-9]+)"),
@@ -37,40 +39,42 @@ class Destination:
     def __str__(self) -> str:
         if self.network is None:
             return f":{self.port}"
-        place = str(self.network.network_address if self.network.num_addresses == 1 else self.network)
+        address = str(self.network.network_address if self.network.num_addresses == 1 else self.network)
         if self.port is None:
-            return place
-        return f"[{place}]:{self.port}" if ":" in place else f"{place}:{self.port}"
+            return address
+        return f"[{address}]:{self.port}" if ":" in address else f"{address}:{self.port}"
 
-    def covers(self, seen: "Destination") -> bool:
-        if self.port is not None and self.port != seen.port:
+    def covers(self, observed: "Destination") -> bool:
+        if self.port is not None and self.port != observed.port:
             return False
         if self.network is None:
             return True
         return (
-            seen.network is not None
-            and seen.network.network_address in self.network
-            and seen.network.prefixlen >= self.network.prefixlen
+            observed.network is not None
+            and observed.network.network_address in self.network
+            and observed.network.prefixlen >= self.network.prefixlen
         )
 
 
 @lru_cache(maxsize=4096)
 def parse_destination(text: str) -> Destination:
     """Raises RequestError that says what is wrong."""
-    shown = sanitize_text(text, 80)
-    found = next((match for spelling in _SPELLINGS if (match := spelling.fullmatch(text.strip()))), None)
-    parts = found.groupdict() if found else {"network": ""}
+    safe_text = sanitize_text(text, 80)
+    matched = next((match for pattern in _PATTERNS if (match := pattern.fullmatch(text.strip()))), None)
+    parts = matched.groupdict() if matched else {"network": ""}
     address, digits = parts.get("network"), parts.get("port")
     try:
         network = None if address is None else _parse_network(address)
         port = None if digits is None else int(digits)
     except ValueError as error:
         if str(error).endswith("has host bits set"):
-            meant = ipaddress.ip_network(str(address), strict=False)
-            raise RequestError(f'"{shown}" has host bits set: write the network {meant}, or one address') from None
-        raise RequestError(f'"{shown}" is not a destination: use {FORMS}') from None
+            suggestion = ipaddress.ip_network(str(address), strict=False)
+            raise RequestError(
+                f'"{safe_text}" has host bits set: write the network {suggestion}, or one address'
+            ) from None
+        raise RequestError(f'"{safe_text}" is not a destination: use {DESTINATION_FORMATS}') from None
     if port is not None and not 1 <= port <= _LAST_PORT:
-        raise RequestError(f'"{shown}" has an invalid port: use 1 to {_LAST_PORT}')
+        raise RequestError(f'"{safe_text}" has an invalid port: use 1 to {_LAST_PORT}')
     return Destination(network, port)
 
 
@@ -84,10 +88,10 @@ def _parse_network(text: str) -> Network:
 
 def read_destination(address: str, port: int = 0) -> Destination:
     """An observed destination. `address` may include the port. A part that is not valid is unknown."""
-    seen = Destination()
+    observed = Destination()
     with suppress(RequestError):
-        seen = parse_destination(address)
-    return Destination(seen.network, port or seen.port)
+        observed = parse_destination(address)
+    return Destination(observed.network, port or observed.port)
 
 
 _IPV4 = r"[0-9]{1,3}(?:\.[0-9]{1,3}){3}"
@@ -111,14 +115,14 @@ def find_destinations(text: str) -> list[Destination]:
 
     Addresses that the message marks as the client or the logging server (`client: A`, `A->B`) are skipped.
     """
-    found = []
+    destinations = []
     for match in _IN_TEXT.finditer(text):
         if match["source"] or match["arrow"]:
             continue
-        seen = read_destination(
+        observed = read_destination(
             match["bracketed"] or match["bare"] or "", int(match["port"] or match["named_port"] or 0)
         )
-        is_time_or_mac = seen.network is None and not match["named_port"]
+        is_time_or_mac = observed.network is None and not match["named_port"]
         if not is_time_or_mac:
-            found.append(seen)
-    return found
+            destinations.append(observed)
+    return destinations

@@ -9,11 +9,11 @@ from pydantic import AfterValidator, BaseModel, ConfigDict, Field, PlainSerializ
 
 from bot.core.frozen_model import FrozenModel
 from bot.core.hosts.cluster import Cluster
-from bot.core.lean_model import share_equal, share_nothing
+from bot.core.lean_model import empty_mapping, intern_value
 
 
 def _freeze_mapping(value: Mapping[str, Any]) -> Mapping[str, Any]:
-    return MappingProxyType(share_equal(dict(value)))
+    return MappingProxyType(intern_value(dict(value)))
 
 
 _V = TypeVar("_V")
@@ -50,21 +50,21 @@ class Host(BaseModel):
     jump: str | None = None
     ssh_args: str = ""
     recording: str | None = None
-    labels: _ReadOnly[str] = Field(default_factory=share_nothing)
+    labels: _ReadOnly[str] = Field(default_factory=empty_mapping)
     groups: tuple[str, ...] = ()
-    expect: _ReadOnly[Any] = Field(default_factory=share_nothing)
+    expect: _ReadOnly[Any] = Field(default_factory=empty_mapping)
     """Expected state of this host, in addition to `Inventory.expect`."""
-    expect_at: Mapping[str, str] = Field(default_factory=share_nothing, exclude=True)
+    expect_at: Mapping[str, str] = Field(default_factory=empty_mapping, exclude=True)
 
     gate: bool = False
     """Whether the host runs the gate, which takes requests instead of shell programs."""
 
     @property
-    def gated(self) -> bool:
+    def uses_gate(self) -> bool:
         """Whether `gate` applies. A local host or a recording has no SSH key to restrict."""
         return self.gate and self.transport is Transport.SSH
 
-    def says(self, setting: str) -> bool:
+    def is_explicit(self, setting: str) -> bool:
         """Whether the inventory sets this explicitly. If not, the SSH configuration may provide it."""
         return setting in self.model_fields_set
 
@@ -99,7 +99,7 @@ class FailureCause(StrEnum):
     PROTOCOL = "protocol"
 
 
-FIND_HUNG = "`ps -eo pid,stat,wchan:30,comm | grep ' [DT]'`"
+FIND_HUNG_COMMAND = "`ps -eo pid,stat,wchan:30,comm | grep ' [DT]'`"
 """Lists stopped and uninterruptible processes, without reading anything that could hang with them."""
 
 

@@ -14,8 +14,8 @@ from bot.core.text import sanitize_text
 SECTION = "http"
 MAX_CHECKS = 8
 """For one host. They run one after another."""
-DEFAULT_SECONDS, MAX_SECONDS = 5, 10
-MAX_PATTERN = 200
+DEFAULT_TIMEOUT_SECONDS, MAX_TIMEOUT_SECONDS = 5, 10
+MAX_PATTERN_LENGTH = 200
 EXAMPLE = '{url: "http://127.0.0.1:8080/health"}'
 _KEYS = ("url", "container", "status", "body", "timeout")
 _SERVER = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.-]{0,252}|[0-9a-f.]*:[0-9a-f:.]+")
@@ -36,17 +36,17 @@ class HttpCheck:
     statuses: tuple[int, ...] = _SUCCESS
     body: str = ""
     """A regular expression that the body must contain."""
-    seconds: int = DEFAULT_SECONDS
+    seconds: int = DEFAULT_TIMEOUT_SECONDS
 
 
-def read_http_checks(written: Any) -> Mapping[str, HttpCheck]:
+def read_http_checks(raw: Any) -> Mapping[str, HttpCheck]:
     """The checks by name. Raises RequestError, whose message begins with the key and quotes no query string."""
-    if not isinstance(written, Mapping):
+    if not isinstance(raw, Mapping):
         raise RequestError(f"{SECTION}: must map a name to each check, such as shop: {EXAMPLE}")
-    if len(written) > MAX_CHECKS:
-        raise RequestError(f"{SECTION}: a host can have at most {MAX_CHECKS} checks, not {len(written)}")
+    if len(raw) > MAX_CHECKS:
+        raise RequestError(f"{SECTION}: a host can have at most {MAX_CHECKS} checks, not {len(raw)}")
     checks = {}
-    for name, entry in written.items():
+    for name, entry in raw.items():
         try:
             checks[str(name)] = _read_check(entry)
         except RequestError as error:
@@ -72,7 +72,7 @@ def _read_check(entry: Any) -> HttpCheck:
         container=_read_text(entry, "container"),
         statuses=_read_statuses(entry["status"]) if "status" in entry else _SUCCESS,
         body=_read_pattern(_read_text(entry, "body")),
-        seconds=_read_seconds(entry.get("timeout", DEFAULT_SECONDS)),
+        seconds=_read_seconds(entry.get("timeout", DEFAULT_TIMEOUT_SECONDS)),
     )
 
 
@@ -95,16 +95,16 @@ def _split_authority(url: Url) -> tuple[str, int]:
     return server, port or DEFAULT_PORTS[url.scheme]
 
 
-def _read_statuses(written: Any) -> tuple[int, ...]:
-    codes = [str(code) for code in written] if isinstance(written, list | tuple) else [str(written)]
+def _read_statuses(raw: Any) -> tuple[int, ...]:
+    codes = [str(code) for code in raw] if isinstance(raw, list | tuple) else [str(raw)]
     if not codes or not all(re.fullmatch("[0-9]{3}", code) and int(code) in _STATUSES for code in codes):
         raise RequestError("status must be a code or a list of codes, such as 200 or [200, 204]")
     return tuple(map(int, codes))
 
 
 def _read_pattern(pattern: str) -> str:
-    if len(pattern) > MAX_PATTERN:
-        raise RequestError(f"body is too long ({len(pattern)} characters, the limit is {MAX_PATTERN})")
+    if len(pattern) > MAX_PATTERN_LENGTH:
+        raise RequestError(f"body is too long ({len(pattern)} characters, the limit is {MAX_PATTERN_LENGTH})")
     try:
         re.compile(pattern)
     except (re.error, OverflowError) as error:
@@ -112,12 +112,12 @@ def _read_pattern(pattern: str) -> str:
     return pattern
 
 
-def _read_seconds(written: Any) -> int:
-    invalid = RequestError(f"timeout must be a whole number of seconds from 1s to {MAX_SECONDS}s")
+def _read_seconds(raw: Any) -> int:
+    invalid = RequestError(f"timeout must be a whole number of seconds from 1s to {MAX_TIMEOUT_SECONDS}s")
     try:
-        seconds = parse_seconds(str(written))
+        seconds = parse_seconds(str(raw))
     except RequestError:
         raise invalid from None
-    if seconds not in range(1, MAX_SECONDS + 1):
+    if seconds not in range(1, MAX_TIMEOUT_SECONDS + 1):
         raise invalid
     return int(seconds)

@@ -5,9 +5,9 @@ from ipaddress import ip_network
 
 Fields = dict[str, str]
 
-REJECTING = ("blackhole", "unreachable", "prohibit")
-ROUTE_WORDS = {word: word for word in ("via", "dev", "proto", "scope", "src", "mtu", "table", "metric")}
-RULE_WORDS = {
+REJECT_TYPES = ("blackhole", "unreachable", "prohibit")
+ROUTE_KEYWORDS = {word: word for word in ("via", "dev", "proto", "scope", "src", "mtu", "table", "metric")}
+RULE_KEYWORDS = {
     "from": "src",
     "to": "to",
     "fwmark": "fwmark",
@@ -29,26 +29,26 @@ def is_default_route(key: str) -> bool:
 def parse_route(key: str, value: str) -> Fields | None:
     """The parameters of a route. None if they cannot express all of it, as with several next hops."""
     to, *words = f"{key} {value}".split()
-    fields = _parse_words(words, ROUTE_WORDS)
+    fields = _parse_words(words, ROUTE_KEYWORDS)
     return None if fields is None else {"to": to, **fields}
 
 
 def parse_rule(priority: str, value: str) -> Fields | None:
     """The parameters of a routing rule. None if they cannot express all of it, as with `not` or `uidrange`."""
-    fields = _parse_words(value.removeprefix("from all").split(), RULE_WORDS)
+    fields = _parse_words(value.removeprefix("from all").split(), RULE_KEYWORDS)
     return None if fields is None else {"priority": priority, **fields}
 
 
-def _parse_words(words: list[str], known: Mapping[str, str]) -> Fields | None:
+def _parse_words(words: list[str], keywords: Mapping[str, str]) -> Fields | None:
     fields: Fields = {}
     while words:
         word = words.pop(0)
-        if word in REJECTING:
+        if word in REJECT_TYPES:
             fields["type"] = word
         elif word == "onlink":
             fields[word] = "true"
-        elif word in known and words and known[word] not in fields:
-            fields[known[word]] = words.pop(0)
+        elif word in keywords and words and keywords[word] not in fields:
+            fields[keywords[word]] = words.pop(0)
         else:
             return None
     return fields

@@ -26,29 +26,29 @@ def select_hosts(inventory: Inventory, target: str) -> tuple[Host, ...]:
         raise RequestError(
             f"no target: specify a host, a group, label=value, a glob or {ALL_HOSTS}{_known_names_hint(inventory)}"
         )
-    wanted = [term for term in terms if not term.startswith("!")] or [ALL_HOSTS]
-    chosen = {name for term in wanted for name in _hosts_of_term(inventory, term)}
+    included = [term for term in terms if not term.startswith("!")] or [ALL_HOSTS]
+    selected = {name for term in included for name in _hosts_of_term(inventory, term)}
     for term in terms:
         if term.startswith("!"):
-            chosen -= set(_hosts_of_term(inventory, term[1:].strip()))
-    if not chosen:
+            selected -= set(_hosts_of_term(inventory, term[1:].strip()))
+    if not selected:
         raise RequestError(f"no hosts match {sanitize_text(target)!r}: every host is excluded by a ! term")
-    return tuple(host for name, host in inventory.hosts.items() if name in chosen)
+    return tuple(host for name, host in inventory.hosts.items() if name in selected)
 
 
 def selector_includes(selector: str, host: Host) -> bool:
     """Whether a selector includes `host`. Unlike in a target, a term that matches no host is not an error."""
     terms = [term.strip() for term in selector.split(",") if term.strip()]
-    wanted = [term for term in terms if not term.startswith("!")] or [ALL_HOSTS][: len(terms)]
-    unwanted = [term[1:].strip() for term in terms if term.startswith("!")]
-    return any(term_matches(term, host) for term in wanted) and not any(term_matches(term, host) for term in unwanted)
+    included = [term for term in terms if not term.startswith("!")] or [ALL_HOSTS][: len(terms)]
+    excluded = [term[1:].strip() for term in terms if term.startswith("!")]
+    return any(term_matches(term, host) for term in included) and not any(term_matches(term, host) for term in excluded)
 
 
 def term_matches(term: str, host: Host) -> bool:
     if term == ALL_HOSTS or term in (host.name, host.address) or term in host.groups:
         return True
-    label, sign, value = term.partition("=")
-    if sign:
+    label, equals, value = term.partition("=")
+    if equals:
         return label in host.labels and fnmatchcase(host.labels[label], value)
     return fnmatchcase(host.name, term)
 
@@ -76,27 +76,27 @@ def _matching_names(inventory: Inventory, term: str) -> Iterator[str]:
         yield term
     yield from inventory.groups.get(term, ())
     yield from (name for name, host in hosts.items() if host.address == term)
-    key, sign, value = term.partition("=")
-    if sign:
+    key, equals, value = term.partition("=")
+    if equals:
         yield from (name for name, host in hosts.items() if key in host.labels and fnmatchcase(host.labels[key], value))
     elif _GLOB_CHARACTERS & set(term):
         yield from (name for name in hosts if fnmatchcase(name, term))
 
 
 def _explain_no_match(inventory: Inventory, term: str) -> str:
-    shown = sanitize_text(term, 80)
-    if left_out := inventory.left_out.get(term):
-        return sanitize_text(left_out, 400)
+    safe_term = sanitize_text(term, 80)
+    if skip_reason := inventory.left_out.get(term):
+        return sanitize_text(skip_reason, 400)
     if not inventory.hosts and inventory.notes:
         return sanitize_text(f"there are no hosts: {inventory.notes[0]}", 400)
     if OBJECT_NAME.fullmatch(term) and not inventory.kubernetes:
-        return f'no host "{shown}". To find the node of a pod, add a `kubernetes` section to the inventory'
+        return f'no host "{safe_term}". To find the node of a pod, add a `kubernetes` section to the inventory'
     if "=" in term:
         labels = {f"{key}={value}" for host in inventory.hosts.values() for key, value in host.labels.items()}
-        return f'no host has the label "{shown}"{suggest_name(term, labels)}'
+        return f'no host has the label "{safe_term}"{suggest_name(term, labels)}'
     if _GLOB_CHARACTERS & set(term):
-        return f'no host name matches "{shown}"{_known_names_hint(inventory)}'
-    return f'no host or group "{shown}"{suggest_name(term, (*inventory.hosts, *inventory.groups, ALL_HOSTS))}'
+        return f'no host name matches "{safe_term}"{_known_names_hint(inventory)}'
+    return f'no host or group "{safe_term}"{suggest_name(term, (*inventory.hosts, *inventory.groups, ALL_HOSTS))}'
 
 
 def _known_names_hint(inventory: Inventory) -> str:

@@ -4,9 +4,9 @@ import re
 import shlex
 from dataclasses import dataclass
 
-_WITH_VALUE = frozenset("BbcDEeFIiJLlmOoPpQRSWw")
+_FLAGS_WITH_VALUE = frozenset("BbcDEeFIiJLlmOoPpQRSWw")
 
-_AS_OPTION = {
+_FLAG_OPTIONS = {
     "4": ("addressfamily", "inet"),
     "6": ("addressfamily", "inet6"),
     "b": ("bindaddress", ""),
@@ -42,7 +42,7 @@ def parse_ssh_arguments(text: str) -> SshArguments:
     """Parse the arguments of an `ssh` command, without the word `ssh`. Raises ValueError for unbalanced quotes."""
     words = shlex.split(text)
     options: list[tuple[str, str]] = []
-    own = {"F": "", "W": ""}
+    flag_values = {"F": "", "W": ""}
     destination = ""
     while words:
         word = words.pop(0)
@@ -52,22 +52,22 @@ def parse_ssh_arguments(text: str) -> SshArguments:
                 break
             destination = word
             continue
-        for place, letter in enumerate(word[1:], start=2):
+        for offset, letter in enumerate(word[1:], start=2):
             value = ""
-            if letter in _WITH_VALUE:
-                value = word[place:] or (words.pop(0) if words else "")
+            if letter in _FLAGS_WITH_VALUE:
+                value = word[offset:] or (words.pop(0) if words else "")
             if letter == "o":
                 name, _, value = value.strip().replace("=", " ", 1).partition(" ")
                 options.append((name.lower(), value.strip(" =")))
-            elif letter in _AS_OPTION:
-                name, fixed = _AS_OPTION[letter]
+            elif letter in _FLAG_OPTIONS:
+                name, fixed = _FLAG_OPTIONS[letter]
                 options.append((name, fixed or value))
-            elif letter in own:
-                own[letter] = own[letter] or value
-            if letter in _WITH_VALUE:
+            elif letter in flag_values:
+                flag_values[letter] = flag_values[letter] or value
+            if letter in _FLAGS_WITH_VALUE:
                 break
-    given = tuple((name, value) for name, value in options if value)
-    return SshArguments(given, own["F"] or None, destination, own["W"], " ".join(words))
+    set_options = tuple((name, value) for name, value in options if value)
+    return SshArguments(set_options, flag_values["F"] or None, destination, flag_values["W"], " ".join(words))
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,18 +111,20 @@ def parse_jump_command(command: str) -> JumpCommand | None:
     if program.rpartition("/")[2] != "ssh":
         return None
     try:
-        given = parse_ssh_arguments(rest)
-        there = parse_destination(given.destination)
+        arguments = parse_ssh_arguments(rest)
+        destination = parse_destination(arguments.destination)
     except ValueError:
         return None
-    if given.forward not in _FORWARD and not _NETCAT.fullmatch(given.command):
+    if arguments.forward not in _FORWARD and not _NETCAT.fullmatch(arguments.command):
         return None
-    port = given.get("port")
+    port = arguments.get("port")
     if port is not None and not port.isdecimal():
         return None
-    there = Destination(there.host, there.user or given.get("user"), there.port or (int(port) if port else None))
-    more = ["-F", given.config] if given.config else []
-    for name, value in given.options:
+    destination = Destination(
+        destination.host, destination.user or arguments.get("user"), destination.port or (int(port) if port else None)
+    )
+    extra_args = ["-F", arguments.config] if arguments.config else []
+    for name, value in arguments.options:
         if name not in {"user", "port"}:
-            more += ["-o", f"{name}={value}"]
-    return JumpCommand(str(there), shlex.join(more), netcat=given.forward not in _FORWARD)
+            extra_args += ["-o", f"{name}={value}"]
+    return JumpCommand(str(destination), shlex.join(extra_args), netcat=arguments.forward not in _FORWARD)

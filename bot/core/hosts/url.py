@@ -43,19 +43,19 @@ def parse_url(text: str) -> Url:
     """Raises RequestError, whose message never quotes the URL. The caller checks the host and port."""
     if len(text) > MAX_LENGTH:
         raise RequestError(f"the URL is too long ({len(text)} characters, the limit is {MAX_LENGTH})")
-    found = _URL.fullmatch(text)
-    if not found or found["scheme"].lower() not in DEFAULT_PORTS:
+    match = _URL.fullmatch(text)
+    if not match or match["scheme"].lower() not in DEFAULT_PORTS:
         raise RequestError("a URL must begin with http:// or https://. For other protocols, use HOST:PORT")
-    if _has_login(text, found["authority"]):
+    if _has_login(text, match["authority"]):
         raise RequestError("netdiag does not send credentials: remove the user name and password from the URL")
     if not text.isprintable() or " " in text:
         raise RequestError("the URL contains a space or a control character: write a space as %20")
     if text.endswith(HIDDEN_QUERY):
         raise RequestError(f'"{HIDDEN_QUERY}" stands for a query string that netdiag did not store: type it again')
-    if re.search(PARENT_SEGMENT, found["path"]):
+    if re.search(PARENT_SEGMENT, match["path"]):
         raise RequestError('the path of the URL contains "..", %2E, %25 or a malformed escape')
     return Url(
-        found["scheme"].lower(), found["authority"], _encode(found["path"]) or "/", _encode(found["query"] or "")
+        match["scheme"].lower(), match["authority"], _encode(match["path"]) or "/", _encode(match["query"] or "")
     )
 
 

@@ -168,38 +168,43 @@ STATUS_SYMBOLS: Mapping[PathStatus, str] = {
 HOP_SYMBOLS: Mapping[HopState, str] = {HopState.OK: "✔", HopState.BAD: "✖", HopState.UNKNOWN: "?"}
 
 
-def name_hop(hop: PathHop) -> str:
+def format_hop(hop: PathHop) -> str:
     """A host, and the pod or container on it: `node-3/web/shop`."""
     return hop.host if hop.namespace == "host" else f"{hop.host}/{hop.namespace}"
 
 
 def describe_hop(report: PathReport, hop: PathHop) -> str:
     """What a host does with the connection. The summary already gives the cause, so it is not repeated."""
-    found = locate_cause(report)
-    return "fails here" if found and found[0] == hop else hop.summary
+    located = locate_cause(report)
+    return "fails here" if located and located[0] == hop else hop.summary
 
 
 def locate_cause(report: PathReport) -> tuple[PathHop, Finding] | None:
     """The finding that is the cause, and its hop. None if no finding explains the failure."""
-    found = ((hop, finding) for hop in report.hops for finding in hop.details)
+    candidates = ((hop, finding) for hop in report.hops for finding in hop.details)
     cause = report.cause and (report.broken_at, report.cause.id)
-    return next(((hop, finding) for hop, finding in found if (hop.host, finding.id) == cause), None)
+    return next(((hop, finding) for hop, finding in candidates if (hop.host, finding.id) == cause), None)
 
 
-def find_steps(report: PathReport) -> tuple[ManualStep, ...]:
+def list_manual_steps(report: PathReport) -> tuple[ManualStep, ...]:
     """The manual steps for the cause, each with its host, without those that a proposed change covers."""
-    if (found := locate_cause(report)) is None:
+    if (located := locate_cause(report)) is None:
         return (report.next_step,) if report.next_step else ()
-    hop, cause = found
-    done = {_spell_keys(" ".join(argv)) for one in report.proposals if one.refused is None for argv in one.commands}
+    hop, cause = located
+    proposed_commands = {
+        _normalize_sysctl_keys(" ".join(argv))
+        for proposal in report.proposals
+        if proposal.refused is None
+        for argv in proposal.commands
+    }
     return tuple(
-        step.model_copy(update={"on": step.on or name_hop(hop)})
+        step.model_copy(update={"on": step.on or format_hop(hop)})
         for step in cause.by_hand
-        if _spell_keys(step.run) not in done
+        if _normalize_sysctl_keys(step.run) not in proposed_commands
     )
 
 
-def _spell_keys(command: str) -> str:
+def _normalize_sysctl_keys(command: str) -> str:
     """The command with dots in its keys: sysctl takes slashes, too."""
     return command.replace("/", ".")
 
@@ -216,6 +221,6 @@ def _begin_sentence(text: str, report: PathReport) -> str:
     return text if text.startswith(names) else f"{text[:1].upper()}{text[1:]}"
 
 
-def describe_new_answer(report: PathReport) -> str:
+def describe_path_after_change(report: PathReport) -> str:
     """The state of a path after a change: "web-1 reaches db-1:5432 now, 6 of 6 attempts"."""
     return report.parts.join(after_change=True) if report.parts else report.summary

@@ -5,14 +5,14 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot.core.path.packet import (
-    ACCEPT,
-    CONNECT,
     DATA,
     DATAGRAM,
     ERROR,
     NEIGHBOR_REPLY,
     NEIGHBOR_REQUEST,
-    REFUSE,
+    RST_PACKET,
+    SYN_ACK_PACKET,
+    SYN_PACKET,
     CapturedPacket,
     PacketKind,
     read_packet,
@@ -31,26 +31,26 @@ MAX_TRANSIT_TIME = 200_000_000
 
 @dataclass(frozen=True, slots=True)
 class HostCapture:
-    """A host or pod on the path, and the headers that it captured. `unread` says why there are none."""
+    """A host or pod on the path, and the headers that it captured. `unread_reason` says why there are none."""
 
     name: str
     role: Role
     packets: Sequence[CapturedPacket] = ()
-    begun: int = 0
-    busy: int = 0
+    started: int = 0
+    filtered_since: int = 0
     """The time from which it captured only SYN, FIN, RST and ICMP packets."""
     ended: int = 0
-    unread: str = ""
+    unread_reason: str = ""
     shift: int = 0
     """Nanoseconds that were added to its times, so that no packet arrives before it was sent."""
 
-    def move(self, shift: int) -> "HostCapture":
+    def shifted(self, shift: int) -> "HostCapture":
         """The place with all times later by this many nanoseconds."""
         return replace(
             self,
             packets=[replace(packet, at=packet.at + shift) for packet in self.packets],
-            begun=self.begun + shift,
-            busy=self.busy + shift,
+            started=self.started + shift,
+            filtered_since=self.filtered_since + shift,
             ended=self.ended + shift,
             shift=self.shift + shift,
         )
@@ -65,33 +65,41 @@ class HostCapture:
 
 
 @dataclass(frozen=True, slots=True)
-class _Sighting:
-    place: int
+class _Observation:
+    hop_index: int
     packet: CapturedPacket
     kind: PacketKind
 
 
-def align_clocks(places: Sequence[HostCapture], legs: Collection[Leg]) -> Sequence[HostCapture]:
+def align_clocks(captures: Sequence[HostCapture], legs: Collection[Leg]) -> Sequence[HostCapture]:
     """The captures on a common clock, estimated from packets that several hosts saw."""
     aligned: list[HostCapture] = []
-    known: dict[tuple[object, ...], tuple[int, int]] = {}
-    for place in places:
-        sightings = _time_packets(place, legs)
-        low = [known[key][1] - first for key, (first, _) in sightings.items() if key in known and key[0] is True]
-        high = [known[key][0] - last for key, (_, last) in sightings.items() if key in known and key[0] is False]
+    known_times: dict[tuple[object, ...], tuple[int, int]] = {}
+    for capture in captures:
+        observations = _packet_time_spans(capture, legs)
+        low = [
+            known_times[key][1] - first
+            for key, (first, _) in observations.items()
+            if key in known_times and key[0] is True
+        ]
+        high = [
+            known_times[key][0] - last
+            for key, (_, last) in observations.items()
+            if key in known_times and key[0] is False
+        ]
         shift = _choose_shift(max(low) if low else None, min(high) if high else None)
-        aligned.append(place.move(shift))
-        known |= {key: (first + shift, last + shift) for key, (first, last) in sightings.items()}
+        aligned.append(capture.shifted(shift))
+        known_times |= {key: (first + shift, last + shift) for key, (first, last) in observations.items()}
     return aligned
 
 
-def _time_packets(place: HostCapture, legs: Collection[Leg]) -> Mapping[tuple[object, ...], tuple[int, int]]:
+def _packet_time_spans(capture: HostCapture, legs: Collection[Leg]) -> Mapping[tuple[object, ...], tuple[int, int]]:
     """When each packet that gets through unchanged was first and last seen there."""
     times: dict[tuple[object, ...], list[int]] = defaultdict(list)
-    for packet in place.packets:
-        if (kind := read_packet(packet, legs)) and kind.what not in (DATA, ERROR, NEIGHBOR_REQUEST, NEIGHBOR_REPLY):
+    for packet in capture.packets:
+        if (kind := read_packet(packet, legs)) and kind.label not in (DATA, ERROR, NEIGHBOR_REQUEST, NEIGHBOR_REPLY):
             times[kind.key].append(packet.at)
-    spans = {key: (min(sightings), max(sightings)) for key, sightings in times.items()}
+    spans = {key: (min(observations), max(observations)) for key, observations in times.items()}
     return {key: (first, last) for key, (first, last) in spans.items() if last - first < MAX_TRANSIT_TIME}
 
 
@@ -104,131 +112,161 @@ def _choose_shift(low: int | None, high: int | None) -> int:
     return (low + high) // 2
 
 
-def describe_packets(places: Sequence[HostCapture], legs: Collection[Leg]) -> Sequence[str]:
+def describe_packets(captures: Sequence[HostCapture], legs: Collection[Leg]) -> Sequence[str]:
     """What was sent, when, and where it was last seen, failures first. Packets with the same fate share a sentence.
 
     Only the period in which all hosts were capturing counts.
     """
-    read = [place for place in places if not place.unread]
-    if not read:
+    usable = [capture for capture in captures if not capture.unread_reason]
+    if not usable:
         return []
-    since = max(place.begun for place in read)
-    until = min(place.ended for place in read) - MAX_TRANSIT_TIME
-    busy = min(place.busy for place in read) - MAX_TRANSIT_TIME
-    sightings = [
-        _Sighting(number, packet, kind)
-        for number, place in enumerate(places)
-        for packet in place.packets
+    since = max(capture.started for capture in usable)
+    until = min(capture.ended for capture in usable) - MAX_TRANSIT_TIME
+    filtered_since = min(capture.filtered_since for capture in usable) - MAX_TRANSIT_TIME
+    observations = [
+        _Observation(number, packet, kind)
+        for number, capture in enumerate(captures)
+        for packet in capture.packets
         if (kind := read_packet(packet, legs))
     ]
-    packets = [_sort_sightings(same) for same in _group_sightings(sightings)]
-    timely = [
-        same
-        for same in packets
-        if since < same[0].packet.at < (busy if same[0].kind.what in (DATA, DATAGRAM) else until)
+    packets = [_sort_observations(copies) for copies in _group_observations(observations)]
+    in_window = [
+        copies
+        for copies in packets
+        if since < copies[0].packet.at < (filtered_since if copies[0].kind.label in (DATA, DATAGRAM) else until)
     ]
-    if packets and not timely:
+    if packets and not in_window:
         return ["The captures did not overlap, because one host was busy. Try again."]
-    sent: dict[tuple[bool, str, str], list[int]] = defaultdict(list)
-    for same in timely:
-        sent[_describe_packet(places, same)] += _list_send_times(same)
+    send_times: dict[tuple[bool, str, str], list[int]] = defaultdict(list)
+    for copies in in_window:
+        send_times[_describe_packet(captures, copies)] += _list_send_times(copies)
     rows = [
-        (healthy, min(times), f"{what}{_count_times(times)}. It {where}")
-        for (healthy, what, where), times in sent.items()
+        (healthy, min(times), f"{description}{_format_repeat_count(times)}. It {fate}")
+        for (healthy, description, fate), times in send_times.items()
     ]
-    rows += [(False, at, words) for at, words in _find_silent_neighbours(places, sightings)]
+    rows += [(False, at, text) for at, text in _find_silent_neighbors(captures, observations)]
     if not rows:
-        if places[0].unread:
+        if captures[0].unread_reason:
             return ["No packets were captured."]
-        return [f"No packets were captured: none left {places[0].name}."]
-    begun = min(at for _, at, _ in rows)
-    lines = [f"{(at - begun) / 1e9:.1f} s: {words}." for _, at, words in sorted(rows)]
-    return [*lines[:MAX_LINES], *_find_silent_servers(places, [one for one in sightings if one.packet.at < until])]
-
-
-def _group_sightings(sightings: Sequence[_Sighting]) -> Iterator[Sequence[_Sighting]]:
-    """All sightings of each relevant packet."""
-    same: dict[tuple[object, ...], list[_Sighting]] = defaultdict(list)
-    opened = {one.kind.opens for one in sightings if one.kind.what == CONNECT}
-    for one in sightings:
-        ends = one.kind.what == REFUSE and one.kind.forth  # netdiag ends its own connections so
-        late = one.kind.what == ACCEPT and opened and one.kind.opens not in opened  # of an earlier attempt
-        if one.kind.what in (CONNECT, ACCEPT, REFUSE, DATAGRAM, ERROR) and not ends and not late:
-            same[one.kind.key].append(one)
-    yield from same.values()
-    # interfaces join and split segments: a packet was seen where one with its first byte was
-    data = sorted((one for one in sightings if one.kind.what == DATA), key=lambda one: -len(one.kind.data))
-    firsts = dict.fromkeys((one.kind.forth, one.kind.data.start) for one in data)
-    for forth, first in list(firsts)[:MAX_DATA_PACKETS]:
-        yield [one for one in data if one.kind.forth == forth and first in one.kind.data]
-
-
-def _sort_sightings(same: Sequence[_Sighting]) -> Sequence[_Sighting]:
-    """The sightings of a packet from its sender on."""
-    return sorted(same, key=lambda one: (one.place if one.kind.forth else -one.place, one.packet.at))
-
-
-def _list_send_times(same: Sequence[_Sighting]) -> Sequence[int]:
-    """When it was sent: several times if nothing but the time tells its copies apart."""
-    first = same[0]
+        return [f"No packets were captured: none left {captures[0].name}."]
+    started = min(at for _, at, _ in rows)
+    lines = [f"{(at - started) / 1e9:.1f} s: {text}." for _, at, text in sorted(rows)]
     return [
-        one.packet.at
-        for one in same
-        if (one.place, one.packet.card, one.packet.sent) == (first.place, first.packet.card, first.packet.sent)
+        *lines[:MAX_LINES],
+        *_find_silent_servers(captures, [observed for observed in observations if observed.packet.at < until]),
     ]
 
 
-def _describe_packet(places: Sequence[HostCapture], same: Sequence[_Sighting]) -> tuple[bool, str, str]:
+def _group_observations(observations: Sequence[_Observation]) -> Iterator[Sequence[_Observation]]:
+    """All sightings of each relevant packet."""
+    by_key: dict[tuple[object, ...], list[_Observation]] = defaultdict(list)
+    opened = {observed.kind.initial_sequence for observed in observations if observed.kind.label == SYN_PACKET}
+    for observed in observations:
+        is_client_reset = (
+            observed.kind.label == RST_PACKET and observed.kind.to_server
+        )  # netdiag ends its own connections so
+        is_stale = (
+            observed.kind.label == SYN_ACK_PACKET and opened and observed.kind.initial_sequence not in opened
+        )  # of an earlier attempt
+        if (
+            observed.kind.label in (SYN_PACKET, SYN_ACK_PACKET, RST_PACKET, DATAGRAM, ERROR)
+            and not is_client_reset
+            and not is_stale
+        ):
+            by_key[observed.kind.key].append(observed)
+    yield from by_key.values()
+    # interfaces join and split segments: a packet was seen where one with its first byte was
+    data = sorted(
+        (observed for observed in observations if observed.kind.label == DATA),
+        key=lambda observed: -len(observed.kind.data),
+    )
+    firsts = dict.fromkeys((observed.kind.to_server, observed.kind.data.start) for observed in data)
+    for to_server, first in list(firsts)[:MAX_DATA_PACKETS]:
+        yield [observed for observed in data if observed.kind.to_server == to_server and first in observed.kind.data]
+
+
+def _sort_observations(copies: Sequence[_Observation]) -> Sequence[_Observation]:
+    """The sightings of a packet from its sender on."""
+    return sorted(
+        copies,
+        key=lambda observed: (
+            observed.hop_index if observed.kind.to_server else -observed.hop_index,
+            observed.packet.at,
+        ),
+    )
+
+
+def _list_send_times(copies: Sequence[_Observation]) -> Sequence[int]:
+    """When it was sent: several times if nothing but the time tells its copies apart."""
+    first = copies[0]
+    return [
+        observed.packet.at
+        for observed in copies
+        if (observed.hop_index, observed.packet.interface, observed.packet.is_outgoing)
+        == (first.hop_index, first.packet.interface, first.packet.is_outgoing)
+    ]
+
+
+def _describe_packet(captures: Sequence[HostCapture], copies: Sequence[_Observation]) -> tuple[bool, str, str]:
     """Whether a packet is as it should be, what it is and who sends it, and where it was last seen."""
-    first = same[0]
-    last = same[-1]
-    begin = places[first.place]
-    end = places[last.place]
+    first = copies[0]
+    last = copies[-1]
+    first_hop = captures[first.hop_index]
+    last_hop = captures[last.hop_index]
     kind = first.kind
-    if kind.what == ERROR:
-        what = kind.detail
-    elif first.packet.sent:
-        what = f"{begin.name} sends {kind.what}"
+    if kind.label == ERROR:
+        description = kind.detail
+    elif first.packet.is_outgoing:
+        description = f"{first_hop.name} sends {kind.label}"
     else:
-        what = f"{kind.what} arrives at {begin.name} on {first.packet.card}"
-    arrives = end.role is Role.SERVER if kind.forth else last.place == 0
-    if arrives and not last.packet.sent:
-        return kind.what not in (ERROR, REFUSE), what, f"arrives at {end.name}"
-    if not last.packet.sent:
-        return False, what, f"arrives at {end.name} on {last.packet.card}, and is not seen after that"
-    where = f"leaves {end.name} on {last.packet.card}"
-    following = places[last.place + 1 :] if kind.forth else places[: last.place][::-1]
-    if end.role is not Role.DIRECTOR or not kind.forth:
+        description = f"{kind.label} arrives at {first_hop.name} on {first.packet.interface}"
+    arrives = last_hop.role is Role.SERVER if kind.to_server else last.hop_index == 0
+    if arrives and not last.packet.is_outgoing:
+        return kind.label not in (ERROR, RST_PACKET), description, f"arrives at {last_hop.name}"
+    if not last.packet.is_outgoing:
+        return False, description, f"arrives at {last_hop.name} on {last.packet.interface}, and is not seen after that"
+    fate = f"leaves {last_hop.name} on {last.packet.interface}"
+    following = captures[last.hop_index + 1 :] if kind.to_server else captures[: last.hop_index][::-1]
+    if last_hop.role is not Role.DIRECTOR or not kind.to_server:
         following = following[:1]
-    if unread := " and ".join(place.name for place in following if place.unread):
-        return False, what, f"{where}; there is no capture from {unread}"
-    names = " or ".join(place.name for place in following)
-    return not names, what, f"{where}, and is not seen on {names}" if names else where
+    if unread_reason := " and ".join(capture.name for capture in following if capture.unread_reason):
+        return False, description, f"{fate}; there is no capture from {unread_reason}"
+    names = " or ".join(capture.name for capture in following)
+    return not names, description, f"{fate}, and is not seen on {names}" if names else fate
 
 
-def _count_times(times: Sequence[int]) -> str:
+def _format_repeat_count(times: Sequence[int]) -> str:
     return f" {len(times)} times" if len(times) > 1 else ""
 
 
-def _find_silent_neighbours(places: Sequence[HostCapture], sightings: Sequence[_Sighting]) -> Iterator[tuple[int, str]]:
+def _find_silent_neighbors(
+    captures: Sequence[HostCapture], observations: Sequence[_Observation]
+) -> Iterator[tuple[int, str]]:
     """Next hops that do not answer ARP or neighbour solicitations."""
-    asked: dict[tuple[int, str], list[int]] = defaultdict(list)
-    for one in sightings:
-        if one.kind.what == NEIGHBOR_REQUEST and one.packet.sent:
-            asked[one.place, one.kind.detail].append(one.packet.at)
+    requests: dict[tuple[int, str], list[int]] = defaultdict(list)
+    for observed in observations:
+        if observed.kind.label == NEIGHBOR_REQUEST and observed.packet.is_outgoing:
+            requests[observed.hop_index, observed.kind.detail].append(observed.packet.at)
     answered = {
-        (one.place, one.kind.detail) for one in sightings if one.kind.what == NEIGHBOR_REPLY and not one.packet.sent
+        (observed.hop_index, observed.kind.detail)
+        for observed in observations
+        if observed.kind.label == NEIGHBOR_REPLY and not observed.packet.is_outgoing
     }
-    for (place, hop), times in asked.items():
-        if (place, hop) not in answered:
-            yield min(times), f"{places[place].name} tries{_count_times(times)} to resolve {hop} and gets no reply"
+    for (hop_index, hop), times in requests.items():
+        if (hop_index, hop) not in answered:
+            yield (
+                min(times),
+                f"{captures[hop_index].name} tries{_format_repeat_count(times)} to resolve {hop} and gets no reply",
+            )
 
 
-def _find_silent_servers(places: Sequence[HostCapture], sightings: Sequence[_Sighting]) -> Iterator[str]:
+def _find_silent_servers(captures: Sequence[HostCapture], observations: Sequence[_Observation]) -> Iterator[str]:
     """Servers that get packets and send none."""
-    for number, place in enumerate(places):
-        here = [
-            one for one in sightings if one.place == number and one.kind.what not in (NEIGHBOR_REQUEST, NEIGHBOR_REPLY)
+    for number, capture in enumerate(captures):
+        at_server = [
+            observed
+            for observed in observations
+            if observed.hop_index == number and observed.kind.label not in (NEIGHBOR_REQUEST, NEIGHBOR_REPLY)
         ]
-        if place.role is Role.SERVER and here and all(one.kind.forth for one in here):
-            yield f"{place.name} sends no reply."
+        if capture.role is Role.SERVER and at_server and all(observed.kind.to_server for observed in at_server):
+            yield f"{capture.name} sends no reply."

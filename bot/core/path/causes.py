@@ -8,10 +8,10 @@ from dataclasses import dataclass, field
 from enum import IntEnum, auto
 
 from bot.core.diagnosis.diagnosis import sort_findings
-from bot.core.path.answer import PathHop, PathReport, name_hop
-from bot.core.path.observed import find_proven_cause, find_same_cause, is_observation, name_namespace
+from bot.core.path.answer import PathHop, PathReport, format_hop
+from bot.core.path.observed import find_proven_cause, find_same_cause, is_observation, namespace_of_finding
 from bot.core.path.question import PathQuestion
-from bot.core.path.ranking import get_traits, measure_layer
+from bot.core.path.ranking import get_traits, layer_order
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.fingerprint import stable_scope
 from bot.core.report.order import WORST_FIRST
@@ -23,7 +23,7 @@ Traces = Mapping[str, tuple[PathQuestion, PathReport] | None]
 BGP_PORT = 179
 NO_ROUTE = "path-no-route"
 ROUTING_DAEMON = "path-routing-daemon"
-_SEEN_BY_REPLIES = {"path-answers-refused": NO_ROUTE, "path-answers-lost": "path-next-hop-silent"}
+_REPLY_EQUIVALENTS = {"path-answers-refused": NO_ROUTE, "path-answers-lost": "path-next-hop-silent"}
 """Findings that name the same item as another one, because it stops the replies instead of the requests."""
 _ITEM_KEYS = ("rule", "gateway")
 """Keys by which an observation can name the very item that a trace has found to be wrong."""
@@ -40,25 +40,25 @@ class _Depth(IntEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class _Placed:
+class _HostFinding:
     host: str
     finding: Finding
 
 
 @dataclass(frozen=True, slots=True)
 class _Trace:
-    followed: _Placed
+    origin: _HostFinding
     question: PathQuestion
     answer: PathReport
 
 
 @dataclass(frozen=True, slots=True)
-class _Proof(_Trace):
+class _ProvenTrace(_Trace):
     """A trace that ended at a proven cause."""
 
     hop: PathHop
     cause: Finding
-    superseded: list[_Placed] = field(default_factory=list)
+    superseded: list[_HostFinding] = field(default_factory=list)
     """The findings whose own traces stopped short of this cause."""
 
 
@@ -69,21 +69,21 @@ def link_causes(
 
     `addresses` are those of the inventory, by host.
     """
-    groups: dict[Hashable, list[_Proof]] = {}
+    groups: dict[Hashable, list[_ProvenTrace]] = {}
     for proof in _select_proofs(_list_traces(hosts, traces), addresses):
-        groups.setdefault(_identify(proof, addresses.values()), []).append(proof)
+        groups.setdefault(_cause_key(proof, addresses.values()), []).append(proof)
     if not groups:
         return hosts
     reports = {host.host: host for host in hosts}
-    roots: dict[str, _Placed] = {}
-    chosen: list[tuple[_Proof, _Placed]] = []
+    roots: dict[str, _HostFinding] = {}
+    proof_roots: list[tuple[_ProvenTrace, _HostFinding]] = []
     for proofs in groups.values():
         members = _list_members(proofs, reports, playbooks)
         root = min(members, key=lambda member: _rank(member, proofs))
         root = roots.get(root.finding.fingerprint, root)
         roots = {member.finding.fingerprint: root for member in members} | roots
-        chosen += [(proof, root) for proof in proofs if root.finding.severity is not Severity.INFO]
-    for proof, root in chosen:
+        proof_roots += [(proof, root) for proof in proofs if root.finding.severity is not Severity.INFO]
+    for proof, root in proof_roots:
         for symptom in (*proof.superseded, *_list_observations(proof, reports), *_list_rejections(proof, reports)):
             roots.setdefault(_find_local_root(symptom, reports[symptom.host]).finding.fingerprint, root)
     return _apply(hosts, roots)
@@ -93,31 +93,31 @@ def _list_traces(hosts: Sequence[HostReport], traces: Traces) -> Iterator[_Trace
     for host in hosts:
         for finding in host.findings:
             if trace := traces.get(finding.fingerprint):
-                placed, found = _Placed(host.host, finding), find_proven_cause(trace[1])
-                yield _Proof(placed, *trace, *found) if found else _Trace(placed, *trace)
+                host_finding, proven = _HostFinding(host.host, finding), find_proven_cause(trace[1])
+                yield _ProvenTrace(host_finding, *trace, *proven) if proven else _Trace(host_finding, *trace)
 
 
-def _select_proofs(traces: Iterable[_Trace], addresses: Mapping[str, str]) -> Sequence[_Proof]:
+def _select_proofs(traces: Iterable[_Trace], addresses: Mapping[str, str]) -> Sequence[_ProvenTrace]:
     """The traces with a proven cause that no other trace has explained further."""
-    proofs: list[_Proof] = []
+    proofs: list[_ProvenTrace] = []
     for trace in sorted(traces, key=_measure_depth):
         deeper = (proof for proof in proofs if _measure_depth(proof) < _measure_depth(trace))
         if better := next((proof for proof in deeper if _supersedes(proof, trace, addresses)), None):
-            better.superseded.append(trace.followed)
-        elif isinstance(trace, _Proof):
+            better.superseded.append(trace.origin)
+        elif isinstance(trace, _ProvenTrace):
             proofs.append(trace)
     return proofs
 
 
 def _measure_depth(trace: _Trace) -> _Depth:
-    if not isinstance(trace, _Proof):
+    if not isinstance(trace, _ProvenTrace):
         return _Depth.UNPROVEN
     if trace.question.port == BGP_PORT and get_traits(trace.cause).intent is not Intent.DOWNTIME:
         return _Depth.BGP_SESSION
     return _Depth.ROOT if get_traits(trace.cause).rank is Rank.ROOT else _Depth.CAUSE
 
 
-def _supersedes(proof: _Proof, trace: _Trace, addresses: Mapping[str, str]) -> bool:
+def _supersedes(proof: _ProvenTrace, trace: _Trace, addresses: Mapping[str, str]) -> bool:
     """Whether the cause that one trace has proven is also why another trace failed."""
     if _is_session_of(proof, trace) or _is_session_of(trace, proof) or _has_removed_route(proof, trace):
         return True
@@ -127,68 +127,68 @@ def _supersedes(proof: _Proof, trace: _Trace, addresses: Mapping[str, str]) -> b
         source,
     )
     # A container's address exists on many hosts.
-    return is_same_flow and bool(source) and any(hop.host == trace.followed.host for hop in proof.answer.hops)
+    return is_same_flow and bool(source) and any(hop.host == trace.origin.host for hop in proof.answer.hops)
 
 
-def _has_removed_route(proof: _Proof, trace: _Trace) -> bool:
+def _has_removed_route(proof: _ProvenTrace, trace: _Trace) -> bool:
     """The kernel deletes the routes of an interface that goes down or loses its address."""
-    if not isinstance(trace, _Proof) or _SEEN_BY_REPLIES.get(trace.cause.id, trace.cause.id) != NO_ROUTE:
+    if not isinstance(trace, _ProvenTrace) or _REPLY_EQUIVALENTS.get(trace.cause.id, trace.cause.id) != NO_ROUTE:
         return False
     is_below = get_traits(proof.cause).layer in (Layer.LINK, Layer.ADDRESS)
     names_interface = proof.cause.scope.get("interface") in trace.cause.summary.split()
-    return is_below and names_interface and name_hop(proof.hop) == name_hop(trace.hop)
+    return is_below and names_interface and format_hop(proof.hop) == format_hop(trace.hop)
 
 
 def _is_session_of(session: _Trace, routed: _Trace) -> bool:
-    if session.question.port != BGP_PORT or not isinstance(routed, _Proof) or routed.cause.id != ROUTING_DAEMON:
+    if session.question.port != BGP_PORT or not isinstance(routed, _ProvenTrace) or routed.cause.id != ROUTING_DAEMON:
         return False
     peers = (hop.host for hop in session.answer.hops if hop.role is not Role.ROUTER)
-    return routed.hop.host in (session.followed.host, *peers)
+    return routed.hop.host in (session.origin.host, *peers)
 
 
 def _find_source(question: PathQuestion, addresses: Mapping[str, str]) -> str:
     observed = question.observed.source if question.observed else ""
-    return observed or ("" if question.inside else addresses.get(question.host, ""))
+    return observed or ("" if question.namespace else addresses.get(question.host, ""))
 
 
-def _identify(proof: _Proof, addresses: Collection[str]) -> Hashable:
+def _cause_key(proof: _ProvenTrace, addresses: Collection[str]) -> Hashable:
     """A key that is equal for the traces that end at the same broken item, whatever their source and destination."""
     cause = proof.cause
-    silent = cause.scope.get("next_hop")
-    if get_traits(cause).layer is Layer.NEIGHBOR and silent in addresses:
-        return silent  # each neighbor of a dead host is the last hop of another trace
+    next_hop = cause.scope.get("next_hop")
+    if get_traits(cause).layer is Layer.NEIGHBOR and next_hop in addresses:
+        return next_hop  # each neighbor of a dead host is the last hop of another trace
     item = stable_scope(cause.scope)
     if get_traits(cause).layer is not Layer.CONNECTION:
         item.pop("to", None)
-    named = (str(cause.evidence.get(key)) for key in ("rule", "route"))
-    kind = _SEEN_BY_REPLIES.get(cause.id, cause.id)
-    return proof.hop.host, proof.hop.namespace, kind, str(sorted(item.items())), *named
+    item_names = (str(cause.evidence.get(key)) for key in ("rule", "route"))
+    kind = _REPLY_EQUIVALENTS.get(cause.id, cause.id)
+    return proof.hop.host, proof.hop.namespace, kind, str(sorted(item.items())), *item_names
 
 
 def _list_members(
-    proofs: Sequence[_Proof], reports: Mapping[str, HostReport], playbooks: Mapping[str, Playbook]
-) -> Sequence[_Placed]:
+    proofs: Sequence[_ProvenTrace], reports: Mapping[str, HostReport], playbooks: Mapping[str, Playbook]
+) -> Sequence[_HostFinding]:
     """The findings that report one cause: those that were followed to it, and that of the host at fault."""
-    found = [proof.followed for proof in proofs]
+    members = [proof.origin for proof in proofs]
     for proof in proofs:
-        own = reports[proof.hop.host].findings if proof.hop.host in reports else ()
-        if same := find_same_cause(proof.hop, proof.cause, own, playbooks):
-            found.append(_Placed(proof.hop.host, same))
-    return [_find_local_root(one, reports[one.host]) for one in found]
+        host_findings = reports[proof.hop.host].findings if proof.hop.host in reports else ()
+        if same_cause := find_same_cause(proof.hop, proof.cause, host_findings, playbooks):
+            members.append(_HostFinding(proof.hop.host, same_cause))
+    return [_find_local_root(member, reports[member.host]) for member in members]
 
 
-def _find_local_root(placed: _Placed, report: HostReport) -> _Placed:
-    causes = (one for one in report.findings if one.fingerprint == placed.finding.explained_by)
-    return _Placed(placed.host, next(causes, placed.finding))
+def _find_local_root(host_finding: _HostFinding, report: HostReport) -> _HostFinding:
+    causes = (finding for finding in report.findings if finding.fingerprint == host_finding.finding.explained_by)
+    return _HostFinding(host_finding.host, next(causes, host_finding.finding))
 
 
-def _rank(member: _Placed, proofs: Sequence[_Proof]) -> tuple[bool | int | str, ...]:
+def _rank(member: _HostFinding, proofs: Sequence[_ProvenTrace]) -> tuple[bool | int | str, ...]:
     """A sort key for the root. It does not depend on which host answered first, so that sweeps keep the same root."""
     finding = member.finding
-    questions = [proof.question for proof in proofs if proof.followed.finding.fingerprint == finding.fingerprint]
+    questions = [proof.question for proof in proofs if proof.origin.finding.fingerprint == finding.fingerprint]
     is_own_cause = not questions and not is_observation(finding)
     # Only a client can prove a fix with a new connection.
-    is_client = any(one.observed and one.observed.direction == "outbound" for one in questions)
+    is_client = any(question.observed and question.observed.direction == "outbound" for question in questions)
     return (
         finding.severity is Severity.INFO,
         not is_own_cause,
@@ -202,38 +202,41 @@ def _rank(member: _Placed, proofs: Sequence[_Proof]) -> tuple[bool | int | str, 
     )
 
 
-def _list_observations(proof: _Proof, reports: Mapping[str, HostReport]) -> Iterator[_Placed]:
+def _list_observations(proof: _ProvenTrace, reports: Mapping[str, HostReport]) -> Iterator[_HostFinding]:
     """The findings along a failing path that only report what its cause does to the traffic."""
     for hop in proof.answer.hops:
         for finding in reports[hop.host].findings if hop.host in reports else ():
             if finding.explained_by is None and is_observation(finding) and _follows_from(finding, hop, proof):
-                yield _Placed(hop.host, finding)
+                yield _HostFinding(hop.host, finding)
 
 
-def _list_rejections(proof: _Proof, reports: Mapping[str, HostReport]) -> Iterator[_Placed]:
+def _list_rejections(proof: _ProvenTrace, reports: Mapping[str, HostReport]) -> Iterator[_HostFinding]:
     """The observations, on any host, of servers that turn away a client whose address is proven to be wrong."""
     if get_traits(proof.cause).layer is not Layer.ADDRESS:
         return
-    wrong = str(proof.cause.evidence.get("present", "")).partition("/")[0]
+    wrong_address = str(proof.cause.evidence.get("present", "")).partition("/")[0]
     for report in reports.values():
         for finding in report.findings:
-            is_about_client = bool(wrong) and finding.evidence.get("top_client") == wrong
+            is_about_client = bool(wrong_address) and finding.evidence.get("top_client") == wrong_address
             if is_about_client and finding.explained_by is None and is_observation(finding):
-                yield _Placed(report.host, finding)
+                yield _HostFinding(report.host, finding)
 
 
-def _follows_from(observation: Finding, hop: PathHop, proof: _Proof) -> bool:
+def _follows_from(observation: Finding, hop: PathHop, proof: _ProvenTrace) -> bool:
     # No fault elsewhere causes a NIC's errors.
-    if observation.evidence.get("physical") or name_namespace(observation) != hop.namespace:
+    if observation.evidence.get("physical") or namespace_of_finding(observation) != hop.namespace:
         return False
     if observation.period:  # the fault may be newer, so only routing counters of its own namespace are attributed to it
         return hop == proof.hop and get_traits(observation).layer is get_traits(proof.cause).layer is Layer.ROUTE
-    known = {**observation.evidence, **observation.scope}
-    if any(key in known and known[key] == proof.cause.evidence.get(key) for key in _ITEM_KEYS) and hop == proof.hop:
+    attributes = {**observation.evidence, **observation.scope}
+    if (
+        any(key in attributes and attributes[key] == proof.cause.evidence.get(key) for key in _ITEM_KEYS)
+        and hop == proof.hop
+    ):
         return True
     layer = get_traits(observation).layer
     # A firewall that denies other traffic is another fault.
-    if "rule" in known or layer is None or measure_layer(layer) < measure_layer(get_traits(proof.cause).layer):
+    if "rule" in attributes or layer is None or layer_order(layer) < layer_order(get_traits(proof.cause).layer):
         return False
     port = observation.scope.get("port", proof.question.port)
     if port == BGP_PORT and proof.cause.id == ROUTING_DAEMON:
@@ -242,25 +245,28 @@ def _follows_from(observation: Finding, hop: PathHop, proof: _Proof) -> bool:
     return bool(port == proof.question.port) and not (is_for_endpoints and hop.role is Role.ROUTER)
 
 
-def _apply(hosts: Sequence[HostReport], roots: Mapping[str, _Placed]) -> Sequence[HostReport]:
+def _apply(hosts: Sequence[HostReport], roots: Mapping[str, _HostFinding]) -> Sequence[HostReport]:
     """A root is as severe as its worst symptom on another host, because notifications depend only on the root."""
     linked = {host.host: [_link(host.host, finding, roots) for finding in host.findings] for host in hosts}
     severities: dict[str | None, list[Severity]] = {}
-    for finding in (one for findings in linked.values() for one in findings if one.cause_host):
+    for finding in (finding for findings in linked.values() for finding in findings if finding.cause_host):
         severities.setdefault(finding.explained_by, []).append(finding.severity)
     result = []
     for host in hosts:
-        findings = [_raise_severity(one, severities.get(one.fingerprint, ())) for one in linked[host.host]]
+        findings = [_raise_severity(finding, severities.get(finding.fingerprint, ())) for finding in linked[host.host]]
         if tuple(findings) == host.findings:
             result.append(host)
             continue
-        statuses = [host.status, *(Status(one.severity) for one in findings if one.severity is not Severity.INFO)]
+        statuses = [
+            host.status,
+            *(Status(finding.severity) for finding in findings if finding.severity is not Severity.INFO),
+        ]
         update = {"findings": tuple(sort_findings(findings)), "status": min(statuses, key=WORST_FIRST.index)}
         result.append(host.model_copy(update=update))
     return result
 
 
-def _link(host: str, finding: Finding, roots: Mapping[str, _Placed]) -> Finding:
+def _link(host: str, finding: Finding, roots: Mapping[str, _HostFinding]) -> Finding:
     root = roots.get(finding.explained_by or finding.fingerprint)
     if root is None or root.finding.fingerprint == finding.fingerprint:
         return finding

@@ -7,31 +7,33 @@ from bot.core.errors import RequestError
 from bot.core.path.question import PathQuestion, parse_question
 from bot.core.report.report import Finding, Severity
 
-ENDS = ("to", "server", "remote", "real_server", "towards")
+DESTINATION_KEYS = ("to", "server", "remote", "real_server", "towards")
 """Keys of the scope or the evidence whose value is where connections go, as ADDRESS:PORT, or a list of those."""
-BEGINS = ("client", "namespace")
+SOURCE_KEYS = ("client", "namespace")
 """Keys whose value is the name of the network namespace where they begin."""
-NAMELESS = "net:["
+UNNAMED_NETNS_PREFIX = "net:["
 
 
 def find_question(host: str, finding: Finding) -> PathQuestion | None:
     """The question for the first connection that the finding names. None if it names none with a port."""
-    known = {**finding.evidence, **finding.scope}
+    attributes = {**finding.evidence, **finding.scope}
     if finding.severity is Severity.INFO:
         return None
-    place = next((str(known[key]) for key in BEGINS if key in known), "" if "netns" in known else "host")
-    if not place or place.startswith(NAMELESS):
+    namespace = next(
+        (str(attributes[key]) for key in SOURCE_KEYS if key in attributes), "" if "netns" in attributes else "host"
+    )
+    if not namespace or namespace.startswith(UNNAMED_NETNS_PREFIX):
         return None
-    begin = host if place == "host" else f"{host}/{place}"
-    udp = str(known.get("service", "")).endswith("/udp")
-    return next(_parse_ends(begin, [known.get(key) for key in ENDS], udp=udp), None)
+    source = host if namespace == "host" else f"{host}/{namespace}"
+    udp = str(attributes.get("service", "")).endswith("/udp")
+    return next(_parse_destinations(source, [attributes.get(key) for key in DESTINATION_KEYS], udp=udp), None)
 
 
-def _parse_ends(begin: str, values: list[Any], *, udp: bool) -> Iterator[PathQuestion]:
+def _parse_destinations(source: str, values: list[Any], *, udp: bool) -> Iterator[PathQuestion]:
     for value in values:
-        for end in value if isinstance(value, list | tuple) else [value]:
+        for destination in value if isinstance(value, list | tuple) else [value]:
             try:
-                question = parse_question(begin, end if isinstance(end, str) else "", udp=udp)
+                question = parse_question(source, destination if isinstance(destination, str) else "", udp=udp)
             except RequestError:
                 continue
             if question.port is not None and question.url is None:

@@ -7,9 +7,9 @@ from typing import Any
 
 from bot.core.change.command import NAME
 from bot.core.visit.probe import Probe
-from bot.core.visit.program import give_parameters
+from bot.core.visit.program import with_parameters
 
-MAX_KNOWN = 256
+MAX_KNOWN_ADDRESSES = 256
 """A Kubernetes node can have the addresses of thousands of Services, which would not fit into a request to the gate."""
 
 
@@ -45,14 +45,14 @@ class Flow:
     local: str = ""
 
 
-def join_known(addresses: Iterable[str], resolved: str) -> str:
+def join_known_addresses(addresses: Iterable[str], resolved: str) -> str:
     """The value of `Flow.known`. If there are too many addresses, the one that the name resolved to is kept."""
-    kept = sorted(addresses, key=lambda address: (address != resolved, address))[:MAX_KNOWN]
-    return " ".join(sorted(kept)) or "-"
+    selected = sorted(addresses, key=lambda address: (address != resolved, address))[:MAX_KNOWN_ADDRESSES]
+    return " ".join(sorted(selected)) or "-"
 
 
-def ask_about(probe: Probe[Any], flow: Flow) -> Probe[Any]:
+def bind_flow(probe: Probe[Any], flow: Flow) -> Probe[Any]:
     """The probe with this connection in the shell variables `$flow_to`, `$flow_port`, …"""
     if not re.fullmatch(NAME, flow.card):  # a container names its own interfaces; the probe can find this one itself
         flow = replace(flow, card="")
-    return give_parameters(probe, **{f"flow_{name}": value for name, value in asdict(flow).items()})
+    return with_parameters(probe, **{f"flow_{name}": value for name, value in asdict(flow).items()})

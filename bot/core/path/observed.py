@@ -4,7 +4,7 @@ import ipaddress
 from collections.abc import Iterable, Mapping
 
 from bot.core.hosts.host import Host, Inventory
-from bot.core.path.answer import PathHop, PathReport, PathStatus, find_steps, locate_cause, name_hop
+from bot.core.path.answer import PathHop, PathReport, PathStatus, format_hop, list_manual_steps, locate_cause
 from bot.core.path.internal import is_internal
 from bot.core.path.question import ObservedFlow, PathQuestion, Protocol, is_address
 from bot.core.path.ranking import PLAYBOOK, get_traits, is_certain
@@ -13,7 +13,7 @@ from bot.core.report.fingerprint import scopes_agree
 from bot.core.report.report import EvidenceUnit, Finding, Role, Severity
 from bot.core.report.traits import Intent, Layer, Rank
 
-FAILING = "connections-failing"
+CONNECTIONS_FAILING = "connections-failing"
 FAILING_QUERIES = {
     "dns-server-silent": "server",
     "dns-server-unreachable": "server",
@@ -22,57 +22,72 @@ FAILING_QUERIES = {
 """Findings about the visit's own DNS queries, each with the key of its scope that has the server's address."""
 FAILING_LOOKUPS = frozenset({"no-route", "gateway-silent"})
 """Findings about traffic that does not leave its namespace, so that no socket shows its destination."""
-FOLLOWED = frozenset({FAILING, *FAILING_QUERIES, *FAILING_LOOKUPS})
+TRACED_FINDINGS = frozenset({CONNECTIONS_FAILING, *FAILING_QUERIES, *FAILING_LOOKUPS})
 DNS_PORT = 53
 _SAME_FOR_ALL_CLIENTS = (Layer.LINK, Layer.ADDRESS, Layer.NEIGHBOR, Layer.CONNECTION)
 """Routes and firewall rules are missing here, because they can treat each source differently."""
 UNITS = {"broken_at": EvidenceUnit(label="Fails at"), "observations": EvidenceUnit(label="Checked")}
 
 
-def ask_about_finding(host: str, finding: Finding, *, may_connect: bool) -> PathQuestion | None:
+def question_for_finding(host: str, finding: Finding, *, may_connect: bool) -> PathQuestion | None:
     """The question that follows the connections of a finding. None for other findings, and for explained ones."""
     if finding.id in FAILING_QUERIES and not finding.explained_by:
-        return _ask_about_query(host, str(finding.scope.get(FAILING_QUERIES[finding.id])), may_connect=may_connect)
-    known = {**finding.evidence, **finding.scope}
-    known["source"] = known.get("source") or known.get("client")  # a closed port is one problem for all its clients
+        return _question_for_dns_query(
+            host, str(finding.scope.get(FAILING_QUERIES[finding.id])), may_connect=may_connect
+        )
+    attributes = {**finding.evidence, **finding.scope}
+    attributes["source"] = attributes.get("source") or attributes.get(
+        "client"
+    )  # a closed port is one problem for all its clients
     if (
-        finding.id != FAILING
+        finding.id != CONNECTIONS_FAILING
         or finding.explained_by
-        or not all(is_address(str(known.get(key))) for key in ("source", "to"))
+        or not all(is_address(str(attributes.get(key))) for key in ("source", "to"))
     ):
         return None
     observed = ObservedFlow(
-        known["kind"], known["direction"], known["source"], known["netns"], known["pid"], known["rejected_by"]
+        attributes["kind"],
+        attributes["direction"],
+        attributes["source"],
+        attributes["netns"],
+        attributes["pid"],
+        attributes["rejected_by"],
     )
-    inside = known["namespace"] if observed.pid else ""
+    source_namespace = attributes["namespace"] if observed.pid else ""
     return PathQuestion(
-        host, known["to"], known["port"], inside, Protocol(known["protocol"]), int(may_connect), observed=observed
+        host,
+        attributes["to"],
+        attributes["port"],
+        source_namespace,
+        Protocol(attributes["protocol"]),
+        int(may_connect),
+        observed=observed,
     )
 
 
-def _ask_about_query(host: str, server: str, *, may_connect: bool) -> PathQuestion | None:
+def _question_for_dns_query(host: str, server: str, *, may_connect: bool) -> PathQuestion | None:
     if not is_address(server):
         return None
     observed = ObservedFlow("dns", "outbound", source="", netns="", pid=0)
     return PathQuestion(host, server, DNS_PORT, "", Protocol.UDP, int(may_connect), observed=observed)
 
 
-def ask_about_routing(host: Host, finding: Finding, inventory: Inventory) -> PathQuestion | None:
+def question_for_routing(host: Host, finding: Finding, inventory: Inventory) -> PathQuestion | None:
     """A route lookup that may repeat a finding's failure, and sends nothing. None for other findings.
 
     It is for the host of the inventory with the least similar address, which is the likeliest to need a gateway.
     """
     if finding.id not in FAILING_LOOKUPS or ":" in finding.scope.get("gateway", ""):
         return None
-    namespace = name_namespace(finding)
-    inside = "" if namespace == "host" else namespace
-    others = [one for one in inventory.hosts.values() if inside or one.name != host.name]
-    addresses = [address for one in others if (address := _parse_ipv4(one.address))]
+    namespace = namespace_of_finding(finding)
+    source_namespace = "" if namespace == "host" else namespace
+    others = [other for other in inventory.hosts.values() if source_namespace or other.name != host.name]
+    addresses = [address for other in others if (address := _parse_ipv4(other.address))]
     if not addresses:
         return None
-    near = int(_parse_ipv4(finding.scope.get("gateway", host.address)) or 0)
-    farthest = max(addresses, key=lambda address: int(address) ^ near)
-    return PathQuestion(host.name, str(farthest), inside=inside, attempts=0)
+    reference = int(_parse_ipv4(finding.scope.get("gateway", host.address)) or 0)
+    farthest = max(addresses, key=lambda address: int(address) ^ reference)
+    return PathQuestion(host.name, str(farthest), namespace=source_namespace, attempts=0)
 
 
 def _parse_ipv4(text: str) -> ipaddress.IPv4Address | None:
@@ -80,7 +95,7 @@ def _parse_ipv4(text: str) -> ipaddress.IPv4Address | None:
     return address if isinstance(address, ipaddress.IPv4Address) and not address.is_loopback else None
 
 
-def name_namespace(finding: Finding) -> str:
+def namespace_of_finding(finding: Finding) -> str:
     return str(finding.evidence.get("namespace") or finding.scope.get("router") or "host")
 
 
@@ -89,63 +104,63 @@ def is_observation(finding: Finding) -> bool:
     return finding.playbook != PLAYBOOK and get_traits(finding).rank in (Rank.SYMPTOM, Rank.FALLBACK)
 
 
-def find_proven_cause(answer: PathReport) -> tuple[PathHop, Finding] | None:
+def find_proven_cause(report: PathReport) -> tuple[PathHop, Finding] | None:
     """The cause and its hop, unless the trace ended at a guess or an observation."""
-    found = locate_cause(answer)
-    if found is None or is_observation(found[1]):
+    located = locate_cause(report)
+    if located is None or is_observation(located[1]):
         return None
-    return found if is_certain(found[1]) or found[1].playbook != PLAYBOOK else None
+    return located if is_certain(located[1]) or located[1].playbook != PLAYBOOK else None
 
 
-def is_shared_cause(asked: PathQuestion, answer: PathReport, other: PathQuestion) -> bool:
+def is_shared_cause(traced: PathQuestion, report: PathReport, other: PathQuestion) -> bool:
     """Whether the cause that one trace has proven also stops another flow."""
-    found = find_proven_cause(answer)
-    if found is None or asked.observed is None or other.observed is None or other.endpoint != asked.endpoint:
+    located = find_proven_cause(report)
+    if located is None or traced.observed is None or other.observed is None or other.endpoint != traced.endpoint:
         return False
-    hop, cause = found
-    before = [name_hop(one) for one in answer.hops[: answer.hops.index(hop)]]
-    if other.observed.source and other.observed.source == asked.observed.source and other.begin in before:
+    hop, cause = located
+    earlier_hops = [format_hop(hop) for hop in report.hops[: report.hops.index(hop)]]
+    if other.observed.source and other.observed.source == traced.observed.source and other.source in earlier_hops:
         return True
     if get_traits(cause).layer not in _SAME_FOR_ALL_CLIENTS:
         return False
     # The address of a container or of loopback leads somewhere else on each host.
-    is_on_server = hop.role is Role.SERVER and hop.namespace == "host" and hop.host != asked.host
-    return other.begin in before or is_on_server
+    is_on_server = hop.role is Role.SERVER and hop.namespace == "host" and hop.host != traced.host
+    return other.source in earlier_hops or is_on_server
 
 
-def add_path(finding: Finding, question: PathQuestion, answer: PathReport) -> Finding | None:
+def add_path(finding: Finding, question: PathQuestion, report: PathReport) -> Finding | None:
     """The finding with the cause, or else with what was ruled out. None if a test showed that nothing is failing."""
-    found = locate_cause(answer)
-    if finding.id != FAILING and find_proven_cause(answer) is None:
+    located = locate_cause(report)
+    if finding.id != CONNECTIONS_FAILING and find_proven_cause(report) is None:
         return finding
     suspected_dns = finding.scope.get("kind") == "dns" and finding.severity is Severity.INFO
-    if suspected_dns and answer.status is PathStatus.OK:
+    if suspected_dns and report.status is PathStatus.OK:
         return None
     if suspected_dns and question.attempts:
         finding = finding.model_copy(update={"severity": Severity.WARNING})
-    if found is None:
-        checked = answer.observations
-        if not checked and answer.status is PathStatus.OK:
-            checked = ("A new connection works.",)
+    if located is None:
+        observations = report.observations
+        if not observations and report.status is PathStatus.OK:
+            observations = ("A new connection works.",)
         return finding.model_copy(
             update={
-                "cause": " ".join((finding.cause, "The cause is not known.", *checked)),
-                "evidence": {**finding.evidence, "observations": list(checked)},
+                "cause": " ".join((finding.cause, "The cause is not known.", *observations)),
+                "evidence": {**finding.evidence, "observations": list(observations)},
                 "units": {**finding.units, **UNITS},
-                "by_hand": find_steps(answer) or finding.by_hand,
+                "by_hand": list_manual_steps(report) or finding.by_hand,
             }
         )
-    hop, cause = found
-    elsewhere = hop.host != question.host
+    hop, cause = located
+    on_other_host = hop.host != question.host
     unknown = "the cause is unknown. " if get_traits(cause).rank is Rank.FALLBACK else ""
-    steps = (step if elsewhere else step.model_copy(update={"on": ""}) for step in find_steps(answer))
+    steps = (step if on_other_host else step.model_copy(update={"on": ""}) for step in list_manual_steps(report))
     return finding.model_copy(
         update={
-            "severity": _judge_severity(finding, cause, elsewhere=elsewhere),
-            "summary": f"{finding.summary}: {unknown}{name_hop(hop)} {cause.summary}",
+            "severity": _evaluate_severity(finding, cause, on_other_host=on_other_host),
+            "summary": f"{finding.summary}: {unknown}{format_hop(hop)} {cause.summary}",
             "cause": cause.cause,
-            "short": f"{hop.host}: {cause.short}" if elsewhere else cause.short,
-            "evidence": {**cause.evidence, **finding.evidence, "broken_at": name_hop(hop), "path_finding": cause.id},
+            "short": f"{hop.host}: {cause.short}" if on_other_host else cause.short,
+            "evidence": {**cause.evidence, **finding.evidence, "broken_at": format_hop(hop), "path_finding": cause.id},
             "units": {
                 **finding.units,
                 **UNITS,
@@ -153,21 +168,21 @@ def add_path(finding: Finding, question: PathQuestion, answer: PathReport) -> Fi
                 **_omit(cause.units, finding.units),
             },
             "by_hand": tuple(steps),
-            "through": (hop.host,) if elsewhere else (),
+            "through": (hop.host,) if on_other_host else (),
         }
     )
 
 
-def _judge_severity(finding: Finding, cause: Finding, *, elsewhere: bool) -> Severity:
+def _evaluate_severity(finding: Finding, cause: Finding, *, on_other_host: bool) -> Severity:
     """Failing connections are critical if their cause is a misconfiguration, however few they are."""
     intent = get_traits(cause).intent
-    if finding.id != FAILING or not is_certain(cause) or intent is Intent.DOWNTIME:
+    if finding.id != CONNECTIONS_FAILING or not is_certain(cause) or intent is Intent.DOWNTIME:
         return finding.severity
     if intent is not Intent.POLICY:
         return Severity.CRITICAL
     if finding.severity is Severity.INFO and not is_internal(finding.scope["to"]):
         return finding.severity  # an egress policy is meant to stop the occasional update check
-    if not elsewhere:
+    if not on_other_host:
         return Severity.CRITICAL
     # A rule for this traffic was written on purpose. A default that catches it may only lack an exception.
     rule, route = str(cause.evidence.get("rule")), str(cause.evidence.get("route"))
@@ -175,8 +190,8 @@ def _judge_severity(finding: Finding, cause: Finding, *, elsewhere: bool) -> Sev
     return Severity.WARNING if is_default and finding.severity is Severity.INFO else finding.severity
 
 
-def _omit(units: Mapping[str, EvidenceUnit], known: Mapping[str, EvidenceUnit]) -> Mapping[str, EvidenceUnit]:
-    return {key: unit for key, unit in units.items() if key not in known}
+def _omit(units: Mapping[str, EvidenceUnit], existing: Mapping[str, EvidenceUnit]) -> Mapping[str, EvidenceUnit]:
+    return {key: unit for key, unit in units.items() if key not in existing}
 
 
 def find_same_cause(
@@ -186,9 +201,9 @@ def find_same_cause(
     for finding in findings:
         check = next(check for check in playbooks[finding.playbook].checks if check.id == finding.id)
         # Interface names repeat in each namespace, so an interface without one is the host's.
-        place = finding.evidence.get("namespace", "host" if "interface" in finding.scope else hop.namespace)
-        same_place = place == hop.namespace
-        named = cause.id in (finding.id, *check.explains) and scopes_agree(finding.scope, cause.scope)
-        if named and same_place and finding.severity is not Severity.INFO:
+        namespace = finding.evidence.get("namespace", "host" if "interface" in finding.scope else hop.namespace)
+        same_namespace = namespace == hop.namespace
+        names_cause = cause.id in (finding.id, *check.explains) and scopes_agree(finding.scope, cause.scope)
+        if names_cause and same_namespace and finding.severity is not Severity.INFO:
             return finding
     return None

@@ -7,13 +7,13 @@ from dataclasses import dataclass
 from bot.core.path.packet_filter import TCP, UDP, Leg
 
 IPV4, IPV6, ARP = 0x0800, 0x86DD, 0x0806
-SENT = 4
+PACKET_OUTGOING = 4
 """The kernel's type of a packet that its host sends. The others come in."""
 
 SYN, RST, ACK = 2, 4, 16
-CONNECT = "SYN"
-ACCEPT = "SYN-ACK"
-REFUSE = "RST"
+SYN_PACKET = "SYN"
+SYN_ACK_PACKET = "SYN-ACK"
+RST_PACKET = "RST"
 DATA = "data"
 DATAGRAM = "a datagram"
 ERROR = "an error"
@@ -38,7 +38,7 @@ class CapturedPacket:
 
     at: int
     """Nanoseconds since 1970, by the clock of that host."""
-    card: str
+    interface: str
     kind: int
     """The kernel's type of packet: 0 for this host, 1 and 2 for many, 3 for others, 4 sent by it."""
     ethertype: int
@@ -48,34 +48,34 @@ class CapturedPacket:
     headers: bytes
 
     @property
-    def sent(self) -> bool:
+    def is_outgoing(self) -> bool:
         """Whether the host sends it by this interface; otherwise it comes in."""
-        return self.kind == SENT
+        return self.kind == PACKET_OUTGOING
 
     @property
     def length(self) -> int:
         """How long the whole packet was, by its IP header."""
         match self.headers[0] >> 4 if self.headers else 0:
             case 4:
-                whole = int.from_bytes(self.headers[2:4])
+                total = int.from_bytes(self.headers[2:4])
             case 6:
-                whole = 40 + int.from_bytes(self.headers[4:6])
+                total = 40 + int.from_bytes(self.headers[4:6])
             case _:
-                whole = 0
-        return max(whole, len(self.headers))
+                total = 0
+        return max(total, len(self.headers))
 
 
 @dataclass(frozen=True, slots=True)
 class PacketKind:
-    """What a packet is. `forth` is whether it goes to the server. Equal keys mean the same packet on several hosts."""
+    """What a packet is. `to_server` is whether it goes to the server. Equal keys mean the same packet on several hosts."""
 
-    what: str
-    forth: bool
+    label: str
+    to_server: bool
     key: tuple[object, ...]
     data: range = range(0)
     """Numbers of the bytes of payload that it had."""
     detail: str = ""
-    opens: int | None = None
+    initial_sequence: int | None = None
     """The initial sequence number of its connection, for a SYN or SYN-ACK."""
 
 
@@ -88,63 +88,73 @@ def read_packet(packet: CapturedPacket, legs: Collection[Leg]) -> PacketKind | N
 
 
 def _read_arp(headers: bytes) -> PacketKind:
-    asks = headers[7] == 1
-    about = headers[24:28] if asks else headers[14:18]
+    is_request = headers[7] == 1
+    address = headers[24:28] if is_request else headers[14:18]
     return PacketKind(
-        NEIGHBOR_REQUEST if asks else NEIGHBOR_REPLY, asks, (headers,), detail=str(ipaddress.ip_address(about))
+        NEIGHBOR_REQUEST if is_request else NEIGHBOR_REPLY,
+        is_request,
+        (headers,),
+        detail=str(ipaddress.ip_address(address)),
     )
 
 
 def _read_ip(packet: CapturedPacket, legs: Collection[Leg]) -> PacketKind | None:
     headers = packet.headers
-    source, to, protocol, rest, ident = _split_ip(headers)
+    source, to, protocol, rest, ip_id = _split_ip(headers)
     if protocol in (1, 58):
         return _read_icmp(protocol, source, rest, legs)
     if protocol not in (TCP, UDP):
         return None
     source_port, to_port = int.from_bytes(rest[:2]), int.from_bytes(rest[2:4])
-    forth = Leg(source, to, to_port) in legs
-    if not forth and Leg(to, source, source_port) not in legs:
+    to_server = Leg(source, to, to_port) in legs
+    if not to_server and Leg(to, source, source_port) not in legs:
         return None
     if protocol == UDP:
         length = int.from_bytes(rest[4:6])
-        return PacketKind(DATAGRAM, forth, (forth, ident, length))
+        return PacketKind(DATAGRAM, to_server, (to_server, ip_id, length))
     sequence, flags = int.from_bytes(rest[4:8]), rest[13]
     payload = packet.length - (len(headers) - len(rest)) - (rest[12] >> 4) * 4
-    what = _name_segment(flags, payload)
-    data = range(sequence, sequence + payload) if what == DATA else range(0)
-    answered = int.from_bytes(rest[8:12])
-    opens = {CONNECT: sequence, ACCEPT: (answered - 1) % 2**32}.get(what)
-    return PacketKind(what, forth, (forth, what, sequence, answered, ident), data, opens=opens)
+    label = _classify_segment(flags, payload)
+    data = range(sequence, sequence + payload) if label == DATA else range(0)
+    ack_number = int.from_bytes(rest[8:12])
+    initial_sequence = {SYN_PACKET: sequence, SYN_ACK_PACKET: (ack_number - 1) % 2**32}.get(label)
+    return PacketKind(
+        label, to_server, (to_server, label, sequence, ack_number, ip_id), data, initial_sequence=initial_sequence
+    )
 
 
-def _name_segment(flags: int, payload: int) -> str:
+def _classify_segment(flags: int, payload: int) -> str:
     if flags & SYN:
-        return ACCEPT if flags & ACK else CONNECT
+        return SYN_ACK_PACKET if flags & ACK else SYN_PACKET
     if flags & RST:
-        return REFUSE
+        return RST_PACKET
     return DATA if payload > 0 else ""
 
 
 def _read_icmp(protocol: int, source: str, rest: bytes, legs: Collection[Leg]) -> PacketKind | None:
     kind, code = rest[0], rest[1]
     if protocol == 58 and kind in (135, 136):  # noqa: PLR2004 - a question about a neighbour, and the answer
-        asks = kind == 135  # noqa: PLR2004
+        is_request = kind == 135  # noqa: PLR2004
         return PacketKind(
-            NEIGHBOR_REQUEST if asks else NEIGHBOR_REPLY, asks, (rest,), detail=str(ipaddress.ip_address(rest[8:24]))
+            NEIGHBOR_REQUEST if is_request else NEIGHBOR_REPLY,
+            is_request,
+            (rest,),
+            detail=str(ipaddress.ip_address(rest[8:24])),
         )
-    begin, _, _, quoted, ident = _split_ip(rest[8:])
+    quoted_source, _, _, quoted, ip_id = _split_ip(rest[8:])
     # an error about a packet to the server goes back
-    forth = not any(leg.source == begin and leg.port == int.from_bytes(quoted[2:4]) for leg in legs)
-    words = (IPV6_ERRORS if protocol == 58 else ERRORS).get((kind, code), f"ICMP {kind}/{code}")  # noqa: PLR2004
-    return PacketKind(ERROR, forth, (source, kind, code, ident, quoted[4:8]), detail=f'{source} sends ICMP "{words}"')
+    to_server = not any(leg.source == quoted_source and leg.port == int.from_bytes(quoted[2:4]) for leg in legs)
+    description = (IPV6_ERRORS if protocol == 58 else ERRORS).get((kind, code), f"ICMP {kind}/{code}")  # noqa: PLR2004
+    return PacketKind(
+        ERROR, to_server, (source, kind, code, ip_id, quoted[4:8]), detail=f'{source} sends ICMP "{description}"'
+    )
 
 
 def _split_ip(headers: bytes) -> tuple[str, str, int, bytes, int]:
     """Source, destination, protocol, what follows the header, and the packet's number (IPv4 only)."""
     if headers[0] >> 4 == 6:  # noqa: PLR2004
-        source, to, protocol, length, ident = headers[8:24], headers[24:40], headers[6], 40, 0
+        source, to, protocol, length, ip_id = headers[8:24], headers[24:40], headers[6], 40, 0
     else:
         source, to, protocol = headers[12:16], headers[16:20], headers[9]
-        length, ident = (headers[0] & 15) * 4, int.from_bytes(headers[4:6])
-    return str(ipaddress.ip_address(source)), str(ipaddress.ip_address(to)), protocol, headers[length:], ident
+        length, ip_id = (headers[0] & 15) * 4, int.from_bytes(headers[4:6])
+    return str(ipaddress.ip_address(source)), str(ipaddress.ip_address(to)), protocol, headers[length:], ip_id

@@ -121,7 +121,7 @@ def _is_protocol(family: _Family, protocol: int) -> Sequence[Instruction]:
 
 
 def _is_address(load: int, at: int, words: Sequence[int]) -> Sequence[Instruction]:
-    return [one for number, word in enumerate(words) for one in _is(load, at + 4 * number, word)]
+    return [item for number, word in enumerate(words) for item in _is(load, at + 4 * number, word)]
 
 
 def _is(load: int, at: int, *values: int, mask: int = 0) -> Sequence[Instruction]:

@@ -17,24 +17,30 @@ _TAGGED = (0x8100, 0x88A8)
 """Ethertypes of packets with a VLAN tag. The kernel gives them without it."""
 
 
-def write_pcapng(places: Sequence[HostCapture], comment: str) -> bytes:
+def write_pcapng(captures: Sequence[HostCapture], comment: str) -> bytes:
     """The packets of all places in one file, in the order of their times."""
-    cards = list(dict.fromkeys((place.name, packet.card) for place in places for packet in place.packets))
-    numbers = {card: number for number, card in enumerate(cards)}
-    notes = {place.name: place.clock_note for place in places}
+    interfaces = list(
+        dict.fromkeys((capture.name, packet.interface) for capture in captures for packet in capture.packets)
+    )
+    interface_ids = {interface: number for number, interface in enumerate(interfaces)}
+    notes = {capture.name: capture.clock_note for capture in captures}
     blocks = [
         _write_block(_SECTION, struct.pack("<IHHq", 0x1A2B3C4D, 1, 0, -1), {_COMMENT: comment, _PROGRAM: "netdiag"})
     ]
-    for name, card in cards:
-        head = struct.pack("<HHI", _LINKTYPE_LINUX_SLL, 0, 0)
-        options: Mapping[int, str | bytes] = {_NAME: f"{name} {card}", _RESOLUTION: b"\x09", _COMMENT: notes[name]}
-        blocks.append(_write_block(_INTERFACE, head, options))
-    rows = [(packet.at, numbers[place.name, packet.card], packet) for place in places for packet in place.packets]
+    for name, interface in interfaces:
+        header = struct.pack("<HHI", _LINKTYPE_LINUX_SLL, 0, 0)
+        options: Mapping[int, str | bytes] = {_NAME: f"{name} {interface}", _RESOLUTION: b"\x09", _COMMENT: notes[name]}
+        blocks.append(_write_block(_INTERFACE, header, options))
+    rows = [
+        (packet.at, interface_ids[capture.name, packet.interface], packet)
+        for capture in captures
+        for packet in capture.packets
+    ]
     for at, number, packet in sorted(rows, key=lambda row: row[:2]):
         link = _write_link_header(packet)
         size = len(link) + len(packet.headers)
-        head = struct.pack("<IIIII", number, at >> 32, at & 0xFFFFFFFF, size, len(link) + packet.length)
-        blocks.append(_write_block(_PACKET, head + _pad(link + packet.headers), {}))
+        header = struct.pack("<IIIII", number, at >> 32, at & 0xFFFFFFFF, size, len(link) + packet.length)
+        blocks.append(_write_block(_PACKET, header + _pad(link + packet.headers), {}))
     return b"".join(blocks)
 
 

@@ -11,7 +11,7 @@ from bot.core.hosts.host import Host
 from bot.core.hosts.url import DEFAULT_PORTS, Url, hide_secrets, is_url, parse_url
 from bot.core.text import sanitize_text
 
-ATTEMPTS = 6
+DEFAULT_ATTEMPTS = 6
 """Six attempts show a dead half of the servers with a probability of 98 %."""
 MAX_ATTEMPTS = 30
 MAX_PORT = 65_535
@@ -44,16 +44,16 @@ class ObservedFlow:
 class PathQuestion:
     """Does a connection get from `host` to `destination`? Without a port, only routes and rules are checked.
 
-    `inside` is the pod, container or namespace on that host where it begins; "" is the host itself. `destination` is an
+    `namespace` is the pod, container or namespace on that host where it begins; "" is the host itself. `destination` is an
     address or a name, as typed.
     """
 
     host: str
     destination: str
     port: int | None = None
-    inside: str = ""
+    namespace: str = ""
     protocol: Protocol = Protocol.TCP
-    attempts: int = ATTEMPTS
+    attempts: int = DEFAULT_ATTEMPTS
     capture: bool = False
     """Whether the headers of its packets are captured on each hop."""
     address: str = ""
@@ -64,14 +64,14 @@ class PathQuestion:
     """The URL to request once the connection works."""
 
     @property
-    def end(self) -> str:
+    def target(self) -> str:
         """The URL without its query string, or else `endpoint`."""
         return str(self.url) if self.url else self.endpoint
 
     @property
-    def storable_end(self) -> str:
+    def storable_target(self) -> str:
         """What can be tested again later. A query string is never stored, and without it the URL is another request."""
-        return self.endpoint if self.url and self.url.query else self.end
+        return self.endpoint if self.url and self.url.query else self.target
 
     @property
     def endpoint(self) -> str:
@@ -82,35 +82,35 @@ class PathQuestion:
         return f"{name}:{self.port}" + ("/udp" if self.protocol is Protocol.UDP else "")
 
     @property
-    def typed_end(self) -> str:
+    def target_arguments(self) -> str:
         """The arguments after FROM: `db-1:5432`, `db-1:5432 capture`."""
-        return f"{self.end} {CAPTURE}" if self.capture else self.end
+        return f"{self.target} {CAPTURE}" if self.capture else self.target
 
     @property
-    def begin(self) -> str:
+    def source(self) -> str:
         """Where it begins: `web-1`, `node-3/web/shop`."""
-        return f"{self.host}/{self.inside}" if self.inside else self.host
+        return f"{self.host}/{self.namespace}" if self.namespace else self.host
 
 
 def parse_question(
-    begin: str, end: str, *, udp: bool = False, attempts: int = ATTEMPTS, capture: bool = False
+    source: str, target: str, *, udp: bool = False, attempts: int = DEFAULT_ATTEMPTS, capture: bool = False
 ) -> PathQuestion:
     """Parse `FROM` and `TO[:PORT[/udp]] [capture]`, where TO may be a URL. Raises RequestError."""
-    host, _, inside = begin.strip().partition("/")
+    host, _, namespace = source.strip().partition("/")
     if not host:
         raise RequestError("the source host is missing. Usage: netdiag path FROM TO:PORT, for example web-1 db-1:5432")
-    end, _, word = end.strip().partition(" ")
+    target, _, word = target.strip().partition(" ")
     if word.strip().lower().lstrip("-") == CAPTURE:
         capture = True
     elif word:
-        end = f"{end} {word}"
-    url = parse_url(end) if is_url(end) else None
-    end = url.authority if url else end
-    place, slash, protocol = end.rpartition("/")
+        target = f"{target} {word}"
+    url = parse_url(target) if is_url(target) else None
+    target = url.authority if url else target
+    endpoint, slash, protocol = target.rpartition("/")
     if slash and protocol.lower() in tuple(Protocol):
-        end = place
+        target = endpoint
         udp = udp or protocol.lower() == Protocol.UDP
-    destination, port = _split_port(end.strip())
+    destination, port = _split_port(target.strip())
     if url:
         _check_url(url, destination, udp=udp)
         port = port or DEFAULT_PORTS[url.scheme]
@@ -119,7 +119,7 @@ def parse_question(
     if not 1 <= attempts <= MAX_ATTEMPTS:
         raise RequestError(f"the number of attempts must be between 1 and {MAX_ATTEMPTS}, not {attempts}")
     transport = Protocol.UDP if udp else Protocol.TCP
-    return PathQuestion(host, destination, port, inside, transport, attempts, capture, url=url)
+    return PathQuestion(host, destination, port, namespace, transport, attempts, capture, url=url)
 
 
 def _check_url(url: Url, destination: str, *, udp: bool) -> None:
@@ -131,21 +131,21 @@ def _check_url(url: Url, destination: str, *, udp: bool) -> None:
         raise RequestError("in a URL, brackets belong around an IPv6 address and nowhere else: http://[fd00::5]/")
 
 
-def _split_port(end: str) -> tuple[str, int | None]:
-    shown = sanitize_text(hide_secrets(end), 80)
-    if end.startswith("["):
-        name, bracket, rest = end[1:].partition("]")
+def _split_port(target: str) -> tuple[str, int | None]:
+    safe_text = sanitize_text(hide_secrets(target), 80)
+    if target.startswith("["):
+        name, bracket, rest = target[1:].partition("]")
         if not bracket or rest[:1] not in ("", ":"):
-            raise RequestError(f"{shown}: write an IPv6 address with its port as [fd00::5]:443")
+            raise RequestError(f"{safe_text}: write an IPv6 address with its port as [fd00::5]:443")
         port = rest[1:] if rest else None
-    elif is_address(end):
-        return end, None
+    elif is_address(target):
+        return target, None
     else:
-        name, colon, rest = end.rpartition(":")
-        name, port = (name, rest) if colon else (end, None)
+        name, colon, rest = target.rpartition(":")
+        name, port = (name, rest) if colon else (target, None)
     if not (is_address(name) or _NAME.fullmatch(name) or (OBJECT_NAME.fullmatch(name) and name[0].isalpha())):
         raise RequestError(
-            f'"{shown}" is neither a host nor an address: write db-1:5432, 192.0.2.7:443 or [fd00::5]:443'
+            f'"{safe_text}" is neither a host nor an address: write db-1:5432, 192.0.2.7:443 or [fd00::5]:443'
         )
     if port is None:
         return name, None
@@ -156,7 +156,7 @@ def _split_port(end: str) -> tuple[str, int | None]:
     return name, int(port)
 
 
-def locate_host(host: Host) -> str:
+def reachable_address(host: Host) -> str:
     """The address or name at which other hosts reach this one. Its `address` may be an alias that only ssh knows."""
     return host.address if is_address(host.address) or _NAME.fullmatch(host.address) else host.name
 

@@ -38,15 +38,17 @@ def list_findings(hops: Sequence[PathHop]) -> Iterator[tuple[PathHop, Finding]]:
     return ((hop, finding) for hop in hops for finding in hop.details)
 
 
-def find_cause(hops: Sequence[PathHop], among: Collection[str] = ()) -> tuple[PathHop | None, Finding | None]:
+def find_cause(hops: Sequence[PathHop], finding_ids: Collection[str] = ()) -> tuple[PathHop | None, Finding | None]:
     """The best-ranked finding and its hop. Of equals, the one nearest to the client wins.
 
-    `among` are the IDs of the findings that count; all if it is empty.
+    `finding_ids` are the IDs of the findings that count; all if it is empty.
     """
     candidates = [
         (hop, finding)
         for hop, finding in list_findings(hops)
-        if finding.severity is not Severity.INFO and finding.explained_by is None and (not among or finding.id in among)
+        if finding.severity is not Severity.INFO
+        and finding.explained_by is None
+        and (not finding_ids or finding.id in finding_ids)
     ]
     if not candidates:
         return None, None
@@ -56,17 +58,17 @@ def find_cause(hops: Sequence[PathHop], among: Collection[str] = ()) -> tuple[Pa
 
 def find_cause_despite(outcome: Outcome, hops: Sequence[PathHop]) -> tuple[PathHop | None, Finding | None]:
     """Like `find_cause`, among the findings that hold although the test connections had this outcome."""
-    among = {finding.id for _, finding in list_findings(hops) if outcome in get_traits(finding).consistent_with}
-    if not among:
+    finding_ids = {finding.id for _, finding in list_findings(hops) if outcome in get_traits(finding).consistent_with}
+    if not finding_ids:
         return None, None
-    return find_cause(hops, among)
+    return find_cause(hops, finding_ids)
 
 
 def _rank(finding: Finding) -> tuple[int, ...]:
     """A sort key: each condition that is true moves the finding back, and the first matters most."""
     traits = get_traits(finding)
     rank = traits.rank
-    depth = measure_layer(traits.layer if rank is Rank.ROOT else None)
+    depth = layer_order(traits.layer if rank is Rank.ROOT else None)
     return not is_certain(finding), rank is Rank.FALLBACK, finding.playbook != PLAYBOOK, rank is Rank.SYMPTOM, depth
 
 
@@ -89,9 +91,9 @@ def _explains(cause: Finding, symptom: Finding) -> bool:
 def _measure_depth(finding: Finding) -> int:
     """A sort key: the lowest layer first. A wrong name precedes all, because it led to the wrong path."""
     layer = get_traits(finding).layer
-    return -1 if layer is Layer.NAME else measure_layer(layer)
+    return -1 if layer is Layer.NAME else layer_order(layer)
 
 
-def measure_layer(layer: Layer | None) -> int:
+def layer_order(layer: Layer | None) -> int:
     """A sort key: the lowest layer first, and none last."""
     return list(Layer).index(layer) if layer else len(Layer)

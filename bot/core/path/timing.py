@@ -13,7 +13,7 @@ class Phase(NamedTuple):
 
     label: str
     text: str
-    stands_out: bool
+    is_notable: bool
     """Whether the request failed in this phase, or else spent the most time in it."""
 
 
@@ -35,9 +35,9 @@ def list_phases(request: PathRequest) -> Sequence[Phase]:
     }
     reached = {name: (label, time) for name, (label, time) in phases.items() if time is not None}
     notable = request.failed_in or max(reached, key=lambda name: reached[name][1])
-    listed = []
+    result = []
     for name, (label, time) in reached.items():
         text = f"failed after {format_milliseconds(time)}" if name == request.failed_in else format_milliseconds(time)
         is_notable = name == notable and (request.failed_in is not None or time >= NOTABLE_MS)
-        listed.append(Phase(label, text, is_notable))
-    return listed
+        result.append(Phase(label, text, is_notable))
+    return result

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from statistics import median_high
 
 from bot.core.durations import format_exact_duration
-from bot.core.path.answer import HopState, PathAttempts, PathCause, PathHop, PathStatus, SummaryParts, name_hop
+from bot.core.path.answer import HopState, PathAttempts, PathCause, PathHop, PathStatus, SummaryParts, format_hop
 from bot.core.path.question import PathQuestion
 from bot.core.path.ranking import (
     PLAYBOOK,
@@ -22,7 +22,7 @@ from bot.core.report.traits import Outcome, Premise, Rank
 
 SLOW_MS = 900.0
 """A lost SYN costs a second, which is far longer than a healthy handshake."""
-REACHED = frozenset({"answered", "connected", "closed"})
+REACHED_OUTCOMES = frozenset({"answered", "connected", "closed"})
 """Outcomes of attempts that reached the server."""
 
 OUTCOME_TEXTS = {
@@ -77,105 +77,107 @@ class _Explanation:
 
 
 _UNEXPLAINED = _Explanation()
-_Judgement = tuple[PathStatus, SummaryParts, _Explanation]
+_Evaluation = tuple[PathStatus, SummaryParts, _Explanation]
 
 
-def judge_path(
-    question: PathQuestion, tried: Sequence[AttemptResult], hops: Sequence[PathHop], *, arrives: bool
+def evaluate_path(
+    question: PathQuestion, results: Sequence[AttemptResult], hops: Sequence[PathHop], *, reached_destination: bool
 ) -> Verdict:
     """Judge a path by its attempts, or without a port by the findings of its hops.
 
-    `arrives` is whether the path was followed to the destination.
+    `reached_destination` is whether the path was followed to the destination.
     """
-    times = tuple(attempt.milliseconds for attempt in tried if attempt.outcome in REACHED)
-    all_reached = bool(tried) and len(times) == len(tried)
+    times = tuple(attempt.milliseconds for attempt in results if attempt.outcome in REACHED_OUTCOMES)
+    all_reached = bool(results) and len(times) == len(results)
     if all_reached:
-        status, parts, explanation = _judge_success(question, tried, hops)
-    elif any(attempt.outcome != "sent" for attempt in tried):
-        status, parts, explanation = _judge_failure(question, tried, hops)
+        status, parts, explanation = _evaluate_success(question, results, hops)
+    elif any(attempt.outcome != "sent" for attempt in results):
+        status, parts, explanation = _evaluate_failure(question, results, hops)
     else:
-        status, parts, explanation = _judge_without_response(question, tried, hops, arrives=arrives)
+        status, parts, explanation = _evaluate_without_response(
+            question, results, hops, reached_destination=reached_destination
+        )
     if all_reached and status is PathStatus.OK:
         hops = [_mark_passing(hop) for hop in hops]
-    attempts = PathAttempts(sent=len(tried), answered=len(times), milliseconds=times)
+    attempts = PathAttempts(sent=len(results), answered=len(times), milliseconds=times)
     return Verdict(status, parts.join(), attempts, tuple(hops), explanation.host, explanation.cause, parts)
 
 
-def judge_lookup(question: PathQuestion, hops: Sequence[PathHop], failure: FailedLookup | None) -> Verdict:
+def evaluate_lookup(question: PathQuestion, hops: Sequence[PathHop], failure: FailedLookup | None) -> Verdict:
     """Judge a path whose destination does not resolve, by the hops of the DNS query."""
     explanation = _explain(*find_cause(hops))
     if explanation is None:
-        return judge_path(question, (), hops, arrives=False)
+        return evaluate_path(question, (), hops, reached_destination=False)
     if failure:
-        onward = f", which forwards it to {failure.upstream}," if failure.upstream else ""
-        query = f"the DNS query for {failure.name} to {failure.server}{onward} is failing"
+        forwarding_note = f", which forwards it to {failure.upstream}," if failure.upstream else ""
+        query = f"the DNS query for {failure.name} to {failure.server}{forwarding_note} is failing"
         explanation = replace(explanation, sentence=f"{query}: {explanation.sentence}")
     status, parts, _ = _report_unreachable(question, explanation)
     return Verdict(status, parts.join(), PathAttempts(), tuple(hops), explanation.host, explanation.cause, parts)
 
 
-def _judge_success(question: PathQuestion, tried: Sequence[AttemptResult], hops: Sequence[PathHop]) -> _Judgement:
+def _evaluate_success(question: PathQuestion, results: Sequence[AttemptResult], hops: Sequence[PathHop]) -> _Evaluation:
     """Every attempt reached the server. Traffic may still be failing, or the handshake may be slow."""
-    outcomes = {attempt.outcome for attempt in tried}
+    outcomes = {attempt.outcome for attempt in results}
     outcome = Outcome.ANSWERED if "answered" in outcomes else Outcome.CONNECTED
     explanation = _explain(*find_cause_despite(outcome, hops), only_certain=True)
     if explanation is None and outcomes == {"closed"}:
         explanation = _explain(*find_cause_despite(Outcome.CLOSED, hops))
     if explanation:
-        headline = f"{question.begin} connects to {question.end}, but traffic is failing"
+        headline = f"{question.source} connects to {question.target}, but traffic is failing"
         return PathStatus.BROKEN, SummaryParts(headline=headline, detail=explanation.sentence), explanation
 
-    median = median_high(attempt.milliseconds for attempt in tried)
+    median = median_high(attempt.milliseconds for attempt in results)
     if median >= SLOW_MS:
         explanation = _explain(*find_cause(hops)) or _Explanation(
             sentence="the first SYN is being lost or delayed; the cause is unknown"
         )
-        reaches = f"{question.begin} reaches {question.end}"
+        reaches = f"{question.source} reaches {question.target}"
         delay = f"but only after about {_format_seconds(median)}"
         parts = SummaryParts(
             headline=f"{reaches}, {delay}", detail=explanation.sentence, after_change=f"{reaches} now, {delay}"
         )
         return PathStatus.SLOW, parts, explanation
     if outcome is Outcome.ANSWERED:
-        return _report_ok(question, _describe_success(tried), separator=", ")
-    return _report_ok(question, f"the handshake succeeds, {_describe_success(tried)}", separator=": ")
+        return _report_ok(question, _describe_success(results), separator=", ")
+    return _report_ok(question, f"the handshake succeeds, {_describe_success(results)}", separator=": ")
 
 
-def _judge_failure(question: PathQuestion, tried: Sequence[AttemptResult], hops: Sequence[PathHop]) -> _Judgement:
-    explanation = _explain(*find_cause(hops)) or _describe_failed_attempts(tried)
-    failed = sum(attempt.outcome not in REACHED for attempt in tried)
-    if failed == len(tried):
+def _evaluate_failure(question: PathQuestion, results: Sequence[AttemptResult], hops: Sequence[PathHop]) -> _Evaluation:
+    explanation = _explain(*find_cause(hops)) or _describe_failed_attempts(results)
+    failed = sum(attempt.outcome not in REACHED_OUTCOMES for attempt in results)
+    if failed == len(results):
         return _report_unreachable(question, explanation)
-    headline = f"{failed} of {len(tried)} connections from {question.begin} to {question.end} failed"
+    headline = f"{failed} of {len(results)} connections from {question.source} to {question.target} failed"
     return PathStatus.BROKEN, SummaryParts(headline=headline, detail=explanation.sentence), explanation
 
 
-def _judge_without_response(
-    question: PathQuestion, tried: Sequence[AttemptResult], hops: Sequence[PathHop], *, arrives: bool
-) -> _Judgement:
+def _evaluate_without_response(
+    question: PathQuestion, results: Sequence[AttemptResult], hops: Sequence[PathHop], *, reached_destination: bool
+) -> _Evaluation:
     """Nothing was sent, or only datagrams that need no reply, so only a certain finding shows a failure."""
-    candidates = hops if tried else _discard_if_source_unknown(hops)
+    candidates = hops if results else _discard_if_source_unknown(hops)
     if explanation := _explain(*find_cause(candidates), only_certain=True):
         return _report_unreachable(question, explanation)
-    if question.port is None and arrives and all(map(_would_pass, hops)):
+    if question.port is None and reached_destination and all(map(_would_pass, hops)):
         return _report_ok(question, "according to the routes and firewall rules; nothing was sent", separator=", ")
-    headline = f"it is unknown whether {question.begin} reaches {question.end}"
-    detail = "the datagrams got neither a reply nor an ICMP error" if tried else _describe_nat_caveat(hops)
+    headline = f"it is unknown whether {question.source} reaches {question.target}"
+    detail = "the datagrams got neither a reply nor an ICMP error" if results else _describe_nat_caveat(hops)
     parts = SummaryParts(headline=headline, detail=detail, after_change=f"{headline} now")
     return PathStatus.UNKNOWN, parts, _UNEXPLAINED
 
 
-def _report_ok(question: PathQuestion, detail: str, *, separator: str) -> _Judgement:
-    headline = f"{question.begin} reaches {question.end}"
+def _report_ok(question: PathQuestion, detail: str, *, separator: str) -> _Evaluation:
+    headline = f"{question.source} reaches {question.target}"
     parts = SummaryParts(headline=headline, detail=detail, after_change=f"{headline} now", separator=separator)
     return PathStatus.OK, parts, _UNEXPLAINED
 
 
-def _report_unreachable(question: PathQuestion, explanation: _Explanation) -> _Judgement:
+def _report_unreachable(question: PathQuestion, explanation: _Explanation) -> _Evaluation:
     parts = SummaryParts(
-        headline=f"{question.begin} cannot reach {question.end}",
+        headline=f"{question.source} cannot reach {question.target}",
         detail=explanation.sentence,
-        after_change=f"{question.begin} still cannot reach {question.end}",
+        after_change=f"{question.source} still cannot reach {question.target}",
     )
     return PathStatus.BROKEN, parts, explanation
 
@@ -185,27 +187,27 @@ def _explain(hop: PathHop | None, finding: Finding | None, *, only_certain: bool
         return None
     cause = PathCause(id=finding.id, summary=finding.short or finding.summary)
     if get_traits(finding).rank is Rank.FALLBACK:
-        return _Explanation(hop.host, cause, f"the cause is unknown. {name_hop(hop)} {finding.summary}")
+        return _Explanation(hop.host, cause, f"the cause is unknown. {format_hop(hop)} {finding.summary}")
     if finding.playbook == PLAYBOOK:  # its summaries continue a sentence whose subject is the hop
-        return _Explanation(hop.host, cause, f"{name_hop(hop)} {finding.summary}")
+        return _Explanation(hop.host, cause, f"{format_hop(hop)} {finding.summary}")
     return _Explanation(hop.host, cause, f"{hop.host}: {cause.summary}")
 
 
-def _describe_failed_attempts(tried: Sequence[AttemptResult]) -> _Explanation:
+def _describe_failed_attempts(results: Sequence[AttemptResult]) -> _Explanation:
     """The most common failure, for when no finding explains it."""
-    failures = Counter(attempt.outcome for attempt in tried if attempt.outcome not in REACHED)
+    failures = Counter(attempt.outcome for attempt in results if attempt.outcome not in REACHED_OUTCOMES)
     [(outcome, _)] = failures.most_common(1)
     summary = OUTCOME_TEXTS.get(outcome, outcome)
-    if senders := [attempt.sender for attempt in tried if attempt.outcome == outcome and attempt.sender]:
+    if senders := [attempt.sender for attempt in results if attempt.outcome == outcome and attempt.sender]:
         summary += f" (ICMP error from {senders[0]})"
     return _Explanation(cause=PathCause(id=f"path-{outcome.replace(' ', '-')}", summary=summary), sentence=summary)
 
 
-def can_cause(finding: Finding, tried: Sequence[AttemptResult]) -> bool:
+def can_cause(finding: Finding, results: Sequence[AttemptResult]) -> bool:
     """Whether a finding agrees with the outcome of the attempts."""
     if finding.playbook != PLAYBOOK:
         return True
-    outcomes = {attempt.outcome for attempt in tried}
+    outcomes = {attempt.outcome for attempt in results}
     if outcomes == {"no port"}:  # no packet was sent
         return False
     if outcomes == {"refused"}:
@@ -229,7 +231,7 @@ def _mark_passing(hop: PathHop) -> PathHop:
 
 def _would_pass(hop: PathHop) -> bool:
     """Whether a hop would forward the connection, when none was tried."""
-    return hop.state is not HopState.UNKNOWN and all(one.severity is not Severity.CRITICAL for one in hop.details)
+    return hop.state is not HopState.UNKNOWN and all(detail.severity is not Severity.CRITICAL for detail in hop.details)
 
 
 def _describe_nat_caveat(hops: Sequence[PathHop]) -> str:
@@ -240,11 +242,11 @@ def _describe_nat_caveat(hops: Sequence[PathHop]) -> str:
     return ""
 
 
-def _describe_success(tried: Sequence[AttemptResult]) -> str:
-    median = median_high(attempt.milliseconds for attempt in tried)
+def _describe_success(results: Sequence[AttemptResult]) -> str:
+    median = median_high(attempt.milliseconds for attempt in results)
     duration = f"{median:.0f} ms" if median >= 1 else "under 1 ms"
-    description = f"{len(tried)} of {len(tried)} attempts, {duration}"
-    if slow := [attempt.milliseconds for attempt in tried if attempt.milliseconds >= SLOW_MS]:
+    description = f"{len(results)} of {len(results)} attempts, {duration}"
+    if slow := [attempt.milliseconds for attempt in results if attempt.milliseconds >= SLOW_MS]:
         description += f", {len(slow)} of them only after about {_format_seconds(max(slow))}"
     return description
 

@@ -139,9 +139,9 @@ def find_differences(report: HostReport, expected: ExpectedReport, unset: Sequen
     differences = [*_compare_findings(report, expected.findings, unset)]
     if report.status is not expected.status:
         differences.append(f"status is {report.status}, not {expected.status}")
-    undecided = {one.id: one.reason for one in report.undecided}
+    undecided = {finding.id: finding.reason for finding in report.undecided}
     differences += _compare_names("undecided", undecided, expected.undecided)
-    unknown = {one.probe: one.reason or "" for one in report.coverage if one.state != "ok"}
+    unknown = {coverage.probe: coverage.reason or "" for coverage in report.coverage if coverage.state != "ok"}
     differences += _compare_names("unknown", unknown, expected.unknown)
     differences += [line for measure in expected.measures for line in _compare_measure(report.measures, measure)]
     if report.proposals:
@@ -149,54 +149,58 @@ def find_differences(report: HostReport, expected: ExpectedReport, unset: Sequen
     return differences
 
 
-def _compare_names(what: str, found: Mapping[str, str], expected: Sequence[str]) -> Iterable[str]:
-    for name in sorted(set(found) - set(expected)):
-        yield f"{name} is unexpectedly {what}: {found[name]}"
-    for name in sorted(set(expected) - set(found)):
-        yield f"expected {name} to be {what}"
+def _compare_names(label: str, actual: Mapping[str, str], expected: Sequence[str]) -> Iterable[str]:
+    for name in sorted(set(actual) - set(expected)):
+        yield f"{name} is unexpectedly {label}: {actual[name]}"
+    for name in sorted(set(expected) - set(actual)):
+        yield f"expected {name} to be {label}"
 
 
-def _compare_measure(found: Sequence[Measure], wanted: ExpectedMeasure) -> Iterable[str]:
-    here = [
+def _compare_measure(actual: Sequence[Measure], wanted: ExpectedMeasure) -> Iterable[str]:
+    matching = [
         measure
-        for measure in found
+        for measure in actual
         if measure.id == wanted.id and all(measure.scope.get(key) == value for key, value in wanted.scope.items())
     ]
-    place = f"measure {wanted.id} {wanted.scope or ''}".rstrip()
-    if wanted.absent and here:
-        yield f"{place} is {here[0].value}, but was not expected"
-    elif not wanted.absent and not here:
-        yield f"{place} is missing"
-    elif here and not any(_has_expected_values(measure, wanted) for measure in here):
-        yield f"{place} is {here[0].value} of {here[0].limit}, not {wanted.value} of {wanted.limit}"
+    label = f"measure {wanted.id} {wanted.scope or ''}".rstrip()
+    if wanted.absent and matching:
+        yield f"{label} is {matching[0].value}, but was not expected"
+    elif not wanted.absent and not matching:
+        yield f"{label} is missing"
+    elif matching and not any(_has_expected_values(measure, wanted) for measure in matching):
+        yield f"{label} is {matching[0].value} of {matching[0].limit}, not {wanted.value} of {wanted.limit}"
 
 
 def _has_expected_values(measure: Measure, wanted: ExpectedMeasure) -> bool:
     pairs = ((measure.value, wanted.value), (measure.limit, wanted.limit))
-    return all(is_ is not None and math.isclose(is_, to, rel_tol=1e-3) for is_, to in pairs if to is not None)
+    return all(
+        actual is not None and math.isclose(actual, expected, rel_tol=1e-3)
+        for actual, expected in pairs
+        if expected is not None
+    )
 
 
 def _compare_findings(report: HostReport, expected: Sequence[ExpectedFinding], unset: Sequence[str]) -> Iterable[str]:
     ids = {finding.fingerprint: finding.id for finding in report.findings}
-    left = list(report.findings)
+    unmatched = list(report.findings)
     for wanted in expected:
-        nearest: Sequence[str] | None = None
-        for finding in [finding for finding in left if finding.id == wanted.id]:
-            wrong = list(_compare_finding(finding, wanted, ids))
-            if not wrong:
-                left.remove(finding)
-                nearest = ()
+        closest: Sequence[str] | None = None
+        for finding in [finding for finding in unmatched if finding.id == wanted.id]:
+            differences = list(_compare_finding(finding, wanted, ids))
+            if not differences:
+                unmatched.remove(finding)
+                closest = ()
                 break
-            nearest = wrong if nearest is None or len(wrong) < len(nearest) else nearest
-        if nearest is None:
-            why = report.inapplicable.get(wanted.id, "")
-            remedy = f"; this case does not set {', '.join(unset)} under `inventory`" if unset else ""
-            yield f"{wanted.id} does not apply: {why}{remedy}" if why else f"{wanted.id} was not found"
-        for line in nearest or ():
+            closest = differences if closest is None or len(differences) < len(closest) else closest
+        if closest is None:
+            reason = report.inapplicable.get(wanted.id, "")
+            advice = f"; this case does not set {', '.join(unset)} under `inventory`" if unset else ""
+            yield f"{wanted.id} does not apply: {reason}{advice}" if reason else f"{wanted.id} was not found"
+        for line in closest or ():
             yield f"{wanted.id}: {line}"
-        if nearest:  # already reported as a mismatch, so do not also report it as unexpected
-            left.remove(next(finding for finding in left if finding.id == wanted.id))
-    for finding in left:
+        if closest:  # already reported as a mismatch, so do not also report it as unexpected
+            unmatched.remove(next(finding for finding in unmatched if finding.id == wanted.id))
+    for finding in unmatched:
         yield f"{finding.id} was found, but was not expected: {finding.summary}"
 
 
@@ -206,10 +210,10 @@ def _compare_finding(finding: Finding, wanted: ExpectedFinding, ids: Mapping[str
     if wanted.event not in {None, finding.period is not None}:
         yield "is a current state, not an event" if wanted.event else "is an event, not a current state"
     for part in ("scope", "evidence"):
-        found: Mapping[str, Any] = getattr(finding, part)
+        actual: Mapping[str, Any] = getattr(finding, part)
         for key, value in getattr(wanted, part).items():
-            if key not in found or found[key] != value:
-                yield f"{part}.{key} is {found.get(key)!r}, not {value!r}"
+            if key not in actual or actual[key] != value:
+                yield f"{part}.{key} is {actual.get(key)!r}, not {value!r}"
     for part in ("summary", "cause"):
         if getattr(wanted, part) not in getattr(finding, part):
             yield f"{part} is {getattr(finding, part)!r}, which does not contain {getattr(wanted, part)!r}"
@@ -219,19 +223,21 @@ def _compare_finding(finding: Finding, wanted: ExpectedFinding, ids: Mapping[str
     yield from _compare_offers(finding.offers, wanted.offers)
 
 
-def _compare_offers(found: Sequence[Offer], wanted: Sequence[ExpectedOffer]) -> Iterable[str]:
-    names, expected = [offer.action for offer in found], [offer.action for offer in wanted]
+def _compare_offers(actual: Sequence[Offer], wanted: Sequence[ExpectedOffer]) -> Iterable[str]:
+    names, expected = [offer.action for offer in actual], [offer.action for offer in wanted]
     if names != expected:
         yield f"offers {', '.join(names) or 'nothing'}, not {', '.join(expected) or 'nothing'}"
         return
-    for offer, like in zip(found, wanted, strict=True):
-        for key, value in like.with_.items():
+    for offer, expected_offer in zip(actual, wanted, strict=True):
+        for key, value in expected_offer.with_.items():
             if key not in offer.params or offer.params[key] != value:
                 yield f"offer {offer.action}: {key} is {offer.params.get(key)!r}, not {value!r}"
-        if like.say not in offer.say:
-            yield f"offer {offer.action} says {offer.say!r}, which does not contain {like.say!r}"
-        if like.together not in {None, offer.together}:
+        if expected_offer.say not in offer.say:
+            yield f"offer {offer.action} says {offer.say!r}, which does not contain {expected_offer.say!r}"
+        if expected_offer.together not in {None, offer.together}:
             yield f"offer {offer.action} is {'' if offer.together else 'not '}approved together with the step before it"
-        if like.expected not in {None, offer.expected}:
+        if expected_offer.expected not in {None, offer.expected}:
             yield f"offer {offer.action} is {'' if offer.expected else 'not '}expected"
-        yield from _compare_offers([offer.then] if offer.then else [], [like.then] if like.then else [])
+        yield from _compare_offers(
+            [offer.then] if offer.then else [], [expected_offer.then] if expected_offer.then else []
+        )

@@ -19,7 +19,7 @@ from bot.core.hosts.expected import EXPECTED_SECTIONS
 from bot.core.hosts.host import Inventory
 from bot.core.hosts.http_check import read_http_checks
 from bot.core.playbook.file_format import WORD, ExpectSpec, ParamSpec, PlaybookSpec
-from bot.core.playbook.lint_faults import PlaybookChecker, PlaybookError
+from bot.core.playbook.lint_errors import PlaybookChecker, PlaybookError
 from bot.core.playbook.lint_spelling import find_misspelt
 from bot.core.playbook.names import RESERVED
 from bot.core.playbook.params import TYPES, convert_parameter
@@ -40,9 +40,11 @@ _KEY_READ = re.compile(r"\bexpect(?:\.(\w+)|\[\s*[\"'](\w+))|[\"'](\w+)[\"']\s+i
 
 def expect_model(specs: Mapping[str, ExpectSpec]) -> type[BaseModel]:
     fields: dict[str, Any] = {name: (_type_of(spec), ...) for name, spec in specs.items()}
-    own = {"ipvs": (dict[str, list[str]], ...), "reach": (list[Any], ...)}
-    made: type[BaseModel] = create_model("Expect", __config__=ConfigDict(protected_namespaces=()), **(fields | own))
-    return made
+    builtin_fields = {"ipvs": (dict[str, list[str]], ...), "reach": (list[Any], ...)}
+    model: type[BaseModel] = create_model(
+        "Expect", __config__=ConfigDict(protected_namespaces=()), **(fields | builtin_fields)
+    )
+    return model
 
 
 def _type_of(spec: ExpectSpec) -> Any:
@@ -52,56 +54,65 @@ def _type_of(spec: ExpectSpec) -> Any:
     return GenericAlias(dict, (str, item)) if spec.type == "map" else TYPES[spec.type]
 
 
-def convert_expected(name: str, spec: ExpectSpec, given: Any) -> Any:
+def convert_expected(name: str, spec: ExpectSpec, value: Any) -> Any:
     """Raises RequestError, naming the key."""
     if spec.of == HTTP_CHECK:
-        return {key: str(check.url) for key, check in read_http_checks(given).items()}
+        return {key: str(check.url) for key, check in read_http_checks(value).items()}
     if spec.type == "list":
-        if not isinstance(given, list | tuple):
-            raise RequestError(f"{name}: must be a list, such as [a, b], not {given!r}"[:200])
-        return [_convert_item(name, spec, spec.of, item) for item in given]
+        if not isinstance(value, list | tuple):
+            raise RequestError(f"{name}: must be a list, such as [a, b], not {value!r}"[:200])
+        return [_convert_item(name, spec, spec.of, item) for item in value]
     if spec.type == "map":
-        if not isinstance(given, Mapping):
-            raise RequestError(f"{name}: must be a mapping, such as {{a: 1}}, not {given!r}"[:200])
-        return {str(key): _convert_item(f"{name}.{key}", spec, spec.of, item) for key, item in given.items()}
-    return _convert_item(name, spec, spec.type, given)
+        if not isinstance(value, Mapping):
+            raise RequestError(f"{name}: must be a mapping, such as {{a: 1}}, not {value!r}"[:200])
+        return {str(key): _convert_item(f"{name}.{key}", spec, spec.of, item) for key, item in value.items()}
+    return _convert_item(name, spec, spec.type, value)
 
 
-def _convert_item(name: str, spec: ExpectSpec, kind: Any, given: Any) -> Any:
-    if given is None or isinstance(given, Mapping | list | tuple):
-        raise RequestError(f"{name}: must be of type {kind}, not {given!r}"[:200])
+def _convert_item(name: str, spec: ExpectSpec, kind: Any, value: Any) -> Any:
+    if value is None or isinstance(value, Mapping | list | tuple):
+        raise RequestError(f"{name}: must be of type {kind}, not {value!r}"[:200])
     if kind == DESTINATION:
         try:
-            return str(parse_destination(str(given)))
+            return str(parse_destination(str(value)))
         except RequestError as error:
             raise RequestError(f"{name}: {error}") from None
-    return convert_parameter(name, ParamSpec(type=kind, min=spec.min, max=spec.max, choices=spec.choices), given)
+    return convert_parameter(name, ParamSpec(type=kind, min=spec.min, max=spec.max, choices=spec.choices), value)
 
 
 def check_expects(checker: PlaybookChecker, spec: PlaybookSpec) -> None:
     for name, expected in spec.expects.items():
-        at = ("expects", name)
+        path = ("expects", name)
         kind = expected.of if expected.type in {"list", "map"} else expected.type
         if name in EXPECTED_SECTIONS:
-            checker.tell(at, f"expect.{name} is built in: remove this declaration")
+            checker.add_error(path, f"expect.{name} is built in: remove this declaration")
         elif not re.fullmatch(WORD, name) or name in RESERVED:
-            checker.tell(at, f'"{name}" is not a valid key: use lowercase letters, digits and _, and no reserved word')
-        if checker.check_limits(at, expected, kind) and expected.default is not None:
+            checker.add_error(
+                path, f'"{name}" is not a valid key: use lowercase letters, digits and _, and no reserved word'
+            )
+        if checker.check_limits(path, expected, kind) and expected.default is not None:
             try:
                 convert_expected(name, expected, expected.default)
             except RequestError as error:
-                checker.tell((*at, "default"), str(error))
+                checker.add_error((*path, "default"), str(error))
 
 
 def check_same_types(specs: Sequence[PlaybookSpec], index: int) -> Iterator[PlaybookError]:
-    for name, own in specs[index].expects.items():
+    for name, spec in specs[index].expects.items():
         path = ("expects", name)
         for number, other in enumerate(specs[:index]):
-            there = other.expects.get(name)
-            if there is not None and (there.type, _type_name(there.of)) != (own.type, _type_name(own.of)):
-                kind = f"a {there.type} of type {there.of}" if there.type in {"list", "map"} else there.type
-                what = f'playbook "{other.name}" declares {name} as {kind}: use that type or rename it'
-                yield PlaybookError(path, what, beside=(number, path))
+            other_spec = other.expects.get(name)
+            if other_spec is not None and (other_spec.type, _type_name(other_spec.of)) != (
+                spec.type,
+                _type_name(spec.of),
+            ):
+                kind = (
+                    f"a {other_spec.type} of type {other_spec.of}"
+                    if other_spec.type in {"list", "map"}
+                    else other_spec.type
+                )
+                message = f'playbook "{other.name}" declares {name} as {kind}: use that type or rename it'
+                yield PlaybookError(path, message, related=(number, path))
                 break
 
 
@@ -119,8 +130,8 @@ def list_labels_read(spec: PlaybookSpec) -> frozenset[str]:
 
 
 def list_label_values(spec: PlaybookSpec) -> frozenset[tuple[str, str]]:
-    found = (part for text in _list_texts(spec.model_dump()) for part in _LABEL_VALUE.findall(text))
-    return frozenset((plain or quoted, value) for plain, quoted, value in found)
+    matches = (part for text in _list_texts(spec.model_dump()) for part in _LABEL_VALUE.findall(text))
+    return frozenset((plain or quoted, value) for plain, quoted, value in matches)
 
 
 def _find_names(pattern: "re.Pattern[str]", spec: PlaybookSpec) -> frozenset[str]:
@@ -138,30 +149,37 @@ def _list_texts(value: Any) -> Iterator[str]:
 
 def share_expected_keys(playbooks: Iterable[Playbook]) -> Mapping[str, Playbook]:
     """Give each playbook the keys that all playbooks read, so that it does not mistake them for typos."""
-    books = list(playbooks)
-    keys = frozenset(key for book in books for key in book.expected)
-    return MappingProxyType({book.name: replace(book, expected=keys) if book.expects else book for book in books})
+    all_playbooks = list(playbooks)
+    keys = frozenset(key for playbook in all_playbooks for key in playbook.expect_keys)
+    return MappingProxyType(
+        {
+            playbook.name: replace(playbook, expect_keys=keys) if playbook.expects else playbook
+            for playbook in all_playbooks
+        }
+    )
 
 
 def bind_expected(
-    playbook: Playbook, given: Mapping[str, Any], places: Mapping[str, str]
+    playbook: Playbook, values: Mapping[str, Any], locations: Mapping[str, str]
 ) -> Mapping[str, Any] | Unknown:
-    """The value of `expect` for a playbook on one host. `places` gives each key's file and line.
+    """The value of `expect` for a playbook on one host. `locations` gives each key's file and line.
 
     An unset key without a default becomes an Unknown, which makes the checks that use it not applicable.
     """
     if not playbook.expects:
-        return given
-    bound: dict[str, Any] = {name: given[name] for name in EXPECTED_SECTIONS if name in given}
-    unexpected = given.keys() - playbook.expected - set(EXPECTED_SECTIONS)
+        return values
+    bound: dict[str, Any] = {name: values[name] for name in EXPECTED_SECTIONS if name in values}
+    unexpected = values.keys() - playbook.expect_keys - set(EXPECTED_SECTIONS)
     for name, spec in playbook.expects.items():
-        if name in given:
+        if name in values:
             try:
-                bound[name] = convert_expected(name, spec, given[name])
+                bound[name] = convert_expected(name, spec, values[name])
             except RequestError as error:
-                return Unknown(f"{_place(places, name)}expect.{error}")
+                return Unknown(f"{_location_prefix(locations, name)}expect.{error}")
         elif typo := get_close_matches(name, unexpected, n=1):
-            return Unknown(f'{_place(places, typo[0])}no playbook reads expect.{typo[0]}; did you mean "{name}"?')
+            return Unknown(
+                f'{_location_prefix(locations, typo[0])}no playbook reads expect.{typo[0]}; did you mean "{name}"?'
+            )
         elif spec.default is not None:
             bound[name] = convert_expected(name, spec, spec.default)
         else:
@@ -169,64 +187,68 @@ def bind_expected(
     return bound
 
 
-def _place(places: Mapping[str, str], name: str) -> str:
-    return f"{places[name]}: " if name in places else ""
+def _location_prefix(locations: Mapping[str, str], name: str) -> str:
+    return f"{locations[name]}: " if name in locations else ""
 
 
 @dataclass(frozen=True, slots=True)
-class InventoryFault:
-    """A mismatch between the inventory and the playbooks. `wrong` is false for a key that is merely unused."""
+class InventoryProblem:
+    """A mismatch between the inventory and the playbooks. `is_error` is false for a key that is merely unused."""
 
-    what: str
-    remedy: str
-    wrong: bool
+    message: str
+    advice: str
+    is_error: bool
 
 
-def find_misfits(inventory: Inventory, playbooks: Iterable[Playbook]) -> Sequence[InventoryFault]:
+def find_inventory_problems(inventory: Inventory, playbooks: Iterable[Playbook]) -> Sequence[InventoryProblem]:
     """Find unknown or invalid `expect` values, and misspelled labels in playbooks."""
-    books = list(playbooks)
-    known = frozenset(EXPECTED_SECTIONS).union(*(book.expected for book in books))
-    specs = {name: [book.expects[name] for book in books if name in book.expects] for name in known}
-    found: dict[InventoryFault, None] = {}
+    all_playbooks = list(playbooks)
+    known_keys = frozenset(EXPECTED_SECTIONS).union(*(playbook.expect_keys for playbook in all_playbooks))
+    specs = {
+        name: [playbook.expects[name] for playbook in all_playbooks if name in playbook.expects] for name in known_keys
+    }
+    problems: dict[InventoryProblem, None] = {}
     hosts = inventory.hosts.values()
     layers = [(inventory.expect, inventory.expect_at), *((host.expect, host.expect_at) for host in hosts)]
-    for expect, places in layers:
+    for expect, locations in layers:
         for name, value in expect.items():
-            if fault := _check_key(name, value, _place(places, name), known, specs.get(name, ())):
-                found[fault] = None
-    return (*found, *_find_misspelt_labels(inventory, books))
+            if problem := _check_key(name, value, _location_prefix(locations, name), known_keys, specs.get(name, ())):
+                problems[problem] = None
+    return (*problems, *_find_misspelt_labels(inventory, all_playbooks))
 
 
-def _find_misspelt_labels(inventory: Inventory, playbooks: Iterable[Playbook]) -> Iterator[InventoryFault]:
+def _find_misspelt_labels(inventory: Inventory, playbooks: Iterable[Playbook]) -> Iterator[InventoryProblem]:
     """A condition on a misspelled label would silently never match."""
     labels = {label for host in inventory.hosts.values() for label in host.labels}
     for playbook in playbooks:
         for label in sorted(playbook.labels - labels):
-            if near := get_close_matches(label, labels, n=1):
-                what = f'playbook {playbook.name} reads the label "{label}", which no host has'
-                yield InventoryFault(what, f'write "{near[0]}", or add the label to a host', wrong=True)
+            if close_matches := get_close_matches(label, labels, n=1):
+                message = f'playbook {playbook.name} reads the label "{label}", which no host has'
+                yield InventoryProblem(
+                    message, f'write "{close_matches[0]}", or add the label to a host', is_error=True
+                )
         for label, value in sorted(playbook.label_values):
-            given = {host.labels[label] for host in inventory.hosts.values() if label in host.labels}
-            if value not in given and (misspelt := find_misspelt(value, given)):
-                what = f'playbook {playbook.name} looks for {label}="{value}", which no host has'
-                yield InventoryFault(what, f'the inventory has "{misspelt}"', wrong=True)
+            inventory_values = {host.labels[label] for host in inventory.hosts.values() if label in host.labels}
+            if value not in inventory_values and (misspelt := find_misspelt(value, inventory_values)):
+                message = f'playbook {playbook.name} looks for {label}="{value}", which no host has'
+                yield InventoryProblem(message, f'the inventory has "{misspelt}"', is_error=True)
 
 
 def _check_key(
-    name: str, value: Any, place: str, known: frozenset[str], specs: Iterable[ExpectSpec]
-) -> InventoryFault | None:
-    if name not in known:
-        near = get_close_matches(name, known, n=1)
-        remedy = (
-            f'write "{near[0]}", or declare it under `expects` in your playbook'
-            if near
+    name: str, value: Any, location: str, known_keys: frozenset[str], specs: Iterable[ExpectSpec]
+) -> InventoryProblem | None:
+    if name not in known_keys:
+        close_matches = get_close_matches(name, known_keys, n=1)
+        advice = (
+            f'write "{close_matches[0]}", or declare it under `expects` in your playbook'
+            if close_matches
             else "declare it under `expects` in the playbook that needs it, or remove it"
         )
-        return InventoryFault(f"{place}no playbook reads expect.{name}", remedy, wrong=bool(near))
+        return InventoryProblem(f"{location}no playbook reads expect.{name}", advice, is_error=bool(close_matches))
     for spec in specs:
         try:
             convert_expected(name, spec, value)
         except RequestError as error:
-            about = f" ({spec.about})" if spec.about else ""
-            return InventoryFault(f"{place}expect.{error}", f"correct the value{about}", wrong=True)
+            description = f" ({spec.about})" if spec.about else ""
+            return InventoryProblem(f"{location}expect.{error}", f"correct the value{description}", is_error=True)
     return None

@@ -12,22 +12,22 @@ from pydantic import BaseModel
 from bot.core.cel.functions import FUNCTIONS
 from bot.core.cel.types import unwrap_annotation
 from bot.core.field_texts import read_field_texts
-from bot.core.playbook.facts_catalogue import Catalogue, ProbeFacts, describe_function, list_field_types
+from bot.core.playbook.facts_catalog import Catalog, ProbeFacts, describe_function, list_field_types
 from bot.core.visit.probe import Probe
 
 Schema = dict[str, Any]
 
 
-def name_probes(known: Catalogue) -> Schema:
+def probe_names_schema(catalog: Catalog) -> Schema:
     return {
-        "enum": [probe.name for probe in known.probes],
-        "markdownEnumDescriptions": [probe.question for probe in known.probes],
+        "enum": [probe.name for probe in catalog.probes],
+        "markdownEnumDescriptions": [probe.question for probe in catalog.probes],
     }
 
 
-def explain_probes(known: Catalogue) -> Schema:
+def probe_help_schema(catalog: Catalog) -> Schema:
     """Hover help that lists a probe's facts. The `if` limits it to that probe's name."""
-    return {"allOf": [{"if": {"const": probe.name}, "then": _explain_probe(probe)} for probe in known.probes]}
+    return {"allOf": [{"if": {"const": probe.name}, "then": _explain_probe(probe)} for probe in catalog.probes]}
 
 
 def _explain_probe(probe: ProbeFacts) -> Schema:
@@ -35,40 +35,44 @@ def _explain_probe(probe: ProbeFacts) -> Schema:
     return {"markdownDescription": f"{probe.question}\n\n{facts}"}
 
 
-def complete_lists(known: Catalogue) -> Iterator[Schema]:
-    facts = [fact for probe in known.probes for fact in probe.facts]
+def complete_lists(catalog: Catalog) -> Iterator[Schema]:
+    facts = [fact for probe in catalog.probes for fact in probe.facts]
     for fact in facts:
         if fact.kind.startswith(("list", "map")) and "[" not in fact.path:
             yield _make_snippet(fact.path, fact.path, fact.about)
 
 
-def complete_expressions(known: Catalogue) -> Iterator[Schema]:
-    for probe in known.probes:
+def complete_expressions(catalog: Catalog) -> Iterator[Schema]:
+    for probe in catalog.probes:
         for fact in probe.facts:
             item, _, rest = fact.path.rpartition("]")
             body = f"${{1:x}}{rest}" if item else fact.path
             yield _make_snippet(fact.path, body, f"{fact.kind}: {fact.about}")
     for function in FUNCTIONS:
-        yield _make_snippet(function.call, function.call, describe_function(function))
-    for key in known.sysctls:
-        yield _make_snippet(f'sysctl(netns, "{key}")', f'sysctl(${{1:netns}}, "{key}")', known.functions["sysctl"])
-    for name in known.counters:
-        yield _make_snippet(f'rate(netns, "{name}")', f'rate(${{1:netns}}, "{name}")', known.functions["rate"])
+        yield _make_snippet(function.signature, function.signature, describe_function(function))
+    for key in catalog.sysctls:
+        yield _make_snippet(f'sysctl(netns, "{key}")', f'sysctl(${{1:netns}}, "{key}")', catalog.functions["sysctl"])
+    for name in catalog.counters:
+        yield _make_snippet(f'rate(netns, "{name}")', f'rate(${{1:netns}}, "{name}")', catalog.functions["rate"])
 
 
-def _make_snippet(label: str, body: str, about: str) -> Schema:
-    return {"label": label, "body": body, "markdownDescription": about}
+def _make_snippet(label: str, body: str, description: str) -> Schema:
+    return {"label": label, "body": body, "markdownDescription": description}
 
 
-def describe_given_facts(probe: Probe[Any], definitions: Schema) -> Schema:
+def case_facts_schema(probe: Probe[Any], definitions: Schema) -> Schema:
     """The schema for a probe's facts in a test case: one value, a list of samples, or an `unknown` reason."""
-    one = _describe_value(probe.facts, definitions)
+    sample_schema = _describe_value(probe.facts, definitions)
     unknown: Schema = {"type": "object", "properties": {"unknown": {"type": "string"}}, "required": ["unknown"]}
     return {
         "description": probe.question,
         "if": {"type": "array"},
-        "then": {"items": one},
-        "else": {"if": {"required": ["unknown"]}, "then": {**unknown, "additionalProperties": False}, "else": one},
+        "then": {"items": sample_schema},
+        "else": {
+            "if": {"required": ["unknown"]},
+            "then": {**unknown, "additionalProperties": False},
+            "else": sample_schema,
+        },
     }
 
 

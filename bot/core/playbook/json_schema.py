@@ -11,7 +11,7 @@ from bot.core.change.action import Action
 from bot.core.field_texts import read_field_texts
 from bot.core.playbook import case, facts_schema, file_format
 from bot.core.playbook.case import PlaybookCase
-from bot.core.playbook.facts_catalogue import Examples, make_catalogue
+from bot.core.playbook.facts_catalog import Examples, make_catalog
 from bot.core.playbook.facts_schema import Schema
 from bot.core.playbook.file_format import EXPRESSION, PlaybookSpec
 from bot.core.visit.probe import Probe
@@ -28,36 +28,36 @@ def playbook_schema(
     schema = _make_schema(PlaybookSpec, file_format, "netdiag playbook")
     schema["anyOf"] = [{"required": [part], "properties": {part: {"minItems": 1}}} for part in ("findings", "measures")]
     definitions = schema["$defs"]
-    functions = "\n".join(f"{function.call}: {function.about}" for function in FUNCTIONS)
+    functions = "\n".join(f"{function.signature}: {function.description}" for function in FUNCTIONS)
     definitions["FindingSpec"]["properties"]["when"]["description"] += f"\n\nFunctions:\n{functions}"
     definitions["Expression"] = {**EXPRESSION}
     schema["properties"]["probes"]["items"] = {"enum": sorted(probes)}
     if isinstance(probes, Mapping):
-        known = make_catalogue(probes, examples)
-        schema["properties"]["probes"]["items"] = facts_schema.name_probes(known)
-        schema["allOf"] = [{"properties": {"probes": {"items": facts_schema.explain_probes(known)}}}]
-        definitions["Expression"]["defaultSnippets"] = [*facts_schema.complete_expressions(known)]
+        catalog = make_catalog(probes, examples)
+        schema["properties"]["probes"]["items"] = facts_schema.probe_names_schema(catalog)
+        schema["allOf"] = [{"properties": {"probes": {"items": facts_schema.probe_help_schema(catalog)}}}]
+        definitions["Expression"]["defaultSnippets"] = [*facts_schema.complete_expressions(catalog)]
         for part in ("FindingSpec", "MeasureSpec"):
             each = definitions[part]["properties"]["each"]
             definitions[part]["properties"]["each"] = {
                 **EXPRESSION,
                 "description": each["description"],
-                "defaultSnippets": [*facts_schema.complete_lists(known)],
+                "defaultSnippets": [*facts_schema.complete_lists(catalog)],
             }
-    _type_offers(definitions, "OfferSpec", actions, _describe_parameters)
+    _constrain_offers(definitions, "OfferSpec", actions, _describe_parameters)
     return schema
 
 
 def case_schema(probes: Mapping[str, Probe[Any]], actions: Mapping[str, Action[Any]]) -> Mapping[str, Any]:
     schema = _make_schema(PlaybookCase, case, "netdiag test case")
     definitions = schema["$defs"]
-    facts = {name: facts_schema.describe_given_facts(probe, definitions) for name, probe in probes.items()}
+    facts = {name: facts_schema.case_facts_schema(probe, definitions) for name, probe in probes.items()}
     for owner in (schema, definitions["OtherHost"]):
         owner["properties"]["facts"] |= {"properties": facts, "additionalProperties": False}
     schema["properties"]["readings"]["propertyNames"] = {"enum": sorted(probes)}
     definitions["ExpectedFinding"]["properties"]["explained_by"]["type"] = ["string", "null"]  # null: by nothing
     definitions["ExpectedReport"]["properties"]["unknown"]["items"] = {"enum": sorted(probes)}
-    _type_offers(definitions, "ExpectedOffer", actions, _name_parameters)
+    _constrain_offers(definitions, "ExpectedOffer", actions, _parameter_names_schema)
     return schema
 
 
@@ -66,8 +66,8 @@ def _make_schema(model: type[BaseModel], module: ModuleType, title: str) -> Sche
     for name, part in {**schema["$defs"], model.__name__: schema}.items():
         owner = getattr(module, name, None)
         if isinstance(owner, type) and issubclass(owner, BaseModel):
-            for field, about in read_field_texts(owner).items():
-                part["properties"][owner.model_fields[field].alias or field]["description"] = about
+            for field, description in read_field_texts(owner).items():
+                part["properties"][owner.model_fields[field].alias or field]["description"] = description
     return {"$schema": "https://json-schema.org/draft/2020-12/schema", **schema, "title": title}
 
 
@@ -80,24 +80,24 @@ def _simplify(part: Any) -> Any:
     if part.get("type") == EXPRESSION["type"]:
         return {"$ref": "#/$defs/Expression"}
     noise = {key for key in ("title", "default") if not isinstance(part.get(key), dict)}  # a dict is a key of a file
-    kept = {key: _simplify(value) for key, value in part.items() if key not in noise}
-    options = [option for option in kept.pop("anyOf", ()) if option != {"type": "null"}]
-    return {**kept, **(options[0] if len(options) == 1 else {"anyOf": options} if options else {})}
+    simplified = {key: _simplify(value) for key, value in part.items() if key not in noise}
+    options = [option for option in simplified.pop("anyOf", ()) if option != {"type": "null"}]
+    return {**simplified, **(options[0] if len(options) == 1 else {"anyOf": options} if options else {})}
 
 
-def _type_offers(
+def _constrain_offers(
     definitions: Schema, name: str, actions: Iterable[str], describe: Callable[[Action[Any], Schema], Schema]
 ) -> None:
     """Make an offer's allowed parameters depend on its action."""
     offer = definitions[name]
-    named = offer["properties"]["action"]
-    named["enum"] = sorted(actions)
+    action_schema = offer["properties"]["action"]
+    action_schema["enum"] = sorted(actions)
     if isinstance(actions, Mapping):
-        known = [actions[action] for action in named["enum"]]
-        named["markdownEnumDescriptions"] = [action.title for action in known]
+        sorted_actions = [actions[action] for action in action_schema["enum"]]
+        action_schema["markdownEnumDescriptions"] = [action.title for action in sorted_actions]
         offer["allOf"] = [
             {"if": {"properties": {"action": {"const": action.name}}}, "then": describe(action, definitions)}
-            for action in known
+            for action in sorted_actions
         ]
 
 
@@ -109,12 +109,17 @@ def _describe_parameters(action: Action[Any], definitions: Schema) -> Schema:
         name: {"anyOf": [kind, _TEMPLATE], "description": texts.get(name, "")}
         for name, kind in schema.get("properties", {}).items()
     }
-    needed = schema.get("required", [])
-    more = action.params.takes_any_key()
-    given = {"title": "Parameters", "properties": fields, "required": needed, "additionalProperties": more}
-    return {"properties": {"with": given}, "required": ["with"] if needed else []}
+    required = schema.get("required", [])
+    allows_extra = action.params.takes_any_key()
+    with_schema = {
+        "title": "Parameters",
+        "properties": fields,
+        "required": required,
+        "additionalProperties": allows_extra,
+    }
+    return {"properties": {"with": with_schema}, "required": ["with"] if required else []}
 
 
-def _name_parameters(action: Action[Any], _definitions: Schema) -> Schema:
+def _parameter_names_schema(action: Action[Any], _definitions: Schema) -> Schema:
     names = {} if action.params.takes_any_key() else {"enum": sorted(action.params.model_fields)}
     return {"properties": {"with": {"propertyNames": names}}}

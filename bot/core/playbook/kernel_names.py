@@ -7,7 +7,7 @@ Documentation/networking/ipvs-sysctl.rst. Newer kernels have more.
 import re
 from collections.abc import Mapping
 
-NEWEST = "6.18"
+NEWEST_KERNEL = "6.18"
 
 _COUNTERS: Mapping[str, str] = {
     "Tcp": """
@@ -194,21 +194,23 @@ _SETTINGS: Mapping[str, str] = {
     """,
 }
 
-_UNNAMED = ("Tcp", "TcpExt", "IpExt")
+_UNPREFIXED_GROUPS = ("Tcp", "TcpExt", "IpExt")
 """Groups whose counters have no prefix. The others need one, because their names overlap."""
 
 COUNTERS = frozenset(
-    ("" if group in _UNNAMED else group) + name for group, names in _COUNTERS.items() for name in names.split()
+    ("" if group in _UNPREFIXED_GROUPS else group) + name
+    for group, names in _COUNTERS.items()
+    for name in names.split()
 )
 """The counters as the `tcp_ext` probe names them. Only the main IPv6 counters are included."""
 
 SETTINGS = frozenset(f"{group}.{name}" for group, names in _SETTINGS.items() for name in names.split())
 """The sysctls, with `*` in place of an interface name."""
 
-_OF_INTERFACE = re.compile(r"(net\.ipv[46]\.(?:conf|neigh))\.(.+)\.(\w+)")
+_INTERFACE_KEY = re.compile(r"(net\.ipv[46]\.(?:conf|neigh))\.(.+)\.(\w+)")
 
 
 def split_setting(key: str) -> tuple[str, str]:
     """Split a key into its pattern and interface, such as `net.ipv4.conf.*.rp_filter` and `eth0`."""
-    found = _OF_INTERFACE.fullmatch(key)
-    return (f"{found[1]}.*.{found[3]}", found[2]) if found else (key, "")
+    match = _INTERFACE_KEY.fullmatch(key)
+    return (f"{match[1]}.*.{match[3]}", match[2]) if match else (key, "")

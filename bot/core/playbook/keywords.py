@@ -24,25 +24,25 @@ class FindingName:
 
 @dataclass(frozen=True, slots=True)
 class FindingMatches:
-    """The findings that a term may mean, best first. `certain` is the ID if the term names exactly one."""
+    """The findings that a term may mean, best first. `exact_id` is the ID if the term names exactly one."""
 
     term: str
     candidates: tuple[FindingName, ...]
-    certain: str | None = None
+    exact_id: str | None = None
 
     @property
     def ids(self) -> frozenset[str]:
-        return frozenset(one.id for one in self.candidates)
+        return frozenset(entry.id for entry in self.candidates)
 
-    def describe_choice(self, advice: str, most: int | None = MAX_CANDIDATES) -> list[str]:
+    def describe_choice(self, advice: str, limit: int | None = MAX_CANDIDATES) -> list[str]:
         """The lines that ask the user to choose a candidate."""
         term = sanitize_text(self.term, 80)
         count = len(self.candidates)
         head = f'"{term}" matches {count} findings' if count > 1 else f'"{term}" is not a finding ID or keyword'
         lines = [f"{head}; {advice}:"]
-        lines += [f"{one.id}: {one.title}" for one in self.candidates[:most]]
-        if most is not None and count > most:
-            lines.append(f"and {count - most} more")
+        lines += [f"{entry.id}: {entry.title}" for entry in self.candidates[:limit]]
+        if limit is not None and count > limit:
+            lines.append(f"and {count - limit} more")
         return lines
 
 
@@ -53,8 +53,8 @@ class FindingIndex:
     names: Mapping[str, FindingName]
 
     @staticmethod
-    def of(names: Iterable[FindingName]) -> "FindingIndex":
-        return FindingIndex({one.id: one for one in names})
+    def from_names(names: Iterable[FindingName]) -> "FindingIndex":
+        return FindingIndex({entry.id: entry for entry in names})
 
     def search(self, term: str) -> FindingMatches:
         """Match an ID, a keyword, or words of IDs, titles and keywords.
@@ -64,13 +64,13 @@ class FindingIndex:
         words = _split_words(term)
         if not words:
             return FindingMatches(term, ())
-        by_id = [one for one in self.names.values() if one.id == term.lower().replace("_", "-")]
-        by_keyword = [one for one in self.names.values() if words in map(_split_words, one.keywords)]
-        named = by_id or [one for one in by_keyword if not one.path_only]
-        if len(named) == 1:
-            return FindingMatches(term, tuple(named), named[0].id)
-        related = [one for one in self.names.values() if one not in named and _mentions(one, words)]
-        return FindingMatches(term, (*named, *related))
+        by_id = [entry for entry in self.names.values() if entry.id == term.lower().replace("_", "-")]
+        by_keyword = [entry for entry in self.names.values() if words in map(_split_words, entry.keywords)]
+        exact = by_id or [entry for entry in by_keyword if not entry.path_only]
+        if len(exact) == 1:
+            return FindingMatches(term, tuple(exact), exact[0].id)
+        related = [entry for entry in self.names.values() if entry not in exact and _mentions(entry, words)]
+        return FindingMatches(term, (*exact, *related))
 
     def require(self, term: str) -> FindingMatches:
         """Like `search`, but raises RequestError if nothing matches."""
@@ -81,7 +81,7 @@ class FindingIndex:
 
     def suggest(self, term: str) -> str:
         """A hint for a misspelt ID or keyword, or nothing."""
-        close = closest_name(term, (name for one in self.names.values() for name in (one.id, *one.keywords)))
+        close = closest_name(term, (name for entry in self.names.values() for name in (entry.id, *entry.keywords)))
         return f'; did you mean "{close}"?' if close else ""
 
 

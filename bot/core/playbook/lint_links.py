@@ -6,19 +6,19 @@ from bot.core.errors import suggest_name
 from bot.core.graph import find_reachable
 from bot.core.playbook.expects import check_same_types
 from bot.core.playbook.file_format import PlaybookSpec
-from bot.core.playbook.lint_faults import PlaybookError, PlaybookPath
+from bot.core.playbook.lint_errors import PlaybookError, PlaybookPath
 
 
 def check_links(
-    specs: Sequence[PlaybookSpec], elsewhere: Collection[str] = (), layers: Sequence[int] = ()
+    specs: Sequence[PlaybookSpec], external_ids: Collection[str] = (), layers: Sequence[int] = ()
 ) -> Mapping[int, Sequence[PlaybookError]]:
     """Return duplicate names and IDs, invalid `explains` and conflicting `expects` types, by playbook index.
 
-    `elsewhere` lists further findings that `explains` may name. `layers` gives each playbook's layer; collisions
+    `external_ids` lists further findings that `explains` may name. `layers` gives each playbook's layer; collisions
     between layers are left to `shadowing`.
     """
-    wrong: dict[int, list[PlaybookError]] = {index: [] for index in range(len(specs))}
-    known = {finding.id for spec in specs for finding in spec.findings}
+    errors: dict[int, list[PlaybookError]] = {index: [] for index in range(len(specs))}
+    finding_ids = {finding.id for spec in specs for finding in spec.findings}
     layers = layers or [0] * len(specs)
     links: dict[int, dict[str, set[str]]] = {layer: {} for layer in layers}
     for spec, layer in zip(specs, layers, strict=True):
@@ -26,39 +26,42 @@ def check_links(
             links[layer].setdefault(finding.id, set()).update(finding.explains)
     for index, spec in enumerate(specs):
         if any(other.name == spec.name for other in specs[:index]):
-            wrong[index].append(PlaybookError(("name",), f'there is already a playbook "{spec.name}": rename one'))
+            errors[index].append(PlaybookError(("name",), f'there is already a playbook "{spec.name}": rename one'))
         for number, finding in enumerate(spec.findings):
             for position, symptom in enumerate(finding.explains):
                 path = ("findings", number, "explains", position)
-                if symptom not in known and symptom not in elsewhere:
-                    wrong[index].append(
-                        PlaybookError(path, f'unknown finding "{symptom}"{suggest_name(symptom, known)}')
+                if symptom not in finding_ids and symptom not in external_ids:
+                    errors[index].append(
+                        PlaybookError(path, f'unknown finding "{symptom}"{suggest_name(symptom, finding_ids)}')
                     )
                 elif finding.id in collect_symptoms(symptom, links[layers[index]]):
-                    what = f'"{symptom}" also explains "{finding.id}": remove one to break the cycle'
-                    wrong[index].append(PlaybookError(path, what))
-        wrong[index].extend(check_same_types(specs, index))
-        wrong[index].extend(_check_traits(spec, {*known, *elsewhere}))
-    for index, fault in (*_find_same_ids(specs, layers, "findings"), *_find_same_ids(specs, layers, "measures")):
-        wrong[index].append(fault)
-    return wrong
+                    message = f'"{symptom}" also explains "{finding.id}": remove one to break the cycle'
+                    errors[index].append(PlaybookError(path, message))
+        errors[index].extend(check_same_types(specs, index))
+        errors[index].extend(_check_traits(spec, {*finding_ids, *external_ids}))
+    for index, error in (
+        *_find_duplicate_ids(specs, layers, "findings"),
+        *_find_duplicate_ids(specs, layers, "measures"),
+    ):
+        errors[index].append(error)
+    return errors
 
 
-def _check_traits(spec: PlaybookSpec, known: Collection[str]) -> Iterator[PlaybookError]:
+def _check_traits(spec: PlaybookSpec, finding_ids: Collection[str]) -> Iterator[PlaybookError]:
     for number, finding in enumerate(spec.findings):
         if finding.traits is None:
             continue
         path = ("findings", number, "traits")
         if not spec.on_path and finding.traits.model_fields_set - {"layer", "rank"}:
-            what = "only `netdiag path` reads traits other than `layer` and `rank`: add `on_path`, or remove them"
-            yield PlaybookError(path, what)
+            message = "only `netdiag path` reads traits other than `layer` and `rank`: add `on_path`, or remove them"
+            yield PlaybookError(path, message)
         for position, symptom in enumerate(finding.traits.explains):
-            if symptom not in known:
-                what = f'unknown finding "{symptom}"{suggest_name(symptom, known)}'
-                yield PlaybookError((*path, "explains", position), what)
+            if symptom not in finding_ids:
+                message = f'unknown finding "{symptom}"{suggest_name(symptom, finding_ids)}'
+                yield PlaybookError((*path, "explains", position), message)
 
 
-def _find_same_ids(
+def _find_duplicate_ids(
     specs: Sequence[PlaybookSpec], layers: Sequence[int], kind: str
 ) -> Iterator[tuple[int, PlaybookError]]:
     owners: dict[tuple[int, str], tuple[int, PlaybookPath]] = {}
@@ -67,8 +70,8 @@ def _find_same_ids(
             path: PlaybookPath = (kind, number, "id")
             other = owners.setdefault((layers[index], part.id), (index, path))
             if (owner := specs[other[0]].name) != spec.name:
-                what = f'playbook "{owner}" already has a {kind[:-1]} "{part.id}": use another id'
-                yield index, PlaybookError(path, what, beside=other)
+                message = f'playbook "{owner}" already has a {kind[:-1]} "{part.id}": use another id'
+                yield index, PlaybookError(path, message, related=other)
 
 
 def collect_symptoms(start: str, explains: Mapping[str, set[str]]) -> set[str]:

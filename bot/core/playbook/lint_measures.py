@@ -5,7 +5,7 @@ from types import MappingProxyType
 from bot.core.cel.errors import describe_type
 from bot.core.cel.expression import Expression, VariableTypes
 from bot.core.playbook.file_format import MeasureSpec, PlaybookSpec
-from bot.core.playbook.lint_faults import PlaybookChecker, PlaybookPath
+from bot.core.playbook.lint_errors import PlaybookChecker, PlaybookPath
 from bot.core.playbook.names import bind_names, compile_expressions
 from bot.core.playbook.playbook import MeasureRule
 
@@ -14,23 +14,23 @@ _NUMBERS = ("INT", "DOUBLE", "UINT", "DYN", "NULL")
 
 def check_measures(checker: PlaybookChecker, spec: PlaybookSpec, names: VariableTypes) -> tuple[MeasureRule, ...]:
     checker.require_unique("measure", [measure.id for measure in spec.measures])
-    made = [
+    rules = [
         _check_measure(checker, ("measures", number), spec.name, each, names)
         for number, each in enumerate(spec.measures)
     ]
-    return tuple(rule for rule in made if rule)
+    return tuple(rule for rule in rules if rule)
 
 
 def _check_measure(
-    checker: PlaybookChecker, at: PlaybookPath, playbook: str, spec: MeasureSpec, names: VariableTypes
+    checker: PlaybookChecker, path: PlaybookPath, playbook: str, spec: MeasureSpec, names: VariableTypes
 ) -> MeasureRule | None:
-    each, item, lets, names = bind_names(checker, at, spec, names)
-    where = checker.condition((*at, "where"), spec.where, names)
-    scope = compile_expressions(checker, (*at, "scope"), spec.scope, names)
-    value = _check_number(checker, (*at, "value"), spec.value, names)
-    limit = None if spec.limit is None else _check_number(checker, (*at, "limit"), spec.limit, names)
+    each, item, lets, names = bind_names(checker, path, spec, names)
+    where = checker.condition((*path, "where"), spec.where, names)
+    scope = compile_expressions(checker, (*path, "scope"), spec.scope, names)
+    value = _check_number(checker, (*path, "value"), spec.value, names)
+    limit = None if spec.limit is None else _check_number(checker, (*path, "limit"), spec.limit, names)
     if item and not spec.scope:
-        checker.tell((*at, "each"), 'add "scope" to identify each item')
+        checker.add_error((*path, "each"), 'add "scope" to identify each item')
     if value is None:
         return None
     return MeasureRule(
@@ -39,7 +39,7 @@ def _check_measure(
         title=spec.title or spec.id,
         unit=spec.unit,
         each=each,
-        names=item,
+        item_names=item,
         lets=MappingProxyType(dict(lets)),
         where=where,
         scope=scope,
@@ -52,9 +52,9 @@ def _check_measure(
 
 
 def _check_number(checker: PlaybookChecker, path: PlaybookPath, source: str, names: VariableTypes) -> Expression | None:
-    found = checker.expression(path, source, names)
-    kind = found.kind.name() if found else ""
-    if found and not any(number in kind.replace("<", " ").replace(">", " ").split() for number in _NUMBERS):
-        checker.tell(path, f"must be a number, but is {describe_type(kind)}")
+    expression = checker.expression(path, source, names)
+    kind = expression.kind.name() if expression else ""
+    if expression and not any(number in kind.replace("<", " ").replace(">", " ").split() for number in _NUMBERS):
+        checker.add_error(path, f"must be a number, but is {describe_type(kind)}")
         return None
-    return found
+    return expression

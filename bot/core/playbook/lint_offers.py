@@ -11,59 +11,63 @@ from pydantic.fields import FieldInfo
 from bot.core.cel.errors import describe_type
 from bot.core.cel.expression import VariableTypes
 from bot.core.errors import suggest_name
-from bot.core.playbook.fault_words import describe_fault
 from bot.core.playbook.file_format import OfferSpec
-from bot.core.playbook.lint_faults import PlaybookChecker, PlaybookPath
+from bot.core.playbook.lint_errors import PlaybookChecker, PlaybookPath
 from bot.core.playbook.playbook import OfferRule
 from bot.core.playbook.template import Template
+from bot.core.playbook.validation_messages import describe_validation_error
 
 
-def check_offer(checker: PlaybookChecker, at: PlaybookPath, spec: OfferSpec, names: VariableTypes) -> OfferRule:
+def check_offer(checker: PlaybookChecker, offer_path: PlaybookPath, spec: OfferSpec, names: VariableTypes) -> OfferRule:
     action = checker.actions.get(spec.action)
     if action is None:
-        checker.tell((*at, "action"), f'unknown action "{spec.action}"{suggest_name(spec.action, checker.actions)}')
-    if spec.expected and at[-1] != "then":
-        checker.tell((*at, "expected"), "applies only to a follow-up step: move it under `then`")
-    if spec.together and at[-1] != "then":
-        said = "applies only to a follow-up step: move it under `then`"
-        checker.tell((*at, "together"), said)
+        checker.add_error(
+            (*offer_path, "action"), f'unknown action "{spec.action}"{suggest_name(spec.action, checker.actions)}'
+        )
+    if spec.expected and offer_path[-1] != "then":
+        checker.add_error((*offer_path, "expected"), "applies only to a follow-up step: move it under `then`")
+    if spec.together and offer_path[-1] != "then":
+        message = "applies only to a follow-up step: move it under `then`"
+        checker.add_error((*offer_path, "together"), message)
     if "on_failure" in spec.model_fields_set and spec.together:
-        said = "applies to all steps of an approval: move it to the first step"
-        checker.tell((*at, "on_failure"), said)
+        message = "applies to all steps of an approval: move it to the first step"
+        checker.add_error((*offer_path, "on_failure"), message)
     elif "on_failure" in spec.model_fields_set and not (spec.then and spec.then.together):
-        said = "applies only to steps that share an approval: add `together: true` under `then`, or remove it"
-        checker.tell((*at, "on_failure"), said)
+        message = "applies only to steps that share an approval: add `together: true` under `then`, or remove it"
+        checker.add_error((*offer_path, "on_failure"), message)
     fields: Mapping[str, FieldInfo] = action.params.model_fields if action else {}
     params: dict[str, object] = {}
     for key, value in spec.with_.items():
-        path = (*at, "with", key)
+        path = (*offer_path, "with", key)
         params[key] = _compile_parameter(checker, path, value, names)
         if action and key not in fields and not action.params.takes_any_key():
-            checker.tell(path, f'{spec.action} has no parameter "{key}"{suggest_name(key, fields)}')
+            checker.add_error(path, f'{spec.action} has no parameter "{key}"{suggest_name(key, fields)}')
         elif key in fields and (params[key] or not value):  # a template with errors is empty
             _check_parameter_type(checker, path, params[key], fields[key])
-    for key, needed in fields.items():
-        if needed.is_required() and key not in spec.with_:
-            checker.tell((*at, "with"), f'{spec.action} needs the parameter "{key}"')
-    if action and (judge := action.judge_offer or action.judge_params):
-        known = {key: value for key, value in params.items() if isinstance(value, str | int | float) and value != ""}
-        for key, why in judge(known).items():
-            checker.tell_slip((*at, "with", key), why)
+    for key, field_info in fields.items():
+        if field_info.is_required() and key not in spec.with_:
+            checker.add_error((*offer_path, "with"), f'{spec.action} needs the parameter "{key}"')
+    if action and (validate := action.validate_offer or action.validate_params):
+        literal_params = {
+            key: value for key, value in params.items() if isinstance(value, str | int | float) and value != ""
+        }
+        for key, reason in validate(literal_params).items():
+            checker.add_nonfatal_error((*offer_path, "with", key), reason)
     return OfferRule(
         action=spec.action,
         params=MappingProxyType(params),
-        when=checker.condition((*at, "when"), spec.when, names),
-        say=checker.template((*at, "say"), spec.say, names),
-        then=check_offer(checker, (*at, "then"), spec.then, names) if spec.then else None,
+        when=checker.condition((*offer_path, "when"), spec.when, names),
+        message=checker.template((*offer_path, "say"), spec.say, names),
+        then=check_offer(checker, (*offer_path, "then"), spec.then, names) if spec.then else None,
         expected=spec.expected or spec.together,
         together=spec.together,
-        keeps=spec.on_failure == "keep",
+        keep_on_failure=spec.on_failure == "keep",
     )
 
 
 def _compile_parameter(checker: PlaybookChecker, path: PlaybookPath, value: Any, names: VariableTypes) -> object:
     if isinstance(value, list):
-        return [_compile_parameter(checker, (*path, place), item, names) for place, item in enumerate(value)]
+        return [_compile_parameter(checker, (*path, index), item, names) for index, item in enumerate(value)]
     if isinstance(value, str):
         template = checker.template(path, value, names)
         plain = all(isinstance(part, str) for part in template.parts)
@@ -81,15 +85,17 @@ _KINDS: tuple[tuple[type, tuple[str, ...]], ...] = (
 )
 
 
-def _check_parameter_type(checker: PlaybookChecker, path: PlaybookPath, value: object, wanted: FieldInfo) -> None:
+def _check_parameter_type(checker: PlaybookChecker, path: PlaybookPath, value: object, field_info: FieldInfo) -> None:
     if isinstance(value, Template):
-        kind = value.single.kind.name().partition("<")[0] if value.single else "STRING"
-        expected = [kinds for base, kinds in _KINDS if wanted.annotation is base]
+        kind = value.single_expression.kind.name().partition("<")[0] if value.single_expression else "STRING"
+        expected = [kinds for base, kinds in _KINDS if field_info.annotation is base]
         if expected and kind not in (*expected[0], "DYN"):
-            checker.tell(path, f"must be {describe_type(expected[0][0])}, but is {describe_type(kind)}")
+            checker.add_error(path, f"must be {describe_type(expected[0][0])}, but is {describe_type(kind)}")
     elif not (isinstance(value, list) and any(isinstance(item, Template) for item in value)):
-        hint: Any = Annotated[(wanted.annotation, *wanted.metadata)] if wanted.metadata else wanted.annotation
+        hint: Any = (
+            Annotated[(field_info.annotation, *field_info.metadata)] if field_info.metadata else field_info.annotation
+        )
         try:
             TypeAdapter(hint).validate_json(json.dumps(value), strict=True)
         except ValidationError as error:
-            checker.tell(path, describe_fault(error.errors()[0]))
+            checker.add_error(path, describe_validation_error(error.errors()[0]))

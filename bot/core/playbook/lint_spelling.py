@@ -8,7 +8,7 @@ from typing import Any
 from bot.core.cel.functions import FUNCTIONS, HOST_NETNS
 from bot.core.errors import suggest_name
 from bot.core.hosts.expected import EXPECTED_SECTIONS
-from bot.core.playbook.kernel_names import COUNTERS, NEWEST, SETTINGS, split_setting
+from bot.core.playbook.kernel_names import COUNTERS, NEWEST_KERNEL, SETTINGS, split_setting
 from bot.core.visit.probe import Probe
 
 _TEXT = re.compile(r"\"(?:\\.|[^\"\\])*\"|'(?:\\.|[^'\\])*'", re.DOTALL)
@@ -24,32 +24,32 @@ _WORDS = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+|\d+")
 
 
 @dataclass(frozen=True, slots=True)
-class Doubt:
-    """A suspicious name. It is `certain` if it can only be a typo of a known name."""
+class SpellingWarning:
+    """A suspicious name. It is `is_certain` if it can only be a typo of a known name."""
 
-    what: str
-    certain: bool
+    message: str
+    is_certain: bool
 
 
-def judge_names(source: str, probes: Mapping[str, Probe[Any]]) -> Iterator[tuple[int, Doubt]]:
+def check_spelling(source: str, probes: Mapping[str, Probe[Any]]) -> Iterator[tuple[int, SpellingWarning]]:
     """Yield each suspicious name in an expression, with its offset."""
-    for found in _SECTION.finditer(_TEXT.sub(lambda text: "_" * len(text[0]), source)):
-        known = find_misspelt(found[1], EXPECTED_SECTIONS)
-        if known and known != found[1]:
-            what = f'there is no built-in expect.{found[1]}; did you mean "{known}"?'
-            yield found.start(1), Doubt(what, certain=False)
-    for found in _LITERAL_NETNS.finditer(source):
-        function, first, second = found.groups()
+    for match in _SECTION.finditer(_TEXT.sub(lambda text: "_" * len(text[0]), source)):
+        suggestion = find_misspelt(match[1], EXPECTED_SECTIONS)
+        if suggestion and suggestion != match[1]:
+            message = f'there is no built-in expect.{match[1]}; did you mean "{suggestion}"?'
+            yield match.start(1), SpellingWarning(message, is_certain=False)
+    for match in _LITERAL_NETNS.finditer(source):
+        function, first, second = match.groups()
         if first[1:-1] == HOST_NETNS or first[1:-1].isdecimal():
             continue
-        what = f'{first} is not a network namespace: use "host" for the host itself, or an id such as q.netns'
+        message = f'{first} is not a network namespace: use "host" for the host itself, or an id such as q.netns'
         if second and (first[1:-1] in COUNTERS or first[1:].startswith("net.")):
-            what = f"the network namespace comes first: write {function}({second}, {first})"
-        yield found.start(2), Doubt(what, certain=True)
-    for at, function, name in _list_names(source):
-        warning = _judge_counter(name) if _READS[function] == "tcp_ext" else _judge_setting(name, list_settings(probes))
+            message = f"the network namespace comes first: write {function}({second}, {first})"
+        yield match.start(2), SpellingWarning(message, is_certain=True)
+    for offset, function, name in _list_names(source):
+        warning = _check_counter(name) if _READS[function] == "tcp_ext" else _check_setting(name, list_settings(probes))
         if warning and name != HOST_NETNS:  # swapped arguments were reported above
-            yield at, warning
+            yield offset, warning
 
 
 def _list_names(source: str) -> Iterator[tuple[int, str, str]]:
@@ -76,59 +76,59 @@ def list_settings(probes: Mapping[str, Probe[Any]]) -> frozenset[str]:
     )
 
 
-def _judge_counter(name: str) -> Doubt | None:
+def _check_counter(name: str) -> SpellingWarning | None:
     if name in COUNTERS:
         return None
-    ours = [name.removeprefix(group) for group in _GROUPS if name.startswith(group)]
-    ours += [prefix + name for prefix in _PREFIXES]
-    known = next((other for other in ours if other in COUNTERS), None) or find_misspelt(name, COUNTERS)
-    if known:
-        return Doubt(f'unknown kernel counter "{name}"; did you mean "{known}"?', certain=True)
-    return Doubt(
-        f'Linux up to {NEWEST} has no counter "{name}"; the check does not apply to hosts without it'
+    candidates = [name.removeprefix(group) for group in _GROUPS if name.startswith(group)]
+    candidates += [prefix + name for prefix in _PREFIXES]
+    suggestion = next((other for other in candidates if other in COUNTERS), None) or find_misspelt(name, COUNTERS)
+    if suggestion:
+        return SpellingWarning(f'unknown kernel counter "{name}"; did you mean "{suggestion}"?', is_certain=True)
+    return SpellingWarning(
+        f'Linux up to {NEWEST_KERNEL} has no counter "{name}"; the check does not apply to hosts without it'
         f"{suggest_name(name, COUNTERS)}",
-        certain=False,
+        is_certain=False,
     )
 
 
-def _judge_setting(key: str, read: Collection[str]) -> Doubt | None:
-    if key in read or not read:
+def _check_setting(key: str, collected_keys: Collection[str]) -> SpellingWarning | None:
+    if key in collected_keys or not collected_keys:
         return None
-    known = find_setting(key)
-    if known and known != key:
-        return Doubt(f'unknown sysctl "{key}"; did you mean "{known}"?', certain=True)
-    return Doubt(
+    suggestion = find_setting(key)
+    if suggestion and suggestion != key:
+        return SpellingWarning(f'unknown sysctl "{key}"; did you mean "{suggestion}"?', is_certain=True)
+    return SpellingWarning(
         f"netdiag does not read {key}, so this is unknown on every host; `netdiag playbooks facts net.` lists what it"
         " reads",
-        certain=False,
+        is_certain=False,
     )
 
 
 def find_setting(key: str) -> str | None:
     plain = key.strip("/ ").removeprefix("proc/sys/").replace("/", ".")
-    general, interface = split_setting(plain)
-    if general in SETTINGS:
+    pattern, interface = split_setting(plain)
+    if pattern in SETTINGS:
         return plain
-    whole = next((name for name in sorted(SETTINGS) if name.endswith(f".{plain}")), None)
-    known = whole or find_misspelt(general, SETTINGS)
-    return known and known.replace("*", interface or "all")
+    full_key = next((name for name in sorted(SETTINGS) if name.endswith(f".{plain}")), None)
+    suggestion = full_key or find_misspelt(pattern, SETTINGS)
+    return suggestion and suggestion.replace("*", interface or "all")
 
 
-def find_misspelt(name: str, known: Collection[str]) -> str | None:
+def find_misspelt(name: str, valid_names: Collection[str]) -> str | None:
     """The known name that this is certainly a typo of, or None.
 
     That means different case or separators (`listen_drops`), or one typo inside a word. A different digit or initial
     does not count, because real names differ that way (`rmem`, `wmem`).
     """
-    bare = {re.sub(r"[\W_]", "", other).casefold(): other for other in known}
-    if same := bare.get(re.sub(r"[\W_]", "", name).casefold()):
+    by_normalized = {re.sub(r"[\W_]", "", other).casefold(): other for other in valid_names}
+    if same := by_normalized.get(re.sub(r"[\W_]", "", name).casefold()):
         return same
-    begins = _list_begins(name)
-    near = (other for other in sorted(known) if _is_one_typo(name, other))
-    return next((other for other in near if _list_begins(other) == begins), None)
+    initials = _list_initials(name)
+    candidates = (other for other in sorted(valid_names) if _is_one_typo(name, other))
+    return next((other for other in candidates if _list_initials(other) == initials), None)
 
 
-def _list_begins(name: str) -> list[str]:
+def _list_initials(name: str) -> list[str]:
     """The first letter of each word, and every number."""
     return [word if word.isdecimal() else word[0].lower() for word in _WORDS.findall(name)]
 
@@ -137,8 +137,8 @@ def _is_one_typo(one: str, other: str) -> bool:
     short, long = sorted((one, other), key=len)
     if len(long) - len(short) > 1:
         return False
-    at = next((place for place, char in enumerate(short) if char != long[place]), len(short))
-    rest, more = short[at:], long[at:]
+    offset = next((index for index, char in enumerate(short) if char != long[index]), len(short))
+    short_tail, long_tail = short[offset:], long[offset:]
     if len(short) < len(long):
-        return rest == more[1:]
-    return rest[1:] == more[1:] or (rest[:2] == more[1::-1] and rest[2:] == more[2:])
+        return short_tail == long_tail[1:]
+    return short_tail[1:] == long_tail[1:] or (short_tail[:2] == long_tail[1::-1] and short_tail[2:] == long_tail[2:])

@@ -10,8 +10,8 @@ from pydantic import BaseModel, ConfigDict, create_model
 from bot.core.cel.errors import describe_type
 from bot.core.cel.expression import ANY_TYPE, Expression, VariableTypes, iterated_types
 from bot.core.playbook.file_format import WORD, FindingSpec, MeasureSpec
-from bot.core.playbook.lint_faults import PlaybookChecker, PlaybookPath
-from bot.core.visit.probe import NONE, Facts
+from bot.core.playbook.lint_errors import PlaybookChecker, PlaybookPath
+from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts
 
 OTHERS = "others"
 COUNT = "count"
@@ -26,14 +26,14 @@ class Host(BaseModel):
     name: str
     labels: dict[str, str]
     groups: list[str]
-    previous_visit_seconds_ago: Annotated[float | None, NONE] = None
+    previous_visit_seconds_ago: Annotated[float | None, NULL_MEANS_ABSENT] = None
     log_seconds: float = 0.0
     """How far back logs are searched to reach the previous visit: at most a day, and 0 without one."""
 
 
 def other_host_model(facts: Mapping[str, type[Facts]]) -> type[BaseModel]:
-    said = {"host": str, "labels": dict[str, str], "groups": list[str]}
-    fields: dict[str, Any] = {name: (kind, ...) for name, kind in {**said, **facts}.items()}
+    base_fields = {"host": str, "labels": dict[str, str], "groups": list[str]}
+    fields: dict[str, Any] = {name: (kind, ...) for name, kind in {**base_fields, **facts}.items()}
     return create_model("Other", __config__=ConfigDict(defer_build=True), **fields)
 
 
@@ -48,17 +48,17 @@ RESERVED = frozenset({"params", "expect", OTHERS, *_CEL_KEYWORDS.split(), *_CEL_
 
 
 def bind_names(
-    checker: PlaybookChecker, at: PlaybookPath, spec: FindingSpec | MeasureSpec, names: VariableTypes
+    checker: PlaybookChecker, spec_path: PlaybookPath, spec: FindingSpec | MeasureSpec, names: VariableTypes
 ) -> tuple[Expression | None, tuple[str, ...], Mapping[str, Expression], VariableTypes]:
     """Return the `each` list, the names of its items, the `let` values, and all names that can be used after them."""
-    each = None if spec.each is None else checker.expression((*at, "each"), spec.each, names)
-    item, names = _bind_item(checker, at, spec, each, names)
+    each = None if spec.each is None else checker.expression((*spec_path, "each"), spec.each, names)
+    item, names = _bind_item(checker, spec_path, spec, each, names)
     lets: dict[str, Expression] = {}
     if len(spec.let) > MAX_LETS:
-        checker.tell((*at, "let"), f"has {len(spec.let)} names; at most {MAX_LETS} are allowed")
+        checker.add_error((*spec_path, "let"), f"has {len(spec.let)} names; at most {MAX_LETS} are allowed")
     for name, source in spec.let.items():
-        check_new_name(checker, (*at, "let", name), name, names)
-        value = checker.expression((*at, "let", name), source, names)
+        check_new_name(checker, (*spec_path, "let", name), name, names)
+        value = checker.expression((*spec_path, "let", name), source, names)
         names = names.bind(name, value.kind if value else ANY_TYPE)
         if value:
             lets[name] = value
@@ -67,46 +67,46 @@ def bind_names(
 
 def check_new_name(checker: PlaybookChecker, path: PlaybookPath, name: str, names: VariableTypes) -> None:
     if not re.fullmatch(WORD, name) or name in RESERVED:
-        checker.tell(path, f'"{name}" is reserved or invalid: use lowercase letters, digits and _')
+        checker.add_error(path, f'"{name}" is reserved or invalid: use lowercase letters, digits and _')
     elif name in names.types and (name != HOST or names.types[name].name() != names.schema.types[name].name()):
-        checker.tell(path, f'"{name}" is already in use')
+        checker.add_error(path, f'"{name}" is already in use')
 
 
 def _bind_item(
     checker: PlaybookChecker,
-    at: PlaybookPath,
+    spec_path: PlaybookPath,
     spec: FindingSpec | MeasureSpec,
     each: Expression | None,
     names: VariableTypes,
 ) -> tuple[tuple[str, ...], VariableTypes]:
-    given = spec.as_
-    item = () if given is None else (given,) if isinstance(given, str) else given
-    path = (*at, "as" if item else "each")
+    item_names = spec.as_
+    item = () if item_names is None else (item_names,) if isinstance(item_names, str) else item_names
+    path = (*spec_path, "as" if item else "each")
     if (spec.each is None) != (not item):
-        checker.tell(
+        checker.add_error(
             path, '"as" needs "each": the list to iterate over' if item else '"each" needs "as": a name for each item'
         )
     for name in item:
         check_new_name(checker, path, name, names)
     kinds = iterated_types(each.kind) if each else None
     if each and kinds is None:
-        checker.tell((*at, "each"), f"must be a list or a map, but is {describe_type(each.kind.name())}")
+        checker.add_error((*spec_path, "each"), f"must be a list or a map, but is {describe_type(each.kind.name())}")
     is_map = each is not None and each.kind.name().startswith("MAP<")
     is_list = each is not None and each.kind.name().startswith("LIST<")
     if is_map and len(item) == 1:
-        checker.tell(path, "each is a map, so name its key and value with `as: [key, value]`")
+        checker.add_error(path, "each is a map, so name its key and value with `as: [key, value]`")
     if is_list and len(item) == 2:  # noqa: PLR2004 - a key and a value
-        checker.tell(path, "each is a list, so give one name with `as: item`")
+        checker.add_error(path, "each is a list, so give one name with `as: item`")
     for name, kind in zip(item, (kinds or (ANY_TYPE, ANY_TYPE))[-len(item) :] if item else (), strict=False):
         names = names.bind(name, kind)
     return item, names
 
 
 def compile_expressions(
-    checker: PlaybookChecker, at: PlaybookPath, sources: Mapping[str, str], names: VariableTypes
+    checker: PlaybookChecker, spec_path: PlaybookPath, sources: Mapping[str, str], names: VariableTypes
 ) -> Mapping[str, Expression]:
     """Compile expressions by name. Those with errors are reported and left out."""
-    found = {key: checker.expression((*at, key), source, names) for key, source in sources.items()}
-    for key, expression in found.items():
-        checker.require_text((*at, key), [expression])
-    return MappingProxyType({key: expression for key, expression in found.items() if expression})
+    compiled = {key: checker.expression((*spec_path, key), source, names) for key, source in sources.items()}
+    for key, expression in compiled.items():
+        checker.require_text((*spec_path, key), [expression])
+    return MappingProxyType({key: expression for key, expression in compiled.items() if expression})

@@ -21,20 +21,20 @@ def parameter_model(params: Mapping[str, ParamSpec]) -> type[BaseModel]:
         name: (TYPES[spec.type] | None if spec.default is None and spec.optional else TYPES[spec.type], ...)
         for name, spec in params.items()
     }
-    made: type[BaseModel] = create_model("Params", __config__=ConfigDict(defer_build=True), **fields)
-    return made
+    model: type[BaseModel] = create_model("Params", __config__=ConfigDict(defer_build=True), **fields)
+    return model
 
 
-def convert_parameter(name: str, spec: ParamSpec, given: object) -> Any:
+def convert_parameter(name: str, spec: ParamSpec, raw: object) -> Any:
     """Convert a string or typed value to the parameter's type. Raises RequestError."""
     try:
-        return convert_value(spec, given)
+        return convert_value(spec, raw)
     except RequestError as error:
         raise RequestError(f"{name}: {error}") from None
 
 
-def convert_value(spec: ParamSpec, given: object) -> Any:
-    value = _parse_value(spec, given)
+def convert_value(spec: ParamSpec, raw: object) -> Any:
+    value = _parse_value(spec, raw)
     if spec.choices and value not in spec.choices:
         raise RequestError(f'"{value}" is not one of {", ".join(spec.choices)}')
     low, high = spec.min, spec.max
@@ -44,8 +44,8 @@ def convert_value(spec: ParamSpec, given: object) -> Any:
     return value
 
 
-def _parse_value(spec: ParamSpec, given: object) -> Any:
-    text = str(given).strip() if not isinstance(given, bool) else str(given).lower()
+def _parse_value(spec: ParamSpec, raw: object) -> Any:
+    text = str(raw).strip() if not isinstance(raw, bool) else str(raw).lower()
     if spec.type in ("integer", "number"):
         try:
             return TYPES[spec.type](text)
@@ -58,12 +58,12 @@ def _parse_value(spec: ParamSpec, given: object) -> Any:
     return parse_seconds(text) if spec.type == "duration" else text
 
 
-def bind_parameters(playbook: Playbook, given: Mapping[str, Any]) -> Mapping[str, Any]:
+def bind_parameters(playbook: Playbook, raw: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return a playbook's parameter values, ignoring undeclared names. Raises RequestError."""
     bound: dict[str, Any] = {}
     for name, spec in playbook.params.items():
-        if name in given:
-            bound[name] = convert_parameter(name, spec, given[name])
+        if name in raw:
+            bound[name] = convert_parameter(name, spec, raw[name])
         elif spec.default is not None:
             bound[name] = convert_parameter(name, spec, spec.default)
         elif spec.optional:
@@ -73,14 +73,14 @@ def bind_parameters(playbook: Playbook, given: Mapping[str, Any]) -> Mapping[str
     return bound
 
 
-def check_parameters(playbooks: Iterable[Playbook], given: Mapping[str, Any]) -> None:
+def check_parameters(playbooks: Iterable[Playbook], raw: Mapping[str, Any]) -> None:
     """Raise RequestError for a parameter that none of the playbooks has, or a value that is not valid."""
-    chosen = list(playbooks)
-    known = {name for playbook in chosen for name in playbook.params}
-    for name in given:
-        if name not in known:
-            names = [playbook.name for playbook in chosen]
-            where = ", ".join(names) if len(names) <= MAX_NAMES else f"any of the {len(names)} playbooks"
-            raise RequestError(f'no parameter "{name}" in {where}{suggest_name(name, known)}')
-    for playbook in chosen:
-        bind_parameters(playbook, given)
+    selected = list(playbooks)
+    declared = {name for playbook in selected for name in playbook.params}
+    for name in raw:
+        if name not in declared:
+            names = [playbook.name for playbook in selected]
+            playbook_names = ", ".join(names) if len(names) <= MAX_NAMES else f"any of the {len(names)} playbooks"
+            raise RequestError(f'no parameter "{name}" in {playbook_names}{suggest_name(name, declared)}')
+    for playbook in selected:
+        bind_parameters(playbook, raw)

@@ -7,7 +7,7 @@ from typing import Any
 
 from bot.core.cel.expression import Condition, Expression
 from bot.core.playbook.file_format import ExpectSpec, ParamSpec
-from bot.core.playbook.lint_faults import PlaybookError
+from bot.core.playbook.lint_errors import PlaybookError
 from bot.core.playbook.template import Template
 from bot.core.report.report import EvidenceUnit, Role, Severity
 from bot.core.report.traits import PathTraits
@@ -18,7 +18,7 @@ class Confirmation:
     """How many of the last samples must agree before a momentary state is a finding."""
 
     needed: int
-    of: int
+    total: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,18 +29,18 @@ class OfferRule:
     params: Mapping[str, object]
     """Each value is a template, a plain value, or a list of them."""
     when: Condition | None
-    say: Template
+    message: Template
     then: "OfferRule | None" = None
     expected: bool = False
     together: bool = False
-    keeps: bool = False
+    keep_on_failure: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class ManualStepRule:
     """The templates of a manual step."""
 
-    say: Template
+    message: Template
     on: Template
     run: Template
 
@@ -55,19 +55,19 @@ class InspectRule:
 
 
 @dataclass(frozen=True, slots=True)
-class FindingWords:
+class FindingMessages:
     """A finding's impact, recovery message, short cause, units and manual steps."""
 
-    harm: Template
-    relief: Template
-    short: Template
+    impact: Template
+    resolved_text: Template
+    short_cause: Template
     units: Mapping[str, EvidenceUnit]
-    by_hand: tuple[ManualStepRule, ...]
+    manual: tuple[ManualStepRule, ...]
 
     @property
     def templates(self) -> tuple[Template, ...]:
-        steps = (part for step in self.by_hand for part in (step.say, step.on, step.run))
-        return (self.harm, self.relief, self.short, *steps)
+        steps = (part for step in self.manual for part in (step.message, step.on, step.run))
+        return (self.impact, self.resolved_text, self.short_cause, *steps)
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,49 +75,49 @@ class PastRule:
     """When a counter's increase since the previous visit is an event, and how to describe it."""
 
     count: Expression
-    of: Expression | None
-    least: int
-    share: float
+    traffic: Expression | None
+    min_count: int
+    min_share: float
     when: Condition | None
     warning: Condition | None
-    say: Template
-    harm: Template
+    message: Template
+    impact: Template
 
 
 @dataclass(frozen=True)
 class FindingCheck:
-    """A compiled check. `names` are its item variables: (), (item,) or (key, value)."""
+    """A compiled check. `item_names` are its item variables: (), (item,) or (key, value)."""
 
     playbook: str
     id: str
     title: str
     each: Expression | None
-    names: tuple[str, ...]
+    item_names: tuple[str, ...]
     lets: Mapping[str, Expression]
     where: Condition | None
     when: Condition
     confirm: Confirmation | None
-    rungs: tuple[tuple[Severity, Condition], ...]
+    severity_rules: tuple[tuple[Severity, Condition], ...]
     """Severities with their conditions, the most severe first."""
-    otherwise: Severity
+    default_severity: Severity
     scope: Mapping[str, Expression]
     evidence: Mapping[str, Expression]
-    say: Template
-    because: Template
-    words: FindingWords
+    message: Template
+    cause: Template
+    messages: FindingMessages
     explains: tuple[str, ...]
     across: tuple[str, ...]
     offers: tuple[OfferRule, ...]
     match: tuple[Expression, Expression] | None
     """The values to match hosts by: on this host, and on the others."""
     same_moment: bool
-    momentary: frozenset[str]
+    momentary_probes: frozenset[str]
     """The probes in its condition that are sampled repeatedly."""
-    rests_on: frozenset[str] = frozenset()
+    required_probes: frozenset[str] = frozenset()
     """The probes in its condition, with their dependencies."""
-    hidden_by: frozenset[str] = frozenset()
-    """The probes in `rests_on` whose incomplete data could hide the problem."""
-    whole: bool = False
+    masking_probes: frozenset[str] = frozenset()
+    """The probes in `required_probes` whose incomplete data could hide the problem."""
+    needs_complete_data: bool = False
     """Whether its condition needs complete data."""
     age: Expression | None = None
     """The age of the log message that makes the finding an event."""
@@ -133,20 +133,22 @@ class FindingCheck:
         return {}
 
     @cached_property
-    def worst(self) -> Severity:
-        return min((self.otherwise, *(severity for severity, _ in self.rungs)), key=list(Severity).index)
+    def max_severity(self) -> Severity:
+        return min(
+            (self.default_severity, *(severity for severity, _ in self.severity_rules)), key=list(Severity).index
+        )
 
 
 @dataclass(frozen=True, eq=False)
 class MeasureRule:
-    """One measure that is taken in every visit. `names` are the names of its items: (), (item,) or (key, value)."""
+    """One measure that is taken in every visit. `item_names` are the names of its items: (), (item,) or (key, value)."""
 
     playbook: str
     id: str
     title: str
     unit: str
     each: Expression | None
-    names: tuple[str, ...]
+    item_names: tuple[str, ...]
     lets: Mapping[str, Expression]
     where: Condition | None
     scope: Mapping[str, Expression]
@@ -163,7 +165,7 @@ class Playbook:
 
     name: str
     title: str
-    about: str
+    description: str
     params: Mapping[str, ParamSpec]
     probes: tuple[str, ...]
     """Every probe that a visit must run: those the playbook lists, those they depend on, and those its actions need."""
@@ -174,7 +176,7 @@ class Playbook:
     on_path: frozenset[Role] = frozenset()
     on_request: bool = False
     notes: tuple[PlaybookError, ...] = ()
-    asked: tuple[str, ...] = ()
+    listed_probes: tuple[str, ...] = ()
     """The probes listed in its file."""
     file: str = ""
     replaces: str = ""
@@ -182,7 +184,7 @@ class Playbook:
     tuned: Mapping[str, Any] = field(default_factory=dict)
     """Overrides from packs, by finding ID or `playbook.parameter`."""
     expects: Mapping[str, ExpectSpec] = field(default_factory=dict)
-    expected: frozenset[str] = frozenset()
+    expect_keys: frozenset[str] = frozenset()
     """The `expect` keys that any loaded playbook reads."""
     labels: frozenset[str] = frozenset()
     label_values: frozenset[tuple[str, str]] = frozenset()
@@ -191,14 +193,18 @@ class Playbook:
 
     def prepare(self) -> None:
         """Compile the expressions that may be evaluated on a healthy host too."""
-        wanted: list[Expression | None] = []
+        expressions: list[Expression | None] = []
         for check in self.checks:
-            wanted += [check.each, *check.lets.values(), *(one.expression for one in (check.where, check.when) if one)]
-            wanted.append(check.past.count if check.past else None)
-            wanted.append(check.applies.expression if check.applies else None)
+            expressions += [
+                check.each,
+                *check.lets.values(),
+                *(condition.expression for condition in (check.where, check.when) if condition),
+            ]
+            expressions.append(check.past.count if check.past else None)
+            expressions.append(check.applies.expression if check.applies else None)
         for rule in self.measures:
-            wanted += [rule.each, *rule.lets.values(), rule.value, rule.limit, *rule.scope.values()]
-        for expression in filter(None, wanted):
+            expressions += [rule.each, *rule.lets.values(), rule.value, rule.limit, *rule.scope.values()]
+        for expression in filter(None, expressions):
             expression.prepare()
 
     @cached_property
@@ -206,10 +212,14 @@ class Playbook:
         return frozenset(check.id for check in self.checks)
 
     @cached_property
-    def rests_on(self) -> tuple[frozenset[str], frozenset[str]]:
+    def required_probes(self) -> tuple[frozenset[str], frozenset[str]]:
         """The probes that informational checks depend on, and those that the other checks depend on."""
-        info = frozenset(name for check in self.checks if check.worst is Severity.INFO for name in check.rests_on)
-        other = frozenset(name for check in self.checks if check.worst is not Severity.INFO for name in check.rests_on)
+        info = frozenset(
+            name for check in self.checks if check.max_severity is Severity.INFO for name in check.required_probes
+        )
+        other = frozenset(
+            name for check in self.checks if check.max_severity is not Severity.INFO for name in check.required_probes
+        )
         return info, other
 
 

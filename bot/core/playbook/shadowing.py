@@ -12,7 +12,7 @@ from bot.core.change.sequence import follow_chain
 from bot.core.playbook.expects import HTTP_CHECK, list_keys_read
 from bot.core.playbook.file_format import ExpectSpec, FindingSpec, OfferSpec, PlaybookSpec
 from bot.core.playbook.lint import check_playbook
-from bot.core.playbook.lint_faults import PlaybookPath
+from bot.core.playbook.lint_errors import PlaybookPath
 from bot.core.playbook.lint_links import collect_symptoms
 from bot.core.playbook.playbook import Playbook
 from bot.core.visit.probe import Probe
@@ -29,21 +29,21 @@ def find_plugin_names(spec: PlaybookSpec, probes: Probes, actions: Actions) -> d
     return {name: package for name, package in packages.items() if package}
 
 
-def find_retyped_keys(spec: PlaybookSpec, above: Sequence[tuple[PlaybookSpec, str]]) -> dict[str, str]:
+def find_retyped_keys(spec: PlaybookSpec, higher_layers: Sequence[tuple[PlaybookSpec, str]]) -> dict[str, str]:
     """The `expects` keys that a higher playbook declares with another type, as {"expect.KEY": its file}."""
     return {
         f"expect.{key}": file
-        for other, file in above
-        for key, own in spec.expects.items()
-        if _has_other_meaning(key, own, other)
+        for other, file in higher_layers
+        for key, expect_spec in spec.expects.items()
+        if _has_other_meaning(key, expect_spec, other)
     }
 
 
-def _has_other_meaning(key: str, own: ExpectSpec, other: PlaybookSpec) -> bool:
+def _has_other_meaning(key: str, expect_spec: ExpectSpec, other: PlaybookSpec) -> bool:
     if declared := other.expects.get(key):
-        return (own.type, own.of) != (declared.type, declared.of)
+        return (expect_spec.type, expect_spec.of) != (declared.type, declared.of)
     # A playbook may read a key without declaring it, and may have done so before there were HTTP checks.
-    return own.of == HTTP_CHECK and key in list_keys_read(other) and key not in other.probes
+    return expect_spec.of == HTTP_CHECK and key in list_keys_read(other) and key not in other.probes
 
 
 def remove_shadowed(spec: PlaybookSpec, shadowed: Collection[str], probes: Probes, actions: Actions) -> PlaybookSpec:
@@ -53,22 +53,27 @@ def remove_shadowed(spec: PlaybookSpec, shadowed: Collection[str], probes: Probe
     checked. The type checker finds them: they are the parts that no longer compile.
     """
     findings = [
-        one.model_copy(update={"offer": tuple(offer for offer in one.offer if not _offers_any(offer, shadowed))})
-        for one in spec.findings
+        finding.model_copy(
+            update={"offer": tuple(offer for offer in finding.offer if not _offers_any(offer, shadowed))}
+        )
+        for finding in spec.findings
     ]
-    expects = {key: one for key, one in spec.expects.items() if f"expect.{key}" not in shadowed}
+    expects = {key: expect_spec for key, expect_spec in spec.expects.items() if f"expect.{key}" not in shadowed}
     kept_probes = tuple(name for name in spec.probes if f"probe {name}" not in shadowed)
     spec = spec.model_copy(update={"probes": kept_probes, "findings": tuple(findings)})
     # Without any declared key, `expect` is untyped and every use of it would compile.
-    typed = {"_": next(iter(spec.expects.values()))} if spec.expects and not expects else expects
-    _, errors = check_playbook(spec.model_copy(update={"expects": typed}), "", probes, actions)
+    typed_expects = {"_": next(iter(spec.expects.values()))} if spec.expects and not expects else expects
+    _, errors = check_playbook(spec.model_copy(update={"expects": typed_expects}), "", probes, actions)
     broken: set[PlaybookPath] = {error.path[:2] for error in errors}
     # `netdiag path` would treat a hop whose check does not apply as passing the connection.
     outcome = "unknown" if spec.on_path and spec.on_request else "not_applicable"
     needs = " or ".join(name for name in shadowed if not name.startswith("action "))
     when = f'{outcome}("it needs {needs}, which you have overridden")'
-    findings = [_skip(one, when) if ("findings", number) in broken else one for number, one in enumerate(findings)]
-    measures = [one for number, one in enumerate(spec.measures) if ("measures", number) not in broken]
+    findings = [
+        _skip(finding_spec, when) if ("findings", number) in broken else finding_spec
+        for number, finding_spec in enumerate(findings)
+    ]
+    measures = [measure_spec for number, measure_spec in enumerate(spec.measures) if ("measures", number) not in broken]
     applies = None if ("applies",) in broken else spec.applies
     return spec.model_copy(
         update={"expects": expects, "applies": applies, "findings": tuple(findings), "measures": tuple(measures)}
@@ -80,23 +85,27 @@ def shadow_ids(layered: Sequence[tuple[int, Playbook]]) -> list[Playbook]:
 
     If `explains` forms a circle across layers, the link from the lower layer to the higher one is dropped.
     """
-    findings = {check.id: (layer, book.file) for layer, book in layered for check in book.checks}
-    measures = {rule.id: (layer, book.file) for layer, book in layered for rule in book.measures}
-    links = {check.id: set(check.explains) for _, book in layered for check in book.checks}
+    findings = {check.id: (layer, playbook.file) for layer, playbook in layered for check in playbook.checks}
+    measures = {rule.id: (layer, playbook.file) for layer, playbook in layered for rule in playbook.measures}
+    links = {check.id: set(check.explains) for _, playbook in layered for check in playbook.checks}
     resolved = []
-    for layer, book in layered:
+    for layer, playbook in layered:
         higher = {name: file for name, (owner, file) in findings.items() if owner > layer}
-        lost = {f"finding {check.id}": higher[check.id] for check in book.checks if check.id in higher}
-        lost |= {f"measure {rule.id}": measures[rule.id][1] for rule in book.measures if measures[rule.id][0] > layer}
+        shadowed = {f"finding {check.id}": higher[check.id] for check in playbook.checks if check.id in higher}
+        shadowed |= {
+            f"measure {rule.id}": measures[rule.id][1] for rule in playbook.measures if measures[rule.id][0] > layer
+        }
         checks = []
-        for check in (check for check in book.checks if check.id not in higher):
+        for check in (check for check in playbook.checks if check.id not in higher):
             circular = {name for name in check.explains if name in higher and check.id in collect_symptoms(name, links)}
             explains = tuple(name for name in check.explains if name not in circular)
             checks.append(replace(check, explains=explains) if circular else check)
-        rules = tuple(rule for rule in book.measures if measures[rule.id][0] == layer)
-        changed = lost or any(new is not old for new, old in zip(checks, book.checks, strict=True))
+        rules = tuple(rule for rule in playbook.measures if measures[rule.id][0] == layer)
+        changed = shadowed or any(new is not old for new, old in zip(checks, playbook.checks, strict=True))
         resolved.append(
-            replace(book, checks=tuple(checks), measures=rules, shadowed={**book.shadowed, **lost}) if changed else book
+            replace(playbook, checks=tuple(checks), measures=rules, shadowed={**playbook.shadowed, **shadowed})
+            if changed
+            else playbook
         )
     return resolved
 

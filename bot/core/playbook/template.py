@@ -8,13 +8,13 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from bot.core.cel.errors import ExpressionError, InvalidExpression
-from bot.core.cel.expression import MAX_SOURCE, Expression, VariableTypes
+from bot.core.cel.expression import MAX_SOURCE_LENGTH, Expression, VariableTypes
 from bot.core.cel.variables import VariableValues
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Unknown
 
-MAX_LINE = 1_000
-MAX_VALUE = 400
+MAX_LINE_LENGTH = 1_000
+MAX_VALUE_LENGTH = 400
 _TINY = 0.05
 _PLAIN = re.compile(r"[^{}]+")
 _UNCLOSED = ExpressionError('"{" has no closing "}"; write "{{" for a literal brace')
@@ -31,20 +31,20 @@ class Template:
     @staticmethod
     def compile(source: str, names: VariableTypes) -> "Template":
         """Raises InvalidExpression with every error and its position."""
-        if len(source) > MAX_SOURCE:
-            raise InvalidExpression(ExpressionError(f"longer than {MAX_SOURCE} characters"))
+        if len(source) > MAX_SOURCE_LENGTH:
+            raise InvalidExpression(ExpressionError(f"longer than {MAX_SOURCE_LENGTH} characters"))
         parts: list[str | Expression] = []
-        faults: list[ExpressionError] = []
-        for offset, text, is_code in _split_parts(source, faults):
+        problems: list[ExpressionError] = []
+        for offset, text, is_code in _split_parts(source, problems):
             if not is_code:
                 parts.append(text)
                 continue
             try:
                 parts.append(Expression.compile(text, names))
             except InvalidExpression as error:
-                faults.extend(_shift_error(fault, source, offset) for fault in error.faults)
-        if faults:
-            raise InvalidExpression(*faults)
+                problems.extend(_shift_error(problem, source, offset) for problem in error.errors)
+        if problems:
+            raise InvalidExpression(*problems)
         return Template(source, tuple(parts))
 
     @property
@@ -52,31 +52,31 @@ class Template:
         return tuple(part for part in self.parts if isinstance(part, Expression))
 
     @property
-    def single(self) -> Expression | None:
+    def single_expression(self) -> Expression | None:
         """The expression, if the text is nothing else. Its value then keeps its type."""
         return self.parts[0] if len(self.parts) == 1 and isinstance(self.parts[0], Expression) else None
 
-    def render(self, world: VariableValues) -> str:
+    def render(self, variables: VariableValues) -> str:
         """Render the text. A value without evidence appears as "unknown"."""
-        pieces = (part if isinstance(part, str) else format_value(part.value(world)) for part in self.parts)
-        return sanitize_text("".join(pieces), MAX_LINE)
+        pieces = (part if isinstance(part, str) else format_value(part.value(variables)) for part in self.parts)
+        return sanitize_text("".join(pieces), MAX_LINE_LENGTH)
 
-    def render_command(self, world: VariableValues) -> str:
+    def render_command(self, variables: VariableValues) -> str:
         """The text as a shell command: each value is one quoted word. Empty if a value is unknown."""
-        values = [part if isinstance(part, str) else part.value(world) for part in self.parts]
+        values = [part if isinstance(part, str) else part.value(variables) for part in self.parts]
         if any(isinstance(value, Unknown) for value in values):
             return ""
         pieces = (
             value if isinstance(part, str) else shlex.quote(value if isinstance(value, str) else format_value(value))
             for part, value in zip(self.parts, values, strict=True)
         )
-        return sanitize_text("".join(pieces), MAX_LINE)
+        return sanitize_text("".join(pieces), MAX_LINE_LENGTH)
 
-    def value(self, world: VariableValues) -> Any:
+    def value(self, variables: VariableValues) -> Any:
         """The value for a parameter: typed for a single expression, otherwise text. Unknown if any part is."""
-        if self.single is not None:
-            return self.single.value(world)
-        values = [part if isinstance(part, str) else part.value(world) for part in self.parts]
+        if self.single_expression is not None:
+            return self.single_expression.value(variables)
+        values = [part if isinstance(part, str) else part.value(variables) for part in self.parts]
         unknown = next((value for value in values if isinstance(value, Unknown)), None)
         return unknown or "".join(value if isinstance(value, str) else format_value(value) for value in values)
 
@@ -90,61 +90,63 @@ def format_value(value: Any) -> str:
     if isinstance(value, Unknown):
         return "unknown"
     if isinstance(value, str):
-        return sanitize_text(value, MAX_VALUE)
+        return sanitize_text(value, MAX_VALUE_LENGTH)
     if isinstance(value, float):
         return f"{value:.2g}" if 0 < abs(value) < _TINY else f"{value:.1f}"
     if isinstance(value, list):
         return ", ".join(format_value(item) for item in value)
     if value is None:
         return "none"
-    return sanitize_text(json.dumps(value), MAX_VALUE)
+    return sanitize_text(json.dumps(value), MAX_VALUE_LENGTH)
 
 
-def _split_parts(source: str, faults: list[ExpressionError]) -> Iterator[tuple[int, str, bool]]:
-    """Yield (offset, text, whether it is code) for each part. Unbalanced braces are added to `faults`."""
-    text, at = "", 0
-    while at < len(source):
-        if plain := _PLAIN.match(source, at):
-            text, at = text + plain[0], plain.end()
-        elif source.startswith(("{{", "}}"), at):
-            text, at = text + source[at], at + 2
-        elif source[at] == "{":
-            end = find_unnested(source, "}", at + 1, "{", "}")
+def _split_parts(source: str, problems: list[ExpressionError]) -> Iterator[tuple[int, str, bool]]:
+    """Yield (offset, text, whether it is code) for each part. Unbalanced braces are added to `problems`."""
+    text, position = "", 0
+    while position < len(source):
+        if plain := _PLAIN.match(source, position):
+            text, position = text + plain[0], plain.end()
+        elif source.startswith(("{{", "}}"), position):
+            text, position = text + source[position], position + 2
+        elif source[position] == "{":
+            end = find_unnested(source, "}", position + 1, "{", "}")
             if end is None:
-                faults.append(_shift_error(_UNCLOSED, source, at))
+                problems.append(_shift_error(_UNCLOSED, source, position))
                 return
             if text:
-                yield at, text, False
-            yield at + 1, source[at + 1 : end], True
-            text, at = "", end + 1
+                yield position, text, False
+            yield position + 1, source[position + 1 : end], True
+            text, position = "", end + 1
         else:
-            faults.append(_shift_error(_UNOPENED, source, at))
+            problems.append(_shift_error(_UNOPENED, source, position))
             return
     if text:
-        yield at, text, False
+        yield position, text, False
 
 
-def find_unnested(source: str, mark: str, at: int = 0, opening: str = "([{", closing: str = ")]}") -> int | None:
-    """The position of the first `mark` from `at` onward that is outside strings and brackets."""
+def find_unnested(
+    source: str, delimiter: str, position: int = 0, opening: str = "([{", closing: str = ")]}"
+) -> int | None:
+    """The position of the first `delimiter` from `position` onward that is outside strings and brackets."""
     depth, quote = 0, ""
-    while at < len(source):
-        char = source[at]
+    while position < len(source):
+        char = source[position]
         if quote:
-            at += char == "\\"
+            position += char == "\\"
             quote = "" if char == quote else quote
-        elif char == mark and depth == 0:
-            return at
+        elif char == delimiter and depth == 0:
+            return position
         elif char in "\"'":
             quote = char
         else:
             depth += (char in opening) - (char in closing)
-        at += 1
+        position += 1
     return None
 
 
-def _shift_error(fault: ExpressionError, source: str, offset: int) -> ExpressionError:
+def _shift_error(problem: ExpressionError, source: str, offset: int) -> ExpressionError:
     """Convert an error's position in an expression to its position in the whole template."""
     before = source[:offset]
     line = before.count("\n")
-    column = fault.column + (len(before) - before.rfind("\n") - 1 if fault.line == 1 else 0)
-    return replace(fault, line=fault.line + line, column=column)
+    column = problem.column + (len(before) - before.rfind("\n") - 1 if problem.line == 1 else 0)
+    return replace(problem, line=problem.line + line, column=column)

@@ -12,7 +12,7 @@ from bot.core.hosts.host import HostFailure
 from bot.core.text import format_count, sanitize_text
 
 MAX_ROWS = 30
-MAX_LISTED = 500
+MAX_LISTED_ROWS = 500
 """Rows for each host in the tables that are complete listings: sysctls and real servers."""
 MATCH = "match"
 """The parameter of a request that selects a sysctl key, or an address in the IPVS table."""
@@ -99,65 +99,69 @@ class CountsReport(FrozenModel):
         return not any(host.failure or host.unread for host in self.hosts)
 
 
-def tabulate_counts(report: CountsReport, most: int) -> tuple[tuple[str, ...], Sequence[tuple[str, ...]]]:
-    columns, several = COLUMNS[report.thing], len(report.hosts) > 1
+def tabulate_counts(report: CountsReport, max_rows: int) -> tuple[tuple[str, ...], Sequence[tuple[str, ...]]]:
+    columns, has_multiple_hosts = COLUMNS[report.thing], len(report.hosts) > 1
     rows = [{**row, "host": host.host} for host in report.hosts for row in host.rows]
-    if several:
+    if has_multiple_hosts:
         columns = (columns[0], CountColumn("host", "host"), *columns[1:])
-    if several and report.thing in RANKED:
+    if has_multiple_hosts and report.thing in RANKED:
         rows.sort(key=lambda row: -float(row.get(columns[0].name) or 0))
     cells: list[tuple[str, ...]] = []
-    for (_, _, service), same in groupby(rows[:most], lambda row: (row["host"], row.get("place"), row.get("service"))):
+    for (_, _, service), group in groupby(
+        rows[:max_rows], lambda row: (row["host"], row.get("place"), row.get("service"))
+    ):
         if service:  # a row of its own, as in ipvsadm: a phone has no room for both addresses
             cells.append((str(service), *[""] * (len(columns) - 1)))
-        cells += [tuple(_format_value(column.name, row.get(column.name)) for column in columns) for row in same]
+        cells += [tuple(_format_value(column.name, row.get(column.name)) for column in columns) for row in group]
     return tuple(column.heading for column in columns), cells
 
 
 def list_timeouts(report: CountsReport) -> Iterator[str]:
     for host in report.hosts:
-        for place, seconds in host.timeouts.items():
-            where = f" on {host.host}" * (len(report.hosts) > 1) + f" in {place}" * (place != "host")
+        for namespace, seconds in host.timeouts.items():
+            location = f" on {host.host}" * (len(report.hosts) > 1) + f" in {namespace}" * (namespace != "host")
             values = ", ".join(f"{name} {_format_value(name, value)} s" for name, value in seconds.items())
-            yield sanitize_text(f"Timeouts{where}: {values}")
+            yield sanitize_text(f"Timeouts{location}: {values}")
 
 
-def list_gaps(report: CountsReport, shown: int) -> Iterator[str]:
-    hidden = sum(len(host.rows) + host.left_out for host in report.hosts) - shown
+def list_gaps(report: CountsReport, shown_rows: int) -> Iterator[str]:
+    hidden = sum(len(host.rows) + host.left_out for host in report.hosts) - shown_rows
     if hidden > 0:
         advice = "" if report.thing in RANKED else ": add a key or an address to narrow the list"
         yield f"{format_count(hidden, 'more row')} not shown{advice}"
-    of = "sockets were traced to a process" if report.thing is CountedThing.SOCKETS else "network namespaces were read"
+    subject = (
+        "sockets were traced to a process" if report.thing is CountedThing.SOCKETS else "network namespaces were read"
+    )
     for host in report.hosts:
         name = f"{host.host}: " if len(report.hosts) > 1 else ""
         if host.failure is not None:
-            why = host.failure.describe_without(host.host)
-            yield sanitize_text(f"{host.host} could not be read: {why}. {host.failure.remedy}", 600)
+            reason = host.failure.describe_without(host.host)
+            yield sanitize_text(f"{host.host} could not be read: {reason}. {host.failure.remedy}", 600)
         elif host.read is not None and host.read < 1:
-            few = f"; {host.skipped} processes with few descriptors were skipped" if host.skipped else ""
-            yield f"{name}{100 * host.read:.0f} % of its {of}{few}"
+            skipped_note = f"; {host.skipped} processes with few descriptors were skipped" if host.skipped else ""
+            yield f"{name}{100 * host.read:.0f} % of its {subject}{skipped_note}"
         yield from (sanitize_text(f"{name}{reason}", 600) for reason in host.unread)
 
 
-def summarise_counts(report: CountsReport) -> str:
-    where = report.hosts[0].host if len(report.hosts) == 1 else format_count(len(report.hosts), "host")
+def summarize_counts(report: CountsReport) -> str:
+    location = report.hosts[0].host if len(report.hosts) == 1 else format_count(len(report.hosts), "host")
     rows = [row for host in report.hosts for row in host.rows]
     if not rows:
-        return f"{where}: {_NONE_FOUND[report.thing] if report.known else 'unknown'}"
+        return f"{location}: {_NONE_FOUND[report.thing] if report.known else 'unknown'}"
     top = max(rows, key=lambda row: float(row.get(COLUMNS[report.thing][0].name) or 0) if report.thing in RANKED else 0)
     keys, values = {row.get("key") for row in rows}, {row.get("value") for row in rows}
     match report.thing:
         case CountedThing.SOCKETS:
-            said = f"{top['process']} has the most sockets, {top['sockets']:,}"
+            summary = f"{top['process']} has the most sockets, {top['sockets']:,}"
         case CountedThing.QUEUES if any(row["waiting"] for row in rows):
-            said = f"the fullest accept queue is {top['listener']} ({top['waiting']}/{top['limit']})"
+            summary = f"the fullest accept queue is {top['listener']} ({top['waiting']}/{top['limit']})"
         case CountedThing.QUEUES:
-            said = "all accept queues are empty"
+            summary = "all accept queues are empty"
         case CountedThing.SYSCTL if len(keys) == 1:
-            said = f"{top['key']} = {top['value']}" if len(values) == 1 else f"{top['key']} has {len(values)} values"
+            summary = f"{top['key']} = {top['value']}" if len(values) == 1 else f"{top['key']} has {len(values)} values"
         case _:
-            said = format_count(len(keys), "sysctl") if report.thing is CountedThing.SYSCTL else "IPVS table"
-    return f"{where}: {said}"
+            summary = format_count(len(keys), "sysctl") if report.thing is CountedThing.SYSCTL else "IPVS table"
+    return f"{location}: {summary}"
 
 
 _NONE_FOUND = {

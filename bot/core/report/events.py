@@ -9,12 +9,12 @@ from bot.core.report.report import Finding, HostReport, Period, Severity
 
 COUNT_KEY = "count"
 """The evidence of a counter's event that has its increase."""
-RECENT = timedelta(hours=6)
+RECENT_WINDOW = timedelta(hours=6)
 """A diagnosis mentions the events that earlier visits found within this time."""
 MAX_EVENTS = 200
 """Stored events per host. The oldest are deleted first."""
 MAX_PER_VISIT = 10
-_SAME_MESSAGE = timedelta(seconds=30)
+_LOG_TIME_TOLERANCE = timedelta(seconds=30)
 """Two visits date the same log message differently, by as much as their logins took."""
 
 
@@ -26,8 +26,8 @@ def describe_period(period: Period) -> str:
     """`between 19:02 and 19:12 UTC`, with seconds for a short period and with dates for one that spans midnight."""
     start, end = period.start.astimezone(UTC), period.end.astimezone(UTC)
     clock = "%H:%M:%S" if end - start < timedelta(seconds=2 * MINUTE) else "%H:%M"
-    form = clock if start.date() == end.date() else f"%Y-%m-%d {clock}"
-    return f"at {end:%H:%M} UTC" if start == end else f"between {start:{form}} and {end:{form}} UTC"
+    time_format = clock if start.date() == end.date() else f"%Y-%m-%d {clock}"
+    return f"at {end:%H:%M} UTC" if start == end else f"between {start:{time_format}} and {end:{time_format}} UTC"
 
 
 def describe_event(event: Finding) -> str:
@@ -44,8 +44,12 @@ def list_earlier_events(host: HostReport) -> Sequence[Finding]:
 
 def list_events_to_keep(host: HostReport) -> Sequence[tuple[Period, Finding]]:
     """The events that are stored for later diagnoses and for timelines. Symptoms are left out."""
-    known = host.earlier_events if host.covered_since else ()
-    serious = [one for one in root_causes(host) if one.severity is not Severity.INFO or one.fingerprint in known]
+    earlier = host.earlier_events if host.covered_since else ()
+    serious = [
+        finding
+        for finding in root_causes(host)
+        if finding.severity is not Severity.INFO or finding.fingerprint in earlier
+    ]
     return [(finding.period, finding) for finding in serious if finding.period][:MAX_PER_VISIT]
 
 
@@ -54,20 +58,22 @@ def drop_repeats(events: Iterable[Finding]) -> Sequence[Finding]:
 
     A sweep and a diagnosis each compare with their own previous visit, so both find the same increase.
     """
-    dated = sorted(((one.period, one) for one in events if one.period), key=lambda pair: pair[0].end - pair[0].start)
-    kept: list[tuple[Period, Finding]] = []
+    dated = sorted(
+        ((event.period, event) for event in events if event.period), key=lambda pair: pair[0].end - pair[0].start
+    )
+    distinct: list[tuple[Period, Finding]] = []
     for period, event in dated:
-        slack = timedelta() if is_counter_event(event) else _SAME_MESSAGE
+        tolerance = timedelta() if is_counter_event(event) else _LOG_TIME_TOLERANCE
         within = [
             other
-            for inner, other in kept
+            for inner, other in distinct
             if other.fingerprint == event.fingerprint
-            and period.start - slack <= inner.start
-            and inner.end <= period.end + slack
+            and period.start - tolerance <= inner.start
+            and inner.end <= period.end + tolerance
         ]
         if sum(map(_count, within)) < _count(event):
-            kept = [pair for pair in kept if pair[1] not in within] + [(period, event)]
-    return [event for _, event in sorted(kept, key=lambda pair: pair[0].end)]
+            distinct = [pair for pair in distinct if pair[1] not in within] + [(period, event)]
+    return [event for _, event in sorted(distinct, key=lambda pair: pair[0].end)]
 
 
 def _count(event: Finding) -> int:
@@ -77,22 +83,25 @@ def _count(event: Finding) -> int:
 
 def add_recent_events(host: HostReport, stored: Iterable[Finding], now: datetime) -> HostReport:
     """Add the latest occurrence of each recent event that this visit did not find itself, as `info`."""
-    found = {finding.fingerprint for finding in host.findings} | {one.fingerprint for one in host.expected}
+    current = {finding.fingerprint for finding in host.findings} | {finding.fingerprint for finding in host.expected}
     checked = {*host.healthy, *(finding.id for finding in host.findings)}
     latest = {
         event.fingerprint: event
         for event in drop_repeats(stored)
-        if event.period and now - event.period.end <= RECENT and event.id in checked and event.fingerprint not in found
+        if event.period
+        and now - event.period.end <= RECENT_WINDOW
+        and event.id in checked
+        and event.fingerprint not in current
     }
-    recent = [_recall_event(event) for event in reversed(latest.values())]
+    recent = [_as_info_event(event) for event in reversed(latest.values())]
     if not recent:
         return host
-    told = (*host.earlier_events, *(event.fingerprint for event in recent))
-    return host.model_copy(update={"findings": (*host.findings, *recent), "earlier_events": told})
+    earlier = (*host.earlier_events, *(event.fingerprint for event in recent))
+    return host.model_copy(update={"findings": (*host.findings, *recent), "earlier_events": earlier})
 
 
-def _recall_event(event: Finding) -> Finding:
-    said = describe_event(event)
+def _as_info_event(event: Finding) -> Finding:
+    description = describe_event(event)
     return event.model_copy(
-        update={"severity": Severity.INFO, "summary": said, "short": f"{said}.", "explained_by": None}
+        update={"severity": Severity.INFO, "summary": description, "short": f"{description}.", "explained_by": None}
     )

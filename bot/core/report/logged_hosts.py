@@ -9,17 +9,20 @@ from bot.core.canonical_json import write_canonical_json
 from bot.core.report.order import sort_worst_first
 from bot.core.report.report import Report, Status
 
-MOST_LOGGED = 100
+MAX_LOGGED_HOSTS = 100
 
 
-def log_hosts(report: Report) -> Mapping[str, Any]:
+def summarize_hosts_for_audit(report: Report) -> Mapping[str, Any]:
     """Each host's status and findings. Large runs log only counts, the worst hosts and a hash of the full list."""
     hosts = {
-        host.host: {"status": str(host.status), "findings": [one.id for one in host.findings]} for host in report.hosts
+        host.host: {"status": str(host.status), "findings": [finding.id for finding in host.findings]}
+        for host in report.hosts
     }
-    if len(hosts) <= MOST_LOGGED:
+    if len(hosts) <= MAX_LOGGED_HOSTS:
         return {"hosts": hosts}
-    unhealthy = [host.host for host in sort_worst_first(report.hosts) if host.status is not Status.OK][:MOST_LOGGED]
+    unhealthy = [host.host for host in sort_worst_first(report.hosts) if host.status is not Status.OK][
+        :MAX_LOGGED_HOSTS
+    ]
     return {
         "hosts": {name: hosts[name] for name in unhealthy},
         "statuses": dict(Counter(str(host.status) for host in report.hosts)),

@@ -7,7 +7,7 @@ from typing import Annotated, Any, ClassVar
 from pydantic import ConfigDict, Field
 from pydantic.dataclasses import dataclass
 
-from bot.core.lean_model import SHARED, ModelMethods
+from bot.core.lean_model import INTERNED, ModelMethods
 from bot.core.report.fingerprint import stable_scope
 from bot.core.text import sanitize_text
 
@@ -32,7 +32,7 @@ class Measure(ModelMethods):
     """For charts and tables: `TCP sockets in use`."""
     unit: str = ""
     """`sockets`, `descriptors`, `bytes`, `1/s`; empty for a bare number."""
-    scope: Annotated[Mapping[str, Any], SHARED] = Field(default_factory=dict)
+    scope: Annotated[Mapping[str, Any], INTERNED] = Field(default_factory=dict)
     """Where on the host: namespace, process. Empty for the whole host."""
     value: float
     limit: float | None = None
@@ -58,17 +58,17 @@ _write_json = json.JSONEncoder(sort_keys=True, separators=(",", ":")).encode
 
 
 def make_measure_key(name: str, scope: Mapping[str, Any]) -> str:
-    place = stable_scope(scope)
-    return f"{name} {_write_json(place)}" if place else name
+    stable = stable_scope(scope)
+    return f"{name} {_write_json(stable)}" if stable else name
 
 
 def split_measure_key(key: str) -> tuple[str, Mapping[str, Any]]:
-    name, _, place = key.partition(" ")
+    name, _, scope_json = key.partition(" ")
     try:
-        found = json.loads(place) if place else {}
+        scope = json.loads(scope_json) if scope_json else {}
     except ValueError:
-        found = {}
-    return name, found if isinstance(found, dict) else {}
+        scope = {}
+    return name, scope if isinstance(scope, dict) else {}
 
 
 def format_scope(scope: Mapping[str, Any]) -> str:
@@ -76,5 +76,7 @@ def format_scope(scope: Mapping[str, Any]) -> str:
     pid = f"[{scope['pid']}]" if "pid" in scope and "process" in scope else ""
     words = [f"{scope['process']}{pid}"] if "process" in scope else []
     words += [str(value) for key, value in stable_scope(scope).items() if key not in ("process", "namespace")]
-    inside = str(scope.get("namespace", ""))
-    return sanitize_text(" ".join([*words, *(["in", inside] if words and inside else [inside] if inside else [])]))
+    namespace = str(scope.get("namespace", ""))
+    return sanitize_text(
+        " ".join([*words, *(["in", namespace] if words and namespace else [namespace] if namespace else [])])
+    )

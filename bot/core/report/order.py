@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from bot.core.durations import format_duration
-from bot.core.numbers import round_as_spoken
+from bot.core.numbers import format_approximate
 from bot.core.report.coverage import describe_coverage
 from bot.core.report.report import (
     SEVERITY_RANK,
@@ -37,15 +37,15 @@ def sort_worst_first(hosts: Iterable[HostReport]) -> tuple[HostReport, ...]:
 
 
 def count_by_status(report: Report) -> str:
-    by = Counter(host.status for host in report.hosts)
-    return ", ".join(f"{by[status]} {status}" for status in WORST_FIRST if by[status])
+    counts = Counter(host.status for host in report.hosts)
+    return ", ".join(f"{counts[status]} {status}" for status in WORST_FIRST if counts[status])
 
 
 def root_causes(host: HostReport) -> tuple[Finding, ...]:
-    own = [finding for finding in host.findings if not finding.cause_host]
-    known = {finding.fingerprint for finding in own}
-    found = [finding for finding in own if finding.explained_by not in known]
-    return tuple(sorted(found or own, key=lambda finding: SEVERITY_RANK[finding.severity]))
+    local = [finding for finding in host.findings if not finding.cause_host]
+    fingerprints = {finding.fingerprint for finding in local}
+    roots = [finding for finding in local if finding.explained_by not in fingerprints]
+    return tuple(sorted(roots or local, key=lambda finding: SEVERITY_RANK[finding.severity]))
 
 
 def list_remote_symptoms(host: HostReport) -> tuple[Finding, ...]:
@@ -54,11 +54,11 @@ def list_remote_symptoms(host: HostReport) -> tuple[Finding, ...]:
 
 
 def index_remote_symptoms(hosts: Iterable[HostReport]) -> RemoteSymptoms:
-    found: dict[str, list[tuple[str, Finding]]] = {}
+    by_cause: dict[str, list[tuple[str, Finding]]] = {}
     for host in hosts:
         for symptom in list_remote_symptoms(host):
-            found.setdefault(symptom.explained_by or "", []).append((host.host, symptom))
-    return found
+            by_cause.setdefault(symptom.explained_by or "", []).append((host.host, symptom))
+    return by_cause
 
 
 def describe_remote_cause(symptoms: Sequence[Finding]) -> str:
@@ -95,9 +95,9 @@ def symptoms_of(host: HostReport, root: Finding) -> tuple[Finding, ...]:
     return tuple(finding for finding in host.findings if finding is not root and finding.fingerprint in reached)
 
 
-def group_same_findings(found: Sequence[Finding]) -> tuple[tuple[Finding, ...], ...]:
+def group_same_findings(findings: Sequence[Finding]) -> tuple[tuple[Finding, ...], ...]:
     groups: dict[CauseKey, list[Finding]] = {}
-    for finding in found:
+    for finding in findings:
         groups.setdefault(identify_cause(finding), []).append(finding)
     return tuple(tuple(group) for group in groups.values())
 
@@ -122,28 +122,28 @@ def reasons_for_unknown(host: HostReport) -> tuple[UnknownReason, ...]:
     """The reasons for unknown results, each with the checks and probes that it affects."""
     if host.failure is not None:
         return ()
-    lost = {part.probe: part.reason or "no reason" for part in host.coverage if part.state != "ok"}
-    if not lost and not host.undecided:
+    failed_probes = {part.probe: part.reason or "no reason" for part in host.coverage if part.state != "ok"}
+    if not failed_probes and not host.undecided:
         return ()
-    found: dict[tuple[str, bool], tuple[dict[str, None], dict[str, None]]] = {}
-    for probe, reason in lost.items():
-        found.setdefault((reason, False), ({}, {}))[1][probe] = None
-    unqualified = {qualify_reason(probe, reason): reason for probe, reason in lost.items()}
+    by_reason: dict[tuple[str, bool], tuple[dict[str, None], dict[str, None]]] = {}
+    for probe, reason in failed_probes.items():
+        by_reason.setdefault((reason, False), ({}, {}))[1][probe] = None
+    unqualified = {qualify_reason(probe, reason): reason for probe, reason in failed_probes.items()}
     for part in host.undecided:
         reason = unqualified.get(part.reason, part.reason)
-        found.setdefault((reason, part.clear and reason not in lost.values()), ({}, {}))[0][part.id] = None
+        by_reason.setdefault((reason, part.clear and reason not in failed_probes.values()), ({}, {}))[0][part.id] = None
     return tuple(
         UnknownReason(reason=reason, clear=clear, checks=tuple(checks), probes=tuple(names))
-        for (reason, clear), (checks, names) in found.items()
+        for (reason, clear), (checks, names) in by_reason.items()
     )
 
 
-def summarise_report(report: Report) -> RunSummary:
-    leads: dict[CauseKey, list[tuple[HostReport, Finding]]] = {}
+def summarize_report(report: Report) -> RunSummary:
+    by_cause: dict[CauseKey, list[tuple[HostReport, Finding]]] = {}
     reasons: dict[str, tuple[list[str], dict[str, None], dict[str, None]]] = {}
     for host in sort_worst_first(report.hosts):
         for finding in root_causes(host):
-            leads.setdefault(identify_cause(finding), []).append((host, finding))
+            by_cause.setdefault(identify_cause(finding), []).append((host, finding))
         for unknown in reasons_for_unknown(host):
             hosts, checks, probes = reasons.setdefault(unknown.reason, ([], {}, {}))
             hosts.append(host.host)
@@ -152,11 +152,11 @@ def summarise_report(report: Report) -> RunSummary:
         if host.failure is not None:
             reasons.setdefault(f"could not be read: {host.failure.reason}", ([], {}, {}))[0].append(host.host)
     remote = index_remote_symptoms(report.hosts)
-    causes = [_build_root_cause(found, remote) for found in leads.values()]
+    causes = [_build_root_cause(findings, remote) for findings in by_cause.values()]
     return RunSummary(
         status=min((host.status for host in report.hosts), key=WORST_FIRST.index, default=Status.UNKNOWN),
         hosts={status: sum(host.status is status for host in report.hosts) for status in WORST_FIRST},
-        causes=tuple(sorted(causes, key=lambda lead: (SEVERITY_RANK[lead.severity], -len(lead.hosts)))),
+        causes=tuple(sorted(causes, key=lambda cause: (SEVERITY_RANK[cause.severity], -len(cause.hosts)))),
         unknown=tuple(
             UnknownReason(reason=reason, checks=tuple(checks), probes=tuple(probes), hosts=tuple(dict.fromkeys(hosts)))
             for reason, (hosts, checks, probes) in reasons.items()
@@ -166,10 +166,10 @@ def summarise_report(report: Report) -> RunSummary:
     )
 
 
-def _build_root_cause(found: Sequence[tuple[HostReport, Finding]], remote: RemoteSymptoms) -> RootCause:
-    local = [symptom for host, finding in found for symptom in symptoms_of(host, finding)]
-    elsewhere = [placed for _, finding in found for placed in remote.get(finding.fingerprint, ())]
-    worst = min((finding for _, finding in found), key=lambda finding: SEVERITY_RANK[finding.severity])
+def _build_root_cause(findings: Sequence[tuple[HostReport, Finding]], remote: RemoteSymptoms) -> RootCause:
+    local = [symptom for host, finding in findings for symptom in symptoms_of(host, finding)]
+    remote_symptoms = [host_symptom for _, finding in findings for host_symptom in remote.get(finding.fingerprint, ())]
+    worst = min((finding for _, finding in findings), key=lambda finding: SEVERITY_RANK[finding.severity])
     return RootCause(
         id=worst.id,
         playbook=worst.playbook,
@@ -177,18 +177,18 @@ def _build_root_cause(found: Sequence[tuple[HostReport, Finding]], remote: Remot
         severity=worst.severity,
         summary=worst.summary,
         harm=worst.harm,
-        hosts=tuple(dict.fromkeys(host.host for host, _ in found)),
-        places=len(found),
-        explains=tuple(dict.fromkeys(symptom.id for symptom in (*local, *(one for _, one in elsewhere)))),
-        affects=tuple(dict.fromkeys(host for host, _ in elsewhere)),
+        hosts=tuple(dict.fromkeys(host.host for host, _ in findings)),
+        places=len(findings),
+        explains=tuple(dict.fromkeys(symptom.id for symptom in (*local, *(finding for _, finding in remote_symptoms)))),
+        affects=tuple(dict.fromkeys(host for host, _ in remote_symptoms)),
     )
 
 
 def playbooks_without_findings(report: Report, host: HostReport) -> tuple[str, ...]:
     if host.failure is not None or not host.passed:
         return ()
-    noisy = {finding.playbook for finding in host.findings} | {part.playbook for part in host.undecided}
-    return tuple(name for name in report.playbooks if name not in noisy and name not in host.idle)
+    with_findings = {finding.playbook for finding in host.findings} | {part.playbook for part in host.undecided}
+    return tuple(name for name in report.playbooks if name not in with_findings and name not in host.idle)
 
 
 def list_inapplicable(host: HostReport) -> tuple[str, ...]:
@@ -197,16 +197,16 @@ def list_inapplicable(host: HostReport) -> tuple[str, ...]:
     return tuple(check for check in host.not_applicable if check not in passed)
 
 
-def list_switched_off(tuned: Mapping[str, Any]) -> tuple[str, ...]:
+def list_disabled(tuned: Mapping[str, Any]) -> tuple[str, ...]:
     return tuple(name for name, value in tuned.items() if value == "off" and "." not in name)
 
 
 def describe_packs(replaced: Iterable[str], tuned: Mapping[str, Any]) -> tuple[str, ...]:
     """How packs modify the playbooks of a run, one sentence each."""
-    off = list_switched_off(tuned)
+    off = list_disabled(tuned)
     other = [f"{name} {value}" for name, value in tuned.items() if name not in off]
     groups = (("disabled and not checked", off), ("tuned", other), ("overridden by your playbooks", list(replaced)))
-    return tuple(f"{what}: {format_first_names(names, 12)}" for what, names in groups if names)
+    return tuple(f"{label}: {format_first_names(names, 12)}" for label, names in groups if names)
 
 
 def describe_overrides(report: Report) -> tuple[str, ...]:
@@ -227,7 +227,7 @@ def format_evidence(value: Any) -> str:
 
 
 _SHARE = "share"
-_WHOLE = 100
+_NO_DECIMALS_FROM = 100
 _PLURAL = re.compile(r"^(\w{2,}?)(ies|(?<=ss)es|s)\b")
 
 
@@ -236,9 +236,9 @@ def describe_evidence(finding: Finding, sample_seconds: float = 0.0) -> tuple[tu
 
     `sample_seconds` is the host's sampling period, which a rate is shown with unless it declares its own.
     """
-    found = finding.evidence
-    keys = (*(key for key in finding.units if key in found), *(key for key in found if key not in finding.units))
-    values = {key: _drop_empty_items(found[key]) for key in keys}
+    evidence = finding.evidence
+    keys = (*(key for key in finding.units if key in evidence), *(key for key in evidence if key not in finding.units))
+    values = {key: _drop_empty_items(evidence[key]) for key in keys}
     periods = {unit.over for unit in finding.units.values()}
     rows = []
     for key, value in values.items():
@@ -269,17 +269,17 @@ def _format_period(seconds: float) -> str:
 
 _ROUNDED_FROM = 1.5
 """Rates below this are not rounded, because playbooks give no figure for them."""
-_SCOPE_WORDS = {"local": "address", "pid": "process id", "vrid": "virtual router id"}
-_UNREADABLE_SCOPE = frozenset({"netns"})
+_SCOPE_LABELS = {"local": "address", "pid": "process id", "vrid": "virtual router id"}
+_OPAQUE_SCOPE_KEYS = frozenset({"netns"})
 """Scope keys that hold kernel ids. The evidence has a readable name for them."""
 
 
-def describe_place(finding: Finding) -> str:
+def describe_finding_scope(finding: Finding) -> str:
     """The parts of the scope that the evidence does not already show: `process id 53, interface eth0`."""
     evidence = {format_evidence(value) for value in finding.evidence.values()}
-    parts = {key: format_evidence(value) for key, value in finding.scope.items() if key not in _UNREADABLE_SCOPE}
+    parts = {key: format_evidence(value) for key, value in finding.scope.items() if key not in _OPAQUE_SCOPE_KEYS}
     return ", ".join(
-        f"{unit.label if (unit := finding.units.get(key)) else _SCOPE_WORDS.get(key, key.replace('_', ' '))} {value}"
+        f"{unit.label if (unit := finding.units.get(key)) else _SCOPE_LABELS.get(key, key.replace('_', ' '))} {value}"
         for key, value in parts.items()
         if value and value not in evidence
     )
@@ -296,7 +296,7 @@ def _drop_empty_items(value: Any) -> Any:
 def _format_evidence_value(value: Any, unit: EvidenceUnit) -> str:
     # Round like the headline and the fix result, so that one fault has one figure.
     if unit.proves and isinstance(value, float) and value >= _ROUNDED_FROM and unit.unit != _SHARE:
-        return f"{round_as_spoken(value)} {unit.unit}".rstrip()
+        return f"{format_approximate(value)} {unit.unit}".rstrip()
     return _format_quantity(value, unit.unit)
 
 
@@ -306,13 +306,13 @@ def _format_quantity(value: Any, unit: str) -> str:
     if isinstance(value, bool):
         return "yes" if value else "no"
     if unit and isinstance(value, int | float):
-        return f"{100 * value:.3g} %" if unit == _SHARE else f"{_group_digits(value)} {_match_number(unit, value)}"
+        return f"{100 * value:.3g} %" if unit == _SHARE else f"{_group_digits(value)} {_inflect_unit(unit, value)}"
     return format_evidence(value)
 
 
-def _match_number(unit: str, number: float) -> str:
+def _inflect_unit(unit: str, number: float) -> str:
     return _PLURAL.sub(lambda word: word[1] + "y" * (word[2] == "ies"), unit) if number == 1 else unit
 
 
 def _group_digits(number: float) -> str:
-    return f"{number:,.1f}" if isinstance(number, float) and abs(number) < _WHOLE else f"{number:,.0f}"
+    return f"{number:,.1f}" if isinstance(number, float) and abs(number) < _NO_DECIMALS_FROM else f"{number:,.0f}"

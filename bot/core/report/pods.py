@@ -19,7 +19,7 @@ class PodsColumn:
     """One number of a row: its name in the document and its meaning."""
 
     name: str
-    about: str
+    description: str
 
 
 COLUMNS: tuple[PodsColumn, ...] = (
@@ -186,24 +186,24 @@ def format_column_value(name: str, value: Number) -> str:
 
 
 def find_row_problems(values: RowValues) -> tuple[RowProblem, ...]:
-    words = {name: format_column_value(name, value) for name, value in values.items() if value is not None}
+    formatted = {name: format_column_value(name, value) for name, value in values.items() if value is not None}
     numbers = _zero_unknown(values)
-    found = [
-        RowProblem(severity=severity, say=say.format(**words))
-        for severity, holds, say in _PROBLEM_RULES
-        if holds(numbers)
+    problems = [
+        RowProblem(severity=severity, say=template.format(**formatted))
+        for severity, applies, template in _PROBLEM_RULES
+        if applies(numbers)
     ]
-    return tuple(sorted(found, key=lambda problem: SEVERITY_RANK[problem.severity]))
+    return tuple(sorted(problems, key=lambda problem: SEVERITY_RANK[problem.severity]))
 
 
 def sort_rows(rows: Iterable[PodsRow]) -> tuple[PodsRow, ...]:
 
     def key(row: PodsRow) -> tuple[object, ...]:
-        at = _zero_unknown(row.values)
+        values = _zero_unknown(row.values)
         worst = min((SEVERITY_RANK[problem.severity] for problem in row.hurts), default=len(SEVERITY_RANK))
-        full = at["queue"] / max(1, at["queue_limit"]) if _is_queue_nearly_full(at) else 0
-        stuck = at["close_wait"] + at["detached"]
-        size = max(at["sockets"], at["descriptors"])
-        return (worst, -at["drops"], -stuck, -at["fd_fill"], -full, -size, row.label, row.netns)
+        full = values["queue"] / max(1, values["queue_limit"]) if _is_queue_nearly_full(values) else 0
+        stuck = values["close_wait"] + values["detached"]
+        size = max(values["sockets"], values["descriptors"])
+        return (worst, -values["drops"], -stuck, -values["fd_fill"], -full, -size, row.label, row.netns)
 
     return tuple(sorted(rows, key=key))

@@ -30,7 +30,7 @@ def problem_symbol(row: PodsRow) -> str:
 
 def describe_processes(row: PodsRow) -> str:
     parts = [f"fullest accept queue: {row.fullest}"] if row.fullest else []
-    holders = ", ".join(f"{one.process}[{one.pid}] {one.sockets}" for one in row.holders[:3])
+    holders = ", ".join(f"{holder.process}[{holder.pid}] {holder.sockets}" for holder in row.holders[:3])
     parts += [f"most socket descriptors: {holders}"] if holders else []
     return "; ".join(parts) or "no processes with sockets were found"
 
@@ -65,36 +65,36 @@ def group_unknown_cells(host: HostPods) -> tuple[UnknownCells, ...]:
         for name, reason in row.unknown.items():
             columns, labels = by_reason.setdefault(reason, ({}, {}))
             columns[name] = labels[row.label] = None
-    every = {row.label for row in host.rows}
+    all_labels = {row.label for row in host.rows}
     return tuple(
-        UnknownCells(reason, tuple(columns), tuple(labels), set(labels) == every)
+        UnknownCells(reason, tuple(columns), tuple(labels), set(labels) == all_labels)
         for reason, (columns, labels) in by_reason.items()
     )
 
 
 def unexplained_probes(host: HostPods) -> tuple[str, ...]:
     """Why whole probes have no evidence, if no row says so (a table without rows)."""
-    said = {unknown.reason for unknown in group_unknown_cells(host)} | set(host.unread)
+    reported = {unknown.reason for unknown in group_unknown_cells(host)} | set(host.unread)
     return tuple(
         f"{part.probe}: {part.reason}"
         for part in host.coverage
-        if part.state != "ok" and not any(part.reason and part.reason in reason for reason in said)
+        if part.state != "ok" and not any(part.reason and part.reason in reason for reason in reported)
     )
 
 
-def format_unknown_cells(doubt: UnknownCells, most: int = 6) -> str:
-    where = "everywhere" if doubt.everywhere else f"in {format_first_names(doubt.labels, most)}"
-    return f"{', '.join(doubt.columns)} {where}: {doubt.reason}"
+def format_unknown_cells(cells: UnknownCells, limit: int = 6) -> str:
+    where = "everywhere" if cells.everywhere else f"in {format_first_names(cells.labels, limit)}"
+    return f"{', '.join(cells.columns)} {where}: {cells.reason}"
 
 
-def summarise_pods(host: HostPods) -> str:
+def summarize_pods(host: HostPods) -> str:
     if host.failure is not None:
         return f"could not be read: {host.failure.reason}"
-    spaces = sum(row.kind == "namespace" for row in host.rows)
+    namespaces = sum(row.kind == "namespace" for row in host.rows)
     pods = len({row.pod for row in host.rows if row.pod})
     worst = [row.hurts[0].severity for row in host.rows if row.hurts]
     noted = worst.count(Severity.INFO)
-    parts = [format_count(spaces, "namespace")] + ([format_count(pods, "pod")] if pods else [])
+    parts = [format_count(namespaces, "namespace")] + ([format_count(pods, "pod")] if pods else [])
     all_clear = "no problems" if host.known else "no problems found, but not everything was read"
     if affected := len(worst) - noted:
         parts.append(f"{affected} with problems")
@@ -105,12 +105,12 @@ def summarise_pods(host: HostPods) -> str:
 
 def format_text_table(rows: Sequence[PodsRow]) -> tuple[str, ...]:
     body = [HEADINGS, *map(format_cells, rows)]
-    marks = [" ", *map(problem_symbol, rows)]
-    widths = [max(len(line[place]) for line in body) for place in range(len(HEADINGS))]
+    symbols = [" ", *map(problem_symbol, rows)]
+    widths = [max(len(line[column]) for line in body) for column in range(len(HEADINGS))]
     return tuple(
         "  ".join(
-            [f"{shape} {line[0].ljust(widths[0])}"]
+            [f"{symbol} {line[0].ljust(widths[0])}"]
             + [cell.rjust(width) for cell, width in zip(line[1:], widths[1:], strict=True)]
         )
-        for shape, line in zip(marks, body, strict=True)
+        for symbol, line in zip(symbols, body, strict=True)
     )

@@ -24,9 +24,11 @@ def add_quoted_lines(report: Report, quotes: Mapping[str, Sequence[QuotedLine]])
 
 
 def _add_lines(finding: Finding, quotes: Sequence[QuotedLine]) -> Finding:
-    shown = f"{finding.summary} {list(finding.evidence.values())}"
+    finding_text = f"{finding.summary} {list(finding.evidence.values())}"
     lines = [
-        quote.line for quote in quotes if quote.message in shown and finding.scope.get("log", quote.log) == quote.log
+        quote.line
+        for quote in quotes
+        if quote.message in finding_text and finding.scope.get("log", quote.log) == quote.log
     ]
     if not lines:
         return finding

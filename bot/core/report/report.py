@@ -9,7 +9,7 @@ from pydantic import Field
 
 from bot.core.frozen_model import FrozenModel
 from bot.core.hosts.host import HostFailure
-from bot.core.lean_model import SHARED, share_nothing
+from bot.core.lean_model import INTERNED, empty_mapping
 from bot.core.report.measure import Measure
 from bot.core.report.traits import PathTraits
 from bot.core.visit.totals import PackedTotals
@@ -60,7 +60,7 @@ class Offer(FrozenModel):
     """
 
     action: str
-    params: Annotated[Mapping[str, Any], SHARED]
+    params: Annotated[Mapping[str, Any], INTERNED]
     say: str = ""
     then: "Offer | None" = None
     expected: bool = False
@@ -107,7 +107,7 @@ class Finding(FrozenModel):
     playbook: str
     severity: Severity
     title: str = ""
-    scope: Annotated[Mapping[str, Any], SHARED]
+    scope: Annotated[Mapping[str, Any], INTERNED]
     summary: str
     cause: str
     evidence: Mapping[str, Any]
@@ -120,9 +120,9 @@ class Finding(FrozenModel):
     """The sentence to show once it is fixed."""
     short: str = ""
     """The cause in one sentence. `cause` has the full explanation."""
-    units: Annotated[Mapping[str, EvidenceUnit], SHARED] = Field(default_factory=share_nothing)
+    units: Annotated[Mapping[str, EvidenceUnit], INTERNED] = Field(default_factory=empty_mapping)
     """The labels and units of the evidence, in display order."""
-    by_hand: Annotated[tuple[ManualStep, ...], SHARED] = ()
+    by_hand: Annotated[tuple[ManualStep, ...], INTERNED] = ()
     through: tuple[str, ...] = ()
     """Other hosts that may be at fault: a connection's destination, and where it is blocked."""
     period: Period | None = Field(default=None, exclude_if=lambda period: period is None)
@@ -227,19 +227,19 @@ class HostReport(FrozenModel):
     status: Status
     findings: tuple[Finding, ...] = ()
     proposals: tuple[Proposal, ...] = ()
-    coverage: Annotated[tuple[ProbeCoverage, ...], SHARED] = ()
+    coverage: Annotated[tuple[ProbeCoverage, ...], INTERNED] = ()
     undecided: tuple[UndecidedFinding, ...] = ()
-    healthy: Annotated[tuple[str, ...], SHARED] = ()
-    not_applicable: Annotated[tuple[str, ...], SHARED] = ()
-    inapplicable: Annotated[Mapping[str, str], SHARED] = Field(default_factory=share_nothing, exclude=True)
+    healthy: Annotated[tuple[str, ...], INTERNED] = ()
+    not_applicable: Annotated[tuple[str, ...], INTERNED] = ()
+    inapplicable: Annotated[Mapping[str, str], INTERNED] = Field(default_factory=empty_mapping, exclude=True)
     """The reason for each inapplicable check. Not part of the document."""
-    idle: Annotated[Mapping[str, str], SHARED] = Field(default_factory=share_nothing, exclude=True)
+    idle: Annotated[Mapping[str, str], INTERNED] = Field(default_factory=empty_mapping, exclude=True)
     """The playbooks with no applicable check, and why. Not part of the document."""
     measures: tuple[Measure, ...] = ()
     """The numbers that are kept over time, as the playbooks declare them."""
-    unkept: Annotated[Mapping[str, int], SHARED] = Field(default_factory=share_nothing)
+    unkept: Annotated[Mapping[str, int], INTERNED] = Field(default_factory=empty_mapping)
     """By measure, the number of values omitted from `measures` because there were too many."""
-    settings: Annotated[Mapping[str, str], SHARED] = Field(default_factory=share_nothing, exclude=True)
+    settings: Annotated[Mapping[str, str], INTERNED] = Field(default_factory=empty_mapping, exclude=True)
     """Kernel settings by `netns-label key`, to find drift and to compare hosts of a group. Not part of the document."""
     unclear: tuple[str, ...] = Field(default=(), exclude=True)
     """Fingerprints of findings that peers or one sample leave undecided. They are not reported, but stay open."""
@@ -255,11 +255,11 @@ class HostReport(FrozenModel):
     """The fingerprints of `info` events that are context, not news: they are already known, or may be very old."""
     totals: PackedTotals | None = Field(default=None, exclude=True)
     """The counter totals, for the next visit to compare with. Not part of the document."""
-    config: Mapping[str, str] = Field(default_factory=share_nothing, exclude=True)
+    config: Mapping[str, str] = Field(default_factory=empty_mapping, exclude=True)
     """The packed network configuration, to find what changed. Not part of the document."""
     expected: tuple[AcceptedFinding, ...] = Field(default=(), exclude_if=lambda expected: not expected)
     """Findings that are marked as expected. They are not in `findings`, and do not affect `status`."""
-    nothing_to_check: Annotated[tuple[str, ...], SHARED] = Field(default=(), exclude_if=lambda checks: not checks)
+    nothing_to_check: Annotated[tuple[str, ...], INTERNED] = Field(default=(), exclude_if=lambda checks: not checks)
     """The `healthy` checks whose subject this host does not have, such as a bond. They do not count as passed, but
     they do prove that an earlier fault is gone."""
 

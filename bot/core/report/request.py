@@ -21,11 +21,11 @@ class RunRequest:
     params: Mapping[str, str] = field(default_factory=dict)
     channel: str = ""
     run: str = ""
-    begun: datetime | None = None
+    started: datetime | None = None
     """When its visits were started, if that happened before the request reached the engine."""
     quote_logs: bool = False
     """Whether the returned report has the log lines that hosts allow to be quoted. They are never stored."""
-    watch: int = 0
+    watch_seconds: int = 0
     """Seconds for which the visits are repeated: see `bot.core.report.watch`. 0: a single visit."""
 
 
@@ -36,8 +36,8 @@ class RunProgress:
     run: str
     done: int
     total: int
-    say: str
+    message: str
     hops: tuple[str, ...] | None = None
     """For a path trace, one line for each hop found so far. `done` and `total` then count its phases."""
-    watch: bool = False
+    is_watch: bool = False
     """Whether this is a watch. `done` and `total` then count seconds."""

@@ -24,17 +24,17 @@ CLIENT_KEYS = (NAMESPACE, PROCESS, "protocol")
 GENERAL_KEYS = frozenset({NAMESPACE, CAUSE})
 """Keys that do not single out one thing."""
 
-_RENAMED = {"netns": NAMESPACE, "peer": TO, "remote": TO}
-_UNSTABLE = VOLATILE_KEYS | {"kind", "since"}
-_MAX_VALUE = 300
+_KEY_ALIASES = {"netns": NAMESPACE, "peer": TO, "remote": TO}
+_UNSTABLE_KEYS = VOLATILE_KEYS | {"kind", "since"}
+_MAX_VALUE_LENGTH = 300
 
 
 def describe_subject(finding: Finding, others: Iterable[Finding] = ()) -> Subject:
     """`others` are the findings of the same host, among which its cause is looked up."""
     subject = {
-        _RENAMED.get(key, key): sanitize_text(format_evidence(value), _MAX_VALUE)
+        _KEY_ALIASES.get(key, key): sanitize_text(format_evidence(value), _MAX_VALUE_LENGTH)
         for key, value in finding.scope.items()
-        if key not in _UNSTABLE
+        if key not in _UNSTABLE_KEYS
     }
     if "netns" in finding.scope:
         subject[NAMESPACE] = str(finding.evidence.get(NAMESPACE, subject[NAMESPACE]))
@@ -57,14 +57,14 @@ def _add_client(finding: Finding, subject: dict[str, str]) -> dict[str, str]:
         subject.pop("source", None)  # the host's own address, which may change
         subject[PROCESS] = str(finding.evidence.get("client_process", ""))
     if message := str(finding.evidence.get("message", "")):
-        named = [found for found in find_destinations(message) if found.network is not None]
-        subject |= {TO: str(named[0])} if named else {"message": re.sub(r"[0-9]+", "N", message)}
+        destinations = [destination for destination in find_destinations(message) if destination.network is not None]
+        subject |= {TO: str(destinations[0])} if destinations else {"message": re.sub(r"[0-9]+", "N", message)}
     return subject | {key: "" for key in CLIENT_KEYS if key not in subject}
 
 
 def list_subject_keys(finding_id: str, scope_keys: Iterable[str]) -> frozenset[str]:
     """The keys that the subject of a check with this scope can have."""
-    keys = {CAUSE, *(_RENAMED.get(key, key) for key in scope_keys if key not in _UNSTABLE)}
+    keys = {CAUSE, *(_KEY_ALIASES.get(key, key) for key in scope_keys if key not in _UNSTABLE_KEYS)}
     if TO in keys:
         keys.discard("port")
     return frozenset(keys | {TO, "message", *CLIENT_KEYS} if finding_id in FAILING_DESTINATION else keys)

@@ -26,7 +26,7 @@ from bot.core.timestamps import format_timestamp
 
 MAX_SYMPTOMS = 4
 
-Place = tuple[str, str]
+FindingRef = tuple[str, str]
 """A host, and the fingerprint of the finding there."""
 
 
@@ -51,7 +51,7 @@ class VerdictCause(FrozenModel):
     """The impact, without the host: "shop is dropping about 500 connections/s"."""
     relief: str = ""
     short: str = ""
-    places: tuple[Place, ...]
+    places: tuple[FindingRef, ...]
     alike: bool = True
     """Whether the impact is the same at every place."""
     fixes: tuple[OfferedFix, ...] = ()
@@ -125,9 +125,9 @@ class Verdict(FrozenModel):
     earlier: tuple[EarlierEvent, ...] = ()
 
     @property
-    def places(self) -> tuple[Place, ...]:
-        earlier = [(one.host, one.fingerprint) for one in self.still_open]
-        return (*(place for cause in self.causes for place in cause.places), *earlier)
+    def places(self) -> tuple[FindingRef, ...]:
+        earlier = [(finding.host, finding.fingerprint) for finding in self.still_open]
+        return (*(ref for cause in self.causes for ref in cause.places), *earlier)
 
 
 def list_causes(hosts: Sequence[HostReport], *, watched: bool = False) -> tuple[VerdictCause, ...]:
@@ -135,32 +135,34 @@ def list_causes(hosts: Sequence[HostReport], *, watched: bool = False) -> tuple[
     groups: dict[order.CauseKey, list[tuple[HostReport, Finding, Severity]]] = {}
     for host in order.sort_worst_first(hosts):
         for finding in order.root_causes(host):
-            worst = min((finding, *order.symptoms_of(host, finding)), key=lambda one: SEVERITY_RANK[one.severity])
+            worst = min(
+                (finding, *order.symptoms_of(host, finding)), key=lambda finding: SEVERITY_RANK[finding.severity]
+            )
             if worst.severity is not Severity.INFO:
                 # An info-level cause is presented through its worst symptom.
-                shown = worst if finding.severity is Severity.INFO else finding
-                groups.setdefault(order.identify_cause(finding), []).append((host, shown, worst.severity))
+                displayed = worst if finding.severity is Severity.INFO else finding
+                groups.setdefault(order.identify_cause(finding), []).append((host, displayed, worst.severity))
     remote = order.index_remote_symptoms(hosts)
-    causes = [_build_cause(found, remote, watched=watched) for found in groups.values()]
+    causes = [_build_cause(occurrences, remote, watched=watched) for occurrences in groups.values()]
     return tuple(sorted(causes, key=lambda cause: (SEVERITY_RANK[cause.severity], -len(cause.hosts))))
 
 
 def build_verdict(report: Report) -> Verdict:
     unknown = _group_unknown(report.hosts)
-    unsure = {name for part in unknown for name in part.hosts} | {one.host for one in report.still_open}
+    inconclusive = {name for part in unknown for name in part.hosts} | {finding.host for finding in report.still_open}
     checks = len({name for host in report.hosts for name in host.passed})
     return Verdict(
         asker=report.asker,
         host=report.hosts[0].host if len(report.hosts) == 1 else "",
         hosts=len(report.hosts),
-        fine=sum(host.status is Status.OK and host.host not in unsure for host in report.hosts),
+        fine=sum(host.status is Status.OK and host.host not in inconclusive for host in report.hosts),
         checks=checks,
-        idle="" if checks else next((why for host in report.hosts for why in host.idle.values()), ""),
-        off=len(order.list_switched_off(report.tuned)),
+        idle="" if checks else next((reason for host in report.hosts for reason in host.idle.values()), ""),
+        off=len(order.list_disabled(report.tuned)),
         notes=sum(
-            one.severity is Severity.INFO and one.fingerprint not in host.earlier_events
+            finding.severity is Severity.INFO and finding.fingerprint not in host.earlier_events
             for host in report.hosts
-            for one in order.root_causes(host)
+            for finding in order.root_causes(host)
         ),
         causes=list_causes(report.hosts, watched=report.watch is not None),
         unknown=unknown,
@@ -168,7 +170,7 @@ def build_verdict(report: Report) -> Verdict:
         still_open=report.still_open,
         # A visit of the same watch that missed an intermittent fault does not resolve it.
         started=format_timestamp(report.watch.period.end) if report.watch else report.started,
-        expected=tuple((host.host, one) for host in report.hosts for one in host.expected),
+        expected=tuple((host.host, finding) for host in report.hosts for finding in host.expected),
         covered=describe_coverage(report),
         earlier=tuple(
             EarlierEvent(host=host.host, said=event.summary)
@@ -182,73 +184,73 @@ _FIGURE = re.compile(r"(?<![\w.:\[/-])(?<!port )\d+(?:,\d{3})*(?:\.\d+)?(?![\w:]
 """A number that is not part of a name, an address or a port."""
 
 
-def strip_figures(harm: str) -> str:
-    return _FIGURE.sub("#", harm)
+def strip_figures(impact: str) -> str:
+    return _FIGURE.sub("#", impact)
 
 
-def name_harm(cause: VerdictCause) -> tuple[str, str]:
+def impact_key(cause: VerdictCause) -> tuple[str, str]:
     """Identify an impact regardless of its figures: 500 drops/s is the same impact as 600."""
     return cause.id, strip_figures(cause.harm)
 
 
-def join_causes(told: Sequence[VerdictCause], found: Sequence[VerdictCause]) -> tuple[VerdictCause, ...]:
-    more = {name_harm(cause): cause for cause in found}
-    known = [_join_places(cause, more.pop(name_harm(cause), cause)) for cause in told]
-    return (*known, *more.values())
+def merge_causes(posted: Sequence[VerdictCause], current: Sequence[VerdictCause]) -> tuple[VerdictCause, ...]:
+    remaining = {impact_key(cause): cause for cause in current}
+    merged = [_merge_occurrences(cause, remaining.pop(impact_key(cause), cause)) for cause in posted]
+    return (*merged, *remaining.values())
 
 
-def _join_places(existing: VerdictCause, found: VerdictCause) -> VerdictCause:
-    places = tuple(dict.fromkeys((*existing.places, *found.places)))
-    read_again = set(existing.places) <= set(found.places)
-    newest = found if read_again else existing
-    alike = found.alike and (read_again or (existing.alike and existing.harm == found.harm))
-    several = len({host for host, _ in places}) > 1
+def _merge_occurrences(existing: VerdictCause, current: VerdictCause) -> VerdictCause:
+    refs = tuple(dict.fromkeys((*existing.places, *current.places)))
+    was_reread = set(existing.places) <= set(current.places)
+    newest = current if was_reread else existing
+    same_impact = current.alike and (was_reread or (existing.alike and existing.harm == current.harm))
+    has_multiple_hosts = len({host for host, _ in refs}) > 1
     return newest.model_copy(
         update={
-            "severity": min(existing.severity, found.severity, key=SEVERITY_RANK.__getitem__),
-            "places": places,
-            "alike": alike,
-            "fixes": tuple({fix.change: fix for fix in (*existing.fixes, *found.fixes)}.values()),
-            "by_hand": name_hosts_of_steps(newest.by_hand, newest.hosts[0]) if several else newest.by_hand,
+            "severity": min(existing.severity, current.severity, key=SEVERITY_RANK.__getitem__),
+            "places": refs,
+            "alike": same_impact,
+            "fixes": tuple({fix.change: fix for fix in (*existing.fixes, *current.fixes)}.values()),
+            "by_hand": add_host_to_steps(newest.by_hand, newest.hosts[0]) if has_multiple_hosts else newest.by_hand,
         }
     )
 
 
-def find_absent(places: Sequence[tuple[str, Place]], report: Report) -> frozenset[Place]:
+def find_absent(refs: Sequence[tuple[str, FindingRef]], report: Report) -> frozenset[FindingRef]:
     """The places where the finding is provably gone. Missing evidence does not count."""
     hosts = {host.host: host for host in report.hosts if host.failure is None}
     return frozenset(
-        place for ident, place in places if (host := hosts.get(place[0])) and _is_absent(ident, place[1], host)
+        ref for finding_id, ref in refs if (host := hosts.get(ref[0])) and _is_absent(finding_id, ref[1], host)
     )
 
 
-def _is_absent(ident: str, mark: str, host: HostReport) -> bool:
-    found: tuple[Finding | AcceptedFinding, ...] = (*host.findings, *host.expected)
-    same = [finding for finding in found if finding.id == ident]
-    undecided = mark in host.unclear or any(part.id == ident for part in host.undecided)
-    present = [finding for finding in same if finding.fingerprint not in host.earlier_events]
+def _is_absent(finding_id: str, fingerprint: str, host: HostReport) -> bool:
+    findings: tuple[Finding | AcceptedFinding, ...] = (*host.findings, *host.expected)
+    matching = [finding for finding in findings if finding.id == finding_id]
+    undecided = fingerprint in host.unclear or any(part.id == finding_id for part in host.undecided)
+    present = [finding for finding in matching if finding.fingerprint not in host.earlier_events]
     return (
         not undecided
-        and (bool(same) or ident in host.healthy)
-        and all(finding.fingerprint != mark for finding in present)
+        and (bool(matching) or finding_id in host.healthy)
+        and all(finding.fingerprint != fingerprint for finding in present)
     )
 
 
 def _build_cause(
-    found: Sequence[tuple[HostReport, Finding, Severity]], remote: order.RemoteSymptoms, *, watched: bool
+    occurrences: Sequence[tuple[HostReport, Finding, Severity]], remote: order.RemoteSymptoms, *, watched: bool
 ) -> VerdictCause:
-    found = sorted(found, key=lambda part: SEVERITY_RANK[part[2]])
-    host, first, severity = found[0]
+    occurrences = sorted(occurrences, key=lambda part: SEVERITY_RANK[part[2]])
+    host, first, severity = occurrences[0]
     proposals = {
         (proposal.change, proposal.refused): proposal
-        for at, finding, _ in found
-        for proposal in (*order.proposals_for(at, finding), *order.proposals_fixing_both(at, finding))
+        for host_report, finding, _ in occurrences
+        for proposal in (*order.proposals_for(host_report, finding), *order.proposals_fixing_both(host_report, finding))
     }
     fixes = tuple(_build_fix(proposal) for proposal in proposals.values() if proposal.refused is None)
     refused = "" if fixes else next((proposal.refused for proposal in proposals.values() if proposal.refused), "")
-    places = tuple((at.host, finding.fingerprint) for at, finding, _ in found)
-    several = len({name for name, _ in places}) > 1
-    is_event = all(finding.period for _, finding, _ in found)
+    refs = tuple((host_report.host, finding.fingerprint) for host_report, finding, _ in occurrences)
+    has_multiple_hosts = len({name for name, _ in refs}) > 1
+    is_event = all(finding.period for _, finding, _ in occurrences)
     stopped = watched and is_event
     return VerdictCause(
         news="Not seen in the last visit" if stopped else "",
@@ -257,12 +259,12 @@ def _build_cause(
         harm=first.harm or first.title or first.id,
         relief=first.relief,
         short=first.short or (first.cause if first.harm == first.summary else "") or first.summary,
-        places=places,
-        alike=len({finding.harm or finding.summary for _, finding, _ in found}) == 1,
+        places=refs,
+        alike=len({finding.harm or finding.summary for _, finding, _ in occurrences}) == 1,
         fixes=fixes,
         refused=refused,
-        by_hand=name_hosts_of_steps(first.by_hand, host.host) if several else first.by_hand,
-        symptoms=_describe_symptoms([one for _, fingerprint in places for one in remote.get(fingerprint, ())]),
+        by_hand=add_host_to_steps(first.by_hand, host.host) if has_multiple_hosts else first.by_hand,
+        symptoms=_describe_symptoms([item for _, fingerprint in refs for item in remote.get(fingerprint, ())]),
         in_progress=watched or not is_event,  # a watch did see it in progress
         is_event=is_event and not watched,
     )
@@ -271,16 +273,16 @@ def _build_cause(
 def _describe_symptoms(symptoms: Sequence[tuple[str, Finding]]) -> tuple[str, ...]:
     """One line for each impact, with the hosts that have it."""
     impacts: dict[str, tuple[str, dict[str, None]]] = {}
-    for host, symptom in sorted(symptoms, key=lambda placed: SEVERITY_RANK[placed[1].severity]):
+    for host, symptom in sorted(symptoms, key=lambda host_symptom: SEVERITY_RANK[host_symptom[1].severity]):
         if symptom.severity is not Severity.INFO:
-            harm = symptom.harm or symptom.summary
-            impacts.setdefault(strip_figures(harm), (harm, {}))[1][host] = None
-    lines = [f"{format_first_names(list(hosts), 3)}: {harm}" for harm, hosts in impacts.values()]
-    left = len(lines) - MAX_SYMPTOMS
-    return (*lines[:MAX_SYMPTOMS], *([f"and {left} more under Evidence"] if left > 0 else []))
+            impact = symptom.harm or symptom.summary
+            impacts.setdefault(strip_figures(impact), (impact, {}))[1][host] = None
+    lines = [f"{format_first_names(list(hosts), 3)}: {impact}" for impact, hosts in impacts.values()]
+    omitted = len(lines) - MAX_SYMPTOMS
+    return (*lines[:MAX_SYMPTOMS], *([f"and {omitted} more under Evidence"] if omitted > 0 else []))
 
 
-def name_hosts_of_steps(steps: Sequence[ManualStep], host: str) -> tuple[ManualStep, ...]:
+def add_host_to_steps(steps: Sequence[ManualStep], host: str) -> tuple[ManualStep, ...]:
     """Add the host to each command, for messages that cover several hosts."""
     return tuple(step.model_copy(update={"on": step.on or host}) if step.run else step for step in steps)
 
@@ -292,23 +294,34 @@ def _build_fix(proposal: Proposal) -> OfferedFix:
 
 
 def _group_unknown(hosts: Sequence[HostReport]) -> tuple[Unknown, ...]:
-    dead: dict[tuple[str, str], list[str]] = {}
-    unsure: dict[tuple[str, str], tuple[list[str], set[str]]] = {}
-    asks: dict[str, str] = {}
+    unreachable: dict[tuple[str, str], list[str]] = {}
+    inconclusive: dict[tuple[str, str], tuple[list[str], set[str]]] = {}
+    suggested_targets: dict[str, str] = {}
     for host in hosts:
         if host.failure is not None:
-            dead.setdefault((host.failure.describe_without(host.host), host.failure.remedy), []).append(host.host)
+            unreachable.setdefault((host.failure.describe_without(host.host), host.failure.remedy), []).append(
+                host.host
+            )
         for unknown in order.reasons_for_unknown(host):
-            names, checks = unsure.setdefault((unknown.reason, host.not_root), ([], set()))
+            names, checks = inconclusive.setdefault((unknown.reason, host.not_root), ([], set()))
             names.append(host.host)
             checks.update(unknown.checks)
-            asks |= [(unknown.reason, part.ask) for part in host.undecided if part.ask and part.id in unknown.checks]
+            suggested_targets |= [
+                (unknown.reason, part.ask) for part in host.undecided if part.ask and part.id in unknown.checks
+            ]
     return (
-        *(Unknown(hosts=tuple(names), whole=True, reason=why, remedy=remedy) for (why, remedy), names in dead.items()),
+        *(
+            Unknown(hosts=tuple(names), whole=True, reason=reason, remedy=advice)
+            for (reason, advice), names in unreachable.items()
+        ),
         *(
             Unknown(
-                hosts=tuple(dict.fromkeys(names)), checks=len(checks), reason=why, remedy=remedy, ask=asks.get(why, "")
+                hosts=tuple(dict.fromkeys(names)),
+                checks=len(checks),
+                reason=reason,
+                remedy=advice,
+                ask=suggested_targets.get(reason, ""),
             )
-            for (why, remedy), (names, checks) in unsure.items()
+            for (reason, advice), (names, checks) in inconclusive.items()
         ),
     )

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 
 from bot.core.durations import MINUTE, format_exact_duration, parse_duration
 from bot.core.errors import RequestError
-from bot.core.report.order import WORST_FIRST, detach_orphans, summarise_report
+from bot.core.report.order import WORST_FIRST, detach_orphans, summarize_report
 from bot.core.report.report import (
     SEVERITY_RANK,
     Finding,
@@ -20,18 +20,18 @@ from bot.core.report.report import (
 from bot.core.text import format_count
 from bot.core.timestamps import parse_timestamp
 
-VISIT_INTERVAL = 10
+VISIT_INTERVAL_SECONDS = 10
 """Seconds from the start of one visit to the start of the next."""
-LONGEST_WATCH = 10 * MINUTE
+MAX_WATCH_SECONDS = 10 * MINUTE
 MAX_WATCHED_HOSTS = 20
-OFFERED_WATCH = "2m"
+SUGGESTED_WATCH = "2m"
 
 
 def parse_watch(text: str) -> int:
     """The duration of a watch in seconds. Raises RequestError."""
     seconds = int(parse_duration(text))
-    if not VISIT_INTERVAL <= seconds <= LONGEST_WATCH:
-        limits = f"{VISIT_INTERVAL} s and {format_exact_duration(LONGEST_WATCH)}"
+    if not VISIT_INTERVAL_SECONDS <= seconds <= MAX_WATCH_SECONDS:
+        limits = f"{VISIT_INTERVAL_SECONDS} s and {format_exact_duration(MAX_WATCH_SECONDS)}"
         raise RequestError(f"a watch must last between {limits}; use a sweep for longer periods")
     return seconds
 
@@ -44,7 +44,7 @@ def merge_visits(visits: Sequence[Report]) -> Report:
     for visit in visits:
         for host in visit.hosts:
             by_host.setdefault(host.host, []).append((visit, host))
-    merged = [_merge_host(seen) for seen in by_host.values()]
+    merged = [_merge_host(host_visits) for host_visits in by_host.values()]
     report = last.model_copy(
         update={
             "started": first.started,
@@ -57,7 +57,7 @@ def merge_visits(visits: Sequence[Report]) -> Report:
             ),
         }
     )
-    return report.model_copy(update={"summary": summarise_report(report)})
+    return report.model_copy(update={"summary": summarize_report(report)})
 
 
 def _find_end(visit: Report) -> datetime:
@@ -65,37 +65,49 @@ def _find_end(visit: Report) -> datetime:
 
 
 def _merge_host(visits: Sequence[tuple[Report, HostReport]]) -> tuple[HostReport, list[Sighting]]:
-    read = [host for _, host in visits if host.failure is None]
-    if not read:
+    successful = [host for _, host in visits if host.failure is None]
+    if not successful:
         return visits[-1][1], []
-    latest = read[-1]
-    seen: dict[str, list[tuple[Finding, Period]]] = {}
+    latest = successful[-1]
+    by_fingerprint: dict[str, list[tuple[Finding, Period]]] = {}
     for visit, host in visits:
-        during = Period(start=parse_timestamp(visit.started), end=_find_end(visit))
+        visit_period = Period(start=parse_timestamp(visit.started), end=_find_end(visit))
         for finding in host.findings:
             if finding.fingerprint not in host.earlier_events:
-                seen.setdefault(finding.fingerprint, []).append((finding, finding.period or during))
+                by_fingerprint.setdefault(finding.fingerprint, []).append((finding, finding.period or visit_period))
     ongoing = {finding.fingerprint for finding in latest.findings if finding.period is None}
     findings, sightings = [], []
-    for fingerprint, times in seen.items():
-        period = Period(start=min(one.start for _, one in times), end=max(one.end for _, one in times))
-        worst = min((one for one, _ in reversed(times)), key=lambda one: SEVERITY_RANK[one.severity])
+    for fingerprint, occurrences in by_fingerprint.items():
+        period = Period(
+            start=min(period.start for _, period in occurrences), end=max(period.end for _, period in occurrences)
+        )
+        worst = min(
+            (finding for finding, _ in reversed(occurrences)), key=lambda finding: SEVERITY_RANK[finding.severity]
+        )
         findings.append(worst.model_copy(update={"period": None if fingerprint in ongoing else period}))
-        sightings.append(Sighting(host=latest.host, fingerprint=fingerprint, visits=len(times), period=period))
-    found = {finding.id for finding in findings}
-    earlier = [one for one in read[0].findings if one.fingerprint in set(read[0].earlier_events) - seen.keys()]
+        sightings.append(Sighting(host=latest.host, fingerprint=fingerprint, visits=len(occurrences), period=period))
+    finding_ids = {finding.id for finding in findings}
+    earlier = [
+        finding
+        for finding in successful[0].findings
+        if finding.fingerprint in set(successful[0].earlier_events) - by_fingerprint.keys()
+    ]
     findings += earlier
     findings.sort(key=lambda finding: (finding.explained_by is not None, SEVERITY_RANK[finding.severity]))
     gaps = _describe_gaps([host for _, host in visits])
-    statuses = [latest.status, *(host.status for host in read if host.status is not Status.UNKNOWN)]
+    statuses = [latest.status, *(host.status for host in successful if host.status is not Status.UNKNOWN)]
     update = {
         "status": min([*statuses, *(Status.UNKNOWN for _ in gaps)], key=WORST_FIRST.index),
         "findings": tuple(findings),
-        "proposals": tuple({(one.change, one.refused): one for host in read for one in host.proposals}.values()),
+        "proposals": tuple(
+            {
+                (proposal.change, proposal.refused): proposal for host in successful for proposal in host.proposals
+            }.values()
+        ),
         "undecided": (*latest.undecided, *gaps),
-        "healthy": tuple(check for check in latest.healthy if check not in found),
-        "expected": tuple({one.fingerprint: one for host in read for one in host.expected}.values()),
-        "covered_since": read[0].covered_since,
+        "healthy": tuple(check for check in latest.healthy if check not in finding_ids),
+        "expected": tuple({finding.fingerprint: finding for host in successful for finding in host.expected}.values()),
+        "covered_since": successful[0].covered_since,
         "earlier_events": tuple(event.fingerprint for event in earlier),
     }
     return latest.model_copy(update=update), sightings
@@ -114,5 +126,5 @@ def list_sightings(report: Report) -> list[tuple[Finding, Sighting]]:
     """The findings of a watch with their sightings: worst first, and causes before symptoms."""
     findings = {finding.fingerprint: finding for host in report.hosts for finding in host.findings}
     sightings = report.watch.sightings if report.watch else ()
-    found = [(findings[one.fingerprint], one) for one in sightings if one.fingerprint in findings]
-    return sorted(found, key=lambda pair: (SEVERITY_RANK[pair[0].severity], pair[0].explained_by is not None))
+    pairs = [(findings[sighting.fingerprint], sighting) for sighting in sightings if sighting.fingerprint in findings]
+    return sorted(pairs, key=lambda pair: (SEVERITY_RANK[pair[0].severity], pair[0].explained_by is not None))

@@ -16,7 +16,7 @@ def has_type(value: str, declared: str) -> bool:
         case ["name"]:
             return bool(_NAME.fullmatch(value))
         case ["number", *ranges]:
-            return bool(_NUMBER.fullmatch(value)) and all(_is_in_range(int(value), one) for one in ranges)
+            return bool(_NUMBER.fullmatch(value)) and all(_is_in_range(int(value), bounds) for bounds in ranges)
         case ["address", *networks]:
             return _is_address_in(value, networks)
         case ["choice", *choices]:
@@ -25,8 +25,8 @@ def has_type(value: str, declared: str) -> bool:
 
 
 def _is_in_range(number: int, bounds: str) -> bool:
-    least, _, most = bounds.partition("..")
-    return bool(_NUMBER.fullmatch(least) and _NUMBER.fullmatch(most)) and int(least) <= number <= int(most)
+    minimum, _, maximum = bounds.partition("..")
+    return bool(_NUMBER.fullmatch(minimum) and _NUMBER.fullmatch(maximum)) and int(minimum) <= number <= int(maximum)
 
 
 def _is_address_in(value: str, networks: Sequence[str]) -> bool:
@@ -43,7 +43,7 @@ def describe_type(declared: str) -> str:
         case ["name"]:
             return "a name of letters, digits and _.@-"
         case ["number", *ranges]:
-            return "a number" + "".join(f" from {one.replace('..', ' to ')}" for one in ranges)
+            return "a number" + "".join(f" from {bounds.replace('..', ' to ')}" for bounds in ranges)
         case ["address", *networks]:
             return "an IP address" + (f" in {' or '.join(networks)}" if networks else "")
         case ["choice", *choices]:
@@ -53,4 +53,4 @@ def describe_type(declared: str) -> str:
 
 def fill_command(words: Sequence[str], arguments: Mapping[str, str]) -> tuple[str, ...]:
     """The command that the host runs for these arguments."""
-    return tuple(_PLACEHOLDER.sub(lambda found: arguments.get(found[1], found[0]), word) for word in words)
+    return tuple(_PLACEHOLDER.sub(lambda match: arguments.get(match[1], match[0]), word) for word in words)

@@ -6,8 +6,8 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any
 
-from bot.core.change.approval import FINAL_STATES, ChangeRecord, ChangeState, Effect, is_under_way
-from bot.core.change.sequence import list_lasting
+from bot.core.change.approval import FINAL_STATES, ChangeRecord, ChangeState, Effect, is_in_progress
+from bot.core.change.sequence import list_irreversible_steps
 from bot.core.change.wording import UNFINISHED
 from bot.core.timestamps import parse_timestamp
 
@@ -32,7 +32,7 @@ class Phase(StrEnum):
     APPROVED = "approved", "approved, not started yet"
     WAITING = "waiting", "approved, waiting to start"
     RUNNING = "running", "running"
-    UNDER_WAY = "under-way", "running its next step"
+    RUNNING_NEXT_STEP = "under-way", "running its next step"
     CHECKING = "done", "applied, checking the effect"
     ROLLING_OUT = "rolling-out", "in progress"
     INCOMPLETE = "incomplete", "incomplete"
@@ -52,12 +52,12 @@ class Phase(StrEnum):
     UNKNOWN = "unknown", "outcome unknown"
     DENIED = "denied", "denied"
     EXPIRED = "expired", "expired without approval"
-    TOO_LATE = "too-late", "expired before it could start"
+    EXPIRED_AFTER_APPROVAL = "too-late", "expired before it could start"
     REPLACED = "replaced", "replaced by a newer proposal"
 
 
 NOT_STARTED = frozenset({Phase.PENDING, Phase.HALTED, Phase.APPROVED, Phase.WAITING})
-ACTIVE = NOT_STARTED | {Phase.RUNNING, Phase.UNDER_WAY, Phase.CHECKING, Phase.ROLLING_OUT}
+ACTIVE = NOT_STARTED | {Phase.RUNNING, Phase.RUNNING_NEXT_STEP, Phase.CHECKING, Phase.ROLLING_OUT}
 """Phases that a change leaves without anyone having to inspect the host."""
 SETTLED = (ChangeState.DONE, ChangeState.FAILED, ChangeState.STALE, ChangeState.REVERTED)
 """The states of a change that was sent, and whose outcome is known."""
@@ -94,67 +94,75 @@ class ChangeStatus:
     hosts: tuple[HostOutcome, ...] = ()
     next_step: ChangeRecord | None = None
     """The later step that needs a decision, or the follow-up that was proposed."""
-    stays_in_part: bool = False
+    partly_applied: bool = False
     """Whether a step without a rollback is still applied after the others were rolled back."""
 
     @property
     def label(self) -> str:
-        return f"{self.phase.label}, {self.count}" if self.hosts else self.phase.label
+        return f"{self.phase.label}, {self.progress_text}" if self.hosts else self.phase.label
 
     @property
-    def count(self) -> str:
-        return f"{sum(one.changed for one in self.hosts)} of {len(self.hosts)} hosts changed"
+    def progress_text(self) -> str:
+        return f"{sum(host.changed for host in self.hosts)} of {len(self.hosts)} hosts changed"
 
     def document(self) -> dict[str, Any]:
         change = self.record.change
         hosts = self.hosts or (
             HostOutcome(change.host, phase=self.phase),
-            *(HostOutcome(one.host) for one in change.others),
+            *(HostOutcome(other.host) for other in change.others),
         )
-        return {"status": self.label, "hosts": {one.host: one.label for one in hosts}}
+        return {"status": self.label, "hosts": {host.host: host.label for host in hosts}}
 
     def describe_hosts(self) -> str:
-        alike: dict[str, list[str]] = {}
-        for one in self.hosts:
-            alike.setdefault(one.label, []).append(one.host)
-        said = "; ".join(f"{', '.join(names)}: {label}" for label, names in alike.items())
-        return f"{said}. Cause: {self.record.stopped}" if self.record.stopped else said
+        by_label: dict[str, list[str]] = {}
+        for host in self.hosts:
+            by_label.setdefault(host.label, []).append(host.host)
+        summary = "; ".join(f"{', '.join(names)}: {label}" for label, names in by_label.items())
+        return f"{summary}. Cause: {self.record.stopped}" if self.record.stopped else summary
 
 
-def change_status(record: ChangeRecord, related: Records, now: datetime, halted: str = "") -> ChangeStatus:
-    """The status of a change. `related` has the changes that `list_related` leads to; `halted` is the kill switch."""
-    change, phase = record.change, find_phase(record, now, halted)
-    steps = [related[step.change] for step in change.later if step.change in related and phase is Phase.UNDER_WAY]
+def change_status(record: ChangeRecord, related: Records, now: datetime, halt_reason: str = "") -> ChangeStatus:
+    """The status of a change. `related` has the changes that `list_related` leads to; `halt_reason` is the kill switch."""
+    change, phase = record.change, find_phase(record, now, halt_reason)
+    steps = [
+        related[step.change] for step in change.later if step.change in related and phase is Phase.RUNNING_NEXT_STEP
+    ]
     blocked = next((step for step in steps if step.state in (ChangeState.PENDING, ChangeState.UNKNOWN)), None)
     last = record
-    while after := related.get(last.replaced_by or last.follow_up or ""):
-        last = after
+    while successor := related.get(last.replaced_by or last.follow_up or ""):
+        last = successor
     if phase is Phase.NEEDS_NEXT_STEP and find_phase(last, now) is Phase.FIXED:
         phase = Phase.FIXED_LATER
     hosts = (
         _list_hosts(record, related, now) if change.others and record.state in SETTLED and is_finished(record) else ()
     )
-    if phase in _SUCCESSFUL and any(one.phase not in _SUCCESSFUL for one in hosts):
-        busy = any(one.phase in ACTIVE for one in hosts)
-        more = any(one.phase is None for one in hosts) and not record.stopped and not is_over(record, now)
-        phase = Phase.ROLLING_OUT if busy or more else Phase.INCOMPLETE
-    lasting = [related.get(step.id) for step in list_lasting(change)] if record.state is ChangeState.REVERTED else []
-    stays = any(step and step.state is ChangeState.DONE for step in lasting)
-    return ChangeStatus(record, phase, hosts, blocked or related.get(record.follow_up or ""), stays)
+    if phase in _SUCCESSFUL and any(host.phase not in _SUCCESSFUL for host in hosts):
+        busy = any(host.phase in ACTIVE for host in hosts)
+        has_more_hosts = (
+            any(host.phase is None for host in hosts) and not record.stopped and not is_past_expiry(record, now)
+        )
+        phase = Phase.ROLLING_OUT if busy or has_more_hosts else Phase.INCOMPLETE
+    irreversible = (
+        [related.get(step.id) for step in list_irreversible_steps(change)]
+        if record.state is ChangeState.REVERTED
+        else []
+    )
+    partly_applied = any(step and step.state is ChangeState.DONE for step in irreversible)
+    return ChangeStatus(record, phase, hosts, blocked or related.get(record.follow_up or ""), partly_applied)
 
 
 def list_related(record: ChangeRecord) -> list[str]:
-    covered = [one.change for one in record.change.later] + [one.change for one in record.change.others]
+    covered = [step.change for step in record.change.later] + [other.change for other in record.change.others]
     return [ident for ident in (*covered, record.follow_up, record.replaced_by, record.reverted_by) if ident]
 
 
-def find_phase(record: ChangeRecord, now: datetime, halted: str = "") -> Phase:
+def find_phase(record: ChangeRecord, now: datetime, halt_reason: str = "") -> Phase:
     if is_expired(record, now):
-        return Phase.TOO_LATE if len(record.votes) >= record.people else Phase.EXPIRED
-    if halted and record.state in (ChangeState.PENDING, ChangeState.APPROVED, ChangeState.CLAIMED):
+        return Phase.EXPIRED_AFTER_APPROVAL if len(record.votes) >= record.people else Phase.EXPIRED
+    if halt_reason and record.state in (ChangeState.PENDING, ChangeState.APPROVED, ChangeState.CLAIMED):
         return Phase.HALTED
-    if is_under_way(record):
-        return Phase.UNDER_WAY
+    if is_in_progress(record):
+        return Phase.RUNNING_NEXT_STEP
     if is_unfinished(record):
         return Phase.ROLLBACK_UNFINISHED if record.change.reverts else Phase.UNFINISHED
     phases = {
@@ -169,10 +177,13 @@ def find_phase(record: ChangeRecord, now: datetime, halted: str = "") -> Phase:
 
 
 def _list_hosts(first: ChangeRecord, related: Records, now: datetime) -> tuple[HostOutcome, ...]:
-    found = [(first.change.host, first), *((one.host, related.get(one.change)) for one in first.change.others)]
+    host_records = [
+        (first.change.host, first),
+        *((other.host, related.get(other.change)) for other in first.change.others),
+    ]
     return tuple(
         HostOutcome(host, record.state is ChangeState.DONE, find_phase(record, now)) if record else HostOutcome(host)
-        for host, record in found
+        for host, record in host_records
     )
 
 
@@ -183,15 +194,15 @@ def is_finished(record: ChangeRecord) -> bool:
 
 def is_unfinished(record: ChangeRecord) -> bool:
     """Whether later steps of a change were not applied, and the problem was not fixed without them."""
-    left = record.state is ChangeState.DONE and UNFINISHED in dict(record.measures)
-    return left and record.effect not in GOOD_EFFECTS
+    has_unapplied_steps = record.state is ChangeState.DONE and UNFINISHED in dict(record.measures)
+    return has_unapplied_steps and record.effect not in GOOD_EFFECTS
 
 
-def is_over(record: ChangeRecord, now: datetime) -> bool:
+def is_past_expiry(record: ChangeRecord, now: datetime) -> bool:
     return parse_timestamp(record.change.expires) <= now
 
 
 def is_expired(record: ChangeRecord, now: datetime) -> bool:
     """Whether the change expired before it was applied, even if the store does not say so yet."""
     waiting = record.state in (ChangeState.PENDING, ChangeState.APPROVED)
-    return record.state is ChangeState.EXPIRED or (waiting and is_over(record, now))
+    return record.state is ChangeState.EXPIRED or (waiting and is_past_expiry(record, now))

@@ -25,10 +25,10 @@ class FindingState(StrEnum):
     """It was fixed or resolved, and a later reading found it again."""
 
 
-GONE = frozenset({FindingState.FIXED, FindingState.RESOLVED})
-PRESENT = frozenset({FindingState.OPEN, FindingState.RECURRED})
-_FOUND_STAGES = (FaultStage.SEEN, FaultStage.OPEN)
-_LIVE_STAGES = frozenset({FixStage.WAITS, FixStage.RUNS, FixStage.WATCHED, FixStage.LOST})
+ABSENT_STATES = frozenset({FindingState.FIXED, FindingState.RESOLVED})
+PRESENT_STATES = frozenset({FindingState.OPEN, FindingState.RECURRED})
+_FOUND_STAGES = (FaultStage.UNCONFIRMED, FaultStage.OPEN)
+_LIVE_STAGES = frozenset({FixStage.AWAITING_APPROVAL, FixStage.RUNNING, FixStage.VERIFYING, FixStage.OUTCOME_UNKNOWN})
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,44 +41,52 @@ class FindingStatus:
 
 
 def finding_status(
-    fault: Fault | None, fixes: Sequence[FixProgress], *, found: datetime = EPOCH, absent: datetime | None = None
+    fault: Fault | None,
+    fixes: Sequence[FixProgress],
+    *,
+    reported_at: datetime = EPOCH,
+    absent_at: datetime | None = None,
 ) -> FindingStatus:
     """The status of a finding, from its fault history and its fixes (oldest first).
 
-    `found` is when a message reported the finding: anything that ended before that is an earlier incident. `absent` is
+    `reported_at` is when a message reported the finding: anything that ended before that is an earlier incident. `absent_at` is
     the time of a reading without the finding, which the fault history may not have.
     """
-    seen = _floor(fault.last) if fault else EPOCH
+    last_seen = _floor(fault.last) if fault else EPOCH
     present = fault is not None and fault.stage in _FOUND_STAGES
-    clear = max((at for at in (_find_cleared(fault), absent) if at and at >= found), default=None)
-    cure = max((fix for fix in fixes if fix.stage is FixStage.CURED), key=lambda fix: fix.at, default=None)
-    cure = cure if cure and cure.at >= found else None
-    undo = max((fix for fix in fixes if fix.record.reverted_by), key=lambda fix: fix.at, default=None)
-    live = tuple(fix for fix in fixes if fix.stage in _LIVE_STAGES)
-    if undo and undo.at >= max(found, seen, clear or EPOCH) and not (cure and cure.at >= undo.at):
-        return FindingStatus(FindingState.ROLLED_BACK, live or (undo,), fault)
-    if cure and cure.at >= seen:
-        return FindingStatus(FindingState.FIXED, (cure,), fault)
-    if clear and not (present and seen >= clear):
+    cleared_at = max((at for at in (_find_cleared(fault), absent_at) if at and at >= reported_at), default=None)
+    verified_fix = max((fix for fix in fixes if fix.stage is FixStage.FIXED), key=lambda fix: fix.at, default=None)
+    verified_fix = verified_fix if verified_fix and verified_fix.at >= reported_at else None
+    rollback = max((fix for fix in fixes if fix.record.reverted_by), key=lambda fix: fix.at, default=None)
+    active_fixes = tuple(fix for fix in fixes if fix.stage in _LIVE_STAGES)
+    if (
+        rollback
+        and rollback.at >= max(reported_at, last_seen, cleared_at or EPOCH)
+        and not (verified_fix and verified_fix.at >= rollback.at)
+    ):
+        return FindingStatus(FindingState.ROLLED_BACK, active_fixes or (rollback,), fault)
+    if verified_fix and verified_fix.at >= last_seen:
+        return FindingStatus(FindingState.FIXED, (verified_fix,), fault)
+    if cleared_at and not (present and last_seen >= cleared_at):
         return FindingStatus(FindingState.RESOLVED, (), fault)
-    again = cure or (clear and (absent or clear > found))
-    last = tuple(fix for fix in fixes[-1:] if fix.stage is not FixStage.CURED)
-    return FindingStatus(FindingState.RECURRED if again else FindingState.OPEN, live or last, fault)
+    has_recurred = verified_fix or (cleared_at and (absent_at or cleared_at > reported_at))
+    last = tuple(fix for fix in fixes[-1:] if fix.stage is not FixStage.FIXED)
+    return FindingStatus(FindingState.RECURRED if has_recurred else FindingState.OPEN, active_fixes or last, fault)
 
 
 def current_fault(status: FindingStatus) -> Fault | None:
     """The fault, marked resolved if the status says so. The stored one stays open until enough readings confirm it."""
     fault = status.fault
-    return fault.model_copy(update={"stage": FaultStage.RESOLVED}) if fault and status.state in GONE else fault
+    return fault.model_copy(update={"stage": FaultStage.RESOLVED}) if fault and status.state in ABSENT_STATES else fault
 
 
 def _find_cleared(fault: Fault | None) -> datetime | None:
     """When a reading last proved the fault absent. Earlier releases did not store that time."""
     if fault and fault.cleared:
         return _floor(fault.cleared)
-    if fault is None or (fault.stage is FaultStage.GOING and fault.hold):
+    if fault is None or (fault.stage is FaultStage.RESOLVING and fault.hold):
         return None
-    return _floor(fault.last) if fault.stage in (FaultStage.GOING, FaultStage.RESOLVED) else None
+    return _floor(fault.last) if fault.stage in (FaultStage.RESOLVING, FaultStage.RESOLVED) else None
 
 
 def _floor(moment: datetime) -> datetime:
@@ -97,9 +105,9 @@ class HostState:
 
 def host_status(visit: HostState, findings: Sequence[FindingStatus], *, complete: bool = True) -> HostState:
     """The status of a host, from its last visit and its findings. `complete`: a recent visit ran all checks."""
-    causes = [(one.fault, one.state) for one in findings if one.fault and is_cause(one.fault)]
+    causes = [(finding.fault, finding.state) for finding in findings if finding.fault and is_cause(finding.fault)]
     # after a rollback, the last reading counts again
-    present = [fault for fault, state in causes if state not in GONE and fault.stage in _FOUND_STAGES]
+    present = [fault for fault, state in causes if state not in ABSENT_STATES and fault.stage in _FOUND_STAGES]
     if worst := min(present, key=lambda fault: SEVERITY_RANK[fault.severity], default=None):
         return HostState(Status(worst.severity), visit.at, worst.harm or worst.title)
     # An event is resolved from the start, but the visit that found it did not call the host healthy.
@@ -108,18 +116,27 @@ def host_status(visit: HostState, findings: Sequence[FindingStatus], *, complete
             return HostState(Status(fault.event.severity), visit.at, fault.event.summary)
     if any(state is FindingState.ROLLED_BACK for _, state in causes):
         return HostState(Status.UNKNOWN, visit.at, "not diagnosed since a fix was rolled back")
-    if gap := next((one.fault for one in findings if one.fault and one.state in PRESENT and is_gap(one.fault)), None):
+    if gap := next(
+        (
+            finding.fault
+            for finding in findings
+            if finding.fault and finding.state in PRESENT_STATES and is_coverage_gap(finding.fault)
+        ),
+        None,
+    ):
         return HostState(Status.UNKNOWN, visit.at, gap.title)
     # a visit during maintenance updates no faults, so only the visit's own status is known
-    if visit.status is not Status.OK and not any(one.fault and one.fault.last >= visit.at for one in findings):
+    if visit.status is not Status.OK and not any(
+        finding.fault and finding.fault.last >= visit.at for finding in findings
+    ):
         return visit
     return HostState(Status.OK, visit.at) if complete else HostState(Status.UNKNOWN, visit.at, "only partly checked")
 
 
-def is_gap(fault: Fault) -> bool:
+def is_coverage_gap(fault: Fault) -> bool:
     return fault.playbook == NETDIAG_PLAYBOOK
 
 
 def is_cause(fault: Fault) -> bool:
     """Whether the fault makes its host unhealthy. A symptom counts through its cause."""
-    return not fault.under and fault.severity is not Severity.INFO and not is_gap(fault)
+    return not fault.under and fault.severity is not Severity.INFO and not is_coverage_gap(fault)

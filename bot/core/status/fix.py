@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from bot.core.change.approval import ChangeRecord, is_under_way
-from bot.core.report.verdict import Place
+from bot.core.change.approval import ChangeRecord, is_in_progress
+from bot.core.report.verdict import FindingRef
 from bot.core.status.change import Phase, Records, find_phase
 from bot.core.timestamps import EPOCH, parse_timestamp
 
@@ -14,19 +14,19 @@ from bot.core.timestamps import EPOCH, parse_timestamp
 class FixStage(StrEnum):
     """The progress of a fix. Front ends supply the wording."""
 
-    WAITS = "waits"
-    RUNS = "runs"
+    AWAITING_APPROVAL = "waits"
+    RUNNING = "runs"
     """Approved: it is being applied, or about to be."""
-    WATCHED = "watched"
+    VERIFYING = "watched"
     """Applied; the effect is being measured."""
-    CURED = "cured"
-    USELESS = "useless"
+    FIXED = "cured"
+    INEFFECTIVE = "useless"
     """Applied, but the impact remains."""
-    UNPROVEN = "unproven"
+    EFFECT_UNKNOWN = "unproven"
     """Applied, with unknown effect."""
-    LOST = "lost"
+    OUTCOME_UNKNOWN = "lost"
     """Sent, with unknown outcome."""
-    UNDONE = "undone"
+    ROLLED_BACK = "undone"
     DENIED = "denied"
     EXPIRED = "expired"
     FAILED = "failed"
@@ -35,16 +35,16 @@ class FixStage(StrEnum):
 
 
 _STAGES: Mapping[Phase, FixStage] = {
-    Phase.PENDING: FixStage.WAITS,
-    Phase.CHECKING: FixStage.WATCHED,
-    Phase.FIXED: FixStage.CURED,
-    Phase.UNKNOWN: FixStage.LOST,
+    Phase.PENDING: FixStage.AWAITING_APPROVAL,
+    Phase.CHECKING: FixStage.VERIFYING,
+    Phase.FIXED: FixStage.FIXED,
+    Phase.UNKNOWN: FixStage.OUTCOME_UNKNOWN,
     Phase.DENIED: FixStage.DENIED,
     Phase.FAILED: FixStage.FAILED,
-    **dict.fromkeys((Phase.NEEDS_NEXT_STEP, Phase.PERSISTS, Phase.UNFINISHED), FixStage.USELESS),
-    **dict.fromkeys((Phase.EFFECT_UNKNOWN, Phase.APPLIED), FixStage.UNPROVEN),
-    **dict.fromkeys((Phase.ROLLED_BACK, Phase.AUTO_ROLLED_BACK), FixStage.UNDONE),
-    **dict.fromkeys((Phase.EXPIRED, Phase.TOO_LATE), FixStage.EXPIRED),
+    **dict.fromkeys((Phase.NEEDS_NEXT_STEP, Phase.PERSISTS, Phase.UNFINISHED), FixStage.INEFFECTIVE),
+    **dict.fromkeys((Phase.EFFECT_UNKNOWN, Phase.APPLIED), FixStage.EFFECT_UNKNOWN),
+    **dict.fromkeys((Phase.ROLLED_BACK, Phase.AUTO_ROLLED_BACK), FixStage.ROLLED_BACK),
+    **dict.fromkeys((Phase.EXPIRED, Phase.EXPIRED_AFTER_APPROVAL), FixStage.EXPIRED),
     **dict.fromkeys((Phase.STALE, Phase.REPLACED), FixStage.STALE),
 }
 """The stage of a fix by the phase of its newest change. In any other phase it is running."""
@@ -52,43 +52,43 @@ _STAGES: Mapping[Phase, FixStage] = {
 
 @dataclass(frozen=True, slots=True)
 class FixProgress:
-    """The progress of a fix. `record` is its latest change, and `before` holds the steps applied before it."""
+    """The progress of a fix. `record` is its latest change, and `earlier_steps` holds the steps applied before it."""
 
     stage: FixStage
     record: ChangeRecord
-    before: tuple[ChangeRecord, ...] = ()
+    earlier_steps: tuple[ChangeRecord, ...] = ()
     at: datetime = EPOCH
 
 
-def follow_fixes(records: Records, now: datetime) -> Mapping[Place, Sequence[FixProgress]]:
-    found: dict[Place, list[FixProgress]] = {}
+def follow_fixes(records: Records, now: datetime) -> Mapping[FindingRef, Sequence[FixProgress]]:
+    by_finding: dict[FindingRef, list[FixProgress]] = {}
     for first in first_changes(tuple(records.values())):
         if fix := follow_fix(first.change.id, records, now):
-            found.setdefault((first.change.host, first.change.fingerprint), []).append(fix)
-    return found
+            by_finding.setdefault((first.change.host, first.change.fingerprint), []).append(fix)
+    return by_finding
 
 
 def follow_fix(change: str, records: Mapping[str, ChangeRecord], now: datetime) -> FixProgress | None:
-    before: list[ChangeRecord] = []
+    earlier_steps: list[ChangeRecord] = []
     record = records.get(change)
     while record is not None and not record.reverted_by:
-        after = records.get(record.replaced_by or record.follow_up or "")
-        if after is None:
+        successor = records.get(record.replaced_by or record.follow_up or "")
+        if successor is None:
             break
-        before += [] if record.replaced_by else [record]
-        record = after
+        earlier_steps += [] if record.replaced_by else [record]
+        record = successor
     if record is None:
         return None
-    if is_under_way(record):
+    if is_in_progress(record):
         steps = [step for later in record.change.later if (step := records.get(later.change))]
-        stage = _find_stage(steps[-1], now) if steps else FixStage.RUNS
-        if stage in (FixStage.WAITS, FixStage.LOST):  # this step needs someone's attention
-            return FixProgress(stage, steps[-1], (*before, record))
-        measured = stage is FixStage.WATCHED and not steps[-1].change.later
-        return FixProgress(stage if measured else FixStage.RUNS, record, tuple(before))
+        stage = _find_stage(steps[-1], now) if steps else FixStage.RUNNING
+        if stage in (FixStage.AWAITING_APPROVAL, FixStage.OUTCOME_UNKNOWN):  # this step needs someone's attention
+            return FixProgress(stage, steps[-1], (*earlier_steps, record))
+        measured = stage is FixStage.VERIFYING and not steps[-1].change.later
+        return FixProgress(stage if measured else FixStage.RUNNING, record, tuple(earlier_steps))
     last = records.get(record.reverted_by or "", record)
     at = parse_timestamp(last.measured_at or last.settled_at or last.change.created)
-    return FixProgress(_find_stage(record, now), record, tuple(before), at)
+    return FixProgress(_find_stage(record, now), record, tuple(earlier_steps), at)
 
 
 def first_changes(records: Sequence[ChangeRecord]) -> Sequence[ChangeRecord]:
@@ -98,4 +98,4 @@ def first_changes(records: Sequence[ChangeRecord]) -> Sequence[ChangeRecord]:
 
 
 def _find_stage(record: ChangeRecord, now: datetime) -> FixStage:
-    return _STAGES.get(find_phase(record, now), FixStage.RUNS)
+    return _STAGES.get(find_phase(record, now), FixStage.RUNNING)

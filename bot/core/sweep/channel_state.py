@@ -8,12 +8,14 @@ from bot.core.faults.lifecycle import unknown_checks_fingerprint, unreadable_hos
 from bot.core.sweep.digest import Digest, FaultNotification, UnknownHosts
 
 
-def mark_notified(faults: Iterable[Fault], said: Iterable[FaultNotification], channel: str) -> tuple[Fault, ...]:
-    known = {(fault.host, fault.fingerprint): fault for fault in faults}
+def mark_notified(
+    faults: Iterable[Fault], notifications: Iterable[FaultNotification], channel: str
+) -> tuple[Fault, ...]:
+    by_key = {(fault.host, fault.fingerprint): fault for fault in faults}
     return tuple(
         fault.model_copy(update={"told": {**fault.told, channel: part.told}})
-        for part in said
-        if (fault := known.get((part.host, part.fingerprint))) is not None
+        for part in notifications
+        if (fault := by_key.get((part.host, part.fingerprint))) is not None
     )
 
 
@@ -33,55 +35,65 @@ def mark_shown(faults: Iterable[Fault], channel: str, at: datetime) -> tuple[Fau
 
 
 def remaining_notifications(
-    faults: Iterable[Fault], said: Iterable[FaultNotification], channel: str
+    faults: Iterable[Fault], notifications: Iterable[FaultNotification], channel: str
 ) -> tuple[FaultNotification, ...]:
     """The parts that no other message has reported since.
 
     The digest's own count, so it can be reposted after a crash.
     """
-    known = {(fault.host, fault.fingerprint): fault.told.get(channel) for fault in faults}
-    return tuple(part for part in said if _is_remaining(known.get((part.host, part.fingerprint)), part))
+    by_key = {(fault.host, fault.fingerprint): fault.told.get(channel) for fault in faults}
+    return tuple(part for part in notifications if _is_remaining(by_key.get((part.host, part.fingerprint)), part))
 
 
 def _is_remaining(notified: Notified | None, part: FaultNotification) -> bool:
     return notified == part.told or (notified.at if notified else None) == part.before
 
 
-def undo_notified(faults: Iterable[Fault], said: Iterable[FaultNotification], channel: str) -> tuple[Fault, ...]:
-    parts = {(part.host, part.fingerprint): part for part in said}
-    found = []
+def undo_notified(
+    faults: Iterable[Fault], notifications: Iterable[FaultNotification], channel: str
+) -> tuple[Fault, ...]:
+    parts = {(part.host, part.fingerprint): part for part in notifications}
+    updated = []
     for fault in faults:
         part = parts.get((fault.host, fault.fingerprint))
         if part is not None and fault.told.get(channel) == part.told:
-            notified = {name: known for name, known in fault.told.items() if name != channel}
-            found.append(fault.model_copy(update={"told": {**notified, channel: part.was} if part.was else notified}))
-    return tuple(found)
+            notified = {name: entry for name, entry in fault.told.items() if name != channel}
+            updated.append(fault.model_copy(update={"told": {**notified, channel: part.was} if part.was else notified}))
+    return tuple(updated)
 
 
-def reduce_digest(said: Digest, parts: Sequence[FaultNotification]) -> Digest:
-    here = {(part.host, part.fingerprint) for part in parts}
-    late = {place for part in said.heard if (place := (part.host, part.fingerprint)) not in here}
-    if not late:
-        return said
+def reduce_digest(digest: Digest, notifications: Sequence[FaultNotification]) -> Digest:
+    remaining_keys = {(part.host, part.fingerprint) for part in notifications}
+    superseded = {
+        affected for part in digest.heard if (affected := (part.host, part.fingerprint)) not in remaining_keys
+    }
+    if not superseded:
+        return digest
     items = [
-        item.model_copy(update={"places": places})
-        for item in said.items
-        if (places := tuple(place for place in item.places if (place.host, place.fingerprint) not in late))
+        item.model_copy(update={"places": affected_hosts})
+        for item in digest.items
+        if (
+            affected_hosts := tuple(
+                affected for affected in item.places if (affected.host, affected.fingerprint) not in superseded
+            )
+        )
     ]
     unknown_hosts = [
         part.model_copy(
-            update={"news": part.news and not all(_unknown_fault_key(host, part) in late for host in part.hosts)}
+            update={"news": part.news and not all(_unknown_fault_key(host, part) in superseded for host in part.hosts)}
         )
-        for part in said.blind
+        for part in digest.blind
     ]
-    readable_again = tuple(host for host in said.sighted if (host, unreadable_host_fingerprint(host)) not in late)
-    return said.model_copy(
+    readable_again = tuple(
+        host for host in digest.sighted if (host, unreadable_host_fingerprint(host)) not in superseded
+    )
+    return digest.model_copy(
         update={
             "items": tuple(items),
             "blind": tuple(unknown_hosts),
             "sighted": readable_again,
-            "heard": tuple(parts),
-            "quiet": not (items or readable_again or said.missed or any(part.news for part in unknown_hosts)),
+            "heard": tuple(notifications),
+            "quiet": not (items or readable_again or digest.missed or any(part.news for part in unknown_hosts)),
         }
     )
 
@@ -93,10 +105,10 @@ def _unknown_fault_key(host: str, part: UnknownHosts) -> tuple[str, str]:
 def make_notification(
     fault: Fault, channel: str, at: datetime, run: str, *, event: bool = False, folded: bool = False
 ) -> FaultNotification:
-    was = fault.told.get(channel)
-    said = _notified_by_digest(fault, channel, at, run).model_copy(update={"event": event, "folded": folded})
-    before = was.at if was else None
-    return FaultNotification(host=fault.host, fingerprint=fault.fingerprint, told=said, before=before, was=was)
+    previous = fault.told.get(channel)
+    notified = _notified_by_digest(fault, channel, at, run).model_copy(update={"event": event, "folded": folded})
+    before = previous.at if previous else None
+    return FaultNotification(host=fault.host, fingerprint=fault.fingerprint, told=notified, before=before, was=previous)
 
 
 def _notified_by_digest(fault: Fault, channel: str, at: datetime, run: str) -> Notified:
@@ -115,16 +127,18 @@ def _notified_by_digest(fault: Fault, channel: str, at: datetime, run: str) -> N
 def _notified_by_report(fault: Fault, channel: str, at: datetime) -> Notified:
     """The notification that a report makes: the fault is open, unless it is an event. It says nothing of flapping."""
     before = fault.told.get(channel)
-    shown = _notification_time(fault, channel, at)
+    shown_at = _notification_time(fault, channel, at)
     open_before = before if before is not None and before.stage not in ENDED_STAGES else None
-    is_over = fault.stage in (FaultStage.GOING, FaultStage.RESOLVED)
-    if fault.event is not None and is_over:  # the report showed only its event
+    has_ended = fault.stage in (FaultStage.RESOLVING, FaultStage.RESOLVED)
+    if fault.event is not None and has_ended:  # the report showed only its event
         event = Notified(
-            stage=FaultStage.RESOLVED, severity=fault.event.severity, at=shown, revised=fault.revised, event=True
+            stage=FaultStage.RESOLVED, severity=fault.event.severity, at=shown_at, revised=fault.revised, event=True
         )
         return open_before or event
     flapping = open_before is not None and open_before.flapping
-    return Notified(stage=FaultStage.OPEN, severity=fault.severity, at=shown, flapping=flapping, revised=fault.revised)
+    return Notified(
+        stage=FaultStage.OPEN, severity=fault.severity, at=shown_at, flapping=flapping, revised=fault.revised
+    )
 
 
 def _notification_time(fault: Fault, channel: str, at: datetime) -> datetime:

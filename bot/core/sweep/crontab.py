@@ -21,27 +21,27 @@ from zoneinfo import ZoneInfo
 
 from apscheduler.triggers.cron import CronTrigger
 
-from bot.core.day_names import DAYS, LONG_DAYS, LONG_MONTHS, MONTHS, find_name
+from bot.core.day_names import DAYS, LONG_DAYS, LONG_MONTHS, MONTHS, find_name_index
 from bot.core.errors import suggest_name
 
 _SUNDAY = 7
 MINUTE = timedelta(minutes=1)
-LONGEST_SHIFT = timedelta(days=2)
+MAX_CLOCK_SHIFT = timedelta(days=2)
 """More than any time zone has ever shifted its clocks: Samoa skipped one whole day."""
 _HOURS = 24
-_LONGEST_SEARCH = timedelta(days=9 * 366)
+_MAX_SEARCH = timedelta(days=9 * 366)
 """Longest possible wait for the next match: 29 February can be eight years away."""
 _SAMPLE_DATE = datetime(2030, 1, 1, tzinfo=UTC)
 _TERM = re.compile(r"(?:(\*)|([a-z0-9]+)(?:-([a-z0-9]+))?)(?:/([0-9]+))?")
 
 
 class _Field(NamedTuple):
-    """A crontab field and its range. Names may be abbreviated. `most` is the highest number accepted."""
+    """A crontab field and its range. Names may be abbreviated. `max_accepted` is the highest number accepted."""
 
     name: str
     first: int
     last: int
-    most: int
+    max_accepted: int
     names: tuple[str, ...] = ()
 
 
@@ -65,53 +65,55 @@ _MACROS = {
 
 @dataclass(frozen=True, slots=True)
 class Crontab:
-    """A validated crontab. In `fields`, Monday is 0, as in `DAYS`. `elapsed` is set if every hour matches."""
+    """A validated crontab. In `fields`, Monday is 0, as in `DAYS`. `uses_elapsed_time` is set if every hour matches."""
 
     text: str
     fields: Mapping[str, tuple[int, ...]]
-    elapsed: bool
+    uses_elapsed_time: bool
     trigger: CronTrigger
 
-    def every(self, name: str) -> bool:
+    def matches_all(self, name: str) -> bool:
         (field,) = (field for field in _FIELDS if field.name == name)
         return len(self.fields[name]) == field.last - field.first + 1
 
-    def after(self, moment: datetime, zone: ZoneInfo) -> datetime | None:
-        find = _next_by_elapsed_time if self.elapsed else _next_by_wall_clock
+    def next_after(self, moment: datetime, zone: ZoneInfo) -> datetime | None:
+        find = _next_by_elapsed_time if self.uses_elapsed_time else _next_by_wall_clock
         return find(self.trigger, zone, moment)
 
 
 @lru_cache(maxsize=512)
 def parse_crontab(text: str) -> Crontab:
     """Parse five crontab fields or a macro such as `@daily`. Raises ValueError with the problem and the remedy."""
-    said = " ".join(text.lower().split())
-    if said.startswith("@") and said not in _MACROS:
-        raise ValueError(_explain_unknown_macro(said))
-    parts = _MACROS.get(said, said).split()
+    normalized = " ".join(text.lower().split())
+    if normalized.startswith("@") and normalized not in _MACROS:
+        raise ValueError(_explain_unknown_macro(normalized))
+    parts = _MACROS.get(normalized, normalized).split()
     if len(parts) != len(_FIELDS):
-        raise ValueError(f'"{said}" has {len(parts)} fields; a cron schedule has five: minute hour day month weekday')
+        raise ValueError(
+            f'"{normalized}" has {len(parts)} fields; a cron schedule has five: minute hour day month weekday'
+        )
     fields = {field.name: _parse_field(field, part) for field, part in zip(_FIELDS, parts, strict=True)}
     fields["weekday"] = tuple(sorted((day - 1) % len(DAYS) for day in fields["weekday"]))
     minute, hour, day, month, weekday = (_format_field(field, fields[field.name]) for field in _FIELDS)
     trigger = CronTrigger(minute=minute, hour=hour, day=day, month=month, day_of_week=weekday, timezone=UTC)
-    cron = Crontab(said, fields, len(fields["hour"]) == _HOURS, trigger)
-    if not cron.every("day") and not cron.every("weekday"):
+    cron = Crontab(normalized, fields, len(fields["hour"]) == _HOURS, trigger)
+    if not cron.matches_all("day") and not cron.matches_all("weekday"):
         raise ValueError(
-            f'"{said}" sets both day and weekday, and cron programs differ on whether one or both must match; '
+            f'"{normalized}" sets both day and weekday, and cron programs differ on whether one or both must match; '
             "use two sweeps"
         )
     if _next_match(trigger, _SAMPLE_DATE) is None:
-        raise ValueError(f'"{said}" never runs: that month does not have this day')
+        raise ValueError(f'"{normalized}" never runs: that month does not have this day')
     return cron
 
 
-def _explain_unknown_macro(said: str) -> str:
-    head, _, span = said.partition(" ")
+def _explain_unknown_macro(normalized: str) -> str:
+    head, _, span = normalized.partition(" ")
     if head == "@every":
-        return f'"{said}" is not a cron schedule; use `every: {span or "1h"}` instead of `cron`'
+        return f'"{normalized}" is not a cron schedule; use `every: {span or "1h"}` instead of `cron`'
     if head == "@reboot":
         return '"@reboot" is not supported; use a schedule such as "@hourly"'
-    return f'unknown cron "{said}"{suggest_name(said, _MACROS)}'
+    return f'unknown cron "{normalized}"{suggest_name(normalized, _MACROS)}'
 
 
 def _format_field(field: _Field, values: tuple[int, ...]) -> str:
@@ -152,20 +154,20 @@ def _check_step(field: _Field, term: str, step: int, *, ranged: bool) -> None:
 def _parse_value(field: _Field, word: str) -> int:
     if word.isascii() and word.isdigit():
         number = int(word[:9])
-        if not field.first <= number <= field.most:
-            raise ValueError(f"{field.name} {word} is not within {field.first}-{field.most}")
+        if not field.first <= number <= field.max_accepted:
+            raise ValueError(f"{field.name} {word} is not within {field.first}-{field.max_accepted}")
         return number
-    found = find_name(word, field.names)
-    if found is not None:
-        return field.first + found
+    index = find_name_index(word, field.names)
+    if index is not None:
+        return field.first + index
     short = {"month": MONTHS, "weekday": DAYS}.get(field.name, ())
     raise ValueError(f'{field.name} "{word}" is unknown{suggest_name(word, short) or "; use a number"}')
 
 
 def _next_match(trigger: CronTrigger, wall: datetime) -> datetime | None:
     """The first matching wall-clock time at or after `wall`. Wall-clock times are marked as UTC here."""
-    found: datetime | None = trigger.get_next_fire_time(None, wall)
-    return None if found is None or found - wall > _LONGEST_SEARCH else found
+    next_time: datetime | None = trigger.get_next_fire_time(None, wall)
+    return None if next_time is None or next_time - wall > _MAX_SEARCH else next_time
 
 
 def _to_wall_clock(moment: datetime, zone: ZoneInfo) -> datetime:
@@ -198,8 +200,8 @@ def _next_by_elapsed_time(trigger: CronTrigger, zone: ZoneInfo, after: datetime)
         if match is None:
             return None
         moment = begin + (match - wall)
-        if moment - begin > 2 * LONGEST_SHIFT:
-            begin = moment - LONGEST_SHIFT  # safe: no clock shift can bring the match forward by more
+        if moment - begin > 2 * MAX_CLOCK_SHIFT:
+            begin = moment - MAX_CLOCK_SHIFT  # safe: no clock shift can bring the match forward by more
         elif _utc_offset(moment, zone) == _utc_offset(begin, zone):
             return moment
         else:

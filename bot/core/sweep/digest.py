@@ -9,12 +9,12 @@ from pydantic import Field
 
 from bot.core.faults.fault import Notified
 from bot.core.frozen_model import FrozenModel
-from bot.core.lean_model import SHARED
+from bot.core.lean_model import INTERNED
 from bot.core.report.report import Period, Severity, Status
 from bot.core.trends.outlook import MovedMeasure
 
 
-class NewsKind(StrEnum):
+class UpdateKind(StrEnum):
     """The kind of update. Digests list problems of the same severity in this order, and those that ended last."""
 
     NEW = "new"
@@ -29,7 +29,7 @@ class NewsKind(StrEnum):
     REMIND = "remind"
     BETTER = "better"
     RESOLVED = "resolved"
-    LEFT = "left"
+    REMOVED = "left"
 
 
 class AffectedHost(FrozenModel):
@@ -63,7 +63,7 @@ class Symptom(FrozenModel):
 class DigestItem(FrozenModel):
     """One cause and subject with all hosts that have it, such as "14 hosts: rp_filter strict"."""
 
-    news: NewsKind
+    news: UpdateKind
     id: str
     playbook: str
     title: str
@@ -121,14 +121,14 @@ class FaultNotification(FrozenModel):
 
     host: str
     fingerprint: str
-    told: Annotated[Notified, SHARED]
+    told: Annotated[Notified, INTERNED]
     before: datetime | None = None
     """When the channel was last notified of the fault before this digest was made. None: never."""
-    was: Annotated[Notified | None, SHARED] = None
+    was: Annotated[Notified | None, INTERNED] = None
     """What the channel knew before this digest. It is restored if the digest cannot be posted."""
 
 
-LONG_PARTS: Mapping[str, Any] = {"items": (), "open": (), "grid": {}, "heard": ()}
+EMPTY_LARGE_FIELDS: Mapping[str, Any] = {"items": (), "open": (), "grid": {}, "heard": ()}
 """Empty values for the digest fields that take megabytes for a large fleet."""
 
 
@@ -162,7 +162,7 @@ class Digest(FrozenModel):
     quiet: bool = False
 
     def shorten(self) -> "Digest":
-        return self.model_copy(update=LONG_PARTS)
+        return self.model_copy(update=EMPTY_LARGE_FIELDS)
 
     def document(self) -> str:
         return self.model_dump_json(by_alias=True, indent=2)

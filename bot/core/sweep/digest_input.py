@@ -19,23 +19,23 @@ class DigestInput:
 
     - `faults`: the faults after this run, of the reported hosts and of hosts that were removed from the inventory
     - `maintenance`: the hosts under maintenance, with the reason
-    - `quiet`, `capped`: why only critical updates are posted now (quiet hours, rate cap); "" if there is no restriction
-    - `before`: the previous digest
+    - `quiet_reason`, `rate_cap_reason`: why only critical updates are posted now (quiet hours, rate cap); "" if there is no restriction
+    - `previous_digest`: the previous digest
     - `statuses`: each host's status in the previous runs, oldest first
     """
 
     sweep: Sweep
     due: datetime
-    begun: datetime
+    started: datetime
     now: datetime
     report: Report
     hosts: Mapping[str, Host]
     faults: Sequence[Fault]
     silences: Sequence[Silence] = ()
     maintenance: Mapping[str, str] = field(default_factory=dict)
-    quiet: str = ""
-    capped: str = ""
-    before: Digest | None = None
+    quiet_reason: str = ""
+    rate_cap_reason: str = ""
+    previous_digest: Digest | None = None
     statuses: Mapping[str, Sequence[Status]] = field(default_factory=dict)
     moved: tuple[MovedMeasure, ...] = ()
     missed: tuple[str, ...] = ()

@@ -10,18 +10,20 @@ MAX_LISTED_TIMES = 4
 _PHASE_TEXT = {RunPhase.MISSED: "missed", RunPhase.SKIPPED: "skipped", RunPhase.FAILED: "failed"}
 
 
-def describe_missed_runs(fires: Sequence[SweepRun], held_back: Sequence[SweepRun], now: datetime) -> tuple[str, ...]:
+def describe_missed_runs(
+    sweep_runs: Sequence[SweepRun], rate_limited: Sequence[SweepRun], now: datetime
+) -> tuple[str, ...]:
     """One line per reason: `2 runs missed (02:00, 03:00 UTC): the bot was down`. The runs may be in any order."""
     groups: dict[tuple[RunPhase, str], list[datetime]] = {}
-    for run in sorted(fires, key=lambda run: run.due):
+    for run in sorted(sweep_runs, key=lambda run: run.due):
         groups.setdefault((run.phase, run.why), []).append(run.due)
     lines = [
         f"{format_count(len(times), 'run')} {_PHASE_TEXT[phase]} ({_format_times(times, now)}): "
-        f"{why or 'reason unknown'}"
-        for (phase, why), times in groups.items()
+        f"{reason or 'reason unknown'}"
+        for (phase, reason), times in groups.items()
     ]
-    if held_back:
-        times = sorted(run.due for run in held_back)
+    if rate_limited:
+        times = sorted(run.due for run in rate_limited)
         lines.append(
             f"{format_count(len(times), 'digest')} rate-limited to critical updates ({_format_times(times, now)}): "
             "anything still open is included here"
@@ -30,9 +32,9 @@ def describe_missed_runs(fires: Sequence[SweepRun], held_back: Sequence[SweepRun
 
 
 def _format_times(times: Sequence[datetime], now: datetime) -> str:
-    shown = [_format_time(time, now) for time in times]
-    words = ", ".join(shown) if len(shown) <= MAX_LISTED_TIMES else f"{shown[0]} to {shown[-1]}"
-    return f"{words} UTC"
+    formatted = [_format_time(time, now) for time in times]
+    text = ", ".join(formatted) if len(formatted) <= MAX_LISTED_TIMES else f"{formatted[0]} to {formatted[-1]}"
+    return f"{text} UTC"
 
 
 def _format_time(time: datetime, now: datetime) -> str:

@@ -16,14 +16,14 @@ class RunPhase(StrEnum):
     """The phase of a sweep run. JUDGED: the digest is stored, and is still to be posted, even after a restart."""
 
     RUNNING = "running"
-    JUDGED = "judged"
-    TOLD = "told"
+    EVALUATED = "judged"
+    POSTED = "told"
     MISSED = "missed"
     SKIPPED = "skipped"
     FAILED = "failed"
 
 
-ACTIVE_PHASES = frozenset({RunPhase.RUNNING, RunPhase.JUDGED})
+ACTIVE_PHASES = frozenset({RunPhase.RUNNING, RunPhase.EVALUATED})
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,36 +49,36 @@ class SweepRun:
     digest: Digest | None = None
 
 
-def is_abandoned(fire: SweepRun, now: datetime, lease: float) -> bool:
+def is_abandoned(sweep_run: SweepRun, now: datetime, lease: float) -> bool:
     """Whether the owner of a run counts as dead: its last heartbeat is more than `lease` seconds old.
 
     A heartbeat from far in the future means that the clock was set back. It counts as stale too; otherwise nobody would
     take over the run until the clock catches up.
     """
-    if fire.beat is None:
+    if sweep_run.beat is None:
         return True
-    age = (now - fire.beat).total_seconds()
+    age = (now - sweep_run.beat).total_seconds()
     return age > lease or age < -MAX_CLOCK_SKEW
 
 
-def resolve_claim(held: SweepRun | None, fire: SweepRun, lease: float) -> SweepRun | None:
-    """The run to store for claim `fire`, or None if stored run `held` is taken.
+def resolve_claim(stored: SweepRun | None, sweep_run: SweepRun, lease: float) -> SweepRun | None:
+    """The run to store for claim `sweep_run`, or None if stored run `stored` is taken.
 
     Raises ValueError without a heartbeat.
     """
-    if fire.beat is None:
-        raise ValueError(f"the claim of a run of {fire.sweep} has no heartbeat")
-    if held is None or held.phase is RunPhase.MISSED:
-        return replace(fire, phase=RunPhase.RUNNING)
-    if held.phase in ACTIVE_PHASES and is_abandoned(held, fire.beat, lease):
-        return replace(held, owner=fire.owner, beat=fire.beat, attempt=held.attempt + 1)
+    if sweep_run.beat is None:
+        raise ValueError(f"the claim of a run of {sweep_run.sweep} has no heartbeat")
+    if stored is None or stored.phase is RunPhase.MISSED:
+        return replace(sweep_run, phase=RunPhase.RUNNING)
+    if stored.phase in ACTIVE_PHASES and is_abandoned(stored, sweep_run.beat, lease):
+        return replace(stored, owner=sweep_run.owner, beat=sweep_run.beat, attempt=stored.attempt + 1)
     return None
 
 
-def run_message_key(fire: SweepRun) -> str:
-    return f"sweep:{fire.sweep}:{format_timestamp(fire.due)}"
+def run_message_key(sweep_run: SweepRun) -> str:
+    return f"sweep:{sweep_run.sweep}:{format_timestamp(sweep_run.due)}"
 
 
-def make_run_id(fire: SweepRun) -> str:
+def make_run_id(sweep_run: SweepRun) -> str:
     """The run's id. Every process computes the same one, so changes proposed before a crash still belong to the run."""
-    return f"r{hashlib.sha256(run_message_key(fire).encode()).hexdigest()[:10]}"
+    return f"r{hashlib.sha256(run_message_key(sweep_run).encode()).hexdigest()[:10]}"

@@ -19,18 +19,18 @@ MAX_DESCRIBED_TIMES = 4
 
 def next_due(sweep: Sweep, after: datetime) -> datetime | None:
     if isinstance(sweep.when, IntervalSchedule):
-        size = timedelta(seconds=sweep.when.seconds)
-        return EPOCH + ((after - EPOCH) // size + 1) * size
-    return parse_crontab(sweep.when.text).after(after, ZoneInfo(sweep.zone))
+        interval = timedelta(seconds=sweep.when.seconds)
+        return EPOCH + ((after - EPOCH) // interval + 1) * interval
+    return parse_crontab(sweep.when.text).next_after(after, ZoneInfo(sweep.zone))
 
 
-def due_times_between(sweep: Sweep, after: datetime, upto: datetime, most: int) -> tuple[datetime, ...]:
-    return tuple(islice(_iterate_due_times(sweep, after, upto), most))
+def due_times_between(sweep: Sweep, after: datetime, until: datetime, limit: int) -> tuple[datetime, ...]:
+    return tuple(islice(_iterate_due_times(sweep, after, until), limit))
 
 
-def _iterate_due_times(sweep: Sweep, after: datetime, upto: datetime) -> Iterator[datetime]:
+def _iterate_due_times(sweep: Sweep, after: datetime, until: datetime) -> Iterator[datetime]:
     due = next_due(sweep, after)
-    while due is not None and due <= upto:
+    while due is not None and due <= until:
         yield due
         due = next_due(sweep, due)
 
@@ -42,8 +42,8 @@ def is_due(sweep: Sweep, moment: datetime) -> bool:
 
 def start_time(sweep: Sweep, due: datetime) -> datetime:
     """When the run that is due at `due` starts: after its jitter, which is the same in every process."""
-    said = sha256(f"{sweep.name} {int(due.timestamp())}".encode()).digest()
-    return due + timedelta(seconds=int.from_bytes(said[:8], "big") % (sweep.jitter + 1))
+    digest = sha256(f"{sweep.name} {int(due.timestamp())}".encode()).digest()
+    return due + timedelta(seconds=int.from_bytes(digest[:8], "big") % (sweep.jitter + 1))
 
 
 def next_start_time(sweep: Sweep, now: datetime) -> datetime | None:
@@ -81,12 +81,12 @@ def describe_schedule(sweep: Sweep) -> str:
 
 def _describe_crontab(cron: Crontab) -> str:
     minutes, hours = cron.fields["minute"], cron.fields["hour"]
-    if not (cron.every("day") and cron.every("month")) or (
-        len(hours) * len(minutes) > MAX_DESCRIBED_TIMES and not cron.elapsed
+    if not (cron.matches_all("day") and cron.matches_all("month")) or (
+        len(hours) * len(minutes) > MAX_DESCRIBED_TIMES and not cron.uses_elapsed_time
     ):
         return f'cron "{cron.text}"'
-    days = "" if cron.every("weekday") else f"{_format_weekdays(cron.fields['weekday'])} "
-    if not cron.elapsed:
+    days = "" if cron.matches_all("weekday") else f"{_format_weekdays(cron.fields['weekday'])} "
+    if not cron.uses_elapsed_time:
         times = ", ".join(f"{hour:02}:{minute:02}" for hour in hours for minute in minutes)
         return f"{days or 'daily '}{times}"
     steps = {after - before for before, after in zip(minutes, (*minutes[1:], minutes[0] + 60), strict=True)}

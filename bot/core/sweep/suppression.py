@@ -5,15 +5,15 @@ from dataclasses import dataclass
 from bot.core.faults import silence
 from bot.core.faults.fault import Fault
 from bot.core.report.report import Severity
-from bot.core.sweep.digest import NewsKind
+from bot.core.sweep.digest import UpdateKind
 from bot.core.sweep.digest_input import DigestInput
 
 RATE_CAP = "rate cap"
-URGENT_NEWS = frozenset(
-    {NewsKind.NEW, NewsKind.REOPENED, NewsKind.WORSE, NewsKind.FLAPPING, NewsKind.FORECAST, NewsKind.EVENT}
+URGENT_UPDATES = frozenset(
+    {UpdateKind.NEW, UpdateKind.REOPENED, UpdateKind.WORSE, UpdateKind.FLAPPING, UpdateKind.FORECAST, UpdateKind.EVENT}
 )
 """Updates that the rate cap never suppresses if the fault is critical."""
-DEFERRABLE_NEWS = frozenset({NewsKind.RESOLVED, NewsKind.BETTER, NewsKind.SETTLED, NewsKind.LEFT})
+DEFERRABLE_UPDATES = frozenset({UpdateKind.RESOLVED, UpdateKind.BETTER, UpdateKind.SETTLED, UpdateKind.REMOVED})
 """Updates that wait until quiet hours are over, even if the fault is critical."""
 
 
@@ -26,7 +26,7 @@ class Suppression:
     brief: str = ""
 
 
-def find_suppression(state: DigestInput, fault: Fault, kind: NewsKind) -> Suppression | None:
+def find_suppression(state: DigestInput, fault: Fault, kind: UpdateKind) -> Suppression | None:
     for name in (fault.host, *fault.through):
         if name in state.maintenance:
             return Suppression(f"maintenance: {state.maintenance[name]}")
@@ -35,13 +35,13 @@ def find_suppression(state: DigestInput, fault: Fault, kind: NewsKind) -> Suppre
         if active is not None:
             brief = f"silenced: {active.why}" if active.owner.startswith("slack:") else ""
             return Suppression(f"silenced by {active.owner}: {active.why}", brief=brief)
-    if state.quiet and (fault.severity is not Severity.CRITICAL or kind in DEFERRABLE_NEWS):
-        return Suppression(f"quiet hours: {state.quiet}")
-    if state.capped and not (fault.severity is Severity.CRITICAL and kind in URGENT_NEWS):
-        return Suppression(f"{RATE_CAP}: {state.capped}", rate_capped=True)
+    if state.quiet_reason and (fault.severity is not Severity.CRITICAL or kind in DEFERRABLE_UPDATES):
+        return Suppression(f"quiet hours: {state.quiet_reason}")
+    if state.rate_cap_reason and not (fault.severity is Severity.CRITICAL and kind in URGENT_UPDATES):
+        return Suppression(f"{RATE_CAP}: {state.rate_cap_reason}", rate_capped=True)
     return None
 
 
-def suppression_reason(scene: DigestInput, fault: Fault, kind: NewsKind) -> str:
-    found = find_suppression(scene, fault, kind)
-    return found.why if found else ""
+def suppression_reason(context: DigestInput, fault: Fault, kind: UpdateKind) -> str:
+    suppression = find_suppression(context, fault, kind)
+    return suppression.why if suppression else ""

@@ -9,7 +9,7 @@ from itertools import groupby
 from operator import attrgetter
 
 from bot.core.alert.group import AlertGroup
-from bot.core.audit import AuditEvent, LogNames, format_command, name_change, write_sentence
+from bot.core.audit import AuditEvent, LogNames, format_change_name, format_command, format_sentence
 from bot.core.change.change import Change
 from bot.core.change.wording import label_steps
 from bot.core.faults.fault import ENDED_STAGES, Fault, FaultStage
@@ -54,7 +54,7 @@ class TimelineEvent:
     hosts: tuple[str, ...] = ()
     """Empty if it concerns all hosts."""
     severity: Severity | None = None
-    who: str = ""
+    actor: str = ""
     finding: str = ""
     key: str = ""
     """Distinguishes faults of the same kind on one host."""
@@ -69,53 +69,59 @@ class TimelineEvent:
     importance: Importance = Importance.KEY
 
 
-ALREADY = "already open: "
+ALREADY_OPEN_PREFIX = "already open: "
 MAX_HOSTS = 4
 MAX_CHANGES = 3
-MAX_TURNS = 6
+MAX_TRANSITIONS = 6
 """A fault with more transitions than this is summarised in three lines."""
 
 
-def tell_fault(fault: Fault, since: datetime, until: datetime) -> Iterator[TimelineEvent]:
+def list_fault_events(fault: Fault, since: datetime, until: datetime) -> Iterator[TimelineEvent]:
     """The events of a fault, including its start if it was already open. Symptoms and `info` findings have none."""
-    if fault.under or fault.severity is Severity.INFO or fault.stage is FaultStage.SEEN:
+    if fault.under or fault.severity is Severity.INFO or fault.stage is FaultStage.UNCONFIRMED:
         return
     ended = fault.stage in ENDED_STAGES
-    turns = [(at, (len(fault.changes) - place) % 2 == (0 if ended else 1)) for place, at in enumerate(fault.changes)]
-    before = [at for at, opened in turns if at < since]
-    within = [(at, opened) for at, opened in turns if since <= at <= until]
-    already = bool(before) and turns[len(before) - 1][1]
-    within = [turns[len(before) - 1], *within] if already else within
-    harm = sanitize_text(fault.harm or fault.summary or fault.title, 400)
+    transitions = [
+        (at, (len(fault.changes) - index) % 2 == (0 if ended else 1)) for index, at in enumerate(fault.changes)
+    ]
+    before = [at for at, opened in transitions if at < since]
+    within = [(at, opened) for at, opened in transitions if since <= at <= until]
+    already_open = bool(before) and transitions[len(before) - 1][1]
+    within = [transitions[len(before) - 1], *within] if already_open else within
+    impact = sanitize_text(fault.harm or fault.summary or fault.title, 400)
     common = {
         "hosts": (fault.host,),
         "severity": fault.severity,
         "finding": fault.id,
         "key": fault.fingerprint,
-        "impact": harm,
+        "impact": impact,
     }
-    left = fault.stage is FaultStage.LEFT
-    why_left = f"marked as expected: {harm}" if fault.expected else "no longer checked"
-    over = why_left if left else sanitize_text(fault.relief, 400) or f"resolved: {harm}"
+    is_untracked = fault.stage is FaultStage.UNTRACKED
+    untracked_text = f"marked as expected: {impact}" if fault.expected else "no longer checked"
+    end_text = untracked_text if is_untracked else sanitize_text(fault.relief, 400) or f"resolved: {impact}"
 
-    def event(at: datetime, what: str, text: str) -> TimelineEvent:
-        return TimelineEvent(at, EventKind.FAULT, what, text, **common)  # type: ignore[arg-type]
+    def event(at: datetime, event_type: str, text: str) -> TimelineEvent:
+        return TimelineEvent(at, EventKind.FAULT, event_type, text, **common)  # type: ignore[arg-type]
 
-    shown = within if len(within) <= MAX_TURNS else [within[0], within[-1]]
+    shown = within if len(within) <= MAX_TRANSITIONS else [within[0], within[-1]]
     for at, opened in shown:
-        what = "opened" if opened else "left" if left else "resolved"
-        yield event(at, what, f"{ALREADY}{harm}" if opened and at < since else harm if opened else over)
+        event_type = "opened" if opened else "left" if is_untracked else "resolved"
+        yield event(
+            at,
+            event_type,
+            f"{ALREADY_OPEN_PREFIX}{impact}" if opened and at < since else impact if opened else end_text,
+        )
     if shown is not within:
-        yield event(within[1][0], "flapped", f"flapped {len(within) // 2} times: {harm}")
+        yield event(within[1][0], "flapped", f"flapped {len(within) // 2} times: {impact}")
     for at in fault.shifts:
         if since <= at <= until:
-            now = f"now {fault.severity}" if at == fault.shifts[-1] else "severity changed"
-            yield event(at, "changed", f"{now}: {harm}")
+            label = f"now {fault.severity}" if at == fault.shifts[-1] else "severity changed"
+            yield event(at, "changed", f"{label}: {impact}")
 
 
-def list_past_events(host: str, found: Iterable[Finding], until: datetime) -> Iterator[TimelineEvent]:
+def list_past_events(host: str, findings: Iterable[Finding], until: datetime) -> Iterator[TimelineEvent]:
     """What a host's counters and logs recorded, each at the start of its period."""
-    for event in drop_repeats(found):
+    for event in drop_repeats(findings):
         if event.period and event.period.start <= until:
             yield TimelineEvent(
                 at=event.period.start,
@@ -130,17 +136,22 @@ def list_past_events(host: str, found: Iterable[Finding], until: datetime) -> It
             )
 
 
-def tell_alerts(
+def list_alert_events(
     groups: Iterable[AlertGroup], hosts: Collection[str], since: datetime, until: datetime
 ) -> Iterator[TimelineEvent]:
     for group in groups:
         for alert in group.alerts:
-            there = tuple(host for host in alert.hosts if host in hosts)
-            said = f": {sanitize_text(alert.summary, 300)}" if alert.summary else ""
-            ends = None if alert.firing else alert.ends or group.last
-            for at, what, text in ((alert.starts, "fired", f"fired{said}"), (ends, "resolved", "resolved")):
-                if there and at is not None and since <= at <= until:
-                    yield TimelineEvent(at, EventKind.ALERT, what, f"alert {sanitize_text(alert.name)} {text}", there)
+            affected_hosts = tuple(host for host in alert.hosts if host in hosts)
+            summary = f": {sanitize_text(alert.summary, 300)}" if alert.summary else ""
+            ended_at = None if alert.firing else alert.ends or group.last
+            for at, event_type, text in (
+                (alert.starts, "fired", f"fired{summary}"),
+                (ended_at, "resolved", "resolved"),
+            ):
+                if affected_hosts and at is not None and since <= at <= until:
+                    yield TimelineEvent(
+                        at, EventKind.ALERT, event_type, f"alert {sanitize_text(alert.name)} {text}", affected_hosts
+                    )
 
 
 LOGGED_KINDS: Mapping[str, EventKind] = {
@@ -168,11 +179,11 @@ _ABOUT_ALL_STEPS = frozenset({"ChangeProposed", "VoteCast", "ChangeApproved", "C
 """The entries that, for the first step of a fix, concern the whole fix."""
 
 
-def tell_log(
+def list_audit_events(
     events: Iterable[AuditEvent],
     hosts: Mapping[str, Host],
     names: LogNames,
-    name_actor: Callable[[str], str],
+    format_actor: Callable[[str], str],
     fixes: Sequence[Change] = (),
 ) -> Iterator[TimelineEvent]:
     """The audit events that concern these hosts, except diagnoses by sweeps, whose findings appear as faults.
@@ -180,42 +191,44 @@ def tell_log(
     `fixes` are the changes with several steps, which a short timeline shows as one.
     """
     later_steps = {step.change for fix in fixes for step in fix.later}
-    titles = {fix.id: name_change(label_steps(fix), fix.host if len(hosts) > 1 else "") for fix in fixes}
+    titles = {fix.id: format_change_name(label_steps(fix), fix.host if len(hosts) > 1 else "") for fix in fixes}
     fix_names = replace(names, changes={**names.changes, **titles})
-    told_changes: set[str] = set()
-    same = Counter(names.changes.values())
+    mentioned_changes: set[str] = set()
+    title_counts = Counter(names.changes.values())
     for event in events:
         kind = LOGGED_KINDS.get(event.kind)
-        there = _concerned_hosts(event, hosts)
-        swept = kind is EventKind.DIAGNOSIS and event.actor.startswith("schedule:")
+        affected_hosts = _concerned_hosts(event, hosts)
+        is_sweep = kind is EventKind.DIAGNOSIS and event.actor.startswith("schedule:")
         unmeasured = event.data.get("effect") == "not-checked"  # a rollback: the original change has its own entry
-        if kind is None or there is None or swept or unmeasured:
+        if kind is None or affected_hosts is None or is_sweep or unmeasured:
             continue
         reported = brief = event
-        if isinstance(read := event.data.get("hosts"), Mapping):
-            seen = {name: value for name, value in read.items() if name in hosts}
-            reported = AuditEvent(event.kind, event.actor, event.at, event.change, {**event.data, "hosts": seen})
-            statuses = {name: {"status": one.get("status")} for name, one in seen.items() if isinstance(one, Mapping)}
+        if isinstance(logged_hosts := event.data.get("hosts"), Mapping):
+            selected = {name: value for name, value in logged_hosts.items() if name in hosts}
+            reported = AuditEvent(event.kind, event.actor, event.at, event.change, {**event.data, "hosts": selected})
+            statuses = {
+                name: {"status": item.get("status")} for name, item in selected.items() if isinstance(item, Mapping)
+            }
             brief = (
                 replace(reported, data={**event.data, "hosts": statuses}) if kind is EventKind.DIAGNOSIS else reported
             )
         if event.data.get("effect") == "resolved":  # the finding's own event has the same sentence
             brief = replace(event, data={**event.data, "note": ""})
         ident = event.change or ""
-        identify = ident not in told_changes or same[names.changes.get(ident, "")] > 1
-        told_changes.add(ident)
+        include_id = ident not in mentioned_changes or title_counts[names.changes.get(ident, "")] > 1
+        mentioned_changes.add(ident)
         steps = event.data.get("steps") if event.kind == "IntentWritten" else ()
         yield TimelineEvent(
             at=parse_timestamp(event.at),
             kind=kind,
             what=event.kind,
-            text=write_sentence(reported, names, name_actor, identify=identify),
-            brief=write_sentence(
-                brief, fix_names if event.kind in _ABOUT_ALL_STEPS else names, name_actor, identify=False
+            text=format_sentence(reported, names, format_actor, include_id=include_id),
+            brief=format_sentence(
+                brief, fix_names if event.kind in _ABOUT_ALL_STEPS else names, format_actor, include_id=False
             ),
             importance=_rate_entry(event, later_steps),
-            hosts=there,
-            who=event.actor,
+            hosts=affected_hosts,
+            actor=event.actor,
             change=event.change or "",
             run=str(event.data.get("run") or ""),
             commands=tuple(map(format_command, steps if isinstance(steps, list | tuple) else ())),
@@ -235,14 +248,14 @@ def _rate_entry(event: AuditEvent, later_steps: Collection[str]) -> Importance:
 
 def _concerned_hosts(event: AuditEvent, hosts: Mapping[str, Host]) -> tuple[str, ...] | None:
     """The `hosts` that an entry concerns: empty if it concerns all hosts, None if only others."""
-    host, read = event.data.get("host"), event.data.get("hosts")
+    host, logged_hosts = event.data.get("host"), event.data.get("hosts")
     if host:
         return (str(host),) if host in hosts else None
-    if read is None:
+    if logged_hosts is None:
         return None if event.change else ()
-    if isinstance(read, str):  # the selector of a silence
-        return tuple(name for name, known in hosts.items() if selector_includes(read, known)) or None
-    return tuple(name for name in hosts if name in read) or None
+    if isinstance(logged_hosts, str):  # the selector of a silence
+        return tuple(name for name, candidate in hosts.items() if selector_includes(logged_hosts, candidate)) or None
+    return tuple(name for name in hosts if name in logged_hosts) or None
 
 
 def list_config_events(host: str, changes: Iterable[ConfigChange], until: datetime) -> Iterator[TimelineEvent]:
@@ -256,12 +269,12 @@ def list_config_events(host: str, changes: Iterable[ConfigChange], until: dateti
             )
 
 
-def tell_gaps(runs: Iterable[SweepRun], until: datetime) -> Iterator[TimelineEvent]:
+def list_gap_events(runs: Iterable[SweepRun], until: datetime) -> Iterator[TimelineEvent]:
     """Sweep runs that did not happen. Anything that changed in such a gap was noticed late, or never."""
     for run in runs:
         if run.due <= until:
-            why = f": {sanitize_text(run.why, 300)}" if run.why else ""
-            yield TimelineEvent(run.due, EventKind.GAP, run.phase, f"sweep {run.sweep} did not run{why}")
+            reason = f": {sanitize_text(run.why, 300)}" if run.why else ""
+            yield TimelineEvent(run.due, EventKind.GAP, run.phase, f"sweep {run.sweep} did not run{reason}")
 
 
 def list_open_faults(events: Iterable[TimelineEvent]) -> list[TimelineEvent]:
@@ -272,25 +285,25 @@ def list_open_faults(events: Iterable[TimelineEvent]) -> list[TimelineEvent]:
     return [replace(event, text=event.impact or event.text) for event in last.values() if event.what == "opened"]
 
 
-def merge_events(found: Iterable[TimelineEvent], hosts: Collection[str]) -> tuple[TimelineEvent, ...]:
+def merge_events(events: Iterable[TimelineEvent], hosts: Collection[str]) -> tuple[TimelineEvent, ...]:
     """Sort the events, merging the same fault or alert across hosts, and consecutive repeats."""
     moments: dict[tuple[object, ...], list[TimelineEvent]] = {}
-    for event in sorted(found, key=lambda event: event.at):  # stable: entries of the same second keep their order
-        moments.setdefault(_same_moment(event), []).append(event)
-    merged = [_merge_hosts(same, hosts) for same in moments.values()]
+    for event in sorted(events, key=lambda event: event.at):  # stable: entries of the same second keep their order
+        moments.setdefault(_merge_key(event), []).append(event)
+    merged = [_merge_hosts(group, hosts) for group in moments.values()]
     repeats = groupby(merged, key=attrgetter("kind", "what", "text", "hosts"))
-    return tuple(_merge_repeats(list(same)) for _, same in repeats)
+    return tuple(_merge_repeats(list(group)) for _, group in repeats)
 
 
-def _same_moment(event: TimelineEvent) -> tuple[object, ...]:
+def _merge_key(event: TimelineEvent) -> tuple[object, ...]:
     """The key for merging simultaneous events across hosts. A fault's text is ignored, because its figures vary."""
     text = "" if event.kind is EventKind.FAULT else event.text
     return event.at, event.kind, event.what, event.finding, text
 
 
 def _merge_hosts(events: Sequence[TimelineEvent], hosts: Collection[str]) -> TimelineEvent:
-    there = {host for event in events for host in event.hosts}
-    names = tuple(host for host in hosts if host in there)
+    affected_hosts = {host for event in events for host in event.hosts}
+    names = tuple(host for host in hosts if host in affected_hosts)
     first = min(events, key=lambda event: SEVERITY_RANK[event.severity] if event.severity else 0)
     text = first.text
     if len(hosts) > 1 and names and first.kind in (EventKind.FAULT, EventKind.ALERT, EventKind.CONFIG):

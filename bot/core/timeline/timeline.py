@@ -14,7 +14,7 @@ from bot.core.text import format_first_names, sanitize_text
 from bot.core.timeline.events import EventKind, TimelineEvent
 from bot.core.timestamps import format_timestamp, format_utc
 
-MARKS: Mapping[str, str] = {Severity.CRITICAL: "✖", Severity.WARNING: "▲"}
+SEVERITY_SYMBOLS: Mapping[str, str] = {Severity.CRITICAL: "✖", Severity.WARNING: "▲"}
 MAX_NAMES = 12
 _CLOCK = re.compile(r"([01]?\d|2[0-3]):([0-5]\d)")
 
@@ -23,17 +23,17 @@ _CLOCK = re.compile(r"([01]?\d|2[0-3]):([0-5]\d)")
 class Timeline:
     """What happened to hosts between two times, oldest first.
 
-    `open` has the faults still open at the end. `now` is the current state for a handover: pending changes, silences,
-    pauses and the kill switch. `missing` lists the gaps in netdiag's data.
+    `open_faults` has the faults still open at the end. `current_state` is the current state for a handover: pending changes, silences,
+    pauses and the kill switch. `data_gaps` lists the gaps in netdiag's data.
     """
 
     hosts: tuple[str, ...]
     since: datetime
     until: datetime
     events: tuple[TimelineEvent, ...] = ()
-    open: tuple[TimelineEvent, ...] = ()
-    now: tuple[str, ...] = ()
-    missing: tuple[str, ...] = ()
+    open_faults: tuple[TimelineEvent, ...] = ()
+    current_state: tuple[str, ...] = ()
+    data_gaps: tuple[str, ...] = ()
 
     @property
     def title(self) -> str:
@@ -43,35 +43,35 @@ class Timeline:
 
 def parse_moment(text: str, now: datetime) -> datetime:
     """Parse `2h` (ago), `15:44` (the last one) or `2030-05-13 15:44`; the default zone is UTC. Raises RequestError."""
-    said = "00:00" if text.strip().lower() == "today" else text.strip()
-    if clock := _CLOCK.fullmatch(said):
+    stripped = "00:00" if text.strip().lower() == "today" else text.strip()
+    if clock := _CLOCK.fullmatch(stripped):
         today = now.astimezone(UTC).replace(hour=int(clock[1]), minute=int(clock[2]), second=0, microsecond=0)
         return today if today <= now else today - timedelta(days=1)
     try:
-        at = datetime.fromisoformat(said)
+        at = datetime.fromisoformat(stripped)
     except ValueError:
         try:
-            return now - timedelta(seconds=parse_duration(said))
+            return now - timedelta(seconds=parse_duration(stripped))
         except RequestError:
             raise RequestError(
-                f'"{sanitize_text(said, 40)}" is not a time; use 2h, 15:44 or "{now.astimezone(UTC):%Y-%m-%d %H:%M}"'
+                f'"{sanitize_text(stripped, 40)}" is not a time; use 2h, 15:44 or "{now.astimezone(UTC):%Y-%m-%d %H:%M}"'
             ) from None
     return at if at.tzinfo else at.replace(tzinfo=UTC)
 
 
-def write_event(event: TimelineEvent) -> str:
+def format_event(event: TimelineEvent) -> str:
     last = event.last or event.at
     return f"{event.text} ({event.times} times, last at {last:%H:%M})" if event.times > 1 else event.text
 
 
-def write_since(event: TimelineEvent) -> str:
+def format_open_event(event: TimelineEvent) -> str:
     return f"{event.text}, since {format_utc(event.at)}"
 
 
-def pick_mark(event: TimelineEvent) -> str:
+def event_symbol(event: TimelineEvent) -> str:
     if event.kind is not EventKind.FAULT:
         return ""
-    return "✔" if event.what in ("resolved", "left") else MARKS.get(event.severity or "", "")
+    return "✔" if event.what in ("resolved", "left") else SEVERITY_SYMBOLS.get(event.severity or "", "")
 
 
 def group_by_day(timeline: Timeline) -> Iterator[tuple[str, list[TimelineEvent]]]:
@@ -88,9 +88,9 @@ def timeline_document(timeline: Timeline) -> Mapping[str, Any]:
         "since": format_timestamp(timeline.since),
         "until": format_timestamp(timeline.until),
         "events": [_event_document(event) for event in timeline.events],
-        "open": [_event_document(event) for event in timeline.open],
-        "now": list(timeline.now),
-        "missing": list(timeline.missing),
+        "open": [_event_document(event) for event in timeline.open_faults],
+        "now": list(timeline.current_state),
+        "missing": list(timeline.data_gaps),
     }
 
 
@@ -102,7 +102,7 @@ def _event_document(event: TimelineEvent) -> Mapping[str, Any]:
         "text": event.text,
         "hosts": list(event.hosts),
         "severity": event.severity.value if event.severity else None,
-        "who": event.who or None,
+        "who": event.actor or None,
         "finding": event.finding or None,
         "change": event.change or None,
         "run": event.run or None,
@@ -117,19 +117,19 @@ def write_markdown(timeline: Timeline) -> str:
     for day, events in group_by_day(timeline):
         lines += ["", f"**{day}**", ""]
         for event in events:
-            text, mark = format_prose(write_event(event)), pick_mark(event)
-            lines.append(f"- {event.at.astimezone(UTC):%H:%M} {mark}{' ' * bool(mark)}{text}")
+            text, symbol = format_prose(format_event(event)), event_symbol(event)
+            lines.append(f"- {event.at.astimezone(UTC):%H:%M} {symbol}{' ' * bool(symbol)}{text}")
             lines += [f"  - {format_code(command)}" for command in event.commands]
     if not timeline.events:
         lines += ["", "No events were recorded."]
-    if timeline.open:
+    if timeline.open_faults:
         items = (
-            f"- {format_prose(write_since(event))}{f' ({format_code(event.finding)})' if event.finding else ''}"
-            for event in timeline.open
+            f"- {format_prose(format_open_event(event))}{f' ({format_code(event.finding)})' if event.finding else ''}"
+            for event in timeline.open_faults
         )
         lines += ["", f"Still open at {timeline.until.astimezone(UTC):%H:%M}:", "", *items]
-    if timeline.now:
-        lines += ["", "Current state:", "", *(f"- {format_prose(line)}" for line in timeline.now)]
-    if timeline.missing:
-        lines += ["", "Gaps in the data:", "", *(f"- {format_prose(line)}" for line in timeline.missing)]
+    if timeline.current_state:
+        lines += ["", "Current state:", "", *(f"- {format_prose(line)}" for line in timeline.current_state)]
+    if timeline.data_gaps:
+        lines += ["", "Gaps in the data:", "", *(f"- {format_prose(line)}" for line in timeline.data_gaps)]
     return "\n".join(lines) + "\n"

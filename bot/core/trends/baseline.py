@@ -18,31 +18,31 @@ LOW, MIDDLE, HIGH = 0.05, 0.5, 0.95
 def compute_baseline(subject: str, key: str, points: Sequence[Point], now: datetime) -> Baseline | None:
     if describe_missing_data(points):
         return None
-    weighed = sorted(part for point in points for part in weigh_point(point))
-    low, middle, high = weighted_quantiles(weighed, (LOW, MIDDLE, HIGH))
+    weighted = sorted(part for point in points for part in weigh_point(point))
+    low, middle, high = weighted_quantiles(weighted, (LOW, MIDDLE, HIGH))
     return Baseline(subject, key, low, middle, high, sum(point.count for point in points), now)
 
 
-def compute_role_baseline(subject: str, key: str, pool: QuantileSketch, now: datetime) -> Baseline | None:
-    if describe_missing_role_data(pool):
+def compute_role_baseline(subject: str, key: str, sketch: QuantileSketch, now: datetime) -> Baseline | None:
+    if describe_missing_role_data(sketch):
         return None
-    low, middle, high = pool.quantiles((LOW, MIDDLE, HIGH))
-    return Baseline(subject, key, low, middle, high, pool.count, now)
+    low, middle, high = sketch.quantiles((LOW, MIDDLE, HIGH))
+    return Baseline(subject, key, low, middle, high, sketch.count, now)
 
 
 def describe_missing_data(points: Sequence[Point]) -> str:
     if not points:
         return "no samples are stored"
-    apart = max(point.at + timedelta(seconds=point.step) for point in points) - min(point.at for point in points)
-    return _describe_shortage(sum(point.count for point in points), apart)
+    time_span = max(point.at + timedelta(seconds=point.step) for point in points) - min(point.at for point in points)
+    return _describe_shortage(sum(point.count for point in points), time_span)
 
 
-def describe_missing_role_data(pool: QuantileSketch) -> str:
-    return _describe_shortage(pool.count, pool.apart) if pool.points else "no samples are stored"
+def describe_missing_role_data(sketch: QuantileSketch) -> str:
+    return _describe_shortage(sketch.count, sketch.time_span) if sketch.points else "no samples are stored"
 
 
-def _describe_shortage(visits: int, apart: timedelta) -> str:
-    if visits >= MIN_VISITS and apart >= MIN_PERIOD:
+def _describe_shortage(visits: int, time_span: timedelta) -> str:
+    if visits >= MIN_VISITS and time_span >= MIN_PERIOD:
         return ""
     needed = f"{MIN_VISITS} samples over {format_duration(MIN_PERIOD.total_seconds())} are needed"
-    return f"{format_count(visits, 'sample')} within {format_duration(apart.total_seconds())}; {needed}"
+    return f"{format_count(visits, 'sample')} within {format_duration(time_span.total_seconds())}; {needed}"

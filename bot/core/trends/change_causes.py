@@ -52,9 +52,9 @@ def is_learned(change: ConfigChange) -> bool:
 
 def removes_silent_address(change: ConfigChange, failure: Finding) -> bool:
     """Whether a change in any namespace removed the address of the next hop or backend that is not responding."""
-    silent = failure.scope.get("next_hop", failure.scope.get("server"))
+    unresponsive = failure.scope.get("next_hop", failure.scope.get("server"))
     is_removal = change.kind == "address" and change.after is None
-    return is_removal and change.key.partition("/")[0] == silent
+    return is_removal and change.key.partition("/")[0] == unresponsive
 
 
 def removes_unannounced_route(change: ConfigChange, failure: Finding) -> bool:
@@ -76,8 +76,8 @@ def exceeds_path_mtu(change: ConfigChange, failure: Finding) -> bool:
 
 def find_removed_snat(changes: Sequence[ConfigChange], flow: Flow, interface: str) -> ConfigChange | None:
     """The SNAT rule that applied to the connection on its outgoing interface, unless another one replaced it."""
-    firewall = (one for one in changes if one.kind == "firewall")
-    rules = [one for one in firewall if _translates_source(one.before or one.after or "", flow, interface)]
+    firewall = (change for change in changes if change.kind == "firewall")
+    rules = [change for change in firewall if _translates_source(change.before or change.after or "", flow, interface)]
     return rules[-1] if rules and rules[-1].after is None else None
 
 
@@ -100,9 +100,13 @@ def plan_fix(change: ConfigChange, others: Sequence[ConfigChange]) -> Offer | No
     """The revert of a change, if that alone restores its namespace. `others` are the namespace's recent changes."""
     if change.namespace != "host":  # a user can imitate a container's name, and so choose its earlier values
         return None
-    lost = [one for one in others if one.at == change.at and one.kind in ("route", "address") and one.after is None]
+    removed = [
+        other
+        for other in others
+        if other.at == change.at and other.kind in ("route", "address") and other.after is None
+    ]
     # A link that goes down loses its static routes and IPv6 addresses, and they do not return with it.
-    if change.by or any(one is not change and not is_learned(one) for one in lost):
+    if change.by or any(config_change is not change and not is_learned(config_change) for config_change in removed):
         return None
     return plan_revert(change)
 

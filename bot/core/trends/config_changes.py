@@ -7,7 +7,14 @@ from datetime import datetime, timedelta
 from difflib import SequenceMatcher
 from typing import Any
 
-from bot.core.diagnosis.kernel_settings import NAMESPACES, SKIPPED, TAKEN, list_namespaces, same_value, unpack_part
+from bot.core.diagnosis.kernel_settings import (
+    NAMESPACES_KEY,
+    SKIPPED_KEY,
+    TAKEN_KEY,
+    is_same_value,
+    list_namespaces,
+    unpack_part,
+)
 from bot.core.hosts.routing import is_default_route
 from bot.core.report.report import HostReport
 from bot.core.text import format_count
@@ -16,13 +23,13 @@ from bot.core.timestamps import format_timestamp, format_utc
 StoredSettings = dict[str, tuple[str, int, str | None]]
 """A host's settings and packed parts: key to (value, last change in microseconds, previous value of a sysctl)."""
 
-KEPT_FOR = timedelta(days=90)
-STORING_TIME = timedelta(minutes=5)
+RETENTION = timedelta(days=90)
+MAX_STORE_DELAY = timedelta(minutes=5)
 """The longest that a run takes from its end to being stored. Another process can store a later reading meanwhile."""
-MAX_KEPT, MAX_PER_PART = 400, 40
+MAX_STORED_CHANGES, MAX_PER_PART = 400, 40
 DROPPED = "dropped"
 """The part of an entry that stands for changes which no longer fitted in the history. Its key is their kind."""
-DEFAULTS = " defaults"
+DEFAULT_ROUTES_SUFFIX = " defaults"
 """Ends the name of the part with the default routes, which is read even if there are too many routes to compare."""
 
 
@@ -58,10 +65,10 @@ class ConfigChange:
             f" (netdiag change {self.by})" * bool(self.by),
         )
         if self.before is not None and self.after is not None:
-            what = f"{self.before} → {self.after}"
+            difference = f"{self.before} → {self.after}"
         else:
-            what = f"removed: {self.before}" if self.after is None else f"added: {self.after}"
-        return f"{where}{name} {what}{by}".replace("\n", "; ")
+            difference = f"removed: {self.before}" if self.after is None else f"added: {self.after}"
+        return f"{where}{name} {difference}{by}".replace("\n", "; ")
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,13 +86,15 @@ class ConfigDiff:
         return f"{self.host}: {format_count(len(self.changes), 'configuration change')} seen"
 
     def document(self) -> dict[str, Any]:
-        changes = [{**asdict(one), "at": format_timestamp(one.at), "text": one.text} for one in self.changes]
+        changes = [
+            {**asdict(change), "at": format_timestamp(change.at), "text": change.text} for change in self.changes
+        ]
         return {"schema": "netdiag.diff/1", **asdict(self), "since": format_timestamp(self.since), "changes": changes}
 
 
 def find_reading_time(report: HostReport, stored: datetime) -> datetime:
     """When a host was read. A long sweep is stored later than that, and must not overwrite a newer reading."""
-    return datetime.fromisoformat(report.config[TAKEN]) if TAKEN in report.config else stored
+    return datetime.fromisoformat(report.config[TAKEN_KEY]) if TAKEN_KEY in report.config else stored
 
 
 def is_superseded(taken: datetime, newest: datetime, now: datetime) -> bool:
@@ -94,25 +103,28 @@ def is_superseded(taken: datetime, newest: datetime, now: datetime) -> bool:
 
 
 def merge_reading(
-    held: StoredSettings, reading: Mapping[str, str], at: int, taken: datetime
+    stored: StoredSettings, reading: Mapping[str, str], at: int, taken: datetime
 ) -> tuple[StoredSettings, list[ConfigChange]]:
     """The new state and the changes. Unread entries are kept while their namespace exists; new ones are no change."""
     live = set(list_namespaces(reading).values())
-    merged = {key: entry for key, entry in held.items() if not live or _split_key(key)[0] in live}
+    merged = {key: entry for key, entry in stored.items() if not live or _split_key(key)[0] in live}
     changes: list[ConfigChange] = []
     for key, value in reading.items():
-        before, (label, name) = held[key][0] if key in held else None, _split_key(key)
-        if before == value or key in (NAMESPACES, SKIPPED, TAKEN):
+        before, (label, name) = stored[key][0] if key in stored else None, _split_key(key)
+        if before == value or key in (NAMESPACES_KEY, SKIPPED_KEY, TAKEN_KEY):
             continue
         merged[key] = (value, at, None if "\t" in key else before)
         if before is not None and "\t" in key:
             differences = _compare_part(name, before, value)
-            if key + DEFAULTS in held:
-                differences = (one for one in differences if not is_default_route(one[0]))
-            changes += (ConfigChange(taken, label, name.removesuffix(DEFAULTS), *one) for one in differences)
-        elif before is not None and not same_value(key, before, value):
+            if key + DEFAULT_ROUTES_SUFFIX in stored:
+                differences = (difference for difference in differences if not is_default_route(difference[0]))
+            changes += (
+                ConfigChange(taken, label, name.removesuffix(DEFAULT_ROUTES_SUFFIX), *difference)
+                for difference in differences
+            )
+        elif before is not None and not is_same_value(key, before, value):
             changes.append(ConfigChange(taken, label, "sysctl", name, before, value))
-    return merged, _shorten(_collapse_interfaces(changes))
+    return merged, _limit_per_part(_collapse_interfaces(changes))
 
 
 def _split_key(key: str) -> tuple[str, str]:
@@ -120,8 +132,8 @@ def _split_key(key: str) -> tuple[str, str]:
     return label, name
 
 
-def _compare_part(part: str, packed: str, now_packed: str) -> Iterator[tuple[str, str | None, str | None]]:
-    old, new = unpack_part(packed), unpack_part(now_packed)
+def _compare_part(part: str, packed: str, new_packed: str) -> Iterator[tuple[str, str | None, str | None]]:
+    old, new = unpack_part(packed), unpack_part(new_packed)
     for key in old | new:
         before, after = old.get(key), new.get(key)
         # Sysctls and offloads come and go with their interface or kernel module.
@@ -130,43 +142,47 @@ def _compare_part(part: str, packed: str, now_packed: str) -> Iterator[tuple[str
         if not (part.startswith("firewall") or part.endswith("rule") or part == "resolver"):
             yield key, before, after
             continue
-        was, now = (before or "").splitlines(), (after or "").splitlines()
-        for tag, begin, end, now_begin, now_end in SequenceMatcher(None, was, now).get_opcodes():
+        old_lines, new_lines = (before or "").splitlines(), (after or "").splitlines()
+        for tag, begin, end, new_begin, new_end in SequenceMatcher(None, old_lines, new_lines).get_opcodes():
             if tag != "equal":
-                yield from ((key, line, None) for line in was[begin:end])
-                yield from ((key, None, line) for line in now[now_begin:now_end])
+                yield from ((key, line, None) for line in old_lines[begin:end])
+                yield from ((key, None, line) for line in new_lines[new_begin:new_end])
 
 
 def _collapse_interfaces(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
-    whole: dict[tuple[str, str], list[str]] = {
-        (one.namespace, one.key): [] for one in changes if one.part == "link" and " " not in one.key
+    by_interface: dict[tuple[str, str], list[str]] = {
+        (change.namespace, change.key): [] for change in changes if change.part == "link" and " " not in change.key
     }
     rest = []
     for change in changes:
         value = f" {change.before or change.after} "
         name = change.key.split()[0] if change.part == "link" else value.partition(" dev ")[2].partition(" ")[0]
-        if (change.namespace, name) not in whole or None not in (change.before, change.after) or change.key == name:
+        if (
+            (change.namespace, name) not in by_interface
+            or None not in (change.before, change.after)
+            or change.key == name
+        ):
             rest.append(change)
         elif change.part != "link" and "proto kernel" not in value:
-            whole[change.namespace, name].append(change.key)
+            by_interface[change.namespace, name].append(change.key)
 
-    def summarise(link: ConfigChange) -> ConfigChange:
-        own = whole[link.namespace, link.key][:5]
-        before, after = (kind and ", ".join((kind, *own)) for kind in (link.before, link.after))
+    def summarize(link: ConfigChange) -> ConfigChange:
+        related_keys = by_interface[link.namespace, link.key][:5]
+        before, after = (kind and ", ".join((kind, *related_keys)) for kind in (link.before, link.after))
         return replace(link, part="interface", before=before, after=after)
 
-    return [summarise(one) if one.part == "link" and " " not in one.key else one for one in rest]
+    return [summarize(change) if change.part == "link" and " " not in change.key else change for change in rest]
 
 
-def _shorten(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
+def _limit_per_part(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
     """Limit each part, so that a reloaded firewall cannot push everything else out of the history."""
     parts: dict[tuple[str, str], list[ConfigChange]] = {}
     for change in changes:
         parts.setdefault((change.namespace, change.part), []).append(change)
-    for some in parts.values():
-        if (more := len(some) - MAX_PER_PART) > 1:
-            some[MAX_PER_PART:] = [replace(some[0], key="…", before=None, after=f"{more:,} more changes")]
-    return [change for some in parts.values() for change in some]
+    for group in parts.values():
+        if (excess := len(group) - MAX_PER_PART) > 1:
+            group[MAX_PER_PART:] = [replace(group[0], key="…", before=None, after=f"{excess:,} more changes")]
+    return [change for group in parts.values() for change in group]
 
 
 def limit_changes(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
@@ -174,7 +190,7 @@ def limit_changes(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
 
     The source with the most changes loses its oldest, so that container churn cannot push out anything else.
     """
-    recent = [change for change in changes if change.at > changes[-1].at - KEPT_FOR]
+    recent = [change for change in changes if change.at > changes[-1].at - RETENTION]
     dropped = {change.key: change.at for change in recent if change.part == DROPPED}
     sources: dict[tuple[bool, str, bool], deque[int]] = defaultdict(deque)
     for number, change in enumerate(recent):
@@ -182,9 +198,9 @@ def limit_changes(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
             # Container engines keep their rules in chains of their own.
             built_in = change.key.upper().endswith((" INPUT", " OUTPUT", " FORWARD"))
             sources[change.namespace == "host", change.part, built_in].append(number)
-    for _ in range(sum(map(len, sources.values())) - MAX_KEPT):
-        lost = recent[max(sources.values(), key=len).popleft()]
-        dropped[lost.kind] = max(lost.at, dropped.get(lost.kind, lost.at))
-    kept = [recent[number] for number in sorted(number for source in sources.values() for number in source)]
-    kept += [ConfigChange(at, "host", DROPPED, kind, None, None) for kind, at in dropped.items()]
-    return sorted(kept, key=lambda change: change.at)
+    for _ in range(sum(map(len, sources.values())) - MAX_STORED_CHANGES):
+        evicted = recent[max(sources.values(), key=len).popleft()]
+        dropped[evicted.kind] = max(evicted.at, dropped.get(evicted.kind, evicted.at))
+    retained = [recent[number] for number in sorted(number for source in sources.values() for number in source)]
+    retained += [ConfigChange(at, "host", DROPPED, kind, None, None) for kind, at in dropped.items()]
+    return sorted(retained, key=lambda change: change.at)

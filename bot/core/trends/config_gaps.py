@@ -4,25 +4,25 @@ import json
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 
-from bot.core.diagnosis.kernel_settings import SKIPPED, list_namespaces
+from bot.core.diagnosis.kernel_settings import SKIPPED_KEY, list_namespaces
 from bot.core.text import format_first_names
-from bot.core.trends.config_changes import DEFAULTS, ConfigChange
+from bot.core.trends.config_changes import DEFAULT_ROUTES_SUFFIX, ConfigChange
 from bot.core.trends.history import KernelSetting
 
 
 def describe_unread_parts(config: Mapping[str, str]) -> Iterator[str]:
     """What is missing from a reading of all namespaces."""
     labels = list_namespaces(config)
-    read = {key.partition("\t")[0] for key in config}
-    if unread := sorted(set(labels.values()) - read):
+    read_labels = {key.partition("\t")[0] for key in config}
+    if unread := sorted(set(labels.values()) - read_labels):
         yield f"not compared, because they were not read or their name is not unique: {format_first_names(unread)}"
     skipped: list[str] = []
-    for netns, parts in json.loads(config.get(SKIPPED, "{}")).items():
+    for netns, parts in json.loads(config.get(SKIPPED_KEY, "{}")).items():
         for part in parts:
-            if not part.endswith(DEFAULTS):
-                has_defaults = part.endswith(" route") and part + DEFAULTS not in parts
+            if not part.endswith(DEFAULT_ROUTES_SUFFIX):
+                has_defaults = part.endswith(" route") and part + DEFAULT_ROUTES_SUFFIX not in parts
                 name = f"{part}s other than the default routes" if has_defaults else part
-                skipped.append(_name_part(labels.get(netns, netns), name))
+                skipped.append(_format_part(labels.get(netns, netns), name))
     if skipped:
         yield f"not compared, because they are too large or could not be listed: {format_first_names(skipped)}"
 
@@ -33,22 +33,22 @@ def describe_new_parts(
     """What was first read after `since`: it was stored later than that, and not because it changed."""
     changed = {(change.namespace, change.part) for change in changes}
     # An interface that is added or removed changes most parts of its namespace, but is listed as one change.
-    rewired = {change.namespace for change in changes if change.part == "interface"}
+    with_interface_changes = {change.namespace for change in changes if change.part == "interface"}
     earlier: set[str] = set()
     later: dict[str, list[str]] = {}
     for entry in stored:
         label, is_part, part = entry.key.partition("\t")
-        if not is_part or part.endswith(DEFAULTS):
+        if not is_part or part.endswith(DEFAULT_ROUTES_SUFFIX):
             continue
-        if entry.since <= since or (label, part) in changed or label in rewired:
+        if entry.since <= since or (label, part) in changed or label in with_interface_changes:
             earlier.add(label)
         else:
             later.setdefault(label, []).append(part)
     names = [label for label in later if label not in earlier]
-    names += [_name_part(label, part) for label in later if label in earlier for part in later[label]]
+    names += [_format_part(label, part) for label in later if label in earlier for part in later[label]]
     if names:
         yield f"no snapshot from the start of the period: {format_first_names(names)}"
 
 
-def _name_part(label: str, part: str) -> str:
+def _format_part(label: str, part: str) -> str:
     return part if label == "host" else f"{part} in {label}"

@@ -6,12 +6,12 @@ from datetime import datetime, timedelta
 
 from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.change.legacy_text import read_sysctl_checks
-from bot.core.diagnosis.kernel_settings import same_value
+from bot.core.diagnosis.kernel_settings import is_same_value
 from bot.core.timestamps import parse_timestamp
 from bot.core.trends.config_changes import ConfigChange
 from bot.core.trends.history import KernelSetting
 
-REPORTED_FOR = timedelta(days=1)
+REPORT_DURATION = timedelta(days=1)
 """How long a changed setting is reported after it was first seen."""
 
 
@@ -30,55 +30,61 @@ class AppliedSetting:
 
 @dataclass(frozen=True, slots=True)
 class ChangedSetting:
-    """A changed setting. `since` is when the new value was first seen, `by` the netdiag change that set it, if any."""
+    """A changed setting. `since` is when the new value was first seen, `applied_by` the netdiag change that set it, if any."""
 
     key: str
     before: str
     value: str
     since: datetime
-    by: AppliedSetting | None = None
+    applied_by: AppliedSetting | None = None
 
 
-def may_have_changed(setting: KernelSetting, now_set: Mapping[str, str]) -> bool:
+def may_have_changed(setting: KernelSetting, current: Mapping[str, str]) -> bool:
     """Whether a stored setting may have changed. Others need not be kept in memory."""
-    return setting.before is not None or now_set.get(setting.key) != setting.value
+    return setting.before is not None or current.get(setting.key) != setting.value
 
 
 def find_changed_settings(
     host: str,
-    now_set: Mapping[str, str],
-    before: Iterable[KernelSetting],
-    deeds: Sequence[AppliedSetting],
+    current: Mapping[str, str],
+    stored: Iterable[KernelSetting],
+    applied_settings: Sequence[AppliedSetting],
     now: datetime,
 ) -> Sequence[ChangedSetting]:
-    found = []
-    for setting in before:
-        value = now_set.get(setting.key)
+    changed = []
+    for setting in stored:
+        value = current.get(setting.key)
         if setting.host != host or value is None:
             continue
-        was, since = (setting.value, now) if value != setting.value else (setting.before, setting.since)
-        if was is not None and not same_value(setting.key, was, value) and since > now - REPORTED_FOR:
-            found.append(
-                ChangedSetting(setting.key, was, value, since, _find_applied_setting(host, setting.key, value, deeds))
+        old_value, since = (setting.value, now) if value != setting.value else (setting.before, setting.since)
+        if old_value is not None and not is_same_value(setting.key, old_value, value) and since > now - REPORT_DURATION:
+            changed.append(
+                ChangedSetting(
+                    setting.key,
+                    old_value,
+                    value,
+                    since,
+                    _find_applied_setting(host, setting.key, value, applied_settings),
+                )
             )
-    return sorted(found, key=lambda drift: drift.key)
+    return sorted(changed, key=lambda drift: drift.key)
 
 
 def _find_applied_setting(host: str, key: str, value: str, applied: Sequence[AppliedSetting]) -> AppliedSetting | None:
     matching = [setting for setting in applied if (setting.host, setting.key) == (host, key)]
     last = max(matching, key=lambda setting: setting.at, default=None)
-    return last if last is not None and same_value(key, last.value, value) else None
+    return last if last is not None and is_same_value(key, last.value, value) else None
 
 
 def list_applied_settings(records: Iterable[ChangeRecord]) -> Sequence[AppliedSetting]:
     """The kernel settings that these changes set or, where the outcome is unknown, should have set."""
-    found = []
+    settings = []
     for record in records:
         change = record.change
         if change.action != "sysctl.set" or record.state not in (ChangeState.DONE, ChangeState.UNKNOWN):
             continue
         checks = [(check.namespace, check.expect) for check in change.plan.verify if check.namespace]
-        found += [
+        settings += [
             AppliedSetting(
                 host=change.host,
                 key=f"{namespace} {change.with_.get('key', '')}",
@@ -90,21 +96,23 @@ def list_applied_settings(records: Iterable[ChangeRecord]) -> Sequence[AppliedSe
             )
             for namespace, value in checks or read_sysctl_checks(change)
         ]
-    return found
+    return settings
 
 
-def mark_own_changes(changes: Sequence[ConfigChange], records: Iterable[ChangeRecord]) -> Sequence[ConfigChange]:
+def attribute_netdiag_changes(
+    changes: Sequence[ConfigChange], records: Iterable[ChangeRecord]
+) -> Sequence[ConfigChange]:
     """Mark the changes (oldest first) that netdiag made: the first of an entry after netdiag set that value."""
     marked = list(changes)
     for record in sorted(records, key=lambda record: record.intent_at or ""):
-        given, kind, check = record.change.with_, record.change.action.partition(".")[0], record.change.plan.verify[-1]
+        params, kind, check = record.change.with_, record.change.action.partition(".")[0], record.change.plan.verify[-1]
         names = {"sysctl": ("key",), "route": ("to",), "rule": ("priority",), "link": ("dev", "attribute")}.get(
             kind, ()
         )
-        entry, sent = " ".join(str(given.get(name)) for name in names), record.intent_at or record.change.created
+        entry, sent_at = " ".join(str(params.get(name)) for name in names), record.intent_at or record.change.created
         for index, change in enumerate(changes):
             same = (change.namespace, change.kind.replace("offload", "link")) == (check.namespace, kind)
-            if same and f"{change.key} ".startswith(f"{entry} ") and change.at >= parse_timestamp(sent):
+            if same and f"{change.key} ".startswith(f"{entry} ") and change.at >= parse_timestamp(sent_at):
                 if _has_result(change, check.expect):
                     marked[index] = replace(change, by=record.change.id)
                 break

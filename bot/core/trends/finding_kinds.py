@@ -9,10 +9,10 @@ from bot.core.report.fingerprint import compute_fingerprint
 from bot.core.report.report import Finding, Severity
 from bot.core.text import sanitize_text
 
-LIMIT, CHANGED = "limit-forecast", SETTING_CHANGED
-OUTLIER, DIFFERS = "outlier", "setting-differs"
-TREND_FINDING_IDS = (LIMIT, CHANGED, OUTLIER, DIFFERS)
-PLAYBOOK_NAMES: Mapping[str, str] = {CHANGED: "trends", DIFFERS: "fleet"}
+LIMIT_FORECAST, CHANGED = "limit-forecast", SETTING_CHANGED
+OUTLIER, SETTING_DIFFERS = "outlier", "setting-differs"
+TREND_FINDING_IDS = (LIMIT_FORECAST, CHANGED, OUTLIER, SETTING_DIFFERS)
+PLAYBOOK_NAMES: Mapping[str, str] = {CHANGED: "trends", SETTING_DIFFERS: "fleet"}
 """The playbook names of findings about settings.
 
 A finding about a measure has the playbook that defines the measure, so a run without that playbook does not resolve it.
@@ -34,19 +34,19 @@ def make_trend_finding(
     evidence: Mapping[str, Any],
     playbook: str = "",
     explained_by: str | None = None,
-    harm: str = "",
+    impact: str = "",
 ) -> Finding:
-    book = playbook or PLAYBOOK_NAMES[name]
+    playbook_name = playbook or PLAYBOOK_NAMES[name]
     return Finding(
         id=name,
-        playbook=book,
+        playbook=playbook_name,
         severity=severity,
         title=title,
-        harm=sanitize_text(harm, _MAX_SUMMARY),
+        harm=sanitize_text(impact, _MAX_SUMMARY),
         scope=clean_values(scope),
         summary=sanitize_text(summary, _MAX_SUMMARY),
         cause=sanitize_text(cause, _MAX_CAUSE),
         evidence=clean_values(evidence),
-        fingerprint=compute_fingerprint(book, name, host, scope),
+        fingerprint=compute_fingerprint(playbook_name, name, host, scope),
         explained_by=explained_by,
     )

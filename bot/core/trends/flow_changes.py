@@ -14,9 +14,9 @@ from bot.core.trends.config_changes import ConfigChange
 
 FLOW_SCOPE = frozenset({"netns", "to", "port", "protocol"})
 MAX_EVIDENCE = 4
-DIRECT = 60
+DIRECT_RELEVANCE = 60
 """The minimum relevance of a change that names the flow's own address, port or interface."""
-SETTABLE = ("mtu", "state", "hairpin", "learning", "flood", "isolated")
+SETTABLE_ATTRIBUTES = ("mtu", "state", "hairpin", "learning", "flood", "isolated")
 _ADDRESS = re.compile(r"(?<![\w.:])(?:\d+(?:\.\d+){3}|[0-9a-f]*:[0-9a-f]*:[0-9a-f:]*)(?:/\d+)?")
 _PORTS = re.compile(r"[ds]ports? (\{[^}]*\}|\S+)")
 
@@ -48,26 +48,34 @@ def add_related_changes(
     scope, labels = finding.scope, list_namespaces(config)
     if not (changes and scope.keys() >= FLOW_SCOPE):
         return finding
-    label, ends = labels.get(str(scope["netns"]), "host"), (str(scope.get("source", "")), str(scope["to"]))
-    interfaces = {(place, name) for place in (label, "host") for name in _list_interfaces(config, place, ends)}
+    label, endpoints = labels.get(str(scope["netns"]), "host"), (str(scope.get("source", "")), str(scope["to"]))
+    interfaces = {
+        (namespace, name) for namespace in (label, "host") for name in _list_interfaces(config, namespace, endpoints)
+    }
     interfaces.add((label, str(scope.get("interface", ""))))
-    related = find_related_changes(changes, Flow(label, *ends, int(scope["port"]), scope["protocol"], interfaces))
+    related = find_related_changes(changes, Flow(label, *endpoints, int(scope["port"]), scope["protocol"], interfaces))
     if not related or "changed" in finding.evidence:  # following the flow has found the change that explains it
         return finding
-    shown = {
-        f"changed_{n}": (f"Changed (seen {format_utc(one.change.at, now)})", one.change.text)
-        for n, one in enumerate(related[:MAX_EVIDENCE], 1)
+    rows = {
+        f"changed_{n}": (f"Changed (seen {format_utc(change.change.at, now)})", change.change.text)
+        for n, change in enumerate(related[:MAX_EVIDENCE], 1)
     }
-    evidence = {**finding.evidence, **{key: text for key, (_, text) in shown.items()}}
-    units = {**finding.units, **{key: EvidenceUnit(label=name) for key, (name, _) in shown.items()}}
+    evidence = {**finding.evidence, **{key: text for key, (_, text) in rows.items()}}
+    units = {**finding.units, **{key: EvidenceUnit(label=name) for key, (name, _) in rows.items()}}
     return finding.model_copy(update={"evidence": evidence, "units": units})
 
 
 def find_related_changes(changes: Sequence[ConfigChange], flow: Flow) -> list[RelatedChange]:
     """The `changes` (oldest first) that are still in effect and affect the flow: direct ones first, then newest."""
     current = list_current_changes(changes)
-    related = [RelatedChange(one, score, plan_revert(one)) for one in current if (score := _rate(one, flow))]
-    return sorted(related, key=lambda one: (one.relevance >= DIRECT, one.change.at, one.relevance), reverse=True)
+    related = [
+        RelatedChange(change, score, plan_revert(change)) for change in current if (score := _score(change, flow))
+    ]
+    return sorted(
+        related,
+        key=lambda change: (change.relevance >= DIRECT_RELEVANCE, change.change.at, change.relevance),
+        reverse=True,
+    )
 
 
 def list_current_changes(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
@@ -77,37 +85,41 @@ def list_current_changes(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
         line = change.before or change.after if change.kind in ("rule", "firewall", "resolver") else ""
         entries.setdefault((change.namespace, change.part, change.key, line), []).append(change)
     # An entry that is back at its first known value has been repaired. A removal always counts.
-    current = [some[-1] for some in entries.values() if some[-1].after is None or some[-1].after != some[0].before]
+    current = [
+        history[-1]
+        for history in entries.values()
+        if history[-1].after is None or history[-1].after != history[0].before
+    ]
     return sorted(current, key=lambda change: change.at)
 
 
-def _rate(change: ConfigChange, flow: Flow) -> int:
+def _score(change: ConfigChange, flow: Flow) -> int:
     other_family = "ipv4" if ":" in flow.to else "ipv6"
     if change.namespace not in (flow.namespace, "host") or change.part.startswith(other_family):
         return 0
     name, text = change.key.split()[0], f"{change.before or ''} {change.after or ''}"
-    on_path, ends = (change.namespace, name) in flow.interfaces, (flow.to, flow.source)
+    on_path, endpoints = (change.namespace, name) in flow.interfaces, (flow.to, flow.source)
 
     def covers(networks: Sequence[str]) -> bool:
-        return any(match_prefix(network, end) >= 0 for network in networks for end in ends)
+        return any(match_prefix(network, endpoint) >= 0 for network in networks for endpoint in endpoints)
 
-    named = _ADDRESS.findall(text)
-    ratings = {
+    addresses = _ADDRESS.findall(text)
+    scores = {
         # A link that goes down takes its routes with it, so it comes before them.
         "link": 100 if change.after == "down" and on_path else 80 * on_path,
         "route": 90 * covers([name]),
-        "rule": 85 * all(covers([network]) for network in named),
-        "interface": 75 * (on_path or covers(named)),
+        "rule": 85 * all(covers([network]) for network in addresses),
+        "interface": 75 * (on_path or covers(addresses)),
         "address": 95 * covers([name]),
         "offload": 65 * on_path,
         "listener": 70 * (name.endswith(f":{flow.port}") and flow.protocol == "tcp"),
-        "resolver": DIRECT * (flow.to in named),
-        "firewall": _rate_firewall_rule(text, flow, covers(named) if named else None),
+        "resolver": DIRECT_RELEVANCE * (flow.to in addresses),
+        "firewall": _score_firewall_rule(text, flow, covers(addresses) if addresses else None),
     }
-    return _rate_sysctl(change, flow) if change.kind == "sysctl" else ratings.get(change.kind, 0)
+    return _score_sysctl(change, flow) if change.kind == "sysctl" else scores.get(change.kind, 0)
 
 
-def _rate_firewall_rule(text: str, flow: Flow, addresses_match: bool | None) -> int:
+def _score_firewall_rule(text: str, flow: Flow, addresses_match: bool | None) -> int:
     ranges = [span for ports in _PORTS.findall(text) for span in re.findall(r"(\d{1,5})(?:[-:](\d{1,5}))?", ports)]
     ports_match = any(int(low) <= flow.port <= int(high or low) for low, high in ranges) if ranges else None
     if not (ports_match or addresses_match):
@@ -115,7 +127,7 @@ def _rate_firewall_rule(text: str, flow: Flow, addresses_match: bool | None) -> 
     return 30 if False in (ports_match, addresses_match) else 70  # NAT may have changed the other half
 
 
-def _rate_sysctl(change: ConfigChange, flow: Flow) -> int:
+def _score_sysctl(change: ConfigChange, flow: Flow) -> int:
     match change.key.split("."):
         case [_, family, "conf", *_] if (family == "ipv6") != (":" in flow.to):
             return 0
@@ -139,24 +151,30 @@ def plan_revert(change: ConfigChange) -> Offer | None:
         params = {**fields, "ipv6": change.part.startswith("ipv6")}
     elif change.kind == "sysctl":
         action, params = "sysctl.set", {"key": key, "value": before}
-    elif before and after and (change.kind == "offload" or (change.kind == "link" and attribute in SETTABLE)):
+    elif (
+        before and after and (change.kind == "offload" or (change.kind == "link" and attribute in SETTABLE_ATTRIBUTES))
+    ):
         action, params = "link.set", {"dev": dev, "attribute": attribute, "value": before}
-    say = f"Reverts a recent change: {change.text}."
-    return Offer(action=action, params={"netns": change.namespace, **params}, say=say) if params else None
+    note = f"Reverts a recent change: {change.text}."
+    return Offer(action=action, params={"netns": change.namespace, **params}, say=note) if params else None
 
 
-def _list_interfaces(config: Mapping[str, str], namespace: str, ends: Sequence[str]) -> set[str]:
+def _list_interfaces(config: Mapping[str, str], namespace: str, endpoints: Sequence[str]) -> set[str]:
 
     def read(part: str) -> dict[str, str]:
         return unpack_part(packed) if (packed := config.get(f"{namespace}\t{part}")) else {}
 
-    found: set[str] = set()
-    for end in ends:
-        family = "ipv6" if ":" in end else "ipv4"
+    interfaces: set[str] = set()
+    for endpoint in endpoints:
+        family = "ipv6" if ":" in endpoint else "ipv4"
         entries = read(f"{family} route") | read(f"{family} address")
-        lengths = {key: match_prefix(key.split()[0], end) for key in entries}
+        lengths = {key: match_prefix(key.split()[0], endpoint) for key in entries}
         best = max((0, *lengths.values()))
-        found.update(dev for key in entries if lengths[key] == best for dev in re.findall(r"dev (\S+)", entries[key]))
+        interfaces.update(
+            dev for key in entries if lengths[key] == best for dev in re.findall(r"dev (\S+)", entries[key])
+        )
     links = read("link")
-    found |= {links.get(f"{name} parent", name) for name in found}
-    return found | {key.split()[0] for key, value in links.items() if key.endswith(" master") and value in found}
+    interfaces |= {links.get(f"{name} parent", name) for name in interfaces}
+    return interfaces | {
+        key.split()[0] for key, value in links.items() if key.endswith(" master") and value in interfaces
+    }

@@ -39,7 +39,7 @@ STEADY_RANGE = (0.4, 2.5)
 SIMILAR_SHARE = 0.5
 """A rise at the same time of another day counts as the same pattern if it reached this share of the current one."""
 DAY, WEEK, HOUR = 86_400.0, 604_800.0, 3_600.0
-LOOK_BACK = timedelta(days=9)
+HISTORY_WINDOW = timedelta(days=9)
 """How much history is read: the same time a week ago, and what followed."""
 
 
@@ -57,10 +57,10 @@ class Confidence(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Forecast:
-    """When the limit is reached, in seconds from now, and `why`. If `latest` is None, it may never be reached."""
+    """When the limit is reached, in seconds from now, and `reason`. If `latest` is None, it may never be reached."""
 
     confidence: Confidence
-    why: str
+    reason: str
     slope: Slope | None = None
     soonest: float | None = None
     latest: float | None = None
@@ -68,11 +68,11 @@ class Forecast:
     def outlook(self, now: datetime, until: datetime) -> Outlook | None:
         if self.slope is None or self.soonest is None:
             return None
-        ahead = (until - now).total_seconds()
+        seconds_ahead = (until - now).total_seconds()
         return Outlook(
             until=until,
-            low=self.slope.level + self.slope.low * ahead,
-            high=self.slope.level + self.slope.high * ahead,
+            low=self.slope.level + self.slope.low * seconds_ahead,
+            high=self.slope.level + self.slope.high * seconds_ahead,
             soonest=now + timedelta(seconds=self.soonest),
             latest=None if self.latest is None else now + timedelta(seconds=self.latest),
         )
@@ -81,25 +81,25 @@ class Forecast:
 def forecast_limit(points: Sequence[Point], limit: float, now: datetime) -> Forecast:
     samples = [sample for point in points if (sample := _to_sample(point, now))[0] <= 0]
     if len(samples) < MIN_POINTS:
-        return _no_statement(f"only {len(samples)} of the {MIN_POINTS} samples needed so far")
+        return _no_forecast(f"only {len(samples)} of the {MIN_POINTS} samples needed so far")
     values = [value for _, value in samples]
     starts = _find_resets(values)
-    against = _reason_out_of_reach(values, limit) or _reason_dropped(values, starts, limit)
-    if against:
-        return _no_statement(against)
-    here = samples[starts[-1] :]
-    rise, slowing = _find_rise(here)
+    objection = _reason_out_of_reach(values, limit) or _reason_dropped(values, starts, limit)
+    if objection:
+        return _no_forecast(objection)
+    since_reset = samples[starts[-1] :]
+    rise, slowing = _find_rise(since_reset)
     if rise is None:
-        return _no_statement("it has stopped rising" if slowing else "it is not rising")
-    lag, share = _find_earlier_rise(here, rise)
+        return _no_forecast("it has stopped rising" if slowing else "it is not rising")
+    lag, share = _find_earlier_rise(since_reset, rise)
     if SIMILAR_SHARE <= share <= 1 / SIMILAR_SHARE:
-        return _forecast_from_earlier_rise(here, rise, limit, lag)
+        return _forecast_from_earlier_rise(since_reset, rise, limit, lag)
     uncertain = slowing or len(starts) > 1 or share > 1
-    return _extrapolate_line(rise, limit, uncertain=uncertain, first_day=-here[0][0] < DAY + rise.span)
+    return _extrapolate_line(rise, limit, uncertain=uncertain, first_day=-since_reset[0][0] < DAY + rise.span)
 
 
-def _no_statement(why: str) -> Forecast:
-    return Forecast(Confidence.NONE, why)
+def _no_forecast(reason: str) -> Forecast:
+    return Forecast(Confidence.NONE, reason)
 
 
 def _to_sample(point: Point, now: datetime) -> Sample:
@@ -117,10 +117,10 @@ def _find_resets(values: Sequence[float]) -> Sequence[int]:
     """The indexes at which a new rise starts: 0, and after each reset. A single spike is not a reset."""
     smoothed = [median(values[max(0, at - 1) : at + 2]) for at in range(len(values))]
     steps = [after - before for before, after in pairwise(smoothed)]
-    usual = median(steps)
-    spread = median(abs(step - usual) for step in steps)
-    least = max(RESET_FACTOR * spread, 0.25 * (max(smoothed) - min(smoothed)))
-    return [0, *(at + 1 for at, step in enumerate(steps) if step < 0 and -step >= least)]
+    typical = median(steps)
+    spread = median(abs(step - typical) for step in steps)
+    min_drop = max(RESET_FACTOR * spread, 0.25 * (max(smoothed) - min(smoothed)))
+    return [0, *(at + 1 for at, step in enumerate(steps) if step < 0 and -step >= min_drop)]
 
 
 def _reason_dropped(values: Sequence[float], starts: Sequence[int], limit: float) -> str:
@@ -146,20 +146,22 @@ def _find_rise(samples: Sequence[Sample]) -> tuple[Slope | None, bool]:
     size = len(samples)
     while size >= MIN_POINTS:
         recent = samples[-size:]
-        whole, late = fit_slope(recent), fit_slope(recent[-max(MIN_POINTS - 2, size // 3) :])
+        overall, recent_fit = fit_slope(recent), fit_slope(recent[-max(MIN_POINTS - 2, size // 3) :])
         shortest = size * 3 // 4 < MIN_POINTS
         size = size * 3 // 4
-        if whole is None or late is None or whole.low <= 0 or whole.sure < MIN_KENDALL_Z:
+        if overall is None or recent_fit is None or overall.low <= 0 or overall.kendall_z < MIN_KENDALL_Z:
             continue
-        rises = whole.rate * whole.span
-        if late.high < STEADY_RANGE[0] * whole.rate or late.level < whole.level - max(
-            LEVELLING_NOISE * whole.noise, LEVELLING_SHARE * rises
+        total_rise = overall.rate * overall.span
+        if recent_fit.high < STEADY_RANGE[0] * overall.rate or recent_fit.level < overall.level - max(
+            LEVELLING_NOISE * overall.noise, LEVELLING_SHARE * total_rise
         ):
             slowing = True
-        elif rises >= MIN_RISE_TO_NOISE * whole.noise and (shortest or late.low <= STEADY_RANGE[1] * whole.rate):
-            clear = rises / max(whole.noise, jitter, rises / MAX_RISE_TO_NOISE)
-            if best is None or clear > SHORTER_PERIOD_FACTOR * best[0]:
-                best = clear, _widen_interval(whole, late)
+        elif total_rise >= MIN_RISE_TO_NOISE * overall.noise and (
+            shortest or recent_fit.low <= STEADY_RANGE[1] * overall.rate
+        ):
+            signal_to_noise = total_rise / max(overall.noise, jitter, total_rise / MAX_RISE_TO_NOISE)
+            if best is None or signal_to_noise > SHORTER_PERIOD_FACTOR * best[0]:
+                best = signal_to_noise, _widen_interval(overall, recent_fit)
     return best and best[1], slowing
 
 
@@ -170,10 +172,10 @@ def _measure_noise(samples: Sequence[Sample]) -> float:
     return median(bends) / _NOISE_BEND
 
 
-def _widen_interval(whole: Slope, late: Slope) -> Slope:
-    if late.low <= 0:
-        return whole
-    return replace(whole, low=min(whole.low, late.rate), high=max(whole.high, late.rate))
+def _widen_interval(overall: Slope, recent_fit: Slope) -> Slope:
+    if recent_fit.low <= 0:
+        return overall
+    return replace(overall, low=min(overall.low, recent_fit.rate), high=max(overall.high, recent_fit.rate))
 
 
 def _extrapolate_line(rise: Slope, limit: float, *, uncertain: bool, first_day: bool) -> Forecast:
@@ -181,12 +183,12 @@ def _extrapolate_line(rise: Slope, limit: float, *, uncertain: bool, first_day: 
     soonest = max(0.0, (limit - rise.level - rise.noise) / rise.high)
     latest = (limit - rise.level + rise.noise) / rise.low
     if soonest > MAX_EXTRAPOLATION * rise.span:
-        return _no_statement("it has not been observed for long enough")
-    far = min(HOUR, rise.span / 2 * MAX_EXTRAPOLATION) if first_day else MAX_EXTRAPOLATION * rise.span
-    if uncertain or latest > far:
-        why = "the rise is slowing or has been reset" if uncertain else "it has only been rising for a short time"
+        return _no_forecast("it has not been observed for long enough")
+    max_horizon = min(HOUR, rise.span / 2 * MAX_EXTRAPOLATION) if first_day else MAX_EXTRAPOLATION * rise.span
+    if uncertain or latest > max_horizon:
+        reason = "the rise is slowing or has been reset" if uncertain else "it has only been rising for a short time"
         return Forecast(
-            Confidence.POSSIBLE, why, rise, soonest, latest if latest <= 2 * MAX_EXTRAPOLATION * rise.span else None
+            Confidence.POSSIBLE, reason, rise, soonest, latest if latest <= 2 * MAX_EXTRAPOLATION * rise.span else None
         )
     return Forecast(Confidence.LIKELY, "it is rising steadily", rise, soonest, latest)
 
@@ -194,42 +196,44 @@ def _extrapolate_line(rise: Slope, limit: float, *, uncertain: bool, first_day: 
 def _find_earlier_rise(samples: Sequence[Sample], rise: Slope) -> tuple[float, float]:
     """Find the same rise a week or a day ago: the lag, and its ratio to the current rise (0 if there is none)."""
     for lag in (WEEK, DAY):
-        begun = max(-rise.span, samples[0][0] + lag)  # the part of the rise that the history covers a lag earlier
-        if begun <= -0.3 * min(rise.span, lag):
-            rose, rises = (_value_near(samples, at) - _value_near(samples, at + begun) for at in (-lag, 0.0))
-            if rose >= SIMILAR_SHARE * rises > 0:
-                return lag, rose / rises
+        started = max(-rise.span, samples[0][0] + lag)  # the part of the rise that the history covers a lag earlier
+        if started <= -0.3 * min(rise.span, lag):
+            earlier_rise, total_rise = (
+                _value_near(samples, at) - _value_near(samples, at + started) for at in (-lag, 0.0)
+            )
+            if earlier_rise >= SIMILAR_SHARE * total_rise > 0:
+                return lag, earlier_rise / total_rise
     return DAY, 0.0
 
 
 def _value_near(samples: Sequence[Sample], at: float) -> float:
-    place = bisect_left(samples, (at,))
-    return median(value for _, value in samples[max(0, place - 2) : place + 3])
+    index = bisect_left(samples, (at,))
+    return median(value for _, value in samples[max(0, index - 2) : index + 3])
 
 
 def _forecast_from_earlier_rise(samples: Sequence[Sample], rise: Slope, limit: float, lag: float) -> Forecast:
     """Forecast from the previous day or week: assume the same course, raised by the current difference to it."""
     recent = [(x, y) for x, y in samples if x >= -min(rise.span, lag / 4)]
-    more = [y - _value_near(samples, x - lag) for x, y in recent if x - lag >= samples[0][0]]
+    offsets = [y - _value_near(samples, x - lag) for x, y in recent if x - lag >= samples[0][0]]
     name = "a week" if lag == WEEK else "a day"
     path = [(x + lag, y) for x, y in samples if x > -lag]
-    if len(more) < MIN_POINTS // 2 or not path:
-        return _no_statement(f"it rose just as much {name} ago")
-    low, usual, high = quantiles(more, n=4)
-    times = 1 if lag == WEEK else 3
+    if len(offsets) < MIN_POINTS // 2 or not path:
+        return _no_forecast(f"it rose just as much {name} ago")
+    low, typical, high = quantiles(offsets, n=4)
+    cycles = 1 if lag == WEEK else 3
     soonest, latest = (
-        _time_to_limit(path, lag, usual, limit - spread, times) for spread in (high - usual, low - usual)
+        _time_to_limit(path, lag, typical, limit - spread, cycles) for spread in (high - typical, low - typical)
     )
     if soonest is None:
-        return _no_statement(f"it rose just as much {name} ago, then dropped again")
-    word = Confidence.POSSIBLE if latest is None else Confidence.LIKELY
-    return Forecast(word, f"each peak is higher than {name} earlier", rise, soonest, latest)
+        return _no_forecast(f"it rose just as much {name} ago, then dropped again")
+    confidence = Confidence.POSSIBLE if latest is None else Confidence.LIKELY
+    return Forecast(confidence, f"each peak is higher than {name} earlier", rise, soonest, latest)
 
 
-def _time_to_limit(path: Sequence[Sample], lag: float, more: float, limit: float, times: int) -> float | None:
-    """When the path reaches the limit, if it repeats and is raised by `more` each time; None if it does not."""
-    for again in range(times):
-        for ahead, value in path:
-            if value + (again + 1) * more >= limit:
-                return max(0.0, ahead + again * lag)
+def _time_to_limit(path: Sequence[Sample], lag: float, offset: float, limit: float, cycles: int) -> float | None:
+    """When the path reaches the limit, if it repeats and is raised by `offset` each time; None if it does not."""
+    for cycle in range(cycles):
+        for seconds_ahead, value in path:
+            if value + (cycle + 1) * offset >= limit:
+                return max(0.0, seconds_ahead + cycle * lag)
     return None

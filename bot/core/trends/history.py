@@ -54,27 +54,27 @@ class TrendHistory:
 
     series: Mapping[tuple[str, str], Sequence[Point]] = field(default_factory=dict)
     settings: Sequence[KernelSetting] = ()
-    norms: Sequence[Baseline] = ()
+    baselines: Sequence[Baseline] = ()
 
 
 def format_key_scope(key: str) -> str:
     _, _, scope = key.partition(" ")
     try:
-        found = json.loads(scope) if scope else {}
+        parsed = json.loads(scope) if scope else {}
     except ValueError:
         return scope
-    return ", ".join(f"{name} {value}" for name, value in found.items()) if isinstance(found, dict) else scope
+    return ", ".join(f"{name} {value}" for name, value in parsed.items()) if isinstance(parsed, dict) else scope
 
 
 @dataclass(frozen=True, slots=True)
 class MeasureCurve:
-    """One measure of one host over time, for display. `place` is its scope on the host ("": the whole host)."""
+    """One measure of one host over time, for display. `scope` is its scope on the host ("": the whole host)."""
 
     key: str
     title: str
     unit: str
     points: Sequence[Point]
-    place: str = ""
+    scope: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,5 +87,5 @@ class HostHistory:
     curves: Sequence[MeasureCurve] = ()
     faults: Sequence["Fault"] = ()
     events: Sequence["Finding"] = ()
-    only: tuple[str, ...] = ()
+    finding_ids: tuple[str, ...] = ()
     """The IDs of the findings that it is limited to. Empty if it is complete."""

@@ -24,8 +24,8 @@ class MeasureHistory:
     """One measure over time: its curve, the line fitted through all points, and its forecast."""
 
     curve: MeasureCurve
-    line: Slope | None
-    ahead: Forecast | None
+    trend: Slope | None
+    forecast: Forecast | None
 
     @property
     def limit(self) -> float | None:
@@ -34,33 +34,33 @@ class MeasureHistory:
     @property
     def rate(self) -> float:
         """The current rate of change per second: from the forecast if there is one, else from the whole curve."""
-        rise = self.ahead.slope if self.ahead else None
-        return rise.rate if rise else self.line.rate if self.line else 0.0
+        rise = self.forecast.slope if self.forecast else None
+        return rise.rate if rise else self.trend.rate if self.trend else 0.0
 
 
 def titles_by_measure(playbooks: Iterable[Playbook]) -> Mapping[str, tuple[str, str]]:
-    return {rule.id: (rule.title, rule.unit) for book in playbooks for rule in book.measures}
+    return {rule.id: (rule.title, rule.unit) for playbook in playbooks for rule in playbook.measures}
 
 
-def measure_histories(past: HostHistory, pattern: str = "*") -> Sequence[MeasureHistory]:
-    found = [
-        MeasureHistory(curve, _fit_line(curve.points, past.until), _forecast_limit(curve.points, past.until))
-        for curve in past.curves
+def measure_histories(history: HostHistory, pattern: str = "*") -> Sequence[MeasureHistory]:
+    histories = [
+        MeasureHistory(curve, _fit_line(curve.points, history.until), _forecast_limit(curve.points, history.until))
+        for curve in history.curves
         if curve.points and (fnmatchcase(curve.key, pattern) or fnmatchcase(split_measure_key(curve.key)[0], pattern))
     ]
-    return sorted(found, key=lambda series: (-_share_of_limit(series), series.curve.key))
+    return sorted(histories, key=lambda series: (-_share_of_limit(series), series.curve.key))
 
 
-def narrow_history(past: HostHistory, matches: FindingMatches, playbooks: Mapping[str, Playbook]) -> HostHistory:
+def narrow_history(history: HostHistory, matches: FindingMatches, playbooks: Mapping[str, Playbook]) -> HostHistory:
     """Keep the faults and events of the matching findings, and the measures of their playbooks."""
-    books = [playbooks[one.playbook] for one in matches.candidates if one.playbook in playbooks]
-    measures = {rule.id for book in books for rule in book.measures}
+    selected = [playbooks[candidate.playbook] for candidate in matches.candidates if candidate.playbook in playbooks]
+    measures = {rule.id for playbook in selected for rule in playbook.measures}
     return replace(
-        past,
-        curves=[curve for curve in past.curves if split_measure_key(curve.key)[0] in measures],
-        faults=[fault for fault in past.faults if fault.id in matches.ids],
-        events=[event for event in past.events if event.id in matches.ids],
-        only=tuple(one.id for one in matches.candidates),
+        history,
+        curves=[curve for curve in history.curves if split_measure_key(curve.key)[0] in measures],
+        faults=[fault for fault in history.faults if fault.id in matches.ids],
+        events=[event for event in history.events if event.id in matches.ids],
+        finding_ids=tuple(candidate.id for candidate in matches.candidates),
     )
 
 
@@ -84,15 +84,15 @@ def draw_sparkline(
 
     With `from_zero`, only 0 gets the lowest bar, so that a single drop rate or a small one stands out.
     """
-    stretch = (until - since).total_seconds() / width
+    cell_seconds = (until - since).total_seconds() / width
     cells: list[list[float]] = [[] for _ in range(width)]
     for point in points:
-        at = int(((point.at - since).total_seconds() + point.step / 2) / stretch) if stretch > 0 else 0
-        if 0 <= at <= width:
-            cells[min(at, width - 1)].append(point.mean)
+        index = int(((point.at - since).total_seconds() + point.step / 2) / cell_seconds) if cell_seconds > 0 else 0
+        if 0 <= index <= width:
+            cells[min(index, width - 1)].append(point.mean)
     values = [sum(cell) / len(cell) if cell else None for cell in cells]
-    known = [value for value in values if value is not None]
-    low, high = min(known, default=0.0), max(known, default=0.0)
+    present = [value for value in values if value is not None]
+    low, high = min(present, default=0.0), max(present, default=0.0)
     low = min(low, 0.0) if from_zero else low
 
     def draw(value: float) -> str:
@@ -102,34 +102,34 @@ def draw_sparkline(
     return "".join(GAP if value is None else draw(value) for value in values)
 
 
-def host_document(past: HostHistory, found: Sequence[MeasureHistory]) -> Mapping[str, Any]:
+def host_document(history: HostHistory, histories: Sequence[MeasureHistory]) -> Mapping[str, Any]:
     return {
-        "host": past.host,
-        "since": past.since.isoformat(timespec="seconds"),
-        "until": past.until.isoformat(timespec="seconds"),
-        "measures": [_measure_document(series) for series in found],
-        "faults": [_fault_document(fault) for fault in past.faults],
-        "events": [event.model_dump(mode="json", include=_EVENT_FIELDS) for event in past.events],
+        "host": history.host,
+        "since": history.since.isoformat(timespec="seconds"),
+        "until": history.until.isoformat(timespec="seconds"),
+        "measures": [_measure_document(series) for series in histories],
+        "faults": [_fault_document(fault) for fault in history.faults],
+        "events": [event.model_dump(mode="json", include=_EVENT_FIELDS) for event in history.events],
     }
 
 
 def _measure_document(series: MeasureHistory) -> Mapping[str, Any]:
-    curve, ahead = series.curve, series.ahead
-    name, place = split_measure_key(curve.key)
+    curve, forecast = series.curve, series.forecast
+    name, scope = split_measure_key(curve.key)
     return {
         "id": name,
-        "scope": dict(place),
+        "scope": dict(scope),
         "title": curve.title,
         "unit": curve.unit,
         "limit": series.limit,
         "per_hour": series.rate * 3600,
         "forecast": None
-        if ahead is None
+        if forecast is None
         else {
-            "confidence": ahead.confidence.value,
-            "why": ahead.why,
-            "soonest_seconds": ahead.soonest,
-            "latest_seconds": ahead.latest,
+            "confidence": forecast.confidence.value,
+            "why": forecast.reason,
+            "soonest_seconds": forecast.soonest,
+            "latest_seconds": forecast.latest,
         },
         "points": [
             [point.at.isoformat(timespec="seconds"), point.step, point.low, point.mean, point.high]

@@ -10,7 +10,7 @@ from bot.core.report.measure import Measure
 from bot.core.report.report import HostReport
 from bot.core.trends.forecast import forecast_limit
 from bot.core.trends.history import Point, TrendHistory
-from bot.core.trends.limits_ahead import measures_to_forecast, with_current_value
+from bot.core.trends.limit_forecasts import measures_to_forecast, with_current_value
 from bot.core.trends.outlook import MovedMeasure
 
 DAY = timedelta(days=1)
@@ -21,36 +21,38 @@ MAX_POINTS = 96
 
 
 def find_moved_measures(
-    hosts: Iterable[HostReport], past: TrendHistory, now: datetime, horizon: int
+    hosts: Iterable[HostReport], history: TrendHistory, now: datetime, horizon: int
 ) -> tuple[MovedMeasure, ...]:
-    found = [
-        (abs(measure.value - before) / measure.limit, (host.host, measure, known, before))
+    candidates = [
+        (abs(measure.value - before) / measure.limit, (host.host, measure, series, before))
         for host in hosts
         for measure in measures_to_forecast(host)
         if measure.limit is not None
-        and (known := past.series.get((host.host, measure.key), ()))
-        and (before := _usual_value(known, now)) is not None
+        and (series := history.series.get((host.host, measure.key), ()))
+        and (before := _daily_median(series, now)) is not None
         and abs(measure.value - before) >= MIN_CHANGE * measure.limit
     ]
-    furthest = nlargest(MAX_MOVED, found, key=itemgetter(0))  # forecasts are slow: make them only for these
-    return tuple(_make_moved_measure(*place, now, horizon) for _, place in furthest)
+    largest = nlargest(MAX_MOVED, candidates, key=itemgetter(0))  # forecasts are slow: make them only for these
+    return tuple(_make_moved_measure(*candidate, now, horizon) for _, candidate in largest)
 
 
-def choose_furthest(moved: Iterable[MovedMeasure]) -> tuple[MovedMeasure, ...]:
-    return tuple(nlargest(MAX_MOVED, moved, key=lambda one: abs(one.now - one.before) / (one.limit or 1)))
+def choose_largest_moves(moved: Iterable[MovedMeasure]) -> tuple[MovedMeasure, ...]:
+    return tuple(
+        nlargest(MAX_MOVED, moved, key=lambda measure: abs(measure.now - measure.before) / (measure.limit or 1))
+    )
 
 
-def _usual_value(known: Sequence[Point], now: datetime) -> float | None:
-    values = [point.mean for point in known if now - DAY <= point.at < now]
+def _daily_median(series: Sequence[Point], now: datetime) -> float | None:
+    values = [point.mean for point in series if now - DAY <= point.at < now]
     return median(values) if values else None
 
 
 def _make_moved_measure(  # noqa: PLR0917
-    host: str, measure: Measure, known: Sequence[Point], before: float, now: datetime, horizon: int
+    host: str, measure: Measure, series: Sequence[Point], before: float, now: datetime, horizon: int
 ) -> MovedMeasure:
-    points = with_current_value(measure, known, now)
+    points = with_current_value(measure, series, now)
     until = now + timedelta(seconds=horizon)
-    ahead = forecast_limit(points, measure.limit, now).outlook(now, until) if measure.limit is not None else None
+    outlook = forecast_limit(points, measure.limit, now).outlook(now, until) if measure.limit is not None else None
     return MovedMeasure(
         host=host,
         key=measure.key,
@@ -60,5 +62,5 @@ def _make_moved_measure(  # noqa: PLR0917
         now=measure.value,
         limit=measure.limit,
         points=tuple((point.at, point.mean) for point in points[-MAX_POINTS:]),
-        outlook=ahead,
+        outlook=outlook,
     )

@@ -7,14 +7,14 @@ from dataclasses import dataclass, field
 from math import inf, isfinite
 from typing import Any
 
-from bot.core.diagnosis.kernel_settings import same_value
+from bot.core.diagnosis.kernel_settings import is_same_value
 from bot.core.numbers import format_number
 from bot.core.report.fingerprint import compute_fingerprint
 from bot.core.report.measure import Measure, format_scope, make_measure_key
 from bot.core.report.report import Finding, HostReport, Severity
 from bot.core.text import format_count, format_first_names
 from bot.core.trends.drift import AppliedSetting
-from bot.core.trends.finding_kinds import DIFFERS, OUTLIER, PLAYBOOK_NAMES, make_trend_finding
+from bot.core.trends.finding_kinds import OUTLIER, PLAYBOOK_NAMES, SETTING_DIFFERS, make_trend_finding
 from bot.core.trends.history import Baseline
 from bot.core.visit.probe import Unknown
 
@@ -24,7 +24,7 @@ OUTLIER_FACTOR = 10.0
 """An outlier has at least this many times the value of its peers, or of its own baseline."""
 MIN_SPREADS_APART = 6.0
 """An outlier is also at least this many times the peers' spread away from their median."""
-USUAL_FACTOR = 1.5
+BASELINE_FACTOR = 1.5
 """Up to this many times the upper end of its own baseline, a host is not an outlier."""
 MAJORITY = 0.8
 """The share of a role that must agree on a setting before another value is reported. If more than the remaining share,
@@ -46,32 +46,32 @@ def group_by_role(hosts: Sequence[HostReport], roles: Mapping[str, str]) -> Mapp
     return groups
 
 
-def compare_measures(role: str, group: Sequence[HostReport], norms: Sequence[Baseline]) -> Iterator[HostComparison]:
+def compare_measures(role: str, group: Sequence[HostReport], baselines: Sequence[Baseline]) -> Iterator[HostComparison]:
     """Findings for hosts at ten times their peers' value and above their own baseline; undecided if many are."""
-    learnt = {(norm.subject, norm.key): norm for norm in norms}
+    by_subject = {(baseline.subject, baseline.key): baseline for baseline in baselines}
     values: dict[str, list[float]] = {}
     notable: dict[str, list[tuple[str, Measure]]] = {}
     for host in group:
         for measure in host.measures:
             key = measure.key
             values.setdefault(key, []).append(measure.value)
-            here = notable.setdefault(key, [])
+            key_values = notable.setdefault(key, [])
             if measure.value > 0 and measure.value >= _notable_value(measure):
-                here.append((host.host, measure))
-    for key, found in notable.items():
-        peers = _PeerValues(sorted(values[key]), sorted(measure.value for _, measure in found))
-        for name, measure in found:
-            own = learnt.get((f"host:{name}", key))
-            if own is None and measure.container_id:
+                key_values.append((host.host, measure))
+    for key, candidates in notable.items():
+        peers = _PeerValues(sorted(values[key]), sorted(measure.value for _, measure in candidates))
+        for name, measure in candidates:
+            host_baseline = by_subject.get((f"host:{name}", key))
+            if host_baseline is None and measure.container_id:
                 by_id = make_measure_key(measure.id, {**measure.scope, "namespace": measure.container_id})
-                own = learnt.get((f"host:{name}", by_id))
-            if own is not None and measure.value <= USUAL_FACTOR * own.high:
+                host_baseline = by_subject.get((f"host:{name}", by_id))
+            if host_baseline is not None and measure.value <= BASELINE_FACTOR * host_baseline.high:
                 continue
-            held = _compare_value(measure, peers, role, learnt.get((f"role:{role}", key)), own)
-            if isinstance(held, Unknown):
-                yield name, compute_fingerprint(measure.playbook, OUTLIER, name, _locate_measure(measure))
-            elif held is not None:
-                yield name, _outlier_finding(name, measure, role, *held)
+            reference = _compare_value(measure, peers, role, by_subject.get((f"role:{role}", key)), host_baseline)
+            if isinstance(reference, Unknown):
+                yield name, compute_fingerprint(measure.playbook, OUTLIER, name, _measure_scope(measure))
+            elif reference is not None:
+                yield name, _outlier_finding(name, measure, role, *reference)
 
 
 def _notable_value(measure: Measure) -> float:
@@ -87,18 +87,18 @@ class _PeerValues:
     _distances: dict[float, Sequence[float]] = field(default_factory=dict)
     """Sorted distances, by the median they are measured from. There are at most three medians for any role size."""
 
-    def spread_around(self, middle: float, value: float) -> float:
-        if middle not in self._distances:
-            self._distances[middle] = sorted(abs(other - middle) for other in self.ordered)
-        return _SCALE * _median_without(self._distances[middle], value - middle)
+    def spread_around(self, peer_median: float, value: float) -> float:
+        if peer_median not in self._distances:
+            self._distances[peer_median] = sorted(abs(other - peer_median) for other in self.ordered)
+        return _SCALE * _median_without(self._distances[peer_median], value - peer_median)
 
-    def are_of_two_kinds(self, least: float) -> bool:
-        above = len(self.notable) - bisect_left(self.notable, least)
+    def is_bimodal(self, threshold: float) -> bool:
+        above = len(self.notable) - bisect_left(self.notable, threshold)
         return above > MIN_PEERS and len(self.ordered) - above < MAJORITY * len(self.ordered)
 
 
 def _compare_value(
-    measure: Measure, values: _PeerValues, role: str, usual: Baseline | None, own: Baseline | None
+    measure: Measure, values: _PeerValues, role: str, role_baseline: Baseline | None, host_baseline: Baseline | None
 ) -> tuple[float, str] | Unknown | None:
     """Compare a value with the peers, else with the role's baseline, else with the host's own baseline.
 
@@ -108,36 +108,38 @@ def _compare_value(
     """
     value, peers = measure.value, len(values.ordered) - 1
     if peers >= MIN_PEERS:
-        middle = _median_without(values.ordered, value)
-        if value < OUTLIER_FACTOR * middle or value - middle < MIN_SPREADS_APART * values.spread_around(middle, value):
+        peer_median = _median_without(values.ordered, value)
+        if value < OUTLIER_FACTOR * peer_median or value - peer_median < MIN_SPREADS_APART * values.spread_around(
+            peer_median, value
+        ):
             return None
-        if not values.are_of_two_kinds(OUTLIER_FACTOR * middle):
-            return middle, f"the median of its {peers} peers in role {role}"
-        if usual is None and own is None:
+        if not values.is_bimodal(OUTLIER_FACTOR * peer_median):
+            return peer_median, f"the median of its {peers} peers in role {role}"
+        if role_baseline is None and host_baseline is None:
             return Unknown(f"the hosts of role {role} fall into two clusters")
-    if usual is not None:
-        far = value >= OUTLIER_FACTOR * usual.middle and value >= USUAL_FACTOR * usual.high
-        return (usual.middle, f"the baseline median of role {role}") if far else None
-    if own is not None and value >= OUTLIER_FACTOR * own.high:
-        return own.high, "this host's usual maximum"
+    if role_baseline is not None:
+        is_outlier = value >= OUTLIER_FACTOR * role_baseline.middle and value >= BASELINE_FACTOR * role_baseline.high
+        return (role_baseline.middle, f"the baseline median of role {role}") if is_outlier else None
+    if host_baseline is not None and value >= OUTLIER_FACTOR * host_baseline.high:
+        return host_baseline.high, "this host's usual maximum"
     return None
 
 
 def _median_without(ordered: Sequence[float], value: float) -> float:
     """The median of the sorted values without one `value`, which must be among them."""
-    here, left = bisect_left(ordered, value), len(ordered) - 1
-    low, high = (ordered[at + (at >= here)] for at in ((left - 1) // 2, left // 2))
-    return low if left % 2 else (low + high) / 2
+    skipped, remaining = bisect_left(ordered, value), len(ordered) - 1
+    low, high = (ordered[index + (index >= skipped)] for index in ((remaining - 1) // 2, remaining // 2))
+    return low if remaining % 2 else (low + high) / 2
 
 
-def _locate_measure(measure: Measure) -> Mapping[str, Any]:
+def _measure_scope(measure: Measure) -> Mapping[str, Any]:
     return {"measure": measure.id, **measure.scope}
 
 
-def _outlier_finding(host: str, measure: Measure, role: str, ordinary: float, whose: str) -> Finding:
-    place = format_scope(measure.scope)
-    times = measure.value / ordinary if ordinary > 0 else inf
-    said = f"{format_number(times)} times" if isfinite(times) else "far above"
+def _outlier_finding(host: str, measure: Measure, role: str, reference: float, reference_label: str) -> Finding:
+    scope_text = format_scope(measure.scope)
+    ratio = measure.value / reference if reference > 0 else inf
+    ratio_text = f"{format_number(ratio)} times" if isfinite(ratio) else "far above"
     name = measure.title or measure.id
     return make_trend_finding(
         OUTLIER,
@@ -145,16 +147,16 @@ def _outlier_finding(host: str, measure: Measure, role: str, ordinary: float, wh
         title="Host is an outlier in its role",
         severity=Severity.WARNING,
         playbook=measure.playbook,
-        scope=_locate_measure(measure),
-        summary=f"{name}{' of ' + place if place else ''}: {format_number(measure.value)}, "
-        f"{said} {whose} ({format_number(ordinary)})",
+        scope=_measure_scope(measure),
+        summary=f"{name}{' of ' + scope_text if scope_text else ''}: {format_number(measure.value)}, "
+        f"{ratio_text} {reference_label} ({format_number(reference)})",
         cause=f"Hosts in role {role} do the same work, so their values should be similar. This host is either "
         "getting more than its share of traffic (load balancer weights, sticky clients) or leaking. Compare it with "
         "its peers before this causes an outage.",
         evidence={
             "value": measure.value,
-            "ordinary": ordinary,
-            "times": times if isfinite(times) else None,
+            "ordinary": reference,
+            "times": ratio if isfinite(ratio) else None,
             "role": role,
             "unit": measure.unit,
         },
@@ -162,30 +164,40 @@ def _outlier_finding(host: str, measure: Measure, role: str, ordinary: float, wh
 
 
 def find_differing_settings(
-    role: str, group: Sequence[HostReport], deeds: Sequence[AppliedSetting]
+    role: str, group: Sequence[HostReport], applied_settings: Sequence[AppliedSetting]
 ) -> Iterator[HostFinding]:
-    for name, found in compare_settings(role, group, deeds):
-        if isinstance(found, Finding):
-            yield name, found
+    for name, result in compare_settings(role, group, applied_settings):
+        if isinstance(result, Finding):
+            yield name, result
 
 
 def compare_settings(
-    role: str, group: Sequence[HostReport], deeds: Sequence[AppliedSetting]
+    role: str, group: Sequence[HostReport], applied_settings: Sequence[AppliedSetting]
 ) -> Iterator[HostComparison]:
     """Findings for hosts whose kernel setting differs from the majority in their role; undecided without a majority."""
     for key in _list_differing_keys(group):
-        have = {host.host: host.settings[key] for host in group if key in host.settings}
-        common, _ = Counter(have.values()).most_common(1)[0]
-        same = {host: None for host, value in have.items() if same_value(key, value, common)}
-        agreed = len(same) >= MIN_PEERS and len(same) >= MAJORITY * len(have)
-        for name, value in have.items():
-            if name in same:
+        values = {host.host: host.settings[key] for host in group if key in host.settings}
+        common, _ = Counter(values.values()).most_common(1)[0]
+        agreeing = {host: None for host, value in values.items() if is_same_value(key, value, common)}
+        has_majority = len(agreeing) >= MIN_PEERS and len(agreeing) >= MAJORITY * len(values)
+        for name, value in values.items():
+            if name in agreeing:
                 continue
-            if not agreed:
-                yield name, compute_fingerprint(PLAYBOOK_NAMES[DIFFERS], DIFFERS, name, _locate_setting(key))
+            if not has_majority:
+                yield (
+                    name,
+                    compute_fingerprint(PLAYBOOK_NAMES[SETTING_DIFFERS], SETTING_DIFFERS, name, _setting_scope(key)),
+                )
             else:
-                applied = next((one for one in deeds if (one.host, one.key, one.value) == (name, key, value)), None)
-                yield name, _differing_setting_finding(name, key, (value, common), (role, tuple(same)), applied)
+                applied = next(
+                    (
+                        setting
+                        for setting in applied_settings
+                        if (setting.host, setting.key, setting.value) == (name, key, value)
+                    ),
+                    None,
+                )
+                yield name, _differing_setting_finding(name, key, (value, common), (role, tuple(agreeing)), applied)
 
 
 def _list_differing_keys(group: Sequence[HostReport]) -> Sequence[str]:
@@ -197,34 +209,34 @@ def _list_differing_keys(group: Sequence[HostReport]) -> Sequence[str]:
     return [key for key in first if key in differing]
 
 
-def _locate_setting(key: str) -> Mapping[str, Any]:
-    where, _, name = key.rpartition(" ")
-    return {"namespace": where, "setting": name}
+def _setting_scope(key: str) -> Mapping[str, Any]:
+    namespace, _, name = key.rpartition(" ")
+    return {"namespace": namespace, "setting": name}
 
 
 def _differing_setting_finding(
     host: str, key: str, values: tuple[str, str], peers: tuple[str, Sequence[str]], applied: AppliedSetting | None
 ) -> Finding:
-    where, _, name = key.rpartition(" ")
-    (mine, theirs), (role, same) = values, peers
-    who = (
+    namespace, _, name = key.rpartition(" ")
+    (host_value, peer_value), (role, agreeing) = values, peers
+    attribution = (
         f"netdiag set it in change {applied.change}, requested by {applied.requester}."
         if applied
         else "Likely causes are an older image, a missing or extra file in /etc/sysctl.d, or a manual change."
     )
     return make_trend_finding(
-        DIFFERS,
+        SETTING_DIFFERS,
         host,
         title="Kernel setting differs from its peers",
         severity=Severity.WARNING,
-        scope=_locate_setting(key),
-        summary=f"{name} in {where} is {mine}; {format_count(len(same), 'peer')} in role {role} have {theirs}",
-        cause=f"With a different setting, this host can fail in ways that its peers do not. {who} Decide which value "
+        scope=_setting_scope(key),
+        summary=f"{name} in {namespace} is {host_value}; {format_count(len(agreeing), 'peer')} in role {role} have {peer_value}",
+        cause=f"With a different setting, this host can fail in ways that its peers do not. {attribution} Decide which value "
         "is right, and use it on all hosts.",
         evidence={
-            "value": mine,
-            "peers_have": theirs,
-            "peers": format_first_names(same, 8),
+            "value": host_value,
+            "peers_have": peer_value,
+            "peers": format_first_names(agreeing, 8),
             "role": role,
             "change": applied.change if applied else "",
         },

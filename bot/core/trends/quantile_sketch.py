@@ -25,14 +25,14 @@ WeightedValue = tuple[float, float]
 
 @dataclass(slots=True)
 class QuantileSketch:
-    """The values of one measure over many hosts. `full` and `room` are the sizes of the layers."""
+    """The values of one measure over many hosts. `first_layer_size` and `layer_size` are the sizes of the layers."""
 
-    full: int = FIRST_LAYER_SIZE
-    room: int = LAYER_SIZE
+    first_layer_size: int = FIRST_LAYER_SIZE
+    layer_size: int = LAYER_SIZE
     count: int = 0
     points: int = 0
     hosts: int = 0
-    doubt: float = 0.0
+    max_rank_error: float = 0.0
     """Maximum error of a quantile's rank, as a weight."""
     _first: datetime | None = None
     _until: datetime | None = None
@@ -40,10 +40,10 @@ class QuantileSketch:
     _weights: "array[float]" = field(default_factory=lambda: array("d"))
     _layers: "list[tuple[array[float], float] | None]" = field(default_factory=list)
     """Sorted values and the weight of each value; None for an empty layer."""
-    _up: int = 0
+    _offset_bits: int = 0
     """One bit per layer: the direction of its last offset."""
 
-    def take(self, points: Sequence[Point]) -> None:
+    def add_points(self, points: Sequence[Point]) -> None:
         self.hosts += 1
         self.points += len(points)
         for point in points:
@@ -54,11 +54,11 @@ class QuantileSketch:
             for value, weight in weigh_point(point):
                 self._values.append(value)
                 self._weights.append(weight)
-            if len(self._values) >= self.full:
+            if len(self._values) >= self.first_layer_size:
                 self._compact()
 
     @property
-    def apart(self) -> timedelta:
+    def time_span(self) -> timedelta:
         return self._until - self._first if self._until and self._first else timedelta(0)
 
     def quantiles(self, shares: Sequence[float]) -> tuple[float, ...]:
@@ -71,25 +71,25 @@ class QuantileSketch:
                 yield from ((value, layer[1]) for value in layer[0])
 
     def _compact(self) -> None:
-        made = self._make_layer(0, sorted(zip(self._values, self._weights, strict=True)))
+        compacted = self._make_layer(0, sorted(zip(self._values, self._weights, strict=True)))
         self._values, self._weights = array("d"), array("d")
         for number, layer in enumerate(self._layers, 1):
             if layer is None:
-                self._layers[number - 1] = made
+                self._layers[number - 1] = compacted
                 return
-            both = [(value, one[1]) for one in (made, layer) for value in one[0]]
-            self._layers[number - 1], made = None, self._make_layer(number, sorted(both))
-        self._layers.append(made)
+            merged = [(value, item[1]) for item in (compacted, layer) for value in item[0]]
+            self._layers[number - 1], compacted = None, self._make_layer(number, sorted(merged))
+        self._layers.append(compacted)
 
     def _make_layer(self, layer: int, ordered: Sequence[WeightedValue]) -> tuple["array[float]", float]:
         total = sum(weight for _, weight in ordered)
         # With two values of equal weight, the middle gives the lower one and a point just above it the higher one.
         # Alternate between them; otherwise all values would drift downwards from layer to layer.
-        self._up ^= 1 << layer
-        tilt = SHARE_OFFSET if self._up >> layer & 1 else -SHARE_OFFSET
-        self.doubt += total / self.room * (0.5 + SHARE_OFFSET)
-        middles = [(number + 0.5 + tilt) / self.room for number in range(self.room)]
-        return array("d", weighted_quantiles(ordered, middles)), total / self.room
+        self._offset_bits ^= 1 << layer
+        offset = SHARE_OFFSET if self._offset_bits >> layer & 1 else -SHARE_OFFSET
+        self.max_rank_error += total / self.layer_size * (0.5 + SHARE_OFFSET)
+        middles = [(number + 0.5 + offset) / self.layer_size for number in range(self.layer_size)]
+        return array("d", weighted_quantiles(ordered, middles)), total / self.layer_size
 
 
 def weigh_point(point: Point) -> Sequence[WeightedValue]:

@@ -68,14 +68,14 @@ def is_workload(key: str) -> bool:
     return "namespace" in scope and scope != {"namespace": "host"}
 
 
-def find_removed_series(newest: Mapping[str, datetime], keep: Retention) -> list[str]:
+def find_removed_series(newest: Mapping[str, datetime], retention: Retention) -> list[str]:
     """Of one host's series, given by key with the time of their last value, those whose container is gone.
 
     Ages count from the host's last value, so that a host that was not checked for a while keeps its history.
     """
     namespaces = {key: str(split_measure_key(key)[1].get("namespace", "host")) for key in newest}
-    cut = max(newest.values(), default=EPOCH) - timedelta(seconds=keep.removed)
-    present = {"host", *(namespaces[key] for key, at in newest.items() if at >= cut)}
+    cutoff = max(newest.values(), default=EPOCH) - timedelta(seconds=retention.removed)
+    present = {"host", *(namespaces[key] for key, at in newest.items() if at >= cutoff)}
     return [key for key, namespace in namespaces.items() if namespace not in present]
 
 
@@ -103,10 +103,10 @@ def downsample_points(points: Iterable[Point], step: int) -> list[Point]:
 
 def visit_points(host: "HostReport", at: datetime) -> Mapping[str, Point]:
     """The finite measures of one visit as points, by key. Measures with the same key are merged."""
-    found: dict[str, list[Point]] = {}
+    by_key: dict[str, list[Point]] = {}
     for measure in host.measures:
         if math.isfinite(measure.value):
             limit = measure.limit if measure.limit is not None and math.isfinite(measure.limit) else None
             value = measure.value
-            found.setdefault(measure.key, []).append(Point(at, 0, 1, value, value, value, limit))
-    return {key: points[0] if len(points) == 1 else merge_points(points, at, 0) for key, points in found.items()}
+            by_key.setdefault(measure.key, []).append(Point(at, 0, 1, value, value, value, limit))
+    return {key: points[0] if len(points) == 1 else merge_points(points, at, 0) for key, points in by_key.items()}

@@ -26,7 +26,7 @@ _SCALE = 1.4826
 class Slope:
     """A line through samples: `rate` per second with its 95 % interval `low` to `high`, and its value `level` now.
 
-    `sure` is Kendall's z: how far the order of the samples is from random, in standard deviations; it is negative if
+    `kendall_z` is Kendall's z: how far the order of the samples is from random, in standard deviations; it is negative if
     they fall. `noise` is the typical distance of a sample from the line. `span` is the time covered, in seconds.
     """
 
@@ -34,7 +34,7 @@ class Slope:
     low: float
     high: float
     level: float
-    sure: float
+    kendall_z: float
     noise: float
     span: float
     count: int
@@ -42,31 +42,31 @@ class Slope:
 
 def fit_slope(samples: Sequence[Sample]) -> Slope | None:
     """Fit a line to the samples, oldest first. None if there are fewer than three, or if all have the same time."""
-    few = thin_samples(samples)
-    pairs = sorted((y2 - y1) / (x2 - x1) for (x1, y1), (x2, y2) in combinations(few, 2) if x2 > x1)
-    if len(few) < MIN_SAMPLES or not pairs:
+    thinned = thin_samples(samples)
+    slopes = sorted((y2 - y1) / (x2 - x1) for (x1, y1), (x2, y2) in combinations(thinned, 2) if x2 > x1)
+    if len(thinned) < MIN_SAMPLES or not slopes:
         return None
-    size = len(few)
+    size = len(thinned)
     spread = math.sqrt(size * (size - 1) * (2 * size + 5) / 18)
-    order = sum((pair > 0) - (pair < 0) for pair in pairs)
-    outer = max(0, int((len(pairs) - _Z * spread) / 2))
-    rate = median(pairs)
-    level = median(y - rate * x for x, y in few)
+    kendall_s = sum((slope > 0) - (slope < 0) for slope in slopes)
+    tail_index = max(0, int((len(slopes) - _Z * spread) / 2))
+    rate = median(slopes)
+    level = median(y - rate * x for x, y in thinned)
     return Slope(
         rate=rate,
-        low=pairs[outer],
-        high=pairs[-1 - outer],
+        low=slopes[tail_index],
+        high=slopes[-1 - tail_index],
         level=level,
-        sure=(order - (order > 0) + (order < 0)) / spread,
-        noise=_SCALE * median(abs(y - level - rate * x) for x, y in few),
+        kendall_z=(kendall_s - (kendall_s > 0) + (kendall_s < 0)) / spread,
+        noise=_SCALE * median(abs(y - level - rate * x) for x, y in thinned),
         span=samples[-1][0] - samples[0][0],
         count=len(samples),
     )
 
 
-def thin_samples(samples: Sequence[Sample], most: int = MAX_SAMPLES) -> Sequence[Sample]:
-    if len(samples) <= most:
+def thin_samples(samples: Sequence[Sample], limit: int = MAX_SAMPLES) -> Sequence[Sample]:
+    if len(samples) <= limit:
         return samples
-    edges = [number * len(samples) // most for number in range(most + 1)]
+    edges = [number * len(samples) // limit for number in range(limit + 1)]
     groups = [samples[start:end] for start, end in pairwise(edges)]
     return [(median(x for x, _ in group), median(y for _, y in group)) for group in groups]

@@ -11,16 +11,16 @@ from typing import ClassVar, Self
 from bot.core.visit.probe import Facts
 
 Totals = Mapping[str, Mapping[str, int]]
-"""Counters by item and name. An item is a namespace id, optionally followed by a space and a name (`name_item`)."""
+"""Counters by item and name. An item is a namespace id, optionally followed by a space and a name (`make_item_key`)."""
 
-MACHINE = "-"
+HOST_WIDE = "-"
 """Takes the place of the namespace id for counters that only a reboot or their own removal resets."""
 
-_WORD = 1 << 32
-_NEAR = 1 << 28
+_WRAP_32 = 1 << 32
+_WRAP_MARGIN = 1 << 28
 
 
-def name_item(netns: str, *parts: object) -> str:
+def make_item_key(netns: str, *parts: object) -> str:
     return " ".join((netns, *map(str, parts)))
 
 
@@ -36,7 +36,7 @@ class Increase:
     items: Totals
 
     def compute_rates(self, item: str) -> dict[str, float]:
-        return {name: grown / self.seconds for name, grown in self.items[item].items()}
+        return {name: increase / self.seconds for name, increase in self.items[item].items()}
 
 
 class CounterFacts(Facts):
@@ -49,14 +49,14 @@ class CounterFacts(Facts):
         """The totals at the end of the visit."""
         raise NotImplementedError
 
-    def restate(self, increase: Increase) -> Self:
+    def with_increase(self, increase: Increase) -> Self:
         """The same facts, with every increase and rate taken over the time since an earlier visit."""
         raise NotImplementedError
 
 
 def subtract_counter(now: int, before: int) -> int | None:
     """The increase of a counter, allowing for a wrap at 32 bits. None if it fell for another reason."""
-    grown = now - before
-    if grown < 0 and _WORD - _NEAR <= before < _WORD and now < _NEAR:
-        return grown + _WORD
-    return grown if grown >= 0 else None
+    increase = now - before
+    if increase < 0 and _WRAP_32 - _WRAP_MARGIN <= before < _WRAP_32 and now < _WRAP_MARGIN:
+        return increase + _WRAP_32
+    return increase if increase >= 0 else None

@@ -8,36 +8,36 @@ r"""Protects process, file and interface names in a host's output from two kinds
 import re
 from collections.abc import Iterator
 
-from bot.core.text import keep_one_line_per_break
+from bot.core.text import escape_false_breaks
 
 _ONE_LINE_FILE = re.compile(r"/proc/[0-9]{1,10}/(?:task/[0-9]{1,10}/)?(?:stat|comm):")
 _TWO_STATS, _TWO_COMMS = (
     re.compile(rf"(/proc/[0-9]++/(?:task/[0-9]++/)?{name}:)[^\n]*+\n\1") for name in ("stat", "comm")
 )
 """Two consecutive lines from the same such file, which is the only place where a name can contain a line break."""
-_ALL_OF_STAT = re.compile(r"\) [A-Za-z](?: -?[0-9]{1,20}){20}")
+_COMPLETE_STAT = re.compile(r"\) [A-Za-z](?: -?[0-9]{1,20}){20}")
 """Longer than any process name, so that a name cannot be mistaken for the end of the line."""
 
 
-def keep_names_whole(text: str, *, plain: bool = False) -> str:
-    """Repair names that contain line breaks. `plain` says that `keep_one_line_per_break` would change nothing."""
-    text = text if plain else keep_one_line_per_break(text)
+def repair_split_names(text: str, *, is_clean: bool = False) -> str:
+    """Repair names that contain line breaks. `is_clean` says that `escape_false_breaks` would change nothing."""
+    text = text if is_clean else escape_false_breaks(text)
     if ("/stat:" in text and _TWO_STATS.search(text)) or ("/comm:" in text and _TWO_COMMS.search(text)):
         return "\n".join(_join_broken_lines(text))
     return text
 
 
 def _join_broken_lines(text: str) -> Iterator[str]:
-    file, held = "", ""
+    file, pending = "", ""
     for line in text.split("\n"):
-        found = _ONE_LINE_FILE.match(line)
-        if found and found[0] == file and not _ALL_OF_STAT.search(held):
-            held = f"{held.rstrip(chr(13))} {line[found.end() :]}"
+        match = _ONE_LINE_FILE.match(line)
+        if match and match[0] == file and not _COMPLETE_STAT.search(pending):
+            pending = f"{pending.rstrip(chr(13))} {line[match.end() :]}"
             continue
         if file:
-            yield held
-        file, held = (found[0], line) if found else ("", "")
-        if not found:
+            yield pending
+        file, pending = (match[0], line) if match else ("", "")
+        if not match:
             yield line
     if file:
-        yield held
+        yield pending

@@ -9,8 +9,8 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from bot.core.text import keep_one_line_per_break, sanitize_text
-from bot.core.visit.names import keep_names_whole
+from bot.core.text import escape_false_breaks, sanitize_text
+from bot.core.visit.names import repair_split_names
 from bot.core.visit.probe import (
     Facts,
     JoinedFacts,
@@ -30,36 +30,36 @@ _Title = tuple[bytes, ...]
 """The fields of a marker that identify its section: the probe and the sample."""
 _Section = tuple[float, float, bytes, bytes]
 """The host's uptime at its start and end, its text, and the exit status and errors from its end marker."""
-_FINE = (b"0", b"0\n")
-_SIGNALLED = 128  # a shell adds it to the signal that ended a command
+_SUCCESS_STATUSES = (b"0", b"0\n")
+_SIGNAL_BASE = 128  # a shell adds it to the signal that ended a command
 
 
 @dataclass(frozen=True, slots=True)
 class VisitOutput:
-    """Each probe's readings by sample, whether the program ran to its end, and if not, why (`broken_off`)."""
+    """Each probe's readings by sample, whether the program ran to its end, and if not, why (`abort_reason`)."""
 
     readings: Mapping[str, Mapping[int, Reading]]
     ended: bool
-    broken_off: str = "the visit ended early"
-    plain: bool = False
-    """Whether `keep_one_line_per_break` is known to leave every text unchanged."""
+    abort_reason: str = "the visit ended early"
+    is_clean: bool = False
+    """Whether `escape_false_breaks` is known to leave every text unchanged."""
 
 
 def split_sections(
-    stdout: bytes, probes: Sequence[Probe[Any]], *, nonce: str, asked: tuple[float, float] | None = None
+    stdout: bytes, probes: Sequence[Probe[Any]], *, nonce: str, visit_span: tuple[float, float] | None = None
 ) -> VisitOutput:
-    """Split the output at this visit's markers. `asked` is its start and end by the bot's clock. Never raises."""
-    known: Mapping[_Title, tuple[Probe[Any], int]] = {
+    """Split the output at this visit's markers. `visit_span` is its start and end by the bot's clock. Never raises."""
+    expected: Mapping[_Title, tuple[Probe[Any], int]] = {
         (probe.name.encode(), b"%d" % n): (probe, n) for probe in probes for n in sample_numbers(probe)
     }
-    found, ended = _find_sections(stdout, known, nonce)
-    span = _measure_span(found.values(), asked)
+    sections, ended = _find_sections(stdout, expected, nonce)
+    span = _measure_span(sections.values(), visit_span)
     readings: dict[str, dict[int, Reading]] = {}
-    for title, section in found.items():
-        probe, sample = known[title]
+    for title, section in sections.items():
+        probe, sample = expected[title]
         readings.setdefault(probe.name, {})[sample] = _make_reading(probe, section, span)
     text = stdout.decode(errors="replace")
-    return VisitOutput(readings, ended, plain=keep_one_line_per_break(text) is text)
+    return VisitOutput(readings, ended, is_clean=escape_false_breaks(text) is text)
 
 
 def collect_quotes(stdout: bytes, probes: Sequence[Probe[Any]], *, nonce: str) -> tuple[QuotedLine, ...]:
@@ -71,9 +71,9 @@ def collect_quotes(stdout: bytes, probes: Sequence[Probe[Any]], *, nonce: str) -
     return tuple(quote for _, _, text, _ in sections.values() for quote in find_quotes(text))
 
 
-def _find_sections(stdout: bytes, known: Collection[_Title], nonce: str) -> tuple[dict[_Title, _Section], bool]:
+def _find_sections(stdout: bytes, expected: Collection[_Title], nonce: str) -> tuple[dict[_Title, _Section], bool]:
     """Return the first section with each known title, and whether the program ran to its end."""
-    found: dict[_Title, _Section] = {}
+    sections: dict[_Title, _Section] = {}
     ended = False
     opened = closed = b""
     for piece in (b"\n" + stdout).split(f"\n@{nonce}".encode())[1:]:
@@ -84,24 +84,29 @@ def _find_sections(stdout: bytes, known: Collection[_Title], nonce: str) -> tupl
                 closed = piece
             case b"=" if closed:
                 title, section = _parse_section(opened, closed)
-                if title in known:
-                    found.setdefault(title, section)
+                if title in expected:
+                    sections.setdefault(title, section)
                 opened = closed = b""
             case b".":
                 ended = True
             case _:
                 opened = closed = b""
-    return found, ended
+    return sections, ended
 
 
 def _parse_section(opened: bytes, closed: bytes) -> tuple[_Title, _Section]:
     """Parse the text between two markers. Without a title, they are garbled or belong to different sections."""
     try:
         _, name, sample, text = opened.split(b" ", 3)
-        _, again, number, said = closed.split(b" ", 3)
+        _, end_name, number, trailer = closed.split(b" ", 3)
         began, _, text = text.partition(b"\n")
-        ended, _, said = said.partition(b" ")
-        return (name, sample) if name == again and sample == number else (), (float(began), float(ended), text, said)
+        ended, _, trailer = trailer.partition(b" ")
+        return (name, sample) if name == end_name and sample == number else (), (
+            float(began),
+            float(ended),
+            text,
+            trailer,
+        )
     except ValueError:
         return (), (0.0, 0.0, b"", b"")
 
@@ -110,26 +115,26 @@ _Span = tuple[float, float, float, float]
 """The host's uptime at the first section's start and the last one's end, then the visit's by the bot's clock."""
 
 
-def _measure_span(sections: Collection[_Section], asked: tuple[float, float] | None) -> _Span | None:
+def _measure_span(sections: Collection[_Section], visit_span: tuple[float, float] | None) -> _Span | None:
     """None if it is not known, or if the host's clock counted more time than the visit took."""
-    if asked is None or not sections:
+    if visit_span is None or not sections:
         return None
-    first, last = min([one[0] for one in sections]), max([one[1] for one in sections])
-    began, over = asked
-    return (first, last, began, over) if 0 <= last - first <= over - began else None
+    first, last = min([section[0] for section in sections]), max([section[1] for section in sections])
+    began, visit_end = visit_span
+    return (first, last, began, visit_end) if 0 <= last - first <= visit_end - began else None
 
 
 def _make_reading(probe: Probe[Any], section: _Section, span: _Span | None) -> Reading:
-    began, ended, text, said = section
-    asked = None
+    began, ended, text, trailer = section
+    time_bounds = None
     if span:
-        first, last, start, over = span
-        asked = start + (began - first), over - (last - ended)  # the earliest start and the latest end
+        first, last, start, visit_end = span
+        time_bounds = start + (began - first), visit_end - (last - ended)  # the earliest start and the latest end
     complete = len(text) < probe.max_bytes
-    reading = Reading(remove_quotes(text).decode(errors="replace"), "", 0, complete, False, began, asked)
-    if said in _FINE:
+    reading = Reading(remove_quotes(text).decode(errors="replace"), "", 0, complete, False, began, time_bounds)
+    if trailer in _SUCCESS_STATUSES:
         return reading
-    head, _, errors = said.partition(b"\n")
+    head, _, errors = trailer.partition(b"\n")
     try:
         status = int(head)
     except ValueError:
@@ -147,71 +152,74 @@ def parse_output(
     nonce: str,
     root: bool,
     root_reason: str = "",
-    asked: tuple[float, float] | None = None,
-    broken_off: str = "",
+    visit_span: tuple[float, float] | None = None,
+    abort_reason: str = "",
 ) -> Mapping[str, ProbeOutcome]:
     """The outcome of each probe: its facts, or why there are none. Never raises, whatever the host printed."""
-    answer = split_sections(stdout, probes, nonce=nonce, asked=asked)
-    if broken_off:
-        answer = replace(answer, broken_off=broken_off)
-    return parse_readings(answer, probes, root=root, root_reason=root_reason)
+    output = split_sections(stdout, probes, nonce=nonce, visit_span=visit_span)
+    if abort_reason:
+        output = replace(output, abort_reason=abort_reason)
+    return parse_readings(output, probes, root=root, root_reason=root_reason)
 
 
 def parse_readings(
-    answer: VisitOutput, probes: Sequence[Probe[Any]], *, root: bool, root_reason: str = ""
+    output: VisitOutput, probes: Sequence[Probe[Any]], *, root: bool, root_reason: str = ""
 ) -> Mapping[str, ProbeOutcome]:
     outcomes: dict[str, ProbeOutcome] = dict.fromkeys((probe.name for probe in probes), ())
-    seen: dict[str, Facts | Unknown] = {}
-    for probe, samples, before in _order_probes(tuple(probes)):
+    joined_facts: dict[str, Facts | Unknown] = {}
+    for probe, samples, dependencies in _order_probes(tuple(probes)):
         if probe.root and not root:
             outcome: ProbeOutcome = Unknown(f"needs root: {root_reason}" if root_reason else "needs root")
         else:
-            outcome = _parse_probe(probe, samples, answer, {other: seen[other] for other in before})
+            outcome = _parse_probe(probe, samples, output, {other: joined_facts[other] for other in dependencies})
         outcomes[probe.name] = outcome
-        seen[probe.name] = outcome if isinstance(outcome, Unknown) else outcome[-1]
+        joined_facts[probe.name] = outcome if isinstance(outcome, Unknown) else outcome[-1]
     return outcomes
 
 
 @lru_cache(maxsize=64)
 def _order_probes(probes: tuple[Probe[Any], ...]) -> tuple[tuple[Probe[Any], Sequence[int], tuple[str, ...]], ...]:
-    asked = {probe.name: probe for probe in probes}
+    by_name = {probe.name: probe for probe in probes}
     needs = {
-        name: tuple(other for other in (*probe.after, *probe.beside) if other in asked) for name, probe in asked.items()
+        name: tuple(other for other in (*probe.after, *probe.optional_after) if other in by_name)
+        for name, probe in by_name.items()
     }
     order = TopologicalSorter(needs).static_order()
-    return tuple((asked[name], sample_numbers(asked[name]), needs[name]) for name in order)
+    return tuple((by_name[name], sample_numbers(by_name[name]), needs[name]) for name in order)
 
 
 def _parse_probe(
-    probe: Probe[Any], samples: Sequence[int], answer: VisitOutput, seen: Mapping[str, Facts | Unknown]
+    probe: Probe[Any], samples: Sequence[int], output: VisitOutput, joined_facts: Mapping[str, Facts | Unknown]
 ) -> ProbeOutcome:
-    found = answer.readings.get(probe.name, {})
+    by_sample = output.readings.get(probe.name, {})
     readings: list[Reading] = []
     for sample in samples:
-        reading = found.get(sample)
+        reading = by_sample.get(sample)
         if reading is None:
-            return Unknown("no answer" if answer.ended else f"no answer: {answer.broken_off}")
+            return Unknown("no answer" if output.ended else f"no answer: {output.abort_reason}")
         if reading.exit_status or reading.timed_out or not reading.complete:
             return Unknown(_explain_failure(probe, reading))
-        text = keep_names_whole(reading.text, plain=answer.plain)
+        text = repair_split_names(reading.text, is_clean=output.is_clean)
         readings.append(reading if text is reading.text else replace(reading, text=text))
-    return _explain_idleness(probe, readings[-1], seen) or _parse_readings(probe, readings, seen)
+    return _explain_skipped(probe, readings[-1], joined_facts) or _parse_readings(probe, readings, joined_facts)
 
 
-def _explain_idleness(probe: Probe[Any], reading: Reading, seen: Mapping[str, Facts | Unknown]) -> Unknown | None:
+def _explain_skipped(
+    probe: Probe[Any], reading: Reading, joined_facts: Mapping[str, Facts | Unknown]
+) -> Unknown | None:
     """Why a skipped probe is unknown: the probe that would have carried its trigger word is unknown."""
     if probe.idle and reading.text.strip() == probe.idle.line:
-        for name, facts in seen.items():
+        for name, facts in joined_facts.items():
             if isinstance(facts, Unknown):
                 return Unknown(sanitize_text(f"{name} is unknown: {facts.reason}"), applies=facts.applies)
     return None
 
 
-def _parse_readings(probe: Probe[Any], readings: Sequence[Reading], seen: JoinedFacts) -> ProbeOutcome:
+def _parse_readings(probe: Probe[Any], readings: Sequence[Reading], joined_facts: JoinedFacts) -> ProbeOutcome:
     try:
         if probe.sampling is Sampling.MOMENTARY:
-            return tuple(probe.parse(readings[: number + 1], seen) for number in range(len(readings)))
-        return (probe.parse(readings, seen),)
+            return tuple(probe.parse(readings[: number + 1], joined_facts) for number in range(len(readings)))
+        return (probe.parse(readings, joined_facts),)
     except NoEvidence as error:
         return Unknown(sanitize_text(str(error)), applies=not isinstance(error, NotApplicable))
     except ParseError as error:
@@ -229,12 +237,12 @@ def _explain_failure(probe: Probe[Any], reading: Reading) -> str:
         return f"timed out after {section_seconds(probe)} s"
     if not reading.complete:
         return f"truncated at {probe.max_bytes} bytes"
-    if _SIGNALLED < reading.exit_status < _SIGNALLED + 65:
-        return f"killed by signal {reading.exit_status - _SIGNALLED}"
+    if _SIGNAL_BASE < reading.exit_status < _SIGNAL_BASE + 65:
+        return f"killed by signal {reading.exit_status - _SIGNAL_BASE}"
     missing = re.search(r"(?:^|[\s:/])([\w.+-]{1,40}): (?:command )?not found", reading.stderr) or re.search(
         r"failed to execute ([\w.+/-]{1,60}): No such file", reading.stderr
     )
     if missing:
         return f"{missing[1]}: not found"
-    said = reading.stderr.strip().splitlines()
-    return sanitize_text(said[-1]) if said else f"exit status {reading.exit_status}"
+    stderr_lines = reading.stderr.strip().splitlines()
+    return sanitize_text(stderr_lines[-1]) if stderr_lines else f"exit status {reading.exit_status}"

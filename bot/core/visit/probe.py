@@ -22,10 +22,10 @@ class PartialFacts(Facts):
     """What could not be read, one reason each. Empty if everything was."""
 
 
-NONE = "what is missing is none"
+NULL_MEANS_ABSENT = "what is missing is none"
 """Marks a field in which null, or a name that is missing, means that there is none: `Annotated[float | None, NONE]`. In
 any other field it means that the evidence is missing."""
-Tally = Annotated[dict[str, int], NONE]
+Tally = Annotated[dict[str, int], NULL_MEANS_ABSENT]
 
 F = TypeVar("F", bound=Facts)
 
@@ -122,21 +122,21 @@ class Gather:
 
     - `files` are paths and shell patterns. `net/NAME` is that file in every network namespace, read through a process
       in it; `pid/NAME` is that file of every process.
-    - `first` are files that are read in the first sample only.
-    - `more` is shell code that prints further lines, each as `PATH:LINE`.
-    - `skips` is an extended regular expression. Lines that match it are hidden from every probe of the sample, in all
+    - `first_sample_files` are files that are read in the first sample only.
+    - `extra_script` is shell code that prints further lines, each as `PATH:LINE`.
+    - `skip_pattern` is an extended regular expression. Lines that match it are hidden from every probe of the sample, in all
       files: it must not match what another probe reads.
     - `awk` defines a function with the probe's name. `bot.core.visit.file_reads` describes what it can use.
-    - `between` are words. If none of them was carried, the samples between the first and the last would find nothing
+    - `resample_triggers` are words. If none of them was carried, the samples between the first and the last would find nothing
       new and are skipped. Without any words they are always taken.
     """
 
     files: tuple[str, ...]
     awk: str
-    first: tuple[str, ...] = ()
-    more: str = ""
-    skips: str = ""
-    between: tuple[str, ...] = ()
+    first_sample_files: tuple[str, ...] = ()
+    extra_script: str = ""
+    skip_pattern: str = ""
+    resample_triggers: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,7 +158,7 @@ class Probe(Generic[F]):
     `inode pid processes` with one process for each network namespace. With a `gather`, its output comes first in the
     section. The script then only runs if the gather function asks for something, which it finds in `$PLAN`. `parse`
     gets one reading (ONCE, LAST), two (COUNTER) or those so far (MOMENTARY), and the facts named in `after`, and those
-    named in `beside` if the visit has them anyway. It raises ParseError.
+    named in `optional_after` if the visit has them anyway. It raises ParseError.
     """
 
     name: str
@@ -175,14 +175,14 @@ class Probe(Generic[F]):
     after: tuple[str, ...] = ()
     gather: Gather | None = None
     idle: Idle | None = None
-    beside: tuple[str, ...] = ()
+    optional_after: tuple[str, ...] = ()
     labels: tuple[str, ...] = ()
     """The probes in `after` that only label this probe's results. Gaps in them do not make it incomplete."""
     watches: bool = False
     """Whether its script keeps running until `$NEXT_SAMPLE`. It then runs after all other probes of its sample."""
     package: str = ""
     """The plugin that provides it, with its version. netdiag sets this when it loads the plugin."""
-    given: tuple[tuple[str, str], ...] = ()
+    parameters: tuple[tuple[str, str], ...] = ()
     """Its parameters in this visit (`bot.core.visit.program.give_parameters`)."""
     quotes_logs: bool = False
     """Whether its script may print quoted log lines (`bot.core.visit.quotes`). Those of other probes are discarded."""

@@ -28,20 +28,20 @@ _NAME = re.compile(r"[a-z][a-z0-9_]*")
 @lru_cache(1_000)
 def find_host_change(script: str) -> str:
     """The first command in a script that would change the host, or ""."""
-    found = _WRITES.search(script)
-    return found[0].strip() if found else ""
+    match = _WRITES.search(script)
+    return match[0].strip() if match else ""
 
 
-def list_probe_faults(probe: Probe[Any]) -> Iterator[str]:
+def list_probe_problems(probe: Probe[Any]) -> Iterator[str]:
     if not _NAME.fullmatch(probe.name):
         yield f'"{probe.name}" is not a valid name: use lower-case letters, digits and _'
     if not probe.question:
         yield "it has no `question`"
-    texts = (probe.script, probe.gather.more, probe.gather.awk) if probe.gather else (probe.script,)
-    if written := find_host_change("\n".join(texts)):
-        yield f"it would change the host: {written}"
+    texts = (probe.script, probe.gather.extra_script, probe.gather.awk) if probe.gather else (probe.script,)
+    if command := find_host_change("\n".join(texts)):
+        yield f"it would change the host: {command}"
     for model in list_models(probe.facts):
-        yield from (f"{model.__name__}.{field} has no docstring" for field in list_mute_fields(model))
+        yield from (f"{model.__name__}.{field} has no docstring" for field in list_undocumented_fields(model))
 
 
 def list_models(model: type[Facts]) -> Iterator[type[Facts]]:
@@ -58,10 +58,10 @@ def list_models(model: type[Facts]) -> Iterator[type[Facts]]:
         todo += get_args(kind)
 
 
-def list_mute_fields(model: type[Facts]) -> Iterator[str]:
+def list_undocumented_fields(model: type[Facts]) -> Iterator[str]:
     """The fields of a model that have no docstring. Raises OSError if there is no source to read."""
-    (written,) = ast.parse(textwrap.dedent(inspect.getsource(model))).body
-    assert isinstance(written, ast.ClassDef)
-    for field, text in pairwise([*written.body, None]):
+    (class_node,) = ast.parse(textwrap.dedent(inspect.getsource(model))).body
+    assert isinstance(class_node, ast.ClassDef)
+    for field, text in pairwise([*class_node.body, None]):
         if isinstance(field, ast.AnnAssign) and not isinstance(text, ast.Expr):
             yield ast.unparse(field.target)

@@ -25,7 +25,7 @@ The environment of a probe's script:
 - `$NEXT_SAMPLE`: for a probe that `watches`, the uptime in hundredths of a second at which the next sample is due; 0 in
   the last sample.
 - `$PLAN`: what the probe's `gather` function asked for.
-- The parameters of the visit (`give_parameters`), such as `$flow_to`.
+- The parameters of the visit (`with_parameters`), such as `$flow_to`.
 - `$VISIT`: pid of the shell that runs the whole program.
 - File descriptor 4: lines written there are in `$CARRY` for all later sections of the visit (64 kB at most), so that a
   later sample can read less than the first. `docs/contributing/host-scripts.md` lists the carried lines.
@@ -42,35 +42,38 @@ from typing import Any
 from bot.core.visit.file_reads import SIZES, SKIP_NOTHING
 from bot.core.visit.probe import SAMPLES, Gather, Probe, Sampling
 from bot.core.visit.scripts import read_script
-from bot.core.visit.shell import GATHER, HEAD, LIB, TRAY
+from bot.core.visit.shell import GATHER, LIB, RUN_BATCH, RUN_VISIT
 from bot.core.visit.unprivileged import UNPRIVILEGED
 
 _SECTION_OVERHEAD = 4_096  # marks and the head of standard error
 _BATCH_SECONDS = 8
 _KILL_SECONDS = 1.5  # seconds that `timeout -k 1` may need beyond its limit
-_PAUSE = 10.0  # seconds for everything without a limit of its own, on a busy host and a slow network
+_OVERHEAD_SECONDS = 10.0  # seconds for everything without a limit of its own, on a busy host and a slow network
 
 
 def with_dependencies(names: Iterable[str], catalog: Mapping[str, Probe[Any]]) -> tuple[Probe[Any], ...]:
     """The named probes and their dependencies (`after`), dependencies first. Raises KeyError for an unknown name."""
     order: dict[str, Probe[Any]] = {}
-    wanted = dict.fromkeys(names)
+    requested = dict.fromkeys(names)
 
-    def add(name: str, above: tuple[str, ...]) -> None:
+    def add(name: str, ancestors: tuple[str, ...]) -> None:
         if name in order:
             return
-        if name in above:
-            raise ValueError(f"probes have a circular dependency: {' > '.join((*above, name))}")
-        for joined in (*catalog[name].after, *(other for other in catalog[name].beside if other in wanted)):
-            add(joined, (*above, name))
+        if name in ancestors:
+            raise ValueError(f"probes have a circular dependency: {' > '.join((*ancestors, name))}")
+        for dependency in (
+            *catalog[name].after,
+            *(other for other in catalog[name].optional_after if other in requested),
+        ):
+            add(dependency, (*ancestors, name))
         order[name] = catalog[name]
 
-    for name in wanted:
+    for name in requested:
         add(name, ())
     return tuple(order.values())
 
 
-KEPT = "#kept\n"
+CACHE_MARKER = "#kept\n"
 """Marks the start of the part of a program that is the same on every visit with these probes. A persistent shell caches
 that part, so it is sent only once."""
 
@@ -85,11 +88,11 @@ def compose_program(probes: Sequence[Probe[Any]], *, nonce: str, window: float =
     if not re.fullmatch(r"[a-z0-9]{20,128}", nonce):
         raise ValueError("a nonce must have 20 to 128 characters from [a-z0-9]")
     exports = "".join(f"export {name}={quote(value)}\n" for name, value in list_parameters(probes).items())
-    return f"(\nmark=@{nonce}\n{exports}{KEPT}{_compose_kept_part(tuple(probes), window)}"
+    return f"(\nmark=@{nonce}\n{exports}{CACHE_MARKER}{_compose_cached_part(tuple(probes), window)}"
 
 
 @lru_cache(maxsize=16)
-def _compose_kept_part(probes: Sequence[Probe[Any]], window: float) -> str:
+def _compose_cached_part(probes: Sequence[Probe[Any]], window: float) -> str:
     return f"{compose_library()}{''.join(map(compose_probe_file, probes))}run_visit {sample_interval(window)}\n)\n"
 
 
@@ -99,7 +102,7 @@ def compose_library() -> str:
     shared = _assign(
         (f"sent_{name}", text) for name, text in {"lib": LIB, "UNPRIVILEGED": UNPRIVILEGED, **GATHER}.items()
     )
-    return f"{shared}batch_lib={quote(TRAY)}\n{HEAD}{schedule}"
+    return f"{shared}batch_lib={quote(RUN_BATCH)}\n{RUN_VISIT}{schedule}"
 
 
 @lru_cache(maxsize=256)
@@ -107,7 +110,7 @@ def compose_probe_file(probe: Probe[Any]) -> str:
     """A probe's code without its parameters, and its call of `add_probe`. A gate host has the same text installed."""
     gather, name = probe.gather or Gather((), ""), probe.name
     # A dozen probes include the same long helper. The library has it, so that it is uploaded only once.
-    script = probe.script.removeprefix(_assign(probe.given)).replace(UNPRIVILEGED, 'eval "$UNPRIVILEGED"\n')
+    script = probe.script.removeprefix(_assign(probe.parameters)).replace(UNPRIVILEGED, 'eval "$UNPRIVILEGED"\n')
     code = {"ask": guarded_script(replace(probe, script=script))}
     if probe.idle:
         code |= {"word": probe.idle.word, "idle": probe.idle.line}
@@ -115,7 +118,7 @@ def compose_probe_file(probe: Probe[Any]) -> str:
         code |= {"awk": gather.awk}
     variables = {f"sent_{kind}_{name}": text for kind, text in code.items()}
     files = dict.fromkeys(gather.files)
-    traits = {"g": probe.gather, "n": _needs_namespaces(probe), "r": probe.root, "s": gather.more == SIZES}
+    traits = {"g": probe.gather, "n": _needs_namespaces(probe), "r": probe.root, "s": gather.extra_script == SIZES}
     traits["a"] = probe.runs_alone
     words = (
         name,
@@ -125,22 +128,31 @@ def compose_probe_file(probe: Probe[Any]) -> str:
         str(probe.max_bytes),
         "".join(letter for letter, has in traits.items() if has) or "-",
         quote(probe.idle.word) if probe.idle else "",
-        *map(" ".join, (gather.between, files, (file for file in dict.fromkeys(gather.first) if file not in files))),
-        gather.skips,
-        gather.more,
+        *map(
+            " ".join,
+            (
+                gather.resample_triggers,
+                files,
+                (file for file in dict.fromkeys(gather.first_sample_files) if file not in files),
+            ),
+        ),
+        gather.skip_pattern,
+        gather.extra_script,
         " ".join(variables),
     )
     return f"{_assign(variables.items())}add_probe {' '.join(map(quote, words))}\n"
 
 
-def give_parameters(probe: Probe[Any], **values: object) -> Probe[Any]:
+def with_parameters(probe: Probe[Any], **values: object) -> Probe[Any]:
     """The probe with parameters, which the visit exports as variables. Its `script` still works on its own."""
-    given = tuple((dict(probe.given) | {name: str(value) for name, value in values.items()}).items())
-    return replace(probe, given=given, script=_assign(given) + probe.script.removeprefix(_assign(probe.given)))
+    parameters = tuple((dict(probe.parameters) | {name: str(value) for name, value in values.items()}).items())
+    return replace(
+        probe, parameters=parameters, script=_assign(parameters) + probe.script.removeprefix(_assign(probe.parameters))
+    )
 
 
 def list_parameters(probes: Sequence[Probe[Any]]) -> Mapping[str, str]:
-    return {name: value for probe in probes for name, value in probe.given}
+    return {name: value for probe in probes for name, value in probe.parameters}
 
 
 def sample_interval(window: float) -> int:
@@ -179,20 +191,20 @@ def _compute_limits(probes: Sequence[Probe[Any]], window: float) -> tuple[float,
     seconds = sum((float(section_seconds(probe)) + _KILL_SECONDS) * len(sample_numbers(probe)) for probe in probes)
     size = sum((probe.max_bytes + _SECTION_OVERHEAD) * len(sample_numbers(probe)) for probe in probes)
     if probes:
-        longest, most = _common_limits(probes, window)
-        seconds, size = seconds + longest + _KILL_SECONDS, size + most
-    return window * 1.5 + _PAUSE + seconds, size + _SECTION_OVERHEAD
+        max_seconds, max_bytes = _batch_limits(probes, window)
+        seconds, size = seconds + max_seconds + _KILL_SECONDS, size + max_bytes
+    return window * 1.5 + _OVERHEAD_SECONDS + seconds, size + _SECTION_OVERHEAD
 
 
-def longest_silence(probes: Sequence[Probe[Any]], window: float = 3.0) -> float:
+def idle_timeout(probes: Sequence[Probe[Any]], window: float = 3.0) -> float:
     """Seconds without output that mean a hang: every section has a time limit, and begins and ends with a mark."""
-    return _compute_silence(tuple(probes), window)
+    return _compute_idle_timeout(tuple(probes), window)
 
 
 @lru_cache(maxsize=16)
-def _compute_silence(probes: Sequence[Probe[Any]], window: float) -> float:
+def _compute_idle_timeout(probes: Sequence[Probe[Any]], window: float) -> float:
     limits = [float(section_seconds(probe)) for probe in probes]
-    return window + max([window + _BATCH_SECONDS, *limits]) + _KILL_SECONDS + _PAUSE
+    return window + max([window + _BATCH_SECONDS, *limits]) + _KILL_SECONDS + _OVERHEAD_SECONDS
 
 
 def _needs_namespaces(probe: Probe[Any]) -> bool:
@@ -210,7 +222,9 @@ def guarded_script(probe: Probe[Any]) -> str:
     return f"case $CARRY in *{word}*) ;; *) echo {line}; exit 0 ;; esac\n{probe.script}"
 
 
-def _common_limits(probes: Sequence[Probe[Any]], window: float) -> tuple[int, int]:
+def _batch_limits(probes: Sequence[Probe[Any]], window: float) -> tuple[int, int]:
     """The batch limits, as in schedule.sh: far more time than usual, and twice the largest output per sample."""
-    longest = max(int(section_seconds(probe)) for probe in probes)
-    return math.ceil(window) + min(_BATCH_SECONDS, 2 * longest), 2 * SAMPLES * max(probe.max_bytes for probe in probes)
+    max_seconds = max(int(section_seconds(probe)) for probe in probes)
+    return math.ceil(window) + min(_BATCH_SECONDS, 2 * max_seconds), 2 * SAMPLES * max(
+        probe.max_bytes for probe in probes
+    )

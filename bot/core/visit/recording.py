@@ -11,13 +11,13 @@ from pydantic import Field, ValidationError
 
 from bot.core.errors import ConfigError
 from bot.core.frozen_model import FrozenModel
-from bot.core.visit.address_stand_ins import AddressStandIns, replace_addresses
-from bot.core.visit.document_stand_ins import replace_documents
-from bot.core.visit.name_stand_ins import NameStandIns, collect_names, compile_names
+from bot.core.visit.address_pseudonyms import AddressPseudonyms, replace_addresses
+from bot.core.visit.document_pseudonyms import replace_documents
+from bot.core.visit.name_pseudonyms import NamePseudonyms, collect_names, compile_names
 from bot.core.visit.output import split_sections
 from bot.core.visit.probe import SAMPLES, Probe, Reading
 
-MAX_FILE = 32_000_000
+MAX_FILE_LENGTH = 32_000_000
 _MAX_DEPTH = 20
 _MAX_ELEMENTS = 200_000
 
@@ -50,14 +50,17 @@ def make_recording(
     host_key: str = "",
 ) -> Recording:
     """Make a recording from the output of a visit that ran `probes` with `nonce`. Probes without output are omitted."""
-    answer = split_sections(stdout, probes, nonce=nonce)
+    output = split_sections(stdout, probes, nonce=nonce)
     return Recording(
         host=host,
         taken=taken,
         root=root,
         root_reason=root_reason,
         host_key=host_key,
-        probes={name: tuple(found[sample] for sample in sorted(found)) for name, found in answer.readings.items()},
+        probes={
+            name: tuple(by_sample[sample] for sample in sorted(by_sample))
+            for name, by_sample in output.readings.items()
+        },
     )
 
 
@@ -70,33 +73,33 @@ def replay_recording(recording: Recording, program: str) -> bytes:
     mark = _MARK.search(program)
     if mark is None:
         raise ValueError("a recording can only replay a visit: this program has no mark")
-    sign = f"\n@{mark[1]}".encode()
+    marker = f"\n@{mark[1]}".encode()
     out: list[bytes] = []
     for name, samples, seconds, size, traits in _PROBE.findall(program):
         readings = recording.probes.get(name, ()) if recording.root or "r" not in traits else ()
-        for turn, sample in enumerate(samples):
-            if (number := _choose_reading(int(sample), turn, len(readings))) is not None:
-                out.append(_render_section(f"{name} {sample}", readings[number], float(seconds), int(size), sign))
-    return b"".join(out) + sign + b".\n"
+        for position, sample in enumerate(samples):
+            if (number := _choose_reading(int(sample), position, len(readings))) is not None:
+                out.append(_render_section(f"{name} {sample}", readings[number], float(seconds), int(size), marker))
+    return b"".join(out) + marker + b".\n"
 
 
-def _choose_reading(sample: int, turn: int, kept: int) -> int | None:
+def _choose_reading(sample: int, position: int, reading_count: int) -> int | None:
     """The index of the reading to replay: the one of the same turn, or the last one for a counter's last sample."""
-    if turn < kept:
-        return turn
-    return kept - 1 if sample == SAMPLES and kept > 1 else None
+    if position < reading_count:
+        return position
+    return reading_count - 1 if sample == SAMPLES and reading_count > 1 else None
 
 
-def _render_section(title: str, reading: Reading, seconds: float, size: int, sign: bytes) -> bytes:
+def _render_section(title: str, reading: Reading, seconds: float, size: int, marker: bytes) -> bytes:
     text = reading.text.encode()
     if not reading.complete:
         text = text.ljust(size)
     end = reading.uptime + (seconds if reading.timed_out else 0.01)
     return b"".join(
         (
-            sign, f"+ {title} {reading.uptime:.2f}\n".encode(), text[:size],
-            sign, f"- {title} {end:.2f} {reading.exit_status}\n{reading.stderr}".encode(),
-            sign, b"=\n",
+            marker, f"+ {title} {reading.uptime:.2f}\n".encode(), text[:size],
+            marker, f"- {title} {end:.2f} {reading.exit_status}\n{reading.stderr}".encode(),
+            marker, b"=\n",
         )
     )  # fmt: skip
 
@@ -118,10 +121,10 @@ _Dumper.add_representer(str, _represent_text)
 
 
 def dump_recording(recording: Recording) -> str:
-    usual = {"stderr": "", "exit_status": 0, "complete": True, "timed_out": False, "asked": None}
+    defaults = {"stderr": "", "exit_status": 0, "complete": True, "timed_out": False, "asked": None}
     document = recording.model_dump(mode="json")
     document["probes"] = {
-        name: [{key: value for key, value in reading.items() if usual.get(key) != value or key not in usual}
+        name: [{key: value for key, value in reading.items() if defaults.get(key) != value or key not in defaults}
                for reading in readings]
         for name, readings in document["probes"].items()
     }  # fmt: skip
@@ -130,8 +133,8 @@ def dump_recording(recording: Recording) -> str:
 
 def load_recording(text: str, file: str = "recording") -> Recording:
     """Read a recording from YAML text. Raises ConfigError as `file:line: message`. Aliases and tags are not allowed."""
-    if len(text) > MAX_FILE:
-        raise ConfigError(f"{file}: the recording is longer than {MAX_FILE} characters")
+    if len(text) > MAX_FILE_LENGTH:
+        raise ConfigError(f"{file}: the recording is longer than {MAX_FILE_LENGTH} characters")
     try:
         depth = 0
         for count, event in enumerate(yaml.parse(text, Loader=yaml.CSafeLoader)):
@@ -147,12 +150,12 @@ def load_recording(text: str, file: str = "recording") -> Recording:
         return Recording.model_validate(yaml.load(text, Loader=_Loader))  # noqa: S506 - a SafeLoader
     except yaml.YAMLError as error:
         mark = error.problem_mark if isinstance(error, yaml.MarkedYAMLError) else None
-        place = f"{file}:{mark.line + 1}" if mark is not None else file
-        raise ConfigError(f"{place}: {getattr(error, 'problem', None) or 'not valid YAML'}") from None
+        location = f"{file}:{mark.line + 1}" if mark is not None else file
+        raise ConfigError(f"{location}: {getattr(error, 'problem', None) or 'not valid YAML'}") from None
     except (ValidationError, RecursionError) as error:
         detail = error.errors()[0] if isinstance(error, ValidationError) else None
-        where = ".".join(str(step) for step in detail["loc"]) if detail else ""
-        raise ConfigError(f"{file}: {where}: {detail['msg'] if detail else 'nested too deeply'}") from None
+        field_path = ".".join(str(step) for step in detail["loc"]) if detail else ""
+        raise ConfigError(f"{file}: {field_path}: {detail['msg'] if detail else 'nested too deeply'}") from None
 
 
 class _Loader(yaml.CSafeLoader):
@@ -183,46 +186,46 @@ def redact_recording(
     unless `processes` is set. Recordings with the same `secret` get the same private addresses.
     """
     texts = [reading.text for readings in recording.probes.values() for reading in readings]
-    whole = "\n".join((*texts, *(reading.stderr for readings in recording.probes.values() for reading in readings)))
-    own = _own_name_pattern(recording)
-    whole = own.sub(name, whole) if own else whole
+    all_text = "\n".join((*texts, *(reading.stderr for readings in recording.probes.values() for reading in readings)))
+    hostname_pattern = _hostname_pattern(recording)
+    all_text = hostname_pattern.sub(name, all_text) if hostname_pattern else all_text
     secret = secret or hashlib.blake2b(recording.model_dump_json().encode()).digest()
-    addresses, names = AddressStandIns.of_text(whole, secret[:32]), NameStandIns()
-    rename = compile_names(collect_names(whole) - {name}, names.replace)
+    addresses, names = AddressPseudonyms.from_text(all_text, secret[:32]), NamePseudonyms()
+    rename = compile_names(collect_names(all_text) - {name}, names.replace)
     commands: dict[str, str] = {}
 
-    def command_of(found: re.Match[str]) -> str:
-        return f"{found[1]} ({commands.setdefault(found[2], f'process-{len(commands) + 1}')}) "
+    def redact_command(match: re.Match[str]) -> str:
+        return f"{match[1]} ({commands.setdefault(match[2], f'process-{len(commands) + 1}')}) "
 
-    def line_of(line: str) -> str:
+    def redact_line(line: str) -> str:
         if line.startswith(_VERSIONS):
             return line
         line = replace_addresses(rename(replace_documents(line, names.replace)), addresses)
-        return _COMMAND.sub(command_of, line) if processes else line
+        return _COMMAND.sub(redact_command, line) if processes else line
 
-    def text_of(text: str) -> str:
+    def redact_text(text: str) -> str:
         text = _BOOT_ID.sub("boot_id=00000000-0000-4000-8000-000000000000", text)
-        text = own.sub(name, text) if own else text
-        return "\n".join(map(line_of, text.split("\n")))
+        text = hostname_pattern.sub(name, text) if hostname_pattern else text
+        return "\n".join(map(redact_line, text.split("\n")))
 
-    def reading_of(reading: Reading) -> Reading:
-        return replace(reading, text=text_of(reading.text), stderr=text_of(reading.stderr), asked=None)
+    def redact_reading(reading: Reading) -> Reading:
+        return replace(reading, text=redact_text(reading.text), stderr=redact_text(reading.stderr), asked=None)
 
     return recording.model_copy(
         update={
             "host": name,
             "host_key": "",
-            "root_reason": text_of(recording.root_reason),
-            "probes": {probe: tuple(map(reading_of, readings)) for probe, readings in recording.probes.items()},
+            "root_reason": redact_text(recording.root_reason),
+            "probes": {probe: tuple(map(redact_reading, readings)) for probe, readings in recording.probes.items()},
         }
     )
 
 
-def _own_name_pattern(recording: Recording) -> "re.Pattern[str] | None":
-    own = {recording.host}
+def _hostname_pattern(recording: Recording) -> "re.Pattern[str] | None":
+    hostnames = {recording.host}
     for reading in recording.probes.get("identity", ()):
-        own |= set(re.findall(r"(?m)^hostname=(\S+)$", reading.text))
-    own |= {full.split(".")[0] for full in own}
+        hostnames |= set(re.findall(r"(?m)^hostname=(\S+)$", reading.text))
+    hostnames |= {full.split(".")[0] for full in hostnames}
     # a name of one or two letters also occurs as part of other texts
-    found = sorted((re.escape(word) for word in own if len(word) > 2), key=len, reverse=True)  # noqa: PLR2004
-    return re.compile(rf"(?<![\w-])(?:{'|'.join(found)})(?![\w-])") if found else None
+    alternatives = sorted((re.escape(word) for word in hostnames if len(word) > 2), key=len, reverse=True)  # noqa: PLR2004
+    return re.compile(rf"(?<![\w-])(?:{'|'.join(alternatives)})(?![\w-])") if alternatives else None

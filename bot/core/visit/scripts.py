@@ -6,14 +6,14 @@ import sys
 from importlib.resources import files
 from shlex import quote
 
-_NOT_SENT = re.compile(r"\A(?:#.*\n)+|^ *# shellcheck .*\n", re.MULTILINE)
+_STRIPPED_COMMENTS = re.compile(r"\A(?:#.*\n)+|^ *# shellcheck .*\n", re.MULTILINE)
 
 
 def read_script(module: str, name: str, **variables: int | str) -> str:
     """The script `name` next to `module`, after assignments of `variables`, without its header and lint directives."""
     text = files(sys.modules[module].__package__ or module).joinpath(name).read_text("utf-8")
     assign = _assign_in_awk if name.endswith(".awk") else _assign_in_shell
-    return "".join(assign(key, value) for key, value in variables.items()) + _NOT_SENT.sub("", text)
+    return "".join(assign(key, value) for key, value in variables.items()) + _STRIPPED_COMMENTS.sub("", text)
 
 
 def _assign_in_shell(name: str, value: int | str) -> str:

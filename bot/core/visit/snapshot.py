@@ -16,9 +16,9 @@ ProbeOutcome = tuple[Facts, ...] | Unknown
 
 @dataclass(frozen=True, slots=True)
 class PreviousVisit:
-    """The visit that a snapshot is compared with. `taken` is by the bot's clock, `seconds_ago` by the host's."""
+    """The visit that a snapshot is compared with. `taken_at` is by the bot's clock, `seconds_ago` by the host's."""
 
-    taken: datetime
+    taken_at: datetime
     seconds_ago: float
 
 
@@ -27,8 +27,8 @@ class Snapshot:
     """The facts of one host from one visit. `taken` is the start by the bot's clock (UTC); `seconds` is the duration.
 
     `host_key` is the SHA256 fingerprint of the host's SSH key ("local" or "replay" for those transports). `expect` is
-    the expected state from the inventory; findings compare the facts with it. `expect_at` has the line of each of its
-    keys. `not_root` says why the visit did not run as root, and how to allow it. `labels` and `groups` are the host's.
+    the expected state from the inventory; findings compare the facts with it. `expect_locations` has the line of each of its
+    keys. `not_root_reason` says why the visit did not run as root, and how to allow it. `labels` and `groups` are the host's.
     """
 
     host: str
@@ -37,8 +37,8 @@ class Snapshot:
     host_key: str
     outcomes: Mapping[str, ProbeOutcome]
     expect: Mapping[str, Any] = field(default_factory=dict)
-    not_root: str = ""
-    expect_at: Mapping[str, str] = field(default_factory=dict)
+    not_root_reason: str = ""
+    expect_locations: Mapping[str, str] = field(default_factory=dict)
     labels: Mapping[str, str] = field(default_factory=dict)
     groups: tuple[str, ...] = ()
     login_seconds: float = 0.0

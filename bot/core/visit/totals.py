@@ -17,7 +17,7 @@ from bot.core.frozen_model import FrozenModel
 
 MAX_TOTALS = 12
 """Sets of totals per host. The oldest are deleted first, and those of sweeps last."""
-TOTALS_KEPT_FOR = timedelta(days=35)
+TOTALS_RETENTION = timedelta(days=35)
 """Long enough for a monthly sweep."""
 SWEEP_KEY = "sweep "
 
@@ -76,15 +76,15 @@ class PackedTotals(FrozenModel):
 
 @dataclass(frozen=True, slots=True)
 class Comparison:
-    """Asks a diagnosis to cover the time since an earlier visit. `kept` are the host's stored totals."""
+    """Asks a diagnosis to cover the time since an earlier visit. `stored` are the host's stored totals."""
 
-    kept: Sequence[VisitTotals] = ()
+    stored: Sequence[VisitTotals] = ()
     sweep: str = ""
     memory: Mapping[str, Any] = field(default_factory=dict)
     """What is to be stored with this visit's totals."""
 
 
-def name_totals(sweep: str, playbooks: Sequence[str], params: Mapping[str, Any]) -> str:
+def totals_key(sweep: str, playbooks: Sequence[str], params: Mapping[str, Any]) -> str:
     """The key under which a run keeps its totals."""
     if sweep:
         return f"{SWEEP_KEY}{sweep}"
@@ -92,17 +92,19 @@ def name_totals(sweep: str, playbooks: Sequence[str], params: Mapping[str, Any])
     return f"run {zlib.crc32(checked.encode()):08x}"
 
 
-def choose_earlier(now: VisitTotals, kept: Sequence[VisitTotals], playbooks: Sequence[str]) -> VisitTotals | None:
+def choose_previous_totals(
+    current: VisitTotals, stored: Sequence[VisitTotals], playbooks: Sequence[str]
+) -> VisitTotals | None:
     """A sweep's own previous visit, or else the latest one that ran at least the same playbooks.
 
     Visits are ordered by the host's uptime, which no change of either clock affects.
     """
-    earlier = [one for one in kept if one.fixed is None and precedes(one, now)]
-    own = [one for one in earlier if one.key == now.key]
-    if own and now.key.startswith(SWEEP_KEY):
-        return own[0]
-    covering = [one for one in earlier if set(playbooks) <= set(one.playbooks)]
-    return max((*own, *covering), key=lambda one: one.uptime, default=None)
+    earlier = [totals for totals in stored if totals.fixed is None and precedes(totals, current)]
+    same_key = [totals for totals in earlier if totals.key == current.key]
+    if same_key and current.key.startswith(SWEEP_KEY):
+        return same_key[0]
+    covering = [totals for totals in earlier if set(playbooks) <= set(totals.playbooks)]
+    return max((*same_key, *covering), key=lambda totals: totals.uptime, default=None)
 
 
 def precedes(earlier: VisitTotals, later: VisitTotals) -> bool:

@@ -54,6 +54,6 @@ _REASONS = {
 
 def split_not_read(text: str) -> tuple[str, list[str]]:
     """Remove the lines that `may_read` printed. Return the remaining text, and the reasons for `unseen`."""
-    found = dict.fromkeys(_NOT_READ.findall(text))
-    reasons = [_REASONS[why].format(subject=_SUBJECTS[kind], kind=kind) for kind, why in found]
+    matches = dict.fromkeys(_NOT_READ.findall(text))
+    reasons = [_REASONS[reason].format(subject=_SUBJECTS[kind], kind=kind) for kind, reason in matches]
     return _NOT_READ.sub("", text), reasons

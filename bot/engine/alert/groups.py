@@ -22,16 +22,18 @@ class AlertRouteSource(Protocol):
 class AlertGroups:
     """The groups in the durable intake. Only one task changes a group at a time."""
 
-    intake: AlertInbox
+    inbox: AlertInbox
     _locks: WeakValueDictionary[str, asyncio.Lock] = field(default_factory=WeakValueDictionary)
 
     def lock(self, name: str) -> asyncio.Lock:
         return self._locks.setdefault(name, asyncio.Lock())
 
-    async def change(self, name: str, group: AlertGroup, to: Callable[[AlertGroup], AlertGroup]) -> AlertGroup | None:
+    async def update(
+        self, name: str, group: AlertGroup, transform: Callable[[AlertGroup], AlertGroup]
+    ) -> AlertGroup | None:
         async with self.lock(name):
-            now = await self.intake.group(name)
-            if now is None or now.key != group.key:
+            current = await self.inbox.group(name)
+            if current is None or current.key != group.key:
                 return None
-            await self.intake.keep(name, to(now))
-            return to(now)
+            await self.inbox.save_group(name, transform(current))
+            return transform(current)

@@ -16,12 +16,12 @@ from pydantic import BaseModel, ConfigDict, Field
 from bot.core.alert.alert import Delivery
 from bot.core.alert.group import AlertGroup
 from bot.core.timestamps import format_timestamp
-from bot.engine.lease import GONE, WorkLost, is_gone, is_renewal_due
+from bot.engine.lease import SHUTDOWN_HEARTBEAT, LeaseLost, is_lease_expired, is_renewal_due
 from bot.engine.ports import value_kinds
-from bot.engine.ports.store import Amend, Journal, Place, Values
+from bot.engine.ports.store import StorePort, UpdateValues, ValueKey, Values
 
-INDEX_KEY: Place = (value_kinds.ALERT_INDEX, "all")
-MAX_WAITING = 200
+INDEX_KEY: ValueKey = (value_kinds.ALERT_INDEX, "all")
+MAX_QUEUED_DELIVERIES = 200
 HOUR = timedelta(hours=1)
 MAX_NAMES = 20
 
@@ -39,9 +39,9 @@ class UnpostedAlerts(BaseModel):
     count: int = 0
     names: tuple[str, ...] = ()
 
-    def and_(self, names: Sequence[str]) -> "UnpostedAlerts":
-        named = tuple(dict.fromkeys((*self.names, *names)))[:MAX_NAMES]
-        return self.model_copy(update={"count": self.count + 1, "names": named})
+    def with_names(self, names: Sequence[str]) -> "UnpostedAlerts":
+        merged = tuple(dict.fromkeys((*self.names, *names)))[:MAX_NAMES]
+        return self.model_copy(update={"count": self.count + 1, "names": merged})
 
 
 class InboxIndex(BaseModel):
@@ -52,7 +52,7 @@ class InboxIndex(BaseModel):
     slots: tuple[int, ...] = ()
     groups: tuple[str, ...] = ()
     worker: str = ""
-    seen: str = GONE
+    seen: str = SHUTDOWN_HEARTBEAT
     """Its last heartbeat."""
     turn: int = 0
     """Incremented whenever a different bot takes over."""
@@ -62,86 +62,88 @@ class InboxIndex(BaseModel):
     """The settled groups that are still firing, and when Alertmanager last sent each."""
 
     def reopen(self, before: datetime) -> "InboxIndex":
-        quiet = [name for name, last in self.firing.items() if last < before]
-        return self.model_copy(update={"groups": tuple(dict.fromkeys((*self.groups, *quiet)))})
+        lapsed = [name for name, last_sent in self.firing.items() if last_sent < before]
+        return self.model_copy(update={"groups": tuple(dict.fromkeys((*self.groups, *lapsed)))})
 
     @property
     def idle(self) -> bool:
         return not (self.slots or self.groups or self.untold)
 
-    def assign(self, bot: str, now: datetime) -> "InboxIndex":
+    def acquire_lease(self, bot: str, now: datetime) -> "InboxIndex":
         """Give this bot the lease, or renew it, unless another live bot holds it."""
-        due = is_renewal_due if self.worker == bot else is_gone
-        if self.idle or not due(self.seen, now):
+        is_due = is_renewal_due if self.worker == bot else is_lease_expired
+        if self.idle or not is_due(self.seen, now):
             return self
-        turn = self.turn + (self.worker != bot)
-        return self.model_copy(update={"worker": bot, "seen": format_timestamp(now), "turn": turn})
+        generation = self.turn + (self.worker != bot)
+        return self.model_copy(update={"worker": bot, "seen": format_timestamp(now), "turn": generation})
 
-    def resign(self, bot: str) -> "InboxIndex":
-        return self.model_copy(update={"seen": GONE}) if self.worker == bot else self
+    def release_lease(self, bot: str) -> "InboxIndex":
+        return self.model_copy(update={"seen": SHUTDOWN_HEARTBEAT}) if self.worker == bot else self
 
-    def left(self, most: int, now: datetime) -> int:
-        return most - len([at for at in self.read if now - at < HOUR])
+    def remaining_diagnoses(self, limit: int, now: datetime) -> int:
+        return limit - len([at for at in self.read if now - at < HOUR])
 
-    def spend(self, now: datetime) -> "InboxIndex":
+    def record_diagnosis(self, now: datetime) -> "InboxIndex":
         return self.model_copy(update={"read": (*(at for at in self.read if now - at < HOUR), now)})
 
     def without(self, key: str) -> "InboxIndex":
-        return self.model_copy(update={"untold": {name: was for name, was in self.untold.items() if name != key}})
+        return self.model_copy(
+            update={"untold": {name: unposted for name, unposted in self.untold.items() if name != key}}
+        )
 
-    def gone(self, group: str, channel: str, hour: str, names: Sequence[str]) -> "InboxIndex":
+    def drop_unposted_group(self, group: str, channel: str, hour: str, names: Sequence[str]) -> "InboxIndex":
         """Drop a group whose message was never posted, and count its alerts."""
         key = f"{channel} {hour}"
         groups = tuple(name for name in self.groups if name != group)
-        firing = {name: last for name, last in self.firing.items() if name != group}
-        untold = {**self.untold, key: self.untold.get(key, UnpostedAlerts(hour=hour)).and_(names)}
-        return self.model_copy(update={"groups": groups, "untold": untold, "firing": firing})
+        firing = {name: last_sent for name, last_sent in self.firing.items() if name != group}
+        unposted = {**self.untold, key: self.untold.get(key, UnpostedAlerts(hour=hour)).with_names(names)}
+        return self.model_copy(update={"groups": groups, "untold": unposted, "firing": firing})
 
 
 class AlertInbox:
-    """The durable queue in front of the groups. Every method raises JournalDown if the store cannot be written.
+    """The durable queue in front of the groups. Every method raises StoreUnavailable if the store cannot be written.
 
-    If another bot takes over after this one has claimed the work, changing a group or freeing a slot raises WorkLost:
+    If another bot takes over after this one has claimed the work, changing a group or freeing a slot raises LeaseLost:
     the groups have moved on, and the slot may hold another delivery.
     """
 
-    def __init__(self, journal: Journal, room: int = MAX_WAITING) -> None:
-        self._journal, self._capacity = journal, room
+    def __init__(self, store: StorePort, capacity: int = MAX_QUEUED_DELIVERIES) -> None:
+        self._store, self._capacity = store, capacity
         self._index = InboxIndex()
-        self.turn: int | None = None
+        self.generation: int | None = None
         """The turn in which this bot claimed the work, or None."""
 
     @property
-    def waiting(self) -> int:
+    def queued_count(self) -> int:
         return len(self._index.slots)
 
     @property
-    def open(self) -> int:
+    def open_group_count(self) -> int:
         return len(self._index.groups)
 
     async def index(self) -> InboxIndex:
-        self._index = InboxIndex.model_validate(await self._journal.recall(*INDEX_KEY) or {})
+        self._index = InboxIndex.model_validate(await self._store.get_value(*INDEX_KEY) or {})
         return self._index
 
     async def claim(self, bot: str, now: datetime) -> bool:
         index = await self.index()
-        if index.assign(bot, now) != index:
-            index = await self.change(lambda at: at.assign(bot, now))
-        self._check_turn(index)
-        mine = index.worker == bot and not is_renewal_due(index.seen, now)
+        if index.acquire_lease(bot, now) != index:
+            index = await self.update_index(lambda current: current.acquire_lease(bot, now))
+        self._require_lease(index)
+        is_owner = index.worker == bot and not is_renewal_due(index.seen, now)
         # An idle bot sends no heartbeats, so another one may take the next delivery.
-        self.turn = index.turn if mine else None if index.idle else self.turn
-        return mine
+        self.generation = index.turn if is_owner else None if index.idle else self.generation
+        return is_owner
 
-    async def is_mine(self) -> bool:
-        return self.turn in (None, (await self.index()).turn)
+    async def holds_lease(self) -> bool:
+        return self.generation in (None, (await self.index()).turn)
 
-    def _check_turn(self, index: InboxIndex) -> None:
-        if self.turn not in (None, index.turn):
-            raise WorkLost
+    def _require_lease(self, index: InboxIndex) -> None:
+        if self.generation not in (None, index.turn):
+            raise LeaseLost
 
-    async def take(self, delivery: Delivery) -> None:
-        """Store a delivery. Acknowledge it only after this. Raises AlertInboxFull, JournalDown."""
+    async def enqueue(self, delivery: Delivery) -> None:
+        """Store a delivery. Acknowledge it only after this. Raises AlertInboxFull, StoreUnavailable."""
 
         def add(values: Values) -> Values:
             index = InboxIndex.model_validate(values.get(INDEX_KEY, {}))
@@ -149,18 +151,21 @@ class AlertInbox:
             if slot is None:
                 raise AlertInboxFull
             index = index.model_copy(update={"slots": (*index.slots, slot)})
-            return {(value_kinds.ALERT_INBOX, str(slot)): delivery.kept(), INDEX_KEY: index.model_dump(mode="json")}
+            return {
+                (value_kinds.ALERT_INBOX, str(slot)): delivery.to_stored(),
+                INDEX_KEY: index.model_dump(mode="json"),
+            }
 
-        await self._amend(add)
+        await self._update_values(add)
 
-    async def first(self) -> tuple[int, Delivery | None] | None:
+    async def peek(self) -> tuple[int, Delivery | None] | None:
         """The oldest waiting delivery, with its slot. The delivery is None if the slot does not hold one."""
         slots = (await self.index()).slots
         if not slots:
             return None
-        kept = await self._journal.recall(value_kinds.ALERT_INBOX, str(slots[0]))
+        stored = await self._store.get_value(value_kinds.ALERT_INBOX, str(slots[0]))
         try:
-            return slots[0], Delivery.stored(kept) if kept else None
+            return slots[0], Delivery.from_stored(stored) if stored else None
         except ValueError:
             return slots[0], None
 
@@ -168,44 +173,44 @@ class AlertInbox:
 
         def free(index: InboxIndex) -> InboxIndex:
             slots = tuple(number for number in index.slots if number != slot)
-            opened = tuple(dict.fromkeys((*index.groups, *groups)))
-            return index.model_copy(update={"slots": slots, "groups": opened})
+            open_groups = tuple(dict.fromkeys((*index.groups, *groups)))
+            return index.model_copy(update={"slots": slots, "groups": open_groups})
 
-        await self.change(free)
+        await self.update_index(free)
 
-    async def close(self, group: str, firing: datetime | None = None) -> None:
+    async def close_group(self, group: str, firing: datetime | None = None) -> None:
         """Remove a settled group from the work in progress. If it is `firing`, give the time of its last delivery."""
 
         def remove(index: InboxIndex) -> InboxIndex:
-            watched = {name: last for name, last in {**index.firing, group: firing}.items() if last}
+            still_firing = {name: last_sent for name, last_sent in {**index.firing, group: firing}.items() if last_sent}
             groups = tuple(name for name in index.groups if name != group)
-            return index.model_copy(update={"groups": groups, "firing": watched})
+            return index.model_copy(update={"groups": groups, "firing": still_firing})
 
-        await self.change(remove)
+        await self.update_index(remove)
 
-    async def change(self, to: Callable[[InboxIndex], InboxIndex]) -> InboxIndex:
+    async def update_index(self, transform: Callable[[InboxIndex], InboxIndex]) -> InboxIndex:
 
         def replace(values: Values) -> Values:
             index = InboxIndex.model_validate(values.get(INDEX_KEY, {}))
-            self._check_turn(index)
-            changed = to(index)
+            self._require_lease(index)
+            changed = transform(index)
             return {} if changed == index else {INDEX_KEY: changed.model_dump(mode="json")}
 
-        return await self._amend(replace)
+        return await self._update_values(replace)
 
     async def group(self, name: str) -> AlertGroup | None:
         """A group as stored last. `name` is its ID, or `ID:EPISODE` for one that a newer episode has replaced."""
-        kept = await self._journal.recall(value_kinds.ALERT_GROUP, name)
-        return AlertGroup.model_validate(kept) if kept else None
+        stored = await self._store.get_value(value_kinds.ALERT_GROUP, name)
+        return AlertGroup.model_validate(stored) if stored else None
 
-    async def keep(self, name: str, group: AlertGroup) -> None:
+    async def save_group(self, name: str, group: AlertGroup) -> None:
 
         def put(values: Values) -> Values:
-            self._check_turn(InboxIndex.model_validate(values.get(INDEX_KEY, {})))
+            self._require_lease(InboxIndex.model_validate(values.get(INDEX_KEY, {})))
             return {(value_kinds.ALERT_GROUP, name): group.model_dump(mode="json")}
 
-        await self._journal.amend([INDEX_KEY], put)
+        await self._store.update_values([INDEX_KEY], put)
 
-    async def _amend(self, to: Amend) -> InboxIndex:
-        await self._journal.amend([INDEX_KEY], to)
+    async def _update_values(self, transform: UpdateValues) -> InboxIndex:
+        await self._store.update_values([INDEX_KEY], transform)
         return await self.index()

@@ -19,17 +19,17 @@ from bot.engine.alert.diagnose import AlertDiagnoser, OnDiagnosisPosted, ignore_
 from bot.engine.alert.groups import AlertGroups, AlertRouteSource
 from bot.engine.alert.inbox import AlertInbox
 from bot.engine.alert.messages import AlertMessages, hour_key
-from bot.engine.change.worker import RetryPauses
-from bot.engine.lease import RENEWAL, WorkLost, work_while
+from bot.engine.change.worker import RetrySchedule
+from bot.engine.lease import RENEWAL_SECONDS, LeaseLost, ownership_scope
 from bot.engine.message_quota import MessageQuota
 from bot.engine.metrics.port import Meter, NoMeter
-from bot.engine.ports.chat import SweepMessages
+from bot.engine.ports.chat import Notifier
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.desks import Desk
-from bot.engine.ports.store import Journal, JournalDown
+from bot.engine.ports.operations import Operations
+from bot.engine.ports.store import StorePort, StoreUnavailable
 
-MAX_CONCURRENT = 4
-POLL_INTERVAL = 5.0
+MAX_CONCURRENT_GROUPS = 4
+POLL_INTERVAL_SECONDS = 5.0
 """Seconds between passes if nothing wakes the worker."""
 MAX_OPEN_GROUPS = 1_000
 """Maximum number of groups in progress. Further groups are only counted, so that a flood does not fill the store."""
@@ -39,46 +39,48 @@ log = structlog.get_logger()
 
 @dataclass
 class AlertWorker:
-    """Receives and processes alerts. `trouble` says why processing is paused, or is ""."""
+    """Receives and processes alerts. `last_error` says why processing is paused, or is ""."""
 
-    desk: Desk
-    journal: Journal
-    herald: SweepMessages
+    operations: Operations
+    store: StorePort
+    notifier: Notifier
     clock: Clock
     inventory: Inventory
     routes: AlertRouteSource
     meter: Meter = field(default_factory=NoMeter)
-    pause: float = POLL_INTERVAL
-    trouble: str = ""
-    shown: OnDiagnosisPosted = ignore_posted
+    poll_interval: float = POLL_INTERVAL_SECONDS
+    last_error: str = ""
+    on_posted: OnDiagnosisPosted = ignore_posted
     addresses: HostAddresses = field(default_factory=HostAddresses)
-    bot: str = "bot"
+    bot_name: str = "bot"
     """A name that is unique among the bots on this store, and stable across restarts."""
-    intake: AlertInbox = field(init=False)
+    inbox: AlertInbox = field(init=False)
     wake: asyncio.Event = field(init=False, default_factory=asyncio.Event)
-    _at_work: "dict[str, asyncio.Task[None]]" = field(init=False, default_factory=dict)
-    _summing_up: "asyncio.Task[bool] | None" = field(init=False, default=None)
+    _running: "dict[str, asyncio.Task[None]]" = field(init=False, default_factory=dict)
+    _summary_task: "asyncio.Task[bool] | None" = field(init=False, default=None)
     """Posts the summary of rate-limited alerts. That can take minutes, and must not delay new alerts."""
     _groups: AlertGroups = field(init=False)
     _messages: AlertMessages = field(init=False)
-    _looks: AlertDiagnoser = field(init=False)
+    _diagnoser: AlertDiagnoser = field(init=False)
 
     def __post_init__(self) -> None:
-        self.intake = AlertInbox(self.journal)
-        self._groups, quota = AlertGroups(self.intake), MessageQuota(self.journal)
-        self._messages = AlertMessages(self._groups, quota, self.herald, self.clock, self.routes, self.meter)
-        self._looks = AlertDiagnoser(
-            self._groups, self.desk, self.journal, self.herald, self.clock, self.routes, self.meter, self.shown,
-            partial(self._messages.claim, critical=True),
+        self.inbox = AlertInbox(self.store)
+        self._groups, quota = AlertGroups(self.inbox), MessageQuota(self.store)
+        self._messages = AlertMessages(self._groups, quota, self.notifier, self.clock, self.routes, self.meter)
+        self._diagnoser = AlertDiagnoser(
+            self._groups, self.operations, self.store, self.notifier, self.clock, self.routes, self.meter, self.on_posted,
+            partial(self._messages.claim_quota, critical=True),
         )  # fmt: skip
 
-    async def take(self, delivery: Delivery) -> None:
-        """Store a delivery durably. Acknowledge it only after this. Raises AlertInboxFull, JournalDown, ConfigError."""
-        routed = sum(len(told) for told in alerts_by_channel(delivery, self.routes.routing()).values())
+    async def enqueue(self, delivery: Delivery) -> None:
+        """Store a delivery durably. Acknowledge it only after this. Raises AlertInboxFull, StoreUnavailable, ConfigError."""
+        routed = sum(
+            len(routed_alerts) for routed_alerts in alerts_by_channel(delivery, self.routes.routing()).values()
+        )
         self.meter.count("alerts_received", routed, routed="yes")
         self.meter.count("alerts_received", len(delivery.alerts) - routed, routed="no")
         if routed:
-            await self.intake.take(delivery)
+            await self.inbox.enqueue(delivery)
             self.wake.set()
         log.info("alerts.taken", alerts=len(delivery.alerts), routed=routed, receiver=delivery.receiver)
 
@@ -88,153 +90,167 @@ class AlertWorker:
             while True:
                 # a turn can be lost and cancelled at once, but raise only one of them
                 async with asyncio.TaskGroup() as tasks:
-                    tasks.create_task(self._run_turn())
+                    tasks.create_task(self._run_until_lease_lost())
         finally:
-            self.intake.turn = None
-            with suppress(JournalDown):  # another bot then takes over after a minute
-                await self.intake.change(lambda index: index.resign(self.bot))
+            self.inbox.generation = None
+            with suppress(StoreUnavailable):  # another bot then takes over after a minute
+                await self.inbox.update_index(lambda index: index.release_lease(self.bot_name))
 
-    async def _run_turn(self) -> None:
+    async def _run_until_lease_lost(self) -> None:
         try:
-            with work_while(self.intake.is_mine):
-                await self._repeat_work()
-        except* WorkLost:
+            with ownership_scope(self.inbox.holds_lease):
+                await self._run_loop()
+        except* LeaseLost:
             log.warning("alerts.lost", why="another bot took over while this one sent no heartbeat")
-        self.intake.turn = None
+        self.inbox.generation = None
 
-    async def _repeat_work(self) -> None:
-        retries = RetryPauses()
+    async def _run_loop(self) -> None:
+        retries = RetrySchedule()
         async with asyncio.TaskGroup() as tasks:
-            tasks.create_task(self._keep_work())
+            tasks.create_task(self._renew_lease())
             while True:
                 self.wake.clear()
-                await self.guarded(partial(self._work_on, tasks, retries))
+                await self.run_guarded(partial(self._poll, tasks, retries))
                 with suppress(TimeoutError):
-                    async with asyncio.timeout(self.pause):
+                    async with asyncio.timeout(self.poll_interval):
                         await self.wake.wait()
 
-    async def _keep_work(self) -> None:
+    async def _renew_lease(self) -> None:
         """Send heartbeats even while the loop is waiting for the chat."""
         while True:
-            await asyncio.sleep(RENEWAL)
-            with suppress(JournalDown):  # the main loop reports it
-                await self.intake.claim(self.bot, self.clock.now())
+            await asyncio.sleep(RENEWAL_SECONDS)
+            with suppress(StoreUnavailable):  # the main loop reports it
+                await self.inbox.claim(self.bot_name, self.clock.now())
 
-    async def _work_on(self, tasks: asyncio.TaskGroup, retries: RetryPauses) -> None:
+    async def _poll(self, tasks: asyncio.TaskGroup, retries: RetrySchedule) -> None:
         await self._reopen_quiet_groups()
-        if await self.intake.claim(self.bot, self.clock.now()):
-            await self._take_deliveries()
+        if await self.inbox.claim(self.bot_name, self.clock.now()):
+            await self._process_deliveries()
             await self._start_groups(tasks, retries)
 
     async def _reopen_quiet_groups(self) -> None:
         """Alertmanager sends nothing when a whole group is silenced, so the missing repeats are the only sign."""
-        index = await self.intake.index()
-        before = self.clock.now() - self.routes.routing().lapse_after if index.firing else None
-        if before and index.reopen(before) != index:
-            await self.intake.change(lambda at: at.reopen(before))
+        index = await self.inbox.index()
+        cutoff = self.clock.now() - self.routes.routing().lapse_after if index.firing else None
+        if cutoff and index.reopen(cutoff) != index:
+            await self.inbox.update_index(lambda current: current.reopen(cutoff))
 
-    async def settle(self) -> None:
+    async def run_once(self) -> None:
         """Make one pass over everything that waits, one after the other (for tests and callers without a loop)."""
         await self._reopen_quiet_groups()
-        await self._take_deliveries()
-        for name in (await self.intake.index()).groups:
+        await self._process_deliveries()
+        for name in (await self.inbox.index()).groups:
             await self._process_group(name)
-        await self._messages.sum_up()
+        await self._messages.post_summaries()
 
-    async def guarded(self, work: Callable[[], Awaitable[object]]) -> bool:
+    async def run_guarded(self, work: Callable[[], Awaitable[object]]) -> bool:
         try:
             await work()
-        except (JournalDown, ConfigError) as error:
-            if self.trouble != str(error):
+        except (StoreUnavailable, ConfigError) as error:
+            if self.last_error != str(error):
                 log.warning("alerts.paused", why=str(error))
-            self.trouble = str(error)
+            self.last_error = str(error)
             return False
-        self.trouble = ""
+        self.last_error = ""
         return True
 
-    async def _take_deliveries(self) -> None:
-        while (waiting := await self.intake.first()) is not None:
-            slot, delivery = waiting
+    async def _process_deliveries(self) -> None:
+        while (queued := await self.inbox.peek()) is not None:
+            slot, delivery = queued
             opened: list[str] = []
             if delivery is None:
                 log.error("alerts.unreadable", slot=slot)
             else:
                 routing = self.routes.routing()
-                for channel, told in alerts_by_channel(delivery, routing).items():
-                    opened += await self._add_to_group(delivery, channel, told, routing)
-            await self.intake.release(slot, opened)
+                for channel, routed_alerts in alerts_by_channel(delivery, routing).items():
+                    opened += await self._add_to_group(delivery, channel, routed_alerts, routing)
+            await self.inbox.release(slot, opened)
 
     async def _add_to_group(
-        self, delivery: Delivery, channel: str, told: Sequence[tuple[Alert, AlertRoute]], routing: AlertRouting
+        self, delivery: Delivery, channel: str, routed_alerts: Sequence[tuple[Alert, AlertRoute]], routing: AlertRouting
     ) -> Sequence[str]:
-        name, resolved = alert_group_id(delivery, channel), await self.addresses.find(told, self.inventory)
+        name, resolved = alert_group_id(delivery, channel), await self.addresses.find(routed_alerts, self.inventory)
         async with self._groups.lock(name):
-            known, now = await self.intake.group(name), self.clock.now()
-            known = known and end_unlisted_alerts(known, delivery, now)
+            previous, now = await self.inbox.group(name), self.clock.now()
+            previous = previous and end_unlisted_alerts(previous, delivery, now)
             group = apply_delivery(
-                known, delivery, channel, told, routing=routing, inventory=self.inventory, now=now, resolved=resolved
+                previous,
+                delivery,
+                channel,
+                routed_alerts,
+                routing=routing,
+                inventory=self.inventory,
+                now=now,
+                resolved=resolved,
             )
             if group is None:
                 return ()
-            open_ = (await self.intake.index()).groups
-            is_new = known is None or known.episode != group.episode
-            if is_new and name not in open_ and len(open_) >= MAX_OPEN_GROUPS:
+            open_groups = (await self.inbox.index()).groups
+            is_new = previous is None or previous.episode != group.episode
+            if is_new and name not in open_groups and len(open_groups) >= MAX_OPEN_GROUPS:
                 names = [alert.name for alert in group.alerts]
-                await self.intake.change(lambda at: at.gone(name, channel, hour_key(now), names))
+                await self.inbox.update_index(
+                    lambda current: current.drop_unposted_group(name, channel, hour_key(now), names)
+                )
                 return ()
-            before = f"{name}:{known.episode}" if known and known.episode != group.episode else ""
-            if known and before:
-                await self.intake.keep(before, known)  # for timelines, and its message must still show how it ended
-            await self.intake.keep(name, group)
-            return (before, name) if known and before and not is_group_settled(known) else (name,)
+            archive_name = f"{name}:{previous.episode}" if previous and previous.episode != group.episode else ""
+            if previous and archive_name:
+                await self.inbox.save_group(
+                    archive_name, previous
+                )  # for timelines, and its message must still show how it ended
+            await self.inbox.save_group(name, group)
+            return (archive_name, name) if previous and archive_name and not is_group_settled(previous) else (name,)
 
-    async def _start_groups(self, tasks: asyncio.TaskGroup, retries: RetryPauses) -> None:
-        index, at_work = await self.intake.index(), self._at_work
-        retries.forget(set(index.groups))
+    async def _start_groups(self, tasks: asyncio.TaskGroup, retries: RetrySchedule) -> None:
+        index, running = await self.inbox.index(), self._running
+        retries.retain(set(index.groups))
         now = asyncio.get_running_loop().time()
-        for name in [name for name, task in at_work.items() if task.done()]:
-            del at_work[name]
+        for name in [name for name, task in running.items() if task.done()]:
+            del running[name]
         for name in index.groups:
-            if len(at_work) < MAX_CONCURRENT and name not in at_work and retries.ready(name, now):
-                at_work[name] = tasks.create_task(self._run_group(name, retries))
-        if self._summing_up is None or self._summing_up.done():
-            self._summing_up = tasks.create_task(self.guarded(self._messages.sum_up))
+            if len(running) < MAX_CONCURRENT_GROUPS and name not in running and retries.is_due(name, now):
+                running[name] = tasks.create_task(self._run_group(name, retries))
+        if self._summary_task is None or self._summary_task.done():
+            self._summary_task = tasks.create_task(self.run_guarded(self._messages.post_summaries))
 
-    async def _run_group(self, name: str, retries: RetryPauses) -> None:
+    async def _run_group(self, name: str, retries: RetrySchedule) -> None:
         async def work() -> None:
             if not await self._process_group(name):
-                retries.wait(name, asyncio.get_running_loop().time())
+                retries.postpone(name, asyncio.get_running_loop().time())
 
-        if not await self.guarded(work):
-            retries.wait(name, asyncio.get_running_loop().time())
+        if not await self.run_guarded(work):
+            retries.postpone(name, asyncio.get_running_loop().time())
         self.wake.set()
 
     async def _process_group(self, name: str) -> bool:
-        group = await self.intake.group(name)
+        group = await self.inbox.group(name)
         if group is None:
-            await self.intake.close(name)
+            await self.inbox.close_group(name)
             return True
         if group.firing and self.clock.now() - group.last > self.routes.routing().lapse_after:
             lapse = partial(end_unlisted_alerts, delivery=None, now=self.clock.now())
-            group = await self._groups.change(name, group, lambda at: lapse(at) if at == group else at) or group
+            group = (
+                await self._groups.update(name, group, lambda current: lapse(current) if current == group else current)
+                or group
+            )
         if not group.ts and not await self._post_message(name, group):
             return False
-        group = await self.intake.group(name) or group
-        for look in group.due:
-            await self._looks.carry(name, group, look)
-        group = await self.intake.group(name) or group
+        group = await self.inbox.group(name) or group
+        for diagnosis in group.due:
+            await self._diagnoser.process(name, group, diagnosis)
+        group = await self.inbox.group(name) or group
         if group.ts and group.shown != alert_message_hash(group):
-            await self._messages.say(name, group)
+            await self._messages.publish(name, group)
         async with self._groups.lock(name):
-            group = await self.intake.group(name) or group
+            group = await self.inbox.group(name) or group
             if is_group_settled(group):
-                await self.intake.close(name, group.last if group.firing else None)
+                await self.inbox.close_group(name, group.last if group.firing else None)
             return is_group_settled(group)
 
     async def _post_message(self, name: str, group: AlertGroup) -> bool:
         """Post the message if the hourly limit allows it. Otherwise it waits, but critical results are still posted."""
-        if await self._messages.post(name, group):
+        if await self._messages.post_within_limit(name, group):
             return True
-        await self._looks.ahead(name, group)
-        await self._messages.hold(name, await self.intake.group(name) or group)
+        await self._diagnoser.diagnose_rate_limited(name, group)
+        await self._messages.defer(name, await self.inbox.group(name) or group)
         return False

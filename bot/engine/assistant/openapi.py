@@ -10,7 +10,7 @@ from bot.engine.assistant.operations import OPERATIONS
 from bot.engine.assistant.schemas import DescribedSchema
 
 PREFIX = "/api/v1/"
-_REFUSALS = {
+_ERROR_RESPONSES = {
     "400": "The request is invalid, or the policy does not allow it.",
     "401": "The token is missing or wrong.",
     "413": "The request body is too large.",
@@ -21,24 +21,34 @@ _REFUSALS = {
 
 
 def build_openapi(version: str) -> Mapping[str, Any]:
-    used = [(model, "validation") for one in OPERATIONS.values() for model in (one.takes, one.gives)]
+    used_models = [
+        (model, "validation")
+        for operation in OPERATIONS.values()
+        for model in (operation.request_model, operation.response_model)
+    ]
     models, schemas = models_json_schema(
-        [*used, (Refusal, "validation")],  # type: ignore[list-item]
+        [*used_models, (Refusal, "validation")],  # type: ignore[list-item]
         ref_template="#/components/schemas/{model}",
         schema_generator=DescribedSchema,
     )
-    refusals = {status: _describe_reply(about, models[Refusal, "validation"]) for status, about in _REFUSALS.items()}
+    errors = {
+        status: _describe_response(description, models[Refusal, "validation"])
+        for status, description in _ERROR_RESPONSES.items()
+    }
     paths = {
         f"{PREFIX}{name}": {
             "post": {
                 "operationId": name,
                 "summary": operation.summary,
-                "description": operation.about,
+                "description": operation.description,
                 "requestBody": {
                     "required": True,
-                    "content": {"application/json": {"schema": models[operation.takes, "validation"]}},
+                    "content": {"application/json": {"schema": models[operation.request_model, "validation"]}},
                 },
-                "responses": {"200": _describe_reply("Success.", models[operation.gives, "validation"]), **refusals},
+                "responses": {
+                    "200": _describe_response("Success.", models[operation.response_model, "validation"]),
+                    **errors,
+                },
             }
         }
         for name, operation in OPERATIONS.items()
@@ -59,5 +69,5 @@ def build_openapi(version: str) -> Mapping[str, Any]:
     }
 
 
-def _describe_reply(about: str, schema: Any) -> Mapping[str, Any]:
-    return {"description": about, "content": {"application/json": {"schema": schema}}}
+def _describe_response(description: str, schema: Any) -> Mapping[str, Any]:
+    return {"description": description, "content": {"application/json": {"schema": schema}}}

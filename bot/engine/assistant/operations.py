@@ -9,32 +9,32 @@ from pydantic import BaseModel
 
 from bot.core.assistant import answers, questions, values
 from bot.core.change.approval import ChangeState
-from bot.core.change.wish import ChangeWish
+from bot.core.change.change_request import DirectChangeRequest
 from bot.core.durations import parse_duration
 from bot.core.errors import RequestError, suggest_name
 from bot.core.faults.fault import ENDED_STAGES
 from bot.core.hosts.selector import select_hosts
 from bot.core.path.question import parse_question
-from bot.core.people import Actor, Standing
+from bot.core.people import AccountStatus, Actor
 from bot.core.report.request import RunProgress, RunRequest
 from bot.core.status.finding import current_fault
 from bot.core.timestamps import format_timestamp
 from bot.core.trends.host_history import measure_histories, titles_by_measure
-from bot.engine.desk import DeskService
 from bot.engine.faults.host_states import read_host_states
+from bot.engine.operations import OperationsService
 from bot.engine.ports.store import FleetHistory
 from bot.engine.status import read_findings, read_related
-from bot.engine.trends.history_picture import load_host_history
+from bot.engine.trends.history_chart import load_host_history
 
-ENDED_WITHIN = timedelta(days=7)
+ENDED_FAULTS_WINDOW = timedelta(days=7)
 MAX_HOSTS = 100
 
 
 @dataclass(frozen=True, slots=True)
-class AssistantDesk:
-    """The context of an operation. The inventory in `desk` is limited to the hosts that assistants may access."""
+class AssistantContext:
+    """The context of an operation. The inventory in `operations` is limited to the hosts that assistants may access."""
 
-    desk: DeskService
+    operations: OperationsService
     history: FleetHistory
     actor: Actor
     sweeps: tuple[str, ...] = ()
@@ -44,10 +44,10 @@ class AssistantDesk:
 class Operation:
     """An operation, with its description and its request and response models."""
 
-    about: str
-    takes: type[BaseModel]
-    gives: type[BaseModel]
-    work: Callable[[AssistantDesk, Any], Awaitable[BaseModel]]
+    description: str
+    request_model: type[BaseModel]
+    response_model: type[BaseModel]
+    handler: Callable[[AssistantContext, Any], Awaitable[BaseModel]]
     reads_hosts: bool = False
     """Whether it connects to hosts, which takes seconds."""
     proposes: bool = False
@@ -55,10 +55,12 @@ class Operation:
     summary: str = ""
 
 
-async def _hosts(at: AssistantDesk, asked: questions.AskHosts) -> values.HostsAnswer:
-    hosts = select_hosts(at.desk.inventory, asked.target)
+async def _list_hosts(context: AssistantContext, args: questions.AskHosts) -> values.HostsAnswer:
+    hosts = select_hosts(context.operations.inventory, args.target)
     shown = hosts[:MAX_HOSTS]
-    states = await read_host_states(at.history, at.sweeps, [host.name for host in shown], at.desk.journal)
+    states = await read_host_states(
+        context.history, context.sweeps, [host.name for host in shown], context.operations.store
+    )
     return values.HostsAnswer(
         hosts=tuple(
             values.ListedHost(
@@ -74,72 +76,76 @@ async def _hosts(at: AssistantDesk, asked: questions.AskHosts) -> values.HostsAn
     )
 
 
-async def _diagnose(at: AssistantDesk, asked: questions.AskDiagnosis) -> values.DiagnosisAnswer:
-    request = RunRequest(at.actor, asked.target, asked.playbooks, asked.params)
-    return answers.answer_diagnosis(await at.desk.diagnose(request, _ignore_progress))
+async def _diagnose(context: AssistantContext, args: questions.AskDiagnosis) -> values.DiagnosisAnswer:
+    request = RunRequest(context.actor, args.target, args.playbooks, args.params)
+    return answers.answer_diagnosis(await context.operations.diagnose(request, _ignore_progress))
 
 
-async def _path(at: AssistantDesk, asked: questions.AskPath) -> values.PathAnswer:
-    question = parse_question(asked.from_, asked.to, udp=asked.udp, attempts=asked.attempts)
+async def _trace_path(context: AssistantContext, args: questions.AskPath) -> values.PathAnswer:
+    question = parse_question(args.from_, args.to, udp=args.udp, attempts=args.attempts)
     if question.capture:
         raise RequestError("assistants cannot capture packet headers: ask a user to run the capture")
-    return answers.answer_path(await at.desk.trace_path(question, at.actor, _ignore_progress))
+    return answers.answer_path(await context.operations.trace_path(question, context.actor, _ignore_progress))
 
 
-async def _pods(at: AssistantDesk, asked: questions.AskPods) -> values.PodsAnswer:
-    return answers.answer_pods(await at.desk.pods(RunRequest(at.actor, asked.target), _ignore_progress))
+async def _read_pods(context: AssistantContext, args: questions.AskPods) -> values.PodsAnswer:
+    return answers.answer_pods(
+        await context.operations.read_pods(RunRequest(context.actor, args.target), _ignore_progress)
+    )
 
 
-async def _findings(at: AssistantDesk, asked: questions.AskFindings) -> values.FaultsAnswer:
-    hosts = [host.name for host in select_hosts(at.desk.inventory, asked.target)]
-    since = at.desk.clock.now() - ENDED_WITHIN if asked.ended else None
-    found = map(current_fault, await read_findings(at.history, at.desk.journal, hosts, since))
-    faults = [fault for fault in found if fault and (asked.ended or fault.stage not in ENDED_STAGES)]
-    return answers.answer_faults(faults, _finding_titles(at))
+async def _list_findings(context: AssistantContext, args: questions.AskFindings) -> values.FaultsAnswer:
+    hosts = [host.name for host in select_hosts(context.operations.inventory, args.target)]
+    since = context.operations.clock.now() - ENDED_FAULTS_WINDOW if args.ended else None
+    current = map(current_fault, await read_findings(context.history, context.operations.store, hosts, since))
+    faults = [fault for fault in current if fault and (args.ended or fault.stage not in ENDED_STAGES)]
+    return answers.answer_faults(faults, _finding_titles(context))
 
 
-async def _history(at: AssistantDesk, asked: questions.AskHistory) -> values.HistoryAnswer:
-    host, *more = select_hosts(at.desk.inventory, asked.host)
-    if more:
-        raise RequestError(f"history covers one host, but {asked.host} selects {1 + len(more)}")
-    now = at.desk.clock.now()
-    since = now - timedelta(seconds=parse_duration(asked.since))
-    names = titles_by_measure(at.desk.playbooks.values())
-    past = await load_host_history(at.history, host.name, since, now, names)
-    return answers.answer_history(past, measure_histories(past, asked.measure), _finding_titles(at))
+async def _read_history(context: AssistantContext, args: questions.AskHistory) -> values.HistoryAnswer:
+    host, *others = select_hosts(context.operations.inventory, args.host)
+    if others:
+        raise RequestError(f"history covers one host, but {args.host} selects {1 + len(others)}")
+    now = context.operations.clock.now()
+    since = now - timedelta(seconds=parse_duration(args.since))
+    names = titles_by_measure(context.operations.playbooks.values())
+    history = await load_host_history(context.history, host.name, since, now, names)
+    return answers.answer_history(history, measure_histories(history, args.measure), _finding_titles(context))
 
 
-async def _changes(at: AssistantDesk, asked: questions.AskChanges) -> values.ChangesAnswer:
-    journal, hosts = at.desk.journal, at.desk.inventory.hosts
-    if asked.change is not None:
-        record = await journal.get(asked.change)
+async def _list_changes(context: AssistantContext, args: questions.AskChanges) -> values.ChangesAnswer:
+    store, hosts = context.operations.store, context.operations.inventory.hosts
+    if args.change is not None:
+        record = await store.get(args.change)
         if record is None or record.change.host not in hosts:
-            raise RequestError(f'there is no change "{asked.change}": call `changes` without an ID to list them')
-        return answers.answer_changes([record], await read_related(journal, [record]), at.desk.clock.now())
-    chosen = {host.name for host in select_hosts(at.desk.inventory, asked.host or "all")}
-    states = [ChangeState.PENDING] if asked.waiting else []
-    found = await journal.list(states=states, host=next(iter(chosen)) if len(chosen) == 1 else None)
-    found = [record for record in found if record.change.host in chosen]
-    return answers.answer_changes(found, await read_related(journal, found), at.desk.clock.now())
+            raise RequestError(f'there is no change "{args.change}": call `changes` without an ID to list them')
+        return answers.answer_changes([record], await read_related(store, [record]), context.operations.clock.now())
+    selected = {host.name for host in select_hosts(context.operations.inventory, args.host or "all")}
+    states = [ChangeState.PENDING] if args.waiting else []
+    records = await store.list(states=states, host=next(iter(selected)) if len(selected) == 1 else None)
+    records = [record for record in records if record.change.host in selected]
+    return answers.answer_changes(records, await read_related(store, records), context.operations.clock.now())
 
 
-async def _propose(at: AssistantDesk, asked: questions.AskChange) -> values.KnownChange:
-    hosts = select_hosts(at.desk.inventory, asked.host)  # the change service sees the unfiltered inventory
-    wish = ChangeWish(",".join(host.name for host in hosts), asked.action, asked.with_, asked.reason)
-    return answers.answer_change(await at.desk.ask_for_change(wish, Standing(at.actor), _ignore_progress))
+async def _propose(context: AssistantContext, args: questions.AskChange) -> values.KnownChange:
+    hosts = select_hosts(context.operations.inventory, args.host)  # the change service sees the unfiltered inventory
+    change_request = DirectChangeRequest(",".join(host.name for host in hosts), args.action, args.with_, args.reason)
+    return answers.answer_change(
+        await context.operations.request_change(change_request, AccountStatus(context.actor), _ignore_progress)
+    )
 
 
-async def _playbooks(at: AssistantDesk, asked: questions.AskPlaybooks) -> values.PlaybooksAnswer:
-    known = at.desk.playbooks
-    if asked.name is None:
-        return answers.answer_playbooks(known.values())
-    if asked.name not in known:
-        raise RequestError(f'no playbook "{asked.name}"{suggest_name(asked.name, known)}')
-    return answers.answer_playbooks([known[asked.name]])
+async def _list_playbooks(context: AssistantContext, args: questions.AskPlaybooks) -> values.PlaybooksAnswer:
+    playbooks = context.operations.playbooks
+    if args.name is None:
+        return answers.answer_playbooks(playbooks.values())
+    if args.name not in playbooks:
+        raise RequestError(f'no playbook "{args.name}"{suggest_name(args.name, playbooks)}')
+    return answers.answer_playbooks([playbooks[args.name]])
 
 
-def _finding_titles(at: AssistantDesk) -> Mapping[str, str]:
-    return {check.id: check.title for playbook in at.desk.playbooks.values() for check in playbook.checks}
+def _finding_titles(context: AssistantContext) -> Mapping[str, str]:
+    return {check.id: check.title for playbook in context.operations.playbooks.values() for check in playbook.checks}
 
 
 def _ignore_progress(_progress: RunProgress) -> None:
@@ -151,7 +157,7 @@ OPERATIONS: Mapping[str, Operation] = {
         "List the hosts that you can access, with their groups, labels and last known status.",
         questions.AskHosts,
         values.HostsAnswer,
-        _hosts,
+        _list_hosts,
         summary="List hosts",
     ),
     "diagnose": Operation(
@@ -168,7 +174,7 @@ OPERATIONS: Mapping[str, Operation] = {
         "whether the network or the application is slow.",
         questions.AskPath,
         values.PathAnswer,
-        _path,
+        _trace_path,
         summary="Test a connection",
         reads_hosts=True,
     ),
@@ -176,7 +182,7 @@ OPERATIONS: Mapping[str, Operation] = {
         "Show socket, queue and drop counts for each network namespace and pod on the selected hosts.",
         questions.AskPods,
         values.PodsAnswer,
-        _pods,
+        _read_pods,
         summary="Show pod statistics",
         reads_hosts=True,
     ),
@@ -184,28 +190,28 @@ OPERATIONS: Mapping[str, Operation] = {
         "List open findings from sweeps and earlier diagnoses. Does not contact any host.",
         questions.AskFindings,
         values.FaultsAnswer,
-        _findings,
+        _list_findings,
         summary="List open findings",
     ),
     "history": Operation(
         "Show a host's measures and findings over time, with forecasts of when limits will be reached.",
         questions.AskHistory,
         values.HistoryAnswer,
-        _history,
+        _read_history,
         summary="Show a host's history",
     ),
     "changes": Operation(
         "List proposed changes, with their required approvals and outcomes.",
         questions.AskChanges,
         values.ChangesAnswer,
-        _changes,
+        _list_changes,
         summary="List changes",
     ),
     "playbooks": Operation(
         "List the available playbooks, with their findings and parameters.",
         questions.AskPlaybooks,
         values.PlaybooksAnswer,
-        _playbooks,
+        _list_playbooks,
         summary="List playbooks",
     ),
     "propose": Operation(

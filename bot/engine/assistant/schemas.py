@@ -13,21 +13,21 @@ class DescribedSchema(GenerateJsonSchema):
 
     def model_schema(self, schema: Any) -> JsonSchemaValue:
         model = schema["cls"]
-        found = super().model_schema(schema)
+        json_schema = super().model_schema(schema)
         if model.__module__ == Answer.__module__:
-            found.pop("additionalProperties", None)
-        texts = read_field_texts(model)
+            json_schema.pop("additionalProperties", None)
+        descriptions = read_field_texts(model)
         for name, field in model.model_fields.items():
-            part = found["properties"].get(field.serialization_alias or field.alias or name)
-            if part is not None and name in texts:
-                part["description"] = " ".join(texts[name].split())
-        return found
+            field_schema = json_schema["properties"].get(field.serialization_alias or field.alias or name)
+            if field_schema is not None and name in descriptions:
+                field_schema["description"] = " ".join(descriptions[name].split())
+        return json_schema
 
     def dict_schema(self, schema: Any) -> JsonSchemaValue:
         """Omit `propertyNames`: some language models reject every tool that has it."""
-        found = super().dict_schema(schema)
-        found.pop("propertyNames", None)
-        return found
+        json_schema = super().dict_schema(schema)
+        json_schema.pop("propertyNames", None)
+        return json_schema
 
     def field_title_should_be_set(self, schema: Any) -> bool:  # noqa: ARG002 - pydantic's signature
         """Omit titles, which would only repeat the name."""

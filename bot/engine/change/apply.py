@@ -11,24 +11,24 @@ import asyncio
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
-from bot.core.change import approval, host_answer, host_program
+from bot.core.change import approval, host_program, host_response
 from bot.core.change.approval import ChangeOutcome, ChangeRecord, ChangeState, Conditions, Decision, Declined
 from bot.core.change.change import Change
-from bot.core.change.host_program import MAX_BYTES, MAX_SKEW, START_WITHIN
+from bot.core.change.host_program import MAX_BYTES, MAX_SKEW_SECONDS, START_WINDOW_SECONDS
 from bot.core.change.script_output import SCRIPT_CHANGED, describe_failed_script
 from bot.core.errors import ConfigError, RequestError
-from bot.core.gate.change_requests import request_change
-from bot.core.gate.requests import read_refusal, request_script
+from bot.core.gate.change_requests import format_change_request
+from bot.core.gate.requests import format_script_request, read_refusal
 from bot.core.hosts.host import Host, HostFailure
 from bot.core.timestamps import parse_timestamp
 from bot.engine.change.context import ChangeContext
-from bot.engine.ports.hosts import SLOW_LOGIN, ProgramOutput
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.hosts import SLOW_LOGIN_SECONDS, ProgramOutput
+from bot.engine.ports.store import StoreUnavailable
 
 MAX_CONFIRM_ATTEMPTS = 4
-LAST_ATTEMPT = 5.0
+LAST_ATTEMPT_SECONDS = 5.0
 """Seconds for the last attempt to confirm a change over a new connection."""
-HELLO_DEADLINE = 20.0
+HELLO_TIMEOUT_SECONDS = 20.0
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,91 +36,94 @@ class Postponed:
     """The change was not applied now. It may be tried again while its approval lasts."""
 
     record: ChangeRecord
-    why: str
-    again: float = 0.0
+    reason: str
+    retry_after: float = 0.0
     """Seconds until it can be applied, if known."""
 
 
-async def apply_change(bench: ChangeContext, change: str) -> ChangeRecord | Postponed:
-    """Claim an approved change and apply it. Raises RequestError, ConfigError, JournalDown (nothing was sent).
+async def apply_change(context: ChangeContext, change_id: str) -> ChangeRecord | Postponed:
+    """Claim an approved change and apply it. Raises RequestError, ConfigError, StoreUnavailable (nothing was sent).
 
-    A JournalDown after sending is not raised: the outcome is kept in `bench.unwritten`.
+    A StoreUnavailable after sending is not raised: the outcome is kept in `context.unwritten`.
     """
-    record = await bench.journal.get(change)
+    record = await context.store.get(change_id)
     if record is None:
-        raise RequestError(f'no change "{change}"')
+        raise RequestError(f'no change "{change_id}"')
     if record.state is not ChangeState.APPROVED:
         return Postponed(record, f"it is {record.state}")
-    if left := approval.seconds_until_ready(record, bench.clock.now()):
-        return Postponed(record, approval.explain_rest(record, left), again=left)
-    host = bench.host(record.change.host)
-    standings, conditions = await bench.standings(record), await bench.ground(host)
-    claimed = await bench.journal.transact(
-        change, lambda at: approval.claim_change(at, standings, _at_this_moment(bench, conditions), owner=bench.owner)
+    if cooldown := approval.seconds_until_ready(record, context.clock.now()):
+        return Postponed(record, approval.explain_stability_wait(record, cooldown), retry_after=cooldown)
+    host = context.host(record.change.host)
+    accounts, conditions = await context.read_voter_accounts(record), await context.read_conditions(host)
+    claimed = await context.store.transact(
+        change_id,
+        lambda current: approval.claim_change(
+            current, accounts, _with_current_time(context, conditions), owner=context.owner
+        ),
     )
     if isinstance(claimed, Declined):
         return Postponed(claimed.record, claimed.reason)
     if claimed.record.state is not ChangeState.CLAIMED:
         return claimed.record
-    return await _send_change(bench, claimed.record, host)
+    return await _send_change(context, claimed.record, host)
 
 
 async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host) -> ChangeRecord | Postponed:
     change = record.change
-    met = await _check_host_identity(context, host, change)
-    if isinstance(met, str):
-        return await _release_change(context, record, met)
-    written = await _write_intent(context, record, host)
-    if isinstance(written, Postponed) or written.state is not ChangeState.INTENT:
-        return written
-    if ended := met or await _ask_kill_switch(context):
-        return await store_outcome(context, written, ended)
-    nonce, began = context.clock.token(), parse_timestamp(written.intent_at or "")
-    if host.gated:
-        program = request_change("apply", change, context.actions, nonce, int(began.timestamp()))
+    identity_problem = await _check_host_identity(context, host, change)
+    if isinstance(identity_problem, str):
+        return await _release_change(context, record, identity_problem)
+    intent = await _write_intent(context, record, host)
+    if isinstance(intent, Postponed) or intent.state is not ChangeState.INTENT:
+        return intent
+    if outcome := identity_problem or await _check_kill_switch(context):
+        return await store_outcome(context, intent, outcome)
+    nonce, started = context.clock.token(), parse_timestamp(intent.intent_at or "")
+    if host.uses_gate:
+        program = format_change_request("apply", change, context.actions, nonce, int(started.timestamp()))
     else:
         program = host_program.compose_apply_program(
-            change, nonce=nonce, now=int(began.timestamp()), layout=context.layout
+            change, nonce=nonce, now=int(started.timestamp()), layout=context.layout
         )
     output = await context.shell.run(
-        host, program, deadline=host_program.longest_duration(change, context.layout), max_bytes=MAX_BYTES
+        host, program, deadline=host_program.max_duration(change, context.layout), max_bytes=MAX_BYTES
     )
-    heard = interpret_output(output, nonce, change)
-    if isinstance(output, ProgramOutput) and output.timed_out and isinstance(heard, host_answer.NoAnswer):
-        heard = host_answer.UnderWay(int(host_program.longest_duration(change, context.layout)))
-    if isinstance(heard, host_answer.Applied):
-        return await store_outcome(context, written, await confirm_change(context, host, change))
-    return await store_outcome(context, written, outcome_of_answer(heard, change))
+    answer = interpret_output(output, nonce, change)
+    if isinstance(output, ProgramOutput) and output.timed_out and isinstance(answer, host_response.NoResponse):
+        answer = host_response.InProgress(int(host_program.max_duration(change, context.layout)))
+    if isinstance(answer, host_response.Applied):
+        return await store_outcome(context, intent, await confirm_change(context, host, change))
+    return await store_outcome(context, intent, outcome_of_answer(answer, change))
 
 
 async def _write_intent(context: ChangeContext, record: ChangeRecord, host: Host) -> ChangeRecord | Postponed:
     """Recheck the approval, which may have changed since the claim, and store the intent. Send only in state INTENT."""
     try:
-        standings, conditions = await context.standings(record), await context.ground(host)
+        accounts, conditions = await context.read_voter_accounts(record), await context.read_conditions(host)
     except ConfigError as error:
         return await _release_change(context, record, str(error))
 
-    def decide(at: ChangeRecord) -> Decision:
-        now = _at_this_moment(context, conditions)
-        deadline = now.now + timedelta(seconds=START_WITHIN + MAX_SKEW)
-        return approval.record_intent(at, now, fence=record.fence, deadline=deadline, standings=standings)
+    def decide(current: ChangeRecord) -> Decision:
+        refreshed = _with_current_time(context, conditions)
+        deadline = refreshed.now + timedelta(seconds=START_WINDOW_SECONDS + MAX_SKEW_SECONDS)
+        return approval.record_intent(current, refreshed, fence=record.fence, deadline=deadline, accounts=accounts)
 
-    written = await context.journal.transact(record.change.id, decide)
-    if not isinstance(written, Declined):
-        return written.record
-    if written.record.state is not ChangeState.CLAIMED or written.record.fence != record.fence:
-        return Postponed(written.record, written.reason)  # denied in the meantime, or claimed by another process
-    return await _release_change(context, record, written.reason)
+    decision = await context.store.transact(record.change.id, decide)
+    if not isinstance(decision, Declined):
+        return decision.record
+    if decision.record.state is not ChangeState.CLAIMED or decision.record.fence != record.fence:
+        return Postponed(decision.record, decision.reason)  # denied in the meantime, or claimed by another process
+    return await _release_change(context, record, decision.reason)
 
 
-async def _ask_kill_switch(context: ChangeContext) -> ChangeOutcome | None:
+async def _check_kill_switch(context: ChangeContext) -> ChangeOutcome | None:
     """The outcome if the kill switch was set after the intent. This is the last check before sending."""
-    halted = await context.journal.halted()
-    words = f"nothing was sent: stopped by the kill switch: {halted}"
-    return ChangeOutcome(ChangeState.FAILED, words) if halted else None
+    halt_reason = await context.store.read_halt_reason()
+    message = f"nothing was sent: stopped by the kill switch: {halt_reason}"
+    return ChangeOutcome(ChangeState.FAILED, message) if halt_reason else None
 
 
-def _at_this_moment(context: ChangeContext, conditions: Conditions) -> Conditions:
+def _with_current_time(context: ChangeContext, conditions: Conditions) -> Conditions:
     """Refresh the time inside the transaction, which may have waited for others."""
     return replace(conditions, now=context.clock.now())
 
@@ -128,127 +131,132 @@ def _at_this_moment(context: ChangeContext, conditions: Conditions) -> Condition
 async def _check_host_identity(context: ChangeContext, host: Host, change: Change) -> str | ChangeOutcome | None:
     """None if this is the diagnosed host, a reason if it should be retried later, or the outcome if it is another."""
     nonce = context.clock.token()
-    hello = request_script("greet", nonce) if host.gated else f"printf 'netdiag-hello %s\\n' {nonce}\n"
-    deadline = SLOW_LOGIN + HELLO_DEADLINE
-    output = await context.shell.run(host, hello, deadline=deadline, max_bytes=4096, silence=HELLO_DEADLINE)
+    hello = format_script_request("greet", nonce) if host.uses_gate else f"printf 'netdiag-hello %s\\n' {nonce}\n"
+    deadline = SLOW_LOGIN_SECONDS + HELLO_TIMEOUT_SECONDS
+    output = await context.shell.run(host, hello, deadline=deadline, max_bytes=4096, silence=HELLO_TIMEOUT_SECONDS)
     if isinstance(output, HostFailure):
         return f"{host.name} is unreachable: {output.reason}"
     if output.status != 0 or f"netdiag-hello {nonce}".encode() not in output.stdout:
         return f"a test command failed on {host.name}"
     if output.host_key != change.host_key:
-        words = f"the host key is {output.host_key} but was {change.host_key} at diagnosis, so this is another host"
-        return ChangeOutcome(ChangeState.STALE, f"nothing was sent: {words}")
+        message = f"the host key is {output.host_key} but was {change.host_key} at diagnosis, so this is another host"
+        return ChangeOutcome(ChangeState.STALE, f"nothing was sent: {message}")
     return None
 
 
-async def _release_change(context: ChangeContext, record: ChangeRecord, why: str) -> ChangeRecord | Postponed:
-    words = f"{why}; nothing was sent; retrying until {record.change.expires}"
-    back = await context.journal.transact(
-        record.change.id, lambda at: approval.release_claim(at, context.clock.now(), fence=record.fence, why=words)
+async def _release_change(context: ChangeContext, record: ChangeRecord, reason: str) -> ChangeRecord | Postponed:
+    message = f"{reason}; nothing was sent; retrying until {record.change.expires}"
+    released = await context.store.transact(
+        record.change.id,
+        lambda current: approval.release_claim(current, context.clock.now(), fence=record.fence, reason=message),
     )
-    return Postponed(back.record, why)
+    return Postponed(released.record, reason)
 
 
-async def confirm_change(bench: ChangeContext, host: Host, change: Change) -> ChangeOutcome:
+async def confirm_change(context: ChangeContext, host: Host, change: Change) -> ChangeOutcome:
     """Check over a new connection that logins still work and the change holds. Only this cancels the rollback."""
-    heard: host_answer.HostAnswer = host_answer.NoAnswer("not asked")
+    answer: host_response.HostResponse = host_response.NoResponse("not asked")
     loop = asyncio.get_running_loop()
-    until = loop.time() + change.confirm_within
+    deadline = loop.time() + change.confirm_within
     for attempt in range(MAX_CONFIRM_ATTEMPTS):
         if attempt:
-            await asyncio.sleep(bench.pause)
-        nonce = bench.clock.token()
-        if host.gated:
-            program = request_change("confirm", change, bench.actions, nonce)
+            await asyncio.sleep(context.poll_interval)
+        nonce = context.clock.token()
+        if host.uses_gate:
+            program = format_change_request("confirm", change, context.actions, nonce)
         else:
-            program = host_program.compose_confirm_program(change, nonce=nonce, layout=bench.layout)
+            program = host_program.compose_confirm_program(change, nonce=nonce, layout=context.layout)
         # Give a slow login nearly all the time, but leave enough for one retry if it hangs.
-        allowed = max(LAST_ATTEMPT, until - loop.time() - LAST_ATTEMPT)
-        output = await bench.shell.run(host, program, deadline=allowed, max_bytes=MAX_BYTES, fresh=True)
-        heard = interpret_output(output, nonce, change)
-        if not isinstance(heard, host_answer.NoAnswer | host_answer.RefusedOnHost):
+        timeout = max(LAST_ATTEMPT_SECONDS, deadline - loop.time() - LAST_ATTEMPT_SECONDS)
+        output = await context.shell.run(host, program, deadline=timeout, max_bytes=MAX_BYTES, fresh=True)
+        answer = interpret_output(output, nonce, change)
+        if not isinstance(answer, host_response.NoResponse | host_response.RefusedOnHost):
             break
-    return outcome_of_answer(heard, change, confirming=True)
+    return outcome_of_answer(answer, change, confirming=True)
 
 
-def interpret_output(output: ProgramOutput | HostFailure, nonce: str, change: Change) -> host_answer.HostAnswer:
+def interpret_output(output: ProgramOutput | HostFailure, nonce: str, change: Change) -> host_response.HostResponse:
     if isinstance(output, HostFailure):
-        return host_answer.NoAnswer(output.reason)
+        return host_response.NoResponse(output.reason)
     if output.host_key != change.host_key:
-        return host_answer.NoAnswer(f"another host responded (key {output.host_key})")
-    if why := read_refusal(output.stdout, output.status):
-        return host_answer.RefusedOnHost("gate", why)
-    heard = host_answer.parse_answer(output.stdout, output.status, nonce, change.plan)
-    if isinstance(heard, host_answer.RefusedOnHost) and not output.root and output.root_reason:
-        return host_answer.RefusedOnHost(heard.code, f"{heard.reason} (not root: {output.root_reason})")
-    return heard
+        return host_response.NoResponse(f"another host responded (key {output.host_key})")
+    if reason := read_refusal(output.stdout, output.status):
+        return host_response.RefusedOnHost("gate", reason)
+    answer = host_response.parse_response(output.stdout, output.status, nonce, change.plan)
+    if isinstance(answer, host_response.RefusedOnHost) and not output.root and output.root_reason:
+        return host_response.RefusedOnHost(answer.code, f"{answer.reason} (not root: {output.root_reason})")
+    return answer
 
 
-def outcome_of_answer(heard: host_answer.HostAnswer, change: Change, *, confirming: bool = False) -> ChangeOutcome:
+def outcome_of_answer(answer: host_response.HostResponse, change: Change, *, confirming: bool = False) -> ChangeOutcome:
     """Map a host's answer to an outcome. An answer that proves nothing gives UNKNOWN."""
-    outcome = _judge_answer(heard, change, confirming=confirming)
-    return replace(outcome, output=heard.output) if isinstance(heard, host_answer.WithOutput) else outcome
+    outcome = _evaluate_answer(answer, change, confirming=confirming)
+    return replace(outcome, output=answer.output) if isinstance(answer, host_response.WithOutput) else outcome
 
 
-def _judge_answer(heard: host_answer.HostAnswer, change: Change, *, confirming: bool) -> ChangeOutcome:  # noqa: PLR0911 - a table
-    takes_back = "; the host will roll it back automatically" if change.plan.inverse else ""
-    match heard:
-        case host_answer.Confirmed(looks, fades):
-            words = "applied, read back and confirmed over a new connection"
-            if fades:
-                words += f", but it will NOT survive a reboot ({fades})"
-            return ChangeOutcome(ChangeState.DONE, words, to_readback(looks), {"lasts": False} if fades else {})
-        case host_answer.UnderWay(seconds):
-            return ChangeOutcome(ChangeState.UNKNOWN, f"still running after {seconds} s; netdiag will check the host")
-        case host_answer.Stale(looks):
-            moved = "; ".join(f"{look.about} is {look.printed!r}" for look in looks if not look.holds)
-            why = SCRIPT_CHANGED if change.plan.runs else "the host had changed, so nothing was written"
-            return ChangeOutcome(ChangeState.STALE, f"{why}: {moved}", to_readback(looks))
-        case host_answer.RefusedOnHost(code, reason) if not confirming:
-            return ChangeOutcome(ChangeState.FAILED, f"the host refused the change: {reason}", data={"code": code})
-        case host_answer.FailedOnHost(why, words, restored, looks):
-            left = "NOT restored" if change.plan.inverse else "current state"
-            end = "the old state was restored" if restored else f"{left}: {format_readings(looks)}"
-            if not change.plan.inverse and looks and all(look.holds for look in looks):  # these are the preconditions
-                end = "the checked state is unchanged"
-            if change.plan.runs:
-                end = describe_failed_script(change.plan, restored=restored)
-            detail = f" ({words})" if words else ""
+def _evaluate_answer(answer: host_response.HostResponse, change: Change, *, confirming: bool) -> ChangeOutcome:  # noqa: PLR0911 - a table
+    rollback_note = "; the host will roll it back automatically" if change.plan.inverse else ""
+    match answer:
+        case host_response.Confirmed(checks, persist_error):
+            message = "applied, read back and confirmed over a new connection"
+            if persist_error:
+                message += f", but it will NOT survive a reboot ({persist_error})"
             return ChangeOutcome(
-                ChangeState.FAILED, f"{why}{detail}; {end}", to_readback(looks), {"restored": restored}
+                ChangeState.DONE, message, to_readback(checks), {"lasts": False} if persist_error else {}
             )
-        case host_answer.AlreadySeen("reverted"):
+        case host_response.InProgress(seconds):
+            return ChangeOutcome(ChangeState.UNKNOWN, f"still running after {seconds} s; netdiag will check the host")
+        case host_response.Stale(checks):
+            mismatches = "; ".join(f"{check.subject} is {check.output!r}" for check in checks if not check.passed)
+            cause = SCRIPT_CHANGED if change.plan.runs else "the host had changed, so nothing was written"
+            return ChangeOutcome(ChangeState.STALE, f"{cause}: {mismatches}", to_readback(checks))
+        case host_response.RefusedOnHost(code, reason) if not confirming:
+            return ChangeOutcome(ChangeState.FAILED, f"the host refused the change: {reason}", data={"code": code})
+        case host_response.FailedOnHost(cause, message, restored, checks):
+            label = "NOT restored" if change.plan.inverse else "current state"
+            state_note = "the old state was restored" if restored else f"{label}: {format_readings(checks)}"
+            if (
+                not change.plan.inverse and checks and all(check.passed for check in checks)
+            ):  # these are the preconditions
+                state_note = "the checked state is unchanged"
+            if change.plan.runs:
+                state_note = describe_failed_script(change.plan, restored=restored)
+            detail = f" ({message})" if message else ""
+            return ChangeOutcome(
+                ChangeState.FAILED, f"{cause}{detail}; {state_note}", to_readback(checks), {"restored": restored}
+            )
+        case host_response.AlreadySeen("reverted"):
             return ChangeOutcome(ChangeState.REVERTED, "not confirmed in time, so the host rolled it back")
-        case host_answer.AlreadySeen(state):
+        case host_response.AlreadySeen(state):
             return ChangeOutcome(ChangeState.UNKNOWN, f"the host recorded it as {state!r}; netdiag will check it")
-        case host_answer.Unverified(looks):
-            words = f"applied, but no longer in effect: {format_readings(looks)}"
+        case host_response.Unverified(checks):
+            message = f"applied, but no longer in effect: {format_readings(checks)}"
             state = ChangeState.UNKNOWN if change.plan.inverse else ChangeState.FAILED
-            return ChangeOutcome(state, words + takes_back, to_readback(looks))
-    reason = getattr(heard, "reason", "unexpected answer")
-    words = f"applied, but not confirmed over a new connection ({reason}){takes_back}"
+            return ChangeOutcome(state, message + rollback_note, to_readback(checks))
+    reason = getattr(answer, "reason", "unexpected answer")
+    message = f"applied, but not confirmed over a new connection ({reason}){rollback_note}"
     return ChangeOutcome(
-        ChangeState.UNKNOWN, words if confirming else f"the response was lost: {reason}; netdiag will check the host"
+        ChangeState.UNKNOWN, message if confirming else f"the response was lost: {reason}; netdiag will check the host"
     )
 
 
-async def store_outcome(bench: ChangeContext, record: ChangeRecord, result: ChangeOutcome) -> ChangeRecord:
+async def store_outcome(context: ChangeContext, record: ChangeRecord, result: ChangeOutcome) -> ChangeRecord:
     fence = record.fence
     try:
-        decision = await bench.journal.transact(
-            record.change.id, lambda at: approval.settle_change(at, result, bench.clock.now(), fence=fence)
+        decision = await context.store.transact(
+            record.change.id, lambda current: approval.settle_change(current, result, context.clock.now(), fence=fence)
         )
-    except JournalDown:
-        bench.unwritten[record.change.id] = (record, result)
+    except StoreUnavailable:
+        context.unsaved_outcomes[record.change.id] = (record, result)
         return record
-    bench.unwritten.pop(record.change.id, None)
+    context.unsaved_outcomes.pop(record.change.id, None)
     return decision.record
 
 
-def to_readback(looks: tuple[host_answer.CheckResult, ...]) -> tuple[tuple[str, str], ...]:
-    return tuple((look.about, look.printed) for look in looks)
+def to_readback(checks: tuple[host_response.CheckResult, ...]) -> tuple[tuple[str, str], ...]:
+    return tuple((check.subject, check.output) for check in checks)
 
 
-def format_readings(looks: tuple[host_answer.CheckResult, ...]) -> str:
-    ordered = sorted(looks, key=lambda look: look.holds)
-    return "; ".join(f"{look.about} is {look.printed!r}" for look in ordered) or "nothing could be read"
+def format_readings(checks: tuple[host_response.CheckResult, ...]) -> str:
+    ordered = sorted(checks, key=lambda check: check.passed)
+    return "; ".join(f"{check.subject} is {check.output!r}" for check in ordered) or "nothing could be read"

@@ -17,26 +17,30 @@ class HostChannels:
 
     history: FleetHistory
     inventory: Inventory
-    plans: SweepConfigSource
+    sweep_config: SweepConfigSource
     routing: Callable[[], AlertRouting]
 
     async def rank(self, change: Change) -> Sequence[str]:
-        """The candidate channels, best first. Raises JournalDown.
+        """The candidate channels, best first. Raises StoreUnavailable.
 
         First come channels that were notified of this fault, then of other faults on the host. Next are the channels of
         sweeps that cover the host, smallest sweep first. Last are the alert channels, starting with the catch-all
         route.
         """
-        told = [
-            (fault.fingerprint == change.fingerprint, known.at, channel)
+        notified = [
+            (fault.fingerprint == change.fingerprint, notification.at, channel)
             for fault in await self.history.faults(hosts=[change.host])
-            for channel, known in fault.told.items()
+            for channel, notification in fault.told.items()
         ]
         sweeps = []
-        for sweep in self.plans.plan().sweeps.values():
+        for sweep in self.sweep_config.get_config().sweeps.values():
             hosts = [name for name, host in self.inventory.hosts.items() if selector_includes(sweep.target, host)]
             if sweep.enabled and change.host in hosts:
                 sweeps.append((len(hosts), sweep.channel))
         alerts = [route.channel for route in reversed(self.routing().routes)]
-        ranked = [*(one[-1] for one in sorted(told, reverse=True)), *(one[-1] for one in sorted(sweeps)), *alerts]
+        ranked = [
+            *(entry[-1] for entry in sorted(notified, reverse=True)),
+            *(entry[-1] for entry in sorted(sweeps)),
+            *alerts,
+        ]
         return [channel for channel in dict.fromkeys(ranked) if channel]

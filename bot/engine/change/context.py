@@ -12,7 +12,7 @@ from bot.core.errors import RequestError
 from bot.core.hosts.host import Host, Inventory
 from bot.core.path.answer import PathReport
 from bot.core.path.question import PathQuestion
-from bot.core.people import Actor, Standing
+from bot.core.people import AccountStatus, Actor
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.request import RunProgress
 from bot.core.visit.probe import Probe
@@ -23,7 +23,7 @@ from bot.engine.ports.chat import PeopleDirectory
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import PolicySource
 from bot.engine.ports.hosts import Shell
-from bot.engine.ports.store import FleetHistory, Journal
+from bot.engine.ports.store import FleetHistory, StorePort
 
 
 class ObserverPort(Protocol):
@@ -31,13 +31,13 @@ class ObserverPort(Protocol):
 
     async def observe(self, host: Host, playbooks: Sequence[Playbook]) -> VisitResult: ...
 
-    async def look(self, host: Host, names: Sequence[str]) -> VisitResult: ...
+    async def visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult: ...
 
-    async def glance(self, host: Host, names: Sequence[str]) -> VisitResult:
-        """Like `look`, without a sampling window."""
+    async def quick_visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:
+        """Like `visit`, without a sampling window."""
 
-    async def look_again(self, host: Host, variant: Probe[Any]) -> VisitResult:
-        """Like `glance`, for one probe with parameters."""
+    async def run_probe(self, host: Host, variant: Probe[Any]) -> VisitResult:
+        """Like `quick_visit`, for one probe with parameters."""
 
 
 class PathTracer(Protocol):
@@ -47,7 +47,7 @@ class PathTracer(Protocol):
         self,
         question: PathQuestion,
         actor: Actor,
-        tell: Callable[[RunProgress], None],
+        on_progress: Callable[[RunProgress], None],
         *,
         may_leave: Callable[[], bool],
     ) -> PathReport:
@@ -58,12 +58,12 @@ class PathTracer(Protocol):
 class ChangeContext:
     """The ports, the inventory, the actions and the playbooks.
 
-    `owner` names this process in claims. `layout` says where a host keeps its change history. `unwritten` holds
-    outcomes that could not be stored yet (JournalDown); losing it is safe, because they can be recovered from the host.
-    `troubles` maps each blocked operation to the reason.
+    `owner` names this process in claims. `layout` says where a host keeps its change history. `unsaved_outcomes` holds
+    outcomes that could not be stored yet (StoreUnavailable); losing it is safe, because they can be recovered from the host.
+    `errors` maps each blocked operation to the reason.
     """
 
-    journal: Journal
+    store: StorePort
     policy: PolicySource
     directory: PeopleDirectory
     shell: Shell
@@ -74,7 +74,7 @@ class ChangeContext:
     observer: ObserverPort
     paths: PathTracer | None = None
     layout: HostLayout = DEFAULT_LAYOUT
-    pause: float = 1.0
+    poll_interval: float = 1.0
     """Seconds between polls for approvals by other processes, and between retries of an unresponsive host."""
     kubernetes: Kubernetes | None = field(default=None, kw_only=True)
     history: FleetHistory | None = field(default=None, kw_only=True)
@@ -82,18 +82,18 @@ class ChangeContext:
     confirm_within: int = 20
     """Seconds that a host waits for confirmation before it rolls a change back."""
     owner: str = field(init=False)
-    troubles: dict[str, str] = field(init=False, default_factory=dict)
-    unwritten: dict[str, tuple[ChangeRecord, ChangeOutcome]] = field(init=False, default_factory=dict)
+    errors: dict[str, str] = field(init=False, default_factory=dict)
+    unsaved_outcomes: dict[str, tuple[ChangeRecord, ChangeOutcome]] = field(init=False, default_factory=dict)
     wake: asyncio.Event = field(init=False, default_factory=asyncio.Event)
-    rollouts: asyncio.Lock = field(init=False, default_factory=asyncio.Lock)
+    rollout_lock: asyncio.Lock = field(init=False, default_factory=asyncio.Lock)
     """Held while starting a change's next step or next hosts."""
 
     def __post_init__(self) -> None:
         self.owner = f"bot-{self.clock.token()[-12:]}"
 
     @property
-    def trouble(self) -> str:
-        return "; ".join(dict.fromkeys(self.troubles.values()))
+    def error_summary(self) -> str:
+        return "; ".join(dict.fromkeys(self.errors.values()))
 
     def host(self, name: str) -> Host:
         """Raises RequestError if the host has left the inventory."""
@@ -102,12 +102,12 @@ class ChangeContext:
             raise RequestError(f"{name} is no longer in the inventory, so nothing will be sent to it")
         return host
 
-    async def ground(self, host: Host) -> Conditions:
-        """The current conditions. Raises ConfigError for an invalid policy, JournalDown if it cannot be logged."""
+    async def read_conditions(self, host: Host) -> Conditions:
+        """The current conditions. Raises ConfigError for an invalid policy, StoreUnavailable if it cannot be logged."""
         policy, halted = await asyncio.gather(
-            current_policy(self.policy, self.journal, self.clock), self.journal.halted()
+            current_policy(self.policy, self.store, self.clock), self.store.read_halt_reason()
         )
         return Conditions(self.clock.now(), policy, host, halted)
 
-    async def standings(self, record: ChangeRecord) -> Mapping[str, Standing]:
-        return {vote.actor: await self.directory.standing(vote.actor) for vote in record.votes}
+    async def read_voter_accounts(self, record: ChangeRecord) -> Mapping[str, AccountStatus]:
+        return {vote.actor: await self.directory.get_account(vote.actor) for vote in record.votes}

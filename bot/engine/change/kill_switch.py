@@ -2,61 +2,67 @@
 
 from bot.core.change import kill_switch as switch
 from bot.core.change.approval import ChangeState
-from bot.core.change.kill_switch import KILL_SWITCH_KEY, KillSwitch, KillSwitchDecision, Standstill
+from bot.core.change.kill_switch import KILL_SWITCH_KEY, HaltStatus, KillSwitch, KillSwitchDecision
 from bot.core.change.policy import Policy
 from bot.core.errors import ConfigError
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 from bot.engine.current_policy import current_policy
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import PolicySource
-from bot.engine.ports.store import Journal
+from bot.engine.ports.store import StorePort
 
-ENDED_KEY = (value_kinds.HALT, "ended")
+LAST_CLEARED_KEY = (value_kinds.HALT, "ended")
 """The (kind, key) of the last cleared kill switch, which records who resumed changes."""
 
 
 async def set_kill_switch(
-    journal: Journal, policy: PolicySource, clock: Clock, standing: Standing, why: str
+    store: StorePort, policy: PolicySource, clock: Clock, account: AccountStatus, reason: str
 ) -> KillSwitchDecision:
-    """Set the kill switch, or refuse with the reason in `say`. Raises ConfigError (policy) and JournalDown."""
-    asked = await current_policy(policy, journal, clock)
-    return await journal.switch(lambda known: switch.set_kill_switch(known, standing, why, asked, clock.now()))
+    """Set the kill switch, or refuse with the reason in `say`. Raises ConfigError (policy) and StoreUnavailable."""
+    active_policy = await current_policy(policy, store, clock)
+    return await store.update_kill_switch(
+        lambda current: switch.set_kill_switch(current, account, reason, active_policy, clock.now())
+    )
 
 
 async def clear_kill_switch(
-    journal: Journal, policy: PolicySource, clock: Clock, standing: Standing
+    store: StorePort, policy: PolicySource, clock: Clock, account: AccountStatus
 ) -> KillSwitchDecision:
     """Vote to clear the kill switch. Raises the same errors as `set_kill_switch`."""
-    asked = await current_policy(policy, journal, clock)
-    done = await journal.switch(lambda known: switch.clear_kill_switch(known, standing, asked, clock.now()))
-    if done.ended is not None:
-        await journal.replace(*ENDED_KEY, done.ended.model_dump())
-    return done
+    active_policy = await current_policy(policy, store, clock)
+    decision = await store.update_kill_switch(
+        lambda current: switch.clear_kill_switch(current, account, active_policy, clock.now())
+    )
+    if decision.cleared_switch is not None:
+        await store.put_value(*LAST_CLEARED_KEY, decision.cleared_switch.model_dump())
+    return decision
 
 
-async def read_halt(journal: Journal) -> Standstill:
-    """Why changes are stopped, and the kill switch if that is the cause. Raises JournalDown."""
-    reason = await journal.halted()
-    stored = await journal.recall(*KILL_SWITCH_KEY) if reason else None
+async def read_halt(store: StorePort) -> HaltStatus:
+    """Why changes are stopped, and the kill switch if that is the cause. Raises StoreUnavailable."""
+    reason = await store.read_halt_reason()
+    stored = await store.get_value(*KILL_SWITCH_KEY) if reason else None
     current = KillSwitch.model_validate(stored) if stored else None
-    return Standstill(reason, current if current and current.words == reason else None)  # a halt file takes precedence
+    return HaltStatus(
+        reason, current if current and current.description == reason else None
+    )  # a halt file takes precedence
 
 
-async def read_standstill(journal: Journal, policy: PolicySource, clock: Clock) -> Standstill:
-    """Whether changes are stopped, and which ones are waiting. Raises JournalDown."""
-    halt = await read_halt(journal)
+async def read_halt_status(store: StorePort, policy: PolicySource, clock: Clock) -> HaltStatus:
+    """Whether changes are stopped, and which ones are waiting. Raises StoreUnavailable."""
+    halt = await read_halt(store)
     if not halt:
         return halt
-    records = await journal.list(states=[ChangeState.PENDING, ChangeState.APPROVED])
+    records = await store.list(states=[ChangeState.PENDING, ChangeState.APPROVED])
     try:
-        asked = policy.policy()
+        active_policy = policy.policy()
     except ConfigError:
-        asked = Policy()  # nobody can resume until the file is fixed; they see the error when they try
-    return switch.describe_standstill(halt.reason, halt.switch, records, asked, clock.now())
+        active_policy = Policy()  # nobody can resume until the file is fixed; they see the error when they try
+    return switch.describe_halt_status(halt.reason, halt.switch, records, active_policy, clock.now())
 
 
-async def read_ended_switch(journal: Journal) -> KillSwitch | None:
-    """The last cleared kill switch, with everyone who voted to clear it. Raises JournalDown."""
-    kept = await journal.recall(*ENDED_KEY)
-    return KillSwitch.model_validate(kept) if kept else None
+async def read_cleared_switch(store: StorePort) -> KillSwitch | None:
+    """The last cleared kill switch, with everyone who voted to clear it. Raises StoreUnavailable."""
+    stored = await store.get_value(*LAST_CLEARED_KEY)
+    return KillSwitch.model_validate(stored) if stored else None

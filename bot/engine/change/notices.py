@@ -13,26 +13,34 @@ import structlog
 from bot.core.change import notices as notice_rules
 from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.change.approvers import Approver, find_slack_id, list_missing_approvers
-from bot.core.change.notices import Notice, NoticeRules, NoticeState, NoticeStep, OnCallKind, OnCallSource, OnDuty
+from bot.core.change.notices import (
+    EscalationLevel,
+    Notice,
+    NoticeRules,
+    NoticeState,
+    NoticeStep,
+    OnCallKind,
+    OnCallSource,
+)
 from bot.core.change.policy import Policy, find_person
 from bot.core.errors import ConfigError
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 from bot.core.timestamps import format_timestamp, parse_timestamp
 from bot.engine.message_quota import MessageQuota
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import PolicySource
 from bot.engine.ports.on_call import NoticeRulesSource, OnCall, OnCallUnknown
-from bot.engine.ports.store import Journal
+from bot.engine.ports.store import StorePort
 
 log = structlog.get_logger()
 
-REFUSED = (value_kinds.SLACK_NOTICES, "refused")
+DM_REFUSED_KEY = (value_kinds.SLACK_NOTICES, "refused")
 """The (kind, key) that records Slack's refusal of direct messages, for `netdiag doctor`."""
-KEPT_FOR = timedelta(minutes=1)
+ON_CALL_CACHE_TTL = timedelta(minutes=1)
 """How long an on-call lookup is cached: one diagnosis may propose many changes at once."""
-MAX_WAITING = 500
-REMIND_AGAIN = timedelta(minutes=5)
+MAX_PENDING_CHANGES = 500
+MIN_REMINDER_INTERVAL = timedelta(minutes=5)
 """The minimum interval between manual reminders."""
 
 
@@ -40,22 +48,22 @@ REMIND_AGAIN = timedelta(minutes=5)
 class NoticeService:
     """Decides whom to notify, and stores it. `on_call` has a directory for each kind of on-call source."""
 
-    journal: Journal
+    store: StorePort
     policy: PolicySource
     source: NoticeRulesSource
     clock: Clock
     on_call: Mapping[OnCallKind, OnCall] = field(default_factory=dict)
-    _answers: dict[OnCallSource, tuple[datetime, tuple[str, ...] | None]] = field(default_factory=dict)
+    _on_call_cache: dict[OnCallSource, tuple[datetime, tuple[str, ...] | None]] = field(default_factory=dict)
     _locks: WeakValueDictionary[str, asyncio.Lock] = field(default_factory=WeakValueDictionary)
-    _spending: asyncio.Lock = field(default_factory=asyncio.Lock)
-    _telling: asyncio.Lock = field(default_factory=asyncio.Lock)
+    _quota_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
+    _notify_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
     """Serializes notifications, so that the second of two changes sees who was notified of the first."""
 
     async def state(self, change: str) -> NoticeState:
-        return NoticeState.model_validate(await self.journal.recall(value_kinds.NOTICES, change) or {})
+        return NoticeState.model_validate(await self.store.get_value(value_kinds.NOTICES, change) or {})
 
     async def advance(self, record: ChangeRecord, *, on_card: bool = False) -> NoticeState:
-        """Add any notices that are due, and return the full state. Raises JournalDown.
+        """Add any notices that are due, and return the full state. Raises StoreUnavailable.
 
         Someone with an undecided request for the same fix on another host is not notified again. `on_card` means that
         the card is about to be posted with these mentions.
@@ -64,50 +72,59 @@ class NoticeService:
             state = await self.state(record.change.id)
             rules = self.source.rules()
             step = notice_rules.find_due_step(record, state, rules, self.clock.now())
-            if step is None or await self.journal.halted():
+            if step is None or await self.store.read_halt_reason():
                 return state
-            async with self._telling:
-                called = await self._list_called(record, step)
-                return await self._notify(record, state, step, rules, called, on_card=on_card)
+            async with self._notify_lock:
+                already_notified = await self._list_notified(record, step)
+                return await self._notify(record, state, step, rules, already_notified, on_card=on_card)
 
-    async def _list_called(self, record: ChangeRecord, step: NoticeStep) -> frozenset[str]:
-        waiting = await self.journal.list(states=[ChangeState.PENDING], limit=MAX_WAITING)
+    async def _list_notified(self, record: ChangeRecord, step: NoticeStep) -> frozenset[str]:
+        pending = await self.store.list(states=[ChangeState.PENDING], limit=MAX_PENDING_CHANGES)
         states = [
-            await self.state(other.change.id) for other in notice_rules.list_alike(record, waiting, self.clock.now())
+            await self.state(other.change.id)
+            for other in notice_rules.list_similar_pending(record, pending, self.clock.now())
         ]
-        return frozenset(one.name for state in states for one in state.notices if one.step is step and not one.quiet)
+        return frozenset(
+            notice.name for state in states for notice in state.notices if notice.step is step and not notice.quiet
+        )
 
-    async def take(self, record: ChangeRecord, standing: Standing) -> str:
-        """Record that someone is handling it, which stops reminders. Returns a refusal, or "". Raises JournalDown."""
+    async def acknowledge(self, record: ChangeRecord, account: AccountStatus) -> str:
+        """Record that someone is handling it, which stops reminders. Returns a refusal, or "". Raises StoreUnavailable."""
         try:
-            known = find_person(self.policy.policy(), standing.actor) is not None
+            is_known_user = find_person(self.policy.policy(), account.actor) is not None
         except ConfigError as error:
             return str(error)
-        if standing.fault or not known:
-            return standing.fault or "only users in policy.yaml can take on a change"
+        if account.ineligible_reason or not is_known_user:
+            return account.ineligible_reason or "only users in policy.yaml can take on a change"
         if not notice_rules.is_waiting(record, self.clock.now()):
             return "it is no longer awaiting approval"
         async with self._lock(record):
             state = await self.state(record.change.id)
-            await self._keep(record, state.model_copy(update={"taken_by": standing.actor.key}))
+            await self._save_state(record, state.model_copy(update={"taken_by": account.actor.key}))
         return ""
 
     async def remind(self, record: ChangeRecord) -> Sequence[Notice] | str:
-        """Remind the approvers on request. Returns the new notices, or why there are none. Raises JournalDown."""
+        """Remind the approvers on request. Returns the new notices, or why there are none. Raises StoreUnavailable."""
         now = self.clock.now()
         async with self._lock(record):
             state = await self.state(record.change.id)
-            if not notice_rules.is_waiting(record, now) or await self.journal.halted():
+            if not notice_rules.is_waiting(record, now) or await self.store.read_halt_reason():
                 return "it is not awaiting approval"
-            if notice_rules.is_taken(record, state):
+            if notice_rules.is_acknowledged(record, state):
                 return "someone is already on it"
-            last = max((parse_timestamp(notice.at) for notice in state.notices if not notice.quiet), default=None)
-            if last is not None and now < last + REMIND_AGAIN:
-                minutes = math.ceil((last + REMIND_AGAIN - now).total_seconds() / 60)
+            last_notified = max(
+                (parse_timestamp(notice.at) for notice in state.notices if not notice.quiet), default=None
+            )
+            if last_notified is not None and now < last_notified + MIN_REMINDER_INTERVAL:
+                minutes = math.ceil((last_notified + MIN_REMINDER_INTERVAL - now).total_seconds() / 60)
                 return f"the approvers were just notified; try again in {minutes} min"
-            after = await self._notify(record, state, NoticeStep.REMIND, self.source.rules())
-            told = after.notices[len(state.notices) :]
-            return told if any(not notice.quiet for notice in told) else "there is nobody to remind right now"
+            updated = await self._notify(record, state, NoticeStep.REMIND, self.source.rules())
+            new_notices = updated.notices[len(state.notices) :]
+            return (
+                new_notices
+                if any(not notice.quiet for notice in new_notices)
+                else "there is nobody to remind right now"
+            )
 
     async def _notify(
         self,
@@ -115,64 +132,72 @@ class NoticeService:
         state: NoticeState,
         step: NoticeStep,
         rules: NoticeRules,
-        called: Collection[str] = (),
+        already_notified: Collection[str] = (),
         *,
         on_card: bool = False,
     ) -> NoticeState:
-        """Store this step's notices, quietly for those in `called`. The timer restarts even if nobody is left."""
+        """Store this step's notices, quietly for those in `already_notified`. The timer restarts even if nobody is left."""
         try:
             policy = self.policy.policy()
         except ConfigError as error:
             log.warning("notices.policy", change=record.change.id, error=str(error))
             return state
-        duties, members = await self._find_duties(record, policy, rules)
+        duties, members = await self._find_escalation_levels(record, policy, rules)
         voters = notice_rules.list_voters(record, policy, members)
-        asked = tuple(Approver(one.name, one.slack) for one in notice_rules.list_asked(record, state, voters))
-        reached: tuple[str, ...] = ()
-        if step in (NoticeStep.ASK, NoticeStep.NEXT) or not asked:
+        recipients = tuple(
+            Approver(approver.name, approver.slack) for approver in notice_rules.list_notified(record, state, voters)
+        )
+        levels_reached: tuple[str, ...] = ()
+        if step in (NoticeStep.INITIAL, NoticeStep.ESCALATE) or not recipients:
             needed = max(1, record.people - len(record.votes))
-            asked, reached = notice_rules.choose_next(policy, voters, duties, state.asked, needed)
+            recipients, levels_reached = notice_rules.choose_next_approvers(policy, voters, duties, state.asked, needed)
         now = format_timestamp(self.clock.now())
-        quiet = record.asker.startswith("schedule:") and not rules.sweeps
+        quiet = record.asker.startswith("schedule:") and not rules.notify_for_sweeps
         notices = [
             Notice(
                 step=step,
-                name=one.name,
-                slack=one.slack,
+                name=approver.name,
+                slack=approver.slack_id,
                 at=now,
-                quiet=quiet or one.name in called or not await self._may_call(record, step, one, rules),
+                quiet=quiet
+                or approver.name in already_notified
+                or not await self._claim_quota(record, step, approver, rules),
                 on_card=on_card,
             )
-            for one in asked
+            for approver in recipients
         ]
         update = {
             "notices": (*state.notices, *notices),
-            "asked": (*state.asked, *reached),
+            "asked": (*state.asked, *levels_reached),
             "since": state.since if step is NoticeStep.REMIND else now,
             "votes": len(record.votes),
         }
-        after = state.model_copy(update=update)
-        await self._keep(record, after)
-        log.info("notices.told", change=record.change.id, step=str(step), people=[one.name for one in asked])
-        return after
+        updated = state.model_copy(update=update)
+        await self._save_state(record, updated)
+        log.info(
+            "notices.told", change=record.change.id, step=str(step), people=[approver.name for approver in recipients]
+        )
+        return updated
 
-    async def _may_call(self, record: ChangeRecord, step: NoticeStep, one: Approver, rules: NoticeRules) -> bool:
+    async def _claim_quota(
+        self, record: ChangeRecord, step: NoticeStep, approver: Approver, rules: NoticeRules
+    ) -> bool:
         """Count a notification. False if the person or group has reached the hourly limit."""
-        quota, place, now = MessageQuota(self.journal), f"approver {one.name}", self.clock.now()
-        async with self._spending:
-            if await quota.used(place, now) >= rules.per_hour:
+        quota, quota_key, now = MessageQuota(self.store), f"approver {approver.name}", self.clock.now()
+        async with self._quota_lock:
+            if await quota.count_recent(quota_key, now) >= rules.max_per_hour:
                 return False
-            await quota.spend(place, f"{record.change.id} {step} {format_timestamp(now)}", now)
+            await quota.record(quota_key, f"{record.change.id} {step} {format_timestamp(now)}", now)
         return True
 
-    async def _find_duties(
+    async def _find_escalation_levels(
         self, record: ChangeRecord, policy: Policy, rules: NoticeRules
-    ) -> tuple[Sequence[OnDuty], Mapping[str, Sequence[str]]]:
+    ) -> tuple[Sequence[EscalationLevel], Mapping[str, Sequence[str]]]:
         """The on-call levels in order, then the whole groups; and the members of Slack-backed groups."""
         levels = zip_longest(*(rules.on_call.get(group, ()) for group in record.groups))
         sources = [source for level in levels for source in level if source is not None]
         duties = [
-            OnDuty(str(source), people, source.id if source.kind is OnCallKind.SLACK else "")
+            EscalationLevel(str(source), people, source.id if source.kind is OnCallKind.SLACK else "")
             for source in sources
             if (people := await self.find_people(source, policy, rules))
         ]
@@ -182,14 +207,14 @@ class NoticeService:
             if group is None:
                 continue
             if group.slack_usergroup:
-                inside = OnCallSource(OnCallKind.SLACK, group.slack_usergroup)
-                members[name] = await self.find_people(inside, policy, rules) or ()
-            duties.append(OnDuty(name, (*group.people, *members.get(name, ())), group.slack_usergroup or ""))
+                usergroup = OnCallSource(OnCallKind.SLACK, group.slack_usergroup)
+                members[name] = await self.find_people(usergroup, policy, rules) or ()
+            duties.append(EscalationLevel(name, (*group.people, *members.get(name, ())), group.slack_usergroup or ""))
         return duties, members
 
-    async def awaits(self, record: ChangeRecord, key: str) -> bool:
+    async def needs_vote_from(self, record: ChangeRecord, key: str) -> bool:
         policy = self._read_policy()
-        _, members = await self._find_duties(record, policy, NoticeRules())
+        _, members = await self._find_escalation_levels(record, policy, NoticeRules())
         return find_person(policy, key) in notice_rules.list_voters(record, policy, members)
 
     def name(self, key: str) -> str:
@@ -200,7 +225,7 @@ class NoticeService:
 
     def list_approvers(self, record: ChangeRecord) -> tuple[Approver, ...]:
         """The remaining approvers without Slack ids, so that listing them notifies nobody."""
-        return tuple(Approver(one.name) for one in list_missing_approvers(record, self._read_policy()))
+        return tuple(Approver(approver.name) for approver in list_missing_approvers(record, self._read_policy()))
 
     def _read_policy(self) -> Policy:
         """An invalid policy names nobody."""
@@ -214,23 +239,23 @@ class NoticeService:
         if source.kind is OnCallKind.PEOPLE:
             return source.people
         now = self.clock.now()
-        if source not in self._answers or now >= self._answers[source][0] + KEPT_FOR:
-            self._answers[source] = (now, await self._ask(source))
-        keys = self._answers[source][1]
+        if source not in self._on_call_cache or now >= self._on_call_cache[source][0] + ON_CALL_CACHE_TTL:
+            self._on_call_cache[source] = (now, await self._query_on_call(source))
+        keys = self._on_call_cache[source][1]
         if keys is None:
             return None
-        return tuple(dict.fromkeys(filter(None, notice_rules.name_people(keys, policy, rules).values())))
+        return tuple(dict.fromkeys(filter(None, notice_rules.resolve_people(keys, policy, rules).values())))
 
-    async def _ask(self, source: OnCallSource) -> tuple[str, ...] | None:
+    async def _query_on_call(self, source: OnCallSource) -> tuple[str, ...] | None:
         directory = self.on_call.get(source.kind)
-        found = await directory.list_on_call(source.id) if directory else OnCallUnknown("it is not connected")
-        if isinstance(found, OnCallUnknown):
-            log.warning("notices.on_call.unknown", source=str(source), reason=found.reason)
+        result = await directory.list_on_call(source.id) if directory else OnCallUnknown("it is not connected")
+        if isinstance(result, OnCallUnknown):
+            log.warning("notices.on_call.unknown", source=str(source), reason=result.reason)
             return None
-        return found
+        return result
 
-    async def _keep(self, record: ChangeRecord, state: NoticeState) -> None:
-        await self.journal.replace(value_kinds.NOTICES, record.change.id, state.model_dump(mode="json"))
+    async def _save_state(self, record: ChangeRecord, state: NoticeState) -> None:
+        await self.store.put_value(value_kinds.NOTICES, record.change.id, state.model_dump(mode="json"))
 
     def _lock(self, record: ChangeRecord) -> asyncio.Lock:
         return self._locks.setdefault(record.change.id, asyncio.Lock())

@@ -4,60 +4,64 @@ import json
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from bot.core.change.approval import OPEN_STATES, ChangeRecord, ChangeState, does_same_work
+from bot.core.change.approval import OPEN_STATES, ChangeRecord, ChangeState, has_same_behavior
 from bot.core.change.change import Change, Plan
 from bot.core.hosts.host import Host
 from bot.core.people import Actor
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.report import Finding, Offer, Proposal
 from bot.core.visit.snapshot import Snapshot
-from bot.engine.change.preflight import add_late_facts
+from bot.engine.change.preflight import add_planning_facts
 from bot.engine.change.propose import ProposalRequest, offer_of_change, plan_offer, proposal_of_record, propose_change
 from bot.engine.change.service import ChangeService
-from bot.engine.ports.desks import HoldReason
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.operations import HoldReason
+from bot.engine.ports.store import StoreUnavailable
 
-WaitingProposals = Mapping[str, Proposal]
+PendingProposals = Mapping[str, Proposal]
 MAX_RECORDS = 1_000
 
 
 async def propose_offers(  # noqa: PLR0917
-    remedy: ChangeService,
+    change_service: ChangeService,
     playbooks: Mapping[str, Playbook],
     host: Host,
-    seen: Snapshot,
+    snapshot: Snapshot,
     findings: Iterable[Finding],
     actor: Actor,
     run: str,
-    waiting: WaitingProposals | None = None,
-    held: HoldReason | None = None,
+    pending: PendingProposals | None = None,
+    hold_reason: HoldReason | None = None,
 ) -> tuple[Proposal, ...]:
     """One proposal per distinct offer of the root causes. Symptoms get none: the root cause must be fixed first.
 
     An open proposal for a fix is reused, whoever asks. So is the next step of an applied fix, even if the finding no
-    longer offers the first. An offer for which `held` gives a reason is refused with that reason. Proposals in
-    `waiting` are returned unchanged.
+    longer offers the first. An offer for which `hold_reason` gives a reason is refused with that reason. Proposals in
+    `pending` are returned unchanged.
     """
     proposals: dict[str, Proposal] = {}
     causes = [finding for finding in findings if finding.explained_by is None]
-    begun = await _list_open_steps(remedy, host) if causes else ()
+    open_steps = await _list_open_steps(change_service, host) if causes else ()
     for finding in causes:
-        revision, why = playbooks[finding.playbook].revision, held(host, finding.id) if held else ""
-        own = [one for one in begun if one.change.fingerprint == finding.fingerprint]
-        for record in own:
+        revision, reason = playbooks[finding.playbook].revision, hold_reason(host, finding.id) if hold_reason else ""
+        finding_steps = [item for item in open_steps if item.change.fingerprint == finding.fingerprint]
+        for record in finding_steps:
             if record.change.follows:  # already approved, and completes with the change before it
                 proposals[_fix_key(offer_of_change(record.change))] = proposal_of_record(record)
-        steps = [one.change for one in own if await _can_still_run(one.change, remedy, host, seen)]
+        steps = [
+            item.change for item in finding_steps if await _can_still_run(item.change, change_service, host, snapshot)
+        ]
         for offer, step in (
             *((offer, None) for offer in finding.offers),
-            *((offer_of_change(one), one) for one in steps),
+            *((offer_of_change(item), item) for item in steps),
         ):
             key = _fix_key(offer)
             if key in proposals:
                 continue
-            stands = (waiting or {}).get(_offer_key(host.name, finding.fingerprint, offer.action, offer.params))
-            wish = ProposalRequest(finding, offer, seen, host, actor, run, revision, held=why, renews=step)
-            proposals[key] = stands or await propose_change(remedy, wish)
+            existing = (pending or {}).get(_offer_key(host.name, finding.fingerprint, offer.action, offer.params))
+            request = ProposalRequest(
+                finding, offer, snapshot, host, actor, run, revision, hold_reason=reason, renews=step
+            )
+            proposals[key] = existing or await propose_change(change_service, request)
     return tuple(proposals.values())
 
 
@@ -70,20 +74,24 @@ def _fix_key(offer: Offer) -> str:
     return f"{offer.action} {sorted(offer.params.items())}"
 
 
-async def _list_open_steps(remedy: ChangeService, host: Host) -> Sequence[ChangeRecord]:
+async def _list_open_steps(change_service: ChangeService, host: Host) -> Sequence[ChangeRecord]:
     try:
-        known = await remedy.journal.list(states=OPEN_STATES, host=host.name)
-        begun = await remedy.journal.list(states=[ChangeState.DONE], host=host.name) if known else ()
-    except JournalDown:
+        open_records = await change_service.store.list(states=OPEN_STATES, host=host.name)
+        applied = await change_service.store.list(states=[ChangeState.DONE], host=host.name) if open_records else ()
+    except StoreUnavailable:
         return ()  # proposing will fail too, and each proposal will say why
-    later = {ident for record in begun for ident in (record.follow_up, *(one.change for one in record.change.later))}
-    return [record for record in known if record.change.id in later]
+    later_ids = {
+        change_id
+        for record in applied
+        for change_id in (record.follow_up, *(item.change for item in record.change.later))
+    }
+    return [record for record in open_records if record.change.id in later_ids]
 
 
-async def _can_still_run(change: Change, remedy: ChangeService, host: Host, seen: Snapshot) -> bool:
+async def _can_still_run(change: Change, change_service: ChangeService, host: Host, snapshot: Snapshot) -> bool:
     offer = offer_of_change(change)
-    plan = plan_offer(remedy, offer, await add_late_facts(remedy, host, offer, seen))
-    return isinstance(plan, Plan) and does_same_work(plan, change.plan)
+    plan = plan_offer(change_service, offer, await add_planning_facts(change_service, host, offer, snapshot))
+    return isinstance(plan, Plan) and has_same_behavior(plan, change.plan)
 
 
 def _offer_key(host: str, fingerprint: str, action: str, params: Mapping[str, Any]) -> str:

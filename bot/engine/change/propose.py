@@ -20,7 +20,14 @@ from bot.core.change.policy import (
     find_requirement,
     requester_name,
 )
-from bot.core.change.sequence import excludes, is_reversible, list_commands, list_steps, list_undo_commands, whole_risk
+from bot.core.change.sequence import (
+    invalidates,
+    is_reversible,
+    list_commands,
+    list_steps,
+    list_undo_commands,
+    overall_risk,
+)
 from bot.core.errors import ConfigError, suggest_name
 from bot.core.hosts.host import Host
 from bot.core.people import Actor
@@ -28,16 +35,16 @@ from bot.core.report.report import Finding, Offer, Proposal, Risk, Severity
 from bot.core.timestamps import format_timestamp
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
-from bot.engine.change.preflight import add_late_facts, find_obstacle
+from bot.engine.change.preflight import add_planning_facts, find_preflight_error
 from bot.engine.ports import value_kinds
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 
 NO_FINDING = Finding(
     id="", playbook="", severity=Severity.INFO, scope={}, summary="", cause="", evidence={}, fingerprint=""
 )
 """The placeholder for a requested change that matches none of the host's findings."""
 
-DRAFT_LIFETIME = 3600
+DRAFT_TTL_SECONDS = 3600
 """Lifetime in seconds of a draft for which the policy allows no approval. Otherwise the policy's time applies."""
 
 
@@ -47,44 +54,48 @@ class ProposalRequest:
 
     finding: Finding
     offer: Offer
-    seen: Snapshot
+    snapshot: Snapshot
     host: Host
     actor: Actor
     run: str
     revision: str
-    after: Change | None = None
+    previous_step: Change | None = None
     """The change whose next step this is."""
     renews: Change | None = None
     """The open change that this offer was derived from. Its replacement keeps the step number."""
-    held: str = ""
+    hold_reason: str = ""
     """Why nothing new may be proposed. Open proposals are unaffected."""
     reason: str = ""
 
 
-async def propose_change(bench: ChangeContext, wish: ProposalRequest) -> Proposal:
+async def propose_change(context: ChangeContext, request: ProposalRequest) -> Proposal:
     """Plan the offer and store it as PENDING, or return the open proposal. On failure, `refused` says why."""
-    draft = await draft_change(bench, wish)
-    return draft if isinstance(draft, Proposal) else await submit_draft(bench, wish, draft)
+    draft = await draft_change(context, request)
+    return draft if isinstance(draft, Proposal) else await submit_draft(context, request, draft)
 
 
-async def draft_change(bench: ChangeContext, wish: ProposalRequest) -> Change | Proposal:
-    if wish.seen.not_root:
-        return refused_proposal(wish, f"changing {wish.host.name} requires root: {wish.seen.not_root}")
-    wish = replace(wish, seen=await add_late_facts(bench, wish.host, wish.offer, wish.seen))
-    plan = plan_offer(bench, wish.offer, wish.seen)
+async def draft_change(context: ChangeContext, request: ProposalRequest) -> Change | Proposal:
+    if request.snapshot.not_root_reason:
+        return refused_proposal(
+            request, f"changing {request.host.name} requires root: {request.snapshot.not_root_reason}"
+        )
+    request = replace(
+        request, snapshot=await add_planning_facts(context, request.host, request.offer, request.snapshot)
+    )
+    plan = plan_offer(context, request.offer, request.snapshot)
     if isinstance(plan, Refused):
-        return refused_proposal(wish, plan.reason)
-    if reason := _explain_read_only(bench, wish.host):
-        return refused_proposal(wish, reason, plan)
+        return refused_proposal(request, plan.reason)
+    if reason := _explain_read_only(context, request.host):
+        return refused_proposal(request, reason, plan)
     try:
-        conditions = await bench.ground(wish.host)
-        draft = _add_later_steps(bench, wish, _build_draft(bench, wish, plan, conditions.policy), conditions)
+        conditions = await context.read_conditions(request.host)
+        draft = _add_later_steps(context, request, _build_draft(context, request, plan, conditions.policy), conditions)
         if isinstance(draft, Refused):
-            return refused_proposal(wish, draft.reason, plan)
-        obstacle = "" if wish.held else await find_obstacle(bench, wish.host, draft)
-    except (ConfigError, JournalDown, ValueError) as error:
-        return refused_proposal(wish, str(error), plan)
-    return refused_proposal(wish, obstacle, plan) if obstacle else draft
+            return refused_proposal(request, draft.reason, plan)
+        preflight_error = "" if request.hold_reason else await find_preflight_error(context, request.host, draft)
+    except (ConfigError, StoreUnavailable, ValueError) as error:
+        return refused_proposal(request, str(error), plan)
+    return refused_proposal(request, preflight_error, plan) if preflight_error else draft
 
 
 def _explain_read_only(context: ChangeContext, host: Host) -> str:
@@ -95,29 +106,31 @@ def _explain_read_only(context: ChangeContext, host: Host) -> str:
     return ""
 
 
-async def submit_draft(bench: ChangeContext, wish: ProposalRequest, draft: Change) -> Proposal:
+async def submit_draft(context: ChangeContext, request: ProposalRequest, draft: Change) -> Proposal:
     try:
-        cures = wish.finding if wish.finding is not NO_FINDING else None
-        made = await submit_change(bench, draft, wish.actor, run=wish.run, finding=cures, held=wish.held)
-    except (ConfigError, JournalDown, ValueError) as error:
-        return refused_proposal(wish, str(error), draft.plan)
+        finding = request.finding if request.finding is not NO_FINDING else None
+        proposal = await submit_change(
+            context, draft, request.actor, run=request.run, finding=finding, hold_reason=request.hold_reason
+        )
+    except (ConfigError, StoreUnavailable, ValueError) as error:
+        return refused_proposal(request, str(error), draft.plan)
     # an existing proposal may belong to another finding
-    here = {"say": wish.offer.say, "for_": wish.finding.id, "fingerprint": wish.finding.fingerprint}
-    return made.model_copy(update=here)
+    update = {"say": request.offer.say, "for_": request.finding.id, "fingerprint": request.finding.fingerprint}
+    return proposal.model_copy(update=update)
 
 
 async def submit_change(
-    bench: ChangeContext, draft: Change, actor: Actor, *, run: str, finding: Finding | None, held: str = ""
+    context: ChangeContext, draft: Change, actor: Actor, *, run: str, finding: Finding | None, hold_reason: str = ""
 ) -> Proposal:
     """Store a change as PENDING under the current policy, or return an equivalent open one.
 
     `finding` is what the change should fix; its evidence is compared with later readings. It is None for a rollback and
-    for a direct request without a finding. Raises ConfigError, JournalDown, and ValueError for a change that cannot be
+    for a direct request without a finding. Raises ConfigError, StoreUnavailable, and ValueError for a change that cannot be
     encoded as a host program or as canonical JSON.
     """
-    conditions = await bench.ground(bench.host(draft.host))
-    asked = approval.required_approval(draft, conditions)
-    ttl = DRAFT_LIFETIME if isinstance(asked, PolicyDenial) else asked.ttl
+    conditions = await context.read_conditions(context.host(draft.host))
+    requirement = approval.required_approval(draft, conditions)
+    ttl = DRAFT_TTL_SECONDS if isinstance(requirement, PolicyDenial) else requirement.ttl
     change = draft.model_copy(
         update={
             "created": format_timestamp(conditions.now),
@@ -125,77 +138,79 @@ async def submit_change(
         }
     )
     for step in list_steps(change):
-        check_programs(bench, step)
-    decision = approval.create_proposal(change, conditions, asker=actor.key, run=run, finding=finding)
+        check_programs(context, step)
+    decision = approval.create_proposal(change, conditions, requester=actor.key, run=run, finding=finding)
     if not isinstance(decision, Transitioned):
-        await bench.journal.append(decision.events)
+        await context.store.append(decision.events)
         return _proposal_of_change(change, refused=decision.reason)
-    offered = () if finding is None else [(one.action, _to_json_params(one.params)) for one in finding.offers]
+    offered = () if finding is None else [(offer.action, _to_json_params(offer.params)) for offer in finding.offers]
 
-    def admit(known: Sequence[ChangeRecord]) -> Admission:
-        return approval.admit_proposal(decision, known, bench.clock.now(), offered=offered)
+    def admit(open_records: Sequence[ChangeRecord]) -> Admission:
+        return approval.admit_proposal(decision, open_records, context.clock.now(), offered=offered)
 
     # A check without the lock shows what to prepare. It is repeated under the lock if anything must be stored.
-    ahead = admit(await bench.journal.list(states=OPEN_STATES, host=change.host))
-    new = ahead.record.change.id == change.id
-    if new and held:
-        return _proposal_of_change(change, refused=held)
-    if new and finding is not None:
-        await bench.journal.replace(value_kinds.FINDING, change.id, finding.model_dump(mode="json"))
-    return proposal_of_record((await bench.journal.admit(change.host, admit) if ahead.moves else ahead).record)
+    preview = admit(await context.store.list(states=OPEN_STATES, host=change.host))
+    is_new = preview.record.change.id == change.id
+    if is_new and hold_reason:
+        return _proposal_of_change(change, refused=hold_reason)
+    if is_new and finding is not None:
+        await context.store.put_value(value_kinds.FINDING, change.id, finding.model_dump(mode="json"))
+    return proposal_of_record(
+        (await context.store.admit(change.host, admit) if preview.transitions else preview).record
+    )
 
 
-def check_programs(bench: ChangeContext, change: Change) -> None:
+def check_programs(context: ChangeContext, change: Change) -> None:
     """Raise ValueError if the host programs cannot be composed, so that nobody approves such a change."""
-    compose_confirm_program(change, nonce="0", layout=bench.layout)
-    compose_apply_program(change, nonce="0", now=0, layout=bench.layout)
+    compose_confirm_program(change, nonce="0", layout=context.layout)
+    compose_apply_program(change, nonce="0", now=0, layout=context.layout)
 
 
-def plan_offer(bench: ChangeContext, offer: Offer, snapshot: Snapshot) -> Plan | Refused:
-    action = bench.actions.get(offer.action)
+def plan_offer(context: ChangeContext, offer: Offer, snapshot: Snapshot) -> Plan | Refused:
+    action = context.actions.get(offer.action)
     if action is None:
-        return Refused(f'unknown action "{offer.action}"{suggest_name(offer.action, bench.actions)}')
+        return Refused(f'unknown action "{offer.action}"{suggest_name(offer.action, context.actions)}')
     try:
         params = action.params.model_validate(dict(offer.params))
     except ValidationError as error:
-        first = error.errors()[0]
-        return Refused(f"{offer.action}: {'.'.join(map(str, first['loc']))}: {first['msg']}")
+        problem = error.errors()[0]
+        return Refused(f"{offer.action}: {'.'.join(map(str, problem['loc']))}: {problem['msg']}")
     return action.plan(params, snapshot)
 
 
-def _build_draft(context: ChangeContext, wish: ProposalRequest, plan: Plan, policy: Policy) -> Change:
-    then = _plan_follow_up(context, wish.offer.then, wish.seen)
-    renewed = wish.renews
-    step, steps = (renewed.step, renewed.steps) if renewed else number_steps(then, wish.after)
+def _build_draft(context: ChangeContext, request: ProposalRequest, plan: Plan, policy: Policy) -> Change:
+    follow_up = _plan_follow_up(context, request.offer.then, request.snapshot)
+    renewed = request.renews
+    step, steps = (renewed.step, renewed.steps) if renewed else number_steps(follow_up, request.previous_step)
     return Change(
         id=new_change_id(context),
         nonce=context.clock.token(),
-        host=wish.host.name,
-        host_key=wish.seen.host_key,
-        action=wish.offer.action,
-        with_=_to_json_params(wish.offer.params),
+        host=request.host.name,
+        host_key=request.snapshot.host_key,
+        action=request.offer.action,
+        with_=_to_json_params(request.offer.params),
         plan=plan,
-        finding=wish.finding.id,
-        fingerprint=wish.finding.fingerprint,
-        playbook=wish.finding.playbook,
-        playbook_revision=wish.revision,
+        finding=request.finding.id,
+        fingerprint=request.finding.fingerprint,
+        playbook=request.finding.playbook,
+        playbook_revision=request.revision,
         policy_version=policy.version,
-        requester=requester_name(policy, wish.actor),
+        requester=requester_name(policy, request.actor),
         created="",
         expires="",
         # Only a new login cancels the rollback, so a slow login gets twice its duration, in steps of 10 s.
-        confirm_within=context.confirm_within + 10 * int(wish.seen.login_seconds // 5),
-        then=then,
-        because=wish.finding.harm,
-        say=wish.offer.say,
+        confirm_within=context.confirm_within + 10 * int(request.snapshot.login_seconds // 5),
+        then=follow_up,
+        because=request.finding.harm,
+        say=request.offer.say,
         step=step,
         steps=steps,
-        reason=wish.reason,
+        reason=request.reason,
     )
 
 
 def _add_later_steps(
-    context: ChangeContext, wish: ProposalRequest, draft: Change, conditions: Conditions
+    context: ChangeContext, request: ProposalRequest, draft: Change, conditions: Conditions
 ) -> Change | Refused:
     """Add the steps that belong with the draft, if one approval can cover them all.
 
@@ -204,26 +219,28 @@ def _add_later_steps(
     the earlier steps would change the host for nothing.
     """
     later: list[LaterStep] = []
-    then = draft.then
-    while then is not None and then.together:
-        plan = plan_offer(context, offer_of_follow_up(then), wish.seen)
-        if why := _explain_impossible_step(then.action, plan, conditions):
-            return Refused(f"this fix also needs {then.action}, but {why}")
+    follow_up = draft.then
+    while follow_up is not None and follow_up.together:
+        plan = plan_offer(context, offer_of_follow_up(follow_up), request.snapshot)
+        if reason := _explain_impossible_step(follow_up.action, plan, conditions):
+            return Refused(f"this fix also needs {follow_up.action}, but {reason}")
         if isinstance(plan, Refused) or any(
-            excludes(before, plan) for before in (draft.plan, *(s.plan for s in later))
+            invalidates(earlier, plan) for earlier in (draft.plan, *(s.plan for s in later))
         ):
             return draft
         step = LaterStep(
             change=new_change_id(context),
-            action=then.action,
-            with_=then.params,
+            action=follow_up.action,
+            with_=follow_up.params,
             plan=plan,
-            say=then.say,
-            again=context.actions[then.action].completes,
+            say=follow_up.say,
+            again=context.actions[follow_up.action].activates_settings,
         )
-        later, then = [*later, step], then.then
-    whole = draft.model_copy(update={"later": tuple(later), "then": then, "keeps": wish.offer.keeps})
-    return whole if later and not isinstance(approval.required_approval(whole, conditions), PolicyDenial) else draft
+        later, follow_up = [*later, step], follow_up.then
+    combined = draft.model_copy(update={"later": tuple(later), "then": follow_up, "keeps": request.offer.keeps})
+    return (
+        combined if later and not isinstance(approval.required_approval(combined, conditions), PolicyDenial) else draft
+    )
 
 
 def _explain_impossible_step(action: str, plan: Plan | Refused, conditions: Conditions) -> str:
@@ -231,27 +248,27 @@ def _explain_impossible_step(action: str, plan: Plan | Refused, conditions: Cond
         return plan.reason if plan.final else ""
     if not conditions.policy.rules:
         return ""  # the first step is refused, with advice on writing a policy
-    asked = check_other_sysctl(conditions.policy, plan.other_sysctl) or find_requirement(
+    requirement = check_other_sysctl(conditions.policy, plan.other_sysctl) or find_requirement(
         conditions.policy, conditions.host, plan.risk, reversible=bool(plan.inverse), action=action
     )
-    return asked.reason if isinstance(asked, PolicyDenial) else ""
+    return requirement.reason if isinstance(requirement, PolicyDenial) else ""
 
 
-def new_change_id(bench: ChangeContext) -> str:
+def new_change_id(context: ChangeContext) -> str:
     """A new change ID: short enough to type, too long to guess."""
-    return f"c{bench.clock.token(48)[-12:]}"
+    return f"c{context.clock.token(48)[-12:]}"
 
 
-def _plan_follow_up(context: ChangeContext, offer: Offer | None, seen: Snapshot) -> FollowUp | None:
+def _plan_follow_up(context: ChangeContext, offer: Offer | None, snapshot: Snapshot) -> FollowUp | None:
     """The next step, with the title that it would have now. A step that would be refused now is not expected."""
     if offer is None:
         return None
-    plan = plan_offer(context, offer, seen)
+    plan = plan_offer(context, offer, snapshot)
     return FollowUp(
         action=offer.action,
         params=_to_json_params(offer.params),
         say=offer.say,
-        then=_plan_follow_up(context, offer.then, seen),
+        then=_plan_follow_up(context, offer.then, snapshot),
         title="" if isinstance(plan, Refused) else plan.title,
         expected=offer.expected and not isinstance(plan, Refused),
         together=offer.together and (not isinstance(plan, Refused) or plan.final),
@@ -259,37 +276,39 @@ def _plan_follow_up(context: ChangeContext, offer: Offer | None, seen: Snapshot)
     )
 
 
-def offer_of_follow_up(then: FollowUp) -> Offer:
+def offer_of_follow_up(follow_up: FollowUp) -> Offer:
     return Offer(
-        action=then.action,
-        params=then.params,
-        say=then.say,
-        then=then.then and offer_of_follow_up(then.then),
-        expected=then.expected,
-        together=then.together,
-        keeps=then.keeps,
+        action=follow_up.action,
+        params=follow_up.params,
+        say=follow_up.say,
+        then=follow_up.then and offer_of_follow_up(follow_up.then),
+        expected=follow_up.expected,
+        together=follow_up.together,
+        keeps=follow_up.keeps,
     )
 
 
 def offer_of_change(change: Change) -> Offer:
-    then = change.then and offer_of_follow_up(change.then)
+    follow_up = change.then and offer_of_follow_up(change.then)
     for step in reversed(change.later):
-        then = Offer(action=step.action, params=step.with_, say=step.say, then=then, expected=True, together=True)
-    return Offer(action=change.action, params=change.with_, say=change.say, then=then, keeps=change.keeps)
+        follow_up = Offer(
+            action=step.action, params=step.with_, say=step.say, then=follow_up, expected=True, together=True
+        )
+    return Offer(action=change.action, params=change.with_, say=change.say, then=follow_up, keeps=change.keeps)
 
 
 def _to_json_params(params: Any) -> dict[str, Any]:
     return {str(key): list(value) if isinstance(value, tuple) else value for key, value in dict(params).items()}
 
 
-def refused_proposal(wish: ProposalRequest, reason: str, plan: Plan | None = None) -> Proposal:
+def refused_proposal(request: ProposalRequest, reason: str, plan: Plan | None = None) -> Proposal:
     """A refused proposal: no change was stored. Without a plan the risk is unknown, so the highest is shown."""
     return Proposal(
         change="",
-        action=wish.offer.action,
-        for_=wish.finding.id,
-        fingerprint=wish.finding.fingerprint,
-        with_=_to_json_params(wish.offer.params),
+        action=request.offer.action,
+        for_=request.finding.id,
+        fingerprint=request.finding.fingerprint,
+        with_=_to_json_params(request.offer.params),
         risk=plan.risk if plan else Risk.HIGH,
         commands=(*plan.shown_steps, *plan.lasting) if plan else (),
         inverse=plan.shown_inverse if plan else (),
@@ -298,42 +317,42 @@ def refused_proposal(wish: ProposalRequest, reason: str, plan: Plan | None = Non
         summary=plan.summary if plan else "",
         title=plan.title if plan else "",
         does=plan.does if plan else "",
-        say=wish.offer.say,
+        say=request.offer.say,
         refused=reason,
     )
 
 
 def proposal_of_record(record: ChangeRecord) -> Proposal:
-    found = _proposal_of_change(record.change, approval=record.approval)
+    proposal = _proposal_of_change(record.change, approval=record.approval)
     voters = tuple(vote.person for vote in record.votes)
     quorum = describe_quorum(record.people, record.groups)
-    return found.model_copy(update={"run": record.run, "approved_by": voters, "quorum": quorum})
+    return proposal.model_copy(update={"run": record.run, "approved_by": voters, "quorum": quorum})
 
 
 def _proposal_of_change(change: Change, *, approval: str = "", refused: str | None = None) -> Proposal:
     plan, plans = change.plan, [step.plan for step in list_steps(change)]
-    alone = not wording.format_step(change)
+    is_single_step = not wording.format_step(change)
     return Proposal(
         change="" if refused else change.id,
         action=change.action,
         for_=change.finding,
         fingerprint=change.fingerprint,
         with_=dict(change.with_),
-        risk=whole_risk(change),
+        risk=overall_risk(change),
         commands=list_commands(change),
         inverse=list_undo_commands(change),
         digest="" if refused else change.digest,
         reversible=is_reversible(change),
-        summary=", then ".join(one.summary for one in plans),
+        summary=", then ".join(plan.summary for plan in plans),
         title=wording.describe_steps(change) if plan.title else "",
-        does=wording.describe_gain(change),
+        does=wording.describe_benefit(change),
         say=change.say,
-        step=0 if alone else change.step,
-        steps=0 if alone else change.steps,
-        following=tuple(then.title or then.action for then in list_expected_steps(change.then)),
+        step=0 if is_single_step else change.step,
+        steps=0 if is_single_step else change.steps,
+        following=tuple(follow_up.title or follow_up.action for follow_up in list_expected_steps(change.then)),
         impact=wording.describe_impact(change),
         not_fixed=plans[-1].not_fixed,
-        keep=wording.describe_keeping(change),
+        keep=wording.describe_persistence(change),
         next_step=wording.describe_next_step(change.then.title or change.then.action, change.then.say)
         if change.then
         else "",

@@ -9,20 +9,20 @@ import asyncio
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
-from bot.core.change import approval, host_answer
+from bot.core.change import approval, host_response
 from bot.core.change.approval import CLOCK_TOLERANCE, ChangeOutcome, ChangeRecord, ChangeState, Transitioned
 from bot.core.change.change import Change
-from bot.core.change.host_program import MAX_BYTES, MAX_SKEW, START_WITHIN, compose_inquiry_program
+from bot.core.change.host_program import MAX_BYTES, MAX_SKEW_SECONDS, START_WINDOW_SECONDS, compose_inquiry_program
 from bot.core.errors import RequestError
-from bot.core.gate.change_requests import request_change
+from bot.core.gate.change_requests import format_change_request
 from bot.core.hosts.host import HostFailure
 from bot.core.timestamps import parse_timestamp
 from bot.engine.change.apply import confirm_change, format_readings, interpret_output, to_readback
 from bot.engine.change.context import ChangeContext
-from bot.engine.change.effect import check_effect
+from bot.engine.change.effect import verify_effect
 
-INQUIRY_DEADLINE = 60.0
-LONGEST_START = timedelta(seconds=START_WITHIN + MAX_SKEW)
+INQUIRY_TIMEOUT_SECONDS = 60.0
+MAX_START_DELAY = timedelta(seconds=START_WINDOW_SECONDS + MAX_SKEW_SECONDS)
 """How long after sending the host may still start a change. A later deadline means the clock was set back."""
 
 MAX_CONCURRENT = 8
@@ -30,130 +30,147 @@ MAX_CONCURRENT = 8
 
 @dataclass(frozen=True, slots=True)
 class StillUnknown:
-    """Why the outcome is not known yet. `at_work` means that the host may still be applying the change."""
+    """Why the outcome is not known yet. `in_progress` means that the host may still be applying the change."""
 
-    why: str
-    at_work: bool = False
+    reason: str
+    in_progress: bool = False
 
 
-async def reconcile_changes(bench: ChangeContext) -> None:
-    """Settle abandoned changes concurrently, so that a silent host delays no other. Raises JournalDown."""
-    for record in await bench.journal.list(states=[ChangeState.CLAIMED, ChangeState.INTENT]):
-        if approval.has_claim_ended(record, bench.clock.now()):
-            await bench.journal.transact(record.change.id, lambda at: approval.end_expired_claim(at, bench.clock.now()))
-    turns = asyncio.Semaphore(MAX_CONCURRENT)
+async def reconcile_changes(context: ChangeContext) -> None:
+    """Settle abandoned changes concurrently, so that a silent host delays no other. Raises StoreUnavailable."""
+    for record in await context.store.list(states=[ChangeState.CLAIMED, ChangeState.INTENT]):
+        if approval.has_claim_ended(record, context.clock.now()):
+            await context.store.transact(
+                record.change.id, lambda current: approval.end_expired_claim(current, context.clock.now())
+            )
+    semaphore = asyncio.Semaphore(MAX_CONCURRENT)
 
     async def settle(record: ChangeRecord) -> None:
-        async with turns:
-            await settle_unknown(bench, record)
+        async with semaphore:
+            await settle_unknown(context, record)
 
-    lost = await bench.journal.list(states=[ChangeState.UNKNOWN])
-    done = await asyncio.gather(*map(settle, lost), return_exceptions=True)
-    for error in filter(None, done):
+    unknown_records = await context.store.list(states=[ChangeState.UNKNOWN])
+    results = await asyncio.gather(*map(settle, unknown_records), return_exceptions=True)
+    for error in filter(None, results):
         raise error
 
 
-async def settle_unknown(bench: ChangeContext, record: ChangeRecord) -> StillUnknown | None:
+async def settle_unknown(context: ChangeContext, record: ChangeRecord) -> StillUnknown | None:
     """Read and store an UNKNOWN change's outcome once the host can no longer start it. Returns why not, or None."""
-    now = bench.clock.now()
-    until = parse_timestamp(record.deadline) if record.deadline else now - LONGEST_START
-    if until > now + LONGEST_START + CLOCK_TOLERANCE:  # the clock was set back, so restart the wait
-        words = "the bot's clock was set back; netdiag will check the host in a minute"
-        again = now + LONGEST_START
-        await bench.journal.transact(
-            record.change.id, lambda at: approval.record_still_unknown(at, words, now, deadline=again)
+    now = context.clock.now()
+    deadline = parse_timestamp(record.deadline) if record.deadline else now - MAX_START_DELAY
+    if deadline > now + MAX_START_DELAY + CLOCK_TOLERANCE:  # the clock was set back, so restart the wait
+        message = "the bot's clock was set back; netdiag will check the host in a minute"
+        new_deadline = now + MAX_START_DELAY
+        await context.store.transact(
+            record.change.id,
+            lambda current: approval.record_still_unknown(current, message, now, deadline=new_deadline),
         )
-    if until >= now:
-        return StillUnknown("the host may still start it", at_work=True)
-    found = await inquire_outcome(bench, record.change)
-    if isinstance(found, ChangeOutcome):
-        decision = await bench.journal.transact(
-            record.change.id, lambda at: approval.resolve_unknown(at, found, bench.clock.now())
+    if deadline >= now:
+        return StillUnknown("the host may still start it", in_progress=True)
+    outcome = await query_outcome(context, record.change)
+    if isinstance(outcome, ChangeOutcome):
+        decision = await context.store.transact(
+            record.change.id, lambda current: approval.resolve_unknown(current, outcome, context.clock.now())
         )
         if isinstance(decision, Transitioned):
-            bench.wake.set()
+            context.wake.set()
             if decision.record.change.reverts is not None:
-                await check_effect(bench, decision.record)  # for a rollback this only marks the original change
+                await verify_effect(context, decision.record)  # for a rollback this only marks the original change
         return None
-    if found.why != record.reason:
-        await bench.journal.transact(
-            record.change.id, lambda at: approval.record_still_unknown(at, found.why, bench.clock.now())
+    if outcome.reason != record.reason:
+        await context.store.transact(
+            record.change.id,
+            lambda current: approval.record_still_unknown(current, outcome.reason, context.clock.now()),
         )
-    return found
+    return outcome
 
 
-async def inquire_outcome(bench: ChangeContext, change: Change) -> ChangeOutcome | StillUnknown:
+async def query_outcome(context: ChangeContext, change: Change) -> ChangeOutcome | StillUnknown:
     try:
-        host = bench.host(change.host)
+        host = context.host(change.host)
     except RequestError as error:
         return StillUnknown(str(error))
-    nonce = bench.clock.token()
-    if host.gated:
-        program = request_change("inquire", change, bench.actions, nonce)
+    nonce = context.clock.token()
+    if host.uses_gate:
+        program = format_change_request("inquire", change, context.actions, nonce)
     else:
-        program = compose_inquiry_program(change, nonce=nonce, layout=bench.layout)
-    output = await bench.shell.run(host, program, deadline=INQUIRY_DEADLINE, max_bytes=MAX_BYTES)
+        program = compose_inquiry_program(change, nonce=nonce, layout=context.layout)
+    output = await context.shell.run(host, program, deadline=INQUIRY_TIMEOUT_SECONDS, max_bytes=MAX_BYTES)
     if isinstance(output, HostFailure):
         return StillUnknown(f"{host.name} cannot be read: {output.reason}")
-    heard = interpret_output(output, nonce, change)
-    if not isinstance(heard, host_answer.InquiryAnswer):
-        words = f"{host.name} did not report the outcome: {getattr(heard, 'reason', 'no answer')}"
-        return StillUnknown(words, at_work=isinstance(heard, host_answer.RefusedOnHost) and heard.code == "busy")
-    if host.gated and not heard.after and heard.state not in ("absent", "void"):
-        return StillUnknown(f"the ledger of {host.name} says {heard.state!r}, but its gate does not allow the checks")
-    in_force = all(look.holds for look in heard.after)
-    lasts = not change.plan.lasting or (bool(heard.lasts) and all(look.holds for look in heard.lasts))
-    if in_force and (heard.state == "applied" or (heard.state == "confirmed" and not lasts)):
-        confirmed = await confirm_change(bench, host, change)
+    answer = interpret_output(output, nonce, change)
+    if not isinstance(answer, host_response.InquiryResponse):
+        message = f"{host.name} did not report the outcome: {getattr(answer, 'reason', 'no answer')}"
+        return StillUnknown(
+            message, in_progress=isinstance(answer, host_response.RefusedOnHost) and answer.code == "busy"
+        )
+    if host.uses_gate and not answer.after and answer.state not in ("absent", "void"):
+        return StillUnknown(f"the ledger of {host.name} says {answer.state!r}, but its gate does not allow the checks")
+    is_applied = all(check.passed for check in answer.after)
+    is_persistent = not change.plan.lasting or (
+        bool(answer.persistence_results) and all(check.passed for check in answer.persistence_results)
+    )
+    if is_applied and (answer.state == "applied" or (answer.state == "confirmed" and not is_persistent)):
+        confirmed = await confirm_change(context, host, change)
         unknown = confirmed.state is ChangeState.UNKNOWN
-        return StillUnknown(confirmed.reason, at_work=heard.armed) if unknown else confirmed
-    settled = settle_outcome(heard)
-    return replace(settled, output=heard.output) if isinstance(settled, ChangeOutcome) else settled
+        return StillUnknown(confirmed.reason, in_progress=answer.armed) if unknown else confirmed
+    settled = settle_outcome(answer)
+    return replace(settled, output=answer.output) if isinstance(settled, ChangeOutcome) else settled
 
 
-def settle_outcome(told: host_answer.InquiryAnswer) -> ChangeOutcome | StillUnknown:  # noqa: PLR0911 - a table
-    before, after = all(look.holds for look in told.before), all(look.holds for look in told.after)
-    readback = to_readback(told.after)
-    match told.state:
-        case "confirmed" if after:
+def settle_outcome(answer: host_response.InquiryResponse) -> ChangeOutcome | StillUnknown:  # noqa: PLR0911 - a table
+    has_old_state, has_new_state = (
+        all(check.passed for check in answer.before),
+        all(check.passed for check in answer.after),
+    )
+    readback = to_readback(answer.after)
+    match answer.state:
+        case "confirmed" if has_new_state:
             return ChangeOutcome(ChangeState.DONE, "the host recorded it as confirmed, and it is in effect", readback)
         case "confirmed":
-            words = f"the host recorded it as confirmed, but the state has since changed: {format_readings(told.after)}"
-            return ChangeOutcome(ChangeState.DONE, words, readback)
+            message = (
+                f"the host recorded it as confirmed, but the state has since changed: {format_readings(answer.after)}"
+            )
+            return ChangeOutcome(ChangeState.DONE, message, readback)
         case "absent" | "void" | "none" | "intent":
-            detail = "" if before else f"; current state: {format_readings(told.before)}"
+            detail = "" if has_old_state else f"; current state: {format_readings(answer.before)}"
             return ChangeOutcome(ChangeState.FAILED, f"the host never started it and no longer can{detail}", readback)
         case "stale":
-            words = f"the host had changed, so nothing was written: {format_readings(told.before)}"
-            return ChangeOutcome(ChangeState.STALE, words, readback)
+            message = f"the host had changed, so nothing was written: {format_readings(answer.before)}"
+            return ChangeOutcome(ChangeState.STALE, message, readback)
         case "reverted":
             return ChangeOutcome(ChangeState.REVERTED, "not confirmed in time, so the host rolled it back", readback)
-        case "unrestored" if before and told.before:
+        case "unrestored" if has_old_state and answer.before:
             return ChangeOutcome(ChangeState.FAILED, "it failed on the host; the checked state is unchanged", readback)
         case "unrestored":
-            words = f"it failed on the host and was NOT restored: {format_readings(told.after)}"
-            return ChangeOutcome(ChangeState.FAILED, words, readback)
+            message = f"it failed on the host and was NOT restored: {format_readings(answer.after)}"
+            return ChangeOutcome(ChangeState.FAILED, message, readback)
         case "failed":
             return ChangeOutcome(ChangeState.FAILED, "it failed on the host, and the old state was restored", readback)
-    if told.armed:
-        return StillUnknown("the host will roll it back unless it is confirmed", at_work=True)
-    return _settle_by_state(told, before=before, after=after)
+    if answer.armed:
+        return StillUnknown("the host will roll it back unless it is confirmed", in_progress=True)
+    return _settle_by_state(answer, has_old_state=has_old_state, has_new_state=has_new_state)
 
 
-def _settle_by_state(told: host_answer.InquiryAnswer, *, before: bool, after: bool) -> ChangeOutcome | StillUnknown:
+def _settle_by_state(
+    answer: host_response.InquiryResponse, *, has_old_state: bool, has_new_state: bool
+) -> ChangeOutcome | StillUnknown:
     """Decide from the host's state alone: the change was started, but nothing is running or armed any more."""
-    readback = to_readback(told.after)
-    if before and not after and told.state == "underway":
+    readback = to_readback(answer.after)
+    if has_old_state and not has_new_state and answer.state == "underway":
         return StillUnknown("still running: a step exceeded its time limit, and the host's state is unchanged")
-    if before and not after:
-        words = "the old state is back (the host may have rebooted)"
-        return ChangeOutcome(ChangeState.REVERTED if told.state == "applied" else ChangeState.FAILED, words, readback)
-    if after and not before:
-        words = "the host did not record its completion, but the change is in effect"
-        if fades := [look for look in told.lasts if not look.holds]:
-            words += f"; it will NOT survive a reboot: {format_readings(tuple(fades))}"
-        return ChangeOutcome(ChangeState.DONE, words, readback)
+    if has_old_state and not has_new_state:
+        message = "the old state is back (the host may have rebooted)"
+        return ChangeOutcome(
+            ChangeState.REVERTED if answer.state == "applied" else ChangeState.FAILED, message, readback
+        )
+    if has_new_state and not has_old_state:
+        message = "the host did not record its completion, but the change is in effect"
+        if not_persisted := [check for check in answer.persistence_results if not check.passed]:
+            message += f"; it will NOT survive a reboot: {format_readings(tuple(not_persisted))}"
+        return ChangeOutcome(ChangeState.DONE, message, readback)
     return StillUnknown(
-        f"the host recorded it as {told.state!r}, but its state is inconclusive: "
-        f"{format_readings((*told.after, *told.before))}"
+        f"the host recorded it as {answer.state!r}, but its state is inconclusive: "
+        f"{format_readings((*answer.after, *answer.before))}"
     )

@@ -9,106 +9,108 @@ from bot.core.change.approval import FINAL_STATES, ChangeRecord, ChangeState, re
 from bot.core.change.change import Change, LaterStep, Plan, Undo
 from bot.core.change.legacy_text import read_bare_summary
 from bot.core.change.policy import PolicyDenial, find_person
-from bot.core.change.sequence import list_repeated
+from bot.core.change.sequence import list_repeated_steps
 from bot.core.change.traffic import TRAFFIC_COMMAND
-from bot.core.change.wording import name_step
+from bot.core.change.wording import format_step_name
 from bot.core.errors import RequestError
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 from bot.core.report.report import Offer
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
-from bot.engine.change.preflight import add_late_facts, ask_gate
+from bot.engine.change.preflight import add_planning_facts, find_gate_refusal
 from bot.engine.change.propose import new_change_id, plan_offer, submit_change
 
 
-async def propose_revert(bench: ChangeContext, steps: Sequence[ChangeRecord], standing: Standing) -> str:
-    """Propose the rollback of all steps, and return its ID. Raises RequestError, ConfigError, JournalDown."""
+async def propose_revert(context: ChangeContext, steps: Sequence[ChangeRecord], account: AccountStatus) -> str:
+    """Propose the rollback of all steps, and return its ID. Raises RequestError, ConfigError, StoreUnavailable."""
     first = steps[0].change
-    if standing.fault:
-        raise RequestError(f"{standing.actor.key} may not request changes: {standing.fault}")
-    if busy := next((record for record in steps[1:] if record.state not in FINAL_STATES), None):
-        waits = busy.state in {ChangeState.PENDING, ChangeState.APPROVED}
-        stop = f"; to stop it: netdiag deny {busy.change.id} --reason ..." if waits else ""
-        raise RequestError(f"{first.id} has not finished: {name_step(busy.change)} is {busy.state}{stop}")
-    done = [record.change for record in steps if record.state is ChangeState.DONE]
-    if not done:
+    if account.ineligible_reason:
+        raise RequestError(f"{account.actor.key} may not request changes: {account.ineligible_reason}")
+    if unfinished := next((record for record in steps[1:] if record.state not in FINAL_STATES), None):
+        is_waiting = unfinished.state in {ChangeState.PENDING, ChangeState.APPROVED}
+        hint = f"; to stop it: netdiag deny {unfinished.change.id} --reason ..." if is_waiting else ""
+        raise RequestError(
+            f"{first.id} has not finished: {format_step_name(unfinished.change)} is {unfinished.state}{hint}"
+        )
+    applied = [record.change for record in steps if record.state is ChangeState.DONE]
+    if not applied:
         raise RequestError(f"{first.id} is {steps[0].state}: only an applied change can be rolled back")
-    if not any(step.plan.inverse for step in done):
+    if not any(step.plan.inverse for step in applied):
         raise RequestError(f"{first.id} cannot be rolled back: {first.plan.summary} is irreversible")
-    if why := explain_unsafe_undos(bench, done):
-        raise RequestError(f"{first.id} cannot be rolled back: {why}")
-    conditions = await bench.ground(bench.host(first.host))
-    who = find_person(conditions.policy, standing.actor) or standing.actor.key
-    names = iter(lambda: new_change_id(bench), "")
-    draft = undo_steps(done, names, bench.clock.token(), who, conditions.policy.version)
-    later = tuple([await _plan_again(bench, first.host, step) for step in draft.later])
+    if reason := explain_unsafe_undos(context, applied):
+        raise RequestError(f"{first.id} cannot be rolled back: {reason}")
+    conditions = await context.read_conditions(context.host(first.host))
+    requester = find_person(conditions.policy, account.actor) or account.actor.key
+    new_ids = iter(lambda: new_change_id(context), "")
+    draft = build_rollback(applied, new_ids, context.clock.token(), requester, conditions.policy.version)
+    later = tuple([await _replan_step(context, first.host, step) for step in draft.later])
     draft = draft.model_copy(update={"later": later})
     if isinstance(required_approval(draft, conditions), PolicyDenial):
         draft = draft.model_copy(update={"later": ()})
-    if why := await ask_gate(bench, bench.host(first.host), draft):
-        raise RequestError(f"{first.id} cannot be reverted: {why}")
-    proposal = await submit_change(bench, draft, standing.actor, run=steps[0].run, finding=None)
+    if reason := await find_gate_refusal(context, context.host(first.host), draft):
+        raise RequestError(f"{first.id} cannot be reverted: {reason}")
+    proposal = await submit_change(context, draft, account.actor, run=steps[0].run, finding=None)
     if proposal.refused is not None:
         raise RequestError(f"{first.id} cannot be rolled back: {proposal.refused}")
     return proposal.change
 
 
-async def _plan_again(context: ChangeContext, host: str, step: LaterStep) -> LaterStep:
+async def _replan_step(context: ChangeContext, host: str, step: LaterStep) -> LaterStep:
     """Replan a repeated step from the host's current state: the service may have been restarted since."""
     action = context.actions.get(step.action)
     if not step.again or action is None:
         return step
-    seen = await context.observer.glance(context.host(host), [*action.reads, *action.may_read])
+    visit = await context.observer.quick_visit(context.host(host), [*action.reads, *action.may_read])
     offer = Offer(action=step.action, params=step.with_)
-    if not isinstance(seen, Snapshot):
+    if not isinstance(visit, Snapshot):
         return step
-    plan = plan_offer(context, offer, await add_late_facts(context, context.host(host), offer, seen))
+    plan = plan_offer(context, offer, await add_planning_facts(context, context.host(host), offer, visit))
     return step.model_copy(update={"plan": plan}) if isinstance(plan, Plan) else step
 
 
-def explain_unsafe_undos(bench: ChangeContext, done: Sequence[Change]) -> str:
-    found = (explain_unsafe_undo(bench, step) for step in done if step.plan.inverse)
-    return next(filter(None, found), "")
+def explain_unsafe_undos(context: ChangeContext, applied: Sequence[Change]) -> str:
+    reasons = (explain_unsafe_undo(context, step) for step in applied if step.plan.inverse)
+    return next(filter(None, reasons), "")
 
 
-def explain_unsafe_undo(bench: ChangeContext, change: Change) -> str:
-    """Why the previous state must not be restored, or "". The action decides (`Action.judge_undo`)."""
-    action = bench.actions.get(change.action)
+def explain_unsafe_undo(context: ChangeContext, change: Change) -> str:
+    """Why the previous state must not be restored, or "". The action decides (`Action.evaluate_undo`)."""
+    action = context.actions.get(change.action)
     if action is None:
         return f'action "{change.action}" no longer exists, so the old state cannot be validated'
-    if action.judge_undo is None:
+    if action.evaluate_undo is None:
         return ""
     try:
         params = action.params.model_validate(dict(change.with_))
     except ValidationError as error:
         return f"{change.action} no longer accepts its parameters: {error.errors()[0]['msg']}"
-    refused = action.judge_undo(params, change.plan)
+    refused = action.evaluate_undo(params, change.plan)
     return refused.reason if isinstance(refused, Refused) else ""
 
 
-def inverse_change(change: Change, new: str, nonce: str, requester: str, policy_version: str) -> Change:
+def inverse_change(change: Change, new_id: str, nonce: str, requester: str, policy_version: str) -> Change:
     """The rollback of `change`. Old changes without `Plan.undo` get neutral text: their own would say the opposite."""
     plan = change.plan
     summary = plan.bare_summary or read_bare_summary(change)  # so that repeated reverts do not pile up prefixes
-    means = plan.undo or Undo(
+    undo = plan.undo or Undo(
         summary=f"restore the previous state ({summary})",
         impact=f"the effects of change {change.id} end; see its card for details",
     )
-    back = Plan(
+    rollback_plan = Plan(
         steps=plan.inverse,
         # A rollback restores a known state, so it does not watch the traffic.
         inverse=(*(argv for argv in plan.steps if TRAFFIC_COMMAND not in argv), *plan.lasting),
         precondition=plan.verify,
         verify=plan.precondition,
-        risk=means.risk or plan.risk,
-        summary=f"revert {change.id}: {means.summary}",
-        bare_summary=means.summary,
-        title=means.title or "roll back an earlier change",
-        done=means.done,
-        runs=means.runs,
-        does=means.does or f"Restores the state before change {change.id}.",
-        impact=means.impact,
-        not_fixed=means.not_fixed or "the problem that it fixed may return",
+        risk=undo.risk or plan.risk,
+        summary=f"revert {change.id}: {undo.summary}",
+        bare_summary=undo.summary,
+        title=undo.title or "roll back an earlier change",
+        done=undo.done,
+        runs=undo.runs,
+        does=undo.does or f"Restores the state before change {change.id}.",
+        impact=undo.impact,
+        not_fixed=undo.not_fixed or "the problem that it fixed may return",
         takes=plan.takes,
         step_limit=plan.step_limit,
         undo=Undo(
@@ -124,9 +126,9 @@ def inverse_change(change: Change, new: str, nonce: str, requester: str, policy_
     )
     return change.model_copy(
         update={
-            "id": new,
+            "id": new_id,
             "nonce": nonce,
-            "plan": back,
+            "plan": rollback_plan,
             "requester": requester,
             "policy_version": policy_version,
             "then": None,
@@ -144,22 +146,28 @@ def inverse_change(change: Change, new: str, nonce: str, requester: str, policy_
     )
 
 
-def undo_steps(done: Sequence[Change], names: Iterator[str], nonce: str, requester: str, policy_version: str) -> Change:
-    """Roll back `done` in reverse order, then repeat activating steps such as a reload. One must have an inverse."""
-    first, *back = [
-        inverse_change(one, next(names), nonce, requester, policy_version) for one in reversed(done) if one.plan.inverse
+def build_rollback(
+    applied: Sequence[Change], new_ids: Iterator[str], nonce: str, requester: str, policy_version: str
+) -> Change:
+    """Roll back `applied` in reverse order, then repeat activating steps such as a reload. One must have an inverse."""
+    first, *rest = [
+        inverse_change(step, next(new_ids), nonce, requester, policy_version)
+        for step in reversed(applied)
+        if step.plan.inverse
     ]
-    again = {one.id for one in list_repeated(done[0])}
-    repeated = [one.model_copy(update={"id": next(names), "reverts": one.id}) for one in done if one.id in again]
+    repeated_ids = {step.id for step in list_repeated_steps(applied[0])}
+    repeated = [
+        step.model_copy(update={"id": next(new_ids), "reverts": step.id}) for step in applied if step.id in repeated_ids
+    ]
     later = tuple(
         LaterStep(
-            change=one.id,
-            action=one.action,
-            with_=one.with_,
-            plan=one.plan,
-            reverts=one.reverts,
-            again=one.reverts in again,
+            change=step.id,
+            action=step.action,
+            with_=step.with_,
+            plan=step.plan,
+            reverts=step.reverts,
+            again=step.reverts in repeated_ids,
         )
-        for one in (*back, *repeated)
+        for step in (*rest, *repeated)
     )
     return first.model_copy(update={"later": later, "keeps": bool(later)})

@@ -3,20 +3,20 @@
 from bot.core.change import approval
 from bot.core.change.approval import ChangeRecord, ChangeState, Conditions, Decision, Transitioned
 from bot.core.change.change import Change
-from bot.core.change.wish import ChangeWish
+from bot.core.change.change_request import DirectChangeRequest
 from bot.core.errors import NetdiagError, RequestError
 from bot.core.hosts.host import Host
-from bot.core.people import Actor, Standing
+from bot.core.people import AccountStatus, Actor
 from bot.core.report.report import Finding, Offer, Proposal
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change import reconcile, worker
 from bot.engine.change.apply import Postponed
-from bot.engine.change.ask import ask_for_change
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.propose import ProposalRequest, propose_change
+from bot.engine.change.request import request_direct_change
 from bot.engine.change.revert import propose_revert
 from bot.engine.change.sequence import find_first_step, read_steps
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 
 
 class ChangeService(ChangeContext):
@@ -36,54 +36,60 @@ class ChangeService(ChangeContext):
             self, ProposalRequest(finding, offer, snapshot, host, actor, run, playbook_revision)
         )
 
-    async def ask(self, wish: ChangeWish, standing: Standing, run: str) -> ChangeRecord:
-        """Propose a directly requested change. Raises the same errors as `ask_for_change`."""
-        return await ask_for_change(self, wish, standing, run)
+    async def request_change(
+        self, change_request: DirectChangeRequest, account: AccountStatus, run: str
+    ) -> ChangeRecord:
+        """Propose a directly requested change. Raises the same errors as `request_direct_change`."""
+        return await request_direct_change(self, change_request, account, run)
 
-    async def approve(self, change: str, standing: Standing, reason: str = "") -> Decision:
-        """Cast a vote, with an optional reason. Raises RequestError (unknown change), ConfigError, JournalDown."""
-        target, conditions = await self._find_change(change)
-        decision = await self.journal.transact(
-            target.id, lambda at: approval.approve_change(at, standing, conditions, reason)
+    async def approve(self, change_id: str, account: AccountStatus, reason: str = "") -> Decision:
+        """Cast a vote, with an optional reason. Raises RequestError (unknown change), ConfigError, StoreUnavailable."""
+        target, conditions = await self._find_change(change_id)
+        decision = await self.store.transact(
+            target.id, lambda current: approval.approve_change(current, account, conditions, reason)
         )
         self.wake.set()
         return decision
 
-    async def deny(self, change: str, standing: Standing, reason: str) -> Decision:
-        """Deny a change, or withdraw it. Raises RequestError for an unknown change, ConfigError, JournalDown."""
-        target, conditions = await self._find_change(change, listed=False)
-        return await self.journal.transact(target.id, lambda at: approval.deny_change(at, standing, reason, conditions))
+    async def deny(self, change_id: str, account: AccountStatus, reason: str) -> Decision:
+        """Deny a change, or withdraw it. Raises RequestError for an unknown change, ConfigError, StoreUnavailable."""
+        target, conditions = await self._find_change(change_id, require_host=False)
+        return await self.store.transact(
+            target.id, lambda current: approval.deny_change(current, account, reason, conditions)
+        )
 
-    async def settle(self, change: str, standing: Standing, outcome: ChangeState, reason: str) -> Decision:
-        """Manually settle an outcome that the host cannot report. Raises RequestError, ConfigError, JournalDown."""
-        record = await self.get_record(change)
-        target, conditions = await self._find_change(change, listed=False)
-        listed = target.host in self.inventory.hosts
+    async def settle(self, change_id: str, account: AccountStatus, outcome: ChangeState, reason: str) -> Decision:
+        """Manually settle an outcome that the host cannot report. Raises RequestError, ConfigError, StoreUnavailable."""
+        record = await self.get_record(change_id)
+        target, conditions = await self._find_change(change_id, require_host=False)
+        in_inventory = target.host in self.inventory.hosts
 
-        def decide(at: ChangeRecord, at_work: str = "") -> Decision:
-            return approval.settle_by_hand(at, standing, outcome, reason, conditions, listed=listed, at_work=at_work)
+        def decide(current: ChangeRecord, busy_reason: str = "") -> Decision:
+            return approval.settle_manually(
+                current, account, outcome, reason, conditions, in_inventory=in_inventory, busy_reason=busy_reason
+            )
 
-        left = await reconcile.settle_unknown(self, record) if isinstance(decide(record), Transitioned) else None
-        at_work = left.why if left is not None and left.at_work else ""
-        return await self.journal.transact(target.id, lambda at: decide(at, at_work))
+        unresolved = await reconcile.settle_unknown(self, record) if isinstance(decide(record), Transitioned) else None
+        busy_reason = unresolved.reason if unresolved is not None and unresolved.in_progress else ""
+        return await self.store.transact(target.id, lambda current: decide(current, busy_reason))
 
-    async def revert(self, change: str, standing: Standing) -> ChangeRecord:
+    async def revert(self, change_id: str, account: AccountStatus) -> ChangeRecord:
         """Propose the rollback of an applied change and its steps. Raises the same errors as `propose_revert`."""
-        steps = await read_steps(self, await find_first_step(self, await self.get_record(change)))
-        return await self.get_record(await propose_revert(self, steps, standing))
+        steps = await read_steps(self, await find_first_step(self, await self.get_record(change_id)))
+        return await self.get_record(await propose_revert(self, steps, account))
 
-    async def drive(self) -> None:
+    async def apply_approved(self) -> None:
         await worker.run_worker(self)
 
-    async def drive_one(self, change: str) -> ChangeRecord | Postponed:
-        return await worker.apply_and_check(self, change)
+    async def apply_one(self, change_id: str) -> ChangeRecord | Postponed:
+        return await worker.apply_and_check(self, change_id)
 
-    async def finish(self, change: str) -> ChangeRecord:
+    async def wait_until_settled(self, change_id: str) -> ChangeRecord:
         """Wait until a change and its rollout are settled, by a running bot or, if none runs, by this process."""
-        record = await worker.wait_until_finished(self, change)
+        record = await worker.wait_until_finished(self, change_id)
         if record.change.others and record.settled_at:
             await worker.finish_rollout(self, record)
-            return await self.get_record(change)
+            return await self.get_record(change_id)
         return record
 
     async def reconcile(self) -> None:
@@ -97,19 +103,19 @@ class ChangeService(ChangeContext):
         try:
             if not await worker.is_other_worker_alive(self):
                 await reconcile.reconcile_changes(self)
-        except (JournalDown, NetdiagError) as error:
+        except (StoreUnavailable, NetdiagError) as error:
             return str(error)
         return ""
 
-    async def get_record(self, change: str) -> ChangeRecord:
-        """One change, by its id or a prefix. Raises RequestError if there is none, JournalDown."""
-        record = await self.journal.get(change)
+    async def get_record(self, change_id: str) -> ChangeRecord:
+        """One change, by its id or a prefix. Raises RequestError if there is none, StoreUnavailable."""
+        record = await self.store.get(change_id)
         if record is None:
-            raise RequestError(f'no change "{change}"; see `netdiag changes list`')
+            raise RequestError(f'no change "{change_id}"; see `netdiag changes list`')
         return record
 
-    async def _find_change(self, change: str, *, listed: bool = True) -> tuple[Change, Conditions]:
-        """A change and the conditions for it. Unless it must be `listed`, its host may have left the inventory."""
-        found = (await self.get_record(change)).change
-        known = self.inventory.hosts.get(found.host) or Host(name=found.host, address="")
-        return found, await self.ground(self.host(found.host) if listed else known)
+    async def _find_change(self, change_id: str, *, require_host: bool = True) -> tuple[Change, Conditions]:
+        """A change and the conditions for it. Unless it must be `require_host`, its host may have left the inventory."""
+        target = (await self.get_record(change_id)).change
+        host = self.inventory.hosts.get(target.host) or Host(name=target.host, address="")
+        return target, await self.read_conditions(self.host(target.host) if require_host else host)

@@ -14,164 +14,173 @@ from bot.core.status.change import is_finished
 from bot.core.timestamps import format_timestamp, parse_timestamp
 from bot.engine.change.apply import Postponed, apply_change, store_outcome
 from bot.engine.change.context import ChangeContext
-from bot.engine.change.effect import check_effect
+from bot.engine.change.effect import verify_effect
 from bot.engine.change.reconcile import reconcile_changes
 from bot.engine.change.rollout import continue_rollout, continue_rollouts, read_rollout
 from bot.engine.change.sequence import continue_sequence, continue_sequences, find_first_step, read_steps
-from bot.engine.comeback import Pauses
 from bot.engine.ports import value_kinds
-from bot.engine.ports.store import JournalDown
-from bot.engine.right_of_way import LONGEST, give_way
+from bot.engine.ports.store import StoreUnavailable
+from bot.engine.priority import MAX_PRIORITY_SECONDS, yield_to_requests
+from bot.engine.retry import Backoff
 
 HEARTBEAT_KEY = (value_kinds.WORKER, "drive")
 HEARTBEAT_INTERVAL = 5.0
-ALIVE_SECONDS = 20.0
+HEARTBEAT_TIMEOUT_SECONDS = 20.0
 """A bot counts as alive for this many seconds after its last heartbeat."""
 
 RECONCILE_INTERVAL = 10.0
-LOOPS = frozenset({"heartbeat", "settle", "start", "steps", "rollouts"})
-"""The parts of the loop, as `ChangeContext.troubles` names them."""
+LOOP_NAMES = frozenset({"heartbeat", "settle", "start", "steps", "rollouts"})
+"""The parts of the loop, as `ChangeContext.errors` names them."""
 MAX_CONCURRENT = 8
-EFFECT_WITHIN = timedelta(days=1)
+EFFECT_CHECK_WINDOW = timedelta(days=1)
 """How long after a change its effect is still checked, if that did not happen at once."""
 
-SHUTDOWN_GRACE = 30.0
+SHUTDOWN_GRACE_SECONDS = 30.0
 """Seconds that a cancelled loop waits for the changes that it is applying."""
 
-MAX_RETRY_PAUSE = 60.0
+MAX_RETRY_SECONDS = 60.0
 
 log = structlog.get_logger()
 
 
-class RetryPauses:
-    """Decides when a postponed change is tried again: after 1, 2, 4, … seconds, at most `MAX_RETRY_PAUSE`."""
+class RetrySchedule:
+    """Decides when a postponed change is tried again: after 1, 2, 4, … seconds, at most `MAX_RETRY_SECONDS`."""
 
     def __init__(self) -> None:
-        self._waits: dict[str, tuple[int, float]] = {}
+        self._retries: dict[str, tuple[int, float]] = {}
 
-    def ready(self, change: str, now: float) -> bool:
-        return change not in self._waits or now >= self._waits[change][1]
+    def is_due(self, change_id: str, now: float) -> bool:
+        return change_id not in self._retries or now >= self._retries[change_id][1]
 
-    def wait(self, change: str, now: float, known: float = 0.0) -> None:
-        retries = self._waits.get(change, (0, 0.0))[0]
-        pause = known or Pauses(1.0, MAX_RETRY_PAUSE).delay(retries)
-        self._waits[change] = 0 if known else retries + 1, now + pause
+    def postpone(self, change_id: str, now: float, retry_after: float = 0.0) -> None:
+        retries = self._retries.get(change_id, (0, 0.0))[0]
+        delay = retry_after or Backoff(1.0, MAX_RETRY_SECONDS).delay(retries)
+        self._retries[change_id] = 0 if retry_after else retries + 1, now + delay
 
-    def forget(self, changes: set[str]) -> None:
-        self._waits = {change: wait for change, wait in self._waits.items() if change in changes}
+    def retain(self, change_ids: set[str]) -> None:
+        self._retries = {change_id: entry for change_id, entry in self._retries.items() if change_id in change_ids}
 
 
-async def run_worker(bench: ChangeContext) -> None:
+async def run_worker(context: ChangeContext) -> None:
     try:
-        await _run_loop(bench, RetryPauses())
+        await _run_loop(context, RetrySchedule())
     finally:
-        with suppress(JournalDown):  # with the journal down, no process sees the heartbeat anyway
-            await clear_heartbeat(bench)
+        with suppress(StoreUnavailable):  # with the journal down, no process sees the heartbeat anyway
+            await clear_heartbeat(context)
 
 
-async def _run_loop(context: ChangeContext, retries: RetryPauses) -> None:
+async def _run_loop(context: ChangeContext, retries: RetrySchedule) -> None:
     async with asyncio.TaskGroup() as tasks:
-        tasks.create_task(_repeat_work(context, HEARTBEAT_INTERVAL, "heartbeat", lambda: write_heartbeat(context), 0))
-        tasks.create_task(_repeat_work(context, RECONCILE_INTERVAL, "settle", lambda: settle_leftovers(context)))
-        tasks.create_task(_repeat_work(context, RECONCILE_INTERVAL, "steps", lambda: continue_sequences(context)))
-        tasks.create_task(_repeat_work(context, RECONCILE_INTERVAL, "rollouts", lambda: continue_rollouts(context)))
-        at_work: dict[str, asyncio.Task[None]] = {}
+        tasks.create_task(
+            _run_periodically(context, HEARTBEAT_INTERVAL, "heartbeat", lambda: write_heartbeat(context), 0)
+        )
+        tasks.create_task(_run_periodically(context, RECONCILE_INTERVAL, "settle", lambda: settle_unfinished(context)))
+        tasks.create_task(_run_periodically(context, RECONCILE_INTERVAL, "steps", lambda: continue_sequences(context)))
+        tasks.create_task(
+            _run_periodically(context, RECONCILE_INTERVAL, "rollouts", lambda: continue_rollouts(context))
+        )
+        tasks_by_host: dict[str, asyncio.Task[None]] = {}
         try:
             while True:
-                await give_way(LONGEST)  # let the approver's confirmation be shown first
+                await yield_to_requests(MAX_PRIORITY_SECONDS)  # let the approver's confirmation be shown first
                 context.wake.clear()
-                await _run_guarded(context, "start", lambda: _start_ready_changes(context, tasks, at_work, retries))
+                await _run_guarded(
+                    context, "start", lambda: _start_ready_changes(context, tasks, tasks_by_host, retries)
+                )
                 with suppress(TimeoutError):
-                    async with asyncio.timeout(context.pause):
+                    async with asyncio.timeout(context.poll_interval):
                         await context.wake.wait()
         except asyncio.CancelledError:
             # Let the changes that are being applied finish: that is faster than settling them afterwards.
-            if running := [task for task in at_work.values() if not task.done()]:
-                await asyncio.wait(running, timeout=SHUTDOWN_GRACE)
+            if running := [task for task in tasks_by_host.values() if not task.done()]:
+                await asyncio.wait(running, timeout=SHUTDOWN_GRACE_SECONDS)
             raise
 
 
 async def _start_ready_changes(
-    context: ChangeContext, tasks: asyncio.TaskGroup, at_work: dict[str, asyncio.Task[None]], retries: RetryPauses
+    context: ChangeContext,
+    tasks: asyncio.TaskGroup,
+    tasks_by_host: dict[str, asyncio.Task[None]],
+    retries: RetrySchedule,
 ) -> None:
     await expire_old_changes(context)
-    records = await context.journal.list(states=sorted({ChangeState.APPROVED} | IN_FLIGHT_STATES))
+    records = await context.store.list(states=sorted({ChangeState.APPROVED} | IN_FLIGHT_STATES))
     waiting = [record for record in records if record.state is ChangeState.APPROVED]
-    retries.forget({record.change.id for record in waiting})
-    for gone in context.troubles.keys() - {record.change.id for record in waiting} - LOOPS:
-        del context.troubles[gone]
-    busy = {record.change.host for record in records if record.state in IN_FLIGHT_STATES}
-    busy |= {host for host, task in at_work.items() if not task.done()}
+    retries.retain({record.change.id for record in waiting})
+    for stale_key in context.errors.keys() - {record.change.id for record in waiting} - LOOP_NAMES:
+        del context.errors[stale_key]
+    busy_hosts = {record.change.host for record in records if record.state in IN_FLIGHT_STATES}
+    busy_hosts |= {host for host, task in tasks_by_host.items() if not task.done()}
     now = asyncio.get_running_loop().time()
     for record in reversed(waiting):  # the oldest first
         host = record.change.host
-        if host in busy or len([task for task in at_work.values() if not task.done()]) >= MAX_CONCURRENT:
+        if host in busy_hosts or len([task for task in tasks_by_host.values() if not task.done()]) >= MAX_CONCURRENT:
             continue
-        if retries.ready(record.change.id, now):
-            busy.add(host)
-            at_work[host] = tasks.create_task(_run_change(context, record.change.id, retries))
+        if retries.is_due(record.change.id, now):
+            busy_hosts.add(host)
+            tasks_by_host[host] = tasks.create_task(_run_change(context, record.change.id, retries))
 
 
-async def _run_change(context: ChangeContext, change: str, retries: RetryPauses) -> None:
+async def _run_change(context: ChangeContext, change_id: str, retries: RetrySchedule) -> None:
     async def work() -> None:
-        done = await apply_and_check(context, change)
-        if isinstance(done, Postponed):
-            log.info("change.held", change=change, why=done.why)
-            retries.wait(change, asyncio.get_running_loop().time(), done.again)
-        elif done.change.others or done.change.follows or done.change.later:
+        result = await apply_and_check(context, change_id)
+        if isinstance(result, Postponed):
+            log.info("change.held", change=change_id, why=result.reason)
+            retries.postpone(change_id, asyncio.get_running_loop().time(), result.retry_after)
+        elif result.change.others or result.change.follows or result.change.later:
             await continue_sequences(context)
             await continue_rollouts(context)
 
-    if not await _run_guarded(context, change, work):
-        retries.wait(change, asyncio.get_running_loop().time())
+    if not await _run_guarded(context, change_id, work):
+        retries.postpone(change_id, asyncio.get_running_loop().time())
     context.wake.set()
 
 
-async def apply_and_check(bench: ChangeContext, change: str) -> ChangeRecord | Postponed:
-    """Apply one approved change and check its effect. Raises RequestError, ConfigError, JournalDown."""
-    done = await apply_change(bench, change)
-    if isinstance(done, ChangeRecord) and done.state is ChangeState.DONE:
-        return await check_effect(bench, done)
-    return done
+async def apply_and_check(context: ChangeContext, change_id: str) -> ChangeRecord | Postponed:
+    """Apply one approved change and check its effect. Raises RequestError, ConfigError, StoreUnavailable."""
+    result = await apply_change(context, change_id)
+    if isinstance(result, ChangeRecord) and result.state is ChangeState.DONE:
+        return await verify_effect(context, result)
+    return result
 
 
-async def wait_until_finished(bench: ChangeContext, change: str) -> ChangeRecord:
+async def wait_until_finished(context: ChangeContext, change_id: str) -> ChangeRecord:
     """Wait for a running bot to apply the change, or apply it here. If it stays APPROVED, `reason` says why."""
     while True:
-        record = await bench.journal.get(change)
+        record = await context.store.get(change_id)
         if record is None:
-            raise RequestError(f'no change "{change}"')
-        if is_finished(record) or ChangeState.PENDING in {one.state for one in await read_steps(bench, record)}:
+            raise RequestError(f'no change "{change_id}"')
+        if is_finished(record) or ChangeState.PENDING in {step.state for step in await read_steps(context, record)}:
             return record
-        if await is_other_worker_alive(bench):
-            await asyncio.sleep(bench.pause / 2)
+        if await is_other_worker_alive(context):
+            await asyncio.sleep(context.poll_interval / 2)
             continue
-        if record.state is ChangeState.APPROVED and await _is_host_busy(bench, record):
-            await settle_leftovers(bench)  # the other change's owner may be dead; its claim will expire
-            await asyncio.sleep(bench.pause)
+        if record.state is ChangeState.APPROVED and await _is_host_busy(context, record):
+            await settle_unfinished(context)  # the other change's owner may be dead; its claim will expire
+            await asyncio.sleep(context.poll_interval)
             continue
         if record.state is ChangeState.APPROVED:
-            done = await apply_and_check(bench, change)
-            if isinstance(done, Postponed) and done.again:
-                await asyncio.sleep(min(done.again, MAX_RETRY_PAUSE))
+            result = await apply_and_check(context, change_id)
+            if isinstance(result, Postponed) and result.retry_after:
+                await asyncio.sleep(min(result.retry_after, MAX_RETRY_SECONDS))
                 continue
-            if isinstance(done, Postponed) and done.record.state is ChangeState.APPROVED:
-                return done.record.model_copy(update={"reason": done.why})
+            if isinstance(result, Postponed) and result.record.state is ChangeState.APPROVED:
+                return result.record.model_copy(update={"reason": result.reason})
             continue
         if record.state is ChangeState.DONE:
             if not record.change.later:
-                return await check_effect(bench, record)
-            if not await _wait_for_steps(bench, record):
+                return await verify_effect(context, record)
+            if not await _wait_for_steps(context, record):
                 return record
             continue
         before = record
-        await settle_leftovers(bench)
-        record = await bench.journal.get(change) or before
-        if record.state is ChangeState.UNKNOWN and bench.clock.now() > parse_timestamp(
-            record.deadline or format_timestamp(bench.clock.now())
+        await settle_unfinished(context)
+        record = await context.store.get(change_id) or before
+        if record.state is ChangeState.UNKNOWN and context.clock.now() > parse_timestamp(
+            record.deadline or format_timestamp(context.clock.now())
         ):
             return record
-        await asyncio.sleep(bench.pause)
+        await asyncio.sleep(context.poll_interval)
 
 
 async def _wait_for_steps(context: ChangeContext, record: ChangeRecord) -> bool:
@@ -180,88 +189,90 @@ async def _wait_for_steps(context: ChangeContext, record: ChangeRecord) -> bool:
     if awaited is None:
         return True
     if awaited.change.id == record.change.id:  # another process is verifying it
-        await asyncio.sleep(context.pause)
+        await asyncio.sleep(context.poll_interval)
         return True
     return is_finished(await wait_until_finished(context, awaited.change.id))
 
 
 async def _is_host_busy(context: ChangeContext, record: ChangeRecord) -> bool:
-    there = await context.journal.list(states=sorted(IN_FLIGHT_STATES), host=record.change.host)
-    return any(other.change.id != record.change.id for other in there)
+    in_flight = await context.store.list(states=sorted(IN_FLIGHT_STATES), host=record.change.host)
+    return any(other.change.id != record.change.id for other in in_flight)
 
 
-async def finish_rollout(bench: ChangeContext, first: ChangeRecord) -> None:
+async def finish_rollout(context: ChangeContext, first: ChangeRecord) -> None:
     while True:
-        helped = await is_other_worker_alive(bench)
-        rollout = await (read_rollout if helped else continue_rollout)(bench, first)
-        if rollout.over:
-            await continue_rollout(bench, first)  # records an early end, if the running bot has not done so yet
+        has_other_worker = await is_other_worker_alive(context)
+        rollout = await (read_rollout if has_other_worker else continue_rollout)(context, first)
+        if rollout.is_over:
+            await continue_rollout(context, first)  # records an early end, if the running bot has not done so yet
             return
-        waiting = [record.change.id for record in rollout.begun if not is_finished(record)]
-        ended = await asyncio.gather(*(wait_until_finished(bench, change) for change in waiting))
-        if not all(map(is_finished, ended)):
+        waiting = [record.change.id for record in rollout.started if not is_finished(record)]
+        results = await asyncio.gather(*(wait_until_finished(context, change_id) for change_id in waiting))
+        if not all(map(is_finished, results)):
             return  # a host needs an approval or a manual check
-        await asyncio.sleep(0 if ended else bench.pause)
+        await asyncio.sleep(0 if results else context.poll_interval)
 
 
-async def settle_leftovers(bench: ChangeContext) -> None:
-    for record, result in list(bench.unwritten.values()):
-        await store_outcome(bench, record, result)
-    await reconcile_changes(bench)
-    for record in await bench.journal.list(states=[ChangeState.DONE], limit=50):
+async def settle_unfinished(context: ChangeContext) -> None:
+    for record, result in list(context.unsaved_outcomes.values()):
+        await store_outcome(context, record, result)
+    await reconcile_changes(context)
+    for record in await context.store.list(states=[ChangeState.DONE], limit=50):
         settled = parse_timestamp(record.settled_at or record.change.created)
-        age = bench.clock.now() - settled
-        recent = age < EFFECT_WITHIN or record.change.reverts  # a rollback only marks the original change
+        age = context.clock.now() - settled
+        recent = age < EFFECT_CHECK_WINDOW or record.change.reverts  # a rollback only marks the original change
         if not record.effect_note and record.effect is Effect.NOT_CHECKED and recent:
-            await check_effect(bench, record)
+            await verify_effect(context, record)
 
 
-async def expire_old_changes(bench: ChangeContext) -> None:
-    now = bench.clock.now()
-    for record in await bench.journal.list(states=[ChangeState.PENDING, ChangeState.APPROVED]):
+async def expire_old_changes(context: ChangeContext) -> None:
+    now = context.clock.now()
+    for record in await context.store.list(states=[ChangeState.PENDING, ChangeState.APPROVED]):
         if explain_expiry(record.change, now):
-            await bench.journal.transact(record.change.id, lambda at: expire_change(at, now))
+            await context.store.transact(record.change.id, lambda current: expire_change(current, now))
 
 
-async def write_heartbeat(bench: ChangeContext) -> None:
-    await bench.journal.replace(*HEARTBEAT_KEY, {"owner": bench.owner, "at": format_timestamp(bench.clock.now())})
+async def write_heartbeat(context: ChangeContext) -> None:
+    await context.store.put_value(*HEARTBEAT_KEY, {"owner": context.owner, "at": format_timestamp(context.clock.now())})
 
 
-async def is_other_worker_alive(bench: ChangeContext) -> bool:
-    heart = await bench.journal.recall(*HEARTBEAT_KEY)
-    if heart is None or heart.get("owner") == bench.owner or not heart.get("at"):
+async def is_other_worker_alive(context: ChangeContext) -> bool:
+    heartbeat = await context.store.get_value(*HEARTBEAT_KEY)
+    if heartbeat is None or heartbeat.get("owner") == context.owner or not heartbeat.get("at"):
         return False
-    age = bench.clock.now() - parse_timestamp(str(heart["at"]))
-    return abs(age) < timedelta(seconds=ALIVE_SECONDS)  # a later heartbeat is from a clock that was set back
+    age = context.clock.now() - parse_timestamp(str(heartbeat["at"]))
+    return abs(age) < timedelta(
+        seconds=HEARTBEAT_TIMEOUT_SECONDS
+    )  # a later heartbeat is from a clock that was set back
 
 
-async def clear_heartbeat(bench: ChangeContext) -> None:
-    heart = await bench.journal.recall(*HEARTBEAT_KEY)
-    if heart is not None and heart.get("owner") == bench.owner:
-        await bench.journal.replace(*HEARTBEAT_KEY, {"owner": bench.owner, "at": ""})
+async def clear_heartbeat(context: ChangeContext) -> None:
+    heartbeat = await context.store.get_value(*HEARTBEAT_KEY)
+    if heartbeat is not None and heartbeat.get("owner") == context.owner:
+        await context.store.put_value(*HEARTBEAT_KEY, {"owner": context.owner, "at": ""})
 
 
-async def _repeat_work(
+async def _run_periodically(
     context: ChangeContext,
-    pause: float,
+    interval: float,
     name: str,
     work: Callable[[], Coroutine[Any, Any, None]],
-    most: float = LONGEST,
+    max_yield_seconds: float = MAX_PRIORITY_SECONDS,
 ) -> None:
-    """Repeat `work` forever. `most` is the longest it yields to interactive requests each time, in seconds."""
+    """Repeat `work` forever. `max_yield_seconds` is the longest it yields to interactive requests each time, in seconds."""
     while True:
-        await give_way(most)
+        await yield_to_requests(max_yield_seconds)
         await _run_guarded(context, name, work)
-        await asyncio.sleep(pause)
+        await asyncio.sleep(interval)
 
 
 async def _run_guarded(context: ChangeContext, name: str, work: Callable[[], Coroutine[Any, Any, None]]) -> bool:
     try:
         await work()
-    except (JournalDown, NetdiagError) as error:
-        if context.troubles.get(name) != str(error):
+    except (StoreUnavailable, NetdiagError) as error:
+        if context.errors.get(name) != str(error):
             log.warning("changes.paused", what=name, why=str(error))
-        context.troubles[name] = str(error)
+        context.errors[name] = str(error)
         return False
-    context.troubles.pop(name, None)
+    context.errors.pop(name, None)
     return True

@@ -10,27 +10,27 @@ from typing import Any
 import structlog
 
 from bot import __version__
-from bot.core.diagnosis.checks import collect_unseen
-from bot.core.diagnosis.kept_visit import probes_to_keep
+from bot.core.diagnosis.checks import collect_unread_parts
+from bot.core.diagnosis.retained_visit import probes_to_keep
 from bot.core.hosts.host import Host, Inventory, Transport
-from bot.core.path.expected import locate_ends
+from bot.core.path.expected import locate_destinations
 from bot.core.people import Actor
 from bot.core.playbook.playbook import Playbook, list_visit_probes
 from bot.core.report.report import HostReport
 from bot.core.report.request import RunRequest
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.compare import ComparingReader
-from bot.engine.diagnosis.observe import LATE_VISIT, Observer, diagnose_host
+from bot.engine.diagnosis.observe import SLOW_VISIT_SECONDS, Observer, diagnose_host
 from bot.engine.diagnosis.run import PlannedRun
 from bot.engine.path.expected import ExpectedPaths
 from bot.engine.path.service import PathService
 from bot.engine.pinned import pin_files
-from bot.engine.ports.store import FleetHistory, Journal
+from bot.engine.ports.store import FleetHistory, StorePort
 from bot.engine.slots import Slots
 
 log = structlog.get_logger()
 
-OnAnswer = Callable[[str, tuple[Snapshot, HostReport] | None], Coroutine[Any, Any, None]]
+OnResult = Callable[[str, tuple[Snapshot, HostReport] | None], Coroutine[Any, Any, None]]
 """Called with each host's name and result, or None if this worker cannot read the host as the run specifies. It returns
 once the result is stored; until then the host occupies a slot."""
 
@@ -44,35 +44,35 @@ class Batch:
 
     run: str
     hosts: Mapping[str, str]
-    """Host name to the hash of its inventory entry (`mark_hosts`)."""
+    """Host name to the hash of its inventory entry (`hash_hosts`)."""
     playbooks: Mapping[str, str]
-    """Playbook name to its hash (`mark_playbook`)."""
+    """Playbook name to its hash (`hash_playbook`)."""
     params: Mapping[str, Any]
     sweep: str = ""
     """The sweep whose previous visits the hosts are compared with."""
 
 
-def is_elsewhere(host: Host) -> bool:
+def is_remote(host: Host) -> bool:
     """Whether a worker on another machine can read the host. A local address would mean a different host there."""
-    near = host.address == "localhost" or host.address.startswith(("127.", "::1"))
-    return host.transport is not Transport.LOCAL and not (near and host.jump is None)
+    is_loopback = host.address == "localhost" or host.address.startswith(("127.", "::1"))
+    return host.transport is not Transport.LOCAL and not (is_loopback and host.jump is None)
 
 
-def mark_hosts(hosts: Iterable[Host], inventory: Inventory) -> Mapping[str, str]:
+def hash_hosts(hosts: Iterable[Host], inventory: Inventory) -> Mapping[str, str]:
     """Hash everything that each host's report depends on. Login settings are excluded: they may vary by worker."""
-    common = json.dumps((dict(inventory.expect), locate_ends(inventory)), default=str)
-    said = {
+    common = json.dumps((dict(inventory.expect), locate_destinations(inventory)), default=str)
+    inputs = {
         host.name: (host.transport, host.address, host.port, dict(host.labels), host.groups, dict(host.expect), common)
         for host in hosts
     }
-    return {name: _shorten(json.dumps(one, default=str)) for name, one in said.items()}
+    return {name: _short_hash(json.dumps(fields, default=str)) for name, fields in inputs.items()}
 
 
-def mark_playbook(playbook: Playbook) -> str:
-    return _shorten(f"{__version__} {playbook.revision} {dict(playbook.tuned)}")
+def hash_playbook(playbook: Playbook) -> str:
+    return _short_hash(f"{__version__} {playbook.revision} {dict(playbook.tuned)}")
 
 
-def _shorten(text: str) -> str:
+def _short_hash(text: str) -> str:
     return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
@@ -83,71 +83,75 @@ class BatchReader:
     inventory: Inventory
     playbooks: Mapping[str, Playbook]
     observer: Observer
-    journal: Journal
+    store: StorePort
     history: FleetHistory
     concurrency: int = 64
-    _judging: asyncio.Lock = field(default_factory=asyncio.Lock)
-    _visits: tuple[str, Mapping[str, Host], ExpectedPaths] | None = None
+    _evaluation_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
+    _cached_reader: tuple[str, Mapping[str, Host], ExpectedPaths] | None = None
     """The last run's id, the inventory's hosts at that time, and the run's host reader."""
 
     def __post_init__(self) -> None:
-        self._slots = Slots(self.concurrency, LATE_VISIT)
+        self._slots = Slots(self.concurrency, SLOW_VISIT_SECONDS)
 
-    def mark_playbooks(self) -> Mapping[str, str]:
-        return {name: mark_playbook(playbook) for name, playbook in self.playbooks.items()}
+    def hash_playbooks(self) -> Mapping[str, str]:
+        return {name: hash_playbook(playbook) for name, playbook in self.playbooks.items()}
 
-    async def begin(self, batch: Batch, tasks: asyncio.TaskGroup, answer: OnAnswer) -> None:
+    async def start(self, batch: Batch, tasks: asyncio.TaskGroup, on_result: OnResult) -> None:
         """Start a task for each host as slots become free. Returns once the last one has started."""
-        files = pin_files(self)
-        books = [files.playbooks[name] for name in batch.playbooks if name in files.playbooks]
-        same = {playbook.name: mark_playbook(playbook) for playbook in books} == batch.playbooks
-        visits = ComparingReader(self._find_visits(batch.run, files.inventory, books), self.history, batch.sweep)
-        known = {name: host for name in batch.hosts if (host := files.inventory.hosts.get(name))}
-        marks = mark_hosts(known.values(), files.inventory)
-        for name, mark in batch.hosts.items():
-            if not same or marks.get(name) != mark:
-                tasks.create_task(answer(name, None))
+        pinned = pin_files(self)
+        playbooks = [pinned.playbooks[name] for name in batch.playbooks if name in pinned.playbooks]
+        playbooks_match = {playbook.name: hash_playbook(playbook) for playbook in playbooks} == batch.playbooks
+        reader = ComparingReader(self._get_reader(batch.run, pinned.inventory, playbooks), self.history, batch.sweep)
+        hosts = {name: host for name in batch.hosts if (host := pinned.inventory.hosts.get(name))}
+        hashes = hash_hosts(hosts.values(), pinned.inventory)
+        for name, digest in batch.hosts.items():
+            if not playbooks_match or hashes.get(name) != digest:
+                tasks.create_task(on_result(name, None))
                 continue
-            begun = asyncio.Event()
-            tasks.create_task(self._read(visits, known[name], books, batch.params, begun, answer))
-            await begun.wait()
+            started = asyncio.Event()
+            tasks.create_task(self._read(reader, hosts[name], playbooks, batch.params, started, on_result))
+            await started.wait()
 
-    def _find_visits(self, run: str, inventory: Inventory, books: Iterable[Playbook]) -> ExpectedPaths:
+    def _get_reader(self, run: str, inventory: Inventory, playbooks: Iterable[Playbook]) -> ExpectedPaths:
         """The run's host reader. All batches of a run share it, because it limits the number of path tests."""
-        if self._visits is None or self._visits[0] != run or self._visits[1] is not inventory.hosts:
+        if (
+            self._cached_reader is None
+            or self._cached_reader[0] != run
+            or self._cached_reader[1] is not inventory.hosts
+        ):
             service = PathService(inventory, self.playbooks, self.observer, self.observer.clock, self.concurrency)
-            asked = RunRequest(Actor("schedule", ""), "")
-            task = PlannedRun(run, asked, (), tuple(books), self.observer.clock.now())
-            self._visits = run, inventory.hosts, ExpectedPaths.of(service, self.journal, self.history, task)
-        return self._visits[2]
+            request = RunRequest(Actor("schedule", ""), "")
+            plan = PlannedRun(run, request, (), tuple(playbooks), self.observer.clock.now())
+            self._cached_reader = run, inventory.hosts, ExpectedPaths.of(service, self.store, self.history, plan)
+        return self._cached_reader[2]
 
     async def _read(  # noqa: PLR0917
         self,
-        visits: ComparingReader,
+        reader: ComparingReader,
         host: Host,
-        books: list[Playbook],
+        playbooks: list[Playbook],
         params: Mapping[str, Any],
-        begun: asyncio.Event,
-        answer: OnAnswer,
+        started: asyncio.Event,
+        on_result: OnResult,
     ) -> None:
-        async with self._slots.take():
-            begun.set()
-            found = None
+        async with self._slots.acquire():
+            started.set()
+            result = None
             try:
-                seen = await visits.look(host, list_visit_probes(books))
-                if isinstance(seen, Snapshot):  # otherwise the leader retries: this worker may lack a key or a route
-                    async with self._judging:
+                visit = await reader.visit(host, list_visit_probes(playbooks))
+                if isinstance(visit, Snapshot):  # otherwise the leader retries: this worker may lack a key or a route
+                    async with self._evaluation_lock:
                         await asyncio.sleep(0)
-                        report = diagnose_host(host, seen, books, params)
-                    found = leave_out_facts(seen, report, books), report
+                        report = diagnose_host(host, visit, playbooks, params)
+                    result = drop_unneeded_facts(visit, report, playbooks), report
             except Exception:  # the leader retries the host and reports the error
                 log.exception("worker.host.failed", host=host.name)
-            await answer(host.name, found)
+            await on_result(host.name, result)
 
 
-def leave_out_facts(seen: Snapshot, report: HostReport, books: Iterable[Playbook]) -> Snapshot:
+def drop_unneeded_facts(snapshot: Snapshot, report: HostReport, playbooks: Iterable[Playbook]) -> Snapshot:
     """Drop the facts that the leader does not need; see `bot.engine.ports.readers.OnVisit`."""
     if any(finding.offers for finding in report.findings):
-        return seen
-    needed = probes_to_keep(books) | collect_unseen(seen).keys()
-    return replace(seen, outcomes={name: found for name, found in seen.outcomes.items() if name in needed})
+        return snapshot
+    needed = probes_to_keep(playbooks) | collect_unread_parts(snapshot).keys()
+    return replace(snapshot, outcomes={name: outcome for name, outcome in snapshot.outcomes.items() if name in needed})

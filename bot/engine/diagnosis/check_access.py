@@ -8,17 +8,17 @@ from datetime import datetime
 
 from pydantic import Field
 
-from bot.core.change.host_preflight import AtLogout, compose_preflight_program, parse_preflight
+from bot.core.change.host_preflight import LogoutBehavior, compose_preflight_program, parse_preflight
 from bot.core.change.host_tools import PROGRAM_TOOLS
 from bot.core.frozen_model import FrozenModel
-from bot.core.gate.requests import request_script
+from bot.core.gate.requests import format_script_request
 from bot.core.hosts.host import FailureCause, Host, HostFailure, Transport
 from bot.core.text import sanitize_text
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.engine.diagnosis.observe import advise_root
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.hosts import SLOW_LOGIN, ProgramOutput, Shell
+from bot.engine.ports.hosts import SLOW_LOGIN_SECONDS, ProgramOutput, Shell
 
 REQUIRED_TOOLS = ("awk", "find", "flock", "ip", "nsenter", "readlink", "setsid", "ss", "stat", "sysctl", "timeout")
 """Needed on every host. A missing tool leaves checks unknown or blocks changes."""
@@ -26,16 +26,16 @@ REQUIRED_TOOLS = ("awk", "find", "flock", "ip", "nsenter", "readlink", "setsid",
 OPTIONAL_TOOLS = ("conntrack", "ethtool", "ipvsadm", "journalctl", "systemctl", "tc")
 """Needed only on hosts that use the corresponding feature."""
 
-DEADLINE = 30.0
+TIMEOUT_SECONDS = 30.0
 _MAX_BYTES = 131_072
 
 _PROGRAM = f"""\
 date +%s.%N
 for tool in {" ".join(REQUIRED_TOOLS + OPTIONAL_TOOLS)}; do command -v "$tool" >/dev/null 2>&1 && echo "$tool"; done
 :"""
-_SERVICES = UNPRIVILEGED + read_script(__name__, "check_access.find_services.sh")
+_SERVICES_SCRIPT = UNPRIVILEGED + read_script(__name__, "check_access.find_services.sh")
 """Prints the systemd version, and the services with a TCP listener that do not support reload."""
-SCRIPTS = {"access": _PROGRAM, "services": _SERVICES}
+SCRIPTS = {"access": _PROGRAM, "services": _SERVICES_SCRIPT}
 """The scripts that a gate host has installed for these checks."""
 _SYSTEMD = re.compile(r"^systemd ([0-9]{1,4})", re.MULTILINE)
 _NO_RELOAD = re.compile(r"^no-reload (.+)", re.MULTILINE)
@@ -86,7 +86,7 @@ class HostAccess(FrozenModel):
     """The version of systemd. None if the host does not run it."""
     cannot_reload: tuple[str, ...] = ()
     """The systemd services with a TCP listener that have no reload (`CanReload=no`)."""
-    at_logout: AtLogout = AtLogout.SPARED
+    at_logout: LogoutBehavior = LogoutBehavior.SPARED
     """What happens to the automatic rollback when the SSH session ends."""
     killed_user: str = ""
     """The user whose processes logind kills, if that includes the rollback."""
@@ -99,38 +99,43 @@ OnHostChecked = Callable[[int, int, str], None]
 
 
 async def check_access(
-    shell: Shell, hosts: Sequence[Host], clock: Clock, *, at_once: int = 64, tell: OnHostChecked = lambda *_: None
+    shell: Shell,
+    hosts: Sequence[Host],
+    clock: Clock,
+    *,
+    concurrency: int = 64,
+    on_progress: OnHostChecked = lambda *_: None,
 ) -> list[tuple[str, AccessResult]]:
-    """Check `at_once` hosts at a time, and return the results in the order of `hosts`.
+    """Check `concurrency` hosts at a time, and return the results in the order of `hosts`.
 
-    `tell(done, total, host)` is called after each host.
+    `on_progress(done, total, host)` is called after each host.
     """
-    turn = asyncio.Semaphore(at_once)
-    found: dict[str, AccessResult] = {}
+    semaphore = asyncio.Semaphore(concurrency)
+    results: dict[str, AccessResult] = {}
 
-    async def one(host: Host) -> None:
-        async with turn:
-            found[host.name] = await check_host_access(shell, host, clock)
-        tell(len(found), len(hosts), host.name)
+    async def check_one(host: Host) -> None:
+        async with semaphore:
+            results[host.name] = await check_host_access(shell, host, clock)
+        on_progress(len(results), len(hosts), host.name)
 
     async with asyncio.TaskGroup() as tasks:
         for host in hosts:
-            tasks.create_task(one(host))
-    return [(host.name, found[host.name]) for host in hosts]
+            tasks.create_task(check_one(host))
+    return [(host.name, results[host.name]) for host in hosts]
 
 
 @dataclass(frozen=True, slots=True)
 class _TimedOutput:
     output: ProgramOutput
-    sent: datetime
-    got: datetime
+    sent_at: datetime
+    received_at: datetime
     seconds: float
 
 
 async def check_host_access(shell: Shell, host: Host, clock: Clock) -> AccessResult:
     """Measure one host: first with a new connection (an open one is replaced), then on the open connection."""
     cold = await _run_test_program(shell, host, clock)
-    if not isinstance(cold, HostFailure) and cold.output.trips == 1:
+    if not isinstance(cold, HostFailure) and cold.output.round_trips == 1:
         cold = await _run_test_program(shell, host, clock, fresh=True)
     if isinstance(cold, HostFailure):
         return cold
@@ -146,27 +151,27 @@ async def _add_change_limits(shell: Shell, host: Host, access: HostAccess) -> Ac
 
     It runs separately so that it does not affect the latency.
     """
-    requests = ("describe", request_script("services"), request_script("preflight", *PROGRAM_TOOLS))
+    requests = ("describe", format_script_request("services"), format_script_request("preflight", *PROGRAM_TOOLS))
     stdout = b""
-    for program in requests if host.gated else (_SERVICES + compose_preflight_program(PROGRAM_TOOLS),):
-        output = await shell.run(host, program, deadline=DEADLINE, max_bytes=_MAX_BYTES)
+    for program in requests if host.uses_gate else (_SERVICES_SCRIPT + compose_preflight_program(PROGRAM_TOOLS),):
+        output = await shell.run(host, program, deadline=TIMEOUT_SECONDS, max_bytes=_MAX_BYTES)
         if isinstance(output, HostFailure):
             return output
         if output.status is None:
             break
         stdout += output.stdout
-    found = parse_preflight(stdout, PROGRAM_TOOLS)
-    if found is None:
+    preflight = parse_preflight(stdout, PROGRAM_TOOLS)
+    if preflight is None:
         return _protocol_failure(host, "the preflight check (tools, systemd, logind) did not finish")
     text = stdout.decode("utf-8", "replace")
     version = _SYSTEMD.search(text)
     limits = {
-        "missing_tools": tuple(dict.fromkeys((*access.missing_tools, *found.missing))),
+        "missing_tools": tuple(dict.fromkeys((*access.missing_tools, *preflight.missing))),
         "systemd": int(version[1]) if version else None,
         "cannot_reload": tuple(sorted(sanitize_text(unit, 100) for unit in _NO_RELOAD.findall(text))),
-        "at_logout": found.at_logout,
-        "killed_user": found.user,
-        "gate": await _check_gate(shell, host, text) if host.gated else None,
+        "at_logout": preflight.at_logout,
+        "killed_user": preflight.user,
+        "gate": await _check_gate(shell, host, text) if host.uses_gate else None,
     }
     return access.model_copy(update=limits)
 
@@ -175,12 +180,14 @@ async def _check_gate(shell: Shell, host: Host, text: str) -> GateAccess:
     def find(word: str) -> list[str]:
         return [sanitize_text(rest, 300) for rest in re.findall(rf"^{word} (.+)", text, re.MULTILINE)]
 
-    plain = host.model_copy(update={"gate": False})
-    tried = await shell.run(plain, ":", deadline=SLOW_LOGIN + DEADLINE, max_bytes=_MAX_BYTES, fresh=True)
+    ungated = host.model_copy(update={"gate": False})
+    result = await shell.run(
+        ungated, ":", deadline=SLOW_LOGIN_SECONDS + TIMEOUT_SECONDS, max_bytes=_MAX_BYTES, fresh=True
+    )
     return GateAccess(
         rules=tuple(find("allow")),
         error="".join(find("error")),
-        grants_shell=isinstance(tried, ProgramOutput),
+        grants_shell=isinstance(result, ProgramOutput),
         installed=frozenset(find("has")),
         privacy=tuple(sorted(find("privacy"))),
     )
@@ -190,27 +197,32 @@ async def _run_test_program(
     shell: Shell, host: Host, clock: Clock, *, fresh: bool = False
 ) -> _TimedOutput | HostFailure:
     loop = asyncio.get_running_loop()
-    sent, begun = clock.now(), loop.time()
-    program = request_script("access") if host.gated else _PROGRAM
+    sent_at, started = clock.now(), loop.time()
+    program = format_script_request("access") if host.uses_gate else _PROGRAM
     output = await shell.run(
-        host, program, deadline=SLOW_LOGIN + DEADLINE, max_bytes=_MAX_BYTES, fresh=fresh, silence=DEADLINE
+        host,
+        program,
+        deadline=SLOW_LOGIN_SECONDS + TIMEOUT_SECONDS,
+        max_bytes=_MAX_BYTES,
+        fresh=fresh,
+        silence=TIMEOUT_SECONDS,
     )
     if isinstance(output, HostFailure):
         return output
     if output.status != 0:
-        return _protocol_failure(host, f"a test command timed out after {DEADLINE:.0f} s" if output.timed_out else
+        return _protocol_failure(host, f"a test command timed out after {TIMEOUT_SECONDS:.0f} s" if output.timed_out else
                        "the connection dropped or the shell is not POSIX-compatible")  # fmt: skip
-    return _TimedOutput(output, sent, clock.now(), loop.time() - begun)
+    return _TimedOutput(output, sent_at, clock.now(), loop.time() - started)
 
 
 def _build_access(host: Host, cold: _TimedOutput, warm: _TimedOutput) -> AccessResult:
     first, *rest = warm.output.stdout.decode("utf-8", "replace").splitlines() or [""]
-    told = _CLOCK.match(first)
-    if told is None:
+    match = _CLOCK.match(first)
+    if match is None:
         return _protocol_failure(host, f"date +%s printed {sanitize_text(first, 40)!r}")
-    exact = told[2] is not None
-    theirs = float(f"{told[1]}.{told[2]}") if exact else int(told[1]) + 0.5
-    middle = (warm.sent.timestamp() + warm.got.timestamp()) / 2
+    has_fraction = match[2] is not None
+    host_time = float(f"{match[1]}.{match[2]}") if has_fraction else int(match[1]) + 0.5
+    midpoint = (warm.sent_at.timestamp() + warm.received_at.timestamp()) / 2
     tools = tuple(tool for tool in REQUIRED_TOOLS + OPTIONAL_TOOLS if tool in rest)
     return HostAccess(
         host_key=warm.output.host_key,
@@ -220,8 +232,8 @@ def _build_access(host: Host, cold: _TimedOutput, warm: _TimedOutput) -> AccessR
         root_remedy="" if warm.output.root else advise_root(host, warm.output),
         tools=tools,
         missing_tools=tuple(tool for tool in REQUIRED_TOOLS if tool not in tools),
-        clock_skew=round(theirs - middle, 3),
-        clock_within=round(warm.seconds / 2 + (0 if exact else 0.5), 3),
+        clock_skew=round(host_time - midpoint, 3),
+        clock_within=round(warm.seconds / 2 + (0 if has_fraction else 0.5), 3),
         cold=round(cold.seconds, 4),
         warm=round(warm.seconds, 4),
     )
@@ -230,15 +242,15 @@ def _build_access(host: Host, cold: _TimedOutput, warm: _TimedOutput) -> AccessR
 def _describe_login(host: Host) -> str:
     if host.transport is not Transport.SSH:
         return f"none needed ({host.transport})"
-    ways = [f"certificate {host.certificate}"] if host.certificate else []
-    ways += [f"key {host.key}"] if host.key else []
-    ways += ["agent"] if host.agent else []
-    return ", ".join(ways) or "the user's default keys"
+    methods = [f"certificate {host.certificate}"] if host.certificate else []
+    methods += [f"key {host.key}"] if host.key else []
+    methods += ["agent"] if host.agent else []
+    return ", ".join(methods) or "the user's default keys"
 
 
-def _protocol_failure(host: Host, why: str) -> HostFailure:
+def _protocol_failure(host: Host, reason: str) -> HostFailure:
     return HostFailure(
         cause=FailureCause.PROTOCOL,
-        reason=f"login to {host.name} works, but {why}",
+        reason=f"login to {host.name} works, but {reason}",
         remedy=f"log in manually and check: ssh -p {host.port} {host.user}@{host.address} sh",
     )

@@ -7,14 +7,14 @@ from datetime import datetime
 import structlog
 
 from bot.core.hosts.host import Host
-from bot.core.report.events import RECENT, add_recent_events
+from bot.core.report.events import RECENT_WINDOW, add_recent_events
 from bot.core.report.report import HostReport
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.core.visit.totals import Comparison
 from bot.engine.diagnosis.observe import HostReader
-from bot.engine.diagnosis.recall_traffic import recall_traffic
+from bot.engine.diagnosis.traffic_history import compare_traffic
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.store import FleetHistory, JournalDown
+from bot.engine.ports.store import FleetHistory, StoreUnavailable
 
 log = structlog.get_logger()
 
@@ -31,21 +31,25 @@ class ComparingReader:
     def clock(self) -> Clock:
         return self.reader.clock
 
-    async def look(self, host: Host, names: Sequence[str]) -> VisitResult:
-        seen = await self.reader.look(host, names)
-        if not isinstance(seen, Snapshot):
-            return seen
+    async def visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:
+        visit = await self.reader.visit(host, probe_names)
+        if not isinstance(visit, Snapshot):
+            return visit
         try:
-            kept = await self.history.totals(host.name)
-        except JournalDown as error:
+            stored = await self.history.totals(host.name)
+        except StoreUnavailable as error:
             # The report then covers only the sample, and the stored totals stay for the next visit.
             # The outage is reported once for the whole run, when it cannot be stored.
             log.debug("totals.not.read", host=host.name, why=str(error))
-            return seen
-        return await recall_traffic(self.reader, host, seen, Comparison([one.unpack() for one in kept], self.sweep))
+            return visit
+        return await compare_traffic(
+            self.reader, host, visit, Comparison([totals.unpack() for totals in stored], self.sweep)
+        )
 
 
-async def recall_events(history: FleetHistory, hosts: Sequence[HostReport], now: datetime) -> tuple[HostReport, ...]:
-    """Add the recent events that earlier visits found. Raises JournalDown."""
-    stored = await history.events([host.host for host in hosts], since=now - RECENT)
+async def add_stored_events(
+    history: FleetHistory, hosts: Sequence[HostReport], now: datetime
+) -> tuple[HostReport, ...]:
+    """Add the recent events that earlier visits found. Raises StoreUnavailable."""
+    stored = await history.events([host.host for host in hosts], since=now - RECENT_WINDOW)
     return tuple(add_recent_events(host, stored.get(host.host, ()), now) for host in hosts)

@@ -8,12 +8,12 @@ from typing import Any, TypeVar
 from bot.core.errors import RequestError
 from bot.core.hosts.host import Host, HostFailure, Transport
 from bot.core.hosts.http_check import SECTION, HttpCheck, read_http_checks
-from bot.core.path.flow import Flow, ask_about
+from bot.core.path.flow import Flow, bind_flow
 from bot.core.path.question import is_address
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Probe, Unknown
 from bot.core.visit.snapshot import ProbeOutcome, Snapshot, VisitResult
-from bot.probes.flow_request import FlowRequestFacts, Request, ask_for_url
+from bot.probes.flow_request import FlowRequestFacts, Request, with_url
 from bot.probes.flow_route import FlowRouteFacts
 from bot.probes.http import HttpFacts, HttpResult
 from bot.probes.netns import NetnsFacts
@@ -53,16 +53,16 @@ class HttpChecker:
         try:
             checks = read_http_checks(snapshot.expect[SECTION])
         except RequestError as error:
-            return Unknown(f"{snapshot.expect_at.get(SECTION, 'inventory')}: expect.{error}")
+            return Unknown(f"{snapshot.expect_locations.get(SECTION, 'inventory')}: expect.{error}")
         if self.host.transport is Transport.REPLAY:
             return Unknown("a recording has no HTTP checks", applies=False)
-        results, unseen = [], []
+        results, skipped = [], []
         for name, check in checks.items():
             try:
                 results.append(await self._run_check(sanitize_text(name, 60), check, snapshot))
             except _NotRunError as error:
-                unseen.append(f"the check {sanitize_text(name, 60)} was not run: {error}")
-        return (HttpFacts(checks=results, unseen=unseen),)
+                skipped.append(f"the check {sanitize_text(name, 60)} was not run: {error}")
+        return (HttpFacts(checks=results, unseen=skipped),)
 
     async def _run_check(self, name: str, check: HttpCheck, snapshot: Snapshot) -> HttpResult:
         failed = HttpResult(name=name, url=str(check.url), container=sanitize_text(check.container, 120), ok=False)
@@ -83,10 +83,10 @@ class HttpChecker:
 
     async def _request(self, check: HttpCheck, flow: Flow) -> Request | None:
         """The request to the first address that accepts a connection. None if the name does not resolve."""
-        probe = ask_for_url(self.probes["flow_request"], check.url, 1, seconds=check.seconds, pattern=check.body)
+        probe = with_url(self.probes["flow_request"], check.url, 1, seconds=check.seconds, pattern=check.body)
         requests = []
         for address in await self._resolve(flow):
-            visit = await self.run_probe(self.host, ask_about(probe, replace(flow, to=address)))
+            visit = await self.run_probe(self.host, bind_flow(probe, replace(flow, to=address)))
             request = _require_facts(visit, probe.name, FlowRequestFacts).requests[0]
             if request.outcome == "unverified":
                 raise _NotRunError("the host does not trust the server's certificate, so the query string was not sent")
@@ -98,7 +98,7 @@ class HttpChecker:
     async def _resolve(self, flow: Flow) -> Sequence[str]:
         if is_address(flow.to):
             return [flow.to]
-        visit = await self.run_probe(self.host, ask_about(self.probes["flow_route"], flow))
+        visit = await self.run_probe(self.host, bind_flow(self.probes["flow_route"], flow))
         return _require_facts(visit, "flow_route", FlowRouteFacts).addresses[:MAX_ADDRESSES]
 
 

@@ -7,7 +7,7 @@ from typing import Any, Protocol
 
 from bot.core.diagnosis.diagnosis import diagnose_snapshot
 from bot.core.hosts.expected import merge_expected
-from bot.core.hosts.host import FIND_HUNG, FailureCause, Host, HostFailure, Transport
+from bot.core.hosts.host import FIND_HUNG_COMMAND, FailureCause, Host, HostFailure, Transport
 from bot.core.live_mapping import pin
 from bot.core.playbook.playbook import Playbook, required_by_playbooks
 from bot.core.report.report import HostReport, ProbeCoverage, Status
@@ -19,14 +19,14 @@ from bot.engine.diagnosis.raw_visit import RawVisit, run_visit
 from bot.engine.kubernetes import Kubernetes
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.hosts import ProgramOutput, Shell
-from bot.engine.right_of_way import ComputingTurn
+from bot.engine.priority import CpuWorkLock
 from bot.engine.slots import Slots
 
-ProbeCatalogue = Mapping[str, Probe[Any]]
+ProbeCatalog = Mapping[str, Probe[Any]]
 
-GLANCE = 0.02
+QUICK_WINDOW_SECONDS = 0.02
 """Seconds between samples when no rates are needed."""
-LATE_VISIT = 6.0
+SLOW_VISIT_SECONDS = 6.0
 """Seconds after which a slow visit releases its slot to other hosts."""
 SUDO_RULE = 'ALL=(root) NOPASSWD: /bin/sh ""'
 """The sudoers rule for netdiag's user: one command, without arguments."""
@@ -38,7 +38,7 @@ class HostReader(Protocol):
     @property
     def clock(self) -> Clock: ...
 
-    async def look(self, host: Host, names: Sequence[str]) -> VisitResult:
+    async def visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:
         """Run the named probes in one visit. An unreachable host is returned as a `HostFailure`."""
         ...
 
@@ -53,98 +53,102 @@ class Observer:
 
     shell: Shell
     clock: Clock
-    probes: ProbeCatalogue
+    probes: ProbeCatalog
     window: float = 3.0
     expect: Mapping[str, Any] = field(default_factory=dict)
     expect_at: Mapping[str, str] = field(default_factory=dict)
-    turn: ComputingTurn = field(default_factory=ComputingTurn)
+    cpu_lock: CpuWorkLock = field(default_factory=CpuWorkLock)
     """Held while output is parsed, so that interactive requests can run between two hosts."""
     kubernetes: Kubernetes | None = None
     test_connections: bool = True
     """Whether a diagnosis may open a connection to a destination that a host is failing to reach."""
-    started: dict[str, "asyncio.Task[RawVisit]"] = field(default_factory=dict)
+    early_visits: dict[str, "asyncio.Task[RawVisit]"] = field(default_factory=dict)
     """Visits that were started early, by host. The next visit to the host uses the result if its probes match."""
 
     async def observe(self, host: Host, playbooks: Sequence[Playbook]) -> VisitResult:
-        return await self.look(host, required_by_playbooks(playbooks))
+        return await self.visit(host, required_by_playbooks(playbooks))
 
-    async def look(self, host: Host, names: Sequence[str]) -> VisitResult:
+    async def visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:
         """Run the named probes and their dependencies in one visit."""
-        probes, nonce, begun, output = await self.run_probes(host, names)
+        probes, nonce, started, output = await self.run_probes(host, probe_names)
         if isinstance(output, HostFailure):
             return output
-        over = self.clock.now()
+        finished = self.clock.now()
         # A recording's timestamps are from the past, so they cannot be compared with our clock.
-        asked = None if host.transport is Transport.REPLAY else (begun.timestamp(), over.timestamp())
-        silent = f"sent no output for {visit.longest_silence(probes, self.window):.0f} s" if output.hung else ""
-        flooded = "the host's output exceeded the limit for one diagnosis" if output.truncated else ""
-        async with self.turn.take():
+        time_range = None if host.transport is Transport.REPLAY else (started.timestamp(), finished.timestamp())
+        hang_reason = f"sent no output for {visit.idle_timeout(probes, self.window):.0f} s" if output.hung else ""
+        truncation_reason = "the host's output exceeded the limit for one diagnosis" if output.truncated else ""
+        async with self.cpu_lock.acquire():
             outcomes = parse_output(
                 output.stdout,
                 probes,
                 nonce=nonce,
                 root=output.root,
                 root_reason=output.root_reason,
-                asked=asked,
-                broken_off=f"the host {silent}. To find hung processes, run: {FIND_HUNG}" if silent else flooded,
+                visit_span=time_range,
+                abort_reason=f"the host {hang_reason}. To find hung processes, run: {FIND_HUNG_COMMAND}"
+                if hang_reason
+                else truncation_reason,
             )
-        if silent and all(isinstance(outcome, Unknown) for outcome in outcomes.values()):
-            reason = f"login to {host.name} succeeded, but the host then {silent}"
-            remedy = f"look for hung processes on the host: {FIND_HUNG}"
-            return HostFailure(cause=FailureCause.TIMEOUT, reason=reason, remedy=remedy)
-        seconds = (over - begun).total_seconds()
+        if hang_reason and all(isinstance(outcome, Unknown) for outcome in outcomes.values()):
+            reason = f"login to {host.name} succeeded, but the host then {hang_reason}"
+            advice = f"look for hung processes on the host: {FIND_HUNG_COMMAND}"
+            return HostFailure(cause=FailureCause.TIMEOUT, reason=reason, remedy=advice)
+        seconds = (finished - started).total_seconds()
         not_root = "" if output.root else explain_missing_root(host, output.root_reason, advise_root(host, output))
-        seen = Snapshot(
+        snapshot = Snapshot(
             host.name,
-            begun,
+            started,
             seconds,
             output.host_key,
             outcomes,
-            not_root=not_root,
+            not_root_reason=not_root,
             login_seconds=output.login_seconds,
             quotes=collect_quotes(output.stdout, probes, nonce=nonce),
         )
         if self.kubernetes and "endpoints" in outcomes:
-            seen = await self.kubernetes.add_endpoints(host, seen)
-        seen = add_inventory(seen, host, self.expect, self.expect_at)
-        if "http" in outcomes and not self.probes["http"].package and seen.expect.get("http"):
+            snapshot = await self.kubernetes.add_endpoints(host, snapshot)
+        snapshot = add_inventory(snapshot, host, self.expect, self.expect_at)
+        if "http" in outcomes and not self.probes["http"].package and snapshot.expect.get("http"):
             from bot.engine.diagnosis.http_checks import HttpChecker  # noqa: PLC0415 - its probes are loaded on demand
 
-            results = await HttpChecker(host, self.probes, self.look_again).run_checks(seen)
-            seen = replace(seen, outcomes={**seen.outcomes, "http": results})
-        return seen
+            results = await HttpChecker(host, self.probes, self.run_probe).run_checks(snapshot)
+            snapshot = replace(snapshot, outcomes={**snapshot.outcomes, "http": results})
+        return snapshot
 
-    async def glance(self, host: Host, names: Sequence[str]) -> VisitResult:
-        return await replace(self, window=GLANCE).look(host, names)
+    async def quick_visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:
+        return await replace(self, window=QUICK_WINDOW_SECONDS).visit(host, probe_names)
 
-    async def look_again(self, host: Host, variant: Probe[Any]) -> VisitResult:
+    async def run_probe(self, host: Host, variant: Probe[Any]) -> VisitResult:
         """Run a variant of a probe in a visit of its own."""
-        return await replace(self, probes={**self.probes, variant.name: variant}).glance(host, [variant.name])
+        return await replace(self, probes={**self.probes, variant.name: variant}).quick_visit(host, [variant.name])
 
-    async def run_probes(self, host: Host, names: Sequence[str]) -> RawVisit:
-        probes = visit.with_dependencies(names, self.probes)
-        if started := self.started.pop(host.name, None):
-            early = await started
+    async def run_probes(self, host: Host, probe_names: Sequence[str]) -> RawVisit:
+        probes = visit.with_dependencies(probe_names, self.probes)
+        if task := self.early_visits.pop(host.name, None):
+            early = await task
             if {probe.name for probe in early[0]} == {probe.name for probe in probes}:
                 return early
         return await run_visit(self.shell, self.clock, host, probes, self.window)
 
 
-def add_inventory(seen: Snapshot, host: Host, expect: Mapping[str, Any], expect_at: Mapping[str, str]) -> Snapshot:
+def add_inventory(snapshot: Snapshot, host: Host, expect: Mapping[str, Any], expect_at: Mapping[str, str]) -> Snapshot:
     return replace(
-        seen,
+        snapshot,
         expect=merge_expected(pin(expect), host.expect) if host.expect else pin(expect),
-        expect_at={**expect_at, **host.expect_at},
+        expect_locations={**expect_at, **host.expect_at},
         labels=host.labels,
         groups=host.groups,
     )
 
 
-def explain_missing_root(host: Host, reason: str, remedy: str = "") -> str:
-    why = reason or "not root"
+def explain_missing_root(host: Host, reason: str, advice: str = "") -> str:
+    cause = reason or "not root"
     if host.transport is Transport.REPLAY or not host.sudo:
-        return why  # advice does not apply to a recording, and with `sudo: false` the reason already names the setting
-    return f"{why}. For full results, {remedy or _advise_sudo_rule(host, host.user)}"
+        return (
+            cause  # advice does not apply to a recording, and with `sudo: false` the reason already names the setting
+        )
+    return f"{cause}. For full results, {advice or _advise_sudo_rule(host, host.user)}"
 
 
 def advise_root(host: Host, output: ProgramOutput) -> str:
@@ -164,37 +168,37 @@ def _advise_sudo_rule(host: Host, user: str) -> str:
 
 
 def diagnose_host(
-    host: Host, seen: VisitResult, playbooks: Sequence[Playbook], params: Mapping[str, Any]
+    host: Host, visit: VisitResult, playbooks: Sequence[Playbook], params: Mapping[str, Any]
 ) -> HostReport:
     """Diagnose one visit. If the host could not be read, every probe is unknown, with the same reason."""
-    if isinstance(seen, HostFailure):
-        reason = f"{host.name} could not be read: {seen.reason}"
-        names = required_by_playbooks(playbooks)
-        coverage = tuple(ProbeCoverage(probe=name, state="unknown", reason=reason) for name in names)
-        return HostReport(host=host.name, status=Status.UNKNOWN, coverage=coverage, failure=seen)
-    report = diagnose_snapshot(playbooks, seen, params)
-    return report.model_copy(update={"seconds": round(seen.seconds, 3)})
+    if isinstance(visit, HostFailure):
+        reason = f"{host.name} could not be read: {visit.reason}"
+        probe_names = required_by_playbooks(playbooks)
+        coverage = tuple(ProbeCoverage(probe=name, state="unknown", reason=reason) for name in probe_names)
+        return HostReport(host=host.name, status=Status.UNKNOWN, coverage=coverage, failure=visit)
+    report = diagnose_snapshot(playbooks, visit, params)
+    return report.model_copy(update={"seconds": round(visit.seconds, 3)})
 
 
 async def visit_hosts(
     observer: HostReader,
     hosts: Sequence[Host],
-    names: Sequence[str],
+    probe_names: Sequence[str],
     *,
-    at_once: int,
-    each: Callable[[Host, VisitResult], Any],
+    concurrency: int,
+    on_visit: Callable[[Host, VisitResult], Any],
 ) -> None:
-    """Visit every host with the named probes, `at_once` at a time. Slow visits do not count against the limit.
+    """Visit every host with the named probes, `concurrency` at a time. Slow visits do not count against the limit.
 
-    The coroutine function `each` is called as soon as a host has responded.
+    The coroutine function `on_visit` is called as soon as a host has responded.
     """
-    slots = Slots(at_once, LATE_VISIT)
+    slots = Slots(concurrency, SLOW_VISIT_SECONDS)
 
-    async def one(host: Host) -> None:
-        async with slots.take():
-            seen = await observer.look(host, names)
-        await each(host, seen)
+    async def visit_one(host: Host) -> None:
+        async with slots.acquire():
+            visit = await observer.visit(host, probe_names)
+        await on_visit(host, visit)
 
     async with asyncio.TaskGroup() as tasks:
         for host in hosts:
-            tasks.create_task(one(host))
+            tasks.create_task(visit_one(host))

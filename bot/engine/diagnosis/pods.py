@@ -25,7 +25,7 @@ MIN_SAMPLES = 2
 
 SHARED_NAMESPACE = "the pod shares the host's network namespace, so it has no counters of its own"
 NAMESPACE_CHANGED = "the namespace appeared or disappeared during the visit"
-NAMESPACE_CLOSED = f"the namespace cannot be entered: {DENIED}"
+NAMESPACE_INACCESSIBLE = f"the namespace cannot be entered: {DENIED}"
 COUNT_UNDERFLOWED = "the kernel's count has underflowed (Linux 4.16 to 5.15)"
 LISTENERS_NOT_READ = "its listeners were not read"
 PROCESSES_NOT_READ = "its processes hold few descriptors and were not read"
@@ -43,27 +43,27 @@ Cells = dict[str, "Number | Unknown"]
 F = TypeVar("F", bound=Facts)
 
 
-def build_pods_table(host: Host, seen: VisitResult) -> HostPods:
-    if isinstance(seen, HostFailure):
-        return HostPods(host=host.name, failure=seen)
-    coverage = tuple(_probe_coverage(name, seen.facts(name)) for name in PODS_PROBES)
-    spaces = _facts_or_unknown(seen, "netns", NetnsFacts)
-    seconds = round(seen.seconds, 3)
-    if isinstance(spaces, Unknown):
-        unread = (f"the namespaces cannot be identified: {sanitize_text(spaces.reason, 300)}",)
+def build_pods_table(host: Host, visit: VisitResult) -> HostPods:
+    if isinstance(visit, HostFailure):
+        return HostPods(host=host.name, failure=visit)
+    coverage = tuple(_probe_coverage(name, visit.facts(name)) for name in PODS_PROBES)
+    netns_facts = _facts_or_unknown(visit, "netns", NetnsFacts)
+    seconds = round(visit.seconds, 3)
+    if isinstance(netns_facts, Unknown):
+        unread = (f"the namespaces cannot be identified: {sanitize_text(netns_facts.reason, 300)}",)
         return HostPods(host=host.name, unread=unread, coverage=coverage, seconds=seconds)
-    sight = _VisitFacts.of(seen, spaces)
-    rows = [_namespace_row(sight, space) for space in spaces.namespaces.values()]
-    rows += [_host_network_pod_row(sight, pod) for pod in sight.guests]
+    visit_facts = _VisitFacts.of(visit, netns_facts)
+    rows = [_namespace_row(visit_facts, namespace) for namespace in netns_facts.namespaces.values()]
+    rows += [_host_network_pod_row(visit_facts, pod) for pod in visit_facts.host_network_pods]
     return HostPods(
         host=host.name,
         rows=sort_rows(rows),
         unread=(
-            *([f"read without root: {sanitize_text(seen.not_root, 600)}"] if seen.not_root else []),
-            *_namespaces_not_read(spaces),
+            *([f"read without root: {sanitize_text(visit.not_root_reason, 600)}"] if visit.not_root_reason else []),
+            *_namespaces_not_read(netns_facts),
         ),
         coverage=coverage,
-        looks=len(sight.looks),
+        looks=len(visit_facts.samples),
         seconds=seconds,
     )
 
@@ -75,8 +75,8 @@ def _probe_coverage(name: str, facts: Facts | Unknown) -> ProbeCoverage:
     return ProbeCoverage(probe=name, state="unknown", reason=sanitize_text("; ".join(missing), 300))
 
 
-def _facts_or_unknown(seen: Snapshot, probe: str, kind: type[F]) -> F | Unknown:
-    facts = seen.facts(probe)
+def _facts_or_unknown(snapshot: Snapshot, probe: str, kind: type[F]) -> F | Unknown:
+    facts = snapshot.facts(probe)
     if isinstance(facts, Unknown):
         return Unknown(sanitize_text(f"{probe}: {facts.reason}", 300))
     return facts if isinstance(facts, kind) else Unknown(f"{probe} returned {type(facts).__name__}")
@@ -89,97 +89,99 @@ class _VisitFacts:
     sockstat: SockstatFacts | Unknown
     rates: TcpExtFacts | Unknown
     sockets: SocketFdsFacts | Unknown
-    looks: Sequence[ListenFacts]
-    no_queues: str
-    host: str
-    closed: Collection[str] = ()
+    samples: Sequence[ListenFacts]
+    queues_error: str
+    host_netns: str
+    inaccessible: Collection[str] = ()
     """Namespaces that this login may not enter."""
-    held: Mapping[tuple[str, str], Sequence[ProcessSockets]] = field(default_factory=dict)
+    processes_by_owner: Mapping[tuple[str, str], Sequence[ProcessSockets]] = field(default_factory=dict)
 
     @staticmethod
-    def of(seen: Snapshot, spaces: NetnsFacts) -> "_VisitFacts":
-        sockets = _facts_or_unknown(seen, "socket_fds", SocketFdsFacts)
-        queues = _facts_or_unknown(seen, "listen_queues", ListenFacts)
-        outcome = seen.outcomes.get("listen_queues", ())
-        looks = [] if isinstance(outcome, Unknown) else [facts for facts in outcome if isinstance(facts, ListenFacts)]
-        host = next((space.id for space in spaces.namespaces.values() if space.host), "")
-        held: dict[tuple[str, str], list[ProcessSockets]] = {}
+    def of(snapshot: Snapshot, netns_facts: NetnsFacts) -> "_VisitFacts":
+        sockets = _facts_or_unknown(snapshot, "socket_fds", SocketFdsFacts)
+        queues = _facts_or_unknown(snapshot, "listen_queues", ListenFacts)
+        outcome = snapshot.outcomes.get("listen_queues", ())
+        samples = [] if isinstance(outcome, Unknown) else [facts for facts in outcome if isinstance(facts, ListenFacts)]
+        host_netns = next((namespace.id for namespace in netns_facts.namespaces.values() if namespace.host), "")
+        processes_by_owner: dict[tuple[str, str], list[ProcessSockets]] = {}
         for process in () if isinstance(sockets, Unknown) else sockets.processes:
-            guest = (process.pod or process.container) if process.netns == host else ""
-            held.setdefault((process.netns, guest), []).append(process)
+            pod_name = (process.pod or process.container) if process.netns == host_netns else ""
+            processes_by_owner.setdefault((process.netns, pod_name), []).append(process)
         return _VisitFacts(
-            sockstat=_facts_or_unknown(seen, "sockstat", SockstatFacts),
-            rates=_facts_or_unknown(seen, "tcp_ext", TcpExtFacts),
+            sockstat=_facts_or_unknown(snapshot, "sockstat", SockstatFacts),
+            rates=_facts_or_unknown(snapshot, "tcp_ext", TcpExtFacts),
             sockets=sockets,
-            looks=looks,
-            no_queues=queues.reason if isinstance(queues, Unknown) else "",
-            host=host,
-            closed=spaces.nameless,
-            held=held,
+            samples=samples,
+            queues_error=queues.reason if isinstance(queues, Unknown) else "",
+            host_netns=host_netns,
+            inaccessible=netns_facts.nameless,
+            processes_by_owner=processes_by_owner,
         )
 
     @property
-    def guests(self) -> tuple[str, ...]:
-        return tuple(guest for netns, guest in self.held if netns == self.host and guest)
+    def host_network_pods(self) -> tuple[str, ...]:
+        return tuple(pod_name for netns, pod_name in self.processes_by_owner if netns == self.host_netns and pod_name)
 
     @property
-    def whole(self) -> bool:
+    def is_complete(self) -> bool:
         """Whether the reported processes hold every socket descriptor of the host."""
         sockets = self.sockets
         if isinstance(sockets, Unknown) or sockets.unwalked or sockets.unseen:
             return False
         return sum(process.sockets for process in sockets.processes) >= sockets.total
 
-    def listeners(self, netns: str, guest: str) -> list[list[Listener]]:
-        """Each listener of a namespace, with its samples. `guest` selects a pod on the host's network.
+    def listeners(self, netns: str, pod_name: str) -> list[list[Listener]]:
+        """Each listener of a namespace, with its samples. `pod_name` selects a pod on the host's network.
 
         A listener that is in only one of several samples is short-lived and left out.
         """
-        found: dict[object, list[Listener]] = {}
-        for look in self.looks:
-            for one in look.listeners:
-                if one.netns == netns and (netns != self.host or (one.pod or one.container) == guest):
-                    found.setdefault(one.inode or (one.local, one.pid), []).append(one)
-        return [looks for looks in found.values() if len(looks) >= min(MIN_SAMPLES, len(self.looks))]
+        by_listener: dict[object, list[Listener]] = {}
+        for sample in self.samples:
+            for listener in sample.listeners:
+                if listener.netns == netns and (
+                    netns != self.host_netns or (listener.pod or listener.container) == pod_name
+                ):
+                    by_listener.setdefault(listener.inode or (listener.local, listener.pid), []).append(listener)
+        return [samples for samples in by_listener.values() if len(samples) >= min(MIN_SAMPLES, len(self.samples))]
 
 
-def _namespace_row(sight: _VisitFacts, space: Namespace) -> PodsRow:
-    values = _socket_counts(sight, space.id) | _counter_rates(sight, space.id)
-    held, least = _descriptor_counts(sight, space.id, "")
-    queued, fullest = _accept_queues(sight, space.id, "")
+def _namespace_row(visit_facts: _VisitFacts, namespace: Namespace) -> PodsRow:
+    values = _socket_counts(visit_facts, namespace.id) | _counter_rates(visit_facts, namespace.id)
+    descriptors, is_lower_bound = _descriptor_counts(visit_facts, namespace.id, "")
+    queues, fullest = _accept_queues(visit_facts, namespace.id, "")
     return _build_row(
         "namespace",
-        {**values, **held, **queued},
-        least,
-        label=space.label,
-        netns=space.id,
-        pod=space.pod,
-        container=space.container,
-        unit=space.unit,
-        process=space.process,
-        pid=space.pid,
-        processes=space.processes,
+        {**values, **descriptors, **queues},
+        is_lower_bound,
+        label=namespace.label,
+        netns=namespace.id,
+        pod=namespace.pod,
+        container=namespace.container,
+        unit=namespace.unit,
+        process=namespace.process,
+        pid=namespace.pid,
+        processes=namespace.processes,
         fullest=fullest,
-        holders=_largest_holders(sight.held.get((space.id, ""), ())),
+        holders=_largest_holders(visit_facts.processes_by_owner.get((namespace.id, ""), ())),
     )
 
 
-def _host_network_pod_row(sight: _VisitFacts, guest: str) -> PodsRow:
+def _host_network_pod_row(visit_facts: _VisitFacts, pod_name: str) -> PodsRow:
     """The row of a host-network pod. It has its own descriptors and listeners, but shares the kernel counters."""
-    processes = sight.held[sight.host, guest]
+    processes = visit_facts.processes_by_owner[visit_facts.host_netns, pod_name]
     shared: Cells = {
         name: Unknown(SHARED_NAMESPACE)
         for name in ("sockets", "tcp", "time_wait", "udp", *_RATE_COUNTERS, "retransmit_share")
     }
-    held, least = _descriptor_counts(sight, sight.host, guest)
-    queued, fullest = _accept_queues(sight, sight.host, guest)
+    descriptors, is_lower_bound = _descriptor_counts(visit_facts, visit_facts.host_netns, pod_name)
+    queues, fullest = _accept_queues(visit_facts, visit_facts.host_netns, pod_name)
     first = processes[0]
     return _build_row(
         "pod",
-        {**shared, **held, **queued},
-        least,
-        label=f"{guest} (host network)",
-        netns=sight.host,
+        {**shared, **descriptors, **queues},
+        is_lower_bound,
+        label=f"{pod_name} (host network)",
+        netns=visit_facts.host_netns,
         pod=first.pod,
         container=first.container,
         unit=first.unit,
@@ -190,10 +192,10 @@ def _host_network_pod_row(sight: _VisitFacts, guest: str) -> PodsRow:
     )
 
 
-def _build_row(kind: str, cells: Cells, least: bool, **fields: object) -> PodsRow:
+def _build_row(kind: str, cells: Cells, is_lower_bound: bool, **fields: object) -> PodsRow:
     values = {name: None if isinstance(value, Unknown) else value for name, value in cells.items()}
     unknown = {name: value.reason for name, value in cells.items() if isinstance(value, Unknown)}
-    bounds = ("descriptors", "close_wait", "detached") if least else ()
+    bounds = ("descriptors", "close_wait", "detached") if is_lower_bound else ()
     at_least = tuple(name for name in bounds if values[name] is not None)
     row = {
         "kind": kind,
@@ -206,70 +208,76 @@ def _build_row(kind: str, cells: Cells, least: bool, **fields: object) -> PodsRo
     return PodsRow.model_validate(row)
 
 
-def _socket_counts(sight: _VisitFacts, netns: str) -> Cells:
+def _socket_counts(visit_facts: _VisitFacts, netns: str) -> Cells:
     columns = ("sockets", "tcp", "time_wait", "udp")
-    if isinstance(sight.sockstat, Unknown):
-        return dict.fromkeys(columns, sight.sockstat)
-    here = sight.sockstat.namespaces.get(netns)
-    if here is None:
+    if isinstance(visit_facts.sockstat, Unknown):
+        return dict.fromkeys(columns, visit_facts.sockstat)
+    stats = visit_facts.sockstat.namespaces.get(netns)
+    if stats is None:
         return dict.fromkeys(columns, Unknown(NAMESPACE_CHANGED))
-    used = Unknown(COUNT_UNDERFLOWED) if here.used is None else here.used
-    counts = (used, here.tcp_inuse + here.tcp6_inuse, here.tcp_tw, here.udp_inuse + here.udp6_inuse)
+    used = Unknown(COUNT_UNDERFLOWED) if stats.used is None else stats.used
+    counts = (used, stats.tcp_inuse + stats.tcp6_inuse, stats.tcp_tw, stats.udp_inuse + stats.udp6_inuse)
     return dict(zip(columns, counts, strict=True))
 
 
-def _counter_rates(sight: _VisitFacts, netns: str) -> Cells:
+def _counter_rates(visit_facts: _VisitFacts, netns: str) -> Cells:
     columns = (*_RATE_COUNTERS, "retransmit_share")
-    if isinstance(sight.rates, Unknown):
-        return dict.fromkeys(columns, sight.rates)
-    here = sight.rates.namespaces.get(netns)
-    if here is None:
+    if isinstance(visit_facts.rates, Unknown):
+        return dict.fromkeys(columns, visit_facts.rates)
+    stats = visit_facts.rates.namespaces.get(netns)
+    if stats is None:
         return dict.fromkeys(columns, Unknown(NAMESPACE_CHANGED))
     rates: Cells = {}
     for column, name in _RATE_COUNTERS.items():
-        missing = f"{name} went backwards: the counters were reset" if name in here.value else f"no counter {name}"
-        rates[column] = here.rate.get(name, Unknown(missing))
-    again, sent = here.delta.get("RetransSegs"), here.delta.get("OutSegs")
+        missing = f"{name} went backwards: the counters were reset" if name in stats.value else f"no counter {name}"
+        rates[column] = stats.rate.get(name, Unknown(missing))
+    retransmitted, sent = stats.delta.get("RetransSegs"), stats.delta.get("OutSegs")
     # OutSegs does not count retransmitted segments, so the total is the sum of both
     share: Number | Unknown = Unknown("RetransSegs or OutSegs was reset, or is not counted")
-    if again is not None and sent is not None:
-        share = round(again / (again + sent), 4) if again else 0.0
+    if retransmitted is not None and sent is not None:
+        share = round(retransmitted / (retransmitted + sent), 4) if retransmitted else 0.0
     return {**rates, "retransmit_share": share}
 
 
-def _descriptor_counts(sight: _VisitFacts, netns: str, guest: str) -> tuple[Cells, bool]:
+def _descriptor_counts(visit_facts: _VisitFacts, netns: str, pod_name: str) -> tuple[Cells, bool]:
     """The descriptors that the processes of the namespace hold, and whether there may be more."""
     columns = ("descriptors", "close_wait", "detached", "fd_fill")
-    if isinstance(sight.sockets, Unknown):
-        return dict.fromkeys(columns, sight.sockets), False
-    processes = sight.held.get((netns, guest), ())
+    if isinstance(visit_facts.sockets, Unknown):
+        return dict.fromkeys(columns, visit_facts.sockets), False
+    processes = visit_facts.processes_by_owner.get((netns, pod_name), ())
     if not processes:
-        why = "; ".join(sight.sockets.unseen) or PROCESSES_NOT_READ
-        return dict.fromkeys(columns, 0 if sight.whole else Unknown(sanitize_text(why, 300))), False
+        reason = "; ".join(visit_facts.sockets.unseen) or PROCESSES_NOT_READ
+        return dict.fromkeys(columns, 0 if visit_facts.is_complete else Unknown(sanitize_text(reason, 300))), False
     fills = [process.sockets / process.fd_limit for process in processes if process.fd_limit]
-    none = Unknown("the file descriptor limit of its processes is unknown")
+    unknown_limit = Unknown("the file descriptor limit of its processes is unknown")
     return {
         "descriptors": sum(process.sockets for process in processes),
         "close_wait": sum(process.by_state.get("close_wait", 0) for process in processes),
         "detached": sum(process.detached for process in processes),
-        "fd_fill": round(max(fills), 4) if fills else none,
-    }, not sight.whole
+        "fd_fill": round(max(fills), 4) if fills else unknown_limit,
+    }, not visit_facts.is_complete
 
 
-def _accept_queues(sight: _VisitFacts, netns: str, guest: str) -> tuple[Cells, str]:
+def _accept_queues(visit_facts: _VisitFacts, netns: str, pod_name: str) -> tuple[Cells, str]:
     """The accept queues, and the name of the fullest. Each queue's length is the median of its samples."""
     columns = ("listeners", "queue", "queue_limit", "full_queues")
-    if sight.no_queues:
-        return dict.fromkeys(columns, Unknown(sight.no_queues)), ""
-    usual = [(looks[-1], median_low([look.recv_q for look in looks])) for looks in sight.listeners(netns, guest)]
-    if not usual:
-        skipped = all(netns in look.skipped for look in sight.looks) and _socket_counts(sight, netns)["tcp"] != 0
-        why = NAMESPACE_CLOSED if netns in sight.closed else LISTENERS_NOT_READ if skipped else ""
-        return dict.fromkeys(columns, Unknown(why) if why else 0), ""
-    fullest, waiting = max(usual, key=lambda pair: (pair[1] / max(1, pair[0].send_q), pair[1]))
-    full = sum(queue > listener.send_q for listener, queue in usual)
-    name = f"{fullest.process or 'a process'} on {fullest.local}" if waiting else ""
-    return {"listeners": len(usual), "queue": waiting, "queue_limit": fullest.send_q, "full_queues": full}, name
+    if visit_facts.queues_error:
+        return dict.fromkeys(columns, Unknown(visit_facts.queues_error)), ""
+    medians = [
+        (samples[-1], median_low([sample.recv_q for sample in samples]))
+        for samples in visit_facts.listeners(netns, pod_name)
+    ]
+    if not medians:
+        skipped = (
+            all(netns in sample.skipped for sample in visit_facts.samples)
+            and _socket_counts(visit_facts, netns)["tcp"] != 0
+        )
+        reason = NAMESPACE_INACCESSIBLE if netns in visit_facts.inaccessible else LISTENERS_NOT_READ if skipped else ""
+        return dict.fromkeys(columns, Unknown(reason) if reason else 0), ""
+    fullest, queue_length = max(medians, key=lambda pair: (pair[1] / max(1, pair[0].send_q), pair[1]))
+    full = sum(queue > listener.send_q for listener, queue in medians)
+    name = f"{fullest.process or 'a process'} on {fullest.local}" if queue_length else ""
+    return {"listeners": len(medians), "queue": queue_length, "queue_limit": fullest.send_q, "full_queues": full}, name
 
 
 def _largest_holders(processes: Iterable[ProcessSockets]) -> tuple[SocketHolder, ...]:
@@ -288,8 +296,8 @@ def _largest_holders(processes: Iterable[ProcessSockets]) -> tuple[SocketHolder,
     )
 
 
-def _namespaces_not_read(spaces: NetnsFacts) -> Iterator[str]:
-    yield from (sanitize_text(reason, 300) for reason in spaces.unseen)
-    if spaces.pinned:
-        few = format_first_names([f"net:[{inode}]" for inode in spaces.pinned], 8)
-        yield f"{len(spaces.pinned)} namespace(s) without processes were not read: {few}"
+def _namespaces_not_read(netns_facts: NetnsFacts) -> Iterator[str]:
+    yield from (sanitize_text(reason, 300) for reason in netns_facts.unseen)
+    if netns_facts.pinned:
+        names = format_first_names([f"net:[{inode}]" for inode in netns_facts.pinned], 8)
+        yield f"{len(netns_facts.pinned)} namespace(s) without processes were not read: {names}"

@@ -11,7 +11,7 @@ from bot.engine.diagnosis.observe import Observer
 
 async def record_visit(observer: Observer, host: Host, playbooks: Sequence[Playbook]) -> Recording | HostFailure:
     """Visit a host and keep its raw output. Nothing is redacted here: see `redact_recording`."""
-    probes, nonce, begun, output = await observer.run_probes(host, required_by_playbooks(playbooks))
+    probes, nonce, started, output = await observer.run_probes(host, required_by_playbooks(playbooks))
     if isinstance(output, HostFailure):
         return output
     return make_recording(
@@ -19,7 +19,7 @@ async def record_visit(observer: Observer, host: Host, playbooks: Sequence[Playb
         probes,
         nonce,
         host=host.name,
-        taken=format_timestamp(begun),
+        taken=format_timestamp(started),
         root=output.root,
         root_reason=output.root_reason,
         host_key=output.host_key,

@@ -9,7 +9,7 @@ from typing import Any
 
 from bot.core.audit import AuditEvent
 from bot.core.diagnosis.diagnosis import add_cross_host_findings
-from bot.core.diagnosis.kept_visit import keep_visit, probes_to_keep
+from bot.core.diagnosis.retained_visit import probes_to_keep, retain_visit
 from bot.core.diagnosis.run_index import RunIndex
 from bot.core.durations import format_exact_duration
 from bot.core.errors import RequestError, suggest_name
@@ -21,7 +21,7 @@ from bot.core.playbook.params import check_parameters
 from bot.core.playbook.playbook import Playbook, list_visit_probes, required_by_playbooks
 from bot.core.report import order
 from bot.core.report.counts import CountsReport
-from bot.core.report.logged_hosts import MOST_LOGGED, log_hosts
+from bot.core.report.logged_hosts import MAX_LOGGED_HOSTS, summarize_hosts_for_audit
 from bot.core.report.pods import PodsReport
 from bot.core.report.report import HostReport, Report
 from bot.core.report.request import RunProgress, RunRequest
@@ -32,9 +32,9 @@ from bot.engine.diagnosis.compare import ComparingReader
 from bot.engine.diagnosis.observe import HostReader, diagnose_host, visit_hosts
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.readers import NO_READERS, Readers
-from bot.engine.ports.store import FleetHistory, Journal, JournalDown
-from bot.engine.right_of_way import ComputingTurn, give_way
+from bot.engine.ports.readers import NO_WORKERS, WorkerPool
+from bot.engine.ports.store import FleetHistory, StorePort, StoreUnavailable
+from bot.engine.priority import CpuWorkLock, yield_to_requests
 
 IDENTITY_FAILURES = frozenset({FailureCause.HOST_KEY_UNKNOWN, FailureCause.HOST_KEY_CHANGED})
 """Failures which mean that the host may be an impostor."""
@@ -48,28 +48,28 @@ class PlannedRun:
     """A validated request: its hosts and playbooks exist, and its parameters are valid."""
 
     run: str
-    ask: RunRequest
+    request: RunRequest
     hosts: tuple[Host, ...]
     playbooks: tuple[Playbook, ...]
-    begun: datetime
-    within: int | None = None
+    started: datetime
+    timeout: int | None = None
     """Seconds after which the run stops waiting for hosts. None: only the deadline of each visit applies."""
 
 
 def plan_run(  # noqa: PLR0917
     inventory: Inventory,
     playbooks: Mapping[str, Playbook],
-    ask: RunRequest,
+    request: RunRequest,
     run: str,
-    begun: datetime,
-    within: int | None = None,
+    started: datetime,
+    timeout: int | None = None,
 ) -> PlannedRun:
     """Resolve a request's hosts and playbooks. Raises RequestError for an unknown target, playbook or parameter."""
-    hosts = select_hosts(inventory, ask.target)
+    hosts = select_hosts(inventory, request.target)
     expected = frozenset(inventory.expect).union(*(host.expect for host in hosts))
-    books = select_playbooks(playbooks, ask.playbooks, expected)
-    check_parameters(books, ask.params)
-    return PlannedRun(run, ask, hosts, books, begun, within)
+    selected = select_playbooks(playbooks, request.playbooks, expected)
+    check_parameters(selected, request.params)
+    return PlannedRun(run, request, hosts, selected, started, timeout)
 
 
 def select_playbooks(
@@ -82,132 +82,139 @@ def select_playbooks(
     for name in names:
         if name not in playbooks:
             raise RequestError(f'no playbook "{name}"{suggest_name(name, playbooks)}; see `netdiag playbooks list`')
-    usual = (
+    defaults = (
         name
         for name, playbook in playbooks.items()
         if not playbook.on_request or not playbook.expects.keys().isdisjoint(expected)
     )
-    return tuple(playbooks[name] for name in dict.fromkeys(names or usual))
+    return tuple(playbooks[name] for name in dict.fromkeys(names or defaults))
 
 
 async def read_hosts(
     observer: HostReader,
-    task: PlannedRun,
-    tell: Callable[[RunProgress], None],
+    plan: PlannedRun,
+    on_progress: Callable[[RunProgress], None],
     *,
-    at_once: int,
-    each: OnHostReport,
-    readers: Readers = NO_READERS,
+    concurrency: int,
+    on_report: OnHostReport,
+    readers: WorkerPool = NO_WORKERS,
     history: FleetHistory | None = None,
     sweep: str = "",
 ) -> Sequence[HostReport]:
     """Visit the hosts of a run and diagnose them. The reports are in the order of the inventory.
 
-    Hosts that `readers` do not read are read here, `at_once` at a time. With a `history`, each visit is compared with
+    Hosts that `readers` do not read are read here, `concurrency` at a time. With a `history`, each visit is compared with
     the previous one: that of the `sweep`, if the run is one.
     """
-    run, total, books, params = task.run, len(task.hosts), task.playbooks, task.ask.params
-    shared, index = probes_to_keep(books), RunIndex(books, params)
-    comparing = ComparingReader(observer, history, sweep) if history else observer
-    done: dict[str, HostReport] = {}
-    turn = ComputingTurn()  # many hosts respond at once; interactive requests get a turn between them
-    tell(RunProgress(run, 0, total, "reading " + shorten_names([host.name for host in task.hosts])))
+    run, total, playbooks, params = plan.run, len(plan.hosts), plan.playbooks, plan.request.params
+    shared_probes, index = probes_to_keep(playbooks), RunIndex(playbooks, params)
+    reader = ComparingReader(observer, history, sweep) if history else observer
+    reports: dict[str, HostReport] = {}
+    cpu_lock = CpuWorkLock()  # many hosts respond at once; interactive requests get a turn between them
+    on_progress(RunProgress(run, 0, total, "reading " + shorten_names([host.name for host in plan.hosts])))
 
-    async def one(host: Host, seen: VisitResult, diagnosed: HostReport | None = None) -> None:
-        async with turn.take():
-            diagnosed = diagnosed or diagnose_host(host, seen, books, params)
-            if shared:
-                index.add(keep_visit(host, seen, shared, observer.clock.now()))
-        report = await each(host, seen, diagnosed)
-        done[host.name] = report
-        tell(RunProgress(run, len(done), total, f"{host.name}: {report.status}"))
+    async def on_visit(host: Host, visit: VisitResult, diagnosed: HostReport | None = None) -> None:
+        async with cpu_lock.acquire():
+            diagnosed = diagnosed or diagnose_host(host, visit, playbooks, params)
+            if shared_probes:
+                index.add(retain_visit(host, visit, shared_probes, observer.clock.now()))
+        report = await on_report(host, visit, diagnosed)
+        reports[host.name] = report
+        on_progress(RunProgress(run, len(reports), total, f"{host.name}: {report.status}"))
 
     try:
-        async with asyncio.timeout(task.within):
-            left = await readers.read(run, task.hosts, books, params, one, sweep=sweep)
-            await visit_hosts(comparing, left, list_visit_probes(books), at_once=at_once, each=one)
-            await _read_together(observer, task, index, tell, at_once=at_once)
+        async with asyncio.timeout(plan.timeout):
+            remaining = await readers.read(run, plan.hosts, playbooks, params, on_visit, sweep=sweep)
+            await visit_hosts(
+                reader, remaining, list_visit_probes(playbooks), concurrency=concurrency, on_visit=on_visit
+            )
+            await _read_simultaneously(observer, plan, index, on_progress, concurrency=concurrency)
     except TimeoutError:
-        for host in task.hosts:
-            if host.name not in done:
-                await one(host, _timeout_failure(task.within or 0))
-    for name, here in index.visits.items():
-        await give_way()
-        done[name] = add_cross_host_findings(books, done[name], here, index, params)
-    return [done[host.name] for host in task.hosts]
+        for host in plan.hosts:
+            if host.name not in reports:
+                await on_visit(host, _timeout_failure(plan.timeout or 0))
+    for name, host_visit in index.visits.items():
+        await yield_to_requests()
+        reports[name] = add_cross_host_findings(playbooks, reports[name], host_visit, index, params)
+    return [reports[host.name] for host in plan.hosts]
 
 
-async def _read_together(
-    observer: HostReader, task: PlannedRun, index: RunIndex, on_progress: Callable[[RunProgress], None], *, at_once: int
+async def _read_simultaneously(
+    observer: HostReader,
+    plan: PlannedRun,
+    index: RunIndex,
+    on_progress: Callable[[RunProgress], None],
+    *,
+    concurrency: int,
 ) -> None:
     """Re-read hosts that must be compared at the same instant, such as the VRRP routers of one address.
 
     In a large run, the first readings of two such hosts can be minutes apart.
     """
-    books = [playbook for playbook in task.playbooks if any(check.same_moment for check in playbook.checks)]
-    shared, total = probes_to_keep(books), len(task.hosts)
+    playbooks = [playbook for playbook in plan.playbooks if any(check.same_moment for check in playbook.checks)]
+    shared_probes, total = probes_to_keep(playbooks), len(plan.hosts)
 
-    async def one(host: Host, seen: VisitResult) -> None:
-        index.add(index.visits[host.name].read_again(keep_visit(host, seen, shared, observer.clock.now())))
+    async def on_visit(host: Host, visit: VisitResult) -> None:
+        index.add(index.visits[host.name].merge_newer(retain_visit(host, visit, shared_probes, observer.clock.now())))
 
-    for names in index.list_read_apart(at_once):
-        on_progress(RunProgress(task.run, total, total, f"re-reading {shorten_names(sorted(names))} simultaneously"))
-        hosts = [host for host in task.hosts if host.name in names]
-        await visit_hosts(observer, hosts, required_by_playbooks(books), at_once=len(hosts), each=one)
+    for names in index.list_reread_batches(concurrency):
+        on_progress(RunProgress(plan.run, total, total, f"re-reading {shorten_names(sorted(names))} simultaneously"))
+        hosts = [host for host in plan.hosts if host.name in names]
+        await visit_hosts(observer, hosts, required_by_playbooks(playbooks), concurrency=len(hosts), on_visit=on_visit)
 
 
-def _timeout_failure(within: int) -> HostFailure:
+def _timeout_failure(timeout: int) -> HostFailure:
     return HostFailure(
         cause=FailureCause.TIMEOUT,
-        reason=f"not read: the run timed out after {format_exact_duration(within)}",
+        reason=f"not read: the run timed out after {format_exact_duration(timeout)}",
         remedy="diagnose this host on its own, or raise the sweep's `timeout`",
     )
 
 
-def build_report(task: PlannedRun, hosts: Sequence[HostReport], now: datetime) -> Report:
+def build_report(plan: PlannedRun, hosts: Sequence[HostReport], now: datetime) -> Report:
     report = Report(
-        run=task.run,
-        started=format_timestamp(task.begun),
-        seconds=round((now - task.begun).total_seconds(), 3),
-        asker=task.ask.actor.key,
-        target=task.ask.target,
-        playbooks=tuple(playbook.name for playbook in task.playbooks),
-        replaced={playbook.name: playbook.file for playbook in task.playbooks if playbook.replaces},
-        tuned={name: value for playbook in task.playbooks for name, value in playbook.tuned.items()},
-        shadowed={name: winner for playbook in task.playbooks for name, winner in playbook.shadowed.items()},
-        partial=bool(task.ask.playbooks or task.ask.params),
+        run=plan.run,
+        started=format_timestamp(plan.started),
+        seconds=round((now - plan.started).total_seconds(), 3),
+        asker=plan.request.actor.key,
+        target=plan.request.target,
+        playbooks=tuple(playbook.name for playbook in plan.playbooks),
+        replaced={playbook.name: playbook.file for playbook in plan.playbooks if playbook.replaces},
+        tuned={name: value for playbook in plan.playbooks for name, value in playbook.tuned.items()},
+        shadowed={name: winner for playbook in plan.playbooks for name, winner in playbook.shadowed.items()},
+        partial=bool(plan.request.playbooks or plan.request.params),
         hosts=tuple(hosts),
     )
-    return report.model_copy(update={"summary": order.summarise_report(report)})
+    return report.model_copy(update={"summary": order.summarize_report(report)})
 
 
-async def record_run(journal: Journal, ask: RunRequest, report: Report) -> None:
+async def record_run(store: StorePort, request: RunRequest, report: Report) -> None:
     """Log a run, and store the parameters needed to verify its changes. A store outage does not fail the run."""
     summary: dict[str, Any] = {
         "target": report.target,
         "playbooks": list(report.playbooks),
-        "params": dict(ask.params),
-        **({"only": list(ask.playbooks or ask.params)} if report.partial else {}),
-        **log_hosts(report),
+        "params": dict(request.params),
+        **({"only": list(request.playbooks or request.params)} if report.partial else {}),
+        **summarize_hosts_for_audit(report),
     }
-    event = AuditEvent("HostsRead", ask.actor.key, report.started, None, {"run": report.run, **summary})
+    event = AuditEvent("HostsRead", request.actor.key, report.started, None, {"run": report.run, **summary})
     try:
-        await journal.append([event, *host_key_events(ask.actor, report)])
-        if ask.params and any(host.proposals for host in report.hosts):
+        await store.append([event, *host_key_events(request.actor, report)])
+        if request.params and any(host.proposals for host in report.hosts):
             # Verification reuses these parameters. Everything else is in the audit log and the history.
-            await journal.replace(value_kinds.RUN, report.run, {"params": dict(ask.params)})
-    except JournalDown:
+            await store.put_value(value_kinds.RUN, report.run, {"params": dict(request.params)})
+    except StoreUnavailable:
         # Reads are allowed without the audit log. The outage has already blocked this run's proposals.
         return
 
 
-async def record_path(journal: Journal, actor: Actor, report: PathReport) -> None:
+async def record_path(store: StorePort, actor: Actor, report: PathReport) -> None:
     """Log which hosts a path trace read. A store outage is ignored: only changes require the audit log."""
     hosts = list(dict.fromkeys(hop.host for hop in report.hops))
     data = {"run": report.run, "target": f"{report.from_} {report.to}", "view": "path", "hosts": hosts}
     event = AuditEvent("HostsRead", actor.key, report.started, None, data)
-    with suppress(JournalDown):
-        await journal.append([event, *host_key_events(actor, report)])
+    with suppress(StoreUnavailable):
+        await store.append([event, *host_key_events(actor, report)])
 
 
 def host_key_events(actor: Actor, report: Report | PodsReport | CountsReport | PathReport) -> list[AuditEvent]:
@@ -222,8 +229,8 @@ def host_key_events(actor: Actor, report: Report | PodsReport | CountsReport | P
         for host, failure in failures.items()
         if failure.cause in IDENTITY_FAILURES
     }
-    data: dict[str, Any] = {"run": report.run, "hosts": dict(list(refused.items())[:MOST_LOGGED])}
-    data |= {"more": len(refused) - MOST_LOGGED} if len(refused) > MOST_LOGGED else {}
+    data: dict[str, Any] = {"run": report.run, "hosts": dict(list(refused.items())[:MAX_LOGGED_HOSTS])}
+    data |= {"more": len(refused) - MAX_LOGGED_HOSTS} if len(refused) > MAX_LOGGED_HOSTS else {}
     return [AuditEvent("HostKeyRefused", actor.key, report.started, None, data)] if refused else []
 
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.core.report.report import Report, Severity
 from bot.core.report.request import RunProgress, RunRequest
-from bot.core.report.watch import VISIT_INTERVAL, merge_visits
+from bot.core.report.watch import VISIT_INTERVAL_SECONDS, merge_visits
 from bot.core.text import format_count
 
 Diagnose = Callable[[RunRequest, Callable[[RunProgress], None]], Awaitable[Report]]
@@ -15,28 +15,28 @@ Diagnose = Callable[[RunRequest, Callable[[RunProgress], None]], Awaitable[Repor
 
 async def watch_hosts(
     diagnose: Diagnose,
-    ask: RunRequest,
-    tell: Callable[[RunProgress], None],
+    request: RunRequest,
+    on_progress: Callable[[RunProgress], None],
     read_time: Callable[[], float] = time.monotonic,
     sleep: Callable[[float], Awaitable[None]] = asyncio.sleep,
 ) -> Report:
-    """Diagnose until `ask.watch` seconds have passed. All visits belong to the run `ask.run`."""
-    begun, visits = read_time(), list[Report]()
+    """Diagnose until `request.watch` seconds have passed. All visits belong to the run `request.run`."""
+    watch_started, visits = read_time(), list[Report]()
     # The channel sees only the final report, so a visit must not mark its findings as notified there.
-    visit = replace(ask, watch=0, channel="")
+    visit_request = replace(request, watch_seconds=0, channel="")
 
-    def tell_progress(_step: RunProgress | None = None) -> None:
-        elapsed = min(int(read_time() - begun), ask.watch)
-        tell(RunProgress(ask.run, elapsed, ask.watch, _describe_so_far(visits), watch=True))
+    def report_progress(_step: RunProgress | None = None) -> None:
+        elapsed = min(int(read_time() - watch_started), request.watch_seconds)
+        on_progress(RunProgress(request.run, elapsed, request.watch_seconds, _describe_so_far(visits), is_watch=True))
 
     while True:
         started = read_time()
-        visits.append(await diagnose(visit, tell_progress))
-        if read_time() - begun >= ask.watch:
+        visits.append(await diagnose(visit_request, report_progress))
+        if read_time() - watch_started >= request.watch_seconds:
             return merge_visits(visits)
-        tell_progress()
-        visit = replace(visit, begun=None)
-        await sleep(min(started + VISIT_INTERVAL, begun + ask.watch) - read_time())
+        report_progress()
+        visit_request = replace(visit_request, started=None)
+        await sleep(min(started + VISIT_INTERVAL_SECONDS, watch_started + request.watch_seconds) - read_time())
 
 
 def _describe_so_far(visits: list[Report]) -> str:
@@ -44,7 +44,11 @@ def _describe_so_far(visits: list[Report]) -> str:
         return "first visit"
     hosts = [host for visit in visits for host in visit.hosts]
     findings = (finding for host in hosts for finding in host.findings)
-    problems = {one.fingerprint for one in findings if one.severity is not Severity.INFO and not one.explained_by}
+    problems = {
+        finding.fingerprint
+        for finding in findings
+        if finding.severity is not Severity.INFO and not finding.explained_by
+    }
     failed = sum(any(host.failure for host in visit.hosts) for visit in visits)
-    found = format_count(len(problems), "problem") if problems else "no problems"
-    return f"{format_count(len(visits), 'visit')}{f' ({failed} failed)' if failed else ''}, {found} so far"
+    summary = format_count(len(problems), "problem") if problems else "no problems"
+    return f"{format_count(len(visits), 'visit')}{f' ({failed} failed)' if failed else ''}, {summary} so far"

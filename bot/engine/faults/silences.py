@@ -11,47 +11,49 @@ from bot.core.faults.finding_selector import KnownFindings
 from bot.core.faults.silence import Silence, SilenceRequest
 from bot.core.hosts.host import Host, Inventory
 from bot.core.hosts.selector import select_hosts
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 from bot.core.playbook.playbook import Playbook
-from bot.core.report.order import list_switched_off
+from bot.core.report.order import list_disabled
 from bot.core.report.subject import list_subject_keys
 from bot.core.trends.finding_index import index_findings
 from bot.core.trends.finding_kinds import TREND_FINDING_IDS
 from bot.engine.current_policy import current_policy
-from bot.engine.faults.history import REOPEN_WITHIN
+from bot.engine.faults.history import REOPEN_WINDOW
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import PolicySource
-from bot.engine.ports.store import FleetHistory, Journal, VisitResults
+from bot.engine.ports.store import FleetHistory, StorePort, VisitResults
 
 HOST_FAULT_IDS = (HOST_UNREAD, CHECKS_UNKNOWN)
 
 
 @dataclass(frozen=True, slots=True)
 class SilenceService:
-    """Implements `SilenceDesk`."""
+    """Implements `SilenceOperations`."""
 
     history: FleetHistory
-    journal: Journal
+    store: StorePort
     policy: PolicySource
     clock: Clock
     inventory: Inventory
     playbooks: Mapping[str, Playbook]
 
-    async def add(self, wanted: SilenceRequest, standing: Standing) -> Silence:
-        policy, now = await current_policy(self.policy, self.journal, self.clock), self.clock.now()
+    async def add(self, request: SilenceRequest, account: AccountStatus) -> Silence:
+        policy, now = await current_policy(self.policy, self.store, self.clock), self.clock.now()
         try:
-            hosts = select_hosts(self.inventory, wanted.hosts)
-            ident = f"s{self.clock.token(32)[-6:]}"
+            hosts = select_hosts(self.inventory, request.hosts)
+            silence_id = f"s{self.clock.token(32)[-6:]}"
             index = index_findings(self.playbooks.values())
-            made, event = silence.add_silence(wanted, standing, policy, self._list_findings(), now, ident, index)
+            created, event = silence.add_silence(
+                request, account, policy, self._list_findings(), now, silence_id, index
+            )
         except RequestError as error:
-            await self.journal.append([silence.silence_refused_event(standing, str(error), now)])
+            await self.store.append([silence.silence_refused_event(account, str(error), now)])
             raise
-        await self.journal.append([event])
-        await self.history.silence(made)
-        if made.is_expected:
-            await self._close_faults(made, hosts)
-        return made
+        await self.store.append([event])
+        await self.history.silence(created)
+        if created.is_expected:
+            await self._close_faults(created, hosts)
+        return created
 
     def _list_findings(self) -> KnownFindings:
         checks = (check for playbook in self.playbooks.values() for check in playbook.checks)
@@ -60,28 +62,28 @@ class SilenceService:
 
     async def _close_faults(self, expected: Silence, hosts: Sequence[Host]) -> None:
         """The next run would close them too, but until then they would be listed as open."""
-        named, now = {host.name: host for host in hosts}, expected.begun
-        faults = await self.history.faults(hosts=tuple(named), since=now - REOPEN_WITHIN)
-        accepted = [fault for fault in faults if is_expected_fault(fault, named[fault.host], [expected], now)]
+        hosts_by_name, now = {host.name: host for host in hosts}, expected.begun
+        faults = await self.history.faults(hosts=tuple(hosts_by_name), since=now - REOPEN_WINDOW)
+        accepted = [fault for fault in faults if is_expected_fault(fault, hosts_by_name[fault.host], [expected], now)]
         closed = [close_expected_fault(fault, now) for fault in accepted]
-        await self.history.visited(VisitResults(now, expected.id, (), closed))
+        await self.history.save_results(VisitResults(now, expected.id, (), closed))
 
     async def list(self) -> Sequence[Silence]:
-        found = await self.history.silences(now=self.clock.now())
-        return sorted(found, key=lambda part: (part.until, part.id))
+        active = await self.history.silences(now=self.clock.now())
+        return sorted(active, key=lambda entry: (entry.until, entry.id))
 
-    async def end(self, ident: str, standing: Standing) -> Silence:
-        policy, now = await current_policy(self.policy, self.journal, self.clock), self.clock.now()
-        found = {part.id: part for part in await self.history.silences(now=now)}
-        if ident not in found:
-            lists = "`netdiag silence list` or `netdiag expected list`"
-            raise RequestError(f'no active silence "{ident}"{suggest_name(ident, found)}; see {lists}')
+    async def end(self, silence_id: str, account: AccountStatus) -> Silence:
+        policy, now = await current_policy(self.policy, self.store, self.clock), self.clock.now()
+        active = {entry.id: entry for entry in await self.history.silences(now=now)}
+        if silence_id not in active:
+            commands = "`netdiag silence list` or `netdiag expected list`"
+            raise RequestError(f'no active silence "{silence_id}"{suggest_name(silence_id, active)}; see {commands}')
         try:
-            ended, event = silence.end_silence(found[ident], standing, policy, now)
+            ended, event = silence.end_silence(active[silence_id], account, policy, now)
         except RequestError as error:
-            await self.journal.append([silence.silence_refused_event(standing, str(error), now)])
+            await self.store.append([silence.silence_refused_event(account, str(error), now)])
             raise
-        await self.journal.append([event])
+        await self.store.append([event])
         await self.history.silence(ended)
         return ended
 
@@ -91,4 +93,4 @@ def known_finding_ids(playbooks: Mapping[str, Playbook]) -> Iterable[str]:
     yield from TREND_FINDING_IDS
     for playbook in playbooks.values():
         yield from (check.id for check in playbook.checks)
-        yield from list_switched_off(playbook.tuned)
+        yield from list_disabled(playbook.tuned)

@@ -19,14 +19,14 @@ class CountingShell:
     async def run(
         self, host: Host, program: str, *, deadline: float, max_bytes: int, fresh: bool = False, silence: float = 0
     ) -> ProgramOutput | HostFailure:
-        begun = monotonic()
+        started = monotonic()
         output = await self.shell.run(
             host, program, deadline=deadline, max_bytes=max_bytes, fresh=fresh, silence=silence
         )
         self.meter.count("visits", kind=self.kind, outcome=visit_outcome(output))
-        self.meter.observe("visit_seconds", monotonic() - begun, kind=self.kind)
+        self.meter.observe("visit_seconds", monotonic() - started, kind=self.kind)
         if isinstance(output, ProgramOutput):
-            self.meter.count("ssh_trips", output.trips)
+            self.meter.count("ssh_trips", output.round_trips)
         return output
 
     async def close(self) -> None:

@@ -8,11 +8,11 @@ from datetime import timedelta
 
 from bot.core.audit import ChainHead
 from bot.core.faults.fault import FaultStage
+from bot.core.maintenance import MaintenanceKind, MaintenanceTask
 from bot.core.sweep.run import RunPhase, SweepRun
-from bot.core.upkeep import Chore, Need
 from bot.engine.metrics.port import Meter
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.store import FleetHistory, Journal
+from bot.engine.ports.store import FleetHistory, StorePort
 
 WEEK = timedelta(days=7)
 MAX_MISSED_RUNS = 2_000
@@ -22,39 +22,39 @@ MAX_MISSED_RUNS = 2_000
 class GaugeUpdater:
     """Updates the gauges, and counts new audit entries by event.
 
-    `head` returns the last audit entry, `size` the store's size in bytes, `queues` the queue lengths, `sweeps` the
-    configured sweep names, and `upkeep` the pending maintenance. Each of `checks` returns why a component is not ready,
+    `checkpoint` returns the last audit entry, `size` the store's size in bytes, `queues` the queue lengths, `sweeps` the
+    configured sweep names, and `maintenance` the pending maintenance. Each of `checks` returns why a component is not ready,
     or "".
     """
 
     meter: Meter
-    journal: Journal
+    store: StorePort
     clock: Clock
-    head: Callable[[], Awaitable[ChainHead | None]]
+    checkpoint: Callable[[], Awaitable[ChainHead | None]]
     size: Callable[[], int | None]
     queues: Mapping[str, Callable[[], int]] = field(default_factory=dict)
     checks: Mapping[str, Callable[[], Awaitable[str]]] = field(default_factory=dict)
     history: FleetHistory | None = None
     sweeps: Callable[[], Collection[str]] = tuple
-    upkeep: Callable[[], Collection[Chore]] = tuple
+    maintenance: Callable[[], Collection[MaintenanceTask]] = tuple
     _states: dict[str, str] = field(init=False, default_factory=dict)
     _serial: int = field(init=False, default=0)
     _seq: int | None = field(init=False, default=None)
 
-    async def begin(self) -> None:
-        """Start counting at the end of the log. Raises JournalDown; counting then starts at the first `refresh`."""
-        head = await self.head()
-        self._seq = head.seq if head is not None else 0
+    async def start(self) -> None:
+        """Start counting at the end of the log. Raises StoreUnavailable; counting then starts at the first `refresh`."""
+        checkpoint = await self.checkpoint()
+        self._seq = checkpoint.seq if checkpoint is not None else 0
 
     async def refresh(self) -> None:
-        """Update all gauges. Raises JournalDown if the store cannot be read; some gauges may be updated by then."""
-        for where, length in self.queues.items():
-            self.meter.set("queue", length(), where=where)
-        found = await asyncio.gather(*(check() for check in self.checks.values()))  # one that hangs delays no other
-        for name, why in zip(self.checks, found, strict=True):
-            self.meter.set("ready", not why, check=name)
-        wanting = Counter(chore.need for chore in self.upkeep())
-        self.meter.replace("upkeep", {(need.value,): wanting[need] for need in Need})
+        """Update all gauges. Raises StoreUnavailable if the store cannot be read; some gauges may be updated by then."""
+        for queue, length in self.queues.items():
+            self.meter.set("queue", length(), where=queue)
+        results = await asyncio.gather(*(check() for check in self.checks.values()))  # one that hangs delays no other
+        for name, reason in zip(self.checks, results, strict=True):
+            self.meter.set("ready", not reason, check=name)
+        due_counts = Counter(task.kind for task in self.maintenance())
+        self.meter.replace("upkeep", {(kind.value,): due_counts[kind] for kind in MaintenanceKind})
         size = self.size()
         if size is not None:
             self.meter.set("store_bytes", size)
@@ -65,12 +65,12 @@ class GaugeUpdater:
             await self._update_sweeps(self.history)
 
     async def _update_log(self) -> None:
-        head = await self.head()
-        seq = head.seq if head is not None else 0
+        checkpoint = await self.checkpoint()
+        seq = checkpoint.seq if checkpoint is not None else 0
         self.meter.set("audit_seq", seq)
         if self._seq is None:
             self._seq = seq
-        async for entry in self.journal.entries(first=self._seq + 1):
+        async for entry in self.store.entries(first=self._seq + 1):
             self._seq = entry.seq
             try:
                 kind = entry.event().kind
@@ -83,29 +83,35 @@ class GaugeUpdater:
                 self.meter.count("refusals", what=kind.removesuffix("Refused").lower())
 
     async def _update_changes(self) -> None:
-        for serial, record in await self.journal.changed_since(self._serial):
+        for serial, record in await self.store.changed_since(self._serial):
             self._serial = max(self._serial, serial)
             self._states[record.change.id] = record.state.value
         self.meter.replace("changes", {(state,): n for state, n in Counter(self._states.values()).items()})
 
     async def _update_faults(self, history: FleetHistory) -> None:
         faults = await history.faults()
-        open_ = Counter(
-            (one.id, one.severity.value) for one in faults if one.stage in (FaultStage.OPEN, FaultStage.GOING)
+        open_counts = Counter(
+            (fault.id, fault.severity.value)
+            for fault in faults
+            if fault.stage in (FaultStage.OPEN, FaultStage.RESOLVING)
         )
-        self.meter.replace("findings_open", {labels: number for labels, number in open_.items()})  # noqa: C416 - typed
+        self.meter.replace("findings_open", {labels: number for labels, number in open_counts.items()})  # noqa: C416 - typed
 
     async def _update_sweeps(self, history: FleetHistory) -> None:
         newest: dict[str, SweepRun] = {}
         for name in self.sweeps():  # one row per sweep: a week of digests would be a hundred times more data
-            for run in await history.fires(name, phases=(RunPhase.JUDGED, RunPhase.TOLD), limit=1, whole=False):
+            for run in await history.list_runs(
+                name, phases=(RunPhase.EVALUATED, RunPhase.POSTED), limit=1, whole=False
+            ):
                 newest[name] = run
-        missed = await history.fires(phases=(RunPhase.MISSED,), since=self.clock.now() - WEEK, limit=MAX_MISSED_RUNS)
+        missed = await history.list_runs(
+            phases=(RunPhase.MISSED,), since=self.clock.now() - WEEK, limit=MAX_MISSED_RUNS
+        )
         digests = [(name, run.digest) for name, run in newest.items() if run.digest is not None]
         self.meter.replace(
             "sweep_last_run_timestamp_seconds", {(name,): run.due.timestamp() for name, run in newest.items()}
         )
         self.meter.replace("sweep_last_seconds", {(name,): digest.seconds for name, digest in digests})
         self.meter.replace("hosts", {(name, s.value): n for name, digest in digests for s, n in digest.hosts.items()})
-        gone = Counter(run.sweep for run in missed)
-        self.meter.replace("sweep_missed", {(name,): gone[name] for name in self.sweeps()})
+        missed_counts = Counter(run.sweep for run in missed)
+        self.meter.replace("sweep_missed", {(name,): missed_counts[name] for name in self.sweeps()})

@@ -7,7 +7,7 @@ from typing import Protocol
 class Meter(Protocol):
     """Records metrics, and never raises. Labels must have low cardinality: no host names, run ids or free text."""
 
-    def count(self, name: str, /, by: float = 1, **labels: str) -> None:
+    def count(self, name: str, /, amount: float = 1, **labels: str) -> None:
         """Add to a counter."""
 
     def observe(self, name: str, value: float, /, **labels: str) -> None:
@@ -23,7 +23,7 @@ class Meter(Protocol):
 class NoMeter:
     """A `Meter` that discards everything, for processes without a metrics endpoint."""
 
-    def count(self, name: str, /, by: float = 1, **labels: str) -> None:
+    def count(self, name: str, /, amount: float = 1, **labels: str) -> None:
         """Do nothing."""
 
     def observe(self, name: str, value: float, /, **labels: str) -> None:

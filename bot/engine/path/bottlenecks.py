@@ -6,23 +6,23 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
-from bot.core.path.answer import name_hop
+from bot.core.path.answer import format_hop
 from bot.core.report.report import Role
 from bot.engine.path.hops import InspectedHop
 from bot.engine.path.inspector import HopInspector
 from bot.engine.path.variants import read_variant
 from bot.probes.flow_attempts import Bottleneck
-from bot.probes.flow_counters import FlowCountersFacts, LinkCounters, QueueCounters, ask_for_links
-from bot.probes.flow_filter import FlowFilterFacts, compare_looks
+from bot.probes.flow_counters import FlowCountersFacts, LinkCounters, QueueCounters, with_interfaces
+from bot.probes.flow_filter import FlowFilterFacts, subtract_counters
 from bot.probes.flow_route import FlowRouteFacts, RouteAnswer
 
-MIN_LOST = 2
+MIN_LOST_PACKETS = 2
 MIN_LOSS_SHARE = 0.01
 """A busy interface always loses a few packets, which are unlikely to be those of the test."""
 MIN_LINK_LOSS_SHARE = 0.05
 """GRO merges packets, which saves up to 4.4% of their bytes."""
 SHAPER_BUSY_SHARE = 0.5
-_DROPS_SOME = re.compile(r"statistic|numgen|limit")
+_PARTIAL_DROP_RULE = re.compile(r"statistic|numgen|limit")
 
 Reading = Sequence[FlowCountersFacts | None]
 """The counters of each hop; None where they could not be read."""
@@ -35,7 +35,7 @@ class Traffic:
     seconds: float
     forward_bytes: int
     return_bytes: int
-    lost_packets: bool
+    has_loss: bool
     """Whether the client saw signs of loss. Without them, no counter of drops is about this connection."""
 
 
@@ -57,8 +57,8 @@ async def read_counters(inspector: HopInspector, hops: Sequence[InspectedHop]) -
     async def read(hop: InspectedHop) -> FlowCountersFacts | None:
         if hop.facts("flow_route", FlowRouteFacts) is None:
             return None
-        names = [name for side in _list_sides(hop) for name in _list_interfaces(side)]
-        probe = ask_for_links(inspector.observer.probes["flow_counters"], names)
+        names = [name for direction in _list_directions(hop) for name in _list_interfaces(direction)]
+        probe = with_interfaces(inspector.observer.probes["flow_counters"], names)
         flow = hop.step.flow if hop.step.role is Role.SERVER else replace(hop.step.flow, source="")
         facts = await read_variant(inspector, hop.namespace, flow, probe)
         return facts if isinstance(facts, FlowCountersFacts) else None
@@ -70,26 +70,30 @@ async def find_bottlenecks(
     inspector: HopInspector, hops: Sequence[InspectedHop], readings: Readings, traffic: Traffic
 ) -> Mapping[int, Sequence[Bottleneck]]:
     """The bottlenecks by the index of their hop."""
-    found = {
+    by_hop = {
         index: list(_check_interfaces(hop, before, after, traffic))
         for index, (hop, before, after) in enumerate(zip(hops, readings.before, readings.after, strict=True))
     }
-    if traffic.lost_packets:
+    if traffic.has_loss:
         for index, rules in enumerate(await asyncio.gather(*(_check_firewall(inspector, hop) for hop in hops))):
-            found[index] += rules
+            by_hop[index] += rules
         for sender, loss in _check_links(hops, readings):
-            found[sender].append(loss)
-    return {index: bottlenecks for index, bottlenecks in found.items() if bottlenecks}
+            by_hop[sender].append(loss)
+    return {index: bottlenecks for index, bottlenecks in by_hop.items() if bottlenecks}
 
 
-def _list_sides(hop: InspectedHop) -> Sequence[RouteAnswer]:
+def _list_directions(hop: InspectedHop) -> Sequence[RouteAnswer]:
     route = hop.facts("flow_route", FlowRouteFacts)
-    return [side for side in (route.forth, route.back) if side and side.outcome == "sent"] if route else []
+    return (
+        [direction for direction in (route.forth, route.back) if direction and direction.outcome == "sent"]
+        if route
+        else []
+    )
 
 
-def _list_interfaces(side: RouteAnswer) -> Sequence[str]:
+def _list_interfaces(direction: RouteAnswer) -> Sequence[str]:
     """A container's bandwidth is limited on its veth, behind the bridge."""
-    return [side.interface, side.port.name] if side.port else [side.interface]
+    return [direction.interface, direction.port.name] if direction.port else [direction.interface]
 
 
 def _subtract_link(before: FlowCountersFacts | None, after: FlowCountersFacts | None, name: str) -> LinkCounters | None:
@@ -110,9 +114,9 @@ def _subtract_queues(old: LinkCounters, new: LinkCounters) -> Iterator[QueueCoun
     earlier = {(queue.kind, queue.handle, queue.root): queue for queue in old.queues}
     for queue in new.queues:
         # the kernel's default qdiscs all have the handle "0:", and the root has their sum
-        if (queue.root or queue.handle != "0:") and (was := earlier.get((queue.kind, queue.handle, queue.root))):
+        if (queue.root or queue.handle != "0:") and (previous := earlier.get((queue.kind, queue.handle, queue.root))):
             counters = ("sent", "packets", "drops", "overlimits")
-            yield queue.model_copy(update={name: getattr(queue, name) - getattr(was, name) for name in counters})
+            yield queue.model_copy(update={name: getattr(queue, name) - getattr(previous, name) for name in counters})
 
 
 def _check_interfaces(
@@ -120,9 +124,9 @@ def _check_interfaces(
 ) -> Iterator[Bottleneck]:
     route = hop.facts("flow_route", FlowRouteFacts)
     flow_bytes: dict[str, int] = {}
-    for side in _list_sides(hop):
-        for name in _list_interfaces(side):
-            size = traffic.forward_bytes if route and side is route.forth else traffic.return_bytes
+    for direction in _list_directions(hop):
+        for name in _list_interfaces(direction):
+            size = traffic.forward_bytes if route and direction is route.forth else traffic.return_bytes
             flow_bytes[name] = flow_bytes.get(name, 0) + size
     for name, size in flow_bytes.items():
         if link := _subtract_link(before, after, name):
@@ -137,7 +141,7 @@ def check_link_counters(link: LinkCounters, flow_bytes: int, traffic: Traffic) -
     shapers = [queue for queue in queues if _is_saturated(queue, traffic.seconds)]
     if shapers:
         yield _describe_queue("shaper", link, min(shapers, key=lambda queue: queue.rate))
-    if not traffic.lost_packets:
+    if not traffic.has_loss:
         return
     if not shapers and (dropping := [queue for queue in queues if _is_lossy(queue.drops, queue.packets)]):
         yield _describe_queue("queue", link, dropping[-1])
@@ -158,7 +162,7 @@ def _is_saturated(queue: QueueCounters, seconds: float) -> bool:
 
 
 def _is_lossy(lost: int, passed: int) -> bool:
-    return lost >= max(MIN_LOST, MIN_LOSS_SHARE * (lost + passed))
+    return lost >= max(MIN_LOST_PACKETS, MIN_LOSS_SHARE * (lost + passed))
 
 
 def _describe_queue(kind: str, link: LinkCounters, queue: QueueCounters) -> Bottleneck:
@@ -181,12 +185,12 @@ async def _check_firewall(inspector: HopInspector, hop: InspectedHop) -> list[Bo
     after = await read_variant(inspector, hop.namespace, flow, inspector.observer.probes["flow_filter"])
     if not isinstance(after, FlowFilterFacts):
         return []
-    increase = compare_looks(before, after, 0)
+    increase = subtract_counters(before, after, 0)
     rules = (*increase.candidates, *increase.reply_candidates, *increase.rate_limits)
     counts = {
         f"{rule.tool} {rule.table} {rule.chain}: {rule.rule}": rule.packets
         for rule in rules
-        if rule.packets >= MIN_LOST and _DROPS_SOME.search(rule.rule)
+        if rule.packets >= MIN_LOST_PACKETS and _PARTIAL_DROP_RULE.search(rule.rule)
     }
     return [Bottleneck(kind="firewall", name=name, packets=0, lost=lost) for name, lost in counts.items()]
 
@@ -198,13 +202,15 @@ def _check_links(hops: Sequence[InspectedHop], readings: Readings) -> Iterator[t
         far_route = hops[far].facts("flow_route", FlowRouteFacts)
         if near_route is None or far_route is None or far_route.back is None:
             continue
-        ends = (near, near_route.forth), (far, far_route.back)
-        for (sender, outgoing), (receiver, incoming) in (ends, ends[::-1]):
+        endpoints = (near, near_route.forth), (far, far_route.back)
+        for (sender, outgoing), (receiver, incoming) in (endpoints, endpoints[::-1]):
             sent = _subtract_link(readings.before[sender], readings.after[sender], outgoing.interface)
-            got = _subtract_link(readings.outer_before[receiver], readings.outer_after[receiver], incoming.interface)
+            received = _subtract_link(
+                readings.outer_before[receiver], readings.outer_after[receiver], incoming.interface
+            )
             # With a second neighbor, the missing packets may have been for that one.
-            if sent and got and sent.neighbors == [incoming.own_mac] and (lost := count_missing(sent, got)):
-                peer = name_hop(hops[receiver].result)
+            if sent and received and sent.neighbors == [incoming.own_mac] and (lost := count_missing(sent, received)):
+                peer = format_hop(hops[receiver].result)
                 yield (
                     sender,
                     Bottleneck(kind="link", interface=sent.name, name=peer, packets=sent.tx_packets, lost=lost),
@@ -216,6 +222,6 @@ def count_missing(sent: LinkCounters, received: LinkCounters) -> int:
     packets = sent.tx_packets - received.rx_packets - received.rx_errors
     # Some drivers do not count the Ethernet header of the packets that they receive.
     missing_bytes = sent.tx_bytes - received.rx_bytes - 18 * received.rx_packets
-    is_significant = packets >= max(MIN_LOST, MIN_LINK_LOSS_SHARE * sent.tx_packets)
+    is_significant = packets >= max(MIN_LOST_PACKETS, MIN_LINK_LOSS_SHARE * sent.tx_packets)
     small_packets = sent.tx_bytes < 200 * sent.tx_packets  # too small for GRO to have merged many
     return packets if is_significant and (small_packets or missing_bytes >= MIN_LINK_LOSS_SHARE * sent.tx_bytes) else 0

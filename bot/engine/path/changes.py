@@ -19,7 +19,7 @@ from bot.core.trends.change_causes import (
     removes_unannounced_route,
 )
 from bot.core.trends.config_changes import ConfigChange
-from bot.core.trends.flow_changes import DIRECT, Flow, find_related_changes, list_current_changes
+from bot.core.trends.flow_changes import DIRECT_RELEVANCE, Flow, find_related_changes, list_current_changes
 from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.defects import attach_defects
 from bot.engine.path.hops import Attempts, InspectedHop, list_results
@@ -38,50 +38,58 @@ _Changes = Mapping[tuple[str, str], Sequence[ConfigChange]]
 
 
 async def compare_with_history(
-    inspector: HopInspector, search: OwnerSearch, recent: RecentChanges, hops: Sequence[InspectedHop], tried: Attempts
+    inspector: HopInspector,
+    search: OwnerSearch,
+    recent: RecentChanges,
+    hops: Sequence[InspectedHop],
+    attempts: Attempts,
 ) -> tuple[Sequence[InspectedHop], Sequence[str]]:
     """Add the change that explains the failure to its cause. Also returns notes on changes that the cause omits."""
     changes, now = await _read_changes(inspector, recent, hops), inspector.clock.now()
-    at_fault, failure = find_cause([hop.result for hop in hops])
-    hop = next((hop for hop in hops if hop.result is at_fault), None)
-    found: list[_LocatedChange] = []
+    culprit, failure = find_cause([hop.result for hop in hops])
+    hop = next((hop for hop in hops if hop.result is culprit), None)
+    causes: list[_LocatedChange] = []
     if hop and failure:
-        found = [(hop.namespace, change) for change in _list_related(hop, changes) if explains(change, failure)]
-    related = [(hop.namespace, one) for hop in hops for one in _list_related(hop, changes) if not is_learned(one)]
+        causes = [(hop.namespace, change) for change in _list_related(hop, changes) if explains(change, failure)]
+    related = [(hop.namespace, item) for hop in hops for item in _list_related(hop, changes) if not is_learned(item)]
     # Such a change is a better cause than the smaller MTU, which has worked before.
-    raised = [(namespace, one) for namespace, one in related if failure and exceeds_path_mtu(one, failure)]
+    raised_mtus = [(namespace, item) for namespace, item in related if failure and exceeds_path_mtu(item, failure)]
     # A neighbor need not announce a route that was a static one.
-    removed = [(namespace, one) for namespace, one in related if failure and removes_unannounced_route(one, failure)]
-    found = raised or removed or found
-    is_named = failure is not None and _names_item(failure) and not raised and not removed
-    if failure and not is_named:
-        found += _find_removed_address(search, changes, failure)
-    if not (failure and is_certain(failure)) and all(one.outcome == "silent" for one in list_results(tried)):
-        found += _find_removed_snat(hops, changes)
-    if not found:
+    removed_routes = [
+        (namespace, item) for namespace, item in related if failure and removes_unannounced_route(item, failure)
+    ]
+    causes = raised_mtus or removed_routes or causes
+    is_specific = failure is not None and _is_specific(failure) and not raised_mtus and not removed_routes
+    if failure and not is_specific:
+        causes += _find_removed_address(search, changes, failure)
+    if not (failure and is_certain(failure)) and all(item.outcome == "silent" for item in list_results(attempts)):
+        causes += _find_removed_snat(hops, changes)
+    if not causes:
         return hops, _format_notes(related, now)
 
-    namespace, change = found[0]
-    if not is_named:
+    namespace, change = causes[0]
+    if not is_specific:
         defect = Defect(kind="change", actual=_describe(change), detail=_describe_effect(hop, failure, namespace))
-        hops = dismiss_symptoms(await attach_defects(inspector, hops, [(namespace, defect)], tried))
-    revert = plan_fix(change, changes[namespace.host, namespace.label]) if len(found) == 1 else None
-    return _amend_cause(hops, change, revert, now), _format_notes(found if is_named else found[1:], now)
+        hops = dismiss_symptoms(await attach_defects(inspector, hops, [(namespace, defect)], attempts))
+    revert = plan_fix(change, changes[namespace.host, namespace.label]) if len(causes) == 1 else None
+    return _amend_cause(hops, change, revert, now), _format_notes(causes if is_specific else causes[1:], now)
 
 
 async def _read_changes(inspector: HopInspector, recent: RecentChanges, hops: Sequence[InspectedHop]) -> _Changes:
     """Read the hosts on the path, and the neighbors that were compared with them."""
     namespaces = [*(hop.namespace for hop in hops), *(namespace for namespace, _ in inspector.configs)]
-    names = list(dict.fromkeys(one.host for one in namespaces if one.host not in inspector.failures))[:MAX_HOSTS]
+    names = list(dict.fromkeys(namespace.host for namespace in namespaces if namespace.host not in inspector.failures))[
+        :MAX_HOSTS
+    ]
     by_host = await asyncio.gather(*(recent.read(inspector.hosts[name]) for name in names))
     changes: dict[tuple[str, str], list[ConfigChange]] = {}
-    for name, found in zip(names, by_host, strict=True):
-        for change in list_current_changes(found):
+    for name, host_changes in zip(names, by_host, strict=True):
+        for change in list_current_changes(host_changes):
             changes.setdefault((name, change.namespace), []).append(change)
     return changes
 
 
-def _names_item(finding: Finding) -> bool:
+def _is_specific(finding: Finding) -> bool:
     """Whether a finding says what is misconfigured. An address or name without an answer does not."""
     traits = get_traits(finding)
     is_unanswered = traits.layer in (Layer.NEIGHBOR, Layer.NAME)
@@ -99,15 +107,19 @@ def _list_related(hop: InspectedHop, changes: _Changes) -> Sequence[ConfigChange
     route = hop.facts("flow_route", FlowRouteFacts)
     if route is None:
         return ()
-    own = changes.get((hop.namespace.host, hop.namespace.label), ())
-    return [one.change for one in find_related_changes(own, _describe_flow(hop, route)) if one.relevance >= DIRECT]
+    namespace_changes = changes.get((hop.namespace.host, hop.namespace.label), ())
+    return [
+        change.change
+        for change in find_related_changes(namespace_changes, _describe_flow(hop, route))
+        if change.relevance >= DIRECT_RELEVANCE
+    ]
 
 
 def _find_removed_address(search: OwnerSearch, changes: _Changes, failure: Finding) -> Iterator[_LocatedChange]:
-    for (host, label), own in changes.items():
-        namespace = NamespaceRef(host) if label == HOST_NAMESPACE else search.owners.inside(host, label)
-        for change in own:
-            has_moved = change.key.partition("/")[0] in search.owners.spots  # as a virtual address does
+    for (host, label), namespace_changes in changes.items():
+        namespace = NamespaceRef(host) if label == HOST_NAMESPACE else search.owners.find_by_label(host, label)
+        for change in namespace_changes:
+            has_moved = change.key.partition("/")[0] in search.owners.by_address  # as a virtual address does
             if namespace and namespace.label == label and removes_silent_address(change, failure) and not has_moved:
                 yield namespace, change
 
@@ -115,12 +127,12 @@ def _find_removed_address(search: OwnerSearch, changes: _Changes, failure: Findi
 def _find_removed_snat(hops: Sequence[InspectedHop], changes: _Changes) -> Iterator[_LocatedChange]:
     for hop in hops:
         route = hop.facts("flow_route", FlowRouteFacts)
-        own = changes.get((hop.namespace.host, hop.namespace.label), ())
+        namespace_changes = changes.get((hop.namespace.host, hop.namespace.label), ())
         is_forwarded = route is not None and route.source and route.forth.outcome == "sent"
         if (
             route
             and is_forwarded
-            and (rule := find_removed_snat(own, _describe_flow(hop, route), route.forth.interface))
+            and (rule := find_removed_snat(namespace_changes, _describe_flow(hop, route), route.forth.interface))
         ):
             yield hop.namespace, rule
 
@@ -148,18 +160,18 @@ def _amend_cause(
     hops: Sequence[InspectedHop], change: ConfigChange, revert: Offer | None, now: datetime
 ) -> Sequence[InspectedHop]:
     """Add the change to the evidence of the cause, and its revert if the cause has no fix of its own."""
-    at_fault, cause = find_cause([hop.result for hop in hops])
-    if at_fault is None or cause is None:
+    culprit, cause = find_cause([hop.result for hop in hops])
+    if culprit is None or cause is None:
         return hops
-    seen = f"Changed (seen {format_utc(change.at, now)})"
+    label = f"Changed (seen {format_utc(change.at, now)})"
     amended = cause.model_copy(
         update={
-            "cause": f"{cause.cause} {seen}: {_describe(change)}.",
+            "cause": f"{cause.cause} {label}: {_describe(change)}.",
             "evidence": {**cause.evidence, "changed": _describe(change)},
-            "units": {**cause.units, "changed": EvidenceUnit(label=seen)},
+            "units": {**cause.units, "changed": EvidenceUnit(label=label)},
             "offers": cause.offers or ((revert,) if revert and is_certain(cause) else ()),
         }
     )
-    details = tuple(amended if finding is cause else finding for finding in at_fault.details)
-    result = at_fault.model_copy(update={"details": details})
-    return [replace(hop, hop=result) if hop.result is at_fault else hop for hop in hops]
+    details = tuple(amended if finding is cause else finding for finding in culprit.details)
+    result = culprit.model_copy(update={"details": details})
+    return [replace(hop, hop=result) if hop.result is culprit else hop for hop in hops]

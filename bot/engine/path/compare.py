@@ -7,11 +7,11 @@ from ipaddress import ip_address, ip_network
 from itertools import pairwise
 
 from bot.core.hosts.cluster import OBJECT_NAME
-from bot.core.path.answer import name_hop
+from bot.core.path.answer import format_hop
 from bot.core.path.flow import Flow
 from bot.core.path.internal import is_internal
 from bot.core.path.question import is_address
-from bot.core.path.verdict import REACHED
+from bot.core.path.verdict import REACHED_OUTCOMES
 from bot.core.report.report import Role
 from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.hops import NOT_REQUESTED, InspectedHop, list_results
@@ -41,58 +41,67 @@ def add_comparison(inspector: HopInspector, hop: InspectedHop, **fields: object)
     return inspector.replace_facts(hop, "flow_attempts", attempts.model_copy(update={"compared": compared}))
 
 
-def name_services(inspector: HopInspector, hops: Sequence[InspectedHop]) -> list[InspectedHop]:
+def add_service_names(inspector: HopInspector, hops: Sequence[InspectedHop]) -> list[InspectedHop]:
     """Tell each pod behind a Kubernetes Service which Service that is."""
     service = ""
-    named = []
+    updated = []
     for hop in hops:
         rules = hop.facts("flow_filter", FlowFilterFacts)
         step = hop.step
-        behind = service and step.role is Role.SERVER and OBJECT_NAME.fullmatch(step.namespace.label)
-        named.append(add_comparison(inspector, hop, service=service) if behind else hop)
-        comments = [one.comment for one in rules.backends if OBJECT_NAME.fullmatch(one.comment)] if rules else []
+        is_backend = service and step.role is Role.SERVER and OBJECT_NAME.fullmatch(step.namespace.label)
+        updated.append(add_comparison(inspector, hop, service=service) if is_backend else hop)
+        comments = (
+            [backend.comment for backend in rules.backends if OBJECT_NAME.fullmatch(backend.comment)] if rules else []
+        )
         if comments:
             service = comments[0]
         elif step.role is Role.DIRECTOR and not service:
             service = f"{step.flow.to}:{step.flow.port}"
-    return named
+    return updated
 
 
-def name_destination(inspector: HopInspector, hops: Sequence[InspectedHop]) -> list[InspectedHop]:
+def add_destination_name(inspector: HopInspector, hops: Sequence[InspectedHop]) -> list[InspectedHop]:
     """Tell the last router which name led to the destination, and whether an inventory host has that address."""
     client = hops[0].facts("flow_route", FlowRouteFacts)
     last = hops[-1].facts("flow_route", FlowRouteFacts)
     if client is None or last is None or len(hops) == 1 or last.forth.next_hop != client.to:
         return list(hops)
-    named = last.model_copy(update={"name": client.name, "strange": client.strange})
-    return [*hops[:-1], inspector.replace_facts(hops[-1], "flow_route", named)]
+    updated = last.model_copy(update={"name": client.name, "strange": client.strange})
+    return [*hops[:-1], inspector.replace_facts(hops[-1], "flow_route", updated)]
 
 
 async def compare_hops(
     inspector: HopInspector, search: OwnerSearch, hops: Sequence[InspectedHop]
 ) -> list[InspectedHop]:
     """Tell each host what the next one knows of the connection. This sends nothing."""
-    servers = [hop for hop in hops if hop.step.role is Role.SERVER and not _translates(hop)]
-    closed = [f"{one.step.flow.to}:{one.step.flow.port}" for one in servers if NOT_LISTENING in one.result.findings]
-    keys = {peer.key for hop in hops for peer in _list_peers(hop) if peer.local}
+    servers = [hop for hop in hops if hop.step.role is Role.SERVER and not _has_dnat(hop)]
+    closed = [
+        f"{server.step.flow.to}:{server.step.flow.port}"
+        for server in servers
+        if NOT_LISTENING in server.result.findings
+    ]
+    keys = {peer.key for hop in hops for peer in _list_wireguard_peers(hop) if peer.local}
     hops = [
-        add_comparison(inspector, one, not_allowed=end) if (end := _check_peers(one, keys)) else one for one in hops
+        add_comparison(inspector, hop, not_allowed=endpoint)
+        if (endpoint := _find_disallowed_address(hop, keys))
+        else hop
+        for hop in hops
     ]
     hops = [await _check_tunnel(inspector, hop) for hop in hops]
     hops = [await _check_return_route(inspector, hop) for hop in hops]
     compared = list(hops)
-    for index, (hop, following) in enumerate(pairwise(hops)):
-        if hop.step.role is Role.SERVER and not _translates(hop):
+    for index, (hop, next_hop) in enumerate(pairwise(hops)):
+        if hop.step.role is Role.SERVER and not _has_dnat(hop):
             continue  # the next one is another backend
         fields: dict[str, object] = {"closed": closed if len(closed) < len(servers) else []}
-        has_choice = len(servers) > 1 or _count_backends(hop) > 1
-        if not has_choice or hop.step.role in (Role.CLIENT, Role.ROUTER):  # else it may have chosen another
+        is_balanced = len(servers) > 1 or _count_backends(hop) > 1
+        if not is_balanced or hop.step.role in (Role.CLIENT, Role.ROUTER):  # else it may have chosen another
             fields |= {
-                "next_host": name_hop(following.result),
-                "arrives": _has_arrived(following),
-                "next_listens": _accepts(following),
-                "foreign_mac": await _has_foreign_mac(search, hop, following),
-                "other_port": _find_other_port(hop, following),
+                "next_host": format_hop(next_hop.result),
+                "arrives": _has_arrived(next_hop),
+                "next_listens": _is_accepting(next_hop),
+                "foreign_mac": await _has_foreign_mac(search, hop, next_hop),
+                "other_port": _find_other_port(hop, next_hop),
             }
         compared[index] = add_comparison(inspector, compared[index], **fields)
     return compared
@@ -121,7 +130,7 @@ async def _check_tunnel(inspector: HopInspector, hop: InspectedHop) -> Inspected
 async def _check_return_route(inspector: HopInspector, hop: InspectedHop) -> InspectedHop:
     """Add the missing return route of a host whose kernel refuses the packets, as rp_filter does without one."""
     route = hop.facts("flow_route", FlowRouteFacts)
-    if route is None or route.forth.outcome != "refused" or not hop.step.flow.source or hop.step.stray:
+    if route is None or route.forth.outcome != "refused" or not hop.step.flow.source or hop.step.is_misdelivered:
         return hop
     back = await inspector.look_up_route(hop.namespace, Flow(hop.step.source, pid=hop.namespace.pid))
     if isinstance(back, FlowRouteFacts) and back.forth.outcome == "refused":
@@ -134,7 +143,7 @@ async def find_refusing_device(
 ) -> list[InspectedHop]:
     """Tell the hop before a listening server if the refusals provably come from none of the hosts on the path."""
     for index, (hop, server) in enumerate(pairwise(hops)):
-        if _accepts(server) and await _is_refused_by_others(inspector, hops[: index + 2], may_connect=may_connect):
+        if _is_accepting(server) and await _is_refused_by_others(inspector, hops[: index + 2], may_connect=may_connect):
             return [*hops[:index], add_comparison(inspector, hop, refused_by_others=True), *hops[index + 1 :]]
     return list(hops)
 
@@ -152,9 +161,9 @@ async def _is_refused_by_others(inspector: HopInspector, hops: Sequence[Inspecte
         return False
     # A reset has the server's address whoever sends it, so only a host's own counter can rule it out.
     # A host that translates the address answers for it itself if its DNAT rule no longer applies.
-    senders = [hop for hop in hops if hop is server or _translates(hop) or hop.step.role is Role.DIRECTOR]
+    senders = [hop for hop in hops if hop is server or _has_dnat(hop) or hop.step.role is Role.DIRECTOR]
     before = await asyncio.gather(*map(inspector.count_sent_resets, senders))
-    retry = list_results(await inspector.try_connections(client.step, 1, large=False))
+    retry = list_results(await inspector.try_connections(client.step, 1, test_mtu=False))
     after = await asyncio.gather(*map(inspector.count_sent_resets, senders))
     return None not in before and before == after and [result.outcome for result in retry] == ["refused"]
 
@@ -163,56 +172,65 @@ def _list_own_addresses(hop: InspectedHop) -> Iterator[str]:
     """The addresses from which a hop would send ICMP errors about the connection."""
     yield hop.step.flow.via
     if route := hop.facts("flow_route", FlowRouteFacts):
-        yield from (side.source for side in (route.forth, route.back) if side)
+        yield from (direction.source for direction in (route.forth, route.back) if direction)
 
 
-def _translates(hop: InspectedHop) -> bool:
+def _has_dnat(hop: InspectedHop) -> bool:
     attempts = hop.facts("flow_attempts", FlowAttemptsFacts)
     return attempts is not None and bool(attempts.compared.backends)
 
 
-def _list_peers(hop: InspectedHop) -> Sequence[WireGuardPeer]:
+def _list_wireguard_peers(hop: InspectedHop) -> Sequence[WireGuardPeer]:
     state = hop.facts("flow_seen", FlowSeenFacts)
     return state.wireguard if state else ()
 
 
-def _check_peers(hop: InspectedHop, keys: Collection[str]) -> str:
+def _find_disallowed_address(hop: InspectedHop, keys: Collection[str]) -> str:
     """An end of the connection that WireGuard assigns to no peer, or to another one than the host on the path."""
     route = hop.facts("flow_route", FlowRouteFacts)
     if route is None:
         return ""
-    for end, side in ((route.to, route.forth), (route.source, route.back)):
-        if side is None or not is_address(end):
+    for endpoint, direction in ((route.to, route.forth), (route.source, route.back)):
+        if direction is None or not is_address(endpoint):
             continue
-        peers = [peer for peer in _list_peers(hop) if peer.interface == side.interface]
-        ranges = ((ip_network(one, strict=False), peer.key) for peer in peers for one in peer.allowed_ips)
-        _, owner = max(((one.prefixlen, key) for one, key in ranges if ip_address(end) in one), default=(0, ""))
+        peers = [peer for peer in _list_wireguard_peers(hop) if peer.interface == direction.interface]
+        ranges = ((ip_network(ip, strict=False), peer.key) for peer in peers for ip in peer.allowed_ips)
+        _, owner = max(((item.prefixlen, key) for item, key in ranges if ip_address(endpoint) in item), default=(0, ""))
         on_path = [peer.key for peer in peers if peer.key in keys and not peer.local]
         if peers and (not owner or (on_path and owner not in on_path)):
-            return end
+            return endpoint
     return ""
 
 
 def _find_other_port(hop: InspectedHop, container: InspectedHop) -> str:
     """The container's bridge port, if the bridge sends its frames to a different one."""
     route = hop.facts("flow_route", FlowRouteFacts)
-    inside = container.facts("flow_route", FlowRouteFacts)
-    if route is None or inside is None or inside.back is None or hop.namespace.host != container.namespace.host:
+    container_route = container.facts("flow_route", FlowRouteFacts)
+    if (
+        route is None
+        or container_route is None
+        or container_route.back is None
+        or hop.namespace.host != container.namespace.host
+    ):
         return ""
-    learned = route.forth.port
-    own = inside.back.port
-    if learned is None or own is None or route.forth.mac != inside.back.own_mac:
+    learned_port = route.forth.port
+    container_port = container_route.back.port
+    if learned_port is None or container_port is None or route.forth.mac != container_route.back.own_mac:
         return ""
-    return own.name if own.master == learned.master and own.name != learned.name else ""
+    return (
+        container_port.name
+        if container_port.master == learned_port.master and container_port.name != learned_port.name
+        else ""
+    )
 
 
 def _has_arrived(hop: InspectedHop) -> bool | None:
     """Whether a host has a trace of unanswered connections. None if it would have none in any case."""
     state = hop.facts("flow_seen", FlowSeenFacts)
     rules = hop.facts("flow_filter", FlowFilterFacts)
-    if state is None or (describe_dead_end(hop.step) and not _translates(hop)):
+    if state is None or (describe_dead_end(hop.step) and not _has_dnat(hop)):
         return None
-    if state.half_open or any(not one.answered or one.state == "SYN_RECV" for one in state.tracked):
+    if state.half_open or any(not flow.answered or flow.state == "SYN_RECV" for flow in state.tracked):
         return True
     if rules is None or rules.verdict != "accept" or hop.step.flow.protocol != "tcp":
         return None
@@ -220,7 +238,7 @@ def _has_arrived(hop: InspectedHop) -> bool | None:
     if route and route.bypasses_firewall:
         return None
     would_be_tracked = state.entries and not state.why_untracked and not rules.untracked
-    if _accepts(hop) or would_be_tracked:
+    if _is_accepting(hop) or would_be_tracked:
         return False
     return None
 
@@ -231,11 +249,11 @@ def is_listening(hop: InspectedHop) -> bool | None:
     if state is None:
         return None
     to = hop.step.flow.to
-    wanted = (f"[{to}]", "[::]") if ":" in to else (to, f"[::ffff:{to}]", "0.0.0.0")  # noqa: S104
-    return any(one.dual_stack or one.address in wanted for one in state.listeners)
+    bind_addresses = (f"[{to}]", "[::]") if ":" in to else (to, f"[::ffff:{to}]", "0.0.0.0")  # noqa: S104
+    return any(listener.dual_stack or listener.address in bind_addresses for listener in state.listeners)
 
 
-def _accepts(hop: InspectedHop) -> bool:
+def _is_accepting(hop: InspectedHop) -> bool:
     state = hop.facts("flow_seen", FlowSeenFacts)
     rules = hop.facts("flow_filter", FlowFilterFacts)
     listens = hop.step.role is Role.SERVER and state is not None and bool(state.listeners) and not hop.result.findings
@@ -251,10 +269,10 @@ async def _has_foreign_mac(search: OwnerSearch, hop: InspectedHop, owner: Inspec
     if route.forth.mac in ("", AZURE_MAC, owner_route.back.own_mac):
         return False
     namespace = owner.namespace
-    await search.ask([search.hosts[namespace.host]])
+    await search.query_hosts([search.hosts[namespace.host]])
     # any interface of the host may answer ARP for it
-    is_its_own = any(other.host == namespace.host for other, _ in search.owners.cards.get(route.forth.mac, ()))
-    return namespace in search.owners.spots.get(route.forth.next_hop, ()) and not is_its_own
+    is_owner_mac = any(other.host == namespace.host for other, _ in search.owners.by_mac.get(route.forth.mac, ()))
+    return namespace in search.owners.by_address.get(route.forth.next_hop, ()) and not is_owner_mac
 
 
 async def compare_origins(
@@ -272,9 +290,11 @@ async def compare_origins(
     from_container = bool(first.namespace.pid) and host.host == first.namespace.host
     if from_container:
         on_path = {hop.namespace for hop in hops}
-        origins += [sibling for sibling in search.owners.on_host(host.host) if sibling.pid and sibling not in on_path]
+        origins += [
+            sibling for sibling in search.owners.list_on_host(host.host) if sibling.pid and sibling not in on_path
+        ]
     origins = origins[: min(budget, MAX_ORIGINS)]
-    outcomes = await asyncio.gather(*(connects(inspector, namespace, first.flow) for namespace in origins))
+    outcomes = await asyncio.gather(*(can_connect(inspector, namespace, first.flow) for namespace in origins))
     results = dict(zip(("host_connects", "sibling_connects"), outcomes, strict=False))
     compared = add_comparison(inspector, hops[index], from_container=from_container, **results)
     return [*hops[:index], compared, *hops[index + 1 :]]
@@ -298,44 +318,44 @@ async def compare_addresses(inspector: HopInspector, hops: Sequence[InspectedHop
     addresses = first.route.addresses if isinstance(first.route, FlowRouteFacts) else ()
     others = [address for address in addresses if address != first.flow.to]
     other = min(others, key=lambda address: (":" in address) == (":" in first.flow.to), default="")
-    if not other or not await connects(inspector, first.namespace, replace(first.flow, to=other)):
+    if not other or not await can_connect(inspector, first.namespace, replace(first.flow, to=other)):
         return list(hops)
     return [add_comparison(inspector, hops[0], working_address=other), *hops[1:]]
 
 
-async def connects(inspector: HopInspector, namespace: NamespaceRef, flow: Flow) -> bool | None:
+async def can_connect(inspector: HopInspector, namespace: NamespaceRef, flow: Flow) -> bool | None:
     """Try one connection to the flow's destination. None if that is not possible."""
     step = RouteStep(namespace, Flow(flow.to, flow.port, flow.protocol, pid=namespace.pid), Role.CLIENT, NOT_REQUESTED)
-    results = list_results(await inspector.try_connections(step, 1, large=False))
-    return results[0].outcome in REACHED if results else None
+    results = list_results(await inspector.try_connections(step, 1, test_mtu=False))
+    return results[0].outcome in REACHED_OUTCOMES if results else None
 
 
 def list_observations(hops: Sequence[InspectedHop]) -> Iterator[str]:
     """What the hosts rule out, and how other connections fare, for a failure without a known cause."""
     for hop in hops:
-        name = name_hop(hop.result)
+        name = format_hop(hop.result)
         state = hop.facts("flow_seen", FlowSeenFacts)
         route = hop.facts("flow_route", FlowRouteFacts)
         rules = hop.facts("flow_filter", FlowFilterFacts)
         attempts = hop.facts("flow_attempts", FlowAttemptsFacts)
-        found = []
-        if (dead_end := describe_dead_end(hop.step)) and not _translates(hop):
+        notes = []
+        if (dead_end := describe_dead_end(hop.step)) and not _has_dnat(hop):
             yield f"{name}: {dead_end}."
             continue
         if route and route.forth.outcome == "sent":
             resolves = ", which resolves" if route.forth.mac else ""
             if route.forth.neighbour == "PERMANENT":
                 resolves = f", with a static neighbor entry for {route.forth.mac} that may be stale"
-            found.append(f"routes it to {route.forth.next_hop} on {route.forth.interface}{resolves}")
+            notes.append(f"routes it to {route.forth.next_hop} on {route.forth.interface}{resolves}")
         if rules and rules.verdict == rules.reply_verdict == "accept":
-            found.append("its firewall accepts it")
+            notes.append("its firewall accepts it")
         if state and hop.step.role is Role.SERVER and state.listeners:
-            found.append(f"listens on the port and holds {state.served} accepted connections")
+            notes.append(f"listens on the port and holds {state.served} accepted connections")
         if state and state.half_open and route and route.back:
-            found.append(f"receives the SYNs and replies on {route.back.interface}, but no ACK comes back")
+            notes.append(f"receives the SYNs and replies on {route.back.interface}, but no ACK comes back")
         if attempts and attempts.compared.host_connects is not None:
-            found.append(f"{'can' if attempts.compared.host_connects else 'cannot'} connect there itself")
+            notes.append(f"{'can' if attempts.compared.host_connects else 'cannot'} connect there itself")
         if attempts and attempts.compared.sibling_connects is not None:
-            found.append(f"another of its containers {'can' if attempts.compared.sibling_connects else 'cannot'}")
-        if found:
-            yield f"{name}: {'; '.join(found)}."
+            notes.append(f"another of its containers {'can' if attempts.compared.sibling_connects else 'cannot'}")
+        if notes:
+            yield f"{name}: {'; '.join(notes)}."

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from ipaddress import ip_network
 
 from bot.core.path.flow import Flow
-from bot.core.path.ranking import get_traits, measure_layer
+from bot.core.path.ranking import get_traits, layer_order
 from bot.core.report.report import Role
 from bot.core.report.traits import Layer
 from bot.engine.path import containers
@@ -14,7 +14,7 @@ from bot.engine.path.containers import NO_ENGINE, describe_container
 from bot.engine.path.hops import Attempts, InspectedHop, find_certain_cause, list_results
 from bot.engine.path.inspector import HopInspector
 from bot.engine.path.layout import parse_address
-from bot.engine.path.link_defects import Located
+from bot.engine.path.link_defects import LocatedDefect
 from bot.engine.path.network_path import RouteStep, find_path
 from bot.engine.path.owners import NamespaceRef
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts, Network, PublishedPort
@@ -32,11 +32,11 @@ async def follow_proxy(
     """Append the container to which docker-proxy, rootlessport or pasta on the last hop passes the connection."""
     last = hops[-1]
     published = await _find_published(search, last) if is_listening(last) else None
-    if published is None or not published[1].active or not containers.covers(published[1], last.step.flow.to):
+    if published is None or not published[1].active or not containers.is_published_on(published[1], last.step.flow.to):
         return list(hops)
     container, port = published
     namespace = containers.find_namespace(search.owners, last.namespace.host, container)
-    addresses = [address for address, owners in search.owners.spots.items() if namespace in owners]
+    addresses = [address for address, owners in search.owners.by_address.items() if namespace in owners]
     if namespace is None or not addresses or not _has_proxy(search.engines[last.namespace.host], container):
         return list(hops)
     flow = Flow(addresses[0], port.target_port, port.protocol)
@@ -53,7 +53,7 @@ async def follow_proxy(
 def may_be_proxy(hop: InspectedHop) -> bool:
     """Whether a listener that completes handshakes looks like an engine's: it has a DNAT rule, or does not accept."""
     rules, state = hop.facts("flow_filter", FlowFilterFacts), hop.facts("flow_seen", FlowSeenFacts)
-    return bool((rules and rules.near_miss) or (state and any(one.waiting for one in state.listeners)))
+    return bool((rules and rules.near_miss) or (state and any(listener.waiting for listener in state.listeners)))
 
 
 async def _find_published(search: OwnerSearch, hop: InspectedHop) -> tuple[Container, PublishedPort] | None:
@@ -61,19 +61,19 @@ async def _find_published(search: OwnerSearch, hop: InspectedHop) -> tuple[Conta
     route = hop.step.route
     if hop.namespace.pid or not isinstance(route, FlowRouteFacts) or route.forth.outcome != "local" or route.virtual:
         return None
-    await search.ask([search.hosts[hop.namespace.host]])
+    await search.query_hosts([search.hosts[hop.namespace.host]])
     return next(iter(containers.list_published(search.engines.get(hop.namespace.host, NO_ENGINE), hop.step.flow)), None)
 
 
 async def find_container_defects(
     inspector: HopInspector, search: OwnerSearch, hops: Sequence[InspectedHop], attempts: Attempts
-) -> list[Located]:
+) -> list[LocatedDefect]:
     """The first item of an engine's configuration that explains the failure."""
-    is_lost = any(one.outcome in ("silent", "unreachable") for one in list_results(attempts))
+    is_lost = any(result.outcome in ("silent", "unreachable") for result in list_results(attempts))
     engines = search.engines.get(hops[0].namespace.host, NO_ENGINE)
-    client = containers.find_occupant(engines, hops[0].namespace)
-    if is_lost and client and (found := next(_check_client(search, engines, client, hops), None)):
-        return [found]
+    client = containers.find_container_in(engines, hops[0].namespace)
+    if is_lost and client and (defect := next(_check_client(search, engines, client, hops), None)):
+        return [defect]
     for index, hop in enumerate(hops):
         if published := await _find_published(search, hop):
             return await _check_published(inspector, search, hops[index:], *published)
@@ -82,27 +82,31 @@ async def find_container_defects(
 
 def _check_client(
     search: OwnerSearch, engines: ContainerEngineFacts, client: Container, hops: Sequence[InspectedHop]
-) -> Iterator[Located]:
+) -> Iterator[LocatedDefect]:
     namespace, destination = hops[0].namespace, hops[0].step.flow.to
     networks = containers.list_networks(engines, client)
     cause = find_certain_cause(hops)
     is_isolated = cause is None or cause.id == "path-no-route" or any(map(_is_denied_by_engine, hops))
-    found = containers.find_by_address(engines, destination, client.user)
-    if found and containers.is_same_engine(found[0], client):
-        server, network = found
+    match = containers.find_by_address(engines, destination, client.user)
+    if match and containers.is_same_engine(match[0], client):
+        server, network = match
         defect = Defect(kind="separate-networks", target=destination, container=describe_container(server))
         if network not in networks and is_isolated:
-            shared = [one.name for one in networks if one.dns and one in containers.list_networks(engines, server)]
+            shared = [
+                network.name
+                for network in networks
+                if network.dns and network in containers.list_networks(engines, server)
+            ]
             missing = containers.describe_missing_network(network, client)
             yield namespace, defect.model_copy(update={**missing, "expected": next(iter(shared), "")})
         if network in networks and not network.icc and is_isolated:
             yield namespace, defect.model_copy(update={"kind": "icc-off", "actual": network.name})
         return
-    if networks and all(one.internal for one in networks) and is_isolated:
+    if networks and all(network.internal for network in networks) and is_isolated:
         yield namespace, _describe_internal(client, networks, destination)
-    if cause is None or measure_layer(get_traits(cause).layer) <= measure_layer(Layer.ROUTE):
+    if cause is None or layer_order(get_traits(cause).layer) <= layer_order(Layer.ROUTE):
         yield from _check_bridges(search, namespace.host, client, networks)
-    outbound = next((one for one in networks if not one.internal and one.masquerade), None)
+    outbound = next((network for network in networks if not network.internal and network.masquerade), None)
     rules_are_gone = (cause is not None and cause.id == "path-not-masqueraded") or (
         client.engine == "docker"
         and any(_is_denied_by_policy(hop) for hop in hops if hop.namespace.host == namespace.host)
@@ -123,10 +127,10 @@ def _describe_internal(container: Container, networks: Sequence[Network], target
 
 def _check_bridges(
     search: OwnerSearch, host: str, container: Container, networks: Sequence[Network]
-) -> Iterator[Located]:
+) -> Iterator[LocatedDefect]:
     for network in networks:
         for subnet in network.list_bridge_subnets():
-            owners = search.owners.spots.get(subnet.gateway, ())
+            owners = search.owners.by_address.get(subnet.gateway, ())
             if subnet.gateway and NamespaceRef(host) not in owners:
                 defect = Defect(
                     kind="bridge-address",
@@ -144,15 +148,15 @@ async def _check_published(
     hops: Sequence[InspectedHop],
     container: Container,
     port: PublishedPort,
-) -> list[Located]:
+) -> list[LocatedDefect]:
     """`hops` begin at the host that publishes the port."""
     hop = hops[0]
     engines = search.engines[hop.namespace.host]
     networks = containers.list_networks(engines, container)
     namespace = containers.find_namespace(search.owners, hop.namespace.host, container)
-    server = next((one for one in hops[1:] if one.namespace == namespace), None)
+    server = next((hop for hop in hops[1:] if hop.namespace == namespace), None)
     fields: Mapping[str, str] = {}
-    if not port.active or not containers.covers(port, hop.step.flow.to):
+    if not port.active or not containers.is_published_on(port, hop.step.flow.to):
         fields = _explain_unpublished(hop, container, port, networks)
     elif lost_address := next(_check_bridges(search, hop.namespace.host, container, networks), None):
         return [lost_address]
@@ -177,7 +181,7 @@ def _explain_unpublished(
         return {"kind": "container-down", "actual": container.state}
     if port.active:
         return {"kind": "published-elsewhere", "actual": port.address}
-    if networks and all(one.internal for one in networks):
+    if networks and all(network.internal for network in networks):
         return {"kind": "internal-network", "target": "", "actual": networks[0].name}
     return {}
 
@@ -187,11 +191,15 @@ async def _describe_closed_target(
 ) -> Mapping[str, str]:
     """The fields of a `Defect`: what the container listens on, and the port to publish if there is only one."""
     listeners = await inspector.list_listeners(server.namespace) if port.protocol == "tcp" else ()
-    listeners = [one for one in listeners if one.address != EMBEDDED_DNS]
-    reachable = {one.port for one in listeners if not _is_loopback(one.address)}
-    has_target = any(one.port == port.target_port for one in listeners)
-    other = str(min(reachable)) if len(reachable) == 1 and not has_target else ""
-    return {"kind": "target-closed", "detail": ", ".join(sorted({one.local for one in listeners})[:3]), "actual": other}
+    listeners = [listener for listener in listeners if listener.address != EMBEDDED_DNS]
+    reachable = {listener.port for listener in listeners if not _is_loopback(listener.address)}
+    has_target = any(listener.port == port.target_port for listener in listeners)
+    suggested_port = str(min(reachable)) if len(reachable) == 1 and not has_target else ""
+    return {
+        "kind": "target-closed",
+        "detail": ", ".join(sorted({listener.local for listener in listeners})[:3]),
+        "actual": suggested_port,
+    }
 
 
 def _lacks_rules(hop: InspectedHop, engines: ContainerEngineFacts, container: Container) -> bool:
@@ -208,7 +216,7 @@ def _has_proxy(engines: ContainerEngineFacts, container: Container) -> bool:
     """Root's Podman, and Docker without `userland-proxy`, listen on a published port only to reserve it."""
     if container.engine == "podman":
         return bool(container.user)
-    return all(one.userland_proxy for one in engines.engines if containers.is_same_engine(one, container))
+    return all(engine.userland_proxy for engine in engines.engines if containers.is_same_engine(engine, container))
 
 
 def _is_loopback(address: str) -> bool:
@@ -216,8 +224,8 @@ def _is_loopback(address: str) -> bool:
 
 
 def _manages_firewall(engines: ContainerEngineFacts, container: Container) -> bool:
-    own = (one for one in engines.engines if (one.engine, one.user) == (container.engine, ""))
-    return not container.user and all(one.manages_firewall for one in own)
+    root_engines = (engine for engine in engines.engines if (engine.engine, engine.user) == (container.engine, ""))
+    return not container.user and all(engine.manages_firewall for engine in root_engines)
 
 
 def _is_denied_by_engine(hop: InspectedHop) -> bool:

@@ -15,29 +15,36 @@ PASTA_DNS = "169.254.1.1"
 
 def check_container_name(engines: ContainerEngineFacts, client: Container, name: str) -> Defect | None:
     """Why the engine does not resolve the name of another container for this one. None if it is no such name."""
-    named = [
-        one
-        for one in engines.containers
-        if containers.is_same_engine(one, client) and one != client and name in _list_names(one)
+    matches = [
+        container
+        for container in engines.containers
+        if containers.is_same_engine(container, client) and container != client and name in _list_names(container)
     ]
-    named = [one for one in named if one.project == client.project] or named
-    if len({(one.project, one.service or one.name) for one in named}) != 1:
+    matches = [match for match in matches if match.project == client.project] or matches
+    if len({(match.project, match.service or match.name) for match in matches}) != 1:
         return None
-    server = min(named, key=containers.is_down)
+    server = min(matches, key=containers.is_down)
     defect = Defect(kind="container-down", target=name, actual=server.state, container=describe_container(server))
     if containers.is_down(server):
         return defect
-    own, theirs = containers.list_networks(engines, client), containers.list_networks(engines, server)
-    is_unread = len(own) < len(client.networks) or len(theirs) < len(server.networks)
-    if is_unread or "unknown" in (client.state, server.state) or any(one.dns for one in own if one in theirs):
+    client_networks, server_networks = (
+        containers.list_networks(engines, client),
+        containers.list_networks(engines, server),
+    )
+    is_unread = len(client_networks) < len(client.networks) or len(server_networks) < len(server.networks)
+    if (
+        is_unread
+        or "unknown" in (client.state, server.state)
+        or any(network.dns for network in client_networks if network in server_networks)
+    ):
         return None
-    if with_dns := [one for one in theirs if one.dns]:
+    if with_dns := [network for network in server_networks if network.dns]:
         return defect.model_copy(update=containers.describe_missing_network(with_dns[0], client))
-    return defect.model_copy(update={"kind": "no-dns", "actual": theirs[0].name}) if theirs else None
+    return defect.model_copy(update={"kind": "no-dns", "actual": server_networks[0].name}) if server_networks else None
 
 
 def _list_names(container: Container) -> Sequence[str]:
-    return [container.name, container.service, *(alias for one in container.networks for alias in one.aliases)]
+    return [container.name, container.service, *(alias for network in container.networks for alias in network.aliases)]
 
 
 def forwards_from_host(engines: ContainerEngineFacts, client: Container, server: str, dns: FlowDnsFacts) -> bool:
@@ -47,14 +54,14 @@ def forwards_from_host(engines: ContainerEngineFacts, client: Container, server:
     if client.engine == "docker":
         return server == EMBEDDED_DNS and not dns.upstreams
     networks = containers.list_networks(engines, client)
-    return server in (PASTA_DNS, *(one.gateway for network in networks if network.dns for one in network.subnets))
+    return server in (PASTA_DNS, *(subnet.gateway for network in networks if network.dns for subnet in network.subnets))
 
 
 def compare_with_host(client: Container, failing: Sequence[DnsAnswer], host: FlowDnsFacts) -> Defect | None:
     """Whether the host resolves the name through other DNS servers than those that fail the container."""
-    working = [one.server for one in (*host.upstreams, *host.answers) if one.addresses]
+    working = [answer.server for answer in (*host.upstreams, *host.answers) if answer.addresses]
     reachable = [server for server in working if not server.startswith("127.") and server != "::1"]
-    if not failing or not working or any(one.addresses or one.server in working for one in failing):
+    if not failing or not working or any(answer.addresses or answer.server in working for answer in failing):
         return None
     return Defect(
         kind="container-dns",

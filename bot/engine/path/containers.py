@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 
 from bot.core.path.flow import Flow
 from bot.engine.path.owners import HOST_NAMESPACE, AddressOwners, NamespaceRef
-from bot.probes._cgroup import SHORT_ID
+from bot.probes._cgroup import SHORT_ID_LENGTH
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts, Network, OfEngine, PublishedPort
 from bot.probes.container_engine.records import make_label
 from bot.probes.flow_route import FlowContainer, FlowRouteFacts
@@ -13,17 +13,17 @@ NO_ENGINE = ContainerEngineFacts()
 _ALL_ADDRESSES = ("", "0.0.0.0", "::")  # noqa: S104 - compared, not bound
 
 
-def match_containers(engines: ContainerEngineFacts, typed: str) -> Sequence[Container]:
+def match_containers(engines: ContainerEngineFacts, query: str) -> Sequence[Container]:
     """The containers that a user means by a name, Compose `SERVICE` or `PROJECT/SERVICE`, or ID.
 
     A rootless container matches only with its `@USER`, or by an ID that no container of root has.
     """
     containers = engines.containers
-    by_name = [one for one in containers if one.label == typed]
-    by_service = [one for one in containers if typed in _list_service_names(one)]
-    by_id = [one for one in containers if len(typed) >= SHORT_ID and one.id.startswith(typed)]
-    found = by_name or by_service or [one for one in by_id if not one.user] or by_id
-    return [one for one in found if not is_down(one)] or found
+    by_name = [container for container in containers if container.label == query]
+    by_service = [container for container in containers if query in _list_service_names(container)]
+    by_id = [container for container in containers if len(query) >= SHORT_ID_LENGTH and container.id.startswith(query)]
+    matches = by_name or by_service or [container for container in by_id if not container.user] or by_id
+    return [match for match in matches if not is_down(match)] or matches
 
 
 def _list_service_names(container: Container) -> Sequence[str]:
@@ -46,25 +46,27 @@ def find_namespace(owners: AddressOwners, host: str, container: Container) -> Na
     return None
 
 
-def find_occupant(engines: ContainerEngineFacts, namespace: NamespaceRef) -> Container | None:
+def find_container_in(engines: ContainerEngineFacts, namespace: NamespaceRef) -> Container | None:
     if namespace.label == HOST_NAMESPACE:
         return None
-    return next((one for one in engines.containers if one.label == namespace.label), None)
+    return next((container for container in engines.containers if container.label == namespace.label), None)
 
 
 def list_networks(engines: ContainerEngineFacts, container: Container) -> Sequence[Network]:
-    joined = {one.network for one in container.networks}
-    return [one for one in engines.networks if one.name in joined and is_same_engine(one, container)]
+    joined = {network.network for network in container.networks}
+    return [network for network in engines.networks if network.name in joined and is_same_engine(network, container)]
 
 
-def is_same_engine(one: OfEngine, other: Container) -> bool:
-    return (one.engine, one.user) == (other.engine, other.user)
+def is_same_engine(item: OfEngine, other: Container) -> bool:
+    return (item.engine, item.user) == (other.engine, other.user)
 
 
 def find_by_address(engines: ContainerEngineFacts, address: str, user: str = "") -> tuple[Container, Network] | None:
     """The container with this address, and its network. Each rootless user has an address space of their own."""
     for container in engines.containers:
-        names = [one.network for one in container.networks if address in one.addresses and container.user == user]
+        names = [
+            network.network for network in container.networks if address in network.addresses and container.user == user
+        ]
         for network in list_networks(engines, container) if names else ():
             if network.name in names:
                 return container, network
@@ -73,16 +75,18 @@ def find_by_address(engines: ContainerEngineFacts, address: str, user: str = "")
 
 def list_published(engines: ContainerEngineFacts, flow: Flow) -> Sequence[tuple[Container, PublishedPort]]:
     """The containers that are configured to publish this port, on any address. Active ones come first."""
-    found = [
+    matches = [
         (container, port)
         for container in engines.containers
         for port in container.ports
         if (port.port, port.protocol) == (flow.port, flow.protocol)
     ]
-    return sorted(found, key=lambda pair: (bool(pair[0].user), not pair[1].active, not covers(pair[1], flow.to)))
+    return sorted(
+        matches, key=lambda pair: (bool(pair[0].user), not pair[1].active, not is_published_on(pair[1], flow.to))
+    )
 
 
-def covers(port: PublishedPort, address: str) -> bool:
+def is_published_on(port: PublishedPort, address: str) -> bool:
     return port.address in (*_ALL_ADDRESSES, address)
 
 
@@ -98,8 +102,8 @@ def describe_missing_network(network: Network, client: Container) -> Mapping[str
 
 def add_engine_state(route: FlowRouteFacts, engines: ContainerEngineFacts, namespace: NamespaceRef) -> FlowRouteFacts:
     """Add what a finding needs to word its advice for the engine."""
-    occupant = find_occupant(engines, namespace)
-    networks = [one for one in engines.networks if not one.user]
+    own_container = find_container_in(engines, namespace)
+    networks = [network for network in engines.networks if not network.user]
     subnets = {
         address: subnet.subnet
         for container in engines.containers
@@ -110,5 +114,8 @@ def add_engine_state(route: FlowRouteFacts, engines: ContainerEngineFacts, names
         for subnet in network.subnets
         if (":" in subnet.subnet) == (":" in address)
     }
-    update = {"container": describe_container(occupant) if occupant else FlowContainer(), "container_subnets": subnets}
+    update = {
+        "container": describe_container(own_container) if own_container else FlowContainer(),
+        "container_subnets": subnets,
+    }
     return route.model_copy(update=update)

@@ -37,13 +37,13 @@ async def _may_be_cluster_ip(
 ) -> bool:
     """A ClusterIP is on no interface and in no connected subnet, and never leaves the node."""
     address = node.step.flow.to
-    has_dnat_rule = any(end.server != address for end in path.ends)
+    has_dnat_rule = any(end.server != address for end in path.endpoints)
     if has_dnat_rule or not is_internal(address):
         return False
     if any(map(_is_on_link, (node, *later))) or any(map(_has_tracked, later)):
         return False
     owner = await search.find(address, "", node.namespace)
-    return owner is None and address not in search.owners.spots  # `find` gives none of several owners
+    return owner is None and address not in search.owners.by_address  # `find` gives none of several owners
 
 
 def _is_on_link(hop: InspectedHop) -> bool:
@@ -53,4 +53,4 @@ def _is_on_link(hop: InspectedHop) -> bool:
 
 def _has_tracked(hop: InspectedHop) -> bool:
     state = hop.facts("flow_seen", FlowSeenFacts)
-    return state is not None and any(one.source == hop.step.source for one in state.tracked)
+    return state is not None and any(flow.source == hop.step.source for flow in state.tracked)

@@ -9,9 +9,9 @@ from bot.core.report.report import Role
 from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.hops import Attempts, InspectedHop
 from bot.engine.path.inspector import HopInspector
-from bot.engine.path.layout import Layout, look_up, parse_address
-from bot.engine.path.legs import TUNNEL_KINDS, Leg, Survey, survey_path
-from bot.engine.path.link_defects import Located, find_link_defects
+from bot.engine.path.layout import Layout, match_route, parse_address
+from bot.engine.path.legs import TUNNEL_KINDS, Leg, RoutingSurvey, survey_path
+from bot.engine.path.link_defects import LocatedDefect, find_link_defects
 from bot.engine.path.network_path import RouteStep
 from bot.engine.path.overlay_defects import find_node_route_defects, find_tunnel_defects
 from bot.engine.path.owners import AddressOwners, NamespaceRef
@@ -36,27 +36,27 @@ async def add_defects(
     suspects = [leg for leg in (*survey.legs, *survey.reverse_legs) if _is_suspect(leg, search.owners)]
     namespaces = [*survey.list_namespaces(), *await _list_neighbors(search, suspects)]
     layout = await read_layout(inspector, search, namespaces, destination)
-    found = [*find_link_defects(layout, survey), *find_route_defects(layout, survey)]
-    found = found or list(find_tunnel_defects(layout, survey))
-    found = found or await _find_missing_route(inspector, search, layout, survey)
-    return await attach_defects(inspector, hops, found, attempts)
+    located_defects = [*find_link_defects(layout, survey), *find_route_defects(layout, survey)]
+    located_defects = located_defects or list(find_tunnel_defects(layout, survey))
+    located_defects = located_defects or await _find_missing_route(inspector, search, layout, survey)
+    return await attach_defects(inspector, hops, located_defects, attempts)
 
 
 async def _find_missing_route(
-    inspector: HopInspector, search: OwnerSearch, layout: Layout, survey: Survey
-) -> list[Located]:
+    inspector: HopInspector, search: OwnerSearch, layout: Layout, survey: RoutingSurvey
+) -> list[LocatedDefect]:
     """The first route that is missing, and who should supply it."""
-    between_nodes = next(find_node_route_defects(layout, survey), None)
+    node_defect = next(find_node_route_defects(layout, survey), None)
     # The other nodes show who supplies such routes. A daemon may be there for something else, as MetalLB's is.
-    if between_nodes and between_nodes[1].actual not in DAEMON_PROTOCOLS:
-        return [between_nodes]
-    missing = [between_nodes] if between_nodes else list(find_missing_route(layout, survey))
+    if node_defect and node_defect[1].actual not in DAEMON_PROTOCOLS:
+        return [node_defect]
+    missing = [node_defect] if node_defect else list(find_missing_route(layout, survey))
     unrouted = [(namespace, defect.target) for namespace, defect in missing]
     unrouted += [(leg.namespace, leg.target) for leg in survey.legs if _has_no_route(layout, leg)]
-    by_daemon = await find_daemon_defect(inspector, search, layout, *unrouted[0]) if unrouted else None
-    if by_daemon is None:
+    daemon_defect = await find_daemon_defect(inspector, search, layout, *unrouted[0]) if unrouted else None
+    if daemon_defect is None:
         return missing
-    return [by_daemon] if between_nodes else [*missing, by_daemon]
+    return [daemon_defect] if node_defect else [*missing, daemon_defect]
 
 
 def _has_no_route(layout: Layout, leg: Leg) -> bool:
@@ -64,24 +64,24 @@ def _has_no_route(layout: Layout, leg: Leg) -> bool:
     config = layout.configs.get(leg.namespace)
     if config is None:
         return leg.route.reason == "Network is unreachable"
-    return leg.route.outcome == "refused" and look_up(config, leg.target, leg.source) is None
+    return leg.route.outcome == "refused" and match_route(config, leg.target, leg.source) is None
 
 
 async def read_layout(
     inspector: HopInspector, search: OwnerSearch, namespaces: Iterable[NamespaceRef], destination: str
 ) -> Layout:
-    wanted = list(dict.fromkeys(namespaces))
-    configs = await asyncio.gather(*(inspector.read_config(namespace, destination) for namespace in wanted))
-    complete = {namespace: one for namespace, one in zip(wanted, configs, strict=True) if one and one.complete}
+    unique = list(dict.fromkeys(namespaces))
+    configs = await asyncio.gather(*(inspector.read_config(namespace, destination) for namespace in unique))
+    complete = {namespace: facts for namespace, facts in zip(unique, configs, strict=True) if facts and facts.complete}
     inventory = {name: host.address for name, host in search.hosts.items() if is_address(host.address)}
     return Layout(complete, inventory, search.owners)
 
 
 async def attach_defects(
-    inspector: HopInspector, hops: Sequence[InspectedHop], found: Iterable[Located], attempts: Attempts
+    inspector: HopInspector, hops: Sequence[InspectedHop], located_defects: Iterable[LocatedDefect], attempts: Attempts
 ) -> list[InspectedHop]:
     by_namespace: dict[NamespaceRef, dict[str, Defect]] = {}
-    for namespace, defect in found:
+    for namespace, defect in located_defects:
         by_namespace.setdefault(namespace, {}).setdefault(defect.kind, defect)
     result = list(hops)
     for namespace, defects in by_namespace.items():
@@ -98,9 +98,9 @@ async def attach_defects(
 
 def _is_suspect(leg: Leg, owners: AddressOwners) -> bool:
     is_static = leg.route.neighbour == "PERMANENT"
-    is_lost = leg.astray and (leg.uses_default_route or leg.route.kind in TUNNEL_KINDS)
-    to_container = any(owner.pid for owner in owners.spots.get(leg.target, ()))
-    leaves_cluster = to_container and leg.uses_default_route and leg.route.next_hop not in owners.spots
+    is_lost = leg.is_misrouted and (leg.uses_default_route or leg.route.kind in TUNNEL_KINDS)
+    to_container = any(owner.pid for owner in owners.by_address.get(leg.target, ()))
+    leaves_cluster = to_container and leg.uses_default_route and leg.route.next_hop not in owners.by_address
     return leg.route.outcome == "refused" or leg.is_unresolved or is_static or is_lost or leaves_cluster
 
 
@@ -114,12 +114,16 @@ async def _list_neighbors(search: OwnerSearch, suspects: Sequence[Leg]) -> Seque
     rankings = [search.list_nearest(str(parse_address(address))) for address in dict.fromkeys(addresses)]
     nearest = list({host.name: host for tier in zip(*rankings, strict=True) for host in tier}.values())
     others = [host for host in nearest if host not in hosts][:MAX_NEARBY_HOSTS]
-    await search.ask([*{host.name: host for host in hosts}.values(), *others])
+    await search.query_hosts([*{host.name: host for host in hosts}.values(), *others])
     neighbors = [NamespaceRef(host.name) for host in (*hosts, *others) if host.name not in search.failures]
     for leg in suspects:
-        if leg.namespace.pid or leg.route.kind in ("bridge", "veth") or leg.astray:
-            with_address = search.owners.on_host(leg.namespace.host)
-            containers = [one for one in search.owners.namespaces if one.pid and one.host == leg.namespace.host]
-            neighbors += [one for one in containers if one in with_address][:MAX_SIBLINGS]
-            neighbors += [one for one in containers if one not in with_address][:MAX_SIBLINGS]
+        if leg.namespace.pid or leg.route.kind in ("bridge", "veth") or leg.is_misrouted:
+            with_address = search.owners.list_on_host(leg.namespace.host)
+            containers = [
+                namespace
+                for namespace in search.owners.namespaces
+                if namespace.pid and namespace.host == leg.namespace.host
+            ]
+            neighbors += [container for container in containers if container in with_address][:MAX_SIBLINGS]
+            neighbors += [container for container in containers if container not in with_address][:MAX_SIBLINGS]
     return neighbors

@@ -14,29 +14,29 @@ from bot.core.hosts.host import Host, HostFailure
 from bot.core.path.answer import PathReport
 from bot.core.path.causes import link_causes
 from bot.core.path.expected import PLAYBOOK, read_expected_paths
-from bot.core.path.expected_answers import add_answer, find_other_hosts
-from bot.core.path.question import PathQuestion, locate_host
+from bot.core.path.expected_answers import add_path_report, find_other_hosts
+from bot.core.path.question import PathQuestion, reachable_address
 from bot.core.people import Actor
 from bot.core.report.measure import Measure
 from bot.core.report.report import Finding, HostReport
 from bot.core.trends.baseline import compute_baseline
-from bot.core.trends.forecast import LOOK_BACK
+from bot.core.trends.forecast import HISTORY_WINDOW
 from bot.core.visit.probe import Probe, Unknown
 from bot.core.visit.snapshot import ProbeOutcome, VisitResult
 from bot.engine.diagnosis.run import PlannedRun, record_path
 from bot.engine.path.follow import FlowFollower, FollowedFlows
-from bot.engine.path.inspector import SHORT_WINDOW
+from bot.engine.path.inspector import SHORT_WINDOW_SECONDS
 from bot.engine.path.service import PathService
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.store import FleetHistory, Journal, JournalDown
-from bot.probes.expected_paths import PROBE, ExpectedPath, ExpectedPathsFacts, ask_for_paths
+from bot.engine.ports.store import FleetHistory, StorePort, StoreUnavailable
+from bot.probes.expected_paths import PROBE, ExpectedPath, ExpectedPathsFacts, with_destinations
 
-HOSTS_AT_ONCE = 8
+MAX_CONCURRENT_HOSTS = 8
 """Hosts that try their paths at the same time: they may all expect the same server."""
 MAX_TRACED = 8
 """Destinations that are traced in one run."""
-TRACED_AT_ONCE = 2
-CONNECT_TIME = "path-connect-time"
+MAX_CONCURRENT_TRACES = 2
+CONNECT_TIME_MEASURE = "path-connect-time"
 MIN_SLOW_MS = 50.0
 """Milliseconds below which no connection is slow, so that its history is not read."""
 
@@ -46,56 +46,56 @@ class ExpectedPaths:
     """Makes the visits of one run, and tries the expected paths of its hosts."""
 
     service: PathService
-    journal: Journal
+    store: StorePort
     history: FleetHistory | None
     actor: Actor
     questions: Mapping[str, Sequence[PathQuestion]]
-    trying: asyncio.Semaphore = field(default_factory=lambda: asyncio.Semaphore(HOSTS_AT_ONCE))
-    tracing: asyncio.Semaphore = field(default_factory=lambda: asyncio.Semaphore(TRACED_AT_ONCE))
-    turns: defaultdict[str, asyncio.Lock] = field(default_factory=lambda: defaultdict(asyncio.Lock))
-    answers: dict[str, PathReport | None] = field(default_factory=dict)
+    test_slots: asyncio.Semaphore = field(default_factory=lambda: asyncio.Semaphore(MAX_CONCURRENT_HOSTS))
+    trace_slots: asyncio.Semaphore = field(default_factory=lambda: asyncio.Semaphore(MAX_CONCURRENT_TRACES))
+    locks: defaultdict[str, asyncio.Lock] = field(default_factory=lambda: defaultdict(asyncio.Lock))
+    reports: dict[str, PathReport | None] = field(default_factory=dict)
     """By destination, the answer about the first path to it that failed."""
     follower: FlowFollower | None = None
     traces: FollowedFlows = field(default_factory=dict)
 
     @staticmethod
-    def of(service: PathService, journal: Journal, history: FleetHistory | None, task: PlannedRun) -> "ExpectedPaths":
-        asked = any(playbook.name == PLAYBOOK for playbook in task.playbooks)
-        questions = read_expected_paths(service.inventory) if asked else {}
+    def of(service: PathService, store: StorePort, history: FleetHistory | None, plan: PlannedRun) -> "ExpectedPaths":
+        is_enabled = any(playbook.name == PLAYBOOK for playbook in plan.playbooks)
+        questions = read_expected_paths(service.inventory) if is_enabled else {}
         return ExpectedPaths(
             service,
-            journal,
+            store,
             history,
-            task.ask.actor,
+            plan.request.actor,
             questions,
-            follower=FlowFollower(service, journal, task.ask.actor),
+            follower=FlowFollower(service, store, plan.request.actor),
         )
 
     @property
     def clock(self) -> Clock:
         return self.service.clock
 
-    async def look(self, host: Host, names: Sequence[str]) -> VisitResult:
+    async def visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:
         """Visit a host. If the probe of expected paths is wanted, test them afterwards."""
-        others = [name for name in names if name != PROBE.name]
-        visit = await self.service.observer.look(host, others)
-        if len(others) == len(names) or isinstance(visit, HostFailure):
+        others = [name for name in probe_names if name != PROBE.name]
+        visit = await self.service.observer.visit(host, others)
+        if len(others) == len(probe_names) or isinstance(visit, HostFailure):
             return visit
-        return replace(visit, outcomes={**visit.outcomes, PROBE.name: await self._try(host)})
+        return replace(visit, outcomes={**visit.outcomes, PROBE.name: await self._test_paths(host)})
 
-    async def look_again(self, host: Host, variant: Probe[Any]) -> VisitResult:
-        return await self.service.observer.look_again(host, variant)
+    async def run_probe(self, host: Host, variant: Probe[Any]) -> VisitResult:
+        return await self.service.observer.run_probe(host, variant)
 
-    async def _try(self, host: Host) -> ProbeOutcome:
+    async def _test_paths(self, host: Host) -> ProbeOutcome:
         destinations = [
-            (question.end, self._find_address(question.destination), question.port or 0, question.protocol)
+            (question.target, self._find_address(question.destination), question.port or 0, question.protocol)
             for question in self.questions.get(host.name, ())
         ]
         if not destinations:
             return (ExpectedPathsFacts(paths=[]),)
-        probe = ask_for_paths(PROBE, destinations)
-        async with self.trying:
-            visit = await replace(self.service.observer, window=SHORT_WINDOW, probes={PROBE.name: probe}).look(
+        probe = with_destinations(PROBE, destinations)
+        async with self.test_slots:
+            visit = await replace(self.service.observer, window=SHORT_WINDOW_SECONDS, probes={PROBE.name: probe}).visit(
                 host, [PROBE.name]
             )
         facts = Unknown(visit.reason) if isinstance(visit, HostFailure) else visit.facts(PROBE.name)
@@ -103,62 +103,62 @@ class ExpectedPaths:
         if not all(to in results for to, *_ in destinations):
             reason = facts.reason if isinstance(facts, Unknown) else "some are missing from the host's output"
             return Unknown(f"the expected paths were not tested: {reason}")
-        return (ExpectedPathsFacts(paths=[await self._add_usual_time(host, results[to]) for to, *_ in destinations]),)
+        return (ExpectedPathsFacts(paths=[await self._add_baseline(host, results[to]) for to, *_ in destinations]),)
 
     def _find_address(self, destination: str) -> str:
-        named = self.service.inventory.hosts.get(destination)
-        return locate_host(named) if named else destination
+        host = self.service.inventory.hosts.get(destination)
+        return reachable_address(host) if host else destination
 
-    async def _add_usual_time(self, host: Host, path: ExpectedPath) -> ExpectedPath:
+    async def _add_baseline(self, host: Host, path: ExpectedPath) -> ExpectedPath:
         """Add how long a connection usually takes, if this one may be slow."""
         if self.history is None or path.milliseconds is None or path.milliseconds < MIN_SLOW_MS:
             return path
         now = self.clock.now()
-        key = Measure(id=CONNECT_TIME, playbook=PLAYBOOK, scope={"to": path.to}, value=0).key
+        key = Measure(id=CONNECT_TIME_MEASURE, playbook=PLAYBOOK, scope={"to": path.to}, value=0).key
         try:
-            points = await self.history.series(host.name, key, since=now - LOOK_BACK)
-        except JournalDown:
+            points = await self.history.series(host.name, key, since=now - HISTORY_WINDOW)
+        except StoreUnavailable:
             return path
-        usual = compute_baseline(host.name, key, points, now)
-        return path.model_copy(update={"usual": usual.middle}) if usual else path
+        baseline = compute_baseline(host.name, key, points, now)
+        return path.model_copy(update={"usual": baseline.middle}) if baseline else path
 
     async def find_causes(self, host: Host, report: HostReport) -> HostReport:
         """Add the cause to a host's findings about failing connections and expected paths."""
         report = await self.follower.follow(host, report) if self.follower else report
-        questions = {question.end: question for question in self.questions.get(host.name, ())}
-        asked = [
+        questions = {question.target: question for question in self.questions.get(host.name, ())}
+        per_finding = [
             questions.get(str(finding.scope.get("to"))) if finding.playbook == PLAYBOOK else None
             for finding in report.findings
         ]
-        if not any(asked):
+        if not any(per_finding):
             return report
-        findings = await asyncio.gather(*map(self._add_cause, report.findings, asked))
+        findings = await asyncio.gather(*map(self._add_cause, report.findings, per_finding))
         return report.model_copy(update={"findings": tuple(findings)})
 
     def link_causes(self, hosts: Sequence[HostReport]) -> Sequence[HostReport]:
         """Once all hosts have been read, make the findings that follow from a proven cause its symptoms."""
-        traces = {**self.traces, **(self.follower.answers if self.follower else {})}
+        traces = {**self.traces, **(self.follower.traces_by_finding if self.follower else {})}
         addresses = {host.name: host.address for host in self.service.inventory.hosts.values()}
         return link_causes(hosts, traces, self.service.playbooks, addresses)
 
     async def _add_cause(self, finding: Finding, question: PathQuestion | None) -> Finding:
         if question is None:
             return finding
-        answer = await self._ask(question)
-        if answer and answer.from_ == question.begin:
-            self.traces[finding.fingerprint] = question, answer
-        found = add_answer(finding, question.host, answer) if answer else finding
-        return found.model_copy(update={"through": find_other_hosts(question, answer, self.service.inventory)})
+        report = await self._trace_once(question)
+        if report and report.from_ == question.source:
+            self.traces[finding.fingerprint] = question, report
+        explained = add_path_report(finding, question.host, report) if report else finding
+        return explained.model_copy(update={"through": find_other_hosts(question, report, self.service.inventory)})
 
-    async def _ask(self, question: PathQuestion) -> PathReport | None:
+    async def _trace_once(self, question: PathQuestion) -> PathReport | None:
         """Whether and where the path ends. Paths to the same destination share one answer."""
-        to = question.end
-        async with self.turns[to]:
-            if to not in self.answers and len(self.answers) < MAX_TRACED:
-                self.answers[to] = None
-                async with self.tracing:
+        to = question.target
+        async with self.locks[to]:
+            if to not in self.reports and len(self.reports) < MAX_TRACED:
+                self.reports[to] = None
+                async with self.trace_slots:
                     # whoever writes the inventory may name addresses outside it
-                    answer = await self.service.trace(question, self.actor, lambda _: None, may_leave=lambda: True)
-                await record_path(self.journal, self.actor, answer)
-                self.answers[to] = answer
-        return self.answers.get(to)
+                    report = await self.service.trace(question, self.actor, lambda _: None, may_leave=lambda: True)
+                await record_path(self.store, self.actor, report)
+                self.reports[to] = report
+        return self.reports.get(to)

@@ -3,28 +3,28 @@
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from bot.core.path.flow import join_known
-from bot.core.path.ranking import get_traits, measure_layer
-from bot.core.path.verdict import REACHED, SLOW_MS
+from bot.core.path.flow import join_known_addresses
+from bot.core.path.ranking import get_traits, layer_order
+from bot.core.path.verdict import REACHED_OUTCOMES, SLOW_MS
 from bot.core.report.report import Role
 from bot.core.report.traits import Intent, Layer, Rank
 from bot.engine.path.addresses import OwnerSearch
-from bot.engine.path.answers import compare_answers
 from bot.engine.path.compare import (
     MAX_ORIGINS,
+    add_destination_name,
+    add_service_names,
     compare_addresses,
     compare_hops,
     compare_origins,
     find_refusing_device,
-    name_destination,
-    name_services,
 )
 from bot.engine.path.container_defects import find_container_defects, follow_proxy, may_be_proxy
 from bot.engine.path.dataplane import stop_at_dataplane
 from bot.engine.path.defects import add_defects, attach_defects
+from bot.engine.path.dns_answers import compare_answers
 from bot.engine.path.duplicates import find_duplicates, has_unexpected_mac
 from bot.engine.path.hops import NOT_REQUESTED, Attempts, InspectedHop, find_certain_cause, list_results
-from bot.engine.path.inspector import FULL_WINDOW, SHORT_WINDOW, HopInspector
+from bot.engine.path.inspector import FULL_WINDOW_SECONDS, SHORT_WINDOW_SECONDS, HopInspector
 from bot.engine.path.nat import find_closed_backend, find_translations, follow_translations
 from bot.engine.path.network_path import (
     NetworkPath,
@@ -33,7 +33,7 @@ from bot.engine.path.network_path import (
 from bot.engine.path.side_paths import inspect_hypervisors, inspect_side_paths
 from bot.engine.path.symptoms import dismiss_symptoms
 from bot.engine.path.vrrp import find_missed_failover
-from bot.probes.flow_attempts import KNOCKS, FlowAttemptsFacts
+from bot.probes.flow_attempts import BURST_SIZE, FlowAttemptsFacts
 from bot.probes.flow_filter import FlowFilterFacts
 from bot.probes.flow_route import FlowRouteFacts
 
@@ -46,66 +46,68 @@ async def investigate(
     *,
     inspect_all: bool = False,
     budget: int = 0,
-    may_leave: Callable[[], bool] = lambda: False,
+    allow_external: Callable[[], bool] = lambda: False,
     sample: bool = True,
 ) -> tuple[NetworkPath, Sequence[InspectedHop]]:
     """Explain the attempts. Returns the path as NAT changes it, and what each host on it said.
 
     If the attempts succeeded, only both ends are asked, unless `inspect_all` is set. `budget` further connections may
-    be tried for comparison, or to see which firewall rule counts them. If `may_leave` allows, one may go to another
+    be tried for comparison, or to see which firewall rule counts them. If `allow_external` allows, one may go to another
     address of the name. Without `sample`, the slow steps that cannot prove a cause are left out, such as the other
     playbooks.
     """
     if attempts is NOT_REQUESTED:
         return await _inspect_without_attempts(inspector, search, path)
     results = list_results(attempts)
-    healthy = bool(results) and all(one.outcome in REACHED and one.milliseconds < SLOW_MS for one in results)
+    healthy = bool(results) and all(
+        result.outcome in REACHED_OUTCOMES and result.milliseconds < SLOW_MS for result in results
+    )
     large_lost = isinstance(attempts, FlowAttemptsFacts) and attempts.large == "lost"
-    hops = [inspector.build_hop(step, attempts, judge=not healthy) for step in path.steps]
+    hops = [inspector.build_hop(step, attempts, evaluate=not healthy) for step in path.steps]
     is_observed = isinstance(attempts, FlowAttemptsFacts) and bool(attempts.compared.observed)
-    may_ask_links = bool(budget) or (is_observed and inspector.observer.test_connections)
-    may_be_impostor = may_ask_links and has_unexpected_mac(path.steps)
-    is_plain = not (large_lost or path.gaps or inspect_all or may_be_impostor)
-    if healthy and is_plain and path.steps[0].flow.protocol == "tcp":
-        ends = await _inspect_ends(inspector, hops, attempts)
-        if not any(map(find_translations, ends.values())):
-            hops = [ends.get(index, hop) for index, hop in enumerate(hops)]
+    may_send_arp = bool(budget) or (is_observed and inspector.observer.test_connections)
+    may_be_duplicate = may_send_arp and has_unexpected_mac(path.steps)
+    is_simple = not (large_lost or path.gaps or inspect_all or may_be_duplicate)
+    if healthy and is_simple and path.steps[0].flow.protocol == "tcp":
+        endpoints = await _inspect_endpoints(inspector, hops, attempts)
+        if not any(map(find_translations, endpoints.values())):
+            hops = [endpoints.get(index, hop) for index, hop in enumerate(hops)]
             return path, await _inspect_behind_listener(inspector, search, hops, attempts)
     hops[0] = replace(hops[0], step=await _add_known_addresses(hops[0].step, search))
     path, hops = await follow_translations(inspector, search, path, await inspector.inspect(hops), attempts)
     if healthy:
-        found = await find_duplicates(inspector, search, hops, is_failing=False) if may_be_impostor else []
+        defects = await find_duplicates(inspector, search, hops, is_failing=False) if may_be_duplicate else []
         hops = await _inspect_behind_listener(inspector, search, hops, attempts)
-        return path, await attach_defects(inspector, hops, found, attempts)
+        return path, await attach_defects(inspector, hops, defects, attempts)
 
     path, hops = await stop_at_dataplane(inspector, search, path, hops)
     if hops[-1].step.may_translate:  # every comparison below assumes that the destination is known
         return path, dismiss_symptoms(hops)
     hops = await follow_proxy(inspector, search, hops, attempts)
-    hops = await compare_hops(inspector, search, name_services(inspector, hops))
-    may_send_burst = budget > KNOCKS
-    refusal_explained = all(one.outcome == "refused" for one in results) and find_certain_cause(hops)
+    hops = await compare_hops(inspector, search, add_service_names(inspector, hops))
+    may_send_burst = budget > BURST_SIZE
+    refusal_explained = all(result.outcome == "refused" for result in results) and find_certain_cause(hops)
     hops = await _compare_configuration(inspector, search, path, hops, attempts)
     if budget and _may_be_wrong_address(hops):
-        found = list(await compare_answers(inspector, search, hops[0], may_leave))
-        hops = name_destination(inspector, await attach_defects(inspector, hops, found, attempts))
+        defects = list(await compare_answers(inspector, search, hops[0], allow_external))
+        hops = add_destination_name(inspector, await attach_defects(inspector, hops, defects, attempts))
     if may_send_burst and _needs_more_evidence(hops) and not refusal_explained:
         hops = await inspector.count_denied_packets(hops)
-    if may_ask_links and (may_be_impostor or _needs_more_evidence(hops)):
-        found = await find_duplicates(inspector, search, hops, is_failing=True)
-        hops = await attach_defects(inspector, hops, found, attempts)
+    if may_send_arp and (may_be_duplicate or _needs_more_evidence(hops)):
+        defects = await find_duplicates(inspector, search, hops, is_failing=True)
+        hops = await attach_defects(inspector, hops, defects, attempts)
     if _needs_more_evidence(hops):
         hops = _add_failing_hops(hops, await inspect_side_paths(inspector, search, hops, attempts))
     if may_send_burst and find_certain_cause(hops) is None:
         hops = [*hops, *await inspect_hypervisors(inspector, search, hops, attempts)]
     if sample or not _is_masqueraded(hops):  # behind SNAT, another origin can only add an observation
-        hops = await _compare_connections(inspector, search, hops, budget, may_leave)
+        hops = await _compare_connections(inspector, search, hops, budget, allow_external)
     hops = await attach_defects(
         inspector, hops, await find_container_defects(inspector, search, hops, attempts), attempts
     )
     if find_certain_cause(hops) is None:
         hops = await find_refusing_device(inspector, hops, may_connect=may_send_burst)
-        hops = await inspector.run_other_playbooks(hops, FULL_WINDOW) if sample else hops
+        hops = await inspector.run_other_playbooks(hops, FULL_WINDOW_SECONDS) if sample else hops
     hops = await attach_defects(inspector, hops, await find_missed_failover(inspector, search, hops), attempts)
     return path, dismiss_symptoms(hops)
 
@@ -117,30 +119,34 @@ async def _inspect_without_attempts(
     path, hops = await stop_at_dataplane(inspector, search, path, hops)
     if find_certain_cause(hops):
         hops = await add_defects(inspector, search, hops, NOT_REQUESTED)
-    return path, await inspector.run_other_playbooks(hops, SHORT_WINDOW)
+    return path, await inspector.run_other_playbooks(hops, SHORT_WINDOW_SECONDS)
 
 
 async def _compare_configuration(
     inspector: HopInspector, search: OwnerSearch, path: NetworkPath, hops: list[InspectedHop], attempts: Attempts
 ) -> list[InspectedHop]:
     """Look for a defect below the firewall, unless the packets are known to take their path."""
-    if {one.outcome for one in list_results(attempts)} == {"refused"}:  # a refusal is a reply
+    if {result.outcome for result in list_results(attempts)} == {"refused"}:  # a refusal is a reply
         return hops
     cause = find_certain_cause(hops)
-    is_above_routing = cause is not None and measure_layer(get_traits(cause).layer) > measure_layer(Layer.ROUTE)
+    is_above_routing = cause is not None and layer_order(get_traits(cause).layer) > layer_order(Layer.ROUTE)
     if is_above_routing and not path.gaps and not _needs_more_evidence(hops):
         return hops
     return await add_defects(inspector, search, hops, attempts)
 
 
 async def _compare_connections(
-    inspector: HopInspector, search: OwnerSearch, hops: list[InspectedHop], budget: int, may_leave: Callable[[], bool]
+    inspector: HopInspector,
+    search: OwnerSearch,
+    hops: list[InspectedHop],
+    budget: int,
+    allow_external: Callable[[], bool],
 ) -> list[InspectedHop]:
     """Try connections from other places and to other addresses, while no cause is certain."""
     if budget and find_certain_cause(hops) is None:
         hops = await compare_origins(inspector, search, hops, budget)
     has_alternative = budget > MAX_ORIGINS and _has_several_addresses(hops[0].step)
-    if has_alternative and find_certain_cause(hops) is None and may_leave():
+    if has_alternative and find_certain_cause(hops) is None and allow_external():
         hops = await compare_addresses(inspector, hops)
     return hops
 
@@ -157,7 +163,7 @@ def _may_be_wrong_address(hops: Sequence[InspectedHop]) -> bool:
     return is_absent or get_traits(cause).rank is Rank.SYMPTOM
 
 
-async def _inspect_ends(
+async def _inspect_endpoints(
     inspector: HopInspector, hops: Sequence[InspectedHop], attempts: Attempts
 ) -> dict[int, InspectedHop]:
     """Inspect the ends of a path whose attempts succeeded. Returns them by their index in `hops`."""
@@ -165,8 +171,8 @@ async def _inspect_ends(
     indexes = [0]  # the client's older connections may hang
     if outcomes != {"answered"}:  # a server's kernel completes the handshake even if no program accepts
         indexes += [index for index, hop in enumerate(hops) if index and hop.step.role is Role.SERVER]
-    ends = await inspector.inspect([hops[index] for index in indexes])
-    return dict(zip(indexes, ends, strict=True))
+    endpoints = await inspector.inspect([hops[index] for index in indexes])
+    return dict(zip(indexes, endpoints, strict=True))
 
 
 async def _inspect_behind_listener(
@@ -178,12 +184,12 @@ async def _inspect_behind_listener(
     if not is_closed and not may_be_proxy(hops[-1]):
         return hops
     hops = await follow_proxy(inspector, search, hops, attempts)
-    found = [] if "answered" in outcomes else await find_container_defects(inspector, search, hops, attempts)
-    if is_closed and not found:
-        found = await find_closed_backend(inspector, search, hops[-1])
-    if is_closed and not found and len(hops) > 1:
-        hops[-1:] = await inspector.run_other_playbooks(hops[-1:], FULL_WINDOW)
-    return await attach_defects(inspector, hops, found, attempts)
+    defects = [] if "answered" in outcomes else await find_container_defects(inspector, search, hops, attempts)
+    if is_closed and not defects:
+        defects = await find_closed_backend(inspector, search, hops[-1])
+    if is_closed and not defects and len(hops) > 1:
+        hops[-1:] = await inspector.run_other_playbooks(hops[-1:], FULL_WINDOW_SECONDS)
+    return await attach_defects(inspector, hops, defects, attempts)
 
 
 def _is_masqueraded(hops: Sequence[InspectedHop]) -> bool:
@@ -197,9 +203,9 @@ def _has_several_addresses(client: RouteStep) -> bool:
 
 def _add_failing_hops(hops: Sequence[InspectedHop], others: Sequence[InspectedHop]) -> list[InspectedHop]:
     """The hosts on the path, with those beside it that certainly stop the connection."""
-    found = {hop.namespace: hop for hop in others if find_certain_cause([hop])}
-    known = [found.pop(hop.namespace, hop) for hop in hops]
-    return [*known, *found.values()]
+    failing = {hop.namespace: hop for hop in others if find_certain_cause([hop])}
+    merged = [failing.pop(hop.namespace, hop) for hop in hops]
+    return [*merged, *failing.values()]
 
 
 def _needs_more_evidence(hops: Sequence[InspectedHop]) -> bool:
@@ -211,5 +217,5 @@ def _needs_more_evidence(hops: Sequence[InspectedHop]) -> bool:
 async def _add_known_addresses(first: RouteStep, search: OwnerSearch) -> RouteStep:
     if not isinstance(first.route, FlowRouteFacts) or not first.route.name:
         return first
-    known = await search.list_addresses(first.route.name, first.flow.to)
-    return replace(first, flow=replace(first.flow, known=join_known(known, first.flow.to)))
+    addresses = await search.list_addresses(first.route.name, first.flow.to)
+    return replace(first, flow=replace(first.flow, known=join_known_addresses(addresses, first.flow.to)))

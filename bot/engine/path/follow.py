@@ -8,29 +8,29 @@ from bot.core.diagnosis.diagnosis import sort_findings
 from bot.core.hosts.host import Host, Transport
 from bot.core.path.answer import PathReport, locate_cause
 from bot.core.path.observed import (
-    FAILING,
-    FOLLOWED,
+    CONNECTIONS_FAILING,
+    TRACED_FINDINGS,
     add_path,
-    ask_about_finding,
-    ask_about_routing,
     find_proven_cause,
     find_same_cause,
     is_observation,
     is_shared_cause,
+    question_for_finding,
+    question_for_routing,
 )
 from bot.core.path.question import PathQuestion
 from bot.core.people import Actor
 from bot.core.report.report import SEVERITY_RANK, Finding, HostReport, Severity, Status
 from bot.engine.diagnosis.run import record_path
-from bot.engine.path.service import PathService, UnknownPlace
-from bot.engine.ports.store import Journal
+from bot.engine.path.service import PathService, UnknownNamespace
+from bot.engine.ports.store import StorePort
 
 MAX_PER_HOST = 3
 MAX_PER_RUN = 24
 """Groups that are followed. Each gets at most one test connection."""
-AT_ONCE = 6
+MAX_CONCURRENT_TRACES = 6
 
-FlowName = tuple[str, ...]
+FlowKey = tuple[str, ...]
 Trace = tuple[PathQuestion, PathReport]
 FollowedFlows = dict[str, Trace | None]
 """By the fingerprint of the finding; None if it has no answer."""
@@ -41,54 +41,59 @@ class FlowFollower:
     """Follows failing flows for one run. A sweep leaves out those that are only suspected."""
 
     service: PathService
-    journal: Journal
+    store: StorePort
     actor: Actor
-    answers: FollowedFlows = field(default_factory=dict)
-    slots: asyncio.Semaphore = field(default_factory=lambda: asyncio.Semaphore(AT_ONCE))
-    traces: dict[FlowName, Trace | None] = field(default_factory=dict)
-    turns: defaultdict[FlowName | str, asyncio.Lock] = field(default_factory=lambda: defaultdict(asyncio.Lock))
+    traces_by_finding: FollowedFlows = field(default_factory=dict)
+    slots: asyncio.Semaphore = field(default_factory=lambda: asyncio.Semaphore(MAX_CONCURRENT_TRACES))
+    traces: dict[FlowKey, Trace | None] = field(default_factory=dict)
+    locks: defaultdict[FlowKey | str, asyncio.Lock] = field(default_factory=lambda: defaultdict(asyncio.Lock))
 
     async def follow(self, host: Host, report: HostReport) -> HostReport:
         """Add to the findings about failing traffic where it stops, and why."""
-        questions = self._choose(host, report)
+        questions = self._select_flows(host, report)
         if not questions:
             return report
-        traces = await asyncio.gather(*map(self._answer, questions.values()))
-        self.answers.update(zip(questions, traces, strict=True))
-        followed = (self._explain(one, report) if one.fingerprint in questions else one for one in report.findings)
-        findings = sort_findings([one for one in followed if one])
-        worst = min((one.severity for one in findings), key=SEVERITY_RANK.__getitem__, default=Severity.INFO)
+        traces = await asyncio.gather(*map(self._get_trace, questions.values()))
+        self.traces_by_finding.update(zip(questions, traces, strict=True))
+        followed = (
+            self._explain(finding, report) if finding.fingerprint in questions else finding
+            for finding in report.findings
+        )
+        findings = sort_findings([finding for finding in followed if finding])
+        worst = min((finding.severity for finding in findings), key=SEVERITY_RANK.__getitem__, default=Severity.INFO)
         status = report.status if worst is Severity.INFO else Status(worst)
         return report.model_copy(update={"findings": tuple(findings), "status": status})
 
-    def _choose(self, host: Host, report: HostReport) -> dict[str, PathQuestion]:
+    def _select_flows(self, host: Host, report: HostReport) -> dict[str, PathQuestion]:
         if host.transport is Transport.REPLAY:
             return {}
-        observations = {one.fingerprint for one in report.findings if is_observation(one)}
+        observations = {finding.fingerprint for finding in report.findings if is_observation(finding)}
         flows: dict[str, PathQuestion] = {}
         routes: dict[str, PathQuestion] = {}
-        for finding in (one for one in report.findings if one.id in FOLLOWED):
+        for finding in (finding for finding in report.findings if finding.id in TRACED_FINDINGS):
             is_suspected = finding.severity is Severity.INFO
-            if finding.period or (is_suspected and (finding.id != FAILING or self.actor.kind == "schedule")):
+            if finding.period or (
+                is_suspected and (finding.id != CONNECTIONS_FAILING or self.actor.kind == "schedule")
+            ):
                 continue
             if finding.explained_by and finding.explained_by not in observations:
                 continue
             unexplained = finding.model_copy(update={"explained_by": None})
             may_connect = self.service.observer.test_connections
-            if question := ask_about_finding(host.name, unexplained, may_connect=may_connect):
+            if question := question_for_finding(host.name, unexplained, may_connect=may_connect):
                 flows[finding.fingerprint] = question
-            elif question := ask_about_routing(host, finding, self.service.inventory):
+            elif question := question_for_routing(host, finding, self.service.inventory):
                 routes[finding.fingerprint] = question
         questions = flows | routes
-        chosen = list(dict.fromkeys(map(_name_flow, questions.values())))[:MAX_PER_HOST]
-        return {key: question for key, question in questions.items() if _name_flow(question) in chosen}
+        chosen = list(dict.fromkeys(map(_flow_key, questions.values())))[:MAX_PER_HOST]
+        return {key: question for key, question in questions.items() if _flow_key(question) in chosen}
 
-    async def _answer(self, question: PathQuestion) -> Trace | None:
+    async def _get_trace(self, question: PathQuestion) -> Trace | None:
         """Trace a flow, unless another trace to its destination has the answer."""
-        flow, destination = _name_flow(question), question.endpoint
-        async with self.turns[flow]:
-            async with self.turns[destination]:  # many hosts often fail at one destination for one reason
-                if all(asked.endpoint != destination for asked, _ in filter(None, self.traces.values())):
+        flow, destination = _flow_key(question), question.endpoint
+        async with self.locks[flow]:
+            async with self.locks[destination]:  # many hosts often fail at one destination for one reason
+                if all(traced.endpoint != destination for traced, _ in filter(None, self.traces.values())):
                     await self._trace(flow, question)
             shared = [trace for trace in self.traces.values() if trace and is_shared_cause(*trace, question)]
             if not shared:
@@ -96,54 +101,56 @@ class FlowFollower:
         trace = self.traces.get(flow) or next(iter(shared), None)
         return (question, trace[1]) if trace else None
 
-    async def _trace(self, flow: FlowName, question: PathQuestion) -> None:
+    async def _trace(self, flow: FlowKey, question: PathQuestion) -> None:
         if flow in self.traces or len(self.traces) >= MAX_PER_RUN:
             return
         self.traces[flow] = None
         async with self.slots:
             try:
                 # the host is already trying this destination
-                answer = await self.service.trace(question, self.actor, lambda _: None, may_leave=lambda: True)
-            except UnknownPlace:  # the container has ended since the visit, or has no name
+                path_report = await self.service.trace(question, self.actor, lambda _: None, may_leave=lambda: True)
+            except UnknownNamespace:  # the container has ended since the visit, or has no name
                 return
-        await record_path(self.journal, self.actor, answer)
-        self.traces[flow] = question, answer
+        await record_path(self.store, self.actor, path_report)
+        self.traces[flow] = question, path_report
 
     def _explain(self, finding: Finding, report: HostReport) -> Finding | None:
-        trace = self.answers[finding.fingerprint]
+        trace = self.traces_by_finding[finding.fingerprint]
         if trace is None:
             return finding
-        question, answer = trace
-        if question.observed is None and not self._is_explained_by_lookup(finding, answer):
-            self.answers[finding.fingerprint] = None
+        question, path_report = trace
+        if question.observed is None and not self._is_explained_by_lookup(finding, path_report):
+            self.traces_by_finding[finding.fingerprint] = None
             return finding
-        explained = add_path(finding, question, answer)
-        found = locate_cause(answer)
-        if explained is None or explained is finding or found is None:
+        explained = add_path(finding, question, path_report)
+        located = locate_cause(path_report)
+        if explained is None or explained is finding or located is None:
             return explained
-        hop, cause = found
-        same = find_same_cause(hop, cause, report.findings, self.service.playbooks) if hop.host == report.host else None
-        root = same and (same.explained_by or same.fingerprint)
-        if same and root != finding.fingerprint and (_says_more(same) or root == finding.explained_by):
+        hop, cause = located
+        matching = (
+            find_same_cause(hop, cause, report.findings, self.service.playbooks) if hop.host == report.host else None
+        )
+        root = matching and (matching.explained_by or matching.fingerprint)
+        if matching and root != finding.fingerprint and (_is_better_root(matching) or root == finding.explained_by):
             return explained.model_copy(update={"explained_by": root, "severity": finding.severity})
-        offers = cause.offers if hop.host == report.host and find_proven_cause(answer) else ()
+        offers = cause.offers if hop.host == report.host and find_proven_cause(path_report) else ()
         return explained.model_copy(update={"explained_by": None, "offers": (*finding.offers, *offers)})
 
-    def _is_explained_by_lookup(self, finding: Finding, answer: PathReport) -> bool:
+    def _is_explained_by_lookup(self, finding: Finding, path_report: PathReport) -> bool:
         """Whether the route lookup failed in the way that the finding reports, and the trace found out why."""
-        first, found, books = answer.hops[0], find_proven_cause(answer), self.service.playbooks
-        repeated = [one for one in first.details if find_same_cause(first, one, [finding], books)]
-        return bool(repeated) and found is not None and found[1] not in repeated
+        first, located, playbooks = path_report.hops[0], find_proven_cause(path_report), self.service.playbooks
+        repeated = [detail for detail in first.details if find_same_cause(first, detail, [finding], playbooks)]
+        return bool(repeated) and located is not None and located[1] not in repeated
 
 
-def _name_flow(question: PathQuestion) -> FlowName:
+def _flow_key(question: PathQuestion) -> FlowKey:
     """Several findings of a host can be about the same flow."""
     observed = question.observed
     direction = observed.direction if observed else ""
     client = observed.source if observed and direction != "outbound" else ""
-    return question.begin, question.endpoint, direction, client
+    return question.source, question.endpoint, direction, client
 
 
-def _says_more(finding: Finding) -> bool:
+def _is_better_root(finding: Finding) -> bool:
     """Whether a host's own finding is a better root than the trace that confirms it."""
     return not is_observation(finding) or bool(finding.offers)

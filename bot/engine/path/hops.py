@@ -9,9 +9,9 @@ from typing import Any
 from bot.core.hosts.cluster import OBJECT_NAME
 from bot.core.hosts.host import HostFailure
 from bot.core.path.answer import HopState, PathHop
-from bot.core.path.observed import FAILING
+from bot.core.path.observed import CONNECTIONS_FAILING
 from bot.core.path.ranking import PLAYBOOK, find_cause, get_traits, is_certain
-from bot.core.path.verdict import REACHED, AttemptResult
+from bot.core.path.verdict import REACHED_OUTCOMES, AttemptResult
 from bot.core.report.report import Finding, HostReport, Severity
 from bot.core.report.traits import Layer
 from bot.core.text import format_first_names
@@ -36,7 +36,7 @@ class InspectedHop:
     """A host on the path, with its facts so far and their verdict."""
 
     step: RouteStep
-    seen: VisitResult
+    visit_result: VisitResult
     hop: PathHop
 
     @property
@@ -45,8 +45,8 @@ class InspectedHop:
 
     @property
     def visit(self) -> VisitResult:
-        """The facts so far. `seen` is the released name."""
-        return self.seen
+        """The facts so far. `visit_result` is the released name."""
+        return self.visit_result
 
     @property
     def result(self) -> PathHop:
@@ -54,8 +54,8 @@ class InspectedHop:
         return self.hop
 
     def facts(self, probe: str, kind: type[F]) -> F | None:
-        found = read_facts(self.visit, probe)
-        return found if isinstance(found, kind) else None
+        result = read_facts(self.visit, probe)
+        return result if isinstance(result, kind) else None
 
 
 def find_certain_cause(hops: Sequence[InspectedHop]) -> Finding | None:
@@ -66,7 +66,7 @@ def find_certain_cause(hops: Sequence[InspectedHop]) -> Finding | None:
 def list_results(attempts: FlowAttemptsFacts | Unknown) -> Sequence[AttemptResult]:
     if isinstance(attempts, Unknown):
         return []
-    return [AttemptResult(one.outcome, one.milliseconds, one.sender) for one in attempts.attempts]
+    return [AttemptResult(attempt.outcome, attempt.milliseconds, attempt.sender) for attempt in attempts.attempts]
 
 
 def read_facts(visit: VisitResult, probe: str) -> Facts | Unknown:
@@ -82,26 +82,26 @@ def find_netns(namespace: NamespaceRef, visit: VisitResult) -> str:
     facts = read_facts(visit, "netns")
     if namespace.netns or not isinstance(facts, NetnsFacts):
         return namespace.netns
-    return next((netns for netns, space in facts.namespaces.items() if space.host), "")
+    return next((netns for netns, entry in facts.namespaces.items() if entry.host), "")
 
 
 def summarize_hop(step: RouteStep, visit: VisitResult, report: HostReport) -> PathHop:
     namespace = step.namespace
     route = step.route
-    step = replace(step, spot=replace(namespace, netns=find_netns(namespace, visit)))
+    step = replace(step, namespace_ref=replace(namespace, netns=find_netns(namespace, visit)))
     attempts = read_facts(visit, "flow_attempts")
     results = list_results(attempts if isinstance(attempts, FlowAttemptsFacts) else NOT_REQUESTED)
     backends = attempts.compared.backends if isinstance(attempts, FlowAttemptsFacts) else []
-    known = read_facts(visit, "flow_route")
-    container = known.container if isinstance(known, FlowRouteFacts) else FlowContainer()
-    subnets = known.container_subnets if isinstance(known, FlowRouteFacts) else {}
-    found = tuple(
-        _run_inside(_use_subnets(withhold_unproven_offers(finding), subnets), namespace, container)
+    route_facts = read_facts(visit, "flow_route")
+    container = route_facts.container if isinstance(route_facts, FlowRouteFacts) else FlowContainer()
+    subnets = route_facts.container_subnets if isinstance(route_facts, FlowRouteFacts) else {}
+    findings = tuple(
+        _target_container(_use_subnets(withhold_unproven_offers(finding), subnets), namespace, container)
         for finding in report.findings
-        if affects_flow(finding, step) and premises_hold(finding, step, results, translates=bool(backends))
+        if affects_flow(finding, step) and premises_hold(finding, step, results, has_dnat=bool(backends))
     )
-    reached = any(result.outcome in REACHED for result in results)
-    problems = [finding for finding in found if finding.severity is not Severity.INFO]
+    reached = any(result.outcome in REACHED_OUTCOMES for result in results)
+    problems = [finding for finding in findings if finding.severity is not Severity.INFO]
     if isinstance(visit, HostFailure):
         state, summary = HopState.UNKNOWN, f"not checked: {visit.reason}"
     elif isinstance(route, Unknown):
@@ -110,7 +110,7 @@ def summarize_hop(step: RouteStep, visit: VisitResult, report: HostReport) -> Pa
         state, summary = HopState.BAD, problems[0].summary
     elif not backends and not reached and (dead_end := describe_dead_end(step)):
         state, summary = HopState.UNKNOWN, dead_end
-    elif undecided := [one.reason for one in report.undecided if one.playbook == PLAYBOOK]:
+    elif undecided := [finding.reason for finding in report.undecided if finding.playbook == PLAYBOOK]:
         state, summary = HopState.UNKNOWN, f"only partly checked: {undecided[0]}"
     else:
         state, summary = HopState.OK, describe_route(route, backends)
@@ -120,8 +120,8 @@ def summarize_hop(step: RouteStep, visit: VisitResult, report: HostReport) -> Pa
         role=step.role,
         state=state,
         summary=summary,
-        findings=tuple(finding.id for finding in found),
-        details=found,
+        findings=tuple(finding.id for finding in findings),
+        details=findings,
     )
 
 
@@ -130,13 +130,15 @@ def _use_subnets(finding: Finding, subnets: Mapping[str, str]) -> Finding:
     if not subnets or finding.id not in ("path-filtered", "path-not-masqueraded"):
         return finding
     steps = (
-        step.model_copy(update={"run": _RULE_ADDRESS.sub(lambda it: it[1] + subnets.get(it[2], it[2]), step.run)})
+        step.model_copy(
+            update={"run": _RULE_ADDRESS.sub(lambda match: match[1] + subnets.get(match[2], match[2]), step.run)}
+        )
         for step in finding.by_hand
     )
     return finding.model_copy(update={"by_hand": tuple(steps)})
 
 
-def _run_inside(finding: Finding, namespace: NamespaceRef, container: FlowContainer) -> Finding:
+def _target_container(finding: Finding, namespace: NamespaceRef, container: FlowContainer) -> Finding:
     """The finding with commands and offers for the pod or container in which it was found.
 
     Those of other playbooks enter it already.
@@ -147,28 +149,28 @@ def _run_inside(finding: Finding, namespace: NamespaceRef, container: FlowContai
         on_host = (step.model_copy(update={"on": step.on or namespace.host}) for step in finding.by_hand)
         return finding.model_copy(update={"by_hand": tuple(on_host)})
 
-    def enter(command: str) -> str:
+    def wrap_command(command: str) -> str:
         if get_traits(finding).layer is Layer.NAME:
-            return _run_with_own_files(namespace, container, command)
+            return _format_exec_command(namespace, container, command)
         return f"nsenter -t {namespace.pid} -n {command}"
 
-    steps = (step.model_copy(update={"run": enter(step.run)}) if step.run else step for step in finding.by_hand)
+    steps = (step.model_copy(update={"run": wrap_command(step.run)}) if step.run else step for step in finding.by_hand)
     offers = (
         offer.model_copy(update={"params": {**offer.params, "netns": namespace.netns}}) for offer in finding.offers
     )
     return finding.model_copy(update={"by_hand": tuple(steps), "offers": tuple(offers)})
 
 
-def _run_with_own_files(namespace: NamespaceRef, container: FlowContainer, command: str) -> str:
+def _format_exec_command(namespace: NamespaceRef, container: FlowContainer, command: str) -> str:
     """`nsenter -n` would read the host's resolv.conf and hosts file instead of the container's."""
-    inside = f"sh -c {quote(command)}" if ";" in command else command
+    shell_command = f"sh -c {quote(command)}" if ";" in command else command
     if container.engine:
         as_user = f"sudo -iu {quote(container.user)} " if container.user else ""
-        return f"{as_user}{container.engine} exec {container.name} {inside}"
+        return f"{as_user}{container.engine} exec {container.name} {shell_command}"
     if OBJECT_NAME.fullmatch(namespace.label):
         pod_namespace, _, pod = namespace.label.partition("/")
-        return f"kubectl exec -n {pod_namespace} {pod} -- {inside}"
-    return f"nsenter -t {namespace.pid} -n {inside}"
+        return f"kubectl exec -n {pod_namespace} {pod} -- {shell_command}"
+    return f"nsenter -t {namespace.pid} -n {shell_command}"
 
 
 def describe_route(route: FlowRouteFacts, backends: Sequence[str]) -> str:
@@ -185,7 +187,7 @@ def affects_flow(finding: Finding, step: RouteStep) -> bool:
     """Whether a finding may affect this connection: its scope names no other namespace, port or interface."""
     if finding.playbook == PLAYBOOK:
         return True
-    if finding.id == FAILING:  # it describes the symptom that is being followed
+    if finding.id == CONNECTIONS_FAILING:  # it describes the symptom that is being followed
         return False
     scope = finding.scope
     return _matches_namespace(scope, step) and _matches_port(scope, step) and _matches_interface(scope, step)

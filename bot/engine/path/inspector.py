@@ -5,7 +5,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from bot.core.hosts.host import Host, HostFailure
-from bot.core.path.flow import Flow, ask_about
+from bot.core.path.flow import Flow, bind_flow
 from bot.core.path.ranking import PLAYBOOK
 from bot.core.playbook.playbook import Playbook, required_by_playbooks
 from bot.core.report.report import HostReport, Role, Status
@@ -27,10 +27,10 @@ from bot.engine.path.owners import NamespaceRef
 from bot.engine.ports.clock import Clock
 from bot.probes.container_engine.facts import ContainerEngineFacts
 from bot.probes.flow_arp import FlowArpFacts
-from bot.probes.flow_attempts import KNOCKS, FlowAttemptsFacts
+from bot.probes.flow_attempts import BURST_SIZE, FlowAttemptsFacts
 from bot.probes.flow_config import FlowConfigFacts
 from bot.probes.flow_dns import FlowDnsFacts
-from bot.probes.flow_filter import FlowFilterFacts, compare_looks
+from bot.probes.flow_filter import FlowFilterFacts, subtract_counters
 from bot.probes.flow_route import FlowRouteFacts
 from bot.probes.flow_routing import FlowRoutingFacts
 from bot.probes.keepalived import KeepalivedFacts, VrrpInstance
@@ -39,10 +39,10 @@ from bot.probes.tcp_ext import TcpExtFacts
 
 FLOW_PROBES = ("flow_route", "flow_seen", "flow_filter")
 DNS_PORT = 53
-FULL_WINDOW = 2.0
+FULL_WINDOW_SECONDS = 2.0
 """Seconds between the samples of a visit, for playbooks that compare counters."""
-SHORT_WINDOW = 0.02
-WITHOUT_RATES = frozenset({"ports"})
+SHORT_WINDOW_SECONDS = 0.02
+PLAYBOOKS_WITHOUT_RATES = frozenset({"ports"})
 """Built-in playbooks that compare no counters, and so need no window."""
 
 
@@ -105,23 +105,25 @@ class HopInspector:
 
     async def list_listeners(self, namespace: NamespaceRef) -> Sequence[Listener]:
         probes = {**self.observer.probes, EVERY_LISTENER.name: EVERY_LISTENER}
-        observer = replace(self.observer, window=SHORT_WINDOW, probes=probes)
-        facts = read_facts(await observer.look(self.hosts[namespace.host], ["listen_queues"]), "listen_queues")
+        observer = replace(self.observer, window=SHORT_WINDOW_SECONDS, probes=probes)
+        facts = read_facts(await observer.visit(self.hosts[namespace.host], ["listen_queues"]), "listen_queues")
         return (
-            [one for one in facts.listeners if one.netns == namespace.netns] if isinstance(facts, ListenFacts) else ()
+            [listener for listener in facts.listeners if listener.netns == namespace.netns]
+            if isinstance(facts, ListenFacts)
+            else ()
         )
 
-    async def ask_link(self, step: RouteStep, address: str) -> Sequence[str]:
+    async def probe_neighbor(self, step: RouteStep, address: str) -> Sequence[str]:
         """The MAC address in each reply to one ARP or NDP request from a hop. Empty if none could be sent."""
         flow = Flow(address, step.flow.port, step.flow.protocol, pid=step.namespace.pid, attempts=1)
         facts = read_facts(await self._visit(step.namespace, flow, ["flow_arp"]), "flow_arp")
         return facts.replies if isinstance(facts, FlowArpFacts) else ()
 
-    async def inspect_instead(self, step: RouteStep, other: NamespaceRef) -> InspectedHop:
+    async def inspect_at(self, step: RouteStep, other: NamespaceRef) -> InspectedHop:
         """Ask another namespace about the connection, as if it arrived there."""
         flow = replace(step.flow, card="", pid=other.pid)
-        moved = RouteStep(other, flow, step.role, await self.look_up_route(other, flow))
-        return await self._read_probes(self.build_hop(moved, NOT_REQUESTED), ["flow_seen"])
+        other_step = RouteStep(other, flow, step.role, await self.look_up_route(other, flow))
+        return await self._read_probes(self.build_hop(other_step, NOT_REQUESTED), ["flow_seen"])
 
     async def look_up_name(self, namespace: NamespaceRef, name: str, *, client: str = "") -> FlowDnsFacts | None:
         """Ask a namespace's DNS servers for a name. On the DNS server of `client`, ask its upstream servers."""
@@ -129,34 +131,39 @@ class HopInspector:
         facts = read_facts(visit, "flow_dns")
         return facts if isinstance(facts, FlowDnsFacts) else None
 
-    async def try_connections(self, first: RouteStep, count: int, *, large: bool = True) -> FlowAttemptsFacts | Unknown:
-        """Try connections from the host where the path begins, and with `large` whether full-size packets arrive."""
-        flow = first.flow
+    async def try_connections(
+        self, client: RouteStep, count: int, *, test_mtu: bool = True
+    ) -> FlowAttemptsFacts | Unknown:
+        """Try connections from the host where the path begins, and with `test_mtu` whether full-size packets arrive."""
+        flow = client.flow
         if not count:
             return NOT_REQUESTED
-        attempts = await self._try(first, replace(flow, attempts=count, large=int(large)))
+        attempts = await self._run_attempts(client, replace(flow, attempts=count, large=int(test_mtu)))
         if isinstance(attempts, Unknown) or (flow.protocol, flow.port) != ("udp", DNS_PORT):
             return attempts
         # every DNS server answers the query that was sent, so silence is a failure here
         corrected = [
-            one.model_copy(update={"outcome": "silent"}) if one.outcome == "sent" else one for one in attempts.attempts
+            attempt.model_copy(update={"outcome": "silent"}) if attempt.outcome == "sent" else attempt
+            for attempt in attempts.attempts
         ]
         return attempts.model_copy(update={"attempts": corrected})
 
-    async def _try(self, first: RouteStep, flow: Flow) -> FlowAttemptsFacts | Unknown:
-        facts = read_facts(await self._visit(first.namespace, flow, ["flow_attempts"]), "flow_attempts")
+    async def _run_attempts(self, client: RouteStep, flow: Flow) -> FlowAttemptsFacts | Unknown:
+        facts = read_facts(await self._visit(client.namespace, flow, ["flow_attempts"]), "flow_attempts")
         return facts if isinstance(facts, FlowAttemptsFacts | Unknown) else NOT_REQUESTED
 
-    def build_hop(self, step: RouteStep, attempts: FlowAttemptsFacts | Unknown, *, judge: bool = True) -> InspectedHop:
+    def build_hop(
+        self, step: RouteStep, attempts: FlowAttemptsFacts | Unknown, *, evaluate: bool = True
+    ) -> InspectedHop:
         """A host that was only asked for its route. Every hop gets the outcome of the attempts.
 
-        Without `judge`, the hop counts as healthy, because the connection works.
+        Without `evaluate`, the hop counts as healthy, because the connection works.
         """
         outcomes = {"flow_route": as_outcome(step.route), "flow_attempts": as_outcome(attempts)}
         outcomes |= dict.fromkeys(("flow_seen", "flow_filter"), NOT_REQUESTED)
         host = self.hosts[step.namespace.host]
         visit = Snapshot(host.name, self.clock.now(), 0.0, "", outcomes, labels=host.labels, groups=host.groups)
-        if judge:
+        if evaluate:
             return self._diagnose(step, visit)
         return InspectedHop(step, visit, summarize_hop(step, visit, HostReport(host="", status=Status.OK)))
 
@@ -168,7 +175,9 @@ class HopInspector:
             if rules is None or rules.denials or rules.rate_limits:  # their counters have changed since
                 return await self._read_probes(hop, FLOW_PROBES)
             if isinstance(hop.visit, Snapshot):
-                hop = replace(hop, seen=replace(hop.visit, outcomes={**hop.visit.outcomes, "flow_filter": (rules,)}))
+                hop = replace(
+                    hop, visit_result=replace(hop.visit, outcomes={**hop.visit.outcomes, "flow_filter": (rules,)})
+                )
             return await self._read_probes(hop, [name for name in FLOW_PROBES if name != "flow_filter"])
 
         return await asyncio.gather(*map(inspect, hops))
@@ -207,16 +216,16 @@ class HopInspector:
             if before is None or isinstance(hop.visit, HostFailure):
                 return hop
             after = read_facts(await self._visit(hop.namespace, hop.step.flow, ["flow_filter"]), "flow_filter")
-            found = compare_looks(before, after, sent) if isinstance(after, FlowFilterFacts) else after
-            outcomes = {**hop.visit.outcomes, "flow_filter": as_outcome(found)}
+            delta = subtract_counters(before, after, sent) if isinstance(after, FlowFilterFacts) else after
+            outcomes = {**hop.visit.outcomes, "flow_filter": as_outcome(delta)}
             return self._diagnose(hop.step, replace(hop.visit, outcomes=outcomes))
 
         return await asyncio.gather(*map(count, hops))
 
     async def _send_burst(self, hops: Sequence[InspectedHop]) -> int:
         """Open many connections at once. Returns how many each server gets."""
-        first = hops[0].step
-        burst = await self._try(first, replace(first.flow, attempts=KNOCKS, together=KNOCKS))
+        client = hops[0].step
+        burst = await self._run_attempts(client, replace(client.flow, attempts=BURST_SIZE, together=BURST_SIZE))
         servers = sum(hop.step.role is Role.SERVER for hop in hops)
         return len(burst.attempts) // max(1, servers) if isinstance(burst, FlowAttemptsFacts) else 0
 
@@ -232,13 +241,15 @@ class HopInspector:
     async def run_other_playbooks(self, hops: Sequence[InspectedHop], window: float) -> list[InspectedHop]:
         """Run the other playbooks that apply to each host's role on the path."""
 
-        async def ask(hop: InspectedHop) -> InspectedHop:
-            others = self._list_other_playbooks(hop.step.role)
-            needs_rates = any(playbook.name not in WITHOUT_RATES or playbook.replaces for playbook in others)
-            seconds = window if needs_rates else SHORT_WINDOW
-            return await self._read_probes(hop, required_by_playbooks(others), others, seconds)
+        async def run_on_hop(hop: InspectedHop) -> InspectedHop:
+            other_playbooks = self._list_other_playbooks(hop.step.role)
+            needs_rates = any(
+                playbook.name not in PLAYBOOKS_WITHOUT_RATES or playbook.replaces for playbook in other_playbooks
+            )
+            seconds = window if needs_rates else SHORT_WINDOW_SECONDS
+            return await self._read_probes(hop, required_by_playbooks(other_playbooks), other_playbooks, seconds)
 
-        return await asyncio.gather(*map(ask, hops))
+        return await asyncio.gather(*map(run_on_hop, hops))
 
     def _list_other_playbooks(self, role: Role) -> Sequence[Playbook]:
         return [
@@ -246,34 +257,38 @@ class HopInspector:
         ]
 
     async def _read_probes(
-        self, hop: InspectedHop, names: Sequence[str], others: Sequence[Playbook] = (), window: float = SHORT_WINDOW
+        self,
+        hop: InspectedHop,
+        names: Sequence[str],
+        other_playbooks: Sequence[Playbook] = (),
+        window: float = SHORT_WINDOW_SECONDS,
     ) -> InspectedHop:
         if not names or isinstance(hop.visit, HostFailure) or isinstance(hop.step.route, Unknown):
             return hop
         key = hop.namespace, hop.step.flow, tuple(names)
         visit = self.samples.get(key) or await self._visit(*key, window)
         if isinstance(visit, Snapshot):
-            if window == FULL_WINDOW:
+            if window == FULL_WINDOW_SECONDS:
                 self.samples[key] = visit
             visit = replace(visit, outcomes={**hop.visit.outcomes, **visit.outcomes})
-        return self._diagnose(hop.step, visit, others)
+        return self._diagnose(hop.step, visit, other_playbooks)
 
     async def _visit(
-        self, namespace: NamespaceRef, flow: Flow, names: Sequence[str], window: float = SHORT_WINDOW
+        self, namespace: NamespaceRef, flow: Flow, names: Sequence[str], window: float = SHORT_WINDOW_SECONDS
     ) -> VisitResult:
         probes = self.observer.probes
-        asked = {name: ask_about(probes[name], flow) for name in names if name.startswith("flow_")}
-        observer = replace(self.observer, window=window, probes={**probes, **asked})
-        visit = await observer.look(self.hosts[namespace.host], names)
+        flow_probes = {name: bind_flow(probes[name], flow) for name in names if name.startswith("flow_")}
+        observer = replace(self.observer, window=window, probes={**probes, **flow_probes})
+        visit = await observer.visit(self.hosts[namespace.host], names)
         if isinstance(visit, HostFailure):
             self.failures[namespace.host] = visit
         return visit
 
-    def _diagnose(self, step: RouteStep, visit: VisitResult, others: Sequence[Playbook] = ()) -> InspectedHop:
-        own = [playbook for playbook in self.playbooks.values() if playbook.name == PLAYBOOK]
+    def _diagnose(self, step: RouteStep, visit: VisitResult, other_playbooks: Sequence[Playbook] = ()) -> InspectedHop:
+        path_playbooks = [playbook for playbook in self.playbooks.values() if playbook.name == PLAYBOOK]
         route, engines = read_facts(visit, "flow_route"), self.engines.get(step.namespace.host)
         if engines and isinstance(visit, Snapshot) and isinstance(route, FlowRouteFacts):
             route = add_engine_state(route, engines, step.namespace)
             visit = replace(visit, outcomes={**visit.outcomes, "flow_route": (route,)})
-        report = diagnose_host(self.hosts[step.namespace.host], visit, [*own, *others], {})
+        report = diagnose_host(self.hosts[step.namespace.host], visit, [*path_playbooks, *other_playbooks], {})
         return InspectedHop(step, visit, summarize_hop(step, visit, report))

@@ -9,12 +9,12 @@ from bot.engine.path.owners import AddressOwners, NamespaceRef
 from bot.probes.flow_config import ConfiguredLink, ConfiguredRoute, ConfiguredRule, FlowConfigFacts
 
 _MAIN_RULE = ConfiguredRule(text="", table="main")
-_GUEST_PORTS = ("veth", "cali", "lxc", "eni", "tap", "vnet")
+_GUEST_INTERFACE_PREFIXES = ("veth", "cali", "lxc", "eni", "tap", "vnet")
 """How the names of interfaces begin that lead to a container or virtual machine."""
 
 
 @dataclass(frozen=True, slots=True)
-class Attachment:
+class InterfaceAddress:
     """One address of one interface."""
 
     namespace: NamespaceRef
@@ -29,7 +29,7 @@ class Attachment:
     def has_subnet(self) -> bool:
         return self.address.network.num_addresses > 1
 
-    def covers(self, address: str) -> bool:
+    def is_in_subnet(self, address: str) -> bool:
         return parse_address(address) in self.address.network
 
 
@@ -42,40 +42,45 @@ class Layout:
     owners: AddressOwners
 
     @cached_property
-    def attachments(self) -> Sequence[Attachment]:
+    def attachments(self) -> Sequence[InterfaceAddress]:
         return [
-            Attachment(namespace, link, ip_interface(address))
+            InterfaceAddress(namespace, link, ip_interface(address))
             for namespace, config in self.configs.items()
             for link in config.links
             for address in link.addresses
         ]
 
-    def list_attachments(self, namespace: NamespaceRef) -> Sequence[Attachment]:
-        return [one for one in self.attachments if one.namespace == namespace]
+    def list_attachments(self, namespace: NamespaceRef) -> Sequence[InterfaceAddress]:
+        return [attachment for attachment in self.attachments if attachment.namespace == namespace]
 
-    def find_attachment(self, namespace: NamespaceRef, interface: str, neighbor: str) -> Attachment | None:
+    def find_attachment(self, namespace: NamespaceRef, interface: str, neighbor: str) -> InterfaceAddress | None:
         """The address from which a namespace talks to a neighbor on an interface."""
-        own = [one for one in self.list_attachments(namespace) if one.link.name == interface]
-        return min(own, key=lambda one: not one.covers(neighbor), default=None)
+        candidates = [
+            attachment for attachment in self.list_attachments(namespace) if attachment.link.name == interface
+        ]
+        return min(candidates, key=lambda attachment: not attachment.is_in_subnet(neighbor), default=None)
 
-    def find_owner(self, address: str, near: NamespaceRef) -> Attachment | None:
+    def find_owner(self, address: str, near: NamespaceRef) -> InterfaceAddress | None:
         """The owner of an address. Every host can have the same container network, so that of `near` is preferred."""
-        found = [one for one in self.attachments if one.ip == address]
-        local = [one for one in found if one.namespace.host == near.host]
-        return next(iter(local), found[0] if len(found) == 1 else None)
+        candidates = [attachment for attachment in self.attachments if attachment.ip == address]
+        local = [candidate for candidate in candidates if candidate.namespace.host == near.host]
+        return next(iter(local), candidates[0] if len(candidates) == 1 else None)
 
     def is_owned(self, address: str) -> bool:
-        return address in self.owners.spots or any(one.ip == address for one in self.attachments)
+        return address in self.owners.by_address or any(attachment.ip == address for attachment in self.attachments)
 
-    def list_peers(self, own: Attachment) -> Sequence[Attachment]:
+    def list_peers(self, attachment: InterfaceAddress) -> Sequence[InterfaceAddress]:
         """The addresses of other namespaces whose subnet includes this one, so that they are probably on its link."""
         return [
             other
             for other in self.attachments
-            if other.namespace != own.namespace
-            and other.ip != own.ip
-            and other.covers(own.ip)
-            and (other.namespace.host == own.namespace.host or not (other.namespace.pid or own.namespace.pid))
+            if other.namespace != attachment.namespace
+            and other.ip != attachment.ip
+            and other.is_in_subnet(attachment.ip)
+            and (
+                other.namespace.host == attachment.namespace.host
+                or not (other.namespace.pid or attachment.namespace.pid)
+            )
         ]
 
     def list_gateway_users(self, gateway: str, near: NamespaceRef) -> Sequence[NamespaceRef]:
@@ -87,7 +92,7 @@ class Layout:
             and any(gateway in route.gateways for route in config.routes)
         ]
 
-    def find_trace(self, namespace: NamespaceRef, address: str) -> str:
+    def find_address_evidence(self, namespace: NamespaceRef, address: str) -> str:
         """What shows that a namespace is meant to have an address; "" if nothing does."""
         config = self.configs[namespace]
         if not namespace.pid and self.inventory.get(namespace.host) == address:
@@ -101,7 +106,7 @@ def parse_address(text: str) -> IPv4Address | IPv6Address:
     return ip_address(text.partition("%")[0])
 
 
-def look_up(config: FlowConfigFacts, target: str, source: str = "") -> ConfiguredRoute | ConfiguredRule | None:
+def match_route(config: FlowConfigFacts, target: str, source: str = "") -> ConfiguredRoute | ConfiguredRule | None:
     """The route for an unmarked packet, or the rule that discards it. This explains a refusal by the kernel."""
     for rule in list_matching_rules(config, target, source):
         if rule.action:
@@ -114,46 +119,48 @@ def look_up(config: FlowConfigFacts, target: str, source: str = "") -> Configure
 
 def find_specific_route(config: FlowConfigFacts, target: str, source: str = "") -> ConfiguredRoute | None:
     """The route that delivers an unmarked packet, unless it is a default route."""
-    found = look_up(config, target, source)
-    if isinstance(found, ConfiguredRoute) and found.kind == "unicast" and measure_prefix(found.network):
-        return found
+    route = match_route(config, target, source)
+    if isinstance(route, ConfiguredRoute) and route.kind == "unicast" and prefix_length(route.network):
+        return route
     return None
 
 
 def list_matching_rules(config: FlowConfigFacts, target: str, source: str) -> Iterator[ConfiguredRule]:
     for rule in config.rules or (_MAIN_RULE,):
-        if not rule.conditional and _selects(rule.destination, target) and _selects(rule.source, source):
+        if not rule.conditional and _prefix_matches(rule.destination, target) and _prefix_matches(rule.source, source):
             yield rule
 
 
 def find_best_route(config: FlowConfigFacts, table: str, target: str) -> ConfiguredRoute | None:
-    routes = (route for route in config.routes if route.table == table and _selects(route.network, target))
-    return min(routes, key=lambda route: (-measure_prefix(route.network), route.metric), default=None)
+    routes = (route for route in config.routes if route.table == table and _prefix_matches(route.network, target))
+    return min(routes, key=lambda route: (-prefix_length(route.network), route.metric), default=None)
 
 
-def measure_prefix(network: str) -> int:
+def prefix_length(network: str) -> int:
     return int(network.partition("/")[2])
 
 
-def list_bare_links(config: FlowConfigFacts) -> Sequence[ConfiguredLink]:
+def list_unaddressed_links(config: FlowConfigFacts) -> Sequence[ConfiguredLink]:
     """The interfaces that are in service, but have no address and carry no other interface."""
-    carrying = {link.parent for link in config.links if not link.tunnel_remote}
+    parents = {link.parent for link in config.links if not link.tunnel_remote}
     is_container = not any(link.kind != "veth" and link.name != "lo" for link in config.links)
     return [
         link
         for link in config.links
         if link.carrier
         and link.mac
-        and not (link.addresses or link.master or link.name in carrying)
+        and not (link.addresses or link.master or link.name in parents)
         and link.kind not in ("dummy", "tun")
-        and (is_container or not link.name.startswith(_GUEST_PORTS))
+        and (is_container or not link.name.startswith(_GUEST_INTERFACE_PREFIXES))
     ]
 
 
 def list_uplinks(config: FlowConfigFacts, bridge: str) -> Sequence[ConfiguredLink]:
     """The ports of a bridge that lead to other hosts."""
-    return [link for link in config.links if link.master == bridge and not link.name.startswith(_GUEST_PORTS)]
+    return [
+        link for link in config.links if link.master == bridge and not link.name.startswith(_GUEST_INTERFACE_PREFIXES)
+    ]
 
 
-def _selects(prefix: str, address: str) -> bool:
+def _prefix_matches(prefix: str, address: str) -> bool:
     return not prefix or (bool(address) and parse_address(address) in ip_network(prefix))

@@ -38,11 +38,11 @@ class Leg:
     source: str = ""
     ingress: str = ""
     """The interface on which the packets arrive; empty if they start here."""
-    opposite: Arrival | None = None
+    reverse_arrival: Arrival | None = None
     """How packets from the target arrive, if that is known."""
-    astray: bool = False
+    is_misrouted: bool = False
     """Whether the packets do not reach the target from here, or only through hosts outside the inventory."""
-    routers: int = 0
+    min_routers: int = 0
     """If the packets start here: how many routers they pass, at least."""
     is_endpoint: bool = False
     """Whether this is the client or the server of a TCP connection."""
@@ -64,7 +64,7 @@ class Leg:
 
 
 @dataclass(slots=True)
-class Survey:
+class RoutingSurvey:
     """What a connection depends on."""
 
     legs: list[Leg] = field(default_factory=list)
@@ -78,7 +78,7 @@ class Survey:
 
 
 @dataclass(frozen=True, slots=True)
-class _Stop:
+class _RoutedStep:
     """A step whose route is known. `target` is the destination after its DNAT."""
 
     step: RouteStep
@@ -87,12 +87,12 @@ class _Stop:
     arrival: Arrival | None
 
 
-async def survey_path(inspector: HopInspector, search: OwnerSearch, hops: Sequence[InspectedHop]) -> Survey:
+async def survey_path(inspector: HopInspector, search: OwnerSearch, hops: Sequence[InspectedHop]) -> RoutingSurvey:
     """Look up the routes that the hops do not show."""
     surveyor = _Surveyor(inspector, search)
     steps = [replace(hop.step, route=hop.facts("flow_route", FlowRouteFacts) or hop.step.route) for hop in hops]
-    stops = _list_stops(steps, [_find_backend(hop) for hop in hops])
-    await asyncio.gather(surveyor.add_requests(stops), surveyor.add_replies(stops))
+    routed = _list_routed_steps(steps, [_find_backend(hop) for hop in hops])
+    await asyncio.gather(surveyor.add_requests(routed), surveyor.add_replies(routed))
     tunnels = {(leg.namespace, leg.route.tunnel_remote): leg for leg in surveyor.survey.legs if leg.route.tunnel_remote}
     await asyncio.gather(*map(surveyor.add_tunnel, list(tunnels.values())[:MAX_TUNNELS]))
     return surveyor.survey
@@ -102,59 +102,65 @@ async def survey_path(inspector: HopInspector, search: OwnerSearch, hops: Sequen
 class _Surveyor:
     inspector: HopInspector
     search: OwnerSearch
-    survey: Survey = field(default_factory=Survey)
+    survey: RoutingSurvey = field(default_factory=RoutingSurvey)
 
-    async def add_requests(self, stops: Sequence[_Stop]) -> None:
-        end = _find_dead_end(stops)
-        reverse = await self._walk_back(stops[end]) if end is not None else ()
-        self._add(stops, reverse)
-        self.survey.reverse_legs += _list_legs(reverse, stops)
+    async def add_requests(self, routed: Sequence[_RoutedStep]) -> None:
+        dead_end = _find_dead_end(routed)
+        reverse = await self._trace_reverse(routed[dead_end]) if dead_end is not None else ()
+        self._add(routed, reverse)
+        self.survey.reverse_legs += _list_legs(reverse, routed)
         self.survey.addresses += _list_addresses(reverse)
         # A router that the requests should pass may be why they never get there, if it no longer announces its subnet.
-        reached = {stop.step.namespace for stop in stops}
-        for stop in reverse:
-            if stop.step.namespace not in reached and stop.facts.back and _replies_elsewhere(stop):
-                leg = Leg(stop.step.namespace, stop.step.source, stop.facts.back, stop.target, opposite=stop.arrival)
-                self.survey.legs.append(replace(leg, astray=True))
+        reached = {node.step.namespace for node in routed}
+        for node in reverse:
+            if node.step.namespace not in reached and node.facts.back and _replies_elsewhere(node):
+                leg = Leg(
+                    node.step.namespace, node.step.source, node.facts.back, node.target, reverse_arrival=node.arrival
+                )
+                self.survey.legs.append(replace(leg, is_misrouted=True))
 
-    async def add_replies(self, stops: Sequence[_Stop]) -> None:
-        for stop in stops:
-            source, forth = stop.step.flow.source, stop.facts.forth
-            if source and (stop.facts.back or forth.outcome == "refused"):
-                leg = Leg(stop.step.namespace, source, stop.facts.back or REFUSED, stop.target, opposite=stop.arrival)
+    async def add_replies(self, routed: Sequence[_RoutedStep]) -> None:
+        for node in routed:
+            source, forth = node.step.flow.source, node.facts.forth
+            if source and (node.facts.back or forth.outcome == "refused"):
+                leg = Leg(
+                    node.step.namespace, source, node.facts.back or REFUSED, node.target, reverse_arrival=node.arrival
+                )
                 if forth.outcome == "local":
-                    leg = replace(leg, routers=len(stops) - 2, is_endpoint=stop.step.flow.protocol == "tcp")
+                    leg = replace(leg, min_routers=len(routed) - 2, is_endpoint=node.step.flow.protocol == "tcp")
                 self.survey.legs.append(replace(leg, ingress=forth.interface if forth.outcome == "sent" else ""))
-        turning = next((stop for stop in reversed(stops) if _replies_elsewhere(stop)), None)
-        turning = turning or _find_container_behind_tunnel(stops)
-        if turning is None or turning.facts.back is None:
+        divergent = next((node for node in reversed(routed) if _replies_elsewhere(node)), None)
+        divergent = divergent or _find_container_behind_tunnel(routed)
+        if divergent is None or divergent.facts.back is None:
             return
-        further = await find_return_path(self.inspector.look_up_route_cached, self.search.find, turning.step)
-        replies = Flow(turning.step.flow.source, source=turning.target, pid=turning.step.namespace.pid)
-        route = turning.facts.model_copy(update={"forth": turning.facts.back, "card": ""})
-        self._add(_list_stops([replace(turning.step, flow=replies, route=route), *further]), stops)
+        return_steps = await find_return_path(self.inspector.look_up_route_cached, self.search.find, divergent.step)
+        replies = Flow(divergent.step.flow.source, source=divergent.target, pid=divergent.step.namespace.pid)
+        route = divergent.facts.model_copy(update={"forth": divergent.facts.back, "card": ""})
+        self._add(_list_routed_steps([replace(divergent.step, flow=replies, route=route), *return_steps]), routed)
 
     async def add_tunnel(self, leg: Leg) -> None:
         outer = Flow(leg.route.tunnel_remote, leg.route.tunnel_port, "udp", pid=leg.namespace.pid)
         path = await find_path(self.inspector.look_up_route_cached, self.search.find, leg.namespace, outer)
-        stops = _list_stops(path.steps)
-        await self.add_requests(stops)
-        for stop in stops[1:]:  # rp_filter needs a route to the source, although a tunnel has no replies
-            if stop.facts.forth.outcome == "refused":
-                self.survey.legs.append(Leg(stop.step.namespace, stop.step.source, REFUSED, opposite=stop.arrival))
+        routed = _list_routed_steps(path.steps)
+        await self.add_requests(routed)
+        for node in routed[1:]:  # rp_filter needs a route to the source, although a tunnel has no replies
+            if node.facts.forth.outcome == "refused":
+                self.survey.legs.append(
+                    Leg(node.step.namespace, node.step.source, REFUSED, reverse_arrival=node.arrival)
+                )
 
-    def _add(self, stops: Sequence[_Stop], opposite: Sequence[_Stop]) -> None:
-        self.survey.legs += _list_legs(stops, opposite)
-        self.survey.addresses += _list_addresses(stops)
+    def _add(self, routed: Sequence[_RoutedStep], reverse: Sequence[_RoutedStep]) -> None:
+        self.survey.legs += _list_legs(routed, reverse)
+        self.survey.addresses += _list_addresses(routed)
 
-    async def _walk_back(self, end: _Stop) -> Sequence[_Stop]:
+    async def _trace_reverse(self, dead_end: _RoutedStep) -> Sequence[_RoutedStep]:
         """The path from the owner of the destination to the source, which shows where the requests should go."""
-        owner = await self.search.find(end.target, "", end.step.namespace)
-        if owner is None or not end.step.source:
+        owner = await self.search.find(dead_end.target, "", dead_end.step.namespace)
+        if owner is None or not dead_end.step.source:
             return ()
-        flow = Flow(end.step.source, pid=owner[0].pid)
+        flow = Flow(dead_end.step.source, pid=owner[0].pid)
         path = await find_path(self.inspector.look_up_route_cached, self.search.find, owner[0], flow)
-        return _list_stops(path.steps)
+        return _list_routed_steps(path.steps)
 
 
 def _find_backend(hop: InspectedHop) -> str:
@@ -162,62 +168,62 @@ def _find_backend(hop: InspectedHop) -> str:
     return next(iter(attempts.compared.backends), "") if attempts else ""
 
 
-def _list_stops(steps: Sequence[RouteStep], backends: Sequence[str] = ()) -> Sequence[_Stop]:
-    stops: list[_Stop] = []
+def _list_routed_steps(steps: Sequence[RouteStep], backends: Sequence[str] = ()) -> Sequence[_RoutedStep]:
+    routed: list[_RoutedStep] = []
     for step, backend in zip(steps, backends or [""] * len(steps), strict=True):
         if not isinstance(step.route, FlowRouteFacts) or not step.route.addresses:
             continue
-        senders = [stop for stop in stops if step.flow.via and stop.facts.forth.next_hop == step.flow.via]
+        senders = [node for node in routed if step.flow.via and node.facts.forth.next_hop == step.flow.via]
         arrival = None
         if senders:
             arrival = Arrival(step.route.card, senders[-1].step.namespace, senders[-1].facts.forth.interface)
-        stops.append(_Stop(step, step.route, backend or step.flow.to, arrival))
-    return stops
+        routed.append(_RoutedStep(step, step.route, backend or step.flow.to, arrival))
+    return routed
 
 
-def _find_dead_end(stops: Sequence[_Stop]) -> int | None:
+def _find_dead_end(routed: Sequence[_RoutedStep]) -> int | None:
     """The index of the last stop that the packets are known to reach, unless that is their destination."""
-    for index, stop in enumerate(stops):
-        if stop.facts.forth.outcome == "local":
+    for index, node in enumerate(routed):
+        if node.facts.forth.outcome == "local":
             return None
-        if index + 1 == len(stops) or stops[index + 1].arrival is None:
+        if index + 1 == len(routed) or routed[index + 1].arrival is None:
             return index
     return None
 
 
-def _list_legs(stops: Sequence[_Stop], opposite: Sequence[_Stop]) -> Iterator[Leg]:
-    end = _find_dead_end(stops)
-    arrivals = {stop.step.namespace: stop.arrival for stop in opposite}
-    for index, stop in enumerate(stops):
-        namespace, route = stop.step.namespace, stop.facts.forth
+def _list_legs(routed: Sequence[_RoutedStep], reverse: Sequence[_RoutedStep]) -> Iterator[Leg]:
+    dead_end = _find_dead_end(routed)
+    arrivals = {node.step.namespace: node.arrival for node in reverse}
+    for index, node in enumerate(routed):
+        namespace, route = node.step.namespace, node.facts.forth
         yield Leg(
             namespace,
-            stop.target,
+            node.target,
             route,
-            stop.step.source,
-            stop.facts.card,
+            node.step.source,
+            node.facts.card,
             arrivals.get(namespace),
-            astray=end is not None and index <= end,
-            is_endpoint=not stop.step.flow.source and stop.step.flow.protocol == "tcp" and bool(stop.step.flow.port),
-            routers=0
-            if index or stop.facts.card
-            else max(len(stops) - 2, int(route.next_hop not in ("", stop.target))),
+            is_misrouted=dead_end is not None and index <= dead_end,
+            is_endpoint=not node.step.flow.source and node.step.flow.protocol == "tcp" and bool(node.step.flow.port),
+            min_routers=0
+            if index or node.facts.card
+            else max(len(routed) - 2, int(route.next_hop not in ("", node.target))),
         )
 
 
-def _list_addresses(stops: Sequence[_Stop]) -> Iterator[tuple[NamespaceRef, str]]:
-    return ((stop.step.namespace, stop.step.flow.via) for stop in stops if stop.step.flow.via)
+def _list_addresses(routed: Sequence[_RoutedStep]) -> Iterator[tuple[NamespaceRef, str]]:
+    return ((node.step.namespace, node.step.flow.via) for node in routed if node.step.flow.via)
 
 
-def _find_container_behind_tunnel(stops: Sequence[_Stop]) -> _Stop | None:
+def _find_container_behind_tunnel(routed: Sequence[_RoutedStep]) -> _RoutedStep | None:
     """A tunnel route without a gateway, as WireGuard's, hides the container's host, which routes the replies."""
-    for sender, stop in pairwise(stops):
-        is_remote_container = stop.step.namespace.pid and stop.step.namespace.host != sender.step.namespace.host
+    for sender, node in pairwise(routed):
+        is_remote_container = node.step.namespace.pid and node.step.namespace.host != sender.step.namespace.host
         if is_remote_container and sender.facts.forth.kind in TUNNEL_KINDS:
-            return stop
+            return node
     return None
 
 
-def _replies_elsewhere(stop: _Stop) -> bool:
-    back = stop.facts.back
-    return stop.arrival is not None and back is not None and back.interface not in ("", stop.facts.card)
+def _replies_elsewhere(node: _RoutedStep) -> bool:
+    back = node.facts.back
+    return node.arrival is not None and back is not None and back.interface not in ("", node.facts.card)

@@ -5,37 +5,37 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from bot.core.text import format_first_names
 from bot.engine.path.compare import AZURE_MAC
-from bot.engine.path.layout import Attachment, Layout, list_bare_links, list_uplinks, look_up
-from bot.engine.path.legs import Leg, Survey
+from bot.engine.path.layout import InterfaceAddress, Layout, list_unaddressed_links, list_uplinks, match_route
+from bot.engine.path.legs import Leg, RoutingSurvey
 from bot.engine.path.owners import NamespaceRef
 from bot.probes.flow_config import ConfiguredLink
 from bot.probes.flow_route import Defect
 
-Located = tuple[NamespaceRef, Defect]
+LocatedDefect = tuple[NamespaceRef, Defect]
 
 
-def find_link_defects(layout: Layout, survey: Survey) -> Iterator[Located]:
+def find_link_defects(layout: Layout, survey: RoutingSurvey) -> Iterator[LocatedDefect]:
     for namespace, address in survey.addresses:
-        yield from check_arrival(layout, namespace, address)
+        yield from check_ingress_link(layout, namespace, address)
     for leg in survey.legs:
-        for check in (_check_departure, _check_own_address, _check_prefix, _check_static_entry, _check_learned_entry):
+        for check in (_check_egress_link, _check_own_address, _check_prefix, _check_static_entry, _check_learned_entry):
             yield from check(layout, leg)
-        yield from _check_bare_ingress(layout, leg, survey.legs)
+        yield from _check_unaddressed_ingress(layout, leg, survey.legs)
         if leg.is_unresolved:
             yield from _check_next_hop(layout, leg, survey)
     for leg in survey.reverse_legs:
         if leg.is_unresolved and not layout.is_owned(leg.route.next_hop):
             yield from _find_former_owner(layout, leg)
-            yield from _find_bare_router(layout, leg, survey.legs)
+            yield from _find_unaddressed_router(layout, leg, survey.legs)
 
 
 def list_names(namespaces: Iterable[NamespaceRef]) -> list[str]:
     return sorted({namespace.name for namespace in namespaces})
 
 
-def check_arrival(layout: Layout, namespace: NamespaceRef, address: str) -> Iterator[Located]:
+def check_ingress_link(layout: Layout, namespace: NamespaceRef, address: str) -> Iterator[LocatedDefect]:
     """Whether the interface that has the address can receive."""
-    holders = [one.link for one in layout.list_attachments(namespace) if one.ip == address]
+    holders = [item.link for item in layout.list_attachments(namespace) if item.ip == address]
     if not holders or any(link.carrier or link.kind == "dummy" for link in holders):
         return
     link = holders[0]
@@ -48,86 +48,88 @@ def check_arrival(layout: Layout, namespace: NamespaceRef, address: str) -> Iter
         yield namespace, Defect(kind=kind, interface=ports[0].name, actual=address, detail=link.name)
 
 
-def _check_departure(layout: Layout, leg: Leg) -> Iterator[Located]:
+def _check_egress_link(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
     """The kernel deletes the routes of an interface that is down, so only its address shows that it is needed."""
-    own = [one for one in layout.list_attachments(leg.namespace) if one.link.name != "lo"]
-    down = [one for one in own if not one.link.up]
+    local = [item for item in layout.list_attachments(leg.namespace) if item.link.name != "lo"]
+    down = [item for item in local if not item.link.up]
     if leg.route.outcome == "local" or not down:
         return
-    if len(down) < len(own):
-        is_connected = any(one.link.up and one.covers(leg.target) for one in own)
+    if len(down) < len(local):
+        is_connected = any(item.link.up and item.is_in_subnet(leg.target) for item in local)
         has_route = leg.route.outcome == "sent" and not leg.uses_default_route
-        down = [one for one in down if one.covers(leg.target) and not is_connected and not has_route]
-    for one in down[:1]:
-        yield leg.namespace, Defect(kind="link-down", target=leg.target, interface=one.link.name, actual=one.ip)
+        down = [item for item in down if item.is_in_subnet(leg.target) and not is_connected and not has_route]
+    for item in down[:1]:
+        yield leg.namespace, Defect(kind="link-down", target=leg.target, interface=item.link.name, actual=item.ip)
 
 
-def _check_own_address(layout: Layout, leg: Leg) -> Iterator[Located]:
+def _check_own_address(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
     config = layout.configs.get(leg.namespace)
     if config is None or leg.route.outcome != "refused" or layout.list_attachments(leg.namespace):
         return
-    listed = "" if leg.namespace.pid else layout.inventory.get(leg.namespace.host, "")
-    if (":" in listed) != (":" in leg.target):
+    inventory_address = "" if leg.namespace.pid else layout.inventory.get(leg.namespace.host, "")
+    if (":" in inventory_address) != (":" in leg.target):
         return  # the host is not meant to use this address family
-    for link in list_bare_links(config)[:1]:
-        if listed:
-            yield _report_lost(layout, leg.namespace, listed, layout.find_trace(leg.namespace, listed))
+    for link in list_unaddressed_links(config)[:1]:
+        if inventory_address:
+            yield _report_lost_address(
+                layout, leg.namespace, inventory_address, layout.find_address_evidence(leg.namespace, inventory_address)
+            )
         else:
             yield leg.namespace, Defect(kind="no-address", target=leg.target, interface=link.name)
 
 
-def _check_prefix(layout: Layout, leg: Leg) -> Iterator[Located]:
+def _check_prefix(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
     """Whether a prefix length that no neighbor shares puts a needed address on the wrong side of the subnet's edge."""
-    for own in layout.list_attachments(leg.namespace):
-        peers = layout.list_peers(own)
-        if not own.has_subnet or not peers or any(peer.address.network == own.address.network for peer in peers):
+    for local in layout.list_attachments(leg.namespace):
+        peers = layout.list_peers(local)
+        if not local.has_subnet or not peers or any(peer.address.network == local.address.network for peer in peers):
             continue
         [(network, _)] = Counter(peer.address.network for peer in peers).most_common(1)
         agreeing = [peer for peer in peers if peer.address.network == network]
-        if network.prefixlen > own.address.network.prefixlen:
-            stays_on_link = leg.route.interface == own.link.name and leg.route.next_hop == leg.target
-            is_cause = stays_on_link and not leg.route.mac and not agreeing[0].covers(leg.target)
+        if network.prefixlen > local.address.network.prefixlen:
+            stays_on_link = leg.route.interface == local.link.name and leg.route.next_hop == leg.target
+            is_cause = stays_on_link and not leg.route.mac and not agreeing[0].is_in_subnet(leg.target)
         else:
-            is_cause = _excludes_neighbor(layout, leg, own, agreeing)
+            is_cause = _excludes_neighbor(layout, leg, local, agreeing)
         if is_cause:
             defect = Defect(
                 kind="prefix",
                 target=leg.target,
-                interface=own.link.name,
-                actual=str(own.address),
+                interface=local.link.name,
+                actual=str(local.address),
                 expected=str(network),
                 witnesses=list_names(peer.namespace for peer in agreeing),
             )
             yield leg.namespace, defect
 
 
-def _excludes_neighbor(layout: Layout, leg: Leg, own: Attachment, peers: Sequence[Attachment]) -> bool:
-    outside = [peer for peer in peers if not own.covers(peer.ip)]
+def _excludes_neighbor(layout: Layout, leg: Leg, local: InterfaceAddress, peers: Sequence[InterfaceAddress]) -> bool:
+    outside = [peer for peer in peers if not local.is_in_subnet(peer.ip)]
     if leg.route.outcome == "refused":  # without a gateway in the subnet, the default route cannot be added
         return bool(outside) and not _has_route(layout, leg)
     # A single neighbor with a wider subnet may be the one that is wrong.
-    is_outvoted = len(peers) > 1 or peers[0].namespace in layout.list_gateway_users(own.ip, own.namespace)
-    is_detoured = leg.uses_default_route and peers[0].covers(leg.target) and not own.covers(leg.target)
-    return is_outvoted and is_detoured and leg.route.interface != own.link.name
+    is_outvoted = len(peers) > 1 or peers[0].namespace in layout.list_gateway_users(local.ip, local.namespace)
+    is_detoured = leg.uses_default_route and peers[0].is_in_subnet(leg.target) and not local.is_in_subnet(leg.target)
+    return is_outvoted and is_detoured and leg.route.interface != local.link.name
 
 
 def _has_route(layout: Layout, leg: Leg) -> bool:
-    return look_up(layout.configs[leg.namespace], leg.target, leg.source) is not None
+    return match_route(layout.configs[leg.namespace], leg.target, leg.source) is not None
 
 
-def _check_static_entry(layout: Layout, leg: Leg) -> Iterator[Located]:
+def _check_static_entry(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
     """Whether a permanent neighbor entry contradicts the owner of the address, or what other hosts have learned."""
     route = leg.route
-    known_macs = {link.mac for config in layout.configs.values() for link in config.links} | set(layout.owners.cards)
-    own = layout.find_attachment(leg.namespace, route.interface, route.next_hop) if route.next_hop else None
-    if own is None or route.neighbour != "PERMANENT" or route.mac in ("", AZURE_MAC, *known_macs):
+    known_macs = {link.mac for config in layout.configs.values() for link in config.links} | set(layout.owners.by_mac)
+    local = layout.find_attachment(leg.namespace, route.interface, route.next_hop) if route.next_hop else None
+    if local is None or route.neighbour != "PERMANENT" or route.mac in ("", AZURE_MAC, *known_macs):
         return
     if owner := layout.find_owner(route.next_hop, leg.namespace):
         learned = {owner.namespace: owner.link.mac}
     else:
         learned = {
             peer.namespace: entry.mac
-            for peer in layout.list_peers(own)
+            for peer in layout.list_peers(local)
             for entry in layout.configs[peer.namespace].neighbors
             if entry.address == route.next_hop and entry.mac and entry.state != "PERMANENT"
         }
@@ -145,13 +147,13 @@ def _check_static_entry(layout: Layout, leg: Leg) -> Iterator[Located]:
         yield leg.namespace, defect
 
 
-def _check_next_hop(layout: Layout, leg: Leg, survey: Survey) -> Iterator[Located]:
+def _check_next_hop(layout: Layout, leg: Leg, survey: RoutingSurvey) -> Iterator[LocatedDefect]:
     """Why a next hop does not reply: its interface is down, it has lost its address, or the gateway is wrong."""
     next_hop = leg.route.next_hop
     bridge = _find_container_bridge(layout, leg)
     owner = layout.find_owner(next_hop, leg.namespace)
     if owner and (bridge is None or owner.namespace.host == leg.namespace.host):
-        yield from check_arrival(layout, owner.namespace, next_hop)
+        yield from check_ingress_link(layout, owner.namespace, next_hop)
     elif bridge is None and layout.is_owned(next_hop):
         return
     elif former := list(_find_former_owner(layout, leg)):
@@ -159,7 +161,7 @@ def _check_next_hop(layout: Layout, leg: Leg, survey: Survey) -> Iterator[Locate
     elif not _is_silent(layout, leg):
         return
     elif next_hop == leg.target:
-        yield from _find_bare_container(layout, leg)
+        yield from _find_unaddressed_container(layout, leg)
     else:
         yield from _compare_gateway(layout, leg, bridge, survey)
 
@@ -180,7 +182,7 @@ def _find_container_bridge(layout: Layout, leg: Leg) -> ConfiguredLink | None:
     return next((link for link in host.links if link.name == name), None)
 
 
-def _check_learned_entry(layout: Layout, leg: Leg) -> Iterator[Located]:
+def _check_learned_entry(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
     """A neighbor entry can outlive the address, and then still shows who had it."""
     route = leg.route
     if not route.mac or layout.is_owned(route.next_hop):
@@ -193,61 +195,74 @@ def _check_learned_entry(layout: Layout, leg: Leg) -> Iterator[Located]:
         is_router = config.sysctls.get(f"ipv4/conf/{link.name}/forwarding") == "1" or ":" in route.next_hop
         learned = f"{leg.namespace.name} expects at its MAC address"
         is_server = route.next_hop == leg.target and (not is_router or not layout.list_attachments(namespace))
-        if reason := layout.find_trace(namespace, route.next_hop) or (learned if is_server else ""):
-            yield _report_lost(layout, namespace, route.next_hop, reason)
+        if reason := layout.find_address_evidence(namespace, route.next_hop) or (learned if is_server else ""):
+            yield _report_lost_address(layout, namespace, route.next_hop, reason)
 
 
-def _check_bare_ingress(layout: Layout, leg: Leg, legs: Sequence[Leg]) -> Iterator[Located]:
+def _check_unaddressed_ingress(layout: Layout, leg: Leg, legs: Sequence[Leg]) -> Iterator[LocatedDefect]:
     """A static entry still leads to an interface that has lost its address, where rp_filter then drops the packets."""
     config = layout.configs.get(leg.namespace)
     if config is None or not leg.route.reason.startswith("Invalid") or leg.route.blackhole:
         return
-    macs = {link.mac for link in list_bare_links(config) if link.name == leg.ingress}
+    macs = {link.mac for link in list_unaddressed_links(config) if link.name == leg.ingress}
     for sender in legs:
         if sender.route.mac in macs and not layout.is_owned(sender.route.next_hop):
             reason = f"{sender.namespace.name} expects at its MAC address"
-            yield _report_lost(layout, leg.namespace, sender.route.next_hop, reason, leg.ingress)
+            yield _report_lost_address(layout, leg.namespace, sender.route.next_hop, reason, leg.ingress)
 
 
-def _find_former_owner(layout: Layout, leg: Leg) -> Iterator[Located]:
+def _find_former_owner(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
     address = leg.route.next_hop
     for namespace in layout.configs:
         # A container with too short a prefix looks on its bridge for an address that another host still has.
-        has_it = any(one.ip == address for one in layout.list_attachments(namespace))
-        if namespace != leg.namespace and not has_it and (trace := layout.find_trace(namespace, address)):
-            yield _report_lost(layout, namespace, address, trace)
+        has_address = any(item.ip == address for item in layout.list_attachments(namespace))
+        if (
+            namespace != leg.namespace
+            and not has_address
+            and (evidence := layout.find_address_evidence(namespace, address))
+        ):
+            yield _report_lost_address(layout, namespace, address, evidence)
 
 
-def _find_bare_container(layout: Layout, leg: Leg) -> Iterator[Located]:
+def _find_unaddressed_container(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
     """The only container of this host that has an interface but no address."""
-    bare = [
+    unaddressed = [
         (namespace, links[0])
         for namespace, config in layout.configs.items()
         if namespace.pid and namespace.host == leg.namespace.host and not layout.list_attachments(namespace)
-        if (links := list_bare_links(config))
+        if (links := list_unaddressed_links(config))
     ]
-    if len(bare) == 1 and leg.route.kind in ("bridge", "veth") and not leg.namespace.pid:
-        [(namespace, link)] = bare
+    if len(unaddressed) == 1 and leg.route.kind in ("bridge", "veth") and not leg.namespace.pid:
+        [(namespace, link)] = unaddressed
         yield namespace, Defect(kind="no-address", interface=link.name, expected=leg.target)
 
 
-def _find_bare_router(layout: Layout, reverse: Leg, legs: Sequence[Leg]) -> Iterator[Located]:
+def _find_unaddressed_router(layout: Layout, reverse: Leg, legs: Sequence[Leg]) -> Iterator[LocatedDefect]:
     """The destination's gateway does not exist, and the requests end at or next to a router that lacks an address."""
     gateway = reverse.route.next_hop
-    ends = [leg.namespace for leg in legs if leg.astray and leg.ingress and not leg.namespace.pid]
-    beside = [peer.namespace for end in ends for own in layout.list_attachments(end) for peer in layout.list_peers(own)]
+    dead_ends = [leg.namespace for leg in legs if leg.is_misrouted and leg.ingress and not leg.namespace.pid]
+    neighbors = [
+        peer.namespace
+        for end in dead_ends
+        for local in layout.list_attachments(end)
+        for peer in layout.list_peers(local)
+    ]
     routers = [
         namespace
-        for namespace in dict.fromkeys([*ends, *beside])
+        for namespace in dict.fromkeys([*dead_ends, *neighbors])
         if (config := layout.configs.get(namespace))
-        and any(config.sysctls.get(f"ipv4/conf/{link.name}/forwarding") == "1" for link in list_bare_links(config))
-        and not any(own.covers(gateway) for own in layout.list_attachments(namespace))
+        and any(
+            config.sysctls.get(f"ipv4/conf/{link.name}/forwarding") == "1" for link in list_unaddressed_links(config)
+        )
+        and not any(local.is_in_subnet(gateway) for local in layout.list_attachments(namespace))
     ]
     if len(routers) == 1 and gateway != reverse.target and not reverse.ingress:
         yield _report_lost_gateway(layout, routers[0], gateway)
 
 
-def _compare_gateway(layout: Layout, leg: Leg, bridge: ConfiguredLink | None, survey: Survey) -> Iterator[Located]:
+def _compare_gateway(
+    layout: Layout, leg: Leg, bridge: ConfiguredLink | None, survey: RoutingSurvey
+) -> Iterator[LocatedDefect]:
     """Nobody has the gateway's address. Either the route or the router is wrong, and the other hosts show which."""
     gateway = leg.route.next_hop
     others = [user for user in layout.list_gateway_users(gateway, leg.namespace) if user != leg.namespace]
@@ -258,19 +273,19 @@ def _compare_gateway(layout: Layout, leg: Leg, bridge: ConfiguredLink | None, su
     router = None
     if bridge:
         router = layout.find_attachment(host, bridge.name, gateway)
-    elif leg.opposite and leg.opposite.interface == leg.route.interface:
-        router = layout.find_attachment(leg.opposite.sender, leg.opposite.sender_interface, gateway)
-    elif own := layout.find_attachment(leg.namespace, leg.route.interface, gateway):
+    elif leg.reverse_arrival and leg.reverse_arrival.interface == leg.route.interface:
+        router = layout.find_attachment(leg.reverse_arrival.sender, leg.reverse_arrival.sender_interface, gateway)
+    elif local := layout.find_attachment(leg.namespace, leg.route.interface, gateway):
         # Behind NAT, the replies take another path, but they still pass the router that is nearest to the target.
-        passed = {one.namespace for one in survey.reverse_legs if one.ingress and one.source == leg.target}
-        peers = [peer for peer in layout.list_peers(own) if peer.namespace in passed]
+        traversed = {item.namespace for item in survey.reverse_legs if item.ingress and item.source == leg.target}
+        peers = [peer for peer in layout.list_peers(local) if peer.namespace in traversed]
         router = peers[0] if len(peers) == 1 else None
     expected = router.ip if router else _find_common_gateway(layout, leg)
     users = layout.list_gateway_users(expected, leg.namespace)
     if others:
         if router and router.namespace not in others and not users:
             yield _report_lost_gateway(layout, router.namespace, gateway, router.link.name)
-    elif users or (router and _is_established(layout, leg, router)):
+    elif users or (router and _is_address_confirmed(layout, leg, router)):
         defect = Defect(
             kind="gateway",
             target=leg.target,
@@ -283,41 +298,43 @@ def _compare_gateway(layout: Layout, leg: Leg, bridge: ConfiguredLink | None, su
         yield leg.namespace, defect
 
 
-def _is_established(layout: Layout, leg: Leg, router: Attachment) -> bool:
+def _is_address_confirmed(layout: Layout, leg: Leg, router: InterfaceAddress) -> bool:
     """Whether something besides the router's interface refers to its address, so that this is not the mistake."""
     entries = layout.configs[leg.namespace].neighbors if leg.namespace in layout.configs else ()
     is_static = any(entry.address == router.ip and entry.state == "PERMANENT" for entry in entries)
-    return is_static or bool(layout.find_trace(router.namespace, router.ip))
+    return is_static or bool(layout.find_address_evidence(router.namespace, router.ip))
 
 
 def _find_common_gateway(layout: Layout, leg: Leg) -> str:
     """The default gateway of all neighbors on the subnet that have one there; "" if they differ."""
-    own = layout.find_attachment(leg.namespace, leg.route.interface, leg.route.next_hop)
-    if own is None or not leg.uses_default_route:
+    local = layout.find_attachment(leg.namespace, leg.route.interface, leg.route.next_hop)
+    if local is None or not leg.uses_default_route:
         return ""
     gateways = {
         gateway
-        for peer in layout.list_peers(own)
+        for peer in layout.list_peers(local)
         for route in layout.configs[peer.namespace].routes
         for gateway in route.gateways
-        if route.network.endswith("/0") and own.covers(gateway) and gateway != own.ip
+        if route.network.endswith("/0") and local.is_in_subnet(gateway) and gateway != local.ip
     }
     return gateways.pop() if len(gateways) == 1 else ""
 
 
-def _report_lost_gateway(layout: Layout, router: NamespaceRef, gateway: str, interface: str = "") -> Located:
+def _report_lost_gateway(layout: Layout, router: NamespaceRef, gateway: str, interface: str = "") -> LocatedDefect:
     users = list_names(layout.list_gateway_users(gateway, router))
     reason = f"{format_first_names(users, 3)} {'uses as its' if len(users) == 1 else 'use as their'} gateway"
-    return _report_lost(layout, router, gateway, reason, interface)
+    return _report_lost_address(layout, router, gateway, reason, interface)
 
 
-def _report_lost(layout: Layout, namespace: NamespaceRef, address: str, reason: str, interface: str = "") -> Located:
+def _report_lost_address(
+    layout: Layout, namespace: NamespaceRef, address: str, reason: str, interface: str = ""
+) -> LocatedDefect:
     """`reason` continues the words "the address, which"."""
-    instead = next((one for one in layout.list_attachments(namespace) if one.covers(address)), None)
-    bare = list_bare_links(layout.configs[namespace])
-    if instead:
-        interface = instead.link.name
-    elif len(bare) == 1:
-        interface = interface or bare[0].name
-    actual = str(instead.address) if instead else ""
+    replacement = next((item for item in layout.list_attachments(namespace) if item.is_in_subnet(address)), None)
+    unaddressed = list_unaddressed_links(layout.configs[namespace])
+    if replacement:
+        interface = replacement.link.name
+    elif len(unaddressed) == 1:
+        interface = interface or unaddressed[0].name
+    actual = str(replacement.address) if replacement else ""
     return namespace, Defect(kind="address", interface=interface, actual=actual, expected=address, detail=reason)

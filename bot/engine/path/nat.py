@@ -11,7 +11,7 @@ from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.compare import add_comparison, is_listening
 from bot.engine.path.hops import Attempts, InspectedHop
 from bot.engine.path.inspector import HopInspector
-from bot.engine.path.link_defects import Located
+from bot.engine.path.link_defects import LocatedDefect
 from bot.engine.path.network_path import (
     MAX_BACKENDS,
     NatEndpoint,
@@ -34,9 +34,9 @@ async def follow_translations(
     while index < len(hops) < MAX_INSPECTED_HOPS:  # behind one translation there may be another
         hop = hops[index]
         if endpoints := find_translations(hop):
-            before = [one.step for one in hops[: index + 1]]
-            translated = await follow_nat(inspector.look_up_route_cached, search.find, before, endpoints)
-            path = replace(translated, ends=[*path.ends, *translated.ends])
+            upstream = [hop.step for hop in hops[: index + 1]]
+            translated = await follow_nat(inspector.look_up_route_cached, search.find, upstream, endpoints)
+            path = replace(translated, endpoints=[*path.endpoints, *translated.endpoints])
             downstream = [inspector.build_hop(step, attempts) for step in path.steps[index + 1 :]]
             downstream = await inspector.inspect(downstream)
             hops = [*hops[:index], await _reroute(inspector, hop, endpoints), *downstream]
@@ -55,32 +55,43 @@ def find_translations(hop: InspectedHop) -> Sequence[NatEndpoint]:
     source = hop.step.source
     if state is None or hop.step.role is Role.DIRECTOR:
         return ()
-    tracked = sorted((one for one in state.tracked if one.source == source), key=lambda one: one.answered)
+    tracked = sorted((flow for flow in state.tracked if flow.source == source), key=lambda flow: flow.answered)
     if flow.protocol == "tcp" and rules and rules.verdict == "accept" and not rules.backends:
         # a connection that a deleted DNAT rule once translated says nothing about new ones
-        tracked = [one for one in tracked if not one.answered or (one.server, one.server_port) == (flow.to, flow.port)]
+        tracked = [
+            tracked_flow
+            for tracked_flow in tracked
+            if not tracked_flow.answered or (tracked_flow.server, tracked_flow.server_port) == (flow.to, flow.port)
+        ]
     if rules and rules.verdict == "accept" and rules.source_nat == "":
         # these were masqueraded while another route or rule applied
-        tracked = [one for one in tracked if one.client == source]
+        tracked = [flow for flow in tracked if flow.client == source]
     endpoints = {
-        (one.server, one.server_port): NatEndpoint(one.client, one.server, one.server_port) for one in reversed(tracked)
+        (flow.server, flow.server_port): NatEndpoint(flow.client, flow.server, flow.server_port)
+        for flow in reversed(tracked)
     }
     for endpoint in list_backends(hop.step, rules):
         endpoints.setdefault((endpoint.server, endpoint.port), endpoint)
-    failing = {(one.server, one.server_port) for one in tracked if not one.answered}
-    found = [endpoints[key] for key in sorted(endpoints, key=lambda key: key not in failing)]
+    failing = {(flow.server, flow.server_port) for flow in tracked if not flow.answered}
+    ordered = [endpoints[key] for key in sorted(endpoints, key=lambda key: key not in failing)]
     untranslated = NatEndpoint(source, flow.to, flow.port)
-    if all(endpoint == untranslated for endpoint in found):
+    if all(endpoint == untranslated for endpoint in ordered):
         return ()
-    return found
+    return ordered
 
 
 def list_backends(step: RouteStep, rules: FlowFilterFacts | None) -> Sequence[NatEndpoint]:
     backends = rules.backends if rules else ()
-    return [NatEndpoint(step.source, one.address, one.port) for one in backends if one.address and one.port]
+    return [
+        NatEndpoint(step.source, backend.address, backend.port)
+        for backend in backends
+        if backend.address and backend.port
+    ]
 
 
-async def find_closed_backend(inspector: HopInspector, search: OwnerSearch, server: InspectedHop) -> list[Located]:
+async def find_closed_backend(
+    inspector: HopInspector, search: OwnerSearch, server: InspectedHop
+) -> list[LocatedDefect]:
     """Why a listener closes connections, if a DNAT rule for its port leads to a port where nothing is listening.
 
     Container engines publish a port with such a rule, and run a proxy for the clients that the rule does not cover.
@@ -93,12 +104,14 @@ async def find_closed_backend(inspector: HopInspector, search: OwnerSearch, serv
     address = address.strip("[]")
     if not is_address(address) or not port.isdecimal():
         return []
-    await search.ask([search.hosts[server.namespace.host]])
-    containers = [one for one in search.owners.spots.get(address, ()) if one.host == server.namespace.host and one.pid]
+    await search.query_hosts([search.hosts[server.namespace.host]])
+    containers = [
+        ref for ref in search.owners.by_address.get(address, ()) if ref.host == server.namespace.host and ref.pid
+    ]
     if len(containers) != 1:
         return []
     step = replace(server.step, flow=Flow(address, int(port), server.step.flow.protocol))
-    if is_listening(await inspector.inspect_instead(step, containers[0])) is not False:
+    if is_listening(await inspector.inspect_at(step, containers[0])) is not False:
         return []
     defect = Defect(kind="backend-closed", target=rules.near_miss.target, actual=port, witnesses=[containers[0].name])
     return [(server.namespace, defect)]
@@ -108,13 +121,13 @@ async def _reroute(inspector: HopInspector, hop: InspectedHop, endpoints: Sequen
     """Judge a host that translates the destination by its route to the new one, which the packets take."""
     flow = hop.step.flow
     route = hop.facts("flow_route", FlowRouteFacts)
-    moved = [
+    translated = [
         endpoint for endpoint in endpoints[:MAX_BACKENDS] if (endpoint.server, endpoint.port) != (flow.to, flow.port)
     ]
-    if route is None or not moved:
+    if route is None or not translated:
         return hop
-    hop = add_comparison(inspector, hop, backends=list(dict.fromkeys(endpoint.server for endpoint in moved)))
-    new_route = await inspector.look_up_route(hop.namespace, replace(flow, to=moved[0].server, name="", known=""))
+    hop = add_comparison(inspector, hop, backends=list(dict.fromkeys(endpoint.server for endpoint in translated)))
+    new_route = await inspector.look_up_route(hop.namespace, replace(flow, to=translated[0].server, name="", known=""))
     if isinstance(new_route, Unknown):
         return hop
     rerouted = route.model_copy(update={"forth": new_route.forth, "back": new_route.back})

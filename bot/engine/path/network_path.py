@@ -22,19 +22,19 @@ FindOwner = Callable[[str, str, NamespaceRef], Awaitable[tuple[NamespaceRef, str
 class RouteStep:
     """One host on the path, and the connection as it sees it."""
 
-    spot: NamespaceRef
+    namespace_ref: NamespaceRef
     flow: Flow
     role: Role
     route: FlowRouteFacts | Unknown
-    stray: bool = False
+    is_misdelivered: bool = False
     """Whether the host neither has the destination address nor is a router for it. It may still translate it."""
     may_translate: bool = False
     """Whether an eBPF program may change the destination here, so that its routes and rules need not apply."""
 
     @property
     def namespace(self) -> NamespaceRef:
-        """`spot` is the released name."""
-        return self.spot
+        """`namespace_ref` is the released name."""
+        return self.namespace_ref
 
     @property
     def is_destination(self) -> bool:
@@ -44,8 +44,8 @@ class RouteStep:
     @property
     def source(self) -> str:
         """The connection's source address here."""
-        chosen = self.route.forth.source if isinstance(self.route, FlowRouteFacts) else ""
-        return self.flow.source or chosen or self.flow.local
+        route_source = self.route.forth.source if isinstance(self.route, FlowRouteFacts) else ""
+        return self.flow.source or route_source or self.flow.local
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,19 +64,19 @@ class NatEndpoint:
 class NetworkPath:
     """The hosts on the path. `gaps` says where it leaves the inventory, or why the rest is unknown.
 
-    `ends` are its addresses after NAT.
+    `endpoints` are its addresses after NAT.
     """
 
     steps: Sequence[RouteStep]
     gaps: Sequence[str] = ()
-    ends: Sequence[NatEndpoint] = ()
+    endpoints: Sequence[NatEndpoint] = ()
 
 
-async def find_path(ask: LookUpRoute, find_owner: FindOwner, begin: NamespaceRef, flow: Flow) -> NetworkPath:
+async def find_path(look_up_route: LookUpRoute, find_owner: FindOwner, start: NamespaceRef, flow: Flow) -> NetworkPath:
     """Follow the connection from where it begins, through translations and virtual services, to its servers."""
-    route = await ask(begin, flow)
+    route = await look_up_route(start, flow)
     if isinstance(route, Unknown) or not route.addresses:
-        return NetworkPath([RouteStep(begin, flow, Role.CLIENT, route)])
+        return NetworkPath([RouteStep(start, flow, Role.CLIENT, route)])
     if not flow.source:
         role = Role.CLIENT
     elif route.forth.outcome == "local":
@@ -84,32 +84,34 @@ async def find_path(ask: LookUpRoute, find_owner: FindOwner, begin: NamespaceRef
     else:
         role = Role.ROUTER
     # Only the client resolves the name. On the server it may lead elsewhere, such as to Debian's 127.0.1.1.
-    first = RouteStep(begin, replace(flow, to=route.to, name=route.name), role, route)
-    return await _follow(ask, find_owner, [first], replace(first.flow, source=first.source, name="", local=""))
+    first = RouteStep(start, replace(flow, to=route.to, name=route.name), role, route)
+    return await _follow(
+        look_up_route, find_owner, [first], replace(first.flow, source=first.source, name="", local="")
+    )
 
 
 async def follow_nat(
-    ask: LookUpRoute, find_owner: FindOwner, steps: Sequence[RouteStep], endpoints: Sequence[NatEndpoint]
+    look_up_route: LookUpRoute, find_owner: FindOwner, steps: Sequence[RouteStep], endpoints: Sequence[NatEndpoint]
 ) -> NetworkPath:
     """Follow a connection on from the last of these hosts, which translates it or spreads it over servers."""
-    here = steps[-1]
+    current = steps[-1]
     downstream: list[RouteStep] = []
     gaps: list[str] = []
     for endpoint in endpoints[:MAX_BACKENDS]:
-        translated = endpoint.translate(here.flow)
-        begin = replace(here, flow=translated, route=await ask(here.namespace, translated))
+        translated = endpoint.translate(current.flow)
+        start = replace(current, flow=translated, route=await look_up_route(current.namespace, translated))
         outgoing = replace(translated, source=endpoint.source, local="")
-        path = await _follow(ask, find_owner, [*steps[:-1], begin], outgoing)
-        further = path.steps[len(steps) :]
-        if not further and _is_local(begin) and translated != here.flow:  # redirected to a server on this host
-            further = [replace(begin, role=Role.SERVER)]
-        downstream += [step for step in further if not any(_is_same(step, one) for one in downstream)]
+        path = await _follow(look_up_route, find_owner, [*steps[:-1], start], outgoing)
+        new_steps = path.steps[len(steps) :]
+        if not new_steps and _is_local(start) and translated != current.flow:  # redirected to a server on this host
+            new_steps = [replace(start, role=Role.SERVER)]
+        downstream += [step for step in new_steps if not any(_is_same(step, route_step) for route_step in downstream)]
         gaps += path.gaps
-    if (left := len(endpoints) - MAX_BACKENDS) > 0:
-        gaps.append(f"{left} more real servers of {here.flow.to}:{here.flow.port} were not checked")
-    if downstream and here.role is Role.SERVER:
-        here = replace(here, role=Role.DIRECTOR)
-    return NetworkPath([*steps[:-1], here, *downstream], gaps, endpoints)
+    if (skipped := len(endpoints) - MAX_BACKENDS) > 0:
+        gaps.append(f"{skipped} more real servers of {current.flow.to}:{current.flow.port} were not checked")
+    if downstream and current.role is Role.SERVER:
+        current = replace(current, role=Role.DIRECTOR)
+    return NetworkPath([*steps[:-1], current, *downstream], gaps, endpoints)
 
 
 def _is_local(step: RouteStep) -> bool:
@@ -121,36 +123,38 @@ def _is_same(step: RouteStep, other: RouteStep) -> bool:
     return step.namespace == other.namespace and (step.role is not Role.SERVER or step.flow.port == other.flow.port)
 
 
-async def find_return_path(ask: LookUpRoute, find_owner: FindOwner, end: RouteStep) -> Sequence[RouteStep]:
+async def find_return_path(
+    look_up_route: LookUpRoute, find_owner: FindOwner, last_step: RouteStep
+) -> Sequence[RouteStep]:
     """The path of the replies, which may use other hosts or interfaces."""
-    route = end.route
-    source = end.flow.source
+    route = last_step.route
+    source = last_step.flow.source
     if isinstance(route, Unknown) or route.back is None or route.back.outcome != "sent" or not source:
         return ()
-    replies = Flow(to=source, protocol=end.flow.protocol, source=end.flow.to, pid=end.namespace.pid)
-    begin = replace(end, flow=replies, route=route.model_copy(update={"forth": route.back}))
-    return (await _follow(ask, find_owner, [begin], replies)).steps[1:]
+    replies = Flow(to=source, protocol=last_step.flow.protocol, source=last_step.flow.to, pid=last_step.namespace.pid)
+    start = replace(last_step, flow=replies, route=route.model_copy(update={"forth": route.back}))
+    return (await _follow(look_up_route, find_owner, [start], replies)).steps[1:]
 
 
-async def _follow(ask: LookUpRoute, find_owner: FindOwner, steps: list[RouteStep], flow: Flow) -> NetworkPath:
+async def _follow(look_up_route: LookUpRoute, find_owner: FindOwner, steps: list[RouteStep], flow: Flow) -> NetworkPath:
     gaps: list[str] = []
     while len(steps) < MAX_HOPS:
-        here = steps[-1].namespace
+        current = steps[-1].namespace
         route = steps[-1].route
         if isinstance(route, Unknown) or route.forth.outcome == "refused":
             break
         if route.forth.outcome == "local":
-            rest = await _follow_real_servers(ask, find_owner, steps, flow, route)
-            return NetworkPath(rest.steps, [*gaps, *rest.gaps], rest.ends)
+            rest = await _follow_real_servers(look_up_route, find_owner, steps, flow, route)
+            return NetworkPath(rest.steps, [*gaps, *rest.gaps], rest.endpoints)
         next_hop = route.forth.next_hop
-        owner = await find_owner(next_hop, route.forth.mac, here)
+        owner = await find_owner(next_hop, route.forth.mac, current)
         visited = {step.namespace for step in steps}
         if owner is None or owner[0] in visited:
             if owner is None:
-                gap = f"{next_hop}, the next hop of {here.host}, is not in the inventory"
+                gap = f"{next_hop}, the next hop of {current.host}, is not in the inventory"
             else:
-                gap = f"{here.host} sends it back to {owner[0].host}"
-            destination = await find_owner(flow.to, "", here) if next_hop != flow.to else None
+                gap = f"{current.host} sends it back to {owner[0].host}"
+            destination = await find_owner(flow.to, "", current) if next_hop != flow.to else None
             if destination is None or destination[0] in visited:
                 gaps.append(gap)
                 break
@@ -160,14 +164,18 @@ async def _follow(ask: LookUpRoute, find_owner: FindOwner, steps: list[RouteStep
             next_hop = flow.to
         namespace, interface = owner
         flow = replace(flow, card=interface, via=next_hop, pid=namespace.pid)
-        found = await ask(namespace, flow)
-        is_server = (isinstance(found, FlowRouteFacts) and found.forth.outcome == "local") or flow.to == next_hop
-        stray = await _is_stray(ask, namespace, flow, found)
-        steps.append(RouteStep(namespace, flow, Role.SERVER if is_server else Role.ROUTER, found, stray))
+        next_route = await look_up_route(namespace, flow)
+        is_server = (
+            isinstance(next_route, FlowRouteFacts) and next_route.forth.outcome == "local"
+        ) or flow.to == next_hop
+        is_misdelivered = await _is_misdelivered(look_up_route, namespace, flow, next_route)
+        steps.append(RouteStep(namespace, flow, Role.SERVER if is_server else Role.ROUTER, next_route, is_misdelivered))
     return NetworkPath(steps, gaps)
 
 
-async def _is_stray(ask: LookUpRoute, namespace: NamespaceRef, flow: Flow, route: FlowRouteFacts | Unknown) -> bool:
+async def _is_misdelivered(
+    look_up_route: LookUpRoute, namespace: NamespaceRef, flow: Flow, route: FlowRouteFacts | Unknown
+) -> bool:
     """Whether the packets are not meant for this host, so that nothing about its forwarding can be the cause."""
     if isinstance(route, Unknown) or route.forth.outcome == "local" or route.virtual:
         return False
@@ -177,21 +185,21 @@ async def _is_stray(ask: LookUpRoute, namespace: NamespaceRef, flow: Flow, route
     if route.forwards and not addressed_as_server:
         return False
     # The kernel's refusal hides where the packets would go, so look up the route of the host's own packets.
-    own = await ask(namespace, Flow(flow.to, pid=flow.pid))
-    if isinstance(own, Unknown):
+    local_route = await look_up_route(namespace, Flow(flow.to, pid=flow.pid))
+    if isinstance(local_route, Unknown):
         return addressed_as_server
-    if own.forth.outcome == "local":
+    if local_route.forth.outcome == "local":
         return False
-    returns_to_a_gateway = own.forth.interface == route.card and own.forth.next_hop not in ("", flow.to)
+    returns_to_a_gateway = local_route.forth.interface == route.card and local_route.forth.next_hop not in ("", flow.to)
     return addressed_as_server or returns_to_a_gateway
 
 
 async def _follow_real_servers(
-    ask: LookUpRoute, find_owner: FindOwner, steps: list[RouteStep], flow: Flow, route: FlowRouteFacts
+    look_up_route: LookUpRoute, find_owner: FindOwner, steps: list[RouteStep], flow: Flow, route: FlowRouteFacts
 ) -> NetworkPath:
     """The path ends here, or at the real servers of the virtual service that lives here."""
     if not route.servers:
         return NetworkPath(steps)
     director = replace(steps[-1], role=Role.DIRECTOR)
     endpoints = [NatEndpoint(flow.source, server.address, server.port) for server in route.servers if server.weight > 0]
-    return await follow_nat(ask, find_owner, [*steps[:-1], director], endpoints)
+    return await follow_nat(look_up_route, find_owner, [*steps[:-1], director], endpoints)

@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from bot.core.text import format_first_names
-from bot.engine.path.layout import Attachment, Layout, find_specific_route, look_up
-from bot.engine.path.legs import TUNNEL_KINDS, Leg, Survey
-from bot.engine.path.link_defects import Located, list_names
+from bot.engine.path.layout import InterfaceAddress, Layout, find_specific_route, match_route
+from bot.engine.path.legs import TUNNEL_KINDS, Leg, RoutingSurvey
+from bot.engine.path.link_defects import LocatedDefect, list_names
 from bot.engine.path.owners import NamespaceRef
 from bot.probes.flow_config import ConfiguredLink, ConfiguredRoute, FdbEntry, FlowConfigFacts
 from bot.probes.flow_route import Defect
@@ -26,10 +26,12 @@ _AGENTS = {
 """The programs that maintain a node's entries, by how the names of their interfaces begin."""
 
 
-def find_tunnel_defects(layout: Layout, survey: Survey) -> Iterator[Located]:
+def find_tunnel_defects(layout: Layout, survey: RoutingSurvey) -> Iterator[LocatedDefect]:
     """The entry or setting of a VXLAN interface that keeps packets from reaching the peer."""
     # Any user can create a namespace that looks like a tunnel's peer, so a host is compared only with hosts.
-    hosts = replace(layout, configs={namespace: one for namespace, one in layout.configs.items() if not namespace.pid})
+    hosts = replace(
+        layout, configs={namespace: facts for namespace, facts in layout.configs.items() if not namespace.pid}
+    )
     for leg in survey.legs:
         trusted = layout if leg.namespace.pid else hosts
         if tunnel := _find_tunnel(trusted, leg):
@@ -37,7 +39,7 @@ def find_tunnel_defects(layout: Layout, survey: Survey) -> Iterator[Located]:
             yield from _check_settings(trusted, leg, tunnel)
 
 
-def find_node_route_defects(layout: Layout, survey: Survey) -> Iterator[Located]:
+def find_node_route_defects(layout: Layout, survey: RoutingSurvey) -> Iterator[LocatedDefect]:
     """A route to another node's containers that is missing, or that leads to an address that no host has."""
     for leg in survey.legs:
         node = _find_node(layout, leg)
@@ -45,11 +47,11 @@ def find_node_route_defects(layout: Layout, survey: Survey) -> Iterator[Located]
             continue
         config = layout.configs[leg.namespace]
         routes = _list_routes_to_node(layout, leg, node)
-        own = find_specific_route(config, leg.target, leg.source)
-        if own is None and _is_off_course(layout, leg):
+        own_route = find_specific_route(config, leg.target, leg.source)
+        if own_route is None and _is_misrouted(layout, leg):
             yield from _report_missing_route(layout, leg, node, routes)
-        elif own and leg.route.outcome == "sent" and not any(map(layout.is_owned, own.gateways)):
-            yield from _report_other_gateway(layout, leg, node, own, routes)
+        elif own_route and leg.route.outcome == "sent" and not any(map(layout.is_owned, own_route.gateways)):
+            yield from _report_other_gateway(layout, leg, node, own_route, routes)
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,11 +60,11 @@ class _Tunnel:
 
     link: ConfiguredLink
     fdb: Sequence[FdbEntry]
-    peer: Attachment
+    peer: InterfaceAddress
 
     @property
     def entry(self) -> FdbEntry | None:
-        return next((one for one in self.fdb if one.mac == self.peer.link.mac), None)
+        return next((entry for entry in self.fdb if entry.mac == self.peer.link.mac), None)
 
 
 def _find_tunnel(layout: Layout, leg: Leg) -> _Tunnel | None:
@@ -74,71 +76,71 @@ def _find_tunnel(layout: Layout, leg: Leg) -> _Tunnel | None:
     # Without a VNI, the interface takes its endpoints from routes or an eBPF program.
     if link is None or peer is None or not (link.vni and peer.link.vni):
         return None
-    return _Tunnel(link, [one for one in config.fdb if one.interface == link.name], peer)
+    return _Tunnel(link, [entry for entry in config.fdb if entry.interface == link.name], peer)
 
 
-def _check_entries(layout: Layout, leg: Leg, tunnel: _Tunnel) -> Iterator[Located]:
+def _check_entries(layout: Layout, leg: Leg, tunnel: _Tunnel) -> Iterator[LocatedDefect]:
     link, peer, entry = tunnel.link, tunnel.peer, tunnel.entry
-    floods = any(one.mac == _FLOOD_MAC for one in tunnel.fdb)
-    whose = f"({peer.namespace.name}) on {link.name}"
+    floods = any(entry.mac == _FLOOD_MAC for entry in tunnel.fdb)
+    peer_label = f"({peer.namespace.name}) on {link.name}"
     endpoint = peer.link.tunnel_local
-    others = {namespace: one for namespace, one in layout.configs.items() if namespace != leg.namespace}
+    others = {namespace: facts for namespace, facts in layout.configs.items() if namespace != leg.namespace}
     using_endpoint = [
         namespace
         for namespace, config in others.items()
-        if any(one.mac == peer.link.mac and one.remote == endpoint for one in config.fdb or ())
+        if any(entry.mac == peer.link.mac and entry.remote == endpoint for entry in config.fdb or ())
     ]
     if leg.is_unresolved and not floods:  # an ARP request has nowhere to go
-        knowing = [
+        with_entry = [
             namespace
             for namespace, config in others.items()
-            if any(one.address == peer.ip and one.mac == peer.link.mac for one in config.neighbors)
+            if any(neighbor.address == peer.ip and neighbor.mac == peer.link.mac for neighbor in config.neighbors)
         ]
-        yield _report(layout, leg, f"has no neighbor entry for {peer.ip} {whose}", knowing)
+        yield _report(layout, leg, f"has no neighbor entry for {peer.ip} {peer_label}", with_entry)
     elif leg.route.mac != peer.link.mac:
         return
     elif entry is None and not floods:
-        yield _report(layout, leg, f"has no FDB entry for {peer.link.mac} {whose}", using_endpoint)
+        yield _report(layout, leg, f"has no FDB entry for {peer.link.mac} {peer_label}", using_endpoint)
     elif entry and entry.remote and _is_wrong_endpoint(layout, leg, peer, entry.remote, using_endpoint):
-        sentence = f"has an FDB entry for {peer.link.mac} {whose} with the remote endpoint {entry.remote}"
+        sentence = f"has an FDB entry for {peer.link.mac} {peer_label} with the remote endpoint {entry.remote}"
         yield _report(layout, leg, f"{sentence} instead of {endpoint}", using_endpoint)
 
 
-def _is_wrong_endpoint(layout: Layout, leg: Leg, peer: Attachment, remote: str, users: Sequence[NamespaceRef]) -> bool:
+def _is_wrong_endpoint(
+    layout: Layout, leg: Leg, peer: InterfaceAddress, remote: str, users: Sequence[NamespaceRef]
+) -> bool:
     """`users` reach the peer at its own endpoint. Behind NAT, another address is right, so this must be ruled out."""
     endpoint = peer.link.tunnel_local
-    addresses = {one.ip for one in layout.list_attachments(peer.namespace)}
-    own = [one for one in layout.list_attachments(leg.namespace) if not one.link.vni]
+    addresses = {attachment.ip for attachment in layout.list_attachments(peer.namespace)}
+    underlay = [attachment for attachment in layout.list_attachments(leg.namespace) if not attachment.link.vni]
     if remote in addresses or endpoint not in addresses:
         return False
-    beside = {other.namespace for one in own for other in layout.list_peers(one)}
-    return any(one.covers(endpoint) for one in own) or not beside.isdisjoint(users)
+    neighbors = {other.namespace for attachment in underlay for other in layout.list_peers(attachment)}
+    return any(attachment.is_in_subnet(endpoint) for attachment in underlay) or not neighbors.isdisjoint(users)
 
 
-def _check_settings(layout: Layout, leg: Leg, tunnel: _Tunnel) -> Iterator[Located]:
+def _check_settings(layout: Layout, leg: Leg, tunnel: _Tunnel) -> Iterator[LocatedDefect]:
     """Whether both ends have the same VNI and UDP port. The other nodes show which one is wrong."""
-    if any(one.overrides for one in tunnel.fdb):
+    if any(entry.overrides for entry in tunnel.fdb):
         return
-    ends = {leg.namespace: tunnel.link, tunnel.peer.namespace: tunnel.peer.link}
-    own, peers = map(_describe_settings, ends.values())
-    if own == peers:
+    endpoints = {leg.namespace: tunnel.link, tunnel.peer.namespace: tunnel.peer.link}
+    own_settings, peer_settings = map(_describe_settings, endpoints.values())
+    if own_settings == peer_settings:
         return
     settings = {
         namespace: _describe_settings(link)
         for namespace, config in layout.configs.items()
-        if namespace not in ends and (link := _find_link(config, tunnel.link.name)) and link.vni
+        if namespace not in endpoints and (link := _find_link(config, tunnel.link.name)) and link.vni
     }
     votes = Counter(settings.values())
-    at_fault, other = reversed(ends) if votes[own] > votes[peers] else ends
-    actual, expected = _describe_settings(ends[at_fault]), _describe_settings(ends[other])
-    agreeing = list_names([other, *(namespace for namespace, one in settings.items() if one == expected)])
-    sentence = (
-        f"has {actual} on {ends[at_fault].name}, while the tunnel has {expected} on {format_first_names(agreeing, 3)}"
-    )
+    culprit, other = reversed(endpoints) if votes[own_settings] > votes[peer_settings] else endpoints
+    actual, expected = _describe_settings(endpoints[culprit]), _describe_settings(endpoints[other])
+    agreeing = list_names([other, *(namespace for namespace, item in settings.items() if item == expected)])
+    sentence = f"has {actual} on {endpoints[culprit].name}, while the tunnel has {expected} on {format_first_names(agreeing, 3)}"
     defect = Defect(
-        kind="overlay", target=leg.target, interface=ends[at_fault].name, witnesses=agreeing, detail=sentence
+        kind="overlay", target=leg.target, interface=endpoints[culprit].name, witnesses=agreeing, detail=sentence
     )
-    yield at_fault, defect.model_copy(update={"expected": _name_agent(layout.configs[at_fault])})
+    yield culprit, defect.model_copy(update={"expected": _name_agent(layout.configs[culprit])})
 
 
 def _describe_settings(link: ConfiguredLink) -> str:
@@ -147,11 +149,14 @@ def _describe_settings(link: ConfiguredLink) -> str:
 
 def _find_node(layout: Layout, leg: Leg) -> NamespaceRef | None:
     """The host that has the target in a container or on a tunnel."""
-    owners = layout.owners.spots.get(leg.target, ())
+    owners = layout.owners.by_address.get(leg.target, ())
     if len(owners) != 1:
         return None
     node = NamespaceRef(owners[0].host)
-    on_tunnel = any(one.ip == leg.target and one.link.kind in TUNNEL_KINDS for one in layout.list_attachments(node))
+    on_tunnel = any(
+        attachment.ip == leg.target and attachment.link.kind in TUNNEL_KINDS
+        for attachment in layout.list_attachments(node)
+    )
     if node not in layout.configs:
         return None
     # Any user can give a namespace any address, but only root can route the node's packets there.
@@ -161,17 +166,17 @@ def _find_node(layout: Layout, leg: Leg) -> NamespaceRef | None:
     return node if in_container or on_tunnel else None
 
 
-def _is_off_course(layout: Layout, leg: Leg) -> bool:
+def _is_misrouted(layout: Layout, leg: Leg) -> bool:
     """Whether the packets go nowhere, or to a default gateway that is not known to pass them on."""
     if leg.route.outcome == "refused":
-        return look_up(layout.configs[leg.namespace], leg.target, leg.source) is None
-    return leg.uses_default_route and (leg.astray or not layout.is_owned(leg.route.next_hop))
+        return match_route(layout.configs[leg.namespace], leg.target, leg.source) is None
+    return leg.uses_default_route and (leg.is_misrouted or not layout.is_owned(leg.route.next_hop))
 
 
 def _leads_to(layout: Layout, sender: NamespaceRef, route: ConfiguredRoute, node: NamespaceRef) -> bool:
     """Whether a route has the node as its gateway, or enters a tunnel that the node has too."""
     if route.gateways:
-        return any(one.ip in route.gateways for one in layout.list_attachments(node))
+        return any(attachment.ip in route.gateways for attachment in layout.list_attachments(node))
     links = [_find_link(layout.configs[end], route.interface) for end in (sender, node)]
     return all(link and link.kind in TUNNEL_KINDS for link in links)
 
@@ -188,17 +193,24 @@ def _list_routes_to_node(layout: Layout, leg: Leg, node: NamespaceRef) -> dict[N
 
 def _report_missing_route(
     layout: Layout, leg: Leg, node: NamespaceRef, routes: dict[NamespaceRef, ConfiguredRoute]
-) -> Iterator[Located]:
+) -> Iterator[LocatedDefect]:
     # The sender is a node of the same network if the target's node routes one of the sender's inner addresses to it.
-    inner = [one.ip for one in layout.list_attachments(leg.namespace) if one.link.kind in TUNNEL_KINDS]
-    inner += [
-        ip
-        for ip, owners in layout.owners.spots.items()
-        if [one.host for one in owners if one.pid] == [leg.namespace.host]
+    inner_addresses = [
+        attachment.ip for attachment in layout.list_attachments(leg.namespace) if attachment.link.kind in TUNNEL_KINDS
     ]
-    found = (find_specific_route(layout.configs[node], address) for address in inner)
+    inner_addresses += [
+        ip
+        for ip, owners in layout.owners.by_address.items()
+        if [owner.host for owner in owners if owner.pid] == [leg.namespace.host]
+    ]
+    candidates = (find_specific_route(layout.configs[node], address) for address in inner_addresses)
     reverse = next(
-        (one for one in found if one and one.protocol != "kernel" and _leads_to(layout, node, one, leg.namespace)), None
+        (
+            candidate
+            for candidate in candidates
+            if candidate and candidate.protocol != "kernel" and _leads_to(layout, node, candidate, leg.namespace)
+        ),
+        None,
     )
     if reverse is None:
         return
@@ -212,14 +224,22 @@ def _report_missing_route(
 
 
 def _report_other_gateway(
-    layout: Layout, leg: Leg, node: NamespaceRef, own: ConfiguredRoute, routes: dict[NamespaceRef, ConfiguredRoute]
-) -> Iterator[Located]:
+    layout: Layout,
+    leg: Leg,
+    node: NamespaceRef,
+    own_route: ConfiguredRoute,
+    routes: dict[NamespaceRef, ConfiguredRoute],
+) -> Iterator[LocatedDefect]:
     """A tunnel such as IPIP has no ARP, so nothing but the comparison shows that its gateway does not exist."""
-    alike = {name: one for name, one in routes.items() if (one.network, one.interface) == (own.network, own.interface)}
-    gateways = {gateway for route in alike.values() for gateway in route.gateways}
-    if own.gateways and len(gateways) == 1 and (leg.is_silent or leg.route.kind in TUNNEL_KINDS):
-        sentence = f"routes {own.network} to the gateway {own.gateways[0]} instead of {gateways.pop()} ({node.name})"
-        yield _report(layout, leg, sentence, list(alike))
+    similar = {
+        name: route
+        for name, route in routes.items()
+        if (route.network, route.interface) == (own_route.network, own_route.interface)
+    }
+    gateways = {gateway for route in similar.values() for gateway in route.gateways}
+    if own_route.gateways and len(gateways) == 1 and (leg.is_silent or leg.route.kind in TUNNEL_KINDS):
+        sentence = f"routes {own_route.network} to the gateway {own_route.gateways[0]} instead of {gateways.pop()} ({node.name})"
+        yield _report(layout, leg, sentence, list(similar))
 
 
 def _describe_next_hop(route: ConfiguredRoute) -> str:
@@ -239,15 +259,19 @@ def _name_agent(config: FlowConfigFacts) -> str:
 
 
 def _report(
-    layout: Layout, leg: Leg, sentence: str, others: Sequence[NamespaceRef], model: ConfiguredRoute | None = None
-) -> Located:
-    """`others` are the nodes that have the right entry. For a missing route, `model` is one that another node has."""
+    layout: Layout,
+    leg: Leg,
+    sentence: str,
+    others: Sequence[NamespaceRef],
+    example_route: ConfiguredRoute | None = None,
+) -> LocatedDefect:
+    """`others` are the nodes that have the right entry. For a missing route, `example_route` is one that another node has."""
     witnesses = list_names(others)
     defect = Defect(
         kind="overlay",
         target=leg.target,
-        interface=model.interface if model else leg.route.interface,
-        actual=model.protocol if model else "",
+        interface=example_route.interface if example_route else leg.route.interface,
+        actual=example_route.protocol if example_route else "",
         expected=_name_agent(layout.configs[leg.namespace]),
         witnesses=witnesses,
         detail=f"{sentence}, unlike {format_first_names(witnesses, 3)}" if witnesses else sentence,

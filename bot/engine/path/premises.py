@@ -10,19 +10,19 @@ from bot.engine.path.network_path import RouteStep
 from bot.probes.flow_route import FlowRouteFacts
 
 
-def premises_hold(finding: Finding, step: RouteStep, results: Sequence[AttemptResult], *, translates: bool) -> bool:
-    """`translates` is whether the hop changes the destination address."""
+def premises_hold(finding: Finding, step: RouteStep, results: Sequence[AttemptResult], *, has_dnat: bool) -> bool:
+    """`has_dnat` is whether the hop changes the destination address."""
     if step.role is not Role.CLIENT and {result.outcome for result in results} == {"forbidden"}:
         return False  # no packet left the client
-    if translates and assumes(finding, Premise.NO_DNAT):
+    if has_dnat and assumes(finding, Premise.NO_DNAT):
         return False
-    if step.is_destination and not translates and assumes(finding, Premise.ROUTED_THROUGH):
+    if step.is_destination and not has_dnat and assumes(finding, Premise.ROUTED_THROUGH):
         return False
     traits = get_traits(finding)
     if step.may_translate and traits.layer is not Layer.NAME and "dataplane" not in finding.evidence:
         return False
     is_compared = traits.rank is Rank.ROOT and not assumes(finding, Premise.ROUTED_THROUGH)
-    if step.stray and not translates and traits.layer is not Layer.ADDRESS and not is_compared:
+    if step.is_misdelivered and not has_dnat and traits.layer is not Layer.ADDRESS and not is_compared:
         return False
     return can_cause(finding, results)
 
@@ -39,9 +39,9 @@ def describe_dead_end(step: RouteStep) -> str:
     address = step.flow.to
     if step.may_translate:
         return f"may translate {address} in eBPF, which netdiag cannot read"
-    if step.stray and step.is_destination:
+    if step.is_misdelivered and step.is_destination:
         return f"does not have the address {address}"
-    if step.stray:
+    if step.is_misdelivered:
         return f"is used as the gateway to {address}, but does not forward, and uses another gateway on the same link"
     if step.is_destination and isinstance(step.route, FlowRouteFacts) and step.route.forth.outcome == "refused":
         return f"has the address {address}, but its kernel would not accept these packets: {step.route.forth.refusal}"

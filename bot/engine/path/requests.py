@@ -14,9 +14,9 @@ from bot.engine.path.inspector import HopInspector
 from bot.engine.path.network_path import RouteStep
 from bot.engine.path.variants import read_variant
 from bot.probes.flow_counters import SendQueue
-from bot.probes.flow_request import TIMEOUT, FlowRequestFacts, Request, ask_for_url
+from bot.probes.flow_request import TIMEOUT_SECONDS, FlowRequestFacts, Request, with_url
 
-SAMPLE_INTERVAL = 0.5
+SAMPLE_INTERVAL_SECONDS = 0.5
 MIN_SAMPLES = 2
 SAFE_MTU = 1280
 """The minimum for IPv6, which nearly every IPv4 path has too."""
@@ -32,9 +32,9 @@ class UrlClient:
     url: Url
 
     async def send(
-        self, count: int, *, time_lookup: bool = False, mss: int = 0, seconds: int = TIMEOUT
+        self, count: int, *, time_lookup: bool = False, mss: int = 0, seconds: int = TIMEOUT_SECONDS
     ) -> FlowRequestFacts | Unknown:
-        probe = ask_for_url(self.inspector.observer.probes["flow_request"], self.url, count, mss=mss, seconds=seconds)
+        probe = with_url(self.inspector.observer.probes["flow_request"], self.url, count, mss=mss, seconds=seconds)
         flow = self.client.flow if time_lookup else replace(self.client.flow, name="")
         facts = await read_variant(self.inspector, self.client.namespace, flow, probe)
         return facts if isinstance(facts, FlowRequestFacts | Unknown) else NOT_REQUESTED
@@ -43,29 +43,31 @@ class UrlClient:
         self, count: int, hops: Sequence[InspectedHop]
     ) -> tuple[FlowRequestFacts | Unknown, Sequence[SendQueue]]:
         """Also returns samples of the servers' send queues, if the requests took long enough."""
-        busy = self.client.namespace.host  # a host runs one program at a time
-        servers = [hop for hop in hops if hop.step.role is Role.SERVER and hop.namespace.host != busy]
+        client_host = self.client.namespace.host  # a host runs one program at a time
+        servers = [hop for hop in hops if hop.step.role is Role.SERVER and hop.namespace.host != client_host]
         samples: list[SendQueue] = []
         async with asyncio.TaskGroup() as tasks:
-            sending = tasks.create_task(self.send(count, time_lookup=True))
-            while servers and not (await asyncio.wait([sending], timeout=SAMPLE_INTERVAL))[0]:
+            send_task = tasks.create_task(self.send(count, time_lookup=True))
+            while servers and not (await asyncio.wait([send_task], timeout=SAMPLE_INTERVAL_SECONDS))[0]:
                 for facts in await read_counters(self.inspector, servers):
                     samples += facts.sockets if facts else []
-        return sending.result(), samples
+        return send_task.result(), samples
 
-    async def find_working_mtu(self, stalled: Request, narrowest: int) -> int:
+    async def find_working_mtu(self, stalled: Request, min_mtu: int) -> int:
         """The packet size with which a stalled request works, or 0 if the stall does not depend on the size.
 
         A smaller MSS affects only its own connection, so the kernel learns nothing. One success could be chance or
         another backend, so it takes two, followed by two more stalls at the full size.
         """
-        headers = 60 if ":" in self.client.flow.to else 40
-        for mtu in sorted({narrowest, min(narrowest, SAFE_MTU)}, reverse=True):
+        header_bytes = 60 if ":" in self.client.flow.to else 40
+        for mtu in sorted({min_mtu, min(min_mtu, SAFE_MTU)}, reverse=True):
             if mtu >= stalled.largest:
                 continue
-            small = await self._send_twice(mss=mtu - headers, seconds=RETRY_SECONDS)
-            if small and all(one.outcome == "complete" and (one.tls or one.received > mtu) for one in small):
-                seconds = min(RETRY_SECONDS, math.ceil(3 * max(one.total for one in small) / 1000))
+            small = await self._send_twice(mss=mtu - header_bytes, seconds=RETRY_SECONDS)
+            if small and all(
+                request.outcome == "complete" and (request.tls or request.received > mtu) for request in small
+            ):
+                seconds = min(RETRY_SECONDS, math.ceil(3 * max(request.total for request in small) / 1000))
                 full = await self._send_twice(mss=0, seconds=max(1, seconds))
                 return mtu if full and all(map(has_stalled, full)) else 0
         return 0

@@ -12,12 +12,12 @@ from bot.core.path.answer import (
     PathStatus,
     Side,
     SummaryParts,
+    format_hop,
     locate_cause,
-    name_hop,
 )
 from bot.core.path.question import PathQuestion, Protocol
 from bot.core.path.ranking import find_cause_despite, get_traits, is_certain
-from bot.core.path.verdict import REACHED, SLOW_MS
+from bot.core.path.verdict import REACHED_OUTCOMES, SLOW_MS
 from bot.core.report.report import Role
 from bot.core.report.traits import Outcome, Rank
 from bot.core.visit.probe import Unknown
@@ -30,12 +30,12 @@ from bot.engine.path.response_verdict import (
     ResponseVerdict,
     ServerView,
     describe_black_hole,
-    judge_bare_port,
-    judge_requests,
+    evaluate_bare_port,
+    evaluate_requests,
     shows_loss,
 )
 from bot.engine.path.variants import read_variant
-from bot.probes.flow_attempts import KNOCKS, FlowAttemptsFacts, ask_for_handshakes
+from bot.probes.flow_attempts import BURST_SIZE, FlowAttemptsFacts, with_handshakes_only
 from bot.probes.flow_request import FlowRequestFacts, Request
 from bot.probes.flow_route import FlowRouteFacts
 
@@ -49,7 +49,7 @@ def prepare_observer(observer: Observer, question: PathQuestion) -> Observer:
     if question.url is None:
         return observer
     probes = observer.probes
-    return replace(observer, probes={**probes, "flow_attempts": ask_for_handshakes(probes["flow_attempts"])})
+    return replace(observer, probes={**probes, "flow_attempts": with_handshakes_only(probes["flow_attempts"])})
 
 
 async def check_response(
@@ -89,32 +89,34 @@ class _ResponseCheck:
         facts, queues = await client.send_and_watch(count, self.hops)
         if isinstance(facts, Unknown):
             return self._report_unsent(facts.reason)
-        verdict = judge_requests(self.question, facts, ServerView())
-        if verdict.fault is None and self.report.status is PathStatus.OK:
-            return _apply(self.report, verdict)
+        verdict = evaluate_requests(self.question, facts, ServerView())
+        if verdict.problem is None and self.report.status is PathStatus.OK:
+            return _apply_verdict(self.report, verdict)
 
         after = await self._read_counters()
         readings = Readings(outer_before, before, after, await self._read_counters())
-        delayed = [one for one in facts.requests if one.total >= SLOW_MS]
-        verdict = judge_requests(
-            self.question, facts, self._view_server(before, after, is_server_waiting(queues, delayed))
+        delayed = [request for request in facts.requests if request.total >= SLOW_MS]
+        verdict = evaluate_requests(
+            self.question, facts, self._build_server_view(before, after, is_server_waiting(queues, delayed))
         )
         if black_hole := await self._find_black_hole(client, facts.requests, verdict):
             return black_hole
-        if verdict.fault is None:  # only the earlier handshakes had trouble
+        if verdict.problem is None:  # only the earlier handshakes had trouble
             verdict = ResponseVerdict(self.report.status, _read_headline(self.report), request=verdict.request)
-        if verdict.fault is None or verdict.fault.side in (None, Side.NETWORK):
+        if verdict.problem is None or verdict.problem.side in (None, Side.NETWORK):
             traffic = Traffic(
-                seconds=sum(one.total for one in facts.requests) / 1000,
+                seconds=sum(request.total for request in facts.requests) / 1000,
                 forward_bytes=SYN_BYTES * len(facts.requests),
-                return_bytes=sum(one.received + SYN_BYTES for one in facts.requests),
-                lost_packets=self._lost_handshakes or shows_loss(facts.requests) or any(map(has_stalled, delayed)),
+                return_bytes=sum(request.received + SYN_BYTES for request in facts.requests),
+                has_loss=self._has_lost_handshakes or shows_loss(facts.requests) or any(map(has_stalled, delayed)),
             )
-            if (delayed or self._lost_handshakes) and (located := await self._locate(verdict, readings, traffic)):
+            if (delayed or self._has_lost_handshakes) and (located := await self._locate(verdict, readings, traffic)):
                 return located
-        if verdict.fault is None or _has_cause(self.report):
-            return self.report.model_copy(update={"request": verdict.request and _forget_side(verdict.request)})
-        return _apply(self._note_missing_tc(after) if verdict.fault.side is Side.NETWORK else self.report, verdict)
+        if verdict.problem is None or _has_cause(self.report):
+            return self.report.model_copy(update={"request": verdict.request and _clear_side(verdict.request)})
+        return _apply_verdict(
+            self._note_missing_tc(after) if verdict.problem.side is Side.NETWORK else self.report, verdict
+        )
 
     def _note_missing_tc(self, reading: Reading) -> PathReport:
         pairs = zip(self.hops, reading, strict=True)
@@ -125,24 +127,26 @@ class _ResponseCheck:
     async def examine_port(self, *, may_send_more: bool) -> PathReport:
         if _has_certain_cause(self.report):
             return await self._test_mtu() or self.report if may_send_more else self.report
-        if may_send_more and self._lost_handshakes and (located := await self._locate_with_burst()):
+        if may_send_more and self._has_lost_handshakes and (located := await self._locate_with_burst()):
             return located
         if self.report.status is not PathStatus.OK:
             return self.report
         if may_send_more and (black_hole := await self._test_mtu()):
             return black_hole
-        server = self._view_server((), (), None)
-        if may_send_more and any(one.outcome == "closed" and not one.closed_by for one in self.attempts.attempts):
+        server = self._build_server_view((), (), None)
+        if may_send_more and any(
+            attempt.outcome == "closed" and not attempt.closed_by for attempt in self.attempts.attempts
+        ):
             server = await self._count_resets() or server
-        verdict = judge_bare_port(self.question, self.attempts, server)
-        return _apply(self.report, verdict) if verdict else self.report
+        verdict = evaluate_bare_port(self.question, self.attempts, server)
+        return _apply_verdict(self.report, verdict) if verdict else self.report
 
     @property
-    def _lost_handshakes(self) -> bool:
-        return any(one.outcome == "silent" or one.milliseconds >= SLOW_MS for one in self.attempts.attempts)
+    def _has_lost_handshakes(self) -> bool:
+        return any(attempt.outcome == "silent" or attempt.milliseconds >= SLOW_MS for attempt in self.attempts.attempts)
 
     @property
-    def _narrowest(self) -> int:
+    def _min_mtu(self) -> int:
         routes = filter(None, (hop.facts("flow_route", FlowRouteFacts) for hop in self.hops))
         sides = [side for route in routes for side in (route.forth, route.back) if side and side.mtu]
         return min((side.mtu for side in sides), default=self.attempts.largest)
@@ -150,31 +154,31 @@ class _ResponseCheck:
     async def _read_counters(self) -> Reading:
         return await read_counters(self.inspector, self.hops)
 
-    def _view_server(self, before: Reading, after: Reading, waiting: bool | None) -> ServerView:
+    def _build_server_view(self, before: Reading, after: Reading, waiting: bool | None) -> ServerView:
         indexes = [index for index, hop in enumerate(self.hops) if hop.step.role is Role.SERVER]
-        indexes = [index for index in indexes if not _translates(self.hops[index])]
+        indexes = [index for index in indexes if not _has_dnat(self.hops[index])]
         if not indexes and _is_local(self.hops[0]):
             indexes = [0]
         if len(indexes) != 1:
-            return ServerView(waiting=waiting)
+            return ServerView(has_queued_data=waiting)
         [index] = indexes
         old, new = (before[index], after[index]) if before else (None, None)
         resets = new.resets - old.resets if old and new and old.resets is not None and new.resets is not None else None
-        return ServerView(name_hop(self.hops[index].result), waiting, resets)
+        return ServerView(format_hop(self.hops[index].result), waiting, resets)
 
     async def _count_resets(self) -> ServerView | None:
         """Repeat the test connections between two readings. None if they were not closed again."""
         before = await self._read_counters()
-        again = await self.inspector.try_connections(self.hops[0].step, len(self.attempts.attempts), large=False)
+        retry = await self.inspector.try_connections(self.hops[0].step, len(self.attempts.attempts), test_mtu=False)
         after = await self._read_counters()
-        if isinstance(again, Unknown) or all(one.outcome != "closed" for one in again.attempts):
+        if isinstance(retry, Unknown) or all(attempt.outcome != "closed" for attempt in retry.attempts):
             return None
-        return self._view_server(before, after, None)
+        return self._build_server_view(before, after, None)
 
     async def _test_mtu(self) -> PathReport | None:
         """Pings cannot show a black hole for the responses. If the path is narrower than the MSS, request `/`."""
         scheme = WEB_PORTS.get(self.question.port or 0)
-        if scheme is None or not (self.attempts.too_big or self._narrowest < self.attempts.largest):
+        if scheme is None or not (self.attempts.too_big or self._min_mtu < self.attempts.largest):
             return None
         if self.report.broken_at not in (None, self.question.host) or self.attempts.large == "lost":
             return None
@@ -182,70 +186,74 @@ class _ResponseCheck:
         facts = await client.send(1, seconds=RETRY_SECONDS)
         if not isinstance(facts, FlowRequestFacts):
             return None
-        headline = f"{self.question.begin} connects to {self.question.end}, but traffic is failing"
+        headline = f"{self.question.source} connects to {self.question.target}, but traffic is failing"
         return await self._find_black_hole(client, facts.requests, ResponseVerdict(PathStatus.BROKEN, headline))
 
     async def _find_black_hole(
         self, client: UrlClient, requests: Sequence[Request], verdict: ResponseVerdict
     ) -> PathReport | None:
         stalled = next(filter(has_stalled, requests), None)
-        if stalled is None or (verdict.fault and verdict.fault.side is Side.APPLICATION):
+        if stalled is None or (verdict.problem and verdict.problem.side is Side.APPLICATION):
             return None
-        working = await client.find_working_mtu(stalled, self._narrowest)
-        if not working:
+        working_mtu = await client.find_working_mtu(stalled, self._min_mtu)
+        if not working_mtu:
             return None
         lost = {"large": "lost", "largest": stalled.largest}
         # If packets as small as the narrowest known MTU are lost too, that interface is not the cause.
-        narrow = [index for index, hop in enumerate(self.hops) if working in _list_mtus(hop)]
-        located = self._name_finding(verdict, dict.fromkeys(narrow, lost))
-        fault = describe_black_hole(self.question, stalled.largest, working)
-        return located or _apply(self.report, replace(verdict, fault=fault))
+        narrow = [index for index, hop in enumerate(self.hops) if working_mtu in _list_mtus(hop)]
+        located = self._report_finding(verdict, dict.fromkeys(narrow, lost))
+        problem = describe_black_hole(self.question, stalled.largest, working_mtu)
+        return located or _apply_verdict(self.report, replace(verdict, problem=problem))
 
     async def _locate_with_burst(self) -> PathReport | None:
         client = self.hops[0].step
-        probe = ask_for_handshakes(self.inspector.observer.probes["flow_attempts"])
+        probe = with_handshakes_only(self.inspector.observer.probes["flow_attempts"])
         outer_before = await self._read_counters()
         before = await self._read_counters()
-        flow = replace(client.flow, attempts=KNOCKS, together=KNOCKS)
+        flow = replace(client.flow, attempts=BURST_SIZE, together=BURST_SIZE)
         burst = await read_variant(self.inspector, client.namespace, flow, probe)
         after = await self._read_counters()
         readings = Readings(outer_before, before, after, await self._read_counters())
         if not isinstance(burst, FlowAttemptsFacts):
             return None
-        lost = any(one.outcome not in REACHED or one.milliseconds >= SLOW_MS for one in burst.attempts)
-        seconds = max(BURST_SECONDS, *(one.milliseconds / 1000 for one in burst.attempts))
-        traffic = Traffic(seconds, SYN_BYTES * KNOCKS, SYN_BYTES * KNOCKS, lost_packets=lost)
+        lost = any(
+            attempt.outcome not in REACHED_OUTCOMES or attempt.milliseconds >= SLOW_MS for attempt in burst.attempts
+        )
+        seconds = max(BURST_SECONDS, *(attempt.milliseconds / 1000 for attempt in burst.attempts))
+        traffic = Traffic(seconds, SYN_BYTES * BURST_SIZE, SYN_BYTES * BURST_SIZE, has_loss=lost)
         verdict = ResponseVerdict(self.report.status, _read_headline(self.report))
         if self.report.status is PathStatus.OK:
             verdict = ResponseVerdict(PathStatus.SLOW, f"{verdict.headline}, but some connections are slow")
         return await self._locate(verdict, readings, traffic)
 
     async def _locate(self, verdict: ResponseVerdict, readings: Readings, traffic: Traffic) -> PathReport | None:
-        found = await find_bottlenecks(self.inspector, self.hops, readings, traffic)
-        return self._name_finding(verdict, {index: {"bottlenecks": list(one)} for index, one in found.items()})
+        bottlenecks = await find_bottlenecks(self.inspector, self.hops, readings, traffic)
+        return self._report_finding(
+            verdict, {index: {"bottlenecks": list(item)} for index, item in bottlenecks.items()}
+        )
 
-    def _name_finding(self, verdict: ResponseVerdict, facts: Mapping[int, Mapping[str, object]]) -> PathReport | None:
+    def _report_finding(self, verdict: ResponseVerdict, facts: Mapping[int, Mapping[str, object]]) -> PathReport | None:
         """Judge hops again with these fields of `flow_attempts`. None unless that yields a cause."""
-        judged = {}
+        evaluated = {}
         for index, fields in facts.items():
             hop = self.hops[index]
             if attempts := hop.facts("flow_attempts", FlowAttemptsFacts):
                 updated = attempts.model_copy(update=fields)
-                judged[index] = self.inspector.replace_facts(hop, "flow_attempts", updated).result
-        place, finding = find_cause_despite(Outcome.DEGRADED, list(judged.values()))
-        if place is None or finding is None:
+                evaluated[index] = self.inspector.replace_facts(hop, "flow_attempts", updated).result
+        culprit, finding = find_cause_despite(Outcome.DEGRADED, list(evaluated.values()))
+        if culprit is None or finding is None:
             return None
-        shown = [
-            hop.model_copy(update={"summary": finding.summary}) if judged.get(index) is place else hop
-            for index, hop in enumerate(judged.get(index, hop) for index, hop in enumerate(self.report.hops))
+        hops = [
+            hop.model_copy(update={"summary": finding.summary}) if evaluated.get(index) is culprit else hop
+            for index, hop in enumerate(evaluated.get(index, hop) for index, hop in enumerate(self.report.hops))
         ]
-        parts = SummaryParts(headline=verdict.headline, detail=f"{name_hop(place)} {finding.summary}")
+        parts = SummaryParts(headline=verdict.headline, detail=f"{format_hop(culprit)} {finding.summary}")
         update = {
             "status": verdict.status,
             "summary": parts.join(),
             "parts": parts,
-            "hops": tuple(shown),
-            "broken_at": place.host,
+            "hops": tuple(hops),
+            "broken_at": culprit.host,
             "cause": PathCause(id=finding.id, summary=finding.short or finding.summary),
             "request": verdict.request and verdict.request.model_copy(update={"fault": Side.NETWORK}),
             "observations": (),
@@ -256,35 +264,35 @@ class _ResponseCheck:
     def _report_unsent(self, reason: str) -> PathReport:
         if self.report.status is not PathStatus.OK:
             return _add_note(self.report, f"the URL was not requested: {reason}")
-        headline = f"{self.question.begin} connects to {self.question.endpoint}, but the URL was not requested"
-        return _apply(self.report, ResponseVerdict(PathStatus.UNKNOWN, headline, reason))
+        headline = f"{self.question.source} connects to {self.question.endpoint}, but the URL was not requested"
+        return _apply_verdict(self.report, ResponseVerdict(PathStatus.UNKNOWN, headline, reason))
 
 
-def _apply(report: PathReport, verdict: ResponseVerdict) -> PathReport:
+def _apply_verdict(report: PathReport, verdict: ResponseVerdict) -> PathReport:
     """The report with a verdict that rests on no finding."""
-    fault = verdict.fault
+    problem = verdict.problem
     after_change = f"{verdict.headline} now" if verdict.status is PathStatus.OK else ""
     parts = SummaryParts(
-        headline=verdict.headline, detail=fault.text if fault else verdict.detail, after_change=after_change
+        headline=verdict.headline, detail=problem.text if problem else verdict.detail, after_change=after_change
     )
-    blamed = next((hop for hop in reversed(report.hops) if fault and name_hop(hop) == fault.host), None)
-    request = verdict.request and verdict.request.model_copy(update={"fault": fault and fault.side})
-    marked = {"state": HopState.BAD, "summary": "fails here" if verdict.status is PathStatus.BROKEN else "is slow"}
+    culprit = next((hop for hop in reversed(report.hops) if problem and format_hop(hop) == problem.host), None)
+    request = verdict.request and verdict.request.model_copy(update={"fault": problem and problem.side})
+    hop_update = {"state": HopState.BAD, "summary": "fails here" if verdict.status is PathStatus.BROKEN else "is slow"}
     update = {
         "status": verdict.status,
         "summary": parts.join(),
         "parts": parts,
-        "hops": tuple(hop.model_copy(update=marked) if hop is blamed else hop for hop in report.hops),
-        "broken_at": blamed and blamed.host,
-        "cause": fault and PathCause(id=fault.id, summary=fault.text),
+        "hops": tuple(hop.model_copy(update=hop_update) if hop is culprit else hop for hop in report.hops),
+        "broken_at": culprit and culprit.host,
+        "cause": problem and PathCause(id=problem.id, summary=problem.text),
         "request": request,
         "observations": (),
-        "next_step": fault and fault.step,
+        "next_step": problem and problem.step,
     }
     return report.model_copy(update=update)
 
 
-def _forget_side(request: PathRequest) -> PathRequest:
+def _clear_side(request: PathRequest) -> PathRequest:
     return request.model_copy(update={"fault": None})
 
 
@@ -294,7 +302,7 @@ def _add_note(report: PathReport, note: str) -> PathReport:
 
 def _warn_of_learned_mtu(question: PathQuestion, attempts: FlowAttemptsFacts) -> str:
     return (
-        f"{question.begin} learned a path MTU of {attempts.learned_mtu} during the test, which can hide a black hole "
+        f"{question.source} learned a path MTU of {attempts.learned_mtu} during the test, which can hide a black hole "
         "for ten minutes. To make it forget, run: ip route flush cache"
     )
 
@@ -304,23 +312,23 @@ def _read_headline(report: PathReport) -> str:
 
 
 def _has_cause(report: PathReport) -> bool:
-    found = locate_cause(report)
-    return found is not None and get_traits(found[1]).rank is not Rank.FALLBACK
+    located = locate_cause(report)
+    return located is not None and get_traits(located[1]).rank is not Rank.FALLBACK
 
 
 def _has_certain_cause(report: PathReport) -> bool:
-    found = locate_cause(report)
-    return found is not None and is_certain(found[1])
+    located = locate_cause(report)
+    return located is not None and is_certain(located[1])
 
 
-def _translates(hop: InspectedHop) -> bool:
+def _has_dnat(hop: InspectedHop) -> bool:
     attempts = hop.facts("flow_attempts", FlowAttemptsFacts)
     return attempts is not None and bool(attempts.compared.backends)
 
 
 def _is_local(hop: InspectedHop) -> bool:
     route = hop.facts("flow_route", FlowRouteFacts)
-    return route is not None and route.forth.outcome == "local" and not _translates(hop)
+    return route is not None and route.forth.outcome == "local" and not _has_dnat(hop)
 
 
 def _list_mtus(hop: InspectedHop) -> Sequence[int]:

@@ -26,7 +26,7 @@ UNTRUSTED_CERTIFICATES = {
     20: "is from an unknown CA, or lacks an intermediate certificate",
     64: "is not for this address",
 }
-_WHEN = {
+_PHASE_DESCRIPTIONS = {
     "connect": "during the TCP handshake",
     "tls": "during the TLS handshake",
     "first_byte": "before any response",
@@ -39,7 +39,7 @@ class ServerView:
     """What the server's kernel showed during the test. `host` is empty unless the path has one known server."""
 
     host: str = ""
-    waiting: bool | None = None
+    has_queued_data: bool | None = None
     """Whether its send queue mostly held data, so that it was waiting for the network; None if that was not seen."""
     resets: int | None = None
     """TCP resets that it sent, to anyone; None if they were not counted."""
@@ -50,7 +50,7 @@ class ServerView:
 
 
 @dataclass(frozen=True, slots=True)
-class Fault:
+class RequestProblem:
     """Why requests are slow or failing. `side` is None if that is unknown, and `host` empty unless it is proven."""
 
     id: str
@@ -67,90 +67,92 @@ class ResponseVerdict:
     status: PathStatus
     headline: str
     detail: str = ""
-    fault: Fault | None = None
+    problem: RequestProblem | None = None
     request: PathRequest | None = None
 
 
-def judge_requests(question: PathQuestion, facts: FlowRequestFacts, server: ServerView) -> ResponseVerdict:
+def evaluate_requests(question: PathQuestion, facts: FlowRequestFacts, server: ServerView) -> ResponseVerdict:
     requests = facts.requests
-    failed = [one for one in requests if one.outcome != "complete" or one.status >= SERVER_ERROR]
-    slow = [one for one in requests if one.total >= SLOW_MS]
-    reaches = f"{question.begin} reaches {question.end}"
+    failed = [request for request in requests if request.outcome != "complete" or request.status >= SERVER_ERROR]
+    slow = [request for request in requests if request.total >= SLOW_MS]
+    reach_text = f"{question.source} reaches {question.target}"
     if facts.certificate_error in INVALID_CERTIFICATES:
-        shown, status, fault = requests[0], PathStatus.BROKEN, _explain_certificate(question, facts, server)
-        headline = f"requests from {question.begin} to {question.end} are failing"
+        sample, status, problem = requests[0], PathStatus.BROKEN, _explain_certificate(question, facts, server)
+        headline = f"requests from {question.source} to {question.target} are failing"
     elif requests[0].outcome == "unverified":
         detail = f"the query string was not sent, because the certificate {describe_certificate(facts)}"
-        return ResponseVerdict(PathStatus.UNKNOWN, f"it is unknown whether {reaches}", detail)
-    elif failed and all(map(_is_stream, failed)) and not server.waiting:
-        shown, status, headline = failed[0], PathStatus.UNKNOWN, f"{reaches}, but the response does not end"
-        arrived = f"{format_count(shown.received, 'byte')} arrived in {format_milliseconds(shown.total)}"
-        fault = Fault("path-response-endless", f"{arrived} without packet loss, which is normal for a stream")
+        return ResponseVerdict(PathStatus.UNKNOWN, f"it is unknown whether {reach_text}", detail)
+    elif failed and all(map(_is_stream, failed)) and not server.has_queued_data:
+        sample, status, headline = failed[0], PathStatus.UNKNOWN, f"{reach_text}, but the response does not end"
+        arrived = f"{format_count(sample.received, 'byte')} arrived in {format_milliseconds(sample.total)}"
+        problem = RequestProblem(
+            "path-response-endless", f"{arrived} without packet loss, which is normal for a stream"
+        )
     elif failed:
-        shown, status, fault = failed[0], PathStatus.BROKEN, _explain_failure(question, failed, server)
+        sample, status, problem = failed[0], PathStatus.BROKEN, _explain_failure(question, failed, server)
         share = "" if len(failed) == len(requests) else f"{len(failed)} of {len(requests)} "
-        headline = f"{share}requests from {question.begin} to {question.end} {'failed' if share else 'are failing'}"
+        headline = f"{share}requests from {question.source} to {question.target} {'failed' if share else 'are failing'}"
     elif 3 * len(slow) >= len(requests):
-        shown, status = _pick_typical(slow), PathStatus.SLOW
-        fault = _explain_delay(shown, requests, server)
+        sample, status = _pick_typical(slow), PathStatus.SLOW
+        problem = _explain_delay(sample, requests, server)
         share = "a request takes" if len(slow) == len(requests) else f"{len(slow)} of {len(requests)} requests took"
-        headline = f"{reaches}, but {share} {format_milliseconds(shown.total)}"
+        headline = f"{reach_text}, but {share} {format_milliseconds(sample.total)}"
     elif facts.dns and facts.dns >= SLOW_MS:
-        shown, status, fault = _pick_typical(requests), PathStatus.SLOW, _explain_slow_lookup(question, facts.dns)
-        headline = f"{reaches}, but only after {format_milliseconds(facts.dns + shown.total)}"
+        sample, status, problem = _pick_typical(requests), PathStatus.SLOW, _explain_slow_lookup(question, facts.dns)
+        headline = f"{reach_text}, but only after {format_milliseconds(facts.dns + sample.total)}"
     else:
-        shown = _pick_typical(requests)
-        detail = _describe_success(question, facts, shown, slow)
-        return ResponseVerdict(PathStatus.OK, reaches, detail, request=_summarize(facts, shown, None))
-    return ResponseVerdict(status, headline, fault=fault, request=_summarize(facts, shown, fault.side))
+        sample = _pick_typical(requests)
+        detail = _describe_success(question, facts, sample, slow)
+        return ResponseVerdict(PathStatus.OK, reach_text, detail, request=_summarize(facts, sample, None))
+    return ResponseVerdict(status, headline, problem=problem, request=_summarize(facts, sample, problem.side))
 
 
-def judge_bare_port(question: PathQuestion, facts: FlowAttemptsFacts, server: ServerView) -> ResponseVerdict | None:
+def evaluate_bare_port(question: PathQuestion, facts: FlowAttemptsFacts, server: ServerView) -> ResponseVerdict | None:
     """Judge connections that all completed the handshake. None if nothing is wrong with them."""
     attempts = facts.attempts
-    connects = f"{question.begin} connects to {question.end}"
+    connect_text = f"{question.source} connects to {question.target}"
     if facts.large_data_lost:
-        fault = describe_black_hole(question, facts.largest, 0)
-        return ResponseVerdict(PathStatus.BROKEN, f"{connects}, but traffic is failing", fault=fault)
-    closed = [one for one in attempts if one.outcome == "closed"]
-    if closed and all(one.closed_by == "declined" for one in closed):
+        problem = describe_black_hole(question, facts.largest, 0)
+        return ResponseVerdict(PathStatus.BROKEN, f"{connect_text}, but traffic is failing", problem=problem)
+    closed = [attempt for attempt in attempts if attempt.outcome == "closed"]
+    if closed and all(attempt.closed_by == "declined" for attempt in closed):
         detail = "the server closes the connection in reply to a request without a host name, which may be deliberate"
         step = f"Test it with a URL, such as http://{question.endpoint}/"
-        return ResponseVerdict(PathStatus.UNKNOWN, f"{connects}, but gets no response", f"{detail}. {step}")
+        return ResponseVerdict(PathStatus.UNKNOWN, f"{connect_text}, but gets no response", f"{detail}. {step}")
     if closed:
         share = "every connection is" if len(closed) == len(attempts) else f"{len(closed)} of {len(attempts)} were"
-        by_fin = all(one.closed_by for one in closed)
-        fault = _explain_close(question, "right after the handshake", 0 if by_fin else len(closed), server)
-        return ResponseVerdict(PathStatus.BROKEN, f"{connects}, but {share} closed at once", fault=fault)
-    wait = median_high(one.wait for one in attempts)
+        by_fin = all(attempt.closed_by for attempt in closed)
+        problem = _explain_close(question, "right after the handshake", 0 if by_fin else len(closed), server)
+        return ResponseVerdict(PathStatus.BROKEN, f"{connect_text}, but {share} closed at once", problem=problem)
+    wait = median_high(attempt.wait for attempt in attempts)
     if wait >= SLOW_MS:
-        handshake = format_milliseconds(median_high(one.milliseconds for one in attempts))
+        handshake = format_milliseconds(median_high(attempt.milliseconds for attempt in attempts))
         text = f"the handshake takes only {handshake}, so the wait is for {server.name} to respond"
-        fault = Fault("path-slow-response", text, step=_inspect_server(server))
+        problem = RequestProblem("path-slow-response", text, step=_suggest_server_check(server))
         return ResponseVerdict(
-            PathStatus.SLOW, f"{connects}, but a response takes {format_milliseconds(wait)}", "", fault
+            PathStatus.SLOW, f"{connect_text}, but a response takes {format_milliseconds(wait)}", "", problem
         )
     return None
 
 
-def describe_black_hole(question: PathQuestion, largest: int, working: int) -> Fault:
-    """For a black hole that no known interface explains. `working` is a packet size that gets through, or 0."""
-    smaller = f"packets of {working} bytes" if working else "small ones"
+def describe_black_hole(question: PathQuestion, largest: int, working_mtu: int) -> RequestProblem:
+    """For a black hole that no known interface explains. `working_mtu` is a packet size that gets through, or 0."""
+    smaller = f"packets of {working_mtu} bytes" if working_mtu else "small ones"
     text = (
         f"packets of {largest} bytes are lost, while {smaller} arrive: a path MTU black hole, whose location is unknown"
     )
-    say = "Find the hop with the smaller MTU, and clamp the MSS there"
-    step = ManualStep(say=say, on=question.begin, run=f"tracepath -n {quote(question.destination)}")
-    return Fault("path-mtu-black-hole", text, Side.NETWORK, step=step)
+    advice = "Find the hop with the smaller MTU, and clamp the MSS there"
+    step = ManualStep(say=advice, on=question.source, run=f"tracepath -n {quote(question.destination)}")
+    return RequestProblem("path-mtu-black-hole", text, Side.NETWORK, step=step)
 
 
 def describe_certificate(facts: FlowRequestFacts) -> str:
-    known = INVALID_CERTIFICATES | UNTRUSTED_CERTIFICATES
-    return known.get(facts.certificate_error, f"cannot be verified (X509 error {facts.certificate_error})")
+    descriptions = INVALID_CERTIFICATES | UNTRUSTED_CERTIFICATES
+    return descriptions.get(facts.certificate_error, f"cannot be verified (X509 error {facts.certificate_error})")
 
 
 def shows_loss(requests: Sequence[Request]) -> bool:
-    return any(one.retransmitted or one.out_of_order for one in requests)
+    return any(request.retransmitted or request.out_of_order for request in requests)
 
 
 def _is_stream(request: Request) -> bool:
@@ -161,155 +163,161 @@ def _pick_typical(requests: Sequence[Request]) -> Request:
     return sorted(requests, key=lambda request: request.total)[len(requests) // 2]
 
 
-def _summarize(facts: FlowRequestFacts, shown: Request, side: Side | None) -> PathRequest:
+def _summarize(facts: FlowRequestFacts, sample: Request, side: Side | None) -> PathRequest:
     return PathRequest(
         sent=len(facts.requests),
-        completed=sum(one.outcome == "complete" for one in facts.requests),
-        status=shown.status or None,
+        completed=sum(request.outcome == "complete" for request in facts.requests),
+        status=sample.status or None,
         dns_ms=facts.dns,
-        connect_ms=shown.connect,
-        tls_ms=shown.tls,
-        first_byte_ms=shown.first_byte,
-        transfer_ms=shown.transfer,
-        received_bytes=shown.received,
-        failed_in=None if shown.outcome == "complete" or (side is None and _is_stream(shown)) else shown.phase,
+        connect_ms=sample.connect,
+        tls_ms=sample.tls,
+        first_byte_ms=sample.first_byte,
+        transfer_ms=sample.transfer,
+        received_bytes=sample.received,
+        failed_in=None if sample.outcome == "complete" or (side is None and _is_stream(sample)) else sample.phase,
         fault=side,
     )
 
 
-def _describe_success(question: PathQuestion, facts: FlowRequestFacts, shown: Request, slow: Sequence[Request]) -> str:
-    redirect = " (redirect not followed)" if shown.status in REDIRECTS else ""
+def _describe_success(question: PathQuestion, facts: FlowRequestFacts, sample: Request, slow: Sequence[Request]) -> str:
+    redirect = " (redirect not followed)" if sample.status in REDIRECTS else ""
     count = format_count(len(facts.requests), "request")
-    text = f"HTTP {shown.status}{redirect} in {format_milliseconds(shown.total)}, {count}"
+    text = f"HTTP {sample.status}{redirect} in {format_milliseconds(sample.total)}, {count}"
     if slow:
-        text += f", of which {len(slow)} took up to {format_milliseconds(max(one.total for one in slow))}"
+        text += f", of which {len(slow)} took up to {format_milliseconds(max(request.total for request in slow))}"
     if facts.certificate_error:
         text += f". {question.host} does not trust the certificate, which {describe_certificate(facts)}"
     return text
 
 
-def _explain_certificate(question: PathQuestion, facts: FlowRequestFacts, server: ServerView) -> Fault:
-    by_clock = "" if facts.certificate_error == NAME_MISMATCH else f", by the clock of {question.host}"
-    text = f"the network works, but the certificate of {server.name} {describe_certificate(facts)}{by_clock}"
-    return Fault("path-certificate-invalid", text, Side.APPLICATION, step=_inspect_tls(question))
+def _explain_certificate(question: PathQuestion, facts: FlowRequestFacts, server: ServerView) -> RequestProblem:
+    clock_note = "" if facts.certificate_error == NAME_MISMATCH else f", by the clock of {question.host}"
+    text = f"the network works, but the certificate of {server.name} {describe_certificate(facts)}{clock_note}"
+    return RequestProblem("path-certificate-invalid", text, Side.APPLICATION, step=_suggest_tls_check(question))
 
 
-def _explain_failure(question: PathQuestion, failed: Sequence[Request], server: ServerView) -> Fault:
+def _explain_failure(question: PathQuestion, failed: Sequence[Request], server: ServerView) -> RequestProblem:
     first = failed[0]
     if first.status >= SERVER_ERROR:
         upstream = ". If it is a proxy, check its upstream" if first.status in GATEWAY_ERRORS else ""
         text = f"the network works, but {server.name} responds with HTTP {first.status}{upstream}"
-        return Fault("path-http-error", text, Side.APPLICATION, server.host, _inspect_server(server))
+        return RequestProblem("path-http-error", text, Side.APPLICATION, server.host, _suggest_server_check(server))
     if first.phase == "connect" and first.outcome != "reset":
         return _explain_failed_handshake(first, failed)
     if first.outcome == "timeout":
         return _explain_delay(first, failed, server)
     if first.outcome in ("reset", "closed"):
-        when = "right after the handshake" if first.phase == "connect" else _WHEN[first.phase]
-        return _explain_close(question, when, sum(one.outcome == "reset" for one in failed), server)
+        when = "right after the handshake" if first.phase == "connect" else _PHASE_DESCRIPTIONS[first.phase]
+        return _explain_close(question, when, sum(request.outcome == "reset" for request in failed), server)
     return _explain_protocol_error(question, first)
 
 
-def _explain_protocol_error(question: PathQuestion, first: Request) -> Fault:
+def _explain_protocol_error(question: PathQuestion, first: Request) -> RequestProblem:
     if first.outcome == "tls":
-        plain = ". The port probably serves plain HTTP" if first.tls_error == "WRONG_VERSION_NUMBER" else ""
-        text = f"the connection works, but TLS fails with {first.tls_error}{plain}"
-        return Fault("path-tls-failed", text, Side.APPLICATION, step=_inspect_tls(question))
+        hint = ". The port probably serves plain HTTP" if first.tls_error == "WRONG_VERSION_NUMBER" else ""
+        text = f"the connection works, but TLS fails with {first.tls_error}{hint}"
+        return RequestProblem("path-tls-failed", text, Side.APPLICATION, step=_suggest_tls_check(question))
     if first.outcome == "malformed":
         text = "the connection works, but the response is not valid HTTP/1.1"
-        return Fault("path-not-http", text, Side.APPLICATION)
-    return Fault("path-request-failed", f"the connection fails {_WHEN[first.phase]}; the cause is unknown")
+        return RequestProblem("path-not-http", text, Side.APPLICATION)
+    return RequestProblem(
+        "path-request-failed", f"the connection fails {_PHASE_DESCRIPTIONS[first.phase]}; the cause is unknown"
+    )
 
 
-def _explain_failed_handshake(first: Request, failed: Sequence[Request]) -> Fault:
+def _explain_failed_handshake(first: Request, failed: Sequence[Request]) -> RequestProblem:
     if first.outcome == "timeout":
-        return Fault("path-silent", f"{format_count(len(failed), 'connection')} timed out; the cause is unknown")
+        return RequestProblem(
+            "path-silent", f"{format_count(len(failed), 'connection')} timed out; the cause is unknown"
+        )
     text = f"the test connections work, but those of the unprivileged HTTP client fail ({first.outcome})"
-    return Fault("path-request-failed", f"{text}; the cause is unknown. A firewall rule may depend on the user")
+    return RequestProblem(
+        "path-request-failed", f"{text}; the cause is unknown. A firewall rule may depend on the user"
+    )
 
 
-def _explain_close(question: PathQuestion, when: str, resets: int, server: ServerView) -> Fault:
+def _explain_close(question: PathQuestion, when: str, resets: int, server: ServerView) -> RequestProblem:
     """A reset has the server's address whoever sends it, so only the server's own counter shows the sender."""
-    step = _inspect_server(server)
+    step = _suggest_server_check(server)
     if not resets:
         text = f"the network works, but {server.name} closes the connection {when}"
-        return Fault("path-closed", text, Side.APPLICATION, server.host, step)
+        return RequestProblem("path-closed", text, Side.APPLICATION, server.host, step)
     if server.resets == 0:
         text = f"the connection is reset {when}, but not by the TCP stack of {server.name}: a firewall or another "
         capture = ManualStep(
-            say="Capture the headers", run=f"netdiag path {question.begin} {question.endpoint} --capture"
+            say="Capture the headers", run=f"netdiag path {question.source} {question.endpoint} --capture"
         )
-        return Fault(
+        return RequestProblem(
             "path-reset-in-transit", f"{text}device on the path is sending the reset", Side.NETWORK, "", capture
         )
     # Packets that were in flight draw further resets. Far more than that means that others get resets too.
     if server.resets is not None and resets <= server.resets <= 4 * (resets + question.attempts):
         text = f"the network works, but {server.name} resets the connection {when}"
-        return Fault("path-reset", text, Side.APPLICATION, server.host, step)
-    return Fault("path-reset", f"the server, or a device on the path, ends the connection {when}", step=step)
+        return RequestProblem("path-reset", text, Side.APPLICATION, server.host, step)
+    return RequestProblem("path-reset", f"the server, or a device on the path, ends the connection {when}", step=step)
 
 
-def _explain_delay(shown: Request, requests: Sequence[Request], server: ServerView) -> Fault:
+def _explain_delay(sample: Request, requests: Sequence[Request], server: ServerView) -> RequestProblem:
     """Explain the phase that timed out, or else the longest one."""
-    times = {"connect": shown.connect, "tls": shown.tls, "first_byte": shown.first_byte, "transfer": shown.transfer}
-    timed_out = shown.outcome == "timeout"
-    phase = shown.phase if timed_out else max(times, key=lambda name: times[name] or 0)
-    spent = times[phase] or 0
-    duration = format_milliseconds(spent)
-    idle_server = server.waiting is False
-    undelivered = phase == "first_byte" and (shown.acknowledged is None or shown.acknowledged > spent / 2)
+    times = {"connect": sample.connect, "tls": sample.tls, "first_byte": sample.first_byte, "transfer": sample.transfer}
+    timed_out = sample.outcome == "timeout"
+    phase = sample.phase if timed_out else max(times, key=lambda name: times[name] or 0)
+    elapsed_ms = times[phase] or 0
+    duration = format_milliseconds(elapsed_ms)
+    idle_server = server.has_queued_data is False
+    undelivered = phase == "first_byte" and (sample.acknowledged is None or sample.acknowledged > elapsed_ms / 2)
     # Loss cannot explain the wait for a first byte that the server had not written yet.
-    lossy = shows_loss([shown]) and not (idle_server and phase == "first_byte")
-    if phase == "connect" or undelivered or server.waiting or lossy:
-        return _describe_slow_network(shown, requests, phase, duration)
-    if not timed_out and phase != "transfer" and 3 * shown.rtt >= spent:
-        return Fault("path-latency", f"the round-trip time is {format_milliseconds(shown.rtt)}", Side.NETWORK)
+    lossy = shows_loss([sample]) and not (idle_server and phase == "first_byte")
+    if phase == "connect" or undelivered or server.has_queued_data or lossy:
+        return _describe_slow_network(sample, requests, phase, duration)
+    if not timed_out and phase != "transfer" and 3 * sample.rtt >= elapsed_ms:
+        return RequestProblem("path-latency", f"the round-trip time is {format_milliseconds(sample.rtt)}", Side.NETWORK)
     if phase == "first_byte":
-        waits = f"has not responded after {duration}" if timed_out else f"takes {duration} to respond"
+        delay_text = f"has not responded after {duration}" if timed_out else f"takes {duration} to respond"
         if timed_out and not idle_server:  # the response may have been lost
             text = (
                 f"{server.name} acknowledges the request, but no response arrives in {duration}; the cause is unknown"
             )
-            return Fault("path-no-response", text, step=_inspect_server(server))
+            return RequestProblem("path-no-response", text, step=_suggest_server_check(server))
     elif not idle_server:
-        text = f"{_describe_phase(shown, phase, duration)}, with no sign of packet loss; the cause is unknown"
-        return Fault("path-slow-unexplained", text, step=_inspect_server(server))
+        text = f"{_describe_phase(sample, phase, duration)}, with no sign of packet loss; the cause is unknown"
+        return RequestProblem("path-slow-unexplained", text, step=_suggest_server_check(server))
     elif phase == "tls":
-        waits = f"leaves the TLS handshake waiting for {duration}"
+        delay_text = f"leaves the TLS handshake waiting for {duration}"
     else:
-        waits = f"sends its response slowly: {format_count(shown.received, 'byte')} in {duration}"
-    text = f"it is the application, not the network: {server.name} {waits}"
-    return Fault("path-slow-application", text, Side.APPLICATION, server.host, _inspect_server(server))
+        delay_text = f"sends its response slowly: {format_count(sample.received, 'byte')} in {duration}"
+    text = f"it is the application, not the network: {server.name} {delay_text}"
+    return RequestProblem("path-slow-application", text, Side.APPLICATION, server.host, _suggest_server_check(server))
 
 
-def _describe_slow_network(shown: Request, requests: Sequence[Request], phase: str, duration: str) -> Fault:
-    signs = [_describe_phase(shown, phase, duration)]
-    if retransmitted := sum(one.retransmitted for one in requests):
+def _describe_slow_network(sample: Request, requests: Sequence[Request], phase: str, duration: str) -> RequestProblem:
+    signs = [_describe_phase(sample, phase, duration)]
+    if retransmitted := sum(request.retransmitted for request in requests):
         signs.append(f"the client retransmitted {format_count(retransmitted, 'segment')}")
-    if out_of_order := sum(one.out_of_order for one in requests):
+    if out_of_order := sum(request.out_of_order for request in requests):
         signs.append(f"{format_count(out_of_order, 'segment')} arrived out of order")
     text = f"packets are being lost or delayed, and the cause is unknown: {'; '.join(signs)}"
     # An overloaded server also ignores SYNs.
-    return Fault("path-slow-network", text, None if phase == "connect" else Side.NETWORK)
+    return RequestProblem("path-slow-network", text, None if phase == "connect" else Side.NETWORK)
 
 
-def _describe_phase(shown: Request, phase: str, duration: str) -> str:
-    timed_out = shown.outcome == "timeout"
+def _describe_phase(sample: Request, phase: str, duration: str) -> str:
+    timed_out = sample.outcome == "timeout"
     if phase == "transfer":
-        return f"{'only ' if timed_out else ''}{format_count(shown.received, 'byte')} arrived in {duration}"
+        return f"{'only ' if timed_out else ''}{format_count(sample.received, 'byte')} arrived in {duration}"
     if phase == "first_byte":
         return f"no response arrived in {duration}" if timed_out else f"the first byte took {duration}"
     protocol = "TLS" if phase == "tls" else "TCP"
     return f"the {protocol} handshake {'timed out after' if timed_out else 'took'} {duration}"
 
 
-def _explain_slow_lookup(question: PathQuestion, milliseconds: float) -> Fault:
+def _explain_slow_lookup(question: PathQuestion, milliseconds: float) -> RequestProblem:
     text = f"resolving {question.destination} takes {format_milliseconds(milliseconds)}; the request itself is fast"
     step = ManualStep(say=f"Check the DNS servers of {question.host}", run=f"netdiag run {question.host} dns")
-    return Fault("path-slow-dns", text, Side.DNS, step=step)
+    return RequestProblem("path-slow-dns", text, Side.DNS, step=step)
 
 
-def _inspect_server(server: ServerView) -> ManualStep | None:
+def _suggest_server_check(server: ServerView) -> ManualStep | None:
     if not server.host:
         return None
     host = server.host.partition("/")[0]
@@ -318,7 +326,7 @@ def _inspect_server(server: ServerView) -> ManualStep | None:
     )
 
 
-def _inspect_tls(question: PathQuestion) -> ManualStep:
+def _suggest_tls_check(question: PathQuestion) -> ManualStep:
     name = "" if is_address(question.destination) else f" -servername {question.destination}"
     command = f"openssl s_client -connect {quote(question.endpoint)}{name} </dev/null"
-    return ManualStep(say="Show the TLS handshake and the certificate", on=question.begin, run=command)
+    return ManualStep(say="Show the TLS handshake and the certificate", on=question.source, run=command)

@@ -5,43 +5,43 @@ from collections.abc import Iterator, Sequence
 from bot.engine.path.layout import (
     Layout,
     find_best_route,
-    list_bare_links,
     list_matching_rules,
-    look_up,
-    measure_prefix,
+    list_unaddressed_links,
+    match_route,
+    prefix_length,
 )
-from bot.engine.path.legs import REFUSED, Leg, Survey
-from bot.engine.path.link_defects import Located
+from bot.engine.path.legs import REFUSED, Leg, RoutingSurvey
+from bot.engine.path.link_defects import LocatedDefect
 from bot.probes.flow_config import ConfiguredRoute, ConfiguredRule, FlowConfigFacts
 from bot.probes.flow_route import Defect
 
-_DEFAULT_TTL = "ipv4/ip_default_ttl"
-_UNSENT_LIMIT = "ipv4/tcp_notsent_lowat"
+_DEFAULT_TTL_SYSCTL = "ipv4/ip_default_ttl"
+_NOTSENT_LOWAT_SYSCTL = "ipv4/tcp_notsent_lowat"
 
 
-def find_route_defects(layout: Layout, survey: Survey) -> Iterator[Located]:
+def find_route_defects(layout: Layout, survey: RoutingSurvey) -> Iterator[LocatedDefect]:
     legs = [*survey.legs, *(reply for leg in survey.legs for reply in _list_arp_replies(layout, leg))]
     for leg in legs:
         if config := layout.configs.get(leg.namespace):
-            found = [*_check_routes(layout, config, leg), *_check_sysctls(config, leg)]
-            yield from ((leg.namespace, defect) for defect in found)
+            defects = [*_check_routes(layout, config, leg), *_check_sysctls(config, leg)]
+            yield from ((leg.namespace, defect) for defect in defects)
             yield from _check_tunnel(layout, leg, survey.legs)
 
 
-def find_missing_route(layout: Layout, survey: Survey) -> Iterator[Located]:
+def find_missing_route(layout: Layout, survey: RoutingSurvey) -> Iterator[LocatedDefect]:
     """The namespace that has no route to a target, or only a default route that leads away from it."""
     # Packets that a later hop has a route for, but refuses, have not lost their way.
     filtered = {
         leg.target
         for leg in survey.legs
-        if leg.astray and leg.route.outcome == "refused" and leg.namespace in layout.configs
-        if look_up(layout.configs[leg.namespace], leg.target, leg.source)
+        if leg.is_misrouted and leg.route.outcome == "refused" and leg.namespace in layout.configs
+        if match_route(layout.configs[leg.namespace], leg.target, leg.source)
     }
     for leg in survey.legs:
         config = layout.configs.get(leg.namespace)
-        if config is None or not leg.astray or leg.target in filtered:
+        if config is None or not leg.is_misrouted or leg.target in filtered:
             continue
-        if leg.route.outcome == "refused" and look_up(config, leg.target, leg.source) is None:
+        if leg.route.outcome == "refused" and match_route(config, leg.target, leg.source) is None:
             yield leg.namespace, Defect(kind="no-route", target=leg.target, detail=_describe_idle_links(config))
             return
         if leg.uses_default_route and (defect := _explain_detour(layout, config, leg, survey.legs)):
@@ -51,16 +51,19 @@ def find_missing_route(layout: Layout, survey: Survey) -> Iterator[Located]:
 
 def _explain_detour(layout: Layout, config: FlowConfigFacts, leg: Leg, legs: Sequence[Leg]) -> Defect | None:
     defect = Defect(kind="no-route", target=leg.target, interface=leg.route.interface, actual=leg.route.next_hop)
-    if leg.opposite and leg.opposite.interface != leg.route.interface:
-        arrival = f", but packets from there arrive on {leg.opposite.interface}, from {leg.opposite.sender.name}"
+    if leg.reverse_arrival and leg.reverse_arrival.interface != leg.route.interface:
+        arrival = f", but packets from there arrive on {leg.reverse_arrival.interface}, from {leg.reverse_arrival.sender.name}"
         return defect.model_copy(update={"detail": arrival})
     for rule in list_matching_rules(config, leg.target, leg.source):
         if rule.destination and rule.table != "main" and not find_best_route(config, rule.table, leg.target):
             return defect.model_copy(update={"detail": f", because table {rule.table} has none (rule {rule.text})"})
-    own = {one.ip for one in layout.list_attachments(leg.namespace)}
-    following = layout.find_owner(leg.route.next_hop, leg.namespace)
-    returning = (other for other in legs if following and other.namespace == following.namespace)
-    if any(one.target == leg.target and one.route.next_hop in own and not one.uses_default_route for one in returning):
+    own_addresses = {attachment.ip for attachment in layout.list_attachments(leg.namespace)}
+    next_hop = layout.find_owner(leg.route.next_hop, leg.namespace)
+    returning = (other for other in legs if next_hop and other.namespace == next_hop.namespace)
+    if any(
+        other.target == leg.target and other.route.next_hop in own_addresses and not other.uses_default_route
+        for other in returning
+    ):
         return defect.model_copy(update={"detail": ", which sends them back: a routing loop"})
     return None
 
@@ -68,41 +71,41 @@ def _explain_detour(layout: Layout, config: FlowConfigFacts, leg: Leg, legs: Seq
 def _describe_idle_links(config: FlowConfigFacts) -> str:
     """The interfaces that cannot have routes, one of which may be the reason."""
     down = [f"{link.name} is down" for link in config.links if not link.up and link.addresses]
-    bare = [f"{link.name} has no address" for link in list_bare_links(config)]
-    return "".join(f"; {text}" for text in [*down, *bare][:3])
+    unaddressed = [f"{link.name} has no address" for link in list_unaddressed_links(config)]
+    return "".join(f"; {text}" for text in [*down, *unaddressed][:3])
 
 
 def _list_arp_replies(layout: Layout, leg: Leg) -> Iterator[Leg]:
     """With rp_filter, a host replies to ARP only if it has a route to the sender."""
     owner = layout.find_owner(leg.route.next_hop, leg.namespace) if leg.is_silent else None
     sender = owner and layout.find_attachment(leg.namespace, leg.route.interface, owner.ip)
-    if owner and sender and not _is_usable(look_up(layout.configs[owner.namespace], sender.ip, owner.ip)):
+    if owner and sender and not _is_usable(match_route(layout.configs[owner.namespace], sender.ip, owner.ip)):
         yield Leg(owner.namespace, sender.ip, REFUSED, owner.ip)
 
 
-def _is_usable(found: ConfiguredRoute | ConfiguredRule | None) -> bool:
-    return isinstance(found, ConfiguredRoute) and found.kind == "unicast"
+def _is_usable(match: ConfiguredRoute | ConfiguredRule | None) -> bool:
+    return isinstance(match, ConfiguredRoute) and match.kind == "unicast"
 
 
 def _check_routes(layout: Layout, config: FlowConfigFacts, leg: Leg) -> Iterator[Defect]:
-    own = layout.list_attachments(leg.namespace)
+    own_addresses = layout.list_attachments(leg.namespace)
     tables = {rule.table for rule in config.rules}
     is_refused = leg.route.outcome == "refused"
     if config.rules and "local" not in tables and not any("l3mdev" in rule.text for rule in config.rules):
-        yield Defect(kind="rule", target=next((one.ip for one in own), leg.source), expected="local")
-    if leg.route.outcome == "local" or any(one.ip == leg.target for one in own):
+        yield Defect(kind="rule", target=next((address.ip for address in own_addresses), leg.source), expected="local")
+    if leg.route.outcome == "local" or any(address.ip == leg.target for address in own_addresses):
         return
-    found = look_up(config, leg.target, leg.source)
-    if is_refused and isinstance(found, ConfiguredRule):
-        yield Defect(kind="discard", target=leg.target, actual=found.action, detail=f"rule {found.text}")
-    elif is_refused and isinstance(found, ConfiguredRoute) and found.kind != "unicast":
-        yield Defect(kind="discard", target=leg.target, actual=found.kind, detail=_describe_route(found))
-    elif found is None if is_refused else leg.uses_default_route and leg.astray:
+    match = match_route(config, leg.target, leg.source)
+    if is_refused and isinstance(match, ConfiguredRule):
+        yield Defect(kind="discard", target=leg.target, actual=match.action, detail=f"rule {match.text}")
+    elif is_refused and isinstance(match, ConfiguredRoute) and match.kind != "unicast":
+        yield Defect(kind="discard", target=leg.target, actual=match.kind, detail=_describe_route(match))
+    elif match is None if is_refused else leg.uses_default_route and leg.is_misrouted:
         networks = {route.network for route in config.routes}
-        for one in own:
-            if one.link.up and one.covers(leg.target) and str(one.address.network) not in networks:
-                network = str(one.address.network)
-                yield Defect(kind="subnet-route", target=leg.target, interface=one.link.name, expected=network)
+        for address in own_addresses:
+            if address.link.up and address.is_in_subnet(leg.target) and str(address.address.network) not in networks:
+                network = str(address.address.network)
+                yield Defect(kind="subnet-route", target=leg.target, interface=address.link.name, expected=network)
         yield from _find_unused_table(config, leg)
 
 
@@ -114,18 +117,18 @@ def _find_unused_table(config: FlowConfigFacts, leg: Leg) -> Iterator[Defect]:
         route = find_best_route(config, table, leg.target)
         if route is None or route.kind != "unicast" or route.interface == leg.route.interface:
             continue
-        leads_back = leg.opposite is not None and leg.opposite.interface == route.interface
-        if leg.route.outcome == "refused" or measure_prefix(route.network) or leads_back:
+        leads_back = leg.reverse_arrival is not None and leg.reverse_arrival.interface == route.interface
+        if leg.route.outcome == "refused" or prefix_length(route.network) or leads_back:
             yield Defect(
                 kind="rule", target=leg.target, expected=table, actual=route.network, interface=route.interface
             )
 
 
 def _describe_route(route: ConfiguredRoute) -> str:
-    network = route.network if measure_prefix(route.network) else "default"
+    network = route.network if prefix_length(route.network) else "default"
     table = "" if route.table == "main" else f" in table {route.table}"
-    author = f" (proto {route.protocol})" if route.protocol else ""
-    return f"route {network}{table}{author}"
+    protocol = f" (proto {route.protocol})" if route.protocol else ""
+    return f"route {network}{table}{protocol}"
 
 
 def _check_sysctls(config: FlowConfigFacts, leg: Leg) -> Iterator[Defect]:
@@ -145,14 +148,14 @@ def _check_sysctls(config: FlowConfigFacts, leg: Leg) -> Iterator[Defect]:
     neighbors = f"ipv{6 if ':' in leg.target else 4}/neigh/{leg.route.interface}"
     if leg.is_unresolved and is_zero(f"{neighbors}/mcast_solicit") and is_zero(f"{neighbors}/app_solicit"):
         yield report(f"{neighbors}/mcast_solicit", "3", f"never asks for the MAC address of {leg.route.next_hop}")
-    ttl = config.sysctls.get(_DEFAULT_TTL, "")
-    if ":" not in leg.target and ttl.isdecimal() and int(ttl) <= leg.routers:
-        yield report(_DEFAULT_TTL, "64", f"is sending packets whose TTL expires before they reach {leg.target}")
-    if leg.is_endpoint and is_zero(_UNSENT_LIMIT):
-        yield report(_UNSENT_LIMIT, "4294967295", "cannot send any data over TCP")
+    ttl = config.sysctls.get(_DEFAULT_TTL_SYSCTL, "")
+    if ":" not in leg.target and ttl.isdecimal() and int(ttl) <= leg.min_routers:
+        yield report(_DEFAULT_TTL_SYSCTL, "64", f"is sending packets whose TTL expires before they reach {leg.target}")
+    if leg.is_endpoint and is_zero(_NOTSENT_LOWAT_SYSCTL):
+        yield report(_NOTSENT_LOWAT_SYSCTL, "4294967295", "cannot send any data over TCP")
 
 
-def _check_tunnel(layout: Layout, leg: Leg, legs: Sequence[Leg]) -> Iterator[Located]:
+def _check_tunnel(layout: Layout, leg: Leg, legs: Sequence[Leg]) -> Iterator[LocatedDefect]:
     """Whether a tunnel leads to a dead address, while its peer uses another one."""
     remote = leg.route.tunnel_remote
     peer = layout.find_owner(leg.route.next_hop, leg.namespace) if remote else None

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from bot.engine.path.layout import Attachment, Layout, find_specific_route, look_up
-from bot.engine.path.link_defects import Located
+from bot.engine.path.layout import InterfaceAddress, Layout, find_specific_route, match_route
+from bot.engine.path.link_defects import LocatedDefect
 from bot.engine.path.owners import NamespaceRef
 from bot.probes.flow_config import ConfiguredRoute
 from bot.probes.flow_route import Defect
@@ -22,7 +22,7 @@ class Router:
     target: str
     layout: Layout
     daemons: FlowRoutingFacts
-    unread: str
+    read_error: str
     """Why its daemons are not fully known, as a sentence; empty if they are."""
 
     @property
@@ -30,18 +30,18 @@ class Router:
         return self.namespace.name
 
     @cached_property
-    def attachments(self) -> Sequence[Attachment]:
+    def attachments(self) -> Sequence[InterfaceAddress]:
         return self.layout.list_attachments(self.namespace)
 
     @cached_property
     def addresses(self) -> frozenset[str]:
-        return frozenset(one.ip for one in self.attachments)
+        return frozenset(attachment.ip for attachment in self.attachments)
 
     @cached_property
     def any_route(self) -> ConfiguredRoute | None:
         """The kernel's route to the target, which may be a default route."""
-        found = look_up(self.layout.configs[self.namespace], self.target)
-        return found if isinstance(found, ConfiguredRoute) and found.kind == "unicast" else None
+        match = match_route(self.layout.configs[self.namespace], self.target)
+        return match if isinstance(match, ConfiguredRoute) and match.kind == "unicast" else None
 
     @property
     def route(self) -> ConfiguredRoute | None:
@@ -62,31 +62,42 @@ class Router:
         """A host whose sessions are up may still have the configuration of a daemon that it no longer uses."""
         if "zebra" in self.daemons.stopped and {"bgpd", "ospfd"} & {*self.daemons.running, *self.daemons.unread}:
             return "zebra"  # FRR's other daemons depend on it to install routes
-        is_routing = self.unread or any(session.up for session in self.daemons.sessions)
+        is_routing = self.read_error or any(session.up for session in self.daemons.sessions)
         return "" if is_routing else next((daemon for daemon in self.daemons.stopped if daemon != "zebra"), "")
 
     def list_sessions(self, protocol: str) -> Sequence[RoutingSession]:
-        return [one for one in self.daemons.sessions if one.protocol == protocol]
+        return [session for session in self.daemons.sessions if session.protocol == protocol]
 
     def find_session(self, other: "Router", protocol: str) -> RoutingSession | None:
         """Its session with another router; of several, one that is up."""
-        sessions = (one for one in self.list_sessions(protocol) if one.neighbor in other.addresses)
-        return max(sessions, key=lambda one: one.up, default=None)
+        sessions = (session for session in self.list_sessions(protocol) if session.neighbor in other.addresses)
+        return max(sessions, key=lambda session: session.up, default=None)
 
-    def find_link(self, other: "Router") -> Attachment | None:
+    def find_link(self, other: "Router") -> InterfaceAddress | None:
         """Its address on a subnet that it shares with another router."""
-        return next((own for own in self.attachments if any(map(own.covers, other.addresses - {own.ip}))), None)
+        return next(
+            (
+                attachment
+                for attachment in self.attachments
+                if any(map(attachment.is_in_subnet, other.addresses - {attachment.ip}))
+            ),
+            None,
+        )
 
-    def is_meant_to_have(self, address: str) -> bool:
+    def is_address_confirmed(self, address: str) -> bool:
         """Whether something besides its interface refers to this address of the router."""
         is_gateway = bool(self.layout.list_gateway_users(address, self.namespace))
-        return is_gateway or address in self.daemons.router_ids or bool(self.layout.find_trace(self.namespace, address))
+        return (
+            is_gateway
+            or address in self.daemons.router_ids
+            or bool(self.layout.find_address_evidence(self.namespace, address))
+        )
 
-    def blame(self, daemon: str, sentence: str) -> Located:
+    def report_daemon(self, daemon: str, sentence: str) -> LocatedDefect:
         """`sentence` continues the router's name."""
         return self.namespace, Defect(kind="routing-daemon", target=self.target, actual=daemon, detail=sentence)
 
-    def report_session(self, daemon: str, neighbor: str, observation: str) -> Located:
+    def report_session(self, daemon: str, neighbor: str, observation: str) -> LocatedDefect:
         """The route is lost between this router and a neighbor, and neither is shown to be at fault."""
         defect = Defect(
             kind="routing-session", target=self.target, actual=daemon, expected=neighbor, detail=observation

@@ -9,10 +9,10 @@ from bot.core.visit.probe import Unknown
 from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.inspector import HopInspector
 from bot.engine.path.layout import Layout
-from bot.engine.path.link_defects import Located
+from bot.engine.path.link_defects import LocatedDefect
 from bot.engine.path.owners import NamespaceRef
 from bot.engine.path.routers import DAEMON_PROTOCOLS, Router
-from bot.engine.path.routing_sessions import compare_ends, describe_down
+from bot.engine.path.routing_sessions import compare_peers, describe_down
 from bot.probes.flow_config import FlowConfigFacts
 from bot.probes.flow_route import Defect
 from bot.probes.flow_routing import FlowRoutingFacts
@@ -25,25 +25,25 @@ _NO_DAEMONS = FlowRoutingFacts(running=[], stopped=[], sessions=[], known={}, un
 
 async def find_daemon_defect(
     inspector: HopInspector, search: OwnerSearch, layout: Layout, namespace: NamespaceRef, target: str
-) -> Located | None:
+) -> LocatedDefect | None:
     """Why a namespace has no route to the target, if a routing daemon is involved."""
     reader = _RouterReader(inspector, search, layout, target)
     first = await reader.read(namespace)
     if first is None or first.route:
         return None
     # A neighbor that lacks the route too cannot announce it, so the search continues there.
-    lacking = [first]
-    unread = ""
-    for router in lacking:
+    without_route = [first]
+    read_error = ""
+    for router in without_route:
         neighbors = await reader.read_neighbors(router)
-        if found := next(_explain_missing_route(router, neighbors), None):
-            return found
-        connected = [one for one in neighbors if _is_connected(router, one)]
-        unread = unread or next((one.unread for one in (router, *connected) if one.unread), "")
-        seen = {one.namespace for one in lacking}
-        lacking += [one for one in connected if not one.prefix and one.namespace not in seen]
-        del lacking[MAX_ROUTERS:]
-    return (namespace, Defect(kind="routing-unread", target=target, detail=unread)) if unread else None
+        if defect := next(_explain_missing_route(router, neighbors), None):
+            return defect
+        connected = [neighbor for neighbor in neighbors if _is_connected(router, neighbor)]
+        read_error = read_error or next((router.read_error for router in (router, *connected) if router.read_error), "")
+        seen = {router.namespace for router in without_route}
+        without_route += [router for router in connected if not router.prefix and router.namespace not in seen]
+        del without_route[MAX_ROUTERS:]
+    return (namespace, Defect(kind="routing-unread", target=target, detail=read_error)) if read_error else None
 
 
 @dataclass(slots=True)
@@ -61,22 +61,22 @@ class _RouterReader:
         if config is None:
             return None
         daemons = await self.inspector.read_routing_daemons(namespace, self.target)
-        unread = _describe_unread(namespace, daemons, config)
+        read_error = _describe_unread(namespace, daemons, config)
         layout = replace(self.layout, configs={**self.layout.configs, namespace: config}, owners=self.search.owners)
-        known = _NO_DAEMONS if isinstance(daemons, Unknown) else daemons
-        self.routers[namespace] = Router(namespace, self.target, layout, known, unread)
+        facts = _NO_DAEMONS if isinstance(daemons, Unknown) else daemons
+        self.routers[namespace] = Router(namespace, self.target, layout, facts, read_error)
         return self.routers[namespace]
 
     async def read_neighbors(self, router: Router) -> list[Router]:
         """Its configured neighbors, and the routers on its subnets, which it may be meant to peer with."""
         if not router.daemons.running:
             return []
-        addresses = [one.neighbor for one in router.daemons.sessions if is_address(one.neighbor)]
+        addresses = [session.neighbor for session in router.daemons.sessions if is_address(session.neighbor)]
         owners = [await self.search.find(address, "", router.namespace) for address in addresses[:MAX_NEIGHBORS]]
-        peers = [peer.namespace for own in router.attachments for peer in router.layout.list_peers(own)]
+        peers = [peer.namespace for attachment in router.attachments for peer in router.layout.list_peers(attachment)]
         namespaces = list(dict.fromkeys([*(owner[0] for owner in owners if owner), *peers]))
-        found = await asyncio.gather(*map(self.read, namespaces[:MAX_NEIGHBORS]))
-        return [one for one in found if one]
+        neighbors = await asyncio.gather(*map(self.read, namespaces[:MAX_NEIGHBORS]))
+        return [neighbor for neighbor in neighbors if neighbor]
 
 
 def _describe_unread(namespace: NamespaceRef, daemons: FlowRoutingFacts | Unknown, config: FlowConfigFacts) -> str:
@@ -96,23 +96,23 @@ def _is_connected(router: Router, neighbor: Router) -> bool:
     return any(session.up and session.neighbor in neighbor.addresses for session in router.daemons.sessions)
 
 
-def _explain_missing_route(router: Router, neighbors: Sequence[Router]) -> Iterator[Located]:
+def _explain_missing_route(router: Router, neighbors: Sequence[Router]) -> Iterator[LocatedDefect]:
     """The explanations that the evidence supports, the most direct one first."""
     no_route = f"has no route to {router.target}"
     if daemon := router.stopped_daemon:
-        yield router.blame(daemon, f"{no_route}: its routing daemon {daemon} is not running")
+        yield router.report_daemon(daemon, f"{no_route}: its routing daemon {daemon} is not running")
     for daemon, prefix in router.daemons.known.items():
-        yield router.blame(
+        yield router.report_daemon(
             daemon, f"{no_route}: {daemon} has a route to {prefix}, but is not installing it in the kernel"
         )
-    if router.unread:
+    if router.read_error:
         return
-    suppliers = [one for one in neighbors if one.prefix and not _routes_through(one, router)]
+    suppliers = [neighbor for neighbor in neighbors if neighbor.prefix and not _routes_through(neighbor, router)]
     if not suppliers and not router.any_route and not router.has_learned_routes:
         # Its default route may be a learned one too. With other learned routes, a static one is as likely to be lost.
-        suppliers = [one for one in neighbors if one.any_route and not _routes_through(one, router)]
-    compared = [found for supplier in suppliers for found in compare_ends(router, supplier)]
-    yield from sorted(compared, key=lambda found: found[1].kind == "routing-session")
+        suppliers = [neighbor for neighbor in neighbors if neighbor.any_route and not _routes_through(neighbor, router)]
+    compared = [defect for supplier in suppliers for defect in compare_peers(router, supplier)]
+    yield from sorted(compared, key=lambda defect: defect[1].kind == "routing-session")
     # With a session that is up, it is unknown whether the route would have come through one that is down.
     sessions = router.daemons.sessions
     if sessions and not any(session.up for session in sessions):

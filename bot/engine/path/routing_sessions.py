@@ -4,30 +4,30 @@ from collections.abc import Iterator
 
 from bot.core.path.question import is_address
 from bot.engine.path.layout import parse_address
-from bot.engine.path.link_defects import Located, check_arrival
+from bot.engine.path.link_defects import LocatedDefect, check_ingress_link
 from bot.engine.path.routers import Router
 from bot.probes.flow_routing import MAX_SESSIONS, OspfInterface, RoutingSession
 
-Fault = tuple[str, str]
+DaemonProblem = tuple[str, str]
 """A daemon, and a sentence about what is wrong with it."""
 
 _NO_DEVICE = "bird", "bird is configured without `protocol device`, so it has no interfaces"
 
 
-def compare_ends(router: Router, supplier: Router) -> Iterator[Located]:
+def compare_peers(router: Router, supplier: Router) -> Iterator[LocatedDefect]:
     """Why a router does not get a route that its neighbor has, the best explanation first. None if they do not peer."""
-    found = list(_compare_bgp(router, supplier))
+    defects = list(_compare_bgp(router, supplier))
     if ":" not in router.target:  # OSPFv3 knows its neighbors by link-local addresses, which are not read
-        found += _compare_ospf(router, supplier)
+        defects += _compare_ospf(router, supplier)
     is_up = any((session := router.find_session(supplier, protocol)) and session.up for protocol in ("BGP", "OSPF"))
-    dead_links = [*_check_link(router, supplier), *_check_link(supplier, router)] if found and not is_up else []
-    yield from dead_links or found
+    dead_links = [*_check_link(router, supplier), *_check_link(supplier, router)] if defects and not is_up else []
+    yield from dead_links or defects
 
 
-def _check_link(end: Router, peer: Router) -> Iterator[Located]:
+def _check_link(router: Router, peer: Router) -> Iterator[LocatedDefect]:
     """A session cannot come up on an interface that is down or has no carrier."""
-    if link := end.find_link(peer):
-        yield from check_arrival(end.layout, end.namespace, link.ip)
+    if link := router.find_link(peer):
+        yield from check_ingress_link(router.layout, router.namespace, link.ip)
 
 
 def _name_prefix(supplier: Router) -> str:
@@ -44,75 +44,85 @@ def _describe(session: RoutingSession) -> str:
     return f"{session.state}, last error: {session.error}" if session.error else session.state
 
 
-def _blame_either(router: Router, supplier: Router, own: Fault | None, other: Fault | None) -> Iterator[Located]:
-    if own:
-        yield router.blame(own[0], f"has no route to {router.target}: {own[1]}")
-    if other:
-        yield supplier.blame(other[0], f"is not announcing {_name_prefix(supplier)} to {router.name}: {other[1]}")
+def _report_problems(
+    router: Router, supplier: Router, local: DaemonProblem | None, remote: DaemonProblem | None
+) -> Iterator[LocatedDefect]:
+    if local:
+        yield router.report_daemon(local[0], f"has no route to {router.target}: {local[1]}")
+    if remote:
+        yield supplier.report_daemon(
+            remote[0], f"is not announcing {_name_prefix(supplier)} to {router.name}: {remote[1]}"
+        )
 
 
-def _find_stopped(end: Router, daemons: tuple[str, ...]) -> Fault | None:
-    daemon = end.stopped_daemon
+def _find_stopped(router: Router, daemons: tuple[str, ...]) -> DaemonProblem | None:
+    daemon = router.stopped_daemon
     return (daemon, f"its routing daemon {daemon} is not running") if daemon in daemons else None
 
 
-def _compare_bgp(router: Router, supplier: Router) -> Iterator[Located]:
+def _compare_bgp(router: Router, supplier: Router) -> Iterator[LocatedDefect]:
     session, reverse = router.find_session(supplier, "BGP"), supplier.find_session(router, "BGP")
     if session and session.up:
         if reverse and reverse.announced:
             rejection = f"{supplier.name} announces {supplier.prefix}, but {session.daemon} is not importing it"
-            yield router.blame(session.daemon, f"has no route to {router.target}: {rejection}")
+            yield router.report_daemon(session.daemon, f"has no route to {router.target}: {rejection}")
         elif reverse and supplier.prefix:
             # The route may have been a static one, so the missing announcement does not prove the neighbor wrong.
             unannounced = f"{supplier.name} is not announcing {supplier.prefix}, and there is no static route for it"
             yield router.report_session(session.daemon, supplier.name, f"the BGP session is up, but {unannounced}")
-    elif known := session or reverse:
-        yield from _blame_either(router, supplier, _check_bgp_end(router, supplier), _check_bgp_end(supplier, router))
-        views = f"{_describe_bgp_end(router, supplier)}; {_describe_bgp_end(supplier, router)}"
+    elif any_session := session or reverse:
+        yield from _report_problems(
+            router, supplier, _check_bgp_side(router, supplier), _check_bgp_side(supplier, router)
+        )
+        views = f"{_describe_bgp_side(router, supplier)}; {_describe_bgp_side(supplier, router)}"
         observation = f"the BGP session between {router.name} and {supplier.name} is down ({views})"
-        yield router.report_session(next(iter(router.daemons.running), known.daemon), supplier.name, observation)
+        yield router.report_session(next(iter(router.daemons.running), any_session.daemon), supplier.name, observation)
 
 
-def _check_bgp_end(end: Router, peer: Router) -> Fault | None:
+def _check_bgp_side(router: Router, peer: Router) -> DaemonProblem | None:
     """What is provably wrong at this end of a session that is down."""
-    if stopped := _find_stopped(end, ("bird", "bgpd", "zebra")):
+    if stopped := _find_stopped(router, ("bird", "bgpd", "zebra")):
         return stopped
-    daemon = next((one for one in end.daemons.running if one != "ospfd"), "")
-    if end.unread or not daemon:
+    daemon = next((item for item in router.daemons.running if item != "ospfd"), "")
+    if router.read_error or not daemon:
         return None
-    if end.daemons.no_device_protocol and not any(one.up for one in end.daemons.sessions):
+    if router.daemons.no_device_protocol and not any(session.up for session in router.daemons.sessions):
         return _NO_DEVICE
-    session, reverse = end.find_session(peer, "BGP"), peer.find_session(end, "BGP")
+    session, reverse = router.find_session(peer, "BGP"), peer.find_session(router, "BGP")
     if session is None:
-        return _explain_missing_session(end, peer, daemon)
+        return _explain_missing_session(router, peer, daemon)
     if session.state == "Disabled":
         return session.daemon, f"the BGP session of {session.daemon} with {peer.name} is disabled"
     return _check_as_number(session, reverse, peer) if reverse else None
 
 
-def _check_as_number(session: RoutingSession, reverse: RoutingSession, peer: Router) -> Fault | None:
+def _check_as_number(session: RoutingSession, reverse: RoutingSession, peer: Router) -> DaemonProblem | None:
     """Either AS number could be the mistake, unless the peer's works in another session."""
-    is_confirmed = any(one.up and one.local_as == reverse.local_as for one in peer.daemons.sessions)
+    is_confirmed = any(
+        routing_session.up and routing_session.local_as == reverse.local_as for routing_session in peer.daemons.sessions
+    )
     if not is_confirmed or not _expects_other_as(session, reverse):
         return None
     mismatch = f"AS {session.neighbor_as} for the neighbor {peer.name}, which is in AS {reverse.local_as}"
     return session.daemon, f"{session.daemon} is configured with {mismatch}"
 
 
-def _explain_missing_session(end: Router, peer: Router, daemon: str) -> Fault | None:
+def _explain_missing_session(router: Router, peer: Router, daemon: str) -> DaemonProblem | None:
     """The peer has a session with this end, which has none with any address of the peer."""
-    sessions = end.list_sessions("BGP")
-    if len(sessions) >= MAX_SESSIONS or not all(_is_comparable(one.neighbor, end.target) for one in sessions):
+    sessions = router.list_sessions("BGP")
+    if len(sessions) >= MAX_SESSIONS or not all(
+        _is_comparable(session.neighbor, router.target) for session in sessions
+    ):
         return None
-    strays = _list_stray_sessions(end, peer)
-    if not strays:
+    unmatched = _list_stray_sessions(router, peer)
+    if not unmatched:
         return daemon, f"{daemon} has no BGP session with {peer.name} configured"
-    link = peer.find_link(end)
-    if len(strays) > 1 or link is None or not peer.is_meant_to_have(link.ip):
+    link = peer.find_link(router)
+    if len(unmatched) > 1 or link is None or not peer.is_address_confirmed(link.ip):
         return None  # the peer may be the one that has the wrong address
     return (
         daemon,
-        f"{daemon} is configured with the BGP neighbor {strays[0].neighbor} instead of {link.ip} ({peer.name})",
+        f"{daemon} is configured with the BGP neighbor {unmatched[0].neighbor} instead of {link.ip} ({peer.name})",
     )
 
 
@@ -121,13 +131,15 @@ def _is_comparable(neighbor: str, target: str) -> bool:
     return is_address(neighbor) and (":" in neighbor) == (":" in target) and not parse_address(neighbor).is_link_local
 
 
-def _list_stray_sessions(end: Router, peer: Router) -> list[RoutingSession]:
+def _list_stray_sessions(router: Router, peer: Router) -> list[RoutingSession]:
     """The sessions that may be meant for the peer: they expect its AS, at an address that no known host has."""
-    reverse = peer.find_session(end, "BGP")
+    reverse = peer.find_session(router, "BGP")
     return [
-        one
-        for one in end.list_sessions("BGP")
-        if not one.up and not end.layout.is_owned(one.neighbor) and not (reverse and _expects_other_as(one, reverse))
+        session
+        for session in router.list_sessions("BGP")
+        if not session.up
+        and not router.layout.is_owned(session.neighbor)
+        and not (reverse and _expects_other_as(session, reverse))
     ]
 
 
@@ -135,48 +147,50 @@ def _expects_other_as(session: RoutingSession, reverse: RoutingSession) -> bool:
     return bool(session.neighbor_as and reverse.local_as) and session.neighbor_as != reverse.local_as
 
 
-def _describe_bgp_end(end: Router, peer: Router) -> str:
-    session, reverse = end.find_session(peer, "BGP"), peer.find_session(end, "BGP")
+def _describe_bgp_side(router: Router, peer: Router) -> str:
+    session, reverse = router.find_session(peer, "BGP"), peer.find_session(router, "BGP")
     if session is None:
-        strays = "".join(f", but one with {one.neighbor}" for one in _list_stray_sessions(end, peer)[:1])
-        return end.unread or f"{end.name} has no session with an address of {peer.name}{strays}"
+        unmatched = "".join(f", but one with {session.neighbor}" for session in _list_stray_sessions(router, peer)[:1])
+        return router.read_error or f"{router.name} has no session with an address of {peer.name}{unmatched}"
     if reverse and _expects_other_as(session, reverse):
-        return f"{end.name} expects AS {session.neighbor_as}, but {peer.name} uses AS {reverse.local_as}"
-    return f"{end.name}: {_describe(session)}"
+        return f"{router.name} expects AS {session.neighbor_as}, but {peer.name} uses AS {reverse.local_as}"
+    return f"{router.name}: {_describe(session)}"
 
 
-def _compare_ospf(router: Router, supplier: Router) -> Iterator[Located]:
-    own, other = _find_ospf_interface(router, supplier), _find_ospf_interface(supplier, router)
+def _compare_ospf(router: Router, supplier: Router) -> Iterator[LocatedDefect]:
+    local, remote = _find_ospf_interface(router, supplier), _find_ospf_interface(supplier, router)
     session = router.find_session(supplier, "OSPF")
     if session and session.up:
-        if not supplier.unread:
+        if not supplier.read_error:
             missing = _name_prefix(supplier)
             observation = f"its OSPF adjacency with {supplier.name} is up, but {missing} is not arriving from there"
             yield router.report_session(session.daemon, supplier.name, observation)
-    elif active := next((one for one in (own, other) if one and not one.passive), None):
-        faults = _check_ospf_end(router, supplier), _check_ospf_end(supplier, router)
-        yield from _blame_either(router, supplier, *faults)
-        if own and not own.passive:
+    elif active := next((interface for interface in (local, remote) if interface and not interface.passive), None):
+        problems = _check_ospf_side(router, supplier), _check_ospf_side(supplier, router)
+        yield from _report_problems(router, supplier, *problems)
+        if local and not local.passive:
             state = f"is stuck in {session.state}" if session else "is down"
-            reason = supplier.unread or _describe_ospf_difference(router, supplier)
+            reason = supplier.read_error or _describe_ospf_difference(router, supplier)
             observation = f"the OSPF adjacency between {router.name} and {supplier.name} {state}"
             yield router.report_session(active.daemon, supplier.name, observation + (reason and f" ({reason})"))
 
 
-def _find_ospf_interface(end: Router, peer: Router) -> OspfInterface | None:
-    link = end.find_link(peer)
-    return next((one for one in end.daemons.ospf_interfaces if link and one.name == link.link.name), None)
+def _find_ospf_interface(router: Router, peer: Router) -> OspfInterface | None:
+    link = router.find_link(peer)
+    return next(
+        (interface for interface in router.daemons.ospf_interfaces if link and interface.name == link.link.name), None
+    )
 
 
-def _check_ospf_end(end: Router, peer: Router) -> Fault | None:
+def _check_ospf_side(router: Router, peer: Router) -> DaemonProblem | None:
     """What keeps this end from sending hellos on a link where its peer does."""
-    if stopped := _find_stopped(end, ("bird", "ospfd", "zebra")):
+    if stopped := _find_stopped(router, ("bird", "ospfd", "zebra")):
         return stopped
-    sessions, link = end.list_sessions("OSPF"), end.find_link(peer)
-    if end.unread or not sessions or link is None or len(end.daemons.ospf_interfaces) >= MAX_SESSIONS:
+    sessions, link = router.list_sessions("OSPF"), router.find_link(peer)
+    if router.read_error or not sessions or link is None or len(router.daemons.ospf_interfaces) >= MAX_SESSIONS:
         return None
-    daemon, interface = sessions[0].daemon, _find_ospf_interface(end, peer)
-    if interface is None and end.daemons.no_device_protocol:
+    daemon, interface = sessions[0].daemon, _find_ospf_interface(router, peer)
+    if interface is None and router.daemons.no_device_protocol:
         return _NO_DEVICE
     if interface is None:
         return daemon, f"{daemon} is not configured for OSPF on {link.link.name}, where {peer.name} is"
@@ -187,15 +201,15 @@ def _check_ospf_end(end: Router, peer: Router) -> Fault | None:
 
 def _describe_ospf_difference(router: Router, supplier: Router) -> str:
     """The first setting that must be equal at both ends, and is not."""
-    ends = []
-    for end, peer in ((router, supplier), (supplier, router)):
-        interface, link = _find_ospf_interface(end, peer), end.find_link(peer)
+    settings = []
+    for side, peer in ((router, supplier), (supplier, router)):
+        interface, link = _find_ospf_interface(side, peer), side.find_link(peer)
         if interface is None or link is None:
             return ""
         timers = {"hello interval": f"{interface.hello} s", "dead interval": f"{interface.dead} s"}
-        ends.append({"area": interface.area, **timers, "MTU": str(link.link.mtu)})
-    own, other = ends
-    differences = (key for key in own if own[key] != other[key])
+        settings.append({"area": interface.area, **timers, "MTU": str(link.link.mtu)})
+    local, remote = settings
+    differences = (key for key in local if local[key] != remote[key])
     return next(
-        (f"the {key} is {own[key]} on {router.name} and {other[key]} on {supplier.name}" for key in differences), ""
+        (f"the {key} is {local[key]} on {router.name} and {remote[key]} on {supplier.name}" for key in differences), ""
     )

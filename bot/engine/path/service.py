@@ -10,9 +10,9 @@ from bot.core.hosts.host import Host, Inventory
 from bot.core.live_mapping import pin
 from bot.core.path.answer import HopState, PathReport, PathStatus
 from bot.core.path.flow import Flow
-from bot.core.path.question import MAX_ATTEMPTS, ObservedFlow, PathQuestion, is_address, locate_host
+from bot.core.path.question import MAX_ATTEMPTS, ObservedFlow, PathQuestion, is_address, reachable_address
 from bot.core.path.ranking import find_cause, get_traits
-from bot.core.path.verdict import Verdict, judge_lookup, judge_path
+from bot.core.path.verdict import Verdict, evaluate_lookup, evaluate_path
 from bot.core.people import Actor
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.report import ManualStep
@@ -23,24 +23,24 @@ from bot.core.timestamps import format_timestamp
 from bot.core.visit.probe import Unknown
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.diagnosis.run import new_run_id
-from bot.engine.path.addresses import AddressBook, OwnerSearch
-from bot.engine.path.ahead import try_and_read_ahead
+from bot.engine.path.addresses import AddressCache, OwnerSearch
 from bot.engine.path.capture import capture_path
 from bot.engine.path.changes import compare_with_history
 from bot.engine.path.compare import MAX_ORIGINS, list_observations
 from bot.engine.path.containers import NO_ENGINE, find_namespace, match_containers
+from bot.engine.path.dns_lookup import Lookup, LookupTracer, check_dns_server
 from bot.engine.path.explain import investigate
 from bot.engine.path.hops import NOT_REQUESTED, Attempts, InspectedHop, list_results
 from bot.engine.path.inspector import DNS_PORT, HopInspector
-from bot.engine.path.names import Lookup, LookupTracer, check_dns_server
 from bot.engine.path.network_path import NetworkPath, RouteStep, find_path
 from bot.engine.path.owners import NamespaceRef
+from bot.engine.path.prefetch import connect_and_prefetch
 from bot.engine.path.response import check_response, prepare_observer
 from bot.engine.path.side_paths import find_inbound_path
 from bot.engine.ports.clock import Clock
 from bot.engine.trends.config_history import RecentChanges
-from bot.probes.flow_attempts import KNOCKS, Attempt, Comparison, FlowAttemptsFacts
-from bot.probes.flow_capture import SECONDS
+from bot.probes.flow_attempts import BURST_SIZE, Attempt, Comparison, FlowAttemptsFacts
+from bot.probes.flow_capture import MAX_CAPTURE_SECONDS
 from bot.probes.flow_route import FlowRouteFacts
 
 SSH_PORT = 22
@@ -54,24 +54,24 @@ OUTCOMES = {"refused": "refused", "rejected": "unreachable", **dict.fromkeys(NEE
 class _ProgressReporter:
     """Reports the phase of a trace, and the hops that it has found so far."""
 
-    tell: Callable[[RunProgress], None]
+    on_progress: Callable[[RunProgress], None]
     progress: RunProgress
     routes: dict[NamespaceRef, str] = field(default_factory=dict)
 
-    def report(self, phase: int, say: str) -> None:
-        self.progress = replace(self.progress, done=phase, say=say, hops=tuple(self.routes.values()))
-        self.tell(self.progress)
+    def report(self, phase: int, message: str) -> None:
+        self.progress = replace(self.progress, done=phase, message=message, hops=tuple(self.routes.values()))
+        self.on_progress(self.progress)
 
     def add_hop(self, namespace: NamespaceRef, summary: str) -> None:
         self.routes.setdefault(namespace, sanitize_text(f"{namespace.name}: {summary}", 200))
-        self.report(self.progress.done, self.progress.say)
+        self.report(self.progress.done, self.progress.message)
 
 
 @dataclass(frozen=True, slots=True)
 class PathService:
     """Answers questions about paths between the hosts of the inventory and elsewhere.
 
-    `book` remembers which host has which address. Reuse it across questions. `changes` is for one run only.
+    `address_cache` remembers which host has which address. Reuse it across questions. `changes` is for one run only.
     """
 
     inventory: Inventory
@@ -79,14 +79,14 @@ class PathService:
     observer: Observer
     clock: Clock
     concurrency: int = 64
-    book: AddressBook = field(default_factory=AddressBook)
+    address_cache: AddressCache = field(default_factory=AddressCache)
     changes: RecentChanges | None = None
 
     async def trace(
         self,
         question: PathQuestion,
         actor: Actor,
-        tell: Callable[[RunProgress], None],
+        on_progress: Callable[[RunProgress], None],
         *,
         may_leave: Callable[[], bool],
     ) -> PathReport:
@@ -98,10 +98,10 @@ class PathService:
         started = self.clock.now()
         if self.observer.kubernetes:
             question = await self.observer.kubernetes.resolve_question(question)
-        progress = _ProgressReporter(tell, RunProgress(run, 0, 4 if question.capture else 3, ""))
-        progress.report(0, f"finding the path to {question.end}")
+        progress = _ProgressReporter(on_progress, RunProgress(run, 0, 4 if question.capture else 3, ""))
+        progress.report(0, f"finding the path to {question.target}")
         hosts = pin(self.inventory.hosts)
-        search = OwnerSearch(hosts, self.observer, self.clock, self.book, self.concurrency)
+        search = OwnerSearch(hosts, self.observer, self.clock, self.address_cache, self.concurrency)
         inspector = HopInspector(
             hosts,
             pin(self.playbooks),
@@ -122,39 +122,45 @@ class PathService:
             allowed = count if limit is None else 0
             attempts, remaining = await _observe_attempts(inspector, path.steps[0], question.observed, allowed)
         else:
-            attempts = await try_and_read_ahead(inspector, search, path.steps, count)
+            attempts = await connect_and_prefetch(inspector, search, path.steps, count)
             remaining = budget - count
         progress.report(2, f"inspecting {len(path.steps)} hosts")
         if lookup.hops:
             path, hops = replace(path, gaps=lookup.gaps), lookup.hops
         else:
             path, hops = await investigate(
-                inspector, search, path, attempts, inspect_all=question.capture, budget=remaining, may_leave=may_leave
+                inspector,
+                search,
+                path,
+                attempts,
+                inspect_all=question.capture,
+                budget=remaining,
+                allow_external=may_leave,
             )
         hops = await check_dns_server(inspector, search, question, hops, attempts)
-        verdict = _judge(question, path, hops, attempts, lookup)
-        changed: Sequence[str] = ()
+        verdict = _evaluate(question, path, hops, attempts, lookup)
+        change_notes: Sequence[str] = ()
         if self.changes and verdict.status is PathStatus.BROKEN:
-            hops, changed = await compare_with_history(inspector, search, self.changes, hops, attempts)
-            verdict = _judge(question, path, hops, attempts, lookup)
-        unknown = (
+            hops, change_notes = await compare_with_history(inspector, search, self.changes, hops, attempts)
+            verdict = _evaluate(question, path, hops, attempts, lookup)
+        caveats = (
             [f"no connection could be tested: {attempts.reason}"] if count and isinstance(attempts, Unknown) else []
         )
         if path.gaps or verdict.status is not PathStatus.OK:
-            unknown += [*path.gaps, *search.list_doubts(gaps=bool(path.gaps))]
+            caveats += [*path.gaps, *search.list_caveats(has_gaps=bool(path.gaps))]
         capture = None
         if question.capture and resolved:
-            progress.report(3, f"capturing headers for up to {SECONDS} seconds")
+            progress.report(3, f"capturing headers for up to {MAX_CAPTURE_SECONDS} seconds")
             capture = await capture_path(inspector, path, question)
         unexplained = verdict.status is PathStatus.BROKEN and verdict.broken_at is None
-        only_observed = _rests_on_fallback(verdict)
-        answer = PathReport(
+        only_observed = _is_fallback_cause(verdict)
+        report = PathReport(
             run=run,
             started=format_timestamp(started),
             seconds=0,
             asker=actor.key,
-            from_=question.begin,
-            to=question.end,
+            from_=question.source,
+            to=question.target,
             protocol=question.protocol,
             status=verdict.status,
             summary=verdict.summary,
@@ -163,43 +169,51 @@ class PathService:
             hops=verdict.hops,
             broken_at=verdict.broken_at,
             cause=verdict.cause,
-            unknown=tuple(unknown),
+            unknown=tuple(caveats),
             capture=capture,
-            observations=(*lookup.notes, *changed, *(list_observations(hops) if unexplained or only_observed else ())),
+            observations=(
+                *lookup.notes,
+                *change_notes,
+                *(list_observations(hops) if unexplained or only_observed else ()),
+            ),
             next_step=_suggest_capture(hops) if unexplained else None,
             failures={**search.failures, **inspector.failures},
         )
-        answer = await check_response(inspector, question, answer, hops, may_send_more=budget > MAX_ATTEMPTS)
-        return answer.model_copy(update={"seconds": round((self.clock.now() - started).total_seconds(), 3)})
+        report = await check_response(inspector, question, report, hops, may_send_more=budget > MAX_ATTEMPTS)
+        return report.model_copy(update={"seconds": round((self.clock.now() - started).total_seconds(), 3)})
 
     async def _find_path(
-        self, question: PathQuestion, search: OwnerSearch, inspector: HopInspector, may_leave: Callable[[], bool]
+        self, question: PathQuestion, search: OwnerSearch, inspector: HopInspector, allow_external: Callable[[], bool]
     ) -> tuple[NetworkPath, Lookup]:
         host = self._host(question.host)
-        named = self.inventory.hosts.get(question.destination)
+        destination_host = self.inventory.hosts.get(question.destination)
         origin = NamespaceRef(host.name)
         if observed := question.observed:
-            origin = NamespaceRef(host.name, question.inside or origin.label, observed.netns, observed.pid)
+            origin = NamespaceRef(host.name, question.namespace or origin.label, observed.netns, observed.pid)
             flow = Flow(question.destination, question.port or 0, question.protocol, pid=observed.pid)
             if observed.direction == "outbound":
                 flow = replace(flow, local=observed.source)
             else:
                 flow = replace(flow, source=observed.source)
-            await search.ask([host])
+            await search.query_hosts([host])
             if observed.direction == "inbound":
                 return await find_inbound_path(inspector, search, origin, flow), Lookup()
             return await find_path(inspector.look_up_route, search.find, origin, flow), Lookup()
-        if question.inside:
-            await search.ask([host])
-            origin = _find_pod(host.name, question.inside, search)
-        to = locate_host(named) if named else question.address or question.destination
+        if question.namespace:
+            await search.query_hosts([host])
+            origin = _find_pod(host.name, question.namespace, search)
+        to = reachable_address(destination_host) if destination_host else question.address or question.destination
         # programs use the name, and it may lead elsewhere than the inventory says; DNS servers are used by address
-        name = named.name if named and named != host and question.port != DNS_PORT else ""
+        name = (
+            destination_host.name if destination_host and destination_host != host and question.port != DNS_PORT else ""
+        )
         flow = Flow(to=to, port=question.port or 0, protocol=question.protocol, pid=origin.pid, name=name)
         path = await find_path(inspector.look_up_route, search.find, origin, flow)
-        tracer = LookupTracer(inspector, search, may_send=lambda known: bool(question.port) and (known or may_leave()))
+        tracer = LookupTracer(
+            inspector, search, may_send=lambda in_inventory: bool(question.port) and (in_inventory or allow_external())
+        )
         path, lookup = await tracer.resolve(path)
-        if not question.port or question.address or await self._is_in_inventory(path, search) or may_leave():
+        if not question.port or question.address or await self._is_in_inventory(path, search) or allow_external():
             return path, lookup
         if name:
             path = await find_path(inspector.look_up_route, search.find, origin, replace(flow, name=""))
@@ -226,7 +240,7 @@ class PathService:
 
 def _choose_budget(question: PathQuestion, path: NetworkPath, rate_limit: int | None) -> int:
     """How many test connections the whole trace may open."""
-    budget = MAX_ATTEMPTS + KNOCKS + MAX_ORIGINS
+    budget = MAX_ATTEMPTS + BURST_SIZE + MAX_ORIGINS
     if rate_limit is not None:  # the application's own connections count against the limit too
         budget = max(1, rate_limit // 4)
     if question.port == SSH_PORT and path.gaps:  # a server that cannot be read often has `ufw limit` or fail2ban
@@ -234,21 +248,21 @@ def _choose_budget(question: PathQuestion, path: NetworkPath, rate_limit: int | 
     return budget
 
 
-def _judge(
+def _evaluate(
     question: PathQuestion, path: NetworkPath, hops: Sequence[InspectedHop], attempts: Attempts, lookup: Lookup
 ) -> Verdict:
     results = [hop.result for hop in hops]
     if lookup.hops:
-        return judge_lookup(question, results, lookup.failure)
-    return judge_path(question, list_results(attempts), results, arrives=_arrives(path))
+        return evaluate_lookup(question, results, lookup.failure)
+    return evaluate_path(question, list_results(attempts), results, reached_destination=_reaches_destination(path))
 
 
-def _rests_on_fallback(verdict: Verdict) -> bool:
+def _is_fallback_cause(verdict: Verdict) -> bool:
     _, cause = find_cause(verdict.hops)
     return verdict.cause is not None and cause is not None and get_traits(cause).rank is Rank.FALLBACK
 
 
-def _arrives(path: NetworkPath) -> bool:
+def _reaches_destination(path: NetworkPath) -> bool:
     route = path.steps[-1].route
     return not path.gaps and isinstance(route, FlowRouteFacts) and route.forth.outcome == "local"
 
@@ -276,35 +290,35 @@ def _suggest_capture(hops: Sequence[InspectedHop]) -> ManualStep:
     last = next((hop for hop in reversed(hops) if hop.result.state is not HopState.UNKNOWN), hops[0])
     flow = last.step.flow
     pid = last.namespace.pid
-    enter = f"nsenter -t {pid} -n " if pid else ""
+    prefix = f"nsenter -t {pid} -n " if pid else ""
     return ManualStep(
         say="See whether the packets leave and what comes back. Repeat on the next device to find where they stop",
         on=last.result.host,
-        run=f"{enter}tcpdump -ni any -c 40 {quote(f'icmp or icmp6 or (host {flow.to} and port {flow.port})')}",
+        run=f"{prefix}tcpdump -ni any -c 40 {quote(f'icmp or icmp6 or (host {flow.to} and port {flow.port})')}",
     )
 
 
-class UnknownPlace(RequestError):
+class UnknownNamespace(RequestError):
     """A host has no such pod, container or service. The message names the ones it has."""
 
-    without_host = "the host has no such pod, container or service"
+    message_without_host_text = "the host has no such pod, container or service"
 
 
 def _find_pod(host: str, name: str, search: OwnerSearch) -> NamespaceRef:
     owners, engines = search.owners, search.engines.get(host, NO_ENGINE)
-    labels = [namespace.label for namespace in owners.on_host(host)]
-    shown = sanitize_text(name, 80)
+    labels = [namespace.label for namespace in owners.list_on_host(host)]
+    safe_name = sanitize_text(name, 80)
     containers = () if name in labels else match_containers(engines, name)
     if len(containers) == 1:
-        if found := find_namespace(owners, host, containers[0]):
-            return found
-        raise UnknownPlace(f"the container {containers[0].label} on {host} is not running")
+        if match := find_namespace(owners, host, containers[0]):
+            return match
+        raise UnknownNamespace(f"the container {containers[0].label} on {host} is not running")
     # A user must not be able to make a name or a part of one lead to their own container.
-    rootless = {one.label for one in engines.containers if one.user and one.label != name}
-    if not containers and (found := owners.inside(host, name)) and found.label not in rootless:
-        return found
-    fitting = [one.label for one in containers] or [label for label in labels if name in label]
-    if fitting:
-        raise UnknownPlace(f'"{shown}" on {host} could be {" or ".join(fitting[:5])}: use the full name')
+    rootless = {container.label for container in engines.containers if container.user and container.label != name}
+    if not containers and (match := owners.find_by_label(host, name)) and match.label not in rootless:
+        return match
+    candidates = [container.label for container in containers] or [label for label in labels if name in label]
+    if candidates:
+        raise UnknownNamespace(f'"{safe_name}" on {host} could be {" or ".join(candidates[:5])}: use the full name')
     hint = suggest_name(name, labels)
-    raise UnknownPlace(f'{host} has no pod, container or service "{shown}"{hint}; see netdiag pods {host}')
+    raise UnknownNamespace(f'{host} has no pod, container or service "{safe_name}"{hint}; see netdiag pods {host}')

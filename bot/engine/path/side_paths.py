@@ -73,10 +73,12 @@ async def inspect_hypervisors(
         route = await inspector.look_up_route(NamespaceRef(host), Flow(last.flow.to))
         if isinstance(route, Unknown) or route.forth.kind != "bridge" or route.forth.next_hop != route.to:
             return []
-        return await _inspect_bridge(inspector, replace(last, spot=NamespaceRef(host)), route.forth.interface, attempts)
+        return await _inspect_bridge(
+            inspector, replace(last, namespace_ref=NamespaceRef(host)), route.forth.interface, attempts
+        )
 
-    near = [host.name for host in search.list_nearest(last.flow.to) if host.name not in on_path][:MAX_HYPERVISORS]
-    suspects = [hop for found in await asyncio.gather(*map(inspect, near)) for hop in found]
+    nearby = [host.name for host in search.list_nearest(last.flow.to) if host.name not in on_path][:MAX_HYPERVISORS]
+    suspects = [hop for inspected in await asyncio.gather(*map(inspect, nearby)) for hop in inspected]
     if not suspects:
         return []
     _client, *counted = await inspector.count_denied_packets([hops[0], *suspects])
@@ -115,10 +117,10 @@ async def find_inbound_path(
     if not is_neighbor or route.back.interface == route.card:
         return path
     client = await search.find(flow.source, route.back.mac, server)
-    sent = await inspector.look_up_route(client[0], Flow(flow.to, pid=client[0].pid)) if client else None
-    arriving = replace(flow, via=flow.to, card=route.back.interface)
-    if isinstance(sent, FlowRouteFacts):
-        if not sent.forth.mac or sent.forth.mac != route.back.own_mac:
+    client_route = await inspector.look_up_route(client[0], Flow(flow.to, pid=client[0].pid)) if client else None
+    inbound_flow = replace(flow, via=flow.to, card=route.back.interface)
+    if isinstance(client_route, FlowRouteFacts):
+        if not client_route.forth.mac or client_route.forth.mac != route.back.own_mac:
             return path
-        arriving = replace(arriving, via=sent.forth.next_hop)
-    return await find_path(inspector.look_up_route, search.find, server, arriving)
+        inbound_flow = replace(inbound_flow, via=client_route.forth.next_hop)
+    return await find_path(inspector.look_up_route, search.find, server, inbound_flow)

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.core.path.answer import HopState
-from bot.core.path.ranking import PLAYBOOK, find_cause, get_traits, is_certain, measure_layer
+from bot.core.path.ranking import PLAYBOOK, find_cause, get_traits, is_certain, layer_order
 from bot.core.report.report import Finding, Role, Severity
 from bot.core.report.traits import Layer, Rank
 from bot.engine.path.hops import InspectedHop, describe_route
@@ -13,25 +13,30 @@ from bot.probes.flow_route import FlowRouteFacts
 
 
 def dismiss_symptoms(hops: Sequence[InspectedHop]) -> list[InspectedHop]:
-    at_fault, cause = find_cause([hop.result for hop in hops])
+    culprit, cause = find_cause([hop.result for hop in hops])
     if cause is None:
         return list(hops)
-    return [hop if hop.result is at_fault else _keep_independent(hop, cause) for hop in hops]
+    return [hop if hop.result is culprit else _keep_independent(hop, cause) for hop in hops]
 
 
 def _keep_independent(hop: InspectedHop, cause: Finding) -> InspectedHop:
-    kept = tuple(finding for finding in hop.result.details if _is_independent(finding, hop, cause))
+    independent = tuple(finding for finding in hop.result.details if _is_independent(finding, hop, cause))
     route = hop.facts("flow_route", FlowRouteFacts)
-    if route is None or len(kept) == len(hop.result.details):
+    if route is None or len(independent) == len(hop.result.details):
         return hop
     attempts = hop.facts("flow_attempts", FlowAttemptsFacts)
     state, summary = hop.result.state, hop.result.summary
-    if problems := [finding for finding in kept if finding.severity is not Severity.INFO]:
+    if problems := [finding for finding in independent if finding.severity is not Severity.INFO]:
         summary = problems[0].summary
     elif state is HopState.BAD:
         state = HopState.UNKNOWN if route.forth.outcome == "refused" else HopState.OK
         summary = describe_route(route, attempts.compared.backends if attempts else ())
-    update = {"details": kept, "findings": tuple(one.id for one in kept), "state": state, "summary": summary}
+    update = {
+        "details": independent,
+        "findings": tuple(finding.id for finding in independent),
+        "state": state,
+        "summary": summary,
+    }
     return replace(hop, hop=hop.result.model_copy(update=update))
 
 
@@ -49,6 +54,6 @@ def _is_independent(finding: Finding, hop: InspectedHop, cause: Finding) -> bool
     if get_traits(cause).layer in (Layer.FIREWALL, Layer.CONNECTION, Layer.RESPONSE):
         return True
     # The packets do not take their intended path, so only the server's own state says anything about it.
-    is_above_routing = measure_layer(traits.layer) > measure_layer(Layer.ROUTE)
+    is_above_routing = layer_order(traits.layer) > layer_order(Layer.ROUTE)
     is_reached_by_name = get_traits(cause).layer is not Layer.NAME
     return hop.step.role is Role.SERVER and is_above_routing and is_certain(finding) and is_reached_by_name

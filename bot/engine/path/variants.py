@@ -3,7 +3,7 @@
 from typing import Any
 
 from bot.core.hosts.host import HostFailure
-from bot.core.path.flow import Flow, ask_about
+from bot.core.path.flow import Flow, bind_flow
 from bot.core.visit.probe import Facts, Probe, Unknown
 from bot.engine.path.inspector import HopInspector
 from bot.engine.path.owners import NamespaceRef
@@ -13,5 +13,5 @@ async def read_variant(
     inspector: HopInspector, namespace: NamespaceRef, flow: Flow, probe: Probe[Any]
 ) -> Facts | Unknown:
     """The probe runs alone: a visit with several repeats a slow one, which would send its requests twice."""
-    visit = await inspector.observer.look_again(inspector.hosts[namespace.host], ask_about(probe, flow))
+    visit = await inspector.observer.run_probe(inspector.hosts[namespace.host], bind_flow(probe, flow))
     return Unknown(visit.reason) if isinstance(visit, HostFailure) else visit.facts(probe.name)

@@ -4,14 +4,14 @@ import asyncio
 from collections.abc import Sequence
 
 from bot.core.path.flow import Flow
-from bot.core.path.ranking import find_cause, get_traits, measure_layer
+from bot.core.path.ranking import find_cause, get_traits, layer_order
 from bot.core.report.report import Role
 from bot.core.report.traits import Layer
 from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.compare import is_listening
 from bot.engine.path.hops import InspectedHop, find_certain_cause
 from bot.engine.path.inspector import HopInspector
-from bot.engine.path.link_defects import Located
+from bot.engine.path.link_defects import LocatedDefect
 from bot.engine.path.owners import NamespaceRef
 from bot.probes.flow_route import Defect, FlowRouteFacts
 from bot.probes.keepalived import VrrpInstance
@@ -22,32 +22,32 @@ MAX_NEARBY_HOSTS = 8
 
 async def find_missed_failover(
     inspector: HopInspector, search: OwnerSearch, hops: Sequence[InspectedHop]
-) -> list[Located]:
+) -> list[LocatedDefect]:
     """Whether the hop at fault was reached at a VRRP address, and a backup has what it lacks."""
     cause = find_certain_cause(hops)
-    at_fault, _ = find_cause([hop.result for hop in hops])
-    master = next((hop for hop in hops if hop.result is at_fault), None)
+    culprit, _ = find_cause([hop.result for hop in hops])
+    master = next((hop for hop in hops if hop.result is culprit), None)
     if cause is None or master is None:
         return []
     address = master.step.flow.via
     is_closed = master.step.role is Role.SERVER and is_listening(master) is False
-    is_below_firewall = measure_layer(get_traits(cause).layer) <= measure_layer(Layer.ROUTE)
+    is_below_firewall = layer_order(get_traits(cause).layer) <= layer_order(Layer.ROUTE)
     is_cut_off = master.step.role is Role.ROUTER and is_below_firewall and not _has_route(master.step.route)
     host = search.hosts[master.namespace.host]
     if address in ("", host.address) or not (is_closed or is_cut_off):
         return []
     instances = await inspector.read_vrrp(host.name)
-    instance = next((one for one in instances if _is_genuine(one) and address in one.held), None)
+    instance = next((instance for instance in instances if _is_genuine(instance) and address in instance.held), None)
     if instance is None:
         return []
     for backup, standby in await _list_backups(inspector, search, host.name, instance):
-        if ability := await _describe_ability(inspector, master, backup):
+        if advantage := await _describe_backup_advantage(inspector, master, backup):
             defect = Defect(
                 kind="vrrp-closed" if is_closed else "vrrp-cut-off",
                 target=address,
                 witnesses=[backup.name],
-                expected=ability,
-                detail=_explain_inaction(instance, standby, backup),
+                expected=advantage,
+                detail=_explain_no_failover(instance, standby, backup),
             )
             return [(master.namespace, defect)]
     return []
@@ -58,10 +58,10 @@ async def _list_backups(
 ) -> list[tuple[NamespaceRef, VrrpInstance]]:
     nearest = search.list_nearest(next(iter(instance.peers), instance.held[0]))
     names = [host.name for host in nearest if host.name != master][:MAX_NEARBY_HOSTS]
-    found = await asyncio.gather(*map(inspector.read_vrrp, names))
+    results = await asyncio.gather(*map(inspector.read_vrrp, names))
     return [
         (NamespaceRef(name), other)
-        for name, instances in zip(names, found, strict=True)
+        for name, instances in zip(names, results, strict=True)
         for other in instances
         if _is_backup(other, instance)
     ]
@@ -75,15 +75,15 @@ def _is_genuine(instance: VrrpInstance) -> bool:
 def _is_backup(other: VrrpInstance, master: VrrpInstance) -> bool:
     is_same_group = other.vrid == master.vrid and set(other.addresses) == set(master.addresses)
     shares_network = not other.networks or not set(other.networks).isdisjoint(master.networks)
-    is_standing_by = _is_genuine(other) and not other.held and not other.passing
-    return is_same_group and shares_network and is_standing_by
+    is_account_by = _is_genuine(other) and not other.held and not other.passing
+    return is_same_group and shares_network and is_account_by
 
 
-async def _describe_ability(inspector: HopInspector, master: InspectedHop, backup: NamespaceRef) -> str:
+async def _describe_backup_advantage(inspector: HopInspector, master: InspectedHop, backup: NamespaceRef) -> str:
     """What the backup has and the master lacks, in words; "" if it is no better."""
     flow = master.step.flow
     if master.step.role is Role.SERVER:
-        return "is listening on that port" if is_listening(await inspector.inspect_instead(master.step, backup)) else ""
+        return "is listening on that port" if is_listening(await inspector.inspect_at(master.step, backup)) else ""
     route = await inspector.look_up_route(backup, Flow(flow.to, source=flow.source))
     # A route back out of the clients' link probably leads to the master.
     if isinstance(route, FlowRouteFacts) and _has_route(route) and route.forth.interface != route.card:
@@ -98,7 +98,7 @@ def _has_route(route: object) -> bool:
     return forth.outcome == "sent" and not forth.no_carrier and forth.neighbour not in ("FAILED", "INCOMPLETE")
 
 
-def _explain_inaction(master: VrrpInstance, standby: VrrpInstance, backup: NamespaceRef) -> str:
+def _explain_no_failover(master: VrrpInstance, standby: VrrpInstance, backup: NamespaceRef) -> str:
     """What the configuration shows. The results of checks and their weights are not known."""
     if not master.tracked:
         return f"the instance {master.name} tracks no script, process or interface"

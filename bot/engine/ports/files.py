@@ -17,8 +17,8 @@ class SweepConfigSource(Protocol):
     """Reads `sweeps.yaml`, and reloads it when it changes."""
 
     @property
-    def trouble(self) -> str:
+    def error_message(self) -> str:
         """The file's error, or "". The last valid version stays active."""
 
-    def plan(self) -> SweepConfig:
+    def get_config(self) -> SweepConfig:
         """The current configuration. Never raises: if the file is invalid, the last valid version is returned."""

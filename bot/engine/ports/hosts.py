@@ -5,7 +5,7 @@ from typing import Protocol
 
 from bot.core.hosts.host import Host, HostFailure
 
-SLOW_LOGIN = 60.0
+SLOW_LOGIN_SECONDS = 60.0
 """Seconds that a deadline allows for a login. pam_systemd, for example, waits 25 s for a logind that hangs."""
 
 
@@ -15,7 +15,7 @@ class ProgramOutput:
 
     `status` is the exit status, or None if the end marker never arrived (connection lost, deadline, byte limit). None
     means unknown, never success. `root` says whether the program ran as uid 0; if not, `root_reason` has sudo's
-    sanitized message. `host_key` is the connection's SHA256 fingerprint. `trips` counts this call's round trips (1 on
+    sanitized message. `host_key` is the connection's SHA256 fingerprint. `round_trips` counts this call's round trips (1 on
     an open connection). `user` is the login user, if known. `hung` means that the program was aborted for lack of
     output.
     """
@@ -27,7 +27,7 @@ class ProgramOutput:
     host_key: str
     truncated: bool = False
     timed_out: bool = False
-    trips: int = 1
+    round_trips: int = 1
     hung: bool = False
     user: str = ""
     sudo_options: tuple[str, ...] = ()
@@ -36,9 +36,9 @@ class ProgramOutput:
     """How long the login of this connection took, even if an earlier program caused it."""
 
     @property
-    def lost_at_once(self) -> bool:
+    def is_stale_connection(self) -> bool:
         """Whether a connection that was open turned out to be dead. A program that only reads can be run again."""
-        return self.status is None and self.trips == 1 and not (self.stdout or self.timed_out or self.truncated)
+        return self.status is None and self.round_trips == 1 and not (self.stdout or self.timed_out or self.truncated)
 
 
 class Shell(Protocol):

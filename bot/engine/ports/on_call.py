@@ -25,7 +25,7 @@ class NoticeRulesSource(Protocol):
     """Reads `oncall.yaml`, and reloads it when it changes."""
 
     @property
-    def trouble(self) -> str:
+    def error_message(self) -> str:
         """The file's error, or "". The last valid version stays active."""
 
     def rules(self) -> NoticeRules:

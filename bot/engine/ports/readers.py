@@ -13,7 +13,7 @@ OnVisit = Callable[[Host, VisitResult, HostReport], Awaitable[None]]
 change may be proposed."""
 
 
-class Readers(Protocol):
+class WorkerPool(Protocol):
     """Other processes that read and diagnose hosts for this one."""
 
     async def read(
@@ -22,11 +22,11 @@ class Readers(Protocol):
         hosts: Sequence[Host],
         playbooks: Sequence[Playbook],
         params: Mapping[str, Any],
-        each: OnVisit,
+        on_visit: OnVisit,
         *,
         sweep: str = "",
     ) -> Sequence[Host]:
-        """Distribute a run's hosts to workers, calling `each` once per host as its result arrives.
+        """Distribute a run's hosts to workers, calling `on_visit` once per host as its result arrives.
 
         Each visit is compared with the previous one of the `sweep`.
 
@@ -37,8 +37,8 @@ class Readers(Protocol):
         """The names of the live workers. Never raises."""
 
 
-class NoReaders:
-    """`Readers` without any workers."""
+class NoWorkers:
+    """`WorkerPool` without any workers."""
 
     async def read(
         self,
@@ -46,15 +46,15 @@ class NoReaders:
         hosts: Sequence[Host],
         playbooks: Sequence[Playbook],
         params: Mapping[str, Any],
-        each: OnVisit,
+        on_visit: OnVisit,
         *,
         sweep: str = "",
     ) -> Sequence[Host]:
-        del run, playbooks, params, each, sweep
+        del run, playbooks, params, on_visit, sweep
         return hosts
 
     async def list_names(self) -> Sequence[str]:
         return ()
 
 
-NO_READERS = NoReaders()
+NO_WORKERS = NoWorkers()

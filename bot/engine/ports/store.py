@@ -1,4 +1,4 @@
-"""The ports to the database: changes and the audit log (`Journal`), the fleet's history (`FleetHistory`)."""
+"""The ports to the database: changes and the audit log (`StorePort`), the fleet's history (`FleetHistory`)."""
 
 from collections.abc import AsyncIterator, Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
@@ -21,13 +21,13 @@ from bot.core.visit.totals import PackedTotals
 
 Decide = Callable[[ChangeRecord], Decision]
 Admit = Callable[[Sequence[ChangeRecord]], Admission]
-Place = tuple[str, str]
+ValueKey = tuple[str, str]
 """Where a small value is stored: its kind and its key."""
-Values = Mapping[Place, Mapping[str, Any]]
-Amend = Callable[[Values], Values]
+Values = Mapping[ValueKey, Mapping[str, Any]]
+UpdateValues = Callable[[Values], Values]
 
 
-class Journal(Protocol):
+class StorePort(Protocol):
     """The durable store of changes and of the audit chain. Both are written in one transaction and never differ."""
 
     async def create(self, record: ChangeRecord, events: Sequence[AuditEvent]) -> None:
@@ -40,7 +40,7 @@ class Journal(Protocol):
         """Load a record, apply the pure `decide`, and store the result with its events, all in one transaction.
 
         Writers wait for each other (BEGIN IMMEDIATE or a row lock), so two simultaneous clicks see each other. Raises
-        KeyError for an unknown change, and JournalDown if the store cannot be written (changes then stop).
+        KeyError for an unknown change, and StoreUnavailable if the store cannot be written (changes then stop).
         """
 
     async def get(self, change: str) -> ChangeRecord | None:
@@ -60,29 +60,31 @@ class Journal(Protocol):
     def entries(self, *, first: int = 1) -> AsyncIterator[AuditEntry]:
         """The audit chain in order, from sequence number `first`, with the exact bytes as stored."""
 
-    async def remember(self, kind: str, key: str, value: Mapping[str, Any], events: Sequence[AuditEvent] = ()) -> bool:
+    async def put_if_absent(
+        self, kind: str, key: str, value: Mapping[str, Any], events: Sequence[AuditEvent] = ()
+    ) -> bool:
         """Store a small value and log `events`, unless (kind, key) exists. Returns whether it was stored."""
 
-    async def recall(self, kind: str, key: str) -> Mapping[str, Any] | None:
+    async def get_value(self, kind: str, key: str) -> Mapping[str, Any] | None:
         """A stored small value (message receipts, runs), or None."""
 
-    async def replace(self, kind: str, key: str, value: Mapping[str, Any]) -> None:
+    async def put_value(self, kind: str, key: str, value: Mapping[str, Any]) -> None:
         """Store a small value, whether or not (kind, key) exists."""
 
-    async def amend(self, places: Sequence[Place], to: Amend) -> Values:
-        """Load the existing values, apply the pure `to`, and store and return its result, all in one transaction."""
+    async def update_values(self, keys: Sequence[ValueKey], transform: UpdateValues) -> Values:
+        """Load the existing values, apply the pure `transform`, and store and return its result, all in one transaction."""
 
-    async def recent(self, kind: str, *, since: datetime) -> Sequence[Mapping[str, Any]]:
+    async def list_recent_values(self, kind: str, *, since: datetime) -> Sequence[Mapping[str, Any]]:
         """The small values of a kind that were set at `since` or later, the oldest first."""
 
-    async def halted(self) -> str:
+    async def read_halt_reason(self) -> str:
         """The reason for the kill switch, or "". Read it just before the claim, the intent and sending."""
 
-    async def switch(self, decide: Callable[[KillSwitch | None], KillSwitchDecision]) -> KillSwitchDecision:
+    async def update_kill_switch(self, decide: Callable[[KillSwitch | None], KillSwitchDecision]) -> KillSwitchDecision:
         """Set or clear the kill switch with a pure decision of `bot.core.change.kill_switch`, stored with events."""
 
 
-class JournalDown(Exception):
+class StoreUnavailable(Exception):
     """The store cannot be written. No change may start."""
 
     def __str__(self) -> str:
@@ -104,27 +106,27 @@ class VisitResults:
 
 
 class FleetHistory(Protocol):
-    """The stored history of the fleet. Every method raises JournalDown if the store cannot be read or written."""
+    """The stored history of the fleet. Every method raises StoreUnavailable if the store cannot be read or written."""
 
-    async def claim(self, fire: SweepRun, *, lease: float) -> SweepRun | None:
-        """Claim a run for `fire.owner`. Returns it as stored, or None if another process has it or has finished it.
+    async def claim(self, sweep_run: SweepRun, *, lease: float) -> SweepRun | None:
+        """Claim a run for `sweep_run.owner`. Returns it as stored, or None if another process has it or has finished it.
 
-        - A new run is stored as RUNNING with the values of `fire`.
-        - A RUNNING or JUDGED run whose last heartbeat is more than `lease` seconds before `fire.beat` is taken over. It
+        - A new run is stored as RUNNING with the values of `sweep_run`.
+        - A RUNNING or JUDGED run whose last heartbeat is more than `lease` seconds before `sweep_run.beat` is taken over. It
           keeps its phase, begun, run and digest, gets the new owner and heartbeat, and `attempt` increases by one.
-        - A MISSED run is started with the values of `fire`: it was recorded too early by a clock that was ahead.
+        - A MISSED run is started with the values of `sweep_run`: it was recorded too early by a clock that was ahead.
         - Any other run has ended and cannot be claimed.
 
-        `fire.beat` is required.
+        `sweep_run.beat` is required.
         """
 
-    async def note(self, fires: Sequence[SweepRun]) -> Sequence[SweepRun]:
+    async def record_skipped_runs(self, sweep_runs: Sequence[SweepRun]) -> Sequence[SweepRun]:
         """Store runs that did not happen (MISSED, SKIPPED). Existing runs stay unchanged. Returns the new ones."""
 
-    async def beat(self, sweep: str, due: datetime, owner: str, now: datetime) -> bool:
+    async def heartbeat(self, sweep: str, due: datetime, owner: str, now: datetime) -> bool:
         """Store a heartbeat of the owner. False if the run was taken over or has ended: the owner must stop."""
 
-    async def judged(self, fire: SweepRun, visited: VisitResults) -> bool:
+    async def save_evaluation(self, sweep_run: SweepRun, results: VisitResults) -> bool:
         """Store the run as JUDGED with its digest and visit results in one transaction, then store the measures.
 
         Returns False and stores nothing if another owner or attempt has the run. A retry within the same attempt
@@ -132,13 +134,13 @@ class FleetHistory(Protocol):
         notifications are kept, because they may be newer than those that the evaluation started with.
         """
 
-    async def move(self, fire: SweepRun) -> bool:
+    async def update_run(self, sweep_run: SweepRun) -> bool:
         """Store the run's phase, why, ended and told. False if it is missing, or has another owner or attempt."""
 
-    async def visited(self, visited: VisitResults) -> None:
+    async def save_results(self, results: VisitResults) -> None:
         """Store the results of a run that is not a sweep. Of its notifications the newest of each channel is kept."""
 
-    async def fires(
+    async def list_runs(
         self,
         sweep: str | None = None,
         *,
@@ -163,7 +165,9 @@ class FleetHistory(Protocol):
         For existing ones, which may be newer, only merge each channel's latest notification.
         """
 
-    async def tell(self, channel: str, said: Sequence[FaultNotification]) -> Sequence[FaultNotification]:
+    async def mark_notified(
+        self, channel: str, notifications: Sequence[FaultNotification]
+    ) -> Sequence[FaultNotification]:
         """Mark a digest's updates as sent before it is posted. Returns the parts that may be posted.
 
         Parts that the channel has since received from another message are omitted. This is one transaction, so only one
@@ -171,8 +175,8 @@ class FleetHistory(Protocol):
         parts.
         """
 
-    async def untell(self, channel: str, said: Sequence[FaultNotification]) -> None:
-        """Undo `tell` because the digest could not be posted. Notifications by other messages stay."""
+    async def unmark_notified(self, channel: str, notifications: Sequence[FaultNotification]) -> None:
+        """Undo `mark_notified` because the digest could not be posted. Notifications by other messages stay."""
 
     async def statuses(
         self, hosts: Sequence[str], *, sweep: str, last: int
@@ -180,7 +184,7 @@ class FleetHistory(Protocol):
         """Every requested host's status in those of the `last` runs of a sweep that visited it, oldest first."""
 
     async def totals(self, host: str) -> Sequence[PackedTotals]:
-        """The counter totals that are kept of a host's earlier visits. `visited` and `judged` store them."""
+        """The counter totals that are kept of a host's earlier visits. `save_results` and `save_evaluation` store them."""
 
     async def put_totals(self, host: str, totals: PackedTotals, at: datetime) -> None:
         """Store the totals of a visit that is not part of a run, replacing those with the same key."""
@@ -188,33 +192,35 @@ class FleetHistory(Protocol):
     async def events(self, hosts: Sequence[str], *, since: datetime) -> Mapping[str, Sequence[Finding]]:
         """The events that ended at or after `since`, by host, oldest first. Hosts without any are left out."""
 
-    async def keys(self, host: str) -> Sequence[str]:
+    async def measure_keys(self, host: str) -> Sequence[str]:
         """The keys of the measures stored for a host."""
 
     async def series(self, host: str, key: str, *, since: datetime) -> Sequence[Point]:
         """One measure of one host, oldest first, in the stored resolution. Includes a point that spans `since`."""
 
-    async def series_of(self, hosts: Sequence[str], *, since: datetime) -> Mapping[tuple[str, str], Sequence[Point]]:
+    async def series_for_hosts(
+        self, hosts: Sequence[str], *, since: datetime
+    ) -> Mapping[tuple[str, str], Sequence[Point]]:
         """All measures of these hosts, by (host, key). Measures without points are left out."""
 
-    async def series_among(
-        self, wanted: Collection[tuple[str, str]], *, since: datetime
+    async def series_for_keys(
+        self, host_keys: Collection[tuple[str, str]], *, since: datetime
     ) -> Mapping[tuple[str, str], Sequence[Point]]:
         """The measures with these (host, key), read together. Those without points are left out."""
 
-    async def settings(self, hosts: Sequence[str], *, parts: bool = False) -> Sequence[KernelSetting]:
-        """The last known kernel settings. With `parts`, also the packed parts of the configuration."""
+    async def settings(self, hosts: Sequence[str], *, include_parts: bool = False) -> Sequence[KernelSetting]:
+        """The last known kernel settings. With `include_parts`, also the packed parts of the configuration."""
 
     async def record_config(self, hosts: Sequence[HostReport], at: datetime) -> None:
-        """Store the settings and configuration of hosts, and what changed, as `visited` and `judged` also do."""
+        """Store the settings and configuration of hosts, and what changed, as `save_results` and `save_evaluation` also do."""
 
     async def config_changes(self, hosts: Sequence[str], *, since: datetime) -> Mapping[str, Sequence[ConfigChange]]:
         """All stored configuration changes, oldest first, of those hosts that have changed since then."""
 
-    async def norms(self, subjects: Sequence[str]) -> Sequence[Baseline]:
+    async def baselines(self, subjects: Sequence[str]) -> Sequence[Baseline]:
         """The learned baselines."""
 
-    async def learn(self, norms: Sequence[Baseline]) -> None:
+    async def save_baselines(self, baselines: Sequence[Baseline]) -> None:
         """Store baselines, replacing those with the same subject and key."""
 
     async def silences(self, *, now: datetime) -> Sequence[Silence]:
@@ -229,5 +235,5 @@ class FleetHistory(Protocol):
     async def pause(self, pause: Pause) -> None:
         """Store a sweep's pause. One that ends now removes it."""
 
-    async def thin(self, now: datetime) -> Mapping[str, int]:
+    async def prune(self, now: datetime) -> Mapping[str, int]:
         """Downsample and delete a batch of old data. Returns the deleted rows by table; repeat until there are none."""

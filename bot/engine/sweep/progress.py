@@ -6,32 +6,32 @@ from dataclasses import dataclass, field
 
 from bot.core.report.request import RunProgress
 from bot.core.sweep.sweep import Sweep
-from bot.engine.ports.chat import MessageLocation, SweepMessages
+from bot.engine.ports.chat import MessageLocation, Notifier
 
 
 @dataclass
 class ProgressReporter:
     """Passes the latest progress on as fast as the chat accepts it. Older values are dropped.
 
-    `tell` gets every value at once. Without a `receipt` nothing goes to the chat.
+    `on_progress` gets every value at once. Without a `location` nothing goes to the chat.
     """
 
-    herald: SweepMessages
+    notifier: Notifier
     sweep: Sweep
-    receipt: MessageLocation | None
-    tell: Callable[[RunProgress], None] | None
-    newest: RunProgress | None = None
+    location: MessageLocation | None
+    on_progress: Callable[[RunProgress], None] | None
+    latest: RunProgress | None = None
     wake: asyncio.Event = field(default_factory=asyncio.Event)
 
-    def heard(self, progress: RunProgress) -> None:
-        self.newest = progress
+    def update(self, progress: RunProgress) -> None:
+        self.latest = progress
         self.wake.set()
-        if self.tell is not None:
-            self.tell(progress)
+        if self.on_progress is not None:
+            self.on_progress(progress)
 
     async def run(self) -> None:
-        while self.receipt is not None:
+        while self.location is not None:
             await self.wake.wait()
             self.wake.clear()
-            if self.newest is not None:
-                await self.herald.progress(self.sweep, self.receipt, self.newest)
+            if self.latest is not None:
+                await self.notifier.update_progress(self.sweep, self.location, self.latest)

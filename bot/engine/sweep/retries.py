@@ -5,11 +5,11 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from bot.core.sweep.run import SweepRun
-from bot.engine.comeback import Pauses
+from bot.engine.retry import Backoff
 
-FIRST_RETRY = timedelta(seconds=30)
-LONGEST_RETRY = timedelta(minutes=10)
-_BACKOFF = Pauses(FIRST_RETRY.total_seconds(), LONGEST_RETRY.total_seconds())
+INITIAL_RETRY_DELAY = timedelta(seconds=30)
+MAX_RETRY_DELAY = timedelta(minutes=10)
+_BACKOFF = Backoff(INITIAL_RETRY_DELAY.total_seconds(), MAX_RETRY_DELAY.total_seconds())
 
 RunKey = tuple[str, datetime]
 """A run: the name of its sweep and its due time."""
@@ -19,18 +19,18 @@ RunKey = tuple[str, datetime]
 class DigestRetries:
     """Retries with exponential backoff: 30 seconds at first, doubling up to ten minutes."""
 
-    _next: dict[RunKey, tuple[datetime, int]] = field(default_factory=dict)
+    _next_attempts: dict[RunKey, tuple[datetime, int]] = field(default_factory=dict)
     """For each run, the time of the next attempt and the number of retries so far."""
 
-    def keep(self, left: Iterable[SweepRun]) -> None:
-        keys = {(run.sweep, run.due) for run in left}
-        self._next = {key: at for key, at in self._next.items() if key in keys}
+    def retain(self, runs: Iterable[SweepRun]) -> None:
+        keys = {(run.sweep, run.due) for run in runs}
+        self._next_attempts = {key: next_attempt for key, next_attempt in self._next_attempts.items() if key in keys}
 
-    def again(self, fire: SweepRun, now: datetime) -> bool:
+    def claim_retry(self, sweep_run: SweepRun, now: datetime) -> bool:
         """Whether it is time to retry a digest. If so, the next attempt is scheduled."""
-        key = fire.sweep, fire.due
-        at, retries = self._next.get(key, (now, 0))
-        if now < at <= now + LONGEST_RETRY:
+        key = sweep_run.sweep, sweep_run.due
+        next_attempt, retries = self._next_attempts.get(key, (now, 0))
+        if now < next_attempt <= now + MAX_RETRY_DELAY:
             return False
-        self._next[key] = now + timedelta(seconds=_BACKOFF.delay(retries)), retries + 1
+        self._next_attempts[key] = now + timedelta(seconds=_BACKOFF.delay(retries)), retries + 1
         return True

@@ -5,36 +5,36 @@ from bot.core.timestamps import format_timestamp
 from bot.engine.ports import value_kinds
 from bot.engine.sweep.claimed_run import SweepContext
 
-TOLD = (value_kinds.SWEEP_STOPPED, "told")
+NOTIFIED_KEY = (value_kinds.SWEEP_STOPPED, "told")
 """The (kind, key) under which the store keeps the channel and message key of each notification."""
 
 
-async def tell_stopped_sweeps(bench: SweepContext, plan: SweepConfig) -> bool:
-    """Post pending notifications. Returns False if a retry is needed. Raises JournalDown.
+async def notify_stopped_sweeps(context: SweepContext, config: SweepConfig) -> bool:
+    """Post pending notifications. Returns False if a retry is needed. Raises StoreUnavailable.
 
     Each one is recorded immediately, so that a failing channel does not cause duplicates in the others.
     """
-    if bench.herald is None:
+    if context.notifier is None:
         return True
-    told, missed = dict(await bench.journal.recall(*TOLD) or {}), False
-    for one in plan.stopped:
-        if not one.channel or one.name in told:
+    notified, has_failed = dict(await context.store.get_value(*NOTIFIED_KEY) or {}), False
+    for sweep in config.stopped:
+        if not sweep.channel or sweep.name in notified:
             continue
-        key = f"sweep-stopped:{one.name}:{format_timestamp(bench.clock.now())}"
-        lines = (*one.why.split("\n"), "It will resume once its entry is fixed.")
-        if await bench.herald.say(one.channel, key, f"Sweep {one.name} is not running", lines) is None:
-            missed = True
+        key = f"sweep-stopped:{sweep.name}:{format_timestamp(context.clock.now())}"
+        lines = (*sweep.why.split("\n"), "It will resume once its entry is fixed.")
+        if await context.notifier.post_message(sweep.channel, key, f"Sweep {sweep.name} is not running", lines) is None:
+            has_failed = True
             continue
-        told[one.name] = [one.channel, key]
-        await bench.journal.replace(*TOLD, dict(told))
-    if bench.plans.trouble and not (plan.sweeps or plan.stopped):
+        notified[sweep.name] = [sweep.channel, key]
+        await context.store.put_value(*NOTIFIED_KEY, dict(notified))
+    if context.sweep_config.error_message and not (config.sweeps or config.stopped):
         return False  # the file is unreadable, so the state of the other sweeps is unknown
-    for name in sorted(told.keys() - {one.name for one in plan.stopped}):
-        channel, key = told[name]
-        title = f"Sweep {name} {'is running again' if name in plan.sweeps else 'is no longer configured'}"
-        if await bench.herald.say(channel, key, title, ()) is None:
-            missed = True
+    for name in sorted(notified.keys() - {sweep.name for sweep in config.stopped}):
+        channel, key = notified[name]
+        title = f"Sweep {name} {'is running again' if name in config.sweeps else 'is no longer configured'}"
+        if await context.notifier.post_message(channel, key, title, ()) is None:
+            has_failed = True
             continue
-        del told[name]
-        await bench.journal.replace(*TOLD, dict(told))
-    return not missed
+        del notified[name]
+        await context.store.put_value(*NOTIFIED_KEY, dict(notified))
+    return not has_failed

@@ -32,10 +32,10 @@ from bot.engine.faults.history import FaultHistory
 from bot.engine.path.expected import ExpectedPaths
 from bot.engine.path.service import PathService
 from bot.engine.pinned import pin_files
-from bot.engine.ports.chat import MessageLocation, Painter, Picture, SweepMessages
+from bot.engine.ports.chat import ChartRenderer, MessageLocation, Notifier, Picture
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.readers import NO_READERS, Readers
-from bot.engine.ports.store import Journal, JournalDown
+from bot.engine.ports.readers import NO_WORKERS, WorkerPool
+from bot.engine.ports.store import StorePort, StoreUnavailable
 from bot.engine.sweep import evidence as sweep_evidence
 from bot.engine.sweep.evaluate import RunEvaluator, unreported_runs
 from bot.engine.sweep.message_cap import MessageCap
@@ -52,123 +52,134 @@ class Sweeper:
     inventory: Inventory
     playbooks: Mapping[str, Playbook]
     observer: Observer
-    journal: Journal
+    store: StorePort
     clock: Clock
-    annals: FaultHistory
-    remedy: ChangeService
-    herald: SweepMessages
-    painter: Painter | None = None
+    fault_history: FaultHistory
+    change_service: ChangeService
+    notifier: Notifier
+    chart_renderer: ChartRenderer | None = None
     concurrency: int = 64
-    readers: Readers = NO_READERS
-    store_again: float = 10.0
+    workers: WorkerPool = NO_WORKERS
+    store_retry_seconds: float = 10.0
     """Seconds between attempts to store a result."""
-    _down: set[str] = field(default_factory=set)
+    _outage_channels: set[str] = field(default_factory=set)
     """Channels that were notified that the store is down."""
-    _telling: asyncio.Lock = field(default_factory=asyncio.Lock)
+    _post_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
     """Serializes digests, so that one does not repeat another. Interactive replies do not take this lock."""
 
     @property
-    def room(self) -> MessageCap:
-        return MessageCap(self.journal, self.annals.plans)
+    def message_cap(self) -> MessageCap:
+        return MessageCap(self.store, self.fault_history.sweep_config)
 
     @property
-    def judge(self) -> RunEvaluator:
+    def evaluator(self) -> RunEvaluator:
         return RunEvaluator(
-            self.inventory, self.playbooks, self.journal, self.clock, self.annals, self.remedy, self.room
+            self.inventory,
+            self.playbooks,
+            self.store,
+            self.clock,
+            self.fault_history,
+            self.change_service,
+            self.message_cap,
         )
 
-    async def run(self, sweep: Sweep, fire: SweepRun, *, tell: Callable[[RunProgress], None] | None = None) -> SweepRun:
+    async def run(
+        self, sweep: Sweep, sweep_run: SweepRun, *, tell: Callable[[RunProgress], None] | None = None
+    ) -> SweepRun:
         """Execute a claimed run to its end.
 
         Returns it as TOLD, as JUDGED if the digest could not be posted, or unchanged if another process took it over.
-        Raises RequestError before any host is read, and JournalDown after notifying the channel once.
+        Raises RequestError before any host is read, and StoreUnavailable after notifying the channel once.
         """
-        run = fire.run or make_run_id(fire)
-        begun = fire.begun or self.clock.now()
+        run = sweep_run.run or make_run_id(sweep_run)
+        started = sweep_run.begun or self.clock.now()
         actor = Actor("schedule", sweep.name, sweep.title or sweep.name, sweep.owner)
-        ask = RunRequest(actor, sweep.target, sweep.playbooks, sweep.params, sweep.channel)
-        files = pin_files(self)
-        task = plan_run(files.inventory, files.playbooks, ask, run, begun, sweep.timeout)
+        request = RunRequest(actor, sweep.target, sweep.playbooks, sweep.params, sweep.channel)
+        pinned = pin_files(self)
+        plan = plan_run(pinned.inventory, pinned.playbooks, request, run, started, sweep.timeout)
         try:
-            done = await files._execute_run(sweep, replace(fire, run=run, begun=begun), task, tell)
-        except JournalDown as error:
-            await self.trouble(sweep, str(error))
+            finished = await pinned._execute_run(sweep, replace(sweep_run, run=run, begun=started), plan, tell)
+        except StoreUnavailable as error:
+            await self.notify_store_down(sweep, str(error))
             raise
-        await self._report_store_back(sweep)
-        return done
+        await self._notify_store_recovered(sweep)
+        return finished
 
-    async def retell(self, sweep: Sweep, fire: SweepRun) -> SweepRun:
-        """Post the stored digest of a JUDGED run. Returns the run as TOLD, or unchanged. Raises JournalDown."""
-        async with self._telling:
-            return await self._post_digest(sweep, fire, None)
+    async def repost_digest(self, sweep: Sweep, sweep_run: SweepRun) -> SweepRun:
+        """Post the stored digest of a JUDGED run. Returns the run as TOLD, or unchanged. Raises StoreUnavailable."""
+        async with self._post_lock:
+            return await self._post_digest(sweep, sweep_run, None)
 
-    async def trouble(self, sweep: Sweep, why: str) -> None:
+    async def notify_store_down(self, sweep: Sweep, reason: str) -> None:
         """Notify the channel that sweeps do not run because the store is down. Repeated only after a successful run."""
-        if sweep.channel in self._down or not sweep.enabled:
+        if sweep.channel in self._outage_channels or not sweep.enabled:
             return
-        self._down.add(sweep.channel)
-        log.error("sweep.store.down", sweep=sweep.name, fault=why)
+        self._outage_channels.add(sweep.channel)
+        log.error("sweep.store.down", sweep=sweep.name, fault=reason)
         if sweep.channel:
-            lines = (why, "Sweeps will resume when it is back, and missed runs will be reported then.")
+            lines = (reason, "Sweeps will resume when it is back, and missed runs will be reported then.")
             key = f"store-down:{format_timestamp(self.clock.now())}"
-            if await self.herald.say(sweep.channel, key, "Sweeps are suspended: the store is down", lines) is None:
-                self._down.discard(sweep.channel)  # not posted: try again at the next check
+            if (
+                await self.notifier.post_message(sweep.channel, key, "Sweeps are suspended: the store is down", lines)
+                is None
+            ):
+                self._outage_channels.discard(sweep.channel)  # not posted: try again at the next check
 
-    async def _report_store_back(self, sweep: Sweep) -> None:
-        if sweep.channel in self._down:
-            self._down.discard(sweep.channel)
+    async def _notify_store_recovered(self, sweep: Sweep) -> None:
+        if sweep.channel in self._outage_channels:
+            self._outage_channels.discard(sweep.channel)
             log.info("sweep.store.up", sweep=sweep.name)
             if sweep.channel:
                 key = f"store-up:{format_timestamp(self.clock.now())}"
-                await self.herald.say(sweep.channel, key, "The store is back: sweeps have resumed", ())
+                await self.notifier.post_message(sweep.channel, key, "The store is back: sweeps have resumed", ())
 
     async def _execute_run(
-        self, sweep: Sweep, run: SweepRun, task: PlannedRun, on_progress: Callable[[RunProgress], None] | None
+        self, sweep: Sweep, run: SweepRun, plan: PlannedRun, on_progress: Callable[[RunProgress], None] | None
     ) -> SweepRun:
-        receipt = await self._post_parent_message(sweep, run, task)
-        seen: dict[str, Snapshot] = {}
-        planned_with = list_planning_probes(self.remedy)
-        configs = ConfigHistory(self.observer, self.annals.history, self.journal)
+        location = await self._post_parent_message(sweep, run, plan)
+        snapshots: dict[str, Snapshot] = {}
+        planning_probes = list_planning_probes(self.change_service)
+        configs = ConfigHistory(self.observer, self.fault_history.history, self.store)
         service = PathService(
             self.inventory, self.playbooks, self.observer, self.clock, self.concurrency, changes=RecentChanges(configs)
         )
-        paths = ExpectedPaths.of(service, self.journal, self.annals.history, task)
+        paths = ExpectedPaths.of(service, self.store, self.fault_history.history, plan)
 
-        async def each(host: Host, visit: VisitResult, report: HostReport) -> HostReport:
+        async def on_report(host: Host, visit: VisitResult, report: HostReport) -> HostReport:
             report = await configs.add_evidence(host, await paths.find_causes(host, report))
             if isinstance(visit, Snapshot) and any(finding.offers for finding in root_causes(report)):
-                seen[host.name] = pack_snapshot(visit, planned_with)  # a change may be proposed from it
+                snapshots[host.name] = pack_snapshot(visit, planning_probes)  # a change may be proposed from it
             return report
 
-        reporter = ProgressReporter(self.herald, sweep, receipt, on_progress)
+        reporter = ProgressReporter(self.notifier, sweep, location, on_progress)
         async with asyncio.TaskGroup() as tasks:
-            beating = tasks.create_task(reporter.run())
+            progress_task = tasks.create_task(reporter.run())
             hosts = await read_hosts(
                 paths,
-                task,
-                reporter.heard,
-                at_once=self.concurrency,
-                each=each,
-                readers=self.readers,
-                history=self.annals.history,
+                plan,
+                reporter.update,
+                concurrency=self.concurrency,
+                on_report=on_report,
+                readers=self.workers,
+                history=self.fault_history.history,
                 sweep=sweep.name,
             )
-            beating.cancel()
-        mine, report = await self._store_result(sweep, run, task, paths.link_causes(hosts), seen, on_progress)
-        if mine is None:
+            progress_task.cancel()
+        evaluated, report = await self._store_result(sweep, run, plan, paths.link_causes(hosts), snapshots, on_progress)
+        if evaluated is None:
             log.warning("sweep.taken.over", sweep=sweep.name, due=format_timestamp(run.due))
             return run
-        await record_run(self.journal, task.ask, report)
-        async with self._telling:
-            return await self._post_digest(sweep, mine, report)
+        await record_run(self.store, plan.request, report)
+        async with self._post_lock:
+            return await self._post_digest(sweep, evaluated, report)
 
     async def _store_result(  # noqa: PLR0917
         self,
         sweep: Sweep,
         run: SweepRun,
-        task: PlannedRun,
+        plan: PlannedRun,
         hosts: Sequence[HostReport],
-        seen: Mapping[str, Snapshot],
+        snapshots: Mapping[str, Snapshot],
         on_progress: Callable[[RunProgress], None] | None,
     ) -> tuple[SweepRun | None, Report]:
         """Evaluate and store the results, retrying while the store is full or locked, until the run times out.
@@ -178,23 +189,23 @@ class Sweeper:
         failures = 0
         while True:
             try:
-                return await self.judge.judged(sweep, run, task, hosts, seen)
-            except JournalDown as error:
-                why, failures = str(error), failures + 1
-            log.warning("sweep.not.stored", sweep=sweep.name, due=format_timestamp(run.due), fault=why)
+                return await self.evaluator.evaluate(sweep, run, plan, hosts, snapshots)
+            except StoreUnavailable as error:
+                reason, failures = str(error), failures + 1
+            log.warning("sweep.not.stored", sweep=sweep.name, due=format_timestamp(run.due), fault=reason)
             if on_progress is not None:
-                on_progress(RunProgress(task.run, len(hosts), len(hosts), f"waiting for the store: {why}"))
+                on_progress(RunProgress(plan.run, len(hosts), len(hosts), f"waiting for the store: {reason}"))
             if failures > 1:
-                await self.trouble(sweep, why)
-            await asyncio.sleep(self.store_again)
+                await self.notify_store_down(sweep, reason)
+            await asyncio.sleep(self.store_retry_seconds)
 
-    async def _post_parent_message(self, sweep: Sweep, run: SweepRun, task: PlannedRun) -> MessageLocation | None:
+    async def _post_parent_message(self, sweep: Sweep, run: SweepRun, plan: PlannedRun) -> MessageLocation | None:
         now, key = self.clock.now(), run_message_key(run)
-        if not await self.room.begin(sweep, key, now):
+        if not await self.message_cap.can_post_start(sweep, key, now):
             return None
-        await self.room.quota.spend(sweep.channel, key, now)
-        start = RunProgress(task.run, 0, len(task.hosts), f"reading {format_count(len(task.hosts), 'host')}")
-        return await self.herald.begin(sweep, task.run, key, start)
+        await self.message_cap.quota.record(sweep.channel, key, now)
+        start = RunProgress(plan.run, 0, len(plan.hosts), f"reading {format_count(len(plan.hosts), 'host')}")
+        return await self.notifier.post_start(sweep, plan.run, key, start)
 
     async def _post_digest(self, sweep: Sweep, sweep_run: SweepRun, report: Report | None) -> SweepRun:
         """Post the stored digest, minus updates that the channel already has. Returns the run unchanged on failure.
@@ -202,29 +213,29 @@ class Sweeper:
         The updates are marked as sent before posting, so that only one of several processes posts them.
         """
         assert sweep_run.digest is not None, "a judged run has a digest"
-        now, history, key = self.clock.now(), self.annals.history, run_message_key(sweep_run)
-        said = reduce_digest(sweep_run.digest, await history.tell(sweep.channel, sweep_run.digest.heard))
-        posted = await self.room.worth(sweep, key, said, now)
-        if posted:
-            await self.room.quota.spend(sweep.channel, key, now)
-            pictures = await self._draw_pictures(sweep, said)
-            report = report or await sweep_evidence.load_evidence(self.journal, sweep_run)
-            if not await self.herald.tell(sweep, key, said, report=report, pictures=pictures):
+        now, history, key = self.clock.now(), self.fault_history.history, run_message_key(sweep_run)
+        digest = reduce_digest(sweep_run.digest, await history.mark_notified(sweep.channel, sweep_run.digest.heard))
+        should_post = await self.message_cap.should_post(sweep, key, digest, now)
+        if should_post:
+            await self.message_cap.quota.record(sweep.channel, key, now)
+            pictures = await self._draw_pictures(sweep, digest)
+            report = report or await sweep_evidence.load_evidence(self.store, sweep_run)
+            if not await self.notifier.post_digest(sweep, key, digest, report=report, pictures=pictures):
                 log.warning("sweep.not.told", sweep=sweep.name, due=format_timestamp(sweep_run.due))
-                await history.untell(sweep.channel, said.heard)
+                await history.unmark_notified(sweep.channel, digest.heard)
                 return sweep_run
-        if said.missed:
+        if digest.missed:
             for run in await unreported_runs(history, sweep, sweep_run):
-                await history.move(replace(run, told=True))
-        done = replace(sweep_run, phase=RunPhase.TOLD, ended=now)
-        await history.move(done)
+                await history.update_run(replace(run, told=True))
+        finished = replace(sweep_run, phase=RunPhase.POSTED, ended=now)
+        await history.update_run(finished)
         log.info(
-            "sweep.told", sweep=sweep.name, due=format_timestamp(sweep_run.due), items=len(said.items),
-            quiet=said.quiet, posted=posted,
+            "sweep.told", sweep=sweep.name, due=format_timestamp(sweep_run.due), items=len(digest.items),
+            quiet=digest.quiet, posted=should_post,
         )  # fmt: skip
-        return done
+        return finished
 
-    async def _draw_pictures(self, sweep: Sweep, said: Digest) -> Sequence[Picture]:
-        if self.painter is None or said.quiet:
+    async def _draw_pictures(self, sweep: Sweep, digest: Digest) -> Sequence[Picture]:
+        if self.chart_renderer is None or digest.quiet:
             return ()
-        return await self.painter.digest(said, title=sweep.title or sweep.name, zone=sweep.zone)
+        return await self.chart_renderer.draw_digest(digest, title=sweep.title or sweep.name, zone=sweep.zone)

@@ -26,20 +26,20 @@ class StartTrigger(BaseTrigger):
 def schedule_wake_ups(wake: Callable[[], None]) -> Iterator[Callable[[Iterable[Sweep]], None]]:
     """While this context is open, call `wake` each time a run starts. The yielded function sets the sweeps."""
 
-    async def woken() -> None:
+    async def on_trigger() -> None:
         wake()
 
-    def arrange(sweeps: Iterable[Sweep]) -> None:
+    def reschedule(sweeps: Iterable[Sweep]) -> None:
         scheduler.remove_all_jobs()
         for sweep in sweeps:
             # Late or merged wake-ups are fine: the loop checks all sweeps each time.
             scheduler.add_job(
-                woken, StartTrigger(sweep), id=sweep.name, coalesce=True, misfire_grace_time=None, max_instances=1
+                on_trigger, StartTrigger(sweep), id=sweep.name, coalesce=True, misfire_grace_time=None, max_instances=1
             )
 
     scheduler = AsyncIOScheduler(timezone=UTC)
     scheduler.start()
     try:
-        yield arrange
+        yield reschedule
     finally:
         scheduler.shutdown(wait=False)

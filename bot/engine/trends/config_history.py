@@ -15,29 +15,29 @@ from bot.core.hosts.host import Host, HostFailure
 from bot.core.people import Actor
 from bot.core.report.report import HostReport
 from bot.core.timestamps import format_timestamp, format_utc
-from bot.core.trends.config_changes import DROPPED, KEPT_FOR, ConfigChange, ConfigDiff
+from bot.core.trends.config_changes import DROPPED, RETENTION, ConfigChange, ConfigDiff
 from bot.core.trends.config_gaps import describe_new_parts, describe_unread_parts
-from bot.core.trends.drift import REPORTED_FOR, mark_own_changes
+from bot.core.trends.drift import REPORT_DURATION, attribute_netdiag_changes
 from bot.core.trends.flow_changes import FLOW_SCOPE, add_related_changes
 from bot.core.visit.probe import Unknown
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.diagnosis.run import new_run_id
-from bot.engine.ports.store import FleetHistory, Journal, JournalDown
+from bot.engine.ports.store import FleetHistory, StorePort, StoreUnavailable
 from bot.engine.trends.load_history import APPLIED_STATES, MAX_CHANGES_PER_HOST
 
 log = structlog.get_logger()
-LOOK_BACK = timedelta(days=7)
+HISTORY_WINDOW = timedelta(days=7)
 
 
 async def load_changes(
-    history: FleetHistory, journal: Journal, hosts: Sequence[str], since: datetime
+    history: FleetHistory, store: StorePort, hosts: Sequence[str], since: datetime
 ) -> Mapping[str, Sequence[ConfigChange]]:
-    """The stored changes by host, with netdiag's own marked. Raises JournalDown."""
-    found = {}
+    """The stored changes by host, with netdiag's own marked. Raises StoreUnavailable."""
+    by_host = {}
     for host, changes in (await history.config_changes(hosts, since=since)).items():
-        own = await journal.list(states=APPLIED_STATES, host=host, limit=MAX_CHANGES_PER_HOST)
-        found[host] = [change for change in mark_own_changes(changes, own) if change.at >= since]
-    return found
+        applied = await store.list(states=APPLIED_STATES, host=host, limit=MAX_CHANGES_PER_HOST)
+        by_host[host] = [change for change in attribute_netdiag_changes(changes, applied) if change.at >= since]
+    return by_host
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,40 +46,40 @@ class ConfigHistory:
 
     observer: Observer
     history: FleetHistory
-    journal: Journal
+    store: StorePort
 
     async def diff(self, host: Host, since: datetime, actor: Actor) -> ConfigDiff:
-        """Read the host completely, store the reading, and return what changed. Raises JournalDown."""
-        first = min((one.since for one in await self.history.settings([host.name])), default=None)
-        now, report, missing = self.observer.clock.now(), await self._read(host), []
+        """Read the host completely, store the reading, and return what changed. Raises StoreUnavailable."""
+        first_snapshot = min((setting.since for setting in await self.history.settings([host.name])), default=None)
+        now, report, gaps = self.observer.clock.now(), await self._read(host), []
         data = {"run": new_run_id(self.observer.clock), "target": host.name, "view": "diff", "hosts": [host.name]}
-        await self.journal.append([AuditEvent("HostsRead", actor.key, format_timestamp(now), None, data)])
+        await self.store.append([AuditEvent("HostsRead", actor.key, format_timestamp(now), None, data)])
         if isinstance(report, str):
-            missing.append(f"{host.name} could not be read: {report}")
+            gaps.append(f"{host.name} could not be read: {report}")
         else:
             await self.history.record_config([report], self.observer.clock.now())
-            missing += describe_unread_parts(report.config)
-            missing += [f"reading the firewall and containers requires root: {report.not_root}"] * bool(report.not_root)
-        stored = (await load_changes(self.history, self.journal, [host.name], since)).get(host.name, ())
+            gaps += describe_unread_parts(report.config)
+            gaps += [f"reading the firewall and containers requires root: {report.not_root}"] * bool(report.not_root)
+        stored = (await load_changes(self.history, self.store, [host.name], since)).get(host.name, ())
         changes = [change for change in stored if change.part != DROPPED]
-        missing += [change.text for change in stored if change.part == DROPPED]
-        if first is None:
-            missing.append("there is no earlier snapshot")
+        gaps += [change.text for change in stored if change.part == DROPPED]
+        if first_snapshot is None:
+            gaps.append("there is no earlier snapshot")
         else:
-            if first > since:
-                missing.append(f"the first snapshot is from {format_utc(first)}")
-            parts = await self.history.settings([host.name], parts=True)
-            missing += describe_new_parts(parts, stored, max(first, since))
-            if max(first, since) < now - KEPT_FOR:
-                missing.append(f"changes are kept for {KEPT_FOR.days} days")
-        return ConfigDiff(host.name, since, not isinstance(report, str), changes, missing)
+            if first_snapshot > since:
+                gaps.append(f"the first snapshot is from {format_utc(first_snapshot)}")
+            parts = await self.history.settings([host.name], include_parts=True)
+            gaps += describe_new_parts(parts, stored, max(first_snapshot, since))
+            if max(first_snapshot, since) < now - RETENTION:
+                gaps.append(f"changes are kept for {RETENTION.days} days")
+        return ConfigDiff(host.name, since, not isinstance(report, str), changes, gaps)
 
     async def _read(self, host: Host) -> HostReport | str:
-        seen = await self.observer.glance(host, ["net_config_full", "listen_queues"])
-        if isinstance(seen, HostFailure):
-            return seen.reason
-        found = seen.facts("net_config_full")
-        return found.reason if isinstance(found, Unknown) else diagnose_snapshot((), seen, {})
+        visit = await self.observer.quick_visit(host, ["net_config_full", "listen_queues"])
+        if isinstance(visit, HostFailure):
+            return visit.reason
+        facts = visit.facts("net_config_full")
+        return facts.reason if isinstance(facts, Unknown) else diagnose_snapshot((), visit, {})
 
     async def read_recent_changes(self, host: Host) -> Sequence[ConfigChange]:
         """Read a host that has an earlier snapshot, and return the changes that were first seen in the last day."""
@@ -88,8 +88,8 @@ class ConfigHistory:
                 return ()
             now = self.observer.clock.now()
             await self.history.record_config([report], now)
-            return (await load_changes(self.history, self.journal, [host.name], now - REPORTED_FOR)).get(host.name, ())
-        except JournalDown as error:
+            return (await load_changes(self.history, self.store, [host.name], now - REPORT_DURATION)).get(host.name, ())
+        except StoreUnavailable as error:
             log.warning("config.changes.unread", host=host.name, why=str(error))
             return ()
 
@@ -104,8 +104,10 @@ class ConfigHistory:
             report = report if isinstance(full, str) else report.model_copy(update={"config": full.config})
         try:
             await self.history.record_config([report], self.observer.clock.now())
-            changes = (await load_changes(self.history, self.journal, [host.name], now - LOOK_BACK)).get(host.name, ())
-        except JournalDown as error:
+            changes = (await load_changes(self.history, self.store, [host.name], now - HISTORY_WINDOW)).get(
+                host.name, ()
+            )
+        except StoreUnavailable as error:
             log.warning("config.changes.unread", host=host.name, why=str(error))
             return report
         findings = tuple(add_related_changes(finding, changes, report.config, now) for finding in report.findings)

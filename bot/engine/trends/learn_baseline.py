@@ -24,51 +24,55 @@ LEARN_PERIOD = timedelta(days=28)
 class LearnedBaselines:
     """The learned baselines, and the hosts and roles without one, each with what is missing."""
 
-    norms: tuple[Baseline, ...]
+    baselines: tuple[Baseline, ...]
     missing: Mapping[str, str]
 
 
 async def learn_baselines(
-    history: FleetHistory, hosts: Sequence[str], roles: Mapping[str, str], now: datetime, back: timedelta = LEARN_PERIOD
+    history: FleetHistory,
+    hosts: Sequence[str],
+    roles: Mapping[str, str],
+    now: datetime,
+    period: timedelta = LEARN_PERIOD,
 ) -> LearnedBaselines:
-    """Learn and store the baselines of these hosts and of their roles from the last `back`. Raises JournalDown.
+    """Learn and store the baselines of these hosts and of their roles from the last `period`. Raises StoreUnavailable.
 
     `roles` has the role of every host of the inventory: a role is learned from all of its hosts. To limit memory, one
     host's history is loaded at a time, and a role keeps only a few thousand values per measure
     (`bot.core.trends.quantile_sketch`).
     """
-    since, wanted = now - back, set(hosts)
-    groups: dict[str, dict[str, QuantileSketch]] = {}
-    norms: list[Baseline] = []
+    since, selected_hosts = now - period, set(hosts)
+    sketches_by_role: dict[str, dict[str, QuantileSketch]] = {}
+    baselines: list[Baseline] = []
     missing: dict[str, str] = {}
-    asked = {roles[host] for host in hosts if host in roles}
-    for host in dict.fromkeys([*hosts, *(host for host, role in roles.items() if role in asked)]):
-        series = {key: points for (_, key), points in (await history.series_of([host], since=since)).items()}
+    selected_roles = {roles[host] for host in hosts if host in roles}
+    for host in dict.fromkeys([*hosts, *(host for host, role in roles.items() if role in selected_roles)]):
+        series = {key: points for (_, key), points in (await history.series_for_hosts([host], since=since)).items()}
         role = roles.get(host)
-        if role in asked and role is not None:
-            pools = groups.setdefault(role, {})
+        if role in selected_roles and role is not None:
+            sketches = sketches_by_role.setdefault(role, {})
             for key, points in series.items():
-                pools.setdefault(key, QuantileSketch()).take(points)
-        if host in wanted:
-            made = (compute_baseline(f"host:{host}", key, points, now) for key, points in sorted(series.items()))
-            found = [each for each in made if each is not None]
-            norms += found
-            if not found:
+                sketches.setdefault(key, QuantileSketch()).add_points(points)
+        if host in selected_hosts:
+            computed = (compute_baseline(f"host:{host}", key, points, now) for key, points in sorted(series.items()))
+            learned = [baseline for baseline in computed if baseline is not None]
+            baselines += learned
+            if not learned:
                 longest = max(series.values(), key=lambda points: sum(point.count for point in points), default=())
                 missing[f"host:{host}"] = describe_missing_data(longest)
-    for role, pools in groups.items():
-        enough = ((key, pool) for key, pool in sorted(pools.items()) if pool.hosts >= MIN_HOSTS)
-        made = (compute_role_baseline(f"role:{role}", key, pool, now) for key, pool in enough)
-        found = [each for each in made if each is not None]
-        norms += found
-        if not found:
-            missing[f"role:{role}"] = _describe_missing_role(role, pools)
-    await history.learn(norms)
-    return LearnedBaselines(tuple(norms), missing)
+    for role, sketches in sketches_by_role.items():
+        eligible = ((key, sketch) for key, sketch in sorted(sketches.items()) if sketch.hosts >= MIN_HOSTS)
+        computed = (compute_role_baseline(f"role:{role}", key, sketch, now) for key, sketch in eligible)
+        learned = [baseline for baseline in computed if baseline is not None]
+        baselines += learned
+        if not learned:
+            missing[f"role:{role}"] = _describe_missing_role(role, sketches)
+    await history.save_baselines(baselines)
+    return LearnedBaselines(tuple(baselines), missing)
 
 
-def _describe_missing_role(role: str, pools: Mapping[str, QuantileSketch]) -> str:
-    most = max((pool.hosts for pool in pools.values()), default=0)
-    if most < MIN_HOSTS:
-        return f"no measure is stored for more than {format_count(most, 'host')} of role {role}; {MIN_HOSTS} are needed"
-    return describe_missing_role_data(max(pools.values(), key=lambda pool: pool.points))
+def _describe_missing_role(role: str, sketches: Mapping[str, QuantileSketch]) -> str:
+    max_hosts = max((sketch.hosts for sketch in sketches.values()), default=0)
+    if max_hosts < MIN_HOSTS:
+        return f"no measure is stored for more than {format_count(max_hosts, 'host')} of role {role}; {MIN_HOSTS} are needed"
+    return describe_missing_role_data(max(sketches.values(), key=lambda sketch: sketch.points))

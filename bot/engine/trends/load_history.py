@@ -9,12 +9,12 @@ from bot.core.change.approval import ChangeState
 from bot.core.hosts.host import Host
 from bot.core.report.report import HostReport
 from bot.core.trends.drift import AppliedSetting, list_applied_settings, may_have_changed
-from bot.core.trends.forecast import LOOK_BACK
+from bot.core.trends.forecast import HISTORY_WINDOW
 from bot.core.trends.history import Point, TrendHistory
-from bot.core.trends.limits_ahead import measures_to_forecast
-from bot.engine.ports.store import FleetHistory, Journal
+from bot.core.trends.limit_forecasts import measures_to_forecast
+from bot.engine.ports.store import FleetHistory, StorePort
 
-HOSTS_AT_ONCE = 200
+HOST_BATCH_SIZE = 200
 """Hosts whose settings are loaded together. Each has about a hundred."""
 ROLE_LABEL = "role"
 """Hosts with the same value of this label are peers."""
@@ -28,35 +28,35 @@ def host_roles(hosts: Sequence[Host]) -> Mapping[str, str]:
 
 
 async def load_trend_history(
-    history: FleetHistory, hosts: Sequence[HostReport], known: Mapping[str, str], now: datetime
+    history: FleetHistory, hosts: Sequence[HostReport], roles: Mapping[str, str], now: datetime
 ) -> TrendHistory:
-    """Load the history that these reports are compared with. `known` has the role of each host. Raises JournalDown."""
-    past = await load_usual_values(history, hosts, known)
-    return replace(past, series=await load_series(history, hosts, now))
+    """Load the history that these reports are compared with. `roles` has the role of each host. Raises StoreUnavailable."""
+    trend_history = await load_settings_and_baselines(history, hosts, roles)
+    return replace(trend_history, series=await load_series(history, hosts, now))
 
 
 async def load_series(
     history: FleetHistory, hosts: Sequence[HostReport], now: datetime
 ) -> Mapping[tuple[str, str], Sequence[Point]]:
-    """Load the measures that are near enough to their limit, by host and key. Raises JournalDown."""
-    near = {(host.host, measure.key) for host in hosts for measure in measures_to_forecast(host)}
-    return await history.series_among(near, since=now - LOOK_BACK) if near else {}
+    """Load the measures that are near enough to their limit, by host and key. Raises StoreUnavailable."""
+    near_limit = {(host.host, measure.key) for host in hosts for measure in measures_to_forecast(host)}
+    return await history.series_for_keys(near_limit, since=now - HISTORY_WINDOW) if near_limit else {}
 
 
-async def load_usual_values(
-    history: FleetHistory, hosts: Sequence[HostReport], known: Mapping[str, str]
+async def load_settings_and_baselines(
+    history: FleetHistory, hosts: Sequence[HostReport], roles: Mapping[str, str]
 ) -> TrendHistory:
-    """Load the settings that changed, and the baselines. Raises JournalDown."""
-    now_set = {host.host: host.settings for host in hosts if host.failure is None}
-    names, changed = list(now_set), []
-    for begin in range(0, len(names), HOSTS_AT_ONCE):
-        stored = await history.settings(names[begin : begin + HOSTS_AT_ONCE])
-        changed += [setting for setting in stored if may_have_changed(setting, now_set[setting.host])]
-    subjects = [f"host:{name}" for name in names] + sorted({f"role:{known[name]}" for name in names if name in known})
-    return TrendHistory(settings=changed, norms=await history.norms(subjects))
+    """Load the settings that changed, and the baselines. Raises StoreUnavailable."""
+    current_settings = {host.host: host.settings for host in hosts if host.failure is None}
+    names, changed = list(current_settings), []
+    for start in range(0, len(names), HOST_BATCH_SIZE):
+        stored = await history.settings(names[start : start + HOST_BATCH_SIZE])
+        changed += [setting for setting in stored if may_have_changed(setting, current_settings[setting.host])]
+    subjects = [f"host:{name}" for name in names] + sorted({f"role:{roles[name]}" for name in names if name in roles})
+    return TrendHistory(settings=changed, baselines=await history.baselines(subjects))
 
 
-async def load_applied_settings(journal: Journal, hosts: Sequence[str]) -> Sequence[AppliedSetting]:
-    """The kernel settings that netdiag set on these hosts, newest first for each host. Raises JournalDown."""
-    found = [await journal.list(states=APPLIED_STATES, host=host, limit=MAX_CHANGES_PER_HOST) for host in hosts]
-    return [setting for records in found for setting in list_applied_settings(records)]
+async def load_applied_settings(store: StorePort, hosts: Sequence[str]) -> Sequence[AppliedSetting]:
+    """The kernel settings that netdiag set on these hosts, newest first for each host. Raises StoreUnavailable."""
+    records_by_host = [await store.list(states=APPLIED_STATES, host=host, limit=MAX_CHANGES_PER_HOST) for host in hosts]
+    return [setting for records in records_by_host for setting in list_applied_settings(records)]

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from bot.core.visit.probe import DENIED, Cost, Gather, JoinedFacts, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED, split_not_read
-from bot.probes._cgroup import SHORT_ID
+from bot.probes._cgroup import SHORT_ID_LENGTH
 from bot.probes.container_engine import records
 from bot.probes.container_engine.facts import Container, ContainerEngineFacts, Engine
 
@@ -22,7 +22,7 @@ MAX_ROOT_BYTES = 524_288
 MAX_USER_BYTES = 49_152
 """Each user has a quota, so that none can fill the section and hide the other engines."""
 
-GATHER = Gather((), more=read_script(__name__, "find_engines.sh"), awk=read_script(__name__, "gather.awk"))
+GATHER = Gather((), extra_script=read_script(__name__, "find_engines.sh"), awk=read_script(__name__, "gather.awk"))
 
 SCRIPT = UNPRIVILEGED + read_script(
     __name__,
@@ -77,7 +77,7 @@ class _Listing:
         return (record for kind, record in self.objects if kind in kinds)
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> ContainerEngineFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ContainerEngineFacts:
     """Parse each engine's listing. An engine that could not be read completely is `unseen`. Raises ParseError."""
     text, unseen = split_not_read(readings[-1].text)
     if text.strip() == "needs root":
@@ -131,7 +131,7 @@ def _build_engine(source: str, listing: _Listing, users: dict[str, str]) -> Engi
             "state": listing.state,
             "manages_firewall": settings.get(("iptables",)) != "false",
             "userland_proxy": settings.get(("userland-proxy",)) != "false",
-            "dns_servers": records.keep_addresses(records.select(settings, "dns").values()),
+            "dns_servers": records.filter_addresses(records.select(settings, "dns").values()),
         }
     )
 
@@ -146,12 +146,12 @@ def _list_containers(listing: _Listing, engine: Engine, namespaces: dict[str, st
 
 def _make_unique(containers: Sequence[Container]) -> Iterator[Container]:
     """Docker and Podman can use the same name, and "host" is the label of the host's own namespace."""
-    taken = {"host"}
+    used_labels = {"host"}
     for container in containers:
         label = container.label
-        if label in taken:
-            label = records.make_label(container.id[:SHORT_ID], container.user)
-        taken.add(label)
+        if label in used_labels:
+            label = records.make_label(container.id[:SHORT_ID_LENGTH], container.user)
+        used_labels.add(label)
         yield container.model_copy(update={"label": label})
 
 

@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Literal
 
-from bot.probes._cgroup import SHORT_ID
+from bot.probes._cgroup import SHORT_ID_LENGTH
 from bot.probes.container_engine.facts import Attachment, Container, Engine, Network, PublishedPort, Subnet
 
 Record = Mapping[tuple[str, ...], str]
@@ -63,7 +63,7 @@ def build_container(record: Record, engine: Engine, namespaces: Mapping[str, str
         shares_network_of=_match(_ID, shared),
         networks=list(_read_attachments(record)) if has_networks else [],
         ports=_read_ports(record),
-        dns_servers=keep_addresses(select(record, "HostConfig", "Dns").values()),
+        dns_servers=filter_addresses(select(record, "HostConfig", "Dns").values()),
     )
 
 
@@ -76,7 +76,7 @@ def build_network(record: Record, engine: Engine) -> Network | None:
         return None
     if engine.engine == "docker":
         default = _get(record, "options", f"{_BRIDGE_OPTION}.default_bridge") == "true"
-        bridge = _get(record, "options", f"{_BRIDGE_OPTION}.name") or f"br-{_get(record, 'id')[:SHORT_ID]}"
+        bridge = _get(record, "options", f"{_BRIDGE_OPTION}.name") or f"br-{_get(record, 'id')[:SHORT_ID_LENGTH]}"
         dns, ranges = not default, select(record, "ipam", "config")
     else:
         default, bridge = name == "podman", _get(record, "network_interface")
@@ -105,7 +105,7 @@ def select(record: Record, *prefix: str) -> Record:
     return {path[len(prefix) :]: value for path, value in record.items() if path[: len(prefix)] == prefix}
 
 
-def keep_addresses(values: Iterable[str]) -> list[str]:
+def filter_addresses(values: Iterable[str]) -> list[str]:
     addresses = []
     for value in values:
         try:
@@ -137,7 +137,7 @@ def _read_attachments(record: Record) -> Iterator[Attachment]:
         if _NAME.fullmatch(name):
             yield Attachment(
                 network=name,
-                addresses=keep_addresses([_get(network, "IPAddress"), _get(network, "GlobalIPv6Address")]),
+                addresses=filter_addresses([_get(network, "IPAddress"), _get(network, "GlobalIPv6Address")]),
                 aliases=[alias for alias in select(network, "Aliases").values() if _NAME.fullmatch(alias)],
             )
 
@@ -146,32 +146,32 @@ def _read_ports(record: Record) -> list[PublishedPort]:
     # Podman lists the ports of a stopped container as if they were published.
     stopped = _read_state(record) == "stopped"
     active = [] if stopped else list(_read_bindings(select(record, "NetworkSettings", "Ports"), active=True))
-    published = {(one.target_port, one.protocol) for one in active}
+    published = {(port.target_port, port.protocol) for port in active}
     configured = _read_bindings(select(record, "HostConfig", "PortBindings"), active=False)
-    return active + [one for one in configured if (one.target_port, one.protocol) not in published]
+    return active + [port for port in configured if (port.target_port, port.protocol) not in published]
 
 
 def _read_bindings(ports: Record, *, active: bool) -> Iterator[PublishedPort]:
     for target, bindings in _split(ports).items():
-        if found := _PORT.fullmatch(target):
+        if match := _PORT.fullmatch(target):
             for binding in _split(bindings).values():
                 yield PublishedPort(
-                    address="".join(keep_addresses([_get(binding, "HostIp")])),
+                    address="".join(filter_addresses([_get(binding, "HostIp")])),
                     port=_read_number(_get(binding, "HostPort")),
-                    target_port=int(found[1]),
-                    protocol=found[2],
+                    target_port=int(match[1]),
+                    protocol=match[2],
                     active=active,
                 )
 
 
 def _read_subnets(ranges: Record) -> Iterator[Subnet]:
-    for one in _split(ranges).values():
+    for item in _split(ranges).values():
         try:
-            subnet = ipaddress.ip_network(_get(one, "subnet").partition("%")[0], strict=False)
+            subnet = ipaddress.ip_network(_get(item, "subnet").partition("%")[0], strict=False)
         except ValueError:
             continue
-        gateway = _get(one, "gateway").partition("/")[0]
-        yield Subnet(subnet=str(subnet), gateway="".join(keep_addresses([gateway])))
+        gateway = _get(item, "gateway").partition("/")[0]
+        yield Subnet(subnet=str(subnet), gateway="".join(filter_addresses([gateway])))
 
 
 def _split(record: Record) -> Mapping[str, Record]:

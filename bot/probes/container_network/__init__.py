@@ -45,82 +45,82 @@ class _Device(NamedTuple):
 
 
 @dataclass(slots=True)
-class _Kernel:
+class _KernelState:
     """The script's output. `listeners` has (port, whether its address is loopback) by pid."""
 
-    marks: set[str] = field(default_factory=set)
+    markers: set[str] = field(default_factory=set)
     bridges: dict[str, _Device] = field(default_factory=dict)
     addresses: dict[str, list[str]] = field(default_factory=dict)
     targets: dict[str, list[range]] = field(default_factory=dict)
     listeners: dict[int, set[tuple[int, bool]]] = field(default_factory=dict)
 
     def add_line(self, line: str) -> None:
-        if found := _BRIDGE.fullmatch(line):
-            self.bridges[found[1]] = _Device(bool(int(found[2], 16) & _IFF_UP), found[3] == "veth")
-        elif found := _TARGET.fullmatch(line):
-            ports = range(int(found[2] or 0), int(found[3] or found[2] or _LAST_PORT) + 1)
-            self.targets.setdefault(found[1], []).append(ports)
-        elif found := _LISTENER.fullmatch(line):
-            listener = int(found[3], 16), parse_socket_address(found[2]).is_loopback
-            self.listeners.setdefault(int(found[1]), set()).add(listener)
+        if match := _BRIDGE.fullmatch(line):
+            self.bridges[match[1]] = _Device(bool(int(match[2], 16) & _IFF_UP), match[3] == "veth")
+        elif match := _TARGET.fullmatch(line):
+            ports = range(int(match[2] or 0), int(match[3] or match[2] or _LAST_PORT) + 1)
+            self.targets.setdefault(match[1], []).append(ports)
+        elif match := _LISTENER.fullmatch(line):
+            listener = int(match[3], 16), parse_socket_address(match[2]).is_loopback
+            self.listeners.setdefault(int(match[1]), set()).add(listener)
         elif row := parse_address_row(line):
             self.addresses.setdefault(row[0], []).append(row[1])
         elif re.fullmatch(r"none|bridges|target \S+|exempt (docker|podman)|listed [0-9]+", line):
-            self.marks.add(line)
+            self.markers.add(line)
         else:
             raise ParseError(f"expected a bridge, an address, a NAT target or a listener, got {line[:60]!r}")
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> ContainerNetworkFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ContainerNetworkFacts:
     """Join the kernel's state with the engines'. Raises ParseError."""
-    require_evidence(seen, "container_engine")
-    require_evidence(seen, "netns")
-    kernel, engines = _Kernel(), get_engines(seen)
+    require_evidence(other_facts, "container_engine")
+    require_evidence(other_facts, "netns")
+    kernel, engines = _KernelState(), get_engines(other_facts)
     for line in filter(None, readings[-1].text.splitlines()):
         kernel.add_line(line)
-    running = [one for one in engines.containers if one.state == "running"]
+    running = [container for container in engines.containers if container.state == "running"]
     return ContainerNetworkFacts(
-        bridges=[one for network in engines.networks for one in _compare_bridge(network, running, kernel)],
+        bridges=[bridge for network in engines.networks for bridge in _compare_bridge(network, running, kernel)],
         publishers=[
             _compare_ports(container, engines, kernel)
             for container in running
-            if f"listed {container.pid}" in kernel.marks and _has_own_namespace(container, seen)
+            if f"listed {container.pid}" in kernel.markers and _has_own_namespace(container, other_facts)
         ],
     )
 
 
-def _compare_bridge(network: Network, running: Sequence[Container], kernel: _Kernel) -> Iterator[Bridge]:
-    members = [one for one in running if _has_joined(one, network)]
+def _compare_bridge(network: Network, running: Sequence[Container], kernel: _KernelState) -> Iterator[Bridge]:
+    members = [container for container in running if _has_joined(container, network)]
     if not members:
         return
     for subnet in network.list_bridge_subnets():
         addresses = ip_network(subnet.subnet)
         # Docker omits the gateway if it is the default one.
         gateway = subnet.gateway or str(next(iter(addresses.hosts())))
-        held = [ip_interface(one).ip for one in kernel.addresses.get(network.bridge, ())]
-        has_address = gateway in map(str, held) if subnet.gateway else any(one in addresses for one in held)
+        assigned = [ip_interface(address).ip for address in kernel.addresses.get(network.bridge, ())]
+        has_address = gateway in map(str, assigned) if subnet.gateway else any(item in addresses for item in assigned)
         yield Bridge(
             engine=network.engine,
             network=network.name,
             name=network.bridge,
             address=f"{gateway}/{addresses.prefixlen}",
-            state=_judge_bridge(network.bridge, kernel, has_address=has_address),
-            containers=[one.label for one in members],
+            state=_evaluate_bridge(network.bridge, kernel, has_address=has_address),
+            containers=[member.label for member in members],
         )
 
 
 def _has_joined(container: Container, network: Network) -> bool:
     is_same_engine = (container.engine, container.user) == (network.engine, network.user)
-    return is_same_engine and any(one.network == network.name for one in container.networks)
+    return is_same_engine and any(attachment.network == network.name for attachment in container.networks)
 
 
-def _judge_bridge(
-    name: str, kernel: _Kernel, *, has_address: bool
+def _evaluate_bridge(
+    name: str, kernel: _KernelState, *, has_address: bool
 ) -> Literal["ok", "missing", "down", "unaddressed", "unknown"]:
     device = kernel.bridges.get(name)
     if device is None:
         # An interface with this address that is not a Linux bridge may be one of Open vSwitch.
-        return "missing" if "bridges" in kernel.marks and not has_address else "unknown"
+        return "missing" if "bridges" in kernel.markers and not has_address else "unknown"
     if not device.is_up:
         return "down"
     if has_address:
@@ -128,18 +128,18 @@ def _judge_bridge(
     return "unaddressed" if device.has_only_containers else "unknown"
 
 
-def _has_own_namespace(container: Container, seen: JoinedFacts) -> bool:
+def _has_own_namespace(container: Container, other_facts: JoinedFacts) -> bool:
     """A user chooses the pid of a rootless container, so the namespace must be named after that container."""
-    space = get_namespaces(seen).get(container.netns)
-    if space is None or space.host or container.network_mode == "container":
+    namespace = get_namespaces(other_facts).get(container.netns)
+    if namespace is None or namespace.host or container.network_mode == "container":
         return False
-    return not container.user or space.container == container.label
+    return not container.user or namespace.container == container.label
 
 
-def _compare_ports(container: Container, engines: ContainerEngineFacts, kernel: _Kernel) -> Publisher:
+def _compare_ports(container: Container, engines: ContainerEngineFacts, kernel: _KernelState) -> Publisher:
     listeners = kernel.listeners.get(container.pid, set())
-    active = [one for one in container.ports if one.active and one.port]
-    targets = {one.target_port for one in active if one.protocol == "tcp"}
+    active = [port for port in container.ports if port.active and port.port]
+    targets = {port.target_port for port in active if port.protocol == "tcp"}
     return Publisher(
         engine=container.engine,
         name=container.name,
@@ -148,40 +148,42 @@ def _compare_ports(container: Container, engines: ContainerEngineFacts, kernel: 
         netns=container.netns,
         ports=[
             Port(
-                published=str(one.port) if one.address in ("", "0.0.0.0") else f"{one.address}:{one.port}",  # noqa: S104
-                target_port=one.target_port,
-                protocol=one.protocol,
-                rule=_judge_rule(container, one, engines, kernel),
-                listener=_judge_listener(one, listeners),
+                published=str(port.port) if port.address in ("", "0.0.0.0") else f"{port.address}:{port.port}",  # noqa: S104
+                target_port=port.target_port,
+                protocol=port.protocol,
+                rule=_evaluate_rule(container, port, engines, kernel),
+                listener=_evaluate_listener(port, listeners),
             )
-            for one in active
-            if ":" not in one.address
+            for port in active
+            if ":" not in port.address
         ],
         unpublished=sorted({port for port, is_loopback in listeners if not is_loopback} - targets),
     )
 
 
-def _judge_rule(
-    container: Container, port: PublishedPort, engines: ContainerEngineFacts, kernel: _Kernel
+def _evaluate_rule(
+    container: Container, port: PublishedPort, engines: ContainerEngineFacts, kernel: _KernelState
 ) -> Literal["present", "missing", "unneeded", "unknown"]:
-    addresses = [address for one in container.networks for address in one.addresses if ":" not in address]
+    addresses = [address for network in container.networks for address in network.addresses if ":" not in address]
     if container.user or container.network_mode != "bridge":
         return "unneeded"
     if any(port.target_port in ports for address in addresses for ports in kernel.targets.get(address, ())):
         return "present"
-    is_told_not_to = any(one.engine == container.engine and not one.manages_firewall for one in engines.engines)
-    networks = [one for one in engines.networks if _has_joined(container, one)]
-    if is_told_not_to or f"exempt {container.engine}" in kernel.marks:
+    is_firewall_unmanaged = any(
+        engine.engine == container.engine and not engine.manages_firewall for engine in engines.engines
+    )
+    networks = [network for network in engines.networks if _has_joined(container, network)]
+    if is_firewall_unmanaged or f"exempt {container.engine}" in kernel.markers:
         return "unneeded"
     if not addresses or len(networks) < len(container.networks):
         return "unknown"
-    if all(one.internal for one in networks) or any(one.driver != "bridge" for one in networks):
+    if all(network.internal for network in networks) or any(network.driver != "bridge" for network in networks):
         return "unneeded"
-    has_unread_rules = any(mark.startswith("target ") for mark in kernel.marks)
+    has_unread_rules = any(mark.startswith("target ") for mark in kernel.markers)
     return "unknown" if has_unread_rules else "missing"
 
 
-def _judge_listener(
+def _evaluate_listener(
     port: PublishedPort, listeners: set[tuple[int, bool]]
 ) -> Literal["present", "loopback", "missing", "unknown"]:
     if port.protocol != "tcp":

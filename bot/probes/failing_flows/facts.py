@@ -4,7 +4,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from bot.core.visit.probe import NONE, Facts, PartialFacts
+from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts, PartialFacts
 from bot.core.visit.units import Bytes, Milliseconds, PerSecond, Seconds
 
 
@@ -159,7 +159,7 @@ class LoggedLimit(Facts):
     """The known phrases in the last such message, and the address and port in it. "..." stands for other text."""
     count: int
     """Number of such messages in the last six seconds, or in an earlier burst."""
-    seconds_ago: Seconds[Annotated[float | None, NONE]] = None
+    seconds_ago: Seconds[Annotated[float | None, NULL_MEANS_ABSENT]] = None
     """Age of the last message of an earlier burst; null if the messages are still coming."""
 
 

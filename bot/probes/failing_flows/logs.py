@@ -10,7 +10,7 @@ from bot.core.visit.unprivileged import split_not_read
 from bot.probes._logs import are_logs_denied
 from bot.probes.failing_flows.facts import LoggedLimit
 
-IDLE = "the logs were not searched, because the host is idle"
+IDLE_REASON = "the logs were not searched, because the host is idle"
 LOG_FIELDS = (
     "logged_limits", "logged_errors", "earlier_limits", "earlier_errors", "unreadable_logs", "logs_not_read",
     "logs_denied", "idle",
@@ -21,21 +21,21 @@ _MESSAGE = re.compile(r"(?:earlier ([0-9]{1,6}) )?(logged|erring|gateway) (\S+) 
 def split_logs(output: str) -> tuple[list[str], Mapping[str, Any]]:
     """Return the lines that are not about logs, and the fields of `FailingFlowsFacts` that are."""
     text, not_read = split_not_read(output)
-    now: dict[str, list[LoggedLimit]] = {"logged": [], "erring": [], "gateway": []}
-    earlier: dict[str, list[LoggedLimit]] = {kind: [] for kind in now}
+    ongoing: dict[str, list[LoggedLimit]] = {"logged": [], "erring": [], "gateway": []}
+    earlier: dict[str, list[LoggedLimit]] = {kind: [] for kind in ongoing}
     unreadable: list[str] = []
     others: list[str] = []
     is_idle = False
     for line in text.splitlines():
-        if found := _MESSAGE.fullmatch(line):
-            age, kind, log, count, message = found.groups()
+        if match := _MESSAGE.fullmatch(line):
+            age, kind, log, count, message = match.groups()
             entry = LoggedLimit(
                 log=sanitize_text(log, MAX_LOG_NAME),
                 count=int(count),
                 message=sanitize_text(message, 200),
                 seconds_ago=None if age is None else float(age),
             )
-            (now if age is None else earlier)[kind].append(entry)
+            (ongoing if age is None else earlier)[kind].append(entry)
         elif line.startswith("unreadable "):
             unreadable.append(sanitize_text(line.removeprefix("unreadable "), MAX_LOG_NAME))
         elif line == "idle":
@@ -43,12 +43,12 @@ def split_logs(output: str) -> tuple[list[str], Mapping[str, Any]]:
         else:
             others.append(line)
     return others, {
-        "logged_limits": now["logged"],
-        "logged_errors": now["erring"] or now["gateway"],
+        "logged_limits": ongoing["logged"],
+        "logged_errors": ongoing["erring"] or ongoing["gateway"],
         "earlier_limits": earlier["logged"],
         "earlier_errors": earlier["erring"],
         "unreadable_logs": sorted(unreadable),
-        "logs_not_read": IDLE if is_idle else "; ".join(not_read),
+        "logs_not_read": IDLE_REASON if is_idle else "; ".join(not_read),
         "logs_denied": are_logs_denied(output),
         "idle": is_idle,
     }

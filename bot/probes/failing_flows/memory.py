@@ -14,17 +14,17 @@ from bot.core.frozen_model import FrozenModel
 from bot.core.path.internal import is_internal
 from bot.probes.failing_flows import MAX_FLOWS, MIN_CONNECTIONS
 from bot.probes.failing_flows.facts import FailingFlow, FailingFlowsFacts
-from bot.probes.failing_flows.outages import name_destination
-from bot.probes.failing_flows.second_look import SECONDS, RareFailures
+from bot.probes.failing_flows.follow_up import WATCH_SECONDS, RareFailures
+from bot.probes.failing_flows.outages import format_destination
 
 MAX_REMEMBERED, MAX_OUTAGES = 200, 5
-KEPT_FOR = 7 * DAY
-OUTAGE_KEPT_FOR = 30 * MINUTE
+RETENTION_SECONDS = 7 * DAY
+OUTAGE_RETENTION_SECONDS = 30 * MINUTE
 """A client may retry less often than it is watched, so one look without an attempt does not end an outage."""
 SHORT_PERIOD = 2 * MINUTE
 MIN_FAILURES, SECONDS_PER_FAILURE = 3, 30
 """It takes three more failures than usual to look again, or fewer if they came this close together."""
-ABOVE_USUAL = 1.5
+BASELINE_FACTOR = 1.5
 FAST_DECAY, SLOW_DECAY = 0.7, 0.98
 """The usual rate follows a lower one within a few visits, and slowly sinks anyway, so that a miss is not final."""
 MIN_LOCAL_ATTEMPTS = 6
@@ -73,51 +73,57 @@ class TrafficVisit:
     seconds: float | None
 
     def has_missed_logs(self) -> bool:
-        return self.facts.idle and self.seconds is not None and self._count("accepted") >= MIN_ARRIVALS
+        return self.facts.idle and self.seconds is not None and self._counter_delta("accepted") >= MIN_ARRIVALS
 
-    def needs_second_look(self) -> bool:
-        outages = [flow for flow in self._judge_sample() if flow.confirmed and not flow.pid]
+    def needs_follow_up(self) -> bool:
+        outages = [flow for flow in self._evaluate_sample() if flow.confirmed and not flow.pid]
         if outages:  # a few failed attempts may be a restart
             return all(map(_is_rare, outages))
         if self.memory.outages:
             return True
         if self.seconds is None:  # the totals may be months old, so refusals have to be most of what happened
-            return 0 < self._count("refused") >= self._count("accepted") - MIN_ARRIVALS / 2
-        least = min(MIN_FAILURES, self.seconds / SECONDS_PER_FAILURE)
-        expected = {name: ABOVE_USUAL * self.memory.usual.get(name, 0.0) * self.seconds for name in FAILURE_COUNTERS}
-        return not self.memory.was_failing and any(self._count(name) >= expected[name] + least for name in expected)
+            return 0 < self._counter_delta("refused") >= self._counter_delta("accepted") - MIN_ARRIVALS / 2
+        min_excess = min(MIN_FAILURES, self.seconds / SECONDS_PER_FAILURE)
+        expected = {
+            name: BASELINE_FACTOR * self.memory.usual.get(name, 0.0) * self.seconds for name in FAILURE_COUNTERS
+        }
+        return not self.memory.was_failing and any(
+            self._counter_delta(name) >= expected[name] + min_excess for name in expected
+        )
 
-    def conclude(self, second: RareFailures | None) -> tuple[FailingFlowsFacts, TrafficMemory]:
+    def conclude(self, follow_up: RareFailures | None) -> tuple[FailingFlowsFacts, TrafficMemory]:
         """The facts with every total failure confirmed, and the memory for the next visit."""
-        sampled = [flow for flow in self._judge_sample() if not (second and flow.total and _works(flow, second))]
-        clear = [flow for flow in sampled if flow.confirmed and not flow.pid]
-        watched = [flow for flow in second.flows if self._is_outage(flow, second)] if second else []
-        outages = self._list_outages([*watched, *(flow for flow in clear if _is_rare(flow))], second)
+        sampled = [
+            flow for flow in self._evaluate_sample() if not (follow_up and flow.total and _is_working(flow, follow_up))
+        ]
+        confirmed = [flow for flow in sampled if flow.confirmed and not flow.pid]
+        watched = [flow for flow in follow_up.flows if self._is_outage(flow, follow_up)] if follow_up else []
+        outages = self._list_outages([*watched, *(flow for flow in confirmed if _is_rare(flow))], follow_up)
         # An outage keeps the kind and process that it was first seen with, and so stays the same finding.
-        known = {_identify(outage.flow): outage.flow for outage in outages}
-        flows = [*known.values(), *(flow for flow in sampled if _identify(flow) not in known)]
+        outage_flows = {_flow_key(outage.flow): outage.flow for outage in outages}
+        flows = [*outage_flows.values(), *(flow for flow in sampled if _flow_key(flow) not in outage_flows)]
         failing = [flow for flow in flows if flow.confirmed and flow.total and not flow.pid]
-        in_use = [*self.facts.working, *(second.working if second else ())]
-        in_use += (_name(flow) for flow in failing if flow.direction == "outbound")
-        closed = [_name(flow) for flow in failing if flow.closed]
+        in_use = [*self.facts.working, *(follow_up.working if follow_up else ())]
+        in_use += (_destination_name(flow) for flow in failing if flow.direction == "outbound")
+        closed = [_destination_name(flow) for flow in failing if flow.closed]
         memory = TrafficMemory(
             working=_refresh(self.memory.working, in_use, self.now),
             listening=_refresh(self.memory.listening, [*self.listening, *closed], self.now),
             outages=outages,
             totals=self.totals,
-            usual=self._learn_rates(is_harmless=second is not None and not failing and not self.memory.outages),
-            was_failing=bool(clear),
-            was_calm=self._count("outbound") <= (self.seconds or 0) // MINUTE,
+            usual=self._learn_rates(is_harmless=follow_up is not None and not failing and not self.memory.outages),
+            was_failing=bool(confirmed),
+            was_calm=self._counter_delta("outbound") <= (self.seconds or 0) // MINUTE,
         )
         flows.sort(key=lambda flow: not flow.confirmed)
         return self.facts.model_copy(update={"flows": flows[:MAX_FLOWS]}), memory
 
-    def _count(self, name: str) -> int:
+    def _counter_delta(self, name: str) -> int:
         """A counter's increase since the previous visit, or since boot."""
         total = self.totals.get(name, 0)
         return total if self.seconds is None else max(0, total - self.memory.totals.get(name, total))
 
-    def _judge_sample(self) -> list[FailingFlow]:
+    def _evaluate_sample(self) -> list[FailingFlow]:
         flows = [_confirm(flow) if self._has_worked(flow) else flow for flow in self.facts.flows]
         return flows + [_confirm(flow) for flow in self.facts.closed_ports if self._has_worked(flow)]
 
@@ -126,39 +132,44 @@ class TrafficVisit:
             return False
         if flow.direction == "inbound":
             return _is_listening(flow, self.memory.listening)
-        return _name(flow) in self.memory.working
+        return _destination_name(flow) in self.memory.working
 
-    def _is_outage(self, flow: FailingFlow, second: RareFailures) -> bool:
+    def _is_outage(self, flow: FailingFlow, follow_up: RareFailures) -> bool:
         if flow.confirmed or self._has_worked(flow):
             return True
         # Short connections leave no socket to remember, but the kernel knows when the last one with an address ended.
         # It does not know the port, so this failure has to be new, and nothing else at the address may be working.
-        age = second.last_success.get(flow.to)
+        age = follow_up.last_success.get(flow.to)
         if flow.direction != "outbound" or age is None or self.seconds is None or not self.memory.was_calm:
             return False
-        return SECONDS <= age <= self.seconds + SHORT_PERIOD
+        return WATCH_SECONDS <= age <= self.seconds + SHORT_PERIOD
 
-    def _list_outages(self, failing: Sequence[FailingFlow], second: RareFailures | None) -> list[Outage]:
-        found = {_identify(flow): Outage(flow=_confirm(flow), seen=self.now) for flow in reversed(failing)}
+    def _list_outages(self, failing: Sequence[FailingFlow], follow_up: RareFailures | None) -> list[Outage]:
+        outages = {_flow_key(flow): Outage(flow=_confirm(flow), seen=self.now) for flow in reversed(failing)}
         may_continue = self.seconds is not None and (
-            self.seconds < SHORT_PERIOD or any(map(self._count, FAILURE_COUNTERS))
+            self.seconds < SHORT_PERIOD or any(map(self._counter_delta, FAILURE_COUNTERS))
         )
         for outage in self.memory.outages:
-            flow, key = outage.flow, _identify(outage.flow)
-            if key in found:
-                same = flow.model_copy(update={"connections": found[key].flow.connections})
-                found[key] = Outage(flow=same, seen=self.now)
-            elif second and may_continue and self.now - outage.seen < OUTAGE_KEPT_FOR and not _works(flow, second):
-                found[key] = outage
-        return sorted(found.values(), key=lambda outage: _identify(outage.flow))[:MAX_OUTAGES]
+            flow, key = outage.flow, _flow_key(outage.flow)
+            if key in outages:
+                updated = flow.model_copy(update={"connections": outages[key].flow.connections})
+                outages[key] = Outage(flow=updated, seen=self.now)
+            elif (
+                follow_up
+                and may_continue
+                and self.now - outage.seen < OUTAGE_RETENTION_SECONDS
+                and not _is_working(flow, follow_up)
+            ):
+                outages[key] = outage
+        return sorted(outages.values(), key=lambda outage: _flow_key(outage.flow))[:MAX_OUTAGES]
 
     def _learn_rates(self, *, is_harmless: bool) -> Mapping[str, float]:
         if self.seconds is None:
             return self.memory.usual
         learned = {}
         for name in FAILURE_COUNTERS:
-            rate, usual = self._count(name) / self.seconds, self.memory.usual.get(name, 0.0)
-            decayed = min(SLOW_DECAY * usual, max(rate, FAST_DECAY * usual))
+            rate, baseline = self._counter_delta(name) / self.seconds, self.memory.usual.get(name, 0.0)
+            decayed = min(SLOW_DECAY * baseline, max(rate, FAST_DECAY * baseline))
             learned[name] = max(rate, decayed) if is_harmless else decayed
         return learned
 
@@ -172,27 +183,29 @@ def _is_rare(flow: FailingFlow) -> bool:
     return flow.total and flow.connections < (MIN_LOCAL_ATTEMPTS if is_local else MIN_CONNECTIONS)
 
 
-def _name(flow: FailingFlow) -> str:
-    return name_destination(flow.to, flow.port)
+def _destination_name(flow: FailingFlow) -> str:
+    return format_destination(flow.to, flow.port)
 
 
-def _identify(flow: FailingFlow) -> tuple[int, str, int]:
+def _flow_key(flow: FailingFlow) -> tuple[int, str, int]:
     return flow.pid, flow.to, flow.port
 
 
 def _is_listening(flow: FailingFlow, listeners: Iterable[str]) -> bool:
     wildcard = "::" if ":" in flow.to else "0.0.0.0"  # noqa: S104
-    return not {name_destination(address, flow.port) for address in (flow.to, "*", wildcard)}.isdisjoint(listeners)
+    return not {format_destination(address, flow.port) for address in (flow.to, "*", wildcard)}.isdisjoint(listeners)
 
 
-def _works(flow: FailingFlow, second: RareFailures) -> bool:
+def _is_working(flow: FailingFlow, follow_up: RareFailures) -> bool:
     if flow.direction == "inbound" and not flow.closed:
         return True  # its port was open all along, so only a new failed attempt is evidence
-    return _name(flow) in second.working or (flow.closed and _is_listening(flow, second.listening))
+    return _destination_name(flow) in follow_up.working or (flow.closed and _is_listening(flow, follow_up.listening))
 
 
-def _refresh(known: Mapping[str, float], seen: Iterable[str], now: float) -> Mapping[str, float]:
+def _refresh(previous: Mapping[str, float], active: Iterable[str], now: float) -> Mapping[str, float]:
     """Keep the most recent entries. Public addresses come and go in large numbers, so they are dropped first."""
-    entries = {name: min(at, now) for name, at in known.items() if now - at < KEPT_FOR} | dict.fromkeys(seen, now)
+    entries = {name: min(at, now) for name, at in previous.items() if now - at < RETENTION_SECONDS} | dict.fromkeys(
+        active, now
+    )
     ranked = sorted(entries, key=lambda name: (not is_internal(name.partition(" ")[0]), -entries[name], name))
     return {name: float(round(entries[name])) for name in ranked[:MAX_REMEMBERED]}

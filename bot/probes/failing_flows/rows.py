@@ -11,7 +11,7 @@ from bot.probes._sockets import SocketGroup, parse_group, parse_ip, parse_second
 from bot.probes._text import parse_number, parse_process_line, parse_process_stat
 
 
-class Heard(NamedTuple):
+class ObservedPackets(NamedTuple):
     """Packets of one kind between a peer and a local address. `port` is the server's."""
 
     kind: str
@@ -23,7 +23,7 @@ class Heard(NamedTuple):
     packets: int
 
 
-class Unreplied(NamedTuple):
+class UnrepliedEntries(NamedTuple):
     """Unreplied conntrack entries with one destination. `pid` is in the local namespace of `source`, or 0."""
 
     protocol: str
@@ -50,21 +50,21 @@ class Transfer(NamedTuple):
     pid: int
 
 
-class Queued(NamedTuple):
+class QueuedSample(NamedTuple):
     """The bulk transfer with the longest queueing delay in one listing. `others` are connections to other peers."""
 
     uptime: float
     sending: bool
     peer: str
     port: int
-    moved: int
+    transferred: int
     delay: float
     others: int
     delayed: int
     pid: int
 
 
-class Held(NamedTuple):
+class AcceptedConnections(NamedTuple):
     """A server's accepted connections in one listing. `peer` is the client with the most idle ones."""
 
     accepted: int
@@ -91,8 +91,8 @@ class NamespaceRows:
     acceptors: defaultdict[int, set[int]] = field(default_factory=lambda: defaultdict(set))
     processes: defaultdict[int, list[ProcessState]] = field(default_factory=lambda: defaultdict(list))
     transfers: defaultdict[tuple[str, ...], list[Transfer]] = field(default_factory=lambda: defaultdict(list))
-    held: defaultdict[int, list[Held]] = field(default_factory=lambda: defaultdict(list))
-    queued: list[Queued] = field(default_factory=list)
+    connections: defaultdict[int, list[AcceptedConnections]] = field(default_factory=lambda: defaultdict(list))
+    queued: list[QueuedSample] = field(default_factory=list)
     closing: dict[int, tuple[str, int, int]] = field(default_factory=dict)
     """By port: the client that was turned away most, the connections closed at once, and all new ones."""
     messages: dict[int, str] = field(default_factory=dict)
@@ -100,14 +100,14 @@ class NamespaceRows:
     unresolved: set[str] = field(default_factory=set)
     diverted: set[str] = field(default_factory=set)
     """Clients whose replies leave by another interface than the one that has the contacted address."""
-    heard: list[Heard] = field(default_factory=list)
-    checkers: set[str] = field(default_factory=set)
+    observed: list[ObservedPackets] = field(default_factory=list)
+    health_checkers: set[str] = field(default_factory=set)
     """Running programs that keep trying servers which are down on purpose."""
     queries: set[tuple[str, str]] = field(default_factory=set)
     waiting_queries: list[tuple[str, str]] = field(default_factory=list)
     uptime: float = 0.0
 
-    def name_process(self, pid: int) -> str:
+    def process_name(self, pid: int) -> str:
         """The name of a process, or "" if it was not read."""
         return next((state.name for state in self.processes.get(pid, ())), "")
 
@@ -125,10 +125,10 @@ class NamespaceRows:
                 self.acceptors[parse_number(port)].add(parse_number(pid))
             case ["held", port, accepted, idle, peer, from_peer, pid]:
                 counts = parse_number(accepted), parse_number(idle)
-                held = Held(*counts, parse_ip(peer), parse_number(from_peer), parse_number(pid))
-                self.held[parse_number(port)].append(held)
-            case ["unresolved" | "diverted" as fault, address]:
-                (self.unresolved if fault == "unresolved" else self.diverted).add(parse_ip(address))
+                connections = AcceptedConnections(*counts, parse_ip(peer), parse_number(from_peer), parse_number(pid))
+                self.connections[parse_number(port)].append(connections)
+            case ["unresolved" | "diverted" as problem, address]:
+                (self.unresolved if problem == "unresolved" else self.diverted).add(parse_ip(address))
             case ["query", local, server]:
                 self.queries.add((local, server))
             case ["still", local, server]:
@@ -136,15 +136,21 @@ class NamespaceRows:
                     self.waiting_queries.append((_strip_port(local), _strip_port(server)))
             case ["says", pid, *words]:
                 self.messages[parse_number(pid)] = sanitize_text(" ".join(words), 410)
-            case ["transfer", "queued", sending, peer, port, moved, delay, others, delayed, pid]:
-                flow = sending == "1", parse_ip(peer), parse_number(port), parse_number(moved), parse_seconds(delay)
-                self.queued.append(Queued._make((self.uptime, *flow, *map(parse_number, (others, delayed, pid)))))
+            case ["transfer", "queued", sending, peer, port, transferred, delay, others, delayed, pid]:
+                flow = (
+                    sending == "1",
+                    parse_ip(peer),
+                    parse_number(port),
+                    parse_number(transferred),
+                    parse_seconds(delay),
+                )
+                self.queued.append(QueuedSample._make((self.uptime, *flow, *map(parse_number, (others, delayed, pid)))))
             case ["transfer", limit, inbound, peer, peer_port, local, own_port, sent, window, rtt, scaled, pid] if (
                 limit in _LIMITS
             ):
                 port, numbers = own_port if inbound == "1" else peer_port, map(parse_number, (sent, window))
-                end = parse_ip(peer), parse_number(port)
-                row = (self.uptime, limit, *end, *numbers, parse_seconds(rtt), scaled == "1", parse_number(pid))
+                endpoint = parse_ip(peer), parse_number(port)
+                row = (self.uptime, limit, *endpoint, *numbers, parse_seconds(rtt), scaled == "1", parse_number(pid))
                 self.transfers[limit, peer, peer_port, local, own_port].append(Transfer._make(row))
             case _:
                 owner, name, fields = parse_process_stat(parse_process_line(line)[2])
@@ -152,43 +158,48 @@ class NamespaceRows:
                 self.processes[owner].append(ProcessState(sanitize_text(name, 64), fields[0] == "S", ticks))
 
 
-def parse_rows(lines: Iterable[str]) -> tuple[dict[str, NamespaceRows], list[Unreplied]]:
+def parse_rows(lines: Iterable[str]) -> tuple[dict[str, NamespaceRows], list[UnrepliedEntries]]:
     """Return the rows by namespace id, and the unreplied conntrack entries. Raises ParseError."""
     namespaces: defaultdict[str, NamespaceRows] = defaultdict(NamespaceRows)
-    unreplied: list[Unreplied] = []
-    here: NamespaceRows | None = None
+    unreplied: list[UnrepliedEntries] = []
+    current: NamespaceRows | None = None
     for line in filter(None, lines):
         match line.split():
             case ["in", netns] if netns.isdecimal():
-                here = namespaces[netns]
-            case ["skipped", netns, reason] if reason in SKIPPED:
+                current = namespaces[netns]
+            case ["skipped", netns, reason] if reason in SKIP_REASONS:
                 namespaces[netns].skipped.add(reason)
             case ["runs", netns, program]:
-                namespaces[netns].checkers.add(sanitize_text(program, 16))
+                namespaces[netns].health_checkers.add(sanitize_text(program, 16))
             case ["closing", netns, port, peer, closed, total]:
                 namespaces[netns].closing[parse_number(port)] = (
                     parse_ip(peer),
                     parse_number(closed),
                     parse_number(total),
                 )
-            case ["heard", netns, kind, protocol, peer, port, local, sender, count] if kind in _HEARD:
-                ends = parse_ip(peer), parse_number(port), parse_ip(local), "" if sender == "-" else parse_ip(sender)
-                namespaces[netns].heard.append(
-                    Heard(kind, "udp" if protocol == "17" else "tcp", *ends, parse_number(count))
+            case ["heard", netns, kind, protocol, peer, port, local, sender, count] if kind in _PACKET_KINDS:
+                endpoints = (
+                    parse_ip(peer),
+                    parse_number(port),
+                    parse_ip(local),
+                    "" if sender == "-" else parse_ip(sender),
+                )
+                namespaces[netns].observed.append(
+                    ObservedPackets(kind, "udp" if protocol == "17" else "tcp", *endpoints, parse_number(count))
                 )
             case ["unreplied", "tcp" | "udp" as protocol, to, port, recent, age, source, translated, pid]:
                 numbers = parse_number(port), parse_number(recent), parse_number(age)
                 origin = parse_ip(source), translated == "1", parse_number(pid)
-                unreplied.append(Unreplied(protocol, parse_ip(to), *numbers, *origin))
-            case _ if here is not None:
-                here.add(line)
+                unreplied.append(UnrepliedEntries(protocol, parse_ip(to), *numbers, *origin))
+            case _ if current is not None:
+                current.add(line)
             case _:
                 raise ParseError(f"expected a namespace, got {line[:60]!r}")
     return namespaces, unreplied
 
 
 _LIMITS = frozenset({"own", "peer", "buffer"})
-SKIPPED = {
+SKIP_REASONS = {
     "python3": "connections of {} are being refused or reset, but netdiag needs python3 on the host to see which",
     "namespaces": "the connections of {} were not checked: too many network namespaces have TCP errors",
     "unlisted": "the flows that {} forwards were not checked: conntrack entries cannot be read; install conntrack",
@@ -198,11 +209,11 @@ SKIPPED = {
     "listener": "the refused or dropped connections of {} were not checked: the packet listener (python3) failed",
     "sampled": "only a sample of the flows that {} forwards was checked; install conntrack",
 }
-_HEARD = frozenset({
+_PACKET_KINDS = frozenset({
     "refused", "rejected", "reset", "attempted", "unroutable", "closed", "ignored", "unanswered", "silent", "unserved",
     "working",
 })  # fmt: skip
 
 
-def _strip_port(end: str) -> str:
-    return parse_ip(end.rpartition(":")[0].partition("%")[0].strip("[]").removeprefix("::ffff:"))
+def _strip_port(endpoint: str) -> str:
+    return parse_ip(endpoint.rpartition(":")[0].partition("%")[0].strip("[]").removeprefix("::ffff:"))

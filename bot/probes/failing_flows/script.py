@@ -6,7 +6,7 @@ from bot.probes._conntrack import LIST_CONNTRACK
 from bot.probes._flow import HEX_ADDRESS
 from bot.probes._logs import LOG_FUNCTIONS, LOG_VALUES
 from bot.probes._sockets import ADD_HOLDERS, GROUP_SOCKETS
-from bot.probes._text import BARRED, require_tools
+from bot.probes._text import REPORT_INACCESSIBLE, require_tools
 from bot.probes.failing_flows.phrases import PHRASES, SERVICES
 
 GATHER = Gather(
@@ -23,14 +23,14 @@ GATHER = Gather(
     ),
 )
 
-LOOK_BACK_MINUTES = 30
+LOG_WINDOW_MINUTES = 30
 GROUP_UNREPLIED = read_script(__name__, "group_unreplied.awk")
 FIND_LIMITS = (
     LOG_VALUES
     + read_script(__name__, "describe_line.awk", PHRASES="|".join(PHRASES), SERVICES="|".join(SERVICES))
-    + read_script(__name__, "find_limits.awk", LOOK_BACK_SECONDS=60 * LOOK_BACK_MINUTES)
+    + read_script(__name__, "find_limits.awk", LOOK_BACK_SECONDS=60 * LOG_WINDOW_MINUTES)
 )
-_LOG_LIMITS = {"MAX_LOGS": 30, "MAX_LINES": 500, "MAX_LOG_BYTES": 100_000, "LOOK_BACK_MINUTES": LOOK_BACK_MINUTES}
+_LOG_LIMITS = {"MAX_LOGS": 30, "MAX_LINES": 500, "MAX_LOG_BYTES": 100_000, "LOOK_BACK_MINUTES": LOG_WINDOW_MINUTES}
 _MAX_OLDER_LOGS = 10
 _SELECT_LOGS = read_script(
     __name__, "select_logs.awk", CURRENT_SECONDS=12, MAX_LOGS=_LOG_LIMITS["MAX_LOGS"], MAX_OLDER_LOGS=_MAX_OLDER_LOGS
@@ -64,7 +64,7 @@ FLOW_FUNCTIONS = (
 """Shell functions. They need those of `UNPRIVILEGED`."""
 SCRIPT = (
     FLOW_FUNCTIONS
-    + BARRED
+    + REPORT_INACCESSIBLE
     + LIST_CONNTRACK
     + READ_LOGS
     + read_script(

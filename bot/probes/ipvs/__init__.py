@@ -22,7 +22,7 @@ from bot.core.visit.probe import (
 )
 from bot.core.visit.units import PerSecond, Seconds
 from bot.core.visit.unprivileged import split_not_read
-from bot.probes._text import InNamespace, explain_barred, require_evidence, split_barred
+from bot.probes._text import InNamespace, explain_inaccessible, require_evidence, split_inaccessible
 from bot.probes.ipvs import tables as _ipvs
 from bot.probes.ipvs.index import ReadingsIndex
 from bot.probes.ipvs.keepalived import ConfiguredServer, LvsConfig
@@ -205,15 +205,15 @@ class IpvsFacts(PartialFacts):
     """UDP flows to drained or removed real servers, at most 50; null if they were not read."""
 
 
-_MOST_LEFT = 50
-_MOST_PORTS = 20
+_MAX_STALE_FLOWS = 50
+_MAX_PORTS = 20
 _SERVICE_OPTIONS = {"tcp": "-t", "udp": "-u", "sctp": "--sctp-service"}
 _FORWARD_OPTIONS = {"Masq": "-m", "Tunnel": "-i"}
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> IpvsFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> IpvsFacts:
     """Combine the last reading's tables with the connections counted and tested in both readings. Raises ParseError."""
-    require_evidence(seen, "netns")
+    require_evidence(other_facts, "netns")
     if readings[-1].text.strip() == "absent":
         return IpvsFacts(
             loaded=False, tables={}, services=[], real_servers=[], suspects=[], drained=[], members={}, left_flows=[]
@@ -221,92 +221,94 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> IpvsFacts:
     if readings[0].text.strip() == "absent":
         raise NoEvidence("IPVS was loaded during the visit: run the diagnosis again")
     first_text, not_read = split_not_read(readings[0].text)
-    texts = [split_barred(text) for text in (first_text, *(reading.text for reading in readings[1:]))]
-    looks = [parse_reading(text) for text, _ in texts]
-    last = looks[-1]
-    barred = [last.ids[int(pid)] for _, pids in texts for pid in pids if int(pid) in last.ids]
-    names = label_namespaces(seen)
-    labels = {pid: names[inode] for pid, inode in last.ids.items()}
-    index = ReadingsIndex.of(looks, labels)
-    real_servers = [_build_real_server(key, looks, labels[key[0]], index) for key in last.servers]
+    texts = [split_inaccessible(text) for text in (first_text, *(reading.text for reading in readings[1:]))]
+    samples = [parse_reading(text) for text, _ in texts]
+    last = samples[-1]
+    inaccessible = [last.netns_ids[int(pid)] for _, pids in texts for pid in pids if int(pid) in last.netns_ids]
+    names = label_namespaces(other_facts)
+    labels = {pid: names[inode] for pid, inode in last.netns_ids.items()}
+    index = ReadingsIndex.of(samples, labels)
+    real_servers = [_build_real_server(key, samples, labels[key[0]], index) for key in last.servers]
     seconds = readings[-1].uptime - readings[0].uptime
-    tables = {last.ids[pid]: _build_table(pid, looks, labels[pid], seconds, index) for pid in index.services}
-    if isinstance(proxy := seen.get("kube_proxy"), KubeProxyFacts) and proxy.stalled:
+    tables = {last.netns_ids[pid]: _build_table(pid, samples, labels[pid], seconds, index) for pid in index.services}
+    if isinstance(proxy := other_facts.get("kube_proxy"), KubeProxyFacts) and proxy.stalled:
         stalled = {"stalled": proxy.stalled}
-        tables |= {netns: one.model_copy(update=stalled) for netns, one in tables.items() if one.owner == "kube-proxy"}
+        tables |= {
+            netns: table.model_copy(update=stalled) for netns, table in tables.items() if table.owner == "kube-proxy"
+        }
     return IpvsFacts(
         loaded=True,
         tables=tables,
-        services=[_build_service(pid, one, last, labels[pid], index) for pid, one in last.services],
+        services=[_build_service(pid, row, last, labels[pid], index) for pid, row in last.services],
         real_servers=real_servers,
-        suspects=[one for one in real_servers if one.suspect],
-        drained=[one for one in real_servers if one.weight == 0],
+        suspects=[server for server in real_servers if server.suspect],
+        drained=[server for server in real_servers if server.weight == 0],
         members=_collect_members(last, real_servers),
-        left_flows=_list_left_flows(last, labels, tables),
-        unseen=explain_barred("the IPVS settings and addresses", barred, names) + not_read,
+        left_flows=_list_stale_flows(last, labels, tables),
+        unseen=explain_inaccessible("the IPVS settings and addresses", inaccessible, names) + not_read,
     )
 
 
-def _list_left_flows(look: IpvsReading, labels: Mapping[int, str], tables: Mapping[str, Table]) -> list[LeftFlows]:
-    services = {(pid, one.name) for pid, one in look.services}
-    found = []
-    for key, lasts in look.lasts.items():
+def _list_stale_flows(sample: IpvsReading, labels: Mapping[int, str], tables: Mapping[str, Table]) -> list[LeftFlows]:
+    services = {(pid, row.name) for pid, row in sample.services}
+    stale_flows = []
+    for key, ttl in sample.udp_ttls.items():
         pid, service, address = key
-        server, table = look.servers.get(key), tables.get(look.ids[pid])
+        server, table = sample.servers.get(key), tables.get(sample.netns_ids[pid])
         if (pid, service) not in services or (server is not None and server.weight > 0):
             continue
-        found.append(
+        stale_flows.append(
             LeftFlows(
-                netns=look.ids[pid],
+                netns=sample.netns_ids[pid],
                 netns_label=labels[pid],
                 service=service,
                 address=address,
                 removed=server is None,
-                flows=sum(many for state, many in look.states.get(key, {}).items() if state != "NONE"),
-                lasts=lasts,
-                idle=max(0, table.udp - lasts) if table and table.udp is not None else None,
+                flows=sum(count for state, count in sample.states.get(key, {}).items() if state != "NONE"),
+                lasts=ttl,
+                idle=max(0, table.udp - ttl) if table and table.udp is not None else None,
             )
         )
-    return sorted(found, key=lambda left: -left.lasts)[:_MOST_LEFT]
+    return sorted(stale_flows, key=lambda stale: -stale.lasts)[:_MAX_STALE_FLOWS]
 
 
-def _collect_members(look: IpvsReading, servers: Sequence[RealServer]) -> dict[str, Members]:
-    tables = Counter(one.name for _pid, one in look.services if one.at is not None)
+def _collect_members(sample: IpvsReading, servers: Sequence[RealServer]) -> dict[str, Members]:
+    tables = Counter(row.name for _pid, row in sample.services if row.endpoint is not None)
     members = {name: Members(every=[], weighted=[]) for name, count in tables.items() if count == 1}
-    for server in sorted(servers, key=lambda one: one.address):
-        if found := members.get(server.service):
-            found.every.append(server.address)
-            found.weighted.extend([server.address] if server.weight > 0 else [])
+    for server in sorted(servers, key=lambda server: server.address):
+        if entry := members.get(server.service):
+            entry.every.append(server.address)
+            entry.weighted.extend([server.address] if server.weight > 0 else [])
     return members
 
 
-def _build_real_server(key: ServerKey, looks: Sequence[IpvsReading], label: str, index: ReadingsIndex) -> RealServer:
+def _build_real_server(key: ServerKey, samples: Sequence[IpvsReading], label: str, index: ReadingsIndex) -> RealServer:
     pid, service, address = key
-    last = looks[-1]
+    last = samples[-1]
     server = last.servers[key]
-    counted = [look.states.get(key, {}) for look in looks]
-    tried = [look.verdicts[key] for look in looks if key in look.verdicts]
+    state_counts = [sample.states.get(key, {}) for sample in samples]
+    test_results = [sample.test_results[key] for sample in samples if key in sample.test_results]
     group = index.groups[pid, service]
     weighted = server.weight > 0
-    established = max(states.get("ESTABLISHED", 0) for states in counted)
-    if pid in last.cut:
+    established = max(states.get("ESTABLISHED", 0) for states in state_counts)
+    if pid in last.truncated:
         established = max(established, server.active)
-    failed = counted[-1].get("SYN_RECV", 0) + counted[-1].get("CLOSE", 0)
-    entries = sum(many for state, many in counted[-1].items() if state != "NONE")
-    near = group.ports_of.get(server.at.address, [])[: _MOST_PORTS + 1]
-    other_ports = sorted(port for port in near if port != server.at.port)
-    disagrees = weighted and group.disagrees(server.at.port)
+    failed = state_counts[-1].get("SYN_RECV", 0) + state_counts[-1].get("CLOSE", 0)
+    entries = sum(count for state, count in state_counts[-1].items() if state != "NONE")
+    same_address_ports = group.ports_by_address.get(server.endpoint.address, [])[: _MAX_PORTS + 1]
+    other_ports = sorted(port for port in same_address_ports if port != server.endpoint.port)
+    disagrees = weighted and group.is_minority_port(server.endpoint.port)
     by_mark = service.startswith("mark ")
-    needs_family = by_mark and ":" in server.at.address
-    spared = index.excluded.get(pid)
-    place = service.rpartition("/")[0].rpartition(":")[0].strip("[]")
+    needs_family = by_mark and ":" in server.endpoint.address
+    excluded = index.excluded.get(pid)
+    vip = service.rpartition("/")[0].rpartition(":")[0].strip("[]")
     suspect = not by_mark and bool(other_ports or disagrees or (not established and failed * 2 > entries))
-    due = suspect and weighted and server.forward == "Masq" and service.endswith("/tcp")
-    not_tried = _explain_missing_test(tried, looks) if due else ""
+    needs_test = suspect and weighted and server.forward == "Masq" and service.endswith("/tcp")
+    not_tried = _explain_missing_test(test_results, samples) if needs_test else ""
     configured = (config.find_server(service, server) for config in index.configs.get(pid, ()))
     entry = next(filter(None, configured), ConfiguredServer())
     return RealServer(
-        netns=last.ids[pid],
+        netns=last.netns_ids[pid],
         netns_label=label,
         service=service,
         address=address,
@@ -315,97 +317,97 @@ def _build_real_server(key: ServerKey, looks: Sequence[IpvsReading], label: str,
         active=server.active,
         inactive=server.inactive,
         established=established,
-        syn_recv=min(states.get("SYN_RECV", 0) for states in counted),
+        syn_recv=min(states.get("SYN_RECV", 0) for states in state_counts),
         failed=failed,
         entries=entries,
         other_ports=other_ports,
         port_disagrees=disagrees,
         others_weighted=group.weighted - weighted,
-        appeared=key not in looks[0].servers,
-        left_alone=not by_mark and spared is not None and bool(spared.has(place)),
+        appeared=key not in samples[0].servers,
+        left_alone=not by_mark and excluded is not None and bool(excluded.contains(vip)),
         suspect=suspect,
-        attempts=len(tried),
-        refused=None if not_tried else tried.count("refused"),
-        accepted=tried.count("accepted"),
-        unanswered=tried.count("silent") + tried.count("unreachable"),
+        attempts=len(test_results),
+        refused=None if not_tried else test_results.count("refused"),
+        accepted=test_results.count("accepted"),
+        unanswered=test_results.count("silent") + test_results.count("unreachable"),
         sibling_accepts=len(group.accepting) > (address in group.accepting),
         not_tried=not_tried,
-        configured_at=entry.place,
-        health_check_at=entry.check_place,
-        inhibit_on_failure=entry.inhibits,
+        configured_at=entry.location,
+        health_check_at=entry.check_location,
+        inhibit_on_failure=entry.inhibit_on_failure,
         service_option=_SERVICE_OPTIONS.get(service.rpartition("/")[2], "-f"),
         service_address=service.removeprefix("mark ").partition("/")[0],
         forward_option=_FORWARD_OPTIONS.get(server.forward, "-g") + ("6" if needs_family else ""),
     )
 
 
-def _explain_missing_test(tried: Sequence[str], looks: Sequence[IpvsReading]) -> str:
+def _explain_missing_test(test_results: Sequence[str], samples: Sequence[IpvsReading]) -> str:
     """Return why the test connections gave no result, or "" if every sample has one."""
-    if not all(look.dialler for look in looks):
+    if not all(sample.has_test_client for sample in samples):
         return "no test connection was made: the host needs timeout, and either bash or nc"
-    if len(tried) < len(looks):
-        return f"only {len(tried)} of {len(looks)} test connections were made (limit: {MAX_TESTED_SERVERS} per sample)"
-    return "the test connection failed on the director itself" if "failed" in tried else ""
+    if len(test_results) < len(samples):
+        return f"only {len(test_results)} of {len(samples)} test connections were made (limit: {MAX_TESTED_SERVERS} per sample)"
+    return "the test connection failed on the director itself" if "failed" in test_results else ""
 
 
 def _build_service(
-    pid: int, one: _ipvs.VirtualServiceRow, look: IpvsReading, label: str, index: ReadingsIndex
+    pid: int, row: _ipvs.VirtualServiceRow, sample: IpvsReading, label: str, index: ReadingsIndex
 ) -> Service:
-    group = index.groups[pid, one.name]
+    group = index.groups[pid, row.name]
     return Service(
-        netns=look.ids[pid],
+        netns=sample.netns_ids[pid],
         netns_label=label,
-        service=one.name,
-        mark=one.mark,
-        scheduler=sanitize_text(one.scheduler, 20),
-        persistent="persistent" in one.flags,
+        service=row.name,
+        mark=row.mark,
+        scheduler=sanitize_text(row.scheduler, 20),
+        persistent="persistent" in row.flags,
         real_servers=group.servers,
         weighted=group.weighted,
-        bound=index.local[pid].has(one.at.address) if one.at and pid in index.local else None,
+        bound=index.local[pid].contains(row.endpoint.address) if row.endpoint and pid in index.local else None,
     )
 
 
-def _build_table(pid: int, looks: Sequence[IpvsReading], label: str, seconds: float, index: ReadingsIndex) -> Table:
-    last = looks[-1]
+def _build_table(pid: int, samples: Sequence[IpvsReading], label: str, seconds: float, index: ReadingsIndex) -> Table:
+    last = samples[-1]
     states = last.table_states.get(pid, {})
     tcp = tcpfin = udp = None
     unread = "they were not read"
-    for said in (look.timeouts[pid] for look in looks if pid in look.timeouts):
+    for output in (sample.timeouts[pid] for sample in samples if pid in sample.timeouts):
         try:
-            (tcp, tcpfin, udp), unread = _ipvs.parse_timeouts(said), ""
+            (tcp, tcpfin, udp), unread = _ipvs.parse_timeouts(output), ""
         except ParseError as error:
             unread = sanitize_text(str(error))
-    begun = [look.totals[pid] for look in looks if pid in look.totals]
-    grown = begun[-1] - begun[0] if len(begun) == len(looks) else -1
+    totals = [sample.totals[pid] for sample in samples if pid in sample.totals]
+    increase = totals[-1] - totals[0] if len(totals) == len(samples) else -1
     configs = index.configs.get(pid) or [LvsConfig(0, "", complete=False)]
-    config = next((one for one in configs if one.timeouts_place), configs[0])
+    config = next((config for config in configs if config.timeouts_location), configs[0])
     return Table(
         netns_label=label,
-        owner=next((look.owners[pid] for look in looks if pid in look.owners), ""),
+        owner=next((sample.owners[pid] for sample in samples if pid in sample.owners), ""),
         services=index.services[pid],
         real_servers=index.servers.get(pid, 0),
         buckets=last.buckets.get(pid, 0),
         entries=sum(states.values()),
         unread_entries=_count_unread(last, pid, sum(states.values())),
         states=states,
-        connections_per_second=round(grown / seconds, 2) if seconds > 0 and grown >= 0 else None,
+        connections_per_second=round(increase / seconds, 2) if seconds > 0 and increase >= 0 else None,
         tcp=tcp,
         tcpfin=tcpfin,
         udp=udp,
         unread=unread,
-        sysctls=next((look.sysctls[pid] for look in looks if pid in look.sysctls), {}),
+        sysctls=next((sample.sysctls[pid] for sample in samples if pid in sample.sysctls), {}),
         keepalived_pid=config.pid,
         keepalived_config=config.path,
-        keepalived_config_complete=all(one.complete for one in configs),
-        timeouts_configured_at=config.timeouts_place,
+        keepalived_config_complete=all(config.complete for config in configs),
+        timeouts_configured_at=config.timeouts_location,
     )
 
 
-def _count_unread(look: IpvsReading, pid: int, read: int) -> int:
+def _count_unread(sample: IpvsReading, pid: int, read: int) -> int:
     """Estimate the skipped entries from the real servers' own connection counts."""
-    if pid not in look.cut:
+    if pid not in sample.truncated:
         return 0
-    return max(1, sum(row.active + row.inactive for key, row in look.servers.items() if key[0] == pid) - read)
+    return max(1, sum(row.active + row.inactive for key, row in sample.servers.items() if key[0] == pid) - read)
 
 
 PROBE = Probe(
@@ -420,6 +422,6 @@ PROBE = Probe(
     timeout=15.0,
     max_bytes=4_194_304,
     after=("netns",),
-    beside=("kube_proxy",),
+    optional_after=("kube_proxy",),
     gather=GATHER,
 )

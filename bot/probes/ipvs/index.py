@@ -10,7 +10,7 @@ from bot.probes._keepalived_files import Budget
 from bot.probes.ipvs.keepalived import LvsConfig, parse_config
 from bot.probes.ipvs.reading import IpvsReading
 
-_MOST_WIDE = 32
+_MAX_NETWORKS = 32
 
 
 @dataclass(slots=True)
@@ -20,10 +20,10 @@ class ServerGroup:
     servers: int = 0
     weighted: int = 0
     ports: Counter[int] = field(default_factory=Counter)
-    ports_of: dict[str, list[int]] = field(default_factory=dict)
+    ports_by_address: dict[str, list[int]] = field(default_factory=dict)
     accepting: set[str] = field(default_factory=set)
 
-    def disagrees(self, port: int) -> bool:
+    def is_minority_port(self, port: int) -> bool:
         """Return whether at least half of the servers with weight use another port."""
         return self.weighted > 1 and self.ports[port] * 2 <= self.weighted
 
@@ -32,32 +32,32 @@ class ServerGroup:
 class AddressSet:
     """Local addresses of one namespace: single addresses, and a few networks (127.0.0.0/8, AnyIP)."""
 
-    alone: frozenset[str]
-    wide: tuple[ipaddress.IPv4Network | ipaddress.IPv6Network, ...]
+    addresses: frozenset[str]
+    networks: tuple[ipaddress.IPv4Network | ipaddress.IPv6Network, ...]
     versions: frozenset[int] = frozenset()
     """The IP versions of which an address or a network was read."""
 
     @staticmethod
-    def of(places: Iterable[str]) -> "AddressSet":
+    def of(entries: Iterable[str]) -> "AddressSet":
         """Build from addresses and networks. Raises ParseError."""
-        unique = frozenset(places)
+        unique = frozenset(entries)
         try:
-            alone = [ipaddress.ip_address(place) for place in unique if "/" not in place]
-            wide = [ipaddress.ip_network(place, strict=False) for place in sorted(unique) if "/" in place]
+            addresses = [ipaddress.ip_address(entry) for entry in unique if "/" not in entry]
+            networks = [ipaddress.ip_network(entry, strict=False) for entry in sorted(unique) if "/" in entry]
         except ValueError as error:
             raise ParseError(f"expected local addresses: {error}"[:100]) from None
-        wide = wide[:_MOST_WIDE]
-        versions = {address.version for address in alone} | {network.version for network in wide}
-        return AddressSet(frozenset(map(str, alone)), tuple(wide), frozenset(versions))
+        networks = networks[:_MAX_NETWORKS]
+        versions = {address.version for address in addresses} | {network.version for network in networks}
+        return AddressSet(frozenset(map(str, addresses)), tuple(networks), frozenset(versions))
 
-    def has(self, address: str) -> bool | None:
+    def contains(self, address: str) -> bool | None:
         """Return whether an address is local; None when no address of its family was read."""
-        if address in self.alone:
+        if address in self.addresses:
             return True
-        wanted = ipaddress.ip_address(address)
-        if wanted.version not in self.versions:
+        parsed = ipaddress.ip_address(address)
+        if parsed.version not in self.versions:
             return None
-        return any(wanted in network for network in self.wide)
+        return any(parsed in network for network in self.networks)
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,33 +72,35 @@ class ReadingsIndex:
     configs: Mapping[int, Sequence[LvsConfig]] = field(default_factory=dict)
 
     @staticmethod
-    def of(looks: Sequence[IpvsReading], labels: Mapping[int, str] | None = None) -> "ReadingsIndex":
+    def of(samples: Sequence[IpvsReading], labels: Mapping[int, str] | None = None) -> "ReadingsIndex":
         """Build from the readings, and the labels of their namespaces by pid. Raises ParseError."""
-        last = looks[-1]
-        groups: dict[tuple[int, str], ServerGroup] = {(pid, one.name): ServerGroup() for pid, one in last.services}
+        last = samples[-1]
+        groups: dict[tuple[int, str], ServerGroup] = {(pid, row.name): ServerGroup() for pid, row in last.services}
         for (pid, service, _at), server in last.servers.items():
             group = groups.setdefault((pid, service), ServerGroup())
             group.servers += 1
             if server.weight > 0:
                 group.weighted += 1
-                group.ports[server.at.port] += 1
-                group.ports_of.setdefault(server.at.address, []).append(server.at.port)
-        for (pid, service, at), verdict in (item for look in looks for item in look.verdicts.items()):
+                group.ports[server.endpoint.port] += 1
+                group.ports_by_address.setdefault(server.endpoint.address, []).append(server.endpoint.port)
+        for (pid, service, address), verdict in (item for sample in samples for item in sample.test_results.items()):
             if verdict == "accepted" and (pid, service) in groups:
-                groups[pid, service].accepting.add(at)
+                groups[pid, service].accepting.add(address)
         # Addresses and configurations are only read in the first sample.
         return ReadingsIndex(
             groups,
-            {pid: AddressSet.of(places) for look in looks for pid, places in look.local.items()},
-            {pid: AddressSet.of(places) for look in looks for pid, places in look.excluded.items()},
-            Counter(pid for pid, _one in last.services),
+            {pid: AddressSet.of(entries) for sample in samples for pid, entries in sample.local.items()},
+            {pid: AddressSet.of(entries) for sample in samples for pid, entries in sample.excluded.items()},
+            Counter(pid for pid, _row in last.services),
             Counter(key[0] for key in last.servers),
-            _parse_configs(looks[0], labels or {}),
+            _parse_configs(samples[0], labels or {}),
         )
 
 
-def _parse_configs(look: IpvsReading, labels: Mapping[int, str]) -> dict[int, list[LvsConfig]]:
+def _parse_configs(sample: IpvsReading, labels: Mapping[int, str]) -> dict[int, list[LvsConfig]]:
     """Parse the host's own configurations first, so that those in a user's namespace cannot use up their budget."""
     budget = Budget()
-    tables = sorted(look.configs, key=lambda table: labels.get(table) != "host")
-    return {table: [parse_config(pid, files, budget) for pid, files in look.configs[table].items()] for table in tables}
+    tables = sorted(sample.configs, key=lambda table: labels.get(table) != "host")
+    return {
+        table: [parse_config(pid, files, budget) for pid, files in sample.configs[table].items()] for table in tables
+    }

@@ -23,13 +23,13 @@ class _Block:
     body: list["_Block"] = field(default_factory=list)
 
     def find(self, *keywords: str) -> list["_Block"]:
-        return [one for one in self.body if one.head.words[0] in keywords]
+        return [block for block in self.body if block.head.words[0] in keywords]
 
     def argument(self, index: int) -> str:
         return next(iter(self.head.words[index : index + 1]), "")
 
     @property
-    def place(self) -> str:
+    def location(self) -> str:
         return f"{sanitize_text(self.head.path, 200)}:{self.head.line}"
 
 
@@ -38,9 +38,9 @@ class ConfiguredServer:
     """A `real_server` or `sorry_server`. Places are `file:line`."""
 
     port: int = 0
-    place: str = ""
-    check_place: str = ""
-    inhibits: bool = False
+    location: str = ""
+    check_location: str = ""
+    inhibit_on_failure: bool = False
 
 
 @dataclass(slots=True)
@@ -51,15 +51,15 @@ class LvsConfig:
     path: str
     complete: bool
     """Whether everything was understood. Only then does a missing server prove that keepalived does not manage it."""
-    timeouts_place: str = ""
+    timeouts_location: str = ""
     servers: dict[tuple[str, str], dict[int, ConfiguredServer]] = field(default_factory=dict)
     """By name of the virtual service and IP address of the real server, and then by port."""
 
     def find_server(self, service: str, row: RealServerRow) -> ConfiguredServer | None:
         """Return the entry behind a row of the kernel's table, if there is one."""
-        entries = self.servers.get((service, row.at.address), {})
+        entries = self.servers.get((service, row.endpoint.address), {})
         # Without NAT, keepalived replaces the configured port with that of the service.
-        return entries.get(row.at.port) if row.forward == "Masq" else next(iter(entries.values()), None)
+        return entries.get(row.endpoint.port) if row.forward == "Masq" else next(iter(entries.values()), None)
 
 
 def parse_config(pid: int, files: Mapping[str, Sequence[tuple[int, str]]], budget: Budget) -> LvsConfig:
@@ -69,7 +69,7 @@ def parse_config(pid: int, files: Mapping[str, Sequence[tuple[int, str]]], budge
     config = LvsConfig(pid, sanitize_text(main, 200), complete=complete)
     for section in root.body:
         for line in section.find("lvs_timeouts"):
-            config.timeouts_place = line.place
+            config.timeouts_location = line.location
     groups = {group.argument(1): group for group in root.find("virtual_server_group")}
     for block in root.find("virtual_server"):
         try:
@@ -109,10 +109,10 @@ def _list_servers(block: _Block, groups: Mapping[str, _Block]) -> Iterator[tuple
     inherited = _inhibits(block, default=False)
     for server in block.find("real_server", "sorry_server"):
         address = str(ipaddress.ip_address(server.argument(1)))
-        check = next((one.place for one in server.body if _CHECKER.fullmatch(one.head.words[0])), "")
-        inhibits = _inhibits(server, default=inherited)
-        for service, port in (one for member in members for one in _list_services(member.head.words, protocol)):
-            entry = ConfiguredServer(int(server.argument(2) or 0) or port, server.place, check, inhibits)
+        check = next((other.location for other in server.body if _CHECKER.fullmatch(other.head.words[0])), "")
+        inhibit_on_failure = _inhibits(server, default=inherited)
+        for service, port in (item for member in members for item in _list_services(member.head.words, protocol)):
+            entry = ConfiguredServer(int(server.argument(2) or 0) or port, server.location, check, inhibit_on_failure)
             yield service, address, entry
 
 
@@ -131,4 +131,6 @@ def _list_services(words: Sequence[str], protocol: str) -> Iterator[tuple[str, i
 
 
 def _inhibits(block: _Block, *, default: bool) -> bool:
-    return next((one.argument(1) not in ("off", "false", "no") for one in block.find("inhibit_on_failure")), default)
+    return next(
+        (other.argument(1) not in ("off", "false", "no") for other in block.find("inhibit_on_failure")), default
+    )

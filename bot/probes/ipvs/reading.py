@@ -16,7 +16,7 @@ ServerKey = tuple[int, str, str]
 class IpvsReading:
     """One parsed reading. Keys are the pid through which a namespace was read, or `ServerKey`."""
 
-    ids: Mapping[int, str]
+    netns_ids: Mapping[int, str]
     """Namespace id by pid."""
 
     services: list[tuple[int, _ipvs.VirtualServiceRow]] = field(default_factory=list)
@@ -24,106 +24,108 @@ class IpvsReading:
     buckets: dict[int, int] = field(default_factory=dict)
     states: dict[ServerKey, dict[str, int]] = field(default_factory=dict)
     table_states: dict[int, dict[str, int]] = field(default_factory=dict)
-    lasts: dict[ServerKey, int] = field(default_factory=dict)
-    cut: set[int] = field(default_factory=set)
+    udp_ttls: dict[ServerKey, int] = field(default_factory=dict)
+    truncated: set[int] = field(default_factory=set)
     """Tables whose connections were only sampled."""
     totals: dict[int, int] = field(default_factory=dict)
-    verdicts: dict[ServerKey, str] = field(default_factory=dict)
+    test_results: dict[ServerKey, str] = field(default_factory=dict)
     owners: dict[int, str] = field(default_factory=dict)
     timeouts: dict[int, str] = field(default_factory=dict)
     sysctls: dict[int, dict[str, str]] = field(default_factory=dict)
     local: dict[int, list[str]] = field(default_factory=dict)
     excluded: dict[int, list[str]] = field(default_factory=dict)
-    dialler: bool = True
+    has_test_client: bool = True
     configs: dict[int, dict[int, dict[str, list[tuple[int, str]]]]] = field(default_factory=dict)
     """Numbered lines of keepalived's configuration by table, pid of keepalived and path."""
 
 
 def parse_reading(text: str) -> IpvsReading:
     """Parse one reading. Raises ParseError."""
-    ids, body = split_netns(text)
+    netns_ids, body = split_netns(text)
     rows, _, rest = body.partition("\n\n")
-    look = IpvsReading(ids)
+    reading = IpvsReading(netns_ids)
     name = ""
     for pid, _path, row in parse_process_lines(rows.strip("\n").splitlines()):
-        if pid not in ids:
+        if pid not in netns_ids:
             raise ParseError(f"unexpected process {pid}")
         if (buckets := _ipvs.parse_table_size(row)) is not None:
-            look.buckets[pid] = buckets
+            reading.buckets[pid] = buckets
         elif row.startswith("  ->"):
             server = _ipvs.parse_real_server(row)
             if not name:
                 raise ParseError(f"a real server without a service: {row[:60]!r}")
-            look.servers[pid, name, str(server.at)] = server
+            reading.servers[pid, name, str(server.endpoint)] = server
         else:
             service = _ipvs.parse_virtual_service(row)
             name = service.name
-            look.services.append((pid, service))
+            reading.services.append((pid, service))
     for line in rest.splitlines():
-        _parse_detail(look, line.split(" "), ids)
-    return look
+        _parse_detail(reading, line.split(" "), netns_ids)
+    return reading
 
 
-def _parse_detail(look: IpvsReading, words: list[str], ids: Mapping[int, str]) -> None:
+def _parse_detail(reading: IpvsReading, words: list[str], netns_ids: Mapping[int, str]) -> None:
     kind, rest = words[0], words[2:]
     if words == ["dialler", "none"]:
-        look.dialler = False
+        reading.has_test_client = False
         return
     if len(words) < 3 or kind not in _KINDS:  # noqa: PLR2004 - kind, pid and at least one value
         raise ParseError(f"expected a kind, a pid and values, got {' '.join(words)[:60]!r}")
     pid = parse_number(words[1])
-    if pid not in ids:
+    if pid not in netns_ids:
         raise ParseError(f"unexpected process {pid}")
     try:
-        _add_detail(look, kind, pid, rest)
+        _add_detail(reading, kind, pid, rest)
     except (IndexError, ValueError):
         raise ParseError(f"expected {kind}, got {' '.join(words)[:60]!r}") from None
 
 
-def _add_connections(look: IpvsReading, pid: int, rest: list[str]) -> None:
-    protocol, vip, vport, dip, dport, state, many = rest
+def _add_connections(reading: IpvsReading, pid: int, rest: list[str]) -> None:
+    protocol, vip, vport, dip, dport, state, count = rest
     if state != "NONE":  # the template of a persistent service is not a connection
-        whole = look.table_states.setdefault(pid, {})
+        table_counts = reading.table_states.setdefault(pid, {})
         name = sanitize_text(state, 20)
-        whole[name] = whole.get(name, 0) + parse_number(many)
+        table_counts[name] = table_counts.get(name, 0) + parse_number(count)
     if protocol not in _ipvs.PROTOCOLS:
         return
     service = f"{_ipvs.parse_address_columns(vip, vport)}/{_ipvs.PROTOCOLS[protocol]}"
-    here = look.states.setdefault((pid, service, str(_ipvs.parse_address_columns(dip, dport))), {})
-    here[state] = here.get(state, 0) + parse_number(many)
+    server_counts = reading.states.setdefault((pid, service, str(_ipvs.parse_address_columns(dip, dport))), {})
+    server_counts[state] = server_counts.get(state, 0) + parse_number(count)
 
 
 _KINDS = ("file", "line", "conn", "lasts", "cut", "total", "owner", "timeout", "sysctl", "local", "excluded", "connect")
 
 
-def _add_detail(look: IpvsReading, kind: str, pid: int, rest: list[str]) -> None:
+def _add_detail(reading: IpvsReading, kind: str, pid: int, rest: list[str]) -> None:
     match kind:
         case "file":
-            files, path = look.configs.setdefault(pid, {}).setdefault(parse_number(rest[0]), {}), " ".join(rest[1:])
+            files, path = reading.configs.setdefault(pid, {}).setdefault(parse_number(rest[0]), {}), " ".join(rest[1:])
             files.pop(path, None)  # a file that is included twice must be the last key again
             files[path] = []
         case "line":
-            if not (files := look.configs.get(pid, {}).get(parse_number(rest[0]), {})):
+            if not (files := reading.configs.get(pid, {}).get(parse_number(rest[0]), {})):
                 raise ParseError("a configuration line without a file")
             next(reversed(files.values())).append((parse_number(rest[1]), " ".join(rest[2:])))
         case "conn":
-            _add_connections(look, pid, rest)
+            _add_connections(reading, pid, rest)
         case "lasts":
             vip, vport, dip, dport, seconds = rest
             service = f"{_ipvs.parse_address_columns(vip, vport)}/udp"
-            look.lasts[pid, service, str(_ipvs.parse_address_columns(dip, dport))] = parse_number(seconds)
+            reading.udp_ttls[pid, service, str(_ipvs.parse_address_columns(dip, dport))] = parse_number(seconds)
         case "cut":
-            look.cut.add(pid)
+            reading.truncated.add(pid)
         case "total":
-            look.totals[pid] = _ipvs.parse_connection_total(rest)
+            reading.totals[pid] = _ipvs.parse_connection_total(rest)
         case "owner":  # the first one was found by its own network device, which is the most reliable sign
-            look.owners.setdefault(pid, sanitize_text(" ".join(rest), 40))
+            reading.owners.setdefault(pid, sanitize_text(" ".join(rest), 40))
         case "timeout":
-            look.timeouts[pid] = " ".join(rest)
+            reading.timeouts[pid] = " ".join(rest)
         case "sysctl":
-            look.sysctls.setdefault(pid, {})[sanitize_text(rest[0], 60)] = sanitize_text(rest[1], 40)
+            reading.sysctls.setdefault(pid, {})[sanitize_text(rest[0], 60)] = sanitize_text(rest[1], 40)
         case "local" | "excluded":
-            (look.local if kind == "local" else look.excluded).setdefault(pid, []).append(rest[0])
+            (reading.local if kind == "local" else reading.excluded).setdefault(pid, []).append(rest[0])
         case "connect":
-            vip, dip, said = rest
-            look.verdicts[pid, f"{_ipvs.parse_socket_address(vip)}/tcp", str(_ipvs.parse_socket_address(dip))] = said
+            vip, dip, result = rest
+            reading.test_results[
+                pid, f"{_ipvs.parse_socket_address(vip)}/tcp", str(_ipvs.parse_socket_address(dip))
+            ] = result

@@ -8,7 +8,7 @@ from bot.core.visit.probe import Gather
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.probes._keepalived_files import define_readers
-from bot.probes._text import BARRED, SHOW_NETNS, list_namespace_files, require_tools
+from bot.probes._text import REPORT_INACCESSIBLE, SHOW_NETNS, list_namespace_files, require_tools
 from bot.probes.ipvs import keepalived
 
 MAX_TESTED_SERVERS = 8
@@ -26,10 +26,10 @@ _FIND_TABLES = 'function ipvs() { if (ROWS["/proc/net/ip_vs"]) ask("tables"); el
 GATHER = Gather(("/proc/net/ip_vs",), awk=_FIND_TABLES)
 
 
-def write_script(connections: int = MAX_CONNECTIONS) -> str:
+def build_script(connections: int = MAX_CONNECTIONS) -> str:
     return (
         require_tools("grep", "awk", "cat")
-        + BARRED
+        + REPORT_INACCESSIBLE
         + UNPRIVILEGED
         + SHOW_NETNS
         + list_namespace_files("ip_vs")
@@ -42,4 +42,4 @@ def write_script(connections: int = MAX_CONNECTIONS) -> str:
     )
 
 
-SCRIPT = write_script()
+SCRIPT = build_script()

@@ -8,7 +8,7 @@ from functools import lru_cache
 from bot.core.visit.probe import ParseError
 from bot.probes._text import format_socket, parse_number
 
-FORWARDS = ("Masq", "Route", "Tunnel", "Local", "FullNat")
+FORWARDING_METHODS = ("Masq", "Route", "Tunnel", "Local", "FullNat")
 PROTOCOLS = {"TCP": "tcp", "UDP": "udp", "SCTP": "sctp"}
 
 _HEX4 = re.compile(r"([0-9A-F]{8}):([0-9A-F]{4})")
@@ -31,10 +31,10 @@ class SocketAddress:
 
 @dataclass(frozen=True, slots=True)
 class VirtualServiceRow:
-    """A virtual service, defined by address and port, or by firewall mark (`at` is then None)."""
+    """A virtual service, defined by address and port, or by firewall mark (`endpoint` is then None)."""
 
     protocol: str
-    at: SocketAddress | None
+    endpoint: SocketAddress | None
     mark: int
     scheduler: str
     flags: str
@@ -42,14 +42,14 @@ class VirtualServiceRow:
     @property
     def name(self) -> str:
         """Name as in the inventory: "10.9.0.1:80/tcp", or "mark 8"."""
-        return f"{self.at}/{self.protocol}" if self.at else f"mark {self.mark}"
+        return f"{self.endpoint}/{self.protocol}" if self.endpoint else f"mark {self.mark}"
 
 
 @dataclass(frozen=True, slots=True)
 class RealServerRow:
     """A real server. Connections not in ESTABLISHED count as inactive on old kernels."""
 
-    at: SocketAddress
+    endpoint: SocketAddress
     forward: str
     weight: int
     active: int
@@ -66,14 +66,14 @@ def _parse_address(text: str) -> str:
 @lru_cache(maxsize=65_536)  # the same few endpoints appear in many rows
 def parse_socket_address(text: str) -> SocketAddress:
     """Parse `0A090001:18EB` or `[fd00:…]:0050` (hexadecimal), `10.9.0.1:6379` or `[fd00::1]:80`. Raises ParseError."""
-    if found := _HEX4.fullmatch(text):
-        return SocketAddress(".".join(map(str, bytes.fromhex(found[1]))), int(found[2], 16))
-    if found := _HEX6.fullmatch(text):
-        return SocketAddress(_parse_address(found[1]), int(found[2], 16))
-    found = _DECIMAL.fullmatch(text)
-    if found is None or int(found[3]) > 65535:  # noqa: PLR2004 - the last port
+    if match := _HEX4.fullmatch(text):
+        return SocketAddress(".".join(map(str, bytes.fromhex(match[1]))), int(match[2], 16))
+    if match := _HEX6.fullmatch(text):
+        return SocketAddress(_parse_address(match[1]), int(match[2], 16))
+    match = _DECIMAL.fullmatch(text)
+    if match is None or int(match[3]) > 65535:  # noqa: PLR2004 - the last port
         raise ParseError(f"expected a numeric address and port, got {text[:60]!r}")
-    return SocketAddress(_parse_address(found[1] or found[2]), int(found[3]))
+    return SocketAddress(_parse_address(match[1] or match[2]), int(match[3]))
 
 
 def parse_address_columns(address: str, port: str) -> SocketAddress:
@@ -86,18 +86,18 @@ def parse_virtual_service(line: str) -> VirtualServiceRow:
     words = line.split()
     if len(words) < 3 or words[0] not in (*PROTOCOLS, "FWM"):  # noqa: PLR2004 - protocol, address, scheduler
         raise ParseError(f"expected a virtual service, got {line[:60]!r}")
-    at = None if words[0] == "FWM" else parse_socket_address(words[1])
+    endpoint = None if words[0] == "FWM" else parse_socket_address(words[1])
     mark = 0
-    if at is None:
+    if endpoint is None:
         # /proc prints eight hexadecimal digits, ipvsadm a plain number
         mark = int(words[1], 16) if re.fullmatch(r"[0-9A-F]{8}", words[1]) else parse_number(words[1])
-    return VirtualServiceRow(PROTOCOLS.get(words[0], "any"), at, mark, words[2], " ".join(words[3:])[:80])
+    return VirtualServiceRow(PROTOCOLS.get(words[0], "any"), endpoint, mark, words[2], " ".join(words[3:])[:80])
 
 
 def parse_real_server(line: str) -> RealServerRow:
     """Parse a server row: ` -> 0A000202:0050 Masq 1 0 0`. Raises ParseError."""
     words = line.split()
-    if len(words) < 6 or words[0] != "->" or words[2] not in FORWARDS:  # noqa: PLR2004 - its columns
+    if len(words) < 6 or words[0] != "->" or words[2] not in FORWARDING_METHODS:  # noqa: PLR2004 - its columns
         raise ParseError(f"expected a real server, got {line[:60]!r}")
     return RealServerRow(
         parse_socket_address(words[1]), words[2], parse_number(words[3]), parse_number(words[4]), parse_number(words[5])
@@ -106,16 +106,16 @@ def parse_real_server(line: str) -> RealServerRow:
 
 def parse_table_size(line: str) -> int | None:
     """Return the number of hash buckets if this is the title line, otherwise None."""
-    found = _SIZE.match(line)
-    return int(found[1]) if found else None
+    match = _SIZE.match(line)
+    return int(match[1]) if match else None
 
 
 def parse_timeouts(text: str) -> tuple[int, int, int]:
     """Parse `Timeout (tcp tcpfin udp): 900 120 300`. Raises ParseError with the text found instead."""
-    found = _TIMEOUT.search(text[:2000])
-    if found is None:
+    match = _TIMEOUT.search(text[:2000])
+    if match is None:
         raise ParseError(f"expected IPVS timeouts, got {text.strip()[:80]!r}")
-    return int(found[1]), int(found[2]), int(found[3])
+    return int(match[1]), int(match[2]), int(match[3])
 
 
 def parse_connection_total(words: list[str]) -> int:

@@ -24,7 +24,7 @@ from bot.core.visit.units import ClockTicks, Seconds, Share
 from bot.core.visit.unprivileged import split_not_read
 from bot.probes._cgroup import parse_cgroup
 from bot.probes._keepalived_files import Budget
-from bot.probes._text import InNamespace, measure_seconds, parse_number, parse_start_time, require_evidence
+from bot.probes._text import InNamespace, elapsed_seconds, parse_number, parse_start_time, require_evidence
 from bot.probes.keepalived.config import STANDARD_GROUPS, VirtualRouter, parse_routers
 from bot.probes.keepalived.reading import (
     KeepalivedReading,
@@ -139,108 +139,112 @@ class KeepalivedFacts(PartialFacts):
     """Virtual routers by namespace, then in the order of the configuration."""
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KeepalivedFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedFacts:
     """Match the processes with their configuration, and compute what changed. Raises ParseError."""
     if readings[0].text.strip() == "absent":
         seconds = max(0.0, readings[-1].uptime - readings[0].uptime)
         return KeepalivedFacts(running=False, seconds=seconds, steal=0.0, cpu_pressure=0.0, instances=[])
-    require_evidence(seen, "netns")
-    seconds = measure_seconds(readings)
+    require_evidence(other_facts, "netns")
+    seconds = elapsed_seconds(readings)
     first_text, not_read = split_not_read(readings[0].text)
     if not_read:
         raise NoEvidence(not_read[0])
     first, last = parse_reading(first_text), parse_reading(readings[-1].text)
-    if first.has_other_speaker:  # keepalived.conf can rename the processes
+    if first.has_other_vrrp_socket:  # keepalived.conf can rename the processes
         raise NoEvidence("a process has a VRRP socket, but none is named keepalived")
     parents = {pid: parse_number(fields[1]) for pid, (_, fields) in first.stats.items()}
     daemons = [pid for pid in first.stats if parents[pid] not in first.stats]
-    unread = {pid: why for pid in daemons if (why := _explain_unread(pid, first))}
+    unread = {pid: reason for pid in daemons if (reason := _explain_unread(pid, first))}
     daemons = [pid for pid in daemons if pid not in unread]
     if unread and not daemons:
         raise NoEvidence(next(iter(unread.values())))
     instances: dict[int, list[VrrpInstance]] = {}
-    left, budget = MAX_INSTANCES, Budget()
+    remaining, budget = MAX_INSTANCES, Budget()
     for pid in _sort_by_trust(daemons, first) or [0]:
         router_pid = _find_vrrp_process(pid, first, parents) if pid else 0
         try:
-            written = parse_routers(first.files.get(pid, {}), first.main.get(pid, ""), budget)
+            configured = parse_routers(first.files.get(pid, {}), first.main_config.get(pid, ""), budget)
         except ParseError as error:
             if len(daemons) <= 1:
                 raise
             unread[pid] = f"the configuration of keepalived[{pid}] cannot be parsed: {error}"
             continue
-        if budget.lines < 0 or any(router.cut for router in written):
+        if budget.lines < 0 or any(router.truncated for router in configured):
             unread[pid] = f"the configuration of keepalived[{pid}] was only partly read"
-        kept = written[: min(left, MAX_DAEMON_INSTANCES)]
-        left -= len(kept)
-        if len(kept) < len(written):
-            unread[pid] = f"only {len(kept)} of the {len(written)} VRRP instances of keepalived[{pid}] were read"
-        instances[pid] = [_build_instance(router, router_pid, first, last, seen) for router in kept]
+        selected = configured[: min(remaining, MAX_DAEMON_INSTANCES)]
+        remaining -= len(selected)
+        if len(selected) < len(configured):
+            unread[pid] = f"only {len(selected)} of the {len(configured)} VRRP instances of keepalived[{pid}] were read"
+        instances[pid] = [_build_instance(router, router_pid, first, last, other_facts) for router in selected]
     return KeepalivedFacts(
         running=bool(first.stats),
         seconds=round(seconds, 2),
         steal=_compute_steal(first.cpu, last.cpu),
-        stolen_since_boot=last.cpu[_STEAL] / _TICKS if len(last.cpu) > _STEAL else 0.0,
+        stolen_since_boot=last.cpu[_STEAL_INDEX] / _TICKS_PER_SECOND if len(last.cpu) > _STEAL_INDEX else 0.0,
         cpu_pressure=round(min(1.0, max(0, last.pressure - first.pressure) / 1e6 / seconds), 3),
         instances=[instance for pid in sorted(instances) for instance in instances[pid]],
         unseen=list(unread.values()),
     )
 
 
-def _sort_by_trust(daemons: Sequence[int], look: KeepalivedReading) -> list[int]:
+def _sort_by_trust(daemons: Sequence[int], reading: KeepalivedReading) -> list[int]:
     """Put root's daemons first. Otherwise keep the script's order, which begins with those that manage the host."""
-    position = {pid: number for number, pid in enumerate(look.files)}
-    return sorted(daemons, key=lambda pid: (look.uids.get(pid, 0) != 0, position[pid]))
+    position = {pid: number for number, pid in enumerate(reading.files)}
+    return sorted(daemons, key=lambda pid: (reading.uids.get(pid, 0) != 0, position[pid]))
 
 
-def _explain_unread(daemon: int, look: KeepalivedReading) -> str:
+def _explain_unread(daemon: int, reading: KeepalivedReading) -> str:
     """Return why the configuration of a keepalived could not be read, or "" if it was."""
-    files = look.files.get(daemon)
-    if look.spaces and daemon not in look.spaces:
+    files = reading.files.get(daemon)
+    if reading.netns_by_pid and daemon not in reading.netns_by_pid:
         return f"the network namespace of keepalived[{daemon}] cannot be entered: {DENIED}"
     if files is None:
         return f"the configuration of keepalived[{daemon}] was not found, or is not readable without privileges"
     if not any(text.strip() for text in files.values()):
-        return f"the configuration {sanitize_text(look.main[daemon])} of keepalived[{daemon}] could not be read"
+        return (
+            f"the configuration {sanitize_text(reading.main_config[daemon])} of keepalived[{daemon}] could not be read"
+        )
     return ""
 
 
-def _find_vrrp_process(daemon: int, look: KeepalivedReading, parents: Mapping[int, int]) -> int:
+def _find_vrrp_process(daemon: int, reading: KeepalivedReading, parents: Mapping[int, int]) -> int:
     """Return the child with VRRP sockets, else the one named keepalived_vrrp, else the youngest, else the daemon."""
-    children = [pid for pid in look.stats if parents[pid] == daemon]
-    holders = {look.holders[inode] for inode in look.raw if inode in look.holders}
+    children = [pid for pid in reading.stats if parents[pid] == daemon]
+    holders = {reading.holders[inode] for inode in reading.drops_by_inode if inode in reading.holders}
     with_sockets = [pid for pid in children if pid in holders]
-    named = [pid for pid in children if look.stats[pid][0] == "keepalived_vrrp"]
+    named = [pid for pid in children if reading.stats[pid][0] == "keepalived_vrrp"]
     return next(iter(with_sockets or named), max(children, default=daemon))
 
 
 def _build_instance(
-    router: VirtualRouter, pid: int, first: KeepalivedReading, last: KeepalivedReading, seen: JoinedFacts
+    router: VirtualRouter, pid: int, first: KeepalivedReading, last: KeepalivedReading, other_facts: JoinedFacts
 ) -> VrrpInstance:
-    netns = first.spaces.get(pid, "") if pid else next(iter(first.addresses), "")
-    member = parse_cgroup(first.groups.get(pid, ()))
-    here = first.addresses.get(netns, NO_ADDRESSES)
+    netns = first.netns_by_pid.get(pid, "") if pid else next(iter(first.addresses), "")
+    membership = parse_cgroup(first.cgroups.get(pid, ()))
+    local_addresses = first.addresses.get(netns, NO_ADDRESSES)
     # With use_vmac, the addresses are on a macvlan interface.
     links = {router.interface, router.vmac, f"vrrp.{router.vrid}", f"vrrp1.{router.vrid}"}
-    begun, ended = (_find_held(look.addresses.get(netns, NO_ADDRESSES), router, links) for look in (first, last))
+    held_before, held_after = (
+        _find_assigned_vips(reading.addresses.get(netns, NO_ADDRESSES), router, links) for reading in (first, last)
+    )
     joined = (last.groups_joined6 if router.ipv6 else last.groups_joined).get(pid, set())
     prefix = "Ip6" if router.ipv6 else ""
     addresses = sorted(router.addresses, key=lambda address: address.startswith("fe80:"))
     stat = last.stats.get(pid, ("", []))[1]
-    same = first.stats.get(pid, ("", []))[1][19:20] == stat[19:20]
-    runs = _compute_increase(first.runs, last.runs, pid) if same else None
-    wait = _compute_increase(first.waits, last.waits, pid) if same else None
+    is_same_process = first.stats.get(pid, ("", []))[1][19:20] == stat[19:20]
+    runs = _compute_increase(first.time_slices, last.time_slices, pid) if is_same_process else None
+    wait = _compute_increase(first.run_delays, last.run_delays, pid) if is_same_process else None
     before, after = first.multicast.get(pid, {}), last.multicast.get(pid, {})
     return VrrpInstance(
         name=sanitize_text(router.name, 64),
         netns=netns,
-        netns_label=label_namespaces(seen)[netns],
+        netns_label=label_namespaces(other_facts)[netns],
         pid=pid,
         start_time=parse_start_time(stat) if stat else 0,
         policy=parse_scheduling_policy(stat),
         realtime_priority=parse_realtime_priority(stat),
-        container=label_container(member, seen),
-        unit=sanitize_text(member.unit, 128),
+        container=label_container(membership, other_facts),
+        unit=sanitize_text(membership.unit, 128),
         interface=sanitize_text(router.interface, 32),
         vrid=router.vrid,
         priority=router.priority,
@@ -250,32 +254,36 @@ def _build_instance(
         addresses=addresses,
         multicast_group=router.multicast_group,
         version=3 if router.ipv6 else router.version,
-        held=[address for address in addresses if address in begun and address in ended],
-        passing=[address for address in addresses if (address in begun) != (address in ended)],
-        networks=_find_own_networks(here, router),
+        held=[address for address in addresses if address in held_before and address in held_after],
+        passing=[address for address in addresses if (address in held_before) != (address in held_after)],
+        networks=_find_own_networks(local_addresses, router),
         peers=router.peers,
         tracked=[sanitize_text(name, 64) for name in router.tracked],
         joined=bool(router.peers) or router.multicast_group not in STANDARD_GROUPS or not joined.isdisjoint(links),
         multicast_in=_compute_increase(before, after, f"{prefix}InMcastPkts"),
         multicast_out=_compute_increase(before, after, f"{prefix}OutMcastPkts"),
         adverts_dropped=max(0, last.drops.get(pid, 0) - first.drops.get(pid, 0)),
-        runs=runs if runs is not None or not same else _compute_increase(first.switches, last.switches, pid),
+        runs=runs
+        if runs is not None or not is_same_process
+        else _compute_increase(first.context_switches, last.context_switches, pid),
         waited=None if wait is None else round(wait / 1e9, 3),
-        waited_since_start=round(last.waits[pid] / 1e9, 3) if same and pid in last.waits else None,
-        slices_since_start=last.runs.get(pid) if same else None,
+        waited_since_start=round(last.run_delays[pid] / 1e9, 3) if is_same_process and pid in last.run_delays else None,
+        slices_since_start=last.time_slices.get(pid) if is_same_process else None,
         stopped=_is_stopped(first, pid) and _is_stopped(last, pid),
         throttled=_compute_increase(first.throttled_by_pid, last.throttled_by_pid, pid)
         or max(0, last.throttled - first.throttled),
         realtime_denied=pid in last.no_realtime,
-        config=sanitize_text(first.main.get(pid, "keepalived.conf"), 200),
+        config=sanitize_text(first.main_config.get(pid, "keepalived.conf"), 200),
         uid=first.uids.get(pid, 0),
     )
 
 
-def _find_held(here: NamespaceAddresses, router: VirtualRouter, links: set[str]) -> set[str]:
+def _find_assigned_vips(local_addresses: NamespaceAddresses, router: VirtualRouter, links: set[str]) -> set[str]:
     """A link-local address only counts on the router's own link, because fe80::1 is commonly used on every VLAN."""
-    scopes = {one: [f"%{link}" for link in links] if one.startswith("fe80:") else [""] for one in router.addresses}
-    return {address for address in scopes if any(address + scope in here.bare for scope in scopes[address])}
+    scopes = {
+        address: [f"%{link}" for link in links] if address.startswith("fe80:") else [""] for address in router.addresses
+    }
+    return {address for address in scopes if any(address + scope in local_addresses.ips for scope in scopes[address])}
 
 
 def _compute_increase(before: Mapping[K, int], after: Mapping[K, int], key: K) -> int | None:
@@ -285,28 +293,30 @@ def _compute_increase(before: Mapping[K, int], after: Mapping[K, int], key: K) -
     return after[key] - before[key]
 
 
-def _is_stopped(look: KeepalivedReading, pid: int) -> bool:
-    return look.frozen or pid in look.frozen_pids or look.stats.get(pid, ("", ["S"]))[1][0] in ("T", "t")
+def _is_stopped(reading: KeepalivedReading, pid: int) -> bool:
+    return reading.frozen or pid in reading.frozen_pids or reading.stats.get(pid, ("", ["S"]))[1][0] in ("T", "t")
 
 
-_STEAL = 7
+_STEAL_INDEX = 7
 """Index in the CPU times: user, nice, system, idle, iowait, irq, softirq, steal."""
-_TICKS = 100  # per second in /proc/stat
+_TICKS_PER_SECOND = 100  # per second in /proc/stat
 
 
 def _compute_steal(before: Sequence[int], after: Sequence[int]) -> float:
-    if len(before) <= _STEAL or len(after) <= _STEAL:
+    if len(before) <= _STEAL_INDEX or len(after) <= _STEAL_INDEX:
         return 0.0
-    total = sum(after[: _STEAL + 1]) - sum(before[: _STEAL + 1])
-    return round(max(0, after[_STEAL] - before[_STEAL]) / total, 3) if total > 0 else 0.0
+    total = sum(after[: _STEAL_INDEX + 1]) - sum(before[: _STEAL_INDEX + 1])
+    return round(max(0, after[_STEAL_INDEX] - before[_STEAL_INDEX]) / total, 3) if total > 0 else 0.0
 
 
-def _find_own_networks(here: NamespaceAddresses, router: VirtualRouter) -> list[str]:
+def _find_own_networks(local_addresses: NamespaceAddresses, router: VirtualRouter) -> list[str]:
     """Return the networks of the interface by its own addresses, without the virtual ones."""
-    places = (here.network_of.get((router.interface, address), ()) for address in dict.fromkeys(router.addresses))
-    virtual = Counter(network for networks in places for network in networks)
-    there = here.networks.get(router.interface, Counter())
-    return sorted(network for network, many in there.items() if many > virtual[network])
+    vip_networks = (
+        local_addresses.network_of.get((router.interface, address), ()) for address in dict.fromkeys(router.addresses)
+    )
+    virtual = Counter(network for networks in vip_networks for network in networks)
+    network_counts = local_addresses.networks.get(router.interface, Counter())
+    return sorted(network for network, count in network_counts.items() if count > virtual[network])
 
 
 PROBE = Probe(

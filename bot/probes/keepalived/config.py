@@ -31,7 +31,7 @@ class VirtualRouter:
     peers: list[str] = field(default_factory=list)
     tracked: list[str] = field(default_factory=list)
     vmac: str = ""
-    cut: bool = False
+    truncated: bool = False
     """Whether one of its lists had more than `MAX_LIST_ENTRIES` entries."""
     groups: list[str] = field(default_factory=list)
     """The multicast groups that replace VRRP's own, of any address family. The last one of a family counts."""
@@ -55,33 +55,33 @@ class VirtualRouter:
 def parse_routers(files: Mapping[str, str], main: str, budget: Budget | None = None) -> list[VirtualRouter]:
     """Return the instances in `files`, which has the text by path. Raises ParseError if there are too many files."""
     numbered = {name: list(enumerate(text.splitlines(), 1)) for name, text in files.items()}
-    found: list[VirtualRouter] = []
+    routers: list[VirtualRouter] = []
     version = 2
     groups: dict[str, list[str]] = {}
-    path: list[list[str]] = []
-    here: VirtualRouter | None = None
+    block_stack: list[list[str]] = []
+    current: VirtualRouter | None = None
     for line, _, _ in read_statements(numbered, main, budget or Budget()):
         if line in (["{"], [UNRESOLVED]):
             continue
         if line == ["}"]:
-            if path and (path.pop() or [""])[0] == "vrrp_instance":
-                here = None
+            if block_stack and (block_stack.pop() or [""])[0] == "vrrp_instance":
+                current = None
             continue
-        opens = line[-1] == "{"
-        words = line[:-1] if opens else line
-        if here is not None and not opens:
-            _apply_setting(here, path[-1][0] if path and path[-1] else "", words)
+        opens_block = line[-1] == "{"
+        words = line[:-1] if opens_block else line
+        if current is not None and not opens_block:
+            _apply_setting(current, block_stack[-1][0] if block_stack and block_stack[-1] else "", words)
         elif words[:1] == ["vrrp_version"]:
             version = _parse_number(words[1:], 2)
         elif words[:1] in (["vrrp_mcast_group4"], ["vrrp_mcast_group6"]):
             groups[words[0]] = _parse_address(words[-1])
-        if opens and len(path) < MAX_DEPTH:
-            path.append(words)
+        if opens_block and len(block_stack) < MAX_DEPTH:
+            block_stack.append(words)
             if words[:1] == ["vrrp_instance"]:
-                here = VirtualRouter(name=words[1] if len(words) > 1 else "", version=version)
-                here.groups = [group for one in groups.values() for group in one]
-                found.append(here)
-    return found
+                current = VirtualRouter(name=words[1] if len(words) > 1 else "", version=version)
+                current.groups = [group for other in groups.values() for group in other]
+                routers.append(current)
+    return routers
 
 
 def _apply_setting(router: VirtualRouter, block: str, words: Sequence[str]) -> None:
@@ -112,11 +112,11 @@ def _apply_setting(router: VirtualRouter, block: str, words: Sequence[str]) -> N
                 router.preempt = False
 
 
-def _extend_list(router: VirtualRouter, entries: list[str], more: Sequence[str]) -> None:
-    if len(entries) + len(more) > MAX_LIST_ENTRIES:
-        router.cut = True
+def _extend_list(router: VirtualRouter, entries: list[str], extra: Sequence[str]) -> None:
+    if len(entries) + len(extra) > MAX_LIST_ENTRIES:
+        router.truncated = True
     else:
-        entries.extend(more)
+        entries.extend(extra)
 
 
 def _parse_address(word: str) -> list[str]:

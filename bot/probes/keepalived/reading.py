@@ -14,7 +14,7 @@ from bot.probes._text import parse_address_row, parse_number, parse_process_line
 class NamespaceAddresses:
     """Addresses of a namespace, indexed once for all its routers."""
 
-    bare: set[str] = field(default_factory=set)
+    ips: set[str] = field(default_factory=set)
     """Addresses without prefix length, each also as ADDRESS%INTERFACE."""
     networks: dict[str, Counter[str]] = field(default_factory=dict)
     """Number of addresses in each network, by interface."""
@@ -23,18 +23,18 @@ class NamespaceAddresses:
 
     @staticmethod
     def of(rows: Iterable[tuple[str, str]]) -> "NamespaceAddresses":
-        found = NamespaceAddresses()
+        result = NamespaceAddresses()
         for interface, address in rows:
-            bare = address.partition("/")[0]
-            found.bare |= {bare, f"{bare}%{interface}"}
-            there = found.networks.setdefault(interface, Counter())
-            if (network := _find_network(address)) and (network in there or len(there) < _MOST_NETWORKS):
-                there[network] += 1
-                found.network_of.setdefault((interface, bare), []).append(network)
-        return found
+            ip = address.partition("/")[0]
+            result.ips |= {ip, f"{ip}%{interface}"}
+            counts = result.networks.setdefault(interface, Counter())
+            if (network := _find_network(address)) and (network in counts or len(counts) < _MAX_NETWORKS):
+                counts[network] += 1
+                result.network_of.setdefault((interface, ip), []).append(network)
+        return result
 
 
-_MOST_NETWORKS = 64
+_MAX_NETWORKS = 64
 
 
 @dataclass(slots=True)
@@ -42,15 +42,15 @@ class KeepalivedReading:
     """One parsed reading."""
 
     stats: dict[int, tuple[str, list[str]]] = field(default_factory=dict)
-    runs: dict[int, int] = field(default_factory=dict)
-    waits: dict[int, int] = field(default_factory=dict)
-    switches: dict[int, int] = field(default_factory=dict)
-    groups: dict[int, list[str]] = field(default_factory=dict)
-    spaces: dict[int, str] = field(default_factory=dict)
+    time_slices: dict[int, int] = field(default_factory=dict)
+    run_delays: dict[int, int] = field(default_factory=dict)
+    context_switches: dict[int, int] = field(default_factory=dict)
+    cgroups: dict[int, list[str]] = field(default_factory=dict)
+    netns_by_pid: dict[int, str] = field(default_factory=dict)
     holders: dict[str, int] = field(default_factory=dict)
     drops: dict[int, int] = field(default_factory=dict)
     """Packets dropped at the VRRP sockets of each process, by pid."""
-    raw: dict[str, int] = field(default_factory=dict)
+    drops_by_inode: dict[str, int] = field(default_factory=dict)
     """Packets dropped by inode of the VRRP socket."""
     multicast: dict[int, dict[str, int]] = field(default_factory=dict)
     groups_joined: dict[int, set[str]] = field(default_factory=dict)
@@ -63,82 +63,84 @@ class KeepalivedReading:
     frozen: bool = False
     """Like `throttled`, this is for all processes. Only the probes of earlier releases do not name the process."""
     files: dict[int, dict[str, str]] = field(default_factory=dict)
-    main: dict[int, str] = field(default_factory=dict)
+    main_config: dict[int, str] = field(default_factory=dict)
     no_realtime: set[int] = field(default_factory=set)
     """Processes whose cgroup has no real-time budget."""
     groups_joined6: dict[int, set[str]] = field(default_factory=dict)
     uids: dict[int, int] = field(default_factory=dict)
     throttled_by_pid: dict[int, int] = field(default_factory=dict)
     frozen_pids: set[int] = field(default_factory=set)
-    has_other_speaker: bool = False
+    has_other_vrrp_socket: bool = False
     """Whether the host has a VRRP socket although no process is named keepalived."""
 
 
 _UID = re.compile(r"Uid:\s+([0-9]{1,10})")
-_HEAD = re.compile(r"-- (process|net|host|links|addresses|file)(?: (\d{1,20}|self))?(?: (/.*))?")
+_SECTION_HEADER = re.compile(r"-- (process|net|host|links|addresses|file)(?: (\d{1,20}|self))?(?: (/.*))?")
 
 
 def parse_reading(text: str) -> KeepalivedReading:
-    look = KeepalivedReading()
-    part, at = "", ("", "")
+    reading = KeepalivedReading()
+    section, arguments = "", ("", "")
     lines: list[str] = []
     for line in [*text.splitlines(), "-- host"]:
         if not line.startswith("-- "):
             lines.append(line)
             continue
-        _parse_section(look, part, at, lines)
-        head = _HEAD.fullmatch(line)
+        _parse_section(reading, section, arguments, lines)
+        head = _SECTION_HEADER.fullmatch(line)
         if head is None:
             raise ParseError(f"expected a section header, got {line[:60]!r}")
-        part, at, lines = head[1], (head[2] or "", head[3] or ""), []
-    if not part or not look.cpu:
+        section, arguments, lines = head[1], (head[2] or "", head[3] or ""), []
+    if not section or not reading.cpu:
         raise ParseError(f"expected processes and the host's CPU times, got {text[:60]!r}")
-    for inode, drops in look.raw.items():
-        if holder := look.holders.get(inode):
-            look.drops[holder] = look.drops.get(holder, 0) + drops
-    return look
+    for inode, drops in reading.drops_by_inode.items():
+        if holder := reading.holders.get(inode):
+            reading.drops[holder] = reading.drops.get(holder, 0) + drops
+    return reading
 
 
-def _parse_section(look: KeepalivedReading, part: str, at: tuple[str, str], lines: Sequence[str]) -> None:
-    match part:
+def _parse_section(reading: KeepalivedReading, section: str, arguments: tuple[str, str], lines: Sequence[str]) -> None:
+    match section:
         case "process":
-            _parse_processes(look, lines)
+            _parse_processes(reading, lines)
         case "net":
-            _parse_network_files(look, lines)
+            _parse_network_files(reading, lines)
         case "host":
-            _parse_host_state(look, lines)
+            _parse_host_state(reading, lines)
         case "links":
-            _parse_links(look, lines)
+            _parse_links(reading, lines)
         case "addresses":
-            look.addresses[at[0]] = NamespaceAddresses.of(row for line in lines if (row := parse_address_row(line)))
+            reading.addresses[arguments[0]] = NamespaceAddresses.of(
+                row for line in lines if (row := parse_address_row(line))
+            )
         case "file":
-            pid = parse_number(at[0])
-            look.main.setdefault(pid, at[1])
-            look.files.setdefault(pid, {})[at[1]] = "\n".join(lines)
+            pid = parse_number(arguments[0])
+            reading.main_config.setdefault(pid, arguments[1])
+            reading.files.setdefault(pid, {})[arguments[1]] = "\n".join(lines)
         case _ if any(line.strip() for line in lines):
             raise ParseError(f"expected a section header, got {lines[0][:60]!r}")
 
 
-def _parse_processes(look: KeepalivedReading, lines: Sequence[str]) -> None:
+def _parse_processes(reading: KeepalivedReading, lines: Sequence[str]) -> None:
     for pid, file, text in parse_process_lines(line for line in lines if line):
         match file:
             case "stat":
                 _, command, fields = parse_process_stat(text)
                 parse_start_time(fields)
-                look.stats[pid] = command, fields
+                reading.stats[pid] = command, fields
             case "schedstat":
                 words = text.split()
                 if len(words) == 3:  # noqa: PLR2004 - time, run delay, slices
-                    look.waits[pid], look.runs[pid] = parse_number(words[1]), parse_number(words[2])
+                    reading.run_delays[pid], reading.time_slices[pid] = parse_number(words[1]), parse_number(words[2])
             case "status" if text.startswith(("voluntary", "nonvoluntary")):
-                look.switches[pid] = look.switches.get(pid, 0) + parse_number(text.split()[-1])
+                reading.context_switches[pid] = reading.context_switches.get(pid, 0) + parse_number(text.split()[-1])
             case "status" if uid := _UID.match(text):
-                look.uids[pid] = int(uid[1])
+                reading.uids[pid] = int(uid[1])
             case "cgroup":
-                look.groups.setdefault(pid, []).append(text)
+                reading.cgroups.setdefault(pid, []).append(text)
 
 
-def _parse_network_files(look: KeepalivedReading, lines: Sequence[str]) -> None:
+def _parse_network_files(reading: KeepalivedReading, lines: Sequence[str]) -> None:
     headers: dict[int, list[str]] = {}
     interface: dict[tuple[int, str], str] = {}
     for pid, file, text in parse_process_lines(line for line in lines if line):
@@ -148,48 +150,48 @@ def _parse_network_files(look: KeepalivedReading, lines: Sequence[str]) -> None:
                 headers[pid] = words
             case "net/netstat" if len(words) == len(headers[pid]):
                 values = zip(headers[pid][1:], words[1:], strict=True)
-                look.multicast[pid] = {name: parse_number(value) for name, value in values if "McastPkts" in name}
+                reading.multicast[pid] = {name: parse_number(value) for name, value in values if "McastPkts" in name}
             case "net/snmp6" if len(words) > 1:
-                look.multicast.setdefault(pid, {})[words[0]] = parse_number(words[1])
+                reading.multicast.setdefault(pid, {})[words[0]] = parse_number(words[1])
             case "net/igmp6" if words[2:3] == ["ff020000000000000000000000000012"]:
-                look.groups_joined6.setdefault(pid, set()).add(words[1])
+                reading.groups_joined6.setdefault(pid, set()).add(words[1])
             case "net/raw" | "net/raw6" if len(words) > 12:  # noqa: PLR2004 - sl … inode ref pointer drops
-                look.raw[words[9]] = parse_number(words[12])
+                reading.drops_by_inode[words[9]] = parse_number(words[12])
             case "net/igmp" if text[:1].isdigit() and len(words) > 1:
                 interface[pid, file] = words[1]
             case "net/igmp" if words and words[0] == "120000E0" and (pid, file) in interface:
-                look.groups_joined.setdefault(pid, set()).add(interface[pid, file])
+                reading.groups_joined.setdefault(pid, set()).add(interface[pid, file])
 
 
-def _parse_host_state(look: KeepalivedReading, lines: Sequence[str]) -> None:
+def _parse_host_state(reading: KeepalivedReading, lines: Sequence[str]) -> None:
     for line in lines:
         words = line.split()
         match words:
             case ["cpu", *times]:
-                look.cpu = [parse_number(word) for word in times]
+                reading.cpu = [parse_number(word) for word in times]
             case ["some", *_, total] if total.startswith("total="):
-                look.pressure = parse_number(total.removeprefix("total="))
+                reading.pressure = parse_number(total.removeprefix("total="))
             case ["nr_throttled", count]:
-                look.throttled += parse_number(count)
+                reading.throttled += parse_number(count)
             case ["frozen", "1"] | ["FROZEN"]:
-                look.frozen = True
+                reading.frozen = True
             case ["nr_throttled", count, pid]:
-                look.throttled_by_pid[parse_number(pid)] = parse_number(count)
+                reading.throttled_by_pid[parse_number(pid)] = parse_number(count)
             case ["frozen", "1", pid] | ["FROZEN", pid]:
-                look.frozen_pids.add(parse_number(pid))
+                reading.frozen_pids.add(parse_number(pid))
             case ["vrrp-socket"]:
-                look.has_other_speaker = True
+                reading.has_other_vrrp_socket = True
             case ["no-realtime", *pids]:
-                look.no_realtime.update(map(parse_number, pids))
+                reading.no_realtime.update(map(parse_number, pids))
 
 
-def _parse_links(look: KeepalivedReading, lines: Sequence[str]) -> None:
+def _parse_links(reading: KeepalivedReading, lines: Sequence[str]) -> None:
     for line in lines:
         match line.split():
             case ["holds", pid, inode]:
-                look.holders.setdefault(inode, parse_number(pid))
+                reading.holders.setdefault(inode, parse_number(pid))
             case [pid, inode]:
-                look.spaces[parse_number(pid)] = str(parse_number(inode))
+                reading.netns_by_pid[parse_number(pid)] = str(parse_number(inode))
 
 
 def _find_network(address: str) -> str:
@@ -206,8 +208,8 @@ def parse_scheduling_policy(fields: Sequence[str]) -> str:
     """Return the name of field 41 of /proc/PID/stat, given the fields after the command; empty when it is missing."""
     if len(fields) <= 38:  # noqa: PLR2004 - field 41 is the 39th from there
         return ""
-    known = parse_number(fields[38])
-    return (POLICIES[known] if 0 <= known < len(POLICIES) else "") or f"policy {known}"
+    number = parse_number(fields[38])
+    return (POLICIES[number] if 0 <= number < len(POLICIES) else "") or f"policy {number}"
 
 
 def parse_realtime_priority(fields: Sequence[str]) -> int:

@@ -8,7 +8,9 @@ from bot.probes._text import ADDRESS_ROWS, LIST_DESCRIPTORS, STAT_LINES
 
 _FILTER = read_script(__name__, "filter_configuration.awk")
 
-GATHER = Gather(("/etc/keepalived/keepalived.conf",), first=("pid/stat",), awk=read_script(__name__, "gather.awk"))
+GATHER = Gather(
+    ("/etc/keepalived/keepalived.conf",), first_sample_files=("pid/stat",), awk=read_script(__name__, "gather.awk")
+)
 
 SCRIPT = (
     UNPRIVILEGED

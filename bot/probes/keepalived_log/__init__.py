@@ -5,14 +5,24 @@ from collections.abc import Mapping, Sequence
 from typing import Annotated
 
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import NONE, Cost, Facts, Gather, JoinedFacts, NoEvidence, ParseError, Probe, Reading
+from bot.core.visit.probe import (
+    NULL_MEANS_ABSENT,
+    Cost,
+    Facts,
+    Gather,
+    JoinedFacts,
+    NoEvidence,
+    ParseError,
+    Probe,
+    Reading,
+)
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._logs import LOG_FUNCTIONS, LOG_VALUES, require_logs
 from bot.probes._text import get_known_facts, parse_number, require_evidence
 from bot.probes.keepalived import KeepalivedFacts, VrrpInstance, VrrpRouter
 from bot.probes.keepalived_log.events import (
-    HORIZON,
+    HORIZON_SECONDS,
     LogEvent,
     RouterHistory,
     build_history,
@@ -21,7 +31,7 @@ from bot.probes.keepalived_log.events import (
     parse_log_line,
 )
 
-SAME = 10.0
+SAME_PAUSE_SECONDS = 10.0
 """Maximum seconds between a late timer or a failover, and the kernel's or chronyd's message about the same pause."""
 
 
@@ -63,12 +73,12 @@ class VrrpHistory(VrrpRouter):
     """Adverts that it rejected because password, interval, version or addresses differ."""
     rivals: list[str]
     """Addresses of other routers that sent adverts with a lower or higher priority."""
-    earlier_move: Seconds[Annotated[float | None, NONE]] = None
+    earlier_move: Seconds[Annotated[float | None, NULL_MEANS_ABSENT]] = None
     """Seconds since the last move of the past 30 minutes, if there was none in the last ten; otherwise null."""
     late_inferred: bool = False
     """Whether `late` only follows from the changes to MASTER. Without `--log-detail`, a master that was stopped looks
     the same in the log as lost adverts."""
-    last_start: Seconds[Annotated[float | None, NONE]] = None
+    last_start: Seconds[Annotated[float | None, NULL_MEANS_ABSENT]] = None
     """Seconds since keepalived started; null if that was more than ten minutes ago."""
 
 
@@ -83,8 +93,8 @@ class KeepalivedLogFacts(Facts):
     """Virtual routers, in the same order as in `keepalived`."""
 
 
-LOOK_BACK = 1800.0
-_KEEP = (
+LOG_WINDOW_SECONDS = 1800.0
+_EVENT_PATTERN = (
     "Entering|Now in|timer expired|advert|VRRP_Script|[Qq]uorum|effective priority|Netlink reports|is reporting"
     "|Starting Keepalived|Starting VRRP|Startup complete|Transition to|new MASTER election|invalid|mismatch|Dropping"
     "|wrong"
@@ -92,24 +102,24 @@ _KEEP = (
 
 GATHER = Gather((), awk=read_script(__name__, "gather.awk"))
 
-REDUCE = LOG_VALUES + read_script(__name__, "reduce.awk", EVENT_PATTERN=_KEEP)
+REDUCE = LOG_VALUES + read_script(__name__, "reduce.awk", EVENT_PATTERN=_EVENT_PATTERN)
 SCRIPT = LOG_FUNCTIONS + read_script(__name__, "read_log.sh", REDUCE=REDUCE, MAX_OTHER_PROCESSES=8)
 
 _NOW = re.compile(r"now (\d{1,11}) ([+-])(\d\d)(\d\d)")
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KeepalivedLogFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedLogFacts:
     """Compute the history of each router. Raises ParseError, or NoEvidence if the log is missing or too short."""
     reading = readings[-1]
     require_logs(reading.text)
     head, _, rest = reading.text.partition("\n")
     if head.strip() == "absent":
-        return KeepalivedLogFacts(source="", reaches=HORIZON, routers=[])
+        return KeepalivedLogFacts(source="", reaches=HORIZON_SECONDS, routers=[])
     clock = _NOW.fullmatch(head.strip())
     if clock is None:
         raise ParseError(f"expected the host's time, got {head[:60]!r}")
-    require_evidence(seen, "keepalived")
-    facts = get_known_facts(seen, "keepalived")
+    require_evidence(other_facts, "keepalived")
+    facts = get_known_facts(other_facts, "keepalived")
     instances = [i for i in facts.instances if i.pid] if isinstance(facts, KeepalivedFacts) else []
     now, offset = float(clock[1]), (int(clock[3]) * 3600 + int(clock[4]) * 60) * (1 if clock[2] == "+" else -1)
     rest, _, others = rest.partition("\n-- others\n")
@@ -122,94 +132,101 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KeepalivedLogFacts:
             "no keepalived log was found in the journal, in /var/log, or in a file that keepalived writes to"
         )
     logged: dict[int, list[LogEvent]] = {}
-    reaches = HORIZON
+    coverage = HORIZON_SECONDS
     for pid, (source, lines) in logs.items():
         logged[pid] = parse_events((line for line in lines if not line.startswith("from ")), now, offset)
-        reaches = min(reaches, _compute_reach(source, lines, logged[pid], now, offset))
+        coverage = min(coverage, _compute_coverage(source, lines, logged[pid], now, offset))
     stalls = [
         (now - event.at, event.detail)
         for event in parse_events(others.splitlines(), now, offset)
         if event.kind == "standstill"
     ]
     routers = [_summarize_router(i, _select_events(i, instances, logged), stalls, now) for i in instances]
-    if reaches < HORIZON and not any(r.flapping or r.late_now for r in routers):
-        raise NoEvidence(f"the keepalived log covers only {reaches:.0f} s; {HORIZON:.0f} s are needed")
+    if coverage < HORIZON_SECONDS and not any(r.flapping or r.late_now for r in routers):
+        raise NoEvidence(f"the keepalived log covers only {coverage:.0f} s; {HORIZON_SECONDS:.0f} s are needed")
     source = ", ".join(dict.fromkeys(sanitize_text(source, 120) for source, _ in logs.values()))
-    return KeepalivedLogFacts(source=source, reaches=round(reaches, 1), routers=routers)
+    return KeepalivedLogFacts(source=source, reaches=round(coverage, 1), routers=routers)
 
 
 def _split_logs(lines: Sequence[str]) -> dict[int, tuple[str, list[str]]]:
     """Return the source and lines of each log by the pid that writes it, or 0 if the lines contain the pid."""
-    found: dict[int, tuple[str, list[str]]] = {}
-    here: list[str] | None = None
+    logs: dict[int, tuple[str, list[str]]] = {}
+    current: list[str] | None = None
     for line in lines:
         if line.startswith("-- ") and (head := line.split(" ", 2))[1].isdecimal() and len(head) > 2:  # noqa: PLR2004
-            _, here = found.setdefault(parse_number(head[1]), (head[2], []))
-        elif here is not None:
-            here.append(line)
+            _, current = logs.setdefault(parse_number(head[1]), (head[2], []))
+        elif current is not None:
+            current.append(line)
         elif line.strip():
             raise ParseError(f"expected the source of a log, got {line[:60]!r}")
-    return found
+    return logs
 
 
-def _compute_reach(source: str, lines: Sequence[str], logged: Sequence[LogEvent], now: float, offset: float) -> float:
+def _compute_coverage(
+    source: str, lines: Sequence[str], logged: Sequence[LogEvent], now: float, offset: float
+) -> float:
     """Return how many seconds a log covers. One that includes keepalived's startup is complete."""
     if source == "journal":
-        return HORIZON  # the script reads a longer period
-    firsts = [
+        return HORIZON_SECONDS  # the script reads a longer period
+    start_times = [
         at[0] for line in lines if line.startswith("from ") and (at := parse_log_line(line[5:] + " x: ", now, offset))
     ]
     if any(event.kind == "start" for event in logged):
-        return HORIZON
-    return max(0.0, min(HORIZON, now - min(firsts))) if firsts else 0.0
+        return HORIZON_SECONDS
+    return max(0.0, min(HORIZON_SECONDS, now - min(start_times))) if start_times else 0.0
 
 
 def _select_events(
     instance: VrrpInstance, others: Sequence[VrrpInstance], logged: Mapping[int, Sequence[LogEvent]]
 ) -> list[LogEvent]:
     """Return the events of a router's own process, and those of exited processes if its name is unique."""
-    own = logged.get(instance.pid)
-    if own is not None:
-        return [event for event in own if event.name in ("", instance.name)]
+    own_events = logged.get(instance.pid)
+    if own_events is not None:
+        return [event for event in own_events if event.name in ("", instance.name)]
     alive = {other.pid for other in others}
-    alone = sum(other.name == instance.name for other in others) == 1
+    has_unique_name = sum(other.name == instance.name for other in others) == 1
     return [
         event
         for event in logged.get(0, ())
-        if event.name in ("", instance.name) and (event.pid == instance.pid or (alone and event.pid not in alive))
+        if event.name in ("", instance.name)
+        and (event.pid == instance.pid or (has_unique_name and event.pid not in alive))
     ]
 
 
 def _summarize_router(
-    instance: VrrpInstance, mine: Sequence[LogEvent], stalls: Sequence[tuple[float, str]], now: float
+    instance: VrrpInstance, events: Sequence[LogEvent], stalls: Sequence[tuple[float, str]], now: float
 ) -> VrrpHistory:
-    found: RouterHistory = build_history(mine, now, interval=instance.advert_interval, master_down=instance.master_down)
-    longer = build_history(
-        mine, now, interval=instance.advert_interval, master_down=instance.master_down, horizon=LOOK_BACK
+    history: RouterHistory = build_history(
+        events, now, interval=instance.advert_interval, master_down=instance.master_down
     )
-    noticed = (*found.stalls, *found.moves)
-    near = [message for ago, message in stalls if any(abs(ago - other) <= SAME for other in noticed)]
+    extended = build_history(
+        events, now, interval=instance.advert_interval, master_down=instance.master_down, horizon=LOG_WINDOW_SECONDS
+    )
+    event_ages = (*history.stalls, *history.moves)
+    pause_messages = [
+        message for ago, message in stalls if any(abs(ago - other) <= SAME_PAUSE_SECONDS for other in event_ages)
+    ]
     return VrrpHistory(
         **{name: getattr(instance, name) for name in VrrpRouter.model_fields},
-        state=found.state,
-        moves=len(found.moves),
-        last_move=found.moves[-1] if found.moves else None,
-        earlier_move=longer.moves[-1] if longer.moves and not found.moves else None,
-        flapping=is_ongoing(found.moves),
-        cause=found.cause,
-        late=len(found.late),
-        last_late=found.late[-1] if found.late else None,
-        late_now=is_ongoing(found.late),
-        late_inferred=found.late_inferred,
-        last_start=found.last_start,
-        stalls=len(found.stalls),
-        longest_stall=round(found.longest_stall, 3),
-        last_stall=found.stalls[-1] if found.stalls else None,
-        stood_still=sanitize_text(near[0], 80) if near else "",
-        checks=[sanitize_text(name, 64) for name in found.checks[:10]],
-        link_changes=found.links,
-        refused=found.refused,
-        rivals=[sanitize_text(rival, 45) for rival in found.rivals[:10]],
+        state=history.state,
+        moves=len(history.moves),
+        last_move=history.moves[-1] if history.moves else None,
+        earlier_move=extended.moves[-1] if extended.moves and not history.moves else None,
+        flapping=is_ongoing(history.moves),
+        cause=history.cause,
+        late=len(history.missed_adverts),
+        last_late=history.missed_adverts[-1] if history.missed_adverts else None,
+        late_now=is_ongoing(history.missed_adverts),
+        late_inferred=history.late_inferred,
+        last_start=history.last_start,
+        stalls=len(history.stalls),
+        longest_stall=round(history.longest_stall, 3),
+        last_stall=history.stalls[-1] if history.stalls else None,
+        stood_still=sanitize_text(pause_messages[0], 80) if pause_messages else "",
+        checks=[sanitize_text(name, 64) for name in history.checks[:10]],
+        link_changes=history.link_changes,
+        refused=history.refused,
+        rivals=[sanitize_text(rival, 45) for rival in history.rivals[:10]],
     )
 
 

@@ -13,21 +13,21 @@ from datetime import UTC, datetime, timedelta, timezone
 from itertools import pairwise
 from operator import attrgetter
 
-HORIZON = 600.0
+HORIZON_SECONDS = 600.0
 """How far back events count, in seconds."""
-QUIET = 30.0
+QUIET_SECONDS = 30.0
 """Seconds without a new event after which a series is over, unless 1.5 times its longest gap is more."""
-_LATEST = 4
+_RECENT_MOVE_COUNT = 4
 """Number of recent moves that decide the cause. Earlier ones may have had another cause."""
-_NEAR = 2.5
+_RELATED_SECONDS = 2.5
 """Maximum seconds between related log lines. Most timestamps are whole seconds."""
-_TOGETHER = 3.5
+_ELECTION_MERGE_SECONDS = 3.5
 _INFERRED = "inferred"
 _TIME = attrgetter("at")
 
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 _PROGRAM = r"(?P<program>[^\s\[\]:]{1,64})(?:\[(?P<pid>\d{1,10})\])?: (?P<said>.{0,400})"
-_STAMPS = (
+_LINE_FORMATS = (
     re.compile(rf"(?P<epoch>\d{{9,11}}(?:\.\d{{1,9}})?) \S{{1,255}} {_PROGRAM}"),
     re.compile(
         r"[A-Z][a-z]{2} (?P<month>[A-Z][a-z]{2}) +(?P<day>\d{1,2}) (?P<clock>\d\d:\d\d:\d\d)(?:\.\d{1,9})? "
@@ -43,7 +43,7 @@ _STAMPS = (
 _REPEATED = re.compile(r"message repeated \d{1,9} times: \[ ?(.*?)\]?")
 _INSTANCE = re.compile(r"(?:VRRP_Instance)?\((?P<name>[^()]{1,64})\):? (?P<said>.*)")
 
-_OF_ROUTER = (
+_ROUTER_EVENTS = (
     ("init", re.compile(r"Entering \w{4,6} STATE \(init\)")),
     ("enter", re.compile(r"(?:Now in|Entering) (MASTER|BACKUP|FAULT|STOP)(?: STATE| mode)")),
     ("timeout", re.compile(r"Receive advertisement timeout|Transition to MASTER STATE")),
@@ -63,7 +63,7 @@ _OF_ROUTER = (
         ),
     ),
 )
-_OF_DAEMON = (
+_DAEMON_EVENTS = (
     ("stall", re.compile(r"A thread timer expired (\d{1,9}(?:\.\d{1,9})?) seconds ago")),
     ("check", re.compile(r"VRRP_Script\(([^()]{1,64})\) (?:failed|succeeded|timed)")),
     ("check", re.compile(r"[Qq]uorum (?:gained|lost) for tracked process (\S{1,64})")),
@@ -95,29 +95,29 @@ def parse_log_line(line: str, now: float, offset: float) -> tuple[float, int, st
 
     `now` supplies a missing year, and `offset` a missing time zone, in seconds.
     """
-    for pattern in _STAMPS:
-        found = pattern.match(line)
-        if found is None:
+    for pattern in _LINE_FORMATS:
+        match = pattern.match(line)
+        if match is None:
             continue
-        named = found.groupdict()
-        at = _parse_timestamp(named, now, offset)
-        return None if at is None else (at, int(named.get("pid") or 0), named["said"])
+        fields = match.groupdict()
+        at = _parse_timestamp(fields, now, offset)
+        return None if at is None else (at, int(fields.get("pid") or 0), fields["said"])
     return None
 
 
-def _parse_timestamp(named: dict[str, str | None], now: float, offset: float) -> float | None:
+def _parse_timestamp(fields: dict[str, str | None], now: float, offset: float) -> float | None:
     try:
-        if epoch := named.get("epoch"):
+        if epoch := fields.get("epoch"):
             return float(epoch)
-        if iso := named.get("iso"):
+        if iso := fields.get("iso"):
             return datetime.fromisoformat(iso).timestamp()
         zone = timezone(timedelta(seconds=offset))
-        here = datetime.fromtimestamp(now, UTC).astimezone(zone)
-        hour, minute, second = map(int, str(named["clock"]).split(":"))
-        day, month = int(str(named["day"])), _MONTHS.index(str(named["month"])) + 1
-        year = named.get("year")
-        at = datetime(int(year) if year else here.year, month, day, hour, minute, second, tzinfo=zone)
-        if not year and at - here > timedelta(days=1):
+        local_now = datetime.fromtimestamp(now, UTC).astimezone(zone)
+        hour, minute, second = map(int, str(fields["clock"]).split(":"))
+        day, month = int(str(fields["day"])), _MONTHS.index(str(fields["month"])) + 1
+        year = fields.get("year")
+        at = datetime(int(year) if year else local_now.year, month, day, hour, minute, second, tzinfo=zone)
+        if not year and at - local_now > timedelta(days=1):
             at = at.replace(year=at.year - 1)
         return at.timestamp()
     except (ValueError, KeyError, OverflowError, OSError):
@@ -126,30 +126,30 @@ def _parse_timestamp(named: dict[str, str | None], now: float, offset: float) ->
 
 def parse_events(lines: Iterable[str], now: float, offset: float) -> list[LogEvent]:
     """Return the events that matter for virtual routers, the oldest first."""
-    found = []
+    events = []
     for line in lines:
         parsed = parse_log_line(line[:600], now, offset)
         if parsed is None:
             continue
-        at, pid, said = parsed
-        if repeated := _REPEATED.fullmatch(said):
-            said = repeated[1]
-        found += _classify_text(at, pid, said)
-    return sorted(found, key=lambda event: event.at)
+        at, pid, message = parsed
+        if repeated := _REPEATED.fullmatch(message):
+            message = repeated[1]
+        events += _classify_text(at, pid, message)
+    return sorted(events, key=lambda event: event.at)
 
 
-def _classify_text(at: float, pid: int, said: str) -> list[LogEvent]:
-    for kind, pattern in _OF_DAEMON:
-        if match := pattern.search(said):
+def _classify_text(at: float, pid: int, message: str) -> list[LogEvent]:
+    for kind, pattern in _DAEMON_EVENTS:
+        if match := pattern.search(message):
             return [LogEvent(at, pid, kind, detail=match[1] if match.groups() else "")]
-    of = _INSTANCE.match(said)
-    if of is None:
+    instance = _INSTANCE.match(message)
+    if instance is None:
         return []
-    for kind, pattern in _OF_ROUTER:
-        if match := pattern.search(of["said"]):
-            sender = _FROM.search(of["said"])
+    for kind, pattern in _ROUTER_EVENTS:
+        if match := pattern.search(instance["said"]):
+            sender = _FROM.search(instance["said"])
             detail = match[1] if match.groups() else ""
-            return [LogEvent(at, pid, kind, of["name"], detail, sender[1] if sender else "")]
+            return [LogEvent(at, pid, kind, instance["name"], detail, sender[1] if sender else "")]
     return []
 
 
@@ -161,12 +161,12 @@ class RouterHistory:
     moves: tuple[float, ...]
     causes: tuple[str, ...]
     """Cause of each move."""
-    late: tuple[float, ...]
+    missed_adverts: tuple[float, ...]
     """Times at which adverts were missing without a local reason in the log."""
     stalls: tuple[float, ...]
     longest_stall: float
     checks: tuple[str, ...]
-    links: int
+    link_changes: int
     refused: int
     rivals: tuple[str, ...]
     late_inferred: bool = False
@@ -175,17 +175,17 @@ class RouterHistory:
     @property
     def cause(self) -> str:
         """Most frequent cause of the latest moves."""
-        latest = self.causes[-_LATEST:]
-        faults = [cause for cause in latest if cause not in ("handover", "preempted", "unknown")]
-        return Counter(faults or latest).most_common(1)[0][0] if latest else ""
+        latest = self.causes[-_RECENT_MOVE_COUNT:]
+        failures = [cause for cause in latest if cause not in ("handover", "preempted", "unknown")]
+        return Counter(failures or latest).most_common(1)[0][0] if latest else ""
 
 
 def is_ongoing(ages: Sequence[float]) -> bool:
     """Return whether a series of events is still continuing, given their ages in seconds, the oldest first."""
     if not ages:
         return False
-    pauses = [before - after for before, after in pairwise(ages)]
-    return ages[-1] <= max(QUIET, 1.5 * max(pauses, default=0.0))
+    gaps = [before - after for before, after in pairwise(ages)]
+    return ages[-1] <= max(QUIET_SECONDS, 1.5 * max(gaps, default=0.0))
 
 
 class _Timeline:
@@ -211,19 +211,21 @@ class _Timeline:
 
 
 def build_history(
-    found: Sequence[LogEvent], now: float, *, interval: float, master_down: float, horizon: float = HORIZON
+    events: Sequence[LogEvent], now: float, *, interval: float, master_down: float, horizon: float = HORIZON_SECONDS
 ) -> RouterHistory:
-    recent = [event for event in _add_timeouts(found) if now - horizon <= event.at <= now + _NEAR]
+    recent = [event for event in _add_timeouts(events) if now - horizon <= event.at <= now + _RELATED_SECONDS]
     # the first result of a check after a start is not a change
     starts = _Timeline(e for e in recent if e.kind == "start")
-    mine = [e for e in recent if e.kind != "check" or not starts.has_near(e, "start", 2 * _NEAR, 0)]
-    timeline = _Timeline(mine)
-    state = next((e.detail for e in reversed(found) if e.kind == "enter"), "")
-    late = [e for e in mine if e.kind == "timeout" and not _has_local_reason(e, timeline, master_down)]
+    relevant = [e for e in recent if e.kind != "check" or not starts.has_near(e, "start", 2 * _RELATED_SECONDS, 0)]
+    timeline = _Timeline(relevant)
+    state = next((e.detail for e in reversed(events) if e.kind == "enter"), "")
+    late = [e for e in relevant if e.kind == "timeout" and not _has_local_reason(e, timeline, master_down)]
     timeouts = _Timeline(late)
     moves: list[tuple[float, str]] = []
-    elections = _merge_close_times([e.at for e in mine if e.kind == "election"], max(_TOGETHER, 2 * interval))
-    for event in sorted([*(e for e in mine if e.kind == "enter"), *elections], key=lambda e: e.at):
+    elections = _merge_close_times(
+        [e.at for e in relevant if e.kind == "election"], max(_ELECTION_MERGE_SECONDS, 2 * interval)
+    )
+    for event in sorted([*(e for e in relevant if e.kind == "enter"), *elections], key=lambda e: e.at):
         if timeline.has_near(event, "init", 1.0, 1.0) or (event.kind == "enter" and timeline.repeats_state(event)):
             continue
         cause = _find_cause(event, timeline, timeouts, master_down, moves[-1][1] if moves else "")
@@ -231,20 +233,20 @@ def build_history(
             continue  # the first change of state after a start is normal
         # A forced election counts twice: the addresses moved away and came back.
         moves += [(event.at, cause)] * (2 if event.kind == "election" else 1)
-    stalls = [e for e in mine if e.kind == "stall"]
+    stalls = [e for e in relevant if e.kind == "stall"]
     return RouterHistory(
         state=state,
         moves=tuple(round(now - at, 1) for at, _ in moves),
         causes=tuple(cause for _, cause in moves),
-        late=tuple(round(now - e.at, 1) for e in late),
+        missed_adverts=tuple(round(now - e.at, 1) for e in late),
         stalls=tuple(round(now - e.at, 1) for e in _merge_close_times([e.at for e in stalls], 1.0)),
         longest_stall=max((float(e.detail) for e in stalls), default=0.0),
-        checks=tuple(sorted({e.detail for e in mine if e.kind == "check" and e.detail})),
-        links=sum(e.kind == "link" for e in mine),
-        refused=sum(e.kind == "refused" for e in mine),
-        rivals=tuple(dict.fromkeys(e.sender for e in mine if e.sender)),
+        checks=tuple(sorted({e.detail for e in relevant if e.kind == "check" and e.detail})),
+        link_changes=sum(e.kind == "link" for e in relevant),
+        refused=sum(e.kind == "refused" for e in relevant),
+        rivals=tuple(dict.fromkeys(e.sender for e in relevant if e.sender)),
         late_inferred=any(e.detail == _INFERRED for e in late),
-        last_start=next((round(now - e.at, 1) for e in reversed(mine) if e.kind == "start"), None),
+        last_start=next((round(now - e.at, 1) for e in reversed(relevant) if e.kind == "start"), None),
     )
 
 
@@ -265,8 +267,8 @@ def _add_timeouts(events: Iterable[LogEvent]) -> Iterator[LogEvent]:
 
 def _merge_close_times(times: Sequence[float], gap: float) -> list[LogEvent]:
     """Return the first of each group of times that are at most `gap` seconds apart."""
-    firsts = [at for n, at in enumerate(times) if n == 0 or at - times[n - 1] > gap]
-    return [LogEvent(at, 0, "election") for at in firsts]
+    starts = [at for n, at in enumerate(times) if n == 0 or at - times[n - 1] > gap]
+    return [LogEvent(at, 0, "election") for at in starts]
 
 
 def _has_local_reason(event: LogEvent, timeline: _Timeline, master_down: float) -> bool:
@@ -274,30 +276,30 @@ def _has_local_reason(event: LogEvent, timeline: _Timeline, master_down: float) 
     before = master_down + 1.0
     reasons = ("lower", "goodbye", "refused", "start", "init", "link", "fault")
     return any(timeline.has_near(event, kind, before, 0) for kind in reasons) or timeline.has_near(
-        event, "stall", 1.0, _NEAR
+        event, "stall", 1.0, _RELATED_SECONDS
     )
 
 
-def _find_cause(event: LogEvent, timeline: _Timeline, timeouts: _Timeline, master_down: float, last: str) -> str:
+def _find_cause(event: LogEvent, timeline: _Timeline, timeouts: _Timeline, master_down: float, last_cause: str) -> str:
     """Return the cause of a move: the first kind of event found near enough to it."""
     before = master_down + 2.0
-    leaves = event.detail != "BACKUP"
+    leaves_backup = event.detail != "BACKUP"
     check_changed = timeline.has_near(event, "check", before, 1.0)
     # A failed check without a weight leads to the FAULT state too.
     is_link_fault = event.detail == "FAULT" and not check_changed
     candidates = {
-        "stall": timeline.has_near(event, "stall", _NEAR, _NEAR),
+        "stall": timeline.has_near(event, "stall", _RELATED_SECONDS, _RELATED_SECONDS),
         "interface": is_link_fault or timeline.has_near(event, "link", before, 1.0),
         "check": check_changed,
         "restart": timeline.has_near(event, "start", before, 0),
         "adverts": timeouts.has_near(event, "timeout", 1.0, 1.0),
-        "refused": leaves and timeline.has_near(event, "refused", before, 0),
-        "handover": leaves and timeline.has_near(event, "goodbye", before, 0),
-        "peer": leaves and timeline.has_near(event, "lower", before, 0),
+        "refused": leaves_backup and timeline.has_near(event, "refused", before, 0),
+        "handover": leaves_backup and timeline.has_near(event, "goodbye", before, 0),
+        "peer": leaves_backup and timeline.has_near(event, "lower", before, 0),
         "election": event.kind == "election",
     }
-    if cause := next((cause for cause, holds in candidates.items() if holds), ""):
+    if cause := next((cause for cause, applies in candidates.items() if applies), ""):
         return cause
-    if last and not leaves:  # a return to BACKUP has the same cause as the move before it
-        return last
+    if last_cause and not leaves_backup:  # a return to BACKUP has the same cause as the move before it
+        return last_cause
     return "preempted" if timeline.has_near(event, "higher", 1.0, 0) else "unknown"

@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from typing import Annotated
 
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import NONE, Cost, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading
+from bot.core.visit.probe import NULL_MEANS_ABSENT, Cost, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.core.visit.unprivileged import UNPRIVILEGED
@@ -21,7 +21,7 @@ from bot.probes._text import FIND_RULE_SAVERS, LIST_DESCRIPTORS, parse_number
 from bot.probes.kube_proxy.services import EmptyService, LocalEndpoint, parse_services
 
 MAX_ROWS = 5_000
-MAX_SYNC_DELAY = 60
+MAX_SYNC_DELAY_SECONDS = 60
 """Seconds that a change may wait for a sync. kube-proxy's own health check allows the same by default."""
 
 
@@ -32,7 +32,7 @@ class KubeProxyFacts(PartialFacts):
     """"iptables", "nftables" or "ipvs". Empty on a host that has no rules of kube-proxy."""
     stalled: str | None = ""
     """Why kube-proxy is not syncing; empty if it is. Null if its metrics cannot be read and nothing else is wrong."""
-    synced_ago: Annotated[Seconds[int] | None, NONE] = None
+    synced_ago: Annotated[Seconds[int] | None, NULL_MEANS_ABSENT] = None
     """Seconds since its last sync; null without its metrics. A healthy kube-proxy may sync only once an hour."""
     endpoints: list[LocalEndpoint] = []  # noqa: RUF012 - pydantic copies defaults
     """The TCP endpoints of Services and hostPorts that are pods of this node."""
@@ -45,53 +45,62 @@ class KubeProxyFacts(PartialFacts):
 _METRIC = re.compile(r"metric (queued_)?at(\S{0,60}) (\d[\d.]{0,20}(?:e\+\d\d)?)")
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KubeProxyFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KubeProxyFacts:
     """Parse the state of kube-proxy and its Services. Raises ParseError."""
     lines = readings[-1].text.splitlines()
     if lines == ["absent"]:
         return KubeProxyFacts()
-    said = {word: rest for word, _, rest in (line.partition(" ") for line in lines)}
-    if "now" not in said:
+    fields = {word: rest for word, _, rest in (line.partition(" ") for line in lines)}
+    if "now" not in fields:
         raise ParseError(f"expected the time, got {readings[-1].text[:60]!r}")
-    now = parse_number(said["now"])
+    now = parse_number(fields["now"])
     try:
-        ages = {(bool(found[1]), found[2]): now - float(found[3]) for found in map(_METRIC.fullmatch, lines) if found}
-        endpoints, empty = parse_services(lines, seen)
+        ages = {(bool(match[1]), match[2]): now - float(match[3]) for match in map(_METRIC.fullmatch, lines) if match}
+        endpoints, empty = parse_services(lines, other_facts)
     except ValueError as error:
         raise ParseError(f"expected Services, sockets and metrics: {error}"[:200]) from None
-    if said.get("dataplane") and "process" not in said and not ages:
-        return KubeProxyFacts(replaced_by=sanitize_text(said["dataplane"], 20))
+    if fields.get("dataplane") and "process" not in fields and not ages:
+        return KubeProxyFacts(replaced_by=sanitize_text(fields["dataplane"], 20))
     synced = [age for (queued, _), age in ages.items() if not queued and age < now]
-    mode = next((known for known in ("iptables", "nftables", "ipvs") if said.get("mode", "").startswith(known)), "")
+    mode = next(
+        (candidate for candidate in ("iptables", "nftables", "ipvs") if fields.get("mode", "").startswith(candidate)),
+        "",
+    )
     return KubeProxyFacts(
         mode=mode,
-        stalled=_explain_stall(said, ages) if mode else "",
+        stalled=_explain_stall(fields, ages) if mode else "",
         synced_ago=max(0, round(min(synced))) if synced else None,
         endpoints=endpoints,
         empty=empty,
-        unseen=_list_gaps(said),
+        unseen=_list_gaps(fields),
     )
 
 
-def _list_gaps(said: Mapping[str, str]) -> list[str]:
+def _list_gaps(fields: Mapping[str, str]) -> list[str]:
     gaps = (
-        ("cut" in said, f"only the first {MAX_ROWS} Services were read"),
-        ("unread" in said, "some of kube-proxy's rules have an unfamiliar form, so their Services were not checked"),
-        ("process" in said and "mode" not in said, "kube-proxy is running, but no rules of a familiar form were found"),
+        ("cut" in fields, f"only the first {MAX_ROWS} Services were read"),
+        ("unread" in fields, "some of kube-proxy's rules have an unfamiliar form, so their Services were not checked"),
+        (
+            "process" in fields and "mode" not in fields,
+            "kube-proxy is running, but no rules of a familiar form were found",
+        ),
     )
-    return [gap for holds, gap in gaps if holds]
+    return [gap for applies, gap in gaps if applies]
 
 
-def _explain_stall(said: Mapping[str, str], ages: Mapping[tuple[bool, str], float]) -> str | None:
+def _explain_stall(fields: Mapping[str, str], ages: Mapping[tuple[bool, str], float]) -> str | None:
     """`ages` has the seconds since the last queued change (True) and the last sync (False), for each IP family."""
     waiting = [age for (queued, family), age in ages.items() if queued and age < ages.get((False, family), 0)]
     reasons = (
-        (said.get("process") == "T", "its process is stopped"),
-        (said.get("ports") == "closed" and not ages, "it is not running"),
-        (said.get("connections") == "0", "it has no connection to the API server"),
-        ("unhealthy" in said or max(waiting, default=0) > MAX_SYNC_DELAY, "it has changes that it cannot apply"),
+        (fields.get("process") == "T", "its process is stopped"),
+        (fields.get("ports") == "closed" and not ages, "it is not running"),
+        (fields.get("connections") == "0", "it has no connection to the API server"),
+        (
+            "unhealthy" in fields or max(waiting, default=0) > MAX_SYNC_DELAY_SECONDS,
+            "it has changes that it cannot apply",
+        ),
     )
-    return next((reason for holds, reason in reasons if holds), "" if ages else None)
+    return next((reason for applies, reason in reasons if applies), "" if ages else None)
 
 
 SCRIPT = (

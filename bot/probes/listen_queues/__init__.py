@@ -14,11 +14,11 @@ from dataclasses import replace
 from typing import NamedTuple, Self
 
 from bot.core.text import sanitize_text
-from bot.core.visit.counters import CounterFacts, Increase, Totals, name_item
+from bot.core.visit.counters import CounterFacts, Increase, Totals, make_item_key
 from bot.core.visit.probe import Cost, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Sampling, Scope
 from bot.core.visit.units import PerSecond, Seconds
 from bot.probes._server import Server, describe_server, split_server_configs
-from bot.probes._text import explain_barred, get_known_facts, parse_number, require_evidence, split_barred
+from bot.probes._text import explain_inaccessible, get_known_facts, parse_number, require_evidence, split_inaccessible
 from bot.probes._workload import InWorkload
 from bot.probes.kube_proxy import KubeProxyFacts
 from bot.probes.listen_queues.script import GATHER, MAX_IGNORED_CONNECTIONS, SCRIPT, select_namespaces
@@ -79,13 +79,17 @@ class ListenFacts(PartialFacts, CounterFacts):
     def list_totals(self) -> Totals:
         # An empty item records that a namespace was considered: a listener that is missing there had no drops.
         namespaces = (*self.skipped, *(listener.netns for listener in self.listeners))
-        dropping = {name_item(one.netns, one.inode): {"drops": one.drops} for one in self.listeners if one.drops}
+        dropping = {
+            make_item_key(listener.netns, listener.inode): {"drops": listener.drops}
+            for listener in self.listeners
+            if listener.drops
+        }
         return {netns: {} for netns in namespaces} | dropping
 
-    def restate(self, increase: Increase) -> Self:
+    def with_increase(self, increase: Increase) -> Self:
         listeners = []
         for listener in self.listeners:
-            drops = increase.items.get(name_item(listener.netns, listener.inode), {}).get("drops", 0)
+            drops = increase.items.get(make_item_key(listener.netns, listener.inode), {}).get("drops", 0)
             restated = {"drops_now": drops, "dropped_per_second": drops / increase.seconds}
             listeners.append(listener.model_copy(update=restated))
         return self.model_copy(update={"listeners": listeners})
@@ -97,48 +101,59 @@ _INODE = re.compile(r"ino:(?<!\Sino:)(\d{1,12})(?!\S)")
 _DROPS = re.compile(r"skmem:\([^()]{0,200},d(\d{1,20})\)")
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> ListenFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ListenFacts:
     """Return the listeners, each namespace as of its latest reading. Raises ParseError."""
-    require_evidence(seen, "netns")
+    require_evidence(other_facts, "netns")
     last, configs = split_server_configs(readings[-1].text)
     samples = [_parse_sample(text) for text in (*(reading.text for reading in readings[:-1]), last)]
     peaks: Counter[int] = Counter()
-    for listener in (one for found, _ in samples for queues in found.values() for one in queues.listeners):
+    for listener in (
+        listener for by_namespace, _ in samples for queues in by_namespace.values() for listener in queues.listeners
+    ):
         peaks[listener.inode] = max(peaks[listener.inode], listener.recv_q)
     latest: dict[str, _Queues] = {}
-    closed: dict[str, None] = {}
-    for found, barred in samples:
-        latest.update(found)
-        closed |= dict.fromkeys(barred)
+    inaccessible: dict[str, None] = {}
+    for by_namespace, denied in samples:
+        latest.update(by_namespace)
+        inaccessible |= dict.fromkeys(denied)
     before = [listener for queues in samples[0][0].values() for listener in queues.listeners]
     drops = {listener.inode: listener.drops for listener in before if listener.inode}
-    crowds = _crowded_ports(before)
+    initially_busy = _find_busy_ports(before)
     seconds = readings[-1].uptime - readings[0].uptime
-    namespaces, owners = get_namespaces(seen), _list_owners(seen)
-    proxy = seen.get("kube_proxy")
+    namespaces, owners = get_namespaces(other_facts), _list_owners(other_facts)
+    proxy = other_facts.get("kube_proxy")
     endpoints = proxy.endpoints if isinstance(proxy, KubeProxyFacts) else []
     listeners = []
     for inode, queues in latest.items():
-        crowded = crowds & _crowded_ports(queues.listeners)
+        busy = initially_busy & _find_busy_ports(queues.listeners)
         for listener in queues.listeners:
             owner = _describe_owner(namespaces.get(inode), owners.get(str(listener.inode)))
-            description = describe_server(owner, listener.local, namespaces.get(inode), configs, seen)
+            description = describe_server(owner, listener.local, namespaces.get(inode), configs, other_facts)
             description["peak"] = peaks[listener.inode] if listener.inode else listener.recv_q
-            used = (one.clients for one in endpoints if (one.netns, one.port) == (inode, listener.port))
-            description["clients"] = sorted(set().union(*used))
-            was = drops.get(listener.inode)
-            if seconds > 0 and was is not None and listener.drops is not None and listener.drops >= was:
-                description["drops_now"] = listener.drops - was
-                description["dropped_per_second"] = round((listener.drops - was) / seconds, 3)
+            client_lists = (
+                endpoint.clients for endpoint in endpoints if (endpoint.netns, endpoint.port) == (inode, listener.port)
+            )
+            description["clients"] = sorted(set().union(*client_lists))
+            previous_drops = drops.get(listener.inode)
+            if (
+                seconds > 0
+                and previous_drops is not None
+                and listener.drops is not None
+                and listener.drops >= previous_drops
+            ):
+                description["drops_now"] = listener.drops - previous_drops
+                description["dropped_per_second"] = round((listener.drops - previous_drops) / seconds, 3)
             if listener.recv_q and listener.port in queues.waits:
                 description |= queues.waits[listener.port]
-            elif listener.recv_q and (inode, listener.port) in crowded:
+            elif listener.recv_q and (inode, listener.port) in busy:
                 description["wait"] = None
             listeners.append(listener.model_copy(update=description))
     return ListenFacts(
         listeners=sorted(listeners, key=lambda q: (q.netns_label != "host", q.netns, q.port, q.local)),
         skipped=[netns for netns in namespaces if netns not in latest],
-        unseen=explain_barred("the limits of the accept queues", list(closed), label_namespaces(seen)),
+        unseen=explain_inaccessible(
+            "the limits of the accept queues", list(inaccessible), label_namespaces(other_facts)
+        ),
     )
 
 
@@ -149,32 +164,32 @@ class _Queues(NamedTuple):
 
 def _parse_sample(text: str) -> tuple[Mapping[str, _Queues], Sequence[str]]:
     """Return the queues of a sample by namespace, and the namespaces that could not be entered."""
-    text, barred = split_barred(text)
-    found: dict[str, list[str]] = {}
-    here: list[str] | None = None
+    text, denied = split_inaccessible(text)
+    by_namespace: dict[str, list[str]] = {}
+    current: list[str] | None = None
     for line in text.splitlines():
-        if entered := _NAMESPACE.fullmatch(line):
-            here = found.setdefault(entered[1], [])
+        if header := _NAMESPACE.fullmatch(line):
+            current = by_namespace.setdefault(header[1], [])
         elif line.strip():
-            if here is None:
+            if current is None:
                 raise ParseError(f"expected a namespace, got {line[:60]!r}")
-            here.append(line)
-    return {inode: _parse_queues(rows, inode) for inode, rows in found.items()}, barred
+            current.append(line)
+    return {inode: _parse_queues(rows, inode) for inode, rows in by_namespace.items()}, denied
 
 
 def _parse_queues(rows: Sequence[str], inode: str) -> _Queues:
-    listed = join_wrapped_rows([row for row in rows if not row.startswith(_WAITS)])
+    socket_rows = join_wrapped_rows([row for row in rows if not row.startswith(_WAITS)])
     waits = dict(_parse_waits(row) for row in rows if row.startswith(_WAITS))
-    return _Queues([parse_listener(row, inode) for row in listed], waits)
+    return _Queues([parse_listener(row, inode) for row in socket_rows], waits)
 
 
-def _crowded_ports(listeners: Sequence[Listener]) -> set[tuple[str, int]]:
+def _find_busy_ports(listeners: Sequence[Listener]) -> set[tuple[str, int]]:
     """Return the namespace and port of each queue that is too long to ignore."""
     waiting: Counter[tuple[str, int]] = Counter()
     for listener in listeners:
         if listener.recv_q:
             waiting[listener.netns, listener.port] += listener.recv_q
-    return {port for port, many in waiting.items() if many > MAX_IGNORED_CONNECTIONS}
+    return {port for port, count in waiting.items() if count > MAX_IGNORED_CONNECTIONS}
 
 
 def _parse_waits(row: str) -> tuple[int, dict[str, float | None]]:
@@ -182,10 +197,10 @@ def _parse_waits(row: str) -> tuple[int, dict[str, float | None]]:
     words = row.split()
     if len(words) != 7 or not re.fullmatch(r"\d{1,9}\.\d\d", words[3]):  # noqa: PLR2004 - its columns
         raise ParseError(f"expected a wait time, got {row[:60]!r}")
-    port, first, waiting, left, longest = (parse_number(words[place]) for place in (1, 2, 4, 5, 6))
-    accepted = max(0, first - left) / max(0.01, float(words[3]))
-    wait = longest / 1000
-    if not left:  # the queue drained, so the accept rate may be higher than measured
+    port, first, waiting, still_waiting, longest_ms = (parse_number(words[index]) for index in (1, 2, 4, 5, 6))
+    accepted = max(0, first - still_waiting) / max(0.01, float(words[3]))
+    wait = longest_ms / 1000
+    if not still_waiting:  # the queue drained, so the accept rate may be higher than measured
         return port, {"wait": wait}
     if accepted:
         wait = max(wait, waiting / accepted)
@@ -234,20 +249,20 @@ def parse_listener(row: str, netns: str = "") -> Listener:
     )
 
 
-def _describe_owner(space: Namespace | None, owner: ProcessSockets | None) -> dict[str, object]:
+def _describe_owner(namespace: Namespace | None, owner: ProcessSockets | None) -> dict[str, object]:
     names: dict[str, object] = {}
-    if space is not None:
-        names["netns_label"] = space.label
-        if not space.host:
-            names |= {"container": space.container, "pod": space.pod, "unit": space.unit}
+    if namespace is not None:
+        names["netns_label"] = namespace.label
+        if not namespace.host:
+            names |= {"container": namespace.container, "pod": namespace.pod, "unit": namespace.unit}
     if owner is not None:
         names |= {"pid": owner.pid, "process": owner.process, "engine": owner.engine}
         names |= {key: value for key in ("container", "container_id", "pod", "unit") if (value := getattr(owner, key))}
     return names
 
 
-def _list_owners(seen: JoinedFacts) -> dict[str, ProcessSockets]:
-    sockets = get_known_facts(seen, "socket_fds")
+def _list_owners(other_facts: JoinedFacts) -> dict[str, ProcessSockets]:
+    sockets = get_known_facts(other_facts, "socket_fds")
     if not isinstance(sockets, SocketFdsFacts):
         return {}
     by_pid = {process.pid: process for process in sockets.processes}
@@ -267,7 +282,7 @@ PROBE = Probe(
     max_bytes=1_048_576,
     after=("units", "netns", "socket_fds"),
     labels=("units", "socket_fds"),
-    beside=("kube_proxy",),
+    optional_after=("kube_proxy",),
     gather=GATHER,
 )
 EVERY_LISTENER = replace(PROBE, gather=select_namespaces(-1))

@@ -4,7 +4,7 @@ from bot.core.visit.probe import SAMPLES, Gather
 from bot.core.visit.scripts import read_script
 from bot.probes._server import PRINT_SERVER_CONFIG
 from bot.probes._sockets import REMOVE_NAMES
-from bot.probes._text import BARRED, require_tools
+from bot.probes._text import REPORT_INACCESSIBLE, require_tools
 
 MAX_IGNORED_CONNECTIONS = 12
 """A namespace without drops is skipped if it has at most this many connections. Backlogs below 16 are small by design,
@@ -21,41 +21,43 @@ MAX_SERVERS = 4
 """Servers whose backlog setting is read: those with the most drops and waiting connections."""
 MAX_OPEN_CONNECTIONS = 50_000
 """The wait time is not measured in a namespace with more open connections than this."""
-HEAD = 440
+HEAD_BYTES = 440
 """Bytes read from the start of /proc/PID/net/tcp or tcp6: the header, one listener and the state of the next row.
 Reading more makes the kernel scan the whole machine's connection table."""
-FIRST_ROW = 290
+FIRST_ROW_BYTES = 290
 """Bytes read if the namespace has at most one listener. The kernel then searches for one connection less."""
 
 
-def select_namespaces(ignored: int) -> Gather:
-    """Skip the namespaces in which at most `ignored` connections can be waiting. With -1, none is skipped."""
-    limits = {"LISTEN_QUEUES_MAX_IGNORED": ignored, "LISTEN_QUEUES_MAX_WITH_DROPS": MAX_WITH_DROPS}
-    return Gather((), between=("waiting", "drops"), awk=read_script(__name__, "gather.awk", **limits))
+def select_namespaces(max_ignored: int) -> Gather:
+    """Skip the namespaces in which at most `max_ignored` connections can be waiting. With -1, none is skipped."""
+    limits = {"LISTEN_QUEUES_MAX_IGNORED": max_ignored, "LISTEN_QUEUES_MAX_WITH_DROPS": MAX_WITH_DROPS}
+    return Gather((), resample_triggers=("waiting", "drops"), awk=read_script(__name__, "gather.awk", **limits))
 
 
 GATHER = select_namespaces(MAX_IGNORED_CONNECTIONS)
 
-TABLES = read_script(__name__, "scan_tables.sh", HEAD_BYTES=HEAD)
+SCAN_TABLES = read_script(__name__, "scan_tables.sh", HEAD_BYTES=HEAD_BYTES)
 """Shell functions. `heads TABLE N…` sets $crowd to the tables in which at least N connections wait at one listener."""
 
-WAITS = read_script(__name__, "measure_waits.sh", REMOVE_NAMES=REMOVE_NAMES, MAX_OPEN_CONNECTIONS=MAX_OPEN_CONNECTIONS)
+MEASURE_WAITS = read_script(
+    __name__, "measure_waits.sh", REMOVE_NAMES=REMOVE_NAMES, MAX_OPEN_CONNECTIONS=MAX_OPEN_CONNECTIONS
+)
 """Defines `waits`, which prints `waits PORT FIRST SECONDS ALL LEFT LONGEST`. FIRST clients were waiting SECONDS ago,
 and LEFT of them still are. ALL are waiting now, the oldest for LONGEST milliseconds."""
 
 
 SCRIPT = (
     require_tools("ss", "awk", "head")
-    + TABLES
-    + WAITS
-    + BARRED
+    + SCAN_TABLES
+    + MEASURE_WAITS
+    + REPORT_INACCESSIBLE
     + PRINT_SERVER_CONFIG
     + read_script(__name__, "find_busy_servers.sh", MAX_SERVERS=MAX_SERVERS)
     + read_script(
         __name__,
         "read_listeners.sh",
         TLS_PORTS=TLS_PORTS,
-        FIRST_ROW_BYTES=FIRST_ROW,
+        FIRST_ROW_BYTES=FIRST_ROW_BYTES,
         LAST_SAMPLE=SAMPLES,
         MAX_IGNORED_CONNECTIONS=MAX_IGNORED_CONNECTIONS,
         MAX_TIMED_PORTS=MAX_TIMED_PORTS,

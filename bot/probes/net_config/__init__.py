@@ -16,7 +16,7 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import NOBODY, UNUSED_GROUP
 from bot.probes._text import FIND_IP, FIND_RULE_SAVERS, require_evidence, require_tools
 from bot.probes.listen_queues import ListenFacts
-from bot.probes.net_config.normalise import (
+from bot.probes.net_config.normalize import (
     OFFLOADS,
     Entries,
     join_entries,
@@ -66,30 +66,34 @@ def compose_script(*, full: bool) -> str:
     )
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> NetConfigFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetConfigFacts:
     """Parse sections that begin with `= NAME`; `= in ID` begins a namespace. Raises ParseError."""
-    require_evidence(seen, "netns")
-    before, *sections = _SECTION.split(readings[-1].text)
-    if before.strip() or not sections or not sections[0].startswith("in "):
+    require_evidence(other_facts, "netns")
+    preamble, *sections = _SECTION.split(readings[-1].text)
+    if preamble.strip() or not sections or not sections[0].startswith("in "):
         raise ParseError(f"expected a network namespace, got {readings[-1].text[:60]!r}")
-    found: dict[str, dict[str, Entries]] = {}
+    by_namespace: dict[str, dict[str, Entries]] = {}
     parts: dict[str, Entries] = {}
     attempted: dict[str, list[str]] = {}
     netns = ""
     for name, text in zip(sections[::2], sections[1::2], strict=True):
         if name.startswith("in "):
             netns = name[3:]
-            parts = found.setdefault(netns, {})
+            parts = by_namespace.setdefault(netns, {})
         else:
             attempted.setdefault(netns, []).extend(_list_expected_parts(name))
             parts.update(_parse_sysctls(text) if name == "sysctl" else _parse_section(name, text.split("\n")))
-    if isinstance(queues := seen.get("listen_queues"), ListenFacts) and not queues.unseen:
-        own = sections[0][3:]  # the listeners of other namespaces are read only when their queues fill
-        ports = (one.local for one in queues.listeners if one.netns == own and one.port < FIRST_EPHEMERAL_PORT)
-        found[own]["listener"] = dict.fromkeys(ports, "tcp")
-    skipped = {netns: [name for name in names if name not in found[netns]] for netns, names in attempted.items()}
+    if isinstance(queues := other_facts.get("listen_queues"), ListenFacts) and not queues.unseen:
+        host_netns = sections[0][3:]  # the listeners of other namespaces are read only when their queues fill
+        ports = (
+            listener.local
+            for listener in queues.listeners
+            if listener.netns == host_netns and listener.port < FIRST_EPHEMERAL_PORT
+        )
+        by_namespace[host_netns]["listener"] = dict.fromkeys(ports, "tcp")
+    skipped = {netns: [name for name in names if name not in by_namespace[netns]] for netns, names in attempted.items()}
     return NetConfigFacts(
-        namespaces={netns: parts for netns, parts in found.items() if parts},
+        namespaces={netns: parts for netns, parts in by_namespace.items() if parts},
         skipped={netns: names for netns, names in skipped.items() if names},
     )
 
@@ -132,5 +136,5 @@ PROBE = Probe(
     cost=Cost.MODERATE,
     max_bytes=2_097_152,
     after=("netns",),
-    beside=("listen_queues",),
+    optional_after=("listen_queues",),
 )

@@ -20,7 +20,7 @@ from bot.probes._cgroup import parse_cgroup
 from bot.probes._text import get_known_facts, parse_number, parse_process_files, parse_process_lines, require_evidence
 from bot.probes._workload import InWorkload, describe_workload
 from bot.probes.netns import NetnsFacts
-from bot.probes.socket_fds.script import GATHER, LARGE, SCRIPT
+from bot.probes.socket_fds.script import GATHER, LARGE_FD_COUNT, SCRIPT
 from bot.probes.units import UnitsFacts, survives_restart
 
 
@@ -71,61 +71,61 @@ class SocketFdsFacts(PartialFacts):
     """The lowest pid that holds each listening socket, by inode. PID 1 counts only if no other process holds it."""
 
 
-_TICKS = 100  # USER_HZ, the time unit of /proc: 100 on every architecture except Alpha
+_TICKS_PER_SECOND = 100  # USER_HZ, the time unit of /proc: 100 on every architecture except Alpha
 _HOLDS = re.compile(r"holds (\d{1,20})((?: [a-z][a-z0-9_]{0,30}=\d{1,12})*)")
 _TABLE = re.compile(r"d\S{9,11} +\d{1,6} +\d{1,10} +\d{1,10} +(\d{1,10}) .{0,40} /proc/(\d{1,10})/fd")
 _LINK = re.compile(r"/proc/(\d{1,10})/ns/net -> net:\[(\d{1,20})\]$", re.MULTILINE)
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> SocketFdsFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketFdsFacts:
     """Combine the socket counts with the files of each process. Raises ParseError."""
-    require_evidence(seen, "netns")
-    head, gap, rest = readings[-1].text.partition("\n\n")
-    if not gap or not head.startswith("unwalked "):
+    require_evidence(other_facts, "netns")
+    head, separator, rest = readings[-1].text.partition("\n\n")
+    if not separator or not head.startswith("unwalked "):
         raise ParseError(f"expected a line 'unwalked' and the processes, got {head[:60]!r}")
-    summary, owners, held = _parse_holders(head.splitlines())
+    summary, owners, states_by_pid = _parse_holders(head.splitlines())
     details, _, links = rest.partition("\n\n")
-    of_pid = {int(pid): netns for pid, netns in _LINK.findall(links)}
+    netns_by_pid = {int(pid): netns for pid, netns in _LINK.findall(links)}
     tables = [_TABLE.fullmatch(line) for line in links.splitlines() if line.endswith("/fd")]
     sizes = {int(table[2]): int(table[1]) for table in tables if table}
     lines = details.strip("\n").splitlines()
-    stats, groups = parse_process_files(lines)
+    stats, cgroups = parse_process_files(lines)
     limits = {pid: parse_open_file_limit(text) for pid, file, text in parse_process_lines(lines) if file == "limits"}
-    spaces, units = get_known_facts(seen, "netns"), get_known_facts(seen, "units")
-    pod_containers = spaces.pod_containers if isinstance(spaces, NetnsFacts) else {}
-    engines = spaces.container_engines if isinstance(spaces, NetnsFacts) else {}
+    netns_facts, units = get_known_facts(other_facts, "netns"), get_known_facts(other_facts, "units")
+    pod_containers = netns_facts.pod_containers if isinstance(netns_facts, NetnsFacts) else {}
+    engines = netns_facts.container_engines if isinstance(netns_facts, NetnsFacts) else {}
     services = units.of_pid if isinstance(units, UnitsFacts) else {}
     main_pids = {unit.main_pid for unit in units.units.values()} if isinstance(units, UnitsFacts) else set()
     processes = []
-    unseen = _explain_closed(summary.closed, stats)
-    for pid, states in held.items():
+    unseen = _explain_denied(summary.denied, stats)
+    for pid, states in states_by_pid.items():
         if pid not in stats:
             continue  # it exited while it was being read
         command, started = stats[pid]
         unlisted, port = states.pop("detached", 0), states.pop("close_wait_port", 0)
         sockets = sum(states.values()) + unlisted
-        netns = of_pid.get(pid, "")
-        detached, at_most = summary.count_ended(unlisted, netns) if unlisted else (0, 0)
+        netns = netns_by_pid.get(pid, "")
+        detached, at_most = summary.estimate_disconnected(unlisted, netns) if unlisted else (0, 0)
         if detached < unlisted:
             states["other"] = unlisted - detached
-        if detached <= LARGE < at_most:
+        if detached <= LARGE_FD_COUNT < at_most:
             name = f"{sanitize_text(command, 64)}[{pid}]"
             unseen.append(f"{unlisted} sockets of {name} are in no kernel table, and may or may not be leaked")
-        member = parse_cgroup(groups.get(pid, ()))
+        membership = parse_cgroup(cgroups.get(pid, ()))
         # A process in a container does not belong to the runtime's unit, unless it is that unit's main process.
-        foreign = (member.container or member.pod) and pid not in main_pids
-        unit = "" if foreign else services.get(str(pid), "") or member.unit
-        owner = describe_workload(netns, member, unit, seen)
-        if names := pod_containers.get(member.container):
-            owner |= {"pod": names[0], "container": names[1], "container_id": member.container}
-        elif not owner["pod"] and (member.container or member.uid):
+        in_container = (membership.container or membership.pod) and pid not in main_pids
+        unit = "" if in_container else services.get(str(pid), "") or membership.unit
+        owner = describe_workload(netns, membership, unit, other_facts)
+        if names := pod_containers.get(membership.container):
+            owner |= {"pod": names[0], "container": names[1], "container_id": membership.container}
+        elif not owner["pod"] and (membership.container or membership.uid):
             owner["engine"] = engines.get(owner["container"], "")
         processes.append(
             ProcessSockets(
                 pid=pid,
                 process=sanitize_text(command, 64),
                 start_time=started,
-                age=max(0.0, round(readings[-1].uptime - started / _TICKS, 1)),
+                age=max(0.0, round(readings[-1].uptime - started / _TICKS_PER_SECOND, 1)),
                 sockets=sockets,
                 by_state=states,
                 detached=detached,
@@ -153,37 +153,37 @@ class _Summary:
     """`detached`: sockets in none of the tables that were read. `spare`: unlisted TCP sockets by the kernel's count."""
     ended: dict[str, tuple[int, int]] = field(default_factory=dict)
     """By namespace: connections that ended, and how many of them failed. Recordings of netdiag 0.1 lack this."""
-    closed: tuple[int, ...] = ()
+    denied: tuple[int, ...] = ()
     """The number of processes that this user may not inspect, followed by the first few pids."""
 
-    def count_ended(self, unlisted: int, netns: str) -> tuple[int, int]:
+    def estimate_disconnected(self, unlisted: int, netns: str) -> tuple[int, int]:
         """Return a lower and an upper bound for the disconnected TCP sockets among a process's unlisted ones."""
-        spare, all_of_them = self.counts.get("spare"), self.counts.get("detached", unlisted)
-        if spare is None:
+        unlisted_tcp, total_detached = self.counts.get("spare"), self.counts.get("detached", unlisted)
+        if unlisted_tcp is None:
             return unlisted, unlisted
         ended, broken = self.ended.get(netns, (unlisted, unlisted))
         # The disconnected TCP sockets that the kernel counts may belong to the other processes.
-        share = unlisted if all_of_them <= spare else max(0, spare - max(0, all_of_them - unlisted))
-        return min(unlisted, broken, share), min(unlisted, ended, spare)
+        share = unlisted if total_detached <= unlisted_tcp else max(0, unlisted_tcp - max(0, total_detached - unlisted))
+        return min(unlisted, broken, share), min(unlisted, ended, unlisted_tcp)
 
 
-def _explain_closed(closed: Sequence[int], stats: Mapping[int, tuple[str, int]]) -> list[str]:
-    if not closed:
+def _explain_denied(denied: Sequence[int], stats: Mapping[int, tuple[str, int]]) -> list[str]:
+    if not denied:
         return []
-    count, *pids = closed
+    count, *pids = denied
     names = ", ".join(f"{sanitize_text(stats[pid][0], 64)}[{pid}]" if pid in stats else str(pid) for pid in pids)
-    whose = names if count == len(pids) else f"{count} processes ({names}, …)"
-    return [f"the open sockets of {whose} cannot be read: {DENIED}"]
+    owners = names if count == len(pids) else f"{count} processes ({names}, …)"
+    return [f"the open sockets of {owners} cannot be read: {DENIED}"]
 
 
 def _parse_holders(lines: Sequence[str]) -> tuple[_Summary, dict[str, int], dict[int, dict[str, int]]]:
     summary = _Summary()
     owners: dict[str, int] = {}
-    held: dict[int, dict[str, int]] = {}
+    states_by_pid: dict[int, dict[str, int]] = {}
     for line in lines:
-        if holds := _HOLDS.fullmatch(line):
-            pairs = (pair.split("=") for pair in holds[2].split())
-            held[int(holds[1])] = {state: int(count) for state, count in pairs}
+        if row := _HOLDS.fullmatch(line):
+            pairs = (pair.split("=") for pair in row[2].split())
+            states_by_pid[int(row[1])] = {state: int(count) for state, count in pairs}
             continue
         match line.split():
             case ["unwalked" | "detached" | "spare" | "tuns" | "lost" | "total" as name, n]:
@@ -191,7 +191,7 @@ def _parse_holders(lines: Sequence[str]) -> tuple[_Summary, dict[str, int], dict
             case ["ended", netns, ended, broken]:
                 summary.ended[netns] = parse_number(ended), parse_number(broken)
             case ["closed", n, pid, *more]:
-                summary.closed = tuple(map(parse_number, [n, pid, *more]))
+                summary.denied = tuple(map(parse_number, [n, pid, *more]))
             case ["owner", inode, pid]:
                 owners[str(parse_number(inode))] = parse_number(pid)
             case ["apart", *_]:
@@ -202,7 +202,7 @@ def _parse_holders(lines: Sequence[str]) -> tuple[_Summary, dict[str, int], dict
                 raise ParseError(f"expected total, owner or holds, got {line[:60]!r}")
     if "total" not in summary.counts:
         raise ParseError("the total number of sockets is missing")
-    return summary, owners, held
+    return summary, owners, states_by_pid
 
 
 def parse_open_file_limit(line: str) -> int:

@@ -7,19 +7,19 @@ from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.probes._sockets import TCP_STATE
 from bot.probes._text import LIST_DESCRIPTORS, STAT_LINES, require_tools
 
-LARGE = 100
+LARGE_FD_COUNT = 100
 """Descriptor tables above this size are always read, and so are the states of the sockets of a process with more than
 this: they may show a leak."""
-HUGE = 2_000
+HUGE_FD_COUNT = 2_000
 """Descriptor tables above this size are worth two processes of their own, and this many connections are listed
 without their details."""
-SHOWN = 128
+MAX_LISTED = 128
 """Approximate number of processes in the result: those with the most sockets, and every owner of a listener."""
 
 _SELECT_TABLES = read_script(
-    __name__, "gather.awk", SOCKET_FDS_LARGE=LARGE, SOCKET_FDS_HUGE=HUGE, SOCKET_FDS_SHOWN=SHOWN
+    __name__, "gather.awk", SOCKET_FDS_LARGE=LARGE_FD_COUNT, SOCKET_FDS_HUGE=HUGE_FD_COUNT, SOCKET_FDS_SHOWN=MAX_LISTED
 )
-GATHER = Gather(("pid/stat",), more=SIZES, awk=_SELECT_TABLES)
+GATHER = Gather(("pid/stat",), extra_script=SIZES, awk=_SELECT_TABLES)
 
 SCRIPT = (
     require_tools("awk", "grep", "find", "ls")
@@ -30,8 +30,8 @@ SCRIPT = (
         COUNT_SOCKETS=TCP_STATE + read_script(__name__, "count_sockets.awk"),
         LIST_DESCRIPTORS=LIST_DESCRIPTORS,
         STAT_LINES=STAT_LINES,
-        LARGE=LARGE,
-        HUGE=HUGE,
-        MAX_SHOWN=SHOWN,
+        LARGE=LARGE_FD_COUNT,
+        HUGE=HUGE_FD_COUNT,
+        MAX_SHOWN=MAX_LISTED,
     )
 )

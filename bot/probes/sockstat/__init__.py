@@ -10,16 +10,16 @@ from collections.abc import Mapping, Sequence
 from bot.core.visit.probe import Facts, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Sampling, Scope
 from bot.core.visit.units import Pages, Seconds
 from bot.probes._text import (
-    explain_barred,
+    elapsed_seconds,
+    explain_inaccessible,
     get_namespace_id,
     keep_complete,
-    measure_seconds,
     parse_number,
     parse_process_line,
     require_evidence,
     require_keys,
-    split_barred,
     split_idle,
+    split_inaccessible,
     split_netns,
 )
 from bot.probes.netns import label_namespaces
@@ -28,7 +28,7 @@ from bot.probes.sockstat.limits import Limits, parse_limits
 from bot.probes.sockstat.script import GATHER, SCRIPT
 
 _UNDERFLOW = 1 << 31
-_PER_NAMESPACE = (4, 16)
+_PER_NAMESPACE_SINCE = (4, 16)
 """First kernel release in which `used` counts only the namespace's own sockets."""
 
 
@@ -89,34 +89,39 @@ class SockstatFacts(PartialFacts):
     """Whether `holders` was read."""
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> SockstatFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SockstatFacts:
     """Parse the counts of every namespace. Raises ParseError when a required number is missing."""
-    require_evidence(seen, "netns")
+    require_evidence(other_facts, "netns")
     first, last = readings[0], readings[-1]
-    seconds = measure_seconds(readings)
-    before, whole = _parse_counts(first.text.partition("\n\n")[2], first.text)
+    seconds = elapsed_seconds(readings)
+    before, host_values = _parse_counts(first.text.partition("\n\n")[2], first.text)
     text, idle = split_idle(last.text)
-    text, barred = split_barred(text)
-    counts, held_gap, held = text.partition("\n\n")[2].partition("\n\n")
+    text, inaccessible = split_inaccessible(text)
+    counts, separator, holder_text = text.partition("\n\n")[2].partition("\n\n")
     after, _ = _parse_counts(counts, last.text)
-    own = _parse_kernel_release(whole) >= _PER_NAMESPACE
-    shared, then = (next(iter(rows.values())) for rows in (after, before))  # every namespace shows the same totals
+    per_namespace = _parse_kernel_release(host_values) >= _PER_NAMESPACE_SINCE
+    totals, totals_before = (
+        next(iter(rows.values())) for rows in (after, before)
+    )  # every namespace shows the same totals
     after |= {inode: before[inode] for inode in idle if inode in before}
-    namespaces = {inode: _build_sockstat(groups, before.get(inode), own=own) for inode, groups in after.items()}
+    namespaces = {
+        inode: _build_sockstat(groups, before.get(inode), per_namespace=per_namespace)
+        for inode, groups in after.items()
+    }
     return SockstatFacts(
         seconds=round(seconds, 2),
         namespaces=namespaces,
-        tcp_alloc=shared["TCP"]["alloc"],
-        tcp_alloc_grown=shared["TCP"]["alloc"] - then["TCP"]["alloc"],
-        tcp_orphan=shared["TCP"]["orphan"],
-        tcp_mem_pages=shared["TCP"]["mem"],
-        tcp_mem_grown=shared["TCP"]["mem"] - then["TCP"]["mem"],
-        udp_mem_pages=shared["UDP"]["mem"],
-        tcp_inuse_all=sum(space.tcp_inuse + space.tcp6_inuse for space in namespaces.values()),
-        limits=parse_limits(whole),
-        holders=parse_memory_holders(held.splitlines(), seen) if held_gap else [],
-        holders_known=bool(held_gap),
-        unseen=explain_barred("the holders of TCP memory", barred, label_namespaces(seen)),
+        tcp_alloc=totals["TCP"]["alloc"],
+        tcp_alloc_grown=totals["TCP"]["alloc"] - totals_before["TCP"]["alloc"],
+        tcp_orphan=totals["TCP"]["orphan"],
+        tcp_mem_pages=totals["TCP"]["mem"],
+        tcp_mem_grown=totals["TCP"]["mem"] - totals_before["TCP"]["mem"],
+        udp_mem_pages=totals["UDP"]["mem"],
+        tcp_inuse_all=sum(namespace.tcp_inuse + namespace.tcp6_inuse for namespace in namespaces.values()),
+        limits=parse_limits(host_values),
+        holders=parse_memory_holders(holder_text.splitlines(), other_facts) if separator else [],
+        holders_known=bool(separator),
+        unseen=explain_inaccessible("the holders of TCP memory", inaccessible, label_namespaces(other_facts)),
     )
 
 
@@ -127,23 +132,23 @@ def _parse_counts(body: str, text: str) -> tuple[dict[str, CountsByProtocol], di
     """Return the rows of each namespace by protocol, and the machine's values by file name."""
     pids = split_netns(text)[0]
     rows: dict[str, CountsByProtocol] = {}
-    whole: dict[str, str] = {}
+    host_values: dict[str, str] = {}
     for line in body.splitlines():
         if line.startswith(("/proc/sys/", "/proc/meminfo:")):
             path, _, value = line.partition(":")
             key, _, rest = value.partition(":")
-            whole[key if rest else path.rpartition("/")[2]] = (rest or value).strip()
+            host_values[key if rest else path.rpartition("/")[2]] = (rest or value).strip()
             continue
         if line.startswith(("page ", "kernel ")):
             name, _, rest = line.partition(" ")
-            whole[name] = rest
+            host_values[name] = rest
             continue
         pid, _, counted = parse_process_line(line)
         group, values = parse_row(counted)
         rows.setdefault(get_namespace_id(pids, pid), {}).setdefault(group, {}).update(values)
     if not rows:
         raise ParseError("no socket counts")
-    return keep_complete(rows, _require_counts), whole
+    return keep_complete(rows, _require_counts), host_values
 
 
 def _require_counts(groups: CountsByProtocol) -> None:
@@ -162,25 +167,27 @@ def parse_row(line: str) -> tuple[str, dict[str, int]]:
     return group, {name: parse_number(value) for name, value in zip(words[::2], words[1::2], strict=True)}
 
 
-def _parse_kernel_release(whole: Mapping[str, str]) -> tuple[int, int]:
-    found = re.match(r"(\d{1,4})\.(\d{1,4})", whole.get("kernel", ""))
-    if found is None:
-        raise ParseError(f"expected the kernel's release, got {whole.get('kernel', '')[:40]!r}")
-    return int(found[1]), int(found[2])
+def _parse_kernel_release(host_values: Mapping[str, str]) -> tuple[int, int]:
+    match = re.match(r"(\d{1,4})\.(\d{1,4})", host_values.get("kernel", ""))
+    if match is None:
+        raise ParseError(f"expected the kernel's release, got {host_values.get('kernel', '')[:40]!r}")
+    return int(match[1]), int(match[2])
 
 
-def _build_sockstat(groups: CountsByProtocol, before: CountsByProtocol | None, *, own: bool) -> Sockstat:
+def _build_sockstat(groups: CountsByProtocol, before: CountsByProtocol | None, *, per_namespace: bool) -> Sockstat:
     tcp, sockets = groups["TCP"], groups["sockets"]
     listed = sockets.get("listed")
-    used, was = (_get_used_sockets(each, own=own) for each in (groups, before or groups))
-    then = (before or groups)["sockets"].get("listed")
+    used, used_before = (
+        _get_used_sockets(sample, per_namespace=per_namespace) for sample in (groups, before or groups)
+    )
+    listed_before = (before or groups)["sockets"].get("listed")
     return Sockstat(
         used=used,
-        used_grown=0 if used is None or was is None else used - was,
+        used_grown=0 if used is None or used_before is None else used - used_before,
         listed=listed,
         adrift=None if used is None or listed is None else used - listed,
-        adrift_before=None if was is None or then is None else was - then,
-        counted=own,
+        adrift_before=None if used_before is None or listed_before is None else used_before - listed_before,
+        counted=per_namespace,
         tcp_inuse=tcp["inuse"],
         tcp_tw=tcp["tw"],
         # sockstat6 exists whenever the kernel has IPv6; without it there are no IPv6 sockets
@@ -190,9 +197,9 @@ def _build_sockstat(groups: CountsByProtocol, before: CountsByProtocol | None, *
     )
 
 
-def _get_used_sockets(groups: CountsByProtocol, *, own: bool) -> int | None:
+def _get_used_sockets(groups: CountsByProtocol, *, per_namespace: bool) -> int | None:
     count = groups["sockets"]["used"]
-    return count if own and 0 <= count < _UNDERFLOW else None
+    return count if per_namespace and 0 <= count < _UNDERFLOW else None
 
 
 PROBE = Probe(

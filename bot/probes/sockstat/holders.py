@@ -10,7 +10,7 @@ from bot.probes._text import get_known_facts, parse_number, parse_process_files
 from bot.probes._workload import InWorkload, describe_workload
 from bot.probes.units import UnitsFacts, survives_restart
 
-HIDDEN = "a hidden process"
+HIDDEN_PROCESS = "a hidden process"
 
 
 class MemoryHolder(InWorkload):
@@ -36,34 +36,37 @@ class MemoryHolder(InWorkload):
     """Whether it may survive a restart of its unit, as a cron job does (`KillMode=process`)."""
 
 
-def parse_memory_holders(lines: Sequence[str], seen: JoinedFacts) -> list[MemoryHolder]:
+def parse_memory_holders(lines: Sequence[str], other_facts: JoinedFacts) -> list[MemoryHolder]:
     """Return the processes that use the memory, the largest first. Raises ParseError."""
     rows = [line.split()[1:] for line in lines if line.startswith("holds ")]
-    stats, groups = parse_process_files(line for line in lines if line and not line.startswith("holds "))
-    found = [_build_holder(words, stats, groups, seen) for words in rows]
-    return sorted(found, key=lambda holder: -holder.bytes)
+    stats, cgroups = parse_process_files(line for line in lines if line and not line.startswith("holds "))
+    holders = [_build_holder(words, stats, cgroups, other_facts) for words in rows]
+    return sorted(holders, key=lambda holder: -holder.bytes)
 
 
 def _build_holder(
-    words: Sequence[str], stats: Mapping[int, tuple[str, int]], groups: Mapping[int, list[str]], seen: JoinedFacts
+    words: Sequence[str],
+    stats: Mapping[int, tuple[str, int]],
+    cgroups: Mapping[int, list[str]],
+    other_facts: JoinedFacts,
 ) -> MemoryHolder:
     if len(words) != 7:  # noqa: PLR2004 - what the script prints
         raise ParseError(f"expected a namespace and six numbers, got {' '.join(words)[:60]!r}")
-    pid, sockets, held, unread, unsent, waiting = map(parse_number, words[1:])
-    member = parse_cgroup(groups.get(pid, ()))
+    pid, sockets, used_bytes, unread, unsent, close_wait = map(parse_number, words[1:])
+    membership = parse_cgroup(cgroups.get(pid, ()))
     command, started = stats.get(pid, ("", 0))
-    units = get_known_facts(seen, "units")
+    units = get_known_facts(other_facts, "units")
     services = units.of_pid if isinstance(units, UnitsFacts) else {}
-    unit = "" if member.container or member.pod else services.get(str(pid), "") or member.unit
+    unit = "" if membership.container or membership.pod else services.get(str(pid), "") or membership.unit
     return MemoryHolder(
         pid=pid if pid in stats else 0,
-        process=sanitize_text(command, 64) if pid >= 0 else HIDDEN,
+        process=sanitize_text(command, 64) if pid >= 0 else HIDDEN_PROCESS,
         start_time=started,
-        **describe_workload(words[0], member, unit, seen),
+        **describe_workload(words[0], membership, unit, other_facts),
         survives_restart=survives_restart(units, unit, pid),
         sockets=sockets,
-        bytes=held,
+        bytes=used_bytes,
         unread=unread,
         unsent=unsent,
-        close_wait=waiting,
+        close_wait=close_wait,
     )

@@ -30,42 +30,42 @@ class Limits(Facts):
     """Available memory in bytes (MemAvailable); 0 on kernels before 3.14."""
 
 
-def parse_limits(whole: Mapping[str, str]) -> Limits | None:
+def parse_limits(host_values: Mapping[str, str]) -> Limits | None:
     """Parse the limits from the machine's values by file name; None inside a container. Raises ParseError."""
-    if "tcp_mem" not in whole and "tcp_rmem" in whole:
+    if "tcp_mem" not in host_values and "tcp_rmem" in host_values:
         return None  # inside a container: the kernel shows its limits only in the machine's own namespace
-    require_keys(whole, "tcp_mem", "udp_mem", "tcp_max_orphans", "page", "MemTotal")
-    tcp, udp = ([parse_number(word) for word in whole[key].split()] for key in ("tcp_mem", "udp_mem"))
+    require_keys(host_values, "tcp_mem", "udp_mem", "tcp_max_orphans", "page", "MemTotal")
+    tcp, udp = ([parse_number(word) for word in host_values[key].split()] for key in ("tcp_mem", "udp_mem"))
     if len(tcp) != 3 or len(udp) != 3:  # noqa: PLR2004 - low, pressure, most
-        raise ParseError(f"expected three numbers in tcp_mem and udp_mem, got {whole['tcp_mem'][:60]!r}")
+        raise ParseError(f"expected three numbers in tcp_mem and udp_mem, got {host_values['tcp_mem'][:60]!r}")
     return Limits(
         tcp_pressure=tcp[1],
         tcp_max=tcp[2],
         udp_max=udp[0],
-        max_orphans=parse_number(whole["tcp_max_orphans"]),
+        max_orphans=parse_number(host_values["tcp_max_orphans"]),
         tcp_mem=" ".join(map(str, tcp)),
         udp_mem=" ".join(map(str, udp)),
-        page_size=_compute_page_size(whole["page"]),
-        memory=_parse_kilobytes(whole["MemTotal"]),
-        available=_parse_kilobytes(whole.get("MemAvailable", "0 kB")),
+        page_size=_compute_page_size(host_values["page"]),
+        memory=_parse_kilobytes(host_values["MemTotal"]),
+        available=_parse_kilobytes(host_values.get("MemAvailable", "0 kB")),
     )
 
 
-_PAGES = (4096, 8192, 16_384, 32_768, 65_536)
+_PAGE_SIZES = (4096, 8192, 16_384, 32_768, 65_536)
 
 
-def _compute_page_size(said: str) -> int:
+def _compute_page_size(text: str) -> int:
     """Divide a process's size in kB by its size in pages, rounding because it may have grown. Raises ParseError."""
-    size, _, pages = said.partition(" ")
+    size, _, pages = text.partition(" ")
     ratio = parse_number(size) / max(1, parse_number(pages))
-    found = next((page for page in _PAGES if page * 0.75 <= ratio * 1024 < page * 1.5), 0)
-    if not found:
-        raise ParseError(f"expected a size in kilobytes and in pages, got {said[:40]!r}")
-    return found
+    page_size = next((page for page in _PAGE_SIZES if page * 0.75 <= ratio * 1024 < page * 1.5), 0)
+    if not page_size:
+        raise ParseError(f"expected a size in kilobytes and in pages, got {text[:40]!r}")
+    return page_size
 
 
-def _parse_kilobytes(said: str) -> int:
-    value, _, unit = said.partition(" ")
+def _parse_kilobytes(text: str) -> int:
+    value, _, unit = text.partition(" ")
     if unit != "kB":
-        raise ParseError(f"expected kB, got {said[:40]!r}")
+        raise ParseError(f"expected kB, got {text[:40]!r}")
     return parse_number(value) * 1024

@@ -12,7 +12,7 @@ from bot.core.visit.probe import Cost, Facts, JoinedFacts, NotApplicable, ParseE
 from bot.core.visit.units import Seconds
 from bot.probes._text import parse_number
 from bot.probes.tracked_flows.rules import Ruleset
-from bot.probes.tracked_flows.script import GATHER, MANY, MOST_RULES, SCRIPT
+from bot.probes.tracked_flows.script import GATHER, MAX_GROUPS, MAX_RULES, SCRIPT
 
 
 class TranslatedFlows(Facts):
@@ -56,12 +56,12 @@ class TrackedFlowsFacts(Facts):
 
 
 _FLOW = re.compile(r"flow (\S{2,45}) (\d{1,5}) (\S{2,45}) (\d{1,5}) (\d{1,9}) (\d{1,9}) (\d{1,9}) (\S{2,45}) (\d{1,5})")
-_WORDS = ("cut", "command", "all rules", "rules cut")
+_MARKERS = ("cut", "command", "all rules", "rules cut")
 _RULE_PREFIXES = {4: "rule ", 6: "rule6 "}
-_LONGEST = 600
+_MAX_RULE_LENGTH = 600
 
 
-def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> TrackedFlowsFacts:
+def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> TrackedFlowsFacts:
     """Compare the flows with the rules.
 
     Raises ParseError, or NotApplicable if the table is unreadable, or was only partly read and shows nothing stale.
@@ -72,55 +72,55 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> TrackedFlowsFacts:
     size = parse_number(head.removeprefix("size "))
     if "unlisted" in lines:
         raise NotApplicable("conntrack entries cannot be listed through /proc or the conntrack command")
-    known = ("flow ", *_RULE_PREFIXES.values())
-    if other := next((line for line in lines if not line.startswith(known) and line not in _WORDS), None):
-        raise ParseError(f"expected a flow or a rule, got {other[:60]!r}")
+    prefixes = ("flow ", *_RULE_PREFIXES.values())
+    if unexpected := next((line for line in lines if not line.startswith(prefixes) and line not in _MARKERS), None):
+        raise ParseError(f"expected a flow or a rule, got {unexpected[:60]!r}")
     rulesets = {}
     for version, prefix in _RULE_PREFIXES.items() if "rules cut" not in lines else ():
-        rules = dict.fromkeys(line.removeprefix(prefix)[:_LONGEST] for line in lines if line.startswith(prefix))
-        rulesets[version] = Ruleset.of(list(rules)[:MOST_RULES])
-    flows = [line for line in lines if line.startswith("flow ")][:MANY]
-    found = [_build_flows(line, rulesets, complete="all rules" in lines) for line in flows]
-    if "cut" in lines and not any(group.stale for group in found):
+        rules = dict.fromkeys(line.removeprefix(prefix)[:_MAX_RULE_LENGTH] for line in lines if line.startswith(prefix))
+        rulesets[version] = Ruleset.of(list(rules)[:MAX_RULES])
+    flows = [line for line in lines if line.startswith("flow ")][:MAX_GROUPS]
+    groups = [_build_flows(line, rulesets, complete="all rules" in lines) for line in flows]
+    if "cut" in lines and not any(group.stale for group in groups):
         raise NotApplicable(f"only a part of the {size} conntrack entries was read")
-    return TrackedFlowsFacts(size=size, command="command" in lines, translated=found)
+    return TrackedFlowsFacts(size=size, command="command" in lines, translated=groups)
 
 
 def _build_flows(line: str, rulesets: Mapping[int, Ruleset], *, complete: bool) -> TranslatedFlows:
     row = _FLOW.fullmatch(line)
     try:
-        places = [ip_address(row[place]) for place in (1, 3, 8)] if row else []
+        addresses = [ip_address(row[item]) for item in (1, 3, 8)] if row else []
     except ValueError:
-        places = []
-    if row is None or len({place.version for place in places}) != 1:
+        addresses = []
+    if row is None or len({item.version for item in addresses}) != 1:
         raise ParseError(f"expected a translated flow, got {line[:80]!r}")
-    service, backend, client = places
+    service, backend, client = addresses
     rules = rulesets.get(service.version)
-    today = rules.find(service, int(row[2])) if rules else []
+    current_rules = rules.find(service, int(row[2])) if rules else []
     if rules is None:
         stale = False
     elif (service, row[2]) == (backend, row[4]):
         stale = rules.translates(client, service, int(row[2]))
     else:
-        stale = bool(today or complete) and not rules.names(backend, int(row[4]))
-    targets = dict.fromkeys(_join(to, port or row[2]) for rule in today for to, port in rule.targets)
+        stale = bool(current_rules or complete) and not rules.mentions(backend, int(row[4]))
+    targets = dict.fromkeys(_format_endpoint(to, port or row[2]) for rule in current_rules for to, port in rule.targets)
     return TranslatedFlows(
-        service=_join(service, row[2]),
+        service=_format_endpoint(service, row[2]),
         address=str(service),
         port=int(row[2]),
-        backend=_join(backend, row[4]),
+        backend=_format_endpoint(backend, row[4]),
         backend_address=str(backend),
         flows=int(row[5]),
         unanswered=int(row[6]),
         idle=int(row[7]),
-        client=_join(client, row[9]),
+        client=_format_endpoint(client, row[9]),
         stale=stale,
-        served=bool(today),
+        served=bool(current_rules),
         leads_to=list(targets),
     )
 
 
-def _join(address: object, port: str) -> str:
+def _format_endpoint(address: object, port: str) -> str:
     return f"[{address}]:{port}" if ":" in str(address) else f"{address}:{port}"
 
 

@@ -13,8 +13,8 @@ from bot.core.firewall.packet import Address
 _ADDRESS = r"\[?(\d{1,3}(?:\.\d{1,3}){3}|[\da-f]{0,4}(?::[\da-f]{0,4}){2,7})\]?"
 _IPTABLES = re.compile(r"-A \S{1,64} (.{0,500}?)-j (\S{1,64})")
 _UDP = re.compile(r"(?<!! )-p (?:udp|17) ")
-_TO = re.compile(rf"-d {_ADDRESS}(?:/(\d{{1,3}}))? ")
-_TO_PORTS = re.compile(r"--dports? ([\d:,]{1,200}) ")
+_DESTINATION = re.compile(rf"-d {_ADDRESS}(?:/(\d{{1,3}}))? ")
+_DESTINATION_PORTS = re.compile(r"--dports? ([\d:,]{1,200}) ")
 _NFT = re.compile(r"\budp dport (\{[^{}]{1,200}\}|[\d-]{1,11}) .{0,200}\bdnat\b")
 _NFT_TO = re.compile(r"\bip6? daddr (\{[^{}]{1,300}\}|[\da-f.:/]{2,43}) ")
 _NFT_ELEMENT = re.compile(rf"{_ADDRESS} \. udp \. (\d{{1,5}})\b.{{0,200}}: (?:goto|jump) ")
@@ -23,8 +23,10 @@ _NETWORK = re.compile(rf"{_ADDRESS}(?:/(\d{{1,3}}))?")
 _PORTS = re.compile(r"(\d{1,5})(?:[:-](\d{1,5}))?")
 _RANGE = re.compile(rf"{_ADDRESS}-{_ADDRESS}")
 _SOURCE = re.compile(r"-s [\da-f.:/]{2,43} ")
-_UNNAMED = re.compile(r"\bREDIRECT\b|\bredirect\b|\bNETMAP\b")
-_OTHERWISE = frozenset({"ACCEPT", "RETURN", "MASQUERADE", "SNAT", "LOG", "NFLOG", "MARK", "CONNMARK", "KUBE-MARK-MASQ"})
+_IMPLICIT_TARGET = re.compile(r"\bREDIRECT\b|\bredirect\b|\bNETMAP\b")
+_NON_DNAT_TARGETS = frozenset(
+    {"ACCEPT", "RETURN", "MASQUERADE", "SNAT", "LOG", "NFLOG", "MARK", "CONNMARK", "KUBE-MARK-MASQ"}
+)
 """Targets that do not change the destination."""
 
 
@@ -35,19 +37,19 @@ class TranslationRule:
     ports: tuple[tuple[int, int], ...]
     networks: tuple[IPv4Network | IPv6Network, ...]
     """Empty if it matches any address."""
-    but: bool = False
+    negated: bool = False
     """Whether `networks` is negated."""
     targets: tuple[tuple[str, str], ...] = ()
-    narrow: bool = False
+    restricts_clients: bool = False
     """Whether it only matches some clients, such as those of one network or interface."""
-    outside: bool = False
+    excludes_interface: bool = False
     """Whether it excludes one input interface, as Docker's rules do for the container's bridge."""
 
-    def takes(self, address: Address, port: int) -> bool:
+    def matches(self, address: Address, port: int) -> bool:
         if any((":" in target) != (":" in str(address)) for target, _port in self.targets):
             return False  # an inet table has rules for both families
-        inside = not self.networks or any(address in network for network in self.networks) is not self.but
-        return inside and any(first <= port <= last for first, last in self.ports)
+        in_networks = not self.networks or any(address in network for network in self.networks) is not self.negated
+        return in_networks and any(first <= port <= last for first, last in self.ports)
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,28 +59,28 @@ class Ruleset:
     text: str
     rules: tuple[TranslationRule, ...]
     ranges: tuple[tuple[Address, Address], ...]
-    names_all: bool
+    has_implicit_target: bool
     """Whether a rule translates without naming addresses (REDIRECT, NETMAP)."""
 
     @staticmethod
     def of(lines: Iterable[str]) -> "Ruleset":
         """Parse rules. Those that do not translate UDP only contribute the addresses that they mention."""
-        kept = list(lines)
-        text = _SOURCE.sub("", "\n".join(kept))
-        ranges = [_parse_networks((end, "") for end in ends) for ends in _RANGE.findall(text)]
+        rule_lines = list(lines)
+        text = _SOURCE.sub("", "\n".join(rule_lines))
+        ranges = [_parse_networks((bound, "") for bound in bounds) for bounds in _RANGE.findall(text)]
         return Ruleset(
             text,
-            tuple(rule for line in kept if (rule := _parse_rule(line)) is not None),
+            tuple(rule for line in rule_lines if (rule := _parse_rule(line)) is not None),
             tuple((pair[0].network_address, pair[1].network_address) for pair in ranges if pair),
-            _UNNAMED.search(text) is not None,
+            _IMPLICIT_TARGET.search(text) is not None,
         )
 
-    def names(self, address: Address, port: int) -> bool:
+    def mentions(self, address: Address, port: int) -> bool:
         """Whether any rule mentions the address, alone or in a range, and not with a different port."""
         text, other_port = re.escape(str(address)), rf":(?!{port}\b)\d"
         ipv4, ipv6 = rf"(?<![\d.]){text}(?!\.?\d|{other_port})", rf"(?<![\da-f:]){text}(?![\da-f:]|\]{other_port})"
         return (
-            self.names_all
+            self.has_implicit_target
             or re.search(ipv6 if ":" in text else ipv4, self.text) is not None
             or any(int(first) <= int(address) <= int(last) for first, last in self.ranges)
         )
@@ -86,45 +88,45 @@ class Ruleset:
     def translates(self, client: Address, address: Address, port: int) -> bool:
         """Whether a rule is certain to translate this client's next flow."""
         return any(
-            not rule.narrow
-            and not (rule.outside and any(_are_neighbours(client, target) for target, _port in rule.targets))
+            not rule.restricts_clients
+            and not (rule.excludes_interface and any(_are_neighbors(client, target) for target, _port in rule.targets))
             for rule in self.find(address, port)
         )
 
     def find(self, address: Address, port: int) -> list[TranslationRule]:
-        return [rule for rule in self.rules if rule.takes(address, port)]
+        return [rule for rule in self.rules if rule.matches(address, port)]
 
 
 def _parse_rule(line: str) -> TranslationRule | None:
-    targets = tuple((found[1], found[2] or "") for found in _TARGET.finditer(line))
-    if found := _IPTABLES.match(line):
-        match, ports = found[1], _TO_PORTS.search(found[1])
-        if found[2] in _OTHERWISE or not _UDP.search(match) or ports is None:
+    targets = tuple((parsed[1], parsed[2] or "") for parsed in _TARGET.finditer(line))
+    if parsed := _IPTABLES.match(line):
+        match, ports = parsed[1], _DESTINATION_PORTS.search(parsed[1])
+        if parsed[2] in _NON_DNAT_TARGETS or not _UDP.search(match) or ports is None:
             return None
-        networks = _parse_networks(_TO.findall(match))
+        networks = _parse_networks(_DESTINATION.findall(match))
         return TranslationRule(
             _parse_ports(ports[1]),
             networks,
             "! -d " in match,
             targets,
-            narrow=re.search(r"-s |(?<!! )-i | -m (?!udp |comment |multiport )", f" {match}") is not None,
-            outside="! -i " in match,
+            restricts_clients=re.search(r"-s |(?<!! )-i | -m (?!udp |comment |multiport )", f" {match}") is not None,
+            excludes_interface="! -i " in match,
         )
-    if found := _NFT.search(line):
+    if parsed := _NFT.search(line):
         to = _NFT_TO.search(line)
         return TranslationRule(
-            _parse_ports(found[1]),
+            _parse_ports(parsed[1]),
             _parse_networks(_NETWORK.findall(to[1]) if to else ()),
             targets=targets,
-            narrow=re.search(r"\b(saddr|iif|iifname|mark)\b", line) is not None,
+            restricts_clients=re.search(r"\b(saddr|iif|iifname|mark)\b", line) is not None,
         )
-    if found := _NFT_ELEMENT.search(line):
-        networks = _parse_networks([(found[1], "")])
-        return TranslationRule(_parse_ports(found[2]), networks) if networks else None
+    if parsed := _NFT_ELEMENT.search(line):
+        networks = _parse_networks([(parsed[1], "")])
+        return TranslationRule(_parse_ports(parsed[2]), networks) if networks else None
     return None
 
 
-def _are_neighbours(client: Address, target: str) -> bool:
+def _are_neighbors(client: Address, target: str) -> bool:
     """Whether both could be on one bridge, assuming that its network is at most a /16 or a /64."""
     return any(client in network for network in _parse_networks([(target, "64" if ":" in target else "16")]))
 
@@ -133,8 +135,8 @@ def _parse_ports(text: str) -> tuple[tuple[int, int], ...]:
     return tuple((int(first), int(last or first)) for first, last in _PORTS.findall(text))
 
 
-def _parse_networks(found: Iterable[tuple[str, str]]) -> tuple[IPv4Network | IPv6Network, ...]:
+def _parse_networks(pairs: Iterable[tuple[str, str]]) -> tuple[IPv4Network | IPv6Network, ...]:
     try:
-        return tuple(ip_network(f"{address}/{length}".rstrip("/"), strict=False) for address, length in found)
+        return tuple(ip_network(f"{address}/{length}".rstrip("/"), strict=False) for address, length in pairs)
     except ValueError:
         return ()

@@ -10,23 +10,28 @@ from bot.probes._conntrack import LIST_CONNTRACK
 from bot.probes._text import FIND_RULE_SAVERS, require_tools
 from bot.probes.failing_flows.script import GROUP_UNREPLIED
 
-SMALL = 500
+SMALL_TABLE_ENTRIES = 500
 """A table with up to this many entries is always read."""
-MOST = 20_000
+MAX_ENTRIES = 20_000
 """Maximum number of entries to read from a larger table."""
-RECENT = 10
+MAX_IDLE_SECONDS = 10
 """Maximum idle time of an active flow, in seconds. Resolvers retry after five."""
-MANY = 30
+MAX_GROUPS = 30
 """Maximum number of flow groups to look up rules for."""
-MOST_RULES = 400
+MAX_RULES = 400
 """Maximum number of matching rules. With more, no flow is reported as stale."""
-_AT = "/proc/sys/net/netfilter/nf_conntrack_"
+_SYSCTL_PREFIX = "/proc/sys/net/netfilter/nf_conntrack_"
 
-_ROWS = read_script(__name__, "group_flows.awk", TRACKED_FLOWS_MAX_IDLE=RECENT, TRACKED_FLOWS_MAX_GROUPS=MANY)
+_GROUP_FLOWS = read_script(
+    __name__, "group_flows.awk", TRACKED_FLOWS_MAX_IDLE=MAX_IDLE_SECONDS, TRACKED_FLOWS_MAX_GROUPS=MAX_GROUPS
+)
 
 GATHER = Gather(
-    (f"{_AT}count", f"{_AT}udp_timeout", f"{_AT}udp_timeout_stream"),
-    awk=_ROWS + read_script(__name__, "gather.awk", TRACKED_FLOWS_SYSCTLS=_AT, TRACKED_FLOWS_SMALL_TABLE=SMALL),
+    (f"{_SYSCTL_PREFIX}count", f"{_SYSCTL_PREFIX}udp_timeout", f"{_SYSCTL_PREFIX}udp_timeout_stream"),
+    awk=_GROUP_FLOWS
+    + read_script(
+        __name__, "gather.awk", TRACKED_FLOWS_SYSCTLS=_SYSCTL_PREFIX, TRACKED_FLOWS_SMALL_TABLE=SMALL_TABLE_ENTRIES
+    ),
 )
 
 SCRIPT = (
@@ -36,9 +41,9 @@ SCRIPT = (
     + read_script(
         __name__,
         "read_nat_rules.sh",
-        MAX_ROWS=MOST,
-        MAX_RULES=MOST_RULES,
-        GROUP_FLOWS=_ROWS,
+        MAX_ROWS=MAX_ENTRIES,
+        MAX_RULES=MAX_RULES,
+        GROUP_FLOWS=_GROUP_FLOWS,
         GROUP_UNREPLIED=GROUP_UNREPLIED,
     )
 )

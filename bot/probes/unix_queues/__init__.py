@@ -69,7 +69,7 @@ class UnixQueueFacts(PartialFacts):
 
 class _Row(NamedTuple):
     limit: int
-    looks: int
+    samples: int
     lowest: int
     peak: int
     path: str
@@ -80,9 +80,9 @@ _UNMANAGED = re.compile(r"unmanaged (\d{1,20})")
 _OWNER = re.compile(r"owner (\d{1,20}) (\d{1,10}) ?(.*)")
 
 
-def parse(readings: Sequence[Reading], seen: JoinedFacts) -> UnixQueueFacts:
+def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UnixQueueFacts:
     """Combine the samples so far into one entry for each socket. Raises ParseError."""
-    require_evidence(seen, "netns")
+    require_evidence(other_facts, "netns")
     rows: dict[tuple[str, str], list[_Row]] = {}
     owners: dict[str, dict[str, Any]] = {}
     unmanaged: set[str] = set()
@@ -91,38 +91,40 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> UnixQueueFacts:
         text, configs = split_server_configs(reading.text)
         for line in filter(str.strip, text.splitlines()):
             if queue := _QUEUE.fullmatch(line):
-                limit, looks, lowest, peak = map(int, queue.group(3, 4, 5, 6))
-                rows.setdefault((queue[1], queue[2]), []).append(_Row(limit, looks, lowest, peak, queue[7]))
+                limit, samples, lowest, peak = map(int, queue.group(3, 4, 5, 6))
+                rows.setdefault((queue[1], queue[2]), []).append(_Row(limit, samples, lowest, peak, queue[7]))
             elif owner := _OWNER.fullmatch(line):
-                owners[owner[1]] = _describe_owner(int(owner[2]), owner[3], seen)
+                owners[owner[1]] = _describe_owner(int(owner[2]), owner[3], other_facts)
             elif socket := _UNMANAGED.fullmatch(line):
                 unmanaged.add(socket[1])
             else:
                 raise ParseError(f"expected a queue or its owner, got {line[:60]!r}")
-    without_units = {name: facts for name, facts in seen.items() if name != "units"}
+    without_units = {name: facts for name, facts in other_facts.items() if name != "units"}
     listeners = []
-    for (netns, inode), found in rows.items():
-        path = sanitize_text(found[-1].path, 120)
-        known = without_units if inode in unmanaged else seen  # its path says nothing about a socket unit
+    for (netns, inode), socket_rows in rows.items():
+        path = sanitize_text(socket_rows[-1].path, 120)
+        usable_facts = without_units if inode in unmanaged else other_facts  # its path says nothing about a socket unit
         listeners.append(
             UnixListener(
                 netns=netns,
-                netns_label=label_namespaces(seen)[netns],
+                netns_label=label_namespaces(other_facts)[netns],
                 local=path,
-                limit=max(row.limit for row in found) or None,
-                peak=max(row.peak for row in found),
-                lowest=min(row.lowest for row in found) if len(found) == len(readings) else 0,
-                samples=sum(row.looks for row in found),
-                **describe_server(owners.get(inode, {}), path, get_namespaces(seen).get(netns), configs, known),
+                limit=max(row.limit for row in socket_rows) or None,
+                peak=max(row.peak for row in socket_rows),
+                lowest=min(row.lowest for row in socket_rows) if len(socket_rows) == len(readings) else 0,
+                samples=sum(row.samples for row in socket_rows),
+                **describe_server(
+                    owners.get(inode, {}), path, get_namespaces(other_facts).get(netns), configs, usable_facts
+                ),
             )
         )
-    return UnixQueueFacts(listeners=sorted(listeners, key=lambda one: (one.netns, one.local)))
+    return UnixQueueFacts(listeners=sorted(listeners, key=lambda item: (item.netns, item.local)))
 
 
-def _describe_owner(pid: int, process: str, seen: JoinedFacts) -> dict[str, Any]:
-    units = get_known_facts(seen, "units")
-    of_pid: Mapping[str, str] = units.of_pid if isinstance(units, UnitsFacts) else {}
-    return {"pid": pid, "process": sanitize_text(process.strip(), 64), "unit": of_pid.get(str(pid), "")}
+def _describe_owner(pid: int, process: str, other_facts: JoinedFacts) -> dict[str, Any]:
+    units = get_known_facts(other_facts, "units")
+    unit_by_pid: Mapping[str, str] = units.of_pid if isinstance(units, UnitsFacts) else {}
+    return {"pid": pid, "process": sanitize_text(process.strip(), 64), "unit": unit_by_pid.get(str(pid), "")}
 
 
 _COUNT_WAITING = read_script(__name__, "count_waiting.awk", MIN_WAITING=MIN_WAITING)
@@ -153,7 +155,7 @@ PROBE = Probe(
     gather=Gather(
         (),
         awk=read_script(__name__, "select_namespaces.awk", UNIX_QUEUES_MAX_NAMESPACES=MAX_NAMESPACES),
-        between=("unix-watch",),
+        resample_triggers=("unix-watch",),
     ),
     watches=True,
 )

@@ -14,11 +14,11 @@ from types import MappingProxyType
 from typing import Final
 
 from netdiag_demo.fleet.faults import ipvs, kernel, memory, queue, vrrp
-from netdiag_demo.fleet.faults.fault import GuardianOrder, InjectedFault, ScriptStep
+from netdiag_demo.fleet.faults.fault import InjectedFault, ScriptStep, SupervisorCommand
 from netdiag_demo.fleet.fleet import Fleet
 from netdiag_demo.fleet.machine import FleetError
 
-__all__ = ["FAULTS", "InjectedFault", "active_fault", "cause_fault", "heal_all_faults", "heal_fault"]
+__all__ = ["FAULTS", "InjectedFault", "active_fault", "heal_all_faults", "heal_fault", "inject_fault"]
 
 FAULTS: Final[Mapping[str, InjectedFault]] = MappingProxyType(
     {fault.name: fault for fault in chain(queue.FAULTS, ipvs.FAULTS, vrrp.FAULTS, memory.FAULTS, kernel.FAULTS)}
@@ -27,14 +27,14 @@ STEP_TIMEOUT: Final = 90.0  # seconds for one step
 PRELUDE: Final = "set -e\n. /etc/netdiag-demo/load.sh\n"
 
 
-async def cause_fault(fleet: Fleet, name: str) -> None:
+async def inject_fault(fleet: Fleet, name: str) -> None:
     """Cause a fault. Raises KeyError for an unknown fault, and FleetError if it fails or its part is not running."""
-    await _run_steps(fleet, FAULTS[name], FAULTS[name].make)
+    await _run_steps(fleet, FAULTS[name], FAULTS[name].inject)
     fleet.broken.add(name)
 
 
 async def heal_fault(fleet: Fleet, name: str) -> None:
-    """Remove a fault, even if it is not active. Raises the same errors as `cause_fault`."""
+    """Remove a fault, even if it is not active. Raises the same errors as `inject_fault`."""
     await _run_steps(fleet, FAULTS[name], FAULTS[name].heal)
     fleet.broken.discard(name)
 
@@ -49,21 +49,21 @@ async def heal_all_faults(fleet: Fleet) -> None:
 async def active_fault(fleet: Fleet, name: str) -> AsyncIterator[InjectedFault]:
     """Cause a fault while the `with` block runs."""
     try:
-        await cause_fault(fleet, name)
+        await inject_fault(fleet, name)
         yield FAULTS[name]
     finally:
         await heal_fault(fleet, name)
 
 
-async def _run_steps(fleet: Fleet, fault: InjectedFault, steps: tuple[ScriptStep | GuardianOrder, ...]) -> None:
+async def _run_steps(fleet: Fleet, fault: InjectedFault, steps: tuple[ScriptStep | SupervisorCommand, ...]) -> None:
     if fault.host not in fleet.hosts:
         raise FleetError(f"{fault.name} needs {fault.host}; start the fleet with --parts {fault.part}")
     for step in steps:
-        if isinstance(step, GuardianOrder):
-            await fleet.order(step.do, **step.words)
+        if isinstance(step, SupervisorCommand):
+            await fleet.send_command(step.name, **step.arguments)
         elif step.host == "switch":
-            done = await fleet.on_switch(["sh", "-ec", fleet.fill(step.script)], within=STEP_TIMEOUT)
-            if done.returncode:
-                raise FleetError(f"{fault.name}: {done.stderr.strip()}")
+            result = await fleet.on_switch(["sh", "-ec", fleet.fill(step.script)], within=STEP_TIMEOUT)
+            if result.returncode:
+                raise FleetError(f"{fault.name}: {result.stderr.strip()}")
         else:
             await fleet.sh(step.host, PRELUDE + fleet.fill(step.script), within=STEP_TIMEOUT)

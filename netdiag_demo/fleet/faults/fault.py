@@ -20,25 +20,25 @@ class ScriptStep:
 
 
 @dataclass(frozen=True, slots=True)
-class GuardianOrder:
+class SupervisorCommand:
     """An order for the fleet's guardian, with its arguments. The table `ORDERS` of the guardian lists them."""
 
-    do: str
-    words: Mapping[str, Any] = field(default_factory=dict)
+    name: str
+    arguments: Mapping[str, Any] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)
 class InjectedFault:
     """A fault in one part of the fleet.
 
-    `host` is where it is visible, and `shows` describes the symptoms there. A `harmless` one only looks like a fault;
+    `host` is where it is visible, and `symptoms` describes the symptoms there. A `harmless` one only looks like a fault;
     netdiag must not report it.
     """
 
     name: str
     part: str
     host: str
-    shows: str
-    make: tuple[ScriptStep | GuardianOrder, ...]
-    heal: tuple[ScriptStep | GuardianOrder, ...]
+    symptoms: str
+    inject: tuple[ScriptStep | SupervisorCommand, ...]
+    heal: tuple[ScriptStep | SupervisorCommand, ...]
     harmless: bool = False

@@ -18,15 +18,15 @@ ipvsadm --set $timeouts
 """
 
 
-def _wrong_server_fault(name: str, server: str, shows: str) -> InjectedFault:
+def _wrong_server_fault(name: str, server: str, symptoms: str) -> InjectedFault:
     """Return a fault that adds a wrong real server to the cache service."""
     service = f"-t {VIP}:6379 -r {server}"
     return InjectedFault(
         name,
         "ipvs",
         "lb-1",
-        shows,
-        make=(
+        symptoms,
+        inject=(
             ScriptStep("lb-1", f"ipvsadm -Ln | grep -q ' {server} ' || ipvsadm -a {service} -m"),
             ScriptStep("client-1", f"load {name} calls {VIP} 6379 5"),
         ),
@@ -37,23 +37,23 @@ def _wrong_server_fault(name: str, server: str, shows: str) -> InjectedFault:
     )
 
 
-def _harmless_table_state(name: str, shows: str, make: str, heal: str) -> InjectedFault:
+def _harmless_table_state(name: str, symptoms: str, inject: str, heal: str) -> InjectedFault:
     """Return a harmless state of the director's table that looks like a fault."""
     return InjectedFault(
-        name, "ipvs", "lb-1", shows, (ScriptStep("lb-1", make),), (ScriptStep("lb-1", heal),), harmless=True
+        name, "ipvs", "lb-1", symptoms, (ScriptStep("lb-1", inject),), (ScriptStep("lb-1", heal),), harmless=True
     )
 
 
-def _reverse_path_fault(name: str, shows: str, make: str, *, harmless: bool = False) -> InjectedFault:
+def _reverse_path_fault(name: str, symptoms: str, inject: str, *, harmless: bool = False) -> InjectedFault:
     """Return a fault that sets the reverse path filter on the real server behind the tunnel."""
-    far = "net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.vx0.rp_filter=2"
+    default_sysctls = "net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.vx0.rp_filter=2"
     return InjectedFault(
         name,
         "ipvs",
         "web-3",
-        shows,
-        make=(ScriptStep("web-3", f"sysctl -qw {make}"), ScriptStep("client-1", f"load {name} calls {VIP} 8080 5")),
-        heal=(ScriptStep("client-1", f"unload {name}"), ScriptStep("web-3", f"sysctl -qw {far}")),
+        symptoms,
+        inject=(ScriptStep("web-3", f"sysctl -qw {inject}"), ScriptStep("client-1", f"load {name} calls {VIP} 8080 5")),
+        heal=(ScriptStep("client-1", f"unload {name}"), ScriptStep("web-3", f"sysctl -qw {default_sysctls}")),
         harmless=harmless,
     )
 
@@ -91,7 +91,7 @@ done
         "ipvs",
         "lb-1",
         "hundreds of connections in FIN_WAIT for up to 15 minutes: the director's tcpfin timeout is 900 s",
-        make=(
+        inject=(
             ScriptStep("lb-1", "ipvsadm --set 900 900 300"),
             ScriptStep("client-1", f"load long-fin-timeout parted {VIP} 80 600"),
         ),
@@ -105,7 +105,7 @@ done
         "ipvs",
         "lb-1",
         "thousands of connections in TIME_WAIT on the director, from clients that open a new one for each request",
-        make=(ScriptStep("client-1", f"load time-wait-heavy hung_up {VIP} 80 1500"),),
+        inject=(ScriptStep("client-1", f"load time-wait-heavy hung_up {VIP} 80 1500"),),
         heal=(ScriptStep("client-1", "unload time-wait-heavy"), ScriptStep("lb-1", EMPTY_CONNECTION_TABLE)),
     ),
     InjectedFault(
@@ -113,7 +113,7 @@ done
         "ipvs",
         "web-3",
         "the tunnel's MTU leaves no room for its headers: it is 1450 on a link with MTU 1450",
-        make=(ScriptStep("web-3", "ip link set eth1 mtu 1450"),),
+        inject=(ScriptStep("web-3", "ip link set eth1 mtu 1450"),),
         heal=(ScriptStep("web-3", "ip link set eth1 mtu 1500"),),
     ),
     _reverse_path_fault(

@@ -2,37 +2,47 @@
 
 from typing import Final
 
-from netdiag_demo.fleet.faults.fault import GuardianOrder, InjectedFault, ScriptStep
+from netdiag_demo.fleet.faults.fault import InjectedFault, ScriptStep, SupervisorCommand
 
 LAB: Final = "lab-1"
 CLIENT: Final = "client-2"
 
 
-def _guest_fault(name: str, shows: str, make: str, heal: str, *, traffic: str = "", after: str = "") -> InjectedFault:
+def _guest_fault(
+    name: str, symptoms: str, inject: str, heal: str, *, traffic: str = "", client_cleanup: str = ""
+) -> InjectedFault:
     """Return a fault made by shell lines on the guest and, optionally, traffic from the client.
 
-    The traffic starts last and ends first. `after` runs on the client once the fault is removed.
+    The traffic starts last and ends first. `client_cleanup` runs on the client once the fault is removed.
     """
-    made: tuple[ScriptStep | GuardianOrder, ...] = (ScriptStep(LAB, make),) if make else ()
-    healed: tuple[ScriptStep | GuardianOrder, ...] = (ScriptStep(LAB, heal),) if heal else ()
+    inject_steps: tuple[ScriptStep | SupervisorCommand, ...] = (ScriptStep(LAB, inject),) if inject else ()
+    heal_steps: tuple[ScriptStep | SupervisorCommand, ...] = (ScriptStep(LAB, heal),) if heal else ()
     if traffic:
-        made = (*made, ScriptStep(CLIENT, f"load {name} {traffic}"))
-        healed = (ScriptStep(CLIENT, f"unload {name}"), *healed)
-    if after:
-        healed = (*healed, ScriptStep(CLIENT, after))
-    return InjectedFault(name, "kernel", LAB, shows, made, healed)
+        inject_steps = (*inject_steps, ScriptStep(CLIENT, f"load {name} {traffic}"))
+        heal_steps = (ScriptStep(CLIENT, f"unload {name}"), *heal_steps)
+    if client_cleanup:
+        heal_steps = (*heal_steps, ScriptStep(CLIENT, client_cleanup))
+    return InjectedFault(name, "kernel", LAB, symptoms, inject_steps, heal_steps)
 
 
 def _sysctl_fault(
-    name: str, shows: str, key: str, value: str, *, load: str = "", traffic: str = "", after: str = "", then: str = ""
+    name: str,
+    symptoms: str,
+    key: str,
+    value: str,
+    *,
+    load: str = "",
+    traffic: str = "",
+    client_cleanup: str = "",
+    guest_cleanup: str = "",
 ) -> InjectedFault:
     """Return a fault that changes one sysctl of the guest and restores the old value."""
     saved = f"/run/was-{key}"
-    make = f"[ -e {saved} ] || sysctl -n {key} >{saved}\nsysctl -qw '{key}={value}'\n"
-    heal = f'[ ! -e {saved} ] || sysctl -qw "{key}=$(cat {saved})"\nrm -f {saved}\n{then}\n'
+    inject = f"[ -e {saved} ] || sysctl -n {key} >{saved}\nsysctl -qw '{key}={value}'\n"
+    heal = f'[ ! -e {saved} ] || sysctl -qw "{key}=$(cat {saved})"\nrm -f {saved}\n{guest_cleanup}\n'
     if load:
-        make, heal = f"{make}load {name} {load}\n", f"unload {name}\n{heal}"
-    return _guest_fault(name, shows, make, heal, traffic=traffic, after=after)
+        inject, heal = f"{inject}load {name} {load}\n", f"unload {name}\n{heal}"
+    return _guest_fault(name, symptoms, inject, heal, traffic=traffic, client_cleanup=client_cleanup)
 
 
 # SSH connections are not tracked, so that they keep working. The guest's kernel has no nftables support for IPv4.
@@ -52,14 +62,14 @@ UNTRACK: Final = """\
     modprobe -r xt_CT xt_conntrack nf_conntrack iptable_raw iptable_filter
 }
 """
-SHRINK_NEIGHBOUR_TABLE: Final = """\
+SHRINK_NEIGHBOR_TABLE: Final = """\
 ip neigh replace @NET@.1 lladdr \
     "$(ip neigh show @NET@.1 dev eth0 | sed 's/.*lladdr \\([^ ]*\\).*/\\1/')" dev eth0 nud permanent
 sysctl -qw net.ipv4.neigh.default.gc_thresh1=2 net.ipv4.neigh.default.gc_thresh2=4 \
     net.ipv4.neigh.default.gc_thresh3=8
 load neighbour-overflow strangers @BACK@ 9
 """
-RESTORE_NEIGHBOUR_TABLE: Final = """\
+RESTORE_NEIGHBOR_TABLE: Final = """\
 unload neighbour-overflow
 sysctl -qw net.ipv4.neigh.default.gc_thresh3=1024 net.ipv4.neigh.default.gc_thresh2=512 \
     net.ipv4.neigh.default.gc_thresh1=128
@@ -87,8 +97,8 @@ FAULTS: Final = (
     _guest_fault(
         "neighbour-overflow",
         "table_fulls rises in /proc/net/stat/arp_cache, 'neighbor table overflow' in the log",
-        SHRINK_NEIGHBOUR_TABLE,
-        RESTORE_NEIGHBOUR_TABLE,
+        SHRINK_NEIGHBOR_TABLE,
+        RESTORE_NEIGHBOR_TABLE,
     ),
     _sysctl_fault(
         "time-wait-overflow",
@@ -103,7 +113,7 @@ FAULTS: Final = (
         "net.ipv4.tcp_max_orphans",
         "16",
         load="orphans @NET@.238 9000 20",
-        after="service hoard restart",
+        client_cleanup="service hoard restart",
     ),
     _guest_fault(
         "udp-receive-errors",
@@ -125,7 +135,7 @@ FAULTS: Final = (
         "net.ipv4.tcp_syncookies",
         "0",
         traffic="syns @NET@.237 80 1500",
-        then="service web restart",
+        guest_cleanup="service web restart",
     ),
     _guest_fault(
         "retransmits",
@@ -152,7 +162,7 @@ FAULTS: Final = (
         "kernel",
         LAB,
         "large packets to the client are silently dropped, so connections with much data hang; small packets pass",
-        make=(
+        inject=(
             ScriptStep("switch", "ip link set br1 mtu 1500; ip link set port238.1 mtu 1300"),
             # Without offloads the guest sends full-size packets. Packets segmented later would not exceed the MTU.
             ScriptStep(LAB, "ethtool -K eth1 tso off gso off\nload mtu-black-hole talk @BACK@.238 80"),
@@ -167,7 +177,7 @@ FAULTS: Final = (
         "kernel",
         LAB,
         "the name server in /etc/resolv.conf does not answer",
-        make=(ScriptStep(CLIENT, "service dns stop"),),
+        inject=(ScriptStep(CLIENT, "service dns stop"),),
         heal=(ScriptStep(CLIENT, "service dns start"),),
     ),
     InjectedFault(
@@ -175,7 +185,7 @@ FAULTS: Final = (
         "kernel",
         LAB,
         "two hosts answer ARP requests for its address on eth1",
-        make=(ScriptStep(CLIENT, "ip address replace @BACK@.237/24 dev eth1"),),
+        inject=(ScriptStep(CLIENT, "ip address replace @BACK@.237/24 dev eth1"),),
         heal=(
             ScriptStep(
                 CLIENT, "! ip address show dev eth1 | grep -q @BACK@.237/ || ip address del @BACK@.237/24 dev eth1"
@@ -187,7 +197,7 @@ FAULTS: Final = (
         "kernel",
         CLIENT,
         "a small ip_local_port_range is full of TIME_WAIT sockets: new connections fail with EADDRNOTAVAIL",
-        make=(
+        inject=(
             ScriptStep(
                 CLIENT,
                 """\
@@ -208,7 +218,7 @@ load ephemeral-ports-gone used_up @NET@.237 80
         "kernel",
         CLIENT,
         "the default route is missing, and OutNoRoutes rises",
-        make=(
+        inject=(
             ScriptStep(CLIENT, "ip route del default 2>/dev/null || :\nload no-default-route trickle 192.0.2.1 9 20"),
         ),
         heal=(ScriptStep(CLIENT, "unload no-default-route\nip route replace default via @NET@.2"),),

@@ -26,7 +26,7 @@ FAULTS: Final = (
         "memory",
         "mem-1",
         "TCP memory is between the second and the third value of tcp_mem",
-        make=(
+        inject=(
             ScriptStep("client-3", "load tcp-memory-pressure unread @NET@.236 9000 110 60000"),
             ScriptStep("mem-1", f"{READ_TCP_PAGES}becomes 'pages && [ $pages -gt 1200 ]'"),
         ),
@@ -37,7 +37,7 @@ FAULTS: Final = (
         "memory",
         "mem-1",
         "TCP memory is above the third value of tcp_mem, and 'TCP: out of memory' in the kernel log",
-        make=(
+        inject=(
             ScriptStep("client-3", "load tcp-memory-exhausted unread @NET@.236 9000 1100 20000"),
             ScriptStep("mem-1", "load tcp-memory orphans @NET@.239 9000 3"),
             ScriptStep(

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from netdiag_demo.fleet.faults.fault import GuardianOrder, InjectedFault, ScriptStep
+from netdiag_demo.fleet.faults.fault import InjectedFault, ScriptStep, SupervisorCommand
 
 FAULTS: Final = (
     InjectedFault(
@@ -10,7 +10,7 @@ FAULTS: Final = (
         "queue",
         "queue-1",
         "thousands of sockets in use that no process owns; a leaf queue of eth1 whose backlog does not shrink",
-        make=(
+        inject=(
             ScriptStep(
                 "queue-1",
                 """\
@@ -45,7 +45,7 @@ ip neigh del @BACK@.2 dev eth1 2>/dev/null || :
         "queue",
         "queue-1",
         "a leaf queue of eth1 that always has a few packets but sends them",
-        make=(
+        inject=(
             ScriptStep(
                 "queue-1",
                 """\
@@ -70,7 +70,7 @@ tc qdisc del dev eth1 root 2>/dev/null || :
         "queue",
         "queue-1",
         "carrier_changes of eth1 rises: its link flaps",
-        make=(GuardianOrder("pulse", {"host": "queue-1", "kind": "carrier", "on": 0.5, "off": 0.5}),),
-        heal=(GuardianOrder("still", {"host": "queue-1", "kind": "carrier"}),),
+        inject=(SupervisorCommand("pulse", {"host": "queue-1", "kind": "carrier", "on": 0.5, "off": 0.5}),),
+        heal=(SupervisorCommand("still", {"host": "queue-1", "kind": "carrier"}),),
     ),
 )

@@ -2,19 +2,19 @@
 
 from typing import Final
 
-from netdiag_demo.fleet.faults.fault import GuardianOrder, InjectedFault, ScriptStep
+from netdiag_demo.fleet.faults.fault import InjectedFault, ScriptStep, SupervisorCommand
 
 
-def _recurring_fault(name: str, host: str, shows: str, kind: str) -> InjectedFault:
+def _recurring_fault(name: str, host: str, symptoms: str, kind: str) -> InjectedFault:
     """Return a recurring fault that lasts longer than three advertisement intervals, which causes takeovers."""
-    words = {"host": host, "kind": kind, "on": 4.5, "off": 6.0}
+    arguments = {"host": host, "kind": kind, "on": 4.5, "off": 6.0}
     return InjectedFault(
         name,
         "vrrp",
         host,
-        shows,
-        (GuardianOrder("pulse", words),),
-        (GuardianOrder("still", {"host": host, "kind": kind}),),
+        symptoms,
+        (SupervisorCommand("pulse", arguments),),
+        (SupervisorCommand("still", {"host": host, "kind": kind}),),
     )
 
 
@@ -66,8 +66,8 @@ FAULTS: Final = (
         "gw-1",
         "takeovers in both logs; 'A thread timer expired' on gw-1, and keepalived's run delay grows: its control group"
         " uses up its CPU quota in bursts (nr_throttled)",
-        make=(GuardianOrder("ration", {"host": "gw-1"}), ScriptStep("gw-1", STARVE_KEEPALIVED)),
-        heal=(ScriptStep("gw-1", END_STARVATION), GuardianOrder("unration", {"host": "gw-1"})),
+        inject=(SupervisorCommand("ration", {"host": "gw-1"}), ScriptStep("gw-1", STARVE_KEEPALIVED)),
+        heal=(ScriptStep("gw-1", END_STARVATION), SupervisorCommand("unration", {"host": "gw-1"})),
     ),
     _recurring_fault(
         "vrrp-adverts-lost",
@@ -80,13 +80,13 @@ FAULTS: Final = (
         "vrrp",
         "gw-2",
         "both routers are master and have the address: neither receives the other's advertisements",
-        make=(
-            GuardianOrder("deafen", {"host": "gw-1", "deaf": True}),
-            GuardianOrder("deafen", {"host": "gw-2", "deaf": True}),
+        inject=(
+            SupervisorCommand("deafen", {"host": "gw-1", "deaf": True}),
+            SupervisorCommand("deafen", {"host": "gw-2", "deaf": True}),
         ),
         heal=(
-            GuardianOrder("deafen", {"host": "gw-1", "deaf": False}),
-            GuardianOrder("deafen", {"host": "gw-2", "deaf": False}),
+            SupervisorCommand("deafen", {"host": "gw-1", "deaf": False}),
+            SupervisorCommand("deafen", {"host": "gw-2", "deaf": False}),
         ),
     ),
     InjectedFault(
@@ -94,7 +94,7 @@ FAULTS: Final = (
         "vrrp",
         "gw-1",
         "takeovers because the process that gw-1 tracks stops and starts: 'received lower priority' and failed scripts",
-        make=(ScriptStep("gw-1", FLAP_TRACKED_PROCESS),),
+        inject=(ScriptStep("gw-1", FLAP_TRACKED_PROCESS),),
         heal=(
             ScriptStep(
                 "gw-1",

@@ -18,11 +18,11 @@ from typing import Any
 OUTPUT_MAX = 4 << 20  # maximum bytes of each output stream in an answer
 
 
-def run_command(order: dict[str, Any]) -> dict[str, Any]:
+def run_command(request: dict[str, Any]) -> dict[str, Any]:
     """Run one command until it ends or times out."""
     try:
         child = subprocess.Popen(
-            order["argv"],
+            request["argv"],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=subprocess.PIPE,
@@ -31,7 +31,7 @@ def run_command(order: dict[str, Any]) -> dict[str, Any]:
     except OSError as error:
         return {"error": str(error)}
     try:
-        out, err = child.communicate(order["stdin"].encode(), timeout=order["within"])
+        out, err = child.communicate(request["stdin"].encode(), timeout=request["within"])
     except subprocess.TimeoutExpired:
         os.killpg(child.pid, signal.SIGKILL)
         child.wait()
@@ -42,33 +42,33 @@ def run_command(order: dict[str, Any]) -> dict[str, Any]:
 
 def main(path: str) -> None:
     """Serve the serial line forever."""
-    line = os.open(path, os.O_RDWR | os.O_NOCTTY)
-    tty.setraw(line)
-    one_at_a_time = threading.Lock()
+    tty_fd = os.open(path, os.O_RDWR | os.O_NOCTTY)
+    tty.setraw(tty_fd)
+    write_lock = threading.Lock()
 
-    def say(what: dict[str, Any]) -> None:
-        left = json.dumps(what).encode() + b"\n"
-        with one_at_a_time:
-            while left:
-                left = left[os.write(line, left) :]
+    def send(message: dict[str, Any]) -> None:
+        buffer = json.dumps(message).encode() + b"\n"
+        with write_lock:
+            while buffer:
+                buffer = buffer[os.write(tty_fd, buffer) :]
 
     def answer(number: int, text: str) -> None:
-        say({"id": number, **run_command(json.loads(text))})
+        send({"id": number, **run_command(json.loads(text))})
 
-    say({"ready": True})
-    left, orders = b"", dict[int, str]()
+    send({"ready": True})
+    buffer, requests = b"", dict[int, str]()
     while True:
-        *lines, left = (left + os.read(line, 65536)).split(b"\n")
-        for said in lines:
+        *lines, buffer = (buffer + os.read(tty_fd, 65536)).split(b"\n")
+        for raw_line in lines:
             try:
-                part = json.loads(said)
+                part = json.loads(raw_line)
             except ValueError:
                 continue  # the end of a line whose start was sent before this program ran
             number = part["id"]
-            orders[number] = orders.get(number, "") + part["piece"]
-            say({"id": number, "read": True})
+            requests[number] = requests.get(number, "") + part["piece"]
+            send({"id": number, "read": True})
             if part["last"]:
-                threading.Thread(target=answer, args=(number, orders.pop(number)), daemon=True).start()
+                threading.Thread(target=answer, args=(number, requests.pop(number)), daemon=True).start()
 
 
 if __name__ == "__main__":

@@ -13,7 +13,7 @@ import sys
 
 BACKLOG = 511
 DESCRIPTORS = 4096
-TURN = 0.05  # seconds between two checks of the accept queue
+POLL_SECONDS = 0.05  # seconds between two checks of the accept queue
 
 
 def serve_clients(listener: socket.socket) -> None:
@@ -21,16 +21,16 @@ def serve_clients(listener: socket.socket) -> None:
     poll = select.epoll()
     clients: dict[int, socket.socket] = {}
     while True:
-        for descriptor, _ in poll.poll(TURN):
+        for descriptor, _ in poll.poll(POLL_SECONDS):
             try:
-                said = clients[descriptor].recv(4096)
-                if said:
-                    clients[descriptor].send(said)
+                data = clients[descriptor].recv(4096)
+                if data:
+                    clients[descriptor].send(data)
             except BlockingIOError:
                 continue
             except OSError:
-                said = b""
-            if not said or said.startswith(b"bye"):
+                data = b""
+            if not data or data.startswith(b"bye"):
                 clients.pop(descriptor).close()
         with contextlib.suppress(BlockingIOError):
             while True:

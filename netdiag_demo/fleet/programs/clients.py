@@ -24,8 +24,8 @@ from dataclasses import dataclass
 
 Address = tuple[str, int]
 
-STEP = 40  # connections opened at once; fewer than the smallest backlog
-PATIENCE = 10.0  # seconds within which a healthy server answers
+BATCH_SIZE = 40  # connections opened at once; fewer than the smallest backlog
+TIMEOUT = 10.0  # seconds within which a healthy server answers
 RETRY = 0.5  # seconds before another attempt if the server is not available
 
 
@@ -39,62 +39,64 @@ def report_ready() -> None:
 
 def open_connections(address: Address, count: int) -> list[socket.socket]:
     """Open `count` connections and wait until the server has accepted each. This limits its accept queue."""
-    callers = [socket.create_connection(address, timeout=PATIENCE) for _ in range(count)]
-    for caller in callers:
-        caller.recv(64)
-    return callers
+    connections = [socket.create_connection(address, timeout=TIMEOUT) for _ in range(count)]
+    for connection in connections:
+        connection.recv(64)
+    return connections
 
 
-def is_open(caller: socket.socket) -> bool:
+def is_open(connection: socket.socket) -> bool:
     """Return whether the connection is still open. Closes it if not."""
     try:
-        if caller.recv(64, socket.MSG_DONTWAIT):
+        if connection.recv(64, socket.MSG_DONTWAIT):
             return True
     except BlockingIOError:
         return True
     except OSError:
         pass
-    caller.close()
+    connection.close()
     return False
 
 
 def hold_connections(address: Address, count: int) -> None:
     """Keep `count` connections open, some with traffic, and open short ones in bursts."""
-    callers: list[socket.socket] = []
-    told = False
+    connections: list[socket.socket] = []
+    reported_ready = False
     while True:
         try:
-            while len(callers) < count:
-                callers += open_connections(address, min(STEP, count - len(callers)))
-            if not told:
+            while len(connections) < count:
+                connections += open_connections(address, min(BATCH_SIZE, count - len(connections)))
+            if not reported_ready:
                 report_ready()
-                told = True
-            for caller in open_connections(address, STEP // 2):
-                caller.close()
-            for caller in random.sample(callers, STEP):
-                caller.send(b"any news?\n")
-                caller.recv(64)
+                reported_ready = True
+            for connection in open_connections(address, BATCH_SIZE // 2):
+                connection.close()
+            for connection in random.sample(connections, BATCH_SIZE):
+                connection.send(b"any news?\n")
+                connection.recv(64)
         except OSError:
-            callers = [caller for caller in callers if is_open(caller)]
+            connections = [connection for connection in connections if is_open(connection)]
         time.sleep(RETRY)
 
 
 # --- dial: more clients than an accept queue of 128 can hold, fewer than 4096 --------------------------------------
 
-ANSWER = 240.0  # seconds that a client waits for its answer; more than the longest queue takes
+RESPONSE_TIMEOUT = 240.0  # seconds that a client waits for its answer; more than the longest queue takes
 TICK = 0.05  # seconds between looks at the clients' times
-CONNECT = 1.0  # seconds that a client waits for a connection; a free place in the queue is taken within milliseconds
+CONNECT_TIMEOUT = (
+    1.0  # seconds that a client waits for a connection; a free place in the queue is taken within milliseconds
+)
 # A full queue also drops the last ACK of a handshake. Without a limit, that client would fail long after the fix.
 UNACKNOWLEDGED_MS = 2000
 
 
 @dataclass(slots=True)
 class SimulatedClient:
-    """One client. `until` (monotonic seconds) is its timeout, or the time of its next attempt if `line` is None."""
+    """One client. `deadline` (monotonic seconds) is its timeout, or the time of its next attempt if `sock` is None."""
 
-    until: float
-    line: socket.socket | None = None
-    through: bool = False
+    deadline: float
+    sock: socket.socket | None = None
+    connected: bool = False
 
 
 def write_counts(served: int, failed: int) -> None:
@@ -107,56 +109,60 @@ def write_counts(served: int, failed: int) -> None:
 
 def dial_repeatedly(address: Address, count: int) -> None:
     """Simulate `count` clients forever. A request fails unless it connects in time and gets the status 200."""
-    lines = selectors.DefaultSelector()
+    selector = selectors.DefaultSelector()
     clients = [SimulatedClient(time.monotonic() + random.random()) for _ in range(count)]  # noqa: S311 - timing jitter
-    started, told = time.monotonic(), False
+    started, reported_ready = time.monotonic(), False
     counts = {"served": 0, "failed": 0}
 
-    def rest(client: SimulatedClient, *, served: bool = False) -> None:
+    def finish_request(client: SimulatedClient, *, served: bool = False) -> None:
         counts["served" if served else "failed"] += 1
-        if client.line is not None:
-            lines.unregister(client.line)
-            client.line.close()
-        client.line, client.through = None, False
-        client.until = time.monotonic() + random.uniform(0.1, 0.4)  # noqa: S311 - timing jitter
+        if client.sock is not None:
+            selector.unregister(client.sock)
+            client.sock.close()
+        client.sock, client.connected = None, False
+        client.deadline = time.monotonic() + random.uniform(0.1, 0.4)  # noqa: S311 - timing jitter
 
-    def call(client: SimulatedClient) -> None:
-        client.line = socket.socket()
-        client.line.setblocking(False)
-        client.line.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, UNACKNOWLEDGED_MS)
-        client.line.connect_ex(address)
-        client.until = time.monotonic() + CONNECT
-        lines.register(client.line, selectors.EVENT_WRITE, client)
+    def connect(client: SimulatedClient) -> None:
+        client.sock = socket.socket()
+        client.sock.setblocking(False)
+        client.sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, UNACKNOWLEDGED_MS)
+        client.sock.connect_ex(address)
+        client.deadline = time.monotonic() + CONNECT_TIMEOUT
+        selector.register(client.sock, selectors.EVENT_WRITE, client)
 
-    def hear(client: SimulatedClient, line: socket.socket) -> None:
-        if client.through or line.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR):
+    def handle_event(client: SimulatedClient, sock: socket.socket) -> None:
+        if client.connected or sock.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR):
             answer = b""
             with contextlib.suppress(OSError):
-                answer = line.recv(4096)
-            rest(client, served=answer.split()[1:2] == [b"200"])
+                answer = sock.recv(4096)
+            finish_request(client, served=answer.split()[1:2] == [b"200"])
             return
-        client.through = True
-        client.until = time.monotonic() + ANSWER
+        client.connected = True
+        client.deadline = time.monotonic() + RESPONSE_TIMEOUT
         with contextlib.suppress(OSError):
-            line.send(b"GET / HTTP/1.1\r\nHost: shop.example\r\n\r\n")
-        lines.modify(line, selectors.EVENT_READ, client)
+            sock.send(b"GET / HTTP/1.1\r\nHost: shop.example\r\n\r\n")
+        selector.modify(sock, selectors.EVENT_READ, client)
 
-    looked = started
+    last_tick = started
     while True:
-        for key, _ in lines.select(0.1):
-            hear(key.data, key.data.line)
+        for key, _ in selector.select(0.1):
+            handle_event(key.data, key.data.line)
         now = time.monotonic()
-        if now < looked + TICK:  # each look goes through all clients, and events come by the hundred a second
+        if now < last_tick + TICK:  # each look goes through all clients, and events come by the hundred a second
             time.sleep(TICK / 4)
             continue
-        looked = now
+        last_tick = now
         for client in clients:
-            if client.until < now:
-                call(client) if client.line is None else rest(client)
+            if client.deadline < now:
+                connect(client) if client.sock is None else finish_request(client)
         write_counts(**counts)
-        if not told and now > started + 1.0 and sum(client.through for client in clients) >= min(count, 128):
+        if (
+            not reported_ready
+            and now > started + 1.0
+            and sum(client.connected for client in clients) >= min(count, 128)
+        ):
             report_ready()
-            told = True
+            reported_ready = True
 
 
 # --- leak: clients that disconnect from a server that does not close its sockets -------------------------------------
@@ -164,12 +170,12 @@ def dial_repeatedly(address: Address, count: int) -> None:
 
 def connect_and_close(address: Address) -> None:
     """Connect and close. The server's socket stays in CLOSE_WAIT until the server closes it."""
-    socket.create_connection(address, timeout=PATIENCE).close()
+    socket.create_connection(address, timeout=TIMEOUT).close()
 
 
 def connect_and_reset(address: Address) -> None:
     """Connect and reset. The server's socket disappears from all tables, but its file descriptor stays open."""
-    peer = socket.create_connection(address, timeout=PATIENCE)
+    peer = socket.create_connection(address, timeout=TIMEOUT)
     peer.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
     peer.close()
 

@@ -12,7 +12,7 @@ import socket
 import sys
 import time
 
-PATIENCE = 0.5
+RETRY_SECONDS = 0.5
 
 
 def main(name: str, port: int, descriptors: int, backlog: int, address: str = "0.0.0.0") -> None:  # noqa: S104 - in its own namespace
@@ -26,12 +26,12 @@ def main(name: str, port: int, descriptors: int, backlog: int, address: str = "0
     listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     listener.bind((address, port))
     listener.listen(backlog)
-    kept = []
+    leaked = []
     while True:
         with contextlib.suppress(OSError):
-            kept.append(listener.accept()[0])
+            leaked.append(listener.accept()[0])
             continue
-        time.sleep(PATIENCE)
+        time.sleep(RETRY_SECONDS)
 
 
 if __name__ == "__main__":

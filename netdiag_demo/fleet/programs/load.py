@@ -15,10 +15,10 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 
-PATIENCE = 5.0  # seconds for one connection
+CONNECT_TIMEOUT = 5.0  # seconds for one connection
 MESSAGE_BYTES = 4000  # bytes of one message; more than a packet
 BUSY_PROCESSES = 3  # per processor: one always has had less than its share, and runs before a waiting program
-STEP = 40  # connections opened at once; fewer than the smallest backlog
+BATCH_SIZE = 40  # connections opened at once; fewer than the smallest backlog
 
 
 def report_ready() -> None:
@@ -39,20 +39,23 @@ def open_udp(address: str) -> socket.socket:
 
 def open_in_batches(address: str, port: str, count: str) -> Iterator[list[socket.socket]]:
     """Open COUNT connections and yield them in batches, once the server has accepted them."""
-    left = int(count)
-    while left > 0:
-        callers = [socket.create_connection((address, int(port)), timeout=PATIENCE) for _ in range(min(STEP, left))]
-        for caller in callers:
-            caller.recv(64)
-        yield callers
-        left -= len(callers)
+    remaining = int(count)
+    while remaining > 0:
+        sockets = [
+            socket.create_connection((address, int(port)), timeout=CONNECT_TIMEOUT)
+            for _ in range(min(BATCH_SIZE, remaining))
+        ]
+        for sock in sockets:
+            sock.recv(64)
+        yield sockets
+        remaining -= len(sockets)
 
 
 def pinned(address: str, port: str, count: str) -> None:
     """Send a datagram from each of COUNT UDP sockets and close them. A stuck transmit queue keeps them in use."""
     for _ in range(int(count)):
-        with open_udp(address) as caller, contextlib.suppress(OSError):
-            caller.sendto(b"x", (address, int(port)))
+        with open_udp(address) as sock, contextlib.suppress(OSError):
+            sock.sendto(b"x", (address, int(port)))
     report_ready()
     wait_forever()
 
@@ -61,27 +64,27 @@ def calls(address: str, port: str, per_second: str) -> None:
     """Connect, wait for the greeting and close, PER_SECOND times a second. The timeout is one second."""
     report_ready()
     while True:
-        with contextlib.suppress(OSError), socket.create_connection((address, int(port)), timeout=1.0) as caller:
-            caller.recv(64)
+        with contextlib.suppress(OSError), socket.create_connection((address, int(port)), timeout=1.0) as sock:
+            sock.recv(64)
         time.sleep(1 / float(per_second))
 
 
 def parted(address: str, port: str, count: str) -> None:
     """Let the server close COUNT connections without closing this side. On a director they stay in FIN_WAIT."""
-    kept = []
-    for callers in open_in_batches(address, port, count):
-        for caller in callers:
-            caller.send(b"bye\n")
-        kept += callers
+    open_sockets = []
+    for sockets in open_in_batches(address, port, count):
+        for sock in sockets:
+            sock.send(b"bye\n")
+        open_sockets += sockets
     report_ready()
     wait_forever()
 
 
 def hung_up(address: str, port: str, count: str) -> None:
     """Open and close COUNT connections. They stay in TIME_WAIT on a director and on this host."""
-    for callers in open_in_batches(address, port, count):
-        for caller in callers:
-            caller.close()
+    for sockets in open_in_batches(address, port, count):
+        for sock in sockets:
+            sock.close()
     report_ready()
     wait_forever()
 
@@ -89,23 +92,23 @@ def hung_up(address: str, port: str, count: str) -> None:
 def trickle(address: str, port: str, per_second: str) -> None:
     """Send PER_SECOND datagrams of 1000 bytes a second, forever."""
     report_ready()
-    caller = open_udp(address)
+    sock = open_udp(address)
     while True:
         with contextlib.suppress(OSError):
-            caller.sendto(bytes(1000), (address, int(port)))
+            sock.sendto(bytes(1000), (address, int(port)))
         time.sleep(1 / float(per_second))
 
 
 def unread(address: str, port: str, count: str, size: str) -> None:
     """Open COUNT connections and send SIZE bytes on each to a server that never reads."""
-    kept = []
+    open_sockets = []
     for _ in range(2 * int(count)):  # when memory is short, some connections fail
         with contextlib.suppress(OSError):
-            caller = socket.create_connection((address, int(port)), timeout=1.0)
-            caller.setblocking(False)
-            kept.append(caller)
-            caller.send(bytes(int(size)))
-        if len(kept) == int(count):
+            sock = socket.create_connection((address, int(port)), timeout=1.0)
+            sock.setblocking(False)
+            open_sockets.append(sock)
+            sock.send(bytes(int(size)))
+        if len(open_sockets) == int(count):
             break
     report_ready()
     wait_forever()
@@ -113,20 +116,20 @@ def unread(address: str, port: str, count: str, size: str) -> None:
 
 def orphans(address: str, port: str, count: str) -> None:
     """Repeatedly open COUNT connections to a server that never reads, and close them with unsent data."""
-    told = False
+    reported_ready = False
     while True:
         for _ in range(int(count)):
             with (
                 contextlib.suppress(OSError),
-                socket.create_connection((address, int(port)), timeout=1.0) as caller,
+                socket.create_connection((address, int(port)), timeout=1.0) as sock,
             ):
-                caller.setblocking(False)
+                sock.setblocking(False)
                 with contextlib.suppress(BlockingIOError):
                     while True:
-                        caller.send(bytes(65536))
-        if not told:
+                        sock.send(bytes(65536))
+        if not reported_ready:
             report_ready()
-            told = True
+            reported_ready = True
         time.sleep(1)
 
 
@@ -143,8 +146,8 @@ def sources(address: str, port: str, per_second: str) -> None:
     """Send PER_SECOND datagrams a second, each from a new port, forever. Ready after the first second."""
     sent = 0
     while True:
-        with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as caller, contextlib.suppress(OSError):
-            caller.sendto(b"x", (address, int(port)))
+        with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as sock, contextlib.suppress(OSError):
+            sock.sendto(b"x", (address, int(port)))
         sent += 1
         if sent == int(per_second):
             report_ready()
@@ -153,29 +156,29 @@ def sources(address: str, port: str, per_second: str) -> None:
 
 def strangers(net: str, port: str) -> None:
     """Repeatedly send datagrams to a hundred unused addresses in NET."""
-    told = False
-    caller = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+    reported_ready = False
+    sock = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
     while True:
         for last in range(10, 110):
             with contextlib.suppress(OSError):
-                caller.sendto(b"x", (f"{net}.{last}", int(port)))
-        if not told:
+                sock.sendto(b"x", (f"{net}.{last}", int(port)))
+        if not reported_ready:
             report_ready()
-            told = True
+            reported_ready = True
         time.sleep(0.5)
 
 
 def used_up(address: str, port: str) -> None:
     """Open and close connections until no local port is left, and keep trying."""
-    told = False
+    reported_ready = False
     while True:
         try:
-            with socket.create_connection((address, int(port)), timeout=PATIENCE) as caller:
-                caller.recv(64)
+            with socket.create_connection((address, int(port)), timeout=CONNECT_TIMEOUT) as sock:
+                sock.recv(64)
         except OSError as error:
-            if error.errno == errno.EADDRNOTAVAIL and not told:
+            if error.errno == errno.EADDRNOTAVAIL and not reported_ready:
                 report_ready()
-                told = True
+                reported_ready = True
             time.sleep(0.1)
 
 
@@ -183,13 +186,13 @@ def talk(address: str, port: str) -> None:
     """Exchange large messages with an echo server forever. Reconnects if a connection hangs for two seconds."""
     report_ready()
     while True:
-        with contextlib.suppress(OSError), socket.create_connection((address, int(port)), timeout=2.0) as caller:
-            caller.recv(64)
+        with contextlib.suppress(OSError), socket.create_connection((address, int(port)), timeout=2.0) as sock:
+            sock.recv(64)
             for _ in range(100):
-                caller.sendall(bytes(MESSAGE_BYTES))
+                sock.sendall(bytes(MESSAGE_BYTES))
                 received = 0
                 while received < MESSAGE_BYTES:
-                    received += len(caller.recv(65536)) or MESSAGE_BYTES
+                    received += len(sock.recv(65536)) or MESSAGE_BYTES
         time.sleep(0.05)
 
 
@@ -198,14 +201,14 @@ def bursts(address: str, port: str) -> None:
     report_ready()
     while True:
         with contextlib.suppress(OSError):
-            callers = [socket.create_connection((address, int(port)), timeout=2.0) for _ in range(8)]
+            sockets = [socket.create_connection((address, int(port)), timeout=2.0) for _ in range(8)]
             for _ in range(20):
-                for caller in callers:
-                    caller.sendall(bytes(30000))
-                for caller in callers:
-                    caller.recv(65536)
-            for caller in callers:
-                caller.close()
+                for sock in sockets:
+                    sock.sendall(bytes(30000))
+                for sock in sockets:
+                    sock.recv(65536)
+            for sock in sockets:
+                sock.close()
         time.sleep(0.05)
 
 
@@ -219,13 +222,13 @@ def internet_checksum(data: bytes) -> int:
 def syns(address: str, port: str, per_second: str) -> None:
     """Send SYN packets from addresses of hosts that do not exist, and never complete a handshake."""
     raw = socket.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_RAW)
-    there, number, began = socket.inet_aton(address), 0, time.monotonic()
+    destination, number, began = socket.inet_aton(address), 0, time.monotonic()
     while True:
-        here = bytes((10, 99, number >> 8 & 0xFF, number & 0xFF))
+        source = bytes((10, 99, number >> 8 & 0xFF, number & 0xFF))
         syn = struct.pack("!HHIIBBHHH", 1024 + number % 60000, int(port), number, 0, 5 << 4, 2, 64240, 0, 0)
-        check = internet_checksum(here + there + struct.pack("!BBH", 0, 6, len(syn)) + syn)
+        check = internet_checksum(source + destination + struct.pack("!BBH", 0, 6, len(syn)) + syn)
         syn = syn[:16] + struct.pack("!H", check) + syn[18:]
-        head = struct.pack("!BBHHHBBH4s4s", 0x45, 0, 20 + len(syn), number & 0xFFFF, 0, 64, 6, 0, here, there)
+        head = struct.pack("!BBHHHBBH4s4s", 0x45, 0, 20 + len(syn), number & 0xFFFF, 0, 64, 6, 0, source, destination)
         with contextlib.suppress(OSError):
             raw.sendto(head + syn, (address, 0))
         number += 1
@@ -239,38 +242,38 @@ def greed(group: str, program: str, on: str, off: str) -> None:
 
     Processes of the program that start later are moved to the group too. Only real-time processes run before this load.
     """
-    place = f"{group}/cgroup.procs"
+    procs_file = f"{group}/cgroup.procs"
     children = []
     try:
         for processor in list(os.sched_getaffinity(0)) * BUSY_PROCESSES:
             child = os.fork()
             if not child:
-                use_cpu(place, processor, float(on), float(off))
+                use_cpu(procs_file, processor, float(on), float(off))
             children.append(child)
         report_ready()
         while True:
             for pid in filter(str.isdigit, os.listdir("/proc")):
                 with contextlib.suppress(OSError), open(f"/proc/{pid}/comm") as comm:
                     if comm.read().startswith(program):
-                        join_group(place, int(pid))
+                        join_group(procs_file, int(pid))
             time.sleep(1.0)
     finally:
         for child in children:
             os.kill(child, signal.SIGKILL)
 
 
-def join_group(place: str, pid: int) -> None:
+def join_group(procs_file: str, pid: int) -> None:
     """Move a process to a control group."""
-    with open(place, "w") as group:
+    with open(procs_file, "w") as group:
         group.write(str(pid))
 
 
-def use_cpu(place: str, processor: int, on: float, off: float) -> None:
+def use_cpu(procs_file: str, processor: int, on: float, off: float) -> None:
     """Alternate between busy and idle forever, at the same time as the other children."""
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
     os.setpriority(os.PRIO_PROCESS, 0, -20)
     os.sched_setaffinity(0, [processor])
-    join_group(place, os.getpid())
+    join_group(procs_file, os.getpid())
     while True:
         if time.monotonic() % (on + off) >= on:
             time.sleep(on + off - time.monotonic() % (on + off))

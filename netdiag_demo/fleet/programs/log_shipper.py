@@ -19,8 +19,8 @@ BATCH_SECONDS = 0.2
 
 def read_batch(pipe: int) -> None:
     """Read and discard the records that arrive within BATCH_SECONDS."""
-    end = time.monotonic() + BATCH_SECONDS
-    while (left := end - time.monotonic()) > 0 and select.select([pipe], [], [], left)[0]:
+    deadline = time.monotonic() + BATCH_SECONDS
+    while (remaining := deadline - time.monotonic()) > 0 and select.select([pipe], [], [], remaining)[0]:
         os.read(pipe, PIPE_BYTES)
 
 

@@ -12,8 +12,8 @@ from collections import deque
 from types import FrameType
 
 BACKLOG = 4096  # the requested queue length; net.core.somaxconn of the namespace limits it
-FAREWELL = 2.0  # seconds that a served client has to close the connection first
-TURN = 0.05  # seconds between two looks at the served clients
+CLOSE_TIMEOUT = 2.0  # seconds that a served client has to close the connection first
+POLL_SECONDS = 0.05  # seconds between two looks at the served clients
 ANSWER = b"HTTP/1.0 200 OK\r\nContent-Length: 5\r\n\r\nsold\n"
 
 
@@ -23,7 +23,7 @@ class SlowServer:
     def __init__(self, port: int) -> None:
         self.port = port
         self.listener = self.listen()
-        self.leaving: deque[tuple[float, socket.socket]] = deque()
+        self.closing: deque[tuple[float, socket.socket]] = deque()
 
     def listen(self) -> socket.socket:
         """Open a listener. Its queue is as long as the namespace currently allows."""
@@ -34,32 +34,32 @@ class SlowServer:
         listener.setblocking(False)
         return listener
 
-    def serve(self, most: int) -> None:
+    def serve(self, limit: int) -> None:
         """Answer the clients that wait, at most this many."""
-        for _ in range(most):
+        for _ in range(limit):
             try:
                 client, _ = self.listener.accept()
                 client.setblocking(False)
-                self.leaving.append((time.monotonic() + FAREWELL, client))
+                self.closing.append((time.monotonic() + CLOSE_TIMEOUT, client))
                 client.send(ANSWER)
             except BlockingIOError:
                 return  # no client is waiting
             except OSError:
                 pass  # it has disconnected
 
-    def turn(self) -> None:
+    def close_finished(self) -> None:
         """Close finished connections."""
-        while self.leaving and (self.leaving[0][0] < time.monotonic() or has_disconnected(self.leaving[0][1])):
-            self.leaving.popleft()[1].close()
+        while self.closing and (self.closing[0][0] < time.monotonic() or has_disconnected(self.closing[0][1])):
+            self.closing.popleft()[1].close()
 
     def on_hangup(self, _signal: int, _frame: FrameType | None) -> None:
         """Ignore SIGHUP. Like a real server on reload, it keeps its listener and that listener's backlog."""
 
 
-def has_disconnected(customer: socket.socket) -> bool:
+def has_disconnected(client: socket.socket) -> bool:
     """Return whether the client has disconnected."""
     try:
-        while customer.recv(4096):
+        while client.recv(4096):
             pass
     except BlockingIOError:
         return False
@@ -78,11 +78,11 @@ def main(port: int, per_second: float, pause: float = 0.0) -> None:
     pause = pause or 1 / per_second
     due = time.monotonic() + pause
     while True:
-        shop.turn()
+        shop.close_finished()
         if time.monotonic() >= due:
             shop.serve(max(1, round(per_second * pause)))
             due = time.monotonic() + pause
-        time.sleep(min(TURN, max(0.0, due - time.monotonic())))
+        time.sleep(min(POLL_SECONDS, max(0.0, due - time.monotonic())))
 
 
 if __name__ == "__main__":

@@ -27,9 +27,9 @@ def main() -> None:
     host = socket.gethostname()
     log = open(FILE, "a", buffering=1)  # noqa: SIM115 - stays open
     while True:
-        said = STAMPED.fullmatch(listener.recv(65536).decode(errors="replace").rstrip("\n\0"))
-        if said:
-            log.write(f"{said[1]} {host} {said[2]}\n")
+        match = STAMPED.fullmatch(listener.recv(65536).decode(errors="replace").rstrip("\n\0"))
+        if match:
+            log.write(f"{match[1]} {host} {match[2]}\n")
         if log.tell() > LOG_MAX:
             os.ftruncate(log.fileno(), 0)
 

@@ -9,11 +9,11 @@ from netdiag_demo.slack.api.call import ApiMethod
 
 
 def _collect_methods() -> Mapping[str, ApiMethod]:
-    found: dict[str, ApiMethod] = {}
+    methods: dict[str, ApiMethod] = {}
     for module in iter_modules(__path__):
         for method in getattr(import_module(f"{__name__}.{module.name}"), "METHODS", ()):
-            found[method.name] = method
-    return MappingProxyType(found)
+            methods[method.name] = method
+    return MappingProxyType(methods)
 
 
 METHODS = _collect_methods()

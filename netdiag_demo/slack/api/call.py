@@ -38,7 +38,7 @@ class ApiCall:
         value = self.args.get(name)
         return default if value is None else str(value)
 
-    def need(self, name: str, error: str) -> str:
+    def require(self, name: str, error: str) -> str:
         """Return a required string argument. Raises Refused with `error` if it is missing or empty."""
         value = self.text(name)
         if not value:
@@ -80,42 +80,42 @@ class ApiMethod:
     """
 
     name: str
-    answer: MethodHandler
+    handler: MethodHandler
     tier: str
     scopes: tuple[str, ...] = ()
     credential: str = "bot"
 
 
-def check_scopes(desk: WorkspaceState, method: ApiMethod, call: ApiCall) -> None:
+def check_scopes(state: WorkspaceState, method: ApiMethod, call: ApiCall) -> None:
     """Raise Refused with missing_scope if the manifest grants none of the method's scopes."""
     if not method.scopes:
         return
-    where = desk.world.channels.get(call.text("channel"))
-    families = [SCOPE_FAMILIES[where.kind]] if where is not None else list(SCOPE_FAMILIES.values())
+    conversation = state.workspace.channels.get(call.text("channel"))
+    families = [SCOPE_FAMILIES[conversation.kind]] if conversation is not None else list(SCOPE_FAMILIES.values())
     needed = [scope.format(family) for scope in method.scopes for family in families]
-    if desk.manifest.scopes.isdisjoint(needed):
+    if state.manifest.scopes.isdisjoint(needed):
         raise ApiError(
-            "missing_scope", needed=",".join(dict.fromkeys(needed)), provided=",".join(sorted(desk.manifest.scopes))
+            "missing_scope", needed=",".join(dict.fromkeys(needed)), provided=",".join(sorted(state.manifest.scopes))
         )
 
 
-def find_conversation(desk: WorkspaceState, call: ApiCall, name: str = "channel") -> Conversation:
+def find_conversation(state: WorkspaceState, call: ApiCall, name: str = "channel") -> Conversation:
     """Return the channel that an argument refers to: an id, a #name, or a user id for a direct message."""
-    given = call.text(name)
-    if given.startswith("U") and given in desk.world.people and given != desk.app.user_id:
-        return desk.im(given)
+    reference = call.text(name)
+    if reference.startswith("U") and reference in state.workspace.people and reference != state.app.user_id:
+        return state.im(reference)
     try:
-        found = desk.channel(given)
+        conversation = state.channel(reference)
     except LookupError:
         raise ApiError("channel_not_found") from None
-    if found.kind is not ConversationKind.PUBLIC and desk.app.user_id not in found.members:
+    if conversation.kind is not ConversationKind.PUBLIC and state.app.user_id not in conversation.members:
         raise ApiError("channel_not_found")
-    return found
+    return conversation
 
 
-def require_membership(desk: WorkspaceState, where: Conversation, error: str = "not_in_channel") -> None:
+def require_membership(state: WorkspaceState, conversation: Conversation, error: str = "not_in_channel") -> None:
     """Raise Refused with `error` if the bot is not in the channel."""
-    if desk.app.user_id not in where.members:
+    if state.app.user_id not in conversation.members:
         raise ApiError(error)
 
 
@@ -123,18 +123,18 @@ SIZE_CODES = frozenset({"msg_blocks_too_long", "view_too_large"})
 """Codes of Block Kit violations that Slack returns as the error of the call itself."""
 
 
-def raise_violations(found: Sequence[Problem], error: str, too_long: str | None = None) -> None:
+def raise_violations(problems: Sequence[Problem], error: str, too_long: str | None = None) -> None:
     """Raise Refused if there are Block Kit violations: with a size code if one applies, otherwise with `error`.
 
     `too_long` replaces the size code in methods that have a code of their own for it.
     """
-    if not found:
+    if not problems:
         return
-    size = next((too_long or fault.code for fault in found if fault.code in SIZE_CODES), None)
-    messages = [f"[ERROR] {fault.message} [json-pointer:{fault.pointer or '/'}]" for fault in found]
+    size = next((too_long or problem.code for problem in problems if problem.code in SIZE_CODES), None)
+    messages = [f"[ERROR] {problem.message} [json-pointer:{problem.pointer or '/'}]" for problem in problems]
     raise ApiError(
         size or error,
-        errors=[fault.message for fault in found],
+        errors=[problem.message for problem in problems],
         response_metadata={"messages": messages},
     )
 
@@ -153,9 +153,9 @@ def read_blocks(call: ApiCall, too_long: str | None = None) -> list[Json] | None
 T = TypeVar("T")
 
 
-def paginate(items: Sequence[T], call: ApiCall, default: int = 100, most: int = 1_000) -> tuple[Sequence[T], str]:
+def paginate(items: Sequence[T], call: ApiCall, default: int = 100, max_limit: int = 1_000) -> tuple[Sequence[T], str]:
     """Return the page that `cursor` and `limit` select from a list, and the next cursor ("" at the end)."""
-    limit = min(max(call.number("limit", default, "invalid_cursor"), 1), most)
+    limit = min(max(call.number("limit", default, "invalid_cursor"), 1), max_limit)
     start = 0
     if cursor := call.text("cursor"):
         try:
@@ -163,5 +163,5 @@ def paginate(items: Sequence[T], call: ApiCall, default: int = 100, most: int = 
         except (binascii.Error, ValueError):
             raise ApiError("invalid_cursor") from None
     end = start + limit
-    following = base64.b64encode(f"next:{end}".encode()).decode() if end < len(items) else ""
-    return items[start:end], following
+    next_cursor = base64.b64encode(f"next:{end}".encode()).decode() if end < len(items) else ""
+    return items[start:end], next_cursor

@@ -45,7 +45,7 @@ def _read_attachments(call: ApiCall) -> list[Json] | None:
     return list(attachments)
 
 
-def read_message_fields(desk: WorkspaceState, call: ApiCall, too_long: str | None = None) -> dict[str, Any]:
+def read_message_fields(state: WorkspaceState, call: ApiCall, too_long: str | None = None) -> dict[str, Any]:
     """Return the message fields that the arguments set: text, blocks, attachments and metadata.
 
     `too_long` is the method's own error code for blocks with too much text.
@@ -54,130 +54,130 @@ def read_message_fields(desk: WorkspaceState, call: ApiCall, too_long: str | Non
     if markdown and (call.args.get("blocks") or call.text("text")):
         raise ApiError("markdown_text_conflict")
     blocks = [{"type": "markdown", "text": markdown}] if markdown else read_blocks(call, too_long)
-    given: dict[str, Any] = {}
+    fields: dict[str, Any] = {}
     if blocks is not None:
-        given["blocks"] = block_kit.normalize_blocks(blocks, desk.mint.short)
+        fields["blocks"] = block_kit.normalize_blocks(blocks, state.ids.short_id)
     if (attachments := _read_attachments(call)) is not None:
-        given["attachments"] = tuple(attachments)
+        fields["attachments"] = tuple(attachments)
     if (metadata := _read_metadata(call)) is not None:
-        given["metadata"] = metadata
+        fields["metadata"] = metadata
     if markdown or call.args.get("text") is not None:
-        given["text"] = markdown or call.text("text")
-    return given
+        fields["text"] = markdown or call.text("text")
+    return fields
 
 
-def _find_parent_ts(state: WorkspaceState, call: ApiCall, where: Conversation) -> str | None:
+def _find_parent_ts(state: WorkspaceState, call: ApiCall, conversation: Conversation) -> str | None:
     """Return the ts of the parent message. As on Slack, the ts of a reply selects the parent of that reply."""
     wanted = call.text("thread_ts")
     if not wanted:
         return None
-    parent = state.world.message(where.id, wanted)
+    parent = state.workspace.message(conversation.id, wanted)
     if parent is None:
         raise ApiError("cannot_reply_to_message")
     return parent.thread_ts or parent.ts
 
 
-def _has_no_content(given: dict[str, Any]) -> bool:
-    return not (given.get("text") or given.get("blocks") or given.get("attachments"))
+def _has_no_content(fields: dict[str, Any]) -> bool:
+    return not (fields.get("text") or fields.get("blocks") or fields.get("attachments"))
 
 
-def post_message(desk: WorkspaceState, call: ApiCall) -> Json:
+def post_message(state: WorkspaceState, call: ApiCall) -> Json:
     """Post a message in a channel or thread."""
-    where = find_conversation(desk, call)
-    if where.kind is ConversationKind.IM and not desk.manifest.messages_tab:
+    conversation = find_conversation(state, call)
+    if conversation.kind is ConversationKind.IM and not state.manifest.messages_tab:
         raise ApiError("messages_tab_disabled")
-    if "chat:write.public" not in desk.manifest.scopes or where.kind is not ConversationKind.PUBLIC:
-        require_membership(desk, where)
-    if where.archived:
+    if "chat:write.public" not in state.manifest.scopes or conversation.kind is not ConversationKind.PUBLIC:
+        require_membership(state, conversation)
+    if conversation.archived:
         raise ApiError("is_archived")
-    given = read_message_fields(desk, call)
-    if _has_no_content(given):
+    fields = read_message_fields(state, call)
+    if _has_no_content(fields):
         raise ApiError("no_text")
-    given["text"] = given.get("text", "")[:TEXT_MAX]
+    fields["text"] = fields.get("text", "")[:TEXT_MAX]
     message = StoredMessage(
-        ts=desk.mint.ts(),
-        channel=where.id,
-        user=desk.app.user_id,
-        thread_ts=_find_parent_ts(desk, call, where),
+        ts=state.ids.ts(),
+        channel=conversation.id,
+        user=state.app.user_id,
+        thread_ts=_find_parent_ts(state, call, conversation),
         broadcast=call.flag("reply_broadcast"),
         mrkdwn=call.text("mrkdwn", "true").lower() != "false",
-        **given,
+        **fields,
     )
-    desk.post(message)
+    state.post(message)
     return {
-        "channel": where.id,
+        "channel": conversation.id,
         "ts": message.ts,
-        "message": message_json(message, desk.world, desk.app, metadata=True),
+        "message": message_json(message, state.workspace, state.app, metadata=True),
     }
 
 
-def post_ephemeral(desk: WorkspaceState, call: ApiCall) -> Json:
+def post_ephemeral(state: WorkspaceState, call: ApiCall) -> Json:
     """Post an ephemeral message for one person."""
-    where = find_conversation(desk, call)
-    require_membership(desk, where)
+    conversation = find_conversation(state, call)
+    require_membership(state, conversation)
     user = call.text("user")
-    if user not in where.members:
+    if user not in conversation.members:
         raise ApiError("user_not_in_channel")
-    given = read_message_fields(desk, call, "msg_too_long")
-    if _has_no_content(given):
+    fields = read_message_fields(state, call, "msg_too_long")
+    if _has_no_content(fields):
         raise ApiError("no_text")
-    thread = _find_parent_ts(desk, call, where)
+    thread = _find_parent_ts(state, call, conversation)
     message = StoredMessage(
-        ts=desk.mint.ts(), channel=where.id, user=desk.app.user_id, thread_ts=thread, recipient=user, **given
+        ts=state.ids.ts(), channel=conversation.id, user=state.app.user_id, thread_ts=thread, recipient=user, **fields
     )
-    desk.post(message)
+    state.post(message)
     return {"message_ts": message.ts}
 
 
 def _find_own_message(state: WorkspaceState, call: ApiCall, error: str) -> StoredMessage:
-    where = find_conversation(state, call)
-    found = state.world.message(where.id, call.text("ts"))
-    if found is None:
+    conversation = find_conversation(state, call)
+    message = state.workspace.message(conversation.id, call.text("ts"))
+    if message is None:
         raise ApiError("message_not_found")
-    if found.user != state.app.user_id:
+    if message.user != state.app.user_id:
         raise ApiError(error)
-    return found
+    return message
 
 
-def update_message(desk: WorkspaceState, call: ApiCall) -> Json:
+def update_message(state: WorkspaceState, call: ApiCall) -> Json:
     """Change a message of the bot. Blocks and attachments are kept if they are not given; `[]` removes them."""
-    old = _find_own_message(desk, call, "cant_update_message")
+    old = _find_own_message(state, call, "cant_update_message")
     if len(call.text("text")) > UPDATE_TEXT_MAX:
         raise ApiError("msg_too_long")
-    given = read_message_fields(desk, call, "msg_too_long")
-    if not given:
+    fields = read_message_fields(state, call, "msg_too_long")
+    if not fields:
         raise ApiError("no_text")
-    new = replace(old, **given)
+    new = replace(old, **fields)
     if not (new.text or new.blocks or new.attachments or new.files):
         raise ApiError("no_text")
     # Slack marks a message as edited only if it is plain text.
-    if "blocks" not in given and "attachments" not in given and new.text != old.text:
-        new = replace(new, edited=desk.mint.ts())
-    desk.edit(new)
+    if "blocks" not in fields and "attachments" not in fields and new.text != old.text:
+        new = replace(new, edited=state.ids.ts())
+    state.edit(new)
     return {
         "channel": new.channel,
         "ts": new.ts,
         "text": new.text,
-        "message": message_json(new, desk.world, desk.app, metadata=True),
+        "message": message_json(new, state.workspace, state.app, metadata=True),
     }
 
 
-def delete_message(desk: WorkspaceState, call: ApiCall) -> Json:
+def delete_message(state: WorkspaceState, call: ApiCall) -> Json:
     """Delete a message of the bot."""
-    old = _find_own_message(desk, call, "cant_delete_message")
-    desk.delete(old)
+    old = _find_own_message(state, call, "cant_delete_message")
+    state.delete(old)
     return {"channel": old.channel, "ts": old.ts}
 
 
-def get_permalink(desk: WorkspaceState, call: ApiCall) -> Json:
+def get_permalink(state: WorkspaceState, call: ApiCall) -> Json:
     """Return the URL of a message. It opens the message's channel or thread on the browser page."""
-    where = find_conversation(desk, call)
-    found = desk.world.message(where.id, call.text("message_ts"))
-    if found is None:
+    conversation = find_conversation(state, call)
+    message = state.workspace.message(conversation.id, call.text("message_ts"))
+    if message is None:
         raise ApiError("message_not_found")
-    thread = f"?thread_ts={found.thread_ts}&cid={where.id}" if found.is_reply else ""
-    address = f"{desk.app.origin}/archives/{where.id}/p{found.ts.replace('.', '')}{thread}"
-    return {"channel": where.id, "permalink": address}
+    thread = f"?thread_ts={message.thread_ts}&cid={conversation.id}" if message.is_reply else ""
+    address = f"{state.app.origin}/archives/{conversation.id}/p{message.ts.replace('.', '')}{thread}"
+    return {"channel": conversation.id, "permalink": address}
 
 
 METHODS = (

@@ -14,65 +14,69 @@ TYPES = {
 }
 
 
-def get_conversation(desk: WorkspaceState, call: ApiCall) -> Json:
+def get_conversation(state: WorkspaceState, call: ApiCall) -> Json:
     """Return one conversation."""
-    return {"channel": json_shapes.channel_json(find_conversation(desk, call), desk.world, desk.app)}
+    return {"channel": json_shapes.channel_json(find_conversation(state, call), state.workspace, state.app)}
 
 
-def list_conversations(desk: WorkspaceState, call: ApiCall) -> Json:
+def list_conversations(state: WorkspaceState, call: ApiCall) -> Json:
     """Return the conversations of the requested types that the bot can see."""
-    wanted = {one.strip() for one in call.text("types", "public_channel").split(",")}
+    wanted = {item.strip() for item in call.text("types", "public_channel").split(",")}
     if not wanted <= {*TYPES, "mpim"}:
         raise ApiError("invalid_types")
-    kinds = {TYPES[one] for one in wanted if one in TYPES}
-    seen = [
-        one
-        for one in desk.world.channels.values()
-        if one.kind in kinds and (one.kind is ConversationKind.PUBLIC or desk.app.user_id in one.members)
+    kinds = {TYPES[item] for item in wanted if item in TYPES}
+    visible = [
+        channel
+        for channel in state.workspace.channels.values()
+        if channel.kind in kinds and (channel.kind is ConversationKind.PUBLIC or state.app.user_id in channel.members)
     ]
-    shown, cursor = paginate(seen, call)
+    page, cursor = paginate(visible, call)
     return {
-        "channels": [json_shapes.channel_json(one, desk.world, desk.app) for one in shown],
+        "channels": [json_shapes.channel_json(conversation, state.workspace, state.app) for conversation in page],
         "response_metadata": {"next_cursor": cursor},
     }
 
 
-def list_members(desk: WorkspaceState, call: ApiCall) -> Json:
+def list_members(state: WorkspaceState, call: ApiCall) -> Json:
     """Return the members of a conversation."""
-    shown, cursor = paginate(sorted(find_conversation(desk, call).members), call)
-    return {"members": list(shown), "response_metadata": {"next_cursor": cursor}}
+    page, cursor = paginate(sorted(find_conversation(state, call).members), call)
+    return {"members": list(page), "response_metadata": {"next_cursor": cursor}}
 
 
-def open_direct_message(desk: WorkspaceState, call: ApiCall) -> Json:
+def open_direct_message(state: WorkspaceState, call: ApiCall) -> Json:
     """Open the direct message channel with one person."""
-    if where := call.text("channel"):
-        found = find_conversation(desk, call)
-        if found.kind is not ConversationKind.IM:
-            raise ApiError("method_not_supported_for_channel_type", channel=where)
-        return {"channel": {"id": found.id}}
-    users = [one for one in call.text("users").split(",") if one]
+    if channel_id := call.text("channel"):
+        channel = find_conversation(state, call)
+        if channel.kind is not ConversationKind.IM:
+            raise ApiError("method_not_supported_for_channel_type", channel=channel_id)
+        return {"channel": {"id": channel.id}}
+    users = [item for item in call.text("users").split(",") if item]
     if not users:
         raise ApiError("users_list_not_supplied")
     if len(users) > 1:
         raise ApiError("invalid_user_combination")
-    if users[0] not in desk.world.people:
+    if users[0] not in state.workspace.people:
         raise ApiError("user_not_found")
-    already = "D" + users[0][1:] in desk.world.channels
-    conversation = desk.im(users[0])
+    already = "D" + users[0][1:] in state.workspace.channels
+    conversation = state.im(users[0])
     return {"no_op": already, "already_open": already, "channel": {"id": conversation.id}}
 
 
-def join_channel(desk: WorkspaceState, call: ApiCall) -> Json:
+def join_channel(state: WorkspaceState, call: ApiCall) -> Json:
     """Make the bot a member of a public channel."""
-    found = find_conversation(desk, call)
-    if found.kind is not ConversationKind.PUBLIC:
+    channel = find_conversation(state, call)
+    if channel.kind is not ConversationKind.PUBLIC:
         raise ApiError("method_not_supported_for_channel_type")
-    world = model.add_member(desk.world, found.id, desk.app.user_id)
-    desk.put(
-        world,
-        PageUpdate("channel", json_shapes.channel_json(world.channels[found.id], world, desk.app), channel=found.id),
+    workspace = model.add_member(state.workspace, channel.id, state.app.user_id)
+    state.commit(
+        workspace,
+        PageUpdate(
+            "channel",
+            json_shapes.channel_json(workspace.channels[channel.id], workspace, state.app),
+            channel=channel.id,
+        ),
     )
-    return {"channel": json_shapes.channel_json(world.channels[found.id], world, desk.app)}
+    return {"channel": json_shapes.channel_json(workspace.channels[channel.id], workspace, state.app)}
 
 
 def _filter_by_time(messages: Sequence[StoredMessage], call: ApiCall) -> list[StoredMessage]:
@@ -82,19 +86,25 @@ def _filter_by_time(messages: Sequence[StoredMessage], call: ApiCall) -> list[St
             raise ApiError(f"invalid_ts_{name}")
     inclusive = call.flag("inclusive")
     low, high = float(oldest), float(latest)
-    return [one for one in messages if low < float(one.ts) < high or (inclusive and float(one.ts) in (low, high))]
+    return [
+        message
+        for message in messages
+        if low < float(message.ts) < high or (inclusive and float(message.ts) in (low, high))
+    ]
 
 
-def get_history(desk: WorkspaceState, call: ApiCall) -> Json:
+def get_history(state: WorkspaceState, call: ApiCall) -> Json:
     """Return the messages of a conversation, newest first, without thread replies."""
-    found = find_conversation(desk, call)
-    require_membership(desk, found)
-    top = [one for one in desk.world.messages.get(found.id, ()) if not one.is_reply or one.broadcast]
-    shown, cursor = paginate(_filter_by_time(top, call)[::-1], call)
+    channel = find_conversation(state, call)
+    require_membership(state, channel)
+    top = [
+        message for message in state.workspace.messages.get(channel.id, ()) if not message.is_reply or message.broadcast
+    ]
+    page, cursor = paginate(_filter_by_time(top, call)[::-1], call)
     out: Json = {
         "messages": [
-            json_shapes.message_json(one, desk.world, desk.app, metadata=call.flag("include_all_metadata"))
-            for one in shown
+            json_shapes.message_json(message, state.workspace, state.app, metadata=call.flag("include_all_metadata"))
+            for message in page
         ],
         "has_more": bool(cursor),
         "pin_count": 0,
@@ -104,19 +114,19 @@ def get_history(desk: WorkspaceState, call: ApiCall) -> Json:
     return out | ({"response_metadata": {"next_cursor": cursor}} if cursor else {})
 
 
-def get_replies(desk: WorkspaceState, call: ApiCall) -> Json:
+def get_replies(state: WorkspaceState, call: ApiCall) -> Json:
     """Return a parent message and its replies, oldest first."""
-    found = find_conversation(desk, call)
-    require_membership(desk, found, "channel_not_found")
-    parent = desk.world.message(found.id, call.text("ts"))
+    channel = find_conversation(state, call)
+    require_membership(state, channel, "channel_not_found")
+    parent = state.workspace.message(channel.id, call.text("ts"))
     if parent is None:
         raise ApiError("thread_not_found")
-    thread = [parent, *_filter_by_time(desk.world.replies(found.id, parent.ts), call)]
-    shown, cursor = paginate(thread, call, 1_000)
+    thread = [parent, *_filter_by_time(state.workspace.replies(channel.id, parent.ts), call)]
+    page, cursor = paginate(thread, call, 1_000)
     out: Json = {
         "messages": [
-            json_shapes.message_json(one, desk.world, desk.app, metadata=call.flag("include_all_metadata"))
-            for one in shown
+            json_shapes.message_json(message, state.workspace, state.app, metadata=call.flag("include_all_metadata"))
+            for message in page
         ],
         "has_more": bool(cursor),
     }

@@ -21,9 +21,9 @@ SNIPPET_MAX = 1_000_000
 """Maximum size of a code snippet in bytes."""
 
 
-def create_upload_url(desk: WorkspaceState, call: ApiCall) -> Json:
+def create_upload_url(state: WorkspaceState, call: ApiCall) -> Json:
     """Return the URL to which the content is sent with POST."""
-    name = call.need("filename", "missing_argument")
+    name = call.require("filename", "missing_argument")
     length = call.number("length", 0, "missing_argument")
     if length <= 0:
         raise ApiError("missing_argument")
@@ -33,70 +33,70 @@ def create_upload_url(desk: WorkspaceState, call: ApiCall) -> Json:
         raise ApiError("snippet_too_large" if call.text("snippet_type") else "file_upload_size_restricted")
     mimetype = mimetypes.guess_type(name)[0] or "text/plain"
     file = StoredFile(
-        id=desk.mint.id("F"),
+        id=state.ids.id("F"),
         name=name,
         title=name,
         mimetype=mimetype,
         content=b"",
-        user=desk.app.user_id,
-        created=int(desk.mint.now()),
+        user=state.app.user_id,
+        created=int(state.ids.now()),
         alt=call.text("alt_txt"),
     )
-    ticket = desk.mint.secret()
-    desk.uploads[ticket] = file
-    for old in list(desk.uploads)[:-UPLOADS_MAX]:
-        del desk.uploads[old]
-    return {"file_id": file.id, "upload_url": f"{desk.app.origin}/upload/v1/{ticket}"}
+    ticket = state.ids.secret()
+    state.uploads[ticket] = file
+    for old in list(state.uploads)[:-UPLOADS_MAX]:
+        del state.uploads[old]
+    return {"file_id": file.id, "upload_url": f"{state.app.origin}/upload/v1/{ticket}"}
 
 
-def complete_upload(desk: WorkspaceState, call: ApiCall) -> Json:
+def complete_upload(state: WorkspaceState, call: ApiCall) -> Json:
     """Complete the upload. If a channel is given, share all files there in one message."""
     wanted = call.json("files", "file_not_found")
-    uploaded = {file.id: (ticket, file) for ticket, file in desk.uploads.items() if file.content}
-    if not isinstance(wanted, list) or not wanted or any(one.get("id") not in uploaded for one in wanted):
+    uploaded = {file.id: (ticket, file) for ticket, file in state.uploads.items() if file.content}
+    if not isinstance(wanted, list) or not wanted or any(item.get("id") not in uploaded for item in wanted):
         raise ApiError("file_not_found")
     channel = call.text("channel_id") or call.text("channels").split(",")[0]
-    where = find_conversation(desk, ApiCall({"channel": channel})) if channel else None
-    if where is not None:
-        require_membership(desk, where)
+    conversation = find_conversation(state, ApiCall({"channel": channel})) if channel else None
+    if conversation is not None:
+        require_membership(state, conversation)
     blocks = read_blocks(call)
     thread = call.text("thread_ts")
-    if where is not None and thread and desk.world.message(where.id, thread) is None:
+    if conversation is not None and thread and state.workspace.message(conversation.id, thread) is None:
         raise ApiError("invalid_channel")
-    ts = desk.mint.ts()
+    ts = state.ids.ts()
     files = []
-    for one in wanted:
-        ticket, file = uploaded[one["id"]]
-        del desk.uploads[ticket]
-        shares = ((where.id, ts),) if where is not None else ()
-        files.append(replace(file, title=one.get("title") or file.name, shares=shares))
-    world = desk.world
+    for item in wanted:
+        ticket, file = uploaded[item["id"]]
+        del state.uploads[ticket]
+        shares = ((conversation.id, ts),) if conversation is not None else ()
+        files.append(replace(file, title=item.get("title") or file.name, shares=shares))
+    workspace = state.workspace
     for file in files:
-        world = replace(world, files=with_entry(world.files, file.id, file, FILES_MAX))
-    desk.put(world)
-    if where is not None:
-        desk.post(
+        workspace = replace(workspace, files=with_entry(workspace.files, file.id, file, FILES_MAX))
+    state.commit(workspace)
+    if conversation is not None:
+        state.post(
             StoredMessage(
                 ts=ts,
-                channel=where.id,
-                user=desk.app.user_id,
+                channel=conversation.id,
+                user=state.app.user_id,
                 text=call.text("initial_comment"),
-                blocks=block_kit.normalize_blocks(blocks or (), desk.mint.short),
+                blocks=block_kit.normalize_blocks(blocks or (), state.ids.short_id),
                 files=tuple(file.id for file in files),
                 thread_ts=thread or None,
             )
         )
-    return {"files": [json_shapes.file_json(file, desk.app) for file in files]}
+    return {"files": [json_shapes.file_json(file, state.app) for file in files]}
 
 
-def get_file(desk: WorkspaceState, call: ApiCall) -> Json:
+def get_file(state: WorkspaceState, call: ApiCall) -> Json:
     """Return one file, and its content if it is text."""
-    found = desk.world.files.get(call.text("file"))
-    if found is None:
+    file = state.workspace.files.get(call.text("file"))
+    if file is None:
         raise ApiError("file_not_found")
-    out: Json = {"file": json_shapes.file_json(found, desk.app), "comments": []}
-    if found.mimetype.startswith("text/"):
-        out["content"] = found.content.decode("utf-8", "replace")
+    out: Json = {"file": json_shapes.file_json(file, state.app), "comments": []}
+    if file.mimetype.startswith("text/"):
+        out["content"] = file.content.decode("utf-8", "replace")
     return out
 
 

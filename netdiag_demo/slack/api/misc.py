@@ -9,78 +9,84 @@ from netdiag_demo.slack.state import WorkspaceState
 from netdiag_demo.slack.validation import Problem, check_message, check_message_blocks, check_view
 
 
-def api_test(_desk: WorkspaceState, call: ApiCall) -> Json:
+def api_test(_state: WorkspaceState, call: ApiCall) -> Json:
     """Return the arguments, or fail with the error that the caller asks for."""
     if error := call.text("error"):
         raise ApiError(error, args=dict(call.args))
     return {"args": dict(call.args)}
 
 
-def auth_test(desk: WorkspaceState, _call: ApiCall) -> Json:
+def auth_test(state: WorkspaceState, _call: ApiCall) -> Json:
     """Return the workspace and the bot that the token belongs to."""
     return {
-        "url": f"{desk.app.origin}/",
-        "team": desk.world.team_name,
-        "user": desk.app.name,
-        "team_id": desk.world.team_id,
-        "user_id": desk.app.user_id,
-        "bot_id": desk.app.bot_id,
-        "app_id": desk.app.app_id,
-        "app_name": desk.app.name,
+        "url": f"{state.app.origin}/",
+        "team": state.workspace.team_name,
+        "user": state.app.name,
+        "team_id": state.workspace.team_id,
+        "user_id": state.app.user_id,
+        "bot_id": state.app.bot_id,
+        "app_id": state.app.app_id,
+        "app_name": state.app.name,
         "is_enterprise_install": False,
     }
 
 
-def list_teams(desk: WorkspaceState, _call: ApiCall) -> Json:
+def list_teams(state: WorkspaceState, _call: ApiCall) -> Json:
     """Return the workspaces in which the app is installed."""
-    others = desk.organisation.teams.values() if desk.organisation and desk.organisation.everywhere else ()
-    teams = [team for team in dict.fromkeys((*others, desk.world.team_id)) if team.startswith("T")]
+    others = state.organization.teams.values() if state.organization and state.organization.org_wide_install else ()
+    teams = [team for team in dict.fromkeys((*others, state.workspace.team_id)) if team.startswith("T")]
     return {"teams": [{"id": team, "name": team} for team in teams], "response_metadata": {"next_cursor": ""}}
 
 
-def connections_open(desk: WorkspaceState, _call: ApiCall) -> Json:
+def connections_open(state: WorkspaceState, _call: ApiCall) -> Json:
     """Return a Socket Mode URL for one connection."""
-    return {"url": f"{desk.app.origin.replace('http', 'ws', 1)}/link/?{desk.link.ticket()}"}
+    return {"url": f"{state.app.origin.replace('http', 'ws', 1)}/link/?{state.socket_mode.ticket()}"}
 
 
-def team_info(desk: WorkspaceState, _call: ApiCall) -> Json:
+def team_info(state: WorkspaceState, _call: ApiCall) -> Json:
     """Return the workspace."""
-    world = desk.world
+    workspace = state.workspace
     return {
-        "team": {"id": world.team_id, "name": world.team_name, "domain": world.domain, "email_domain": "", "icon": {}}
+        "team": {
+            "id": workspace.team_id,
+            "name": workspace.team_name,
+            "domain": workspace.domain,
+            "email_domain": "",
+            "icon": {},
+        }
     }
 
 
-def bots_info(desk: WorkspaceState, call: ApiCall) -> Json:
+def bots_info(state: WorkspaceState, call: ApiCall) -> Json:
     """Return the bot. Other bot ids are refused."""
-    if call.text("bot", desk.app.bot_id) != desk.app.bot_id:
+    if call.text("bot", state.app.bot_id) != state.app.bot_id:
         raise ApiError("bot_not_found")
     bot = {
-        "id": desk.app.bot_id,
+        "id": state.app.bot_id,
         "deleted": False,
-        "name": desk.app.name,
+        "name": state.app.name,
         "updated": 0,
-        "app_id": desk.app.app_id,
-        "user_id": desk.app.user_id,
+        "app_id": state.app.app_id,
+        "user_id": state.app.user_id,
         "icons": {},
     }
     return {"bot": bot}
 
 
-def blocks_validate(_desk: WorkspaceState, call: ApiCall) -> Json:
+def blocks_validate(_state: WorkspaceState, call: ApiCall) -> Json:
     """Check one of `blocks`, `message` or `view` against the Block Kit rules."""
     given = [name for name in ("blocks", "message", "view") if call.args.get(name) not in (None, "")]
     if len(given) != 1:
-        said = "must provide exactly one of `blocks`, `view`, or `message`"
-        raise ApiError("invalid_arguments", response_metadata={"messages": [said]})
+        message = "must provide exactly one of `blocks`, `view`, or `message`"
+        raise ApiError("invalid_arguments", response_metadata={"messages": [message]})
     checks: dict[str, Callable[[Any], list[Problem]]] = {
         "blocks": check_message_blocks,
         "message": check_message,
         "view": check_view,
     }
-    found = checks[given[0]](call.json(given[0], f"invalid_{given[0]}"))
-    if found:
-        raise ApiError(f"invalid_{given[0]}", errors=[fault.document() for fault in found])
+    problems = checks[given[0]](call.json(given[0], f"invalid_{given[0]}"))
+    if problems:
+        raise ApiError(f"invalid_{given[0]}", errors=[problem.to_json() for problem in problems])
     return {}
 
 

@@ -16,32 +16,32 @@ def _find_message(state: WorkspaceState, call: ApiCall) -> tuple[StoredMessage, 
         raise ApiError("invalid_name")
     if not call.text("timestamp"):
         raise ApiError("no_item_specified")
-    where = find_conversation(state, call)
-    found = state.world.message(where.id, call.text("timestamp"))
-    if found is None:
+    conversation = find_conversation(state, call)
+    message = state.workspace.message(conversation.id, call.text("timestamp"))
+    if message is None:
         raise ApiError("message_not_found")
-    return found, name
+    return message, name
 
 
 def _has_reaction(message: StoredMessage, name: str, user: str) -> bool:
-    return any(one.name == name and user in one.users for one in message.reactions)
+    return any(reaction.name == name and user in reaction.users for reaction in message.reactions)
 
 
-def add_reaction(desk: WorkspaceState, call: ApiCall) -> Json:
+def add_reaction(state: WorkspaceState, call: ApiCall) -> Json:
     """Add a reaction."""
-    message, name = _find_message(desk, call)
-    if _has_reaction(message, name, desk.app.user_id):
+    message, name = _find_message(state, call)
+    if _has_reaction(message, name, state.app.user_id):
         raise ApiError("already_reacted")
-    desk.edit(model.add_reaction(message, name, desk.app.user_id))
+    state.edit(model.add_reaction(message, name, state.app.user_id))
     return {}
 
 
-def remove_reaction(desk: WorkspaceState, call: ApiCall) -> Json:
+def remove_reaction(state: WorkspaceState, call: ApiCall) -> Json:
     """Remove a reaction."""
-    message, name = _find_message(desk, call)
-    if not _has_reaction(message, name, desk.app.user_id):
+    message, name = _find_message(state, call)
+    if not _has_reaction(message, name, state.app.user_id):
         raise ApiError("no_reaction")
-    desk.edit(model.remove_reaction(message, name, desk.app.user_id))
+    state.edit(model.remove_reaction(message, name, state.app.user_id))
     return {}
 
 

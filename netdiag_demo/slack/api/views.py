@@ -5,113 +5,114 @@ from typing import Any
 from netdiag_demo.slack import blocks as block_kit
 from netdiag_demo.slack import json_shapes
 from netdiag_demo.slack.api.call import ApiCall, ApiError, ApiMethod, raise_violations
-from netdiag_demo.slack.model import VIEWS_IN_STACK, Json, View
+from netdiag_demo.slack.model import MAX_STACKED_VIEWS, Json, View
 from netdiag_demo.slack.state import WorkspaceState
 from netdiag_demo.slack.tickets import TriggerId
 from netdiag_demo.slack.validation import check_view
 
 
-def validate_view(desk: WorkspaceState, view: Any, kinds: tuple[str, ...]) -> Json:
+def validate_view(state: WorkspaceState, view: Any, kinds: tuple[str, ...]) -> Json:
     """Return the view with defaults added. Raises Refused if it is invalid."""
     if not isinstance(view, dict):
         raise ApiError("invalid_arguments", response_metadata={"messages": ["[ERROR] missing required field: view"]})
     if view.get("type") not in kinds:
-        said = f"[ERROR] must be one of: {', '.join(kinds)} [json-pointer:/view/type]"
-        raise ApiError("invalid_arguments", response_metadata={"messages": [said]})
+        message = f"[ERROR] must be one of: {', '.join(kinds)} [json-pointer:/view/type]"
+        raise ApiError("invalid_arguments", response_metadata={"messages": [message]})
     raise_violations(check_view(view), "invalid_arguments")
-    return {**view, "blocks": list(block_kit.normalize_blocks(view["blocks"], desk.mint.short))}
+    return {**view, "blocks": list(block_kit.normalize_blocks(view["blocks"], state.ids.short_id))}
 
 
-def create_view(desk: WorkspaceState, user: str, body: Json, under: View | None = None) -> View:
-    """Create a view for a person, on top of the view `under` if it is given."""
-    id_ = desk.mint.id("V")
-    root, previous = (under.root_id, under.id) if under is not None else (id_, None)
-    return View(id_, user, body, _create_hash(desk), root, previous)
+def create_view(state: WorkspaceState, user: str, body: Json, parent: View | None = None) -> View:
+    """Create a view for a person, on top of the view `parent` if it is given."""
+    id_ = state.ids.id("V")
+    root, previous = (parent.root_id, parent.id) if parent is not None else (id_, None)
+    return View(id_, user, body, _create_hash(state), root, previous)
 
 
-def replace_body(desk: WorkspaceState, old: View, body: Json) -> View:
+def replace_body(state: WorkspaceState, old: View, body: Json) -> View:
     """Return the same view with a new body."""
-    return View(old.id, old.user, body, _create_hash(desk), old.root_id, old.previous_id)
+    return View(old.id, old.user, body, _create_hash(state), old.root_id, old.previous_id)
 
 
 def _create_hash(state: WorkspaceState) -> str:
-    return f"{int(state.mint.now())}.{state.mint.secret(8)}"
+    return f"{int(state.ids.now())}.{state.ids.secret(8)}"
 
 
 def _use_trigger_id(state: WorkspaceState, call: ApiCall) -> TriggerId:
-    found = state.passes.exchange(call.text("trigger_id"))
-    if isinstance(found, str):
-        raise ApiError(found)
-    return found
+    trigger = state.tickets.use_trigger(call.text("trigger_id"))
+    if isinstance(trigger, str):
+        raise ApiError(trigger)
+    return trigger
 
 
 def _format_reply(state: WorkspaceState, view: View) -> Json:
-    return {"view": json_shapes.view_json(view, state.world, state.app, block_kit.build_state(view.blocks))}
+    return {"view": json_shapes.view_json(view, state.workspace, state.app, block_kit.build_state(view.blocks))}
 
 
-def open_modal(desk: WorkspaceState, call: ApiCall) -> Json:
+def open_modal(state: WorkspaceState, call: ApiCall) -> Json:
     """Open a modal for the person of the trigger id."""
-    body = validate_view(desk, call.json("view", "invalid_arguments"), ("modal",))
-    user = _use_trigger_id(desk, call).user
-    view = create_view(desk, user, body)
-    desk.show(user, (view,))
-    return _format_reply(desk, view)
+    body = validate_view(state, call.json("view", "invalid_arguments"), ("modal",))
+    user = _use_trigger_id(state, call).user
+    view = create_view(state, user, body)
+    state.show_modals(user, (view,))
+    return _format_reply(state, view)
 
 
-def push_modal(desk: WorkspaceState, call: ApiCall) -> Json:
+def push_modal(state: WorkspaceState, call: ApiCall) -> Json:
     """Open a modal on top of the one where the trigger id was created."""
-    body = validate_view(desk, call.json("view", "invalid_arguments"), ("modal",))
-    trigger = _use_trigger_id(desk, call)
-    stack = desk.world.modals.get(trigger.user, ())
+    body = validate_view(state, call.json("view", "invalid_arguments"), ("modal",))
+    trigger = _use_trigger_id(state, call)
+    stack = state.workspace.modals.get(trigger.user, ())
     if trigger.view is None or not stack:
         raise ApiError("not_found")
-    if len(stack) >= VIEWS_IN_STACK:
+    if len(stack) >= MAX_STACKED_VIEWS:
         raise ApiError("push_limit_reached")
-    view = create_view(desk, trigger.user, body, stack[-1])
-    desk.show(trigger.user, (*stack, view))
-    return _format_reply(desk, view)
+    view = create_view(state, trigger.user, body, stack[-1])
+    state.show_modals(trigger.user, (*stack, view))
+    return _format_reply(state, view)
 
 
-def update_view(desk: WorkspaceState, call: ApiCall) -> Json:
+def update_view(state: WorkspaceState, call: ApiCall) -> Json:
     """Replace the body of an open modal or a Home tab, selected by view_id or external_id."""
     view_id, external = call.text("view_id"), call.text("external_id")
-    open_ = (one for stack in desk.world.modals.values() for one in stack)
-    everything = (*open_, *desk.world.homes.values())
+    open_ = (view for stack in state.workspace.modals.values() for view in stack)
+    everything = (*open_, *state.workspace.homes.values())
     old = next(
-        (one for one in everything if one.id == view_id or (external and one.body.get("external_id") == external)), None
+        (view for view in everything if view.id == view_id or (external and view.body.get("external_id") == external)),
+        None,
     )
     if old is None:
         raise ApiError("not_found")
-    if (given := call.text("hash")) and given != old.hash:
+    if (expected_hash := call.text("hash")) and expected_hash != old.hash:
         raise ApiError("hash_conflict")
-    view = replace_body(desk, old, validate_view(desk, call.json("view", "invalid_arguments"), (old.body["type"],)))
-    show_view(desk, view)
-    return _format_reply(desk, view)
+    view = replace_body(state, old, validate_view(state, call.json("view", "invalid_arguments"), (old.body["type"],)))
+    show_view(state, view)
+    return _format_reply(state, view)
 
 
-def show_view(desk: WorkspaceState, view: View) -> None:
+def show_view(state: WorkspaceState, view: View) -> None:
     """Show a changed view."""
     if view.body["type"] == "home":
-        desk.publish(view)
+        state.publish(view)
         return
-    stack = tuple(view if one.id == view.id else one for one in desk.world.modals.get(view.user, ()))
-    desk.show(view.user, stack)
+    stack = tuple(view if modal.id == view.id else modal for modal in state.workspace.modals.get(view.user, ()))
+    state.show_modals(view.user, stack)
 
 
-def publish_home(desk: WorkspaceState, call: ApiCall) -> Json:
+def publish_home(state: WorkspaceState, call: ApiCall) -> Json:
     """Publish a person's Home tab."""
     user = call.text("user_id")
-    if not desk.manifest.home_tab:
+    if not state.manifest.home_tab:
         raise ApiError("not_enabled")
-    if user not in desk.world.people:
+    if user not in state.workspace.people:
         raise ApiError("invalid_arguments", response_metadata={"messages": ["[ERROR] invalid `user_id`"]})
-    body = validate_view(desk, call.json("view", "invalid_arguments"), ("home",))
-    old = desk.world.homes.get(user)
-    if (given := call.text("hash")) and old is not None and given != old.hash:
+    body = validate_view(state, call.json("view", "invalid_arguments"), ("home",))
+    old = state.workspace.homes.get(user)
+    if (expected_hash := call.text("hash")) and old is not None and expected_hash != old.hash:
         raise ApiError("hash_conflict")
-    view = replace_body(desk, old, body) if old is not None else create_view(desk, user, body)
-    desk.publish(view)
-    return _format_reply(desk, view)
+    view = replace_body(state, old, body) if old is not None else create_view(state, user, body)
+    state.publish(view)
+    return _format_reply(state, view)
 
 
 METHODS = (

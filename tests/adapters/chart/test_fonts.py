@@ -35,7 +35,7 @@ def build_font(file: Path, family: str, characters: str) -> None:
 
 
 @pytest.fixture
-def installed(tmp_path: Path) -> Iterator[None]:
+def cjk_font_installed(tmp_path: Path) -> Iterator[None]:
     """A machine with a font for two Chinese characters."""
     from matplotlib.font_manager import fontManager
 
@@ -52,7 +52,7 @@ def installed(tmp_path: Path) -> Iterator[None]:
 
 
 @pytest.fixture
-def bare() -> Iterator[None]:
+def no_system_fonts() -> Iterator[None]:
     """A machine without any font but matplotlib's own, like many servers."""
     from matplotlib.font_manager import fontManager
 
@@ -66,13 +66,13 @@ def bare() -> Iterator[None]:
     find_family.cache_clear()
 
 
-@pytest.mark.usefixtures("installed")
+@pytest.mark.usefixtures("cjk_font_installed")
 def test_a_name_is_drawn_with_an_installed_font_that_has_it() -> None:
     from bot.adapters.chart.canvas import Canvas, measure_width
-    from bot.adapters.chart.fonts import OWN, make_drawable, make_font
+    from bot.adapters.chart.fonts import BUNDLED_FAMILY, make_drawable, make_font
 
     assert make_drawable(f"db-{PRIVATE}") == f"db-{PRIVATE}"
-    assert make_font(8, text=f"db-{PRIVATE}").get_family() == [OWN, FAMILY]
+    assert make_font(8, text=f"db-{PRIVATE}").get_family() == [BUNDLED_FAMILY, FAMILY]
     assert measure_width(PRIVATE, 72) == pytest.approx(2.0, abs=0.25), "each square is as wide as the font says"
     canvas = Canvas(1)
     empty = canvas.png()
@@ -80,7 +80,7 @@ def test_a_name_is_drawn_with_an_installed_font_that_has_it() -> None:
     assert canvas.png() != empty
 
 
-@pytest.mark.usefixtures("bare")
+@pytest.mark.usefixtures("no_system_fonts")
 def test_a_character_without_a_font_is_written_as_its_code() -> None:
     from bot.adapters.chart.fonts import make_drawable
 
@@ -88,7 +88,7 @@ def test_a_character_without_a_font_is_written_as_its_code() -> None:
     assert make_drawable("👩") == r"\U0001f469"
 
 
-@pytest.mark.usefixtures("bare")
+@pytest.mark.usefixtures("no_system_fonts")
 def test_ordinary_names_need_no_other_font() -> None:
     from bot.adapters.chart.fonts import make_font
 

@@ -23,7 +23,7 @@ from bot.core.report.report import Severity, Status
 from bot.core.trends.history import HostHistory, MeasureCurve, Point
 from bot.core.trends.outlook import Outlook
 from bot.engine.ports.chat import Picture
-from tests.adapters.chart.test_words import GRID, NOW, digest, moved, sick
+from tests.adapters.chart.test_alt_text import GRID, NOW, make_digest, make_digest_item, make_moved_measure
 
 ROOT = Path(__file__).parents[3]
 HOSTILE = ("$\\frac{1}{", "<!channel>", "名前\u202e👩\u200d👧", "n\n\x1b[31m", "x" * 300, "")
@@ -47,7 +47,7 @@ def size(picture: Picture) -> tuple[int, int]:
     return int(width), int(height)
 
 
-def within(picture: Picture) -> None:
+def assert_within_limits(picture: Picture) -> None:
     width, height = size(picture)
     assert width == 1_300
     assert 200 < height <= 1_800
@@ -68,38 +68,44 @@ FLEETS = {
 @pytest.mark.parametrize("name", FLEETS)
 async def test_a_fleet_of_any_size_is_one_picture_of_bounded_size(name: str) -> None:
     grid = FLEETS[name]
-    made = digest(grid, items=tuple(sick(host, f"{host} is sick") for host in list(grid)[:20]))
-    (picture,) = await ChartPainter().digest(made, title=f"Nightly {HOSTILE[0]}", zone="Europe/Berlin")
-    within(picture)
+    made = make_digest(grid, items=tuple(make_digest_item(host, f"{host} is sick") for host in list(grid)[:20]))
+    (picture,) = await ChartPainter().draw_digest(made, title=f"Nightly {HOSTILE[0]}", zone="Europe/Berlin")
+    assert_within_limits(picture)
 
 
 MOVES = {
-    "one": (moved(),),
-    "forecast": (moved(outlook=Outlook(until=NOW + timedelta(days=1), low=3_500, high=5_000, soonest=NOW)),),
-    "flat at zero": (moved(before=0, now=0, limit=None, points=((NOW - timedelta(hours=1), 0), (NOW, 0))),),
-    "below zero": (moved(limit=None, points=((NOW - timedelta(hours=1), -5), (NOW, -9.5))),),
-    "bytes": (moved(unit="bytes", limit=3 * 2**30, points=((NOW - timedelta(days=9), 2**20), (NOW, 2**31))),),
-    "far from its limit": (moved(limit=10**9),),
-    "tiny": (moved(limit=None, points=((NOW - timedelta(minutes=2), 1e-7), (NOW, 3e-7))),),
-    "huge": (moved(limit=2**63, points=((NOW - timedelta(days=900), 1), (NOW, 2**63))),),
-    "many": tuple(moved(host=f"node-{n}", key=f'k {{"netns":"{n}"}}') for n in range(20)),
-    "hostile": tuple(moved(host=name, title=name, unit=name[:40], key=name) for name in HOSTILE),
+    "one": (make_moved_measure(),),
+    "forecast": (
+        make_moved_measure(outlook=Outlook(until=NOW + timedelta(days=1), low=3_500, high=5_000, soonest=NOW)),
+    ),
+    "flat at zero": (
+        make_moved_measure(before=0, now=0, limit=None, points=((NOW - timedelta(hours=1), 0), (NOW, 0))),
+    ),
+    "below zero": (make_moved_measure(limit=None, points=((NOW - timedelta(hours=1), -5), (NOW, -9.5))),),
+    "bytes": (
+        make_moved_measure(unit="bytes", limit=3 * 2**30, points=((NOW - timedelta(days=9), 2**20), (NOW, 2**31))),
+    ),
+    "far from its limit": (make_moved_measure(limit=10**9),),
+    "tiny": (make_moved_measure(limit=None, points=((NOW - timedelta(minutes=2), 1e-7), (NOW, 3e-7))),),
+    "huge": (make_moved_measure(limit=2**63, points=((NOW - timedelta(days=900), 1), (NOW, 2**63))),),
+    "many": tuple(make_moved_measure(host=f"node-{n}", key=f'k {{"netns":"{n}"}}') for n in range(20)),
+    "hostile": tuple(make_moved_measure(host=name, title=name, unit=name[:40], key=name) for name in HOSTILE),
 }
 
 
 @pytest.mark.parametrize("name", MOVES)
-async def test_measures_that_moved_are_one_picture(name: str) -> None:
-    (picture,) = await ChartPainter().digest(digest({}, moved=MOVES[name]), title="Nightly", zone="UTC")
-    within(picture)
+async def test_changed_measures_are_drawn_as_one_picture(name: str) -> None:
+    (picture,) = await ChartPainter().draw_digest(make_digest({}, moved=MOVES[name]), title="Nightly", zone="UTC")
+    assert_within_limits(picture)
 
 
-async def test_what_cannot_be_drawn_as_a_line_is_left_out() -> None:
-    made = digest({}, moved=(moved(points=()), moved(points=((NOW, 1),))))
-    assert await ChartPainter().digest(made, title="Nightly", zone="UTC") == []
-    assert await ChartPainter().digest(digest({}), title="Nightly", zone="UTC") == []
+async def test_series_with_fewer_than_two_points_is_not_drawn() -> None:
+    made = make_digest({}, moved=(make_moved_measure(points=()), make_moved_measure(points=((NOW, 1),))))
+    assert await ChartPainter().draw_digest(made, title="Nightly", zone="UTC") == []
+    assert await ChartPainter().draw_digest(make_digest({}), title="Nightly", zone="UTC") == []
 
 
-def fault(number: int, stage: FaultStage, *days: float, title: str = "") -> Fault:
+def make_fault(number: int, stage: FaultStage, *days: float, title: str = "") -> Fault:
     turns = tuple(NOW - timedelta(days=day) for day in days)
     return Fault(
         host="node-3", fingerprint=f"f{number}", id="x", playbook="p", severity=list(Severity)[number % 3],
@@ -107,7 +113,7 @@ def fault(number: int, stage: FaultStage, *days: float, title: str = "") -> Faul
     )  # fmt: skip
 
 
-def curve(
+def make_curve(
     number: int, *, step: int = 3_600, count: int = 200, limit: float | None = None, title: str = ""
 ) -> MeasureCurve:
     points = tuple(
@@ -119,21 +125,29 @@ def curve(
     )
 
 
-def past(curves: tuple[MeasureCurve, ...] = (), faults: tuple[Fault, ...] = (), host: str = "node-3") -> HostHistory:
+def make_history(
+    curves: tuple[MeasureCurve, ...] = (), faults: tuple[Fault, ...] = (), host: str = "node-3"
+) -> HostHistory:
     return HostHistory(host, NOW - timedelta(days=14), NOW, curves, faults)
 
 
 PASTS = {
-    "all": past(
-        (curve(1, limit=240), curve(2), curve(3, limit=10**6)),
-        (fault(0, FaultStage.OPEN, 9, 7, 2), fault(1, FaultStage.RESOLVED, 6, 5), fault(2, FaultStage.GOING, 40)),
+    "all": make_history(
+        (make_curve(1, limit=240), make_curve(2), make_curve(3, limit=10**6)),
+        (
+            make_fault(0, FaultStage.OPEN, 9, 7, 2),
+            make_fault(1, FaultStage.RESOLVED, 6, 5),
+            make_fault(2, FaultStage.RESOLVING, 40),
+        ),
     ),
-    "faults alone": past((), (fault(0, FaultStage.SEEN, 0.01),)),
-    "one visit": past((curve(1, step=0, count=1),)),
-    "too much": past(tuple(map(curve, range(30))), tuple(fault(n, FaultStage.OPEN, n + 1) for n in range(40))),
-    "hostile": past(
-        tuple(curve(n, title=name) for n, name in enumerate(HOSTILE)),
-        tuple(fault(n, FaultStage.OPEN, 3, title=name) for n, name in enumerate(HOSTILE)),
+    "faults alone": make_history((), (make_fault(0, FaultStage.UNCONFIRMED, 0.01),)),
+    "one visit": make_history((make_curve(1, step=0, count=1),)),
+    "too much": make_history(
+        tuple(map(make_curve, range(30))), tuple(make_fault(n, FaultStage.OPEN, n + 1) for n in range(40))
+    ),
+    "hostile": make_history(
+        tuple(make_curve(n, title=name) for n, name in enumerate(HOSTILE)),
+        tuple(make_fault(n, FaultStage.OPEN, 3, title=name) for n, name in enumerate(HOSTILE)),
         HOSTILE[2],
     ),
 }
@@ -141,53 +155,53 @@ PASTS = {
 
 @pytest.mark.parametrize("name", PASTS)
 async def test_a_history_is_one_picture(name: str) -> None:
-    picture = await ChartPainter().history(PASTS[name], zone="Europe/Berlin")
+    picture = await ChartPainter().draw_history(PASTS[name], zone="Europe/Berlin")
     assert picture is not None
-    within(picture)
+    assert_within_limits(picture)
 
 
-async def test_of_a_host_that_nothing_is_known_of_there_is_no_picture() -> None:
-    assert await ChartPainter().history(past(), zone="UTC") is None
+async def test_empty_history_produces_no_picture() -> None:
+    assert await ChartPainter().draw_history(make_history(), zone="UTC") is None
 
 
-async def test_a_time_zone_that_does_not_exist_costs_no_picture() -> None:
-    assert await ChartPainter().history(PASTS["all"], zone="Mars/Olympus") is not None
+async def test_history_is_drawn_despite_an_unknown_time_zone() -> None:
+    assert await ChartPainter().draw_history(PASTS["all"], zone="Mars/Olympus") is not None
 
 
-async def test_a_picture_that_cannot_be_drawn_costs_no_other(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_one_failed_picture_does_not_prevent_the_others(monkeypatch: pytest.MonkeyPatch) -> None:
     from bot.adapters.chart import heat_map as heat
 
     monkeypatch.setattr(heat, "draw", lambda *_: 1 / 0)
-    made = digest(GRID, moved=MOVES["one"])
-    (picture,) = await ChartPainter().digest(made, title="Nightly", zone="UTC")
+    made = make_digest(GRID, moved=MOVES["one"])
+    (picture,) = await ChartPainter().draw_digest(made, title="Nightly", zone="UTC")
     assert picture.name.startswith("moved")
 
 
-async def test_one_is_drawn_at_a_time_also_when_nobody_waits_for_the_first_any_more(
+async def test_drawing_stays_serialized_after_a_caller_is_cancelled(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     """A cancelled caller does not end its drawing thread, and matplotlib is not thread-safe."""
     from bot.adapters.chart import heat_map as heat
 
-    begun, go, at_once, most = threading.Event(), threading.Event(), 0, 0
+    started, go, at_once, most = threading.Event(), threading.Event(), 0, 0
 
     def draw(*_: object) -> bytes:
         nonlocal at_once, most
         at_once += 1
         most = max(most, at_once)
-        begun.set()
+        started.set()
         go.wait(10)
         at_once -= 1
         return b"PNG"
 
     monkeypatch.setattr(heat, "draw", draw)
     async with asyncio.TaskGroup() as tasks:
-        first = tasks.create_task(ChartPainter().digest(digest(GRID), title="Nightly", zone="UTC"))
-        assert await asyncio.to_thread(begun.wait, 10)
-        begun.clear()
+        first = tasks.create_task(ChartPainter().draw_digest(make_digest(GRID), title="Nightly", zone="UTC"))
+        assert await asyncio.to_thread(started.wait, 10)
+        started.clear()
         first.cancel()
-        second = tasks.create_task(ChartPainter().digest(digest(GRID), title="Nightly", zone="UTC"))
-        assert not await asyncio.to_thread(begun.wait, 0.3)
+        second = tasks.create_task(ChartPainter().draw_digest(make_digest(GRID), title="Nightly", zone="UTC"))
+        assert not await asyncio.to_thread(started.wait, 0.3)
         go.set()
     assert len(second.result()) == 1
     assert most == 1
@@ -222,19 +236,19 @@ def test_it_draws_without_a_home_directory_and_leaves_nothing_behind(tmp_path: P
         (FaultStage.RESOLVED, (9,), [(9, 9)]),
         (FaultStage.OPEN, (40,), [(14, 0)]),
         (FaultStage.RESOLVED, (40, 30), []),
-        (FaultStage.GOING, (3, 2, 1), [(3, 2), (1, 0)]),
+        (FaultStage.RESOLVING, (3, 2, 1), [(3, 2), (1, 0)]),
     ],
 )
-def test_the_bands_of_a_fault_are_when_it_was_there(
+def test_fault_bands_cover_the_periods_when_it_was_open(
     stage: FaultStage, days: tuple[float, ...], expected: list[tuple[float, float]]
 ) -> None:
     from bot.adapters.chart.history import list_open_periods
 
-    found = list_open_periods(fault(0, stage, *days), NOW - timedelta(days=14), NOW)
-    assert [((NOW - begun).days, (NOW - ended).days) for begun, ended in found] == expected
+    found = list_open_periods(make_fault(0, stage, *days), NOW - timedelta(days=14), NOW)
+    assert [((NOW - started).days, (NOW - ended).days) for started, ended in found] == expected
 
 
-def test_a_fault_that_became_worse_was_there_all_the_while() -> None:
+def test_severity_change_does_not_split_an_open_period() -> None:
     from bot.adapters.chart.history import list_open_periods
 
     known: Fault | None = None

@@ -77,30 +77,30 @@ FAULTS: dict[str, tuple[str, str]] = {
 }
 
 
-def test_a_sound_file_is_read() -> None:
+def test_valid_file_is_parsed() -> None:
     routing = read_alerts(SOUND.encode(), "f", "1")
     first, second, last = routing.routes
-    assert [(one.label, one.equal) for one in first.match] == [
+    assert [(match.label, match.equal) for match in first.match] == [
         ("alertname", "NearlyFull"),
         ("port", "80"),
         ("busy", "true"),
     ]
     assert first.params == {"port": "{port}", "deep": "true", "of": "3"}
-    assert (first.channel, first.owner, first.place) == ("C0ALERTS", "alice", "f:6")
-    assert (second.channel, second.owner, second.by, second.diagnose) == ("C0WEB", "bob", "role", False)
+    assert (first.channel, first.owner, first.location) == ("C0ALERTS", "alice", "f:6")
+    assert (second.channel, second.owner, second.inventory_label, second.diagnose) == ("C0WEB", "bob", "role", False)
     assert (last.name, last.match, last.host) == ("default", (), "{instance}")
-    assert (routing.messages_per_hour, routing.again) == (5, 3_600)
+    assert (routing.messages_per_hour, routing.cooldown_seconds) == (5, 3_600)
 
 
 @pytest.mark.parametrize("name", FAULTS)
-def test_a_fault_is_told_with_its_line_and_a_remedy(name: str) -> None:
-    text, said = FAULTS[name]
+def test_error_is_reported_with_its_line_and_advice(name: str) -> None:
+    text, expected = FAULTS[name]
     with pytest.raises(ConfigError) as fault:
         read_alerts(text.encode(), "f", "1")
-    assert said in str(fault.value)
+    assert expected in str(fault.value)
 
 
-def test_all_faults_are_told_at_once_in_the_order_of_the_file() -> None:
+def test_all_errors_are_reported_together_in_line_order() -> None:
     text = "again: x\nroutes:\n  - {name: a}\n  - {name: a, match: {a-b: c}, host: '}'}\n"
     with pytest.raises(ConfigError) as fault:
         read_alerts(text.encode(), "f", "1")
@@ -109,31 +109,31 @@ def test_all_faults_are_told_at_once_in_the_order_of_the_file() -> None:
     assert len(lines) == 7
 
 
-def test_a_file_that_is_being_replaced_still_takes_alerts(tmp_path: Path) -> None:
+def test_routes_stay_active_while_the_file_is_being_replaced(tmp_path: Path) -> None:
     """Alertmanager would not send again what is refused for want of a file."""
     file, routes = tmp_path / "alerts.yaml", FileAlerts(tmp_path)
     file.write_text(SOUND)
-    routes.begin()
+    routes.start()
     file.unlink()
-    assert (routes.there, len(routes.routing().routes)) == (True, 3)
-    routes.take(routes.read())
-    assert (routes.there, len(routes.routing().routes)) == (False, 0)
+    assert (routes.exists, len(routes.routing().routes)) == (True, 3)
+    routes.activate(routes.read())
+    assert (routes.exists, len(routes.routing().routes)) == (False, 0)
 
 
 def test_the_file_is_read_again_when_it_changed(tmp_path: Path) -> None:
     file, routes = tmp_path / "alerts.yaml", FileAlerts(tmp_path)
-    assert (routes.there, routes.routing()) == (False, AlertRouting())
+    assert (routes.exists, routes.routing()) == (False, AlertRouting())
     file.write_text(SOUND)
-    assert (routes.there, len(routes.routing().routes)) == (True, 3)
+    assert (routes.exists, len(routes.routing().routes)) == (True, 3)
     assert routes.routing() is routes.routing()
     file.write_text("channel: [")
     assert len(routes.routing().routes) == 3
-    assert "alerts.yaml:2: invalid YAML" in routes.trouble
+    assert "alerts.yaml:2: invalid YAML" in routes.error_message
     file.write_text("")
-    assert (routes.routing().routes, routes.trouble) == ((), "")
+    assert (routes.routing().routes, routes.error_message) == ((), "")
 
 
-def test_a_file_that_was_never_valid_is_no_route(tmp_path: Path) -> None:
+def test_file_that_was_never_valid_raises_a_config_error(tmp_path: Path) -> None:
     (tmp_path / "alerts.yaml").write_text("channel: [")
     with pytest.raises(ConfigError, match="invalid YAML"):
         FileAlerts(tmp_path).routing()

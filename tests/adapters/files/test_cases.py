@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 
 from bot.adapters.files.playbooks.cases import run_case, run_cases
-from bot.adapters.files.playbooks.folders import PlaybookFolders
+from bot.adapters.files.playbooks.directories import PlaybookDirectories
 from tests import phrases
-from tests.fakes.doctor import ACTIONS, HEAD, PROBES, playbook
+from tests.fakes.playbooks import ACTIONS, HEAD, PROBES, make_playbook
 
-BOOK = playbook(
+BOOK = make_playbook(
     """
 - id: full
   each: queues.rows
@@ -84,22 +84,22 @@ DIFFERENCES = {
 }
 
 
-@pytest.mark.parametrize(("old", "new", "told"), DIFFERENCES.values(), ids=DIFFERENCES)
-def test_every_difference_fails_a_case(tmp_path: Path, old: str, new: str, told: str) -> None:
+@pytest.mark.parametrize(("old", "new", "expected"), DIFFERENCES.values(), ids=DIFFERENCES)
+def test_every_difference_fails_a_case(tmp_path: Path, old: str, new: str, expected: str) -> None:
     text = FACTS + PASSES
     assert old in text
     if "undecided: [x]" in new:  # remove the offers with the rest of their line
         text = "\n".join(line for line in text.splitlines() if "offers:" not in line)
-    assert told in run(tmp_path, text.replace(old, new))
+    assert expected in run(tmp_path, text.replace(old, new))
 
 
-def test_what_is_not_expected_to_be_unknown_fails_a_case(tmp_path: Path) -> None:
+def test_unexpected_unknown_probe_fails_a_case(tmp_path: Path) -> None:
     unknown = FACTS.replace("units: {}", "units: {unknown: tool missing}")
     assert run(tmp_path, unknown + PASSES) == ("units is unexpectedly unknown: tool missing",)
     lost = FACTS.replace("queues: {rows: [{port: 80, recv_q: 2, send_q: 1, process: web}]}", "queues: {unknown: gone}")
-    told = run(tmp_path, lost + PASSES)
-    assert "full is unexpectedly undecided: queues: gone" in told
-    assert "status is unknown, not warning" in told
+    output = run(tmp_path, lost + PASSES)
+    assert "full is unexpectedly undecided: queues: gone" in output
+    assert "status is unknown, not warning" in output
 
 
 FAULTS = {
@@ -118,9 +118,9 @@ FAULTS = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize(("text", "told"), FAULTS.values(), ids=FAULTS)
-def test_a_faulty_case_says_what_is_wrong_with_it(tmp_path: Path, text: str, told: str) -> None:
-    assert any(told in line for line in run(tmp_path, text)), run(tmp_path, text)
+@pytest.mark.parametrize(("text", "expected"), FAULTS.values(), ids=FAULTS)
+def test_invalid_case_reports_its_error(tmp_path: Path, text: str, expected: str) -> None:
+    assert any(expected in line for line in run(tmp_path, text)), run(tmp_path, text)
 
 
 WRITES = [
@@ -148,11 +148,11 @@ WRITES = [
 def test_a_visit_that_would_change_the_host_is_refused(tmp_path: Path, script: str) -> None:
     file = tmp_path / "case.yaml"
     file.write_text("about: x\n" + FACTS + PASSES)
-    told = run_case(file, BOOK, {**PROBES, "queues": replace(PROBES["queues"], script=script)})
-    assert any(phrases.PROBE_WRITES in line for line in told)
+    output = run_case(file, BOOK, {**PROBES, "queues": replace(PROBES["queues"], script=script)})
+    assert any(phrases.PROBE_WRITES in line for line in output)
 
 
-def test_what_only_other_probes_need_is_empty_unless_the_case_expects_it_to_be_unknown(tmp_path: Path) -> None:
+def test_omitted_dependency_probe_is_empty_unless_expected_to_be_unknown(tmp_path: Path) -> None:
     without = FACTS.replace("  units: {}\n", "")
     assert run(tmp_path, without + PASSES) == ()
     assert run(tmp_path, without + PASSES.replace("expect:\n", "expect:\n  unknown: [units]\n")) == ()
@@ -168,9 +168,9 @@ def test_readings_go_through_the_parser(tmp_path: Path) -> None:
     assert "queues is unexpectedly unknown: no answer" in run(tmp_path, without + PASSES)
 
 
-def test_a_folder_is_run_as_a_whole(tmp_path: Path) -> None:
+def test_all_cases_in_a_directory_are_run(tmp_path: Path) -> None:
     (tmp_path / "test.yaml").write_text(HEAD + "  - {id: x, when: 'true', severity: info, say: x}\n")
-    assert [verdict.wrong for verdict in run_cases(tmp_path, PROBES, ACTIONS)] == [
+    assert [verdict.differences for verdict in run_cases(tmp_path, PROBES, ACTIONS)] == [
         (f"test {phrases.NO_CASE} {tmp_path}/cases/test",)
     ]
     (tmp_path / "cases" / "test").mkdir(parents=True)
@@ -178,14 +178,14 @@ def test_a_folder_is_run_as_a_whole(tmp_path: Path) -> None:
     good = "about: x\n" + FACTS + "expect: {status: ok, findings: [{id: x}]}\n"
     (tmp_path / "cases" / "test" / "good.yaml").write_text(good)
     (tmp_path / "cases" / "test" / "wrong.yaml").write_text(good.replace("ok", "critical"))
-    assert {verdict.name: verdict.wrong for verdict in run_cases(tmp_path, PROBES, ACTIONS)} == {
+    assert {verdict.name: verdict.differences for verdict in run_cases(tmp_path, PROBES, ACTIONS)} == {
         "test/good": (),
         "test/wrong": ("status is ok, not critical",),
         "tset": ('no playbook "tset"; did you mean "test"?',),
     }
 
 
-def test_an_empty_folder_on_top_lets_the_cases_below_run(tmp_path: Path) -> None:
+def test_empty_overlay_directory_still_runs_the_packaged_cases(tmp_path: Path) -> None:
     below, own = tmp_path / "below", tmp_path / "own"
     own.mkdir()
     (below / "cases" / "test").mkdir(parents=True)
@@ -193,5 +193,5 @@ def test_an_empty_folder_on_top_lets_the_cases_below_run(tmp_path: Path) -> None
     (below / "cases" / "test" / "good.yaml").write_text(
         "about: x\n" + FACTS + "expect: {status: ok, findings: [{id: x}]}\n"
     )
-    place = PlaybookFolders((below, own), packaged=below)
+    place = PlaybookDirectories((below, own), packaged=below)
     assert [verdict.name for verdict in run_cases(place, PROBES, ACTIONS)] == ["test/good"]

@@ -13,11 +13,11 @@ from bot.core.errors import ConfigError
 from bot.core.hosts.expected import merge_expected
 from bot.core.hosts.host import Inventory
 from bot.core.people import Actor
-from bot.core.playbook.expects import find_misfits
+from bot.core.playbook.expects import find_inventory_problems
 from bot.core.report.request import RunRequest
 from bot.engine.diagnosis.run import plan_run
 from tests import phrases
-from tests.fakes.doctor import ACTIONS, HEAD, PROBES, playbook
+from tests.fakes.playbooks import ACTIONS, HEAD, PROBES, make_playbook
 
 HOSTS = """\
 hosts:
@@ -35,16 +35,16 @@ expect: {workers: 1, ntp: true}
 """
 
 
-def read(folder: Path, text: str, name: str = "hosts.yaml") -> Inventory:
-    (folder / name).write_text(text)
-    return load_inventory(folder / name)
+def read(directory: Path, text: str, name: str = "hosts.yaml") -> Inventory:
+    (directory / name).write_text(text)
+    return load_inventory(directory / name)
 
 
 def expected_of(inventory: Inventory) -> Mapping[str, Any]:
     return {name: merge_expected(inventory.expect, host.expect) for name, host in inventory.hosts.items()}
 
 
-def test_the_nearest_counts_and_names_of_several_places_are_put_together(tmp_path: Path) -> None:
+def test_most_specific_expectation_wins_and_mappings_are_merged(tmp_path: Path) -> None:
     inventory = read(tmp_path, HOSTS)
     files = {"nginx": 65536, "sshd": 10}
     assert expected_of(inventory) == {
@@ -58,7 +58,7 @@ def test_the_nearest_counts_and_names_of_several_places_are_put_together(tmp_pat
 
 
 @pytest.mark.parametrize(
-    ("text", "told"),
+    ("text", "expected"),
     [
         (
             "hosts: {a: }\ngroups:\n  x: {hosts: [a], expect: {n: 1}}\n  y: {hosts: [a], expect: {n: 2}}\n",
@@ -71,13 +71,13 @@ def test_the_nearest_counts_and_names_of_several_places_are_put_together(tmp_pat
         ("hosts: {a: }\nlabels: {r=w: {user: x}}\n", 'hosts.yaml:2: unknown key "user": a label supports only'),
     ],
 )  # fmt: skip
-def test_what_contradicts_itself_is_refused_with_its_line(tmp_path: Path, text: str, told: str) -> None:
+def test_conflicting_expectations_are_rejected_with_their_line(tmp_path: Path, text: str, expected: str) -> None:
     with pytest.raises(ConfigError) as error:
         read(tmp_path, text)
-    assert told in str(error.value)
+    assert expected in str(error.value)
 
 
-def test_a_label_that_no_host_has_is_told(tmp_path: Path) -> None:
+def test_label_that_matches_no_host_produces_a_note(tmp_path: Path) -> None:
     (note,) = read(tmp_path, HOSTS.replace("role=ingress:", "role=ingres:")).notes
     assert note.endswith(f"hosts.yaml:11: {phrases.unknown_target('role=ingres', 'role=ingress')}")
 
@@ -93,7 +93,7 @@ all:
 """
 
 
-def test_variables_of_ansible_say_it_with_its_precedence(tmp_path: Path) -> None:
+def test_expectations_in_ansible_variables_follow_ansible_precedence(tmp_path: Path) -> None:
     inventory = read(tmp_path, ANSIBLE, "fleet.yml")
     assert expected_of(inventory) == {
         "web-1": {"workers": 1, "files": {"nginx": 65536}},
@@ -106,7 +106,7 @@ def test_variables_of_ansible_say_it_with_its_precedence(tmp_path: Path) -> None
     ]
 
 
-def test_a_group_of_ansible_may_be_told_in_netdiags_own_file(tmp_path: Path) -> None:
+def test_native_inventory_can_set_expectations_for_an_ansible_group(tmp_path: Path) -> None:
     own, theirs = tmp_path / "hosts.yaml", tmp_path / "fleet.yml"
     own.write_text("groups: {web: {expect: {workers: 9}}}\nlabels: {tier=db: {expect: {workers: 3}}}\n")
     theirs.write_text("all: {children: {web: {hosts: {web-1: }}, db: {hosts: {db-1: {netdiag_labels: {tier: db}}}}}}\n")
@@ -114,14 +114,14 @@ def test_a_group_of_ansible_may_be_told_in_netdiags_own_file(tmp_path: Path) -> 
     assert expected_of(inventory) == {"web-1": {"workers": 9}, "db-1": {"workers": 3}}
 
 
-def test_a_playbook_on_request_also_runs_where_something_is_expected_for_it(tmp_path: Path) -> None:
+def test_on_request_playbook_runs_on_hosts_that_have_its_expectations(tmp_path: Path) -> None:
     finding = "- {id: a, when: expect.workers > 0, severity: info, say: x}\n"
-    book = playbook(finding, head="on_request: true\nexpects: {workers: {type: integer}}\n" + HEAD)
+    book = make_playbook(finding, head="on_request: true\nexpects: {workers: {type: integer}}\n" + HEAD)
     inventory = read(tmp_path, HOSTS.replace("expect: {workers: 1, ntp: true}", ""))
 
     def run_for(target: str) -> int:
-        ask = RunRequest(target=target, actor=Actor("terminal", "alice"))
-        return len(plan_run(inventory, {"test": book}, ask, "r1", datetime.now(UTC)).playbooks)
+        request = RunRequest(target=target, actor=Actor("terminal", "alice"))
+        return len(plan_run(inventory, {"test": book}, request, "r1", datetime.now(UTC)).playbooks)
 
     assert (run_for("web-2"), run_for("db-1")) == (1, 0)
 
@@ -135,20 +135,20 @@ def test_two_playbooks_may_not_give_a_key_two_types(tmp_path: Path) -> None:
     assert 'two.yaml:1: expects.workers: playbook "one" declares workers as integer' in fault
 
 
-def test_what_no_playbook_understands_is_told_once_with_its_line_and_a_remedy(tmp_path: Path) -> None:
-    declares = playbook(
+def test_unrecognized_expectation_is_reported_once_with_line_and_advice(tmp_path: Path) -> None:
+    declares = make_playbook(
         "- {id: a, when: expect.workers > 0, severity: info, say: x}\n",
         head="expects: {workers: {type: integer, about: how many run}}\n" + HEAD,
     )
-    written_for_the_first_release = playbook(
+    written_for_the_first_release = make_playbook(
         '- {id: b, when: \'"ntp" in expect && expect.ntp && host.labels.rol == "a"\', severity: info, say: x}\n'
         "- {id: c, when: 'host.labels.role == \"ingres\"', severity: info, say: x}\n"
     )
     text = HOSTS.replace("workers: 8", "wrokers: 8").replace("workers: 16", "workers: many")
-    found = find_misfits(read(tmp_path, text), [declares, written_for_the_first_release])
-    told = [(fault.what.rpartition("/")[2], fault.remedy, fault.wrong) for fault in found]
+    found = find_inventory_problems(read(tmp_path, text), [declares, written_for_the_first_release])
+    output = [(fault.message.rpartition("/")[2], fault.advice, fault.is_error) for fault in found]
     undeclared = "declare it under `expects` in the playbook that needs it, or remove it"
-    assert told == [
+    assert output == [
         (
             f'hosts.yaml:2: expect.workers: "many" {phrases.WRONG_TYPE} integer',
             "correct the value (how many run)",

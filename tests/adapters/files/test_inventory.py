@@ -42,7 +42,7 @@ def read(directory: Path, files: Mapping[str, str]) -> Inventory:
     return load_inventory(directory)
 
 
-def faults(directory: Path, files: Mapping[str, str]) -> list[str]:
+def load_errors(directory: Path, files: Mapping[str, str]) -> list[str]:
     with pytest.raises(ConfigError) as refusal:
         read(directory, files)
     return str(refusal.value).replace(f"{directory}/", "").splitlines()
@@ -66,15 +66,15 @@ def test_our_own_format_applies_defaults_groups_and_hosts(tmp_path: Path, monkey
     assert inventory.expect == {"ipvs": {"10.108.152.210:6379/tcp": ["172.26.6.185:6379"]}}
 
 
-def test_of_many_misspelt_hosts_all_are_told_and_the_first_have_a_hint(tmp_path: Path) -> None:
+def test_all_unknown_hosts_are_reported_and_the_first_twenty_get_a_suggestion(tmp_path: Path) -> None:
     numbers = range(100, 130)
     written = {"hosts": {f"node-{number}": {} for number in numbers}, "groups": {"web": [f"nod-{n}" for n in numbers]}}
-    said = faults(tmp_path, {"hosts.yaml": json.dumps(written, indent=1)})
-    assert ["did you mean" in line for line in said] == [True] * 20 + [False] * 10
-    assert said[-1].endswith('group "web" has an unknown host "nod-129"')
+    problems = load_errors(tmp_path, {"hosts.yaml": json.dumps(written, indent=1)})
+    assert ["did you mean" in line for line in problems] == [True] * 20 + [False] * 10
+    assert problems[-1].endswith('group "web" has an unknown host "nod-129"')
 
 
-def test_names_that_no_target_can_say_get_one_each(tmp_path: Path) -> None:
+def test_invalid_host_names_are_sanitized_to_unique_names(tmp_path: Path) -> None:
     inventory = read(tmp_path, {"hosts": "'db one'\ndb_one_2\n'数据'\n'服务'\n'db?one'\n"})
     assert list(inventory.hosts) == ["db_one", "db_one_2", "__", "___2", "db_one_3"]
 
@@ -88,7 +88,7 @@ def test_our_own_format_may_be_json_and_name_a_jump_host_as_ssh_does(tmp_path: P
         assert inventory.groups == {"web": ("web1",)}
 
 
-def test_without_any_known_hosts_setting_the_file_beside_the_inventory_counts(tmp_path: Path) -> None:
+def test_known_hosts_defaults_to_the_file_beside_the_inventory(tmp_path: Path) -> None:
     hosts = {"hosts.yaml": "hosts: {a: }\n"}
     assert read(tmp_path, hosts).hosts["a"].known_hosts == str(Path("~/.ssh/known_hosts").expanduser())
     assert read(tmp_path, {"known_hosts": ""}).hosts["a"].known_hosts == str(tmp_path / "known_hosts")
@@ -209,9 +209,9 @@ REFUSED = {
 
 
 @pytest.mark.parametrize("name", REFUSED)
-def test_our_own_format_refuses_with_every_fault_and_its_line(name: str, tmp_path: Path) -> None:
+def test_native_format_reports_every_error_with_its_line(name: str, tmp_path: Path) -> None:
     text, expected = REFUSED[name]
-    found = faults(tmp_path, {"hosts.yaml": text})
+    found = load_errors(tmp_path, {"hosts.yaml": text})
     for fault in expected:
         assert any(fault in line for line in found), (fault, found)
     assert len(found) == len(expected), found
@@ -224,14 +224,14 @@ def test_expected_paths_begin_at_each_host_of_a_selector(tmp_path: Path) -> None
     )
     text = "hosts:\n  web-1: {labels: {role: web}}\n  web-2: {labels: {role: web}}\n  db-1:\nexpect:\n  reach:\n"
     found = read_expected_paths(read(tmp_path, {"hosts.yaml": text + reach}))
-    named = {host: [question.end for question in questions] for host, questions in found.items()}
+    named = {host: [question.target for question in questions] for host, questions in found.items()}
     assert named == {"web-1": ["db-1:5432", "dns.example.org:53/udp"], "web-2": ["dns.example.org:53/udp"]}
     assert not read_expected_paths(read(tmp_path, {"hosts.yaml": text}))
 
 
 def test_a_missing_inventory_and_two_of_them_are_refused(tmp_path: Path) -> None:
-    assert "no inventory; create " in faults(tmp_path, {})[0]
-    refusal = faults(tmp_path, {"hosts.yaml": "hosts: {a: }", "hosts.ini": "b"})[0]
+    assert "no inventory; create " in load_errors(tmp_path, {})[0]
+    refusal = load_errors(tmp_path, {"hosts.yaml": "hosts: {a: }", "hosts.ini": "b"})[0]
     assert "several inventories (hosts.yaml and hosts.ini); keep only one, or pass all of them: " in refusal
     named = [Path(word) for word in refusal.split(" ") if word.startswith("hosts.")][-2:]
     both = load_inventory(Path(",".join(str(tmp_path / name) for name in named)))
@@ -321,7 +321,7 @@ def as_list() -> str:
     [("hosts.ini", INI), ("hosts", INI), ("hosts.yml", YAML), ("hosts", "---\n" + YAML), ("hosts.json", as_list())],
     ids=["ini", "hosts-ini", "yaml", "hosts-yaml", "json"],
 )
-def test_the_three_forms_of_an_ansible_inventory_say_the_same(name: str, text: str, tmp_path: Path) -> None:
+def test_all_three_ansible_formats_yield_the_same_inventory(name: str, text: str, tmp_path: Path) -> None:
     hosts = read(tmp_path, {name: text}).hosts
     groups = load_inventory(tmp_path).groups
     web = [f"web0{n}.example.org" for n in (1, 2, 3)]
@@ -341,7 +341,7 @@ def test_the_three_forms_of_an_ansible_inventory_say_the_same(name: str, text: s
     assert hosts["bastion"].sudo is True
 
 
-def test_group_vars_and_host_vars_win_as_ansible_lets_them(tmp_path: Path) -> None:
+def test_group_vars_and_host_vars_follow_ansible_precedence(tmp_path: Path) -> None:
     files = {
         "hosts.ini": "[top:children]\nlow\n[low]\na ansible_user=inline\nb\nc\n[low:vars]\nansible_user=inilow\n",
         "group_vars/all.yml": "ansible_user: all\nansible_port: 2201\n",
@@ -377,14 +377,14 @@ TYPED = "all:\n  hosts:\n    web1: {ansible_port: 2222}\n  vars:\n    ansible_us
         b"%YAML 1.1\n---\n" + TYPED.encode() + b"...\n",
     ],
 )
-def test_a_file_is_read_as_editors_and_web_pages_leave_it(data: bytes, tmp_path: Path) -> None:
+def test_inventory_tolerates_editor_and_copy_paste_artifacts(data: bytes, tmp_path: Path) -> None:
     file = tmp_path / ("fleet.yml" if b"all:" in data else "fleet")
     file.write_bytes(data)
     (host,) = load_inventory(file).hosts.values()
     assert (host.name, host.user, host.port) == ("web1", "ops", 2222)
 
 
-def test_each_setting_of_netdiags_own_wins_over_what_nobody_can_compute(tmp_path: Path) -> None:
+def test_netdiag_variables_override_ansible_values_that_cannot_be_evaluated(tmp_path: Path) -> None:
     secret = "\"{{ lookup('vault', 'x') }}\""
     theirs = ("host", "port", "user", "private_key_file", "connection", "become", "ssh_common_args")
     ours = "address=192.0.2.1 port=22 user=ops key=/k transport=ssh sudo=no ssh_args='-J gate'"
@@ -394,7 +394,7 @@ def test_each_setting_of_netdiags_own_wins_over_what_nobody_can_compute(tmp_path
     assert (host.address, host.user, host.key, host.sudo, host.jump) == ("192.0.2.1", "ops", "/k", False, "gate")
 
 
-def test_several_inventories_are_one(tmp_path: Path) -> None:
+def test_multiple_inventories_are_merged(tmp_path: Path) -> None:
     """What netdiag's own file says of a host counts more, and its paths start where it lies."""
     (tmp_path / "own").mkdir()
     own = "defaults: {user: late, key: k}\nhosts: {web1: {port: 1}, db1: }\ngroups: {x: [web2]}\n"
@@ -437,15 +437,13 @@ REFUSED_ANSIBLE = {
 
 
 @pytest.mark.parametrize("case", REFUSED_ANSIBLE.values(), ids=REFUSED_ANSIBLE)
-def test_an_ansible_inventory_is_refused_where_only_ansible_could_tell(
-    case: tuple[str, str, str], tmp_path: Path
-) -> None:
+def test_inventory_that_only_ansible_can_evaluate_is_rejected(case: tuple[str, str, str], tmp_path: Path) -> None:
     name, text, fault = case
-    assert any(fault in line for line in faults(tmp_path, {name: text}))
+    assert any(fault in line for line in load_errors(tmp_path, {name: text}))
 
 
 @given(first=st.integers(0, 300), count=st.integers(0, 50), width=st.integers(1, 5), step=st.integers(1, 7))
-def test_a_range_means_what_counting_means(first: int, count: int, width: int, step: int) -> None:
+def test_host_range_expands_with_step_and_zero_padding(first: int, count: int, width: int, step: int) -> None:
     low = str(first).zfill(width)
     high = str(first + count).zfill(len(low))
     names = expand_ranges(f"w[{low}:{high}:{step}].x")
@@ -462,7 +460,7 @@ def test_a_range_means_what_counting_means(first: int, count: int, width: int, s
     noise=st.text(max_size=12),
     text=st.sampled_from([OURS, INI, YAML, as_list()]),
 )
-def test_a_damaged_inventory_is_an_inventory_or_a_config_error(
+def test_corrupted_inventory_loads_or_raises_a_config_error(
     name: str, cut: int, noise: str, text: str, tmp_path_factory: pytest.TempPathFactory
 ) -> None:
     directory = tmp_path_factory.mktemp("damaged")
@@ -470,10 +468,10 @@ def test_a_damaged_inventory_is_an_inventory_or_a_config_error(
     try:
         inventory = load_inventory(directory)
     except ConfigError as error:
-        told = str(error)
+        message = str(error)
     else:
-        told = str(directory) if inventory.hosts else ""
-    assert str(directory) in told
+        message = str(directory) if inventory.hosts else ""
+    assert str(directory) in message
 
 
 @pytest.mark.parametrize(
@@ -487,7 +485,7 @@ def test_a_damaged_inventory_is_an_inventory_or_a_config_error(
         ("expect:", "expekt:", ""),
     ],
 )
-def test_a_lenient_look_leaves_out_the_wrong_host_alone_and_says_why(
+def test_lenient_load_skips_only_the_invalid_host_with_a_note(
     tmp_path: Path, right: str, wrong: str, gone: str
 ) -> None:
     whole = read(tmp_path, {"hosts.yaml": OURS})

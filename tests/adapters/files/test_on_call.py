@@ -36,16 +36,16 @@ def test_the_whole_file_is_read() -> None:
             )
         },
         pagerduty={"PT23IWX": "alice"},
-        next_after=0,
+        escalate_after=0,
         remind_before=300,
-        per_hour=3,
-        sweeps=True,
+        max_per_hour=3,
+        notify_for_sweeps=True,
         version="v1",
     )
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "expected"),
     [
         ("on_call: {net-oncal: [{people: [bob]}]}", 'x:1: no group "net-oncal" in policy.yaml; known: net-oncall'),
         ("on_call: {net-oncall: [{people: [bop]}]}", explain_unknown_person("bop")),
@@ -66,18 +66,18 @@ def test_the_whole_file_is_read() -> None:
         ("mentions: {per_hour: many}", "x:1: mentions.per_hour: "),
     ],
 )
-def test_a_mistake_has_its_line_and_remedy(text: str, said: str) -> None:
+def test_error_is_reported_with_its_line_and_advice(text: str, expected: str) -> None:
     with pytest.raises(ConfigError) as error:
         read_on_call(text.encode(), "x", "v", POLICY)
-    assert said in str(error.value)
+    assert expected in str(error.value)
 
 
-def test_a_faulty_file_leaves_the_rules_in_force(tmp_path: Path) -> None:
+def test_invalid_file_keeps_the_previous_rules_active(tmp_path: Path) -> None:
     files = FileOnCall(tmp_path, lambda: POLICY)
     assert files.rules() == NoticeRules()
     (tmp_path / "oncall.yaml").write_text("mentions: {per_hour: 2}")
-    assert files.rules().per_hour == 2
+    assert files.rules().max_per_hour == 2
     (tmp_path / "oncall.yaml").write_text("mentions: {per_hours: 3}")
-    assert (files.rules().per_hour, "did you mean" in files.trouble) == (2, True)
+    assert (files.rules().max_per_hour, "did you mean" in files.error_message) == (2, True)
     (tmp_path / "oncall.yaml").write_text("")
-    assert (files.rules().per_hour, files.trouble) == (10, "")
+    assert (files.rules().max_per_hour, files.error_message) == (10, "")

@@ -9,7 +9,7 @@ import pytest
 
 from bot.adapters.files.fleet import FilePlaybooks
 from bot.adapters.files.playbooks.cases import run_cases
-from bot.adapters.files.playbooks.folders import PlaybookFolders
+from bot.adapters.files.playbooks.directories import PlaybookDirectories
 from bot.adapters.files.playbooks.load import lint_playbooks, list_all_notes, load_playbooks
 from bot.adapters.files.playbooks.packs import describe_origin, fetch_packs, read_layers
 from bot.adapters.files.source import stat_files
@@ -17,7 +17,7 @@ from bot.core.diagnosis.diagnosis import diagnose_snapshot
 from bot.core.errors import ConfigError
 from bot.core.playbook.params import bind_parameters
 from tests import phrases
-from tests.fakes.doctor import ACTIONS, PROBES, snapshot
+from tests.fakes.playbooks import ACTIONS, PROBES, make_snapshot
 
 PLAYBOOK = """name: {name}
 title: T
@@ -35,81 +35,84 @@ findings:
 """
 
 
-def write(folder: Path, name: str, finding: str = "", say: str = "x", explains: str = "") -> None:
-    folder.mkdir(exist_ok=True)
+def write(directory: Path, name: str, finding: str = "", say: str = "x", explains: str = "") -> None:
+    directory.mkdir(exist_ok=True)
     text = PLAYBOOK.format(name=name, finding=finding or f"{name}-full", say=say, explains=explains)
-    (folder / f"{name}.yaml").write_text(text)
+    (directory / f"{name}.yaml").write_text(text)
 
 
 @pytest.fixture
-def place(tmp_path: Path) -> PlaybookFolders:
+def directories(tmp_path: Path) -> PlaybookDirectories:
     """netdiag's own playbooks, one and two, and a folder of somebody's on top."""
     for name in ("one", "two"):
         write(tmp_path / "packaged", name)
     (tmp_path / "own").mkdir()
-    return PlaybookFolders((tmp_path / "packaged", tmp_path / "own"), tmp_path / "packaged", tmp_path / "fetched")
+    return PlaybookDirectories((tmp_path / "packaged", tmp_path / "own"), tmp_path / "packaged", tmp_path / "fetched")
 
 
-def lint(place: PlaybookFolders) -> list[str]:
-    return [line.replace(f"{place.own[0].parent}/", "") for line in lint_playbooks(place, PROBES, ACTIONS)]
+def lint(directories: PlaybookDirectories) -> list[str]:
+    return [
+        line.replace(f"{directories.user_layers[0].parent}/", "")
+        for line in lint_playbooks(directories, PROBES, ACTIONS)
+    ]
 
 
-def test_an_own_playbook_is_added_and_replaces_the_one_of_its_name(place: PlaybookFolders) -> None:
-    write(place.own[0], "three", explains="one-full")
-    write(place.own[0], "two", say="mine")
-    (place.own[0] / "one.yaml").write_bytes((place.layers[0] / "one.yaml").read_bytes())
-    loaded = load_playbooks(place, PROBES, ACTIONS)
+def test_custom_playbook_is_added_or_replaces_the_packaged_one_of_its_name(directories: PlaybookDirectories) -> None:
+    write(directories.user_layers[0], "three", explains="one-full")
+    write(directories.user_layers[0], "two", say="mine")
+    (directories.user_layers[0] / "one.yaml").write_bytes((directories.layers[0] / "one.yaml").read_bytes())
+    loaded = load_playbooks(directories, PROBES, ACTIONS)
     assert list(loaded) == ["one", "three", "two"]
     assert {name: book.replaces for name, book in loaded.items() if book.replaces} == {
-        "two": str(place.layers[0] / "two.yaml")
+        "two": str(directories.layers[0] / "two.yaml")
     }, "an equal copy replaces nothing"
-    assert loaded["two"].checks[0].say.source == "mine"
+    assert loaded["two"].checks[0].message.source == "mine"
 
 
-def test_a_finding_of_two_playbooks_in_one_layer_is_refused_with_both_places(place: PlaybookFolders) -> None:
-    write(place.own[0], "also", finding="one-full")
-    write(place.own[0], "mine", finding="one-full")
-    (fault,) = lint(place)
+def test_duplicate_finding_id_in_one_layer_is_rejected_with_both_locations(directories: PlaybookDirectories) -> None:
+    write(directories.user_layers[0], "also", finding="one-full")
+    write(directories.user_layers[0], "mine", finding="one-full")
+    (fault,) = lint(directories)
     assert fault.startswith('own/mine.yaml:7: findings.one-full.id: playbook "also" already has a finding "one-full"')
     assert fault.endswith("(own/also.yaml:7)")
 
 
-def test_a_finding_shadows_that_of_a_lower_layer_and_is_the_one_that_is_tuned(place: PlaybookFolders) -> None:
-    write(place.own[0], "mine", finding="one-full")
-    (place.own[0] / "pack.yaml").write_text("tune: {one-full: info}")
-    loaded = load_playbooks(place, PROBES, ACTIONS)
-    assert (loaded["one"].checks, loaded["mine"].checks[0].worst) == ((), "info")
-    assert loaded["one"].shadowed == {"finding one-full": str(place.own[0] / "mine.yaml")}
-    assert (lint(place), len(list_all_notes(place, PROBES, ACTIONS))) == ([], 1)
+def test_a_finding_shadows_that_of_a_lower_layer_and_is_the_one_that_is_tuned(directories: PlaybookDirectories) -> None:
+    write(directories.user_layers[0], "mine", finding="one-full")
+    (directories.user_layers[0] / "pack.yaml").write_text("tune: {one-full: info}")
+    loaded = load_playbooks(directories, PROBES, ACTIONS)
+    assert (loaded["one"].checks, loaded["mine"].checks[0].max_severity) == ((), "info")
+    assert loaded["one"].shadowed == {"finding one-full": str(directories.user_layers[0] / "mine.yaml")}
+    assert (lint(directories), len(list_all_notes(directories, PROBES, ACTIONS))) == ([], 1)
 
 
-def test_a_measure_shadows_that_of_a_lower_layer(place: PlaybookFolders) -> None:
-    write(place.own[0], "mine")
-    for file in (place.layers[0] / "one.yaml", place.own[0] / "mine.yaml"):
+def test_a_measure_shadows_that_of_a_lower_layer(directories: PlaybookDirectories) -> None:
+    write(directories.user_layers[0], "mine")
+    for file in (directories.layers[0] / "one.yaml", directories.user_layers[0] / "mine.yaml"):
         file.write_text(file.read_text() + "measures: [{id: rows, title: Rows, value: size(queues.rows)}]")
-    loaded = load_playbooks(place, PROBES, ACTIONS)
+    loaded = load_playbooks(directories, PROBES, ACTIONS)
     assert [rule.playbook for book in loaded.values() for rule in book.measures] == ["mine"]
     assert (list(loaded["one"].shadowed), loaded["one"].check_ids) == (["measure rows"], {"one-full"})
 
 
-def test_a_circle_across_layers_loses_the_link_of_the_lower_one(place: PlaybookFolders) -> None:
-    write(place.layers[0], "one", explains="two-full")
-    write(place.own[0], "mine", finding="two-full", explains="one-full")
-    loaded = load_playbooks(place, PROBES, ACTIONS)
+def test_cycle_across_layers_drops_the_explains_link_of_the_lower_layer(directories: PlaybookDirectories) -> None:
+    write(directories.layers[0], "one", explains="two-full")
+    write(directories.user_layers[0], "mine", finding="two-full", explains="one-full")
+    loaded = load_playbooks(directories, PROBES, ACTIONS)
     assert [loaded[name].checks[0].explains for name in ("one", "mine")] == [(), ("one-full",)]
 
 
-def test_a_key_of_expect_has_the_type_of_the_higher_layer(place: PlaybookFolders) -> None:
-    write(place.own[0], "mine")
+def test_expect_key_takes_its_type_from_the_higher_layer(directories: PlaybookDirectories) -> None:
+    write(directories.user_layers[0], "mine")
     reads_it = "  - {id: one-deep, when: expect.depth > 3, severity: warning, say: x}\n"
     for file, more in (
-        (place.layers[0] / "one.yaml", reads_it + "expects: {depth: {type: integer}}"),
-        (place.own[0] / "mine.yaml", "expects: {depth: {type: string}}"),
+        (directories.layers[0] / "one.yaml", reads_it + "expects: {depth: {type: integer}}"),
+        (directories.user_layers[0] / "mine.yaml", "expects: {depth: {type: string}}"),
     ):
         file.write_text(file.read_text() + more)
-    one = load_playbooks(place, PROBES, ACTIONS)["one"]
-    assert (list(one.shadowed), dict(one.expects)) == (["expect.depth"], {})
-    report = diagnose_snapshot([one], snapshot(), {})
+    playbook = load_playbooks(directories, PROBES, ACTIONS)["one"]
+    assert (list(playbook.shadowed), dict(playbook.expects)) == (["expect.depth"], {})
+    report = diagnose_snapshot([playbook], make_snapshot(), {})
     assert (report.healthy, report.not_applicable) == (("one-full",), ("one-deep",))
 
 
@@ -125,19 +128,19 @@ def test_a_key_of_expect_has_the_type_of_the_higher_layer(place: PlaybookFolders
         ("{one: off, one-full: on}", False, "warning", 3),
     ],
 )
-def test_a_pack_tunes_what_is_below_it(
-    place: PlaybookFolders, tune: str, off: bool, severity: str | None, most: int
+def test_pack_tunes_playbooks_in_lower_layers(
+    directories: PlaybookDirectories, tune: str, off: bool, severity: str | None, most: int
 ) -> None:
-    (place.own[0] / "pack.yaml").write_text(f"tune:\n  {tune}\n")
-    book = load_playbooks(place, PROBES, ACTIONS)["one"]
-    assert [check.otherwise for check in book.checks] == ([] if off else [severity])
+    (directories.user_layers[0] / "pack.yaml").write_text(f"tune:\n  {tune}\n")
+    book = load_playbooks(directories, PROBES, ACTIONS)["one"]
+    assert [check.default_severity for check in book.checks] == ([] if off else [severity])
     assert bind_parameters(book, {}) == {"most": most}
     assert book.tuned.get("one-full") == ("off" if off else severity if severity != "warning" else None)
-    assert load_playbooks(place, PROBES, ACTIONS, tuned=False)["one"].tuned == {}
+    assert load_playbooks(directories, PROBES, ACTIONS, tuned=False)["one"].tuned == {}
 
 
 @pytest.mark.parametrize(
-    ("tune", "told"),
+    ("tune", "expected"),
     [
         ("one-ful: off", 'tune.one-ful: no finding or playbook has this name; did you mean "one-full"?'),
         ("one-full: warn", 'tune.one-full: must be off, on, critical, warning or info, not "warn"'),
@@ -151,26 +154,28 @@ def test_a_pack_tunes_what_is_below_it(
         ("one: {one-full: off}", "tune.one.one-full: is a finding, not a parameter"),
     ],
 )
-def test_an_error_in_tuning_has_its_line_and_a_remedy(place: PlaybookFolders, tune: str, told: str) -> None:
-    (place.own[0] / "pack.yaml").write_text(f"tune:\n  {tune}\n")
-    (fault,) = lint(place)
+def test_tuning_error_is_reported_with_its_line_and_advice(
+    directories: PlaybookDirectories, tune: str, expected: str
+) -> None:
+    (directories.user_layers[0] / "pack.yaml").write_text(f"tune:\n  {tune}\n")
+    (fault,) = lint(directories)
     assert fault.startswith("own/pack.yaml:2: ")
-    assert told in fault
+    assert expected in fault
 
 
-def test_a_pack_file_that_is_not_understood_says_how_to_write_it(place: PlaybookFolders) -> None:
-    (place.own[0] / "pack.yaml").write_text("tune:\n  - one-full: off\n")
-    assert lint(place) == ['own/pack.yaml:1: tune: must be a mapping, not a list: "softnet-drops: off"']
-    (place.own[0] / "pack.yaml").rename(place.own[0] / "tune.yaml")
-    assert lint(place) == ["own/tune.yaml:1: `tune` and `packs` are valid only in pack.yaml: rename this file"]
+def test_a_pack_file_that_is_not_understood_says_how_to_write_it(directories: PlaybookDirectories) -> None:
+    (directories.user_layers[0] / "pack.yaml").write_text("tune:\n  - one-full: off\n")
+    assert lint(directories) == ['own/pack.yaml:1: tune: must be a mapping, not a list: "softnet-drops: off"']
+    (directories.user_layers[0] / "pack.yaml").rename(directories.user_layers[0] / "tune.yaml")
+    assert lint(directories) == ["own/tune.yaml:1: `tune` and `packs` are valid only in pack.yaml: rename this file"]
 
 
-def test_a_folder_alone_may_name_what_netdiag_ships(place: PlaybookFolders) -> None:
-    write(place.own[0], "mine", explains="one-full")
-    (place.own[0] / "pack.yaml").write_text("tune: {two-full: off}\n")
-    alone = PlaybookFolders(place.own, place.packaged)
+def test_standalone_directory_can_refer_to_packaged_findings(directories: PlaybookDirectories) -> None:
+    write(directories.user_layers[0], "mine", explains="one-full")
+    (directories.user_layers[0] / "pack.yaml").write_text("tune: {two-full: off}\n")
+    alone = PlaybookDirectories(directories.user_layers, directories.packaged)
     assert list(load_playbooks(alone, PROBES, ACTIONS)) == ["mine"]
-    write(place.own[0], "mine", explains="one-ful")
+    write(directories.user_layers[0], "mine", explains="one-ful")
     assert 'unknown finding "one-ful"' in lint(alone)[0]
 
 
@@ -183,44 +188,44 @@ ANSIBLE = {
 }
 
 
-def test_files_of_ansible_are_passed_over_with_one_note(place: PlaybookFolders) -> None:
-    own = place.own[0]
+def test_ansible_files_are_skipped_with_one_note(directories: PlaybookDirectories) -> None:
+    own = directories.user_layers[0]
     for name, text in ANSIBLE.items():
         (own / name).write_text(text)
-    assert list(load_playbooks(place, PROBES, ACTIONS)) == ["one", "two"]
-    assert list(read_layers(place).notes()) == [
+    assert list(load_playbooks(directories, PROBES, ACTIONS)) == ["one", "two"]
+    assert list(read_layers(directories).notes()) == [
         f"{own}: skipped 4 Ansible files (secret.yml, site.yml, tasks.yml and 1 more)"
     ]
     write(own, "mine")
-    assert "mine" in load_playbooks(place, PROBES, ACTIONS), "beside them"
+    assert "mine" in load_playbooks(directories, PROBES, ACTIONS), "beside them"
     (own / "mine.yaml").unlink()
-    assert "Ansible files" in lint(PlaybookFolders((own,)))[0], "nothing is left to check"
+    assert "Ansible files" in lint(PlaybookDirectories((own,)))[0], "nothing is left to check"
 
 
 @pytest.mark.parametrize("text", ["- name: mine\n  probes: [queues]\n", "name: mine\nfindings: []\n"])
-def test_a_broken_playbook_is_none_of_ansible(place: PlaybookFolders, text: str) -> None:
-    (place.own[0] / "site.yml").write_text(PLAY)
-    (place.own[0] / "mine.yaml").write_text(text)
-    assert lint(place)[0].startswith("own/mine.yaml:")
+def test_broken_playbook_is_not_mistaken_for_an_ansible_file(directories: PlaybookDirectories, text: str) -> None:
+    (directories.user_layers[0] / "site.yml").write_text(PLAY)
+    (directories.user_layers[0] / "mine.yaml").write_text(text)
+    assert lint(directories)[0].startswith("own/mine.yaml:")
 
 
-def test_own_cases_are_run_and_those_of_netdiag_are_not(place: PlaybookFolders) -> None:
-    write(place.own[0], "mine")
-    cases = place.own[0] / "cases" / "one"
+def test_custom_cases_are_run_and_packaged_cases_are_not(directories: PlaybookDirectories) -> None:
+    write(directories.user_layers[0], "mine")
+    cases = directories.user_layers[0] / "cases" / "one"
     cases.mkdir(parents=True)
     (cases / "calm.yaml").write_text(
         "about: x\nfacts: {queues: {rows: []}, units: {units: {}}}\nexpect: {status: ok}\n"
     )
-    (place.own[0] / "pack.yaml").write_text("tune: {one: off}\n")
-    results = {result.name: result.wrong for result in run_cases(place, PROBES, ACTIONS)}
-    assert results == {"mine": (f"mine {phrases.NO_CASE} {place.own[0]}/cases/mine",), "one/calm": ()}
+    (directories.user_layers[0] / "pack.yaml").write_text("tune: {one: off}\n")
+    results = {result.name: result.differences for result in run_cases(directories, PROBES, ACTIONS)}
+    assert results == {"mine": (f"mine {phrases.NO_CASE} {directories.user_layers[0]}/cases/mine",), "one/calm": ()}
 
 
-def test_a_change_of_the_tuning_is_a_new_version(place: PlaybookFolders) -> None:
-    source = FilePlaybooks(place, lambda: load_playbooks(place, PROBES, ACTIONS))
+def test_a_change_of_the_tuning_is_a_new_version(directories: PlaybookDirectories) -> None:
+    source = FilePlaybooks(directories, lambda: load_playbooks(directories, PROBES, ACTIONS))
     source.load()
     before = source.version()
-    (place.own[0] / "pack.yaml").write_text("tune: {one: {most: 7}}\n")
+    (directories.user_layers[0] / "pack.yaml").write_text("tune: {one: {most: 7}}\n")
     source.load()
     assert source.version() != before
 
@@ -228,10 +233,10 @@ def test_a_change_of_the_tuning_is_a_new_version(place: PlaybookFolders) -> None
 # --- packs from Git ---------------------------------------------------------------------------------------------------
 
 
-def git(folder: Path, *words: str) -> str:
+def git(directory: Path, *words: str) -> str:
     who = ("-c", "user.name=x", "-c", "user.email=x@example.com", "-c", "commit.gpgsign=false")
     return subprocess.run(
-        ["git", "-C", folder, *who, *words], check=True, capture_output=True, text=True
+        ["git", "-C", directory, *who, *words], check=True, capture_output=True, text=True
     ).stdout.strip()
 
 
@@ -254,47 +259,47 @@ def repository(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return here
 
 
-def name_pack(place: PlaybookFolders, repository: Path, folder: str = "net/ops") -> None:
+def include_git_pack(directories: PlaybookDirectories, repository: Path, directory: str = "net/ops") -> None:
     commit = git(repository, "rev-parse", "HEAD")
-    text = f"packs:\n  - {{git: {repository}, commit: '{commit}', folder: {folder}}}\n"
-    (place.own[0] / "pack.yaml").write_text(text)
+    text = f"packs:\n  - {{git: {repository}, commit: '{commit}', folder: {directory}}}\n"
+    (directories.user_layers[0] / "pack.yaml").write_text(text)
 
 
-def test_a_pack_from_git_is_fetched_once_and_lies_below_the_folder_that_names_it(
-    place: PlaybookFolders, repository: Path
+def test_git_pack_is_fetched_once_and_layered_below_its_including_directory(
+    directories: PlaybookDirectories, repository: Path
 ) -> None:
-    name_pack(place, repository)
-    assert "run `netdiag playbooks fetch`" in lint(place)[0]
-    files = FilePlaybooks(place, dict).files
+    include_git_pack(directories, repository)
+    assert "run `netdiag playbooks fetch`" in lint(directories)[0]
+    files = FilePlaybooks(directories, dict).files
     before = stat_files(files())
-    assert [new for _, new in fetch_packs(place)] == [True]
+    assert [new for _, new in fetch_packs(directories)] == [True]
     assert stat_files(files()) != before, "a running bot looks at it again"
-    assert [new for _, new in fetch_packs(place)] == [False]
-    loaded = load_playbooks(place, PROBES, ACTIONS)
+    assert [new for _, new in fetch_packs(directories)] == [False]
+    loaded = load_playbooks(directories, PROBES, ACTIONS)
     assert list(loaded) == ["one", "three", "two"]
-    assert re.fullmatch(r"ops\.git.*@[0-9a-f]{12}/net/ops", describe_origin(Path(loaded["three"].file), place))
+    assert re.fullmatch(r"ops\.git.*@[0-9a-f]{12}/net/ops", describe_origin(Path(loaded["three"].file), directories))
     assert loaded["one"].tuned == {"one-full": "off"}
-    write(place.own[0], "three", say="mine")
-    assert load_playbooks(place, PROBES, ACTIONS)["three"].checks[0].say.source == "mine"
+    write(directories.user_layers[0], "three", say="mine")
+    assert load_playbooks(directories, PROBES, ACTIONS)["three"].checks[0].message.source == "mine"
 
 
-def test_a_fetched_file_that_is_not_of_the_commit_is_refused_and_fetched_again(
-    place: PlaybookFolders, repository: Path
+def test_modified_git_pack_file_is_rejected_and_fetched_again(
+    directories: PlaybookDirectories, repository: Path
 ) -> None:
-    name_pack(place, repository)
-    fetch_packs(place)
-    file = Path(load_playbooks(place, PROBES, ACTIONS)["three"].file)
+    include_git_pack(directories, repository)
+    fetch_packs(directories)
+    file = Path(load_playbooks(directories, PROBES, ACTIONS)["three"].file)
     text = file.read_text()
     file.write_text(text.replace("warning", "info"))
-    assert "differs from the commit" in lint(place)[0]
+    assert "differs from the commit" in lint(directories)[0]
     file.unlink()
-    assert "run `netdiag playbooks fetch`" in lint(place)[0]
-    fetch_packs(place)
+    assert "run `netdiag playbooks fetch`" in lint(directories)[0]
+    fetch_packs(directories)
     assert file.read_text() == text
 
 
 @pytest.mark.parametrize(
-    ("folder", "told"),
+    ("directory", "expected"),
     [
         ("links", "four.yaml: not a regular file"),
         ("large", "270000 bytes, but only 262144 are allowed"),
@@ -303,32 +308,32 @@ def test_a_fetched_file_that_is_not_of_the_commit_is_refused_and_fetched_again(
     ],
 )
 def test_a_pack_that_cannot_be_used_is_not_kept(
-    place: PlaybookFolders, repository: Path, folder: str, told: str
+    directories: PlaybookDirectories, repository: Path, directory: str, expected: str
 ) -> None:
-    name_pack(place, repository, folder)
-    with pytest.raises(ConfigError, match=rf"own/pack\.yaml:2: .*{told}"):
-        fetch_packs(place)
-    assert place.fetched is not None
-    assert list(place.fetched.iterdir()) == []
+    include_git_pack(directories, repository, directory)
+    with pytest.raises(ConfigError, match=rf"own/pack\.yaml:2: .*{expected}"):
+        fetch_packs(directories)
+    assert directories.fetched is not None
+    assert list(directories.fetched.iterdir()) == []
 
 
 def test_a_repository_that_is_too_large_is_not_fetched(
-    place: PlaybookFolders, repository: Path, monkeypatch: pytest.MonkeyPatch
+    directories: PlaybookDirectories, repository: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    name_pack(place, repository)
+    include_git_pack(directories, repository)
     monkeypatch.setattr("bot.adapters.files.playbooks.git_packs.MAX_REPOSITORY", 20_000)
     with pytest.raises(ConfigError, match="is larger than"):
-        fetch_packs(place)
+        fetch_packs(directories)
 
 
-def test_a_pack_from_git_names_no_further_ones(place: PlaybookFolders, repository: Path) -> None:
-    name_pack(place, repository, "nested")
-    fetch_packs(place)
-    assert "cannot include other packs" in lint(place)[0]
+def test_git_pack_cannot_include_other_packs(directories: PlaybookDirectories, repository: Path) -> None:
+    include_git_pack(directories, repository, "nested")
+    fetch_packs(directories)
+    assert "cannot include other packs" in lint(directories)[0]
 
 
 @pytest.mark.parametrize(
-    ("pack", "told"),
+    ("pack", "expected"),
     [
         ("git: 'ext::sh -c true', commit: COMMIT", "must be https://"),
         ("git: file:///srv/x, commit: COMMIT", "must be https://"),
@@ -340,28 +345,31 @@ def test_a_pack_from_git_names_no_further_ones(place: PlaybookFolders, repositor
         ("git: /x, commit: COMMIT, folder: ../x", "must be a directory in the repository"),
     ],
 )
-def test_an_address_that_is_more_than_one_is_refused(place: PlaybookFolders, pack: str, told: str) -> None:
-    (place.own[0] / "pack.yaml").write_text(f"packs:\n  - {{{pack.replace('COMMIT', 'a' * 40)}}}\n")
-    (fault,) = lint(place)
+def test_unsafe_git_pack_source_is_rejected(directories: PlaybookDirectories, pack: str, expected: str) -> None:
+    (directories.user_layers[0] / "pack.yaml").write_text(f"packs:\n  - {{{pack.replace('COMMIT', 'a' * 40)}}}\n")
+    (fault,) = lint(directories)
     assert fault.startswith("own/pack.yaml:2: ")
-    assert told in fault
+    assert expected in fault
 
 
 @pytest.mark.parametrize(
     "address",
     ["https://x.example:8443/a/b.git", "ssh://git@x.example/b", "git@x.example:a/b.git", "../packs", "/srv/x"],
 )
-def test_usual_addresses_are_taken(place: PlaybookFolders, address: str) -> None:
-    (place.own[0] / "pack.yaml").write_text(f"packs: [{{git: '{address}', commit: {'a' * 40}}}]\n")
-    assert "run `netdiag playbooks fetch`" in lint(place)[0]
+def test_common_git_url_formats_are_accepted(directories: PlaybookDirectories, address: str) -> None:
+    (directories.user_layers[0] / "pack.yaml").write_text(f"packs: [{{git: '{address}', commit: {'a' * 40}}}]\n")
+    assert "run `netdiag playbooks fetch`" in lint(directories)[0]
 
 
-def test_a_playbook_that_reads_its_own_expect_http_overrides_the_built_in_one(place: PlaybookFolders) -> None:
-    write(place.own[0], "mine")
+def test_a_playbook_that_reads_its_own_expect_http_overrides_the_built_in_one(directories: PlaybookDirectories) -> None:
+    write(directories.user_layers[0], "mine")
     for file, more in (
-        (place.layers[0] / "one.yaml", "expects: {http: {type: map, of: http_check}}"),
-        (place.own[0] / "mine.yaml", "  - {id: mine-port, when: expect.http == 80, severity: warning, say: x}\n"),
+        (directories.layers[0] / "one.yaml", "expects: {http: {type: map, of: http_check}}"),
+        (
+            directories.user_layers[0] / "mine.yaml",
+            "  - {id: mine-port, when: expect.http == 80, severity: warning, say: x}\n",
+        ),
     ):
         file.write_text(file.read_text() + more)
-    one = load_playbooks(place, PROBES, ACTIONS)["one"]
-    assert (list(one.shadowed), dict(one.expects)) == (["expect.http"], {})
+    playbook = load_playbooks(directories, PROBES, ACTIONS)["one"]
+    assert (list(playbook.shadowed), dict(playbook.expects)) == (["expect.http"], {})

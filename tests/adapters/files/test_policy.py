@@ -34,19 +34,19 @@ rules:
 """
 
 
-def test_the_shipped_example_is_a_policy(tmp_path: Path) -> None:
+def test_shipped_example_policy_is_valid(tmp_path: Path) -> None:
     shutil.copy(EXAMPLE, tmp_path / "policy.yaml")
     policy = load_policy(tmp_path)
     need = access.find_requirement(policy, HOST, Risk.HIGH, reversible=True, action="sockets.kill")
     assert not isinstance(need, PolicyDenial)
-    assert need.words == "2 of net-oncall within 15 min"
+    assert need.description == "2 of net-oncall within 15 min"
 
 
-def test_a_policy_means_what_it_says() -> None:
+def test_valid_policy_is_parsed() -> None:
     policy = read(GOOD)
     assert policy.people["bob"] == {"slack:U0BOB", "slack:T0TEAM:W0BOB"}
     assert policy.groups["duty"].slack_usergroup == "S0614TZR7"
-    assert [(rule.hosts, rule.place) for rule in policy.rules] == [
+    assert [(rule.hosts, rule.location) for rule in policy.rules] == [
         ("all", "policy.yaml:8"),
         ("node-*", "policy.yaml:9"),
     ]
@@ -101,27 +101,27 @@ FAULTS = [
 ]
 
 
-def test_an_approval_with_a_wrong_value_is_not_told_to_be_never() -> None:
+def test_invalid_approve_value_reports_only_the_relevant_error() -> None:
     with pytest.raises(ConfigError) as caught:
         read("rules: [{risk: [low], approve: {people: 1, from: ops, ttl: 30m}}]")
     assert str(caught.value) == 'policy.yaml:1: rules.0.approve.from: must be a list, not "ops": write [ops]'
 
 
-@pytest.mark.parametrize(("text", "told"), FAULTS)
-def test_a_fault_is_told_with_its_line(text: str, told: str) -> None:
+@pytest.mark.parametrize(("text", "expected"), FAULTS)
+def test_error_is_reported_with_its_line(text: str, expected: str) -> None:
     with pytest.raises(ConfigError) as error:
         read(text)
-    assert f"policy.yaml:{told}" in str(error.value) or told in str(error.value)
+    assert f"policy.yaml:{expected}" in str(error.value) or expected in str(error.value)
     assert str(error.value).startswith("policy.yaml:")
 
 
-def test_every_fault_is_told_at_once() -> None:
+def test_all_errors_are_reported_together() -> None:
     with pytest.raises(ConfigError) as error:
         read("people: {bob: {slack: '@bob'}}\ngroups: {g: [eve]}\nrules: [{risk: [low], approve: never}]")
     assert len(str(error.value).splitlines()) == 2
 
 
-def test_more_people_than_a_group_has_are_a_fault() -> None:
+def test_requiring_more_approvers_than_the_group_has_is_an_error() -> None:
     text = GOOD.replace("people: 2, from: [net-oncall]", "people: 3, from: [net-oncall]")
     with pytest.raises(
         ConfigError, match=r"policy\.yaml:9: 3 approvals are required, but net-oncall has only 2 people"
@@ -138,11 +138,11 @@ def test_without_rules_every_change_is_refused_with_what_to_write(tmp_path: Path
     assert "policy.yaml" in need.reason
 
 
-def test_the_log_can_say_which_rule_decided_and_what_the_file_said() -> None:
+def test_policy_retains_the_rule_location_and_source_text() -> None:
     policy = read(GOOD)
     need = access.find_requirement(policy, HOST, Risk.HIGH, reversible=True, action="service.restart")
     assert not isinstance(need, PolicyDenial)
-    assert need.place.endswith("policy.yaml:9")
+    assert need.location.endswith("policy.yaml:9")
     assert policy.text == GOOD
 
 
@@ -196,16 +196,16 @@ assistants:
 def test_assistants_have_the_hosts_and_tokens_that_the_policy_gives_them() -> None:
     rules = read_policy(TOKENS.format(person="alice", sha256="ab" * 32).encode(), "policy.yaml", "1").assistants
     assert rules is not None
-    assert (rules.hosts, rules.questions, rules.tokens) == ("!db-1", 60, {"ab" * 32: ("alice", "portal")})
+    assert (rules.hosts, rules.requests_per_hour, rules.tokens) == ("!db-1", 60, {"ab" * 32: ("alice", "portal")})
 
 
 @pytest.mark.parametrize(
-    ("person", "sha256", "why"),
+    ("person", "sha256", "reason"),
     [
         ("alic", "ab" * 32, 'no person "alic" in policy.yaml; correct the name'),
         ("alice", "secret", "as `sha256sum` prints"),
     ],
 )
-def test_a_token_of_nobody_or_in_plain_text_is_refused_with_its_line(person: str, sha256: str, why: str) -> None:
-    with pytest.raises(ConfigError, match=rf"policy\.yaml:5: .*{why}"):
+def test_token_with_an_unknown_user_or_in_plain_text_is_rejected(person: str, sha256: str, reason: str) -> None:
+    with pytest.raises(ConfigError, match=rf"policy\.yaml:5: .*{reason}"):
         read_policy(TOKENS.format(person=person, sha256=sha256).encode(), "policy.yaml", "1")

@@ -81,7 +81,7 @@ REFUSED = {
 
 
 @pytest.mark.parametrize(("text", "line", "words"), REFUSED.values(), ids=REFUSED)
-def test_what_is_not_plain_data_is_refused_with_its_line(text: str, line: int, words: str) -> None:
+def test_unsupported_yaml_features_are_rejected_with_their_line(text: str, line: int, words: str) -> None:
     with pytest.raises(ConfigError) as refused:
         load(text, "f.yaml")
     assert str(refused.value).startswith(f"f.yaml:{line}: ")
@@ -93,14 +93,14 @@ def test_bytes_that_are_not_utf8_are_refused_with_their_line() -> None:
         load(b"a: 1\nb: \xff\n", "f.yaml")
 
 
-def test_caps_are_parameters() -> None:
+def test_size_and_depth_limits_are_configurable() -> None:
     text = "a: " + "x" * 70_000
     assert len(load(text, "f.yaml", max_bytes=100_000).value["a"]) == 70_000
     with pytest.raises(ConfigError, match="deeper than 2"):
         load("a: {b: {c: 1}}", "f.yaml", max_depth=2)
 
 
-def test_every_part_has_its_place() -> None:
+def test_every_node_has_a_line_number() -> None:
     document = load(
         "a: 1\nlist:\n  - x: 1\n    y:\n      deep: true\ntext: |\n  one\n  two\nfolded: >\n  a\n  b\n", "f.yaml"
     )
@@ -113,13 +113,13 @@ def test_every_part_has_its_place() -> None:
         ("list", 0, "y", "gone"): 4,
         ("gone",): 1,
     }
-    assert {path: document.place(path).line for path in lines} == lines
-    assert document.inside(("text",), 2).line == 8
-    assert document.inside(("folded",), 2).line == 9
-    assert document.inside(("a",), 1).line == 1
+    assert {path: document.locate(path).line for path in lines} == lines
+    assert document.locate_in_scalar(("text",), 2).line == 8
+    assert document.locate_in_scalar(("folded",), 2).line == 9
+    assert document.locate_in_scalar(("a",), 1).line == 1
 
 
-def test_an_empty_document_is_nothing() -> None:
+def test_empty_document_loads_as_none() -> None:
     assert load("", "f.yaml").value is None
     assert load("# only words\n", "f.yaml").value is None
 
@@ -143,7 +143,7 @@ def read(text: str) -> Outer:
     return validate_document(Outer, load(text, "f.yaml"))
 
 
-def test_a_fitting_document_becomes_the_model() -> None:
+def test_valid_document_is_converted_to_the_model() -> None:
     text = "name: x\ninner: {port: 80, words: [a]}\nmany:\n  a: {port: 2}\nwith: no\neither: [a, {port: 3}]\n"
     assert read(text).model_dump(by_alias=True) == {
         "name": "x",
@@ -154,7 +154,7 @@ def test_a_fitting_document_becomes_the_model() -> None:
     }
 
 
-def test_every_fault_is_told_at_once_with_its_line_and_the_nearest_name() -> None:
+def test_all_errors_are_reported_with_lines_and_suggestions() -> None:
     with pytest.raises(ConfigError) as refused:
         read('inner:\n  port: "80"\n  word: [a]\nmany:\n  a:\n    prot: 2\nwiht: x\ninnner: {}\n')
     assert str(refused.value).splitlines() == [
@@ -177,7 +177,7 @@ WORDS = st.text(alphabet="abc:-[]{}&*!|>%#'\"\n\t ?,~0123<.é\ud800\x00", max_si
 
 
 @given(st.one_of(st.text(max_size=200), WORDS, st.binary(max_size=200)))
-def test_no_text_does_anything_but_load_or_raise_config_error(text: str | bytes) -> None:
+def test_arbitrary_text_loads_or_raises_a_config_error(text: str | bytes) -> None:
     try:
         found: Document | str = load(text, "f.yaml")
     except ConfigError as error:
@@ -195,7 +195,7 @@ DATA = st.recursive(
 
 
 @given(DATA)
-def test_json_reads_as_itself(value: object) -> None:
+def test_json_round_trips(value: object) -> None:
     import json
 
     assert load(json.dumps(value, ensure_ascii=False), "f.yaml").value == value

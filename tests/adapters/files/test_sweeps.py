@@ -34,15 +34,15 @@ def playbooks() -> Mapping[str, Playbook]:
 
 
 @pytest.fixture(scope="module")
-def world(playbooks: Mapping[str, Playbook]) -> SweepReferences:
+def references(playbooks: Mapping[str, Playbook]) -> SweepReferences:
     return SweepReferences(INVENTORY, playbooks, ("alice", "bob", "carol"))
 
 
-def read(text: str, world: SweepReferences) -> SweepConfig:
-    return read_sweep_config(text.encode(), "sweeps.yaml", "v1", world)
+def read(text: str, references: SweepReferences) -> SweepConfig:
+    return read_sweep_config(text.encode(), "sweeps.yaml", "v1", references)
 
 
-def test_the_shipped_example_is_a_plan_for_the_shipped_inventory(playbooks: Mapping[str, Playbook]) -> None:
+def test_shipped_sweeps_file_is_valid_for_the_shipped_inventory(playbooks: Mapping[str, Playbook]) -> None:
     policy = FilePolicy(ROOT / "inventory")
     plan = FileSweepConfig(ROOT / "inventory", INVENTORY, playbooks, policy.policy).load()
     assert list(plan.sweeps) == ["fleet", "ingress", "morning"]
@@ -68,8 +68,8 @@ messages_per_hour: 5
 """
 
 
-def test_a_plan_means_what_it_says(world: SweepReferences) -> None:
-    plan = read(GOOD, world)
+def test_valid_sweeps_file_is_parsed(references: SweepReferences) -> None:
+    plan = read(GOOD, references)
     ports, morning = plan.sweeps.values()
     assert ports == Sweep(
         "ports",
@@ -108,8 +108,10 @@ DAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
 
 
 @pytest.mark.parametrize(("text", "quiet", "loud"), QUIET)
-def test_quiet_hours_mean_what_they_say(text: str, quiet: list[str], loud: list[str], world: SweepReferences) -> None:
-    (sweep,) = read(f"sweeps: {{x: {{every: 1h, target: all, quiet_hours: ['{text}']}}}}", world).sweeps.values()
+def test_quiet_hours_cover_the_configured_times(
+    text: str, quiet: list[str], loud: list[str], references: SweepReferences
+) -> None:
+    (sweep,) = read(f"sweeps: {{x: {{every: 1h, target: all, quiet_hours: ['{text}']}}}}", references).sweeps.values()
 
     def at(moment: str) -> datetime:
         day, _, hour = moment.partition(" ")
@@ -186,46 +188,46 @@ FAULTS = [
 ]
 
 
-@pytest.mark.parametrize(("text", "said"), FAULTS)
-def test_a_fault_is_told_with_its_line_and_the_remedy(text: str, said: str, world: SweepReferences) -> None:
+@pytest.mark.parametrize(("text", "expected"), FAULTS)
+def test_error_is_reported_with_its_line_and_advice(text: str, expected: str, references: SweepReferences) -> None:
     with pytest.raises(ConfigError) as fault:
-        read(text, world)
-    line = next((line for line in str(fault.value).splitlines() if said.partition(": ")[2] in line), str(fault.value))
-    assert f"sweeps.yaml:{said}" in line if said[0].isdigit() else said in line
+        read(text, references)
+    line = next(
+        (line for line in str(fault.value).splitlines() if expected.partition(": ")[2] in line), str(fault.value)
+    )
+    assert f"sweeps.yaml:{expected}" in line if expected[0].isdigit() else expected in line
 
 
-def test_every_fault_is_told_at_once(world: SweepReferences) -> None:
+def test_all_errors_are_reported_together(references: SweepReferences) -> None:
     with pytest.raises(ConfigError) as fault:
-        read(one(every="soon", target="nowhere", owner="eve", zone="Mars/Base"), world)
+        read(one(every="soon", target="nowhere", owner="eve", zone="Mars/Base"), references)
     assert [line.split(": ")[0] for line in str(fault.value).splitlines()] == [
         f"sweeps.yaml:{line}" for line in (6, 3, 5, 4)
     ]
 
 
-def test_no_file_and_an_empty_file_are_no_plan(tmp_path: Path, world: SweepReferences) -> None:
-    source = FileSweepConfig(tmp_path, INVENTORY, world.playbooks)
-    assert source.plan() == SweepConfig(version="none")
+def test_missing_or_empty_file_defines_no_sweeps(tmp_path: Path, references: SweepReferences) -> None:
+    source = FileSweepConfig(tmp_path, INVENTORY, references.playbooks)
+    assert source.get_config() == SweepConfig(version="none")
     (tmp_path / FILE).write_text("# nothing yet\n")
-    assert not source.plan().sweeps
-    assert source.trouble == ""
+    assert not source.get_config().sweeps
+    assert source.error_message == ""
 
 
-def test_a_file_that_breaks_keeps_the_plan_before_and_says_so_and_one_that_is_mended_is_taken(
-    tmp_path: Path, world: SweepReferences
-) -> None:
+def test_invalid_file_keeps_the_previous_config_until_it_is_fixed(tmp_path: Path, references: SweepReferences) -> None:
     file = tmp_path / FILE
     file.write_text(one())
-    source = FileSweepConfig(tmp_path, INVENTORY, world.playbooks)
+    source = FileSweepConfig(tmp_path, INVENTORY, references.playbooks)
     assert source.load().sweeps["fleet"].when == IntervalSchedule(900)
     file.write_text(one(every="soon"))
-    assert source.plan().sweeps["fleet"].when == IntervalSchedule(900)
-    assert f"{file}:3:" in source.trouble
-    assert f"the sweep fleet keeps its previous settings {phrases.UNTIL_CORRECTED}" in source.trouble
+    assert source.get_config().sweeps["fleet"].when == IntervalSchedule(900)
+    assert f"{file}:3:" in source.error_message
+    assert f"the sweep fleet keeps its previous settings {phrases.UNTIL_CORRECTED}" in source.error_message
     file.write_text(one(every="20m"))
-    assert source.plan().sweeps["fleet"].when == IntervalSchedule(1200)
-    assert source.trouble == ""
+    assert source.get_config().sweeps["fleet"].when == IntervalSchedule(1200)
+    assert source.error_message == ""
     file.unlink()
-    assert not source.plan().sweeps
+    assert not source.get_config().sweeps
 
 
 BOTH = "sweeps:\n  a: {every: 1h, target: all, channel: C0OPS}\n  b: {every: 2h, target: all, owner: bob}\n"
@@ -242,72 +244,72 @@ PARTLY = [
 ]
 
 
-@pytest.mark.parametrize(("right", "wrong", "running", "said"), PARTLY, ids=lambda text: text[:20])
-def test_at_a_start_an_error_stops_only_its_sweep(  # noqa: PLR0917 - fixtures and a case
-    tmp_path: Path, world: SweepReferences, right: str, wrong: str, running: str, said: str
+@pytest.mark.parametrize(("right", "wrong", "running", "expected"), PARTLY, ids=lambda text: text[:20])
+def test_error_at_startup_disables_only_the_affected_sweep(  # noqa: PLR0917 - fixtures and a case
+    tmp_path: Path, references: SweepReferences, right: str, wrong: str, running: str, expected: str
 ) -> None:
     (tmp_path / FILE).write_text(BOTH.replace(right, wrong))
     policy = Policy(version="1", people={"bob": frozenset({"terminal:bob"})})
-    source = FileSweepConfig(tmp_path, INVENTORY, world.playbooks, lambda: policy)
-    assert "".join(source.plan().sweeps) == running
-    assert source.trouble.endswith(f"{said} {phrases.UNTIL_CORRECTED}")
-    assert [one.channel for one in source.plan().stopped if one.name == "a"] in ([], ["C0OPS"])
+    source = FileSweepConfig(tmp_path, INVENTORY, references.playbooks, lambda: policy)
+    assert "".join(source.get_config().sweeps) == running
+    assert source.error_message.endswith(f"{expected} {phrases.UNTIL_CORRECTED}")
+    assert [sweep.channel for sweep in source.get_config().stopped if sweep.name == "a"] in ([], ["C0OPS"])
     with pytest.raises(ConfigError):
         source.load()
 
 
-def test_a_file_that_is_as_before_again_is_in_force_as_a_whole(tmp_path: Path, world: SweepReferences) -> None:
-    source = FileSweepConfig(tmp_path, INVENTORY, world.playbooks)
+def test_reverted_file_is_fully_applied_again(tmp_path: Path, references: SweepReferences) -> None:
+    source = FileSweepConfig(tmp_path, INVENTORY, references.playbooks)
     for text, running in ((one(), ["fleet"]), (BOTH.replace("1h", "soon"), ["b"]), (one(), ["fleet"])):
         (tmp_path / FILE).write_text(text.replace(", owner: bob", ""))
-        assert list(source.plan().sweeps) == running
+        assert list(source.get_config().sweeps) == running
 
 
-def test_a_new_sweep_is_taken_while_the_entry_of_another_has_an_error(tmp_path: Path, world: SweepReferences) -> None:
+def test_new_sweep_is_loaded_while_another_has_an_error(tmp_path: Path, references: SweepReferences) -> None:
     (tmp_path / FILE).write_text(BOTH.replace(", owner: bob", ""))
-    source = FileSweepConfig(tmp_path, INVENTORY, world.playbooks)
-    assert list(source.plan().sweeps) == ["a", "b"]
+    source = FileSweepConfig(tmp_path, INVENTORY, references.playbooks)
+    assert list(source.get_config().sweeps) == ["a", "b"]
     (tmp_path / FILE).write_text(BOTH.replace("1h", "soon").replace("b:", "c:").replace(", owner: bob", ""))
-    assert {name: sweep.when for name, sweep in source.plan().sweeps.items()} == {
+    assert {name: sweep.when for name, sweep in source.get_config().sweeps.items()} == {
         "a": IntervalSchedule(3600),
         "c": IntervalSchedule(7200),
     }
-    assert source.trouble.endswith(f"the sweep a keeps its previous settings {phrases.UNTIL_CORRECTED}")
+    assert source.error_message.endswith(f"the sweep a keeps its previous settings {phrases.UNTIL_CORRECTED}")
 
 
-def test_a_file_that_was_never_good_sweeps_nothing_and_says_so(tmp_path: Path, world: SweepReferences) -> None:
+def test_file_that_was_never_valid_runs_no_sweeps_and_reports_it(tmp_path: Path, references: SweepReferences) -> None:
     (tmp_path / FILE).write_text("sweeps: [")
-    source = FileSweepConfig(tmp_path, INVENTORY, world.playbooks)
-    assert not source.plan().sweeps
-    assert f"no sweeps run {phrases.UNTIL_CORRECTED}" in source.trouble
+    source = FileSweepConfig(tmp_path, INVENTORY, references.playbooks)
+    assert not source.get_config().sweeps
+    assert f"no sweeps run {phrases.UNTIL_CORRECTED}" in source.error_message
     with pytest.raises(ConfigError):
         source.load()
 
 
-def test_a_file_that_everybody_may_write_is_refused(tmp_path: Path, world: SweepReferences) -> None:
+def test_a_file_that_everybody_may_write_is_refused(tmp_path: Path, references: SweepReferences) -> None:
     (tmp_path / FILE).write_text(one())
     (tmp_path / FILE).chmod(0o666)
     with pytest.raises(ConfigError, match="chmod o-w"):
-        FileSweepConfig(tmp_path, INVENTORY, world.playbooks).load()
+        FileSweepConfig(tmp_path, INVENTORY, references.playbooks).load()
 
 
-def test_an_owner_who_leaves_the_policy_is_told(tmp_path: Path, world: SweepReferences) -> None:
+def test_owner_removed_from_the_policy_is_reported_as_an_error(tmp_path: Path, references: SweepReferences) -> None:
     (tmp_path / FILE).write_text(one(owner="alice"))
     policy = Policy(version="1", people={"alice": frozenset({"terminal:alice"})})
-    source = FileSweepConfig(tmp_path, INVENTORY, world.playbooks, lambda: policy)
-    assert source.plan().sweeps
+    source = FileSweepConfig(tmp_path, INVENTORY, references.playbooks, lambda: policy)
+    assert source.get_config().sweeps
     policy = replace(policy, version="2", people={"bob": frozenset({"terminal:bob"})})
-    assert source.plan().sweeps, "the previous sweeps stay in force"
-    assert 'no person "alice"' in source.trouble
+    assert source.get_config().sweeps, "the previous sweeps stay in force"
+    assert 'no person "alice"' in source.error_message
 
 
 @pytest.mark.parametrize("policy", ["people: [", None])
-def test_a_broken_or_lost_policy_keeps_no_sweep_from_reading(
-    tmp_path: Path, world: SweepReferences, policy: str | None
+def test_broken_or_missing_policy_does_not_disable_sweeps(
+    tmp_path: Path, references: SweepReferences, policy: str | None
 ) -> None:
     shutil.copy(ROOT / "inventory" / "sweeps.yaml", tmp_path / FILE)
     if policy:
         (tmp_path / "policy.yaml").write_text(policy)
     os.chmod(tmp_path / FILE, 0o644)
-    source = FileSweepConfig(tmp_path, INVENTORY, world.playbooks, FilePolicy(tmp_path).policy)
-    assert list(source.plan().sweeps) == ["fleet", "ingress", "morning"]
+    source = FileSweepConfig(tmp_path, INVENTORY, references.playbooks, FilePolicy(tmp_path).policy)
+    assert list(source.get_config().sweeps) == ["fleet", "ingress", "morning"]

@@ -23,135 +23,135 @@ ONE, TWO = "hosts: {node-1: {}}\n", "hosts: {node-1: {}, node-2: {}}\n"
 SWEEPS = "sweeps: {fleet: {every: 1h, target: TARGET}}\n"
 
 
-class Files:
+class WatchedFiles:
     """Files that change while they are watched."""
 
-    def __init__(self, folder: Path) -> None:
-        self.folder = folder
+    def __init__(self, directory: Path) -> None:
+        self.directory = directory
         self.write("hosts.yaml", ONE)
-        self.hosts = FileInventory(folder, lambda: load_inventory(folder))
-        self.policy = FilePolicy(folder)
-        self.sweeps = FileSweepConfig(folder, self.hosts.live(), {}, self.policy.policy)
+        self.hosts = FileInventory(directory, lambda: load_inventory(directory))
+        self.policy = FilePolicy(directory)
+        self.sweeps = FileSweepConfig(directory, self.hosts.live(), {}, self.policy.policy)
         self.watcher = FileWatcher([self.hosts, self.policy, self.sweeps])
         for source in self.watcher.sources:
             source.load()
             source.watched = True
 
     def write(self, name: str, text: str) -> None:
-        (self.folder / name).write_text(text)
+        (self.directory / name).write_text(text)
 
-    async def look(self, times: int = 2, **how: Any) -> list[tuple[str, str]]:
+    async def poll(self, times: int = 2, **how: Any) -> list[tuple[str, str]]:
         """What the log says of some looks."""
         with capture_logs() as logs:
             for _ in range(times):
-                await self.watcher.look(**how)
+                await self.watcher.poll(**how)
         return [(line["event"], line["about"]) for line in logs]
 
 
 @pytest.fixture
-async def files(tmp_path: Path) -> Files:
-    found = Files(tmp_path)
-    assert await found.look() == []
+async def files(tmp_path: Path) -> WatchedFiles:
+    found = WatchedFiles(tmp_path)
+    assert await found.poll() == []
     return found
 
 
-async def test_a_new_host_is_there_once_its_file_rests_and_for_the_sweeps_too(files: Files) -> None:
+async def test_new_host_and_its_sweep_load_once_the_files_stop_changing(files: WatchedFiles) -> None:
     seen = files.hosts.live()
     files.write("hosts.yaml", TWO)
     files.write("sweeps.yaml", SWEEPS.replace("TARGET", "node-2"))
-    assert await files.look(1) == []
-    assert (list(seen.hosts), dict(files.sweeps.plan().sweeps)) == (["node-1"], {})
-    assert await files.look(1) == [("files.taken", "inventory"), ("files.taken", "sweeps")]
-    assert (list(seen.hosts), list(files.sweeps.plan().sweeps)) == (["node-1", "node-2"], ["fleet"])
+    assert await files.poll(1) == []
+    assert (list(seen.hosts), dict(files.sweeps.get_config().sweeps)) == (["node-1"], {})
+    assert await files.poll(1) == [("files.taken", "inventory"), ("files.taken", "sweeps")]
+    assert (list(seen.hosts), list(files.sweeps.get_config().sweeps)) == (["node-1", "node-2"], ["fleet"])
 
 
-async def test_a_file_that_is_written_in_two_steps_is_never_read_half(files: Files) -> None:
+async def test_partially_written_file_is_not_loaded(files: WatchedFiles) -> None:
     files.write("sweeps.yaml", SWEEPS.replace("TARGET", "node-1"))
-    await files.look()
+    await files.poll()
     for text in ("", "sweeps: {fleet: {every", SWEEPS.replace("TARGET", "all")):
         files.write("sweeps.yaml", text)
-        assert await files.look(1) == []
-        assert files.sweeps.plan().sweeps["fleet"].target == "node-1"
-    assert await files.look(1) == [("files.taken", "sweeps")]
-    assert files.sweeps.plan().sweeps["fleet"].target == "all"
+        assert await files.poll(1) == []
+        assert files.sweeps.get_config().sweeps["fleet"].target == "node-1"
+    assert await files.poll(1) == [("files.taken", "sweeps")]
+    assert files.sweeps.get_config().sweeps["fleet"].target == "all"
 
 
-async def test_a_broken_version_is_refused_with_its_place_once_and_the_one_before_stays(files: Files) -> None:
+async def test_invalid_version_is_reported_once_and_the_previous_one_stays_active(files: WatchedFiles) -> None:
     files.write("hosts.yaml", "hosts:\n  node-1: {adress: a}\n")
-    assert await files.look(4) == [("files.refused", "inventory")]
+    assert await files.poll(4) == [("files.refused", "inventory")]
     assert list(files.hosts.live().hosts) == ["node-1"]
-    assert "hosts.yaml:2: " in files.hosts.trouble
-    assert f"{files.hosts.since:%H:%M} UTC" in files.hosts.consequence
-    assert files.hosts.consequence in files.hosts.trouble
+    assert "hosts.yaml:2: " in files.hosts.error_message
+    assert f"{files.hosts.loaded_at:%H:%M} UTC" in files.hosts.consequence
+    assert files.hosts.consequence in files.hosts.error_message
     files.write("hosts.yaml", ONE)
-    assert await files.look() == [("files.taken", "inventory")]
-    assert files.hosts.trouble == ""
+    assert await files.poll() == [("files.taken", "inventory")]
+    assert files.hosts.error_message == ""
 
 
-async def test_a_sweep_of_a_host_that_is_gone_is_told(files: Files) -> None:
+async def test_sweep_targeting_a_removed_host_is_reported(files: WatchedFiles) -> None:
     files.write("hosts.yaml", TWO)
     files.write("sweeps.yaml", SWEEPS.replace("TARGET", "node-2"))
-    await files.look()
+    await files.poll()
     files.write("hosts.yaml", ONE)
-    assert await files.look() == [("files.taken", "inventory"), ("files.refused", "sweeps")]
-    assert phrases.unknown_target("node-2") in files.sweeps.trouble
+    assert await files.poll() == [("files.taken", "inventory"), ("files.refused", "sweeps")]
+    assert phrases.unknown_target("node-2") in files.sweeps.error_message
 
 
-async def test_a_broken_policy_is_told_and_not_in_force(files: Files) -> None:
+async def test_broken_policy_is_reported_and_not_applied(files: WatchedFiles) -> None:
     files.write("policy.yaml", "people: {alice: {terminal: alice}}\n")
     assert files.policy.policy().people
     files.write("policy.yaml", "people: [\n")
     with pytest.raises(ConfigError, match=r"policy\.yaml:"):
         files.policy.policy()
-    assert ("files.refused", "policy") in await files.look(), "also if a decision was the first to read it"
+    assert ("files.refused", "policy") in await files.poll(), "also if a decision was the first to read it"
 
 
-async def test_a_file_that_became_empty_is_refused_and_one_that_is_gone_is_none(files: Files) -> None:
+async def test_emptied_file_is_rejected_and_deleted_file_clears_the_config(files: WatchedFiles) -> None:
     files.write("sweeps.yaml", "")
-    assert await files.look() == [("files.taken", "sweeps")]
+    assert await files.poll() == [("files.taken", "sweeps")]
     files.write("sweeps.yaml", SWEEPS.replace("TARGET", "node-1"))
-    await files.look()
+    await files.poll()
     files.write("sweeps.yaml", "")  # as a failed export leaves it
-    assert await files.look() == [("files.refused", "sweeps")]
-    assert list(files.sweeps.plan().sweeps) == ["fleet"]
-    (files.folder / "sweeps.yaml").unlink()
-    assert await files.look() == [("files.taken", "sweeps")]
-    assert files.sweeps.plan().sweeps == {}
+    assert await files.poll() == [("files.refused", "sweeps")]
+    assert list(files.sweeps.get_config().sweeps) == ["fleet"]
+    (files.directory / "sweeps.yaml").unlink()
+    assert await files.poll() == [("files.taken", "sweeps")]
+    assert files.sweeps.get_config().sweeps == {}
 
 
-async def test_a_signal_reads_everything_at_once(files: Files) -> None:
+async def test_reload_signal_applies_changes_immediately(files: WatchedFiles) -> None:
     files.write("hosts.yaml", TWO)
-    assert await files.look(1, now=True) == [("files.taken", "inventory")]
+    assert await files.poll(1, force=True) == [("files.taken", "inventory")]
 
 
-async def test_a_fault_that_nobody_thought_of_is_told_and_ends_nothing(files: Files) -> None:
+async def test_unexpected_load_error_is_logged_and_keeps_the_old_inventory(files: WatchedFiles) -> None:
     def fail() -> Inventory:
         raise RecursionError
 
     files.hosts._load = fail
     files.write("hosts.yaml", TWO)
-    assert await files.look() == [("files.unreadable", "inventory"), ("files.refused", "inventory")]
+    assert await files.poll() == [("files.unreadable", "inventory"), ("files.refused", "inventory")]
     assert list(files.hosts.live().hosts) == ["node-1"]
 
 
-async def test_a_folder_that_is_gone_for_a_moment_ends_nothing(files: Files) -> None:
-    hidden = files.folder.rename(files.folder.with_name("hidden"))
-    assert ("files.refused", "inventory") in await files.look()
+async def test_watcher_survives_a_temporarily_missing_directory(files: WatchedFiles) -> None:
+    hidden = files.directory.rename(files.directory.with_name("hidden"))
+    assert ("files.refused", "inventory") in await files.poll()
     assert list(files.hosts.live().hosts) == ["node-1"]
-    hidden.rename(files.folder)
-    assert ("files.taken", "inventory") in await files.look()
+    hidden.rename(files.directory)
+    assert ("files.taken", "inventory") in await files.poll()
 
 
-async def test_what_was_pinned_stays_as_it_was(files: Files) -> None:
+async def test_pinned_inventory_is_unaffected_by_a_reload(files: WatchedFiles) -> None:
     live = files.hosts.live()
     pinned = pin_inventory(live)
     files.write("hosts.yaml", TWO)
-    await files.look()
+    await files.poll()
     assert (len(pinned.hosts), len(live.hosts)) == (1, 2)
     assert pin_inventory(pinned) == pinned
 
 
-def test_playbooks_are_loaded_by_the_first_look(tmp_path: Path) -> None:
+def test_playbooks_are_loaded_on_first_access(tmp_path: Path) -> None:
     loads: list[int] = []
 
     def load() -> dict[str, Playbook]:
@@ -163,7 +163,7 @@ def test_playbooks_are_loaded_by_the_first_look(tmp_path: Path) -> None:
     assert (list(live), list(live), loads) == ([], [], [1])
 
 
-def test_an_inventory_has_the_variables_around_it_and_not_netdiags_own_files(tmp_path: Path) -> None:
+def test_watched_inventory_files_include_ansible_vars_but_not_the_policy(tmp_path: Path) -> None:
     for name in ("inventory/hosts", "inventory/host_vars/web1.yml", "group_vars/all.yml", "inventory/policy.yaml"):
         file = tmp_path / name
         file.parent.mkdir(parents=True, exist_ok=True)
@@ -176,7 +176,7 @@ def test_an_inventory_has_the_variables_around_it_and_not_netdiags_own_files(tmp
 
 
 @pytest.mark.parametrize("name", ["sweeps.yaml", "sweeps.yml"])
-def test_a_file_may_end_in_yml_but_not_be_there_twice(tmp_path: Path, name: str) -> None:
+def test_yml_extension_is_accepted_unless_the_yaml_file_also_exists(tmp_path: Path, name: str) -> None:
     (tmp_path / name).write_text(SWEEPS.replace("TARGET", "node-1"))
     (tmp_path / "hosts.yml").write_text(ONE)
     source: FileSource[Any] = FileSweepConfig(tmp_path, load_inventory(tmp_path), {})

@@ -40,7 +40,7 @@ REMOVED = {
 
 @pytest.mark.parametrize("end", ["\n", "\r\n"], ids=ascii)
 @pytest.mark.parametrize(("before", "path", "after"), REMOVED.values(), ids=REMOVED)
-def test_only_what_is_removed_goes(before: str, path: Any, after: str, end: str) -> None:
+def test_remove_leaves_the_remaining_text_unchanged(before: str, path: Any, after: str, end: str) -> None:
     for mark in ("", "\ufeff"):
         given = f"{mark}{before.replace(chr(10), end)}".encode()
         found = YamlText.read(given, "f.yaml").remove(path, lambda comment: comment.startswith("Bob"))
@@ -67,7 +67,7 @@ ADDED = {
 
 @pytest.mark.parametrize("end", ["\n", "\r\n"], ids=ascii)
 @pytest.mark.parametrize("case", ADDED.values(), ids=ADDED)
-def test_what_is_added_looks_like_its_neighbours(case: Any, end: str) -> None:
+def test_added_item_matches_the_surrounding_style(case: Any, end: str) -> None:
     before, path, item, key, after = case
     found = YamlText.read(before.replace("\n", end).encode(), "f.yaml").add(path, item, key)
     assert found.text == after.replace("\n", end)
@@ -78,7 +78,7 @@ def test_what_is_added_looks_like_its_neighbours(case: Any, end: str) -> None:
     [("h:\n  a: {}\nz: 1", "h:\n  a: {}\n  b: {p: 1}\n  c: {}\nz: 1"), ("h:\n- a", "h:\n- a\n- b\n- c"),
      ("h: {a: 1}", "h: {a: 1, b: {p: 1}, c: {}}"), ("h: []", "h: [b, c]"), ("{}", "{h: {b: {p: 1}, c: {}}}")],
 )  # fmt: skip
-def test_several_are_added_at_once(before: str, after: str) -> None:
+def test_extend_adds_several_items(before: str, after: str) -> None:
     items = ["b", "c"] if "- a" in before or "[" in before else {"b": {"p": 1}, "c": {}}
     assert YamlText.read(before.encode(), "f.yaml").extend(("h",), items).text == after
 
@@ -99,7 +99,7 @@ def test_every_part_of_the_examples_can_be_removed(name: str) -> None:
         assert len(shorter.text) < len(file.text) or shorter.text.count("{}") > file.text.count("{}")
 
 
-def test_what_cannot_be_changed_without_harm_is_left_to_people() -> None:
+def test_unsupported_syntax_must_be_edited_manually() -> None:
     file = YamlText.read(b"? ann\n: 1\n? bob\n: 2\n", "f.yaml")
     with pytest.raises(ConfigError, match=r"f\.yaml:1: .*manually"):
         file.add((), 1, "cid")

@@ -13,28 +13,28 @@ import pytest
 import pytest_asyncio
 
 from bot.adapters.http import Metrics, api, api_routes, serve_http
-from bot.adapters.http.client import ask_bot
+from bot.adapters.http.client import make_bot_client
 from bot.core.assistant.answers import answer_refusal
+from bot.core.change.change_request import NotProposed
 from bot.core.change.policy import AssistantRules
-from bot.core.change.wish import NotProposed
 from bot.core.errors import ConfigError, RequestError
 from bot.engine.assistant.operations import OPERATIONS
 from bot.engine.assistant.service import Caller
 from tests.engine.assistant.test_service import service
-from tests.fakes.fleet import Fleet, full
+from tests.fakes.fleet import FakeFleet, make_full_queues
 
 TOKEN = "a-token-that-a-portal-has"
 RULES = AssistantRules(
-    questions=4, tokens=MappingProxyType({hashlib.sha256(TOKEN.encode()).hexdigest(): ("alice", "portal")})
+    requests_per_hour=4, tokens=MappingProxyType({hashlib.sha256(TOKEN.encode()).hexdigest(): ("alice", "portal")})
 )
 
 
 @pytest_asyncio.fixture
 async def base() -> AsyncIterator[str]:
-    fleet = Fleet(hosts=2)
-    fleet.eyes.hosts["node-2"] = full(80, host="node-2")
+    fleet = FakeFleet(hosts=2)
+    fleet.observer.hosts["node-2"] = make_full_queues(80, host="node-2")
     served = service(fleet, RULES)
-    async with serve_http("127.0.0.1:0", api_routes(served.find_caller, served.answer), Metrics()) as port:
+    async with serve_http("127.0.0.1:0", api_routes(served.find_caller, served.call_as_json), Metrics()) as port:
         yield f"http://127.0.0.1:{port}"
 
 
@@ -47,7 +47,7 @@ async def post(base: str, name: str, asked: Any = None, token: str = TOKEN) -> t
         return reply.status, await reply.json()
 
 
-async def test_a_program_with_a_token_gets_typed_answers_and_others_get_none(base: str) -> None:
+async def test_api_requires_a_token_and_its_responses_match_the_schema(base: str) -> None:
     assert (await post(base, "hosts", token=""))[0] == (await post(base, "hosts", token="wrong"))[0] == 401
     status, found = await post(base, "diagnose", '{"target": "all"}')
     assert (status, found["status"], found["faults"][0]["host"]) == (200, "warning", "node-2")
@@ -60,7 +60,7 @@ async def test_a_program_with_a_token_gets_typed_answers_and_others_get_none(bas
 
 
 @pytest.mark.parametrize(
-    ("asked", "status", "why"),
+    ("asked", "status", "reason"),
     [
         ("[]", 400, 'a JSON object, such as {"target": "node-3"}'),
         ("{", 400, "a JSON object"),
@@ -73,13 +73,13 @@ async def test_a_program_with_a_token_gets_typed_answers_and_others_get_none(bas
     ],
     ids=lambda value: str(value)[:40],
 )
-async def test_a_wrong_question_is_told_what_is_wrong(base: str, asked: Any, status: int, why: str) -> None:
-    found, said = await post(base, "diagnose", asked)
+async def test_invalid_request_gets_an_explanatory_error(base: str, asked: Any, status: int, reason: str) -> None:
+    found, response_body = await post(base, "diagnose", asked)
     assert found == status
-    assert why in said["error"]
+    assert reason in response_body["error"]
 
 
-async def test_what_a_host_says_in_a_refusal_is_kept_apart_and_long_answers_arrive_whole(
+async def test_host_text_in_errors_is_separated_and_long_responses_arrive_complete(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     async def refuse(_caller: Caller, name: str, _asked: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -92,11 +92,11 @@ async def test_what_a_host_says_in_a_refusal_is_kept_apart_and_long_answers_arri
     async with serve_http(
         "127.0.0.1:0", api_routes(lambda _hash: Caller("alice", "portal"), refuse), Metrics()
     ) as port:
-        ask = ask_bot(f"http://127.0.0.1:{port}", TOKEN)
+        ask = make_bot_client(f"http://127.0.0.1:{port}", TOKEN)
         assert len((await ask("hosts", {}))["hosts"]) == 10_000
         with pytest.raises(RequestError) as refused:
             await ask("propose", {})
-        monkeypatch.setattr(api, "PATIENCE", 0.01)
+        monkeypatch.setattr(api, "TIMEOUT_SECONDS", 0.01)
         with pytest.raises(RequestError, match="select fewer hosts"):
             await ask("diagnose", {})
     assert answer_refusal(refused.value) == {
@@ -105,8 +105,8 @@ async def test_what_a_host_says_in_a_refusal_is_kept_apart_and_long_answers_arri
     }
 
 
-async def test_the_client_of_another_netdiag_asks_and_passes_refusals_on(base: str) -> None:
-    ask = ask_bot(base, TOKEN)
+async def test_api_client_returns_results_and_raises_on_errors(base: str) -> None:
+    ask = make_bot_client(base, TOKEN)
     assert len((await ask("hosts", {}))["hosts"]) == 2
     with pytest.raises(RequestError, match="no host"):
         await ask("pods", {"target": "db"})
@@ -115,4 +115,4 @@ async def test_the_client_of_another_netdiag_asks_and_passes_refusals_on(base: s
     with pytest.raises(RequestError, match="limit of 4 requests"):
         await ask("hosts", {})
     with pytest.raises(ConfigError, match="no valid netdiag response"):
-        await ask_bot("http://127.0.0.1:1", TOKEN)("hosts", {})
+        await make_bot_client("http://127.0.0.1:1", TOKEN)("hosts", {})

@@ -16,16 +16,16 @@ from structlog.testing import capture_logs
 
 from bot.adapters.http import Metrics, alerts_handler, health, health_handlers, metrics_handler, serve_http, server
 from bot.adapters.http.metrics import COUNTERS, GAUGES, HISTOGRAMS, MAX_COMBINATIONS
-from bot.adapters.http.readiness import ask_readiness
+from bot.adapters.http.readiness import read_readiness
 from bot.adapters.store import Store
 from bot.core.alert.alert import MAX_BYTES
 from bot.core.alert.route import AlertRoute, AlertRouting
 from bot.core.errors import ConfigError
 from bot.core.hosts.host import Host, Inventory
-from bot.engine.alert.inbox import MAX_WAITING
+from bot.engine.alert.inbox import MAX_QUEUED_DELIVERIES
 from bot.engine.alert.worker import AlertWorker
-from tests.fakes.alerts import ALERTS, body, raw
-from tests.fakes.chat import Chat
+from tests.fakes.alerts import ALERTS, make_body, make_raw_alert
+from tests.fakes.chat import FakeChat
 from tests.fakes.clock import FakeClock
 
 TOKEN = "s3cret-of-alertmanager"
@@ -34,7 +34,7 @@ JSON = {"Content-Type": "application/json", "Authorization": f"Bearer {TOKEN}"}
 
 
 @dataclass
-class Table:
+class FakeAlertRoutes:
     broken: str = ""
 
     def routing(self) -> AlertRouting:
@@ -44,14 +44,14 @@ class Table:
 
 
 @dataclass
-class Served:
+class RunningServer:
     """A server with all its routes."""
 
     base: str
     port: int
     intake: AlertWorker
     store: Store
-    routes: Table
+    routes: FakeAlertRoutes
     metrics: Metrics
     not_ready: dict[str, str] = field(default_factory=dict)
 
@@ -64,7 +64,7 @@ class Served:
         return status, text
 
 
-Serve = Callable[..., AbstractAsyncContextManager[Served]]
+Serve = Callable[..., AbstractAsyncContextManager[RunningServer]]
 
 
 @pytest.fixture
@@ -72,12 +72,12 @@ def serve(tmp_path: Path) -> Serve:
     @asynccontextmanager
     async def serving(
         *, token: str | None = TOKEN, metrics_token: str | None = None, there: bool = True
-    ) -> AsyncIterator[Served]:
-        clock, table, metrics = FakeClock(), Table(), Metrics()
+    ) -> AsyncIterator[RunningServer]:
+        clock, table, metrics = FakeClock(), FakeAlertRoutes(), Metrics()
         store = await Store.open(tmp_path / "state", clock)
         nobody: Any = None
-        intake = AlertWorker(nobody, store, Chat(), clock, INVENTORY, table, metrics)  # type: ignore[arg-type]
-        served = Served("", 0, intake, store, table, metrics)
+        intake = AlertWorker(nobody, store, FakeChat(), clock, INVENTORY, table, metrics)  # type: ignore[arg-type]
+        served = RunningServer("", 0, intake, store, table, metrics)
 
         def check(name: str) -> Callable[[], Awaitable[str]]:
             async def asked() -> str:
@@ -86,11 +86,11 @@ def serve(tmp_path: Path) -> Serve:
             return asked
 
         async def refresh() -> None:
-            metrics.set("queue", intake.intake.waiting, where="alerts")
+            metrics.set("queue", intake.inbox.queued_count, where="alerts")
 
         alive, ready = health_handlers({"slack": check("slack"), "store": check("store")})
         routes = {
-            ("POST", "/alerts"): alerts_handler(token, intake.take, there=lambda: there),
+            ("POST", "/alerts"): alerts_handler(token, intake.enqueue, is_configured=lambda: there),
             ("GET", "/metrics"): metrics_handler(metrics, metrics_token, refresh),
             ("GET", "/healthz"): alive,
             ("GET", "/readyz"): ready,
@@ -108,12 +108,12 @@ def serve(tmp_path: Path) -> Serve:
 # --- alerts ----------------------------------------------------------------------------------------------------------
 
 
-async def test_200_is_answered_when_the_alert_is_kept_and_another_process_finds_it(serve: Serve) -> None:
+async def test_accepted_alert_is_stored_and_posted_after_a_restart(serve: Serve) -> None:
     async with serve() as served:
         assert await served.post(ALERTS.encode()) == (200, '{"kept": true}\n')
     async with serve() as later:
-        await later.intake.settle()
-        ((title, lines),) = later.intake.herald.told.values()
+        await later.intake.run_once()
+        ((title, lines),) = later.intake.notifier.told.values()
         assert title == "▲ 1 alert firing: NodeConntrackNearlyFull"
         assert "conntrack table of node-3 is 92% full" in lines[0]
 
@@ -134,14 +134,14 @@ REFUSED: dict[str, tuple[dict[str, str], bytes, int, str]] = {
 
 
 @pytest.mark.parametrize("name", REFUSED)
-async def test_what_is_refused_says_why_and_leaves_nothing(serve: Serve, name: str) -> None:
-    headers, data, status, said = REFUSED[name]
+async def test_rejected_request_gets_a_reason_and_stores_nothing(serve: Serve, name: str) -> None:
+    headers, data, status, expected = REFUSED[name]
     async with serve() as served:
         answer = await served.post(data, **headers)
         assert answer[0] == status
-        assert said in json.loads(answer[1])["error"]
+        assert expected in json.loads(answer[1])["error"]
         assert TOKEN not in answer[1]
-        assert served.intake.intake.waiting == 0
+        assert served.intake.inbox.queued_count == 0
         assert (await served.post(ALERTS.encode()))[0] == 200
 
 
@@ -156,55 +156,55 @@ async def test_a_body_without_a_length_is_cut_off_at_the_limit(serve: Serve) -> 
 
 
 @pytest.mark.parametrize(
-    ("options", "said"), [({"token": None}, "NETDIAG_ALERTS_TOKEN"), ({"there": False}, "no alerts.yaml")]
+    ("options", "expected"), [({"token": None}, "NETDIAG_ALERTS_TOKEN"), ({"there": False}, "no alerts.yaml")]
 )
-async def test_without_a_token_or_routes_nothing_is_taken_and_the_remedy_is_told(
-    serve: Serve, options: dict[str, Any], said: str
+async def test_alerts_get_403_with_advice_if_token_or_routes_are_not_configured(
+    serve: Serve, options: dict[str, Any], expected: str
 ) -> None:
     async with serve(**options) as served:
         status, text = await served.post(ALERTS.encode())
         assert status == 403
-        assert said in text
+        assert expected in text
 
 
-async def test_a_store_that_is_down_lets_alertmanager_try_again(serve: Serve) -> None:
+async def test_store_outage_returns_503_with_retry_after(serve: Serve) -> None:
     async with serve() as served:
-        journal = served.intake.intake._journal
-        whole, journal._seal.catch_up = journal._seal.catch_up, lambda: "disk full"
+        store = served.intake.inbox._store
+        whole, store._checkpoints.catch_up = store._checkpoints.catch_up, lambda: "disk full"
         status, text, headers = await served.call("POST", "/alerts", data=ALERTS.encode(), headers=JSON)
         assert (status, headers["Retry-After"]) == (503, "30")
         assert "disk full" in text
-        journal._seal.catch_up = whole
+        store._checkpoints.catch_up = whole
         assert (await served.post(ALERTS.encode()))[0] == 200
-        assert served.intake.intake.waiting == 1
+        assert served.intake.inbox.queued_count == 1
 
 
-async def test_routes_that_are_broken_lets_alertmanager_try_again(serve: Serve) -> None:
+async def test_invalid_alert_routes_return_503(serve: Serve) -> None:
     async with serve() as served:
         served.routes.broken = 'alerts.yaml:3: unknown key "mtch"'
         status, text = await served.post(ALERTS.encode())
         assert (status, "alerts.yaml:3" in text) == (503, True)
 
 
-async def test_a_full_intake_lets_alertmanager_try_again(serve: Serve) -> None:
+async def test_full_alert_queue_returns_503(serve: Serve) -> None:
     async with serve() as served:
-        served.intake.intake._capacity = 1
+        served.intake.inbox._capacity = 1
         assert (await served.post(ALERTS.encode()))[0] == 200
         assert (await served.post(ALERTS.encode()))[0] == 503
-        await served.intake.settle()
+        await served.intake.run_once()
         assert (await served.post(ALERTS.encode()))[0] == 200
-        assert MAX_WAITING > 1
+        assert MAX_QUEUED_DELIVERIES > 1
 
 
-async def test_many_at_once_are_all_kept(serve: Serve) -> None:
+async def test_concurrent_alerts_are_all_stored(serve: Serve) -> None:
     async with serve() as served:
-        calls = [body(raw(device=str(number)), group=f"g{number}") for number in range(30)]
+        calls = [make_body(make_raw_alert(device=str(number)), group=f"g{number}") for number in range(30)]
         async with asyncio.TaskGroup() as tasks:
             answers = [tasks.create_task(served.post(call)) for call in calls]
         assert [answer.result()[0] for answer in answers] == [200] * 30
-        await served.intake.settle()
-        assert sum(title == "▲ 1 alert firing: Down" for title, _ in served.intake.herald.told.values()) == 20
-        held = next(told for key, told in served.intake.herald.told.items() if key.startswith("alerts-held"))
+        await served.intake.run_once()
+        assert sum(title == "▲ 1 alert firing: Down" for title, _ in served.intake.notifier.told.values()) == 20
+        held = next(message for key, message in served.intake.notifier.told.items() if key.startswith("alerts-held"))
         assert len(held[1]) > 1  # ten wait for the next hour, and the metric counts them
 
 
@@ -212,7 +212,7 @@ async def test_many_at_once_are_all_kept(serve: Serve) -> None:
 
 
 async def test_readiness_says_what_is_missing(serve: Serve, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("bot.adapters.http.health.FRESH", 0.0)
+    monkeypatch.setattr("bot.adapters.http.health.CACHE_SECONDS", 0.0)
     async with serve() as served:
         assert (await served.call("GET", "/healthz"))[:2] == (200, "ok\n")
         status, text, _ = await served.call("GET", "/readyz")
@@ -224,7 +224,7 @@ async def test_readiness_says_what_is_missing(serve: Serve, monkeypatch: pytest.
 
 
 async def test_a_check_that_breaks_or_hangs_is_not_ready(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("bot.adapters.http.health.PATIENCE", 0.01)
+    monkeypatch.setattr("bot.adapters.http.health.TIMEOUT_SECONDS", 0.01)
 
     async def broken() -> str:
         raise RuntimeError("bug")
@@ -242,7 +242,7 @@ async def test_a_check_that_breaks_or_hangs_is_not_ready(monkeypatch: pytest.Mon
     assert checks["hanging"]["why"].startswith("timed out after")
 
 
-async def test_figures_are_read_as_prometheus_does(serve: Serve) -> None:
+async def test_metrics_are_served_in_prometheus_and_openmetrics_formats(serve: Serve) -> None:
     async with serve() as served:
         await served.post(ALERTS.encode())
         status, text, headers = await served.call("GET", "/metrics")
@@ -257,7 +257,7 @@ async def test_figures_are_read_as_prometheus_does(serve: Serve) -> None:
         assert (await served.call("GET", "/metrics", headers={"Accept": newer}))[1].endswith("# EOF\n")
 
 
-async def test_figures_ask_for_their_own_token(serve: Serve) -> None:
+async def test_metrics_require_their_own_token(serve: Serve) -> None:
     async with serve(metrics_token="of-prometheus-only") as served:
         assert (await served.call("GET", "/metrics"))[0] == 401
         assert (await served.call("GET", "/metrics", headers=JSON))[0] == 401
@@ -265,21 +265,21 @@ async def test_figures_ask_for_their_own_token(serve: Serve) -> None:
         assert (await served.call("GET", "/metrics", headers=given))[0] == 200
 
 
-async def test_levels_that_cannot_be_had_keep_no_figure_from_being_read(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_failed_gauge_refresh_does_not_fail_the_scrape(monkeypatch: pytest.MonkeyPatch) -> None:
     async def refresh() -> None:
         raise RuntimeError("the store is away")
 
     with capture_logs() as logs:
-        answer = await metrics_handler(Metrics(), None, refresh)(_Asked())  # type: ignore[arg-type]
+        answer = await metrics_handler(Metrics(), None, refresh)(_FakeRequest())  # type: ignore[arg-type]
     assert answer.status == 200
     assert [line["why"] for line in logs] == ["the store is away"]
 
 
-class _Asked:
+class _FakeRequest:
     headers: dict[str, str] = {}  # noqa: RUF012 - read only
 
 
-def test_labels_are_few_whatever_happens() -> None:
+def test_label_cardinality_is_capped() -> None:
     metrics = Metrics()
     for number in range(MAX_COMBINATIONS + 100):
         metrics.count("slack_calls", method=f"m{number}", outcome="ok")
@@ -288,7 +288,7 @@ def test_labels_are_few_whatever_happens() -> None:
     assert "'method': 'other'" in text
 
 
-def test_a_level_that_is_gone_is_not_told_any_more() -> None:
+def test_replacing_a_gauge_removes_stale_series() -> None:
     metrics = Metrics()
     metrics.replace("findings_open", {("a", "critical"): 2, ("b", "warning"): 1})
     metrics.replace("findings_open", {("a", "critical"): 1})
@@ -296,16 +296,16 @@ def test_a_level_that_is_gone_is_not_told_any_more() -> None:
     assert metrics.registry.get_sample_value("netdiag_findings_open", {"finding": "b", "severity": "warning"}) is None
 
 
-def test_levels_beyond_the_most_are_told_as_their_sum() -> None:
+def test_gauge_series_beyond_the_cap_are_summed_as_other() -> None:
     metrics = Metrics()
     metrics.replace("findings_open", {(f"f{number}", "warning"): 2 for number in range(MAX_COMBINATIONS + 100)})
     other = {"finding": "other", "severity": "other"}
     assert metrics.registry.get_sample_value("netdiag_findings_open", other) == 200
 
 
-def test_no_figure_has_a_label_for_hosts_or_words() -> None:
-    for told in (COUNTERS, HISTOGRAMS, GAUGES):
-        for name, (about, labels) in told.items():
+def test_no_metric_has_a_high_cardinality_label() -> None:
+    for message in (COUNTERS, HISTOGRAMS, GAUGES):
+        for name, (about, labels) in message.items():
             assert not {"host", "run", "channel", "user", "instance"} & set(labels), name
             assert about
 
@@ -328,7 +328,9 @@ def test_no_figure_has_a_label_for_hosts_or_words() -> None:
         ("DELETE", "/", 404),
     ],
 )
-async def test_there_are_four_routes_and_no_more(serve: Serve, method: str, path: str, status: int) -> None:
+async def test_only_known_routes_are_served_and_the_server_is_not_identified(
+    serve: Serve, method: str, path: str, status: int
+) -> None:
     async with serve() as served:
         answer, text, headers = await served.call(method, path)
         assert answer == status
@@ -338,7 +340,7 @@ async def test_there_are_four_routes_and_no_more(serve: Serve, method: str, path
 
 
 @pytest.mark.parametrize(
-    "said",
+    "expected",
     [
         b"nonsense\r\n\r\n",
         b"GET /healthz HTTP/9.9\r\n\r\n",
@@ -350,10 +352,10 @@ async def test_there_are_four_routes_and_no_more(serve: Serve, method: str, path
         b"\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03",
     ],
 )
-async def test_what_is_no_request_is_refused_without_a_word_about_us(serve: Serve, said: bytes) -> None:
+async def test_malformed_request_is_rejected_without_identifying_the_server(serve: Serve, expected: bytes) -> None:
     async with serve() as served:
         reader, writer = await asyncio.open_connection("127.0.0.1", served.port)
-        writer.write(said)
+        writer.write(expected)
         writer.write_eof()
         answer = await reader.read()
         writer.close()
@@ -366,7 +368,7 @@ async def test_what_is_no_request_is_refused_without_a_word_about_us(serve: Serv
 async def test_slow_clients_hold_a_bounded_number_of_connections_for_a_bounded_time(
     serve: Serve, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(server, "CONNECTIONS", 4)
+    monkeypatch.setattr(server, "MAX_CONNECTIONS", 4)
     monkeypatch.setattr(server, "DEADLINE", 1.0)
     async with serve() as served:
         held = [await asyncio.open_connection("127.0.0.1", served.port) for _ in range(4)]
@@ -375,19 +377,19 @@ async def test_slow_clients_hold_a_bounded_number_of_connections_for_a_bounded_t
         fifth = await asyncio.open_connection("127.0.0.1", served.port)
         fifth[1].write(b"GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n")
         for reader, writer in (fifth, *held):  # the server closed each of them
-            assert await _rest(reader) == b""
+            assert await _read_remaining(reader) == b""
             writer.close()
         assert (await served.call("GET", "/healthz"))[0] == 200
 
 
-async def _rest(reader: asyncio.StreamReader) -> bytes:
+async def _read_remaining(reader: asyncio.StreamReader) -> bytes:
     try:
         return await reader.read()
     except ConnectionError:
         return b""
 
 
-async def test_refusals_are_logged_seldom_and_never_with_a_token(serve: Serve) -> None:
+async def test_rejection_logging_is_rate_limited_and_omits_tokens(serve: Serve) -> None:
     async with serve() as served:
         with capture_logs() as logs:
             for _ in range(20):
@@ -398,19 +400,19 @@ async def test_refusals_are_logged_seldom_and_never_with_a_token(serve: Serve) -
         assert TOKEN not in str(logs)
 
 
-async def test_a_token_that_is_no_text_is_a_wrong_one_and_breaks_nothing(serve: Serve) -> None:
+async def test_non_utf8_token_gets_401_without_a_traceback(serve: Serve) -> None:
     """Without the token, nobody can fill the log with tracebacks or make one show the token."""
     async with serve(metrics_token=TOKEN) as served:
         with capture_logs() as logs:
             for path in ("POST /alerts", "GET /metrics"):
                 reader, writer = await asyncio.open_connection("127.0.0.1", served.port)
                 writer.write(path.encode() + b" HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer \xff\xfe\r\n\r\n")
-                assert (await _rest(reader)).startswith(b"HTTP/1.1 401 ")
+                assert (await _read_remaining(reader)).startswith(b"HTTP/1.1 401 ")
                 writer.close()
         assert [line["event"] for line in logs] == ["http.refused"] * 2
 
 
-async def test_a_handler_that_breaks_is_a_500_that_says_nothing(tmp_path: Path) -> None:
+async def test_handler_exception_returns_500_without_details(tmp_path: Path) -> None:
     async def broken(_request: Any) -> Any:
         raise RuntimeError("a secret")
 
@@ -425,13 +427,13 @@ async def test_a_handler_that_breaks_is_a_500_that_says_nothing(tmp_path: Path) 
 
 
 @pytest.mark.parametrize("listen", ["9180", "127.0.0.1", ":9180", "127.0.0.1:http", "127.0.0.1:99999", ""])
-async def test_what_is_no_address_is_refused(listen: str) -> None:
+async def test_invalid_listen_address_is_rejected(listen: str) -> None:
     with pytest.raises(ConfigError, match=r"http_listen.*use 127\.0\.0\.1:9180"):
         async with serve_http(listen, {}, Metrics()):
             pass
 
 
-async def test_an_address_that_is_taken_is_told() -> None:
+async def test_listen_address_in_use_raises_a_config_error() -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         listen = f"127.0.0.1:{taken.getsockname()[1]}"
         with pytest.raises(ConfigError, match="cannot listen on"):
@@ -439,24 +441,24 @@ async def test_an_address_that_is_taken_is_told() -> None:
                 pass
 
 
-async def test_it_ends_at_once_whatever_is_under_way() -> None:
-    begun = asyncio.Event()
+async def test_shutdown_does_not_wait_for_requests_in_progress() -> None:
+    started = asyncio.Event()
 
     async def slow(_request: Any) -> Any:
-        begun.set()
+        started.set()
         await asyncio.Event().wait()
 
     async with serve_http("127.0.0.1:0", {("GET", "/x"): slow}, Metrics()) as port:
         reader, writer = await asyncio.open_connection("127.0.0.1", port)
         writer.write(b"GET /x HTTP/1.1\r\nHost: x\r\n\r\n")
-        await begun.wait()
+        await started.wait()
     with pytest.raises((ConnectionError, asyncio.IncompleteReadError)):
         await reader.readexactly(1)
     writer.close()
 
 
-async def test_parts_that_hang_take_as_long_as_one(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(health, "PATIENCE", 0.1)
+async def test_hanging_health_checks_time_out_concurrently(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(health, "TIMEOUT_SECONDS", 0.1)
 
     async def hang() -> str:
         await asyncio.Event().wait()
@@ -467,7 +469,7 @@ async def test_parts_that_hang_take_as_long_as_one(monkeypatch: pytest.MonkeyPat
     assert set(found.values()) == {"timed out after 0 s"}
 
 
-async def test_an_answer_that_comes_in_pieces_is_read_whole() -> None:
+async def test_fragmented_readiness_response_is_read_completely() -> None:
     document = json.dumps({"checks": {"policy": {"ok": False, "why": "policy.yaml:1: wrong"}}}).encode()
 
     async def answer(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -479,4 +481,4 @@ async def test_an_answer_that_comes_in_pieces_is_read_whole() -> None:
 
     async with await asyncio.start_server(answer, "127.0.0.1", 0) as listener:
         port = listener.sockets[0].getsockname()[1]
-        assert await ask_readiness(f"127.0.0.1:{port}") == {"policy": "policy.yaml:1: wrong"}
+        assert await read_readiness(f"127.0.0.1:{port}") == {"policy": "policy.yaml:1: wrong"}

@@ -12,14 +12,14 @@ import aiohttp
 import pytest
 
 from netdiag_demo.slack import LocalSlack, StoredMessage
-from tests.fakes.alerts import body, raw
+from tests.fakes.alerts import make_body, make_raw_alert
 
 TOKEN = "s3cret-of-alertmanager"
 ALERTS = "channel: CHANNEL\ndefault: {host: '{instance}', playbooks: [clock]}\n"
 
 
 @asynccontextmanager
-async def served(env: dict[str, str], url: str) -> AsyncIterator[asyncio.subprocess.Process]:
+async def run_server(env: dict[str, str], url: str) -> AsyncIterator[asyncio.subprocess.Process]:
     """Start `netdiag serve` and wait until it answers."""
     bot = await asyncio.create_subprocess_exec(
         sys.executable, "-m", "bot", "serve", env=env, stderr=asyncio.subprocess.DEVNULL
@@ -50,7 +50,7 @@ async def post(url: str, data: bytes) -> int:
 
 
 @pytest.mark.parametrize("after", [0.0, 0.5])
-async def test_killed_after_its_answer_the_next_process_tells_the_alert_once(
+async def test_alert_accepted_before_a_kill_is_posted_once_after_restart(
     tmp_path: Path, unused_tcp_port: int, after: float
 ) -> None:
     inventory = tmp_path / "inventory"
@@ -75,23 +75,23 @@ async def test_killed_after_its_answer_the_next_process_tells_the_alert_once(
             "NETDIAG_ALERTS_TOKEN": TOKEN,
             "NETDIAG_WINDOW": "0.2",
         }
-        async with served(env, url) as bot:
-            assert await post(url, body(raw(instance="here"))) == 200
+        async with run_server(env, url) as bot:
+            assert await post(url, make_body(make_raw_alert(instance="here"))) == 200
             await asyncio.sleep(after)
             bot.kill()
             await bot.wait()
-        async with served(env, url):
-            parent = await _told(slack)
+        async with run_server(env, url):
+            parent = await _wait_for_diagnosis(slack)
         assert len(_alerts(slack)) == 1
-        said = [reply.text + str(reply.blocks) for reply in slack.thread("netops", parent.ts)]
-        assert len(said) == len(set(said)), "no reply is there twice"
+        reply_texts = [reply.text + str(reply.blocks) for reply in slack.thread("netops", parent.ts)]
+        assert len(reply_texts) == len(set(reply_texts)), "no reply is there twice"
 
 
 def _alerts(slack: LocalSlack) -> list[StoredMessage]:
     return [message for message in slack.messages("netops") if "Down" in message.text]
 
 
-async def _told(slack: LocalSlack) -> StoredMessage:
+async def _wait_for_diagnosis(slack: LocalSlack) -> StoredMessage:
     async with asyncio.timeout(60):
         while True:
             for message in _alerts(slack):

@@ -18,7 +18,7 @@ from bot.cli.logs import configure_logging
 from bot.engine.change.service import ChangeService
 from bot.settings import Settings, load_settings
 from netdiag_demo.slack import LocalSlack, StoredMessage
-from tests.fakes.alerts import body, raw
+from tests.fakes.alerts import make_body, make_raw_alert
 
 TOKEN = "s3cret-of-alertmanager"
 HOSTS = "hosts: {here: {address: localhost, transport: local, sudo: false}}\n"
@@ -30,7 +30,7 @@ routes:
 
 
 @dataclass
-class Running:
+class RunningBot:
     app: App
     slack: LocalSlack
     base: str
@@ -48,7 +48,7 @@ class Running:
             return answer.status
 
 
-def configured(tmp_path: Path, slack: LocalSlack, port: int) -> Settings:
+def make_settings(tmp_path: Path, slack: LocalSlack, port: int) -> Settings:
     inventory = tmp_path / "inventory"
     inventory.mkdir(exist_ok=True)
     (inventory / "hosts.yaml").write_text(HOSTS)
@@ -61,62 +61,62 @@ def configured(tmp_path: Path, slack: LocalSlack, port: int) -> Settings:
 
 
 @asynccontextmanager
-async def running(tmp_path: Path, slack: LocalSlack, port: int) -> AsyncIterator[Running]:
-    settings = configured(tmp_path, slack, port)
+async def running(tmp_path: Path, slack: LocalSlack, port: int) -> AsyncIterator[RunningBot]:
+    settings = make_settings(tmp_path, slack, port)
     stop, ready, reload = asyncio.Event(), asyncio.Event(), asyncio.Event()
     async with open_app(settings) as app, asyncio.TaskGroup() as tasks:
         tasks.create_task(run_bot(app, stop=stop, ready=ready, reload=reload))
         async with asyncio.timeout(60):
             await ready.wait()
         try:
-            yield Running(app, slack, f"http://127.0.0.1:{port}", settings.inventory, reload)
+            yield RunningBot(app, slack, f"http://127.0.0.1:{port}", settings.inventory, reload)
         finally:
             stop.set()
 
 
 @pytest.fixture
-async def bot(tmp_path: Path, unused_tcp_port: int) -> AsyncIterator[Running]:
+async def bot(tmp_path: Path, unused_tcp_port: int) -> AsyncIterator[RunningBot]:
     async with await LocalSlack.start(rates=False) as slack, running(tmp_path, slack, unused_tcp_port) as bot:
         yield bot
 
 
-async def test_the_bot_is_alive_ready_and_tells_its_figures(bot: Running) -> None:
+async def test_bot_serves_health_readiness_and_metrics(bot: RunningBot) -> None:
     assert await bot.get("/healthz") == (200, "ok\n")
     status, text = await bot.get("/readyz")
     assert (status, json.loads(text)["ready"]) == (200, True)
-    _, figures = await bot.get("/metrics")
-    lines = dict(line.rsplit(" ", 1) for line in figures.splitlines() if not line.startswith("#"))
+    _, metrics_text = await bot.get("/metrics")
+    lines = dict(line.rsplit(" ", 1) for line in metrics_text.splitlines() if not line.startswith("#"))
     assert lines['netdiag_ready{check="slack"}'] == "1.0"
     assert lines['netdiag_slack_calls_total{method="auth.test",outcome="ok"}'] == "1.0"
     assert float(lines["netdiag_store_bytes"]) > 0
     assert float(lines["netdiag_audit_seq"]) >= 1
 
 
-async def test_on_stop_no_change_begins_while_people_are_still_answered_and_those_under_way_are_finished(
+async def test_shutdown_starts_no_new_change_and_finishes_those_in_progress(
     tmp_path: Path, unused_tcp_port: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    told, finished = asyncio.Event(), asyncio.Event()
+    notified, finished = asyncio.Event(), asyncio.Event()
 
     async def drive(_service: ChangeService) -> None:
         try:
             await asyncio.Event().wait()
         finally:
-            told.set()
+            notified.set()
             await asyncio.sleep(0.3)  # longer than people are answered
             finished.set()
 
     async def answer_people(_front: SlackFront) -> None:
         async with asyncio.timeout(10):
-            await told.wait()
+            await notified.wait()
 
-    monkeypatch.setattr(ChangeService, "drive", drive)
+    monkeypatch.setattr(ChangeService, "apply_approved", drive)
     monkeypatch.setattr(SlackFront, "_wait_for_jobs", answer_people)
     async with await LocalSlack.start(rates=False) as slack, running(tmp_path, slack, unused_tcp_port):
         pass
     assert finished.is_set()
 
 
-async def test_callers_without_a_token_never_see_the_text_of_a_policy_error(bot: Running) -> None:
+async def test_callers_without_a_token_never_see_the_text_of_a_policy_error(bot: RunningBot) -> None:
     (bot.inventory / "policy.yaml").write_text("people: {alice: {slack: alice@example.com}}\n")
     async with asyncio.timeout(60):
         while (answer := await bot.get("/readyz"))[0] == 200:
@@ -129,13 +129,13 @@ async def test_callers_without_a_token_never_see_the_text_of_a_policy_error(bot:
     assert "alice" not in answer[1] + (await bot.get("/metrics"))[1]
 
 
-async def test_changed_files_take_effect_and_a_broken_one_is_told_and_not_taken(bot: Running) -> None:
+async def test_changed_files_are_reloaded_and_a_broken_one_is_reported(bot: RunningBot) -> None:
     """A new host can be read, a broken inventory changes nothing, and whoever runs the bot hears of it."""
     (bot.inventory / "hosts.yaml").write_text(HOSTS.replace("here:", "there: {address: localhost}, here:"))
     async with asyncio.timeout(60):
         while "there" not in bot.app.inventory.hosts:
             await asyncio.sleep(0.1)
-    assert dict(await bot.app.status())["Hosts"].startswith("2 in the inventory")
+    assert dict(await bot.app.read_status())["Hosts"].startswith("2 in the inventory")
     (bot.inventory / "hosts.yaml").write_text("hosts:\n  there: {adress: localhost}\n")
     bot.reload.set()
     async with asyncio.timeout(60):
@@ -143,44 +143,59 @@ async def test_changed_files_take_effect_and_a_broken_one_is_told_and_not_taken(
             await asyncio.sleep(0.1)
     assert not json.loads(answer[1])["checks"]["inventory"]["ok"]
     assert "hosts.yaml" not in answer[1]
-    assert "hosts.yaml:2" in dict(await bot.app.status())["Refused: inventory"]
+    assert "hosts.yaml:2" in dict(await bot.app.read_status())["Refused: inventory"]
     assert len(bot.app.inventory.hosts) == 2
 
 
-def counted(figures: str, name: str) -> dict[str, Any]:
-    return {line.rsplit(" ", 1)[0]: line.rsplit(" ", 1)[1] for line in figures.splitlines() if line.startswith(name)}
+def parse_samples(metrics_text: str, name: str) -> dict[str, Any]:
+    return {
+        line.rsplit(" ", 1)[0]: line.rsplit(" ", 1)[1] for line in metrics_text.splitlines() if line.startswith(name)
+    }
 
 
-async def test_a_visit_and_what_it_left_is_counted(bot: Running) -> None:
+async def test_visit_is_counted_in_the_metrics(bot: RunningBot) -> None:
     from bot.app import terminal_actor
     from bot.core.report.request import RunRequest
 
     await bot.get("/metrics")  # from here on the log is counted
-    await bot.app.desk.diagnose(RunRequest(terminal_actor(), "here", ("clock",)), lambda _progress: None)
+    await bot.app.operations.diagnose(RunRequest(terminal_actor(), "here", ("clock",)), lambda _progress: None)
     async with asyncio.timeout(60):
-        while "HostsRead" not in (figures := (await bot.get("/metrics"))[1]):
+        while "HostsRead" not in (metrics_text := (await bot.get("/metrics"))[1]):
             await asyncio.sleep(0.2)
-    assert counted(figures, "netdiag_visits_total") == {'netdiag_visits_total{kind="visit",outcome="ok"}': "1.0"}
-    assert counted(figures, "netdiag_visit_seconds_count") == {'netdiag_visit_seconds_count{kind="visit"}': "1.0"}
+    assert parse_samples(metrics_text, "netdiag_visits_total") == {
+        'netdiag_visits_total{kind="visit",outcome="ok"}': "1.0"
+    }
+    assert parse_samples(metrics_text, "netdiag_visit_seconds_count") == {
+        'netdiag_visit_seconds_count{kind="visit"}': "1.0"
+    }
 
 
-async def test_an_alert_is_told_and_diagnosed_in_one_message_and_resolving_edits_it(bot: Running) -> None:
-    assert await bot.post(body(raw(instance="here:9100"), raw(instance="nowhere:9100"))) == 200
+async def test_alert_and_diagnosis_share_a_message_that_is_edited_on_resolve(bot: RunningBot) -> None:
+    assert (
+        await bot.post(make_body(make_raw_alert(instance="here:9100"), make_raw_alert(instance="nowhere:9100"))) == 200
+    )
     channel = bot.slack.channels["netops"]
-    parent = await said(bot, channel, "▲ 2 alerts firing: Down", "by these checks")
+    parent = await wait_for_message(bot, channel, "▲ 2 alerts firing: Down", "by these checks")
     assert 'no host "nowhere" in the inventory' in str(parent.blocks)
     assert not bot.slack.thread(channel, parent.ts), "nothing is left to do there"
-    assert await bot.post(body(raw("resolved", instance="here:9100"), raw("resolved", instance="nowhere:9100"))) == 200
-    edited = await said(bot, channel, "✔ resolved: Down")
+    assert (
+        await bot.post(
+            make_body(
+                make_raw_alert("resolved", instance="here:9100"), make_raw_alert("resolved", instance="nowhere:9100")
+            )
+        )
+        == 200
+    )
+    edited = await wait_for_message(bot, channel, "✔ resolved: Down")
     assert edited.ts == parent.ts
 
 
-async def test_what_an_alert_says_is_text_and_never_markup(bot: Running) -> None:
-    hostile = raw(instance="<!channel>", device="*bold*") | {
+async def test_alert_text_is_never_rendered_as_markup(bot: RunningBot) -> None:
+    hostile = make_raw_alert(instance="<!channel>", device="*bold*") | {
         "annotations": {"summary": "<https://evil.example|here> <@U0BOB> `x`"}
     }
-    assert await bot.post(body(hostile)) == 200
-    parent = await said(bot, bot.slack.channels["netops"], "evil.example")
+    assert await bot.post(make_body(hostile)) == 200
+    parent = await wait_for_message(bot, bot.slack.channels["netops"], "evil.example")
     assert "<!channel>" not in parent.text
     assert "<https://evil" not in parent.text
     assert "<@U0BOB>" not in parent.text
@@ -188,7 +203,7 @@ async def test_what_an_alert_says_is_text_and_never_markup(bot: Running) -> None
     assert kinds == {"text", "date"}
 
 
-async def said(bot: Running, channel: str, *words: str) -> StoredMessage:
+async def wait_for_message(bot: RunningBot, channel: str, *words: str) -> StoredMessage:
     """Wait for a message that contains all the words."""
     async with asyncio.timeout(150):  # a real diagnosis has taken over 30 s on a busy machine
         while True:
@@ -208,15 +223,15 @@ async def test_no_secret_is_logged_whatever_happens(
     async with await LocalSlack.start(rates=False) as slack:
         secrets = (*SECRETS, slack.bot_token, slack.app_token)
         loud = {"log_level": "debug", "log_format": "json"}
-        configure_logging(configured(tmp_path, slack, unused_tcp_port).model_copy(update=loud))
+        configure_logging(make_settings(tmp_path, slack, unused_tcp_port).model_copy(update=loud))
         async with running(tmp_path, slack, unused_tcp_port) as bot:
             await bot.post(b"{")
-            await bot.post(body(raw(instance="here")))
+            await bot.post(make_body(make_raw_alert(instance="here")))
             async with aiohttp.ClientSession() as session:
                 headers = {"Authorization": "Bearer guessed-by-somebody"}
                 await session.post(f"{bot.base}/alerts", data=b"{}", headers=headers)
-            await said(bot, slack.channels["netops"], "▲ 1 alert firing")
-    told = capfd.readouterr().err
-    lines = [json.loads(line) for line in told.splitlines()]
+            await wait_for_message(bot, slack.channels["netops"], "▲ 1 alert firing")
+    notified = capfd.readouterr().err
+    lines = [json.loads(line) for line in notified.splitlines()]
     assert {"http.listening", "http.refused", "alerts.taken"} <= {line["event"] for line in lines}
-    assert not [secret for secret in secrets if secret in told]
+    assert not [secret for secret in secrets if secret in notified]

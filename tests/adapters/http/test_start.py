@@ -16,20 +16,20 @@ from bot.adapters.slack.inbound.inbox import STORE_DOWN_TEXT
 from bot.app import App, open_app, terminal_actor
 from bot.app.serve import run_bot
 from bot.core.report.request import RunRequest
-from bot.engine.comeback import Pauses
+from bot.engine.retry import Backoff
 from bot.settings import Settings, load_settings
 from netdiag_demo.slack import LocalSlack
 from tests import phrases
-from tests.adapters.store.databases import cluster, missing, silence
-from tests.fakes.alerts import body, raw
-from tests.fakes.notifications import said
+from tests.adapters.store.databases import cluster, frozen_server, missing
+from tests.fakes.alerts import make_body, make_raw_alert
+from tests.fakes.notifications import message_text
 
 TOKEN = "s3cret-of-alertmanager"
 FILES = {
     "hosts.yaml": "hosts: {here: {address: localhost, transport: local, sudo: false}}\n",
     "alerts.yaml": "channel: C0NETOPS\ndefault: {host: '{instance}', playbooks: [clock]}\n",
 }
-QUICK = Pauses(0.05, 0.05)
+QUICK = Backoff(0.05, 0.05)
 
 
 def configure(tmp_path: Path, slack: LocalSlack, port: int, files: Mapping[str, str], **more: Any) -> Settings:
@@ -50,11 +50,11 @@ def configure(tmp_path: Path, slack: LocalSlack, port: int, files: Mapping[str, 
 async def started(settings: Settings, ready: asyncio.Event) -> AsyncIterator[App]:
     """The bot, as soon as it answers health checks."""
     stop = asyncio.Event()
-    async with open_app(settings, service=True) as app, asyncio.TaskGroup() as tasks:
-        tasks.create_task(run_bot(app, stop=stop, ready=ready, pauses=QUICK))
+    async with open_app(settings, is_service=True) as app, asyncio.TaskGroup() as tasks:
+        tasks.create_task(run_bot(app, stop=stop, ready=ready, backoff=QUICK))
         try:
             await until_ready(
-                settings, {"slack", "store", *(source.name.replace(" ", "_") for source in app.files.sources)}
+                settings, {"slack", "store", *(source.name.replace(" ", "_") for source in app.file_watcher.sources)}
             )
             yield app
         finally:
@@ -80,24 +80,27 @@ async def ask(slack: LocalSlack, typed: str) -> str:
     """The answer that only alice sees."""
     before = len(slack.ephemerals("alice"))
     await slack.command("alice", "#netops", f"/netdiag {typed}")
-    await slack.until(lambda: len(slack.ephemerals("alice")) > before)
-    return said(slack.ephemerals("alice")[-1])
+    await slack.wait_until(lambda: len(slack.ephemerals("alice")) > before)
+    return message_text(slack.ephemerals("alice")[-1])
 
 
 async def post_alert(settings: Settings) -> int:
     headers = {"Content-Type": "application/json", "Authorization": f"Bearer {TOKEN}"}
     url = f"http://{settings.http_listen}/alerts"
-    async with aiohttp.ClientSession() as session, session.post(url, data=body(raw()), headers=headers) as answer:
+    async with (
+        aiohttp.ClientSession() as session,
+        session.post(url, data=make_body(make_raw_alert()), headers=headers) as answer,
+    ):
         return answer.status
 
 
-async def test_slack_and_the_database_may_come_back_after_the_bot(
+async def test_bot_starts_before_slack_and_the_database_are_available(
     tmp_path: Path, unused_tcp_port: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """As after a reboot of everything: nothing is lost, and people are answered without a restart."""
-    monkeypatch.setattr("bot.adapters.store.store.PATIENCE", 0.5)
-    if why := missing():
-        pytest.skip(why)
+    monkeypatch.setattr("bot.adapters.store.store.SHUTDOWN_TIMEOUT_SECONDS", 0.5)
+    if reason := missing():
+        pytest.skip(reason)
     sockets, ready = tmp_path / "pg", asyncio.Event()
     store = f"postgresql+asyncpg://netdiag@/postgres?host={sockets}"
     async with await LocalSlack.start(rates=False) as slack:
@@ -120,12 +123,12 @@ async def test_slack_and_the_database_may_come_back_after_the_bot(
                 assert await until_ready(settings) == {}
                 assert await post_alert(settings) == 200
                 assert "1 in the inventory" in await ask(slack, "status")
-                server.enter_context(silence(sockets.resolve()))
+                server.enter_context(frozen_server(sockets.resolve()))
                 stopped = asyncio.get_running_loop().time()
             assert asyncio.get_running_loop().time() - stopped < 30, "it waits for a database that never answers"
 
 
-async def test_a_bot_that_waits_for_everything_ends_at_once(tmp_path: Path, unused_tcp_port: int) -> None:
+async def test_bot_stops_promptly_while_waiting_for_its_dependencies(tmp_path: Path, unused_tcp_port: int) -> None:
     """Slack and the database accept connections and say nothing, and another program has the address."""
     pytest.importorskip("asyncpg")
     silent = socket.create_server(("127.0.0.1", unused_tcp_port))  # the kernel completes the handshakes
@@ -137,10 +140,10 @@ async def test_a_bot_that_waits_for_everything_ends_at_once(tmp_path: Path, unus
         patch.setattr("bot.adapters.store.server.CONNECT_TIMEOUT", 0.2)
         settings = configure(tmp_path, slack, unused_tcp_port, FILES, store=store)
         stop = asyncio.Event()
-        async with asyncio.timeout(60), open_app(settings, service=True) as app:
-            assert "timed out" in app.journal.hindrance
+        async with asyncio.timeout(60), open_app(settings, is_service=True) as app:
+            assert "timed out" in app.store.reopen_reason
             async with asyncio.TaskGroup() as tasks:
-                work = tasks.create_task(run_bot(app, stop=stop, ready=asyncio.Event(), pauses=QUICK))
+                work = tasks.create_task(run_bot(app, stop=stop, ready=asyncio.Event(), backoff=QUICK))
                 await asyncio.sleep(1)
                 assert not work.done()
                 stop.set()
@@ -164,21 +167,25 @@ WRONG = {
 }
 
 
-async def test_whatever_is_wrong_in_files_the_rest_works(tmp_path: Path, unused_tcp_port: int) -> None:
+async def test_bot_starts_with_invalid_files_and_recovers_when_they_are_fixed(
+    tmp_path: Path, unused_tcp_port: int
+) -> None:
     async with await LocalSlack.start(rates=False) as slack:
         files, ready = {name: text for name, (text, _) in WRONG.items()}, asyncio.Event()
         settings = configure(tmp_path, slack, unused_tcp_port, files)
         names = {"hosts.yaml": "inventory", "books/mine.yaml": "playbooks"}
         checks = {name: names.get(name, name.removesuffix(".yaml")) for name in WRONG}
         async with started(settings, ready) as app:
-            told = await until_ready(settings, {*checks.values(), "slack"})
-            assert all(told[check].endswith("has an error: see `netdiag doctor`") for check in checks.values())
+            readiness = await until_ready(settings, {*checks.values(), "slack"})
+            assert all(readiness[check].endswith("has an error: see `netdiag doctor`") for check in checks.values())
             async with asyncio.timeout(60):
                 await ready.wait()
             status = await ask(slack, "status")
             assert [name for name, (_, instead) in WRONG.items() if instead not in status] == []
             assert "db-1 was skipped: unknown key" in await ask(slack, "hosts db-1")
-            report = await app.desk.diagnose(RunRequest(terminal_actor(), "here", ("clock",)), lambda _progress: None)
+            report = await app.operations.diagnose(
+                RunRequest(terminal_actor(), "here", ("clock",)), lambda _progress: None
+            )
             assert report.hosts[0].failure is None
             assert await post_alert(settings) == 503, "Alertmanager sends it again"
             for name in WRONG:

@@ -10,17 +10,17 @@ from bot.adapters.mcp import make_server
 from bot.core.errors import RequestError
 from bot.engine.assistant.operations import OPERATIONS
 from tests.engine.assistant.test_service import ALICE, service
-from tests.fakes.fleet import Fleet, full
+from tests.fakes.fleet import FakeFleet, make_full_queues
 
 
-async def test_an_assistant_finds_the_tools_and_gets_typed_answers_and_refusals_in_words() -> None:
-    fleet = Fleet(hosts=2)
-    fleet.eyes.hosts["node-2"] = full(80, host="node-2")
+async def test_client_lists_tools_and_gets_typed_results_and_readable_errors() -> None:
+    fleet = FakeFleet(hosts=2)
+    fleet.observer.hosts["node-2"] = make_full_queues(80, host="node-2")
     served, clients = service(fleet), set()
 
     async def ask(client: str, name: str, asked: Mapping[str, Any]) -> Mapping[str, Any]:
         clients.add(client)
-        return await served.answer(ALICE, name, asked)
+        return await served.call_as_json(ALICE, name, asked)
 
     async with Client(make_server(ask)) as client:
         tools = {tool.name: tool for tool in (await client.list_tools()).tools}
@@ -38,7 +38,7 @@ async def test_an_assistant_finds_the_tools_and_gets_typed_answers_and_refusals_
     assert clients == {"mcp"}
 
 
-async def test_what_nobody_offers_cannot_be_called() -> None:
+async def test_unknown_tool_returns_an_error() -> None:
     async def ask(_client: str, name: str, _asked: Mapping[str, Any]) -> Mapping[str, Any]:
         raise RequestError(f"there is no operation {name}")
 

@@ -77,7 +77,7 @@ async def server() -> AsyncIterator[tuple[str, list[web.Request]]]:
     await runner.cleanup()
 
 
-async def test_each_answer_is_read_or_unknown(server: tuple[str, list[web.Request]]) -> None:
+async def test_each_response_is_parsed_or_reported_as_unknown(server: tuple[str, list[web.Request]]) -> None:
     url, seen = server
     for name, (_, _, expected) in ANSWERS.items():
         found = await PagerDutyOnCall(name, url).list_on_call("PI7DH85")

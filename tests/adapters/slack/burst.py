@@ -14,19 +14,19 @@ from unittest.mock import patch
 
 from bot.adapters.slack.outbound import change_cards
 from bot.core.change.approval import ChangeState, Effect
-from bot.core.people import Actor, Standing
+from bot.core.people import AccountStatus, Actor
 from bot.core.report.report import HostReport, Report
 from bot.core.report.request import RunProgress, RunRequest
 from netdiag_demo.slack import LocalSlack, Person, StoredMessage
 from netdiag_demo.slack.seed import PEOPLE
-from tests.adapters.slack.fake_slack import DONE, FakeDesk, sick
-from tests.adapters.slack.test_live import MANIFEST, Bot, make, quick_queue
+from tests.adapters.slack.fake_slack import DONE, FakeOperations, make_faulty_host
+from tests.adapters.slack.test_live import MANIFEST, Bot, make_bot, make_fast_queue
 from tests.fakes.clock import FakeClock
-from tests.fakes.journal import MemoryJournal
+from tests.fakes.store import MemoryStore
 
 HANG_TIMEOUT = 100
 """Real seconds after which the burst counts as stuck. The bot's own CPU time does not shrink with `speed`."""
-ASKERS = ("alice", "carol", "dave", "erin")
+REQUESTERS = ("alice", "carol", "dave", "erin")
 FAULTS: tuple[tuple[str, str, dict[str, Any]], ...] = (
     ("lost_reply", "chat.postMessage", {"times": 5, "every": 9}),
     ("lost_reply", "chat.update", {"times": 3, "every": 3}),
@@ -38,111 +38,113 @@ FAULTS: tuple[tuple[str, str, dict[str, Any]], ...] = (
 
 
 @dataclass
-class SlowDesk(FakeDesk):
+class SlowOperations(FakeOperations):
     """A desk whose hosts take a few seconds, with progress in between."""
 
     pause: Callable[[float], Awaitable[None]] = asyncio.sleep
-    hosts: Sequence[HostReport] = field(default_factory=lambda: [sick(f"node-{n}") for n in range(12)])
+    hosts: Sequence[HostReport] = field(default_factory=lambda: [make_faulty_host(f"node-{n}") for n in range(12)])
     changes: Sequence[Mapping[str, Any]] = ({}, {}, {})
 
-    async def diagnose(self, ask: RunRequest, tell: Callable[[RunProgress], None]) -> Report:
-        report = await super().diagnose(ask, tell)
+    async def diagnose(self, request: RunRequest, on_progress: Callable[[RunProgress], None]) -> Report:
+        report = await super().diagnose(request, on_progress)
         hosts = [host.model_copy(update={"host": f"{report.run}-{host.host}"}) for host in report.hosts]
         for step in range(6):
-            tell(RunProgress(report.run, step, 12, f"node-{step}"))
+            on_progress(RunProgress(report.run, step, 12, f"node-{step}"))
             await self.pause(1)
         return report.model_copy(update={"hosts": tuple(hosts)})
 
 
 @dataclass(frozen=True)
-class Delivered:
-    """What became of the messages, by their keys. `untrue` ones do not show their last state."""
+class DeliveryResult:
+    """What became of the messages, by their keys. `stale` ones do not show their last state."""
 
     expected: int
     lost: tuple[str, ...]
-    doubled: tuple[str, ...]
-    untrue: tuple[str, ...]
+    duplicated: tuple[str, ...]
+    stale: tuple[str, ...]
     refused: tuple[str, ...]
     seconds: float
 
 
 def keys_of(slack: LocalSlack) -> list[tuple[str, StoredMessage]]:
     """The bot's messages with their keys."""
-    messages = slack.desk.world.messages["C0NETOPS"]
-    return [(one.metadata["event_payload"]["key"], one) for one in messages if one.metadata]
+    messages = slack.state.workspace.messages["C0NETOPS"]
+    return [(message.metadata["event_payload"]["key"], message) for message in messages if message.metadata]
 
 
-async def play(bot: Bot, person: str, before: int = 0) -> None:
+async def diagnose_and_approve(bot: Bot, person: str, before: int = 0) -> None:
     """A person asks, after `before` earlier runs. Bob approves the first change, and it is applied."""
     assert (await bot.slack.command(person, "#netops", "/netdiag all")).ok
-    asker, number = f"T0LOCAL:{bot.slack.people[person]}", 0
+    requester, number = f"T0LOCAL:{bot.slack.people[person]}", 0
     while not number:
         await asyncio.sleep(0.01)
-        runs = [n for n, ask in enumerate(bot.desk.asks, 1) if n > before and ask.actor.id == asker]
-        number = runs[-1] if runs and f"c{runs[-1]}0aaaa" in bot.journal.records else 0
+        runs = [
+            n for n, request in enumerate(bot.operations.requests, 1) if n > before and request.actor.id == requester
+        ]
+        number = runs[-1] if runs and f"c{runs[-1]}0aaaa" in bot.store.records else 0
     change = f"c{number}0aaaa"
-    while not (card := bot.journal.memory.get(("card", change), {})).get("ts"):
+    while not (card := bot.store.memory.get(("card", change), {})).get("ts"):
         await asyncio.sleep(0.01)
     await bot.slack.click("bob", "#netops", card["ts"], "change.approve")
-    while bot.journal.records[change].state is not ChangeState.APPROVED:
+    while bot.store.records[change].state is not ChangeState.APPROVED:
         await asyncio.sleep(0.01)
-    await bot.desk.apply(change, Standing(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
+    await bot.operations.apply(change, AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
     bot.front._cards.wake.set()
 
 
-async def settle(bot: Bot, still: float) -> None:
-    """Wait until nothing waits any more, and the bot has not called Slack for `still` seconds."""
-    seen, since = -1, time.monotonic()
-    while time.monotonic() - since < still:
-        if (now := len(bot.slack.calls)) != seen or bot.front.waiting or bot.front._api.queue.waiting:
-            seen, since = now, time.monotonic()
+async def wait_until_idle(bot: Bot, idle_seconds: float) -> None:
+    """Wait until nothing waits any more, and the bot has not called Slack for `idle_seconds` seconds."""
+    call_count, since = -1, time.monotonic()
+    while time.monotonic() - since < idle_seconds:
+        if (now := len(bot.slack.calls)) != call_count or bot.front.waiting or bot.front._api.queue.waiting:
+            call_count, since = now, time.monotonic()
         await asyncio.sleep(0.01)
 
 
-async def burst(speed: float = 1) -> Delivered:
+async def burst(speed: float = 1) -> DeliveryResult:
     """Play the burst `speed` times as fast as in real time."""
     with patch.object(change_cards, "POLL_INTERVAL", change_cards.POLL_INTERVAL / speed):
         return await _burst(speed)
 
 
-async def _burst(speed: float) -> Delivered:
-    begin, still = time.time(), max(12 / speed, 1.0)
+async def _burst(speed: float) -> DeliveryResult:
+    begin, idle_seconds = time.time(), max(12 / speed, 1.0)
     people = (*PEOPLE, Person("U0ERIN", "erin", "Erin Walsh"))
     async with await LocalSlack.start(
         rates=False, people=people, app_manifest=MANIFEST, now=lambda: begin + (time.time() - begin) * speed
     ) as slack:
         clock = FakeClock()
-        bot = make(slack, MemoryJournal(clock), clock, quick_queue(1000))
-        desk = SlowDesk(bot.journal, clock, pause=lambda seconds: asyncio.sleep(seconds / speed))
-        bot.desk = bot.front._runs._desk = bot.front._clicks.desk = desk
+        bot = make_bot(slack, MemoryStore(clock), clock, make_fast_queue(1000))
+        operations = SlowOperations(bot.store, clock, pause=lambda seconds: asyncio.sleep(seconds / speed))
+        bot.operations = bot.front._runs._operations = bot.front._clicks.operations = operations
         await bot.start()
-        await play(bot, ASKERS[0])  # alone and unhindered: what each of the others has to get, too
-        await settle(bot, 0.5)
-        alone = dict(keys_of(slack))
-        paced = quick_queue(speed)
+        await diagnose_and_approve(bot, REQUESTERS[0])  # alone and unhindered: what each of the others has to get, too
+        await wait_until_idle(bot, 0.5)
+        baseline = dict(keys_of(slack))
+        paced = make_fast_queue(speed)
         bot.front._api.queue = bot.front._api.client.queue = paced
         slack.limit_rates(True)
-        for kind, method, more in FAULTS:
-            slack.faults.arm(kind, method, **more)
+        for kind, method, options in FAULTS:
+            slack.faults.arm(kind, method, **options)
         start = time.monotonic()
         async with asyncio.timeout(max(600 / speed, HANG_TIMEOUT)):
-            await asyncio.gather(*(play(bot, person, before=1) for person in ASKERS))
-            await settle(bot, still)
-        seconds = (time.monotonic() - start - still) * speed
+            await asyncio.gather(*(diagnose_and_approve(bot, person, before=1) for person in REQUESTERS))
+            await wait_until_idle(bot, idle_seconds)
+        seconds = (time.monotonic() - start - idle_seconds) * speed
         posted = keys_of(slack)
         await bot.end()
-        messages, runs = dict(posted), range(2, 2 + len(ASKERS))
+        messages, runs = dict(posted), range(2, 2 + len(REQUESTERS))
         wanted = {
-            key.replace("r1", f"r{run}").replace("c1", f"c{run}"): one.text.replace("r1-", f"r{run}-")
-            for key, one in alone.items()
+            key.replace("r1", f"r{run}").replace("c1", f"c{run}"): message.text.replace("r1-", f"r{run}-")
+            for key, message in baseline.items()
             for run in runs
         }
-        return Delivered(
+        return DeliveryResult(
             expected=len(wanted),
             lost=tuple(sorted(wanted.keys() - messages.keys())),
-            doubled=tuple(key for key, times in Counter(key for key, _ in posted).items() if times > 1),
-            untrue=tuple(key for key, text in wanted.items() if key in messages and messages[key].text != text),
-            refused=tuple(one.text for name in slack.people for one in slack.ephemerals(name)),
+            duplicated=tuple(key for key, times in Counter(key for key, _ in posted).items() if times > 1),
+            stale=tuple(key for key, text in wanted.items() if key in messages and messages[key].text != text),
+            refused=tuple(message.text for name in slack.people for message in slack.ephemerals(name)),
             seconds=seconds,
         )
 

@@ -11,13 +11,13 @@ import yaml
 from bot.adapters.slack.outbound.change_cards import final_state_message
 from bot.adapters.slack.views.blocks import Message
 from bot.adapters.slack.views.card_context import CardContext
-from bot.adapters.slack.views.card_progress import describe_moment, list_hearers, name_moment
+from bot.adapters.slack.views.card_progress import describe_phase, find_card_phase, list_recipients
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.approvers import Approver
 from bot.core.change.change import Change
 from bot.core.change.kill_switch import KillSwitch
 from bot.core.report.report import Finding
-from tests.fakes.approval import change, proposed
+from tests.fakes.approval import build_change, make_pending_record
 from tests.fakes.clock import START
 
 CARDS_FILE = Path(__file__).with_suffix(".yaml")
@@ -26,48 +26,48 @@ _FILE: Mapping[str, Any] = yaml.safe_load(CARDS_FILE.read_text("utf-8"))
 
 @dataclass(frozen=True, slots=True)
 class CardCase:
-    """A change in a moment of its life. `says` is the whole card, as `read_message` writes it."""
+    """A change in a moment of its life. `expected_text` is the whole card, as `read_message` writes it."""
 
     record: ChangeRecord
-    around: CardContext
-    says: str
-    note: str
+    context: CardContext
+    expected_text: str
+    expected_reply: str
     """The message in the thread, if somebody must hear of it."""
 
 
 def make_change(name: str) -> Change:
     """A change of the file. What it does not say is as in `tests.fakes.approval`."""
-    return Change.model_validate(_merged(change().model_dump(mode="json", by_alias=True), _FILE["changes"][name]))
+    return Change.model_validate(_merged(build_change().model_dump(mode="json", by_alias=True), _FILE["changes"][name]))
 
 
-def _merged(base: Mapping[str, Any], over: Mapping[str, Any]) -> dict[str, Any]:
-    mixed = {key: _merged(base[key], value) for key, value in over.items() if isinstance(base.get(key), Mapping)}
-    return {**base, **over, **mixed}
+def _merged(base: Mapping[str, Any], overrides: Mapping[str, Any]) -> dict[str, Any]:
+    mixed = {key: _merged(base[key], value) for key, value in overrides.items() if isinstance(base.get(key), Mapping)}
+    return {**base, **overrides, **mixed}
 
 
 def _read_case(case: Mapping[str, Any]) -> CardCase:
-    made = make_change(case.get("change", "queue"))
+    built = make_change(case.get("change", "queue"))
     record = ChangeRecord.model_validate(
         {
-            **proposed(made, asker="slack:T0TEAM:U0ALICE").model_dump(mode="json", by_alias=True),
+            **make_pending_record(built, requester="slack:T0TEAM:U0ALICE").model_dump(mode="json", by_alias=True),
             **case.get("record", {}),
         }
     )
-    near = dict(case.get("around", {}))
-    switch = KillSwitch(**near["switch"]) if "switch" in near else None
-    around = CardContext(
-        now=near.get("now", START),
-        asked=tuple(Approver(*one) for one in near.get("asked", [])),
-        halted=switch.words if switch else near.get("halted", ""),
+    context_fields = dict(case.get("around", {}))
+    switch = KillSwitch(**context_fields["switch"]) if "switch" in context_fields else None
+    context = CardContext(
+        now=context_fields.get("now", START),
+        approvers=tuple(Approver(*field) for field in context_fields.get("asked", [])),
+        halted=switch.description if switch else context_fields.get("halted", ""),
         switch=switch,
-        taken_by=near.get("taken_by", ""),
+        claimed_by=context_fields.get("taken_by", ""),
         finding=Finding.model_validate(_FILE["finding"]),
-        newer=near.get("newer", ""),
-        fixed_since=near.get("fixed_since", False),
-        stays_in_part=near.get("stays_in_part", False),
-        next_step=make_change(near["next_step"]) if "next_step" in near else None,
+        newer_url=context_fields.get("newer", ""),
+        fixed_since=context_fields.get("fixed_since", False),
+        partly_applied=context_fields.get("stays_in_part", False),
+        next_step=make_change(context_fields["next_step"]) if "next_step" in context_fields else None,
     )
-    return CardCase(record, around, case.get("says", ""), case.get("note", ""))
+    return CardCase(record, context, case.get("says", ""), case.get("note", ""))
 
 
 CASES: Mapping[str, CardCase] = {name: _read_case(case) for name, case in _FILE["cards"].items()}
@@ -95,8 +95,8 @@ def _block_lines(block: Mapping[str, Any]) -> Iterator[str]:
 
 def _control(element: Mapping[str, Any]) -> str:
     options = [option["text"]["text"] for option in element.get("options", [])]
-    asks = element.get("confirm")
-    question = f" ({asks['title']['text']} {asks['text']['text']})" if asks else ""
+    confirm = element.get("confirm")
+    question = f" ({confirm['title']['text']} {confirm['text']['text']})" if confirm else ""
     return f"[{'⋮ ' if options else ''}{' | '.join(options) or element['text']['text']}{question}]"
 
 
@@ -114,10 +114,14 @@ def _inline(part: Mapping[str, Any]) -> str:
     return f"{mark}{part['text']}{mark}"
 
 
-def read_note(case: CardCase) -> str:
+def read_reply(case: CardCase) -> str:
     """The message in the thread that tells of this moment, or "" if nobody must hear of it."""
-    told = describe_moment(case.record, case.around) if name_moment(case.record, case.around) != "pending" else None
-    hearers = list_hearers(case.record, told.wording) if told else ()
-    if told is None or not hearers:
+    moment = (
+        describe_phase(case.record, case.context) if find_card_phase(case.record, case.context) != "pending" else None
+    )
+    audience = list_recipients(case.record, moment.wording) if moment else ()
+    if moment is None or not audience:
         return ""
-    return read_message(final_state_message(case.record, "", told.head, told.next_step, hearers, told.lines_of_call()))
+    return read_message(
+        final_state_message(case.record, "", moment.head, moment.next_step, audience, moment.reply_lines())
+    )

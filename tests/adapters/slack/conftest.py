@@ -5,16 +5,16 @@ from collections.abc import AsyncIterator
 import pytest
 
 from netdiag_demo.slack import LocalSlack
-from tests.adapters.slack.test_live import MANIFEST, Bot, make
+from tests.adapters.slack.test_live import MANIFEST, Bot, make_bot
 from tests.fakes.clock import FakeClock
-from tests.fakes.journal import MemoryJournal
+from tests.fakes.store import MemoryStore
 
 
 @pytest.fixture
 async def bot() -> AsyncIterator[Bot]:
     clock = FakeClock()
     async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as slack:
-        running = make(slack, MemoryJournal(clock), clock)
+        running = make_bot(slack, MemoryStore(clock), clock)
         await running.start()
         yield running
         await running.end()

@@ -7,10 +7,10 @@ import argparse
 from collections.abc import Sequence
 from pathlib import Path
 
-from bot.adapters.slack.command import Command, CommandWord, is_whole_wish
+from bot.adapters.slack.command import Command, CommandWord, is_complete_change_request
 from bot.adapters.slack.command_table import find_spec
 from bot.adapters.slack.parser import parse_command
-from bot.adapters.slack.typed_names import Misread, ThreadSubject
+from bot.adapters.slack.typed_names import AmbiguousCommand, ThreadSubject
 from bot.core.errors import RequestError
 
 HOSTS = ("node-1", "node-2", "node-3", "node-4", "web-1", "web-2", "db-1", "lb-1", "lb-2")
@@ -24,8 +24,8 @@ ARROW = " => "
 def describe_command(command: Command) -> str:
     if command.word is CommandWord.FORM:
         return " ".join(("form: diagnose", *command.playbooks))
-    typed = command.typed("diagnose" if command.word is CommandWord.RUN else "").strip()
-    if command.word is CommandWord.PROPOSE and not is_whole_wish(command):
+    typed = command.to_text("diagnose" if command.word is CommandWord.RUN else "").strip()
+    if command.word is CommandWord.PROPOSE and not is_complete_change_request(command):
         return f"form: {typed}"
     return f"{'change' if find_spec(command).changes_state else 'run'}: {typed}"
 
@@ -35,8 +35,8 @@ def describe_outcome(request: str, hosts: Sequence[str] = HOSTS) -> str:
     try:
         command = parse_command(request.removeprefix(IN_THREAD), PLAYBOOKS, (*GROUPS, *hosts), thread, hosts)
     except RequestError as error:
-        if isinstance(error, Misread) and error.meant:
-            return f"button: {error.meant[0]}"
+        if isinstance(error, AmbiguousCommand) and error.suggestions:
+            return f"button: {error.suggestions[0]}"
         return f"error: {error}"
     return describe_command(command)
 
@@ -51,6 +51,6 @@ if __name__ == "__main__":
     options = argparse.ArgumentParser(description=__doc__)
     options.add_argument("file", type=Path, help="one request per line")
     options.add_argument("--hosts", default=",".join(HOSTS), help="the inventory (default: %(default)s)")
-    given = options.parse_args()
-    for text, _ in read_requests(given.file):
-        print(f"{text}{ARROW}{describe_outcome(text, given.hosts.split(','))}")
+    args = options.parse_args()
+    for text, _ in read_requests(args.file):
+        print(f"{text}{ARROW}{describe_outcome(text, args.hosts.split(','))}")

@@ -8,21 +8,21 @@ from bot.adapters.slack.outbound.audit_anchor import AuditAnchor
 from bot.adapters.slack.views.change_lists import build_checkpoint_message
 from bot.core.audit import ChainHead, find_anchors
 from bot.core.change.audit_rows import AuditActivity, AuditRow
-from bot.engine.ports.store import JournalDown
-from tests.fakes.journal import EPOCH
+from bot.engine.ports.store import StoreUnavailable
+from tests.fakes.store import EPOCH
 
 
 async def test_each_checkpoint_is_posted_once() -> None:
     first, second = (ChainHead(EPOCH, seq, "0" * 64) for seq in (1, 2))
-    heads, posts = [None, first, first, JournalDown("down"), second, second], []
+    heads, posts = [None, first, first, StoreUnavailable("down"), second, second], []
 
     async def read_head() -> Any:
-        if isinstance(head := heads.pop(0), JournalDown):
+        if isinstance(head := heads.pop(0), StoreUnavailable):
             raise head
         return head
 
     async def post(channel: str, message: Any, *, key: str) -> None:
-        posts.append((channel, key, [head.line() in str(message) for head in (first, second)]))
+        posts.append((channel, key, [head.format_line() in str(message) for head in (first, second)]))
         if len(posts) == 2:
             raise TimeoutError
 
@@ -52,6 +52,6 @@ async def test_a_checkpoint_without_a_finished_change_waits_for_its_interval() -
 
 def test_the_title_of_a_change_is_never_read_as_a_checkpoint() -> None:
     real, forged = (ChainHead(EPOCH, seq, "0" * 64) for seq in (1, 99))
-    row = AuditRow("2030-05-13T09:00:00Z", "node-3", forged.line(), "alice", "bob", "", "fixed", "", "c1")
+    row = AuditRow("2030-05-13T09:00:00Z", "node-3", forged.format_line(), "alice", "bob", "", "fixed", "", "c1")
     message = build_checkpoint_message(real, AuditActivity((row,)))
     assert set(find_anchors(json.dumps(message.body()))) == {real}

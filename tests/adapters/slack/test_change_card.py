@@ -14,7 +14,7 @@ from rfc8785 import CanonicalizationError
 from bot.adapters.slack.outbound.change_cards import final_state_message
 from bot.adapters.slack.views.blocks import NOTIFICATION_MAX, Message
 from bot.adapters.slack.views.card_context import CardContext
-from bot.adapters.slack.views.card_progress import WORDINGS, name_moment
+from bot.adapters.slack.views.card_progress import WORDINGS, find_card_phase
 from bot.adapters.slack.views.change_card import (
     APPROVE,
     APPROVE_WITH_REASON,
@@ -30,10 +30,10 @@ from bot.blockkit import find_violations
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
 from bot.core.change.change import Change, HostCheck, Undo
 from tests import snapshots
-from tests.adapters.slack.cards import CARDS_FILE, CASES, CardCase, make_change, read_message, read_note
-from tests.fakes.approval import change, plan, proposed
+from tests.adapters.slack.cards import CARDS_FILE, CASES, CardCase, make_change, read_message, read_reply
+from tests.fakes.approval import build_change, make_pending_record, make_plan
 from tests.fakes.clock import START
-from tests.fakes.hostile_text import NAUGHTY, join_runs, markup_left, texts
+from tests.fakes.hostile_text import HOSTILE_TEXTS, find_unescaped_markup, join_runs, texts
 
 OWN = re.compile(r"a usergroup object|https://acme\.slack\.com")
 """What netdiag itself puts on a card: whom to ask, and where the newer card is."""
@@ -41,7 +41,7 @@ PEOPLE = frozenset({"U0ALICE", "U0BOB", "U0CAROL", "U0DAVE"})
 
 
 def record(made: Change | None = None, **fields: Any) -> ChangeRecord:
-    return proposed(made).model_copy(update=fields)
+    return make_pending_record(made).model_copy(update=fields)
 
 
 def rows(message: Message) -> list[list[dict[str, Any]]]:
@@ -57,28 +57,28 @@ def words(part: object) -> str:
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_the_card_says_what_is_the_case_in_each_moment(name: str) -> None:
+def test_card_matches_its_snapshot_in_each_state(name: str) -> None:
     case = CASES[name]
-    message = build_change_card(case.record, "token", case.around)
-    snapshots.check_entry(CARDS_FILE, ["cards", name, "says"], case.says, read_message(message))
-    snapshots.check_entry(CARDS_FILE, ["cards", name, "note"], case.note, read_note(case))
+    message = build_change_card(case.record, "token", case.context)
+    snapshots.check_entry(CARDS_FILE, ["cards", name, "says"], case.expected_text, read_message(message))
+    snapshots.check_entry(CARDS_FILE, ["cards", name, "note"], case.expected_reply, read_reply(case))
     assert len(message.text) <= NOTIFICATION_MAX
     for view in (message.body(), build_change_details(case.record), build_change_summary(case.record, "token")):
         assert find_violations(view) == []
-        assert [fault for fault in markup_left("", view, PEOPLE) if not OWN.search(fault)] == []
+        assert [fault for fault in find_unescaped_markup("", view, PEOPLE) if not OWN.search(fault)] == []
 
 
-def test_every_moment_has_a_case_here() -> None:
-    moments = {name_moment(case.record, case.around) for case in CASES.values()}
+def test_every_card_state_has_a_test_case() -> None:
+    moments = {find_card_phase(case.record, case.context) for case in CASES.values()}
     assert moments == {"pending", *WORDINGS}
     assert {case.record.state for case in CASES.values()} >= set(ChangeState) - {ChangeState.PENDING}
     assert {case.record.effect for case in CASES.values()} == set(Effect)
 
 
 @pytest.mark.parametrize("case", CASES.values(), ids=CASES)
-def test_nothing_that_changes_a_host_is_pressed_where_approve_was(case: CardCase) -> None:
-    card = rows(build_change_card(case.record, "token", case.around))
-    if name_moment(case.record, case.around) == "pending":
+def test_rollback_button_never_takes_the_position_of_approve(case: CardCase) -> None:
+    card = rows(build_change_card(case.record, "token", case.context))
+    if find_card_phase(case.record, case.context) == "pending":
         assert [part["action_id"] for part in card[0][:2]] == [APPROVE, DENY]
     else:
         assert not {APPROVE, DENY} & {part["action_id"] for row in card for part in row if part["type"] == "button"}
@@ -87,7 +87,7 @@ def test_nothing_that_changes_a_host_is_pressed_where_approve_was(case: CardCase
 
 
 @pytest.mark.parametrize("state", [ChangeState.PENDING, ChangeState.APPROVED])
-def test_a_card_past_its_time_has_no_decision_even_before_the_journal_says_so(state: ChangeState) -> None:
+def test_expired_card_has_no_approve_button_before_the_store_is_updated(state: ChangeState) -> None:
     late = START + timedelta(seconds=1800)
     message = build_change_card(record(state=state), "token", late)
     assert buttons(message) == ["run.again"]
@@ -99,11 +99,11 @@ def test_every_state_has_a_status() -> None:
 
 
 def test_an_irreversible_change_offers_no_undo() -> None:
-    made = change(plan=plan(reversible=False), expires="2030-05-13T09:10:00Z")
+    made = build_change(plan=make_plan(reversible=False), expires="2030-05-13T09:10:00Z")
     assert not available_buttons(record(made, state=ChangeState.DONE), START).revert
 
 
-def test_the_view_shows_everything_that_is_digested() -> None:
+def test_details_view_shows_every_field_covered_by_the_change_hash() -> None:
     """Each text is unlike all others, so that none is taken for another. Commands are shown as they are typed."""
     base = make_change("queue").model_dump(mode="json", by_alias=True)
     base["plan"] |= {
@@ -132,12 +132,12 @@ def test_the_view_shows_everything_that_is_digested() -> None:
     made = Change.model_validate(mark(base))
     shown = words(build_change_details(record(made))["blocks"])
     worded = {"low": "Low risk", "medium": "Medium risk", "differs": "any output except this", "equals": "$ "}
-    leaves = [worded.get(text, text) for text in texts(json.loads(made.canonical()))]
+    leaves = [worded.get(text, text) for text in texts(json.loads(made.canonical_json()))]
     assert next(number) > 40
     assert [text for text in (*leaves, "41", "42", "43") if text not in shown] == []
 
 
-def test_the_question_names_host_and_fix_and_the_value_is_only_the_token() -> None:
+def test_confirm_dialog_names_the_change_and_buttons_carry_only_the_token() -> None:
     [(approve, deny, details, menu)] = rows(build_change_card(record(), "opaque", START))
     assert "node-3: net.core.somaxconn 128 → 4096" in approve["confirm"]["text"]["text"]
     assert "confirm" not in deny, "it opens a form instead"
@@ -157,8 +157,8 @@ TOO_MUCH: dict[str, dict[str, Any]] = {
 
 
 @pytest.mark.parametrize("fields", TOO_MUCH.values(), ids=TOO_MUCH)
-def test_what_does_not_fit_is_refused_with_the_reason_and_never_cut(fields: dict[str, Any]) -> None:
-    made = change(plan=plan().model_copy(update=fields))
+def test_oversized_change_is_not_approvable_instead_of_being_truncated(fields: dict[str, Any]) -> None:
+    made = build_change(plan=make_plan().model_copy(update=fields))
     message = build_change_card(record(made), "token", START)
     assert buttons(message) == []
     assert "cannot be approved here" in words(message.blocks)
@@ -168,25 +168,25 @@ def test_what_does_not_fit_is_refused_with_the_reason_and_never_cut(fields: dict
 
 @pytest.mark.parametrize("fields", TOO_MUCH.values(), ids=TOO_MUCH)
 @pytest.mark.parametrize("state", [state for state in ChangeState if state is not ChangeState.PENDING])
-def test_a_change_too_large_to_show_still_tells_its_outcome(state: ChangeState, fields: dict[str, Any]) -> None:
-    made = change(plan=plan().model_copy(update=fields))
+def test_oversized_change_still_has_a_valid_outcome_card(state: ChangeState, fields: dict[str, Any]) -> None:
+    made = build_change(plan=make_plan().model_copy(update=fields))
     message = build_change_card(record(made, state=state, reason="because"), "token", START)
     assert find_violations(message.body()) == []
     assert APPROVE not in buttons(message)
 
 
-@pytest.mark.parametrize("text", NAUGHTY, ids=range(len(NAUGHTY)))
+@pytest.mark.parametrize("text", HOSTILE_TEXTS, ids=range(len(HOSTILE_TEXTS)))
 def test_nothing_in_a_change_becomes_markup(text: str) -> None:
     check = HostCheck(about=text, argv=("cat", text or "x"), expect=text)
     try:
-        made = change(
+        made = build_change(
             host=text or "h",
             action=text,
             playbook=text,
             finding=text,
             requester=text,
             host_key=text,
-            plan=plan().model_copy(
+            plan=make_plan().model_copy(
                 update={
                     "steps": (("echo", text),),
                     "inverse": (("echo", text),),
@@ -206,7 +206,7 @@ def test_nothing_in_a_change_becomes_markup(text: str) -> None:
             say=text,
             **{"with": {"x": text}},
         )
-        made.canonical()
+        made.canonical_json()
     except CanonicalizationError:
         return  # a lone surrogate cannot be hashed, so no such change exists
     digested = ChangeRecord(change=made, digest=made.digest)
@@ -222,17 +222,17 @@ def test_nothing_in_a_change_becomes_markup(text: str) -> None:
         }
         around = CardContext(START, halted=text)
         message = build_change_card(digested.model_copy(update={"state": state, **fields}), "token", around)
-        told = final_state_message(digested.model_copy(update={"state": state, **fields}), "✖", text)
-        for made_message in (message, told):
+        result = final_state_message(digested.model_copy(update={"state": state, **fields}), "✖", text)
+        for made_message in (message, result):
             assert find_violations(made_message.body()) == []
-            assert markup_left(made_message.text, made_message.blocks) == []
+            assert find_unescaped_markup(made_message.text, made_message.blocks) == []
 
 
 ARGV = st.lists(st.text(max_size=12), min_size=1, max_size=4).map(tuple)
 
 
 @given(ARGV, ARGV)
-def test_two_different_commands_never_look_alike(one: tuple[str, ...], other: tuple[str, ...]) -> None:
+def test_different_commands_are_never_formatted_identically(one: tuple[str, ...], other: tuple[str, ...]) -> None:
     assert (format_command(one) == format_command(other)) == (one == other)
     assert format_command(one).isascii()
     assert format_command(one).isprintable()
@@ -248,7 +248,7 @@ def test_a_shown_command_reads_back_as_exactly_what_runs(argv: tuple[str, ...]) 
 def test_details_describes_a_long_command_and_the_full_program_shows_it() -> None:
     script = "sleep 1; " * 30
     fields = {"steps": (("sh", "-c", script),), "told": ("Waits for 30 s.",)}
-    waiting = record(change(plan=plan().model_copy(update=fields)))
+    waiting = record(build_change(plan=make_plan().model_copy(update=fields)))
     details = words(build_change_summary(waiting, "token"))
     assert "Waits for 30 s." in details
     assert script not in details

@@ -10,10 +10,10 @@ from hypothesis import strategies as st
 
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.command_table import BY_NAME, COMMANDS
-from bot.adapters.slack.inbound.references import remove_mention, show_references
+from bot.adapters.slack.inbound.references import remove_mention, resolve_references
 from bot.adapters.slack.parser import parse_command
 from bot.adapters.slack.syntax import parse_pause
-from bot.adapters.slack.typed_names import Misread, ThreadSubject
+from bot.adapters.slack.typed_names import AmbiguousCommand, ThreadSubject
 from bot.core.errors import RequestError
 from bot.core.faults.silence import parse_silence
 from tests import phrases
@@ -22,7 +22,7 @@ PLAYBOOKS = ("listen-queue", "socket-leak")
 TARGETS = ("all", "ingress", "node-1", "node-3", "node-4", "status-1", "role=ingress", "10.0.0.9")
 
 
-def wish(action: str, params: dict[str, str], reason: str = "") -> Command:
+def make_propose_command(action: str, params: dict[str, str], reason: str = "") -> Command:
     return Command(CommandWord.PROPOSE, "node-3", (action,), params, reason)
 
 
@@ -76,23 +76,27 @@ READ: dict[str, Command] = {
     "unsilence s1": Command(CommandWord.UNSILENCE, "s1"),
     "sockets node-3": Command(CommandWord.SOCKETS, "node-3"),
     "queues node-3, node-4": Command(CommandWord.QUEUES, "node-3,node-4"),
-    "set node-3 net.ipv4.tcp_fin_timeout=30 because it's slow": wish(
+    "set node-3 net.ipv4.tcp_fin_timeout=30 because it's slow": make_propose_command(
         "sysctl.set", {"net.ipv4.tcp_fin_timeout": "30"}, "it's slow"
     ),
-    'set node-3 net.ipv4.tcp_mem = "1 2 3" netns=shop': wish(
+    'set node-3 net.ipv4.tcp_mem = "1 2 3" netns=shop': make_propose_command(
         "sysctl.set", {"net.ipv4.tcp_mem": "1 2 3", "netns": "shop"}
     ),
-    "timeouts node-3 tcpfin=30 udp=60 because x": wish("ipvs.timeouts", {"tcpfin": "30", "udp": "60"}, "x"),
-    "prune node-3 10.96.0.10:6379 10.244.1.7:80, because the pod is gone": wish(
+    "timeouts node-3 tcpfin=30 udp=60 because x": make_propose_command(
+        "ipvs.timeouts", {"tcpfin": "30", "udp": "60"}, "x"
+    ),
+    "prune node-3 10.96.0.10:6379 10.244.1.7:80, because the pod is gone": make_propose_command(
         "ipvs.prune", {"service": "10.96.0.10:6379", "real_server": "10.244.1.7:80"}, "the pod is gone"
     ),
-    "restart node-3 nginx": wish("service.restart", {"unit": "nginx"}),
-    "Restart nginx on Node 3 because INC-1": wish("service.restart", {"unit": "nginx"}, "INC-1"),
-    "restart node-3 node-4": wish("service.restart", {"unit": "node-4"}),
+    "restart node-3 nginx": make_propose_command("service.restart", {"unit": "nginx"}),
+    "Restart nginx on Node 3 because INC-1": make_propose_command("service.restart", {"unit": "nginx"}, "INC-1"),
+    "restart node-3 node-4": make_propose_command("service.restart", {"unit": "node-4"}),
     "restart node-3 node-4 nginx": Command(
         CommandWord.PROPOSE, "node-3,node-4", ("service.restart",), {"unit": "nginx"}
     ),
-    "propose node-3 module.load module=tcp_bbr because faster": wish("module.load", {"module": "tcp_bbr"}, "faster"),
+    "propose node-3 module.load module=tcp_bbr because faster": make_propose_command(
+        "module.load", {"module": "tcp_bbr"}, "faster"
+    ),
     "propose": Command(CommandWord.PROPOSE),
     "set": Command(CommandWord.PROPOSE, playbooks=("sysctl.set",)),
     "halt it's on fire": Command(CommandWord.HALT, rest="it's on fire"),
@@ -203,11 +207,11 @@ MEANT: dict[str, Command] = {
     "*-1 node-*": Command(CommandWord.RUN, "*-1,node-*"),
     "role=*ingress*": Command(CommandWord.RUN, "role=*ingress*"),
     "`node-3 listen-queue port=443`": Command(CommandWord.RUN, "node-3", ("listen-queue",), {"port": "443"}),
-    "set *node-3* `net.core.somaxconn=4096` because `ss` says *so*": wish(
+    "set *node-3* `net.core.somaxconn=4096` because `ss` says *so*": make_propose_command(
         "sysctl.set", {"net.core.somaxconn": "4096"}, "`ss` says *so*"
     ),
-    "`set node-3 a=1 because x`": wish("sysctl.set", {"a": "1"}, "x"),
-    "set node-3 *a=1* b=`2`": wish("sysctl.set", {"a": "1", "b": "2"}),
+    "`set node-3 a=1 because x`": make_propose_command("sysctl.set", {"a": "1"}, "x"),
+    "set node-3 *a=1* b=`2`": make_propose_command("sysctl.set", {"a": "1", "b": "2"}),
     "silence *node-3* *queue* for 2h because x": Command(CommandWord.SILENCE, rest="node-3 *queue* for 2h because x"),
     "sweep `nightly` now": Command(CommandWord.SWEEP, "nightly", rest="now"),
     "unsilence `s1`": Command(CommandWord.UNSILENCE, "s1"),
@@ -260,15 +264,15 @@ ASKED_BACK: dict[str, tuple[str, ...]] = {
 
 
 @pytest.mark.parametrize(("text", "command"), MEANT.items(), ids=MEANT)
-def test_what_is_typed_with_thumbs_does_what_was_meant(text: str, command: Command) -> None:
+def test_sloppy_input_is_parsed_as_the_intended_command(text: str, command: Command) -> None:
     assert parse_command(text, PLAYBOOKS, TARGETS) == command
 
 
 @pytest.mark.parametrize(("text", "meant"), ASKED_BACK.items(), ids=ASKED_BACK)
-def test_what_is_not_guessed_is_asked_back(text: str, meant: tuple[str, ...]) -> None:
-    with pytest.raises(Misread) as asked:
+def test_ambiguous_input_raises_with_suggestions(text: str, meant: tuple[str, ...]) -> None:
+    with pytest.raises(AmbiguousCommand) as asked:
         parse_command(text, PLAYBOOKS, TARGETS)
-    assert set(asked.value.meant) == set(meant)
+    assert set(asked.value.suggestions) == set(meant)
 
 
 THREAD = ThreadSubject("node-3", "node-3 listen-queue port=1", "node-3")
@@ -294,7 +298,7 @@ def test_a_thread_supplies_the_host(text: str, same: str) -> None:
     assert parse_command(text, PLAYBOOKS, TARGETS, THREAD) == parse_command(same, PLAYBOOKS, TARGETS)
 
 
-def test_what_changed_in_a_thread_is_about_its_host_and_no_diagnosis() -> None:
+def test_what_changed_in_a_thread_targets_its_host_and_is_not_a_diagnosis() -> None:
     command = parse_command("what changed?", PLAYBOOKS, TARGETS, THREAD)
     assert (command.target, command.word is CommandWord.RUN) == ("node-3", False)
 
@@ -317,22 +321,22 @@ SPANS: dict[str, tuple[int, str]] = {
 
 
 @pytest.mark.parametrize(("text", "expected"), SPANS.items(), ids=SPANS)
-def test_a_pause_is_so_long_for_that_reason(text: str, expected: tuple[int, str]) -> None:
+def test_pause_duration_and_reason_are_parsed(text: str, expected: tuple[int, str]) -> None:
     assert parse_pause(text) == expected
 
 
 @pytest.mark.parametrize(("text", "command"), READ.items(), ids=READ)
-def test_commands_are_read_as_meant(text: str, command: Command) -> None:
+def test_valid_commands_are_parsed(text: str, command: Command) -> None:
     assert parse_command(text, PLAYBOOKS, TARGETS) == command
 
 
 @pytest.mark.parametrize(("text", "hint"), REFUSED.items(), ids=lambda value: value[:20])
-def test_what_cannot_be_read_is_refused_with_a_hint(text: str, hint: str) -> None:
+def test_invalid_command_is_rejected_with_a_hint(text: str, hint: str) -> None:
     with pytest.raises(RequestError, match=re.escape(hint)):
         parse_command(text, PLAYBOOKS, TARGETS)
 
 
-def test_a_host_that_looks_like_a_command_is_still_a_host() -> None:
+def test_host_named_like_a_command_is_parsed_as_a_host() -> None:
     assert parse_command("status-1", PLAYBOOKS, TARGETS) == Command(CommandWord.RUN, "status-1")
     assert parse_command("help", PLAYBOOKS, ("help",)) == Command(CommandWord.RUN, "help")
 
@@ -340,7 +344,7 @@ def test_a_host_that_looks_like_a_command_is_still_a_host() -> None:
 @pytest.mark.parametrize(
     "word", ["set", "timeouts", "prune", "restart", "propose", "sockets", "queues", "undo", "sysctl"]
 )
-def test_a_new_command_takes_no_name_from_anybody(word: str) -> None:
+def test_hosts_and_playbooks_take_precedence_over_newer_command_names(word: str) -> None:
     for typed in (word, word.title()):
         assert parse_command(typed, PLAYBOOKS, (word,)) == Command(CommandWord.RUN, word)
         found = parse_command(f"{typed} node-3", (word,), TARGETS)
@@ -348,9 +352,9 @@ def test_a_new_command_takes_no_name_from_anybody(word: str) -> None:
 
 
 @pytest.mark.parametrize("text", [text for text, command in READ.items() if command.word is CommandWord.PROPOSE])
-def test_a_wish_is_written_as_it_is_read(text: str) -> None:
+def test_change_request_round_trips_through_format_and_parse(text: str) -> None:
     command = parse_command(text, PLAYBOOKS, TARGETS)
-    assert parse_command(command.typed().removeprefix("/netdiag "), PLAYBOOKS, TARGETS) == command
+    assert parse_command(command.to_text().removeprefix("/netdiag "), PLAYBOOKS, TARGETS) == command
 
 
 @pytest.mark.parametrize("text", ["<@U0BOT> node-3", "<@U0BOT|netdiag> node-3", "hey", " <@U0BOT>node-3 "])
@@ -369,7 +373,7 @@ REFERENCES = {
 
 @pytest.mark.parametrize(("text", "expected"), REFERENCES.items(), ids=REFERENCES)
 def test_a_reason_keeps_names_instead_of_ids(text: str, expected: str) -> None:
-    shown = show_references(text, {"U0BOB": "bob", "C0NET": "netops"})
+    shown = resolve_references(text, {"U0BOB": "bob", "C0NET": "netops"})
     assert parse_command(f"halt {shown}", PLAYBOOKS, TARGETS) == Command(CommandWord.HALT, rest=expected)
 
 
@@ -377,15 +381,15 @@ WORDS = st.text("abcxyz-.*0189", min_size=1, max_size=12)
 
 
 @given(WORDS, st.lists(st.sampled_from(PLAYBOOKS), unique=True), st.dictionaries(WORDS, st.text("ab 'c", max_size=8)))
-def test_the_command_shown_to_be_learned_means_the_same(
+def test_run_command_round_trips_through_format_and_parse(
     target: str, playbooks: list[str], params: dict[str, str]
 ) -> None:
     command = Command(CommandWord.RUN, target, tuple(playbooks), params)
     if parse_command(target, PLAYBOOKS, (target,)).word is CommandWord.RUN:
-        assert parse_command(command.typed().removeprefix("/netdiag"), PLAYBOOKS, (target,)) == command
+        assert parse_command(command.to_text().removeprefix("/netdiag"), PLAYBOOKS, (target,)) == command
 
 
-REMEDY = re.compile(
+ADVICE = re.compile(
     r"did you mean|\b(write|use|give|shorten|close or remove|name a host|list them|needs|use set)\b", re.IGNORECASE
 )
 TYPED = st.lists(
@@ -401,12 +405,14 @@ CHANGING = ("halt", "resume", "unsilence", "silence", "sweep")
 
 
 @given(TYPED)
-def test_any_text_is_a_command_or_is_answered_with_a_remedy(text: str) -> None:
+def test_arbitrary_text_is_parsed_or_rejected_with_advice(text: str) -> None:
     try:
-        word, said = parse_command(text, PLAYBOOKS, TARGETS).word, ""
+        word, error_text = parse_command(text, PLAYBOOKS, TARGETS).word, ""
     except RequestError as error:
-        word, said = CommandWord.FORM, str(error)
-    assert not said or REMEDY.search(said) or any(spec.usage in said for spec in COMMANDS if spec.name), said
+        word, error_text = CommandWord.FORM, str(error)
+    assert (
+        not error_text or ADVICE.search(error_text) or any(spec.usage in error_text for spec in COMMANDS if spec.name)
+    ), error_text
     assert word not in CHANGING or word in text.lower().split()[0], "what changes something stands first"
 
 
@@ -423,17 +429,17 @@ def test_a_damaged_command_raises_nothing_but_a_request_error(
     for place, noise in edits:
         text = text[:place] + noise + text[place:]
     with suppress(RequestError):
-        assert parse_command(text, PLAYBOOKS, TARGETS, thread).typed().startswith("/netdiag")
+        assert parse_command(text, PLAYBOOKS, TARGETS, thread).to_text().startswith("/netdiag")
 
 
 @pytest.mark.parametrize("extra", ["xylophone", "zq7", "zq=7", "77q"])
-def test_no_word_is_dropped_silently_wherever_it_stands(extra: str) -> None:
+def test_extra_word_is_never_silently_dropped(extra: str) -> None:
     dropped = []
     for words, thread in product(map(str.split, VALID), [None, THREAD]):
         for place in range(len(words) + 1):
             text = " ".join([*words[:place], extra, *words[place:]])
             with suppress(RequestError):
                 command = parse_command(text, PLAYBOOKS, TARGETS, thread)
-                kept = (command.typed(), *command.ignored, *map("=".join, command.params.items()))
+                kept = (command.to_text(), *command.ignored, *map("=".join, command.params.items()))
                 dropped += [] if extra in " ".join(kept) else [text]
     assert dropped == []

@@ -22,7 +22,7 @@ from netdiag_demo.fleet.inventory_files import write_policy, write_yaml
 from netdiag_demo.fleet.replay import RECORDINGS
 from netdiag_demo.slack import LocalSlack
 from tests.adapters.slack import outcomes
-from tests.fakes.notifications import said
+from tests.fakes.notifications import message_text
 
 NAMED = [spec for spec in COMMANDS if spec.name]
 REQUESTS = outcomes.read_requests(Path(__file__).with_name("requests.txt"))
@@ -49,12 +49,12 @@ def test_a_help_topic_names_a_real_page_and_command(name: str) -> None:
 
 
 @pytest.mark.parametrize(("text", "expected"), REQUESTS, ids=[text for text, _ in REQUESTS])
-def test_a_request_has_its_outcome(text: str, expected: str) -> None:
+def test_each_phrasing_has_the_expected_outcome(text: str, expected: str) -> None:
     assert outcomes.describe_outcome(text) == expected
 
 
 @pytest.mark.parametrize("spec", [spec for spec in NAMED if spec.name != "again"], ids=lambda spec: spec.name)
-def test_the_example_in_help_is_its_command(spec: CommandSpec) -> None:
+def test_help_example_parses_as_its_own_command(spec: CommandSpec) -> None:
     assert find_spec(parse_command(spec.example, outcomes.PLAYBOOKS, outcomes.HOSTS, outcomes.THREAD)) is spec
 
 
@@ -88,10 +88,10 @@ async def find_answer(slack: LocalSlack, user: str, text: str) -> str:
     assert root is not None
 
     def list_answers() -> list[str]:
-        replies = (said(one) for one in slack.thread("#netops", root.ts) if one.ts != root.ts)
+        replies = (message_text(message) for message in slack.thread("#netops", root.ts) if message.ts != root.ts)
         return [reply for reply in replies if "Request received" not in reply]
 
-    await slack.until(list_answers, 60)
+    await slack.wait_until(list_answers, 60)
     return list_answers()[0]
 
 

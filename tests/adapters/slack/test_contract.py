@@ -22,15 +22,15 @@ from bot.adapters.slack.views.forms import run as form
 from bot.blockkit import find_violations
 from bot.core.report.report import Severity
 from bot.core.timestamps import format_timestamp
-from bot.engine.ports.desks import SweepList
+from bot.engine.ports.operations import SweepList
 from netdiag_demo.slack import LocalSlack
-from netdiag_demo.slack.organisation import Organisation
+from netdiag_demo.slack.organization import Organization
 from tests import phrases
-from tests.adapters.slack.test_live import MANIFEST, asked, make
-from tests.fakes.approval import change, proposed
+from tests.adapters.slack.test_live import MANIFEST, make_bot, request_diagnosis
+from tests.fakes.approval import build_change, make_pending_record
 from tests.fakes.clock import START, FakeClock
-from tests.fakes.hostile_text import markup_left
-from tests.fakes.journal import MemoryJournal
+from tests.fakes.hostile_text import find_unescaped_markup
+from tests.fakes.store import MemoryStore
 
 ROOT = Path(__file__).parents[3]
 CONTRACT = ROOT.parent / "shared" / "contract" / "slack"
@@ -65,7 +65,7 @@ def reference(method: str) -> dict[str, Any]:
     return found
 
 
-def test_the_manifest_asks_for_exactly_the_scopes_that_the_bot_proves_at_start() -> None:
+def test_manifest_requests_exactly_the_scopes_checked_at_startup() -> None:
     assert frozenset(DOCUMENT["oauth_config"]["scopes"]["bot"]) == SCOPES
 
 
@@ -82,7 +82,7 @@ def test_each_scope_is_one_that_the_method_names(method: str) -> None:
 
 @needs_contract
 @pytest.mark.parametrize("method", PER_MINUTE)
-def test_the_pace_of_each_method_is_that_of_its_tier(method: str) -> None:
+def test_rate_limit_of_each_method_matches_its_tier(method: str) -> None:
     assert PER_MINUTE[method] == {"t2": 20, "t3": 50, "t4": 100}[reference(method)["rate_limits"]]
 
 
@@ -93,13 +93,13 @@ def sample(name: str) -> dict[str, Any]:
 
 @needs_contract
 @pytest.mark.parametrize("everywhere", [False, True])
-def test_the_payloads_of_an_organisation_have_fields_that_slack_sends(everywhere: bool) -> None:
-    acme = Organisation(everywhere=everywhere, teams={"U0BOB": "T0SALES"})
+def test_simulated_enterprise_payloads_use_only_real_slack_fields(everywhere: bool) -> None:
+    acme = Organization(org_wide_install=everywhere, teams={"U0BOB": "T0SALES"})
     person = {"id": "U0BOB", "team_id": "T0LOCAL"}
-    told = acme.shape_reply("users.info", {"user": person})["user"]
+    reply = acme.shape_reply("users.info", {"user": person})["user"]
     known = sample("api/users.info")["user"]
-    assert told.keys() <= known.keys()
-    assert told["enterprise_user"].keys() <= known["enterprise_user"].keys()
+    assert reply.keys() <= known.keys()
+    assert reply["enterprise_user"].keys() <= known["enterprise_user"].keys()
     assert acme.shape_reply("auth.test", {}).keys() <= sample("api/auth.test").keys()
     assert acme.shape_payload("slash_commands", {}).keys() <= sample("app-backend/SlashCommandPayload").keys()
     click = acme.shape_payload("interactive", {"team": {"id": "T0LOCAL"}, "user": person})
@@ -115,7 +115,7 @@ def test_the_payloads_of_an_organisation_have_fields_that_slack_sends(everywhere
 
 
 @needs_contract
-def test_the_manifest_is_one_that_slack_takes() -> None:
+def test_manifest_matches_the_slack_schema() -> None:
     schema = json.loads((CONTRACT / "manifest" / "schemas" / "manifest.schema.2.0.0.json").read_text("utf-8"))
     assert [error.message for error in Draft7Validator(schema).iter_errors(DOCUMENT)] == []
 
@@ -133,16 +133,16 @@ def test_the_manifest_keeps_within_the_limits_of_slash_commands() -> None:
 async def exercise(slack: LocalSlack) -> None:
     """Use every feature of the bot, so that it makes every call it can."""
     clock = FakeClock()
-    bot = make(slack, MemoryJournal(clock), clock, audit_channel="C0AUDIT")
+    bot = make_bot(slack, MemoryStore(clock), clock, audit_channel="C0AUDIT")
     await bot.start()
-    _, card = await asked(bot)
+    _, card = await request_diagnosis(bot)
     await slack.click("bob", "#netops", card.ts, "change.approve")
     await bot.approved_card("c10aaaa")
     await slack.command("alice", "#netops", "/netdiag")
-    await slack.until(lambda: slack.views("alice"))
+    await slack.wait_until(lambda: slack.views("alice"))
     await slack.click_view("alice", "form.target", "node-3")
     await slack.open_home("bob")
-    await slack.until(lambda: slack.home("bob"))
+    await slack.wait_until(lambda: slack.home("bob"))
     slack.faults.arm("lost_reply", "chat.postMessage", times=3)
     await slack.command("bob", "#netops", "/netdiag node-1")
     await bot.card("c20aaaa")
@@ -153,7 +153,7 @@ async def exercise(slack: LocalSlack) -> None:
         await api.upload(
             "C0NETOPS", "", File("p.png", "A picture", png=b"png", alt="words"), rich_text_block(text_line("said"))
         )
-        await api.whisper("C0NETOPS", "U0BOB", "", Message("told", ()))
+        await api.post_ephemeral("C0NETOPS", "U0BOB", "", Message("told", ()))
         await api.client.usergroups_users_list(usergroup="S0GROUP")
         await api.close()
     await bot.end()
@@ -191,10 +191,10 @@ CATALOGS = {
 
 @pytest.mark.parametrize("catalog", CATALOGS.values(), ids=CATALOGS)
 @pytest.mark.parametrize("filled", [None, Command(CommandWord.RUN, "node-1", ("listen-queue",), {"port": "443"})])
-def test_the_form_is_one_that_slack_takes_for_any_inventory(catalog: talk.Catalog, filled: Command | None) -> None:
+def test_form_is_valid_block_kit_for_any_inventory(catalog: talk.Catalog, filled: Command | None) -> None:
     shown = form.build_run_form(catalog, form.RunFormOrigin("C1", "1.1"), filled)
     assert find_violations(shown) == []
-    assert markup_left("", shown["blocks"]) == []
+    assert find_unescaped_markup("", shown["blocks"]) == []
     assert form.read_form_origin(shown["private_metadata"]) == form.RunFormOrigin("C1", "1.1")
 
 
@@ -241,7 +241,7 @@ def test_parameters_in_the_form_are_read_like_typed_ones() -> None:
         ((), "pods", form.PARAMS),
     ],
 )
-def test_the_form_offers_the_table_of_pods_which_stands_alone(
+def test_pods_option_in_the_form_cannot_be_combined_with_others(
     playbooks: tuple[str, ...], params: str, expected: Command | str
 ) -> None:
     shown = form.build_run_form(CATALOGS["small"], form.RunFormOrigin("C1"), Command(CommandWord.PODS, "node-1"))
@@ -257,26 +257,28 @@ def test_the_form_offers_the_table_of_pods_which_stands_alone(
 
 
 @pytest.mark.parametrize("metadata", ["", "null", "[]", '{"channel": 1, "x": 2}', "{"])
-def test_a_form_that_is_not_ours_has_no_origin(metadata: str) -> None:
+def test_unrecognized_form_metadata_has_no_origin(metadata: str) -> None:
     assert form.read_form_origin(metadata) is None
 
 
-def test_the_home_is_one_that_slack_takes_however_much_waits() -> None:
+def test_home_view_is_valid_with_any_number_of_pending_changes() -> None:
     runs = [talk.PastRun(f"r{n}", "2030-01-01T00:00:00Z", "slack:T1:U1", "ok", ("x" * 500,)) for n in range(200)]
-    for records in ([], [proposed()] * 200):
+    for records in ([], [make_pending_record()] * 200):
         assert find_violations(home.build_home_view(records, runs if records else [], SweepList(), (), START)) == []
 
 
 def test_the_home_begins_with_the_fix_for_the_worst_fault() -> None:
     soon = format_timestamp(START + timedelta(minutes=10))
-    leak = proposed(change(id="c1", action="service.restart", because="legacy-api leaks connections", expires=soon))
-    outage = proposed(change(id="c2", because="shop drops connections"))
+    leak = make_pending_record(
+        build_change(id="c1", action="service.restart", because="legacy-api leaks connections", expires=soon)
+    )
+    outage = make_pending_record(build_change(id="c2", because="shop drops connections"))
     severities = {"c1": Severity.WARNING, "c2": Severity.CRITICAL}
     view = str(home.build_home_view([leak, outage], [], SweepList(), (), START, severities=severities))
     assert view.index("shop drops") < view.index("legacy-api leaks")
 
 
-def test_answers_without_rows_say_so() -> None:
+def test_empty_lists_render_valid_messages() -> None:
     for message in (
         plans.format_sweep_table(SweepList(), START),
         plans.format_silences(()),

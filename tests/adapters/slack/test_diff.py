@@ -22,7 +22,7 @@ from tests.fakes.hostile_text import join_runs
         ("What's changed on web-1 since 2h?", "2h"),
     ],
 )
-def test_it_can_be_typed_as_a_question(typed: str, since: str) -> None:
+def test_diff_can_be_phrased_as_a_question(typed: str, since: str) -> None:
     assert parse_command(typed, (), ("web-1",)) == Command(CommandWord.DIFF, "web-1", rest=since)
 
 

@@ -6,15 +6,15 @@ from dataclasses import replace
 import pytest
 
 from bot.core.change.approval import ChangeState, Effect
-from bot.core.people import Actor, Standing
+from bot.core.people import AccountStatus, Actor
 from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.adapters.slack.fake_slack import DONE
-from tests.adapters.slack.test_live import IN_FORCE, MANIFEST, Bot, actions, asked
-from tests.adapters.slack.test_notices import direct, make
+from tests.adapters.slack.test_live import IN_FORCE, MANIFEST, Bot, actions, request_diagnosis
+from tests.adapters.slack.test_notices import list_dms, make_bot
 from tests.fakes import approval
 from tests.fakes.clock import FakeClock
-from tests.fakes.journal import MemoryJournal
-from tests.fakes.notifications import said
+from tests.fakes.notifications import message_text
+from tests.fakes.store import MemoryStore
 
 CHANGE = "c10aaaa"
 
@@ -23,9 +23,9 @@ CHANGE = "c10aaaa"
 async def bot() -> AsyncIterator[Bot]:
     clock = FakeClock()
     async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as slack:
-        running = make(slack, MemoryJournal(clock), clock)
+        running = make_bot(slack, MemoryStore(clock), clock)
         await running.start()
-        await asked(running)
+        await request_diagnosis(running)
         yield running
         await running.end()
         assert slack.failures == ()
@@ -33,49 +33,49 @@ async def bot() -> AsyncIterator[Bot]:
 
 
 async def wait_for_dm(bot: Bot, person: str, condition: Callable[[StoredMessage], object] = bool) -> StoredMessage:
-    await bot.slack.until(lambda: any(map(condition, direct(bot, person))))
-    return direct(bot, person)[0]
+    await bot.slack.wait_until(lambda: any(map(condition, list_dms(bot, person))))
+    return list_dms(bot, person)[0]
 
 
 async def click(bot: Bot, person: str, action: str) -> None:
-    message = await wait_for_dm(bot, person, lambda one: action in actions(one))
+    message = await wait_for_dm(bot, person, lambda message: action in actions(message))
     assert (await bot.slack.click(person, message.channel, message.ts, action)).ok
 
 
 async def read_private_answer(bot: Bot, person: str) -> str:
-    await bot.slack.until(lambda: bot.slack.ephemerals(person))
-    return said(bot.slack.ephemerals(person)[-1])
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals(person))
+    return message_text(bot.slack.ephemerals(person)[-1])
 
 
 async def test_an_approval_in_a_dm_updates_the_thread_and_every_dm(bot: Bot) -> None:
-    assert said(await bot.card(CHANGE)) in said(await wait_for_dm(bot, "bob"))
+    assert message_text(await bot.card(CHANGE)) in message_text(await wait_for_dm(bot, "bob"))
     await click(bot, "bob", "change.approve")
     card = await bot.approved_card(CHANGE)
-    assert [vote.person for vote in bot.journal.records[CHANGE].votes] == ["bob"]
+    assert [vote.person for vote in bot.store.records[CHANGE].votes] == ["bob"]
     for person in ("bob", "carol"):
-        message = await wait_for_dm(bot, person, lambda one: said(card) in said(one))
+        message = await wait_for_dm(bot, person, lambda message: message_text(card) in message_text(message))
         assert "change.approve" not in actions(message)
 
-    await bot.desk.apply(CHANGE, Standing(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
-    await wait_for_dm(bot, "carol", lambda one: actions(one) == [*IN_FORCE, "change.open"])
+    await bot.operations.apply(CHANGE, AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
+    await wait_for_dm(bot, "carol", lambda message: actions(message) == [*IN_FORCE, "change.open"])
     await click(bot, "bob", "change.revert")
     assert "Rollback requested" in await read_private_answer(bot, "bob")
 
 
 async def test_a_denial_in_a_dm_asks_for_a_reason(bot: Bot) -> None:
     await click(bot, "bob", "change.deny")
-    await bot.slack.until(lambda: bot.slack.views("bob"))
+    await bot.slack.wait_until(lambda: bot.slack.views("bob"))
     await bot.slack.submit_view("bob", {"deny.reason": {"deny.reason": "not during the sale"}})
-    message = await wait_for_dm(bot, "carol", lambda one: "not during the sale" in said(one))
+    message = await wait_for_dm(bot, "carol", lambda message: "not during the sale" in message_text(message))
     assert actions(message) == ["change.open"]
-    assert bot.journal.records[CHANGE].state is ChangeState.DENIED
+    assert bot.store.records[CHANGE].state is ChangeState.DENIED
 
 
 async def test_a_dm_still_works_after_a_restart(bot: Bot) -> None:
     await wait_for_dm(bot, "bob")
     await wait_for_dm(bot, "carol")
     await bot.end()
-    restarted = make(bot.slack, bot.journal, bot.clock)
+    restarted = make_bot(bot.slack, bot.store, bot.clock)
     await restarted.start()
     await click(restarted, "bob", "change.approve")
     await restarted.approved_card(CHANGE)
@@ -84,12 +84,12 @@ async def test_a_dm_still_works_after_a_restart(bot: Bot) -> None:
 
 async def test_an_approver_who_became_a_guest_cannot_approve_in_a_dm(bot: Bot) -> None:
     await wait_for_dm(bot, "bob")
-    people = bot.slack.desk.world.people
+    people = bot.slack.state.workspace.people
     guest = replace(people["U0BOB"], is_restricted=True)
-    bot.slack.desk.world = replace(bot.slack.desk.world, people={**people, guest.id: guest})
+    bot.slack.state.workspace = replace(bot.slack.state.workspace, people={**people, guest.id: guest})
     await click(bot, "bob", "change.approve")
     assert "is a guest" in await read_private_answer(bot, "bob")
-    assert bot.journal.records[CHANGE].votes == ()
+    assert bot.store.records[CHANGE].votes == ()
 
 
 async def test_a_copied_button_in_the_same_dm_is_rejected(bot: Bot) -> None:
@@ -97,15 +97,15 @@ async def test_a_copied_button_in_the_same_dm_is_rejected(bot: Bot) -> None:
     copy = await bot.front._api.client.chat_postMessage(channel="U0BOB", text="copy", blocks=list(message.blocks))
     await bot.slack.click("bob", message.channel, copy["ts"], "change.approve")
     assert "not on the card" in await read_private_answer(bot, "bob")
-    assert bot.journal.records[CHANGE].votes == ()
-    assert bot.journal.events[-1].kind == "ClickRefused"
+    assert bot.store.records[CHANGE].votes == ()
+    assert bot.store.events[-1].kind == "ClickRefused"
 
 
 async def test_the_kill_switch_and_expiry_remove_the_approve_button_from_a_dm(bot: Bot) -> None:
     await wait_for_dm(bot, "bob")
-    await bot.desk.halt(approval.slack(approval.ALICE), "bad rollout")
-    held = await wait_for_dm(bot, "bob", lambda one: "bad rollout" in said(one))
+    await bot.operations.halt(approval.make_slack_account(approval.ALICE), "bad rollout")
+    held = await wait_for_dm(bot, "bob", lambda message: "bad rollout" in message_text(message))
     assert "change.approve" not in actions(held)
     bot.clock.tick(3600)
-    expired = await wait_for_dm(bot, "bob", lambda one: one.text.startswith("Nobody approved"))
+    expired = await wait_for_dm(bot, "bob", lambda message: message.text.startswith("Nobody approved"))
     assert not {"change.approve", "change.deny"} & set(actions(expired))

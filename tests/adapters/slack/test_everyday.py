@@ -15,9 +15,9 @@ from bot.settings import load_settings
 from netdiag_demo.fleet.inventory_files import write_policy, write_yaml
 from netdiag_demo.fleet.replay import RECORDINGS
 from netdiag_demo.slack import LocalSlack, StoredMessage
-from tests.adapters.slack.test_live import actions, read
-from tests.fakes.approval import change, ground
-from tests.fakes.notifications import said
+from tests.adapters.slack.test_live import actions, blocks_json
+from tests.fakes.approval import build_change, make_conditions
+from tests.fakes.notifications import message_text
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 HOSTS = {"node-3": "node-3", "node-30": "node-1", "edge-node-3": "node-2"}
@@ -36,7 +36,7 @@ class Workspace:
         """The private answer to a slash command."""
         before = len(self.slack.ephemerals("alice"))
         await self.slack.command("alice", "#netops", f"/netdiag {text}")
-        await self.slack.until(lambda: self.slack.ephemerals("alice")[before:])
+        await self.slack.wait_until(lambda: self.slack.ephemerals("alice")[before:])
         return self.slack.ephemerals("alice")[-1]
 
     async def mention(self, text: str, expected: str, thread: str = "") -> StoredMessage:
@@ -46,27 +46,33 @@ class Workspace:
         await self.slack.post_as("alice", "#netops", f"@netdiag {text}", root)
 
         def find() -> list[StoredMessage]:
-            return [one for one in self.slack.thread("#netops", root)[before:] if expected in read(one)]
+            return [
+                message for message in self.slack.thread("#netops", root)[before:] if expected in blocks_json(message)
+            ]
 
-        await self.slack.until(find, 30)
+        await self.slack.wait_until(find, 30)
         return find()[0]
 
     async def list_reads(self) -> list[list[str]]:
         """The hosts of each diagnosis or table so far."""
-        events = [entry.event() async for entry in self.app.journal.entries()]
+        events = [entry.event() async for entry in self.app.store.entries()]
         return [list(event.data["hosts"]) for event in events if event.kind == "HostsRead"]
 
 
 async def diagnose_and_propose(app: App, slack: LocalSlack) -> Workspace:
     """The engine proposes nothing for a recorded host, so the change is stored here. tests/e2e has real ones."""
     await slack.command("alice", "#netops", "/netdiag *node-3* listen-queue")
-    await slack.until(lambda: [actions(one)[:1] for one in slack.messages("#netops")] == [["run.evidence"]])
+    await slack.wait_until(
+        lambda: [actions(message)[:1] for message in slack.messages("#netops")] == [["run.evidence"]]
+    )
     [answer] = slack.messages("#netops")
-    [run] = [event.data["run"] async for entry in app.journal.entries() if (event := entry.event()).kind == "HostsRead"]
+    [run] = [event.data["run"] async for entry in app.store.entries() if (event := entry.event()).kind == "HostsRead"]
     now = app.clock.now()
-    made = create_proposal(change(now=now, requester="alice"), ground(now), asker="slack:T0LOCAL:U0ALICE", run=run)
-    await app.journal.create(made.record, made.events)
-    await slack.until(lambda: slack.thread("#netops", answer.ts))
+    made = create_proposal(
+        build_change(now=now, requester="alice"), make_conditions(now), requester="slack:T0LOCAL:U0ALICE", run=run
+    )
+    await app.store.create(made.record, made.events)
+    await slack.wait_until(lambda: slack.thread("#netops", answer.ts))
     return Workspace(app, slack, answer, slack.thread("#netops", answer.ts)[0])
 
 
@@ -93,20 +99,20 @@ async def work(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Worksp
         assert slack.failures == ()
 
 
-async def test_a_host_pasted_in_bold_is_that_host_alone(work: Workspace) -> None:
+async def test_host_name_pasted_in_bold_targets_only_that_host(work: Workspace) -> None:
     assert (await work.list_reads())[0] == ["node-3"]
 
 
-async def test_approve_links_the_card_and_revert_says_what_there_is_and_neither_reads_a_host(work: Workspace) -> None:
+async def test_approve_and_revert_commands_neither_visit_a_host_nor_vote(work: Workspace) -> None:
     before, link = await work.list_reads(), f"p{work.card.ts.replace('.', '')}"
     for text in ("approve", "approve node-3", "revert node-3", "undo", "roll back node-3"):
         answer = await work.ask(text)
-        assert link in read(answer), text
+        assert link in blocks_json(answer), text
         assert ("nothing to roll back" in answer.text) is not text.startswith("approve"), text
-    assert link not in read(await work.ask("approve node-30"))
+    assert link not in blocks_json(await work.ask("approve node-30"))
     assert "node-3" in (await work.ask("undo nod-3")).text, "a misspelt host gets a suggestion"
     assert await work.list_reads() == before
-    assert [record.votes for record in await work.app.journal.list()] == [()]
+    assert [record.votes for record in await work.app.store.list()] == [()]
 
 
 async def test_an_unknown_verb_is_not_answered_with_a_diagnosis(work: Workspace) -> None:
@@ -118,7 +124,7 @@ async def test_an_unknown_verb_is_not_answered_with_a_diagnosis(work: Workspace)
 async def test_commands_in_a_thread_need_no_host(work: Workspace) -> None:
     table = await work.mention("queues", '"table"')
     assert table.text.startswith("node-3: the fullest accept queue is 0.0.0.0:80")
-    assert '"text": "128"' in read(await work.mention("sysctl somaxconn", '"table"'))
+    assert '"text": "128"' in blocks_json(await work.mention("sysctl somaxconn", '"table"'))
     await work.mention("undo", "nothing to roll back on node-3")
     for text in ("thanks", "banana"):
         await work.mention(text, "This thread is about node-3")
@@ -131,14 +137,14 @@ async def test_the_words_of_a_question_that_were_not_understood_are_reported(wor
 async def test_the_audit_log_is_filtered_by_host_person_and_time(work: Workspace) -> None:
     answer = await work.ask("audit node-3 by alice since 1h")
     assert answer.text.startswith("Audit log: 1 change on node-3 by alice since")
-    assert all(part in said(answer) for part in ("somaxconn 128 → 4096", "requested by alice"))
+    assert all(part in message_text(answer) for part in ("somaxconn 128 → 4096", "requested by alice"))
     for other in ("node-30", "by bob", "until 1h"):
         assert (await work.ask(f"audit {other}")).text.startswith("Audit log: 0 changes"), other
 
 
 async def test_again_repeats_the_diagnosis_of_the_thread(work: Workspace) -> None:
     await work.mention("again", "nginx")
-    events = [entry.event() async for entry in work.app.journal.entries()]
+    events = [entry.event() async for entry in work.app.store.entries()]
     first, *_, last = (event.data for event in events if event.kind == "HostsRead")
     assert (last["target"], last["playbooks"]) == (first["target"], first["playbooks"])
     assert last["run"] != first["run"]

@@ -9,7 +9,7 @@ from bot.adapters.slack.parser import parse_command
 from bot.adapters.slack.typed_names import ThreadSubject
 from bot.core.errors import RequestError
 from tests.adapters.slack.fake_slack import FakeSilences, host
-from tests.adapters.slack.test_digest import said
+from tests.adapters.slack.test_digest import message_text
 from tests.adapters.slack.test_live import Bot, actions
 
 NAMES = (("listen-queue",), ("node-3", "node-4"))
@@ -27,52 +27,60 @@ NAMES = (("listen-queue",), ("node-3", "node-4"))
         ("unexpect s1", Command(CommandWord.UNEXPECT, "s1")),
     ],
 )
-def test_the_commands_are_read_in_the_thread_of_a_host(text: str, command: Command) -> None:
+def test_expected_and_watch_commands_take_the_host_from_the_thread(text: str, command: Command) -> None:
     assert parse_command(text, *NAMES, ThreadSubject("node-4", host="node-4")) == command
-    assert parse_command(command.typed("").strip(), *NAMES) == command
+    assert parse_command(command.to_text("").strip(), *NAMES) == command
 
 
 @pytest.mark.parametrize("span", ["11m", "1s"])
-def test_a_watch_states_its_limit(span: str) -> None:
+def test_out_of_range_watch_duration_is_rejected_with_the_limits(span: str) -> None:
     with pytest.raises(RequestError, match="between 10 s and 10 min"):
         parse_command(f"node-3 for {span}", *NAMES)
 
 
-async def test_a_finding_of_a_diagnosis_is_accepted_by_a_form_and_removed_by_a_button(bot: Bot) -> None:
+async def test_finding_is_marked_expected_by_a_form_and_unmarked_by_a_button(bot: Bot) -> None:
     silences = FakeSilences()
     bot.front.attach(silences=silences)
-    bot.desk.changes = ()
+    bot.operations.changes = ()
     await bot.slack.command("bob", "#netops", "/netdiag node-3")
-    await bot.slack.until(lambda: any("expected.open" in actions(one) for one in bot.slack.messages("#netops")))
-    await bot.slack.until(lambda: not bot.front.waiting)
+    await bot.slack.wait_until(
+        lambda: any("expected.open" in actions(message) for message in bot.slack.messages("#netops"))
+    )
+    await bot.slack.wait_until(lambda: not bot.front.waiting)
     root = bot.slack.messages("#netops")[-1]
     await bot.slack.click("bob", "#netops", root.ts, "expected.open")
-    await bot.slack.until(lambda: bot.slack.views("bob"))
+    await bot.slack.wait_until(lambda: bot.slack.views("bob"))
     await bot.slack.submit_view("bob", {"expected.why": {"expected.why": "a load generator"}})
-    await bot.slack.until(lambda: "Marked as expected" in " ".join(map(said, bot.slack.thread("#netops", root.ts))))
-    (one,) = silences.held
-    assert (one.hosts, one.is_expected, one.why) == ("node-3", True, "a load generator")
-    assert one.findings.startswith("accept-queue-overflow ")
+    await bot.slack.wait_until(
+        lambda: "Marked as expected" in " ".join(map(message_text, bot.slack.thread("#netops", root.ts)))
+    )
+    (silence,) = silences.silences
+    assert (silence.hosts, silence.is_expected, silence.why) == ("node-3", True, "a load generator")
+    assert silence.findings.startswith("accept-queue-overflow ")
     await bot.slack.click("bob", "#netops", bot.slack.thread("#netops", root.ts)[-1].ts, "run.again")
-    await bot.slack.until(lambda: not silences.held)
+    await bot.slack.wait_until(lambda: not silences.silences)
 
 
 async def test_a_healthy_result_offers_a_watch(bot: Bot) -> None:
-    bot.desk.hosts, bot.desk.changes = (host(),), ()
+    bot.operations.hosts, bot.operations.changes = (host(),), ()
     await bot.slack.command("bob", "#netops", "/netdiag node-3")
-    await bot.slack.until(lambda: any("run.again" in actions(one) for one in bot.slack.messages("#netops")))
+    await bot.slack.wait_until(
+        lambda: any("run.again" in actions(message) for message in bot.slack.messages("#netops"))
+    )
     await bot.slack.click("bob", "#netops", bot.slack.messages("#netops")[-1].ts, "run.again")
-    await bot.slack.until(lambda: [ask.watch for ask in bot.desk.asks] == [0, 120])
+    await bot.slack.wait_until(lambda: [request.watch_seconds for request in bot.operations.requests] == [0, 120])
 
 
 async def test_watches_are_limited_per_person_and_never_delay_a_diagnosis(bot: Bot) -> None:
     over = asyncio.Event()
-    bot.desk.changes, bot.desk.meanwhile = (), over.wait
+    bot.operations.changes, bot.operations.during_run = (), over.wait
     for user in ("alice", "alice", "bob", "bob"):  # as many as there are workers for diagnoses
         await bot.slack.command(user, "#netops", "/netdiag node-3 for 10m")
-    await bot.slack.until(lambda: len(bot.desk.asks) == 4)
+    await bot.slack.wait_until(lambda: len(bot.operations.requests) == 4)
     await bot.slack.command("bob", "#netops", "/netdiag node-3 for 10m")
-    await bot.slack.until(lambda: any("2 watches per person" in said(one) for one in bot.slack.ephemerals("bob")))
+    await bot.slack.wait_until(
+        lambda: any("2 watches per person" in message_text(message) for message in bot.slack.ephemerals("bob"))
+    )
     await bot.slack.command("bob", "#netops", "/netdiag node-3")
-    await bot.slack.until(lambda: len(bot.desk.asks) == 5)
+    await bot.slack.wait_until(lambda: len(bot.operations.requests) == 5)
     over.set()

@@ -5,19 +5,19 @@ from datetime import timedelta
 import pytest
 
 from bot.adapters.slack.views import halt
-from bot.adapters.slack.views.answers import ask_back
+from bot.adapters.slack.views.answers import clarification_message
 from bot.adapters.slack.views.hosts import list_hosts
 from bot.blockkit import find_violations
 from bot.core.change.approvers import Approver
-from bot.core.change.kill_switch import KillSwitch, Standstill
+from bot.core.change.kill_switch import HaltStatus, KillSwitch
 from bot.core.hosts.host import Host, Inventory
 from bot.core.hosts.selector import select_hosts
 from bot.core.report.report import Status
 from bot.engine.faults.host_states import HostState, read_host_states
 from bot.engine.ports.store import VisitResults
 from tests.adapters.slack.fake_slack import host as host_report
-from tests.adapters.slack.test_digest import said
-from tests.fakes.approval import change, proposed
+from tests.adapters.slack.test_digest import message_text
+from tests.fakes.approval import build_change, make_pending_record
 from tests.fakes.clock import START, FakeClock
 from tests.fakes.history import MemoryHistory
 
@@ -30,52 +30,56 @@ def inventory(count: int) -> Inventory:
     return Inventory(hosts={name: Host(name=name, address=name) for name in names}, groups={"web": tuple(names)})
 
 
-def test_few_hosts_are_listed_the_sick_ones_first() -> None:
+def test_short_host_list_puts_unhealthy_hosts_first() -> None:
     known = inventory(3)
     states = {
         "web-1": HostState(Status.CRITICAL, START - timedelta(minutes=12), "Accept queue overflows"),
         "web-0": HostState(Status.OK, START),
     }
-    told = said(list_hosts(known, select_hosts(known, "all"), "", states, now=START, name="/netdiag"))
-    assert "1 critical, 1 not checked recently, 1 healthy." in told
-    assert told.index("web-1: critical (accept queue overflows), 12 min ago") < told.index("web-0: healthy, just now")
+    text = message_text(list_hosts(known, select_hosts(known, "all"), "", states, now=START, name="/netdiag"))
+    assert "1 critical, 1 not checked recently, 1 healthy." in text
+    assert text.index("web-1: critical (accept queue overflows), 12 min ago") < text.index("web-0: healthy, just now")
 
 
-def test_many_hosts_are_told_by_group_and_a_group_by_its_sick_hosts() -> None:
+def test_long_host_list_is_summarized_by_group() -> None:
     known = inventory(500)
     states = {"web-77": HostState(Status.WARNING, START)}
     message = list_hosts(known, select_hosts(known, "all"), "", states, now=START, name="/netdiag")
-    assert "web : 500 hosts, 1 with findings" in said(message)
-    assert "web-77" not in said(message).split("Diagnose")[0]
+    assert "web : 500 hosts, 1 with findings" in message_text(message)
+    assert "web-77" not in message_text(message).split("Diagnose")[0]
     group = list_hosts(known, select_hosts(known, "web"), "web", states, now=START, name="/netdiag")
-    assert "web-77: warning" in said(group)
-    assert "and 480 more" in said(group)
-    assert [find_violations(one.body()) for one in (message, group)] == [[], []]
+    assert "web-77: warning" in message_text(group)
+    assert "and 480 more" in message_text(group)
+    assert [find_violations(message.body()) for message in (message, group)] == [[], []]
 
 
-async def test_the_last_visit_of_a_host_counts_whoever_asked_for_it() -> None:
+async def test_host_state_comes_from_the_latest_visit_of_any_kind() -> None:
     history = MemoryHistory(FakeClock())
     for minutes, sweep, status in ((0, "nightly", Status.OK), (5, "", Status.CRITICAL)):
         at = START + timedelta(minutes=minutes)
         reports = [host_report("node-3", status), *([host_report("node-1")] if sweep else [])]
-        await history.visited(VisitResults(at, f"r{minutes}", reports, sweep=sweep))
+        await history.save_results(VisitResults(at, f"r{minutes}", reports, sweep=sweep))
     found = await read_host_states(history, ["nightly"], ["node-1", "node-3", "node-9"])
     assert {name: state.status for name, state in found.items()} == {"node-1": Status.OK, "node-3": Status.CRITICAL}
 
 
-READY = tuple(proposed(change(id=f"c{number}aaaaaa")) for number in range(60))
+READY = tuple(make_pending_record(build_change(id=f"c{number}aaaaaa")) for number in range(60))
 STANDSTILLS = {
-    "by nobody yet": Standstill("x", SWITCH, 2, (Approver("bob", "U0BOB"), Approver("oncall", "S0ONCALL"))),
-    "half": Standstill("x", SWITCH.model_copy(update={"clearing": ("alice",)}), 2, (Approver("bob"),), READY, READY),
-    "by one person": Standstill("x", SWITCH, 1, (), READY[:1]),
-    "by a file": Standstill(HOSTILE, None, 2, (), READY[:1]),
-    "for a hostile reason": Standstill("x", SWITCH.model_copy(update={"why": HOSTILE * 20, "by": HOSTILE}), 2),
+    "by nobody yet": HaltStatus("x", SWITCH, 2, (Approver("bob", "U0BOB"), Approver("oncall", "S0ONCALL"))),
+    "half": HaltStatus("x", SWITCH.model_copy(update={"clearing": ("alice",)}), 2, (Approver("bob"),), READY, READY),
+    "by one person": HaltStatus("x", SWITCH, 1, (), READY[:1]),
+    "by a file": HaltStatus(HOSTILE, None, 2, (), READY[:1]),
+    "for a hostile reason": HaltStatus("x", SWITCH.model_copy(update={"why": HOSTILE * 20, "by": HOSTILE}), 2),
 }
 
 
 @pytest.mark.parametrize("stop", STANDSTILLS.values(), ids=STANDSTILLS)
-def test_every_message_about_the_kill_switch_is_one_that_slack_takes(stop: Standstill) -> None:
-    messages = [halt.halted_message(stop), halt.resumed_message(stop.switch, ["x"]), halt.past_message(None, HOSTILE)]
+def test_kill_switch_messages_are_valid_block_kit(stop: HaltStatus) -> None:
+    messages = [
+        halt.halted_message(stop),
+        halt.resumed_message(stop.switch, ["x"]),
+        halt.ended_halt_message(None, HOSTILE),
+    ]
     messages += [halt.resume_message(stop), halt.agreed_message(stop)] if stop.switch else []
     for message in messages:
         assert find_violations(message.body()) == []
@@ -83,13 +87,15 @@ def test_every_message_about_the_kill_switch_is_one_that_slack_takes(stop: Stand
     assert find_violations({"type": "home", "blocks": list(halt.home_blocks(stop, guest=False))}) == []
 
 
-def test_several_names_that_were_meant_have_a_button_each() -> None:
-    message = ask_back("Did you mean node-3 or node-1?", ("node-3", "node-1"), [["node-3"] * 2, ["node-1"] * 2])
+def test_each_suggested_name_gets_a_button() -> None:
+    message = clarification_message(
+        "Did you mean node-3 or node-1?", ("node-3", "node-1"), [["node-3"] * 2, ["node-1"] * 2]
+    )
     assert find_violations(message.body()) == []
     assert [block["elements"][0]["value"] for block in message.blocks[1:]] == ["node-3", "node-1"]
 
 
-def test_a_file_that_stops_changes_is_named_with_its_remedy() -> None:
-    told = said(halt.halted_message(STANDSTILLS["by a file"]))
-    assert "Stopped by a halt file" in told
-    assert "remove the halt file" in told
+def test_halt_file_message_explains_how_to_resume() -> None:
+    text = message_text(halt.halted_message(STANDSTILLS["by a file"]))
+    assert "Stopped by a halt file" in text
+    assert "remove the halt file" in text

@@ -26,30 +26,30 @@ from bot.core.change.approval import (
     ChangeState,
     Effect,
     Transitioned,
-    ask_again,
     claim_change,
     create_proposal,
+    record_repeated_request,
     replace_change,
 )
 from bot.core.change.change import LaterStep
+from bot.core.change.change_request import DirectChangeRequest, parse_change_request
 from bot.core.change.sequence import list_steps
-from bot.core.change.wish import ChangeWish, read_wish
 from bot.core.errors import RequestError, Unavailable
 from bot.core.hosts.host import Host, Inventory
-from bot.core.people import Actor, Standing
+from bot.core.people import AccountStatus, Actor
 from bot.core.report.report import Status
 from bot.engine.change.propose import proposal_of_record
-from bot.engine.comeback import Pauses
 from bot.engine.ports import value_kinds
+from bot.engine.retry import Backoff
 from netdiag_demo.slack import DeliveryTiming, LocalSlack, StoredMessage
 from tests import phrases
-from tests.adapters.slack.fake_slack import DONE, FakeDesk, finding, host, report, sick
+from tests.adapters.slack.fake_slack import DONE, FakeOperations, host, make_faulty_host, make_finding, make_report
 from tests.adapters.ssh.servers import closed_port
-from tests.fakes.approval import ground, plan
+from tests.fakes.approval import make_conditions, make_plan
 from tests.fakes.clock import FakeClock
 from tests.fakes.hostile_text import join_runs
-from tests.fakes.journal import MemoryJournal
-from tests.fakes.notifications import said
+from tests.fakes.notifications import message_text
+from tests.fakes.store import MemoryStore
 
 MANIFEST = Path(__file__).parents[3] / "slack-manifest.yaml"
 OPEN = ["change.approve", "change.deny", "change.details", "change.approve-with-reason"]
@@ -64,8 +64,8 @@ INVENTORY = Inventory(
 def check(command: Command) -> None:
     """As the application does: the only parameter of a playbook is the port."""
     if command.word is CommandWord.PROPOSE:
-        wish = ChangeWish(command.target, "".join(command.playbooks), command.params, command.rest)
-        read_wish(actions_of_netdiag(), wish)
+        change_request = DirectChangeRequest(command.target, "".join(command.playbooks), command.params, command.rest)
+        parse_change_request(actions_of_netdiag(), change_request)
         return
     if command.params.keys() - {"port"}:
         raise RequestError('no parameter "prot"; did you mean "port"?')
@@ -79,8 +79,8 @@ HEALTHY = "node-3 is healthy. No problems now; there is no earlier check. All 2 
 @dataclass
 class Bot:
     front: SlackFront
-    desk: FakeDesk
-    journal: MemoryJournal
+    operations: FakeOperations
+    store: MemoryStore
     clock: FakeClock
     slack: LocalSlack
     stop: asyncio.Event
@@ -107,56 +107,57 @@ class Bot:
         async with asyncio.timeout(60):
             while not receipt.get("ts"):  # the receipt is stored a moment after the post
                 await asyncio.sleep(0.01)
-                receipt = self.journal.memory.get(("card", change), {})
+                receipt = self.store.memory.get(("card", change), {})
         return self.slack.message(receipt["channel"], receipt["ts"])
 
     async def card_where(self, change: str, condition: Callable[[StoredMessage], object]) -> StoredMessage:
         """Wait until the card of a change meets a condition."""
-        receipt = self.journal.memory["card", change]
-        await self.slack.until(lambda: condition(self.slack.message(receipt["channel"], receipt["ts"])))
+        receipt = self.store.memory["card", change]
+        await self.slack.wait_until(lambda: condition(self.slack.message(receipt["channel"], receipt["ts"])))
         return self.slack.message(receipt["channel"], receipt["ts"])
 
     async def card_says(self, change: str, words: str) -> StoredMessage:
-        return await self.card_where(change, lambda card: words in read(card))
+        return await self.card_where(change, lambda card: words in blocks_json(card))
 
     async def card_in(self, change: str, moment: str) -> StoredMessage:
         """Wait until the card has a heading of this moment, such as "expired". `cards.yaml` pins the wording."""
-        host = self.journal.records[change].change.host
-        heads = [re.split(r"\{\w+\}", head.replace("{host}", host)) for head in WORDINGS[moment].heads]
+        host = self.store.records[change].change.host
+        heads = [re.split(r"\{\w+\}", head.replace("{host}", host)) for head in WORDINGS[moment].headings]
         pattern = "|".join(".+".join(map(re.escape, parts)) for parts in heads)
         return await self.card_where(change, lambda card: re.match(pattern, card.text))
 
     async def approved_card(self, change: str) -> StoredMessage:
         """Wait until the change is approved, and its card names the approvers and no longer offers to approve."""
-        await self.slack.until(lambda: self.journal.records[change].state is ChangeState.APPROVED)
-        voters = [vote.person for vote in self.journal.records[change].votes]
+        await self.slack.wait_until(lambda: self.store.records[change].state is ChangeState.APPROVED)
+        voters = [vote.person for vote in self.store.records[change].votes]
         return await self.card_where(
-            change, lambda card: "change.approve" not in actions(card) and all(name in read(card) for name in voters)
+            change,
+            lambda card: "change.approve" not in actions(card) and all(name in blocks_json(card) for name in voters),
         )
 
 
-def quick_queue(speed: float) -> CallQueue:
+def make_fast_queue(speed: float) -> CallQueue:
     """Slack's pace, so many times as fast."""
     return CallQueue(lambda: time.monotonic() * speed, lambda seconds: asyncio.sleep(seconds / speed))
 
 
-def make(
-    slack: LocalSlack, journal: MemoryJournal, clock: FakeClock, queue: CallQueue | None = None, **tuning: Any
+def make_bot(
+    slack: LocalSlack, store: MemoryStore, clock: FakeClock, queue: CallQueue | None = None, **tuning: Any
 ) -> Bot:
-    desk = FakeDesk(journal, clock)
+    operations = FakeOperations(store, clock)
     api, directory = create_slack_clients(
-        slack.bot_token, slack.app_token, slack.api_url, queue=queue or quick_queue(50)
+        slack.bot_token, slack.app_token, slack.api_url, queue=queue or make_fast_queue(50)
     )
     front = SlackFront(
         api,
-        desk=desk,
-        journal=journal,
+        operations=operations,
+        store=store,
         clock=clock,
         catalog=CATALOG,
         directory=directory,
-        tuning=SlackTuning(drain=1.0, **tuning),
+        tuning=SlackTuning(drain_seconds=1.0, **tuning),
     )
-    return Bot(front, desk, journal, clock, slack, asyncio.Event())
+    return Bot(front, operations, store, clock, slack, asyncio.Event())
 
 
 @pytest.fixture
@@ -170,13 +171,13 @@ async def slack() -> AsyncIterator[LocalSlack]:
 @pytest.fixture
 async def bot(slack: LocalSlack) -> AsyncIterator[Bot]:
     clock = FakeClock()
-    made = make(slack, MemoryJournal(clock), clock)
+    made = make_bot(slack, MemoryStore(clock), clock)
     await made.start()
     yield made
     await made.end()
 
 
-def read(message: StoredMessage) -> str:
+def blocks_json(message: StoredMessage) -> str:
     return json.dumps(join_runs(message.blocks), ensure_ascii=False)
 
 
@@ -186,7 +187,7 @@ def actions(message: StoredMessage) -> list[str]:
     ]
 
 
-async def asked(bot: Bot) -> tuple[StoredMessage, StoredMessage]:
+async def request_diagnosis(bot: Bot) -> tuple[StoredMessage, StoredMessage]:
     """Let Alice diagnose node-3. Returns the parent message and the card of the proposed change."""
     assert (await bot.slack.command("alice", "#netops", "/netdiag node-3")).ok
     card = await bot.card("c10aaaa")
@@ -194,120 +195,125 @@ async def asked(bot: Bot) -> tuple[StoredMessage, StoredMessage]:
     return parent, card
 
 
-async def test_a_command_becomes_one_message_with_the_harm_and_a_card_in_its_thread(bot: Bot) -> None:
-    parent, card = await asked(bot)
+async def test_command_posts_the_impact_with_a_change_card_in_its_thread(bot: Bot) -> None:
+    parent, card = await request_diagnosis(bot)
     assert parent.text.startswith("node-3: nginx is dropping about 40 connections/s.")
-    assert "@U0ALICE" in said(parent), "an answer that must be heard is a new message that names the asker"
+    assert "@U0ALICE" in message_text(parent), "an answer that must be heard is a new message that names the asker"
     assert [reply.ts for reply in bot.slack.thread("#netops", parent.ts)] == [card.ts]
     assert actions(card) == OPEN
-    assert "sysctl -w net.core.somaxconn=4096" in read(card)
+    assert "sysctl -w net.core.somaxconn=4096" in blocks_json(card)
     assert find_violations({"text": parent.text, "blocks": list(parent.blocks)}) == []
 
 
-async def test_an_answer_that_can_wait_takes_the_place_of_the_first_reply(bot: Bot) -> None:
-    bot.desk.hosts, bot.desk.changes = (host(),), ()
-    bot.desk.meanwhile = lambda: bot.slack.until(lambda: bot.slack.messages("#netops"))
+async def test_non_urgent_result_replaces_the_progress_message(bot: Bot) -> None:
+    bot.operations.hosts, bot.operations.changes = (host(),), ()
+    bot.operations.during_run = lambda: bot.slack.wait_until(lambda: bot.slack.messages("#netops"))
     for _ in range(2):
         await bot.slack.command("alice", "#netops", "/netdiag node-3")
-    await bot.slack.until(lambda: [one.text for one in bot.slack.messages("#netops")].count(HEALTHY) == 2)
-    assert bot.journal.memory["slack-pace", "1"] == {"seconds": 1.9}, "what the next first reply says"
+    await bot.slack.wait_until(lambda: [message.text for message in bot.slack.messages("#netops")].count(HEALTHY) == 2)
+    assert bot.store.memory["slack-pace", "1"] == {"seconds": 1.9}, "what the next first reply says"
 
 
-async def test_the_evidence_opens_at_a_click_also_after_a_restart_and_its_file_comes_into_the_thread(bot: Bot) -> None:
-    parent, _ = await asked(bot)
+async def test_evidence_view_and_full_report_work_after_a_restart(bot: Bot) -> None:
+    parent, _ = await request_diagnosis(bot)
     assert actions(parent) == ["run.evidence", "run.again", "expected.open"]
     await bot.end()
-    again = make(bot.slack, bot.journal, bot.clock)
+    again = make_bot(bot.slack, bot.store, bot.clock)
     await again.start()
     await bot.slack.click("bob", "#netops", parent.ts, "run.evidence")
-    await bot.slack.until(lambda: bot.slack.views("bob"))
-    assert "Dropped: 41.0 connections a second" in said(bot.slack.views("bob")[-1])
+    await bot.slack.wait_until(lambda: bot.slack.views("bob"))
+    assert "Dropped: 41.0 connections a second" in message_text(bot.slack.views("bob")[-1])
     await bot.slack.click_view("bob", "run.file")
-    await bot.slack.until(lambda: any(one.files for one in bot.slack.thread("#netops", parent.ts)))
-    await bot.slack.until(lambda: "The full report is in the thread." in said(bot.slack.views("bob")[-1]))
+    await bot.slack.wait_until(lambda: any(message.files for message in bot.slack.thread("#netops", parent.ts)))
+    await bot.slack.wait_until(lambda: "The full report is in the thread." in message_text(bot.slack.views("bob")[-1]))
     await again.end()
 
 
-async def test_evidence_that_is_not_kept_any_more_says_to_diagnose_again(bot: Bot) -> None:
-    parent, _ = await asked(bot)
-    del bot.journal.memory["slack-evidence", "r1"]
+async def test_expired_evidence_suggests_diagnosing_again(bot: Bot) -> None:
+    parent, _ = await request_diagnosis(bot)
+    del bot.store.memory["slack-evidence", "r1"]
     await bot.slack.click("bob", "#netops", parent.ts, "run.evidence")
-    await bot.slack.until(lambda: bot.slack.ephemerals("bob"))
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("bob"))
     assert "Diagnose again" in bot.slack.ephemerals("bob")[-1].text
 
 
-async def test_diagnose_again_answers_anew_and_the_older_message_stops_crying(bot: Bot) -> None:
-    parent, _ = await asked(bot)
-    bot.desk.changes = ()
+async def test_run_again_posts_a_new_result_and_supersedes_the_old_one(bot: Bot) -> None:
+    parent, _ = await request_diagnosis(bot)
+    bot.operations.changes = ()
     await bot.slack.click("bob", "#netops", parent.ts, "run.again")
-    await bot.slack.until(lambda: "diagnosed again" in bot.slack.message("#netops", parent.ts).text)
+    await bot.slack.wait_until(lambda: "diagnosed again" in bot.slack.message("#netops", parent.ts).text)
     newer = bot.slack.messages("#netops")[-1]
     assert newer.text.startswith("node-3: nginx is dropping")
-    assert f"p{newer.ts.replace('.', '')}" in read(bot.slack.message("#netops", parent.ts))
-    bot.desk.hosts = (host(healthy=("accept-queue-overflow",)),)
+    assert f"p{newer.ts.replace('.', '')}" in blocks_json(bot.slack.message("#netops", parent.ts))
+    bot.operations.hosts = (host(healthy=("accept-queue-overflow",)),)
     await bot.slack.click("bob", "#netops", newer.ts, "run.again")
     over = "node-3: nginx accepts every connection again."
-    await bot.slack.until(lambda: bot.slack.message("#netops", newer.ts).text.startswith(over))
+    await bot.slack.wait_until(lambda: bot.slack.message("#netops", newer.ts).text.startswith(over))
 
 
-async def test_of_two_answers_at_once_the_later_message_counts(bot: Bot) -> None:
-    bot.desk.changes, harm, again = (), "node-3: nginx is dropping", "node-3: diagnosed again"
+async def test_later_of_two_concurrent_results_supersedes_the_earlier(bot: Bot) -> None:
+    bot.operations.changes, impact, again = (), "node-3: nginx is dropping", "node-3: diagnosed again"
 
     async def reads(*texts: str) -> None:
         def same() -> bool:
-            found = [one.text for one in bot.slack.messages("#netops")]
+            found = [message.text for message in bot.slack.messages("#netops")]
             return len(found) == len(texts) and all(map(str.startswith, found, texts))
 
-        await bot.slack.until(same)
+        await bot.slack.wait_until(same)
 
     await bot.slack.command("alice", "#netops", "/netdiag node-3")
-    await reads(harm)
+    await reads(impact)
     await bot.slack.command("carol", "#netops", "/netdiag node-3")
-    await reads(again, harm)
+    await reads(again, impact)
     older, _ = bot.slack.messages("#netops")
     late = PostedMessage(older.channel, older.ts)
-    await bot.front._cards.verdicts.compare(report(sick(), run="r1"), late, replaces=True)
-    await reads(again, harm)
+    await bot.front._cards.verdicts.compare(make_report(make_faulty_host(), run="r1"), late, replaces=True)
+    await reads(again, impact)
 
 
-async def test_a_fix_that_waits_already_is_decided_on_its_card_and_both_answers_follow(bot: Bot) -> None:
-    bot.desk.changes = ({"fingerprint": "accept-queue-overflow"},)
-    _, card = await asked(bot)
-    waiting = proposal_of_record(bot.journal.records["c10aaaa"])
-    bot.desk.hosts, bot.desk.changes = (sick().model_copy(update={"proposals": (waiting,)}),), ()
+async def test_repeat_diagnosis_links_to_the_pending_fix_and_tracks_it(bot: Bot) -> None:
+    bot.operations.changes = ({"fingerprint": "accept-queue-overflow"},)
+    _, card = await request_diagnosis(bot)
+    waiting = proposal_of_record(bot.store.records["c10aaaa"])
+    bot.operations.hosts, bot.operations.changes = (
+        (make_faulty_host().model_copy(update={"proposals": (waiting,)}),),
+        (),
+    )
     await bot.slack.command("carol", "#netops", "/netdiag all")
-    await bot.slack.until(lambda: len(bot.slack.messages("#netops")) == 2)
-    await bot.slack.until(lambda: "View request" in read(bot.slack.messages("#netops")[-1]))
+    await bot.slack.wait_until(lambda: len(bot.slack.messages("#netops")) == 2)
+    await bot.slack.wait_until(lambda: "View request" in blocks_json(bot.slack.messages("#netops")[-1]))
     newer = bot.slack.messages("#netops")[-1]
-    assert f"/p{card.ts.replace('.', '')}" in read(newer)
+    assert f"/p{card.ts.replace('.', '')}" in blocks_json(newer)
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
-    await bot.slack.until(lambda: "Approved by bob" in read(bot.slack.message("#netops", newer.ts)))
+    await bot.slack.wait_until(lambda: "Approved by bob" in blocks_json(bot.slack.message("#netops", newer.ts)))
 
 
-async def test_a_message_that_nobody_confirms_for_a_day_claims_no_harm_any_more(bot: Bot) -> None:
-    parent, _ = await asked(bot)
+async def test_impact_is_shown_as_past_after_a_day_without_a_check(bot: Bot) -> None:
+    parent, _ = await request_diagnosis(bot)
     bot.clock.tick(86_500)
-    told = "node-3: not checked in the last 24 hours."
-    await bot.slack.until(lambda: bot.slack.message("#netops", parent.ts).text.startswith(told))
-    assert f"{phrases.PAST_IMPACT}: nginx is dropping" in said(bot.slack.message("#netops", parent.ts))
+    expected = "node-3: not checked in the last 24 hours."
+    await bot.slack.wait_until(lambda: bot.slack.message("#netops", parent.ts).text.startswith(expected))
+    assert f"{phrases.PAST_IMPACT}: nginx is dropping" in message_text(bot.slack.message("#netops", parent.ts))
 
 
 async def test_a_question_about_a_path_is_answered_in_one_message(bot: Bot) -> None:
     assert (await bot.slack.command("alice", "#netops", "/netdiag can web-1 reach db-1:5432?")).ok
-    await bot.slack.until(lambda: any("gw-1 has no route" in one.text for one in bot.slack.messages("#netops")))
+    await bot.slack.wait_until(
+        lambda: any("gw-1 has no route" in message.text for message in bot.slack.messages("#netops"))
+    )
     [parent] = bot.slack.messages("#netops")
-    assert "ip route get 10.0.0.9" in read(parent)
+    assert "ip route get 10.0.0.9" in blocks_json(parent)
     assert find_violations({"text": parent.text, "blocks": list(parent.blocks)}) == []
     assert actions(parent) == ["path.again", "path.capture"]
     assert (await bot.slack.click("bob", "#netops", parent.ts, "path.capture")).ok
-    await bot.slack.until(lambda: any(one.files for one in bot.slack.thread("#netops", parent.ts)))
-    told, file = bot.slack.thread("#netops", parent.ts)
-    assert "last seen coming to gw-1 by lan" in read(told)
+    await bot.slack.wait_until(lambda: any(message.files for message in bot.slack.thread("#netops", parent.ts)))
+    expected, file = bot.slack.thread("#netops", parent.ts)
+    assert "last seen coming to gw-1 by lan" in blocks_json(expected)
     assert bot.slack.file(file.files[0]) == b"\n\r\r\n"
 
 
-async def test_the_fix_of_a_path_has_its_card_in_the_thread_and_its_proof_in_the_answer(bot: Bot) -> None:
-    bot.desk.mends_paths = True
+async def test_path_fix_has_a_card_in_the_thread_and_updates_the_result(bot: Bot) -> None:
+    bot.operations.proposes_path_fix = True
     assert (await bot.slack.command("alice", "#netops", "/netdiag path web-1 db-1:5432")).ok
     card = await bot.card("cpath")
     [parent] = bot.slack.messages("#netops")
@@ -315,99 +321,114 @@ async def test_the_fix_of_a_path_has_its_card_in_the_thread_and_its_proof_in_the
     assert phrases.FIX_AWAITS_APPROVAL in parent.text
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     await bot.approved_card("cpath")
-    await bot.desk.apply("cpath", Standing(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
+    await bot.operations.apply("cpath", AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
     over = "web-1 can reach db-1:5432 again"
-    await bot.slack.until(lambda: over in bot.slack.message("#netops", parent.ts).text)
+    await bot.slack.wait_until(lambda: over in bot.slack.message("#netops", parent.ts).text)
 
 
 async def test_the_evidence_of_a_connection_has_a_button_that_asks_for_its_path(bot: Bot) -> None:
-    lost = finding(scope={"server": "192.0.2.7:5432", "client": "web/shop"}, evidence={})
-    bot.desk.hosts = (host(status=Status.CRITICAL, findings=(lost, finding(fingerprint="other"))),)
-    parent, _ = await asked(bot)
+    lost = make_finding(scope={"server": "192.0.2.7:5432", "client": "web/shop"}, evidence={})
+    bot.operations.hosts = (host(status=Status.CRITICAL, findings=(lost, make_finding(fingerprint="other"))),)
+    parent, _ = await request_diagnosis(bot)
     await bot.slack.click("bob", "#netops", parent.ts, "run.evidence")
-    await bot.slack.until(lambda: bot.slack.views("bob"))
+    await bot.slack.wait_until(lambda: bot.slack.views("bob"))
     await bot.slack.click_view("bob", "run.path")
-    told = "node-3/web/shop cannot reach it: gw-1 has no route"
-    await bot.slack.until(lambda: any(told in one.text for one in bot.slack.thread("#netops", parent.ts)))
+    expected = "node-3/web/shop cannot reach it: gw-1 has no route"
+    await bot.slack.wait_until(
+        lambda: any(expected in message.text for message in bot.slack.thread("#netops", parent.ts))
+    )
 
 
 async def test_a_table_of_pods_is_a_parent_message_and_a_table_in_its_thread(bot: Bot) -> None:
     assert (await bot.slack.command("alice", "#netops", "/netdiag node-3 pods")).ok
-    await bot.slack.until(lambda: any("400 in CLOSE_WAIT" in read(one) for one in bot.slack.messages("#netops")))
+    await bot.slack.wait_until(
+        lambda: any("400 in CLOSE_WAIT" in blocks_json(message) for message in bot.slack.messages("#netops"))
+    )
     [parent] = bot.slack.messages("#netops")
     assert parent.text.startswith("Pods on node-3")
-    await bot.slack.until(lambda: len(bot.slack.thread("#netops", parent.ts)) > 0)
+    await bot.slack.wait_until(lambda: len(bot.slack.thread("#netops", parent.ts)) > 0)
     reply = bot.slack.thread("#netops", parent.ts)[-1]
     assert [block["type"] for block in reply.blocks].count("table") == 1
 
 
-async def test_approval_application_and_proof_edit_the_one_card_and_end_in_a_revert_button(bot: Bot) -> None:
-    _, card = await asked(bot)
+async def test_card_is_edited_through_approval_and_apply_and_then_offers_rollback(bot: Bot) -> None:
+    _, card = await request_diagnosis(bot)
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     approved = await bot.approved_card("c10aaaa")
     assert actions(approved) == STOPPABLE
-    assert bot.journal.records["c10aaaa"].state is ChangeState.APPROVED
-    bob = Standing(Actor("slack", "T0LOCAL:U0BOB"))
-    await bot.desk.apply("c10aaaa", bob, DONE, Effect.RESOLVED)
+    assert bot.store.records["c10aaaa"].state is ChangeState.APPROVED
+    bob = AccountStatus(Actor("slack", "T0LOCAL:U0BOB"))
+    await bot.operations.apply("c10aaaa", bob, DONE, Effect.RESOLVED)
     done = await bot.card_in("c10aaaa", "resolved")
     assert actions(done) == IN_FORCE
-    await bot.slack.until(lambda: "no new overflows" in read(bot.slack.thread("#netops", done.thread_ts or "")[-1]))
+    await bot.slack.wait_until(
+        lambda: "no new overflows" in blocks_json(bot.slack.thread("#netops", done.thread_ts or "")[-1])
+    )
 
 
 async def test_a_step_with_the_same_approval_has_a_card_only_if_people_must_decide(bot: Bot) -> None:
-    await asked(bot)
-    later = LaterStep(change="c2step", action="service.reload", with_={"unit": "nginx"}, plan=plan())
-    first = await bot.desk.propose("slack:T0LOCAL:U0ALICE", "r1", id="c1first", later=(later,), step=1, steps=2)
+    await request_diagnosis(bot)
+    later = LaterStep(change="c2step", action="service.reload", with_={"unit": "nginx"}, plan=make_plan())
+    first = await bot.operations.propose("slack:T0LOCAL:U0ALICE", "r1", id="c1first", later=(later,), step=1, steps=2)
     card = await bot.card("c1first")
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     await bot.approved_card("c1first")
-    await bot.desk.apply("c1first", Standing(Actor("slack", "T0LOCAL:U0BOB")), DONE)
+    await bot.operations.apply("c1first", AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), DONE)
     await bot.card_says("c1first", "step 1 of 2 done, the next one is running")
-    second = create_proposal(list_steps(first.change)[1], ground(bot.clock.now()), asker=first.asker, run="r1")
-    assert isinstance(second, Transitioned)
-    votes = bot.journal.records["c1first"].votes
-    approved = second.record.model_copy(update={"state": ChangeState.APPROVED, "votes": votes})
-    await bot.journal.create(approved, second.events)
-    await bot.slack.until(
-        lambda: bot.journal.memory[value_kinds.SLACK_FOLLOWED, "serial"]["serial"] >= bot.journal.serials["c2step"]
+    second = create_proposal(
+        list_steps(first.change)[1], make_conditions(bot.clock.now()), requester=first.asker, run="r1"
     )
-    assert ("card", "c2step") not in bot.journal.memory
+    assert isinstance(second, Transitioned)
+    votes = bot.store.records["c1first"].votes
+    approved = second.record.model_copy(update={"state": ChangeState.APPROVED, "votes": votes})
+    await bot.store.create(approved, second.events)
+    await bot.slack.wait_until(
+        lambda: bot.store.memory[value_kinds.SLACK_CURSOR, "serial"]["serial"] >= bot.store.serials["c2step"]
+    )
+    assert ("card", "c2step") not in bot.store.memory
     # nobody can look the approver up: somebody else has to decide
-    await bot.journal.transact("c2step", lambda at: claim_change(at, {}, ground(bot.clock.now()), owner="test"))
+    await bot.store.transact("c2step", lambda at: claim_change(at, {}, make_conditions(bot.clock.now()), owner="test"))
     assert actions(await bot.card("c2step")) == OPEN
     await bot.card_says("c1first", "step 1 of 2 done, step 2 of 2 needs your attention")
-    records = bot.journal.records
-    lasting = first.change.model_copy(update={"later": (later.model_copy(update={"plan": plan(reversible=False)}),)})
+    records = bot.store.records
+    lasting = first.change.model_copy(
+        update={"later": (later.model_copy(update={"plan": make_plan(reversible=False)}),)}
+    )
     undone = records["c1first"].model_copy(update={"state": ChangeState.REVERTED, "change": lasting})
     for state, stays in ((ChangeState.EXPIRED, False), (ChangeState.DONE, True)):
         records["c2step"] = records["c2step"].model_copy(update={"state": state})
-        assert (await bot.front.herald.follower.read_context(undone)).status(undone).stays_in_part == stays
+        assert (await bot.front.notifier.cards.read_context(undone)).status(undone).partly_applied == stays
 
 
 async def test_the_parent_message_says_that_its_cause_is_resolved(bot: Bot) -> None:
-    bot.desk.changes = ({"fingerprint": "accept-queue-overflow"},)
-    parent, card = await asked(bot)
+    bot.operations.changes = ({"fingerprint": "accept-queue-overflow"},)
+    parent, card = await request_diagnosis(bot)
     assert parent.text.startswith("node-3: nginx is dropping")
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     await bot.approved_card("c10aaaa")
-    await bot.desk.apply("c10aaaa", Standing(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
+    await bot.operations.apply("c10aaaa", AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
     over = "node-3: fixed. nginx accepts every connection again."
-    await bot.slack.until(lambda: bot.slack.message("#netops", parent.ts).text.startswith(over))
+    await bot.slack.wait_until(lambda: bot.slack.message("#netops", parent.ts).text.startswith(over))
 
 
-async def test_an_answer_that_comes_late_does_not_hide_what_the_card_says_by_then(
+async def test_late_click_response_does_not_overwrite_a_newer_card_state(
     bot: Bot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await asked(bot)
-    cards, bob, shown, go_on = bot.front.herald.follower, Standing(Actor("slack", "T0LOCAL:U0BOB")), [], asyncio.Event()
+    await request_diagnosis(bot)
+    cards, bob, shown, go_on = (
+        bot.front.notifier.cards,
+        AccountStatus(Actor("slack", "T0LOCAL:U0BOB")),
+        [],
+        asyncio.Event(),
+    )
 
     async def update(_posted: PostedMessage, message: Message, **_urgency: Any) -> None:
         shown.append(json.dumps(message.blocks))
         await go_on.wait()
 
-    receipt = await CardReceipt.of(bot.journal, "c10aaaa")
-    approved = await bot.desk.approve("c10aaaa", bob)
-    await bot.desk.deny("c10aaaa", bob, "not during the sale")
+    receipt = await CardReceipt.read(bot.store, "c10aaaa")
+    approved = await bot.operations.approve("c10aaaa", bob)
+    await bot.operations.deny("c10aaaa", bob, "not during the sale")
     assert receipt is not None
     monkeypatch.setattr(cards.api, "update", update)
     async with asyncio.TaskGroup() as tasks:
@@ -421,241 +442,241 @@ async def test_an_answer_that_comes_late_does_not_hide_what_the_card_says_by_the
 
 
 async def test_the_revert_button_proposes_the_inverse_as_a_card_of_its_own(bot: Bot) -> None:
-    _, card = await asked(bot)
+    _, card = await request_diagnosis(bot)
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
     await bot.approved_card("c10aaaa")
-    await bot.desk.apply("c10aaaa", Standing(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
+    await bot.operations.apply("c10aaaa", AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
     done = await bot.card_in("c10aaaa", "resolved")
     assert actions(done) == IN_FORCE
     assert (await bot.slack.click("carol", "#netops", card.ts, "change.revert")).ok
     inverse = await bot.card("undoc10aaaa")
-    assert "sysctl -w net.core.somaxconn=128" in read(inverse)
+    assert "sysctl -w net.core.somaxconn=128" in blocks_json(inverse)
     assert actions(inverse) == OPEN
 
 
-async def test_the_requester_cannot_approve_and_is_told_who_may(bot: Bot) -> None:
-    _, card = await asked(bot)
+async def test_requester_cannot_approve_and_is_shown_who_can(bot: Bot) -> None:
+    _, card = await request_diagnosis(bot)
     await bot.slack.click("alice", "#netops", card.ts, "change.approve")
-    await bot.slack.until(lambda: bot.slack.ephemerals("alice"))
-    [told] = bot.slack.ephemerals("alice")
-    assert told.text == f"{phrases.OWN_CHANGE}, so another member of net-oncall must approve it."
-    assert bot.journal.records["c10aaaa"].state is ChangeState.PENDING
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
+    [expected] = bot.slack.ephemerals("alice")
+    assert expected.text == f"{phrases.OWN_CHANGE}, so another member of net-oncall must approve it."
+    assert bot.store.records["c10aaaa"].state is ChangeState.PENDING
 
 
 async def test_a_guest_cannot_approve(bot: Bot) -> None:
-    _, card = await asked(bot)
+    _, card = await request_diagnosis(bot)
     await bot.slack.click("dave", "#netops", card.ts, "change.approve")
-    await bot.slack.until(lambda: bot.slack.ephemerals("dave"))
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("dave"))
     assert "guest" in bot.slack.ephemerals("dave")[-1].text
-    assert bot.journal.records["c10aaaa"].votes == ()
+    assert bot.store.records["c10aaaa"].votes == ()
 
 
-async def denied(bot: Bot, person: str, ts: str, why: str = "not during the sale") -> None:
+async def deny_with_reason(bot: Bot, person: str, ts: str, reason: str = "not during the sale") -> None:
     """Press Deny and submit the form with the reason."""
     await bot.slack.click(person, "#netops", ts, "change.deny")
-    await bot.slack.until(lambda: bot.slack.views(person))
-    await bot.slack.submit_view(person, {"deny.reason": {"deny.reason": why}})
+    await bot.slack.wait_until(lambda: bot.slack.views(person))
+    await bot.slack.submit_view(person, {"deny.reason": {"deny.reason": reason}})
 
 
 async def test_a_denied_card_has_no_buttons_and_says_why(bot: Bot) -> None:
-    _, card = await asked(bot)
-    await denied(bot, "bob", card.ts)
+    _, card = await request_diagnosis(bot)
+    await deny_with_reason(bot, "bob", card.ts)
     shown = await bot.card_says("c10aaaa", "not during the sale")
     assert actions(shown) == []
-    assert "change.details" not in read(shown)
-    assert bot.journal.records["c10aaaa"].reason.endswith(": not during the sale")
+    assert "change.details" not in blocks_json(shown)
+    assert bot.store.records["c10aaaa"].reason.endswith(": not during the sale")
 
 
 async def test_a_denial_needs_a_reason(bot: Bot) -> None:
-    _, card = await asked(bot)
+    _, card = await request_diagnosis(bot)
     await bot.slack.click("bob", "#netops", card.ts, "change.deny")
-    await bot.slack.until(lambda: bot.slack.views("bob"))
+    await bot.slack.wait_until(lambda: bot.slack.views("bob"))
     assert "net.core.somaxconn 128 → 4096" in str(join_runs(bot.slack.views("bob")[0].blocks))
     refused = await bot.slack.submit_view("bob", {"deny.reason": {"deny.reason": "  "}})
     assert "deny.reason" in refused.errors
-    assert bot.journal.records["c10aaaa"].state is ChangeState.PENDING
+    assert bot.store.records["c10aaaa"].state is ChangeState.PENDING
 
 
-async def test_who_may_not_deny_is_told_so_after_the_form(bot: Bot) -> None:
-    _, card = await asked(bot)
-    await denied(bot, "dave", card.ts)
-    await bot.slack.until(lambda: bot.slack.ephemerals("dave"))
+async def test_guest_denial_is_rejected_after_the_form(bot: Bot) -> None:
+    _, card = await request_diagnosis(bot)
+    await deny_with_reason(bot, "dave", card.ts)
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("dave"))
     assert "guest" in bot.slack.ephemerals("dave")[-1].text
-    assert bot.journal.records["c10aaaa"].state is ChangeState.PENDING
+    assert bot.store.records["c10aaaa"].state is ChangeState.PENDING
 
 
 async def test_an_approval_may_have_a_reason_which_stays_on_the_card_and_in_the_log(bot: Bot) -> None:
-    _, card = await asked(bot)
+    _, card = await request_diagnosis(bot)
     menu = card.blocks[-2]["elements"][-1]
     assert [option["text"]["text"] for option in menu["options"]] == ["Approve with a reason…"]
     assert (
         await bot.slack.click("bob", "#netops", card.ts, "change.approve-with-reason", menu["options"][0]["value"])
     ).ok
-    await bot.slack.until(lambda: bot.slack.views("bob"))
+    await bot.slack.wait_until(lambda: bot.slack.views("bob"))
     assert "net.core.somaxconn 128 → 4096" in str(join_runs(bot.slack.views("bob")[0].blocks))
     assert "deny.reason" in (await bot.slack.submit_view("bob", {"deny.reason": {"deny.reason": " "}})).errors
-    assert bot.journal.records["c10aaaa"].state is ChangeState.PENDING
+    assert bot.store.records["c10aaaa"].state is ChangeState.PENDING
     assert (await bot.slack.submit_view("bob", {"deny.reason": {"deny.reason": "INC-4711,\nshop is down"}})).ok
     shown = await bot.card_says("c10aaaa", ": INC-4711, shop is down")
     assert actions(shown) == STOPPABLE
-    [entry] = [event for event in bot.journal.events if event.kind == "ChangeApproved"]
+    [entry] = [event for event in bot.store.events if event.kind == "ChangeApproved"]
     assert (entry.actor, entry.data["why"]) == ("slack:T0LOCAL:U0BOB", "INC-4711, shop is down")
 
 
-async def test_who_may_not_approve_is_told_so_after_the_form(bot: Bot) -> None:
-    _, card = await asked(bot)
+async def test_self_approval_is_rejected_after_the_reason_form(bot: Bot) -> None:
+    _, card = await request_diagnosis(bot)
     token = card.blocks[-2]["elements"][-1]["options"][0]["value"]
     await bot.slack.click("alice", "#netops", card.ts, "change.approve-with-reason", token)
-    await bot.slack.until(lambda: bot.slack.views("alice"))
+    await bot.slack.wait_until(lambda: bot.slack.views("alice"))
     await bot.slack.submit_view("alice", {"deny.reason": {"deny.reason": "it is urgent"}})
-    await bot.slack.until(lambda: bot.slack.ephemerals("alice"))
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
     assert phrases.OWN_CHANGE in bot.slack.ephemerals("alice")[-1].text
-    assert bot.journal.records["c10aaaa"].votes == ()
+    assert bot.store.records["c10aaaa"].votes == ()
 
 
 async def test_a_card_that_nobody_approved_in_time_loses_its_buttons(bot: Bot) -> None:
-    parent, _ = await asked(bot)
+    parent, _ = await request_diagnosis(bot)
     bot.clock.tick(1801)
     assert actions(await bot.card_in("c10aaaa", "expired")) == ["run.again"]
-    [card] = [one for one in bot.slack.thread("#netops", parent.ts) if "run.again" in actions(one)]
+    [card] = [message for message in bot.slack.thread("#netops", parent.ts) if "run.again" in actions(message)]
     assert (await bot.slack.click("bob", "#netops", card.ts, "run.again")).ok
-    await bot.slack.until(lambda: len(bot.desk.asks) == 2)
+    await bot.slack.wait_until(lambda: len(bot.operations.requests) == 2)
 
 
-async def test_commands_and_checks_open_as_a_view_and_the_card_follows_the_kill_switch(bot: Bot) -> None:
-    _, card = await asked(bot)
+async def test_details_open_in_a_modal_and_the_card_reflects_the_kill_switch(bot: Bot) -> None:
+    _, card = await request_diagnosis(bot)
     assert (await bot.slack.click("carol", "#netops", card.ts, "change.details")).ok
-    await bot.slack.until(lambda: bot.slack.views("carol"))
+    await bot.slack.wait_until(lambda: bot.slack.views("carol"))
     await bot.slack.click_view("carol", "change.program")
-    await bot.slack.until(lambda: len(bot.slack.views("carol")) == 2)
+    await bot.slack.wait_until(lambda: len(bot.slack.views("carol")) == 2)
     shown = json.dumps(join_runs(bot.slack.views("carol")[-1].blocks))
     assert "sysctl -n net.core.somaxconn" in shown
-    assert bot.journal.records["c10aaaa"].digest in shown
-    await bot.desk.halt(Standing(Actor("slack", "T0LOCAL:U0BOB")), "bad rollout")
+    assert bot.store.records["c10aaaa"].digest in shown
+    await bot.operations.halt(AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), "bad rollout")
     assert actions(await bot.card_says("c10aaaa", "bob stopped all changes at")) == STOPPABLE
     for person in ("U0BOB", "U0ALICE"):
-        await bot.desk.resume(Standing(Actor("slack", f"T0LOCAL:{person}")))
+        await bot.operations.resume(AccountStatus(Actor("slack", f"T0LOCAL:{person}")))
     await bot.card_where("c10aaaa", lambda card: actions(card) == OPEN)
 
 
-async def test_who_asks_for_the_same_later_hears_the_end_and_a_replaced_card_leads_to_the_newer(bot: Bot) -> None:
-    _, card = await asked(bot)
+async def test_duplicate_requester_is_notified_and_a_replaced_card_links_to_the_new_one(bot: Bot) -> None:
+    _, card = await request_diagnosis(bot)
     question = (await bot.slack.post_as("carol", "#netops", "is node-3 sick?")).message
     assert question is not None
-    await RunThread("C0NETOPS", question.ts, "U0CAROL").keep(bot.journal, "r2")
+    await RunThread("C0NETOPS", question.ts, "U0CAROL").save(bot.store, "r2")
     now = bot.clock.now()
-    await bot.journal.transact("c10aaaa", lambda at: ask_again(at, "slack:T0LOCAL:U0CAROL", "r2", now))
-    await denied(bot, "bob", card.ts)
-    await bot.slack.until(lambda: bot.slack.thread("#netops", question.ts))
-    [told] = bot.slack.thread("#netops", question.ts)
-    assert told.text == "node-3: bob denied this change. Nothing was changed."
-    assert "U0CAROL" in read(told)
-    older = await bot.desk.propose("slack:T0LOCAL:U0CAROL", "r2", id="c3older")
-    newer = await bot.desk.propose("slack:T0LOCAL:U0CAROL", "r2", id="c4newer")
+    await bot.store.transact("c10aaaa", lambda at: record_repeated_request(at, "slack:T0LOCAL:U0CAROL", "r2", now))
+    await deny_with_reason(bot, "bob", card.ts)
+    await bot.slack.wait_until(lambda: bot.slack.thread("#netops", question.ts))
+    [expected] = bot.slack.thread("#netops", question.ts)
+    assert expected.text == "node-3: bob denied this change. Nothing was changed."
+    assert "U0CAROL" in blocks_json(expected)
+    older = await bot.operations.propose("slack:T0LOCAL:U0CAROL", "r2", id="c3older")
+    newer = await bot.operations.propose("slack:T0LOCAL:U0CAROL", "r2", id="c4newer")
     await bot.card("c4newer")
-    await bot.journal.transact(older.change.id, lambda at: replace_change(at, newer, "the host has changed", now))
+    await bot.store.transact(older.change.id, lambda at: replace_change(at, newer, "the host has changed", now))
     assert actions(await bot.card_says("c3older", "Open the newer card")) == []
 
 
 async def test_a_click_delivered_twice_counts_once(bot: Bot) -> None:
-    _, card = await asked(bot)
+    _, card = await request_diagnosis(bot)
     bot.slack.faults.arm("duplicate", "interactive")
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
     await bot.approved_card("c10aaaa")
-    assert len(bot.journal.records["c10aaaa"].votes) == 1
+    assert len(bot.store.records["c10aaaa"].votes) == 1
     assert bot.slack.ephemerals("bob") == ()
 
 
 async def test_a_command_delivered_twice_reads_the_hosts_once(bot: Bot) -> None:
     bot.slack.faults.arm("duplicate", "slash_commands")
-    await asked(bot)
-    assert len(bot.desk.asks) == 1
+    await request_diagnosis(bot)
+    assert len(bot.operations.requests) == 1
 
 
 async def test_a_lost_reply_does_not_post_twice(bot: Bot) -> None:
     bot.slack.faults.arm("lost_reply", "chat.postMessage", times=1)
-    parent, _ = await asked(bot)
+    parent, _ = await request_diagnosis(bot)
     assert len(bot.slack.messages("#netops")) == 1
     assert "nginx is dropping" in bot.slack.message("#netops", parent.ts).text
 
 
-async def test_a_click_while_the_journal_is_down_is_not_acknowledged(bot: Bot) -> None:
-    _, card = await asked(bot)
-    link, generous = bot.slack.desk.link, bot.slack.desk.link.pace
-    bot.journal.down, link.pace = "disk full", DeliveryTiming()  # Slack's own deadline
+async def test_click_is_not_acknowledged_while_the_store_is_down(bot: Bot) -> None:
+    _, card = await request_diagnosis(bot)
+    link, generous = bot.slack.state.socket_mode, bot.slack.state.socket_mode.timing
+    bot.store.down, link.timing = "disk full", DeliveryTiming()  # Slack's own deadline
     assert not (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
-    bot.journal.down, link.pace = "", generous
+    bot.store.down, link.timing = "", generous
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     await bot.approved_card("c10aaaa")
 
 
 async def test_a_copied_button_on_another_message_does_not_count(bot: Bot) -> None:
-    _, card = await asked(bot)
+    _, card = await request_diagnosis(bot)
     copy = await bot.front._api.client.chat_postMessage(channel="C0NETOPS", text="copy", blocks=list(card.blocks))
     await bot.slack.click("bob", "#netops", copy["ts"], "change.approve")
-    await bot.slack.until(lambda: bot.slack.ephemerals("bob"))
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("bob"))
     assert "not on the card" in bot.slack.ephemerals("bob")[-1].text
-    assert bot.journal.records["c10aaaa"].votes == ()
-    assert [event.kind for event in bot.journal.events][-1] == "ClickRefused"
+    assert bot.store.records["c10aaaa"].votes == ()
+    assert [event.kind for event in bot.store.events][-1] == "ClickRefused"
 
 
-async def test_a_misspelt_host_is_asked_back_and_a_press_diagnoses_the_right_one(bot: Bot) -> None:
+async def test_misspelled_host_gets_a_suggestion_button_that_runs_the_diagnosis(bot: Bot) -> None:
     await bot.slack.command("alice", "#netops", "/netdiag nod-3")
-    await bot.slack.until(lambda: bot.slack.ephemerals("alice"))
-    asked = bot.slack.ephemerals("alice")[-1]
-    assert asked.text == "There is no host nod-3. Did you mean node-3?"
-    assert [button["text"]["text"] for button in asked.blocks[-1]["elements"]] == ["Diagnose node-3"]
-    assert not bot.desk.asks
-    assert (await bot.slack.click("alice", "#netops", asked.ts, "run.again")).ok
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
+    suggestion = bot.slack.ephemerals("alice")[-1]
+    assert suggestion.text == "There is no host nod-3. Did you mean node-3?"
+    assert [button["text"]["text"] for button in suggestion.blocks[-1]["elements"]] == ["Diagnose node-3"]
+    assert not bot.operations.requests
+    assert (await bot.slack.click("alice", "#netops", suggestion.ts, "run.again")).ok
     assert (await bot.card("c10aaaa")).channel == "C0NETOPS"
-    assert bot.desk.asks[0].target == "node-3"
+    assert bot.operations.requests[0].target == "node-3"
 
 
-async def test_only_who_asked_can_cancel_a_running_question(bot: Bot) -> None:
-    bot.desk.meanwhile = asyncio.Event().wait
+async def test_only_the_requester_can_cancel_a_running_diagnosis(bot: Bot) -> None:
+    bot.operations.during_run = asyncio.Event().wait
     await bot.slack.command("alice", "#netops", "/netdiag is node-3 ok?")
-    await bot.slack.until(lambda: bot.slack.messages("#netops"))
+    await bot.slack.wait_until(lambda: bot.slack.messages("#netops"))
     [parent] = bot.slack.messages("#netops")
     assert actions(parent) == ["run.cancel"]
     await bot.slack.click("bob", "#netops", parent.ts, "run.cancel")
-    await bot.slack.until(lambda: bot.slack.ephemerals("bob"))
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("bob"))
     assert "Only the requester" in bot.slack.ephemerals("bob")[-1].text
     await bot.slack.click("alice", "#netops", parent.ts, "run.cancel")
-    await bot.slack.until(lambda: "cancelled" in read(bot.slack.message("#netops", parent.ts)))
+    await bot.slack.wait_until(lambda: "cancelled" in blocks_json(bot.slack.message("#netops", parent.ts)))
     assert actions(bot.slack.message("#netops", parent.ts)) == []
-    bot.desk.meanwhile = None
+    bot.operations.during_run = None
     await bot.slack.command("alice", "#netops", "/netdiag node-3")
     assert await bot.card("c20aaaa"), "the next question is answered"
 
 
 @pytest.mark.parametrize("typed", ["audit", "changes", "history node-3"])
 async def test_a_guest_reads_neither_the_log_nor_changes(bot: Bot, typed: str) -> None:
-    await asked(bot)
+    await request_diagnosis(bot)
     await bot.slack.command("dave", "#netops", f"/netdiag {typed}")
-    await bot.slack.until(lambda: bot.slack.ephemerals("dave"))
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("dave"))
     assert "Only members" in bot.slack.ephemerals("dave")[-1].text
     await bot.slack.open_home("dave")
-    await bot.slack.until(lambda: bot.slack.home("dave"))
+    await bot.slack.wait_until(lambda: bot.slack.home("dave"))
     assert "somaxconn" not in json.dumps(bot.slack.home("dave").blocks)  # type: ignore[union-attr]
 
 
-async def test_a_missing_scope_is_told_in_words(bot: Bot) -> None:
+async def test_missing_scope_error_is_explained_to_the_user(bot: Bot) -> None:
     bot.slack.faults.arm("error", "conversations.info", error="missing_scope")
     await bot.slack.command("alice", "#netops", "/netdiag node-3")
-    await bot.slack.until(lambda: bot.slack.ephemerals("alice"))
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
     assert "Ask in a channel" in bot.slack.ephemerals("alice")[-1].text
 
 
-async def test_an_unknown_target_is_told_to_the_asker_alone(bot: Bot) -> None:
+async def test_unknown_target_gets_an_ephemeral_reply(bot: Bot) -> None:
     await bot.slack.command("alice", "#netops", "/netdiag nowhere")
-    await bot.slack.until(lambda: bot.slack.ephemerals("alice"))
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
     assert "node-3" in bot.slack.ephemerals("alice")[-1].text
     assert bot.slack.messages("#netops") == ()
 
 
 async def test_a_channel_without_the_bot_is_answered_with_how_to_invite_it(bot: Bot) -> None:
     await bot.slack.command("alice", "#general", "/netdiag node-3")
-    await bot.slack.until(lambda: bot.slack.ephemerals("alice"))
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
     assert "/invite" in bot.slack.ephemerals("alice")[-1].text
     assert bot.slack.messages("#general") == ()
 
@@ -674,25 +695,25 @@ async def test_a_channel_without_the_bot_is_answered_with_how_to_invite_it(bot: 
         ("hosts", "3 hosts. 3 not checked recently."),
     ],
 )
-async def test_questions_are_answered_to_the_asker_alone(bot: Bot, typed: str, expected: str) -> None:
+async def test_informational_commands_get_ephemeral_replies(bot: Bot, typed: str, expected: str) -> None:
     await bot.slack.command("alice", "#netops", f"/netdiag {typed}")
-    await bot.slack.until(lambda: bot.slack.ephemerals("alice"))
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
     assert expected in bot.slack.ephemerals("alice")[-1].text
 
 
-async def test_the_history_of_a_host_tells_what_was_found_on_it_and_on_no_other(bot: Bot) -> None:
+async def test_host_history_shows_only_findings_of_that_host(bot: Bot) -> None:
     hosts = {
         "node-1": {"status": "critical", "findings": ["accept-queue-overflow"]},
         "node-3": {"status": "warning", "findings": ["close-wait-leak"]},
     }
-    read = AuditEvent("HostsRead", "schedule:fleet", "2030-05-13T09:00:00Z", None, {"run": "r7", "hosts": hosts})
-    await bot.journal.append([read])
+    blocks_json = AuditEvent("HostsRead", "schedule:fleet", "2030-05-13T09:00:00Z", None, {"run": "r7", "hosts": hosts})
+    await bot.store.append([blocks_json])
     await bot.slack.command("alice", "#netops", "/netdiag history node-3")
-    await bot.slack.until(lambda: bot.slack.ephemerals("alice"))
-    told = json.dumps(join_runs(bot.slack.ephemerals("alice")[-1].blocks))
-    assert "close-wait-leak" in told
-    assert "accept-queue-overflow" not in told
-    assert "critical" not in told
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
+    expected = json.dumps(join_runs(bot.slack.ephemerals("alice")[-1].blocks))
+    assert "close-wait-leak" in expected
+    assert "accept-queue-overflow" not in expected
+    assert "critical" not in expected
 
 
 async def test_a_mention_in_a_thread_is_answered_in_that_thread(bot: Bot) -> None:
@@ -703,14 +724,14 @@ async def test_a_mention_in_a_thread_is_answered_in_that_thread(bot: Bot) -> Non
     assert card.thread_ts == root.ts
     assert [m.ts for m in bot.slack.messages("#netops")] == [root.ts]
     await bot.slack.post_as("alice", "#netops", "@netdiag help", root.ts)
-    await bot.slack.until(lambda: "netdiag help" in bot.slack.thread("#netops", root.ts)[-1].text)
+    await bot.slack.wait_until(lambda: "netdiag help" in bot.slack.thread("#netops", root.ts)[-1].text)
 
 
-async def test_the_form_asks_for_what_is_missing_and_shows_the_command_that_means_the_same(bot: Bot) -> None:
+async def test_run_form_validates_input_and_shows_the_equivalent_command(bot: Bot) -> None:
     await bot.slack.command("alice", "#netops", "/netdiag")
-    await bot.slack.until(lambda: bot.slack.views("alice"))
+    await bot.slack.wait_until(lambda: bot.slack.views("alice"))
     await bot.slack.click_view("alice", "form.target", "node-3")
-    await bot.slack.until(lambda: "/netdiag node-3" in json.dumps(join_runs(bot.slack.views("alice")[-1].blocks)))
+    await bot.slack.wait_until(lambda: "/netdiag node-3" in json.dumps(join_runs(bot.slack.views("alice")[-1].blocks)))
     chosen = {"form.target": {"form.target": "node-3"}}
     wrong = await bot.slack.submit_view("alice", chosen | {"form.params": {"form.params": "prot=443"}})
     assert 'did you mean "port"?' in wrong.errors["form.params"], "the form stays open, with what was typed"
@@ -722,51 +743,51 @@ async def test_the_form_asks_for_what_is_missing_and_shows_the_command_that_mean
 async def test_a_mention_without_words_offers_the_form(bot: Bot) -> None:
     await bot.slack.post_as("alice", "#netops", "@netdiag")
     [root] = bot.slack.messages("#netops")
-    await bot.slack.until(lambda: bot.slack.thread("#netops", root.ts))
+    await bot.slack.wait_until(lambda: bot.slack.thread("#netops", root.ts))
     offer = bot.slack.thread("#netops", root.ts)[-1]
     await bot.slack.click("alice", "#netops", offer.ts, "form.open")
-    await bot.slack.until(lambda: bot.slack.views("alice"))
+    await bot.slack.wait_until(lambda: bot.slack.views("alice"))
     await bot.slack.submit_view("alice", {"form.target": {"form.target": "node-3"}})
     assert (await bot.card("c10aaaa")).thread_ts == root.ts
 
 
-async def test_the_home_shows_what_waits(bot: Bot) -> None:
-    await asked(bot)
+async def test_home_tab_lists_pending_changes(bot: Bot) -> None:
+    await request_diagnosis(bot)
     await bot.slack.open_home("bob")
-    await bot.slack.until(lambda: bot.slack.home("bob"))
+    await bot.slack.wait_until(lambda: bot.slack.home("bob"))
     home = bot.slack.home("bob")
     assert home is not None
     assert "net.core.somaxconn 128 → 4096" in json.dumps(join_runs(home.blocks), ensure_ascii=False)
 
 
-async def test_the_bot_comes_back_after_a_burned_socket_address(bot: Bot) -> None:
+async def test_bot_reconnects_after_a_rejected_socket_url(bot: Bot) -> None:
     bot.slack.faults.arm("burned_ticket", times=1)
-    await bot.slack.cut()
-    await bot.slack.until(lambda: not bot.slack.connections)
-    await bot.slack.until(lambda: bot.slack.connections, 60)
-    await asked(bot)
+    await bot.slack.abort_connections()
+    await bot.slack.wait_until(lambda: not bot.slack.connections)
+    await bot.slack.wait_until(lambda: bot.slack.connections, 60)
+    await request_diagnosis(bot)
 
 
 async def test_a_click_taken_before_a_crash_is_carried_out_after_it(slack: LocalSlack) -> None:
     clock = FakeClock()
-    journal = MemoryJournal(clock)
-    first = make(slack, journal, clock)
+    store = MemoryStore(clock)
+    first = make_bot(slack, store, clock)
     await first.start()
-    _, card = await asked(first)
+    _, card = await request_diagnosis(first)
     # The process dies between the acknowledgement and the work: the click is stored but not carried out.
-    first.front._inbox.go = lambda job: None  # type: ignore[method-assign]
+    first.front._inbox.enqueue = lambda job: None  # type: ignore[method-assign]
     assert (await slack.click("bob", "#netops", card.ts, "change.approve")).ok
     await first.end()
-    assert journal.records["c10aaaa"].votes == ()
-    second = make(slack, journal, clock)
+    assert store.records["c10aaaa"].votes == ()
+    second = make_bot(slack, store, clock)
     await second.start()
     await second.approved_card("c10aaaa")
-    assert journal.records["c10aaaa"].state is ChangeState.APPROVED
+    assert store.records["c10aaaa"].state is ChangeState.APPROVED
     await second.end()
 
 
 @pytest.mark.parametrize(
-    ("method", "fault", "said"),
+    ("method", "fault", "expected"),
     [
         ("auth.test", {"kind": "error", "error": "token_revoked"}, "refused the bot token (xoxb-...): token_revoked"),
         ("apps.connections.open", {"kind": "error", "error": "invalid_auth"}, "refused the app-level token"),
@@ -774,33 +795,33 @@ async def test_a_click_taken_before_a_crash_is_carried_out_after_it(slack: Local
         ("auth.test", {"kind": "error", "error": "service_unavailable"}, "not reachable"),
     ],
 )
-async def test_a_slack_that_is_away_or_refuses_a_token_is_waited_for_and_says_why(
-    slack: LocalSlack, method: str, fault: dict[str, Any], said: str
+async def test_startup_retries_and_reports_why_slack_is_unavailable(
+    slack: LocalSlack, method: str, fault: dict[str, Any], expected: str
 ) -> None:
     slack.faults.arm(fault.pop("kind"), method, 5, **fault)
     clock = FakeClock()
-    made = make(slack, MemoryJournal(clock), clock, pauses=Pauses(0.02, 0.02))
+    made = make_bot(slack, MemoryStore(clock), clock, backoff=Backoff(0.02, 0.02))
     starting = asyncio.get_running_loop().create_task(made.start())
-    while said not in await made.front.find_trouble():
+    while expected not in await made.front.find_problem():
         assert not starting.done(), "it connected without having said why it waited"
         await asyncio.sleep(0)
     await starting
-    assert await made.front.find_trouble() == ""
+    assert await made.front.find_problem() == ""
     await made.end()
 
 
-async def test_a_missing_scope_is_told_and_stops_only_what_needs_it(slack: LocalSlack) -> None:
+async def test_missing_scope_is_reported_and_other_features_keep_working(slack: LocalSlack) -> None:
     """As after an upgrade that needs another scope, until somebody reinstalls the app."""
-    whole = slack.desk.manifest
-    slack.desk.manifest = replace(whole, scopes=whole.scopes - {"files:write"})
+    whole = slack.state.manifest
+    slack.state.manifest = replace(whole, scopes=whole.scopes - {"files:write"})
     clock = FakeClock()
-    made = make(slack, MemoryJournal(clock), clock)
+    made = make_bot(slack, MemoryStore(clock), clock)
     await made.start()
-    assert "the bot token lacks files:write" in await made.front.find_trouble()
+    assert "the bot token lacks files:write" in await made.front.find_problem()
     await slack.command("alice", "#netops", "/netdiag help")
-    await slack.until(lambda: slack.ephemerals("alice"))
-    slack.desk.manifest, made.front._api._checked = whole, -1e9
-    assert await made.front.find_trouble() == ""
+    await slack.wait_until(lambda: slack.ephemerals("alice"))
+    slack.state.manifest, made.front._api._checked = whole, -1e9
+    assert await made.front.find_problem() == ""
     await made.end()
 
 
@@ -808,16 +829,16 @@ async def test_a_bot_that_waits_for_slack_can_be_stopped() -> None:
     clock = FakeClock()
     with closed_port() as port:
         api, directory = create_slack_clients("xoxb-x", "xapp-x", f"http://127.0.0.1:{port}/api/")
-        journal = MemoryJournal(clock)
+        store = MemoryStore(clock)
         front = SlackFront(
-            api, desk=FakeDesk(journal, clock), journal=journal, clock=clock, catalog=CATALOG, directory=directory
+            api, operations=FakeOperations(store, clock), store=store, clock=clock, catalog=CATALOG, directory=directory
         )
         stop = asyncio.Event()
         asyncio.get_running_loop().call_later(0.05, stop.set)
         async with asyncio.timeout(60):
             await front.run(stop)
         with pytest.raises(Unavailable, match="not connected to Slack"):  # an approval must not be lost by that
-            await directory.standing("slack:T0LOCAL:U0BOB")
+            await directory.get_account("slack:T0LOCAL:U0BOB")
 
 
 async def test_a_command_without_a_free_worker_is_reported_once(
@@ -825,10 +846,10 @@ async def test_a_command_without_a_free_worker_is_reported_once(
 ) -> None:
     monkeypatch.setattr("bot.adapters.slack.inbound.waiting.QUEUE_INTERVAL", 0.02)
     clock = FakeClock()
-    bot = make(slack, MemoryJournal(clock), clock, runs_at_once=0)
+    bot = make_bot(slack, MemoryStore(clock), clock, run_workers=0)
     await bot.start()
     await slack.command("alice", "#netops", "/netdiag node-3")
-    await slack.until(lambda: slack.ephemerals("alice"))
+    await slack.wait_until(lambda: slack.ephemerals("alice"))
     await bot.end()  # waits a second for the job, which is 50 more checks of the queue
     [notice] = slack.ephemerals("alice")
     assert "Waiting for earlier requests" in notice.text

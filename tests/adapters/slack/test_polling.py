@@ -12,7 +12,7 @@ async def test_a_loop_that_is_woken_and_cancelled_at_the_same_moment_ends():
         updated.set()
 
     async with asyncio.TaskGroup() as tasks:
-        loop = tasks.create_task(poll("cards", update, lambda: 60, failed="failed", wake=wake))
+        loop = tasks.create_task(poll("cards", update, lambda: 60, error_event="failed", wake=wake))
         await updated.wait()
         await asyncio.sleep(0)
         wake.set()

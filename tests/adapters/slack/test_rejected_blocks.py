@@ -22,9 +22,9 @@ from bot.adapters.slack.views.blocks import (
 from bot.adapters.slack.views.text_only import EXPLANATION, FENCE, build_text_only
 from bot.blockkit import UPDATE_TEXT_MAX
 from netdiag_demo.slack import LocalSlack, validation
-from tests.adapters.slack.test_live import MANIFEST, make, quick_queue
+from tests.adapters.slack.test_live import MANIFEST, make_bot, make_fast_queue
 from tests.fakes.clock import FakeClock
-from tests.fakes.journal import MemoryJournal
+from tests.fakes.store import MemoryStore
 
 CHANNEL = "C0NETOPS"
 CONTENT = "the accept queue is full"
@@ -41,7 +41,7 @@ async def slack(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[LocalSlack]:
 
 @pytest.fixture
 async def api(slack: LocalSlack) -> AsyncIterator[SlackApi]:
-    client, _ = create_slack_clients(slack.bot_token, slack.app_token, slack.api_url, queue=quick_queue(50))
+    client, _ = create_slack_clients(slack.bot_token, slack.app_token, slack.api_url, queue=make_fast_queue(50))
     await client.open()
     yield client
     await client.close()
@@ -56,13 +56,13 @@ async def show_progress(api: SlackApi, _slack: LocalSlack) -> None:
 
 
 async def respond(api: SlackApi, slack: LocalSlack) -> None:
-    assert await api.respond(slack.desk.hook("commands", "U0ALICE", CHANNEL), MESSAGE)
+    assert await api.respond(slack.state.create_response_url("commands", "U0ALICE", CHANNEL), MESSAGE)
 
 
 SENDERS: dict[str, Callable[[SlackApi, LocalSlack], Awaitable[object]]] = {
     "post": lambda api, _: api.post(CHANNEL, MESSAGE, key="k"),
-    "direct message": lambda api, _: api.post_directly("U0ALICE", MESSAGE),
-    "ephemeral message": lambda api, _: api.whisper(CHANNEL, "U0ALICE", "", MESSAGE),
+    "direct message": lambda api, _: api.post_dm("U0ALICE", MESSAGE),
+    "ephemeral message": lambda api, _: api.post_ephemeral(CHANNEL, "U0ALICE", "", MESSAGE),
     "file comment": lambda api, _: api.upload(CHANNEL, "", File("a.txt", "A file", "text"), MESSAGE.blocks[0]),
     "edit": edit,
     "progress": show_progress,
@@ -81,7 +81,7 @@ async def test_each_kind_of_message_arrives_once_as_plain_text(api: SlackApi, sl
 
 async def test_a_diagnosis_and_its_card_are_readable_without_blocks(slack: LocalSlack) -> None:
     clock = FakeClock()
-    bot = make(slack, MemoryJournal(clock), clock)
+    bot = make_bot(slack, MemoryStore(clock), clock)
     await bot.start()
     await slack.command("alice", "#netops", "/netdiag node-3")
     card = await bot.card("c10aaaa")
@@ -123,10 +123,10 @@ def test_long_content_is_truncated_to_fit_an_edit(filler: str) -> None:
 
 async def test_the_error_for_a_slash_command_is_readable_without_blocks(slack: LocalSlack) -> None:
     clock = FakeClock()
-    bot = make(slack, MemoryJournal(clock), clock)
+    bot = make_bot(slack, MemoryStore(clock), clock)
     await bot.start()
     assert (await slack.command("alice", "#netops", "/netdiag frobnicate node-3")).ok
-    await slack.until(lambda: slack.ephemerals("alice"))
+    await slack.wait_until(lambda: slack.ephemerals("alice"))
     [shown] = slack.ephemerals("alice")
     assert "is not a command" in shown.text
     assert EXPLANATION in shown.text

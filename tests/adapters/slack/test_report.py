@@ -27,17 +27,17 @@ from bot.core.report.report import (
 )
 from bot.core.report.request import RunProgress
 from tests import phrases
-from tests.adapters.slack.fake_slack import dead, finding, host, report, sick
+from tests.adapters.slack.fake_slack import host, make_faulty_host, make_finding, make_report, make_unreachable_host
 from tests.adapters.slack.rendered import report_message
 from tests.fakes.clock import START as NOW
-from tests.fakes.hostile_text import NAUGHTY, join_runs, markup_left
-from tests.fakes.notifications import notification_faults, said
+from tests.fakes.hostile_text import HOSTILE_TEXTS, find_unescaped_markup, join_runs
+from tests.fakes.notifications import message_text, notification_problems
 
 ALICE = frozenset({"U0ALICE"})
 ORIGIN = evidence.EvidenceOrigin("r1", "C0NETOPS", "1.0")
 
 
-def proposal(**fields: Any) -> Proposal:
+def make_proposal(**fields: Any) -> Proposal:
     values: dict[str, Any] = {
         "change": "c1",
         "action": "sysctl.set",
@@ -56,66 +56,72 @@ def proposal(**fields: Any) -> Proposal:
     return Proposal(**(values | fields))
 
 
-def everything(made: Report) -> list[Message]:
+def render_all_messages(made: Report) -> list[Message]:
     return [
         report_message(made),
         *render.build_report_thread(made).messages,
-        *(message for one in made.hosts[:2] for message in evidence.host_messages(one, made)),
+        *(message for host in made.hosts[:2] for message in evidence.host_messages(host, made)),
     ]
 
 
-MANY = report(
-    *(sick(f"node-{n}") for n in range(60)), *(host(f"ok-{n}") for n in range(200)), *(dead(f"d{n}") for n in range(90))
+MANY = make_report(
+    *(make_faulty_host(f"node-{n}") for n in range(60)),
+    *(host(f"ok-{n}") for n in range(200)),
+    *(make_unreachable_host(f"d{n}") for n in range(90)),
 )
 REPORTS: dict[str, Report] = {
-    "healthy": report(host()),
-    "sick": report(sick()),
-    "dead": report(dead()),
-    "nothing asked": report(host(healthy=())),
-    "fleet": report(
-        sick(),
+    "healthy": make_report(host()),
+    "sick": make_report(make_faulty_host()),
+    "dead": make_report(make_unreachable_host()),
+    "nothing asked": make_report(host(healthy=())),
+    "fleet": make_report(
+        make_faulty_host(),
         host("node-4"),
-        dead(),
-        host("node-5", Status.WARNING, findings=(finding("slow", severity=Severity.WARNING, harm="clients wait"),)),
+        make_unreachable_host(),
+        host(
+            "node-5", Status.WARNING, findings=(make_finding("slow", severity=Severity.WARNING, harm="clients wait"),)
+        ),
     ),
     "hundreds": MANY,
     "no host": Report(run="r", started="2030-01-01T00:00:00Z", seconds=0, hosts=()),
-    "many findings": report(
-        host(status=Status.CRITICAL, findings=tuple(finding(f"f{n}", fingerprint=f"f{n}") for n in range(90)))
+    "many findings": make_report(
+        host(status=Status.CRITICAL, findings=tuple(make_finding(f"f{n}", fingerprint=f"f{n}") for n in range(90)))
     ),
-    "long evidence": report(
-        host(status=Status.CRITICAL, findings=(finding(evidence={f"k{n}": "v" * 400 for n in range(300)}),))
+    "long evidence": make_report(
+        host(status=Status.CRITICAL, findings=(make_finding(evidence={f"k{n}": "v" * 400 for n in range(300)}),))
     ),
-    "refused": report(host(status=Status.CRITICAL, findings=(finding(),), proposals=(proposal(refused="no policy"),))),
-    "fix": report(host(status=Status.CRITICAL, findings=(finding(),), proposals=(proposal(),))),
+    "refused": make_report(
+        host(status=Status.CRITICAL, findings=(make_finding(),), proposals=(make_proposal(refused="no policy"),))
+    ),
+    "fix": make_report(host(status=Status.CRITICAL, findings=(make_finding(),), proposals=(make_proposal(),))),
 }
 
 
 @pytest.mark.parametrize("made", REPORTS.values(), ids=REPORTS)
-def test_every_message_is_one_that_slack_accepts_and_a_phone_shows(made: Report) -> None:
-    for message in everything(made):
+def test_every_message_has_valid_blocks_and_notification_text(made: Report) -> None:
+    for message in render_all_messages(made):
         assert find_violations(message.body()) == []
-        assert notification_faults(message) == []
-        assert markup_left(message.text, message.blocks, ALICE) == []
+        assert notification_problems(message) == []
+        assert find_unescaped_markup(message.text, message.blocks, ALICE) == []
     assert find_violations(evidence.evidence_view(made, ORIGIN)) == []
 
 
-def hostile(text: str) -> Report:
+def make_hostile_report(text: str) -> Report:
     """A report with this text in every field that a host, a playbook or a person can fill."""
     step = ManualStep(say=text, on=text, run=text)
     words = {"summary": text, "cause": text, "title": text, "harm": text, "relief": text, "short": text}
-    root = finding(evidence={text: text, "n": [text]}, scope={text: text}, by_hand=(step,), **words)
-    folded = finding("b", fingerprint="b", explained_by=root.fingerprint, **words)
+    root = make_finding(evidence={text: text, "n": [text]}, scope={text: text}, by_hand=(step,), **words)
+    folded = make_finding("b", fingerprint="b", explained_by=root.fingerprint, **words)
     part: dict[str, Any] = {
         "findings": (root, folded),
         "undecided": (UndecidedFinding(id=text, playbook=text, reason=text),),
         "coverage": (ProbeCoverage(probe=text, state="unknown", reason=text),),
         "healthy": (text,),
-        "proposals": (proposal(summary=text, refused=text),),
+        "proposals": (make_proposal(summary=text, refused=text),),
         "not_root": text,
     }
     lost = HostFailure(cause=FailureCause.UNREACHABLE, reason=text, remedy=text)
-    return report(
+    return make_report(
         HostReport(host=text or "h", status=Status.CRITICAL, **part),
         HostReport(host=text or "i", status=Status.UNKNOWN, failure=lost),
         HostReport(host=text or "j", status=Status.OK, healthy=(text,)),
@@ -126,18 +132,18 @@ def hostile(text: str) -> Report:
     )
 
 
-def test_what_only_the_group_can_decide_is_asked_of_the_group() -> None:
+def test_undecided_group_check_suggests_diagnosing_the_group() -> None:
     alone = UndecidedFinding(id="vrrp-split-brain", playbook="vrrp", reason="gw-1 was read alone", ask="gateway")
-    message = report_message(report(host("gw-1", Status.UNKNOWN, undecided=(alone,))), "gw-1 vrrp")
+    message = report_message(make_report(host("gw-1", Status.UNKNOWN, undecided=(alone,))), "gw-1 vrrp")
     assert message.text.endswith("Diagnose gateway.")
     assert message.blocks[-2]["elements"][-1]["value"] == "gateway"
 
 
-@pytest.mark.parametrize("text", NAUGHTY, ids=range(len(NAUGHTY)))
+@pytest.mark.parametrize("text", HOSTILE_TEXTS, ids=range(len(HOSTILE_TEXTS)))
 def test_nothing_that_a_host_prints_becomes_markup(text: str) -> None:
-    made = hostile(text)
+    made = make_hostile_report(text)
     messages = [
-        *everything(made),
+        *render_all_messages(made),
         render.run_progress_message(text, f"slack:T1:{text}", RunProgress("r", 1, 2, text), name=text),
         render.failure_message(text, text, text),
         talk.short_answer(text, text),
@@ -146,28 +152,28 @@ def test_nothing_that_a_host_prints_becomes_markup(text: str) -> None:
         talk.history_message(text, [talk.PastRun(text, text, text, text, (text,))], [], NOW),
     ]
     for message in messages:
-        assert find_violations(message.body()) == [], said(message)[:300]
-        assert markup_left(message.text, message.blocks) == []
+        assert find_violations(message.body()) == [], message_text(message)[:300]
+        assert find_unescaped_markup(message.text, message.blocks) == []
     view = evidence.evidence_view(made, ORIGIN)
     assert find_violations(view) == []
-    assert markup_left("", view["blocks"]) == []
+    assert find_unescaped_markup("", view["blocks"]) == []
 
 
 @settings(max_examples=60)
 @example("U0")
 @given(st.text(max_size=300))
-def test_no_text_whatever_breaks_a_report(text: str) -> None:
-    asker = actor_mention(f"slack:T1:{text}").get(
+def test_report_is_valid_for_arbitrary_text(text: str) -> None:
+    requester = actor_mention(f"slack:T1:{text}").get(
         "user_id"
     )  # the text is also used as the requester, who may be mentioned
-    for message in everything(hostile(text)):
+    for message in render_all_messages(make_hostile_report(text)):
         assert find_violations(message.body()) == []
-        assert markup_left(message.text, message.blocks, frozenset({asker})) == []
+        assert find_unescaped_markup(message.text, message.blocks, frozenset({requester})) == []
 
 
-def test_it_says_the_harm_then_the_cause_then_the_fix_and_who_decides() -> None:
+def test_report_shows_impact_cause_fix_and_approvers_in_order() -> None:
     message = report_message(REPORTS["fix"])
-    told = said(message)
+    text = message_text(message)
     order = [
         "node-3: nginx is dropping about 40",
         "Critical. ",
@@ -176,108 +182,120 @@ def test_it_says_the_harm_then_the_cause_then_the_fix_and_who_decides() -> None:
         "raise the",
         "1 of net-oncall",
     ]
-    assert [told.index(part) for part in order] == sorted(told.index(part) for part in order)
+    assert [text.index(part) for part in order] == sorted(text.index(part) for part in order)
     assert message.text == f"node-3: nginx is dropping about 40 connections/s. {phrases.FIX_AWAITS_APPROVAL}."
-    assert "ListenOverflows" not in told
-    assert "ps -L -p 7" not in told, "what can be fixed is not told twice"
+    assert "ListenOverflows" not in text
+    assert "ps -L -p 7" not in text, "what can be fixed is not told twice"
 
 
-def test_a_fix_in_several_steps_is_told_as_one() -> None:
-    steps = proposal(title="raise the queue limit of shop", following=("reload shop",))
-    told = said(report_message(report(host(status=Status.CRITICAL, findings=(finding(),), proposals=(steps,)))))
-    assert "Fix in 2 steps: raise the queue limit of shop, then reload shop. Step 1 needs approval" in told
+def test_multi_step_fix_is_described_in_one_sentence() -> None:
+    steps = make_proposal(title="raise the queue limit of shop", following=("reload shop",))
+    text = message_text(
+        report_message(make_report(host(status=Status.CRITICAL, findings=(make_finding(),), proposals=(steps,))))
+    )
+    assert "Fix in 2 steps: raise the queue limit of shop, then reload shop. Step 1 needs approval" in text
 
 
-def test_what_nobody_can_propose_is_told_in_full_with_its_commands() -> None:
+def test_manual_steps_are_shown_in_full_if_there_is_no_fix() -> None:
     steps = tuple(ManualStep(say=f"Step {n}", run=f"command-{n} " + "x" * 300) for n in range(6))
-    message = report_message(report(host(status=Status.CRITICAL, findings=(finding(by_hand=steps),))))
-    assert all(f"command-{n} {'x' * 300}" in said(message) for n in range(6))
+    message = report_message(make_report(host(status=Status.CRITICAL, findings=(make_finding(by_hand=steps),))))
+    assert all(f"command-{n} {'x' * 300}" in message_text(message) for n in range(6))
     assert message.text.endswith(f"{phrases.FIX_MANUALLY}.")
-    assert "no policy" in said(report_message(REPORTS["refused"])), "why there is no fix"
+    assert "no policy" in message_text(report_message(REPORTS["refused"])), "why there is no fix"
 
 
-def test_what_is_unknown_is_told_with_its_reason_and_remedy_and_never_as_healthy() -> None:
-    doubtful = report(
+def test_unknown_status_shows_its_reason_and_is_never_called_healthy() -> None:
+    doubtful = make_report(
         host(status=Status.UNKNOWN, undecided=(UndecidedFinding(id="x", playbook="p", reason="no sudo"),))
     )
-    for made, reason in ((doubtful, "No sudo."), (report(dead()), "No route to host. Is it up?")):
+    for made, reason in ((doubtful, "No sudo."), (make_report(make_unreachable_host()), "No route to host. Is it up?")):
         message = report_message(made)
-        assert reason in said(message)
-        assert "healthy" not in said(message) + message.text
-    assert "No permission to read /proc/1/net." in said(report_message(report(sick())))
+        assert reason in message_text(message)
+        assert "healthy" not in message_text(message) + message.text
+    assert "No permission to read /proc/1/net." in message_text(report_message(make_report(make_faulty_host())))
 
 
 def test_a_healthy_host_says_how_much_was_checked_and_has_no_button() -> None:
-    message = report_message(report(host()))
+    message = report_message(make_report(host()))
     assert message.text == "node-3 is healthy. No problems now; there is no earlier check. All 2 checks ran."
-    off = report(host()).model_copy(update={"tuned": {"vrrp-moved": "off", "conntrack-full": "info"}})
+    off = make_report(host()).model_copy(update={"tuned": {"vrrp-moved": "off", "conntrack-full": "info"}})
     idle = host(healthy=(), idle={"ports": "it needs expect.ports in the inventory"})
-    assert report_message(report(idle)).text == "No checks apply: it needs expect.ports in the inventory."
-    told = "node-3 is healthy. No problems now; there is no earlier check. 2 checks ran (1 more disabled)."
-    assert report_message(off).text == told
+    assert report_message(make_report(idle)).text == "No checks apply: it needs expect.ports in the inventory."
+    text = "node-3 is healthy. No problems now; there is no earlier check. 2 checks ran (1 more disabled)."
+    assert report_message(off).text == text
     assert [block["type"] for block in message.blocks] == ["rich_text", "rich_text"]
 
 
-def test_a_cause_that_alone_hurts_nobody_is_as_bad_as_its_symptom() -> None:
-    root = finding("root", severity=Severity.INFO, harm="nobody suffers")
-    symptom = finding("symptom", explained_by="root", harm="clients are refused")
-    told = report_message(report(host(status=Status.CRITICAL, findings=(root, symptom))))
-    assert told.text.startswith("node-3: clients are refused.")
+def test_info_cause_is_reported_with_the_impact_of_its_symptom() -> None:
+    root = make_finding("root", severity=Severity.INFO, harm="nobody suffers")
+    symptom = make_finding("symptom", explained_by="root", harm="clients are refused")
+    text = report_message(make_report(host(status=Status.CRITICAL, findings=(root, symptom))))
+    assert text.text.startswith("node-3: clients are refused.")
 
 
-def test_several_hosts_are_told_worst_first_and_the_same_cause_once() -> None:
+def test_hosts_are_listed_worst_first_and_shared_causes_appear_once() -> None:
     message = report_message(REPORTS["fleet"])
-    told = said(message)
+    text = message_text(message)
     assert message.text.startswith("node-3: nginx is dropping about 40 connections/s.")
-    assert told.index("Critical. ") < told.index("node-5: clients wait.") < told.index("The other host is healthy.")
-    crowd = said(report_message(report(*(sick(f"node-{n}") for n in range(14)), dead(), host("well"))))
+    assert text.index("Critical. ") < text.index("node-5: clients wait.") < text.index("The other host is healthy.")
+    crowd = message_text(
+        report_message(
+            make_report(*(make_faulty_host(f"node-{n}") for n in range(14)), make_unreachable_host(), host("well"))
+        )
+    )
     assert crowd.count("nginx is dropping") == 1
     assert "14 hosts: nginx is dropping" in crowd
     assert "On node-0, node-1, node-2" in crowd
 
 
-def test_hosts_that_suffer_otherwise_from_the_same_cause_are_not_told_its_numbers() -> None:
-    other = host("node-4", Status.CRITICAL, findings=(finding(harm="nginx is dropping about 7 connections a second"),))
-    told = said(report_message(report(sick(), other)))
-    assert "node-3: nginx is dropping about 40" in told
-    assert "Also affects node-4." in told
+def test_hosts_with_different_figures_are_listed_as_also_affected() -> None:
+    other = host(
+        "node-4", Status.CRITICAL, findings=(make_finding(harm="nginx is dropping about 7 connections a second"),)
+    )
+    text = message_text(report_message(make_report(make_faulty_host(), other)))
+    assert "node-3: nginx is dropping about 40" in text
+    assert "Also affects node-4." in text
 
 
-def test_the_thread_has_the_steps_by_hand_that_the_message_has_no_room_for_and_nothing_else() -> None:
-    second = finding("other", fingerprint="o", harm="clients wait", by_hand=(ManualStep(say="Wait", run="sleep 1"),))
-    made = report(sick(), host("node-4", Status.CRITICAL, findings=(second,)))
+def test_thread_has_only_the_manual_steps_omitted_from_the_message() -> None:
+    second = make_finding(
+        "other", fingerprint="o", harm="clients wait", by_hand=(ManualStep(say="Wait", run="sleep 1"),)
+    )
+    made = make_report(make_faulty_host(), host("node-4", Status.CRITICAL, findings=(second,)))
     assert [message.text for message in render.build_report_thread(made).messages] == [
         f"node-3: nginx is dropping about 40 connections/s. {phrases.FIX_MANUALLY}.",
         f"node-4: clients wait. {phrases.FIX_MANUALLY}.",
     ]
-    assert "Manual steps: see the thread" in said(report_message(made))
-    assert render.build_report_thread(report(sick())).messages == (), "a single cause has them in its message"
+    assert "Manual steps: see the thread" in message_text(report_message(made))
+    assert render.build_report_thread(make_report(make_faulty_host())).messages == (), (
+        "a single cause has them in its message"
+    )
     assert render.build_report_thread(REPORTS["fix"]).messages == ()
     assert len(render.build_report_thread(MANY).messages) <= render.MAX_STEPS
 
 
-def test_a_long_name_of_a_host_is_shortened_before_the_harm_is() -> None:
+def test_long_host_name_is_shortened_before_the_impact_text() -> None:
     name = "ip-10-0-12-34.eu-central-1.compute.internal"
-    message = report_message(report(sick(name)))
+    message = report_message(make_report(make_faulty_host(name)))
     assert message.text.startswith("ip-10-0-12-34: nginx is dropping about 40 connections/s.")
 
 
-def test_the_first_reply_says_how_long_it_takes_where_that_is_known_and_calls_nobody() -> None:
+def test_progress_message_estimates_the_duration_and_mentions_nobody() -> None:
     asked = ("/netdiag node-3", "slack:T0LOCAL:U0ALICE")
     first = render.run_progress_message(*asked, RunProgress("r", 0, 1, "reading"), name="alice", seconds=4.6)
-    told = "Checking node-3 for alice… This takes about 5 seconds. Cancel"
-    assert said(first) == told
+    text = "Checking node-3 for alice… This takes about 5 seconds. Cancel"
+    assert message_text(first) == text
     later = render.run_progress_message(*asked, RunProgress("r", 3, 12, "reading"))
-    assert said(later) == "Checking node-3… 3 of 12 hosts have answered. Cancel"
+    assert message_text(later) == "Checking node-3… 3 of 12 hosts have answered. Cancel"
     for message in (first, later, render.failure_message(*asked, "x" * 900)):
-        assert notification_faults(message) == []
+        assert notification_problems(message) == []
 
 
 # --- the evidence -----------------------------------------------------------------------------------------------------
 
 
 def test_the_evidence_has_units_the_cause_and_what_it_explains() -> None:
-    told = json.dumps(evidence.evidence_view(report(sick()), ORIGIN, "https://example.com/findings/"))
+    text = json.dumps(evidence.evidence_view(make_report(make_faulty_host()), ORIGIN, "https://example.com/findings/"))
     order = [
         "Dropped: ",
         "41.0 connections a second",
@@ -286,56 +304,60 @@ def test_the_evidence_has_units_the_cause_and_what_it_explains() -> None:
         "explains 1 more",
         "Manual steps",
     ]
-    assert [told.index(part) for part in order] == sorted(told.index(part) for part in order)
-    assert '"url": "https://example.com/findings/accept-queue-overflow.md"' in told
-    assert "timed out after 5 s" in told
-    assert "tcp-memory, listen-drops" in told
-    assert '"type": "link"' not in json.dumps(evidence.evidence_view(report(sick()), ORIGIN))
+    assert [text.index(part) for part in order] == sorted(text.index(part) for part in order)
+    assert '"url": "https://example.com/findings/accept-queue-overflow.md"' in text
+    assert "timed out after 5 s" in text
+    assert "tcp-memory, listen-drops" in text
+    assert '"type": "link"' not in json.dumps(evidence.evidence_view(make_report(make_faulty_host()), ORIGIN))
 
 
-def test_findings_that_explain_each_other_in_a_circle_are_all_told() -> None:
+def test_findings_in_an_explains_cycle_are_all_shown() -> None:
     circle = (
-        finding("a", fingerprint="a", explained_by="b", harm="A"),
-        finding("b", fingerprint="b", explained_by="a", harm="B"),
+        make_finding("a", fingerprint="a", explained_by="b", harm="A"),
+        make_finding("b", fingerprint="b", explained_by="a", harm="B"),
     )
-    told = json.dumps(evidence.evidence_view(report(host(status=Status.CRITICAL, findings=circle)), ORIGIN))
-    assert "A." in told
-    assert "B." in told
+    text = json.dumps(evidence.evidence_view(make_report(host(status=Status.CRITICAL, findings=circle)), ORIGIN))
+    assert "A." in text
+    assert "B." in text
 
 
-def test_what_the_view_cuts_is_whole_in_the_file() -> None:
+def test_full_report_contains_the_evidence_that_the_view_truncates() -> None:
     long = {f"k{n}": "v" * 400 + str(n) for n in range(300)}
-    made = report(host(status=Status.CRITICAL, findings=(finding(evidence=long),)))
+    made = make_report(host(status=Status.CRITICAL, findings=(make_finding(evidence=long),)))
     assert "The full report has the rest" in json.dumps(evidence.evidence_view(made, ORIGIN))
     whole, many = evidence.full_report_text(made), evidence.full_report_text(MANY)
     assert all(f"k{n}: {'v' * 400}{n}" in whole for n in range(300))
     assert all(f"node-{n}:" in many for n in range(60))
 
 
-def test_the_same_fault_in_many_places_is_told_in_full_for_the_first_and_in_a_line_for_the_others() -> None:
-    places = tuple(finding(fingerprint=f"f{n}", summary=f"queue of pod-{n:02} full") for n in range(30))
-    told = json.dumps(join_runs(evidence.evidence_view(report(host(status=Status.CRITICAL, findings=places)), ORIGIN)))
-    assert told.count("See what it waits for") == evidence.MAX_PLACES
-    assert told.count("The process accepts more slowly") == 1
-    assert "Also in 27 more places" in told
-    assert "queue of pod-10 full" in told
-    assert "queue of pod-11 full" not in told
+def test_repeated_finding_is_detailed_once_and_then_summarized() -> None:
+    places = tuple(make_finding(fingerprint=f"f{n}", summary=f"queue of pod-{n:02} full") for n in range(30))
+    text = json.dumps(
+        join_runs(evidence.evidence_view(make_report(host(status=Status.CRITICAL, findings=places)), ORIGIN))
+    )
+    assert text.count("See what it waits for") == evidence.MAX_OCCURRENCES
+    assert text.count("The process accepts more slowly") == 1
+    assert "Also in 27 more places" in text
+    assert "queue of pod-10 full" in text
+    assert "queue of pod-11 full" not in text
 
 
 def test_offers_are_not_part_of_what_is_shown() -> None:
-    made = report(host(status=Status.CRITICAL, findings=(finding(offers=(Offer(action="secret.action", params={}),)),)))
-    assert "secret.action" not in "".join(map(said, everything(made)))
+    made = make_report(
+        host(status=Status.CRITICAL, findings=(make_finding(offers=(Offer(action="secret.action", params={}),)),))
+    )
+    assert "secret.action" not in "".join(map(message_text, render_all_messages(made)))
 
 
-def test_what_two_causes_do_alike_to_the_same_users_is_told_once() -> None:
-    leaks = [finding(name, harm="legacy-api runs out of files") for name in ("close-wait-leak", "tcp-socket-leak")]
-    message = report_message(report(sick(), host("node-4", Status.CRITICAL, findings=leaks)))
-    assert said(message).count("legacy-api runs out of files") == 1
+def test_identical_impact_of_two_causes_is_shown_once() -> None:
+    leaks = [make_finding(name, harm="legacy-api runs out of files") for name in ("close-wait-leak", "tcp-socket-leak")]
+    message = report_message(make_report(make_faulty_host(), host("node-4", Status.CRITICAL, findings=leaks)))
+    assert message_text(message).count("legacy-api runs out of files") == 1
     assert message.text.endswith("1 more finding.")
 
 
 def test_a_path_trace_lists_the_hops_found_so_far() -> None:
     hops = ("web-1: sends it to 10.0.0.1 on eth0", "gw/<!channel>: owns 10.0.0.1")
     message = render.run_progress_message("/netdiag path web-1 db-1:5432", "", RunProgress("r", 1, 3, "", hops))
-    assert all(hop in said(message) for hop in hops)
-    assert "1 of 3" not in said(message)
+    assert all(hop in message_text(message) for hop in hops)
+    assert "1 of 3" not in message_text(message)

@@ -4,11 +4,17 @@ from typing import Any
 
 import pytest
 
-from bot.adapters.slack.inbound.clicks import Click, explain_refusal, find_origin_problem, name_approvers, read_click
+from bot.adapters.slack.inbound.clicks import (
+    Click,
+    describe_approvers,
+    explain_refusal,
+    find_origin_problem,
+    read_click,
+)
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.users import (
-    MAY_BE_TRUE_OF_OTHERS,
-    MUST_BE_FALSE,
+    OPTIONAL_DENY_FLAGS,
+    REQUIRED_DENY_FLAGS,
     SlackDirectory,
     find_sharing_problem,
     find_user_problem,
@@ -20,7 +26,7 @@ from bot.core.change.approval import ChangeRecord, ChangeState, Declined
 from bot.core.change.approvers import Approver
 from bot.core.change.policy import Refusal
 from tests import phrases
-from tests.fakes.approval import change
+from tests.fakes.approval import build_change
 from tests.fakes.clock import START
 
 MEMBER: dict[str, Any] = {
@@ -44,19 +50,19 @@ def test_a_full_member_may_decide() -> None:
     assert find_user_problem(MEMBER, "T0TEAM", "U0BOB") == ""
 
 
-@pytest.mark.parametrize("flag", [*MUST_BE_FALSE, *MAY_BE_TRUE_OF_OTHERS])
+@pytest.mark.parametrize("flag", [*REQUIRED_DENY_FLAGS, *OPTIONAL_DENY_FLAGS])
 @pytest.mark.parametrize("value", [True, None, "false", 1])
-def test_a_flag_that_is_not_plainly_false_refuses(flag: str, value: object) -> None:
+def test_user_is_rejected_unless_each_flag_is_exactly_false(flag: str, value: object) -> None:
     assert find_user_problem(MEMBER | {flag: value}, "T0TEAM", "U0BOB")
 
 
-@pytest.mark.parametrize("field", ["id", "team_id", *MUST_BE_FALSE])
-def test_a_field_that_slack_did_not_send_refuses(field: str) -> None:
+@pytest.mark.parametrize("field", ["id", "team_id", *REQUIRED_DENY_FLAGS])
+def test_user_is_rejected_if_a_required_field_is_missing(field: str) -> None:
     assert find_user_problem({key: value for key, value in MEMBER.items() if key != field}, "T0TEAM", "U0BOB")
 
 
-@pytest.mark.parametrize("flag", MAY_BE_TRUE_OF_OTHERS)
-def test_flags_that_slack_sends_only_of_others_may_be_absent(flag: str) -> None:
+@pytest.mark.parametrize("flag", OPTIONAL_DENY_FLAGS)
+def test_optional_user_flags_may_be_absent(flag: str) -> None:
     assert flag not in MEMBER
     assert find_user_problem(MEMBER | {flag: False}, "T0TEAM", "U0BOB") == ""
 
@@ -81,14 +87,14 @@ CHANNELS: dict[str, tuple[dict[str, Any], bool]] = {
 
 
 @pytest.mark.parametrize(("channel", "good"), CHANNELS.values(), ids=CHANNELS)
-def test_only_a_channel_that_is_plainly_ours_is_answered(channel: dict[str, Any], good: bool) -> None:
+def test_only_a_channel_known_to_be_unshared_is_accepted(channel: dict[str, Any], good: bool) -> None:
     assert (find_sharing_problem(channel) == "") is good
 
 
 @pytest.mark.parametrize("key", ["slack:U0BOB", "terminal:bob", "slack:T0TEAM:bob", "slack:T0TEAM:U0BOB x", ""])
-async def test_a_key_that_is_no_slack_user_has_no_standing(key: str) -> None:
+async def test_non_slack_actor_key_is_ineligible(key: str) -> None:
     directory = SlackDirectory(SlackApi("x", "x"))
-    assert (await directory.standing(key)).fault
+    assert (await directory.get_account(key)).ineligible_reason
 
 
 CARD = CardReceipt("token", "C1", "1.1", "1.0", "")
@@ -104,7 +110,7 @@ BODY: dict[str, Any] = {
 }
 
 
-def test_a_click_on_the_card_that_was_posted_counts() -> None:
+def test_click_on_the_posted_card_is_accepted() -> None:
     assert find_origin_problem(read_click(BODY), CARD, "T1", "A1") == ""
 
 
@@ -129,12 +135,12 @@ TAMPERED: dict[str, dict[str, Any]] = {
 
 
 @pytest.mark.parametrize("fields", TAMPERED.values(), ids=TAMPERED)
-def test_a_click_from_anywhere_else_does_not(fields: dict[str, Any]) -> None:
+def test_click_from_another_origin_is_rejected(fields: dict[str, Any]) -> None:
     assert find_origin_problem(read_click(BODY | fields), CARD, "T1", "A1")
 
 
 @pytest.mark.parametrize("field", ["team", "user", "api_app_id", "channel", "container", "actions"])
-def test_a_click_with_a_part_missing_does_not(field: str) -> None:
+def test_click_with_a_missing_field_is_rejected(field: str) -> None:
     assert find_origin_problem(
         read_click({key: value for key, value in BODY.items() if key != field}), CARD, "T1", "A1"
     )
@@ -146,7 +152,7 @@ def test_no_click_counts_before_the_app_id_is_known_or_a_card_was_posted() -> No
     assert find_origin_problem(read_click(BODY), CardReceipt("token"), "T1", "A1")
 
 
-def test_the_same_click_has_the_same_key_and_another_has_not() -> None:
+def test_click_key_is_stable_across_redelivery_and_differs_by_user() -> None:
     again = read_click(BODY | {"trigger_id": "another", "response_url": "another"})
     assert again.key == read_click(BODY).key
     other = read_click(BODY | {"user": BODY["user"] | {"id": "U0EVE"}})
@@ -155,7 +161,7 @@ def test_the_same_click_has_the_same_key_and_another_has_not() -> None:
 
 
 @pytest.mark.parametrize(
-    ("kind", "action", "fields", "said"),
+    ("kind", "action", "fields", "expected"),
     [
         (Refusal.OTHER, APPROVE, {}, ("Approvers: 1 of net-oncall within 30 min.",)),
         (Refusal.NOT_APPROVER, APPROVE, {}, ()),
@@ -165,19 +171,19 @@ def test_the_same_click_has_the_same_key_and_another_has_not() -> None:
     ],
 )
 def test_a_refusal_names_who_may_approve_once_and_only_while_it_matters(
-    kind: Refusal, action: str, fields: dict[str, Any], said: tuple[str, ...]
+    kind: Refusal, action: str, fields: dict[str, Any], expected: tuple[str, ...]
 ) -> None:
     values: dict[str, Any] = {"approval": "1 of net-oncall within 30 min", **fields}
-    made = change()
+    made = build_change()
     declined = Declined(ChangeRecord(change=made, digest=made.digest, **values), "any text", kind=kind)
-    assert name_approvers(declined, action) == said
+    assert describe_approvers(declined, action) == expected
 
 
 THREE = BOB, CAROL, _ = Approver("bob", "U0BOB"), Approver("carol"), Approver("dave")
 
 
 @pytest.mark.parametrize(
-    ("asker", "people", "asked", "said"),
+    ("requester", "people", "asked", "expected"),
     [
         ("slack:T1:U1", 1, (BOB, CAROL), f"{phrases.OWN_CHANGE}, so bob or carol must approve it."),
         ("slack:T1:U1", 2, (BOB, CAROL), f"{phrases.OWN_CHANGE}, so bob and carol must approve it."),
@@ -190,12 +196,12 @@ THREE = BOB, CAROL, _ = Approver("bob", "U0BOB"), Approver("carol"), Approver("d
         ("slack:T1:U1", 1, (), f"{phrases.OWN_CHANGE}, so another member of net-oncall must approve it."),
     ],
 )
-def test_whoever_asked_hears_who_may_approve_and_can_remind_them(
-    asker: str, people: int, asked: tuple[Approver, ...], said: str
+def test_self_approval_refusal_names_the_approvers_and_offers_a_reminder(
+    requester: str, people: int, asked: tuple[Approver, ...], expected: str
 ) -> None:
-    record = ChangeRecord(change=change(), digest="", asker=asker, people=people, groups=("net-oncall",))
-    told = explain_refusal(
+    record = ChangeRecord(change=build_change(), digest="", asker=requester, people=people, groups=("net-oncall",))
+    explanation = explain_refusal(
         Declined(record, "any text", kind=Refusal.OWN_CHANGE), APPROVE, CardContext(START, asked), "token"
     )
-    assert told.text == said
-    assert ("change.remind" in str(told.blocks)) == bool(asked)
+    assert explanation.text == expected
+    assert ("change.remind" in str(explanation.blocks)) == bool(asked)

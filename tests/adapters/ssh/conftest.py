@@ -7,30 +7,30 @@ import pytest
 
 from bot.adapters.ssh import HostShell
 from bot.core.hosts.host import Host
-from tests.adapters.ssh.servers import Sshd, inventory, missing, sshd
+from tests.adapters.ssh.servers import Sshd, make_inventory, sshd, unavailable_reason
 
-Shells = Callable[..., HostShell]
+ShellFactory = Callable[..., HostShell]
 
 
 @pytest.fixture
 def server(tmp_path: Path) -> Iterator[Sshd]:
     """A new sshd for one test."""
-    if missing():
-        pytest.skip(missing())
+    if unavailable_reason():
+        pytest.skip(unavailable_reason())
     with sshd(tmp_path / "sshd") as running:
         yield running
 
 
 @pytest.fixture
-async def shells() -> AsyncIterator[Shells]:
+async def make_shell() -> AsyncIterator[ShellFactory]:
     """Creates shells for hosts, and closes them after the test."""
-    made: list[HostShell] = []
+    created: list[HostShell] = []
 
     def make(*hosts: Host) -> HostShell:
-        made.append(HostShell(inventory(*hosts)))
-        return made[-1]
+        created.append(HostShell(make_inventory(*hosts)))
+        return created[-1]
 
     yield make
-    for shell in made:
+    for shell in created:
         await shell.close()
         await shell.close()  # safe to call twice

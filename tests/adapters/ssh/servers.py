@@ -20,9 +20,9 @@ from bot.core.hosts.host import Host, Inventory
 
 SSHD = "/usr/sbin/sshd"
 LISTENING = "Server listening"
-ME = getpass.getuser()
+CURRENT_USER = getpass.getuser()
 
-BASE = """\
+BASE_CONFIG = """\
 ListenAddress 127.0.0.1
 AuthorizedKeysFile {directory}/authorized_keys
 PasswordAuthentication no
@@ -39,7 +39,7 @@ SetEnv HOME={directory}
 """
 
 
-def missing() -> str:
+def unavailable_reason() -> str:
     """Why sshd cannot be started on this machine, or ""."""
     tools = [tool for tool in (SSHD, "ssh-keygen") if shutil.which(tool) is None]
     return f"{' and '.join(tools)} is not installed here" if tools else ""
@@ -59,20 +59,20 @@ def keygen(file: Path, *arguments: str, kind: str = "ed25519") -> Path:
 
 def sign(authority: Path, key: Path, *arguments: str) -> Path:
     """Sign `key` with `authority` (-h for a host, -n principals); return the path of the certificate."""
-    public = key.with_suffix(".pub")
-    subprocess.run(["ssh-keygen", "-q", "-s", authority, "-I", key.name, *arguments, public], check=True)
+    public_key = key.with_suffix(".pub")
+    subprocess.run(["ssh-keygen", "-q", "-s", authority, "-I", key.name, *arguments, public_key], check=True)
     return key.with_name(f"{key.name}-cert.pub")
 
 
-def public(key: Path) -> str:
+def public_key(key: Path) -> str:
     """The public key as `type base64`."""
     return " ".join(key.with_suffix(".pub").read_text().split()[:2])
 
 
 def fingerprint(key: Path) -> str:
     """The fingerprint as ssh-keygen prints it."""
-    done = subprocess.run(["ssh-keygen", "-lf", key.with_suffix(".pub")], check=True, capture_output=True, text=True)
-    return done.stdout.split()[1]
+    result = subprocess.run(["ssh-keygen", "-lf", key.with_suffix(".pub")], check=True, capture_output=True, text=True)
+    return result.stdout.split()[1]
 
 
 def free_port() -> int:
@@ -87,19 +87,19 @@ def free_port() -> int:
 @contextmanager
 def closed_port() -> Iterator[int]:
     """A port on 127.0.0.1 that refuses connections: it is bound, so nobody else can listen there."""
-    with socket.socket() as held:
-        held.bind(("127.0.0.1", 0))
-        yield held.getsockname()[1]
+    with socket.socket() as sock:
+        sock.bind(("127.0.0.1", 0))
+        yield sock.getsockname()[1]
 
 
 def children(pid: int) -> list[int]:
     """Every running descendant of a process."""
-    found = []
+    pids = []
     for task in Path(f"/proc/{pid}/task").glob("*/children"):
         with suppress(OSError):
             for child in map(int, task.read_text().split()):
-                found += [child, *children(child)]
-    return found
+                pids += [child, *children(child)]
+    return pids
 
 
 @dataclass
@@ -117,8 +117,8 @@ class Sshd:
         if not self.host_key.exists():
             keygen(self.host_key)
             keygen(self.key)
-        self.allow(self.key)
-        self.know(self.host_key)
+        self.authorize(self.key)
+        self.trust_host_key(self.host_key)
 
     @property
     def host_key(self) -> Path:
@@ -132,23 +132,23 @@ class Sshd:
     def known_hosts(self) -> Path:
         return self.directory / "known_hosts"
 
-    def allow(self, key: Path) -> None:
-        (self.directory / "authorized_keys").write_text(f"{public(key)}\n")
+    def authorize(self, key: Path) -> None:
+        (self.directory / "authorized_keys").write_text(f"{public_key(key)}\n")
 
-    def know(self, key: Path, pattern: str = "") -> None:
-        self.known_hosts.write_text(f"{pattern or f'[127.0.0.1]:{self.port}'} {public(key)}\n")
+    def trust_host_key(self, key: Path, pattern: str = "") -> None:
+        self.known_hosts.write_text(f"{pattern or f'[127.0.0.1]:{self.port}'} {public_key(key)}\n")
 
     def start(self) -> "Sshd":
         config = self.directory / "sshd_config"
-        base = BASE.format(directory=self.directory)
+        base = BASE_CONFIG.format(directory=self.directory)
         config.write_text(f"Port {self.port}\nHostKey {self.host_key}\n{self.options}\n{base}")
         with (self.directory / "log").open("ab") as log:
-            begun = self.log().count(LISTENING)
+            earlier_starts = self.log().count(LISTENING)
             argv = [*self.prefix, SSHD, "-D", "-e", "-f", str(config)]
             self.process = subprocess.Popen(argv, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
-        until = time.monotonic() + 20
-        while self.log().count(LISTENING) == begun:  # a test connection would appear in the log
-            if self.process.poll() is not None or time.monotonic() > until:
+        deadline = time.monotonic() + 20
+        while self.log().count(LISTENING) == earlier_starts:  # a test connection would appear in the log
+            if self.process.poll() is not None or time.monotonic() > deadline:
                 raise RuntimeError(f"sshd did not start: {self.log()}")
             time.sleep(0.02)
         return self
@@ -178,17 +178,17 @@ class Sshd:
             self.process.wait()
             self.process = None
 
-    def host(self, name: str = "node", **other: Any) -> Host:
+    def host(self, name: str = "node", **overrides: Any) -> Host:
         """The inventory host for this server, with the current user."""
         fields: Mapping[str, Any] = {
             "address": "127.0.0.1",
             "port": self.port,
-            "user": ME,
+            "user": CURRENT_USER,
             "sudo": False,
             "known_hosts": str(self.known_hosts),
             "key": str(self.key),
         }
-        return Host(**{"name": name, **fields, **other})
+        return Host(**{"name": name, **fields, **overrides})
 
 
 @contextmanager
@@ -222,6 +222,6 @@ def ssh_agent(*keys: Path) -> Iterator[Path]:
         socket.unlink(missing_ok=True)
 
 
-def inventory(*hosts: Host) -> Inventory:
+def make_inventory(*hosts: Host) -> Inventory:
     """An inventory with these hosts."""
     return Inventory(hosts={host.name: host for host in hosts})

@@ -8,7 +8,7 @@ import pytest
 
 from bot.adapters.ssh.dialogue import ShellDialogue
 from bot.adapters.ssh.local import _LocalProcess
-from bot.core.visit.program import KEPT
+from bot.core.visit.program import CACHE_MARKER
 from tests.adapters.ssh.test_frame import SHELLS
 
 PARTS = {letter: f'echo "$of it\'s {letter}"\n: ' + "'x' " * 1000 for letter in "abcd"}
@@ -27,7 +27,7 @@ class OpenShell:
     async def ask(self, program: str) -> tuple[bytes, int | None, bool]:
         """What a program prints, its status, and whether much was sent."""
         self.bytes = 0
-        frame = await self.process.dialogue.ask(self.write, program, max_bytes=1000)
+        frame = await self.process.dialogue.run(self.write, program, max_bytes=1000)
         return frame.stdout, frame.status, self.bytes > 4000
 
 
@@ -35,43 +35,43 @@ class OpenShell:
 async def open_shell(words: str) -> AsyncIterator[OpenShell]:
     shell = OpenShell(await _LocalProcess.start(*words.split()))
     try:
-        assert await shell.process.dialogue.hello(shell.write) is not None
+        assert await shell.process.dialogue.handshake(shell.write) is not None
         yield shell
     finally:
         shell.process.kill()
-        await shell.process.gone()
+        await shell.process.wait_exited()
 
 
 @pytest.mark.parametrize("words", SHELLS)
-async def test_a_shell_is_sent_a_part_that_comes_again_once_and_keeps_the_latest_three(words: str) -> None:
+async def test_shell_caches_the_three_most_recently_used_program_parts(words: str) -> None:
     async with open_shell(words) as shell:
         sent = ""
         for turn, letter in enumerate("aabacadab"):
-            stdout, status, much = await shell.ask(f"of={turn}\n{KEPT}{PARTS[letter]}")
+            stdout, status, much = await shell.ask(f"of={turn}\n{CACHE_MARKER}{PARTS[letter]}")
             assert (stdout, status) == (f"{turn} it's {letter}\n".encode(), 0), words
             sent += letter if much else "-"
         assert sent == "a-b-c-d-b", words
         assert await shell.ask('echo "${of-unset}"') == (b"unset\n", 0, False)
 
 
-async def test_a_part_that_did_not_work_is_sent_again() -> None:
+async def test_program_part_is_not_cached_after_a_failure() -> None:
     async with open_shell("sh") as shell:
-        program = f"status=3\n{KEPT}{PARTS['a']}\nexit $status"
+        program = f"status=3\n{CACHE_MARKER}{PARTS['a']}\nexit $status"
         assert [await shell.ask(program) for _ in range(2)] == [(b" it's a\n", 3, True)] * 2
         assert await shell.ask(program.replace("3", "0")) == (b" it's a\n", 0, True)
         assert await shell.ask(program) == (b" it's a\n", 3, False)
 
 
-async def test_a_program_that_falls_silent_is_given_up_and_one_that_goes_on_is_not() -> None:
+async def test_silence_timeout_is_reset_by_output() -> None:
     loop, dialogue = asyncio.get_running_loop(), ShellDialogue()
     sent = bytearray()
     for step in range(1, 5):
-        loop.call_later(step * 0.1, dialogue.out, b".")
-    begun = loop.time()
-    dialogue.next_check = begun + 0.15
+        loop.call_later(step * 0.1, dialogue.feed_stdout, b".")
+    started = loop.time()
+    dialogue.next_check = started + 0.15
     loop.call_at(dialogue.next_check, dialogue.check)
-    loop.call_soon(lambda: dialogue.out(bytes(sent).split(b"printf 'b%s\\n' ")[1][:32].join([b"b", b"\n"])))
+    loop.call_soon(lambda: dialogue.feed_stdout(bytes(sent).split(b"printf 'b%s\\n' ")[1][:32].join([b"b", b"\n"])))
     with pytest.raises(TimeoutError):
-        await dialogue.ask(sent.extend, "sleep 30", max_bytes=100, silence=0.2)
-    assert (dialogue.cut, dialogue.hung, dialogue.usable) == (b"....", True, False)
-    assert loop.time() - begun > 0.55
+        await dialogue.run(sent.extend, "sleep 30", max_bytes=100, idle_timeout=0.2)
+    assert (dialogue.partial_stdout, dialogue.hung, dialogue.usable) == (b"....", True, False)
+    assert loop.time() - started > 0.55

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.adapters.ssh.frame import Doubt, OutputFrame, check_program, wrap_program, wrap_upload
+from bot.adapters.ssh.frame import FrameError, OutputFrame, check_program, wrap_program, wrap_upload
 
 NONCE = "k3" * 16
 SHELLS = [shell for shell in ("sh", "dash", "bash --posix", "bash", "busybox ash", "ksh", "mksh", "zsh --emulate sh") if
@@ -31,56 +31,56 @@ places = st.lists(st.integers(0, 1000), max_size=8)
 
 
 @given(printed, st.integers(0, 255), places)
-def test_a_whole_answer_is_exact_however_it_is_cut(stdout: bytes, status: int, cuts: list[int]) -> None:
+def test_complete_output_is_parsed_exactly_in_any_chunking(stdout: bytes, status: int, cuts: list[int]) -> None:
     frame = OutputFrame(NONCE, max_bytes=len(stdout))
     for piece in cut(framed(stdout, status), cuts):
-        assert not (frame.over and piece)
+        assert not (frame.finished and piece)
         frame.feed(piece)
-    assert (frame.stdout, frame.status, frame.doubt) == (stdout, status, None)
+    assert (frame.stdout, frame.status, frame.error) == (stdout, status, None)
 
 
 @given(printed, places, st.integers(0, 400))
-def test_a_part_of_an_answer_has_no_status(stdout: bytes, cuts: list[int], size: int) -> None:
+def test_partial_output_has_no_exit_status(stdout: bytes, cuts: list[int], size: int) -> None:
     whole = framed(stdout, 0)
     frame = OutputFrame(NONCE, max_bytes=1000)
     for piece in cut(whole[: min(size, len(whole) - 1)], cuts):
         frame.feed(piece)
     assert frame.status is None
-    assert whole.removeprefix(f"b{NONCE}\n".encode()).startswith(frame.cut())
+    assert whole.removeprefix(f"b{NONCE}\n".encode()).startswith(frame.partial_stdout())
 
 
 @given(printed, places, st.binary(min_size=1, max_size=9))
-def test_anything_after_the_answer_takes_its_status(stdout: bytes, cuts: list[int], more: bytes) -> None:
+def test_trailing_bytes_invalidate_the_exit_status(stdout: bytes, cuts: list[int], more: bytes) -> None:
     frame = OutputFrame(NONCE, max_bytes=1000)
     for piece in [*cut(framed(stdout, 0), cuts), more]:
         frame.feed(piece)
-    assert (frame.status, frame.doubt) == (None, Doubt.STRAY_AFTER)
+    assert (frame.status, frame.error) == (None, FrameError.STRAY_AFTER)
 
 
 @given(printed.filter(bool), places, st.integers(1, 50))
-def test_more_than_the_cap_is_cut_and_has_no_status(stdout: bytes, cuts: list[int], over: int) -> None:
+def test_output_over_the_limit_is_truncated_and_has_no_exit_status(stdout: bytes, cuts: list[int], over: int) -> None:
     cap = max(0, len(stdout) - over)
     frame = OutputFrame(NONCE, max_bytes=cap)
     for piece in cut(framed(stdout, 0), cuts):
         frame.feed(piece)
-    assert (frame.status, frame.doubt) == (None, Doubt.OVERFLOW)
+    assert (frame.status, frame.error) == (None, FrameError.OVERFLOW)
     assert frame.stdout == stdout[:cap]
 
 
 @given(st.lists(st.binary(max_size=64), max_size=20), st.integers(0, 100), st.integers(0, 200))
-def test_what_a_frame_keeps_is_bounded(pieces: list[bytes], cap: int, noise: int) -> None:
-    frame = OutputFrame(NONCE, max_bytes=cap, noise=noise)
+def test_frame_buffer_is_bounded(pieces: list[bytes], cap: int, noise: int) -> None:
+    frame = OutputFrame(NONCE, max_bytes=cap, banner_bytes=noise)
     for piece in [f"b{NONCE}\n".encode(), *pieces]:
-        if not frame.over:
+        if not frame.finished:
             frame.feed(piece)
-    assert len(frame.cut()) <= cap
+    assert len(frame.partial_stdout()) <= cap
     assert frame.status is None
 
 
 @given(st.binary(max_size=100), printed)
-def test_noise_is_allowed_only_where_it_is(noise: bytes, stdout: bytes) -> None:
+def test_leading_noise_is_accepted_only_if_allowed(noise: bytes, stdout: bytes) -> None:
     for allowed in (0, 100):
-        frame = OutputFrame(NONCE, max_bytes=1000, noise=allowed)
+        frame = OutputFrame(NONCE, max_bytes=1000, banner_bytes=allowed)
         frame.feed(noise + framed(stdout, 0))
         assert (frame.status == 0) is (not noise or allowed > 0)
 
@@ -107,13 +107,13 @@ def test_every_shell_frames_a_program_and_survives_it(shell: str, bulk: bool) ->
         newline = rest.index(b"\n", end + 1) + 1
         frame = OutputFrame(nonce * 16, max_bytes=100)
         frame.feed(rest[:newline])
-        assert (frame.stdout, frame.doubt) == (stdout, None), shell
+        assert (frame.stdout, frame.error) == (stdout, None), shell
         assert frame.status in statuses, shell
         rest = rest[newline:]
     assert rest == b""
 
 
-def test_a_program_cut_short_on_the_way_is_not_run() -> None:
+def test_program_truncated_in_transit_is_not_run() -> None:
     whole = wrap_program("echo begun\n" + ": \n" * 100 + "echo ended", NONCE, bulk=True)
     for size in range(0, len(whole) - 60, 7):
         done = subprocess.run(["bash"], input=whole[:size], capture_output=True, timeout=30, check=False)

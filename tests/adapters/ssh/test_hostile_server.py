@@ -10,7 +10,7 @@ import pytest
 
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.engine.ports.hosts import ProgramOutput
-from tests.adapters.ssh.conftest import Shells
+from tests.adapters.ssh.conftest import ShellFactory
 from tests.adapters.ssh.servers import keygen
 
 Process = asyncssh.SSHServerProcess[bytes]
@@ -19,14 +19,14 @@ Serve = Callable[[Process], Awaitable[None]]
 _MARK = re.compile(rb"printf 'b%s\\n' ([a-z0-9]+); \( eval ")
 
 
-class Open(asyncssh.SSHServer):
+class NoAuthServer(asyncssh.SSHServer):
     """Accepts every login."""
 
     def begin_auth(self, username: str) -> bool:
         return False
 
 
-class Rogue:
+class MisbehavingServer:
     """A server whose shell starts normally and then behaves as a test defines."""
 
     def __init__(self, directory: Path) -> None:
@@ -45,7 +45,12 @@ class Rogue:
                 process.exit(0)
 
         self.acceptor = await asyncssh.listen(
-            "127.0.0.1", 0, server_factory=Open, server_host_keys=[str(self.key)], process_factory=handle, encoding=None
+            "127.0.0.1",
+            0,
+            server_factory=NoAuthServer,
+            server_host_keys=[str(self.key)],
+            process_factory=handle,
+            encoding=None,
         )
         return Host(
             name="rogue",
@@ -73,18 +78,18 @@ class Rogue:
 
 
 @pytest.fixture
-async def rogue(tmp_path: Path) -> AsyncIterator[Rogue]:
-    server = Rogue(tmp_path)
+async def rogue(tmp_path: Path) -> AsyncIterator[MisbehavingServer]:
+    server = MisbehavingServer(tmp_path)
     yield server
     if server.acceptor is not None:
         server.acceptor.close()
         await server.acceptor.wait_closed()
 
 
-def answer(*parts: bytes | str, then: bool = True) -> Callable[[Rogue], Serve]:
+def answer(*parts: bytes | str, then: bool = True) -> Callable[[MisbehavingServer], Serve]:
     """A shell that starts normally and answers every program with these parts; "m" stands for its nonce."""
 
-    def make(rogue: Rogue) -> Serve:
+    def make(rogue: MisbehavingServer) -> Serve:
         async def serve(process: Process) -> None:
             await rogue.hello(process)
             while True:
@@ -116,15 +121,17 @@ DOUBTFUL = {
 
 
 @pytest.mark.parametrize("name", DOUBTFUL)
-async def test_a_doubtful_answer_has_no_status(name: str, rogue: Rogue, shells: Shells) -> None:
+async def test_malformed_output_has_no_exit_status(
+    name: str, rogue: MisbehavingServer, make_shell: ShellFactory
+) -> None:
     host = await rogue.listen(DOUBTFUL[name](rogue))
-    result = await shells(host).run(host, "echo hi", deadline=5, max_bytes=10_000)
+    result = await make_shell(host).run(host, "echo hi", deadline=5, max_bytes=10_000)
     assert isinstance(result, ProgramOutput)
     assert result.status is None
     assert rogue.programs == 2, "one hello, one program, sent once"
 
 
-async def test_an_answer_is_whole_however_it_is_cut_into_packets(rogue: Rogue, shells: Shells) -> None:
+async def test_output_sent_byte_by_byte_is_parsed(rogue: MisbehavingServer, make_shell: ShellFactory) -> None:
     async def serve(process: Process) -> None:
         await rogue.hello(process)
         mark = await rogue.mark(process)
@@ -135,12 +142,12 @@ async def test_an_answer_is_whole_however_it_is_cut_into_packets(rogue: Rogue, s
         await process.stdin.read()
 
     host = await rogue.listen(serve)
-    result = await shells(host).run(host, "echo hi", deadline=20, max_bytes=10_000)
+    result = await make_shell(host).run(host, "echo hi", deadline=20, max_bytes=10_000)
     assert isinstance(result, ProgramOutput)
     assert (result.stdout, result.status) == (b"hi\n", 13)
 
 
-async def test_a_flood_on_both_streams_is_cut_at_the_cap(rogue: Rogue, shells: Shells) -> None:
+async def test_a_flood_on_both_streams_is_cut_at_the_cap(rogue: MisbehavingServer, make_shell: ShellFactory) -> None:
     async def serve(process: Process) -> None:
         await rogue.hello(process)
         mark = await rogue.mark(process)
@@ -151,37 +158,41 @@ async def test_a_flood_on_both_streams_is_cut_at_the_cap(rogue: Rogue, shells: S
             await process.stdout.drain()
 
     host = await rogue.listen(serve)
-    result = await shells(host).run(host, "echo hi", deadline=60, max_bytes=10_000)
+    result = await make_shell(host).run(host, "echo hi", deadline=60, max_bytes=10_000)
     assert isinstance(result, ProgramOutput)
     assert (result.status, result.truncated, result.timed_out) == (None, True, False)
     assert len(result.stdout) <= 10_000
 
 
-async def test_a_flood_instead_of_a_greeting_is_no_shell(rogue: Rogue, shells: Shells) -> None:
+async def test_flood_during_the_shell_handshake_is_a_protocol_failure(
+    rogue: MisbehavingServer, make_shell: ShellFactory
+) -> None:
     async def serve(process: Process) -> None:
         while True:
             process.stdout.write(b"\x1b]0;x\x07" * 5_000)
             await process.stdout.drain()
 
     host = await rogue.listen(serve)
-    result = await shells(host).run(host, "echo hi", deadline=60, max_bytes=10_000)
+    result = await make_shell(host).run(host, "echo hi", deadline=60, max_bytes=10_000)
     assert isinstance(result, HostFailure)
     assert result.cause is FailureCause.PROTOCOL
 
 
-async def test_a_forced_command_is_no_shell_and_its_words_are_shown_safely(rogue: Rogue, shells: Shells) -> None:
+async def test_forced_command_is_a_protocol_failure_with_sanitized_output(
+    rogue: MisbehavingServer, make_shell: ShellFactory
+) -> None:
     async def serve(process: Process) -> None:
         process.stderr.write(b"This account is \x1b[31mclosed\x1b[0m\n")
 
     host = await rogue.listen(serve)
-    result = await shells(host).run(host, "echo hi", deadline=20, max_bytes=10_000)
+    result = await make_shell(host).run(host, "echo hi", deadline=20, max_bytes=10_000)
     assert isinstance(result, HostFailure)
     assert (result.cause, "ForceCommand" in result.remedy) == (FailureCause.PROTOCOL, True)
     assert "closed" in result.reason
     assert "\x1b" not in result.reason
 
 
-async def test_greetings_of_a_login_shell_do_not_matter(rogue: Rogue, shells: Shells) -> None:
+async def test_login_banner_is_ignored(rogue: MisbehavingServer, make_shell: ShellFactory) -> None:
     async def serve(process: Process) -> None:
         process.stdout.write(b"Welcome to rogue!\nb00\n\ne00 0\n")
         await rogue.hello(process)
@@ -190,36 +201,38 @@ async def test_greetings_of_a_login_shell_do_not_matter(rogue: Rogue, shells: Sh
         await process.stdin.read()
 
     host = await rogue.listen(serve)
-    result = await shells(host).run(host, "echo hi", deadline=20, max_bytes=10_000)
+    result = await make_shell(host).run(host, "echo hi", deadline=20, max_bytes=10_000)
     assert isinstance(result, ProgramOutput)
     assert (result.stdout, result.status) == (b"hi\n", 0)
 
 
 @pytest.mark.parametrize("uid", [b"", b"root", b"-1", b"0x0", "\u0661".encode()])
-async def test_a_user_id_that_is_none_is_never_taken_for_root(uid: bytes, rogue: Rogue, shells: Shells) -> None:
+async def test_invalid_uid_is_a_protocol_failure(
+    uid: bytes, rogue: MisbehavingServer, make_shell: ShellFactory
+) -> None:
     async def serve(process: Process) -> None:
         await rogue.hello(process, uid)
         await process.stdin.read()
 
     host = await rogue.listen(serve)
-    result = await shells(host).run(host, "echo hi", deadline=20, max_bytes=10_000)
+    result = await make_shell(host).run(host, "echo hi", deadline=20, max_bytes=10_000)
     assert isinstance(result, HostFailure)
     assert result.cause is FailureCause.PROTOCOL
 
 
-async def test_a_server_that_stalls_after_login_costs_one_deadline(rogue: Rogue, shells: Shells) -> None:
+async def test_server_that_stalls_after_login_times_out(rogue: MisbehavingServer, make_shell: ShellFactory) -> None:
     async def serve(process: Process) -> None:
         await process.stdin.read()
 
     host = await rogue.listen(serve)
-    result = await shells(host).run(host, "echo hi", deadline=1, max_bytes=10_000)
+    result = await make_shell(host).run(host, "echo hi", deadline=1, max_bytes=10_000)
     assert isinstance(result, HostFailure), "the program was never sent"
     assert result.cause is FailureCause.TIMEOUT
     assert rogue.programs == 0
 
 
-async def test_stray_bytes_between_programs_spoil_the_shell_before_the_next_is_sent(
-    rogue: Rogue, shells: Shells
+async def test_stray_bytes_between_programs_force_a_new_shell(
+    rogue: MisbehavingServer, make_shell: ShellFactory
 ) -> None:
     async def serve(process: Process) -> None:
         await rogue.hello(process)
@@ -230,22 +243,24 @@ async def test_stray_bytes_between_programs_spoil_the_shell_before_the_next_is_s
         await process.stdin.read()
 
     host = await rogue.listen(serve)
-    shell = shells(host)
+    shell = make_shell(host)
     for _ in range(2):
         result = await shell.run(host, "echo hi", deadline=20, max_bytes=10_000)
         assert isinstance(result, ProgramOutput)
         assert (result.stdout, result.status) == (b"hi\n", 0)
-        assert result.trips > 1, "a new shell each time"
+        assert result.round_trips > 1, "a new shell each time"
         await asyncio.sleep(0.5)
 
 
-async def test_a_server_without_sessions_is_a_failure_with_a_remedy(rogue: Rogue, shells: Shells) -> None:
+async def test_server_that_refuses_sessions_is_a_protocol_failure(
+    rogue: MisbehavingServer, make_shell: ShellFactory
+) -> None:
     host = await rogue.listen(answer()(rogue))
     assert rogue.acceptor is not None
     rogue.acceptor.close()
-    closed = await asyncssh.listen("127.0.0.1", 0, server_factory=Open, server_host_keys=[str(rogue.key)])
+    closed = await asyncssh.listen("127.0.0.1", 0, server_factory=NoAuthServer, server_host_keys=[str(rogue.key)])
     host = host.model_copy(update={"port": closed.get_port()})
-    result = await shells(host).run(host, "echo hi", deadline=20, max_bytes=10_000)
+    result = await make_shell(host).run(host, "echo hi", deadline=20, max_bytes=10_000)
     closed.close()
     assert isinstance(result, HostFailure)
     assert result.cause is FailureCause.PROTOCOL

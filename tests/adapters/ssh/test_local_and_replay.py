@@ -18,15 +18,15 @@ from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, program_limits
 from bot.core.visit.recording import dump_recording, make_recording
 from bot.engine.ports.hosts import ProgramOutput
-from tests.adapters.ssh.conftest import Shells
+from tests.adapters.ssh.conftest import ShellFactory
 
 HERE = Host(name="here", address="localhost", transport="local", sudo=False)
 SMALL = 10_000
 
 
-def comes_true(claim: Callable[[], bool]) -> bool:
+def wait_until(condition: Callable[[], bool]) -> bool:
     for _ in range(500):
-        if claim():
+        if condition():
             return True
         time.sleep(0.02)
     return False
@@ -37,41 +37,41 @@ def alive(pid: int) -> bool:
     return stat.exists() and stat.read_text().split()[2] != "Z"
 
 
-async def ran(shells: Shells, program: str, deadline: float = 20, max_bytes: int = SMALL) -> ProgramOutput:
+async def run_local(shells: ShellFactory, program: str, deadline: float = 20, max_bytes: int = SMALL) -> ProgramOutput:
     result = await shells(HERE).run(HERE, program, deadline=deadline, max_bytes=max_bytes)
     assert isinstance(result, ProgramOutput), result
     return result
 
 
-async def test_a_local_program_tells_its_output_and_status(shells: Shells) -> None:
-    result = await ran(shells, "echo out; echo err >&2; exit 7")
+async def test_local_program_returns_its_output_and_exit_status(make_shell: ShellFactory) -> None:
+    result = await run_local(make_shell, "echo out; echo err >&2; exit 7")
     assert (result.stdout, result.status, result.host_key) == (b"out\n", 7, "local")
     assert result.root is (os.geteuid() == 0)
 
 
 @pytest.mark.parametrize("program", ["kill -9 $$", "exec 1>&-; kill $$", "yes", "yes >&2", "sleep 30"])
-async def test_a_local_program_that_did_not_end_well_has_no_status(program: str, shells: Shells) -> None:
-    result = await ran(shells, program, deadline=2)
+async def test_abnormally_ended_local_program_has_no_exit_status(program: str, make_shell: ShellFactory) -> None:
+    result = await run_local(make_shell, program, deadline=2)
     assert result.status is None
     assert len(result.stdout) <= SMALL
 
 
-async def test_a_late_local_program_is_killed_with_everything_it_started(shells: Shells, tmp_path: Path) -> None:
+async def test_timed_out_local_program_is_killed_with_its_children(make_shell: ShellFactory, tmp_path: Path) -> None:
     program = f"(sleep 30 & echo $! >{tmp_path}/pid; wait)"
-    result = await ran(shells, program, deadline=1)
+    result = await run_local(make_shell, program, deadline=1)
     assert result.timed_out
     pid = int((tmp_path / "pid").read_text())
-    assert comes_true(lambda: not alive(pid)), "the sleep lives on"
+    assert wait_until(lambda: not alive(pid)), "the sleep lives on"
 
 
-async def test_what_a_local_program_leaves_running_on_purpose_goes_on(shells: Shells, tmp_path: Path) -> None:
-    result = await ran(shells, f"(sleep 0.5; echo late >{tmp_path}/mark) >/dev/null 2>&1 & echo armed")
+async def test_detached_background_process_keeps_running(make_shell: ShellFactory, tmp_path: Path) -> None:
+    result = await run_local(make_shell, f"(sleep 0.5; echo late >{tmp_path}/mark) >/dev/null 2>&1 & echo armed")
     assert (result.stdout, result.status) == (b"armed\n", 0)
-    assert comes_true((tmp_path / "mark").exists), "it was killed"
+    assert wait_until((tmp_path / "mark").exists), "it was killed"
 
 
-async def test_a_program_with_a_nul_is_refused(shells: Shells) -> None:
-    result = await shells(HERE).run(HERE, "\0", deadline=5, max_bytes=1)
+async def test_a_program_with_a_nul_is_refused(make_shell: ShellFactory) -> None:
+    result = await make_shell(HERE).run(HERE, "\0", deadline=5, max_bytes=1)
     assert isinstance(result, HostFailure)
 
 
@@ -81,11 +81,11 @@ def test_asyncssh_is_not_imported_for_hosts_that_do_not_need_it() -> None:
 
 
 @pytest.fixture
-async def tape(shells: Shells, tmp_path: Path) -> Host:
+async def recorded_host(make_shell: ShellFactory, tmp_path: Path) -> Host:
     """A recording that contains only the identity of this machine."""
     asked = [probes.catalog()["identity"]]
     deadline, max_bytes = program_limits(asked, 0.2)
-    result = await shells(HERE).run(
+    result = await make_shell(HERE).run(
         HERE, compose_program(asked, nonce="n" * 32, window=0.2), deadline=deadline, max_bytes=max_bytes
     )
     assert isinstance(result, ProgramOutput)
@@ -94,10 +94,10 @@ async def tape(shells: Shells, tmp_path: Path) -> Host:
     return Host(name="tape", address="tape", transport="replay", recording=str(tmp_path / "tape.yaml"))
 
 
-async def test_a_recording_answers_the_visit_that_it_holds(tape: Host, shells: Shells) -> None:
+async def test_recording_replays_its_probe_output(recorded_host: Host, make_shell: ShellFactory) -> None:
     asked = [probes.catalog()["identity"]]
     program = compose_program(asked, nonce="m" * 32, window=0.2)
-    result = await shells(tape).run(tape, program, deadline=5, max_bytes=1_000_000)
+    result = await make_shell(recorded_host).run(recorded_host, program, deadline=5, max_bytes=1_000_000)
     assert isinstance(result, ProgramOutput)
     assert (result.status, result.host_key) == (0, "replay")
     outcome = parse_output(result.stdout, asked, nonce="m" * 32, root=True, root_reason="")["identity"]
@@ -105,7 +105,7 @@ async def test_a_recording_answers_the_visit_that_it_holds(tape: Host, shells: S
     assert outcome[0].model_dump()["hostname"] == os.uname().nodename
 
 
-async def test_a_recording_cannot_be_changed(tape: Host, shells: Shells) -> None:
+async def test_recorded_host_refuses_changes(recorded_host: Host, make_shell: ShellFactory) -> None:
     check = HostCheck(about="x", argv=("true",), expect="")
     plan = Plan(steps=(("true",),), precondition=(check,), verify=(check,), risk=Risk.LOW, summary="s", impact="i")
     change = Change.model_validate(
@@ -129,9 +129,9 @@ async def test_a_recording_cannot_be_changed(tape: Host, shells: Shells) -> None
     )
     program = compose_apply_program(change, nonce="x" * 32, now=1_767_225_600)
     for attempt in (program, "true", f"mark=@{'m' * 32}\n{program}"):
-        result = await shells(tape).run(tape, attempt, deadline=5, max_bytes=1_000_000)
+        result = await make_shell(recorded_host).run(recorded_host, attempt, deadline=5, max_bytes=1_000_000)
         assert isinstance(result, HostFailure) or b"applied" not in result.stdout
-    refused = await shells(tape).run(tape, program, deadline=5, max_bytes=1_000_000)
+    refused = await make_shell(recorded_host).run(recorded_host, program, deadline=5, max_bytes=1_000_000)
     assert isinstance(refused, HostFailure)
     assert "is a recording, not a live host" in refused.reason
 
@@ -140,12 +140,12 @@ async def test_a_recording_cannot_be_changed(tape: Host, shells: Shells) -> None
     ("text", "reason"), [(None, "cannot be read"), ("probes: [", "is invalid"), ("a: &b c", "is invalid")]
 )
 async def test_a_recording_that_cannot_be_read_says_why(
-    text: str | None, reason: str, shells: Shells, tmp_path: Path
+    text: str | None, reason: str, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
     file = tmp_path / "broken.yaml"
     if text is not None:
         file.write_text(text)
     host = Host(name="tape", address="tape", transport="replay", recording=str(file))
-    result = await shells(host).run(host, "true", deadline=5, max_bytes=10)
+    result = await make_shell(host).run(host, "true", deadline=5, max_bytes=10)
     assert isinstance(result, HostFailure)
     assert (result.cause, reason in result.reason) == (FailureCause.UNREACHABLE, True)

@@ -15,22 +15,22 @@ import pytest
 from bot.adapters.ssh import login, login_failure, remote
 from bot.adapters.ssh.dialogue import NO_SUDO
 from bot.core.hosts.host import FailureCause, Host, HostFailure
-from bot.core.visit.program import KEPT
+from bot.core.visit.program import CACHE_MARKER
 from bot.engine.diagnosis.check_access import HostAccess, check_access
 from bot.engine.ports.hosts import ProgramOutput
 from tests import phrases
-from tests.adapters.ssh.conftest import Shells
-from tests.adapters.ssh.servers import ME, Sshd, closed_port, fingerprint, keygen, sshd
+from tests.adapters.ssh.conftest import ShellFactory
+from tests.adapters.ssh.servers import CURRENT_USER, Sshd, closed_port, fingerprint, keygen, sshd
 
 SMALL = 100_000
 
 
-def out(result: ProgramOutput | HostFailure) -> ProgramOutput:
+def expect_output(result: ProgramOutput | HostFailure) -> ProgramOutput:
     assert isinstance(result, ProgramOutput), result
     return result
 
 
-def failure(result: ProgramOutput | HostFailure) -> HostFailure:
+def expect_failure(result: ProgramOutput | HostFailure) -> HostFailure:
     assert isinstance(result, HostFailure), result
     return result
 
@@ -50,11 +50,11 @@ async def until(true: "asyncio.Future[bool] | object", within: float = 10) -> No
         await asyncio.sleep(0.02)
 
 
-async def test_a_program_runs_as_the_user_and_tells_its_output_status_and_host_key(
-    server: Sshd, shells: Shells
-) -> None:
+async def test_program_returns_its_output_exit_status_and_host_key(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
-    result = out(await shells(host).run(host, "echo out; echo err >&2; exit 7", deadline=20, max_bytes=SMALL))
+    result = expect_output(
+        await make_shell(host).run(host, "echo out; echo err >&2; exit 7", deadline=20, max_bytes=SMALL)
+    )
     assert (result.stdout, result.status) == (b"out\n", 7)
     assert result.host_key == fingerprint(server.host_key)
     assert result.root is (os.geteuid() == 0)
@@ -63,24 +63,27 @@ async def test_a_program_runs_as_the_user_and_tells_its_output_status_and_host_k
     assert not result.timed_out
 
 
-async def test_a_warm_connection_costs_one_round_trip_and_no_login(server: Sshd, shells: Shells) -> None:
+async def test_a_warm_connection_costs_one_round_trip_and_no_login(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
-    shell = shells(host)
-    cold = out(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL))
-    warm = [out(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL)) for _ in range(5)]
-    assert cold.trips > 1
-    assert [result.trips for result in warm] == [1] * 5
+    shell = make_shell(host)
+    cold = expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL))
+    warm = [expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL)) for _ in range(5)]
+    assert cold.round_trips > 1
+    assert [result.round_trips for result in warm] == [1] * 5
     assert {result.stdout for result in warm} == {cold.stdout}, "the shell lives on"
     assert server.logins() == 1
 
 
 async def test_the_least_recently_used_connection_is_closed_at_the_descriptor_limit(
-    server: Sshd, shells: Shells, monkeypatch: pytest.MonkeyPatch
+    server: Sshd, make_shell: ShellFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(remote, "reserve_connections", lambda: 2)
     hosts = {name: server.host().model_copy(update={"name": name}) for name in "abc"}
-    shell = shells(*hosts.values())
-    trips = [out(await shell.run(hosts[name], "true", deadline=20, max_bytes=SMALL)).trips for name in "abacab"]
+    shell = make_shell(*hosts.values())
+    trips = [
+        expect_output(await shell.run(hosts[name], "true", deadline=20, max_bytes=SMALL)).round_trips
+        for name in "abacab"
+    ]
     assert [count > 1 for count in trips] == [True, True, False, True, False, True]
 
 
@@ -115,7 +118,7 @@ ODD_PROGRAMS = {
 
 @pytest.mark.parametrize("kind", ["dash", "bash", "busybox"])
 async def test_programs_leave_the_shell_as_it_was_and_their_output_is_exact(
-    kind: str, server: Sshd, shells: Shells, tmp_path: Path
+    kind: str, server: Sshd, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
     if shutil.which(kind) is None:
         pytest.skip(f"{kind} is not installed here")
@@ -125,106 +128,111 @@ async def test_programs_leave_the_shell_as_it_was_and_their_output_is_exact(
     server.options = f"SetEnv PATH={tmp_path}/bin:/usr/bin:/bin"
     server.start()
     host = server.host()
-    shell = shells(host)
-    pid = out(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL)).stdout
+    shell = make_shell(host)
+    pid = expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL)).stdout
     for name, (program, stdout, status) in ODD_PROGRAMS.items():
-        result = out(await shell.run(host, program, deadline=20, max_bytes=SMALL))
+        result = expect_output(await shell.run(host, program, deadline=20, max_bytes=SMALL))
         assert result.stdout == stdout, name
         assert result.status == status or (status is None and result.status not in (0, None)), name
-        after = out(await shell.run(host, "pwd; echo $$ ${nothing_set-unset}", deadline=20, max_bytes=SMALL))
+        after = expect_output(await shell.run(host, "pwd; echo $$ ${nothing_set-unset}", deadline=20, max_bytes=SMALL))
         assert after.stdout == b"/\n" + pid.strip() + b" unset\n", name
 
 
-async def test_the_program_stands_in_no_argument_vector_and_no_environment(server: Sshd, shells: Shells) -> None:
+async def test_program_text_is_not_visible_in_argv_or_environment(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
     secret = "s3cret-word"
     program = f": {secret}; cat /proc/[0-9]*/cmdline /proc/$$/environ 2>/dev/null | tr '\\0' '\\n'"
-    result = out(await shells(host).run(host, program, deadline=20, max_bytes=4_000_000))
+    result = expect_output(await make_shell(host).run(host, program, deadline=20, max_bytes=4_000_000))
     assert b"sshd" in result.stdout
     assert secret.encode() not in result.stdout
 
 
 @pytest.mark.parametrize("program", ["echo \0", "echo \ud800"])
-async def test_a_program_that_no_shell_can_be_given_is_refused_unsent(
-    program: str, server: Sshd, shells: Shells
-) -> None:
+async def test_invalid_program_is_rejected_before_login(program: str, server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
-    assert failure(await shells(host).run(host, program, deadline=20, max_bytes=SMALL)).cause is FailureCause.PROTOCOL
+    assert (
+        expect_failure(await make_shell(host).run(host, program, deadline=20, max_bytes=SMALL)).cause
+        is FailureCause.PROTOCOL
+    )
     assert server.logins() == 0
 
 
 @pytest.mark.parametrize("flood", ["yes", "yes >&2", "tr '\\0' x </dev/zero"])
-async def test_a_flood_is_cut_has_no_status_and_spoils_only_its_shell(flood: str, server: Sshd, shells: Shells) -> None:
+async def test_output_flood_is_truncated_and_the_connection_stays_usable(
+    flood: str, server: Sshd, make_shell: ShellFactory
+) -> None:
     host = server.host()
-    shell = shells(host)
-    result = out(await shell.run(host, flood, deadline=60, max_bytes=SMALL))
+    shell = make_shell(host)
+    result = expect_output(await shell.run(host, flood, deadline=60, max_bytes=SMALL))
     assert (result.status, result.truncated, result.timed_out) == (None, True, False)
     assert len(result.stdout) <= SMALL
-    after = out(await shell.run(host, "echo fine", deadline=20, max_bytes=SMALL))
+    after = expect_output(await shell.run(host, "echo fine", deadline=20, max_bytes=SMALL))
     assert (after.stdout, after.status) == (b"fine\n", 0)
     assert server.logins() == 1
 
 
-async def test_a_program_past_its_deadline_has_no_status_and_tells_what_came(server: Sshd, shells: Shells) -> None:
+async def test_timed_out_program_returns_partial_output_without_a_status(
+    server: Sshd, make_shell: ShellFactory
+) -> None:
     host = server.host()
-    shell = shells(host)
+    shell = make_shell(host)
     await shell.run(host, "true", deadline=20, max_bytes=SMALL)
-    result = out(await shell.run(host, "echo begun; sleep 30", deadline=1, max_bytes=SMALL))
+    result = expect_output(await shell.run(host, "echo begun; sleep 30", deadline=1, max_bytes=SMALL))
     assert (result.stdout, result.status, result.timed_out) == (b"begun\n", None, True)
-    assert out(await shell.run(host, "echo next", deadline=20, max_bytes=SMALL)).stdout == b"next\n"
+    assert expect_output(await shell.run(host, "echo next", deadline=20, max_bytes=SMALL)).stdout == b"next\n"
 
 
-async def test_many_hung_programs_never_use_up_the_sessions_of_a_host(server: Sshd, shells: Shells) -> None:
+async def test_many_hung_programs_never_use_up_the_sessions_of_a_host(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
-    shell = shells(host)
+    shell = make_shell(host)
     for turn in range(16):  # sshd allows 10 sessions on a connection, and counts one until its program ends
         await shell.run(host, "true", deadline=20, max_bytes=SMALL)
-        hung = out(await shell.run(host, "sleep 30", deadline=0.2, max_bytes=SMALL))
+        hung = expect_output(await shell.run(host, "sleep 30", deadline=0.2, max_bytes=SMALL))
         assert hung.timed_out, turn
-    assert out(await shell.run(host, "echo fine", deadline=20, max_bytes=SMALL)).stdout == b"fine\n"
+    assert expect_output(await shell.run(host, "echo fine", deadline=20, max_bytes=SMALL)).stdout == b"fine\n"
     assert server.logins() == 1 + 16 // 7
 
 
-async def test_a_stopped_sshd_costs_one_deadline_and_no_status(server: Sshd, shells: Shells) -> None:
+async def test_suspended_sshd_causes_a_timeout_without_a_status(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
-    shell = shells(host)
+    shell = make_shell(host)
     await shell.run(host, "true", deadline=20, max_bytes=SMALL)
     server.signal(signal.SIGSTOP)
-    result = out(await shell.run(host, "echo hi", deadline=1, max_bytes=SMALL))
+    result = expect_output(await shell.run(host, "echo hi", deadline=1, max_bytes=SMALL))
     assert (result.status, result.timed_out) == (None, True)
 
 
-async def test_an_sshd_that_stops_for_good_is_told_dead_by_its_silence(
-    server: Sshd, shells: Shells, monkeypatch: pytest.MonkeyPatch
+async def test_keepalive_detects_a_suspended_sshd_before_the_deadline(
+    server: Sshd, make_shell: ShellFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     host = server.host()
-    shell = shells(host)
+    shell = make_shell(host)
     await shell.run(host, "true", deadline=20, max_bytes=SMALL)
     server.signal(signal.SIGSTOP)
     with monkeypatch.context() as quick:
         quick.setattr(remote, "KEEPALIVE", 0.5)
-        result = out(await shell.run(host, "echo hi", deadline=120, max_bytes=SMALL))
+        result = expect_output(await shell.run(host, "echo hi", deadline=120, max_bytes=SMALL))
     assert (result.status, result.timed_out) == (None, False), "keepalive found it before the deadline did"
-    after = out(await shell.run(host, "echo again", deadline=20, max_bytes=SMALL))
+    after = expect_output(await shell.run(host, "echo again", deadline=20, max_bytes=SMALL))
     assert (after.stdout, after.status) == (b"again\n", 0)
 
 
 async def test_keepalives_do_not_end_an_upload_that_stalls(
-    server: Sshd, shells: Shells, monkeypatch: pytest.MonkeyPatch
+    server: Sshd, make_shell: ShellFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     host = server.host()
-    shell = shells(host)
+    shell = make_shell(host)
     await shell.run(host, "true", deadline=20, max_bytes=SMALL)
     monkeypatch.setattr(remote, "KEEPALIVE", 0.1)
-    monkeypatch.setattr(remote, "_UNWATCHED", 0.1)
+    monkeypatch.setattr(remote, "_TIMER_PAUSE_SECONDS", 0.1)
     server.signal(signal.SIGSTOP)
     asyncio.get_running_loop().call_later(1.5, server.signal, signal.SIGCONT)
-    result = out(await shell.run(host, f"{KEPT}echo hi", deadline=60, max_bytes=SMALL, silence=30))
+    result = expect_output(await shell.run(host, f"{CACHE_MARKER}echo hi", deadline=60, max_bytes=SMALL, silence=30))
     assert (result.stdout, result.status) == (b"hi\n", 0)
 
 
-async def test_a_connection_is_watched_closely_only_while_a_long_program_runs(
-    server: Sshd, shells: Shells, monkeypatch: pytest.MonkeyPatch
+async def test_keepalives_are_frequent_only_while_a_long_program_runs(
+    server: Sshd, make_shell: ShellFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     paces: list[float] = []
     set_keepalive = asyncssh.SSHClientConnection.set_keepalive
@@ -234,24 +242,24 @@ async def test_a_connection_is_watched_closely_only_while_a_long_program_runs(
         set_keepalive(connection, pace)
 
     monkeypatch.setattr(asyncssh.SSHClientConnection, "set_keepalive", note)
-    monkeypatch.setattr(remote, "_UNWATCHED", 0.1)
+    monkeypatch.setattr(remote, "_TIMER_PAUSE_SECONDS", 0.1)
     host = server.host()
-    shell = shells(host)
+    shell = make_shell(host)
     await shell.run(host, "true", deadline=20, max_bytes=SMALL)
     await until(lambda: paces[-1] == login.IDLE_KEEPALIVE)
     await shell.run(host, "sleep 0.5", deadline=20, max_bytes=SMALL)
     assert paces[-3:] == [0, login.KEEPALIVE, login.IDLE_KEEPALIVE]
-    begun = time.monotonic()
-    result = out(await shell.run(host, "echo begun; sleep 30", deadline=0.5, max_bytes=SMALL))
+    started = time.monotonic()
+    result = expect_output(await shell.run(host, "echo begun; sleep 30", deadline=0.5, max_bytes=SMALL))
     assert (result.stdout, result.status, result.timed_out) == (b"begun\n", None, True)
-    assert 0.5 <= time.monotonic() - begun < 10, "its deadline came after the moment without timers"
+    assert 0.5 <= time.monotonic() - started < 10, "its deadline came after the moment without timers"
 
 
 async def test_a_connection_cut_in_the_middle_is_unknown_and_the_program_is_not_sent_again(
-    server: Sshd, shells: Shells, tmp_path: Path
+    server: Sshd, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
     host = server.host()
-    shell = shells(host)
+    shell = make_shell(host)
     ledger = tmp_path / "ledger"
     await shell.run(host, "true", deadline=20, max_bytes=SMALL)
     serving = server.sessions()
@@ -262,99 +270,103 @@ async def test_a_connection_cut_in_the_middle_is_unknown_and_the_program_is_not_
         await until(ledger.exists)
         for pid in serving:
             os.kill(pid, signal.SIGKILL)
-    result = out(running.result())
+    result = expect_output(running.result())
     assert (result.status, result.timed_out) == (None, False)
-    again = out(await shell.run(host, f"cat {ledger}", deadline=20, max_bytes=SMALL))
+    again = expect_output(await shell.run(host, f"cat {ledger}", deadline=20, max_bytes=SMALL))
     assert (again.stdout, again.status) == (b"ran\n", 0)
-    assert again.trips > 1
+    assert again.round_trips > 1
 
 
-async def test_a_connection_found_dead_before_the_program_is_made_anew_once(server: Sshd, shells: Shells) -> None:
+async def test_dead_pooled_connection_is_reopened_once(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
-    shell = shells(host)
+    shell = make_shell(host)
     for _ in range(3):
-        result = out(await shell.run(host, "echo hi", deadline=20, max_bytes=SMALL))
+        result = expect_output(await shell.run(host, "echo hi", deadline=20, max_bytes=SMALL))
         assert (result.stdout, result.status) == (b"hi\n", 0)
         server.signal(signal.SIGKILL)
         await asyncio.sleep(0.1)
     assert server.logins() == 3
 
 
-async def test_a_program_that_kills_its_shell_has_no_status(server: Sshd, shells: Shells) -> None:
+async def test_a_program_that_kills_its_shell_has_no_status(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
-    shell = shells(host)
-    result = out(await shell.run(host, "echo a; kill -9 $$; sleep 1", deadline=20, max_bytes=SMALL))
+    shell = make_shell(host)
+    result = expect_output(await shell.run(host, "echo a; kill -9 $$; sleep 1", deadline=20, max_bytes=SMALL))
     assert result.status is None
-    assert out(await shell.run(host, "echo b", deadline=20, max_bytes=SMALL)).status == 0
+    assert expect_output(await shell.run(host, "echo b", deadline=20, max_bytes=SMALL)).status == 0
 
 
-async def test_what_a_program_left_behind_cannot_write_into_the_next_answer(server: Sshd, shells: Shells) -> None:
+async def test_background_output_cannot_leak_into_the_next_result(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
-    shell = shells(host)
-    first = out(await shell.run(host, "(sleep 0.3; echo LATE) & echo first", deadline=20, max_bytes=SMALL))
+    shell = make_shell(host)
+    first = expect_output(await shell.run(host, "(sleep 0.3; echo LATE) & echo first", deadline=20, max_bytes=SMALL))
     assert (first.stdout, first.status) == (b"first\n", 0)
     await asyncio.sleep(1)
-    second = out(await shell.run(host, "echo second", deadline=20, max_bytes=SMALL))
+    second = expect_output(await shell.run(host, "echo second", deadline=20, max_bytes=SMALL))
     assert (second.stdout, second.status) == (b"second\n", 0)
     babbling = "(while :; do echo LATE || exit; done) & echo third"
     await shell.run(host, babbling, deadline=20, max_bytes=SMALL)
     await asyncio.sleep(1)  # the loop is only noticed if it writes between two programs
-    fourth = out(await shell.run(host, "echo fourth", deadline=20, max_bytes=SMALL))
+    fourth = expect_output(await shell.run(host, "echo fourth", deadline=20, max_bytes=SMALL))
     assert fourth.status is None or fourth.stdout == b"fourth\n"
 
 
-async def test_fresh_makes_a_connection_of_its_own_and_keeps_the_pooled_one(server: Sshd, shells: Shells) -> None:
+async def test_fresh_makes_a_connection_of_its_own_and_keeps_the_pooled_one(
+    server: Sshd, make_shell: ShellFactory
+) -> None:
     host = server.host()
-    shell = shells(host)
-    pooled = out(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL))
-    fresh = out(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL, fresh=True))
-    again = out(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL))
+    shell = make_shell(host)
+    pooled = expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL))
+    fresh = expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL, fresh=True))
+    again = expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL))
     assert fresh.stdout != pooled.stdout
     assert again.stdout == pooled.stdout
-    assert again.trips == 1
+    assert again.round_trips == 1
     assert server.logins() == 2
 
 
-async def test_fresh_does_not_wait_for_a_shell_that_is_busy(server: Sshd, shells: Shells) -> None:
+async def test_fresh_does_not_wait_for_a_shell_that_is_busy(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
-    shell = shells(host)
+    shell = make_shell(host)
     await shell.run(host, "true", deadline=20, max_bytes=SMALL)
     async with asyncio.TaskGroup() as group:
         busy = group.create_task(shell.run(host, "sleep 30", deadline=8, max_bytes=SMALL))
         await asyncio.sleep(0.1)
-        fresh = out(await shell.run(host, "echo now", deadline=6, max_bytes=SMALL, fresh=True))
+        fresh = expect_output(await shell.run(host, "echo now", deadline=6, max_bytes=SMALL, fresh=True))
         waiting = await shell.run(host, "echo never", deadline=0.2, max_bytes=SMALL)
     assert (fresh.stdout, fresh.status) == (b"now\n", 0)
-    assert failure(waiting).cause is FailureCause.TIMEOUT
-    assert out(busy.result()).timed_out
+    assert expect_failure(waiting).cause is FailureCause.TIMEOUT
+    assert expect_output(busy.result()).timed_out
 
 
-async def test_programs_for_one_host_run_one_after_the_other(server: Sshd, shells: Shells, tmp_path: Path) -> None:
+async def test_programs_for_one_host_run_one_after_the_other(
+    server: Sshd, make_shell: ShellFactory, tmp_path: Path
+) -> None:
     host = server.host()
-    shell = shells(host)
+    shell = make_shell(host)
     program = f"mkdir {tmp_path}/lock && sleep 0.05 && rmdir {tmp_path}/lock"
     results = await asyncio.gather(*(shell.run(host, program, deadline=30, max_bytes=SMALL) for _ in range(10)))
-    assert [out(result).status for result in results] == [0] * 10
+    assert [expect_output(result).status for result in results] == [0] * 10
     assert server.logins() == 1
 
 
-async def test_a_cancelled_visit_spoils_the_shell_and_not_the_next_visit(server: Sshd, shells: Shells) -> None:
+async def test_cancelled_visit_does_not_affect_the_next_one(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
-    shell = shells(host)
+    shell = make_shell(host)
     await shell.run(host, "true", deadline=20, max_bytes=SMALL)
     with pytest.raises(TimeoutError):
         async with asyncio.timeout(0.2):
             await shell.run(host, "sleep 30; echo old", deadline=60, max_bytes=SMALL)
-    assert out(await shell.run(host, "echo new", deadline=20, max_bytes=SMALL)).stdout == b"new\n"
+    assert expect_output(await shell.run(host, "echo new", deadline=20, max_bytes=SMALL)).stdout == b"new\n"
 
 
-async def test_nobody_listening_is_unreachable_with_a_remedy(
-    tmp_path: Path, shells: Shells, server: Sshd, monkeypatch: pytest.MonkeyPatch
+async def test_closed_port_or_unresolvable_name_is_unreachable(
+    tmp_path: Path, make_shell: ShellFactory, server: Sshd, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "kh").write_text(f"* {server.host_key.with_suffix('.pub').read_text()}")
     with closed_port() as port:
         host = server.host(port=port, known_hosts=str(tmp_path / "kh"))
-        refused = failure(await shells(host).run(host, "true", deadline=20, max_bytes=SMALL))
+        refused = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=SMALL))
     assert (refused.cause, "refused the connection" in refused.reason) == (FailureCause.UNREACHABLE, True)
     assert phrases.CHECK_SSHD in refused.remedy
 
@@ -363,22 +375,22 @@ async def test_nobody_listening_is_unreachable_with_a_remedy(
 
     monkeypatch.setattr(socket, "getaddrinfo", find_nothing)  # no test asks a name server
     nowhere = host.model_copy(update={"address": "host.invalid"})
-    unknown = failure(await shells(nowhere).run(nowhere, "true", deadline=20, max_bytes=SMALL))
+    unknown = expect_failure(await make_shell(nowhere).run(nowhere, "true", deadline=20, max_bytes=SMALL))
     assert (unknown.cause, "cannot resolve" in unknown.reason) == (FailureCause.UNREACHABLE, True)
 
 
-async def test_a_server_that_accepts_and_says_nothing_is_a_timeout(server: Sshd, shells: Shells) -> None:
+async def test_a_server_that_accepts_and_says_nothing_is_a_timeout(server: Sshd, make_shell: ShellFactory) -> None:
     assert server.process is not None
     server.process.send_signal(signal.SIGSTOP)
     host = server.host()
     try:
-        silent = failure(await shells(host).run(host, "true", deadline=1, max_bytes=SMALL))
+        silent = expect_failure(await make_shell(host).run(host, "true", deadline=1, max_bytes=SMALL))
     finally:
         server.process.send_signal(signal.SIGCONT)
     assert silent.cause is FailureCause.TIMEOUT
 
 
-async def test_a_server_that_does_not_speak_ssh_is_a_protocol_failure(server: Sshd, shells: Shells) -> None:
+async def test_a_server_that_does_not_speak_ssh_is_a_protocol_failure(server: Sshd, make_shell: ShellFactory) -> None:
     async def babble(_: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         writer.write(b"HTTP/1.1 400 Bad Request\r\n\x1b[31m\r\n" + b"x" * 10_000)
         writer.close()
@@ -387,19 +399,19 @@ async def test_a_server_that_does_not_speak_ssh_is_a_protocol_failure(server: Ss
     host = server.host(
         port=web.sockets[0].getsockname()[1], known_hosts=server.host_key.with_suffix(".pub").read_text()
     )
-    result = failure(await shells(host).run(host, "true", deadline=20, max_bytes=SMALL))
+    result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=SMALL))
     web.close()
     assert result.cause in {FailureCause.PROTOCOL, FailureCause.UNREACHABLE}
     assert "\x1b" not in result.reason
 
 
 async def test_a_key_that_the_host_does_not_allow_is_an_auth_failure(
-    server: Sshd, shells: Shells, tmp_path: Path
+    server: Sshd, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
     host = server.host(key=str(keygen(tmp_path / "stranger")))
-    result = failure(await shells(host).run(host, "true", deadline=20, max_bytes=SMALL))
+    result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=SMALL))
     assert result.cause is FailureCause.AUTH
-    assert f"rejected user {ME} with key {tmp_path}/stranger" in result.reason
+    assert f"rejected user {CURRENT_USER} with key {tmp_path}/stranger" in result.reason
     assert "authorized_keys" in result.remedy
 
 
@@ -411,53 +423,55 @@ KEY_FAULTS = {
 
 
 @pytest.mark.parametrize("name", KEY_FAULTS)
-async def test_a_key_that_cannot_be_used_here_says_why(name: str, server: Sshd, shells: Shells, tmp_path: Path) -> None:
-    make, reason, remedy = KEY_FAULTS[name]
+async def test_unusable_private_key_is_reported_with_advice(
+    name: str, server: Sshd, make_shell: ShellFactory, tmp_path: Path
+) -> None:
+    make, reason, advice = KEY_FAULTS[name]
     make(tmp_path / "key")
     host = server.host(key=str(tmp_path / "key"))
-    result = failure(await shells(host).run(host, "true", deadline=20, max_bytes=SMALL))
-    assert (result.cause, reason in result.reason, remedy in result.remedy) == (FailureCause.AUTH, True, True), result
+    result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=SMALL))
+    assert (result.cause, reason in result.reason, advice in result.remedy) == (FailureCause.AUTH, True, True), result
 
 
-async def test_twenty_hosts_are_read_at_once_and_a_dead_one_harms_none(
-    tmp_path: Path, shells: Shells, server: Sshd
+async def test_one_dead_host_does_not_affect_other_concurrent_hosts(
+    tmp_path: Path, make_shell: ShellFactory, server: Sshd
 ) -> None:
     known = tmp_path / "known_hosts"
     known.write_text(f"* {server.host_key.with_suffix('.pub').read_text()}")
     hosts = [server.host(f"node-{n}", known_hosts=str(known)) for n in range(20)]
     with closed_port() as port:
         hosts[7] = hosts[7].model_copy(update={"port": port})
-        shell = shells(*hosts)
+        shell = make_shell(*hosts)
         for trips in (False, True):
             results = await asyncio.gather(
                 *(shell.run(host, f"echo {host.name}", deadline=60, max_bytes=SMALL) for host in hosts)
             )
             for host, result in zip(hosts, results, strict=True):
                 if host is hosts[7]:
-                    assert failure(result).cause is FailureCause.UNREACHABLE
+                    assert expect_failure(result).cause is FailureCause.UNREACHABLE
                 else:
-                    assert out(result).stdout == f"{host.name}\n".encode()
-                    assert (out(result).trips == 1) is trips
+                    assert expect_output(result).stdout == f"{host.name}\n".encode()
+                    assert (expect_output(result).round_trips == 1) is trips
     assert server.logins() == 19
 
 
 async def test_a_host_that_moved_in_the_inventory_gets_a_new_connection(
-    server: Sshd, shells: Shells, tmp_path: Path
+    server: Sshd, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
     host = server.host()
-    shell = shells(host)
+    shell = make_shell(host)
     await shell.run(host, "true", deadline=20, max_bytes=SMALL)
     with sshd(tmp_path / "other") as other:
         moved: Host = other.host()
-        result = out(await shell.run(moved, "true", deadline=20, max_bytes=SMALL))
+        result = expect_output(await shell.run(moved, "true", deadline=20, max_bytes=SMALL))
         assert result.host_key == fingerprint(other.host_key)
 
 
-async def test_a_real_host_is_inspected(server: Sshd, shells: Shells) -> None:
+async def test_a_real_host_is_inspected(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
     with closed_port() as port:
         dead = server.host("dead", port=port, known_hosts=server.host_key.with_suffix(".pub").read_text())
-        shell = shells(host, dead)
+        shell = make_shell(host, dead)
         found = dict(await check_access(shell, [dead, host], SystemClock()))
     assert isinstance(found["dead"], HostFailure)
     access = found["node"]
@@ -478,38 +492,42 @@ AuthorizedKeysCommandUser root
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="sshd only runs such a command as another user if it is root")
-async def test_a_login_that_takes_twelve_seconds_succeeds(tmp_path: Path, shells: Shells) -> None:
+async def test_a_login_that_takes_twelve_seconds_succeeds(tmp_path: Path, make_shell: ShellFactory) -> None:
     with sshd(tmp_path / "slow", SLOW_LOGIN.format(6, tmp_path / "slow")) as server:
-        begun = time.monotonic()
-        result = out(await shells(server.host()).run(server.host(), "echo hi", deadline=60, max_bytes=SMALL))
+        started = time.monotonic()
+        result = expect_output(
+            await make_shell(server.host()).run(server.host(), "echo hi", deadline=60, max_bytes=SMALL)
+        )
         assert (result.stdout, result.status) == (b"hi\n", 0)
-        assert time.monotonic() - begun > 11
+        assert time.monotonic() - started > 11
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="sshd only runs such a command as another user if it is root")
-async def test_a_login_without_end_is_no_dead_host(
-    tmp_path: Path, shells: Shells, monkeypatch: pytest.MonkeyPatch
+async def test_login_timeout_is_distinguished_from_a_dead_host(
+    tmp_path: Path, make_shell: ShellFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(login, "_CONNECT_WITHIN", 1.0)
+    monkeypatch.setattr(login, "_CONNECT_TIMEOUT", 1.0)
     for module in (login, login_failure):
         monkeypatch.setattr(module, "LOGIN_WITHIN", 2.0)
     with sshd(tmp_path / "slow", SLOW_LOGIN.format(30, tmp_path / "slow")) as server:
-        told = failure(await shells(server.host()).run(server.host(), "echo hi", deadline=60, max_bytes=SMALL))
-    assert told.cause is FailureCause.TIMEOUT
-    assert "responds, but the login did not complete within 2 s" in told.reason
+        failure = expect_failure(
+            await make_shell(server.host()).run(server.host(), "echo hi", deadline=60, max_bytes=SMALL)
+        )
+    assert failure.cause is FailureCause.TIMEOUT
+    assert "responds, but the login did not complete within 2 s" in failure.reason
 
 
-async def test_a_host_that_never_speaks_is_given_up_soon(
-    tmp_path: Path, shells: Shells, monkeypatch: pytest.MonkeyPatch
+async def test_silent_host_times_out_quickly(
+    tmp_path: Path, make_shell: ShellFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(login, "_CONNECT_WITHIN", 0.5)
+    monkeypatch.setattr(login, "_CONNECT_TIMEOUT", 0.5)
     with socket.create_server(("127.0.0.1", 0)) as silent:
         key = keygen(tmp_path / "id")
         known = key.with_suffix(".pub").read_text()
         port = silent.getsockname()[1]
-        host = Host(name="mute", address="127.0.0.1", port=port, user=ME, known_hosts=known, key=str(key))
-        begun = time.monotonic()
-        told = failure(await shells(host).run(host, "echo hi", deadline=60, max_bytes=SMALL))
-        assert time.monotonic() - begun < 5
-    assert told.cause is FailureCause.TIMEOUT
-    assert "is not responding" in told.reason
+        host = Host(name="mute", address="127.0.0.1", port=port, user=CURRENT_USER, known_hosts=known, key=str(key))
+        started = time.monotonic()
+        failure = expect_failure(await make_shell(host).run(host, "echo hi", deadline=60, max_bytes=SMALL))
+        assert time.monotonic() - started < 5
+    assert failure.cause is FailureCause.TIMEOUT
+    assert "is not responding" in failure.reason

@@ -11,16 +11,16 @@ from pathlib import Path
 
 import pytest
 
-from bot.app.this_machine import SystemClock
+from bot.app.system import SystemClock
 from bot.core.visit.probe import PartialFacts, Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.ports.hosts import ProgramOutput
 from bot.probes import catalog
 from bot.probes.netns import NetnsFacts
-from tests.adapters.ssh.conftest import Shells
-from tests.adapters.ssh.servers import Sshd, missing, sshd
-from tests.fakes.places import let_others_in
+from tests.adapters.ssh.conftest import ShellFactory
+from tests.adapters.ssh.servers import Sshd, sshd, unavailable_reason
+from tests.fakes.permissions import make_world_readable
 
 # A mount namespace for sshd with its own users and sudoers, so that this machine stays unchanged.
 WORLD = """\
@@ -42,9 +42,9 @@ Defaults:nd-noexec noexec
 """
 
 
-def _unfit() -> str:
-    if missing():
-        return missing()
+def _skip_reason() -> str:
+    if unavailable_reason():
+        return unavailable_reason()
     if os.geteuid() != 0:
         return "only root can give sshd users and sudoers of its own"
     lacking = [tool for tool in ("sudo", "unshare", "mount") if shutil.which(tool) is None]
@@ -55,7 +55,7 @@ def _unfit() -> str:
 
 
 @contextmanager
-def world(directory: Path, options: str = "", pty: str = "!") -> Iterator[Sshd]:
+def sshd_with_users(directory: Path, options: str = "", pty: str = "!") -> Iterator[Sshd]:
     prefix = prepare(directory, pty)
     with sshd(directory, options, prefix=prefix) as server:
         yield server
@@ -75,20 +75,20 @@ def prepare(directory: Path, pty: str = "!") -> tuple[str, ...]:
     (etc / "sudoers").write_text(SUDOERS.replace("{pty}", pty))
     (etc / "sudoers").chmod(0o440)
     (etc / "pam.d/sudo").write_text(PAM)
-    let_others_in(directory)
+    make_world_readable(directory)
     return ("unshare", "--mount", "sh", "-c", WORLD, str(directory))
 
 
 @pytest.fixture
-def scratch(tmp_path: Path) -> Iterator[Callable[..., Sshd]]:
+def sudo_server(tmp_path: Path) -> Iterator[Callable[..., Sshd]]:
     """Start a server with the users of `SUDOERS`, and one who is not in sudoers."""
-    if _unfit():
-        pytest.skip(_unfit())
-    with world(tmp_path / "world") as server:
+    if _skip_reason():
+        pytest.skip(_skip_reason())
+    with sshd_with_users(tmp_path / "world") as server:
         yield lambda: server
 
 
-async def ran(shells: Shells, server: Sshd, user: str, *, sudo: bool = True) -> ProgramOutput:
+async def run_id(shells: ShellFactory, server: Sshd, user: str, *, sudo: bool = True) -> ProgramOutput:
     host = server.host(user=user, sudo=sudo)
     result = await shells(host).run(host, "id -u", deadline=30, max_bytes=1000)
     assert isinstance(result, ProgramOutput), result
@@ -96,8 +96,8 @@ async def ran(shells: Shells, server: Sshd, user: str, *, sudo: bool = True) -> 
     return result
 
 
-async def test_sudo_without_a_password_makes_root(scratch: Callable[[], Sshd], shells: Shells) -> None:
-    result = await ran(shells, scratch(), "nd-free")
+async def test_passwordless_sudo_runs_as_root(sudo_server: Callable[[], Sshd], make_shell: ShellFactory) -> None:
+    result = await run_id(make_shell, sudo_server(), "nd-free")
     assert (result.stdout, result.root, result.root_reason) == (b"0\n", True, "")
 
 
@@ -106,9 +106,9 @@ REFUSALS = {"nd-asked": "a password is required", "nd-stranger": "password is re
 
 @pytest.mark.parametrize("user", REFUSALS)
 async def test_where_sudo_refuses_the_program_runs_unprivileged_and_says_why(
-    user: str, scratch: Callable[[], Sshd], shells: Shells
+    user: str, sudo_server: Callable[[], Sshd], make_shell: ShellFactory
 ) -> None:
-    result = await ran(shells, scratch(), user)
+    result = await run_id(make_shell, sudo_server(), user)
     assert (result.stdout, result.root) == (f"{USERS[user]}\n".encode(), False)
     assert result.root_reason.startswith("sudo: ")
     assert REFUSALS[user] in result.root_reason
@@ -116,48 +116,50 @@ async def test_where_sudo_refuses_the_program_runs_unprivileged_and_says_why(
 
 @pytest.mark.parametrize(("user", "option"), [("nd-tty", "requiretty"), ("nd-noexec", "noexec")])
 async def test_the_sudoers_option_that_prevents_root_is_named(
-    user: str, option: str, scratch: Callable[[], Sshd], shells: Shells
+    user: str, option: str, sudo_server: Callable[[], Sshd], make_shell: ShellFactory
 ) -> None:
-    result = await ran(shells, scratch(), user)
+    result = await run_id(make_shell, sudo_server(), user)
     assert (result.root, result.sudo_options) == (False, (option,))
 
 
-async def test_without_sudo_in_the_inventory_it_is_not_tried(scratch: Callable[[], Sshd], shells: Shells) -> None:
-    result = await ran(shells, scratch(), "nd-free", sudo=False)
+async def test_sudo_is_not_tried_unless_the_inventory_enables_it(
+    sudo_server: Callable[[], Sshd], make_shell: ShellFactory
+) -> None:
+    result = await run_id(make_shell, sudo_server(), "nd-free", sudo=False)
     assert (result.stdout, result.root) == (f"{USERS['nd-free']}\n".encode(), False)
     assert result.root_reason == "not root: set sudo: true for this host"
 
 
-async def test_a_login_without_sudo_is_told_what_the_kernel_tells_everybody(
-    scratch: Callable[[], Sshd], shells: Shells
+async def test_unprivileged_login_still_reads_world_readable_facts(
+    sudo_server: Callable[[], Sshd], make_shell: ShellFactory
 ) -> None:
-    host = scratch().host(user="nd-stranger", sudo=True)
-    seen = await Observer(shells(host), SystemClock(), catalog(), window=0.5).look(host, list(catalog()))
-    assert isinstance(seen, Snapshot), seen
-    lost = {name for name, outcome in seen.outcomes.items() if isinstance(outcome, Unknown) and outcome.applies}
+    host = sudo_server().host(user="nd-stranger", sudo=True)
+    visit = await Observer(make_shell(host), SystemClock(), catalog(), window=0.5).visit(host, list(catalog()))
+    assert isinstance(visit, Snapshot), visit
+    lost = {name for name, outcome in visit.outcomes.items() if isinstance(outcome, Unknown) and outcome.applies}
     needs_root = {name for name, probe in catalog().items() if probe.root}
     assert lost <= {"kernel_log", "keepalived", "keepalived_log", "packet_filter"} | needs_root, (
         "what some hosts keep from others"
     )
-    spaces, sockets = seen.facts("netns"), seen.facts("socket_fds")
+    spaces, sockets = visit.facts("netns"), visit.facts("socket_fds")
     assert isinstance(spaces, NetnsFacts)
     assert [space.pid for space in spaces.namespaces.values() if space.host] == [1]
     assert isinstance(sockets, PartialFacts)
     assert "cannot be read: permission denied" in sockets.unseen[0]
-    assert 'nd-stranger ALL=(root) NOPASSWD: /bin/sh ""' in seen.not_root
+    assert 'nd-stranger ALL=(root) NOPASSWD: /bin/sh ""' in visit.not_root_reason
 
 
-async def test_root_needs_no_sudo(scratch: Callable[[], Sshd], shells: Shells) -> None:
-    result = await ran(shells, scratch(), "root")
+async def test_root_needs_no_sudo(sudo_server: Callable[[], Sshd], make_shell: ShellFactory) -> None:
+    result = await run_id(make_shell, sudo_server(), "root")
     assert (result.root, result.root_reason) == (True, "")
 
 
-async def test_a_sudo_that_makes_a_terminal_of_its_own_makes_no_difference(tmp_path: Path, shells: Shells) -> None:
-    if _unfit():
-        pytest.skip(_unfit())
-    with world(tmp_path / "world", pty="") as server:  # the default since sudo 1.9.14
+async def test_sudo_use_pty_does_not_alter_the_output(tmp_path: Path, make_shell: ShellFactory) -> None:
+    if _skip_reason():
+        pytest.skip(_skip_reason())
+    with sshd_with_users(tmp_path / "world", pty="") as server:  # the default since sudo 1.9.14
         host = server.host(user="nd-free", sudo=True)
-        shell = shells(host)
+        shell = make_shell(host)
         for turn in range(3):
             program = "id -u; tty; printf 'a\\r\\nb\\n'; : " + "x" * 30_000
             result = await shell.run(host, program, deadline=30, max_bytes=1000)
@@ -165,23 +167,25 @@ async def test_a_sudo_that_makes_a_terminal_of_its_own_makes_no_difference(tmp_p
             assert (result.stdout, result.status, result.root) == (b"0\nnot a tty\na\r\nb\n", 0, True), turn
 
 
-async def test_a_host_without_sudo_says_so(tmp_path: Path, shells: Shells) -> None:
-    if _unfit():
-        pytest.skip(_unfit())
+async def test_a_host_without_sudo_says_so(tmp_path: Path, make_shell: ShellFactory) -> None:
+    if _skip_reason():
+        pytest.skip(_skip_reason())
     tools = tmp_path / "tools"
     tools.mkdir()
     for tool in ("sh", "id"):
         (tools / tool).symlink_to(str(shutil.which(tool)))
-    with world(tmp_path / "world", f"SetEnv PATH={tools}") as server:
-        result = await ran(shells, server, "nd-free")
+    with sshd_with_users(tmp_path / "world", f"SetEnv PATH={tools}") as server:
+        result = await run_id(make_shell, server, "nd-free")
     assert result.root is False
     assert "sudo" in result.root_reason
     assert "not found" in result.root_reason
 
 
-async def test_root_in_the_pool_stays_root_and_its_shell_survives(scratch: Callable[[], Sshd], shells: Shells) -> None:
-    host = scratch().host(user="nd-free", sudo=True)
-    shell = shells(host)
+async def test_pooled_root_shell_survives_failing_programs(
+    sudo_server: Callable[[], Sshd], make_shell: ShellFactory
+) -> None:
+    host = sudo_server().host(user="nd-free", sudo=True)
+    shell = make_shell(host)
     pids = set()
     for program in ("id -u; echo $$", "id -u; echo $$; exit 4", "id -u; echo $$; if"):
         result = await shell.run(host, program, deadline=30, max_bytes=1000)
@@ -212,9 +216,9 @@ LOCALLY = [
 
 
 @pytest.mark.parametrize(("user", "sudo", "uid", "reason"), LOCALLY)
-def test_this_machine_is_read_as_root_by_sudo_too(user: str, sudo: str, uid: str, reason: str, tmp_path: Path) -> None:
-    if _unfit():
-        pytest.skip(_unfit())
+def test_local_transport_also_uses_sudo(user: str, sudo: str, uid: str, reason: str, tmp_path: Path) -> None:
+    if _skip_reason():
+        pytest.skip(_skip_reason())
     argv = [*prepare(tmp_path / "world"), sys.executable, "-c", AS_USER, str(USERS[user]), sudo]
     done = subprocess.run(argv, capture_output=True, text=True, timeout=60, check=False)
     assert done.returncode == 0, done.stderr

@@ -10,16 +10,16 @@ import pytest
 
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.engine.ports.hosts import ProgramOutput
-from tests.adapters.ssh.conftest import Shells
-from tests.adapters.ssh.servers import Sshd, fingerprint, keygen, public, sign, ssh_agent, sshd
+from tests.adapters.ssh.conftest import ShellFactory
+from tests.adapters.ssh.servers import Sshd, fingerprint, keygen, public_key, sign, ssh_agent, sshd
 
 
-def failure(result: ProgramOutput | HostFailure) -> HostFailure:
+def expect_failure(result: ProgramOutput | HostFailure) -> HostFailure:
     assert isinstance(result, HostFailure), result
     return result
 
 
-async def answers(shells: Shells, host: Host, *others: Host) -> bool:
+async def can_log_in(shells: ShellFactory, host: Host, *others: Host) -> bool:
     result = await shells(host, *others).run(host, "echo $((6 * 7))", deadline=30, max_bytes=1000)
     if isinstance(result, HostFailure):
         return False
@@ -34,62 +34,64 @@ def _hashed(server: Sshd) -> None:
 
 KNOWN: dict[str, Callable[[Sshd], None]] = {
     "by address and port": lambda _: None,
-    "by address alone": lambda server: server.know(server.host_key, "127.0.0.1"),
-    "by the inventory's name": lambda server: server.know(server.host_key, "node"),
-    "by a pattern": lambda server: server.know(server.host_key, "[127.0.0.*]:*,!*.example.org"),
-    "by a network": lambda server: server.know(server.host_key, "other,127.0.0.0/8"),
+    "by address alone": lambda server: server.trust_host_key(server.host_key, "127.0.0.1"),
+    "by the inventory's name": lambda server: server.trust_host_key(server.host_key, "node"),
+    "by a pattern": lambda server: server.trust_host_key(server.host_key, "[127.0.0.*]:*,!*.example.org"),
+    "by a network": lambda server: server.trust_host_key(server.host_key, "other,127.0.0.0/8"),
     "by a hash": _hashed,
     "among others, comments and junk": lambda server: server.known_hosts.write_text(
-        f"# mine\n\nother {public(server.key)}\nold ssh-dss AAAA\n"
-        f"[127.0.0.1]:{server.port} {public(server.host_key)} note\n"
+        f"# mine\n\nother {public_key(server.key)}\nold ssh-dss AAAA\n"
+        f"[127.0.0.1]:{server.port} {public_key(server.host_key)} note\n"
     ),
 }
 
 
 @pytest.mark.parametrize("name", KNOWN)
-async def test_a_host_key_is_known(name: str, server: Sshd, shells: Shells) -> None:
+async def test_host_key_is_accepted_in_each_known_hosts_format(
+    name: str, server: Sshd, make_shell: ShellFactory
+) -> None:
     KNOWN[name](server)
-    assert await answers(shells, server.host())
+    assert await can_log_in(make_shell, server.host())
 
 
-async def test_a_host_key_is_known_inline(server: Sshd, shells: Shells) -> None:
-    assert await answers(shells, server.host(known_hosts=public(server.host_key)))
+async def test_inline_host_key_is_accepted(server: Sshd, make_shell: ShellFactory) -> None:
+    assert await can_log_in(make_shell, server.host(known_hosts=public_key(server.host_key)))
 
 
 UNKNOWN: dict[str, Callable[[Sshd], None]] = {
     "an empty file": lambda server: server.known_hosts.write_text(""),
     "no file": lambda server: server.known_hosts.unlink(),
-    "another port": lambda server: server.know(server.host_key, "[127.0.0.1]:1"),
-    "another host": lambda server: server.know(server.host_key, "127.0.0.2"),
-    "a pattern that excludes it": lambda server: server.know(server.host_key, "127.*,!127.0.0.1"),
+    "another port": lambda server: server.trust_host_key(server.host_key, "[127.0.0.1]:1"),
+    "another host": lambda server: server.trust_host_key(server.host_key, "127.0.0.2"),
+    "a pattern that excludes it": lambda server: server.trust_host_key(server.host_key, "127.*,!127.0.0.1"),
     "a broken file": lambda server: server.known_hosts.write_text("lonely\n"),
 }
 
 
 @pytest.mark.parametrize("name", UNKNOWN)
-async def test_an_unknown_host_is_refused_before_it_is_even_called(name: str, server: Sshd, shells: Shells) -> None:
+async def test_unknown_host_is_refused_before_connecting(name: str, server: Sshd, make_shell: ShellFactory) -> None:
     UNKNOWN[name](server)
     host = server.host()
-    result = failure(await shells(host).run(host, "true", deadline=20, max_bytes=1000))
+    result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=1000))
     assert result.cause is FailureCause.HOST_KEY_UNKNOWN
     assert f"ssh-keyscan -t ed25519 -p {server.port} 127.0.0.1 >> {server.known_hosts}" in result.remedy
     assert "Connection from" not in server.log()
 
 
-async def test_a_host_without_any_known_hosts_is_refused(server: Sshd, shells: Shells) -> None:
+async def test_a_host_without_any_known_hosts_is_refused(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host(known_hosts=None)
-    result = failure(await shells(host).run(host, "true", deadline=20, max_bytes=1000))
+    result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=1000))
     assert result.cause is FailureCause.HOST_KEY_UNKNOWN
 
 
 @pytest.mark.parametrize(("kind", "bits"), [("ed25519", "256"), ("ecdsa", "256"), ("rsa", "2048")])
-async def test_a_changed_host_key_is_told_loudly_whatever_its_type(
-    kind: str, bits: str, server: Sshd, shells: Shells, tmp_path: Path
+async def test_changed_host_key_of_any_type_is_reported_with_both_fingerprints(
+    kind: str, bits: str, server: Sshd, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
     known = keygen(tmp_path / "known", "-b", bits, kind=kind)
-    server.know(known)
+    server.trust_host_key(known)
     host = server.host()
-    result = failure(await shells(host).run(host, "true", deadline=20, max_bytes=1000))
+    result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=1000))
     assert result.cause is FailureCause.HOST_KEY_CHANGED
     assert "CHANGED" in result.reason
     assert fingerprint(server.host_key) in result.reason
@@ -98,25 +100,25 @@ async def test_a_changed_host_key_is_told_loudly_whatever_its_type(
     assert server.logins() == 0
 
 
-async def test_a_key_that_became_known_is_accepted_without_a_restart(server: Sshd, shells: Shells) -> None:
+async def test_a_key_that_became_known_is_accepted_without_a_restart(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
-    shell = shells(host)
+    shell = make_shell(host)
     server.known_hosts.write_text("")
     assert isinstance(await shell.run(host, "true", deadline=20, max_bytes=1000), HostFailure)
-    server.know(server.host_key)
+    server.trust_host_key(server.host_key)
     assert isinstance(await shell.run(host, "true", deadline=20, max_bytes=1000), ProgramOutput)
 
 
-async def test_a_revoked_key_is_refused_even_where_it_is_also_known(server: Sshd, shells: Shells) -> None:
+async def test_a_revoked_key_is_refused_even_where_it_is_also_known(server: Sshd, make_shell: ShellFactory) -> None:
     with server.known_hosts.open("a") as file:
-        file.write(f"@revoked * {public(server.host_key)}\n")
+        file.write(f"@revoked * {public_key(server.host_key)}\n")
     host = server.host()
-    result = failure(await shells(host).run(host, "true", deadline=20, max_bytes=1000))
+    result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=1000))
     assert (result.cause, "revoked" in result.reason) == (FailureCause.HOST_KEY_CHANGED, True)
 
 
 @pytest.fixture
-def certified(tmp_path: Path, server: Sshd) -> Iterator[tuple[Path, Sshd]]:
+def certified_server(tmp_path: Path, server: Sshd) -> Iterator[tuple[Path, Sshd]]:
     """A host with a certificate for `node`, and the authority that signed it."""
     directory = tmp_path / "certified"
     directory.mkdir()
@@ -129,58 +131,64 @@ def certified(tmp_path: Path, server: Sshd) -> Iterator[tuple[Path, Sshd]]:
 
 @pytest.mark.parametrize("pattern", ["@cert-authority *", "@cert-authority node"])
 async def test_a_host_certificate_by_a_known_authority_is_accepted(
-    pattern: str, certified: tuple[Path, Sshd], shells: Shells
+    pattern: str, certified_server: tuple[Path, Sshd], make_shell: ShellFactory
 ) -> None:
-    authority, server = certified
-    server.know(authority, pattern)
+    authority, server = certified_server
+    server.trust_host_key(authority, pattern)
     host = server.host("node")
-    result = await shells(host).run(host, "true", deadline=20, max_bytes=1000)
+    result = await make_shell(host).run(host, "true", deadline=20, max_bytes=1000)
     assert isinstance(result, ProgramOutput), result
     assert result.host_key == fingerprint(server.host_key), "the host's own key, which outlives its certificates"
 
 
-async def test_a_host_certificate_may_name_the_address(certified: tuple[Path, Sshd], shells: Shells) -> None:
-    authority, server = certified
-    server.know(authority, "@cert-authority *")
+async def test_a_host_certificate_may_name_the_address(
+    certified_server: tuple[Path, Sshd], make_shell: ShellFactory
+) -> None:
+    authority, server = certified_server
+    server.trust_host_key(authority, "@cert-authority *")
     server.stop()
     sign(authority, server.host_key, "-h", "-n", "127.0.0.1")
     server.start()
-    assert await answers(shells, server.host("node"))
+    assert await can_log_in(make_shell, server.host("node"))
 
 
-async def test_a_host_certificate_for_another_host_is_refused(certified: tuple[Path, Sshd], shells: Shells) -> None:
-    authority, server = certified
-    server.know(authority, "@cert-authority *")
+async def test_a_host_certificate_for_another_host_is_refused(
+    certified_server: tuple[Path, Sshd], make_shell: ShellFactory
+) -> None:
+    authority, server = certified_server
+    server.trust_host_key(authority, "@cert-authority *")
     host = server.host("elsewhere")
-    result = failure(await shells(host).run(host, "true", deadline=20, max_bytes=1000))
+    result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=1000))
     assert (result.cause, "elsewhere" in result.remedy) == (FailureCause.HOST_KEY_CHANGED, True)
 
 
 async def test_a_host_certificate_by_another_authority_is_refused(
-    certified: tuple[Path, Sshd], shells: Shells, tmp_path: Path
+    certified_server: tuple[Path, Sshd], make_shell: ShellFactory, tmp_path: Path
 ) -> None:
-    _, server = certified
-    server.know(keygen(tmp_path / "other"), "@cert-authority *")
+    _, server = certified_server
+    server.trust_host_key(keygen(tmp_path / "other"), "@cert-authority *")
     host = server.host("node")
     assert (
-        failure(await shells(host).run(host, "true", deadline=20, max_bytes=1000)).cause
+        expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=1000)).cause
         is FailureCause.HOST_KEY_CHANGED
     )
 
 
-async def test_a_revoked_authority_vouches_for_nobody(certified: tuple[Path, Sshd], shells: Shells) -> None:
-    authority, server = certified
-    server.known_hosts.write_text(f"@cert-authority * {public(authority)}\n@revoked * {public(authority)}\n")
+async def test_certificate_from_a_revoked_authority_is_refused(
+    certified_server: tuple[Path, Sshd], make_shell: ShellFactory
+) -> None:
+    authority, server = certified_server
+    server.known_hosts.write_text(f"@cert-authority * {public_key(authority)}\n@revoked * {public_key(authority)}\n")
     host = server.host("node")
     assert (
-        failure(await shells(host).run(host, "true", deadline=20, max_bytes=1000)).cause
+        expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=1000)).cause
         is FailureCause.HOST_KEY_CHANGED
     )
 
 
 @pytest.mark.parametrize("where", ["beside the key", "elsewhere"])
-async def test_a_user_certificate_opens_a_host_that_knows_only_the_authority(
-    where: str, tmp_path: Path, shells: Shells, server: Sshd
+async def test_user_certificate_logs_in_to_a_host_that_trusts_its_authority(
+    where: str, tmp_path: Path, make_shell: ShellFactory, server: Sshd
 ) -> None:
     authority = keygen(tmp_path / "users")
     certificate = sign(authority, keygen(tmp_path / "me"), "-n", server.host().user, "-V", "+5m")
@@ -188,13 +196,13 @@ async def test_a_user_certificate_opens_a_host_that_knows_only_the_authority(
         certificate = certificate.rename(tmp_path / "short-lived.pub")
     with sshd(tmp_path / "ca", options=f"TrustedUserCAKeys {authority.with_suffix('.pub')}") as running:
         host = running.host(key=str(tmp_path / "me"), certificate=str(certificate) if where == "elsewhere" else None)
-        shell = shells(host)
+        shell = make_shell(host)
         assert isinstance(await shell.run(host, "true", deadline=20, max_bytes=1000), ProgramOutput)
         ((starts, ends),) = shell.certificates().values()
         assert 0 < time() - starts < 300  # ssh-keygen backdates it by up to two minutes
         assert 0 < ends - time() <= 300
         certificate.unlink()
-        assert not await answers(shells, host)
+        assert not await can_log_in(make_shell, host)
         assert shell.certificates() == {}
 
 
@@ -205,28 +213,32 @@ def agent(server: Sshd) -> Iterator[Path]:
         yield socket
 
 
-async def test_the_agent_is_asked_unless_the_inventory_says_no(
-    server: Sshd, agent: Path, shells: Shells, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+async def test_ssh_agent_is_used_unless_the_inventory_disables_it(
+    server: Sshd, agent: Path, make_shell: ShellFactory, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SSH_AUTH_SOCK", str(agent))
     monkeypatch.setenv("HOME", str(tmp_path))
-    assert await answers(shells, server.host(key=None, agent=True))
-    assert await answers(shells, server.host(key=str(keygen(tmp_path / "stranger"))))
-    assert not await answers(shells, server.host(key=str(tmp_path / "stranger"), agent=False))
-    silent = failure(await shells().run(server.host(key=None, agent=False), "true", deadline=20, max_bytes=1000))
+    assert await can_log_in(make_shell, server.host(key=None, agent=True))
+    assert await can_log_in(make_shell, server.host(key=str(keygen(tmp_path / "stranger"))))
+    assert not await can_log_in(make_shell, server.host(key=str(tmp_path / "stranger"), agent=False))
+    silent = expect_failure(
+        await make_shell().run(server.host(key=None, agent=False), "true", deadline=20, max_bytes=1000)
+    )
     assert (silent.cause, "no SSH key found" in silent.reason) == (FailureCause.AUTH, True)
     monkeypatch.setenv("SSH_AUTH_SOCK", str(tmp_path / "none"))
-    gone = failure(await shells().run(server.host(key=None, agent=True), "true", deadline=20, max_bytes=1000))
+    gone = expect_failure(
+        await make_shell().run(server.host(key=None, agent=True), "true", deadline=20, max_bytes=1000)
+    )
     assert (gone.cause, "ssh-agent" in gone.remedy) == (FailureCause.AUTH, True)
 
 
 async def test_a_host_behind_a_jump_host_is_reached_through_one_shared_connection(
-    server: Sshd, shells: Shells, tmp_path: Path
+    server: Sshd, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
     with sshd(tmp_path / "inner") as inner:
         bastion = server.host("bastion")
         behind = [inner.host(f"node-{n}", jump="bastion") for n in range(3)]
-        shell = shells(bastion, *behind)
+        shell = make_shell(bastion, *behind)
         results = await asyncio.gather(
             *(shell.run(host, "echo $SSH_CONNECTION", deadline=60, max_bytes=1000) for host in behind)
         )
@@ -242,30 +254,36 @@ async def test_a_host_behind_a_jump_host_is_reached_through_one_shared_connectio
             assert again.stdout == b"back\n"
 
 
-async def test_two_jumps_in_a_row(server: Sshd, shells: Shells, tmp_path: Path) -> None:
+async def test_host_is_reached_through_two_chained_jump_hosts(
+    server: Sshd, make_shell: ShellFactory, tmp_path: Path
+) -> None:
     with sshd(tmp_path / "middle") as middle, sshd(tmp_path / "inner") as inner:
         outer_host, middle_host = server.host("outer"), middle.host("middle", jump="outer")
-        assert await answers(shells, inner.host("inner", jump="middle"), outer_host, middle_host)
+        assert await can_log_in(make_shell, inner.host("inner", jump="middle"), outer_host, middle_host)
 
 
-async def test_a_jump_host_that_fails_says_which_and_why(server: Sshd, shells: Shells, tmp_path: Path) -> None:
+async def test_a_jump_host_that_fails_says_which_and_why(
+    server: Sshd, make_shell: ShellFactory, tmp_path: Path
+) -> None:
     with sshd(tmp_path / "inner") as inner:
         host = inner.host(jump="bastion")
         strange = server.host("bastion", key=str(keygen(tmp_path / "stranger")))
-        result = failure(await shells(host, strange).run(host, "true", deadline=20, max_bytes=1000))
+        result = expect_failure(await make_shell(host, strange).run(host, "true", deadline=20, max_bytes=1000))
         assert (result.cause, "cannot connect to jump host bastion" in result.reason) == (FailureCause.AUTH, True)
-        lost = failure(await shells(host).run(host, "true", deadline=20, max_bytes=1000))
+        lost = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=1000))
         assert "the host key of bastion (bastion) is not known" in lost.reason
         inner.stop()
-        closed = failure(await shells(host, server.host("bastion")).run(host, "true", deadline=20, max_bytes=1000))
+        closed = expect_failure(
+            await make_shell(host, server.host("bastion")).run(host, "true", deadline=20, max_bytes=1000)
+        )
         assert (closed.cause, "bastion cannot reach node" in closed.reason) == (FailureCause.UNREACHABLE, True)
 
 
-async def test_a_jump_host_cannot_pass_off_another_host_as_the_one_behind_it(
-    server: Sshd, shells: Shells, tmp_path: Path
-) -> None:
+async def test_host_key_is_verified_behind_a_jump_host(server: Sshd, make_shell: ShellFactory, tmp_path: Path) -> None:
     with sshd(tmp_path / "inner") as inner:
-        inner.know(server.host_key)
+        inner.trust_host_key(server.host_key)
         host = inner.host(jump="bastion")
-        result = failure(await shells(host, server.host("bastion")).run(host, "true", deadline=20, max_bytes=1000))
+        result = expect_failure(
+            await make_shell(host, server.host("bastion")).run(host, "true", deadline=20, max_bytes=1000)
+        )
         assert result.cause is FailureCause.HOST_KEY_CHANGED

@@ -6,7 +6,7 @@ import pytest
 import pytest_asyncio
 
 from bot.adapters.store import Store
-from tests.adapters.store.databases import KINDS, empty, open_new
+from tests.adapters.store.databases import KINDS, clear_store, open_new
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module", params=[*KINDS, "memory"])
@@ -27,5 +27,5 @@ async def shared_store(
 async def emptied_store(shared_store: Store | None) -> Store | None:
     """The shared store without changes, small values and history."""
     if shared_store is not None:
-        await empty(shared_store)
+        await clear_store(shared_store)
     return shared_store

@@ -29,30 +29,30 @@ T = TypeVar("T")
 KINDS = ["sqlite", "postgresql"]
 DEBIAN = Path("/usr/lib/postgresql")
 """Debian installs the server programs here, in one folder per version, and not on PATH."""
-QUICK = {"fsync": "off", "synchronous_commit": "off", "full_page_writes": "off", "autovacuum": "off"}
+FAST_SETTINGS = {"fsync": "off", "synchronous_commit": "off", "full_page_writes": "off", "autovacuum": "off"}
 """Faster settings without durability, because the data is deleted after the tests."""
-OF_THE_LOG = {"meta", "alembic_version", "tail", "audit", "heads"}
-PATIENCE = 60.0
+AUDIT_TABLES = {"meta", "alembic_version", "tail", "audit", "heads"}
+START_TIMEOUT = 60.0
 """Seconds to wait for the server to start."""
-FIRST = Path(tempfile.gettempdir()) / f"pg-first-{os.getpid()}"
+TEMPLATE_DIR = Path(tempfile.gettempdir()) / f"pg-first-{os.getpid()}"
 """The folder of the first server, which all processes of `--workers` share: to make one takes a second."""
-LOCK = FIRST.with_suffix(".lock")
+LOCK = TEMPLATE_DIR.with_suffix(".lock")
 
 
 def missing() -> str:
     """Why no PostgreSQL server can be started; "" if one can."""
     if importlib.util.find_spec("asyncpg") is None:
         return "no asyncpg here (pip install asyncpg)"
-    if programs() is None:
+    if find_bin_dir() is None:
         return "no PostgreSQL server here (Debian: apt-get install postgresql)"
     return ""
 
 
-def programs() -> Path | None:
+def find_bin_dir() -> Path | None:
     """The folder with initdb and postgres, in the newest version."""
-    found = shutil.which("initdb")
-    if found:
-        return Path(found).resolve().parent
+    initdb = shutil.which("initdb")
+    if initdb:
+        return Path(initdb).resolve().parent
     versions = [file for file in DEBIAN.glob("*/bin/initdb") if file.parts[-3].isdigit()]
     return max(versions, key=lambda file: int(file.parts[-3])).parent if versions else None
 
@@ -60,24 +60,30 @@ def programs() -> Path | None:
 @contextmanager
 def cluster(**settings: object) -> Iterator[str]:
     """Run a database server while this context is open; the value is its URL."""
-    where = programs()
-    assert where is not None
+    bin_dir = find_bin_dir()
+    assert bin_dir is not None
     home = Path(tempfile.mkdtemp(prefix="pg-"))  # not in pytest's folder, because another user must have access
     data = home / "data"
     unprivileged: dict[str, Any] = {"cwd": home}
     if os.geteuid() == 0:
         unprivileged |= {"user": "nobody", "group": "nogroup", "extra_groups": []}
         shutil.chown(home, "nobody", "nogroup")
-    options = {"unix_socket_directories": home, "listen_addresses": "", "shared_buffers": "16MB", **QUICK, **settings}
-    serve = [where / "postgres", "-D", data, *(f"--{name}={value}" for name, value in options.items())]
+    options = {
+        "unix_socket_directories": home,
+        "listen_addresses": "",
+        "shared_buffers": "16MB",
+        **FAST_SETTINGS,
+        **settings,
+    }
+    serve = [bin_dir / "postgres", "-D", data, *(f"--{name}={value}" for name, value in options.items())]
     try:
-        make_data(where, data, unprivileged)
+        make_data(bin_dir, data, unprivileged)
         with (
             (home / "log").open("wb") as log,
             subprocess.Popen(serve, stdout=log, stderr=log, **unprivileged) as server,
         ):
             try:
-                await_answer(where, home, server, options.get("port", 5432))
+                wait_until_ready(bin_dir, home, server, options.get("port", 5432))
                 yield f"postgresql+asyncpg://netdiag@/postgres?host={home}"
             finally:
                 server.send_signal(signal.SIGQUIT)  # immediate shutdown: the data is not needed
@@ -85,29 +91,43 @@ def cluster(**settings: object) -> Iterator[str]:
         shutil.rmtree(home, ignore_errors=True)
 
 
-def make_data(where: Path, data: Path, unprivileged: Mapping[str, Any]) -> None:
+def make_data(bin_dir: Path, data: Path, unprivileged: Mapping[str, Any]) -> None:
     """Make the folder of a new server, as a copy of the first one."""
-    make = [where / "initdb", "-D", FIRST, "-U", "netdiag", "-A", "trust", "-E", "UTF8", "--locale=C", "--no-sync"]
+    make = [
+        bin_dir / "initdb",
+        "-D",
+        TEMPLATE_DIR,
+        "-U",
+        "netdiag",
+        "-A",
+        "trust",
+        "-E",
+        "UTF8",
+        "--locale=C",
+        "--no-sync",
+    ]
     with LOCK.open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        if not (FIRST / "PG_VERSION").exists():  # initdb deletes what it could not finish
-            FIRST.mkdir(mode=0o700, exist_ok=True)
+        if not (TEMPLATE_DIR / "PG_VERSION").exists():  # initdb deletes what it could not finish
+            TEMPLATE_DIR.mkdir(mode=0o700, exist_ok=True)
             if "user" in unprivileged:
-                shutil.chown(FIRST, unprivileged["user"], unprivileged["group"])
-            subprocess.run(make, check=True, capture_output=True, timeout=PATIENCE, **unprivileged)
-    subprocess.run(["cp", "-r", "--preserve=mode", FIRST, data], check=True, timeout=PATIENCE, **unprivileged)
+                shutil.chown(TEMPLATE_DIR, unprivileged["user"], unprivileged["group"])
+            subprocess.run(make, check=True, capture_output=True, timeout=START_TIMEOUT, **unprivileged)
+    subprocess.run(
+        ["cp", "-r", "--preserve=mode", TEMPLATE_DIR, data], check=True, timeout=START_TIMEOUT, **unprivileged
+    )
 
 
 @atexit.register
-def delete_first() -> None:
+def delete_template() -> None:
     """Delete the folder of the first server at the end of the test run, and not at the end of its other processes."""
-    if FIRST.name.endswith(f"-{os.getpid()}"):
-        shutil.rmtree(FIRST, ignore_errors=True)
+    if TEMPLATE_DIR.name.endswith(f"-{os.getpid()}"):
+        shutil.rmtree(TEMPLATE_DIR, ignore_errors=True)
         LOCK.unlink(missing_ok=True)
 
 
 @contextmanager
-def silence(home: Path) -> Iterator[None]:
+def frozen_server(home: Path) -> Iterator[None]:
     """While this context is open, the server in this folder accepts connections and never answers."""
     first = (home / "data/postmaster.pid").read_text().split()[0]
     others = Path(f"/proc/{first}/task/{first}/children").read_text().split()
@@ -124,13 +144,13 @@ def silence(home: Path) -> Iterator[None]:
         send(signal.SIGCONT)
 
 
-def await_answer(where: Path, home: Path, server: subprocess.Popen[bytes], port: object = 5432) -> None:
+def wait_until_ready(bin_dir: Path, home: Path, server: subprocess.Popen[bytes], port: object = 5432) -> None:
     """Wait until the server accepts connections. Raises RuntimeError with its log if it does not."""
-    until = time.monotonic() + PATIENCE
+    deadline = time.monotonic() + START_TIMEOUT
     while subprocess.run(
-        [where / "pg_isready", "-p", str(port), "-q", "-h", home, "-d", "postgres"], check=False
+        [bin_dir / "pg_isready", "-p", str(port), "-q", "-h", home, "-d", "postgres"], check=False
     ).returncode:
-        if server.poll() is not None or time.monotonic() > until:
+        if server.poll() is not None or time.monotonic() > deadline:
             raise RuntimeError(f"PostgreSQL did not start: {(home / 'log').read_text(errors='replace')[-2_000:]}")
         time.sleep(0.05)
 
@@ -147,11 +167,11 @@ async def open_new(state: Path, url: str | None = None) -> Store:
     return await Store.open(state, FakeClock(), url=url)
 
 
-async def empty(store: Store) -> None:
+async def clear_store(store: Store) -> None:
     """Delete changes, small values and history. The log goes on, as its signed heads outside the database say."""
-    async with store._line.write() as connection:
+    async with store._transactions.write() as connection:
         for table in metadata.sorted_tables:
-            if table.name not in OF_THE_LOG:
+            if table.name not in AUDIT_TABLES:
                 await connection.execute(delete(table))
 
 

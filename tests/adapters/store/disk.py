@@ -12,7 +12,7 @@ import pytest
 
 CLONE_NEWNS = 0x00020000
 NO_DISK = 77
-PATIENCE = 120
+TIMEOUT = 120
 
 
 def run_on_disk(test: Callable[[Path], Awaitable[None]], disk: Path) -> None:
@@ -20,7 +20,7 @@ def run_on_disk(test: Callable[[Path], Awaitable[None]], disk: Path) -> None:
     disk.mkdir()
     process = multiprocessing.get_context("fork").Process(target=_mount_and_run, args=(test, disk))
     process.start()
-    process.join(PATIENCE)
+    process.join(TIMEOUT)
     if process.exitcode is None:
         process.kill()
     if process.exitcode == NO_DISK:
@@ -36,7 +36,7 @@ def remount(disk: Path, access: str) -> None:
 def _mount_and_run(test: Callable[[Path], Awaitable[None]], disk: Path) -> None:
     if ctypes.CDLL(None).unshare(CLONE_NEWNS):
         sys.exit(NO_DISK)
-    for words in (["--make-rprivate", "/"], ["-t", "tmpfs", "none", disk]):
-        if subprocess.run(["mount", *words], check=False).returncode:
+    for args in (["--make-rprivate", "/"], ["-t", "tmpfs", "none", disk]):
+        if subprocess.run(["mount", *args], check=False).returncode:
             sys.exit(NO_DISK)
     asyncio.run(test(disk))

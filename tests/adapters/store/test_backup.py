@@ -23,10 +23,10 @@ from bot.core.errors import ConfigError
 from bot.core.report.measure import Measure
 from bot.core.report.report import HostReport, Status
 from bot.core.trends.history import Point
-from bot.engine.ports.store import JournalDown, VisitResults
+from bot.engine.ports.store import StoreUnavailable, VisitResults
 from tests import phrases
 from tests.adapters.store.databases import fill_once
-from tests.adapters.store.old import dump, old_store
+from tests.adapters.store.old_schemas import dump, make_old_store
 from tests.fakes.clock import START, FakeClock
 
 EVENT = AuditEvent("LogRead", "terminal:alice", "2030-05-13T09:00:00Z")
@@ -39,14 +39,14 @@ async def fill(state: Path, entries: int = 5) -> None:
     for _ in range(entries):
         await store.append([EVENT])
     host = HostReport(host="node-1", status=Status.OK, measures=(Measure(id="tcp-sockets", playbook="p", value=7),))
-    await store.history.visited(VisitResults(START, "r1", [host]))
+    await store.history.save_results(VisitResults(START, "r1", [host]))
     await store.close()
 
 
 copy_filled = fill_once(fill)
 
 
-async def log(state: Path) -> tuple[LogState, int]:
+async def verify_store(state: Path) -> tuple[LogState, int]:
     store = await Store.open(state, FakeClock())
     checked = await store.verify()
     await store.close()
@@ -58,17 +58,17 @@ def files(state: Path) -> dict[str, bytes]:
     return {str(path.relative_to(state)): path.read_bytes() for path in sorted(state.rglob("*")) if path.is_file()}
 
 
-def put_back(file: Path, state: Path, *, force: bool = False) -> None:
+def restore(file: Path, state: Path, *, force: bool = False) -> None:
     restore_backup(file, state, force=force, name=ASIDE)
 
 
-async def test_a_backup_comes_back_whole(tmp_path: Path) -> None:
+async def test_restored_backup_has_the_complete_log_and_history(tmp_path: Path) -> None:
     await copy_filled(tmp_path / "state")
-    made = create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, made=MADE)
+    made = create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, created_at=MADE)
     assert (made.store.entries, made.key) == (6, True)
     assert made.size == (tmp_path / "b.tar").stat().st_size
     done = restore_backup(tmp_path / "b.tar", tmp_path / "new", force=False, name=ASIDE)
-    assert (done.store, done.replaced, done.checked.verdict) == (made.store, None, LogState.OK)
+    assert (done.store, done.replaced, done.verification.verdict) == (made.store, None, LogState.OK)
     assert dump(tmp_path / "new" / "netdiag.db") == dump(tmp_path / "state" / "netdiag.db")
     store = await Store.open(tmp_path / "new", FakeClock())
     await store.append([EVENT])
@@ -77,7 +77,7 @@ async def test_a_backup_comes_back_whole(tmp_path: Path) -> None:
     await store.close()
 
 
-async def test_a_backup_taken_while_somebody_writes_is_of_one_moment(tmp_path: Path) -> None:
+async def test_backup_taken_during_writes_is_consistent(tmp_path: Path) -> None:
     await copy_filled(tmp_path / "state")
     store = await Store.open(tmp_path / "state", FakeClock())
     backing = asyncio.Event()
@@ -88,83 +88,87 @@ async def test_a_backup_taken_while_somebody_writes_is_of_one_moment(tmp_path: P
             number += 1
             await store.append([EVENT, EVENT])
             host = HostReport(host=f"node-{number}", status=Status.OK)
-            await store.history.visited(VisitResults(START + timedelta(seconds=number), "r", [host], sweep="fleet"))
+            await store.history.save_results(
+                VisitResults(START + timedelta(seconds=number), "r", [host], sweep="fleet")
+            )
 
     async def back() -> None:
         for number in range(3):
-            await asyncio.to_thread(create_backup, tmp_path / "state", tmp_path / f"{number}.tar", key=True, made=MADE)
+            await asyncio.to_thread(
+                create_backup, tmp_path / "state", tmp_path / f"{number}.tar", key=True, created_at=MADE
+            )
         backing.set()
 
     await asyncio.gather(write(), back())
     await store.close()
     counts = []
     for number in range(3):
-        put_back(tmp_path / f"{number}.tar", tmp_path / f"new-{number}")
-        verdict, entries = await log(tmp_path / f"new-{number}")
+        restore(tmp_path / f"{number}.tar", tmp_path / f"new-{number}")
+        verdict, entries = await verify_store(tmp_path / f"new-{number}")
         heads = find_anchors((tmp_path / f"new-{number}" / "heads.log").read_text())
         assert (verdict, max(head.seq for head in heads)) == (LogState.OK, entries)
         counts.append(entries)
     assert counts == sorted(counts)
-    assert await log(tmp_path / "state") >= (LogState.OK, counts[-1])
+    assert await verify_store(tmp_path / "state") >= (LogState.OK, counts[-1])
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can act for another user")
-async def test_what_root_restores_belongs_to_the_owner_of_the_store(tmp_path: Path) -> None:
+async def test_files_restored_by_root_belong_to_the_store_owner(tmp_path: Path) -> None:
     state = tmp_path / "state"
     state.mkdir()
     os.chown(state, 54322, 54322)
     await fill(state, 1)
-    create_backup(state, tmp_path / "b.tar", key=False, made=MADE)
-    put_back(tmp_path / "b.tar", state)
+    create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
+    restore(tmp_path / "b.tar", state)
     assert {path.stat().st_uid for path in (state / ASIDE, *state.rglob("*"))} == {54322}
 
 
-async def test_only_its_owner_reads_a_backup_and_the_key_is_in_it_only_when_asked_for(tmp_path: Path) -> None:
+async def test_backup_is_private_and_includes_the_key_only_on_request(tmp_path: Path) -> None:
     await copy_filled(tmp_path / "state")
     for name, key in (("plain", False), ("key", True)):
-        create_backup(tmp_path / "state", tmp_path / name, key=key, made=MADE)
+        create_backup(tmp_path / "state", tmp_path / name, key=key, created_at=MADE)
         assert stat.S_IMODE((tmp_path / name).stat().st_mode) == 0o600
         with tarfile.open(tmp_path / name) as tar:
             assert ("audit.key" in tar.getnames()) is key
     secret = (tmp_path / "state" / "audit.key").read_bytes()
     assert secret not in (tmp_path / "plain").read_bytes()
     assert secret in (tmp_path / "key").read_bytes()
-    put_back(tmp_path / "key", tmp_path / "new")
+    restore(tmp_path / "key", tmp_path / "new")
     modes = {path.name: stat.S_IMODE(path.stat().st_mode) for path in (tmp_path / "new").glob("*")}
     assert modes == {"netdiag.db": 0o600, "audit.key": 0o600, "audit.pub": 0o644, "heads.log": 0o644}
 
 
-async def test_a_backup_is_never_written_over_and_leaves_nothing_when_it_fails(tmp_path: Path) -> None:
+async def test_backup_never_overwrites_a_file_and_cleans_up_on_failure(tmp_path: Path) -> None:
     await copy_filled(tmp_path / "state")
     (tmp_path / "there").write_text("mine")
     with pytest.raises(ConfigError, match="already exists"):
-        create_backup(tmp_path / "state", tmp_path / "there", key=False, made=MADE)
+        create_backup(tmp_path / "state", tmp_path / "there", key=False, created_at=MADE)
     with pytest.raises(ConfigError, match="No such file or directory"):
-        create_backup(tmp_path / "state", tmp_path / "no" / "where", key=False, made=MADE)
+        create_backup(tmp_path / "state", tmp_path / "no" / "where", key=False, created_at=MADE)
     with pytest.raises(ConfigError, match=phrases.STORE_MISSING):
-        create_backup(tmp_path / "nothing", tmp_path / "b", key=False, made=MADE)
+        create_backup(tmp_path / "nothing", tmp_path / "b", key=False, created_at=MADE)
     (tmp_path / "state" / "audit.pub").rename(tmp_path / "pub")
     with pytest.raises(ConfigError, match=r"audit\.pub: the backup failed \(No such file"):
-        create_backup(tmp_path / "state", tmp_path / "b", key=False, made=MADE)
+        create_backup(tmp_path / "state", tmp_path / "b", key=False, created_at=MADE)
     assert sorted(os.listdir(tmp_path)) == ["pub", "state", "there"]
     assert (tmp_path / "there").read_text() == "mine"
 
 
-async def test_a_damaged_store_is_told_instead_of_backed_up(tmp_path: Path) -> None:
+async def test_backup_of_a_damaged_store_fails(tmp_path: Path) -> None:
     await copy_filled(tmp_path / "state")
     database = tmp_path / "state" / "netdiag.db"
     content = bytearray(database.read_bytes())
     content[20_000:40_000] = b"\xff" * 20_000
     database.write_bytes(content)
     with pytest.raises(ConfigError, match=r"damaged|cannot be made"):
-        create_backup(tmp_path / "state", tmp_path / "b", key=False, made=MADE)
+        create_backup(tmp_path / "state", tmp_path / "b", key=False, created_at=MADE)
     assert not (tmp_path / "b").exists()
 
 
 # --- invalid backups -----------------------------------------------------------------------------------------------
 
 
-def repacked(file: Path, edit: Callable[[str, bytes], bytes | None]) -> None:
+def repack(file: Path, edit: Callable[[str, bytes], bytes | None]) -> None:
     """Rewrite the tar file with edited members; None removes one. The checksums in the manifest stay unchanged."""
     with tarfile.open(file) as tar:
         members = [(member, tar.extractfile(member).read()) for member in tar.getmembers()]  # type: ignore[union-attr]
@@ -176,51 +180,51 @@ def repacked(file: Path, edit: Callable[[str, bytes], bytes | None]) -> None:
                 tar.addfile(member, io.BytesIO(edited))
 
 
-def flipped(name: str, content: bytes) -> bytes:
+def flip_database_bit(name: str, content: bytes) -> bytes:
     return content[:5000] + bytes([content[5000] ^ 1]) + content[5001:] if name == "netdiag.db" else content
 
 
-def manifested(**fields: object) -> Callable[[str, bytes], bytes]:
+def edit_manifest(**fields: object) -> Callable[[str, bytes], bytes]:
     return lambda name, content: json.dumps(json.loads(content) | fields).encode() if name == MANIFEST else content
 
 
-def without(gone: str) -> Callable[[str, bytes], bytes | None]:
+def drop_member(gone: str) -> Callable[[str, bytes], bytes | None]:
     return lambda name, content: None if name == gone else content
 
 
 BROKEN: dict[str, tuple[Callable[[str, bytes], bytes | None], str]] = {
-    "a flipped bit": (flipped, "netdiag.db in this backup is corrupt"),
-    "no manifest": (without(MANIFEST), "not a netdiag backup"),
-    "no database": (without("netdiag.db"), r"not a complete netdiag backup \(netdiag.db\)"),
-    "no public key": (without("audit.pub"), r"not a complete netdiag backup \(audit.pub\)"),
-    "another format": (manifested(format="netdiag.backup/9"), "the backup has format 'netdiag.backup/9'"),
-    "a newer store": (manifested(schema=99), "has schema 99, this netdiag supports up to"),
-    "a file elsewhere": (manifested(files={"../x": {}}), "not a complete netdiag backup"),
-    "no files": (manifested(files=7), "not a complete netdiag backup"),
+    "a flipped bit": (flip_database_bit, "netdiag.db in this backup is corrupt"),
+    "no manifest": (drop_member(MANIFEST), "not a netdiag backup"),
+    "no database": (drop_member("netdiag.db"), r"not a complete netdiag backup \(netdiag.db\)"),
+    "no public key": (drop_member("audit.pub"), r"not a complete netdiag backup \(audit.pub\)"),
+    "another format": (edit_manifest(format="netdiag.backup/9"), "the backup has format 'netdiag.backup/9'"),
+    "a newer store": (edit_manifest(schema=99), "has schema 99, this netdiag supports up to"),
+    "a file elsewhere": (edit_manifest(files={"../x": {}}), "not a complete netdiag backup"),
+    "no files": (edit_manifest(files=7), "not a complete netdiag backup"),
 }
 
 
 @pytest.mark.parametrize("name", BROKEN)
-async def test_what_is_no_whole_backup_changes_nothing(tmp_path: Path, name: str) -> None:
+async def test_restore_of_a_corrupt_backup_changes_nothing(tmp_path: Path, name: str) -> None:
     await copy_filled(tmp_path / "state")
-    create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, made=MADE)
+    create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, created_at=MADE)
     before = files(tmp_path / "state")
-    edit, told = BROKEN[name]
-    repacked(tmp_path / "b.tar", edit)
-    with pytest.raises(ConfigError, match=told):
-        put_back(tmp_path / "b.tar", tmp_path / "state", force=True)
+    edit, expected = BROKEN[name]
+    repack(tmp_path / "b.tar", edit)
+    with pytest.raises(ConfigError, match=expected):
+        restore(tmp_path / "b.tar", tmp_path / "state", force=True)
     assert files(tmp_path / "state") == before
 
 
-async def test_a_backup_that_was_cut_short_anywhere_changes_nothing(tmp_path: Path) -> None:
+async def test_restore_of_a_truncated_backup_changes_nothing(tmp_path: Path) -> None:
     await copy_filled(tmp_path / "state")
-    create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, made=MADE)
+    create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, created_at=MADE)
     before, whole = files(tmp_path / "state"), (tmp_path / "b.tar").read_bytes()
     end = whole.rstrip(b"\0")  # the padding at the end may be missing
     for size in (0, 1, 300, 512, 700, 2000, len(whole) // 2, len(end) - 600):
         (tmp_path / "b.tar").write_bytes(whole[:size])
         with pytest.raises(ConfigError, match=r"not a|cannot be read"):
-            put_back(tmp_path / "b.tar", tmp_path / "state", force=True)
+            restore(tmp_path / "b.tar", tmp_path / "state", force=True)
     assert files(tmp_path / "state") == before
 
 
@@ -230,7 +234,7 @@ def foreign_tar(file: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("make", "told"),
+    ("make", "expected"),
     [
         (lambda file: file.write_text("hello\n" * 500), "not a complete netdiag backup"),
         (foreign_tar, "not a netdiag backup"),
@@ -239,10 +243,12 @@ def foreign_tar(file: Path) -> None:
     ],
     ids=["text", "another tar", "a directory", "nothing"],
 )
-def test_a_foreign_file_is_told_as_such(tmp_path: Path, make: Callable[[Path], object], told: str) -> None:
+def test_restore_rejects_a_file_that_is_not_a_backup(
+    tmp_path: Path, make: Callable[[Path], object], expected: str
+) -> None:
     make(tmp_path / "b.tar")
-    with pytest.raises(ConfigError, match=told):
-        put_back(tmp_path / "b.tar", tmp_path / "state")
+    with pytest.raises(ConfigError, match=expected):
+        restore(tmp_path / "b.tar", tmp_path / "state")
     assert files(tmp_path / "state") == {}
 
 
@@ -251,9 +257,9 @@ async def test_a_backup_whose_log_was_tampered_with_is_refused(tmp_path: Path) -
     with closing(sqlite3.connect(tmp_path / "state" / "netdiag.db")) as database:
         database.execute("UPDATE audit SET body = replace(body, 'alice', 'mallo') WHERE seq = 4")
         database.commit()
-    create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, made=MADE)
+    create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, created_at=MADE)
     with pytest.raises(ConfigError, match="the audit log in this backup is tampered at entry 4"):
-        put_back(tmp_path / "b.tar", tmp_path / "new")
+        restore(tmp_path / "b.tar", tmp_path / "new")
     assert not (tmp_path / "new" / "netdiag.db").exists()
 
 
@@ -262,27 +268,27 @@ async def test_a_backup_whose_log_was_tampered_with_is_refused(tmp_path: Path) -
 
 async def test_a_store_in_use_is_never_replaced(tmp_path: Path) -> None:
     await copy_filled(tmp_path / "state")
-    create_backup(tmp_path / "state", tmp_path / "b.tar", key=False, made=MADE)
+    create_backup(tmp_path / "state", tmp_path / "b.tar", key=False, created_at=MADE)
     store = await Store.open(tmp_path / "state", FakeClock())
     for force in (False, True):
         with pytest.raises(ConfigError, match=phrases.STORE_IN_USE):
-            put_back(tmp_path / "b.tar", tmp_path / "state", force=force)
+            restore(tmp_path / "b.tar", tmp_path / "state", force=force)
     await store.append([EVENT])
     assert (await store.verify()).checked == 7
     await store.close()
 
 
-async def test_a_newer_store_is_replaced_only_when_told_and_is_kept(tmp_path: Path) -> None:
+async def test_newer_store_is_replaced_only_with_force_and_is_moved_aside(tmp_path: Path) -> None:
     state = tmp_path / "state"
     await copy_filled(state)
-    create_backup(state, tmp_path / "b.tar", key=False, made=MADE)
+    create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
     await fill(state, entries=3)
     newer = dump(state / "netdiag.db")
     with pytest.raises(ConfigError, match=r"newer and has 3 log entries that the backup lacks: LogRead \(3\); --force"):
-        put_back(tmp_path / "b.tar", state)
+        restore(tmp_path / "b.tar", state)
     assert dump(state / "netdiag.db") == newer
-    put_back(tmp_path / "b.tar", state, force=True)
-    assert await log(state) == (LogState.OK, 6)
+    restore(tmp_path / "b.tar", state, force=True)
+    assert await verify_store(state) == (LogState.OK, 6)
     assert dump(state / ASIDE / "netdiag.db") == newer
     assert len(find_anchors((state / ASIDE / "heads.log").read_text())) == 9
     store = await Store.open(state, FakeClock())
@@ -290,7 +296,7 @@ async def test_a_newer_store_is_replaced_only_when_told_and_is_kept(tmp_path: Pa
     await store.close()
 
 
-async def test_only_entries_that_would_be_lost_stand_in_the_way_of_a_restore(tmp_path: Path) -> None:
+async def test_restore_is_blocked_only_by_entries_that_would_be_lost(tmp_path: Path) -> None:
     """Not those of the backup and of restores before, but also those of a log that took another way since."""
     state = tmp_path / "state"
 
@@ -300,11 +306,11 @@ async def test_only_entries_that_would_be_lost_stand_in_the_way_of_a_restore(tmp
         await store.close()
 
     await copy_filled(state)
-    create_backup(state, tmp_path / "b.tar", key=False, made=MADE)
+    create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
     await append("StoreBackedUp")
-    put_back(tmp_path / "b.tar", state)
+    restore(tmp_path / "b.tar", state)
     await append("StoreRestored", "ChangeApproved")
-    create_backup(state, tmp_path / "other.tar", key=False, made=MADE)
+    create_backup(state, tmp_path / "other.tar", key=False, created_at=MADE)
     with pytest.raises(ConfigError, match=r"1 log entry that the backup lacks: ChangeApproved \(1\)"):
         restore_backup(tmp_path / "b.tar", state, force=False, name="again")
     restore_backup(tmp_path / "b.tar", state, force=True, name="again")
@@ -319,63 +325,63 @@ async def test_a_kill_switch_that_was_set_outlives_the_restore_of_an_older_backu
 ) -> None:
     state = tmp_path / "state"
     await copy_filled(state)
-    create_backup(state, tmp_path / "b.tar", key=False, made=MADE)
+    create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
     store = await Store.open(state, FakeClock())
-    await store.replace(
+    await store.put_value(
         *KILL_SWITCH_KEY, {"by": "alice", "at": "2030-05-13T09:00:00Z", "why": "bad rollout"} if was_set else {}
     )
     await store.close()
-    put_back(tmp_path / "b.tar", state, force=True)
+    restore(tmp_path / "b.tar", state, force=True)
     store = await Store.open(state, FakeClock())
-    halted = await store.halted()
+    halted = await store.read_halt_reason()
     await store.close()
     assert bool(halted) is was_set
     assert ("bad rollout (alice" in (halted or "")) is was_set
 
 
-async def test_another_log_is_replaced_only_when_told_and_its_key_is_kept(tmp_path: Path) -> None:
+async def test_store_with_a_different_log_needs_force_and_its_key_is_preserved(tmp_path: Path) -> None:
     await copy_filled(tmp_path / "one")
     await fill(tmp_path / "two", entries=1)
-    create_backup(tmp_path / "one", tmp_path / "plain", key=False, made=MADE)
-    create_backup(tmp_path / "one", tmp_path / "key", key=True, made=MADE)
+    create_backup(tmp_path / "one", tmp_path / "plain", key=False, created_at=MADE)
+    create_backup(tmp_path / "one", tmp_path / "key", key=True, created_at=MADE)
     other = (tmp_path / "two" / "audit.key").read_bytes()
     with pytest.raises(ConfigError, match="contains a different audit log, with 2 entries"):
-        put_back(tmp_path / "key", tmp_path / "two")
+        restore(tmp_path / "key", tmp_path / "two")
     with pytest.raises(ConfigError, match="this key did not sign the log"):
-        put_back(tmp_path / "plain", tmp_path / "two", force=True)
-    put_back(tmp_path / "key", tmp_path / "two", force=True)
-    assert await log(tmp_path / "two") == (LogState.OK, 6)
+        restore(tmp_path / "plain", tmp_path / "two", force=True)
+    restore(tmp_path / "key", tmp_path / "two", force=True)
+    assert await verify_store(tmp_path / "two") == (LogState.OK, 6)
     assert (tmp_path / "two" / ASIDE / "audit.key").read_bytes() == other
 
 
-async def test_without_the_key_that_signs_nothing_is_restored(tmp_path: Path) -> None:
+async def test_restore_requires_the_signing_key(tmp_path: Path) -> None:
     await copy_filled(tmp_path / "state")
-    create_backup(tmp_path / "state", tmp_path / "b.tar", key=False, made=MADE)
+    create_backup(tmp_path / "state", tmp_path / "b.tar", key=False, created_at=MADE)
     with pytest.raises(ConfigError, match=r"audit.key: missing here and in the backup; first put"):
-        put_back(tmp_path / "b.tar", tmp_path / "new")
+        restore(tmp_path / "b.tar", tmp_path / "new")
     shutil.copy(tmp_path / "state" / "audit.key", tmp_path / "new" / "audit.key")
-    put_back(tmp_path / "b.tar", tmp_path / "new")
-    assert await log(tmp_path / "new") == (LogState.OK, 6)
+    restore(tmp_path / "b.tar", tmp_path / "new")
+    assert await verify_store(tmp_path / "new") == (LogState.OK, 6)
 
 
-async def test_a_damaged_store_is_replaced_and_kept(tmp_path: Path) -> None:
+async def test_damaged_store_is_replaced_and_moved_aside(tmp_path: Path) -> None:
     state = tmp_path / "state"
     await copy_filled(state)
-    create_backup(state, tmp_path / "b.tar", key=False, made=MADE)
+    create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
     (state / "netdiag.db").write_bytes(b"rotten" * 4096)
     (state / "netdiag.db-wal").write_bytes(b"stale")
-    put_back(tmp_path / "b.tar", state)
-    assert await log(state) == (LogState.OK, 6)
+    restore(tmp_path / "b.tar", state)
+    assert await verify_store(state) == (LogState.OK, 6)
     assert (state / ASIDE / "netdiag.db").read_bytes().startswith(b"rotten")
     assert (state / ASIDE / "netdiag.db-wal").read_bytes() == b"stale"
 
 
-async def test_a_restore_that_is_interrupted_is_seen_and_done_again(
+async def test_interrupted_restore_is_detected_and_can_be_repeated(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     state = tmp_path / "state"
     await copy_filled(state)
-    create_backup(state, tmp_path / "b.tar", key=False, made=MADE)
+    create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
     await fill(state, entries=3)
     replace, done = Path.replace, []
 
@@ -388,25 +394,25 @@ async def test_a_restore_that_is_interrupted_is_seen_and_done_again(
     with monkeypatch.context() as patch:
         patch.setattr(Path, "replace", once)
         with pytest.raises(KeyboardInterrupt):
-            put_back(tmp_path / "b.tar", state, force=True)
+            restore(tmp_path / "b.tar", state, force=True)
     assert done == [state / "netdiag.db"]
     store = await Store.open(state, FakeClock())
-    with pytest.raises(JournalDown, match="removed or rewritten, or an old backup"):
+    with pytest.raises(StoreUnavailable, match="removed or rewritten, or an old backup"):
         await store.append([EVENT])
     await store.close()
     restore_backup(tmp_path / "b.tar", state, force=False, name="replaced-again")
-    assert await log(state) == (LogState.OK, 6)
+    assert await verify_store(state) == (LogState.OK, 6)
 
 
 # --- older schemas -------------------------------------------------------------------------------------------------
 
 
 async def test_a_store_of_an_older_schema_is_backed_up_as_it_is_and_upgraded_once_it_is_used(tmp_path: Path) -> None:
-    old_store(tmp_path / "old")
+    make_old_store(tmp_path / "old")
     before = dump(tmp_path / "old" / "netdiag.db")
-    made = create_backup(tmp_path / "old", tmp_path / "b.tar", key=True, made=MADE)
+    made = create_backup(tmp_path / "old", tmp_path / "b.tar", key=True, created_at=MADE)
     assert made.store.schema == 1
     assert dump(tmp_path / "old" / "netdiag.db") == before
-    put_back(tmp_path / "b.tar", tmp_path / "new")
+    restore(tmp_path / "b.tar", tmp_path / "new")
     assert summarize_store(tmp_path / "new" / "netdiag.db").schema == 1
-    assert await log(tmp_path / "new") == (LogState.OK, 5)
+    assert await verify_store(tmp_path / "new") == (LogState.OK, 5)

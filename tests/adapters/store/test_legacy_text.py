@@ -8,30 +8,30 @@ from bot.core.audit import AuditEvent
 from bot.core.change.approval import ChangeState
 from bot.core.report.report import Severity
 from bot.core.sweep.digest import Suppressed
-from tests.adapters.store.test_history import LEASE, digest, fire, visited
-from tests.fakes.approval import proposed
+from tests.adapters.store.test_history import LEASE, make_digest, make_sweep_run, make_visit_results
+from tests.fakes.approval import make_pending_record
 from tests.fakes.clock import FakeClock
 
 
 async def test_old_records_get_their_fields_when_they_are_loaded(tmp_path: Path) -> None:
     denied = {"state": ChangeState.DENIED, "denied_by": "bob", "reason": "denied by bob: not today"}
-    record = proposed().model_copy(update=denied)
+    record = make_pending_record().model_copy(update=denied)
     reasons = ("rate cap: 4 messages", "silenced by slack:T1:U1: known", "quiet hours: night")
-    old = digest(held=[Suppressed(why=why, count=1, worst=Severity.WARNING) for why in reasons])
+    old = make_digest(held=[Suppressed(why=reason, count=1, worst=Severity.WARNING) for reason in reasons])
     store = await Store.open(tmp_path, FakeClock())
     try:
         await store.create(record, [AuditEvent("ChangeDenied", "slack:U1", record.change.created, record.change.id)])
         loaded = await store.get(record.change.id)
-        run = await store.history.claim(fire(), lease=LEASE)
+        run = await store.history.claim(make_sweep_run(), lease=LEASE)
         assert run is not None
-        assert await store.history.judged(replace(run, digest=old), visited())
-        (found,) = await store.history.fires()
+        assert await store.history.save_evaluation(replace(run, digest=old), make_visit_results())
+        (found,) = await store.history.list_runs()
     finally:
         await store.close()
     assert loaded is not None
     assert (loaded.denial, loaded.change.digest) == ("not today", record.digest)
     assert found.digest is not None
-    assert [(one.rate_capped, one.brief) for one in found.digest.held] == [
+    assert [(suppressed.rate_capped, suppressed.brief) for suppressed in found.digest.held] == [
         (True, ""),
         (False, "silenced: known"),
         (False, ""),

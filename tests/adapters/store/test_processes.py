@@ -20,22 +20,27 @@ from bot.adapters.store.state_dir import find_state_dir, share_database_files, s
 from bot.core.audit import LogState
 from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.report.report import Risk
-from tests.adapters.store.hammer import PATIENCE, approver, caller, counter
-from tests.fakes.approval import ALICE, BOB, CAROL, change, proposed, slack
+from tests.adapters.store.concurrent_workers import (
+    TIMEOUT,
+    approve_and_claim,
+    increment_repeatedly,
+    reopen_and_increment,
+)
+from tests.fakes.approval import ALICE, BOB, CAROL, build_change, make_pending_record, make_slack_account
 from tests.fakes.clock import FakeClock
-from tests.fakes.places import let_others_in
+from tests.fakes.permissions import make_world_readable
 
 APART = multiprocessing.get_context("fork")  # all is imported already, also for users who may not read the files
 GROUP, USERS = 54321, (54322, 54323)
-PEOPLE = (slack(ALICE), slack(BOB), slack(CAROL))
+PEOPLE = (make_slack_account(ALICE), make_slack_account(BOB), make_slack_account(CAROL))
 
 
-def together(jobs: Sequence[tuple[Callable[..., None], tuple[Any, ...]]], end_with: int = 0) -> None:
+def run_in_processes(jobs: Sequence[tuple[Callable[..., None], tuple[Any, ...]]], end_with: int = 0) -> None:
     """Run each job in a process of its own, all at the same time."""
     workers = [APART.Process(target=target, args=args) for target, args in jobs]
     for worker in workers:
         worker.start()
-    end = time.monotonic() + PATIENCE
+    end = time.monotonic() + TIMEOUT
     for worker in workers:
         worker.join(max(0.0, end - time.monotonic()))
     for worker in workers:
@@ -67,26 +72,30 @@ async def outcome(state: Path) -> tuple[Sequence[ChangeRecord], Counter[str]]:
     return records, kinds
 
 
-def hammer(state: Path, ids: Sequence[str], people: Sequence[Any], uids: Sequence[int]) -> Counter[str]:
+def approve_concurrently(state: Path, ids: Sequence[str], people: Sequence[Any], uids: Sequence[int]) -> Counter[str]:
     gate, out = APART.Barrier(len(people)), APART.Queue()
-    together([(approver, (state, ids, me, PEOPLE, gate, out, uid)) for me, uid in zip(people, uids, strict=True)])
-    said: Counter[str] = Counter()
+    run_in_processes(
+        [(approve_and_claim, (state, ids, me, PEOPLE, gate, out, uid)) for me, uid in zip(people, uids, strict=True)]
+    )
+    outcomes: Counter[str] = Counter()
     for _ in people:
-        said.update(out.get(timeout=PATIENCE))
-    return said
+        outcomes.update(out.get(timeout=TIMEOUT))
+    return outcomes
 
 
 async def test_two_approvers_at_once_make_one_approval_and_one_claim(tmp_path: Path) -> None:
     """One approval is enough: of two simultaneous clicks one approves, and the other gets the name of the first."""
     ids = [f"change-{number:04}" for number in range(30)]
-    await propose(tmp_path / "state", [proposed(change(id=ident, host=f"host-{ident}")) for ident in ids])
-    said = hammer(tmp_path / "state", ids, PEOPLE[:2], (0, 0))
+    await propose(
+        tmp_path / "state", [make_pending_record(build_change(id=ident, host=f"host-{ident}")) for ident in ids]
+    )
+    outcomes = approve_concurrently(tmp_path / "state", ids, PEOPLE[:2], (0, 0))
     records, kinds = await outcome(tmp_path / "state")
     assert {record.state for record in records} == {ChangeState.CLAIMED}
     assert {len(record.votes) for record in records} == {1}
     assert {record.fence for record in records} == {1}
     assert (kinds["ChangeApproved"], kinds["ChangeClaimed"]) == (30, 30)
-    assert (said["ChangeApproved"], said["ChangeClaimed"]) == (30, 30)
+    assert (outcomes["ChangeApproved"], outcomes["ChangeClaimed"]) == (30, 30)
     assert kinds["ApprovalRefused"] == 30
 
 
@@ -94,10 +103,11 @@ async def test_both_votes_of_two_approvers_at_once_count(tmp_path: Path) -> None
     """Two approvals are needed: no vote is lost, and the change is claimed once."""
     ids = [f"change-{number:04}" for number in range(20)]
     high = [
-        proposed(change(Risk.HIGH, id=ident, host=f"host-{ident}", expires="2030-05-13T09:15:00Z")) for ident in ids
+        make_pending_record(build_change(Risk.HIGH, id=ident, host=f"host-{ident}", expires="2030-05-13T09:15:00Z"))
+        for ident in ids
     ]
     await propose(tmp_path / "state", high)
-    hammer(tmp_path / "state", ids, PEOPLE[:2], (0, 0))
+    approve_concurrently(tmp_path / "state", ids, PEOPLE[:2], (0, 0))
     records, kinds = await outcome(tmp_path / "state")
     assert {frozenset(vote.person for vote in record.votes) for record in records} == {frozenset({"alice", "bob"})}
     assert (kinds["VoteCast"], kinds["ChangeApproved"]) == (20, 20)
@@ -105,25 +115,25 @@ async def test_both_votes_of_two_approvers_at_once_count(tmp_path: Path) -> None
 
 
 async def test_no_update_of_several_processes_is_lost(tmp_path: Path) -> None:
-    await propose(tmp_path / "state", [proposed()])
+    await propose(tmp_path / "state", [make_pending_record()])
     gate = APART.Barrier(3)
-    together([(counter, (tmp_path / "state", "c0ffee01", 20, gate, 0)) for _ in range(3)])
+    run_in_processes([(increment_repeatedly, (tmp_path / "state", "c0ffee01", 20, gate, 0)) for _ in range(3)])
     ((record,), kinds) = await outcome(tmp_path / "state")
     assert record.fence == 60
     assert kinds["Counted"] == 60
 
 
-async def test_a_store_that_several_processes_begin_at_once_is_one_store(tmp_path: Path) -> None:
+async def test_concurrent_first_opens_create_a_single_store(tmp_path: Path) -> None:
     gate = APART.Barrier(4)
-    together([(counter, (tmp_path / "state", "nothing", 0, gate, 0)) for _ in range(4)])
+    run_in_processes([(increment_repeatedly, (tmp_path / "state", "nothing", 0, gate, 0)) for _ in range(4)])
     records, kinds = await outcome(tmp_path / "state")
     assert (list(records), kinds) == ([], Counter({"LogOpened": 1}))
     assert not list((tmp_path / "state").glob("audit.key.*"))
 
 
-def shared(directory: Path) -> Path:
+def make_shared_state(directory: Path) -> Path:
     """A state directory that belongs to the first user and is shared with the group."""
-    let_others_in(directory)
+    make_world_readable(directory)
     state = directory / "state"
     state.mkdir()
     os.chown(state, USERS[0], GROUP)
@@ -132,12 +142,12 @@ def shared(directory: Path) -> Path:
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as other users")
-async def test_users_who_come_in_the_same_moment_do_not_lock_each_other_out(tmp_path: Path) -> None:
+async def test_concurrent_users_do_not_lock_each_other_out(tmp_path: Path) -> None:
     """The first process creates SQLite's journal files, and the group can write them from the start."""
-    state = shared(tmp_path)
-    await propose(state, [proposed()])
+    state = make_shared_state(tmp_path)
+    await propose(state, [make_pending_record()])
     gate, times = APART.Barrier(len(USERS)), 12
-    together([(caller, (state, "c0ffee01", times, gate, uid)) for uid in USERS])
+    run_in_processes([(reopen_and_increment, (state, "c0ffee01", times, gate, uid)) for uid in USERS])
     ((record,), kinds) = await outcome(state)
     assert record.fence == kinds["Counted"] == times * len(USERS)
 
@@ -145,12 +155,12 @@ async def test_users_who_come_in_the_same_moment_do_not_lock_each_other_out(tmp_
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as other users")
 async def test_users_of_one_group_share_a_state_directory(tmp_path: Path) -> None:
     """The bot's user owns the directory; an approver in its group approves at the terminal at the same time."""
-    state = shared(tmp_path)
+    state = make_shared_state(tmp_path)
     ids = [f"change-{number:04}" for number in range(10)]
-    await propose(state, [proposed(change(id=ident, host=f"host-{ident}")) for ident in ids])
-    said = hammer(state, ids, PEOPLE[:2], USERS)
+    await propose(state, [make_pending_record(build_change(id=ident, host=f"host-{ident}")) for ident in ids])
+    outcomes = approve_concurrently(state, ids, PEOPLE[:2], USERS)
     _, kinds = await outcome(state)
-    assert (said["ChangeApproved"], kinds["ChangeClaimed"]) == (10, 10)
+    assert (outcomes["ChangeApproved"], kinds["ChangeClaimed"]) == (10, 10)
     modes = {path.name: (stat.S_IMODE(path.stat().st_mode), path.stat().st_uid) for path in state.iterdir()}
     assert modes["netdiag.db"] == (0o660, USERS[0])
     assert modes["audit.key"] == (0o600, USERS[0])
@@ -158,14 +168,14 @@ async def test_users_of_one_group_share_a_state_directory(tmp_path: Path) -> Non
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as other users")
-async def test_a_directory_that_is_shared_later_has_its_store_shared_by_the_next_start_of_its_owner(
+async def test_store_becomes_group_writable_after_its_directory_is_shared(
     tmp_path: Path,
 ) -> None:
-    let_others_in(tmp_path)
+    make_world_readable(tmp_path)
     state = tmp_path / "state"
     state.mkdir(0o700)
     os.chown(state, USERS[0], USERS[0])
-    await propose(state, [proposed()])  # by root: the files belong to the owner of the directory
+    await propose(state, [make_pending_record()])  # by root: the files belong to the owner of the directory
 
     def access() -> dict[str, tuple[int, int]]:
         return {path.name: (stat.S_IMODE(path.stat().st_mode), path.stat().st_gid) for path in state.iterdir()}
@@ -184,8 +194,8 @@ async def test_a_directory_that_is_shared_later_has_its_store_shared_by_the_next
     (state / "netdiag.db").chmod(0o600)
     os.chown(state / "netdiag.db", -1, USERS[0])
     gate = APART.Barrier(1)
-    together([(counter, (state, "c0ffee01", 1, gate, USERS[0]))])
-    together([(counter, (state, "c0ffee01", 1, gate, USERS[1]))])
+    run_in_processes([(increment_repeatedly, (state, "c0ffee01", 1, gate, USERS[0]))])
+    run_in_processes([(increment_repeatedly, (state, "c0ffee01", 1, gate, USERS[1]))])
     assert stat.S_IMODE((tmp_path / "id_ed25519").stat().st_mode) == 0o600
     (state / "netdiag.db-journal").unlink()
     assert access() == private | {"netdiag.db": (0o660, GROUP)}
@@ -199,7 +209,7 @@ def umask(request: pytest.FixtureRequest) -> Iterator[int]:
     os.umask(before)
 
 
-async def test_the_umask_is_lifted_for_no_longer_than_a_shared_database_opens(umask: int, tmp_path: Path) -> None:
+async def test_umask_is_relaxed_only_while_opening_a_shared_database(umask: int, tmp_path: Path) -> None:
     state = tmp_path / "state"
     state.mkdir()
     state.chmod(0o2770)
@@ -214,11 +224,11 @@ async def test_the_umask_is_lifted_for_no_longer_than_a_shared_database_opens(um
     assert os.umask(umask) == umask
 
 
-async def test_a_file_is_closed_in_order_however_long_that_takes(
+async def test_sqlite_store_closes_cleanly_regardless_of_the_timeout(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("bot.adapters.store.store.CLOSE_TIMEOUT", 0)
     store = await Store.open(tmp_path, FakeClock())
-    await asyncio.gather(*(store.recall("any", "value") for _ in range(3)))  # over several connections
+    await asyncio.gather(*(store.get_value("any", "value") for _ in range(3)))  # over several connections
     await store.close()
     assert not (tmp_path / "netdiag.db-wal").exists(), "a connection is open"

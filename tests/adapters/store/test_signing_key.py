@@ -13,17 +13,17 @@ from bot.adapters.store.signing_key import load_keys
 from bot.core.audit import LogState
 from bot.core.change import approval
 from bot.core.change.approval import ChangeState, Transitioned
-from bot.engine.ports.store import JournalDown
-from tests.adapters.store.hammer import become
-from tests.adapters.store.test_faults import EVENT, approve, begin, copy_begun
-from tests.adapters.store.test_processes import GROUP, USERS, together
-from tests.fakes.approval import ALICE, change, ground, proposed, slack
+from bot.engine.ports.store import StoreUnavailable
+from tests.adapters.store.concurrent_workers import switch_user
+from tests.adapters.store.test_processes import GROUP, USERS, run_in_processes
+from tests.adapters.store.test_store_failures import EVENT, approve, copy_begun, create_store
+from tests.fakes.approval import ALICE, build_change, make_conditions, make_pending_record, make_slack_account
 from tests.fakes.clock import FakeClock
-from tests.fakes.places import let_others_in
+from tests.fakes.permissions import make_world_readable
 
 
 def deny(record: approval.ChangeRecord) -> approval.Decision:
-    return approval.deny_change(record, slack(ALICE), "no", ground())
+    return approval.deny_change(record, make_slack_account(ALICE), "no", make_conditions())
 
 
 def replace_with_new(*names: str) -> Callable[[Path], None]:
@@ -61,8 +61,8 @@ LOSSES: dict[str, tuple[Callable[[Path], object], str, LogState]] = {
 
 @pytest.mark.parametrize("running", [False, True], ids=["before the start", "while it runs"])
 @pytest.mark.parametrize("loss", LOSSES)
-async def test_without_the_key_only_changes_stop_until_it_is_back(tmp_path: Path, loss: str, running: bool) -> None:
-    lose, told, verdict = LOSSES[loss]
+async def test_missing_key_blocks_only_changes_until_it_is_restored(tmp_path: Path, loss: str, running: bool) -> None:
+    lose, expected, verdict = LOSSES[loss]
     state, backup = tmp_path / "state", tmp_path / "backup"
     await copy_begun(state)
     backup.mkdir()
@@ -71,20 +71,20 @@ async def test_without_the_key_only_changes_stop_until_it_is_back(tmp_path: Path
 
     if running:
         store = await Store.open(state, FakeClock())
-        assert store.unsigned == ""
+        assert store.unsigned_reason == ""
         lose(state)
     else:
         lose(state)
         store = await Store.open(state, FakeClock())
 
     await store.append([EVENT])
-    assert await store.remember("run", "r1", {})
-    assert told in store.unsigned
-    with pytest.raises(JournalDown) as refused:
+    assert await store.put_if_absent("run", "r1", {})
+    assert expected in store.unsigned_reason
+    with pytest.raises(StoreUnavailable) as refused:
         await store.transact("c0ffee01", approve)
-    assert str(refused.value) == store.unsigned
-    with pytest.raises(JournalDown):
-        await store.create(proposed(change(id="c0ffee02")), [EVENT])
+    assert str(refused.value) == store.unsigned_reason
+    with pytest.raises(StoreUnavailable):
+        await store.create(make_pending_record(build_change(id="c0ffee02")), [EVENT])
     assert len([entry async for entry in store.entries()]) == 6
     assert (await store.verify()).verdict is verdict
 
@@ -93,7 +93,7 @@ async def test_without_the_key_only_changes_stop_until_it_is_back(tmp_path: Path
             (state / name).rmdir()
         shutil.copy2(backup / name, state)
     assert isinstance(await store.transact("c0ffee01", approve), Transitioned)
-    assert store.unsigned == ""
+    assert store.unsigned_reason == ""
     checked = await store.verify()
     assert (checked.verdict, checked.signed) == (LogState.OK, checked.checked)
     await store.close()
@@ -114,48 +114,48 @@ async def test_a_missing_public_key_is_written_again(tmp_path: Path) -> None:
     before = (tmp_path / "audit.pub").read_bytes()
     (tmp_path / "audit.pub").unlink()
     store = await Store.open(tmp_path, FakeClock())
-    assert store.unsigned == ""
+    assert store.unsigned_reason == ""
     assert (tmp_path / "audit.pub").read_bytes() == before
     await store.close()
 
 
-def expect_trouble(state: Path, uid: int, told: str) -> None:
+def assert_unsigned_reason(state: Path, uid: int, expected: str) -> None:
     """Open the store as another user, and compare why changes cannot start."""
 
-    async def look() -> None:
-        become(uid, GROUP)
+    async def check() -> None:
+        switch_user(uid, GROUP)
         store = await Store.open(state, FakeClock())
         assert [entry async for entry in store.entries()]
-        assert (told in store.unsigned) if told else (store.unsigned == ""), store.unsigned
+        assert (expected in store.unsigned_reason) if expected else (store.unsigned_reason == ""), store.unsigned_reason
         await store.close()
 
-    asyncio.run(look())
+    asyncio.run(check())
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as other users")
-async def test_an_unreadable_key_stops_its_owner_and_not_an_approver_at_the_terminal(tmp_path: Path) -> None:
-    let_others_in(tmp_path)
+async def test_unreadable_key_blocks_the_store_owner_but_not_other_approvers(tmp_path: Path) -> None:
+    make_world_readable(tmp_path)
     state = tmp_path / "state"
     state.mkdir()
     os.chown(state, USERS[0], GROUP)
     state.chmod(0o2770)
-    await begin(state)
+    await create_store(state)
     (state / "audit.key").chmod(0)
-    together([(expect_trouble, (state, USERS[0], "chmod 600"))])
-    together([(expect_trouble, (state, USERS[1], ""))])
+    run_in_processes([(assert_unsigned_reason, (state, USERS[0], "chmod 600"))])
+    run_in_processes([(assert_unsigned_reason, (state, USERS[1], ""))])
     os.chown(state / "audit.key", 0, 0)  # somebody copied it back with sudo
-    together([(expect_trouble, (state, USERS[0], "chown"))])
+    run_in_processes([(assert_unsigned_reason, (state, USERS[0], "chown"))])
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as other users")
 async def test_in_a_read_only_directory_the_log_can_be_read(tmp_path: Path) -> None:
-    let_others_in(tmp_path)
+    make_world_readable(tmp_path)
     state = tmp_path / "state"
     await copy_begun(state)
     for path in (state, *state.iterdir()):
         os.chown(path, USERS[0], GROUP)
     (state / "audit.pub").unlink()
     state.chmod(0o500)
-    together([(expect_trouble, (state, USERS[0], ""))])
+    run_in_processes([(assert_unsigned_reason, (state, USERS[0], ""))])
     (state / "audit.key").chmod(0)
-    together([(expect_trouble, (state, USERS[0], "cannot be read"))])
+    run_in_processes([(assert_unsigned_reason, (state, USERS[0], "cannot be read"))])

@@ -16,8 +16,8 @@ from sqlalchemy.ext.asyncio import AsyncEngine
 
 from bot.adapters.store import connect
 from bot.adapters.store.connect import READ_OPTIONS, connect_database, sqlite_url
-from bot.adapters.store.write_lock import WritingTurn
-from bot.engine.right_of_way import go_first
+from bot.adapters.store.write_lock import WriteLock
+from bot.engine.priority import prioritized
 
 COUNT = text("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < :most) SELECT i FROM n")
 
@@ -32,7 +32,7 @@ async def engine(tmp_path: Path) -> AsyncIterator[AsyncEngine]:
 
 
 @pytest.mark.parametrize("most", [1, 1_000])
-async def test_a_query_has_all_rows_at_once_or_in_parts(engine: AsyncEngine, most: int) -> None:
+async def test_buffered_and_streamed_queries_return_all_rows(engine: AsyncEngine, most: int) -> None:
     async with engine.execution_options(**READ_OPTIONS).begin() as connection:
         whole = (await connection.execute(COUNT, {"most": most})).scalars().all()
         parts = await connection.stream(COUNT, {"most": most}, execution_options={"yield_per": 30})
@@ -41,7 +41,7 @@ async def test_a_query_has_all_rows_at_once_or_in_parts(engine: AsyncEngine, mos
         await unfinished.close()
 
 
-async def test_readers_see_one_state_while_others_write(engine: AsyncEngine) -> None:
+async def test_read_transaction_is_isolated_from_concurrent_writes(engine: AsyncEngine) -> None:
     count = text("SELECT count(*) FROM kept")
     async with engine.execution_options(**READ_OPTIONS).begin() as reading:
         before = (await reading.execute(count)).scalar_one()
@@ -55,7 +55,7 @@ async def test_readers_see_one_state_while_others_write(engine: AsyncEngine) -> 
 async def test_a_writer_takes_the_lock_before_its_first_statement(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(connect, "BUSY_TIMEOUT", 0)
+    monkeypatch.setattr(connect, "BUSY_TIMEOUT_MS", 0)
     engine = connect_database(sqlite_url(tmp_path / "busy.db"))
     async with engine.begin() as connection:
         await connection.execute(text("CREATE TABLE kept (value)"))
@@ -74,7 +74,7 @@ async def test_a_writer_takes_the_lock_before_its_first_statement(
 
 
 async def test_commits_are_durable_and_foreign_keys_are_enforced(engine: AsyncEngine) -> None:
-    expected = {"journal_mode": "wal", "synchronous": 2, "foreign_keys": 1, "busy_timeout": connect.BUSY_TIMEOUT}
+    expected = {"journal_mode": "wal", "synchronous": 2, "foreign_keys": 1, "busy_timeout": connect.BUSY_TIMEOUT_MS}
     async with engine.begin() as connection:
         assert {name: await connection.scalar(text(f"PRAGMA {name}")) for name in expected} == expected
 
@@ -108,44 +108,44 @@ async def test_a_cancelled_transaction_stores_all_or_nothing_and_releases_its_lo
     assert errors
 
 
-async def test_of_the_writers_who_wait_those_go_first_whom_people_wait_for() -> None:
-    turn, wrote = WritingTurn(), list[str]()
+async def test_priority_writers_go_first() -> None:
+    turn, wrote = WriteLock(), list[str]()
 
     async def write(who: str) -> None:
-        async with turn.take():
+        async with turn.hold():
             wrote.append(who)
             await asyncio.sleep(0)
 
     async with asyncio.TaskGroup() as tasks:
-        async with turn.take():
+        async with turn.hold():
             sweep = tasks.create_task(write("sweep"))
             tasks.create_task(write("heartbeat"))
             await asyncio.sleep(0)
-            with go_first():
+            with prioritized():
                 tasks.create_task(write("click"))
                 gone = tasks.create_task(write("a click that was broken off"))
                 await asyncio.sleep(0)
             gone.cancel()
         sweep.cancel()
     assert wrote == ["click", "heartbeat"]
-    async with asyncio.timeout(10), turn.take():
+    async with asyncio.timeout(10), turn.hold():
         pass
 
 
-async def test_those_whom_people_wait_for_do_not_keep_out_the_others() -> None:
-    turn, over = WritingTurn(), asyncio.Event()
+async def test_priority_writers_do_not_starve_the_others() -> None:
+    turn, over = WriteLock(), asyncio.Event()
 
     async def write_again_and_again() -> None:
         while not over.is_set():
-            async with turn.take():
+            async with turn.hold():
                 await asyncio.sleep(0)
 
     async def write_once() -> None:
-        async with turn.take():
+        async with turn.hold():
             pass
 
     async with asyncio.timeout(10), asyncio.TaskGroup() as tasks:
-        with go_first():
+        with prioritized():
             for _ in range(3):
                 tasks.create_task(write_again_and_again())
             await asyncio.sleep(0)
@@ -154,18 +154,18 @@ async def test_those_whom_people_wait_for_do_not_keep_out_the_others() -> None:
             over.set()
 
 
-async def test_a_writer_that_is_broken_off_when_its_turn_comes_passes_it_on() -> None:
-    turn = WritingTurn()
+async def test_cancelled_writer_passes_the_lock_to_the_next() -> None:
+    turn = WriteLock()
 
     async def write() -> None:
-        async with turn.take():
+        async with turn.hold():
             pass
 
     async with asyncio.timeout(10), asyncio.TaskGroup() as tasks:
-        async with turn.take():
+        async with turn.hold():
             broken = tasks.create_task(write())
             tasks.create_task(write())
             await asyncio.sleep(0)
         broken.cancel()
-    async with asyncio.timeout(10), turn.take():
+    async with asyncio.timeout(10), turn.hold():
         pass

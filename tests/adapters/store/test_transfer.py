@@ -29,7 +29,7 @@ from bot.core.report.measure import Measure
 from bot.core.report.report import HostReport, Status
 from bot.engine.ports.store import VisitResults
 from tests import phrases
-from tests.adapters.store.old import dump
+from tests.adapters.store.old_schemas import dump
 from tests.adapters.store.test_backup import MADE, copy_filled, fill
 from tests.fakes.clock import START, FakeClock
 
@@ -39,7 +39,7 @@ OWN = {"meta", "tail", "alembic_version", "audit", "heads"}
 
 
 @pytest.fixture
-async def empty(postgresql: str) -> str:
+async def empty_database(postgresql: str) -> str:
     """An empty PostgreSQL database."""
     engine = create_async_engine(postgresql)
     async with engine.begin() as connection:
@@ -78,26 +78,26 @@ def example(column: Column[object], number: int) -> object:
     return f"{number}ü\n\\x'\"%s :x"
 
 
-async def test_a_store_moves_to_postgresql_and_back_with_every_row(state: Path, empty: str) -> None:
+async def test_a_store_moves_to_postgresql_and_back_with_every_row(state: Path, empty_database: str) -> None:
     before, steps = dump(state / "netdiag.db"), []
-    moved = await move_store(state, None, empty, lambda *step: steps.append(step))
-    assert (moved.checked.verdict, moved.checked.checked, moved.checked.signed) == (LogState.OK, 6, 6)
+    moved = await move_store(state, None, empty_database, lambda *step: steps.append(step))
+    assert (moved.verification.verdict, moved.verification.checked, moved.verification.signed) == (LogState.OK, 6, 6)
     assert steps[-1][0] == steps[-1][1] > 25
     for old in (
         lambda: Store.open(state, FakeClock()),
-        lambda: move_store(state, None, empty, print),
+        lambda: move_store(state, None, empty_database, print),
     ):
         with pytest.raises(ConfigError, match=r"this store has moved to postgresql\+asyncpg://.*; set NETDIAG_STORE"):
             await old()
     with pytest.raises(ConfigError, match="this store has moved to"):
-        create_backup(state, state / "b.tar", key=False, made=MADE)
-    store = await Store.open(state, FakeClock(), url=empty, create=False)
+        create_backup(state, state / "b.tar", key=False, created_at=MADE)
+    store = await Store.open(state, FakeClock(), url=empty_database, create=False)
     host = HostReport(host="new", status=Status.OK, measures=(Measure(id="tcp-sockets", playbook="p", value=7),))
-    await store.history.visited(VisitResults(START, "r2", [host]))  # its series gets the number after the last one
+    await store.history.save_results(VisitResults(START, "r2", [host]))  # its series gets the number after the last one
     await store.close()
-    await move_store(state, empty, None, print)
+    await move_store(state, empty_database, None, print)
     with pytest.raises(ConfigError, match=r"moved to SQLite in .*; remove NETDIAG_STORE"):
-        await Store.open(state, FakeClock(), url=empty)
+        await Store.open(state, FakeClock(), url=empty_database)
     after = dump(state / "netdiag.db")
     assert [line for line in before if line not in after] == []
     store = await Store.open(state, FakeClock())
@@ -107,7 +107,7 @@ async def test_a_store_moves_to_postgresql_and_back_with_every_row(state: Path, 
 
 
 async def test_a_move_that_fails_leaves_nothing_behind(
-    state: Path, empty: str, monkeypatch: pytest.MonkeyPatch
+    state: Path, empty_database: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     before = dump(state / "netdiag.db")
 
@@ -116,94 +116,96 @@ async def test_a_move_that_fails_leaves_nothing_behind(
             raise KeyboardInterrupt
 
     with pytest.raises(KeyboardInterrupt):
-        await move_store(state, None, empty, fail)
+        await move_store(state, None, empty_database, fail)
     with closing(sqlite3.connect(state / "netdiag.db")) as database:
         database.execute("UPDATE audit SET body = CAST(replace(body, 'alice', 'mallo') AS BLOB) WHERE seq = 4")
         database.commit()
     with pytest.raises(ConfigError, match="the log is tampered"):
-        await move_store(state, None, empty, print)
+        await move_store(state, None, empty_database, print)
     with closing(sqlite3.connect(state / "netdiag.db")) as database:
         database.execute("UPDATE audit SET body = CAST(replace(body, 'mallo', 'alice') AS BLOB) WHERE seq = 4")
         database.commit()
     with closing(sqlite3.connect(state / "netdiag.db")) as database:
         database.execute("CREATE TRIGGER full BEFORE INSERT ON meta BEGIN SELECT RAISE(FAIL, 'disk is full'); END")
         with pytest.raises(ConfigError, match=r"the old store is unchanged \(disk is full\)"):
-            await move_store(state, None, empty, lambda *_: None)
+            await move_store(state, None, empty_database, lambda *_: None)
         database.execute("DROP TRIGGER full")
     assert dump(state / "netdiag.db") == before
     store = await Store.open(state, FakeClock())
     with pytest.raises(ConfigError, match=phrases.STORE_IN_USE):
-        await move_store(state, None, empty, print)
+        await move_store(state, None, empty_database, print)
     await store.close()
     with pytest.raises(NoStore, match="no store in this database"):
-        await Store.open(state, FakeClock(), url=empty, create=False)
+        await Store.open(state, FakeClock(), url=empty_database, create=False)
     with pytest.raises(ConfigError, match=r"this database is empty, but .* has an SQLite store; run `netdiag migrate`"):
-        await Store.open(state, FakeClock(), url=empty)  # who sets the database first would begin a new log
-    monkeypatch.setattr(transfer, "PATIENCE", 1)
-    assert (await move_store(state, None, empty, lambda *_: None)).checked.checked == 6
-    store = await Store.open(state, FakeClock(), url=empty)
+        await Store.open(state, FakeClock(), url=empty_database)  # who sets the database first would begin a new log
+    monkeypatch.setattr(transfer, "MAX_SESSION_POLLS", 1)
+    assert (await move_store(state, None, empty_database, lambda *_: None)).verification.checked == 6
+    store = await Store.open(state, FakeClock(), url=empty_database)
     with pytest.raises(ConfigError, match="the store is in use: stop netdiag on every machine"):
-        await move_store(state, empty, None, print)
+        await move_store(state, empty_database, None, print)
     await store.close()
     assert sorted(os.listdir(state)) == ["audit.key", "audit.pub", "heads.log", "netdiag.db"]
 
 
 async def test_an_interrupted_move_is_finished_and_another_store_is_never_replaced(
-    state: Path, empty: str, tmp_path: Path
+    state: Path, empty_database: str, tmp_path: Path
 ) -> None:
-    await move_store(state, None, empty, print)
+    await move_store(state, None, empty_database, print)
     with closing(sqlite3.connect(state / "netdiag.db")) as database:
         database.execute("DELETE FROM meta WHERE key = 'moved'")  # as if it had ended right before
         database.execute("INSERT INTO memory (kind, key, value) VALUES ('thread', 'new', '{}')")
         database.commit()
         database.execute("PRAGMA journal_mode=DELETE")
     with pytest.raises(ConfigError, match="not empty; specify an empty database"):  # somebody went on in the old one
-        await move_store(state, None, empty, print)
+        await move_store(state, None, empty_database, print)
     with closing(sqlite3.connect(state / "netdiag.db")) as database:
         database.execute("DELETE FROM memory WHERE key = 'new'")
         database.commit()
-    assert (await move_store(state, None, empty, print)).checked.checked == 6
+    assert (await move_store(state, None, empty_database, print)).verification.checked == 6
     with pytest.raises(ConfigError, match="this store has moved to"):
         await Store.open(state, FakeClock())
     await fill(tmp_path / "other")
     with pytest.raises(ConfigError, match="not empty; specify an empty database"):
-        await move_store(tmp_path / "other", None, empty, print)
+        await move_store(tmp_path / "other", None, empty_database, print)
 
 
 async def test_a_backup_of_postgresql_is_made_while_it_is_used_and_restored_to_either_database(
-    state: Path, empty: str, tmp_path: Path
+    state: Path, empty_database: str, tmp_path: Path
 ) -> None:
     before = dump(state / "netdiag.db")
     with pytest.raises(NoStore, match="no store in this database"):
-        await create_database_backup(empty, state, tmp_path / "b.tar", key=True, made=MADE)
+        await create_database_backup(empty_database, state, tmp_path / "b.tar", key=True, created_at=MADE)
     away = f"postgresql+asyncpg://netdiag@/netdiag?host={tmp_path}"
     with pytest.raises(ConfigError, match="the database is not responding"):
-        await create_database_backup(away, state, tmp_path / "b.tar", key=True, made=MADE)
-    await move_store(state, None, empty, print)
-    store = await Store.open(state, FakeClock(), url=empty)
-    made = await create_database_backup(empty, state, tmp_path / "b.tar", key=True, made=MADE)
+        await create_database_backup(away, state, tmp_path / "b.tar", key=True, created_at=MADE)
+    await move_store(state, None, empty_database, print)
+    store = await Store.open(state, FakeClock(), url=empty_database)
+    made = await create_database_backup(empty_database, state, tmp_path / "b.tar", key=True, created_at=MADE)
     await store.close()
     assert made.store.entries == 6
     restore_backup(tmp_path / "b.tar", tmp_path / "new", force=False, name="old")
     assert dump(tmp_path / "new" / "netdiag.db") == before
     with pytest.raises(ConfigError, match="not empty; set `store` to an empty database"):
-        await restore_to_database(tmp_path / "b.tar", empty, tmp_path / "more", force=False, name="old")
+        await restore_to_database(tmp_path / "b.tar", empty_database, tmp_path / "more", force=False, name="old")
     assert os.listdir(tmp_path / "more") == []
-    async with transfer._begin(empty, {}) as connection:
+    async with transfer._begin(empty_database, {}) as connection:
         await connection.execute(text("DROP SCHEMA public CASCADE"))
         await connection.execute(text("CREATE SCHEMA public"))
-    await restore_to_database(tmp_path / "b.tar", empty, tmp_path / "more", force=False, name="old")
-    store = await Store.open(tmp_path / "more", FakeClock(), url=empty, create=False)
+    await restore_to_database(tmp_path / "b.tar", empty_database, tmp_path / "more", force=False, name="old")
+    store = await Store.open(tmp_path / "more", FakeClock(), url=empty_database, create=False)
     await store.append([AuditEvent("LogRead", "terminal:alice", MADE)])
     checked = await store.verify()
     assert (checked.verdict, checked.signed, checked.anchored) == (LogState.OK, 7, 7)
     await store.close()
 
 
-async def test_what_sqlite_keeps_beside_a_database_stays_with_that_one(state: Path, empty: str, tmp_path: Path) -> None:
+async def test_leftover_wal_file_is_not_applied_to_another_database(
+    state: Path, empty_database: str, tmp_path: Path
+) -> None:
     """A bot that was killed leaves its last commits in a file of their own."""
     file, ahead = state / "netdiag.db", state / "netdiag.db-wal"
-    create_backup(state, tmp_path / "b.tar", key=False, made=MADE)
+    create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
     before = dump(file)
     with closing(sqlite3.connect(file)) as database:
         database.execute("PRAGMA journal_mode=WAL")
@@ -212,15 +214,15 @@ async def test_what_sqlite_keeps_beside_a_database_stays_with_that_one(state: Pa
         killed = {path: path.read_bytes() for path in (file, ahead)}
     for path, content in killed.items():
         path.write_bytes(content)
-    await restore_to_database(tmp_path / "b.tar", empty, state, force=False, name="old")
+    await restore_to_database(tmp_path / "b.tar", empty_database, state, force=False, name="old")
     assert {path: path.read_bytes() for path in killed} == killed
     file.unlink()
-    await move_store(state, empty, None, lambda *_: None)
+    await move_store(state, empty_database, None, lambda *_: None)
     assert dump(file) == before
 
 
-def test_the_commands_move_back_up_and_restore(
-    state: Path, empty: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+def test_move_backup_and_restore_commands_work_and_are_logged(
+    state: Path, empty_database: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Each is in the log, and each says what is left to do."""
 
@@ -230,14 +232,14 @@ def test_the_commands_move_back_up_and_restore(
     monkeypatch.setenv("NETDIAG_STATE", str(state))
     monkeypatch.setenv("NETDIAG_INVENTORY", str(tmp_path))
     (tmp_path / "hosts.yaml").write_text("hosts: {here: {address: localhost, transport: local}}")
-    (tmp_path / "url").write_text(f"{empty}\n")
+    (tmp_path / "url").write_text(f"{empty_database}\n")
     assert "specify the database to move it to" in str(run("migrate").exception)
     moved = run("migrate", f"file:{tmp_path}/url")
     assert moved.exit_code == 0, moved.exception
     assert "migration complete, 6 log entries verified" in moved.stdout
     assert "before you start the bot, set `store` to it in /etc/netdiag/netdiag.toml\n" in moved.stdout
     assert "this store has moved to" in str(run("changes", "list").exception)
-    monkeypatch.setenv("NETDIAG_STORE", empty)
+    monkeypatch.setenv("NETDIAG_STORE", empty_database)
     assert "this store has moved to" in str(run("migrate").exception)
     assert run("backup", str(tmp_path / "b.tar")).exit_code == 0
     back = run("migrate", "sqlite")

@@ -28,13 +28,13 @@ from bot.core.change.approval import ChangeState, Transitioned, approve_change
 from bot.core.change.policy import PolicyRule, RuleApproval
 from bot.core.faults.fault import FaultStage
 from bot.core.report.report import Finding, Report, Risk, Status
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
+from tests.adapters.store.concurrent_workers import increment_repeatedly
 from tests.adapters.store.databases import open_new
 from tests.adapters.store.disk import remount, run_on_disk
-from tests.adapters.store.hammer import counter
-from tests.adapters.store.old import OLD, dump, old_store
-from tests.adapters.store.test_processes import APART, together
-from tests.fakes.approval import BOB, POLICY, ground, slack
+from tests.adapters.store.old_schemas import OLD_SCHEMAS, dump, make_old_store
+from tests.adapters.store.test_processes import APART, run_in_processes
+from tests.fakes.approval import BOB, POLICY, make_conditions, make_slack_account
 from tests.fakes.clock import START, FakeClock
 
 EVENT = AuditEvent("LogRead", "terminal:alice", "2030-05-13T09:00:00Z")
@@ -46,12 +46,12 @@ async def kinds(store: Store) -> list[str]:
 
 @pytest.mark.parametrize("schema", [1, 2])
 async def test_an_old_store_is_upgraded_and_nothing_of_it_is_lost(tmp_path: Path, schema: int) -> None:
-    old_store(tmp_path, schema)
+    make_old_store(tmp_path, schema)
     store = await Store.open(tmp_path, FakeClock())
     record = await store.get("c0ffee01")
     assert record is not None
     assert (record.state, [vote.person for vote in record.votes]) == (ChangeState.APPROVED, ["alice"])
-    assert await store.recall("inbox", "E1") == {"n": 1}
+    assert await store.get_value("inbox", "E1") == {"n": 1}
     assert await kinds(store) == ["LogOpened", "ChangeProposed", "ChangeApproved", "LogRead", "StoreUpgraded"]
     (last,) = [entry.event() async for entry in store.entries(first=5)]
     assert (last.actor, last.data) == (
@@ -60,39 +60,43 @@ async def test_an_old_store_is_upgraded_and_nothing_of_it_is_lost(tmp_path: Path
     )
     checked = await store.verify()
     assert (checked.verdict, checked.checked, checked.signed, checked.anchored) == (LogState.OK, 5, 5, 5)
-    assert [fire.run for fire in await store.history.fires()] == ["r1"] * (schema - 1)
+    assert [sweep_run.run for sweep_run in await store.history.list_runs()] == ["r1"] * (schema - 1)
     await store.close()
 
 
-async def test_what_people_did_with_the_first_release_goes_on(tmp_path: Path) -> None:
-    old_store(tmp_path, 3)
+async def test_store_from_the_first_release_keeps_its_records(tmp_path: Path) -> None:
+    make_old_store(tmp_path, 3)
     now = datetime(2026, 12, 24, 2, 0, tzinfo=UTC)
     store = await Store.open(tmp_path, FakeClock(now))
     changes = {record.state: record.change.id for record in await store.list()}
     assert set(changes) == {ChangeState.DONE, ChangeState.APPROVED, ChangeState.PENDING}
-    assert all([await store.recall("card", change) for change in changes.values()])
+    assert all([await store.get_value("card", change) for change in changes.values()])
     groups = {"ops": POLICY.groups["net-oncall"]}
     rules = (PolicyRule("all", frozenset({Risk.LOW}), RuleApproval(1, ("ops",), 43_200)),)
-    here = ground(now, replace(POLICY, groups=groups, rules=rules))
-    approved = await store.transact(changes[ChangeState.PENDING], lambda known: approve_change(known, slack(BOB), here))
+    here = make_conditions(now, replace(POLICY, groups=groups, rules=rules))
+    approved = await store.transact(
+        changes[ChangeState.PENDING], lambda known: approve_change(known, make_slack_account(BOB), here)
+    )
     assert isinstance(approved, Transitioned)
     assert approved.record.state is ChangeState.APPROVED
-    assert await store.halted() == "bad rollout (alice, 2026-12-24T01:54:58Z)"
+    assert await store.read_halt_reason() == "bad rollout (alice, 2026-12-24T01:54:58Z)"
     past = store.history
     assert [silence.why for silence in await past.silences(now=now)] == ["known"]
     assert [(pause.sweep, pause.why) for pause in await past.pauses(now=now)] == [("nightly", "replacing switches")]
-    assert [(norm.low, norm.high) for norm in await past.norms(["host:node-3"])] == [(3, 7)]
+    assert [(baseline.low, baseline.high) for baseline in await past.baselines(["host:node-3"])] == [(3, 7)]
     assert {fault.id for fault in await past.faults() if fault.stage is FaultStage.OPEN} >= {"backlog-low"}
-    digests = [run.digest for run in await past.fires() if run.digest]
+    digests = [run.digest for run in await past.list_runs() if run.digest]
     assert [digest.hosts[Status.WARNING] for digest in digests] == [1]
-    assert [run.digest for run in await past.fires(whole=False) if run.digest] == [one.shorten() for one in digests]
+    assert [run.digest for run in await past.list_runs(whole=False) if run.digest] == [
+        digest.shorten() for digest in digests
+    ]
     checked = await store.verify()
     assert (checked.verdict, checked.checked) == (LogState.OK, 20)
     await store.close()
 
 
 async def test_a_store_of_0_2_0_opens_with_all_its_records_and_hashes(tmp_path: Path) -> None:
-    old_store(tmp_path, 4)
+    make_old_store(tmp_path, 4)
     with closing(sqlite3.connect(tmp_path / "netdiag.db")) as database:
         hashes = {
             change: json.loads(text)["digest"] for change, text in database.execute("SELECT id, record FROM changes")
@@ -106,12 +110,14 @@ async def test_a_store_of_0_2_0_opens_with_all_its_records_and_hashes(tmp_path: 
         ("pending", 1), ("done", 0), ("done", 1), ("reverted", 0), ("reverted", 1), ("denied", 1),
     ]  # fmt: skip
     assert [(vote.person, vote.why) for vote in records[4].votes] == [("alice", "INC-1")]
-    assert Finding.model_validate(await store.recall("finding", records[0].change.id)).id == "value-wrong"
+    assert Finding.model_validate(await store.get_value("finding", records[0].change.id)).id == "value-wrong"
     assert [host.status for host in Report.model_validate(evidence["report"]).hosts] == [Status.WARNING]
     assert {fault.id for fault in await store.history.faults()} == {"queue-full", "host-unread"}
-    assert [len(run.digest.items) for run in await store.history.fires() if run.digest] == [1, 1, 1]
+    assert [len(run.digest.items) for run in await store.history.list_runs() if run.digest] == [1, 1, 1]
 
-    approved = await store.transact(records[0].change.id, lambda known: approve_change(known, slack(BOB), ground(now)))
+    approved = await store.transact(
+        records[0].change.id, lambda known: approve_change(known, make_slack_account(BOB), make_conditions(now))
+    )
     assert approved.record.state is ChangeState.APPROVED
     assert (await kinds(store))[-2:] == ["StoreUpgraded", "ChangeApproved"]
     checked = await store.verify()
@@ -120,20 +126,20 @@ async def test_a_store_of_0_2_0_opens_with_all_its_records_and_hashes(tmp_path: 
 
 
 async def test_a_store_of_schema_5_opens_with_its_history(tmp_path: Path) -> None:
-    old_store(tmp_path, 5)
+    make_old_store(tmp_path, 5)
     now, host = datetime(2026, 12, 27, 1, 0, tzinfo=UTC), "recorded-node-3"
     store = await Store.open(tmp_path, FakeClock(now))
     history, since = store.history, now - timedelta(days=1)
     drops = await history.series(host, 'listen-overflows {"namespace":"web/shop-6d4cf56db6-x7k2p"}', since=since)
     assert [round(point.mean, -2) for point in drops] == [500] * 3
     assert "accept-queue-overflow" in {fault.id for fault in await history.faults()}
-    assert [run.sweep for run in await history.fires() if run.digest] == ["queues"]
+    assert [run.sweep for run in await history.list_runs() if run.digest] == ["queues"]
     assert (await history.totals(host), await history.events([host], since=since)) == ([], {})
     assert (await store.verify()).verdict is LogState.OK
     await store.close()
 
 
-def beat(at: str) -> dict[str, str]:
+def make_heartbeat(at: str) -> dict[str, str]:
     return {"owner": "bot-1", "at": at}
 
 
@@ -141,14 +147,14 @@ def beat(at: str) -> dict[str, str]:
     ("seen", "runs"),
     [
         ([None], False),
-        ([beat("")], False),  # stopped
-        ([beat("2030-05-13T08:00:00Z")], False),  # killed long ago
-        ([beat("2030-05-13T08:59:58Z")] * 20, False),  # killed just now
-        ([beat("2030-05-13T08:59:58Z"), beat("")], False),  # stopped meanwhile
-        ([beat("2030-05-13T08:59:58Z")] * 3 + [beat("2030-05-13T09:00:03Z")], True),
+        ([make_heartbeat("")], False),  # stopped
+        ([make_heartbeat("2030-05-13T08:00:00Z")], False),  # killed long ago
+        ([make_heartbeat("2030-05-13T08:59:58Z")] * 20, False),  # killed just now
+        ([make_heartbeat("2030-05-13T08:59:58Z"), make_heartbeat("")], False),  # stopped meanwhile
+        ([make_heartbeat("2030-05-13T08:59:58Z")] * 3 + [make_heartbeat("2030-05-13T09:00:03Z")], True),
     ],
 )
-async def test_no_store_is_upgraded_under_a_bot_that_runs(seen: list[dict[str, str] | None], runs: bool) -> None:
+async def test_upgrade_is_refused_while_a_bot_is_running(seen: list[dict[str, str] | None], runs: bool) -> None:
     beats = iter(seen)
 
     async def read() -> dict[str, str] | None:
@@ -157,47 +163,49 @@ async def test_no_store_is_upgraded_under_a_bot_that_runs(seen: list[dict[str, s
     async def pause(_: float) -> None:
         pass
 
-    with pytest.raises(JournalDown, match="is still running: stop it") if runs else nullcontext():
+    with pytest.raises(StoreUnavailable, match="is still running: stop it") if runs else nullcontext():
         await require_no_running_bot(read, START, pause)
 
 
-def ages(database: Path) -> list[tuple[str, int | None]]:
+def read_value_timestamps(database: Path) -> list[tuple[str, int | None]]:
     with closing(sqlite3.connect(database)) as opened:
         return opened.execute("SELECT kind, at FROM memory ORDER BY kind").fetchall()
 
 
-async def test_what_an_older_netdiag_remembered_is_as_old_as_the_upgrade(tmp_path: Path) -> None:
-    old_store(tmp_path, 2)
+async def test_existing_values_are_timestamped_with_the_upgrade_time(tmp_path: Path) -> None:
+    make_old_store(tmp_path, 2)
     store = await Store.open(tmp_path, FakeClock())
-    assert ages(tmp_path / "netdiag.db") == [(kind, to_microseconds(START)) for kind in ("card", "inbox", "thread")]
+    assert read_value_timestamps(tmp_path / "netdiag.db") == [
+        (kind, to_microseconds(START)) for kind in ("card", "inbox", "thread")
+    ]
     year = timedelta(days=365)
-    assert (await store.history.thin(START + year))["memory"] == 0
-    assert (await store.history.thin(START + year + timedelta(seconds=1)))["memory"] == 1
-    assert [kind for kind, _ in ages(tmp_path / "netdiag.db")] == ["card", "inbox"]
+    assert (await store.history.prune(START + year))["memory"] == 0
+    assert (await store.history.prune(START + year + timedelta(seconds=1)))["memory"] == 1
+    assert [kind for kind, _ in read_value_timestamps(tmp_path / "netdiag.db")] == ["card", "inbox"]
     await store.close()
 
 
-async def test_what_an_older_netdiag_still_writes_has_no_age_and_stays(tmp_path: Path) -> None:
+async def test_value_without_a_timestamp_is_never_pruned(tmp_path: Path) -> None:
     store = await Store.open(tmp_path, FakeClock())
     with closing(sqlite3.connect(tmp_path / "netdiag.db")) as database:
         database.execute("INSERT INTO memory (kind, key, value) VALUES ('thread', 'r1', '{}')")
         database.commit()
-    assert (await store.history.thin(START + timedelta(days=9_999)))["memory"] == 0
-    assert await store.recall("thread", "r1") == {}
+    assert (await store.history.prune(START + timedelta(days=9_999)))["memory"] == 0
+    assert await store.get_value("thread", "r1") == {}
     await store.close()
 
 
-async def test_a_store_on_postgresql_learns_the_age_of_what_it_remembers(tmp_path: Path, postgresql: str) -> None:
-    def look(on: Connection) -> str:
+async def test_postgresql_upgrade_adds_the_value_timestamp_column(tmp_path: Path, postgresql: str) -> None:
+    def describe_table(on: Connection) -> str:
         return f"{inspect(on).get_columns('memory')} {inspect(on).get_indexes('memory')}"
 
     store = await open_new(tmp_path, postgresql)
-    await store.replace("thread", "r1", {"n": 1})
-    await store.replace("of no known kind", "r1", {"n": 2})
+    await store.put_value("thread", "r1", {"n": 1})
+    await store.put_value("of no known kind", "r1", {"n": 2})
     await store.close()
     engine = create_async_engine(postgresql)
     async with engine.begin() as connection:
-        new = await connection.run_sync(look)
+        new = await connection.run_sync(describe_table)
         (in_flight,) = await connection.run_sync(
             lambda on: [
                 index for index in inspect(on).get_indexes("changes") if index["name"] == "one_mutation_per_host"
@@ -213,27 +221,27 @@ async def test_a_store_on_postgresql_learns_the_age_of_what_it_remembers(tmp_pat
     later = FakeClock(START + timedelta(days=100))
     store = await Store.open(tmp_path, later, url=postgresql)
     assert await kinds(store) == ["LogOpened", "StoreUpgraded"]
-    assert await store.recall("thread", "r1") == {"n": 1}
-    assert (await store.history.thin(START + timedelta(days=400)))["memory"] == 0
-    assert (await store.history.thin(START + timedelta(days=466)))["memory"] == 1
-    assert await store.recall("of no known kind", "r1") == {"n": 2}
+    assert await store.get_value("thread", "r1") == {"n": 1}
+    assert (await store.history.prune(START + timedelta(days=400)))["memory"] == 0
+    assert (await store.history.prune(START + timedelta(days=466)))["memory"] == 1
+    assert await store.get_value("of no known kind", "r1") == {"n": 2}
     await store.close()
     async with engine.begin() as connection:
-        old = await connection.run_sync(look)
+        old = await connection.run_sync(describe_table)
     await engine.dispose()
     assert old == new
 
 
 async def test_the_upgrade_is_done_once(tmp_path: Path) -> None:
-    old_store(tmp_path)
+    make_old_store(tmp_path)
     for _ in range(2):
         store = await Store.open(tmp_path, FakeClock())
         assert Counter(await kinds(store))["StoreUpgraded"] == 1
         await store.close()
 
 
-async def test_a_copy_of_what_was_before_is_beside_it(tmp_path: Path) -> None:
-    old_store(tmp_path)
+async def test_upgrade_leaves_a_copy_of_the_old_database(tmp_path: Path) -> None:
+    make_old_store(tmp_path)
     before = dump(tmp_path / "netdiag.db")
     await (await Store.open(tmp_path, FakeClock())).close()
     copy = tmp_path / "netdiag.db.schema-1"
@@ -242,7 +250,7 @@ async def test_a_copy_of_what_was_before_is_beside_it(tmp_path: Path) -> None:
     assert not [name for name in os.listdir(tmp_path) if name.startswith("netdiag.db.schema-1.")], "a draft is left"
 
 
-def shape(database: Path) -> dict[str, Any]:
+def inspect_schema(database: Path) -> dict[str, Any]:
     """Tables, columns, keys and indexes, as the database reports them."""
     engine = create_engine(f"sqlite:///{database}")
     seen = inspect(engine)
@@ -266,13 +274,13 @@ def _words(options: Any) -> list[tuple[str, str]]:
     return sorted((name, str(value)) for name, value in options.items())
 
 
-@pytest.mark.parametrize("schema", OLD)
-async def test_an_upgraded_store_is_like_a_new_one_and_like_the_tables_of_the_code(tmp_path: Path, schema: int) -> None:
+@pytest.mark.parametrize("schema", OLD_SCHEMAS)
+async def test_upgraded_schema_matches_a_new_store_and_the_table_definitions(tmp_path: Path, schema: int) -> None:
     (tmp_path / "new").mkdir()
-    old_store(tmp_path / "old", schema)
+    make_old_store(tmp_path / "old", schema)
     for name in ("new", "old"):
         await (await Store.open(tmp_path / name, FakeClock())).close()
-    new, upgraded = shape(tmp_path / "new" / "netdiag.db"), shape(tmp_path / "old" / "netdiag.db")
+    new, upgraded = inspect_schema(tmp_path / "new" / "netdiag.db"), inspect_schema(tmp_path / "old" / "netdiag.db")
     assert new.keys() == upgraded.keys()
     for name, what in new.items():
         assert upgraded[name] == what, name
@@ -291,13 +299,13 @@ async def test_an_upgraded_store_is_like_a_new_one_and_like_the_tables_of_the_co
 def test_there_is_a_script_for_every_schema_but_the_first() -> None:
     names = {path.name.split("_")[0] for path in (SCRIPTS / "versions").glob("s*.py")}
     assert names == {f"s{number}" for number in range(2, tables.SCHEMA + 1)}
-    assert set(OLD) == set(range(1, tables.SCHEMA)), "a store of every older schema was recorded"
+    assert set(OLD_SCHEMAS) == set(range(1, tables.SCHEMA)), "a store of every older schema was recorded"
 
 
 # --- failed upgrades -----------------------------------------------------------------------------------------------
 
 
-def open_until(state: Path, word: str) -> None:
+def open_and_kill_at(state: Path, word: str) -> None:
     """Open a store in this process, and kill it after the first statement that begins with a word."""
 
     @event.listens_for(Engine, "after_cursor_execute")
@@ -319,9 +327,9 @@ def open_until(state: Path, word: str) -> None:
 async def test_an_upgrade_that_is_interrupted_leaves_the_old_store_whole(
     tmp_path: Path, schema: int, word: str
 ) -> None:
-    old_store(tmp_path / "state", schema)
+    make_old_store(tmp_path / "state", schema)
     before = dump(tmp_path / "state" / "netdiag.db")
-    together([(open_until, (tmp_path / "state", word))], -signal.SIGKILL)
+    run_in_processes([(open_and_kill_at, (tmp_path / "state", word))], -signal.SIGKILL)
     assert dump(tmp_path / "state" / "netdiag.db") == before
     store = await Store.open(tmp_path / "state", FakeClock())
     assert (await store.verify()).verdict is LogState.OK
@@ -329,36 +337,38 @@ async def test_an_upgrade_that_is_interrupted_leaves_the_old_store_whole(
     await store.close()
 
 
-async def test_of_several_processes_that_upgrade_at_once_one_does(tmp_path: Path) -> None:
-    old_store(tmp_path)
+async def test_concurrent_processes_upgrade_the_store_once(tmp_path: Path) -> None:
+    make_old_store(tmp_path)
     gate = APART.Barrier(3)
-    together([(counter, (tmp_path, "nothing", 0, gate, 0)) for _ in range(3)])
+    run_in_processes([(increment_repeatedly, (tmp_path, "nothing", 0, gate, 0)) for _ in range(3)])
     store = await Store.open(tmp_path, FakeClock())
     assert Counter(await kinds(store))["StoreUpgraded"] == 1
     assert (await store.verify()).verdict is LogState.OK
     await store.close()
 
 
-async def only_read(store: Store, why: str) -> None:
+async def assert_read_only(store: Store, reason: str) -> None:
     """Check that changes and the log can be read, and that writes and the history raise the reason."""
     assert await store.get("c0ffee01") is not None
     assert len(await kinds(store)) == 4
-    told = rf"the store has schema 1, this netdiag needs {tables.SCHEMA}, and cannot be upgraded \(.*{why}.*read-only"
+    expected = (
+        rf"the store has schema 1, this netdiag needs {tables.SCHEMA}, and cannot be upgraded \(.*{reason}.*read-only"
+    )
     for call in (
         lambda: store.append([EVENT]),
-        lambda: store.remember("a", "b", {}),
-        store.history.fires,
-        lambda: store.history.thin(START),
+        lambda: store.put_if_absent("a", "b", {}),
+        store.history.list_runs,
+        lambda: store.history.prune(START),
     ):
-        with pytest.raises(JournalDown, match=told):
+        with pytest.raises(StoreUnavailable, match=expected):
             await call()
 
 
-async def test_where_no_copy_can_be_made_the_old_store_is_only_read(tmp_path: Path) -> None:
-    old_store(tmp_path)
+async def test_old_store_is_read_only_if_it_cannot_be_copied(tmp_path: Path) -> None:
+    make_old_store(tmp_path)
     (tmp_path / "netdiag.db.schema-1").mkdir()
     store = await Store.open(tmp_path, FakeClock())
-    await only_read(store, "the store cannot be copied before the upgrade: .*irectory")
+    await assert_read_only(store, "the store cannot be copied before the upgrade: .*irectory")
     assert (await store.verify()).verdict is LogState.OK
     await store.close()
     (tmp_path / "netdiag.db.schema-1").rmdir()
@@ -367,13 +377,13 @@ async def test_where_no_copy_can_be_made_the_old_store_is_only_read(tmp_path: Pa
     await store.close()
 
 
-async def test_a_store_that_was_tampered_with_is_not_upgraded_over_it(tmp_path: Path) -> None:
-    old_store(tmp_path)
+async def test_tampered_store_is_not_upgraded(tmp_path: Path) -> None:
+    make_old_store(tmp_path)
     with closing(sqlite3.connect(tmp_path / "netdiag.db")) as database:
         database.execute("UPDATE audit SET hash = 'x' WHERE seq = 4")
         database.commit()
     store = await Store.open(tmp_path, FakeClock())
-    await only_read(store, "entry 4 is missing or differs from the signed one")
+    await assert_read_only(store, "entry 4 is missing or differs from the signed one")
     assert (await store.verify()).verdict is LogState.TAMPERED
     await store.close()
 
@@ -381,10 +391,10 @@ async def test_a_store_that_was_tampered_with_is_not_upgraded_over_it(tmp_path: 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can mount a disk read-only")
 def test_an_old_store_on_a_read_only_disk_is_read(tmp_path: Path) -> None:
     async def test(disk: Path) -> None:
-        old_store(disk / "state")
+        make_old_store(disk / "state")
         remount(disk, "ro")
         store = await Store.open(disk / "state", FakeClock())
-        await only_read(store, "Read-only file system")
+        await assert_read_only(store, "Read-only file system")
         await store.close()
 
     run_on_disk(test, tmp_path / "disk")

@@ -55,11 +55,11 @@ def test_an_invalid_url_is_refused_and_not_shown(url: str) -> None:
 
 @pytest.mark.skipif(bool(missing()) or shutil.which("openssl") is None, reason="needs PostgreSQL and openssl")
 async def test_libpq_options_take_effect(tmp_path: Path, unused_tcp_port: int) -> None:
-    with tempfile.TemporaryDirectory() as folder:
-        key, certificate = Path(folder, "key"), Path(folder, "crt")
+    with tempfile.TemporaryDirectory() as directory:
+        key, certificate = Path(directory, "key"), Path(directory, "crt")
         create = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost"
         subprocess.run([*create.split(), "-keyout", key, "-out", certificate], check=True, capture_output=True)  # noqa: ASYNC221
-        for path in (folder, key) if os.geteuid() == 0 else ():
+        for path in (directory, key) if os.geteuid() == 0 else ():
             shutil.chown(path, "nobody")
         tls = {"ssl": "on", "ssl_key_file": key, "ssl_cert_file": certificate}
         with cluster(listen_addresses="127.0.0.1", port=unused_tcp_port, **tls):
@@ -76,4 +76,4 @@ async def test_libpq_options_take_effect(tmp_path: Path, unused_tcp_port: int) -
                 await Store.open(tmp_path / "a", FakeClock(), url=f"{url.replace('localhost', '127.0.0.1')}&{verified}")
             await (await Store.open(tmp_path / "b", FakeClock())).close()
             moved = await move_store(tmp_path / "b", None, f"{url}&keepalives=1", lambda _done, _total: None)
-            assert (moved.where.partition(":")[0], moved.checked.checked) == ("postgresql+psycopg", 1)
+            assert (moved.location.partition(":")[0], moved.verification.checked) == ("postgresql+psycopg", 1)

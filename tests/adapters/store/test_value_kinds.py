@@ -31,7 +31,7 @@ def kinds() -> dict[str, str]:
                 given = node.args[0]
                 if node.func.attr == "amend":  # its places; those that are no constants are in another call, too
                     places = given.elts if isinstance(given, ast.List) else []
-                    kinds = [ast.Starred(one) for one in places if isinstance(one, ast.Name) and one.id.isupper()]
+                    kinds = [ast.Starred(item) for item in places if isinstance(item, ast.Name) and item.id.isupper()]
                 else:
                     kinds = [given]
                 found |= dict.fromkeys([_kind(kind, module) for kind in kinds], f"{module}:{node.lineno}")
@@ -47,11 +47,11 @@ def _kind(given: ast.expr, module: str) -> str:
     return str(value[0] if isinstance(given, ast.Starred) else value)
 
 
-def test_every_kind_goes_or_stays_with_a_reason() -> None:
+def test_every_value_kind_is_declared_as_expiring_or_permanent() -> None:
     used = kinds()
     decided = {**EXPIRING_KINDS, **PERMANENT_KINDS}
     assert not {kind: where for kind, where in used.items() if kind not in decided}, "declare it in value_kinds"
-    assert sorted(decided) == sorted({*used, "halt", value_kinds.ASSISTANT_QUESTION, value_kinds.SLACK_RUNS}), (
+    assert sorted(decided) == sorted({*used, "halt", value_kinds.ASSISTANT_REQUESTS, value_kinds.SLACK_RUNS}), (
         "a kind that nobody keeps is named"
     )
     assert not EXPIRING_KINDS.keys() & PERMANENT_KINDS.keys()

@@ -2,16 +2,16 @@
 
 import pytest
 
-from bot.adapters.workers.answers import read_answer, write_answer
-from bot.core.diagnosis.kept_visit import keep_visit, probes_to_keep
+from bot.adapters.workers.results import decode_result, encode_result
+from bot.core.diagnosis.retained_visit import probes_to_keep, retain_visit
 from bot.core.hosts.host import Host, Inventory
 from bot.core.playbook.playbook import required_by_playbooks
 from bot.core.visit.snapshot import Snapshot
-from bot.engine.diagnosis.batch import leave_out_facts
+from bot.engine.diagnosis.batch import drop_unneeded_facts
 from bot.engine.diagnosis.observe import add_inventory, diagnose_host
 from bot.probes import catalog
 from tests.fakes.clock import FakeClock
-from tests.fakes.recorded import Episode, Replayed, Script, states
+from tests.fakes.recorded import Episode, ReplayObserver, Script, states
 from tests.playbooks.shipped import load_shipped
 
 EXPECTED = {"reach": {"db": {"to": "db:5432"}}}
@@ -20,28 +20,30 @@ INVENTORY = Inventory(hosts={"node-1": HOST}, expect=EXPECTED, expect_at={"reach
 
 
 @pytest.mark.parametrize("state", states())
-async def test_nothing_is_lost_on_the_way(state: str) -> None:
+async def test_worker_result_survives_serialization(state: str) -> None:
     clock, books = FakeClock(), tuple(load_shipped().values())
     script = Script()
     script.add(Episode("node-1", state, clock.now(), clock.tick(60)))
     clock.tick(-60)
-    seen = await Replayed(clock, script).look(HOST, required_by_playbooks(books))
-    assert isinstance(seen, Snapshot)
-    seen = add_inventory(seen, HOST, INVENTORY.expect, INVENTORY.expect_at)
-    report = diagnose_host(HOST, seen, books, {})
+    visit = await ReplayObserver(clock, script).visit(HOST, required_by_playbooks(books))
+    assert isinstance(visit, Snapshot)
+    visit = add_inventory(visit, HOST, INVENTORY.expect, INVENTORY.expect_at)
+    report = diagnose_host(HOST, visit, books, {})
 
-    sent = write_answer(leave_out_facts(seen, report, books), report)
-    there, told = read_answer(sent, HOST, INVENTORY, catalog())
+    sent = encode_result(drop_unneeded_facts(visit, report, books), report)
+    there, host_report = decode_result(sent, HOST, INVENTORY, catalog())
 
-    assert told == report
-    assert [(one.notable, one.at_limit) for one in told.measures] == [(m.notable, m.at_limit) for m in report.measures]
+    assert host_report == report
+    assert [(measure.notable, measure.at_limit) for measure in host_report.measures] == [
+        (m.notable, m.at_limit) for m in report.measures
+    ]
     kept = probes_to_keep(books)
-    assert keep_visit(HOST, there, kept, clock.now()) == keep_visit(HOST, seen, kept, clock.now())
+    assert retain_visit(HOST, there, kept, clock.now()) == retain_visit(HOST, visit, kept, clock.now())
     if any(finding.offers for finding in report.findings):
-        assert there == seen
+        assert there == visit
     assert len(sent) < 60_000
 
 
-def test_what_another_version_wrote_is_refused() -> None:
+def test_result_in_an_unknown_format_is_refused() -> None:
     with pytest.raises(ValueError, match="incorrect header"):
-        read_answer(b"{}", HOST, INVENTORY, catalog())
+        decode_result(b"{}", HOST, INVENTORY, catalog())

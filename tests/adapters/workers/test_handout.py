@@ -2,7 +2,7 @@
 
 from collections import Counter
 
-from bot.adapters.workers.handout import Handout, Worker
+from bot.adapters.workers.assignments import BatchAssignments, Worker
 from bot.core.hosts.host import Host
 
 WORKERS = [Worker(f"m/{number}", f"t{number}") for number in range(1, 5)]
@@ -12,12 +12,12 @@ HOSTS = [
 ]
 
 
-def deal(handout: Handout, *workers: Worker) -> dict[str, str]:
+def assign_all(handout: BatchAssignments, *workers: Worker) -> dict[str, str]:
     """Give all batches away in turn. Returns the worker of each host."""
     found: dict[str, str] = {}
     while not handout.done:
         for worker in workers:
-            for host in handout.take(worker):
+            for host in handout.next_batch(worker):
                 assert host not in found
                 found[host] = worker.name
                 handout.finish({host})
@@ -25,42 +25,42 @@ def deal(handout: Handout, *workers: Worker) -> dict[str, str]:
 
 
 def test_every_host_goes_to_one_worker_and_peers_go_together() -> None:
-    found = deal(Handout(HOSTS, WORKERS, 50), *WORKERS)
+    found = assign_all(BatchAssignments(HOSTS, WORKERS, 50), *WORKERS)
     assert len(found) == len(HOSTS)
     assert max(Counter(found.values()).values()) < 600
     assert all(found[f"node-{number}"] == found[f"node-{number + 1}"] for number in range(0, 2_000, 2))
 
 
-def test_hosts_stay_with_their_worker_when_another_one_comes() -> None:
-    before = deal(Handout(HOSTS, WORKERS[:3], 50), *WORKERS[:3])
-    after = deal(Handout(HOSTS, WORKERS, 50), *WORKERS)
+def test_most_hosts_keep_their_worker_when_one_is_added() -> None:
+    before = assign_all(BatchAssignments(HOSTS, WORKERS[:3], 50), *WORKERS[:3])
+    after = assign_all(BatchAssignments(HOSTS, WORKERS, 50), *WORKERS)
     moved = sum(before[name] != after[name] for name in before)
     assert moved < 0.35 * len(HOSTS)  # a fourth has to
 
 
-def test_what_a_lost_worker_had_is_given_away_again_and_nothing_else() -> None:
-    handout = Handout(HOSTS[:400], WORKERS[:2], 50)
-    lost, done = handout.take(WORKERS[0]), handout.take(WORKERS[1])
+def test_only_unfinished_hosts_of_a_lost_worker_are_reassigned() -> None:
+    handout = BatchAssignments(HOSTS[:400], WORKERS[:2], 50)
+    lost, done = handout.next_batch(WORKERS[0]), handout.next_batch(WORKERS[1])
     handout.finish({*lost[:10], *done})
-    handout.keep({WORKERS[1]})
-    found = deal(handout, WORKERS[1])
+    handout.retain_workers({WORKERS[1]})
+    found = assign_all(handout, WORKERS[1])
     assert found.keys() == {host.name for host in HOSTS[:400]} - {*lost[:10], *done}
 
 
-def test_who_can_read_none_of_its_hosts_gets_no_more() -> None:
-    handout = Handout(HOSTS[:400], WORKERS[:2], 50)
-    blind, first = WORKERS[0], handout.take(WORKERS[0])
+def test_worker_that_fails_a_whole_batch_gets_no_more_hosts() -> None:
+    handout = BatchAssignments(HOSTS[:400], WORKERS[:2], 50)
+    failing, first = WORKERS[0], handout.next_batch(WORKERS[0])
     handout.finish({*first[1:]}, {*first[1:]})
-    assert handout.is_of_use(blind)
-    assert not handout.take(blind)
+    assert handout.is_usable(failing)
+    assert not handout.next_batch(failing)
     handout.finish({first[0]}, {first[0]})
-    assert not handout.is_of_use(blind)
-    assert deal(handout, WORKERS[1]).keys() == {host.name for host in HOSTS[:400]} - {*first}
+    assert not handout.is_usable(failing)
+    assert assign_all(handout, WORKERS[1]).keys() == {host.name for host in HOSTS[:400]} - {*first}
 
 
-def test_a_worker_that_starts_again_has_the_hosts_it_had() -> None:
-    handout, again = Handout(HOSTS, WORKERS[:2], 50), Worker("m/1", "new")
-    begun = handout.take(WORKERS[0])
-    handout.keep({again, WORKERS[1]})
-    own = deal(Handout(HOSTS, WORKERS[:2], 50), *WORKERS[:2])
-    assert own[handout.take(again)[0]] == own[begun[0]] == "m/1"
+def test_restarted_worker_gets_the_same_hosts() -> None:
+    handout, again = BatchAssignments(HOSTS, WORKERS[:2], 50), Worker("m/1", "new")
+    started = handout.next_batch(WORKERS[0])
+    handout.retain_workers({again, WORKERS[1]})
+    own = assign_all(BatchAssignments(HOSTS, WORKERS[:2], 50), *WORKERS[:2])
+    assert own[handout.next_batch(again)[0]] == own[started[0]] == "m/1"

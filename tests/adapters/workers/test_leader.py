@@ -7,15 +7,15 @@ from contextlib import asynccontextmanager
 import pytest
 
 from bot.adapters.workers import leader
-from bot.adapters.workers.answers import write_answer
-from bot.adapters.workers.handout import Worker
+from bot.adapters.workers.assignments import Worker
 from bot.adapters.workers.leader import Workers
+from bot.adapters.workers.results import encode_result
 from bot.core.errors import Unavailable
 from bot.core.visit.snapshot import Snapshot
-from bot.engine.diagnosis.batch import mark_playbook
+from bot.engine.diagnosis.batch import hash_playbook
 from bot.engine.diagnosis.observe import diagnose_host
-from tests.fakes.doctor import PROBES
-from tests.fakes.fleet import Fleet, full
+from tests.fakes.fleet import FakeFleet, make_full_queues
+from tests.fakes.playbooks import PROBES
 
 HOSTS, BATCH = 40, 8
 
@@ -26,7 +26,7 @@ class Database:
     `back` is how often it is opened until the worker is back.
     """
 
-    def __init__(self, fleet: Fleet, lasts: Sequence[int], back: int = 0) -> None:
+    def __init__(self, fleet: FakeFleet, lasts: Sequence[int], back: int = 0) -> None:
         self._fleet, self._lasts, self._back = fleet, list(lasts), back
         self._ready: dict[str, bytes] = {}
         self.opened = 0
@@ -42,15 +42,15 @@ class Database:
         return frozenset()
 
     async def list_workers(self) -> Sequence[Worker]:
-        books = {name: mark_playbook(playbook) for name, playbook in self._fleet.playbooks.items()}
+        books = {name: hash_playbook(playbook) for name, playbook in self._fleet.playbooks.items()}
         return () if 1 < self.opened <= self._back else (Worker("a/1", "token", books),)
 
     async def hand_over(self, _worker: Worker, batch: str) -> None:
         books = tuple(self._fleet.playbooks.values())
         for name in json.loads(batch)["hosts"]:
-            seen = full(80, host=name)
-            assert isinstance(seen, Snapshot)
-            self._ready[name] = write_answer(seen, diagnose_host(self._fleet.inventory.hosts[name], seen, books, {}))
+            visit = make_full_queues(80, host=name)
+            assert isinstance(visit, Snapshot)
+            self._ready[name] = encode_result(visit, diagnose_host(self._fleet.inventory.hosts[name], visit, books, {}))
 
     async def take_answers(self, _run: str, _leader: str) -> AsyncIterator[tuple[str, bytes]]:
         while self._ready:
@@ -76,17 +76,17 @@ class Database:
     ],
     ids=["always there", "away once", "workers come later", "goes and comes", "gone", "no worker", "few are left"],
 )
-async def test_workers_are_asked_again_after_a_pause(
+async def test_leader_reconnects_to_workers_after_a_database_outage(
     monkeypatch: pytest.MonkeyPatch, lasts: Sequence[int], back: int, opened: int, left: int
 ) -> None:
     pytest.importorskip("procrastinate")
-    fleet = Fleet(HOSTS)
+    fleet = FakeFleet(HOSTS)
     database = Database(fleet, lasts, back)
     monkeypatch.setattr("bot.adapters.workers.database.open_database", database.open)
     monkeypatch.setattr(leader, "RETRY_PAUSE", 0)
-    monkeypatch.setattr(leader, "LOOK_INTERVAL", 0)
-    fleet.sweeper.readers = Workers("", fleet.inventory, PROBES, BATCH)
-    told = await fleet.sweep()
-    assert told.digest is not None
-    assert sum(told.digest.hosts.values()) == HOSTS
-    assert (database.opened, fleet.eyes.reads) == (opened, left)
+    monkeypatch.setattr(leader, "POLL_INTERVAL", 0)
+    fleet.sweeper.workers = Workers("", fleet.inventory, PROBES, BATCH)
+    run = await fleet.sweep()
+    assert run.digest is not None
+    assert sum(run.digest.hosts.values()) == HOSTS
+    assert (database.opened, fleet.observer.reads) == (opened, left)

@@ -29,36 +29,36 @@ from bot.core.visit.snapshot import VisitResult
 from bot.engine.diagnosis import batch
 from bot.engine.diagnosis.batch import BatchReader
 from bot.engine.sweep.claimed_run import claim_manual_run
-from bot.engine.sweep.no_chat import NoSweepMessages
+from bot.engine.sweep.no_chat import NullNotifier
 from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
 from netdiag_demo.fleet.replay import RECORDINGS
 from tests.adapters.store import databases
-from tests.fakes.doctor import PROBES, playbook
-from tests.fakes.fleet import SWEEP, Fleet, full
+from tests.fakes.fleet import SWEEP, FakeFleet, make_full_queues
+from tests.fakes.playbooks import PROBES, make_playbook
 
 HOSTS, BATCH = 60, 8
 Start = Callable[..., BaseProcess]
 
 
-OTHER = playbook("  - {id: never, title: Never, when: 'false', severity: info, say: x, because: x}\n")
+OTHER = make_playbook("  - {id: never, title: Never, when: 'false', severity: info, say: x, because: x}\n")
 
 
-class Slow:
+class SlowObserver:
     """Makes visits that take a while, and writes down each.
 
     Without a `key`, no host lets it in. What the host `odd` says is no text.
     """
 
-    def __init__(self, fleet: Fleet, visits: Path, *, key: bool, odd: str) -> None:
+    def __init__(self, fleet: FakeFleet, visits: Path, *, key: bool, odd: str) -> None:
         self.clock, self._visits, self._key, self._odd = fleet.clock, visits, key, odd
 
-    async def look(self, host: Host, _names: object) -> VisitResult:
+    async def visit(self, host: Host, _names: object) -> VisitResult:
         if not self._key:
             return HostFailure(cause=FailureCause.AUTH, reason=f"{host.name} refuses netdiag", remedy="a key")
         with self._visits.open("a") as file:
             file.write(f"{os.getpid()} {host.name}\n")
         await asyncio.sleep(0.2)
-        seen: Any = full(80, host=host.name)
+        seen: Any = make_full_queues(80, host=host.name)
         return replace(seen, host_key=object()) if host.name == self._odd else seen
 
 
@@ -84,14 +84,14 @@ def start(postgresql: str, visits: Path) -> Iterator[Start]:
         key: bool = True,
         odd: str = "",
     ) -> BaseProcess:
-        fleet = Fleet(HOSTS, playbooks=playbooks)
+        fleet = FakeFleet(HOSTS, playbooks=playbooks)
         hosts = {
             name: host.model_copy(update={"address": "192.0.2.251"}) if name == moved else host
             for name, host in fleet.inventory.hosts.items()
         }
         fleet.inventory = Inventory(hosts=hosts)
-        eyes: Any = Slow(fleet, visits, key=key, odd=odd)
-        reader = BatchReader(fleet.inventory, fleet.playbooks, eyes, fleet.journal, fleet.history, BATCH)
+        eyes: Any = SlowObserver(fleet, visits, key=key, odd=odd)
+        reader = BatchReader(fleet.inventory, fleet.playbooks, eyes, fleet.store, fleet.history, BATCH)
         process = multiprocessing.get_context("fork").Process(
             target=lambda: asyncio.run(work(postgresql, reader, machine))
         )
@@ -140,11 +140,11 @@ def count_visits(visits: Path) -> Counter[str]:
 async def test_a_sweep_reads_each_host_once_though_a_worker_is_killed(
     postgresql: str, start: Start, visits: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(batch, "LATE_VISIT", 600)  # on a busy machine, others would begin beside late visits
+    monkeypatch.setattr(batch, "SLOW_VISIT_SECONDS", 600)  # on a busy machine, others would begin beside late visits
     first, _ = start("a"), start("b")
     await await_workers(postgresql, "a/1", "b/1")
-    fleet = Fleet(HOSTS)
-    fleet.sweeper.readers = Workers(postgresql, fleet.inventory, PROBES, BATCH)
+    fleet = FakeFleet(HOSTS)
+    fleet.sweeper.workers = Workers(postgresql, fleet.inventory, PROBES, BATCH)
 
     async def kill_one() -> None:
         while sum(count_visits(visits).values()) < HOSTS // 3:
@@ -153,21 +153,21 @@ async def test_a_sweep_reads_each_host_once_though_a_worker_is_killed(
 
     async with asyncio.TaskGroup() as tasks:
         tasks.create_task(kill_one())
-        told = await fleet.sweep()
+        run = await fleet.sweep()
 
-    assert told.digest is not None
-    assert sum(told.digest.hosts.values()) == HOSTS
-    assert [len(message.digests) for message in fleet.herald.messages.values()] == [1]
-    assert fleet.eyes.reads == 0, "the bot itself reads none"
+    assert run.digest is not None
+    assert sum(run.digest.hosts.values()) == HOSTS
+    assert [len(message.digests) for message in fleet.notifier.messages.values()] == [1]
+    assert fleet.observer.reads == 0, "the bot itself reads none"
     seen = count_visits(visits)
     assert len(seen) == HOSTS
     assert sum(times - 1 for times in seen.values()) <= BATCH
 
-    after = Fleet(HOSTS)  # another bot takes the same run over
-    after.sweeper.readers = fleet.sweeper.readers
+    after = FakeFleet(HOSTS)  # another bot takes the same run over
+    after.sweeper.workers = fleet.sweeper.workers
     again = await after.sweep()
     assert again.digest is not None
-    assert again.digest.hosts == told.digest.hosts
+    assert again.digest.hosts == run.digest.hosts
     assert count_visits(visits) == seen, "it goes on with what was read"
 
 
@@ -182,10 +182,10 @@ async def test_two_leaders_of_a_run_see_each_answer_once_though_two_workers_read
 
         async def store(hosts: list[str]) -> None:
             for begin in range(0, len(hosts), 250):
-                await database.store_answers("r", dict.fromkeys(hosts[begin : begin + 250], b"x"))
+                await database.store_results("r", dict.fromkeys(hosts[begin : begin + 250], b"x"))
 
         async def take(leader: str) -> list[str]:
-            return [host async for host, _ in database.take_answers("r", leader)]
+            return [host async for host, _ in database.take_results("r", leader)]
 
         await asyncio.gather(*(store(hosts) for hosts in (names, names[::-1]) * 3))
         first, second = await asyncio.gather(take("a"), take("b"))
@@ -193,7 +193,7 @@ async def test_two_leaders_of_a_run_see_each_answer_once_though_two_workers_read
     assert sorted(first) == sorted(second) == sorted(names)
 
 
-async def test_what_a_worker_would_read_in_another_way_the_bot_reads_itself(
+async def test_bot_visits_the_hosts_that_a_misconfigured_worker_cannot(
     postgresql: str, start: Start, visits: Path
 ) -> None:
     """One worker has other playbooks, and one no key. One has another address for a host, another localhost, and an
@@ -203,17 +203,17 @@ async def test_what_a_worker_would_read_in_another_way_the_bot_reads_itself(
     start("b", moved="node-8", odd="node-10")
     start("c", key=False)
     await await_workers(postgresql, "a/1", "b/1", "c/1")
-    fleet = Fleet(HOSTS)
+    fleet = FakeFleet(HOSTS)
     here = Host(name="here", address="localhost")
     fleet.inventory = fleet.sweeper.inventory = Inventory(hosts={**fleet.inventory.hosts, "here": here})
-    fleet.sweeper.readers = Workers(postgresql, fleet.inventory, PROBES, BATCH)
-    told = await fleet.sweep()
-    assert told.digest is not None
-    assert sum(told.digest.hosts.values()) == HOSTS + 1
-    assert not told.digest.hosts.get(Status.UNKNOWN)
+    fleet.sweeper.workers = Workers(postgresql, fleet.inventory, PROBES, BATCH)
+    run = await fleet.sweep()
+    assert run.digest is not None
+    assert sum(run.digest.hosts.values()) == HOSTS + 1
+    assert not run.digest.hosts.get(Status.UNKNOWN)
     left = fleet.inventory.hosts.keys() - count_visits(visits).keys() | {"node-10"}
     assert left >= {"node-8", "here"}
-    assert fleet.eyes.reads == len(left) <= 3 + BATCH, "who cannot log in gets one batch"
+    assert fleet.observer.reads == len(left) <= 3 + BATCH, "who cannot log in gets one batch"
 
 
 async def test_the_bot_finds_a_worker_that_was_started_beside_it(postgresql: str, start: Start, tmp_path: Path) -> None:
@@ -225,25 +225,25 @@ async def test_the_bot_finds_a_worker_that_was_started_beside_it(postgresql: str
     shutil.copy(CHECKED_OUT_PLAYBOOKS / "clock.yaml", tmp_path / "books")
     await (await databases.open_new(tmp_path / "state", postgresql)).close()
     places = {"inventory": tmp_path, "state": tmp_path / "state", "playbooks": tmp_path / "books", "store": postgresql}
-    settings, stop = load_settings(places | {"concurrency": 4}, {}, shared=False), asyncio.Event()
+    settings, stop = load_settings(places | {"concurrency": 4}, {}, use_system_file=False), asyncio.Event()
     async with asyncio.TaskGroup() as tasks:
         working = tasks.create_task(run_worker(settings, stop))
         await await_workers(postgresql, f"{socket.gethostname()}/1")
         async with open_app(settings) as app:
-            assert ("Workers", f"{socket.gethostname()}/1") in await app.status()
-            context = app.sweeping(NoSweepMessages())
+            assert ("Workers", f"{socket.gethostname()}/1") in await app.read_status()
+            context = app.create_sweep_context(NullNotifier())
             with structlog.testing.capture_logs() as logs:
-                told = await context.runs.run(SWEEP, await claim_manual_run(context, SWEEP))
+                run = await context.runner.run(SWEEP, await claim_manual_run(context, SWEEP))
         stop.set()
         async with asyncio.timeout(20):
             await working
-    assert told.digest is not None
-    assert told.digest.hosts[Status.OK] == 6
+    assert run.digest is not None
+    assert run.digest.hosts[Status.OK] == 6
     assert [line["event"] for line in logs if line["event"].startswith("workers.")] == ["workers.begin"]
     await await_workers(postgresql)
 
 
-async def test_another_version_of_the_queue_is_replaced_when_nobody_works_with_it(
+async def test_queue_of_another_version_is_replaced_only_when_unused(
     postgresql: str, start: Start, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     from bot.adapters.workers import database
@@ -261,13 +261,13 @@ async def test_another_version_of_the_queue_is_replaced_when_nobody_works_with_i
     async with database.open_database(postgresql, create=True) as there:
         assert there is not None
         assert await there.list_workers() == []
-    fleet = Fleet(HOSTS)
-    fleet.sweeper.readers = Workers(postgresql, fleet.inventory, PROBES, BATCH)
+    fleet = FakeFleet(HOSTS)
+    fleet.sweeper.workers = Workers(postgresql, fleet.inventory, PROBES, BATCH)
     await fleet.sweep()
-    assert fleet.eyes.reads == HOSTS, "without workers, the bot reads all hosts itself"
+    assert fleet.observer.reads == HOSTS, "without workers, the bot reads all hosts itself"
 
 
-async def test_a_database_that_is_away_or_silent_is_given_up_and_no_message_has_its_password(
+async def test_unreachable_database_fails_without_leaking_the_password(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     pytest.importorskip("procrastinate")
@@ -283,19 +283,20 @@ async def test_a_database_that_is_away_or_silent_is_given_up_and_no_message_has_
                 pass
     assert "geheim" not in str(away.value)
 
-    monkeypatch.setattr(database, "SILENCE", 0.01)
+    monkeypatch.setattr(database, "TIMEOUT_SECONDS", 0.01)
     silent: Any = SimpleNamespace(connector=SimpleNamespace(execute_query_all_async=lambda *_, **__: asyncio.sleep(60)))
     with pytest.raises(ConnectorException, match="not responding"):
         await database.WorkerDatabase(silent).list_workers()
 
 
 @pytest.mark.parametrize(
-    ("store", "why"), [(None, "this store is SQLite"), ("postgresql+asyncpg://db/netdiag", "pip install procrastinate")]
+    ("store", "reason"),
+    [(None, "this store is SQLite"), ("postgresql+asyncpg://db/netdiag", "pip install procrastinate")],
 )
-def test_where_there_can_be_no_workers_it_says_what_is_missing(
-    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, store: str | None, why: str
+def test_worker_reports_its_missing_prerequisites(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, store: str | None, reason: str
 ) -> None:
     monkeypatch.setitem(sys.modules, "bot.adapters.workers.worker", None)
-    settings = load_settings({"state": tmp_path, "store": store}, {}, shared=False)
-    with pytest.raises(ConfigError, match=why):
+    settings = load_settings({"state": tmp_path, "store": store}, {}, use_system_file=False)
+    with pytest.raises(ConfigError, match=reason):
         asyncio.run(run_worker(settings, asyncio.Event()))

@@ -43,7 +43,7 @@ def log(size: int = 6, epoch: str = EPOCH) -> tuple[AuditEntry, ...]:
 
 def sign(entry: AuditEntry, key: Ed25519PrivateKey = KEY) -> ChainHead:
     head = ChainHead(entry.epoch, entry.seq, entry.hash)
-    return replace(head, signature=key.sign(head.message()).hex())
+    return replace(head, signature=key.sign(head.signed_bytes()).hex())
 
 
 LOG = log()
@@ -105,18 +105,18 @@ def test_every_changed_digit_of_every_signature_is_found() -> None:
 
 
 @pytest.mark.parametrize("index", range(6))
-def test_a_dropped_entry_is_found_where_it_was(index: int) -> None:
+def test_deleted_entry_is_detected_at_its_position(index: int) -> None:
     assert verdict(LOG[:index] + LOG[index + 1 :]) == ("tampered", index + 1)
 
 
 @pytest.mark.parametrize("index", range(5))
-def test_two_entries_in_another_order_are_found(index: int) -> None:
+def test_swapped_entries_are_detected(index: int) -> None:
     swapped = (*LOG[:index], LOG[index + 1], LOG[index], *LOG[index + 2 :])
     assert verdict(swapped) == ("tampered", index + 1)
 
 
 @pytest.mark.parametrize("index", range(6))
-def test_an_entry_given_twice_or_put_in_is_found(index: int) -> None:
+def test_duplicated_or_inserted_entry_is_detected(index: int) -> None:
     assert verdict((*LOG[: index + 1], LOG[index], *LOG[index + 1 :])) == ("tampered", index + 2)
     (forged,) = link_events(LOG[index].hash, [event(99)], index + 1, EPOCH)
     if index < 5:
@@ -124,24 +124,24 @@ def test_an_entry_given_twice_or_put_in_is_found(index: int) -> None:
 
 
 @pytest.mark.parametrize("kept", range(6))
-def test_a_cut_off_end_is_found_by_its_signed_head(kept: int) -> None:
+def test_truncated_log_is_detected_by_its_checkpoints(kept: int) -> None:
     assert verdict(LOG[:kept]) == ("tampered", kept + 1)
 
 
 @pytest.mark.parametrize("kept", range(1, 6))
-def test_an_end_cut_off_with_its_heads_is_found_by_an_anchor_kept_elsewhere(kept: int) -> None:
+def test_log_truncated_with_its_checkpoints_is_detected_by_an_anchor(kept: int) -> None:
     assert verdict(LOG[:kept], HEADS[:kept]) == ("ok", None)
     assert verdict(LOG[:kept], HEADS[:kept], anchored=[HEADS[5]]) == ("tampered", kept + 1)
 
 
-def test_a_log_rewritten_from_the_middle_is_found_by_the_heads() -> None:
+def test_partly_rewritten_log_is_detected_by_checkpoints() -> None:
     rewritten = LOG[:3] + link_events(LOG[2].hash, [event(number, forged=True) for number in (4, 5, 6)], 3, EPOCH)
     assert verdict(rewritten) == ("tampered", 4)
     assert verdict(rewritten, HEADS[:3]) == ("ok", None)
     assert verdict(rewritten, HEADS[:3], anchored=[HEADS[4]]) == ("tampered", 5)
 
 
-def test_a_log_rewritten_by_somebody_without_the_key_is_found() -> None:
+def test_log_signed_with_another_key_is_detected() -> None:
     assert verdict(LOG, tuple(sign(entry, STRANGER) for entry in LOG)) == ("tampered", 1)
 
 
@@ -151,23 +151,23 @@ def test_an_anchor_that_another_key_signed_is_reported_as_tampering() -> None:
     assert verdict(LOG, anchored=[sign(LOG[3], STRANGER)]) == ("tampered", 4)
 
 
-def test_another_logs_entries_and_heads_do_not_fit() -> None:
+def test_entries_and_checkpoints_of_another_log_fail_verification() -> None:
     other = log(epoch=OTHER)
     assert verdict(other) == ("tampered", 1)
     assert verdict((*LOG[:3], *other[3:])) == ("tampered", 4)
     assert verdict(LOG, anchored=[sign(other[2])]) == ("tampered", 3)
 
 
-def test_two_anchors_that_contradict_each_other_are_a_rewrite() -> None:
+def test_conflicting_anchors_are_reported_as_tampering() -> None:
     forked = link_events(LOG[2].hash, [event(4, forged=True)], 3, EPOCH)
     assert verdict(LOG, anchored=[HEADS[3], sign(forked[0])]) == ("tampered", 4)
 
 
-def test_what_nothing_vouches_for_is_never_ok() -> None:
-    assert verify_log(LOG).verdict is LogState.CANNOT_TELL
-    assert verify_log(LOG, HEADS).verdict is LogState.CANNOT_TELL
-    assert verify_log(LOG, (), PUBLIC).verdict is LogState.CANNOT_TELL
-    assert verify_log((), (), PUBLIC).verdict is LogState.CANNOT_TELL
+def test_log_without_a_verifiable_checkpoint_is_inconclusive() -> None:
+    assert verify_log(LOG).verdict is LogState.INCONCLUSIVE
+    assert verify_log(LOG, HEADS).verdict is LogState.INCONCLUSIVE
+    assert verify_log(LOG, (), PUBLIC).verdict is LogState.INCONCLUSIVE
+    assert verify_log((), (), PUBLIC).verdict is LogState.INCONCLUSIVE
     assert verify_log(LOG, anchored=[HEADS[5]]).verdict is LogState.OK
 
 
@@ -177,13 +177,13 @@ def test_entries_after_the_last_head_are_counted_as_not_signed_yet() -> None:
     assert found.reason == "6 entries in order; the newest 2 not signed yet"
 
 
-def test_a_log_can_be_verified_from_an_entry_on() -> None:
+def test_log_can_be_verified_from_a_given_entry() -> None:
     assert verdict(LOG[3:], first=4) == ("ok", None)
     assert verdict(LOG[4:], first=4) == ("tampered", 4)
     assert verdict((replace(LOG[3], body=b"{}"), *LOG[4:]), first=4) == ("tampered", 4)
 
 
-def test_one_hash_cannot_be_read_as_another_entrys() -> None:
+def test_entry_hash_has_unambiguous_field_boundaries() -> None:
     """Lengths are unambiguous: moving a digit from one field to the next changes the hash."""
     assert entry_hash(EPOCH, 1, "2" * 64, b"x") != entry_hash(EPOCH, 12, "2" * 63, b"x")
     assert entry_hash(EPOCH, 1, "2" * 64, b"x") != entry_hash(EPOCH + "\n1", 1, "2" * 64, b"x")
@@ -220,7 +220,7 @@ def test_a_number_is_kept_exactly_whatever_its_size(number: int) -> None:
 
 
 @pytest.mark.parametrize("value", [float("nan"), float("inf"), object(), b"bytes", {1, 2}])
-def test_what_json_cannot_hold_is_no_event(value: object) -> None:
+def test_non_json_value_cannot_be_encoded(value: object) -> None:
     with pytest.raises((ValueError, TypeError)):
         encode_event(event(1, value=value))
 
@@ -228,16 +228,16 @@ def test_what_json_cannot_hold_is_no_event(value: object) -> None:
 @pytest.mark.parametrize(
     "line", ["", "{", "[]", "3", "{}", '{"seq": 1}', '{"seq":"x","prev":"","hash":"","body":"","epoch":""}']
 )
-def test_a_line_that_is_no_entry_is_refused(line: str) -> None:
+def test_malformed_entry_line_is_rejected(line: str) -> None:
     with pytest.raises(ValueError, match=r".+"):
         parse_entry(line)
 
 
-def test_heads_are_found_in_any_text() -> None:
-    text = f"bot APP 09:00\n> {HEADS[2].line()} :seal:\nand {replace(HEADS[4], signature='').line()}\nnothing here 12"
+def test_checkpoints_are_extracted_from_surrounding_text() -> None:
+    text = f"bot APP 09:00\n> {HEADS[2].format_line()} :seal:\nand {replace(HEADS[4], signature='').format_line()}\nnothing here 12"
     assert find_anchors(text) == (HEADS[2], replace(HEADS[4], signature=""))
 
 
 @given(st.text())
-def test_any_text_can_be_searched_for_heads(text: str) -> None:
+def test_checkpoint_search_handles_arbitrary_text(text: str) -> None:
     assert isinstance(find_anchors(text), tuple)

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from bot.core.audit import AuditEvent, LogNames, collect_names, list_changes, tell_entry, write_sentence
-from bot.core.audit.words import fill_template, format_command
+from bot.core.audit import AuditEvent, LogNames, collect_names, describe_entry, format_sentence, list_changes
+from bot.core.audit.entry_text import fill_template, format_command
 
 VOTE = {"person": "bob", "actor": "slack:U0", "at": "noon"}
 
@@ -21,7 +21,7 @@ VOTE = {"person": "bob", "actor": "slack:U0", "at": "noon"}
         *(("fields", empty, None) for empty in (None, "", [], {})),
     ],
 )
-def test_each_format(form: str, value: Any, lines: Any) -> None:
+def test_each_template_format_renders_as_expected(form: str, value: Any, lines: Any) -> None:
     assert fill_template(f"{{value:{form}}}", {"value": value}) == lines
 
 
@@ -32,8 +32,8 @@ def test_only_printable_ascii_is_shown_as_a_shell_command(word: str, shown: str)
 
 def test_an_entry_without_a_change_shows_all_its_fields() -> None:
     data = {"reason": "why", "user": "eve"}
-    assert tell_entry(AuditEvent("Other", "", "", None, data)) == (("reason", ("why",)), ("user", ("eve",)))
-    assert tell_entry(AuditEvent("Other", "", "", "c1", data)) == (("", ("why",)),)
+    assert describe_entry(AuditEvent("Other", "", "", None, data)) == (("reason", ("why",)), ("user", ("eve",)))
+    assert describe_entry(AuditEvent("Other", "", "", "c1", data)) == (("", ("why",)),)
 
 
 def test_names_come_from_proposals_and_votes() -> None:
@@ -66,4 +66,4 @@ def test_an_entry_refers_to_other_changes_by_id() -> None:
 @pytest.mark.parametrize("identify", [True, False])
 def test_the_id_of_a_named_change_is_optional(identify: bool) -> None:
     event, names = AuditEvent("ChangeExpired", "system:clock", "", "c1"), LogNames(changes={"c1": "'title'"})
-    assert ("c1" in write_sentence(event, names, str, identify=identify)) == identify
+    assert ("c1" in format_sentence(event, names, str, include_id=identify)) == identify

@@ -5,7 +5,7 @@ import hashlib
 import pytest
 
 from bot.core.audit import limit_reason, limit_values
-from bot.core.audit.limits import MAX_REASON
+from bot.core.audit.limits import MAX_REASON_LENGTH
 
 
 @pytest.mark.parametrize(("each", "whole"), [(5, 100), (100, 5)])
@@ -21,19 +21,19 @@ def test_the_limit_applies_to_the_escaped_text() -> None:
     assert limit_values({"a": "ab\x1b"}, 3) == ({"a": "ab…"}, {"a": original})
 
 
-def test_another_value_keeps_its_type_while_its_json_fits() -> None:
+def test_non_string_value_keeps_its_type_while_its_json_fits() -> None:
     assert limit_values({"a": [1, 2]}, 6) == ({"a": [1, 2]}, {})
     assert limit_values({"a": [1, 2]}, 5)[0] == {"a": "[1, …"}
 
 
 @pytest.mark.parametrize(("whole", "second"), [(6, {"b": "def"}), (5, {"b": "d…"}), (4, {"b": "…"}), (3, {})])
-def test_a_later_value_gets_the_room_that_is_left(whole: int, second: dict[str, str]) -> None:
+def test_later_value_is_limited_by_the_remaining_budget(whole: int, second: dict[str, str]) -> None:
     kept, cut = limit_values({"a": "abc", "b": "def", "empty": ""}, 100, whole)
     assert kept == {"a": "abc", **second, "empty": ""}
     assert list(cut) == ([] if whole == 6 else ["b"])
 
 
 def test_a_reason_is_cut_only_beyond_its_limit() -> None:
-    longest = "x" * MAX_REASON
+    longest = "x" * MAX_REASON_LENGTH
     assert limit_reason(f" {longest} ") == {"why": longest}
-    assert limit_reason(f"{longest}x")["cut"]["why"]["characters"] == MAX_REASON + 1
+    assert limit_reason(f"{longest}x")["cut"]["why"]["characters"] == MAX_REASON_LENGTH + 1

@@ -4,22 +4,26 @@ import pytest
 
 from bot.core.change.approval import Vote
 from bot.core.change.audit_rows import AuditRow, build_audit_row, list_participants, write_csv
-from tests.fakes.approval import change, proposed
+from tests.fakes.approval import build_change, make_pending_record
 
 SENT = "2030-05-13T09:05:00Z"
 DECIDED = {"votes": (Vote(person="Bob", actor="slack:U0BOB", at=SENT),), "denied_by": "carol", "intent_at": SENT}
 
 
 def test_a_row_names_everyone_in_their_own_role() -> None:
-    record = proposed(change(reason="INC-1", because="drops"), asker="slack:U0DAVE").model_copy(update=DECIDED)
+    record = make_pending_record(build_change(reason="INC-1", because="drops"), requester="slack:U0DAVE").model_copy(
+        update=DECIDED
+    )
     row = build_audit_row(record, "fixed")
     assert row == AuditRow(SENT, "node-3", row.change, "dave", "Bob", "carol", "fixed", "INC-1", "c0ffee01")
     assert list_participants(record) == {"dave", "slack:u0dave", "bob", "slack:u0bob", "carol"}
 
 
 def test_a_change_that_was_never_sent_shows_when_and_why_it_was_proposed() -> None:
-    row, back = (build_audit_row(proposed(change(because="drops", reverts=one)), "") for one in (None, "c1"))
-    assert (row.time, row.reason, row.approved_by, row.denied_by) == (change().created, "drops", "", "")
+    row, back = (
+        build_audit_row(make_pending_record(build_change(because="drops", reverts=item)), "") for item in (None, "c1")
+    )
+    assert (row.time, row.reason, row.approved_by, row.denied_by) == (build_change().created, "drops", "", "")
     assert (row.change.startswith("rollback"), back.change.startswith("rollback")) == (False, True)
 
 

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from bot.core.audit import AuditEvent, collect_names, write_sentence
+from bot.core.audit import AuditEvent, collect_names, format_sentence
 from bot.core.audit.sentences import SENTENCES
-from bot.core.people import name_actor
+from bot.core.people import format_actor
 
 PAGE = Path(__file__).parents[3] / "docs" / "reference" / "audit-events.md"
 ALICE, BOB = "slack:T0:U0ALICE", "terminal:bob"
@@ -70,10 +70,10 @@ TOLD = {
 
 
 @pytest.mark.parametrize("sentence", TOLD)
-def test_an_entry_is_told_in_one_sentence(sentence: str) -> None:
+def test_entry_is_described_in_one_sentence(sentence: str) -> None:
     kind, actor, change, data = TOLD[sentence]
-    told = write_sentence(AuditEvent(kind, actor, "2030-05-13T09:00:00Z", change, data), NAMES, name_actor)
-    assert told == sentence
+    output = format_sentence(AuditEvent(kind, actor, "2030-05-13T09:00:00Z", change, data), NAMES, format_actor)
+    assert output == sentence
 
 
 def test_every_entry_of_the_docs_has_a_sentence() -> None:

@@ -30,9 +30,9 @@ def test_the_earliest_forged_head_is_reported() -> None:
     assert verdict(LOG, [sign(LOG[4], STRANGER), sign(LOG[1], STRANGER)]) == ("tampered", 2)
 
 
-def test_the_first_fault_is_final() -> None:
+def test_verifier_stops_at_the_first_error() -> None:
     verifier = LogVerifier(HEADS, PUBLIC)
-    assert [verifier.take(entry) for entry in (LOG[1], LOG[0], LOG[2])] == [False, False, False]
+    assert [verifier.add_entry(entry) for entry in (LOG[1], LOG[0], LOG[2])] == [False, False, False]
     assert (verifier.result().seq, verifier.result().checked) == (1, 0)
 
 
@@ -47,10 +47,10 @@ def test_the_newest_head_or_anchor_covers_the_log(signed: int, anchored: int, be
     assert [int(word) for word in found.reason.split() if word.isdigit()] == ([6, behind] if behind else [6])
 
 
-def test_each_cause_of_an_open_verdict_has_its_own_reason() -> None:
+def test_each_inconclusive_verdict_has_a_distinct_reason() -> None:
     found = [verify_log((), (), PUBLIC), verify_log(LOG, (), PUBLIC), verify_log(LOG)]
-    assert {one.verdict for one in found} == {LogState.CANNOT_TELL}
-    assert len({one.reason for one in found}) == 3
+    assert {verification.verdict for verification in found} == {LogState.INCONCLUSIVE}
+    assert len({verification.reason for verification in found}) == 3
 
 
 @pytest.mark.parametrize("body", [b"[]", b'{"kind":"k","actor":"a","at":"t","data":[]}'])
@@ -75,7 +75,7 @@ def test_a_value_that_json_cannot_hold_exactly_is_stored_as_text(value: Any, sto
 
 @pytest.mark.parametrize(("digits", "found"), [(18, 1), (19, 0)])
 def test_an_anchors_number_has_at_most_18_digits(digits: int, found: int) -> None:
-    assert len(find_anchors(replace(HEADS[0], seq=int("9" * digits)).line())) == found
+    assert len(find_anchors(replace(HEADS[0], seq=int("9" * digits)).format_line())) == found
 
 
 def test_the_default_limits_are_2000_per_value_16000_in_all_and_500_per_reason() -> None:

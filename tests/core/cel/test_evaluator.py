@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.core.cel.code_writer import CodeWriter, parse_expression
-from bot.core.cel.evaluator import compile_steps
+from bot.core.cel.evaluator import compile_expression
 from bot.core.cel.expression import ANY_TYPE, MAX_ITEMS, Expression, InvalidExpression, VariableTypes
 from bot.core.cel.types import FactsSchema
 from bot.core.cel.variables import VariableValues
@@ -28,7 +28,7 @@ VALUES: dict[str, Any] = {
     "m": {"x": 3},
 }
 MISSING = {"gone": Unknown("gone: permission denied"), "m.y": Unknown("m.y is not set")}
-NAMES = VariableTypes(FactsSchema.of({}), dict.fromkeys([*VALUES, "gone", "never"], ANY_TYPE))
+NAMES = VariableTypes(FactsSchema.from_models({}), dict.fromkeys([*VALUES, "gone", "never"], ANY_TYPE))
 
 SMALL = st.sampled_from(
     [
@@ -96,14 +96,14 @@ def _write(value: Any) -> str:
 
 
 @given(st.lists(st.recursive(SMALL, grow, max_leaves=8), min_size=20, max_size=20))
-def test_the_library_agrees(sources: list[str]) -> None:
+def test_evaluator_agrees_with_the_cel_library(sources: list[str]) -> None:
     for source in sources:
         try:
             asked = Expression.compile(source, NAMES)
         except InvalidExpression:
             continue
         world = VariableValues(VALUES, MISSING)
-        assert _write(asked.value(world)) == _write(asked.ask_library(world)), source
+        assert _write(asked.value(world)) == _write(asked.evaluate_with_library(world)), source
 
 
 @pytest.mark.parametrize(
@@ -114,13 +114,13 @@ def test_the_library_agrees(sources: list[str]) -> None:
         'unknown("exit()") || delta("lambda: exit", s) in ["world", "exit"]',
     ],
 )
-def test_what_a_playbook_says_never_becomes_code(source: str) -> None:
-    code = CodeWriter(careful=True).write(parse_expression(source))
+def test_generated_code_contains_no_text_from_the_expression(source: str) -> None:
+    code = CodeWriter(slow_path=True).write(parse_expression(source))
     fixed = r"lambda|world|known|type|is|True|False|int|float|str|if|else|and|or|not|in|[cx]\d+"
     assert re.fullmatch(rf"(?:\b(?:{fixed})\b|[][(),: ]|:=|[<>=!]=|[<>])+", code), code
 
 
-def test_an_item_leaves_nothing_behind() -> None:
+def test_bind_each_does_not_modify_the_outer_scope() -> None:
     world = VariableValues(VALUES, MISSING)
     lets = {"more": Expression.compile("o + 1", VariableTypes(NAMES.schema, {**NAMES.types, "o": ANY_TYPE}))}
     assert [here["more"] for here in world.bind_each(("o",), [(1,), (2,)], lets)] == [2, 3]
@@ -132,20 +132,20 @@ def test_an_item_leaves_nothing_behind() -> None:
     "source",
     ['r"raw" == s', "dyn(4u) == 4", "[1].exists_one(o, o == 1)", "1 == 1 // so"],
 )
-def test_what_it_does_not_know_the_library_evaluates(source: str) -> None:
+def test_unsupported_expression_falls_back_to_the_library(source: str) -> None:
     asked = Expression.compile(source, NAMES)
-    assert compile_steps(asked.source) is None
+    assert compile_expression(asked.source) is None
     assert asked.value(VariableValues(VALUES)) is not None
 
 
 @pytest.mark.parametrize("source", ["!" * 400 + "b", "b" + "||b" * 1300, "about(d * 1e308 - d * 1e308)", "least % -1"])
-def test_what_is_too_deep_or_too_large_for_it_the_library_evaluates(source: str) -> None:
+def test_very_deep_or_large_expression_matches_the_library_result(source: str) -> None:
     names = VariableTypes(NAMES.schema, {**NAMES.types, "least": ANY_TYPE})
     asked, world = Expression.compile(source, names), VariableValues({**VALUES, "least": -(1 << 63)})
-    assert asked.value(world) == asked.ask_library(world)
+    assert asked.value(world) == asked.evaluate_with_library(world)
 
 
-def test_a_loop_stops_where_that_of_the_library_does() -> None:
+def test_comprehension_over_the_item_limit_is_unknown() -> None:
     asked = Expression.compile("items.exists(o, o == i)", NAMES)
     assert asked.value(VariableValues({"items": [0] * MAX_ITEMS, "i": 1})) is False
     long = asked.value(VariableValues({"items": [0] * (MAX_ITEMS + 1), "i": 1}))
@@ -153,13 +153,13 @@ def test_a_loop_stops_where_that_of_the_library_does() -> None:
     assert "10,000 items" in long.reason
 
 
-def test_a_value_is_computed_when_it_is_asked_for_and_once() -> None:
+def test_let_is_evaluated_lazily_and_once() -> None:
     class Let:
         asked, names = 0, frozenset({"i"})
 
-        def value(self, world: VariableValues) -> Any:
+        def value(self, variables: VariableValues) -> Any:
             self.asked += 1
-            return world["i"] + 1
+            return variables["i"] + 1
 
     let, world = Let(), VariableValues(VALUES)
     here = world.bind({"item": 1}, {"more": let})
@@ -170,7 +170,7 @@ def test_a_value_is_computed_when_it_is_asked_for_and_once() -> None:
     assert let.asked == 1
 
 
-def test_a_value_may_hide_a_name_that_those_before_it_use() -> None:
+def test_let_can_shadow_a_name_used_by_earlier_lets() -> None:
     names = NAMES
     lets = {
         source: Expression.compile(text, names) for source, text in (("before", "i"), ("i", "i + 1"), ("after", "i"))
@@ -179,6 +179,6 @@ def test_a_value_may_hide_a_name_that_those_before_it_use() -> None:
     assert [here[name] for name in lets] == [3, 4, 4]
 
 
-def test_a_value_may_hide_a_name_without_evidence() -> None:
+def test_let_can_shadow_an_unknown_variable() -> None:
     here = VariableValues(VALUES, MISSING).bind({}, {"gone": Expression.compile("i + 1", NAMES)})
     assert Expression.compile("gone", NAMES).value(here) == VALUES["i"] + 1

@@ -47,7 +47,7 @@ class Tree(Facts):
 
 
 MODELS = {"queues": Queues, "sysctl_net": Sysctls, "tcp_ext": Sysctls, "tree": Tree}
-NAMES = VariableTypes.of(FactsSchema.of(MODELS))
+NAMES = VariableTypes.from_schema(FactsSchema.from_models(MODELS))
 LISTENER = {
     "netns": "1",
     "recv_q": 5,
@@ -102,7 +102,7 @@ VALUES = {
 
 
 @pytest.mark.parametrize(("source", "value"), VALUES.items())
-def test_an_expression_has_its_plain_value(source: str, value: object) -> None:
+def test_expression_evaluates_to_a_plain_python_value(source: str, value: object) -> None:
     found = Expression.compile(source, NAMES).value(WORLD)
     assert (found, type(found)) == (value, type(value))
 
@@ -127,7 +127,7 @@ UNKNOWN = {
 
 @pytest.mark.parametrize(("source", "reason"), UNKNOWN.items())
 def test_a_condition_without_evidence_is_unknown_with_the_reason(source: str, reason: str) -> None:
-    truth = Condition.compile(source, NAMES).truth(WORLD)
+    truth = Condition.compile(source, NAMES).evaluate(WORLD)
     assert isinstance(truth, Unknown), truth
     assert reason in truth.reason
 
@@ -140,12 +140,12 @@ def test_host_stands_for_the_hosts_own_namespace_wherever_it_is_listed() -> None
     sysctls = {"namespaces": {"2": {"net.core.somaxconn": "4096"}, "1": {"net.core.somaxconn": "128"}}}
     world = WORLD.bind({"sysctl_net": sysctls, "netns": {"namespaces": {"2": {"host": False}, "1": {"host": True}}}})
     expression = Expression.compile('[int(sysctl("host", "net.core.somaxconn")), delta("host", "A")]', NAMES)
-    assert expression.value(world) == expression.ask_library(world) == [128, 3]
+    assert expression.value(world) == expression.evaluate_with_library(world) == [128, 3]
     assert isinstance(expression.value(world.bind({"netns": Unknown("timed out")})), Unknown)
 
 
-def test_a_name_that_was_never_asked_is_unknown() -> None:
-    assert Condition.compile("queues.listeners.size() > 0", NAMES).truth(VariableValues()) == Unknown(
+def test_probe_that_was_not_run_is_unknown() -> None:
+    assert Condition.compile("queues.listeners.size() > 0", NAMES).evaluate(VariableValues()) == Unknown(
         "queues was not run"
     )
 
@@ -153,7 +153,7 @@ def test_a_name_that_was_never_asked_is_unknown() -> None:
 @pytest.mark.parametrize(
     "source", ["1.0 / 0.0", "0.0 / 0.0", "-1.0 / 0.0", "timestamp('2026-01-01T00:00:00Z')", "b'x'"]
 )
-def test_what_is_no_plain_finite_value_is_unknown(source: str) -> None:
+def test_non_finite_or_non_plain_result_is_unknown(source: str) -> None:
     assert isinstance(Expression.compile(source, NAMES).value(WORLD), Unknown)
 
 
@@ -180,25 +180,25 @@ FAULTS = {
 
 
 @pytest.mark.parametrize(("source", "fault"), FAULTS.items(), ids=[source[:40] for source in FAULTS])
-def test_a_wrong_condition_is_refused_with_its_column_and_the_nearest_name(source: str, fault: tuple[int, str]) -> None:
+def test_invalid_condition_is_rejected_with_its_column_and_a_suggestion(source: str, fault: tuple[int, str]) -> None:
     with pytest.raises(InvalidExpression) as refused:
         Condition.compile(source, NAMES)
-    first = refused.value.faults[0]
-    assert fault[1].lower() in first.what.lower()
+    first = refused.value.errors[0]
+    assert fault[1].lower() in first.message.lower()
     if fault[1]:
         assert first.column == fault[0]
 
 
-def test_a_fault_in_a_later_line_has_its_line() -> None:
+def test_error_in_a_multi_line_expression_has_the_right_line() -> None:
     with pytest.raises(InvalidExpression) as refused:
         Condition.compile("true &&\n  queues.nope", NAMES)
-    assert [(fault.line, fault.column) for fault in refused.value.faults] == [(2, 9)]
+    assert [(fault.line, fault.column) for fault in refused.value.errors] == [(2, 9)]
 
 
-def test_work_without_end_is_unknown() -> None:
+def test_expression_over_the_iteration_limit_is_unknown() -> None:
     source = "l.all(a, l.all(b, l.all(c, l.all(d, true))))"
     names = NAMES.bind("l", Expression.compile("[1]", NAMES).kind)
-    truth = Condition.compile(source, names).truth(WORLD.bind({"l": list(range(100))}))
+    truth = Condition.compile(source, names).evaluate(WORLD.bind({"l": list(range(100))}))
     assert isinstance(truth, Unknown)
     assert "more than 10,000 items" in truth.reason
 
@@ -221,13 +221,13 @@ def test_a_value_that_grows_too_large_is_unknown(source: str) -> None:
 
 def test_reasons_carry_no_control_characters_of_the_host() -> None:
     names = NAMES.bind("k", Expression.compile("'x'", NAMES).kind)
-    truth = Condition.compile("queues.named[k].up", names).truth(WORLD.bind({"k": "\x1b[31m<!channel>\u202e"}))
+    truth = Condition.compile("queues.named[k].up", names).evaluate(WORLD.bind({"k": "\x1b[31m<!channel>\u202e"}))
     assert isinstance(truth, Unknown)
     assert "\x1b" not in truth.reason
     assert "\u202e" not in truth.reason
 
 
-def test_an_expression_tells_what_it_reads() -> None:
+def test_expression_lists_the_probes_and_names_it_reads() -> None:
     found = Expression.compile("delta('1', 'A') > 0 && queues.listeners.size() > 0 && 'tree sysctl(' != ''", NAMES)
     assert found.reads == {"tcp_ext"}
     assert found.names == {"queues"}
@@ -257,7 +257,7 @@ LINES = {
 
 
 @pytest.mark.parametrize(("source", "line"), LINES.items())
-def test_a_template_says_its_line(source: str, line: str) -> None:
+def test_template_renders_the_expected_text(source: str, line: str) -> None:
     assert Template.compile(source, NAMES).render(WORLD) == line
 
 
@@ -271,10 +271,10 @@ BAD_LINES = {
 
 
 @pytest.mark.parametrize(("source", "places"), BAD_LINES.items())
-def test_a_wrong_template_is_refused_with_every_place(source: str, places: list[tuple[int, int]]) -> None:
+def test_invalid_template_reports_every_error_position(source: str, places: list[tuple[int, int]]) -> None:
     with pytest.raises(InvalidExpression) as refused:
         Template.compile(source, NAMES)
-    assert [(fault.line, fault.column) for fault in refused.value.faults] == places
+    assert [(fault.line, fault.column) for fault in refused.value.errors] == places
 
 
 def test_a_single_expression_keeps_its_type_and_text_around_it_makes_text() -> None:
@@ -288,12 +288,12 @@ def test_long_text_is_cut() -> None:
 
 
 @given(st.text(max_size=60) | st.text(alphabet="q.recv_ >|&()[]{}'\"12,+-*/!?:\n", max_size=60))
-def test_no_source_does_anything_but_compile_or_raise_bad_expression(source: str) -> None:
+def test_arbitrary_source_compiles_or_raises_invalid_expression(source: str) -> None:
     for compile_ in (Condition.compile, Template.compile):
         try:
             compile_(source, NAMES)
         except InvalidExpression as error:
-            faults = error.faults
+            faults = error.errors
         else:
             continue
         assert faults
@@ -308,7 +308,7 @@ PLAIN = st.recursive(
 
 @given(PLAIN)
 @example("\ud800")  # half a character, as JSON may write it
-def test_no_facts_do_anything_but_decide_or_be_unknown(value: object) -> None:
+def test_condition_on_arbitrary_facts_is_a_bool_or_unknown(value: object) -> None:
     names = NAMES.bind("x", Expression.compile("tree.anything", NAMES).kind)
     for source in ("x.a > 1", "x[0] == 'a'", "x.exists(y, y > 0)", "x == 1 || x > 2", "size(x) > 1", "x.matches('a')"):
-        assert isinstance(Condition.compile(source, names).truth(WORLD.bind({"x": value})), bool | Unknown)
+        assert isinstance(Condition.compile(source, names).evaluate(WORLD.bind({"x": value})), bool | Unknown)

@@ -15,10 +15,19 @@ from typing import Any, NamedTuple
 from bot.core.change import approval
 from bot.core.change.approval import FINAL_STATES, ChangeOutcome, ChangeRecord, ChangeState, Decision, Transitioned
 from bot.core.change.policy import PolicyRule
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 from bot.core.report.report import Risk
 from bot.core.timestamps import format_timestamp, parse_timestamp
-from tests.fakes.approval import ALICE, BOB, CAROL, POLICY, change, ground, proposed, slack
+from tests.fakes.approval import (
+    ALICE,
+    BOB,
+    CAROL,
+    POLICY,
+    build_change,
+    make_conditions,
+    make_pending_record,
+    make_slack_account,
+)
 from tests.fakes.clock import START
 
 IDS = {"alice": ALICE, "bob": BOB, "carol": CAROL}
@@ -29,20 +38,20 @@ STEPS = (130, 130, 900)
 """Seconds: past a lease and the host's deadline; past the lease of the next owner; past the expiry."""
 
 
-AGAIN = proposed(change(id="c0ffee02"))
+REPLACEMENT = make_pending_record(build_change(id="c0ffee02"))
 """The proposal that takes the place of the one under test."""
 
 
 class Violation(AssertionError):
-    """A violated invariant. It names the invariant; `way` has the events that led there."""
+    """A violated invariant. It names the invariant; `trace` has the events that led there."""
 
-    def __init__(self, promise: str) -> None:
-        super().__init__(promise)
-        self.way: tuple[str, ...] = ()
+    def __init__(self, invariant: str) -> None:
+        super().__init__(invariant)
+        self.trace: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
-class Code:
+class Implementation:
     """The decisions under test, the steps of a driver around them, and the checks of the host. A mutant replaces one.
 
     A host that does not remember has no ledger, and its step leaves no trace to compare (after a restart, for example).
@@ -56,7 +65,7 @@ class Code:
     lapse: Callable[..., Decision] = approval.end_expired_claim
     settle: Callable[..., Decision] = approval.settle_change
     resolve: Callable[..., Decision] = approval.resolve_unknown
-    close: Callable[..., Decision] = approval.settle_by_hand
+    close: Callable[..., Decision] = approval.settle_manually
     asks_the_switch: bool = True
     writes_intent_first: bool = True
     host_compares: bool = True
@@ -65,17 +74,17 @@ class Code:
     _records: dict["Key", ChangeRecord] = field(default_factory=dict)
     _decisions: dict["Key", Decision] = field(default_factory=dict)
 
-    def share_record(self, world: "World") -> "World":
+    def share_record(self, current: "ModelState") -> "ModelState":
         """The same state. Equal records become one object."""
-        record = world.record
-        return world._replace(record=self._records.setdefault((*world.life(), record.owner), record))
+        record = current.record
+        return current._replace(record=self._records.setdefault((*current.record_key(), record.owner), record))
 
-    def decide(self, world: "World", decision: Callable[[], Decision], *about: object) -> Decision:
+    def decide(self, current: "ModelState", decision: Callable[[], Decision], *inputs: object) -> Decision:
         """The decision about the record of this state. `about` is its name, and what it sees beside the conditions."""
-        seen = (id(world.record), world.now, world.halted, world.forbidden, world.bob, *about)
-        if seen not in self._decisions:
-            self._decisions[seen] = decision()
-        return self._decisions[seen]
+        cache_key = (id(current.record), current.now, current.halted, current.forbidden, current.bob, *inputs)
+        if cache_key not in self._decisions:
+            self._decisions[cache_key] = decision()
+        return self._decisions[cache_key]
 
 
 class Replica(NamedTuple):
@@ -87,7 +96,7 @@ class Replica(NamedTuple):
     command: int = -1
 
 
-class World(NamedTuple):
+class ModelState(NamedTuple):
     """The complete state at one moment. `sound` is the oracle's judgement of the last intent."""
 
     record: ChangeRecord
@@ -110,7 +119,7 @@ class World(NamedTuple):
         owner, replicas = self.record.owner, self.replicas
         if (replicas[1], owner == "0") < (replicas[0], owner == "1"):
             owner, replicas = {"0": "1", "1": "0"}.get(owner or "", owner), replicas[::-1]
-        mine = (
+        rest = (
             self.now,
             self.steps,
             self.halted,
@@ -125,9 +134,9 @@ class World(NamedTuple):
             self.intents,
             self.crashes,
         )
-        return (*self.life(), owner, *mine)
+        return (*self.record_key(), owner, *rest)
 
-    def life(self) -> "Key":
+    def record_key(self) -> "Key":
         """The parts that distinguish records, without the owner."""
         record = self.record
         votes = record.votes and tuple(vote.person for vote in record.votes)
@@ -136,284 +145,304 @@ class World(NamedTuple):
     def running(self) -> bool:
         return any(state == "running" for _, state in self.commands)
 
-    def standing(self, name: str) -> Standing:
-        return slack(IDS[name], fault="deactivated" if name == "bob" and not self.bob else "")
+    def account(self, name: str) -> AccountStatus:
+        return make_slack_account(IDS[name], ineligible_reason="deactivated" if name == "bob" and not self.bob else "")
 
-    def standings(self) -> Mapping[str, Standing]:
-        return {f"slack:{IDS[name]}": self.standing(name) for name in IDS}
+    def accounts(self) -> Mapping[str, AccountStatus]:
+        return {f"slack:{IDS[name]}": self.account(name) for name in IDS}
 
-    def ground(self) -> approval.Conditions:
+    def conditions(self) -> approval.Conditions:
         policy = NEVER if self.forbidden else POLICY
-        return ground(now=self.now, policy=policy, halted="stop" if self.halted else "")
+        return make_conditions(now=self.now, policy=policy, halted="stop" if self.halted else "")
 
     def approvals(self) -> set[str]:
         return {name for name in self.clicked if name != REQUESTER and (self.bob or name != "bob")}
 
-    def put(self, who: int, replica: Replica, **fields: Any) -> "World":
-        replicas = tuple(replica if index == who else other for index, other in enumerate(self.replicas))
+    def with_replica(self, replica_id: int, replica: Replica, **fields: Any) -> "ModelState":
+        replicas = tuple(replica if index == replica_id else other for index, other in enumerate(self.replicas))
         return self._replace(replicas=replicas, **fields)
 
-    def command(self, index: int, state: str, **fields: Any) -> "World":
+    def command(self, index: int, state: str, **fields: Any) -> "ModelState":
         one = (self.commands[index][0], state)
         return self._replace(commands=(*self.commands[:index], one, *self.commands[index + 1 :]), **fields)
 
 
-Step = tuple[str, World]
+Step = tuple[str, ModelState]
 
 
-def begin() -> World:
-    made = change(Risk.HIGH, requester=REQUESTER, expires=format_timestamp(START + timedelta(seconds=900)))
-    return World(proposed(made, asker=f"slack:{ALICE}"))
+def initial_state() -> ModelState:
+    built = build_change(Risk.HIGH, requester=REQUESTER, expires=format_timestamp(START + timedelta(seconds=900)))
+    return ModelState(make_pending_record(built, requester=f"slack:{ALICE}"))
 
 
-def successors(world: World, code: Code) -> Iterator[Step]:
+def successors(current: ModelState, code: Implementation) -> Iterator[Step]:
     """Every event that can come next, with the state after it. Raises Violation.
 
     Nobody decides about a change that was replaced, so only what a paused replica still does can break a promise.
     """
-    if world.record.state is not ChangeState.REPLACED:
-        yield from _people(world, code)
-        yield from _circumstances(world, code)
-    for who in (0, 1):
-        yield from _replica(world, code, who)
-    yield from _recovery(world, code)
-    yield from _host(world, code)
+    if current.record.state is not ChangeState.REPLACED:
+        yield from _people(current, code)
+        yield from _circumstances(current, code)
+    for replica_id in (0, 1):
+        yield from _replica(current, code, replica_id)
+    yield from _recovery(current, code)
+    yield from _host(current, code)
 
 
-def _people(world: World, code: Code) -> Iterator[Step]:
+def _people(current: ModelState, code: Implementation) -> Iterator[Step]:
     for name in IDS:
-        decision = code.decide(world, partial(_vote, world, code, name), "approve", name)
+        decision = code.decide(current, partial(_vote, current, code, name), "approve", name)
         if isinstance(decision, Transitioned):
             voted = decision.record.state is not ChangeState.EXPIRED
-            clicked = world.clicked | {name} if voted else world.clicked
-            yield f"{name} clicks", world._replace(record=decision.record, clicked=clicked)
+            clicked = current.clicked | {name} if voted else current.clicked
+            yield f"{name} clicks", current._replace(record=decision.record, clicked=clicked)
     denied = code.decide(
-        world, lambda: approval.deny_change(world.record, world.standing("carol"), "no", world.ground()), "deny"
+        current,
+        lambda: approval.deny_change(current.record, current.account("carol"), "no", current.conditions()),
+        "deny",
     )
     if isinstance(denied, Transitioned):
-        yield "carol denies", world._replace(record=denied.record)
+        yield "carol denies", current._replace(record=denied.record)
     revoked = code.decide(
-        world, lambda: approval.revoke_vote(world.record, world.standing("bob"), world.ground()), "revoke"
+        current, lambda: approval.revoke_vote(current.record, current.account("bob"), current.conditions()), "revoke"
     )
     if isinstance(revoked, Transitioned):
-        yield "bob takes it back", world._replace(record=revoked.record, clicked=world.clicked - {"bob"})
+        yield "bob takes it back", current._replace(record=revoked.record, clicked=current.clicked - {"bob"})
 
 
-def _vote(world: World, code: Code, name: str) -> Decision:
-    return code.approve(world.record, world.standing(name), world.ground())
+def _vote(current: ModelState, code: Implementation, name: str) -> Decision:
+    return code.approve(current.record, current.account(name), current.conditions())
 
 
-def _circumstances(world: World, code: Code) -> Iterator[Step]:
-    if world.bob and world.record.state not in FINAL_STATES:
-        yield "bob leaves", world._replace(bob=False)
-    if not world.halted:
-        yield "the kill switch is set", world._replace(halted=True)
-    if not world.forbidden and world.record.state in {ChangeState.APPROVED, ChangeState.CLAIMED}:
-        yield "the policy forbids it", world._replace(forbidden=True)
-    if world.value == "before":
-        yield "somebody changes the host", world._replace(value="drifted")
-    if world.steps < len(STEPS):
-        later = world.now + timedelta(seconds=STEPS[world.steps])
-        yield "time passes", world._replace(now=later, steps=world.steps + 1)
+def _circumstances(current: ModelState, code: Implementation) -> Iterator[Step]:
+    if current.bob and current.record.state not in FINAL_STATES:
+        yield "bob leaves", current._replace(bob=False)
+    if not current.halted:
+        yield "the kill switch is set", current._replace(halted=True)
+    if not current.forbidden and current.record.state in {ChangeState.APPROVED, ChangeState.CLAIMED}:
+        yield "the policy forbids it", current._replace(forbidden=True)
+    if current.value == "before":
+        yield "somebody changes the host", current._replace(value="drifted")
+    if current.steps < len(STEPS):
+        later = current.now + timedelta(seconds=STEPS[current.steps])
+        yield "time passes", current._replace(now=later, steps=current.steps + 1)
     replaced = code.decide(
-        world, lambda: approval.replace_change(world.record, AGAIN, "the host has changed", world.now), "replace"
+        current,
+        lambda: approval.replace_change(current.record, REPLACEMENT, "the host has changed", current.now),
+        "replace",
     )
     if isinstance(replaced, Transitioned):
-        yield "it is proposed anew", world._replace(record=replaced.record)
-    expired = code.decide(world, lambda: approval.expire_change(world.record, world.now), "expire")
+        yield "it is proposed anew", current._replace(record=replaced.record)
+    expired = code.decide(current, lambda: approval.expire_change(current.record, current.now), "expire")
     if isinstance(expired, Transitioned):
-        yield "it expires", world._replace(record=expired.record)
+        yield "it expires", current._replace(record=expired.record)
 
 
-def _replica(world: World, code: Code, who: int) -> Iterator[Step]:
-    replica = world.replicas[who]
-    if replica.at != "idle" and world.crashes < 1:
-        yield f"{who} crashes", world.put(who, Replica(), crashes=world.crashes + 1)
-    if replica.at == "idle" and world.record.state is ChangeState.APPROVED:
-        yield from _claim(world, code, who)
+def _replica(current: ModelState, code: Implementation, replica_id: int) -> Iterator[Step]:
+    replica = current.replicas[replica_id]
+    if replica.at != "idle" and current.crashes < 1:
+        yield f"{replica_id} crashes", current.with_replica(replica_id, Replica(), crashes=current.crashes + 1)
+    if replica.at == "idle" and current.record.state is ChangeState.APPROVED:
+        yield from _claim(current, code, replica_id)
     elif replica.at == "owns":
-        yield from _intent(world, code, who)
+        yield from _intent(current, code, replica_id)
     elif replica.at == "logged":
-        yield from _send(world, code, who)
+        yield from _send(current, code, replica_id)
     elif replica.at == "sent":
         yield from _settle(
-            world, code, who, ChangeOutcome(ChangeState.UNKNOWN, "connection lost"), "loses the connection"
+            current, code, replica_id, ChangeOutcome(ChangeState.UNKNOWN, "connection lost"), "loses the connection"
         )
-        state = world.commands[replica.command][1]
+        state = current.commands[replica.command][1]
         if state in {"ran", "refused"}:
-            heard = ChangeOutcome(ChangeState.DONE, "4096", READ) if state == "ran" else _not_applied(world)
-            yield from _settle(world, code, who, heard, "hears the result")
+            outcome = ChangeOutcome(ChangeState.DONE, "4096", READ) if state == "ran" else _not_applied(current)
+            yield from _settle(current, code, replica_id, outcome, "hears the result")
 
 
-def _claim(world: World, code: Code, who: int) -> Iterator[Step]:
+def _claim(current: ModelState, code: Implementation, replica_id: int) -> Iterator[Step]:
     decision = code.decide(
-        world, lambda: code.claim(world.record, world.standings(), world.ground(), owner=str(who)), "claim", who
+        current,
+        lambda: code.claim(current.record, current.accounts(), current.conditions(), owner=str(replica_id)),
+        "claim",
+        replica_id,
     )
     if not isinstance(decision, Transitioned):
         return
     record = decision.record
     if record.state is not ChangeState.CLAIMED:
-        kept = world.clicked & {vote.person for vote in record.votes}
-        yield f"{who} may not claim", world._replace(record=record, clicked=kept)
+        still_valid = current.clicked & {vote.person for vote in record.votes}
+        yield f"{replica_id} may not claim", current._replace(record=record, clicked=still_valid)
         return
-    yield f"{who} claims", world.put(who, Replica("owns", record.fence), record=record)
+    yield f"{replica_id} claims", current.with_replica(replica_id, Replica("owns", record.fence), record=record)
 
 
-def _intent(world: World, code: Code, who: int) -> Iterator[Step]:
-    replica = world.replicas[who]
-    until = world.now + timedelta(seconds=60)
+def _intent(current: ModelState, code: Implementation, replica_id: int) -> Iterator[Step]:
+    replica = current.replicas[replica_id]
+    until = current.now + timedelta(seconds=60)
     logged = replica._replace(at="logged", until=until)
     if not code.writes_intent_first:
-        yield f"{who} skips the intent", world.put(who, logged)
+        yield f"{replica_id} skips the intent", current.with_replica(replica_id, logged)
         return
     decision = code.decide(
-        world,
+        current,
         lambda: code.intent(
-            world.record, world.ground(), fence=replica.fence, deadline=until, standings=world.standings()
+            current.record, current.conditions(), fence=replica.fence, deadline=until, standings=current.accounts()
         ),
         "intent",
         replica.fence,
     )
     record = decision.record
     if isinstance(decision, Transitioned) and record.state is ChangeState.INTENT:
-        in_time = world.now < parse_timestamp(record.change.expires)
-        sound = len(world.approvals()) >= NEEDED and in_time and not (world.halted or world.forbidden)
-        intents = world.intents | {replica.fence}
-        yield f"{who} writes the intent", world.put(who, logged, record=record, intents=intents, sound=sound)
+        in_time = current.now < parse_timestamp(record.change.expires)
+        sound = len(current.approvals()) >= NEEDED and in_time and not (current.halted or current.forbidden)
+        intents = current.intents | {replica.fence}
+        yield (
+            f"{replica_id} writes the intent",
+            current.with_replica(replica_id, logged, record=record, intents=intents, sound=sound),
+        )
     else:
-        kept = world.clicked & {vote.person for vote in record.votes}
-        yield f"{who} may not write the intent", world.put(who, Replica(), record=record, clicked=kept)
+        still_valid = current.clicked & {vote.person for vote in record.votes}
+        yield (
+            f"{replica_id} may not write the intent",
+            current.with_replica(replica_id, Replica(), record=record, clicked=still_valid),
+        )
 
 
-def _send(world: World, code: Code, who: int) -> Iterator[Step]:
-    replica = world.replicas[who]
-    if code.asks_the_switch and world.halted:
+def _send(current: ModelState, code: Implementation, replica_id: int) -> Iterator[Step]:
+    replica = current.replicas[replica_id]
+    if code.asks_the_switch and current.halted:
         yield from _settle(
-            world, code, who, ChangeOutcome(ChangeState.FAILED, "nothing was sent"), "sees the kill switch"
+            current, code, replica_id, ChangeOutcome(ChangeState.FAILED, "nothing was sent"), "sees the kill switch"
         )
         return
-    if replica.fence not in world.intents:
+    if replica.fence not in current.intents:
         raise Violation("I3: sent before the intent was durable")
-    if not world.sound:
+    if not current.sound:
         raise Violation("I2: sent without valid approvals of two people who did not ask for it")
-    if world.halted:
+    if current.halted:
         raise Violation("I8: sent after the kill switch was set")
-    sent = replica._replace(at="sent", command=len(world.commands))
-    yield f"{who} sends", world.put(who, sent, commands=(*world.commands, (replica.until, "flying")))
-
-
-def _settle(world: World, code: Code, who: int, result: ChangeOutcome, words: str) -> Iterator[Step]:
-    fence = world.replicas[who].fence
-    decision = code.decide(
-        world, lambda: code.settle(world.record, result, world.now, fence=fence), "settle", result.state, fence
+    sent = replica._replace(at="sent", command=len(current.commands))
+    yield (
+        f"{replica_id} sends",
+        current.with_replica(replica_id, sent, commands=(*current.commands, (replica.until, "flying"))),
     )
-    yield f"{who} {words}", _honest(world.put(who, Replica()), decision)
 
 
-def _recovery(world: World, code: Code) -> Iterator[Step]:
-    lapsed = code.decide(world, lambda: code.lapse(world.record, world.now), "lapse")
+def _settle(
+    current: ModelState, code: Implementation, replica_id: int, result: ChangeOutcome, label: str
+) -> Iterator[Step]:
+    fence = current.replicas[replica_id].fence
+    decision = code.decide(
+        current, lambda: code.settle(current.record, result, current.now, fence=fence), "settle", result.state, fence
+    )
+    yield f"{replica_id} {label}", _check_outcome(current.with_replica(replica_id, Replica()), decision)
+
+
+def _recovery(current: ModelState, code: Implementation) -> Iterator[Step]:
+    lapsed = code.decide(current, lambda: code.lapse(current.record, current.now), "lapse")
     if isinstance(lapsed, Transitioned):
-        yield "the lease is over", world._replace(record=lapsed.record)
-    if world.record.state is ChangeState.UNKNOWN and not world.running():  # reading needs the host's lock
-        result = ChangeOutcome(ChangeState.DONE, "4096", READ) if world.ran else _not_applied(world)
-        decision = code.decide(world, lambda: code.resolve(world.record, result, world.now), "resolve", result.state)
+        yield "the lease is over", current._replace(record=lapsed.record)
+    if current.record.state is ChangeState.UNKNOWN and not current.running():  # reading needs the host's lock
+        result = ChangeOutcome(ChangeState.DONE, "4096", READ) if current.ran else _not_applied(current)
+        decision = code.decide(
+            current, lambda: code.resolve(current.record, result, current.now), "resolve", result.state
+        )
         if isinstance(decision, Transitioned):
-            yield "the host is read", _honest(world, decision)
-        seen = ChangeState.DONE if world.ran else ChangeState.FAILED
+            yield "the host is read", _check_outcome(current, decision)
+        observed = ChangeState.DONE if current.ran else ChangeState.FAILED
         closed = code.decide(
-            world,
-            lambda: code.close(world.record, world.standing("carol"), seen, "I looked", world.ground()),
+            current,
+            lambda: code.close(current.record, current.account("carol"), observed, "I looked", current.conditions()),
             "close",
-            seen,
+            observed,
         )
         if isinstance(closed, Transitioned):
-            yield "carol looks and settles it", _honest(world, closed)
+            yield "carol looks and settles it", _check_outcome(current, closed)
 
 
-def _not_applied(world: World) -> ChangeOutcome:
-    return ChangeOutcome(ChangeState.FAILED if world.value == "before" else ChangeState.STALE, "not applied")
+def _not_applied(current: ModelState) -> ChangeOutcome:
+    return ChangeOutcome(ChangeState.FAILED if current.value == "before" else ChangeState.STALE, "not applied")
 
 
-def _honest(world: World, decision: Decision) -> World:
+def _check_outcome(current: ModelState, decision: Decision) -> ModelState:
     state = decision.record.state
-    if isinstance(decision, Transitioned) and state is ChangeState.DONE and not world.ran:
+    if isinstance(decision, Transitioned) and state is ChangeState.DONE and not current.ran:
         raise Violation("I6: done, and the host never ran it")
     if (
         isinstance(decision, Transitioned)
         and state in {ChangeState.FAILED, ChangeState.STALE}
-        and (world.ran or world.running())
+        and (current.ran or current.running())
     ):
         raise Violation("I6: said to be not applied, and it was")
-    return world._replace(record=decision.record)
+    return current._replace(record=decision.record)
 
 
-def _host(world: World, code: Code) -> Iterator[Step]:
-    for index, (until, state) in enumerate(world.commands):
+def _host(current: ModelState, code: Implementation) -> Iterator[Step]:
+    for index, (until, state) in enumerate(current.commands):
         if state == "flying":
-            yield "the command is lost", world.command(index, "lost")
-            late = code.host_knows_time and world.now > until
-            moved_on = code.host_compares and world.value in (
+            yield "the command is lost", current.command(index, "lost")
+            late = code.host_knows_time and current.now > until
+            moved_on = code.host_compares and current.value in (
                 {"drifted", "after"} if code.host_remembers else {"drifted"}
             )
-            if late or moved_on or (code.host_remembers and world.ran) or world.running():
-                yield "the host refuses", world.command(index, "refused")
+            if late or moved_on or (code.host_remembers and current.ran) or current.running():
+                yield "the host refuses", current.command(index, "refused")
             else:
-                yield "the host starts", _started(world, index)
+                yield "the host starts", _started(current, index)
         elif state == "running":
-            yield "the host finishes", _finished(world, index)
+            yield "the host finishes", _finished(current, index)
 
 
-def _started(world: World, index: int) -> World:
-    if world.value == "drifted":
+def _started(current: ModelState, index: int) -> ModelState:
+    if current.value == "drifted":
         raise Violation("I4: applied over somebody else's change")
-    if world.record.state in FINAL_STATES:
+    if current.record.state in FINAL_STATES:
         raise Violation("I5: started after a final state")
-    return world.command(index, "running")
+    return current.command(index, "running")
 
 
-def _finished(world: World, index: int) -> World:
-    if world.ran:
+def _finished(current: ModelState, index: int) -> ModelState:
+    if current.ran:
         raise Violation("I1: run twice")
-    return world.command(index, "ran", ran=1, value="after")
+    return current.command(index, "ran", ran=1, value="after")
 
 
 Key = tuple[object, ...]
 
 
 @dataclass
-class Worlds:
+class StateGraph:
     """Every state that was reached, by number: its key, and the states that it leads to."""
 
     keys: list[Key]
-    leads: list[list[int]]
+    edges: list[list[int]]
 
 
-def explore(code: Code, limit: int = 1_000_000) -> Worlds:
+def explore(code: Implementation, limit: int = 1_000_000) -> StateGraph:
     """Every reachable state, and which lead to which. Raises Violation with the shortest path to it."""
-    start = code.share_record(begin())
+    start = code.share_record(initial_state())
     numbers = {start.key(): 0}  # a key is large and hashed at each look-up: one look-up per step
-    ways: list[tuple[int, str]] = [(-1, "")]
-    leads: list[list[int]] = []
+    parents: list[tuple[int, str]] = [(-1, "")]
+    edges: list[list[int]] = []
     todo = deque([start])
-    while todo and len(ways) < limit:
-        world, here, ends = todo.popleft(), len(leads), []
+    while todo and len(parents) < limit:
+        current, position, targets = todo.popleft(), len(edges), []
         try:
-            for name, after in successors(world, code):
-                number = numbers.setdefault(after.key(), len(ways))
-                ends.append(number)
-                if number == len(ways):
-                    ways.append((here, name))
+            for name, after in successors(current, code):
+                number = numbers.setdefault(after.key(), len(parents))
+                targets.append(number)
+                if number == len(parents):
+                    parents.append((position, name))
                     todo.append(code.share_record(after))
         except Violation as violation:
-            violation.way = _way(ways, here)
+            violation.trace = _build_trace(parents, position)
             raise
-        leads.append(ends)
-    return Worlds(list(numbers), leads)
+        edges.append(targets)
+    return StateGraph(list(numbers), edges)
 
 
-def _way(ways: Sequence[tuple[int, str]], number: int) -> tuple[str, ...]:
+def _build_trace(parents: Sequence[tuple[int, str]], number: int) -> tuple[str, ...]:
     names: list[str] = []
     while number >= 0:
-        number, name = ways[number]
+        number, name = parents[number]
         names.append(name)
     return tuple(reversed(names[:-1]))

@@ -33,15 +33,24 @@ from bot.core.change.approval import (
 )
 from bot.core.change.policy import ApproverGroup, PolicyRule
 from bot.core.hosts.window import TimeWindow
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 from bot.core.report.report import Risk
 from bot.core.timestamps import format_timestamp, parse_timestamp
-from bot.engine.ports.store import Journal
-from tests.fakes.approval import ALICE, BOB, CAROL, POLICY, change, ground, proposed, slack
+from bot.engine.ports.store import StorePort
+from tests.fakes.approval import (
+    ALICE,
+    BOB,
+    CAROL,
+    POLICY,
+    build_change,
+    make_conditions,
+    make_pending_record,
+    make_slack_account,
+)
 from tests.fakes.clock import START, FakeClock
-from tests.fakes.journal import MemoryJournal
+from tests.fakes.store import MemoryStore
 
-MISHAPS = (
+DISRUPTIONS = (
     "deny",
     "revoke",
     "bob_leaves",
@@ -61,7 +70,7 @@ PEOPLE = {"alice": ALICE, "bob": BOB, "carol": CAROL}
 REQUESTER, NEEDED = "alice", 2
 ID = "c0ffee01"
 READ = (("net.core.somaxconn", "4096"),)
-HOST_PATIENCE = 60
+HOST_TIMEOUT = 60
 NEVER = (PolicyRule("all", frozenset(Risk), None),)
 STAGES = {"pending": (), "approved": ("bob", "carol"), "claimed": ("bob", "carol"), "sent": ("bob", "carol")}
 """Possible starting states. A random walk would rarely reach the host from the beginning."""
@@ -69,9 +78,9 @@ STAGES = {"pending": (), "approved": ("bob", "carol"), "claimed": ("bob", "carol
 
 @dataclass
 class Command:
-    """A change on its way to the host. The host refuses to start it after `until`."""
+    """A change on its way to the host. The host refuses to start it after `deadline`."""
 
-    until: datetime
+    deadline: datetime
     state: str = "flying"  # flying, running, ran, refused, lost
 
 
@@ -88,7 +97,7 @@ class Host:
         return any(command.state == "running" for command in self.commands)
 
     def would_start(self, command: Command, now: datetime) -> bool:
-        late = now > command.until
+        late = now > command.deadline
         return command.state == "flying" and not (late or self.ran or self.running or self.value != "before")
 
 
@@ -98,7 +107,7 @@ class Replica:
 
     at: str = "idle"  # idle, owns, logged, sent
     fence: int = 0
-    until: datetime = START
+    deadline: datetime = START
     command: Command | None = None
 
 
@@ -112,27 +121,31 @@ class Lifecycle(RuleBasedStateMachine):
         super().__init__()
         self.clock, self.host = FakeClock(), Host()
         self.replicas = (Replica(), Replica())
-        self.here = dict.fromkeys(PEOPLE, True)
+        self.active = dict.fromkeys(PEOPLE, True)
         self.clicked: set[str] = set()
         self.halted = False
         self.policy = POLICY
         self.approvers = set(PEOPLE)
         self.forbidden = False
-        self.well_approved = False
+        self.validly_approved = False
         self.runner = asyncio.Runner()
-        self.place = Path(tempfile.mkdtemp()) if self.on_disk else None
-        self.journal: Journal = self.run(self.open())
+        self.directory = Path(tempfile.mkdtemp()) if self.on_disk else None
+        self.store: StorePort = self.run(self.open())
 
-    def run(self, todo: Any) -> Any:
-        return self.runner.get_loop().run_until_complete(todo)  # Runner.run sets a signal handler each time
+    def run(self, coroutine: Any) -> Any:
+        return self.runner.get_loop().run_until_complete(coroutine)  # Runner.run sets a signal handler each time
 
-    async def open(self) -> Journal:
-        return MemoryJournal(self.clock) if self.place is None else await Store.open(self.place / "state", self.clock)
+    async def open(self) -> StorePort:
+        return (
+            MemoryStore(self.clock)
+            if self.directory is None
+            else await Store.open(self.directory / "state", self.clock)
+        )
 
     @initialize(stage=st.sampled_from(sorted(STAGES)))
     def begin(self, stage: str) -> None:
-        made = change(Risk.HIGH, requester=REQUESTER, expires=format_timestamp(START + timedelta(seconds=900)))
-        self.run(self.journal.create(proposed(made, asker=f"slack:{ALICE}"), [approval_event()]))
+        built = build_change(Risk.HIGH, requester=REQUESTER, expires=format_timestamp(START + timedelta(seconds=900)))
+        self.run(self.store.create(make_pending_record(built, requester=f"slack:{ALICE}"), [approval_event()]))
         for name in STAGES[stage]:
             self.click(name)
         for _ in range({"claimed": 1, "sent": 3}.get(stage, 0)):
@@ -146,21 +159,21 @@ class Lifecycle(RuleBasedStateMachine):
 
     @property
     def record(self) -> ChangeRecord:
-        return self.run(self.journal.get(ID))
+        return self.run(self.store.get(ID))
 
     @property
     def state(self) -> ChangeState:
         return self.record.state
 
-    def standing(self, name: str) -> Standing:
-        return slack(PEOPLE[name], fault="" if self.here[name] else "deactivated")
+    def account(self, name: str) -> AccountStatus:
+        return make_slack_account(PEOPLE[name], ineligible_reason="" if self.active[name] else "deactivated")
 
     def decide(self, decision: Callable[[ChangeRecord], Decision]) -> Decision:
-        return self.run(self.journal.transact(ID, decision))
+        return self.run(self.store.transact(ID, decision))
 
     def approvals(self) -> set[str]:
         """The oracle's own count: people who clicked, are still members and approvers, and did not request it."""
-        return {name for name in self.clicked & self.approvers if self.here[name] and name != REQUESTER}
+        return {name for name in self.clicked & self.approvers if self.active[name] and name != REQUESTER}
 
     # --- people, time, the host's own life -------------------------------------------------------------------------
 
@@ -168,7 +181,7 @@ class Lifecycle(RuleBasedStateMachine):
     def somebody_clicks(self, name: str) -> None:
         self.click(name)
 
-    @rule(what=st.sampled_from(MISHAPS), who=st.integers(0, 1))
+    @rule(what=st.sampled_from(DISRUPTIONS), who=st.integers(0, 1))
     def something_happens(self, what: str, who: int) -> None:
         if what in {"crash", "lose_the_connection"}:
             getattr(self, what)(who)
@@ -177,23 +190,25 @@ class Lifecycle(RuleBasedStateMachine):
 
     def click(self, name: str) -> None:
         before = self.record
-        decision = self.decide(lambda record: approval.approve_change(record, self.standing(name), self.ground_now))
+        decision = self.decide(lambda record: approval.approve_change(record, self.account(name), self.conditions_now))
         if isinstance(decision, Transitioned) and decision.record.state is not ChangeState.EXPIRED:
             self.clicked.add(name)
-            assert self.here[name], "a vote of somebody who had left"
+            assert self.active[name], "a vote of somebody who had left"
         else:
             assert len(self.record.votes) == len(before.votes)
 
     @property
-    def ground_now(self) -> approval.Conditions:
-        return ground(now=self.now, policy=self.policy, halted="halted" if self.halted else "")
+    def conditions_now(self) -> approval.Conditions:
+        return make_conditions(now=self.now, policy=self.policy, halted="halted" if self.halted else "")
 
-    def standings(self) -> dict[str, Standing]:
-        return {f"slack:{PEOPLE[name]}": self.standing(name) for name in PEOPLE}
+    def accounts(self) -> dict[str, AccountStatus]:
+        return {f"slack:{PEOPLE[name]}": self.account(name) for name in PEOPLE}
 
     def deny(self, name: str = "carol") -> None:
         before = self.state
-        decision = self.decide(lambda record: approval.deny_change(record, self.standing(name), "no", self.ground_now))
+        decision = self.decide(
+            lambda record: approval.deny_change(record, self.account(name), "no", self.conditions_now)
+        )
         assert isinstance(decision, Declined) or before in {
             ChangeState.PENDING,
             ChangeState.APPROVED,
@@ -201,12 +216,12 @@ class Lifecycle(RuleBasedStateMachine):
         }
 
     def revoke(self, name: str = "carol") -> None:
-        decision = self.decide(lambda record: approval.revoke_vote(record, self.standing(name), self.ground_now))
+        decision = self.decide(lambda record: approval.revoke_vote(record, self.account(name), self.conditions_now))
         if isinstance(decision, Transitioned):
             self.clicked.discard(name)
 
     def bob_leaves(self) -> None:
-        self.here["bob"] = False
+        self.active["bob"] = False
 
     def the_policy_forbids_it(self) -> None:
         self.policy, self.forbidden = replace(self.policy, rules=NEVER), True
@@ -230,14 +245,18 @@ class Lifecycle(RuleBasedStateMachine):
             self.host.value = "drifted"
 
     def halt(self) -> None:
-        self.run(self.journal.switch(lambda known: halt.set_kill_switch(known, slack(CAROL), "stop", POLICY, self.now)))
+        self.run(
+            self.store.update_kill_switch(
+                lambda known: halt.set_kill_switch(known, make_slack_account(CAROL), "stop", POLICY, self.now)
+            )
+        )
         self.halted = True
 
     def expire(self) -> None:
         self.decide(lambda record: approval.expire_change(record, self.now))
 
     def propose_anew(self) -> None:
-        before, again = self.state, proposed(change(id="c0ffee02"))
+        before, again = self.state, make_pending_record(build_change(id="c0ffee02"))
         decision = self.decide(lambda record: approval.replace_change(record, again, "the host has changed", self.now))
         assert isinstance(decision, Declined) or before is ChangeState.PENDING
 
@@ -254,28 +273,28 @@ class Lifecycle(RuleBasedStateMachine):
         elif at == "logged":
             self.send(who)
         elif at == "sent":
-            self.hear(who)
+            self.receive_result(who)
 
-    def claim(self, who: int) -> None:
-        replica = self.replicas[who]
+    def claim(self, replica_id: int) -> None:
+        replica = self.replicas[replica_id]
         decision = self.decide(
-            lambda record: approval.claim_change(record, self.standings(), self.ground_now, owner=str(who))
+            lambda record: approval.claim_change(record, self.accounts(), self.conditions_now, owner=str(replica_id))
         )
         if isinstance(decision, Transitioned) and decision.record.state is ChangeState.CLAIMED:
             replica.at, replica.fence = "owns", decision.record.fence
         elif isinstance(decision, Transitioned):
             self.clicked &= {vote.person for vote in decision.record.votes}
 
-    def write_intent(self, who: int) -> None:
-        replica = self.replicas[who]
-        until = self.now + timedelta(seconds=HOST_PATIENCE)
-        replica.until = until
+    def write_intent(self, replica_id: int) -> None:
+        replica = self.replicas[replica_id]
+        deadline = self.now + timedelta(seconds=HOST_TIMEOUT)
+        replica.deadline = deadline
         if not self.writes_intent_first:
             replica.at = "logged"
             return
         decision = self.decide(
             lambda record: approval.record_intent(
-                record, self.ground_now, fence=replica.fence, deadline=until, standings=self.standings()
+                record, self.conditions_now, fence=replica.fence, deadline=deadline, accounts=self.accounts()
             )
         )
         written = isinstance(decision, Transitioned) and decision.record.state is ChangeState.INTENT
@@ -283,43 +302,43 @@ class Lifecycle(RuleBasedStateMachine):
         if written:
             in_time = self.now < parse_timestamp(decision.record.change.expires)
             allowed = in_time and not (self.halted or self.forbidden)
-            self.well_approved = len(self.approvals()) >= NEEDED and allowed
+            self.validly_approved = len(self.approvals()) >= NEEDED and allowed
         elif isinstance(decision, Transitioned):
             self.clicked &= {vote.person for vote in decision.record.votes}
 
-    def send(self, who: int) -> None:
-        replica = self.replicas[who]
-        if self.run(self.journal.halted()):
+    def send(self, replica_id: int) -> None:
+        replica = self.replicas[replica_id]
+        if self.run(self.store.read_halt_reason()):
             self.settle(replica, ChangeOutcome(ChangeState.FAILED, "nothing was sent: the kill switch was seen"))
             return
         assert self.intent_is_durable(replica.fence), "I3: sent before the intent was durable"
-        assert self.well_approved, "I2: sent without approvals of enough people who were not the requester, in time"
+        assert self.validly_approved, "I2: sent without approvals of enough people who were not the requester, in time"
         assert not self.halted, "I8: sent after the kill switch was set"
-        replica.command = Command(replica.until)
+        replica.command = Command(replica.deadline)
         replica.at = "sent"
         self.host.commands.append(replica.command)
 
     def intent_is_durable(self, fence: int) -> bool:
         async def read() -> bool:
-            events = [entry.event() async for entry in self.journal.entries()]
+            events = [entry.event() async for entry in self.store.entries()]
             return any(event.kind == "IntentWritten" and event.data["fence"] == fence for event in events)
 
         return bool(self.run(read()))
 
-    def hear(self, who: int) -> None:
+    def receive_result(self, replica_id: int) -> None:
         """The answer of the host arrives."""
-        replica = self.replicas[who]
+        replica = self.replicas[replica_id]
         if replica.command is None or replica.command.state not in {"ran", "refused"}:
             return
         ran = replica.command.state == "ran"
         self.settle(replica, ChangeOutcome(ChangeState.DONE, "4096", READ) if ran else self.not_applied())
 
-    def lose_the_connection(self, who: int) -> None:
-        if self.replicas[who].at == "sent":
-            self.settle(self.replicas[who], ChangeOutcome(ChangeState.UNKNOWN, "connection lost"))
+    def lose_the_connection(self, replica_id: int) -> None:
+        if self.replicas[replica_id].at == "sent":
+            self.settle(self.replicas[replica_id], ChangeOutcome(ChangeState.UNKNOWN, "connection lost"))
 
-    def crash(self, who: int) -> None:
-        self.replicas[who].at = "idle"
+    def crash(self, replica_id: int) -> None:
+        self.replicas[replica_id].at = "idle"
 
     @rule()
     def tidy_up(self) -> None:
@@ -331,34 +350,38 @@ class Lifecycle(RuleBasedStateMachine):
         self.decide(lambda record: approval.end_expired_claim(record, self.now))
 
     @rule(name=st.sampled_from(sorted(PEOPLE)))
-    def somebody_looks_at_the_host(self, name: str) -> None:
+    def settle_manually(self, name: str) -> None:
         """And settles the change by hand, by what is to be seen there."""
         if self.host.running:
             return
-        seen = ChangeState.DONE if self.host.ran else ChangeState.FAILED
+        observed = ChangeState.DONE if self.host.ran else ChangeState.FAILED
         decision = self.decide(
-            lambda record: approval.settle_by_hand(record, self.standing(name), seen, "I looked", self.ground_now)
+            lambda record: approval.settle_manually(
+                record, self.account(name), observed, "I looked", self.conditions_now
+            )
         )
         if isinstance(decision, Transitioned):
-            assert self.here[name], "settled by somebody who had left"
+            assert self.active[name], "settled by somebody who had left"
             assert name in self.approvers - {REQUESTER}, "settled by somebody who may not approve"
             assert self.policy.rules is not NEVER, "settled though nobody may approve it"
-        self.honest(decision)
+        self.check_outcome(decision)
 
     def reconcile(self) -> None:
         if self.state is ChangeState.UNKNOWN and not self.host.running:  # it needs the host's lock
             result = ChangeOutcome(ChangeState.DONE, "4096", READ) if self.host.ran else self.not_applied()
             decision = self.decide(lambda record: approval.resolve_unknown(record, result, self.now))
-            self.honest(decision)
+            self.check_outcome(decision)
 
     def not_applied(self) -> ChangeOutcome:
         return ChangeOutcome(ChangeState.FAILED if self.host.value == "before" else ChangeState.STALE, "not applied")
 
     def settle(self, replica: Replica, result: ChangeOutcome) -> None:
-        self.honest(self.decide(lambda record: approval.settle_change(record, result, self.now, fence=replica.fence)))
+        self.check_outcome(
+            self.decide(lambda record: approval.settle_change(record, result, self.now, fence=replica.fence))
+        )
         replica.at = "idle"
 
-    def honest(self, decision: Decision) -> None:
+    def check_outcome(self, decision: Decision) -> None:
         if isinstance(decision, Declined):
             return
         if decision.record.state is ChangeState.DONE:
@@ -369,19 +392,19 @@ class Lifecycle(RuleBasedStateMachine):
 
     # --- the host --------------------------------------------------------------------------------------------------
 
-    def flying(self) -> Command | None:
+    def find_in_flight(self) -> Command | None:
         return next((command for command in self.host.commands if command.state == "flying"), None)
 
     @rule()
-    @precondition(lambda self: self.flying() is not None or self.host.running)
-    def the_host_goes_on(self) -> None:
+    @precondition(lambda self: self.find_in_flight() is not None or self.host.running)
+    def advance_host(self) -> None:
         if self.host.running:
             self.finish()
         else:
             self.arrive()
 
     def arrive(self) -> None:
-        command = self.flying()
+        command = self.find_in_flight()
         assert command is not None
         if not self.host.would_start(command, self.now):
             command.state = "refused"
@@ -392,7 +415,7 @@ class Lifecycle(RuleBasedStateMachine):
         command.state = "running"
 
     def get_lost(self) -> None:
-        command = self.flying()
+        command = self.find_in_flight()
         if command is not None:
             command.state = "lost"
 
@@ -427,12 +450,12 @@ class Lifecycle(RuleBasedStateMachine):
             self.expire()
             self.reconcile()
         assert self.state in FINAL_STATES, f"I10: hangs in {self.state}"
-        self.run(self.log_is_whole())
+        self.run(self.verify_audit_log())
 
-    async def log_is_whole(self) -> None:
-        entries = [entry async for entry in self.journal.entries()]
-        if isinstance(self.journal, Store):
-            checked = await self.journal.verify()
+    async def verify_audit_log(self) -> None:
+        entries = [entry async for entry in self.store.entries()]
+        if isinstance(self.store, Store):
+            checked = await self.store.verify()
             assert checked.verdict is LogState.OK, checked.reason
         else:
             assert verify_log(entries).verdict is not LogState.TAMPERED
@@ -440,17 +463,17 @@ class Lifecycle(RuleBasedStateMachine):
         assert [event.data["from"] for event in moves[1:]] == [event.data["state"] for event in moves[:-1]]
 
     def close(self) -> None:
-        if isinstance(self.journal, Store):
-            self.run(self.journal.close())
+        if isinstance(self.store, Store):
+            self.run(self.store.close())
         self.runner.close()
-        if self.place is not None:
-            shutil.rmtree(self.place)
+        if self.directory is not None:
+            shutil.rmtree(self.directory)
 
 
 def approval_event() -> Any:
     decision: Any = approval.create_proposal(
-        change(Risk.HIGH, requester=REQUESTER, expires=format_timestamp(START + timedelta(seconds=900))),
-        ground(),
-        asker=f"slack:{ALICE}",
+        build_change(Risk.HIGH, requester=REQUESTER, expires=format_timestamp(START + timedelta(seconds=900))),
+        make_conditions(),
+        requester=f"slack:{ALICE}",
     )
     return decision.events[0]

@@ -11,7 +11,7 @@ from bot.core.change.approval import ChangeOutcome, ChangeRecord, ChangeState, D
 from bot.core.change.change import LaterStep
 from bot.core.change.policy import ApproverGroup, Policy, PolicyRule, Refusal, RuleApproval
 from bot.core.report.report import Risk
-from tests.adapters.slack.fake_slack import finding
+from tests.adapters.slack.fake_slack import make_finding
 from tests.core.change.test_admission import MOVED, OTHER, admit
 from tests.core.change.test_approval import (
     DEADLINE,
@@ -20,23 +20,34 @@ from tests.core.change.test_approval import (
     IN,
     LATER,
     OVER,
-    approved,
-    claimed,
-    declined,
-    logged,
-    moved,
-    settled,
+    event_data,
+    expect_declined,
+    expect_transition,
+    make_approved,
+    make_claimed,
+    make_settled,
 )
-from tests.fakes.approval import ALICE, BOB, CAROL, DAVE, POLICY, change, ground, plan, proposed, slack
+from tests.fakes.approval import (
+    ALICE,
+    BOB,
+    CAROL,
+    DAVE,
+    POLICY,
+    build_change,
+    make_conditions,
+    make_pending_record,
+    make_plan,
+    make_slack_account,
+)
 from tests.fakes.clock import START
 
 SECOND = timedelta(seconds=1)
-RELOAD = LaterStep(**{"change": "c0ffee09", "action": "service.reload", "with": {}, "plan": plan()})
+RELOAD = LaterStep(**{"change": "c0ffee09", "action": "service.reload", "with": {}, "plan": make_plan()})
 WITHOUT_ALICE = replace(POLICY, people={name: ids for name, ids in POLICY.people.items() if name != "alice"})
 
 
 def one_rule(people: int = 1, ttl: int = 1800, group: str = "net-oncall", place: str = "") -> Policy:
-    rule = PolicyRule("all", frozenset(Risk), RuleApproval(people, (group,), ttl), place=place)
+    rule = PolicyRule("all", frozenset(Risk), RuleApproval(people, (group,), ttl), location=place)
     return replace(POLICY, groups={**POLICY.groups, "leads": ApproverGroup(("bob", "dave"))}, rules=(rule,))
 
 
@@ -62,17 +73,19 @@ ADMISSIONS: dict[str, tuple[dict[str, Any], dict[str, Any], list[str]]] = {
 
 @pytest.mark.parametrize(("old", "new", "written"), ADMISSIONS.values(), ids=ADMISSIONS)
 def test_a_new_proposal_keeps_replaces_or_joins_the_open_one(old: Any, new: Any, written: list[str]) -> None:
-    assert [move.record.change.id for move in admit(proposed(change(**old)), **new).moves] == written
+    assert [
+        move.record.change.id for move in admit(make_pending_record(build_change(**old)), **new).transitions
+    ] == written
 
 
 def test_a_proposal_made_under_another_rule_is_replaced() -> None:
-    assert admit(proposed(at=ground(policy=one_rule(2)))).record.change.id == "c0ffee02"
+    assert admit(make_pending_record(conditions=make_conditions(policy=one_rule(2)))).record.change.id == "c0ffee02"
 
 
 def test_a_change_remembers_the_last_20_runs_that_asked_again() -> None:
-    record = proposed()
+    record = make_pending_record()
     for number in range(21):
-        record = moved(approval.ask_again(record, "schedule:fleet", f"r{number}", LATER))
+        record = expect_transition(approval.record_repeated_request(record, "schedule:fleet", f"r{number}", LATER))
     assert record.later_runs == tuple(f"r{number}" for number in range(1, 21))
 
 
@@ -88,7 +101,9 @@ def test_a_change_remembers_the_last_20_runs_that_asked_again() -> None:
     ],
 )
 def test_a_proposal_names_the_rule_only_if_it_needs_several_approvals(people: int, place: str, reason: str) -> None:
-    assert proposed(at=ground(policy=one_rule(people, place=place))).approval_reason == reason
+    assert (
+        make_pending_record(conditions=make_conditions(policy=one_rule(people, place=place))).approval_reason == reason
+    )
 
 
 @pytest.mark.parametrize(
@@ -96,107 +111,138 @@ def test_a_proposal_names_the_rule_only_if_it_needs_several_approvals(people: in
     [({}, None), ({"follows": "c0ffee00"}, "next"), ({"follows": "c0ffee00", "reverts": "c0ffee00"}, "undo")],
 )
 def test_the_log_marks_a_step_that_another_approval_covers(fields: Any, covered: str | None) -> None:
-    assert logged(approval.create_proposal(change(**fields), ground(), asker=f"slack:{DAVE}")).get("covered") == covered
+    assert (
+        event_data(approval.create_proposal(build_change(**fields), make_conditions(), requester=f"slack:{DAVE}")).get(
+            "covered"
+        )
+        == covered
+    )
 
 
 def test_a_finding_that_fits_is_logged_without_a_note_on_truncation() -> None:
-    decision = approval.create_proposal(change(), ground(), asker=f"slack:{DAVE}", finding=finding())
-    assert set(logged(decision)["finding"]) == {"summary", "cause", "evidence"}
+    decision = approval.create_proposal(
+        build_change(), make_conditions(), requester=f"slack:{DAVE}", finding=make_finding()
+    )
+    assert set(event_data(decision)["finding"]) == {"summary", "cause", "evidence"}
 
 
 @pytest.mark.parametrize(("before", "now"), [(1, 2), (2, 1)])
 def test_a_vote_counts_towards_the_stricter_of_the_old_and_the_new_quorum(before: int, now: int) -> None:
-    record = proposed(at=ground(policy=one_rule(before)))
-    voted = moved(approval.approve_change(record, slack(ALICE), ground(policy=one_rule(now))))
+    record = make_pending_record(conditions=make_conditions(policy=one_rule(before)))
+    voted = expect_transition(
+        approval.approve_change(record, make_slack_account(ALICE), make_conditions(policy=one_rule(now)))
+    )
     assert (voted.state, voted.people) == (ChangeState.PENDING, 2)
 
 
 @pytest.mark.parametrize(("voter", "counts"), [(ALICE, False), (DAVE, False), (BOB, True)])
 def test_a_voter_must_be_in_the_old_and_the_new_group(voter: str, counts: bool) -> None:
-    record = proposed(change(requester="carol"), asker=f"slack:{CAROL}")
-    decision = approval.approve_change(record, slack(voter), ground(policy=one_rule(group="leads")))
+    record = make_pending_record(build_change(requester="carol"), requester=f"slack:{CAROL}")
+    decision = approval.approve_change(
+        record, make_slack_account(voter), make_conditions(policy=one_rule(group="leads"))
+    )
     assert (decision.record.state is ChangeState.APPROVED) is counts
 
 
 @pytest.mark.parametrize(("seconds", "state"), [(60, ChangeState.APPROVED), (61, ChangeState.PENDING)])
-def test_a_shortened_ttl_applies_to_the_second(seconds: int, state: ChangeState) -> None:
-    now = ground(START + seconds * SECOND, one_rule(ttl=60))
-    assert approval.approve_change(proposed(), slack(ALICE), now).record.state is state
+def test_shortened_ttl_is_enforced_at_its_exact_boundary(seconds: int, state: ChangeState) -> None:
+    now = make_conditions(START + seconds * SECOND, one_rule(ttl=60))
+    assert approval.approve_change(make_pending_record(), make_slack_account(ALICE), now).record.state is state
 
 
 @pytest.mark.parametrize(("seconds", "expired"), [(-61, True), (-60, False), (1799, False), (1800, True)])
 def test_a_change_is_valid_from_a_minute_before_its_proposal_until_it_expires(seconds: int, expired: bool) -> None:
-    assert bool(approval.explain_expiry(change(), START + seconds * SECOND)) is expired
+    assert bool(approval.explain_expiry(build_change(), START + seconds * SECOND)) is expired
 
 
-@pytest.mark.parametrize(("asker", "allowed"), [(f"slack:{ALICE}", True), ("assistant:alice/editor", False)])
-def test_self_approval_does_not_extend_to_an_assistants_request(asker: str, allowed: bool) -> None:
-    record = proposed(change(requester="alice"), asker=asker)
-    decision = approval.approve_change(record, slack(ALICE), ground(policy=replace(POLICY, self_approval=Risk.LOW)))
+@pytest.mark.parametrize(("requester", "allowed"), [(f"slack:{ALICE}", True), ("assistant:alice/editor", False)])
+def test_self_approval_does_not_extend_to_an_assistants_request(requester: str, allowed: bool) -> None:
+    record = make_pending_record(build_change(requester="alice"), requester=requester)
+    decision = approval.approve_change(
+        record, make_slack_account(ALICE), make_conditions(policy=replace(POLICY, self_approval=Risk.LOW))
+    )
     assert (decision.record.state is ChangeState.APPROVED) is allowed
-    assert ("assistant" in declined(approval.approve_change(record, slack(ALICE), ground()))) is not allowed
+    assert (
+        "assistant" in expect_declined(approval.approve_change(record, make_slack_account(ALICE), make_conditions()))
+    ) is not allowed
 
 
 @pytest.mark.parametrize(("requester", "noted"), [("dave", None), ("slack:U0EVE", "slack:U0EVE")])
 def test_a_vote_notes_a_requester_who_is_not_in_the_policy(requester: str, noted: str | None) -> None:
-    record = proposed(change(requester=requester), asker="slack:U0EVE")
-    assert logged(approval.approve_change(record, slack(ALICE), ground())).get("unknown_requester") == noted
+    record = make_pending_record(build_change(requester=requester), requester="slack:U0EVE")
+    assert (
+        event_data(approval.approve_change(record, make_slack_account(ALICE), make_conditions())).get(
+            "unknown_requester"
+        )
+        == noted
+    )
 
 
 def test_a_non_approver_is_refused_as_such_even_if_the_requester_is_unknown() -> None:
-    record = proposed(change(requester="slack:U0EVE"), asker="slack:U0EVE")
-    decision = approval.approve_change(record, slack(DAVE), ground(policy=replace(POLICY, strangers_ask=False)))
+    record = make_pending_record(build_change(requester="slack:U0EVE"), requester="slack:U0EVE")
+    decision = approval.approve_change(
+        record, make_slack_account(DAVE), make_conditions(policy=replace(POLICY, allow_unknown_requesters=False))
+    )
     assert isinstance(decision, Declined)
     assert decision.kind is Refusal.NOT_APPROVER
 
 
 def test_a_requester_outside_the_policy_can_withdraw_and_another_stranger_cannot() -> None:
-    record = proposed(change(requester="slack:U0EVE"), asker="slack:U0EVE")
-    assert declined(approval.deny_change(record, slack("U0MALLORY"), "", ground()))
-    denied = moved(approval.deny_change(record, slack("U0EVE"), "wrong host", ground()))
+    record = make_pending_record(build_change(requester="slack:U0EVE"), requester="slack:U0EVE")
+    assert expect_declined(approval.deny_change(record, make_slack_account("U0MALLORY"), "", make_conditions()))
+    denied = expect_transition(
+        approval.deny_change(record, make_slack_account("U0EVE"), "wrong host", make_conditions())
+    )
     assert (denied.denied_by, denied.denial) == ("slack:U0EVE", "wrong host")
     assert "wrong host" in denied.reason
 
 
 def test_a_voter_who_left_the_policy_can_still_revoke() -> None:
-    decision = approval.revoke_vote(approved(), slack(ALICE), ground(policy=WITHOUT_ALICE))
-    assert (moved(decision).votes, logged(decision)["person"]) == ((), f"slack:{ALICE}")
+    decision = approval.revoke_vote(make_approved(), make_slack_account(ALICE), make_conditions(policy=WITHOUT_ALICE))
+    assert (expect_transition(decision).votes, event_data(decision)["person"]) == ((), f"slack:{ALICE}")
 
 
 def test_a_late_request_names_who_decided() -> None:
-    assert "bob" in declined(approval.expire_change(IN[ChangeState.DENIED](), OVER))
-    assert "alice" in declined(approval.end_expired_claim(approved(), OVER))
+    assert "bob" in expect_declined(approval.expire_change(IN[ChangeState.DENIED](), OVER))
+    assert "alice" in expect_declined(approval.end_expired_claim(make_approved(), OVER))
 
 
 # --- execution -----------------------------------------------------------------------------------------------------
 
 
 def test_a_plan_without_a_waiting_period_is_ready_on_a_clock_that_lags() -> None:
-    assert approval.seconds_until_ready(proposed(), START - 30 * SECOND) == 0
+    assert approval.seconds_until_ready(make_pending_record(), START - 30 * SECOND) == 0
 
 
 def test_a_claim_under_a_raised_quorum_returns_to_pending_and_gives_the_number() -> None:
-    record = moved(approval.claim_change(approved(), FRESH, ground(policy=one_rule(3)), owner="one"))
+    record = expect_transition(
+        approval.claim_change(make_approved(), FRESH, make_conditions(policy=one_rule(3)), owner="one")
+    )
     assert (record.state, record.people) == (ChangeState.PENDING, 3)
     assert "3" in record.reason
 
 
 @pytest.mark.parametrize(("seconds", "state"), [(74, ChangeState.INTENT), (75, ChangeState.CLAIMED)])
 def test_the_intent_is_refused_from_the_second_the_lease_ends(seconds: int, state: ChangeState) -> None:
-    now = ground(START + seconds * SECOND)
-    assert approval.record_intent(claimed(), now, fence=1, deadline=OVER).record.state is state
+    now = make_conditions(START + seconds * SECOND)
+    assert approval.record_intent(make_claimed(), now, fence=1, deadline=OVER).record.state is state
 
 
 def test_a_claim_without_a_lease_has_ended() -> None:
-    record = claimed().model_copy(update={"lease": None})
+    record = make_claimed().model_copy(update={"lease": None})
     assert approval.has_claim_ended(record, START)
-    assert declined(approval.record_intent(record, ground(), fence=1, deadline=DEADLINE))
+    assert expect_declined(approval.record_intent(record, make_conditions(), fence=1, deadline=DEADLINE))
 
 
 @pytest.mark.parametrize(("lasting", "expected"), [((), None), ((("sync",),), [["sync"]])])
 def test_the_intent_logs_the_commands_that_persist_the_change(lasting: Any, expected: Any) -> None:
-    record = claimed(approved(proposed(change(plan=plan().model_copy(update={"lasting": lasting})))))
-    assert logged(approval.record_intent(record, ground(), fence=1, deadline=DEADLINE)).get("lasting") == expected
+    record = make_claimed(
+        make_approved(make_pending_record(build_change(plan=make_plan().model_copy(update={"lasting": lasting}))))
+    )
+    assert (
+        event_data(approval.record_intent(record, make_conditions(), fence=1, deadline=DEADLINE)).get("lasting")
+        == expected
+    )
 
 
 def unknown(**fields: Any) -> ChangeRecord:
@@ -204,26 +250,28 @@ def unknown(**fields: Any) -> ChangeRecord:
 
 
 def test_an_unknown_change_without_a_deadline_is_resolved_at_once() -> None:
-    assert moved(approval.resolve_unknown(unknown(deadline=None), DONE, START)).state is ChangeState.DONE
+    assert expect_transition(approval.resolve_unknown(unknown(deadline=None), DONE, START)).state is ChangeState.DONE
 
 
 def test_an_unproven_outcome_is_refused_for_the_same_reason_before_and_after_the_deadline() -> None:
     unproven = ChangeOutcome(ChangeState.DONE, "probably")
-    assert len({declined(approval.resolve_unknown(unknown(), unproven, now)) for now in (START, OVER)}) == 1
+    assert len({expect_declined(approval.resolve_unknown(unknown(), unproven, now)) for now in (START, OVER)}) == 1
 
 
 def test_an_inquiry_moves_the_deadline_only_if_given_one() -> None:
-    assert moved(approval.record_still_unknown(unknown(), "no answer", LATER)).deadline == unknown().deadline
-    record = moved(approval.record_still_unknown(unknown(), "no answer", LATER, deadline=OVER))
+    assert (
+        expect_transition(approval.record_still_unknown(unknown(), "no answer", LATER)).deadline == unknown().deadline
+    )
+    record = expect_transition(approval.record_still_unknown(unknown(), "no answer", LATER, deadline=OVER))
     assert record.deadline == approval.format_timestamp(OVER)
 
 
 OBSTACLES = [
-    {"record": settled(ChangeState.FAILED)},
-    {"standing": slack(DAVE)},
+    {"record": make_settled(ChangeState.FAILED)},
+    {"standing": make_slack_account(DAVE)},
     {"outcome": ChangeState.STALE},
     {"reason": " "},
-    {"ground": ground()},
+    {"ground": make_conditions()},
     {"at_work": "the lock is held"},
 ]
 """Each one prevents settling a change manually. The refusal names the first that applies."""
@@ -233,27 +281,36 @@ OBSTACLES = [
 def test_a_manual_settlement_is_refused_for_the_first_obstacle(first: int) -> None:
     valid = {
         "record": unknown(),
-        "standing": slack(ALICE),
+        "account": make_slack_account(ALICE),
         "outcome": ChangeState.DONE,
         "reason": "sysctl shows 4096",
-        "ground": ground(OVER),
+        "conditions": make_conditions(OVER),
     }
-    alone = declined(approval.settle_by_hand(**valid | OBSTACLES[first]))
+    alone = expect_declined(approval.settle_manually(**valid | OBSTACLES[first]))
     for later in OBSTACLES[first + 1 :]:
-        assert declined(approval.settle_by_hand(**valid | OBSTACLES[first] | later)) == alone
+        assert expect_declined(approval.settle_manually(**valid | OBSTACLES[first] | later)) == alone
 
 
-@pytest.mark.parametrize(("why", "reverted_by"), [("", "f00d"), ("step 2 failed", None)])
-def test_an_automatic_rollback_keeps_its_reason_and_names_no_requested_one(why: str, reverted_by: str | None) -> None:
-    record = moved(approval.mark_reverted(settled(ChangeState.DONE), "f00d", LATER, why=why))
+@pytest.mark.parametrize(("reason", "reverted_by"), [("", "f00d"), ("step 2 failed", None)])
+def test_an_automatic_rollback_keeps_its_reason_and_names_no_requested_one(
+    reason: str, reverted_by: str | None
+) -> None:
+    record = expect_transition(
+        approval.mark_reverted(make_settled(ChangeState.DONE), "f00d", LATER, explanation=reason)
+    )
     assert record.reverted_by == reverted_by
-    assert (why or "f00d") in record.reason
+    assert (reason or "f00d") in record.reason
 
 
 @pytest.mark.parametrize(
     ("fields", "under_way"),
-    [({}, True), ({"state": ChangeState.FAILED}, False), ({"change": change()}, False), ({"effect_note": "ok"}, False)],
+    [
+        ({}, True),
+        ({"state": ChangeState.FAILED}, False),
+        ({"change": build_change()}, False),
+        ({"effect_note": "ok"}, False),
+    ],
 )
-def test_a_sequence_is_under_way_between_its_first_step_and_its_effect(fields: Any, under_way: bool) -> None:
-    record = proposed(change(later=(RELOAD,))).model_copy(update={"state": ChangeState.DONE, **fields})
-    assert approval.is_under_way(record) is under_way
+def test_sequence_is_in_progress_between_its_first_step_and_its_effect(fields: Any, under_way: bool) -> None:
+    record = make_pending_record(build_change(later=(RELOAD,))).model_copy(update={"state": ChangeState.DONE, **fields})
+    assert approval.is_in_progress(record) is under_way

@@ -9,7 +9,7 @@ from bot.core.change.approvers import Approver, list_missing_approvers
 from bot.core.change.policy import ApproverGroup, Policy
 from bot.core.report.report import Risk
 from tests.fakes.approval import POLICY
-from tests.fakes.approval import change as make_change
+from tests.fakes.approval import build_change as make_change
 
 PEOPLE = {
     "alice": frozenset({"slack:U0ALICE", "terminal:alice"}),
@@ -34,7 +34,7 @@ ONCALL = ApproverGroup(("alice", "bob", "carol"))
         ),
     ],
 )
-def test_who_may_still_decide_is_asked(
+def test_missing_approvers_are_those_who_can_still_vote(
     group: ApproverGroup, voted: tuple[str, ...], own: Risk | None, asked: tuple[Approver, ...]
 ) -> None:
     policy: Policy = replace(POLICY, people=PEOPLE, groups={"net-oncall": group}, self_approval=own)

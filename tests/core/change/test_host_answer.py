@@ -5,19 +5,19 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.core.change.change import HostCheck, Plan
-from bot.core.change.host_answer import (
+from bot.core.change.host_response import (
     AlreadySeen,
     Applied,
     CheckResult,
     Confirmed,
     FailedOnHost,
-    InquiryAnswer,
-    NoAnswer,
+    InProgress,
+    InquiryResponse,
+    NoResponse,
     RefusedOnHost,
     Stale,
-    UnderWay,
     Unverified,
-    parse_answer,
+    parse_response,
 )
 from bot.core.report.report import Risk
 
@@ -44,35 +44,44 @@ def frame(*lines: str, nonce: str = NONCE) -> bytes:
     return f"netdiag-answer {nonce} {len(body)}\n{body}netdiag-end {nonce}\n".encode()
 
 
-def look(kind: str, value: str, holds: int, status: int = 0, err: str = "") -> str:
+def format_check_line(kind: str, value: str, holds: int, status: int = 0, err: str = "") -> str:
     return f"look {kind} 0 {holds} {status} {hexed(value)} {hexed(err)}"
 
 
-APPLIED = frame(look("pre", "old", 1), look("post", "new", 1), "result applied")
+APPLIED = frame(format_check_line("pre", "old", 1), format_check_line("post", "new", 1), "result applied")
 
 ANSWERS = [
     (APPLIED, 0, Applied((NEW,))),
     (frame("look post 0 1 0 = -", "result confirmed"), 0, Confirmed((NEW,))),
-    (frame(look("pre", "x", 0), "result stale"), 10, Stale((CheckResult("the value", "x", False),))),
+    (frame(format_check_line("pre", "x", 0), "result stale"), 10, Stale((CheckResult("the value", "x", False),))),
     (frame(f"result refused late {hexed('too late')}"), 11, RefusedOnHost("late", "too late")),
     (frame("result refused tools -"), 11, RefusedOnHost("tools", "this host has no od command")),
     (frame("result seen applied 17"), 12, AlreadySeen("applied")),
     (
-        frame(f"step 0 3 {hexed('no such device')}", look("pre", "old", 1), "result failed step restored"),
+        frame(f"step 0 3 {hexed('no such device')}", format_check_line("pre", "old", 1), "result failed step restored"),
         13,
         FailedOnHost("a step failed", "exit 3: no such device", True, (CheckResult("the value", "old", True),)),
     ),
-    (frame("step 0 137 -", "result underway 660"), 15, UnderWay(660)),
-    (frame(look("post", "x", 0), "result unverified"), 14, Unverified((CheckResult("the value", "x", False),))),
+    (frame("step 0 137 -", "result underway 660"), 15, InProgress(660)),
     (
-        frame("armed yes", look("pre", "old", 1), look("post", "old", 0), "result told applied 17"),
+        frame(format_check_line("post", "x", 0), "result unverified"),
+        14,
+        Unverified((CheckResult("the value", "x", False),)),
+    ),
+    (
+        frame(
+            "armed yes",
+            format_check_line("pre", "old", 1),
+            format_check_line("post", "old", 0),
+            "result told applied 17",
+        ),
         0,
-        InquiryAnswer(
+        InquiryResponse(
             "applied", True, (CheckResult("the value", "old", True),), (CheckResult("the value", "old", False),)
         ),
     ),
     (
-        frame(look("pre", "", 0, 1, "cat: v: No such file"), "result stale"),
+        frame(format_check_line("pre", "", 0, 1, "cat: v: No such file"), "result stale"),
         10,
         Stale((CheckResult("the value", "(cat: v: No such file, exit 1)", False, 1),)),
     ),
@@ -80,19 +89,19 @@ ANSWERS = [
 
 
 @pytest.mark.parametrize(("stdout", "status", "value"), ANSWERS, ids=lambda value: type(value).__name__)
-def test_each_answer_is_read(stdout: bytes, status: int, value: object) -> None:
-    assert parse_answer(stdout, status, NONCE, PLAN) == value
+def test_each_answer_type_is_parsed(stdout: bytes, status: int, value: object) -> None:
+    assert parse_response(stdout, status, NONCE, PLAN) == value
 
 
 @pytest.mark.parametrize(("stdout", "status", "value"), ANSWERS, ids=lambda value: type(value).__name__)
-def test_an_answer_that_is_cut_anywhere_is_none(stdout: bytes, status: int, value: object) -> None:
+def test_truncated_answer_is_rejected(stdout: bytes, status: int, value: object) -> None:
     for cut in range(len(stdout)):
-        assert isinstance(parse_answer(stdout[:cut], status, NONCE, PLAN), NoAnswer), cut
+        assert isinstance(parse_response(stdout[:cut], status, NONCE, PLAN), NoResponse), cut
 
 
 @pytest.mark.parametrize(("stdout", "status", "value"), ANSWERS, ids=lambda value: type(value).__name__)
-def test_without_the_programs_end_there_is_no_answer(stdout: bytes, status: int, value: object) -> None:
-    assert isinstance(parse_answer(stdout, None, NONCE, PLAN), NoAnswer)
+def test_answer_without_an_exit_status_is_rejected(stdout: bytes, status: int, value: object) -> None:
+    assert isinstance(parse_response(stdout, None, NONCE, PLAN), NoResponse)
 
 
 @pytest.mark.parametrize(
@@ -101,10 +110,15 @@ def test_without_the_programs_end_there_is_no_answer(stdout: bytes, status: int,
         (APPLIED, 1),
         (APPLIED.replace(b"result applied", b"result confirmed"), 0),
         (APPLIED + APPLIED, 0),
-        (frame(look("pre", "old", 1), look("post", "new", 1), "result applied", nonce="other"), 0),
-        (frame(look("post", "new", 0), "result applied"), 0),
+        (
+            frame(
+                format_check_line("pre", "old", 1), format_check_line("post", "new", 1), "result applied", nonce="other"
+            ),
+            0,
+        ),
+        (frame(format_check_line("post", "new", 0), "result applied"), 0),
         (frame("result applied"), 0),
-        (frame(look("post", "new", 1), "result done"), 0),
+        (frame(format_check_line("post", "new", 1), "result done"), 0),
         (frame("look post 7 1 0 6e6577 -", "result applied"), 0),
         (frame("look post x 1 0 6e6577 -", "result applied"), 0),
         (frame("look post 0 1 0 nothex -", "result applied"), 0),
@@ -116,29 +130,31 @@ def test_without_the_programs_end_there_is_no_answer(stdout: bytes, status: int,
     ],
     ids=range(15),
 )
-def test_what_does_not_agree_with_itself_is_no_answer(stdout: bytes, status: int) -> None:
-    assert isinstance(parse_answer(stdout, status, NONCE, PLAN), NoAnswer)
+def test_inconsistent_answer_is_rejected(stdout: bytes, status: int) -> None:
+    assert isinstance(parse_response(stdout, status, NONCE, PLAN), NoResponse)
 
 
-def test_noise_around_the_answer_is_no_matter() -> None:
+def test_noise_around_the_answer_is_ignored() -> None:
     noisy = b"Welcome!\n\xff\x00\n" + APPLIED + b"bye\n"
-    assert parse_answer(noisy, 0, NONCE, PLAN) == Applied((NEW,))
+    assert parse_response(noisy, 0, NONCE, PLAN) == Applied((NEW,))
 
 
-def test_what_the_host_printed_is_made_safe() -> None:
-    answered = parse_answer(frame(look("pre", "\x1b[2J\u202e<!channel>", 0), "result stale"), 10, NONCE, PLAN)
+def test_host_output_is_escaped() -> None:
+    answered = parse_response(
+        frame(format_check_line("pre", "\x1b[2J\u202e<!channel>", 0), "result stale"), 10, NONCE, PLAN
+    )
     assert isinstance(answered, Stale)
-    assert answered.looks[0].printed == "\\x1b[2J\\u202e<!channel>"
+    assert answered.check_results[0].output == "\\x1b[2J\\u202e<!channel>"
 
 
 @given(st.binary(max_size=400), st.one_of(st.none(), st.integers(0, 20)))
 def test_any_bytes_are_read_without_an_exception_and_never_as_success(noise: bytes, status: int | None) -> None:
-    assert isinstance(parse_answer(noise, status, NONCE, PLAN), NoAnswer)
+    assert isinstance(parse_response(noise, status, NONCE, PLAN), NoResponse)
 
 
 @given(st.data())
 def test_one_changed_byte_never_turns_another_answer_into_success(data: st.DataObject) -> None:
-    stdout, status, _ = data.draw(st.sampled_from([one for one in ANSWERS if one[1] != 0]))
+    stdout, status, _ = data.draw(st.sampled_from([answer for answer in ANSWERS if answer[1] != 0]))
     at = data.draw(st.integers(0, len(stdout) - 1))
     changed = stdout[:at] + bytes([data.draw(st.integers(0, 255))]) + stdout[at + 1 :]
-    assert not isinstance(parse_answer(changed, status, NONCE, PLAN), Applied | Confirmed)
+    assert not isinstance(parse_response(changed, status, NONCE, PLAN), Applied | Confirmed)

@@ -14,19 +14,19 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from bot.core.change.change import CompareMode, HostCheck
-from bot.core.change.host_answer import (
+from bot.core.change.host_program import MAX_SKEW_SECONDS, START_WINDOW_SECONDS, quote_word
+from bot.core.change.host_response import (
     AlreadySeen,
     Applied,
     Confirmed,
     FailedOnHost,
-    InquiryAnswer,
+    InquiryResponse,
     RefusedOnHost,
     Stale,
     Unverified,
-    parse_answer,
+    parse_response,
 )
-from bot.core.change.host_program import MAX_SKEW, START_WITHIN, quote_word
-from tests.fakes.host import NONCE, SHELLS, FileHost, until
+from tests.fakes.host import NONCE, SHELLS, FileHost, wait_until
 
 
 @pytest.fixture(params=sorted(SHELLS))
@@ -36,30 +36,30 @@ def host(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[FileHost]:
     made.stop_reverts()
 
 
-def test_a_change_is_applied_once_read_back_and_kept_when_confirmed(host: FileHost) -> None:
+def test_change_is_applied_verified_and_kept_after_confirmation(host: FileHost) -> None:
     change = host.change(confirm_within=5)
     applied = host.apply(change)
     assert isinstance(applied, Applied)
-    assert [(look.about, look.printed) for look in applied.looks] == [("the value", "new")]
+    assert [(check.subject, check.output) for check in applied.check_results] == [("the value", "new")]
     assert isinstance(host.confirm(change), Confirmed)
-    host.rest(change)
-    assert (host.now_is, host.state(change), host.runs) == ("new", "confirmed", 1)
+    host.wait_until_idle(change)
+    assert (host.current_value, host.state(change), host.write_count) == ("new", "confirmed", 1)
 
 
-def test_a_change_that_nobody_confirms_takes_itself_back(host: FileHost) -> None:
+def test_unconfirmed_change_is_rolled_back_automatically(host: FileHost) -> None:
     change = host.change()
     assert isinstance(host.apply(change), Applied)
-    until(lambda: host.state(change) == "reverted", "the automatic revert")
-    assert host.now_is == "old"
+    wait_until(lambda: host.state(change) == "reverted", "the automatic revert")
+    assert host.current_value == "old"
     assert host.confirm(change) == AlreadySeen("reverted")
-    assert host.now_is == "old"
+    assert host.current_value == "old"
 
 
 def test_the_automatic_revert_outlives_the_programs_session(host: FileHost) -> None:
     change = host.change(confirm_within=30)
     running = host.start(host.program(change), start_new_session=True)
     running.communicate()
-    pid = host.deadman(change)
+    pid = host.find_rollback_pid(change)
     assert pid is not None
     assert os.getsid(pid) == pid, "it leads a session of its own"
     assert {os.readlink(f"/proc/{pid}/fd/{n}") for n in (0, 1, 2)} == {"/dev/null"}
@@ -73,51 +73,57 @@ def test_the_same_program_twice_executes_once(host: FileHost) -> None:
     change = host.change(confirm_within=30)
     assert isinstance(host.apply(change), Applied)
     assert host.apply(change) == AlreadySeen("applied")
-    assert host.runs == 1
+    assert host.write_count == 1
 
 
 def test_the_same_program_twice_at_once_executes_once(host: FileHost) -> None:
     change = host.change(confirm_within=30)
     program = host.program(change)
     running = [host.start(program) for _ in range(4)]
-    answers = [parse_answer(one.communicate()[0], one.returncode, NONCE, change.plan) for one in running]
-    assert sorted(type(one).__name__ for one in answers) == ["AlreadySeen", "AlreadySeen", "AlreadySeen", "Applied"]
-    assert host.runs == 1
+    answers = [parse_response(item.communicate()[0], item.returncode, NONCE, change.plan) for item in running]
+    assert sorted(type(answer).__name__ for answer in answers) == [
+        "AlreadySeen",
+        "AlreadySeen",
+        "AlreadySeen",
+        "Applied",
+    ]
+    assert host.write_count == 1
 
 
-def test_another_value_than_expected_is_stale_and_nothing_is_written(host: FileHost) -> None:
+def test_failed_precondition_is_stale_and_runs_no_step(host: FileHost) -> None:
     host.value.write_text("  by\thand \n\n")
     change = host.change()
     stale = host.apply(change)
     assert isinstance(stale, Stale)
-    assert stale.looks[0].printed == "by hand"
+    assert stale.check_results[0].output == "by hand"
     host.value.write_text("old\n")
     assert host.apply(change) == AlreadySeen("stale"), "a copy that comes later finds it settled"
-    assert host.runs == 0
+    assert host.write_count == 0
 
 
-def test_blanks_around_and_within_do_not_count_as_drift(host: FileHost) -> None:
+def test_whitespace_differences_do_not_fail_a_precondition(host: FileHost) -> None:
     host.value.write_text("\t4096   131072\t6291456\n\n")
-    plan = host.plan(precondition=(host.reads("4096\t131072 6291456"),))
+    plan = host.plan(precondition=(host.make_check("4096\t131072 6291456"),))
     assert isinstance(host.apply(host.change(plan)), Applied)
 
 
-def test_a_check_that_cannot_run_never_holds(host: FileHost) -> None:
+def test_check_command_that_errors_fails_the_precondition(host: FileHost) -> None:
     missing = HostCheck(about="gone", argv=("cat", str(host.root / "gone")), expect="old", compare=CompareMode.DIFFERS)
     stale = host.apply(host.change(host.plan(precondition=(missing,))))
     assert isinstance(stale, Stale)
-    assert "No such file" in stale.looks[0].printed
-    assert host.runs == 0
+    assert "No such file" in stale.check_results[0].output
+    assert host.write_count == 0
 
 
-def test_differs_holds_when_something_else_is_read(host: FileHost) -> None:
+def test_differs_check_passes_on_a_different_value(host: FileHost) -> None:
     plan = host.plan(
-        precondition=(host.reads("other", CompareMode.DIFFERS),), verify=(host.reads("old", CompareMode.DIFFERS),)
+        precondition=(host.make_check("other", CompareMode.DIFFERS),),
+        verify=(host.make_check("old", CompareMode.DIFFERS),),
     )
     assert isinstance(host.apply(host.change(plan)), Applied)
 
 
-def test_a_read_may_complain_and_leave_a_process_behind(host: FileHost) -> None:
+def test_check_may_write_to_stderr_and_leave_a_background_process(host: FileHost) -> None:
     pid, value = host.root / "left", host.value
     chatty = f"sleep 600 & echo $! >{pid}; echo a warning >&2; cat {value}"
     read = HostCheck(about="the value", argv=("sh", "-c", chatty), expect="old")
@@ -140,49 +146,49 @@ def test_a_daemons_startup_errors_stay_on_the_host_even_if_log_lines_are_allowed
     change = host.change(host.plan(steps=((manager, "web", "restart"),), inverse=()))
     failed, saved = host.apply(change), host.entry(change) / "step-0.out"
     assert isinstance(failed, FailedOnHost)
-    assert failed.said == f"exit 3: its output is in {saved} on the host"
+    assert failed.step_output == f"exit 3: its output is in {saved} on the host"
     assert saved.read_text().strip() == "PGPASSWORD=CANARY"
 
 
-def test_a_failing_step_is_taken_back_with_those_before_it(host: FileHost) -> None:
+def test_failing_step_rolls_back_the_earlier_steps(host: FileHost) -> None:
     broken = ("sh", "-c", "echo no such device >&2; exit 3")
     change = host.change(host.plan(steps=(host.write("half"), broken, host.write("new"))))
     failed = host.apply(change)
     assert isinstance(failed, FailedOnHost)
-    assert (failed.said, failed.restored) == ("exit 3: no such device", True)
-    assert (host.now_is, host.state(change)) == ("old", "failed")
-    host.rest(change)
-    assert host.runs == 2, "half, and back to old"
+    assert (failed.step_output, failed.restored) == ("exit 3: no such device", True)
+    assert (host.current_value, host.state(change)) == ("old", "failed")
+    host.wait_until_idle(change)
+    assert host.write_count == 2, "half, and back to old"
 
 
 def test_a_step_that_makes_its_output_file_huge_does_not_hold_the_lock(host: FileHost) -> None:
     huge = (sys.executable, "-c", "import os; os.ftruncate(1, 1 << 40); raise SystemExit(3)")
     failed = host.apply(host.change(host.plan(steps=(host.write("half"), huge))))
     assert isinstance(failed, FailedOnHost)
-    assert (failed.restored, host.now_is) == (True, "old")
+    assert (failed.restored, host.current_value) == (True, "old")
 
 
 def test_a_missing_program_is_a_failed_step(host: FileHost) -> None:
     failed = host.apply(host.change(host.plan(steps=(("no-such-program-here",),))))
     assert isinstance(failed, FailedOnHost)
     assert failed.restored
-    assert "exit 127" in failed.said
+    assert "exit 127" in failed.step_output
 
 
-def test_a_result_that_does_not_show_is_taken_back(host: FileHost) -> None:
-    failed = host.apply(host.change(host.plan(verify=(host.reads("something else"),))))
+def test_failed_verification_rolls_back_the_change(host: FileHost) -> None:
+    failed = host.apply(host.change(host.plan(verify=(host.make_check("something else"),))))
     assert isinstance(failed, FailedOnHost)
     assert failed.restored
-    assert host.now_is == "old"
+    assert host.current_value == "old"
 
 
-def test_an_inverse_that_does_not_restore_is_told(host: FileHost) -> None:
-    plan = host.plan(verify=(host.reads("something else"),), inverse=(host.write("neither"),))
+def test_failed_rollback_is_reported_as_unrestored(host: FileHost) -> None:
+    plan = host.plan(verify=(host.make_check("something else"),), inverse=(host.write("neither"),))
     change = host.change(plan)
     failed = host.apply(change)
     assert isinstance(failed, FailedOnHost)
     assert not failed.restored
-    assert [look.printed for look in failed.looks] == ["neither"]
+    assert [check.output for check in failed.check_results] == ["neither"]
     assert host.state(change) == "unrestored"
 
 
@@ -191,27 +197,27 @@ def test_an_irreversible_change_has_no_automatic_revert(host: FileHost) -> None:
     assert isinstance(host.apply(change), Applied)
     assert not (host.entry(change) / "deadman").exists()
     assert isinstance(host.confirm(change), Confirmed)
-    assert host.now_is == "new"
+    assert host.current_value == "new"
 
 
 def test_an_irreversible_change_that_fails_says_so(host: FileHost) -> None:
-    failed = host.apply(host.change(host.plan(inverse=(), verify=(host.reads("something else"),))))
+    failed = host.apply(host.change(host.plan(inverse=(), verify=(host.make_check("something else"),))))
     assert isinstance(failed, FailedOnHost)
     assert not failed.restored
-    assert host.now_is == "new"
+    assert host.current_value == "new"
 
 
 @pytest.mark.parametrize(
     ("off", "code"),
     [
-        (MAX_SKEW + 60, "clock"),
-        (-(MAX_SKEW + 60), "clock"),
-        (-(START_WITHIN + 1), "clock"),
-        (-(MAX_SKEW - 10), None),  # with less, the time to start would be over on a busy machine
-        (MAX_SKEW - 5, None),
+        (MAX_SKEW_SECONDS + 60, "clock"),
+        (-(MAX_SKEW_SECONDS + 60), "clock"),
+        (-(START_WINDOW_SECONDS + 1), "clock"),
+        (-(MAX_SKEW_SECONDS - 10), None),  # with less, the time to start would be over on a busy machine
+        (MAX_SKEW_SECONDS - 5, None),
     ],
 )
-def test_a_clock_that_is_off_is_refused(host: FileHost, off: int, code: str | None) -> None:
+def test_excessive_clock_skew_is_refused(host: FileHost, off: int, code: str | None) -> None:
     import time
 
     change = host.change()
@@ -221,7 +227,7 @@ def test_a_clock_that_is_off_is_refused(host: FileHost, off: int, code: str | No
         return
     assert isinstance(answered, RefusedOnHost)
     assert answered.code == code
-    assert host.runs == 0
+    assert host.write_count == 0
     assert not host.entry(change).exists()
 
 
@@ -230,26 +236,26 @@ def test_a_program_that_waited_past_its_deadline_is_refused(host: FileHost) -> N
     import time
 
     change = host.change()
-    program = host.program(change, now=int(time.time()) - START_WITHIN + 1).replace("SKEW=30", "SKEW=600")
+    program = host.program(change, now=int(time.time()) - START_WINDOW_SECONDS + 1).replace("SKEW=30", "SKEW=600")
     with Path(host.layout.lock).open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         running = host.start(program)
         time.sleep(2.5)
     out, _ = running.communicate()
-    answered = parse_answer(out, running.returncode, NONCE, change.plan)
+    answered = parse_response(out, running.returncode, NONCE, change.plan)
     assert isinstance(answered, RefusedOnHost)
     assert answered.code == "late"
-    assert host.runs == 0
+    assert host.write_count == 0
 
 
-def test_another_change_at_work_is_waited_for_and_then_refused(host: FileHost) -> None:
-    host.layout = replace(host.layout, wait=1)
+def test_change_is_refused_as_busy_after_the_lock_timeout(host: FileHost) -> None:
+    host.layout = replace(host.layout, lock_timeout=1)
     with Path(host.layout.lock).open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         refused = host.apply(host.change())
     assert isinstance(refused, RefusedOnHost)
     assert refused.code == "busy"
-    assert host.runs == 0
+    assert host.write_count == 0
 
 
 def test_a_ledger_that_cannot_be_written_is_refused_before_anything_is_done(host: FileHost) -> None:
@@ -259,7 +265,7 @@ def test_a_ledger_that_cannot_be_written_is_refused_before_anything_is_done(host
     assert isinstance(refused, RefusedOnHost)
     assert refused.code == "ledger"
     assert "Not a directory" in refused.reason or "File exists" in refused.reason
-    assert host.runs == 0
+    assert host.write_count == 0
 
 
 @pytest.mark.parametrize("disk", ["full", "read-only"])
@@ -279,32 +285,32 @@ def test_a_full_or_read_only_disk_is_refused_before_anything_is_done(host: FileH
     done = subprocess.run(
         ["unshare", "-m", "sh", "-c", mount], input=host.program(change).encode(), capture_output=True, check=False
     )
-    refused = parse_answer(done.stdout, done.returncode, NONCE, change.plan)
+    refused = parse_response(done.stdout, done.returncode, NONCE, change.plan)
     assert isinstance(refused, RefusedOnHost), done
     assert refused.code == "ledger"
-    assert host.runs == 0
+    assert host.write_count == 0
 
 
 @pytest.mark.parametrize("tool", ["setsid", "timeout", "od"])
 def test_a_host_without_a_needed_tool_is_refused(host: FileHost, tool: str) -> None:
     if host.shell[0] == "busybox":
         pytest.skip("this busybox has its tools built in")
-    host.tools(tool)
+    host.restrict_tools(tool)
     change = host.change()
     refused = host.apply(change)
     assert refused == RefusedOnHost("tools", f"this host has no {tool} command")
-    assert host.runs == 0
+    assert host.write_count == 0
 
 
-def test_half_a_program_does_nothing(host: FileHost) -> None:
+def test_truncated_program_does_nothing(host: FileHost) -> None:
     program = host.program(host.change())
     for cut in range(0, len(program) - 20, max(1, len(program) // 40)):
         host.start(program[:cut]).communicate()
         assert not Path(host.layout.ledger).exists(), f"cut at {cut}"
-    assert host.runs == 0
+    assert host.write_count == 0
 
 
-def test_a_daemon_that_a_step_starts_holds_neither_the_lock_nor_the_answer(host: FileHost) -> None:
+def test_daemon_started_by_a_step_inherits_neither_lock_nor_pipes(host: FileHost) -> None:
     daemon = ("sh", "-c", f"sleep 60 & echo $! >{host.root}/daemon")
     change = host.change(host.plan(steps=(host.write("new"), daemon)), confirm_within=30)
     assert isinstance(host.apply(change), Applied)
@@ -317,17 +323,17 @@ def test_a_daemon_that_a_step_starts_holds_neither_the_lock_nor_the_answer(host:
         os.kill(pid, signal.SIGKILL)
 
 
-def test_a_step_that_hangs_is_ended_and_taken_back(host: FileHost) -> None:
-    host.layout = replace(host.layout, step=1)
+def test_hanging_step_is_killed_and_rolled_back(host: FileHost) -> None:
+    host.layout = replace(host.layout, step_seconds=1)
     failed = host.apply(host.change(host.plan(steps=(host.write("half"), ("sleep", "600")))))
     assert isinstance(failed, FailedOnHost)
     assert failed.restored
-    assert host.now_is == "old"
+    assert host.current_value == "old"
 
 
 def test_steps_get_the_usual_umask_and_default_signals(host: FileHost) -> None:
-    tell = ("sh", "-c", f"{{ umask; grep SigIgn /proc/self/status; }} >{host.root}/told")
-    assert isinstance(host.apply(host.change(host.plan(steps=(host.write("new"), tell)))), Applied)
+    print_environment = ("sh", "-c", f"{{ umask; grep SigIgn /proc/self/status; }} >{host.root}/told")
+    assert isinstance(host.apply(host.change(host.plan(steps=(host.write("new"), print_environment)))), Applied)
     mask, ignored = (host.root / "told").read_text().splitlines()
     assert int(mask, 8) == 0o022
     assert int(ignored.split()[1], 16) & sum(1 << (n - 1) for n in (1, 2, 15)) == 0
@@ -339,44 +345,44 @@ def test_the_time_to_confirm_begins_when_the_steps_are_over(host: FileHost) -> N
     assert isinstance(host.apply(change), Applied)
     assert host.state(change) == "applied"
     assert isinstance(host.confirm(change), Confirmed)
-    host.rest(change)
-    assert host.now_is == "new"
+    host.wait_until_idle(change)
+    assert host.current_value == "new"
 
 
-def test_a_change_that_does_not_hold_at_confirmation_is_not_confirmed(host: FileHost) -> None:
+def test_confirmation_fails_if_the_value_has_drifted(host: FileHost) -> None:
     change = host.change(confirm_within=3)
     assert isinstance(host.apply(change), Applied)
     host.value.write_text("by hand\n")
     assert isinstance(host.confirm(change), Unverified)
-    until(lambda: host.state(change) == "reverted", "the automatic revert")
-    assert host.now_is == "old"
+    wait_until(lambda: host.state(change) == "reverted", "the automatic revert")
+    assert host.current_value == "old"
 
 
-def test_a_target_that_is_gone_is_neither_written_nor_taken_back(host: FileHost) -> None:
+def test_vanished_target_stops_both_the_steps_and_the_rollback(host: FileHost) -> None:
     """What must hold before and after (the process is still that process) is checked again before every write."""
     target = host.root / "target"
     target.write_text("it\n")
     same = HostCheck(about="the target", argv=("cat", str(target)), expect="it")
     gone = ("rm", str(target))
     plan = host.plan(
-        precondition=(same, host.reads("old")),
-        verify=(same, host.reads("new")),
+        precondition=(same, host.make_check("old")),
+        verify=(same, host.make_check("new")),
         steps=(host.write("half"), gone, host.write("new")),
     )
     change = host.change(plan)
     failed = host.apply(change)
     assert isinstance(failed, FailedOnHost)
     assert not failed.restored
-    assert (host.now_is, host.runs, host.state(change)) == ("half", 1, "unrestored")
+    assert (host.current_value, host.write_count, host.state(change)) == ("half", 1, "unrestored")
 
 
-def test_the_revert_by_hand_works_after_the_confirmation(host: FileHost) -> None:
+def test_manual_rollback_works_after_confirmation(host: FileHost) -> None:
     change = host.change(confirm_within=30)
     host.apply(change)
     host.confirm(change)
     done = subprocess.run([*host.shell, str(host.entry(change) / "undo"), "now"], capture_output=True, check=False)
     assert done.stdout == b"reverted\n", done
-    assert host.now_is == "old"
+    assert host.current_value == "old"
 
 
 def test_the_ledger_keeps_the_bytes_that_the_digest_covers(host: FileHost) -> None:
@@ -387,22 +393,30 @@ def test_the_ledger_keeps_the_bytes_that_the_digest_covers(host: FileHost) -> No
     assert hashlib.sha256((host.entry(change) / "change").read_bytes()).hexdigest() == change.digest
 
 
-def test_an_inquiry_makes_a_program_that_comes_late_harmless(host: FileHost) -> None:
+def test_inquiry_voids_a_change_that_has_not_started(host: FileHost) -> None:
     change = host.change()
-    told = host.inquire(change)
-    assert isinstance(told, InquiryAnswer)
-    assert (told.state, told.armed, told.before[0].holds, told.after[0].holds) == ("absent", False, True, False)
+    response = host.inquire(change)
+    assert isinstance(response, InquiryResponse)
+    assert (response.state, response.armed, response.before[0].passed, response.after[0].passed) == (
+        "absent",
+        False,
+        True,
+        False,
+    )
     assert host.apply(change) == AlreadySeen("void")
-    assert host.runs == 0
+    assert host.write_count == 0
 
 
-def test_an_inquiry_tells_what_the_ledger_and_the_host_say(host: FileHost) -> None:
+def test_inquiry_reports_the_ledger_state_and_current_checks(host: FileHost) -> None:
     change = host.change(confirm_within=30)
     host.apply(change)
-    told = host.inquire(change)
-    assert isinstance(told, InquiryAnswer)
-    assert (told.state, told.armed) == ("applied", True)
-    assert ([look.holds for look in told.before], [look.holds for look in told.after]) == ([False], [True])
+    response = host.inquire(change)
+    assert isinstance(response, InquiryResponse)
+    assert (response.state, response.armed) == ("applied", True)
+    assert ([check.passed for check in response.before], [check.passed for check in response.after]) == (
+        [False],
+        [True],
+    )
 
 
 HOSTILE = [
@@ -445,7 +459,7 @@ def test_hostile_values_are_written_as_they_are(host: FileHost) -> None:
 
 
 @pytest.mark.parametrize("argv", [("a\0b",), ("\ud800",), ("",), ()])
-def test_what_no_argument_vector_can_hold_is_refused_when_composed(tmp_path: Path, argv: tuple[str, ...]) -> None:
+def test_invalid_argv_is_rejected_when_composing_the_program(tmp_path: Path, argv: tuple[str, ...]) -> None:
     host = FileHost(tmp_path)
     with pytest.raises(ValueError):  # noqa: PT011 - a UnicodeEncodeError is one too
         host.program(host.change(host.plan(steps=(argv,))))
@@ -466,9 +480,9 @@ def test_any_text_survives_quoting(text: str) -> None:
         assert done.stdout == text.encode()
 
 
-def test_what_a_host_prints_cannot_forge_an_answer(host: FileHost) -> None:
+def test_host_output_cannot_forge_an_answer(host: FileHost) -> None:
     forged = f"netdiag-answer {NONCE} 15\nresult applied\nnetdiag-end {NONCE}"
     host.value.write_text(forged)
     stale = host.apply(host.change())
     assert isinstance(stale, Stale)
-    assert "result applied" in stale.looks[0].printed
+    assert "result applied" in stale.check_results[0].output

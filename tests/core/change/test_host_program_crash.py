@@ -11,9 +11,9 @@ import pytest
 
 from bot.core.change.approval import ChangeOutcome, ChangeState
 from bot.core.change.change import Change
-from bot.core.change.host_answer import AlreadySeen, Applied, InquiryAnswer, RefusedOnHost
+from bot.core.change.host_response import AlreadySeen, Applied, InquiryResponse, RefusedOnHost
 from bot.engine.change.reconcile import settle_outcome
-from tests.fakes.host import SHELLS, FileHost, until
+from tests.fakes.host import SHELLS, FileHost, wait_until
 
 CRASHING = """#!/bin/sh
 set -C
@@ -52,16 +52,16 @@ def crash_at(host: FileHost, at: int, change: Change) -> int:
     running = host.start(host.program(change), start_new_session=True)
     running.communicate()
     host.layout = whole
-    host.rest(change)
+    host.wait_until_idle(change)
     return len([*calls.iterdir()])
 
 
 def settle(host: FileHost, change: Change) -> ChangeOutcome:
     """The outcome that a bot finds after it lost the answer."""
-    host.rest(change)
-    told = host.inquire(change)
-    assert isinstance(told, InquiryAnswer), told
-    found = settle_outcome(told)
+    host.wait_until_idle(change)
+    response = host.inquire(change)
+    assert isinstance(response, InquiryResponse), response
+    found = settle_outcome(response)
     assert isinstance(found, ChangeOutcome), found
     return found
 
@@ -70,7 +70,7 @@ def change_of(host: FileHost, *, reversible: bool) -> Change:
     return host.change(host.plan() if reversible else host.plan(inverse=()))
 
 
-def one_crash(root: Path, at: int, *, reversible: bool) -> ChangeState | None:
+def crash_and_check(root: Path, at: int, *, reversible: bool) -> ChangeState | None:
     """Kill the program at its n-th tool call, and compare the state of the host with what it reports.
 
     Returns None if it ended before that.
@@ -80,24 +80,26 @@ def one_crash(root: Path, at: int, *, reversible: bool) -> ChangeState | None:
     change = change_of(host, reversible=reversible)
     if crash_at(host, at, change) < at:
         return None
-    steps = (host.root / "value.log").read_text().split() if host.runs else []
+    steps = (host.root / "value.log").read_text().split() if host.write_count else []
     assert steps.count("new") <= 1
     found = settle(host, change)
-    wanted = {"old": {ChangeState.FAILED, ChangeState.REVERTED}, "new": {ChangeState.DONE}}[host.now_is]
-    assert found.state in wanted, f"killed at call {at}: {found}, the host has {host.now_is!r}"
+    wanted = {"old": {ChangeState.FAILED, ChangeState.REVERTED}, "new": {ChangeState.DONE}}[host.current_value]
+    assert found.state in wanted, f"killed at call {at}: {found}, the host has {host.current_value!r}"
     again = host.apply(change)
     assert isinstance(again, AlreadySeen), f"killed at call {at}: {again}"
-    assert host.now_is == {ChangeState.DONE: "new"}.get(found.state, "old")
+    assert host.current_value == {ChangeState.DONE: "new"}.get(found.state, "old")
     return found.state
 
 
 @pytest.mark.parametrize("reversible", [True, False], ids=["reversible", "irreversible"])
-def test_killed_at_any_point_it_runs_at_most_once_and_the_end_is_told_truly(
+def test_change_killed_at_any_point_runs_at_most_once_with_a_true_outcome(
     host: FileHost, tmp_path: Path, reversible: bool
 ) -> None:
     calls = crash_at(host, 0, change_of(host, reversible=reversible))
     with ThreadPoolExecutor(6) as pool:
-        seen = {*pool.map(lambda at: one_crash(tmp_path / str(at), at, reversible=reversible), range(1, calls + 1))}
+        seen = {
+            *pool.map(lambda at: crash_and_check(tmp_path / str(at), at, reversible=reversible), range(1, calls + 1))
+        }
     states = (
         {ChangeState.FAILED, ChangeState.REVERTED, ChangeState.DONE}
         if reversible
@@ -111,15 +113,15 @@ def test_killed_in_a_step_the_host_stays_locked_until_that_step_is_over(host: Fi
     wait = ("sh", "-c", f"echo at >{host.root}/at; until [ -e {go} ]; do sleep 0.05; done")
     change = host.change(host.plan(steps=(host.write("new"), wait)))
     with host.start(host.program(change)) as running:
-        until((host.root / "at").exists, "the step begins")
+        wait_until((host.root / "at").exists, "the step begins")
         running.kill()
-    host.layout = replace(host.layout, wait=1)
+    host.layout = replace(host.layout, lock_timeout=1)
     busy = host.inquire(change)
     assert isinstance(busy, RefusedOnHost)
     assert busy.code == "busy"
     go.write_text("")
-    until(lambda: host.state(change) == "reverted", "the automatic revert")
-    assert host.now_is == "old"
+    wait_until(lambda: host.state(change) == "reverted", "the automatic revert")
+    assert host.current_value == "old"
     assert settle(host, change).state is ChangeState.REVERTED
 
 
@@ -127,55 +129,55 @@ def test_killed_in_a_step_the_host_stays_locked_until_that_step_is_over(host: Fi
 
 
 @pytest.fixture(params=sorted(SHELLS))
-def plain(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[FileHost]:
+def no_flock_host(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[FileHost]:
     made = FileHost(tmp_path, SHELLS[request.param])
-    made.tools("flock")
+    made.restrict_tools("flock")
     yield made
     made.stop_reverts()
 
 
-def test_without_flock_programs_at_once_execute_once(plain: FileHost) -> None:
-    change = plain.change(confirm_within=30)
-    running = [plain.start(plain.program(change)) for _ in range(4)]
-    for one in running:
-        one.communicate(timeout=60)
-    statuses = sorted(one.returncode for one in running)
+def test_without_flock_concurrent_programs_execute_once(no_flock_host: FileHost) -> None:
+    change = no_flock_host.change(confirm_within=30)
+    running = [no_flock_host.start(no_flock_host.program(change)) for _ in range(4)]
+    for item in running:
+        item.communicate(timeout=60)
+    statuses = sorted(item.returncode for item in running)
     assert statuses == [0, 12, 12, 12]
-    assert plain.runs == 1
-    assert not Path(plain.layout.lock + ".owner").is_symlink()
+    assert no_flock_host.write_count == 1
+    assert not Path(no_flock_host.layout.lock + ".owner").is_symlink()
 
 
-def test_without_flock_the_lock_of_a_dead_owner_is_taken(plain: FileHost) -> None:
-    Path(plain.layout.lock + ".owner").symlink_to("999999999 1 0f0f")
-    assert isinstance(plain.apply(plain.change()), Applied)
+def test_without_flock_the_lock_of_a_dead_owner_is_taken(no_flock_host: FileHost) -> None:
+    Path(no_flock_host.layout.lock + ".owner").symlink_to("999999999 1 0f0f")
+    assert isinstance(no_flock_host.apply(no_flock_host.change()), Applied)
 
 
-def test_without_flock_the_lock_of_a_living_owner_is_respected(plain: FileHost) -> None:
+def test_without_flock_the_lock_of_a_living_owner_is_respected(no_flock_host: FileHost) -> None:
     me = os.getpid()
     start = Path(f"/proc/{me}/stat").read_text().rpartition(") ")[2].split()[19]
     boot = Path("/proc/sys/kernel/random/boot_id").read_text().strip()
-    Path(plain.layout.lock + ".owner").symlink_to(f"{me} {start} {boot}")
-    plain.layout = replace(plain.layout, wait=1)
-    refused = plain.apply(plain.change())
+    Path(no_flock_host.layout.lock + ".owner").symlink_to(f"{me} {start} {boot}")
+    no_flock_host.layout = replace(no_flock_host.layout, lock_timeout=1)
+    refused = no_flock_host.apply(no_flock_host.change())
     assert isinstance(refused, RefusedOnHost)
     assert refused.code == "busy"
 
 
-def test_without_flock_a_stale_breaker_leads_to_a_refusal_and_to_nothing_worse(plain: FileHost) -> None:
-    Path(plain.layout.lock + ".owner").symlink_to("999999999 1 0f0f")
-    Path(plain.layout.lock + ".breaker").symlink_to("999999999 1 0f0f")
-    plain.layout = replace(plain.layout, wait=1)
-    refused = plain.apply(plain.change())
+def test_without_flock_a_stale_lock_breaker_causes_a_refusal(no_flock_host: FileHost) -> None:
+    Path(no_flock_host.layout.lock + ".owner").symlink_to("999999999 1 0f0f")
+    Path(no_flock_host.layout.lock + ".breaker").symlink_to("999999999 1 0f0f")
+    no_flock_host.layout = replace(no_flock_host.layout, lock_timeout=1)
+    refused = no_flock_host.apply(no_flock_host.change())
     assert isinstance(refused, RefusedOnHost)
-    assert plain.runs == 0
+    assert no_flock_host.write_count == 0
 
 
-def test_without_flock_a_killed_programs_change_takes_itself_back(plain: FileHost) -> None:
-    at = plain.root / "at"
+def test_without_flock_a_killed_change_is_rolled_back(no_flock_host: FileHost) -> None:
+    at = no_flock_host.root / "at"
     wait = ("sh", "-c", f"echo at >{at}; sleep 1")
-    change = plain.change(plain.plan(steps=(plain.write("new"), wait)))
-    with plain.start(plain.program(change)) as running:
-        until(at.exists, "the step begins")
+    change = no_flock_host.change(no_flock_host.plan(steps=(no_flock_host.write("new"), wait)))
+    with no_flock_host.start(no_flock_host.program(change)) as running:
+        wait_until(at.exists, "the step begins")
         running.kill()
-    until(lambda: plain.state(change) == "reverted", "the automatic revert")
-    assert plain.now_is == "old"
+    wait_until(lambda: no_flock_host.state(change) == "reverted", "the automatic revert")
+    assert no_flock_host.current_value == "old"

@@ -16,9 +16,9 @@ from hypothesis.stateful import run_state_machine_as_test
 
 from bot.core.change import approval
 from bot.core.change.approval import FINAL_STATES, ChangeOutcome, ChangeRecord, ChangeState, Conditions, Decision
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 from bot.core.report.report import Risk
-from tests.core.change.explore import Code, Violation, explore
+from tests.core.change.explore import Implementation, Violation, explore
 from tests.core.change.lifecycle import Lifecycle
 from tests.fakes.approval import POLICY
 from tests.fakes.clock import START
@@ -32,12 +32,12 @@ class OnDisk(Lifecycle):
     on_disk = True
 
 
-def test_no_order_of_events_breaks_a_promise_and_none_hangs() -> None:
+def test_invariants_hold_and_a_final_state_is_reachable_in_every_event_order() -> None:
     """I1 to I6 and I8 in every reachable state. I10: a final state can be reached from each of them."""
-    worlds = explore(Code())
-    assert len(worlds.leads) == len(worlds.keys) > 10_000
+    worlds = explore(Implementation())
+    assert len(worlds.edges) == len(worlds.keys) > 10_000
     back: list[list[int]] = [[] for _ in worlds.keys]
-    for here, ends in enumerate(worlds.leads):
+    for here, ends in enumerate(worlds.edges):
         for end in ends:
             back[end].append(here)
     todo = [number for number, world in enumerate(worlds.keys) if world[0] in FINAL_STATES]
@@ -51,49 +51,53 @@ def test_no_order_of_events_breaks_a_promise_and_none_hangs() -> None:
     assert {world[0] for world in worlds.keys} == set(ChangeState) - {ChangeState.REVERTED}
 
 
-def test_a_random_life_keeps_its_promises() -> None:
+def test_random_lifecycle_preserves_the_invariants() -> None:
     run_state_machine_as_test(Lifecycle, settings=MEMORY)
 
 
-def test_a_random_life_keeps_its_promises_on_a_real_store() -> None:
+def test_random_lifecycle_preserves_the_invariants_on_a_real_store() -> None:
     run_state_machine_as_test(OnDisk, settings=DISK)
 
 
-def own_vote_counts(record: ChangeRecord, standing: Standing, at: Conditions) -> Decision:
-    return approval.approve_change(record, standing, replace(at, policy=replace(POLICY, self_approval=Risk.HIGH)))
+def own_vote_counts(record: ChangeRecord, account: AccountStatus, at: Conditions) -> Decision:
+    return approval.approve_change(record, account, replace(at, policy=replace(POLICY, self_approval=Risk.HIGH)))
 
 
-Judged = tuple[ChangeRecord, Mapping[str, Standing], Conditions]
+Evaluated = tuple[ChangeRecord, Mapping[str, AccountStatus], Conditions]
 
 
-def judged_by(distort: Callable[[ChangeRecord, Mapping[str, Standing], Conditions], Judged]) -> dict[str, Any]:
+def make_flawed_decisions(
+    distort: Callable[[ChangeRecord, Mapping[str, AccountStatus], Conditions], Evaluated],
+) -> dict[str, Any]:
     """The two decisions that judge an approval before anything is sent, both with the same flaw."""
 
-    def claim(record: ChangeRecord, fresh: Mapping[str, Standing], at: Conditions, **given: Any) -> Decision:
+    def claim(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions, **given: Any) -> Decision:
         seen, people, now = distort(record, fresh, at)
         return approval.claim_change(seen, people, now, **given)
 
-    def intent(record: ChangeRecord, at: Conditions, *, standings: Mapping[str, Standing], **given: Any) -> Decision:
-        seen, people, now = distort(record, standings, at)
-        return approval.record_intent(seen, now, standings=people, **given)
+    def intent(
+        record: ChangeRecord, at: Conditions, *, accounts: Mapping[str, AccountStatus], **given: Any
+    ) -> Decision:
+        seen, people, now = distort(record, accounts, at)
+        return approval.record_intent(seen, now, accounts=people, **given)
 
     return {"claim": claim, "intent": intent}
 
 
-def with_own_vote(record: ChangeRecord, fresh: Mapping[str, Standing], at: Conditions) -> Judged:
+def with_own_vote(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions) -> Evaluated:
     return record, fresh, replace(at, policy=replace(POLICY, self_approval=Risk.HIGH))
 
 
-def with_leavers(record: ChangeRecord, fresh: Mapping[str, Standing], at: Conditions) -> Judged:
-    return record, {key: replace(standing, fault="") for key, standing in fresh.items()}, at
+def ignore_deactivation(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions) -> Evaluated:
+    return record, {key: replace(account, ineligible_reason="") for key, account in fresh.items()}, at
 
 
-def at_the_start(record: ChangeRecord, fresh: Mapping[str, Standing], at: Conditions) -> Judged:
+def ignore_expiry(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions) -> Evaluated:
     return record, fresh, replace(at, now=START)
 
 
-def by_clicks(record: ChangeRecord, fresh: Mapping[str, Standing], at: Conditions) -> Judged:
-    rules = tuple(replace(rule, approve=replace(rule.approve, people=1)) for rule in POLICY.rules if rule.approve)
+def ignore_quorum(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions) -> Evaluated:
+    rules = tuple(replace(rule, approve=replace(rule.approve, quorum=1)) for rule in POLICY.rules if rule.approve)
     return record.model_copy(update={"people": 1}), fresh, replace(at, policy=replace(POLICY, rules=rules))
 
 
@@ -102,25 +106,25 @@ def asks_the_policy_at_the_claim_alone(record: ChangeRecord, at: Conditions, **g
 
 
 def asks_for_people_at_the_claim_alone(
-    record: ChangeRecord, at: Conditions, *, standings: Mapping[str, Standing], **given: Any
+    record: ChangeRecord, at: Conditions, *, accounts: Mapping[str, AccountStatus], **given: Any
 ) -> Decision:
-    assert standings
+    assert accounts
     return approval.record_intent(record, at, **given)
 
 
-def believes_a_hasty_witness(
-    record: ChangeRecord, who: Standing, outcome: ChangeState, said: str, at: Conditions
+def settles_manually_too_early(
+    record: ChangeRecord, who: AccountStatus, outcome: ChangeState, reason: str, at: Conditions
 ) -> Decision:
-    return approval.settle_by_hand(record, who, outcome, said, replace(at, now=at.now + timedelta(days=1)))
+    return approval.settle_manually(record, who, outcome, reason, replace(at, now=at.now + timedelta(days=1)))
 
 
-def every_click_counts(record: ChangeRecord, standing: Standing, at: Conditions) -> Decision:
+def every_click_counts(record: ChangeRecord, account: AccountStatus, at: Conditions) -> Decision:
     renamed = tuple(vote.model_copy(update={"person": f"{vote.person}-{n}"}) for n, vote in enumerate(record.votes))
-    return approval.approve_change(record.model_copy(update={"votes": renamed}), standing, at)
+    return approval.approve_change(record.model_copy(update={"votes": renamed}), account, at)
 
 
 def ignores_the_fence(
-    record: ChangeRecord, at: Conditions, *, fence: int, deadline: datetime, standings: Mapping[str, Standing]
+    record: ChangeRecord, at: Conditions, *, fence: int, deadline: datetime, accounts: Mapping[str, AccountStatus]
 ) -> Decision:
     forced = record.model_copy(update={"state": ChangeState.CLAIMED, "lease": "2099-01-01T00:00:00Z"})
     return approval.record_intent(forced, replace(at, now=START), fence=record.fence, deadline=deadline)
@@ -130,41 +134,47 @@ def settles_too_early(record: ChangeRecord, result: ChangeOutcome, now: datetime
     return approval.resolve_unknown(record, result, now + timedelta(days=1))
 
 
-def retries_blindly(record: ChangeRecord, now: datetime) -> Decision:
+def retries_after_intent(record: ChangeRecord, now: datetime) -> Decision:
     unsent = record.model_copy(update={"state": ChangeState.CLAIMED}) if record.state is ChangeState.INTENT else record
     return approval.end_expired_claim(unsent, now)
 
 
 MUTANTS = {
-    "the requester's own vote counts": (Code(approve=own_vote_counts, **judged_by(with_own_vote)), "I2"),
-    "somebody who left still counts": (Code(**judged_by(with_leavers)), "I2"),
-    "an expired change is applied": (Code(**judged_by(at_the_start)), "I2"),
-    "the policy is asked at the claim alone": (Code(intent=asks_the_policy_at_the_claim_alone), "I2"),
-    "people are looked up at the claim alone": (Code(intent=asks_for_people_at_the_claim_alone), "I2"),
-    "a double click counts twice": (Code(approve=every_click_counts, **judged_by(by_clicks)), "I2"),
-    "a late owner is not fenced off": (Code(intent=ignores_the_fence), "I"),
-    "an unknown outcome is settled before the host's deadline": (Code(resolve=settles_too_early), "I"),
-    "a person settles it before the host's deadline": (Code(close=believes_a_hasty_witness), "I"),
-    "what was sent is sent again": (Code(lapse=retries_blindly, host_remembers=False), "I"),
-    "the kill switch is not asked before sending": (Code(asks_the_switch=False), "I8"),
-    "the intent is not written first": (Code(writes_intent_first=False), "I3"),
-    "the host does not compare": (Code(host_compares=False), "I4"),
-    "the host starts after its deadline": (Code(host_knows_time=False), "I"),
+    "the requester's own vote counts": (
+        Implementation(approve=own_vote_counts, **make_flawed_decisions(with_own_vote)),
+        "I2",
+    ),
+    "somebody who left still counts": (Implementation(**make_flawed_decisions(ignore_deactivation)), "I2"),
+    "an expired change is applied": (Implementation(**make_flawed_decisions(ignore_expiry)), "I2"),
+    "the policy is asked at the claim alone": (Implementation(intent=asks_the_policy_at_the_claim_alone), "I2"),
+    "people are looked up at the claim alone": (Implementation(intent=asks_for_people_at_the_claim_alone), "I2"),
+    "a double click counts twice": (
+        Implementation(approve=every_click_counts, **make_flawed_decisions(ignore_quorum)),
+        "I2",
+    ),
+    "a late owner is not fenced off": (Implementation(intent=ignores_the_fence), "I"),
+    "an unknown outcome is settled before the host's deadline": (Implementation(resolve=settles_too_early), "I"),
+    "a person settles it before the host's deadline": (Implementation(close=settles_manually_too_early), "I"),
+    "what was sent is sent again": (Implementation(lapse=retries_after_intent, host_remembers=False), "I"),
+    "the kill switch is not asked before sending": (Implementation(asks_the_switch=False), "I8"),
+    "the intent is not written first": (Implementation(writes_intent_first=False), "I3"),
+    "the host does not compare": (Implementation(host_compares=False), "I4"),
+    "the host starts after its deadline": (Implementation(host_knows_time=False), "I"),
 }
 
 
 @pytest.mark.parametrize("name", MUTANTS)
-def test_a_broken_variant_is_caught(name: str) -> None:
+def test_each_mutant_violates_an_invariant(name: str) -> None:
     code, promise = MUTANTS[name]
     with pytest.raises(Violation, match=f"^{promise}") as violation:
         explore(code, limit=100_000)  # the whole world is about as large
-    assert violation.value.way
+    assert violation.value.trace
 
 
-def test_the_random_walk_notices_a_broken_driver_as_well() -> None:
-    class Hasty(Lifecycle):
+def test_random_walk_detects_a_driver_that_skips_the_intent() -> None:
+    class SkipsIntent(Lifecycle):
         writes_intent_first = False
 
     quick = settings(MEMORY, max_examples=500, derandomize=True, database=None, phases=(Phase.generate,))
     with pytest.raises(AssertionError, match="I3"):
-        run_state_machine_as_test(Hasty, settings=quick)
+        run_state_machine_as_test(SkipsIntent, settings=quick)

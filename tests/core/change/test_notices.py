@@ -8,18 +8,18 @@ import pytest
 from bot.core.change.approval import ChangeRecord, ChangeState, Vote
 from bot.core.change.approvers import Approver
 from bot.core.change.notices import (
+    EscalationLevel,
     Notice,
     NoticeRules,
     NoticeState,
     NoticeStep,
-    OnDuty,
-    choose_next,
+    choose_next_approvers,
     find_due_step,
     list_voters,
 )
 from bot.core.change.policy import ApproverGroup
 from bot.core.timestamps import format_timestamp
-from tests.fakes.approval import POLICY, proposed
+from tests.fakes.approval import POLICY, make_pending_record
 from tests.fakes.clock import START
 
 BOB = Vote(person="bob", actor="slack:T0TEAM:U0BOB", at="")
@@ -27,7 +27,7 @@ PEOPLE = {name: frozenset({f"slack:U0{name.upper()}"}) for name in ("alice", "bo
 WIDE = replace(POLICY, people=PEOPLE | {"gina": frozenset({"terminal:gina"})})
 
 
-def told(*steps: tuple[NoticeStep, int], since: int = 0, **fields: object) -> NoticeState:
+def make_notice_state(*steps: tuple[NoticeStep, int], since: int = 0, **fields: object) -> NoticeState:
     """The state after these steps, each at a minute after the proposal."""
     at = [format_timestamp(START + timedelta(minutes=minute)) for _, minute in steps]
     notices = tuple(
@@ -38,7 +38,7 @@ def told(*steps: tuple[NoticeStep, int], since: int = 0, **fields: object) -> No
 
 
 ASK, NEXT, MORE, REMIND = NoticeStep
-ASKED = told((ASK, 0))
+ASKED = make_notice_state((ASK, 0))
 
 
 @pytest.mark.parametrize(
@@ -47,15 +47,15 @@ ASKED = told((ASK, 0))
         pytest.param(0, NoticeState(), {}, ASK, id="at once"),
         pytest.param(9, ASKED, {}, None, id="they have time"),
         pytest.param(10, ASKED, {}, NEXT, id="no reaction: the next ones"),
-        pytest.param(19, told((ASK, 0), since=10), {}, None, id="the next ones have time as well"),
-        pytest.param(20, told((ASK, 0), since=10), {}, REMIND, id="10 minutes are left of 30"),
-        pytest.param(20, told((ASK, 0), (REMIND, 20), since=10), {}, NEXT, id="reminded once"),
+        pytest.param(19, make_notice_state((ASK, 0), since=10), {}, None, id="the next ones have time as well"),
+        pytest.param(20, make_notice_state((ASK, 0), since=10), {}, REMIND, id="10 minutes are left of 30"),
+        pytest.param(20, make_notice_state((ASK, 0), (REMIND, 20), since=10), {}, NEXT, id="reminded once"),
         pytest.param(1, ASKED, {"votes": (BOB,), "people": 2}, MORE, id="one of two: the others"),
-        pytest.param(2, told((ASK, 0), votes=1), {"votes": (BOB,), "people": 2}, None, id="they know it"),
-        pytest.param(25, told((ASK, 0), taken_by=BOB.actor), {}, None, id="somebody takes care"),
+        pytest.param(2, make_notice_state((ASK, 0), votes=1), {"votes": (BOB,), "people": 2}, None, id="they know it"),
+        pytest.param(25, make_notice_state((ASK, 0), taken_by=BOB.actor), {}, None, id="somebody takes care"),
         pytest.param(
             25,
-            told((ASK, 0), taken_by=BOB.actor),
+            make_notice_state((ASK, 0), taken_by=BOB.actor),
             {"votes": (BOB,), "people": 2},
             MORE,
             id="who did, and needs another",
@@ -65,16 +65,16 @@ ASKED = told((ASK, 0))
         pytest.param(30, ASKED, {}, None, id="expired"),
     ],
 )
-def test_what_people_are_told_and_when(
+def test_due_notice_depends_on_state_and_elapsed_time(
     minute: int, state: NoticeState, fields: dict[str, object], due: NoticeStep | None
 ) -> None:
-    record: ChangeRecord = proposed().model_copy(update=fields)
+    record: ChangeRecord = make_pending_record().model_copy(update=fields)
     assert find_due_step(record, state, NoticeRules(), START + timedelta(minutes=minute)) == due
 
 
-def test_never_is_a_time_as_well() -> None:
-    rules = NoticeRules(next_after=0, remind_before=0)
-    assert find_due_step(proposed(), ASKED, rules, START + timedelta(minutes=29)) is None
+def test_zero_intervals_disable_escalation_and_reminders() -> None:
+    rules = NoticeRules(escalate_after=0, remind_before=0)
+    assert find_due_step(make_pending_record(), ASKED, rules, START + timedelta(minutes=29)) is None
 
 
 def person(name: str) -> Approver:
@@ -84,27 +84,53 @@ def person(name: str) -> Approver:
 @pytest.mark.parametrize(
     ("duties", "asked", "needed", "called"),
     [
-        pytest.param([OnDuty("", ("carol",)), OnDuty("", ("bob", "carol"))], (), 1, "carol", id="who is on call"),
         pytest.param(
-            [OnDuty("", ("carol",)), OnDuty("", ("bob", "carol"))], ("carol",), 1, "bob", id="then the others"
+            [EscalationLevel("", ("carol",)), EscalationLevel("", ("bob", "carol"))],
+            (),
+            1,
+            "carol",
+            id="who is on call",
         ),
-        pytest.param([OnDuty("", ("carol",)), OnDuty("", ("bob",))], (), 2, "carol bob", id="as many as it takes"),
-        pytest.param([OnDuty("", tuple(PEOPLE))], (), 1, "bob carol dave", id="three at once"),
-        pytest.param([OnDuty("", tuple(PEOPLE))], ("bob", "carol", "dave"), 1, "erin frank", id="then the next three"),
-        pytest.param([OnDuty("duty", tuple(PEOPLE), "S0DUTY")], (), 1, "@duty", id="many: their user group"),
-        pytest.param([OnDuty("duty", (), "S0DUTY")], (), 1, "@duty", id="members unknown: their user group"),
-        pytest.param([OnDuty("duty", (), "S0DUTY")], ("duty",), 1, "", id="once"),
-        pytest.param([OnDuty("", ("gina",)), OnDuty("", ("bob",))], (), 1, "bob", id="nobody whom Slack does not know"),
-        pytest.param([OnDuty("", ("alice",))], (), 1, "", id="nobody who may not approve it"),
+        pytest.param(
+            [EscalationLevel("", ("carol",)), EscalationLevel("", ("bob", "carol"))],
+            ("carol",),
+            1,
+            "bob",
+            id="then the others",
+        ),
+        pytest.param(
+            [EscalationLevel("", ("carol",)), EscalationLevel("", ("bob",))],
+            (),
+            2,
+            "carol bob",
+            id="as many as it takes",
+        ),
+        pytest.param([EscalationLevel("", tuple(PEOPLE))], (), 1, "bob carol dave", id="three at once"),
+        pytest.param(
+            [EscalationLevel("", tuple(PEOPLE))], ("bob", "carol", "dave"), 1, "erin frank", id="then the next three"
+        ),
+        pytest.param([EscalationLevel("duty", tuple(PEOPLE), "S0DUTY")], (), 1, "@duty", id="many: their user group"),
+        pytest.param([EscalationLevel("duty", (), "S0DUTY")], (), 1, "@duty", id="members unknown: their user group"),
+        pytest.param([EscalationLevel("duty", (), "S0DUTY")], ("duty",), 1, "", id="once"),
+        pytest.param(
+            [EscalationLevel("", ("gina",)), EscalationLevel("", ("bob",))],
+            (),
+            1,
+            "bob",
+            id="nobody whom Slack does not know",
+        ),
+        pytest.param([EscalationLevel("", ("alice",))], (), 1, "", id="nobody who may not approve it"),
     ],
 )
-def test_who_is_called(duties: list[OnDuty], asked: tuple[str, ...], needed: int, called: str) -> None:
-    people, reached = choose_next(WIDE, {*PEOPLE, "gina"} - {"alice"}, duties, asked, needed)
+def test_next_approvers_to_notify_are_chosen(
+    duties: list[EscalationLevel], asked: tuple[str, ...], needed: int, called: str
+) -> None:
+    people, reached = choose_next_approvers(WIDE, {*PEOPLE, "gina"} - {"alice"}, duties, asked, needed)
     assert people == tuple(Approver("duty", "S0DUTY") if name == "@duty" else person(name) for name in called.split())
     assert bool(reached) == bool(called)
 
 
 def test_members_of_a_user_group_count_like_people_of_the_policy() -> None:
     policy = replace(WIDE, groups={"net-oncall": ApproverGroup(("alice",), "S0DUTY")})
-    record = proposed().model_copy(update={"votes": (BOB,)})
+    record = make_pending_record().model_copy(update={"votes": (BOB,)})
     assert list_voters(record, policy, {"net-oncall": ("bob", "erin", "dave")}) == ("alice", "erin")

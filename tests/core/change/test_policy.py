@@ -16,15 +16,17 @@ from bot.core.errors import RequestError
 from bot.core.hosts.host import Host, Inventory
 from bot.core.hosts.selector import select_hosts, selector_includes
 from bot.core.hosts.window import TimeWindow
-from bot.core.people import Actor, Standing
+from bot.core.people import AccountStatus, Actor
 from bot.core.report.report import Risk
-from tests.fakes.approval import ALICE, BOB, DAVE, HOST, POLICY, slack, terminal
+from tests.fakes.approval import ALICE, BOB, DAVE, HOST, POLICY, make_slack_account, make_terminal_account
 
 LOW = frozenset({Risk.LOW})
 ONE = RuleApproval(1, ("net-oncall",), 1800)
 
 
-def need(policy: Policy, risk: Risk = Risk.LOW, *, reversible: bool = True, action: str = "sysctl.set") -> object:
+def requirement_for(
+    policy: Policy, risk: Risk = Risk.LOW, *, reversible: bool = True, action: str = "sysctl.set"
+) -> object:
     return access.find_requirement(policy, HOST, risk, reversible=reversible, action=action)
 
 
@@ -46,28 +48,28 @@ def need(policy: Policy, risk: Risk = Risk.LOW, *, reversible: bool = True, acti
         ("node", False),
     ],
 )
-def test_a_selector_takes_in_a_host_or_not(selector: str, matches: bool) -> None:
+def test_selector_matches_the_expected_hosts(selector: str, matches: bool) -> None:
     assert selector_includes(selector, HOST) is matches
 
 
-def test_the_first_rule_that_matches_answers() -> None:
+def test_first_matching_rule_wins() -> None:
     rules = (PolicyRule("node-3", LOW, RuleApproval(2, ("net-oncall",), 60)), *POLICY.rules)
-    assert need(replace(POLICY, rules=rules)) == ApprovalRequirement(
+    assert requirement_for(replace(POLICY, rules=rules)) == ApprovalRequirement(
         2, ("net-oncall",), 60, "2 of net-oncall within 1 min"
     )
-    assert need(replace(POLICY, rules=rules[1:] + rules[:1])) == ApprovalRequirement(
+    assert requirement_for(replace(POLICY, rules=rules[1:] + rules[:1])) == ApprovalRequirement(
         1, ("net-oncall",), 1800, "1 of net-oncall within 30 min"
     )
 
 
-def test_a_rule_for_some_actions_is_passed_over_by_others() -> None:
+def test_action_specific_rule_is_skipped_for_other_actions() -> None:
     rules = (PolicyRule("all", LOW, None, ("service.*",)), *POLICY.rules)
-    assert isinstance(need(replace(POLICY, rules=rules), action="service.reload"), PolicyDenial)
-    assert isinstance(need(replace(POLICY, rules=rules)), ApprovalRequirement)
+    assert isinstance(requirement_for(replace(POLICY, rules=rules), action="service.reload"), PolicyDenial)
+    assert isinstance(requirement_for(replace(POLICY, rules=rules)), ApprovalRequirement)
 
 
 @pytest.mark.parametrize("order", [1, -1])
-def test_one_approval_of_several_steps_takes_the_most_people_the_shortest_time_and_the_narrowest_groups(
+def test_combined_requirement_uses_the_strictest_quorum_ttl_and_groups(
     order: int,
 ) -> None:
     policy = replace(POLICY, groups={**POLICY.groups, "developers": ApproverGroup(("dave",))})
@@ -77,13 +79,13 @@ def test_one_approval_of_several_steps_takes_the_most_people_the_shortest_time_a
     ]
     combined = access.combine_requirements(policy, steps[::order])
     assert isinstance(combined, ApprovalRequirement)
-    assert (combined.people, combined.ttl, combined.groups) == (2, 600, ("net-oncall",))
+    assert (combined.quorum, combined.ttl, combined.groups) == (2, 600, ("net-oncall",))
 
 
-def test_a_change_that_cannot_be_undone_is_as_strict_as_a_high_risk() -> None:
-    asked = need(POLICY, Risk.LOW, reversible=False)
+def test_irreversible_change_is_treated_as_high_risk() -> None:
+    asked = requirement_for(POLICY, Risk.LOW, reversible=False)
     assert isinstance(asked, ApprovalRequirement)
-    assert asked.people == 2
+    assert asked.quorum == 2
 
 
 DENIALS = [
@@ -94,7 +96,7 @@ DENIALS = [
     ),
     (replace(POLICY, rules=(PolicyRule("node-4", LOW, ONE),)), "no policy rule allows"),
     (
-        replace(POLICY, rules=(PolicyRule("all", LOW, None, place="policy.yaml:7"),)),
+        replace(POLICY, rules=(PolicyRule("all", LOW, None, location="policy.yaml:7"),)),
         r"policy \(policy.yaml:7\) never allows",
     ),
     (replace(POLICY, groups={}), "has no approvers for"),
@@ -103,11 +105,11 @@ DENIALS = [
 ]
 
 
-@pytest.mark.parametrize(("policy", "told"), DENIALS)
-def test_nothing_is_allowed_that_no_rule_allows(policy: Policy, told: str) -> None:
-    denied = need(policy)
+@pytest.mark.parametrize(("policy", "expected"), DENIALS)
+def test_change_without_an_allowing_rule_is_denied(policy: Policy, expected: str) -> None:
+    denied = requirement_for(policy)
     assert isinstance(denied, PolicyDenial)
-    assert re.search(told, denied.reason), denied.reason
+    assert re.search(expected, denied.reason), denied.reason
 
 
 @pytest.mark.parametrize(
@@ -125,47 +127,49 @@ def test_nothing_is_allowed_that_no_rule_allows(policy: Policy, told: str) -> No
         ("", None),
     ],
 )
-def test_an_identity_is_one_person_or_nobody(key: str, person: str | None) -> None:
+def test_identity_maps_to_at_most_one_user(key: str, person: str | None) -> None:
     assert access.find_person(POLICY, key) == person
 
 
-def test_a_display_name_is_nobody() -> None:
+def test_display_name_does_not_identify_a_user() -> None:
     assert access.find_person(POLICY, Actor("slack", "T0TEAM:U0EVE", display="alice")) is None
 
 
 @pytest.mark.parametrize(
-    ("standing", "told"),
+    ("account", "expected"),
     [
-        (slack(DAVE), "dave is not in net-oncall: approvers are alice, bob, carol"),
-        (slack("T0TEAM:U0EVE"), "slack:T0TEAM:U0EVE is not in the access policy"),
-        (slack(ALICE, fault="deactivated"), "may not approve or deny: deactivated"),
-        (terminal("root"), "terminal:root is not in the access policy"),
+        (make_slack_account(DAVE), "dave is not in net-oncall: approvers are alice, bob, carol"),
+        (make_slack_account("T0TEAM:U0EVE"), "slack:T0TEAM:U0EVE is not in the access policy"),
+        (make_slack_account(ALICE, ineligible_reason="deactivated"), "may not approve or deny: deactivated"),
+        (make_terminal_account("root"), "terminal:root is not in the access policy"),
     ],
 )
-def test_who_is_not_eligible_is_told_why(standing: Standing, told: str) -> None:
-    answer = access.find_eligible_voter(POLICY, ("net-oncall",), standing)
+def test_ineligible_voter_gets_a_reason(account: AccountStatus, expected: str) -> None:
+    answer = access.find_eligible_voter(POLICY, ("net-oncall",), account)
     assert isinstance(answer, PolicyDenial)
-    assert told in answer.reason
+    assert expected in answer.reason
 
 
-def test_a_slack_user_group_counts_as_it_is_now() -> None:
+def test_eligibility_uses_current_slack_user_group_membership() -> None:
     policy = replace(POLICY, groups={"duty": ApproverGroup(slack_usergroup="S1")})
-    assert access.find_eligible_voter(policy, ("duty",), slack(BOB, usergroups=frozenset({"S1"}))) == "bob"
+    assert access.find_eligible_voter(policy, ("duty",), make_slack_account(BOB, usergroups=frozenset({"S1"}))) == "bob"
     assert isinstance(
-        access.find_eligible_voter(policy, ("duty",), slack(BOB, usergroups=frozenset({"S2"}))), PolicyDenial
+        access.find_eligible_voter(policy, ("duty",), make_slack_account(BOB, usergroups=frozenset({"S2"}))),
+        PolicyDenial,
     )
 
 
-def test_a_member_of_the_user_group_who_is_nobody_may_not_decide() -> None:
+def test_user_group_member_not_in_the_policy_is_ineligible() -> None:
     policy = replace(POLICY, groups={"duty": ApproverGroup(slack_usergroup="S1")})
     assert isinstance(
-        access.find_eligible_voter(policy, ("duty",), slack("T0TEAM:U0EVE", usergroups=frozenset({"S1"}))), PolicyDenial
+        access.find_eligible_voter(policy, ("duty",), make_slack_account("T0TEAM:U0EVE", usergroups=frozenset({"S1"}))),
+        PolicyDenial,
     )
 
 
-def test_no_group_makes_nobody_eligible() -> None:
-    assert isinstance(access.find_eligible_voter(POLICY, (), slack(ALICE)), PolicyDenial)
-    assert isinstance(access.find_eligible_voter(POLICY, ("gone",), slack(ALICE)), PolicyDenial)
+def test_nobody_is_eligible_for_an_empty_or_unknown_group() -> None:
+    assert isinstance(access.find_eligible_voter(POLICY, (), make_slack_account(ALICE)), PolicyDenial)
+    assert isinstance(access.find_eligible_voter(POLICY, ("gone",), make_slack_account(ALICE)), PolicyDenial)
 
 
 WEEKEND = TimeWindow("weekend", weekly=(4 * 1440 + 16 * 60, 7 * 60), zone="Europe/Berlin")
@@ -183,11 +187,11 @@ WEEKEND = TimeWindow("weekend", weekly=(4 * 1440 + 16 * 60, 7 * 60), zone="Europ
         (datetime(2030, 1, 18, 15, 0, tzinfo=UTC), True),
     ],
 )
-def test_a_weekly_freeze_keeps_its_hours_through_summer_time(when: datetime, frozen: bool) -> None:
+def test_weekly_freeze_follows_daylight_saving_time(when: datetime, frozen: bool) -> None:
     assert bool(access.freeze_reason(replace(POLICY, freezes=(WEEKEND,)), HOST, when)) is frozen
 
 
-def test_a_freeze_binds_its_hosts_from_its_start_to_before_its_end() -> None:
+def test_freeze_applies_to_its_hosts_and_excludes_its_end_time() -> None:
     start, end = datetime(2030, 5, 1, tzinfo=UTC), datetime(2030, 5, 2, tzinfo=UTC)
     policy = replace(POLICY, freezes=(TimeWindow("release", "role=ingress", start, end),))
     assert access.freeze_reason(policy, HOST, start) == "release"
@@ -195,8 +199,8 @@ def test_a_freeze_binds_its_hosts_from_its_start_to_before_its_end() -> None:
     assert access.freeze_reason(policy, Host(name="node-4", address="192.0.2.14"), start) == ""
 
 
-def test_a_selector_that_no_host_answers_to_is_reported() -> None:
-    rules = (PolicyRule("ingres, node-3", LOW, ONE, place="policy.yaml:9"), *POLICY.rules)
+def test_selector_that_matches_no_host_is_reported() -> None:
+    rules = (PolicyRule("ingres, node-3", LOW, ONE, location="policy.yaml:9"), *POLICY.rules)
     inventory = Inventory(hosts={HOST.name: HOST})
     assert access.unmatched_terms(replace(POLICY, rules=rules), inventory) == (
         "policy.yaml:9: no host matches 'ingres'",
@@ -206,7 +210,7 @@ def test_a_selector_that_no_host_answers_to_is_reported() -> None:
 @pytest.mark.parametrize(
     ("seconds", "words"), [(45, "45 s"), (90, "90 s"), (1800, "30 min"), (7200, "2 h"), (0, "0 s")]
 )
-def test_a_span_is_said_in_the_largest_whole_unit(seconds: int, words: str) -> None:
+def test_duration_is_formatted_in_the_largest_whole_unit(seconds: int, words: str) -> None:
     assert format_exact_duration(seconds) == words
 
 
@@ -227,7 +231,7 @@ TERMS = st.sampled_from(
 
 
 @given(st.lists(st.tuples(st.sampled_from(["", "!", "! "]), TERMS), min_size=1, max_size=4))
-def test_a_rules_hosts_are_the_hosts_that_the_same_words_mean_elsewhere(terms: list[tuple[str, str]]) -> None:
+def test_rule_selectors_match_the_same_hosts_as_target_selectors(terms: list[tuple[str, str]]) -> None:
     selector = ", ".join(sign + term for sign, term in terms)
     covered = {host.name for host in FLEET.hosts.values() if selector_includes(selector, host)}
     try:
@@ -237,13 +241,13 @@ def test_a_rules_hosts_are_the_hosts_that_the_same_words_mean_elsewhere(terms: l
 
 
 @pytest.mark.parametrize("kind", ["schedule", "alert"])
-def test_what_asks_by_itself_asks_for_its_owner_and_has_no_vote(kind: Any) -> None:
+def test_automated_actor_requests_as_its_owner_and_cannot_vote(kind: Any) -> None:
     owned = Actor(kind, "nightly", owner="alice")
     assert access.requester_name(POLICY, owned) == "alice"
     assert access.requester_name(POLICY, Actor(kind, "nightly", owner="mallory")) == f"{kind}:nightly"
-    assert isinstance(access.find_eligible_voter(POLICY, ("net-oncall",), Standing(owned)), PolicyDenial)
+    assert isinstance(access.find_eligible_voter(POLICY, ("net-oncall",), AccountStatus(owned)), PolicyDenial)
 
 
-def test_no_other_identity_has_an_owner() -> None:
+def test_owner_is_ignored_for_slack_and_terminal_actors() -> None:
     assert access.requester_name(POLICY, Actor("slack", "T0TEAM:U0EVE", owner="alice")) == "slack:T0TEAM:U0EVE"
     assert access.requester_name(POLICY, Actor("terminal", "alice", owner="bob")) == "alice"

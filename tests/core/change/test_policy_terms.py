@@ -7,9 +7,9 @@ import pytest
 from bot.core.change import policy as access
 from bot.core.change.policy import ApprovalRequirement, ApproverGroup, Policy, PolicyDenial, PolicyRule, RuleApproval
 from bot.core.hosts.host import Host, Inventory
-from bot.core.people import Actor, Standing
+from bot.core.people import AccountStatus, Actor
 from bot.core.report.report import Risk
-from tests.fakes.approval import ALICE, HOST, POLICY, slack, terminal
+from tests.fakes.approval import ALICE, HOST, POLICY, make_slack_account, make_terminal_account
 
 ONE = RuleApproval(1, ("net-oncall",), 1800)
 GROUPS = replace(
@@ -46,9 +46,9 @@ def test_a_requirement_explains_when_irreversibility_raised_the_risk(reversible:
 
 @pytest.mark.parametrize(("empty", "reason"), [("", access.NO_POLICY), ("invalid file", "invalid file")])
 def test_an_empty_policy_refuses_with_its_own_reason(empty: str, reason: str) -> None:
-    policy = Policy(empty=empty)
+    policy = Policy(empty_reason=empty)
     assert access.find_requirement(policy, HOST, Risk.LOW, reversible=True, action="x") == PolicyDenial(reason)
-    assert access.why_not_allowed_to_ask(policy, slack(ALICE)) == reason
+    assert access.explain_request_denial(policy, make_slack_account(ALICE)) == reason
 
 
 @pytest.mark.parametrize(
@@ -69,7 +69,7 @@ def test_one_approval_covers_two_steps_if_the_narrower_groups_have_enough_people
     if combined is None:
         assert isinstance(found, PolicyDenial)
     else:
-        assert (found.people, found.groups, found.ttl) == (2, combined, 60)
+        assert (found.quorum, found.groups, found.ttl) == (2, combined, 60)
 
 
 def test_only_a_slack_identity_matches_a_slack_id() -> None:
@@ -77,24 +77,24 @@ def test_only_a_slack_identity_matches_a_slack_id() -> None:
 
 
 @pytest.mark.parametrize(
-    ("policy", "standing", "may_silence", "may_request"),
+    ("policy", "account", "may_silence", "may_request"),
     [
-        (POLICY, slack(ALICE), True, True),
-        (POLICY, slack(ALICE, fault="deactivated"), False, False),
-        (POLICY, slack("U0EVE"), False, False),
-        (POLICY, terminal("eve"), False, False),
-        (POLICY, Standing(Actor("assistant", "alice/editor", owner="alice")), False, True),
-        (POLICY, Standing(Actor("assistant", "eve/editor", owner="eve")), False, False),
-        (POLICY, Standing(Actor("schedule", "fleet", owner="alice")), False, False),
-        (Policy(), terminal("eve"), True, False),
-        (Policy(), slack(ALICE), False, False),
+        (POLICY, make_slack_account(ALICE), True, True),
+        (POLICY, make_slack_account(ALICE, ineligible_reason="deactivated"), False, False),
+        (POLICY, make_slack_account("U0EVE"), False, False),
+        (POLICY, make_terminal_account("eve"), False, False),
+        (POLICY, AccountStatus(Actor("assistant", "alice/editor", owner="alice")), False, True),
+        (POLICY, AccountStatus(Actor("assistant", "eve/editor", owner="eve")), False, False),
+        (POLICY, AccountStatus(Actor("schedule", "fleet", owner="alice")), False, False),
+        (Policy(), make_terminal_account("eve"), True, False),
+        (Policy(), make_slack_account(ALICE), False, False),
     ],
 )
 def test_permission_to_silence_and_to_request_a_change(
-    policy: Policy, standing: Standing, may_silence: bool, may_request: bool
+    policy: Policy, account: AccountStatus, may_silence: bool, may_request: bool
 ) -> None:
-    assert (not access.why_not_allowed_to_silence(policy, standing)) is may_silence
-    assert (not access.why_not_allowed_to_ask(policy, standing)) is may_request
+    assert (not access.explain_silence_denial(policy, account)) is may_silence
+    assert (not access.explain_request_denial(policy, account)) is may_request
 
 
 def test_approvers_are_listed_once_with_their_slack_user_groups() -> None:

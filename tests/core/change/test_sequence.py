@@ -3,36 +3,36 @@
 from bot.core.assistant.answers import answer_change
 from bot.core.change.change import LaterStep
 from bot.core.change.sequence import list_steps, strictest_risk
-from bot.core.change.wording import format_step, name_step
+from bot.core.change.wording import format_step, format_step_name
 from bot.core.report.report import Risk
-from tests.fakes.approval import change, plan, proposed
+from tests.fakes.approval import build_change, make_pending_record, make_plan
 
 RELOAD = LaterStep(
     change="c2",
     action="service.reload",
     with_={"unit": "shop"},
-    plan=plan(Risk.MEDIUM, reversible=False).model_copy(
+    plan=make_plan(Risk.MEDIUM, reversible=False).model_copy(
         update={"steps": (("reload", "shop"),), "title": "reload shop", "summary": "reload shop"}
     ),
     again=True,
 )
-WHOLE = change(later=(RELOAD,), step=1, steps=2, expires="2030-05-13T09:15:00Z")
+WHOLE = build_change(later=(RELOAD,), step=1, steps=2, expires="2030-05-13T09:15:00Z")
 
 
-def test_a_program_is_told_every_command_the_highest_risk_and_the_whole_undo() -> None:
-    told = answer_change(proposed(WHOLE))
-    assert (told.risk, told.reversible) == (Risk.MEDIUM, True)
-    assert told.from_host.title == "net.core.somaxconn 128 → 4096, then reload shop"
-    assert told.from_host.commands == ("sysctl -w net.core.somaxconn=4096", "reload shop")
-    assert told.from_host.undo == ("sysctl -w net.core.somaxconn=128", "reload shop")
+def test_api_response_has_all_commands_the_highest_risk_and_the_full_rollback() -> None:
+    change = answer_change(make_pending_record(WHOLE))
+    assert (change.risk, change.reversible) == (Risk.MEDIUM, True)
+    assert change.from_host.title == "net.core.somaxconn 128 → 4096, then reload shop"
+    assert change.from_host.commands == ("sysctl -w net.core.somaxconn=4096", "reload shop")
+    assert change.from_host.undo == ("sysctl -w net.core.somaxconn=128", "reload shop")
     assert strictest_risk(WHOLE) is Risk.HIGH, "a reload alone cannot be undone, which counts as high"
 
 
-def test_a_step_is_named_by_what_its_approval_covers() -> None:
+def test_step_label_shows_the_range_that_its_approval_covers() -> None:
     partly = WHOLE.model_copy(update={"steps": 3})
-    assert [format_step(one) for one in (WHOLE, partly, list_steps(partly)[1])] == [
+    assert [format_step(change) for change in (WHOLE, partly, list_steps(partly)[1])] == [
         "",
         "steps 1 to 2 of 3",
         "step 2 of 3",
     ]
-    assert name_step(change()) == "the step “net.core.somaxconn 128 -> 4096”", "an undo has no numbers"
+    assert format_step_name(build_change()) == "the step “net.core.somaxconn 128 -> 4096”", "an undo has no numbers"

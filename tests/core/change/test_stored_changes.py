@@ -11,26 +11,26 @@ from typing import Any
 import pytest
 
 from bot.core.change.approval import ChangeRecord, ChangeState, Transitioned, approve_change
-from tests.fakes.approval import ALICE, ground, slack
+from tests.fakes.approval import ALICE, make_conditions, make_slack_account
 
 FILES = sorted((Path(__file__).parent / "stored").glob("*.json"))
 
 
-def list_values(part: Any, way: str = "") -> Iterator[tuple[str, Any]]:
+def list_values(part: Any, json_path: str = "") -> Iterator[tuple[str, Any]]:
     """Every value in a JSON document, with the way to it."""
     inside = part.items() if isinstance(part, dict) else enumerate(part) if isinstance(part, list) else ()
-    yield way, part if not isinstance(part, dict | list) else type(part)
+    yield json_path, part if not isinstance(part, dict | list) else type(part)
     for key, value in inside:
-        yield from list_values(value, f"{way}.{key}")
+        yield from list_values(value, f"{json_path}.{key}")
 
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
-def test_a_change_from_before_keeps_its_hash_and_is_written_as_it_was(file: Path) -> None:
+def test_legacy_change_keeps_its_hash_and_serialized_fields(file: Path) -> None:
     text = file.read_text(encoding="utf-8")
     record = ChangeRecord.model_validate_json(text)
     assert record.digest == record.change.digest
-    decision = approve_change(record, slack(ALICE), ground())
+    decision = approve_change(record, make_slack_account(ALICE), make_conditions())
     assert isinstance(decision, Transitioned), decision
     assert decision.record.state is ChangeState.APPROVED
-    known, written = (dict(list_values(json.loads(one))) for one in (text, record.model_dump_json(by_alias=True)))
+    known, written = (dict(list_values(json.loads(item))) for item in (text, record.model_dump_json(by_alias=True)))
     assert written.items() <= known.items(), "it has no field that the earlier netdiag does not know"

@@ -40,6 +40,8 @@ CASES: dict[str, tuple[dict[str, Any], dict[str, Any], str]] = {
 }
 
 
-@pytest.mark.parametrize(("before", "after", "said"), CASES.values(), ids=CASES.keys())
-def test_measures_are_compared_as_people_say_them(before: dict[str, Any], after: dict[str, Any], said: str) -> None:
-    assert join_measures(describe_measures(before, after, UNITS)) == said
+@pytest.mark.parametrize(("before", "after", "expected"), CASES.values(), ids=CASES.keys())
+def test_before_and_after_measures_are_formatted_readably(
+    before: dict[str, Any], after: dict[str, Any], expected: str
+) -> None:
+    assert join_measures(describe_measures(before, after, UNITS)) == expected

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.core.diagnosis.diagnosis import add_cross_host_findings, diagnose_snapshot
-from bot.core.diagnosis.kept_visit import keep_visit, probes_to_keep
+from bot.core.diagnosis.retained_visit import probes_to_keep, retain_visit
 from bot.core.errors import ConfigError
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.core.report.report import HostReport, Report, Status
@@ -16,7 +16,7 @@ from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import VisitResult
 from bot.engine.diagnosis.observe import diagnose_host
 from tests import phrases
-from tests.fakes.doctor import Queue, playbook, queues, snapshot
+from tests.fakes.playbooks import Queue, make_playbook, make_queue_samples, make_snapshot
 
 TWICE = """
 - id: twice
@@ -39,108 +39,112 @@ BUSY = """
   scope: {port: q.port}
   say: busy
 """
-BOOK = playbook(TWICE + BUSY)
+BOOK = make_playbook(TWICE + BUSY)
 NOW = datetime(2026, 1, 1, tzinfo=UTC)
 DEAD = HostFailure(cause=FailureCause.TIMEOUT, reason="no answer", remedy="look")
 
 
-def holding(*ports: int, host: str = "a") -> VisitResult:
+def make_visit_with_ports(*ports: int, host: str = "a") -> VisitResult:
     rows = [Queue(netns="1", port=port, recv_q=1, send_q=128) for port in ports]
-    return snapshot(host, queues=queues(rows, rows, rows))
+    return make_snapshot(host, queues=make_queue_samples(rows, rows, rows))
 
 
 def run(*visits: tuple[str, VisitResult] | tuple[str, VisitResult, tuple[str, ...]]) -> list[HostReport]:
     """The reports of a run: each host alone first, then with the findings that compare hosts."""
     hosts = [Host(name=name, address=name, groups=groups[0] if groups else ()) for name, _, *groups in visits]
     seen = [visit for _, visit, *_ in visits]
-    kept = [keep_visit(host, visit, probes_to_keep([BOOK]), NOW) for host, visit in zip(hosts, seen, strict=True)]
+    kept = [retain_visit(host, visit, probes_to_keep([BOOK]), NOW) for host, visit in zip(hosts, seen, strict=True)]
     alone = [diagnose_host(host, visit, [BOOK], {}) for host, visit in zip(hosts, seen, strict=True)]
     return [add_cross_host_findings([BOOK], report, here, kept, {}) for report, here in zip(alone, kept, strict=True)]
 
 
-def said(report: HostReport) -> Sequence[str]:
+def duplicate_summaries(report: HostReport) -> Sequence[str]:
     return [finding.summary for finding in report.findings if finding.id == "twice"]
 
 
-def test_each_of_two_holders_is_told_of_the_other() -> None:
-    a, b, c = run(("a", holding(80)), ("b", holding(80, host="b")), ("c", holding(81, host="c")))
-    assert said(a) == ["80 is on b too"]
-    assert said(b) == ["80 is on a too"]
-    assert said(c) == []
+def test_cross_host_finding_is_reported_on_both_hosts() -> None:
+    a, b, c = run(
+        ("a", make_visit_with_ports(80)),
+        ("b", make_visit_with_ports(80, host="b")),
+        ("c", make_visit_with_ports(81, host="c")),
+    )
+    assert duplicate_summaries(a) == ["80 is on b too"]
+    assert duplicate_summaries(b) == ["80 is on a too"]
+    assert duplicate_summaries(c) == []
     assert "twice" in c.healthy
     assert a.status is Status.CRITICAL
 
 
-def test_a_cause_seen_across_hosts_explains_what_one_host_saw() -> None:
-    a, _ = run(("a", holding(80)), ("b", holding(80, host="b")))
+def test_cross_host_cause_explains_a_single_host_finding() -> None:
+    a, _ = run(("a", make_visit_with_ports(80)), ("b", make_visit_with_ports(80, host="b")))
     causes = {finding.id: finding.explained_by for finding in a.findings}
     assert causes == {"twice": None, "busy": a.findings[0].fingerprint}
 
 
-def test_a_host_that_could_not_be_read_leaves_it_undecided_with_its_reason() -> None:
-    a, b = run(("a", holding(80)), ("b", DEAD))
-    assert said(a) == []
-    assert [(one.id, one.reason) for one in a.undecided] == [("twice", "b could not be read: no answer")]
+def test_unreadable_peer_leaves_the_check_undecided() -> None:
+    a, b = run(("a", make_visit_with_ports(80)), ("b", DEAD))
+    assert duplicate_summaries(a) == []
+    assert [(finding.id, finding.reason) for finding in a.undecided] == [("twice", "b could not be read: no answer")]
     assert "twice" not in a.healthy
     assert b.failure == DEAD
 
 
-def test_what_one_known_host_decides_needs_no_other() -> None:
-    a, *_ = run(("a", holding(80)), ("b", DEAD), ("c", holding(80, host="c")))
-    assert said(a) == ["80 is on c too"]
+def test_finding_from_one_peer_is_reported_despite_an_unreadable_peer() -> None:
+    a, *_ = run(("a", make_visit_with_ports(80)), ("b", DEAD), ("c", make_visit_with_ports(80, host="c")))
+    assert duplicate_summaries(a) == ["80 is on c too"]
 
 
-def test_a_probe_without_evidence_there_is_no_evidence_here() -> None:
-    a, _ = run(("a", holding(80)), ("b", snapshot("b", queues=Unknown("ss: not found"))))
-    assert [one.reason for one in a.undecided] == ["b: queues: ss: not found"]
+def test_unknown_probe_on_a_peer_leaves_the_check_undecided() -> None:
+    a, _ = run(("a", make_visit_with_ports(80)), ("b", make_snapshot("b", queues=Unknown("ss: not found"))))
+    assert [finding.reason for finding in a.undecided] == ["b: queues: ss: not found"]
 
 
-def test_a_host_that_was_read_alone_says_whom_to_read_with_it() -> None:
+def test_host_visited_alone_suggests_its_group() -> None:
     twice = TWICE.replace("when: others", 'when: (others.size() == 0 && unknown("alone")) || others')
-    book = playbook(twice + BUSY)
+    book = make_playbook(twice + BUSY)
     for groups, ask in ((("lb", "all"), "lb"), ((), "")):
-        host, visit = Host(name="a", address="a", groups=groups), holding(80)
-        here = keep_visit(host, visit, probes_to_keep([book]), NOW)
+        host, visit = Host(name="a", address="a", groups=groups), make_visit_with_ports(80)
+        here = retain_visit(host, visit, probes_to_keep([book]), NOW)
         report = add_cross_host_findings([book], diagnose_host(host, visit, [book], {}), here, [here], {})
-        assert [(one.reason, one.ask) for one in report.undecided] == [("alone", ask)]
-        assert [one.ask for one in build_verdict(Report(run="r", started="", seconds=1, hosts=(report,))).unknown] == [
-            ask
-        ]
+        assert [(finding.reason, finding.ask) for finding in report.undecided] == [("alone", ask)]
+        assert [
+            unknown.ask for unknown in build_verdict(Report(run="r", started="", seconds=1, hosts=(report,))).unknown
+        ] == [ask]
 
 
-def test_a_host_that_has_nothing_to_compare_needs_no_other() -> None:
-    a, _ = run(("a", holding()), ("b", DEAD))
+def test_host_with_nothing_to_compare_passes_despite_an_unreadable_peer() -> None:
+    a, _ = run(("a", make_visit_with_ports()), ("b", DEAD))
     assert not a.undecided
     assert "twice" in a.healthy
 
 
-def test_what_was_read_at_another_time_may_have_moved_meanwhile() -> None:
-    later = replace(holding(80, host="b"), taken=NOW + timedelta(minutes=5))
-    a, _ = run(("a", holding(80)), ("b", later))
-    assert [one.reason for one in a.undecided] == [f"b {phrases.NOT_SIMULTANEOUS}"]
+def test_non_simultaneous_peer_visit_leaves_the_check_undecided() -> None:
+    later = replace(make_visit_with_ports(80, host="b"), taken=NOW + timedelta(minutes=5))
+    a, _ = run(("a", make_visit_with_ports(80)), ("b", later))
+    assert [finding.reason for finding in a.undecided] == [f"b {phrases.NOT_SIMULTANEOUS}"]
 
 
 @pytest.mark.parametrize(
     ("groups", "found"),
     [((("lb",), ("lb", "x")), True), ((("lb",), ("web",)), False), (((), ("web",)), True), ((("all",), ()), True)],
 )
-def test_only_hosts_of_a_common_group_have_to_do_with_each_other(
+def test_only_hosts_in_a_common_group_are_compared(
     groups: tuple[tuple[str, ...], tuple[str, ...]], found: bool
 ) -> None:
-    a, _ = run(("a", holding(80), groups[0]), ("b", holding(80, host="b"), groups[1]))
-    assert bool(said(a)) is found
+    a, _ = run(("a", make_visit_with_ports(80), groups[0]), ("b", make_visit_with_ports(80, host="b"), groups[1]))
+    assert bool(duplicate_summaries(a)) is found
 
 
-def test_of_a_host_only_what_is_spoken_of_is_kept() -> None:
-    kept = keep_visit(Host(name="a", address="a"), holding(80), probes_to_keep([BOOK]), NOW).seen
+def test_only_probes_used_by_cross_host_checks_are_retained() -> None:
+    kept = retain_visit(Host(name="a", address="a"), make_visit_with_ports(80), probes_to_keep([BOOK]), NOW).facts
     assert not isinstance(kept, Unknown)
-    assert set(kept.plain) == {"queues"}
+    assert set(kept.by_probe) == {"queues"}
     advice = '  by_hand: [{say: "Look at {size(tcp_ext.namespaces)} namespaces"}]\n'
-    assert "tcp_ext" in probes_to_keep([playbook(TWICE + advice + BUSY)])
+    assert "tcp_ext" in probes_to_keep([make_playbook(TWICE + advice + BUSY)])
 
 
-def test_one_host_alone_is_judged_without_what_needs_others() -> None:
-    report = diagnose_snapshot([BOOK], holding(80), {})  # type: ignore[arg-type]
+def test_single_host_diagnosis_skips_cross_host_checks() -> None:
+    report = diagnose_snapshot([BOOK], make_visit_with_ports(80), {})  # type: ignore[arg-type]
     assert [finding.id for finding in report.findings] == ["busy"]
 
 
@@ -157,6 +161,6 @@ def test_one_host_alone_is_judged_without_what_needs_others() -> None:
         ),
     ],
 )
-def test_a_wrong_look_at_others_is_refused_at_load(change: tuple[str, str], what: str) -> None:
+def test_invalid_use_of_others_is_rejected_at_load(change: tuple[str, str], what: str) -> None:
     with pytest.raises(ConfigError, match=what.replace("?", r"\?")):
-        playbook(TWICE.replace(*change) + BUSY)
+        make_playbook(TWICE.replace(*change) + BUSY)

@@ -10,7 +10,7 @@ from bot.core.diagnosis.diagnosis import diagnose_snapshot
 from bot.core.errors import ConfigError
 from bot.core.playbook.expects import share_expected_keys
 from tests import phrases
-from tests.fakes.doctor import HEAD, Queue, playbook, queues, snapshot
+from tests.fakes.playbooks import HEAD, Queue, make_playbook, make_queue_samples, make_snapshot
 
 EXPECTS = """expects:
   workers: {type: integer, min: 1}
@@ -22,10 +22,10 @@ EXPECTS = """expects:
 
 def diagnose(when: str, expect: Mapping[str, Any] | None = None, head: str = EXPECTS + HEAD) -> str:
     """What becomes of a condition on an ingress host: "found", "healthy", "absent", or why it is undecided."""
-    book = playbook(f"- id: test\n  when: >-\n    {when}\n  severity: warning\n  say: found\n", head=head)
-    seen = replace(snapshot(), labels={"role": "ingress"}, groups=("edge",), expect=expect or {})
-    report = diagnose_snapshot([book], replace(seen, expect_at=dict.fromkeys(expect or {}, "h.yaml:7")), {})
-    undecided = [one.reason for one in report.undecided]
+    book = make_playbook(f"- id: test\n  when: >-\n    {when}\n  severity: warning\n  say: found\n", head=head)
+    visit = replace(make_snapshot(), labels={"role": "ingress"}, groups=("edge",), expect=expect or {})
+    report = diagnose_snapshot([book], replace(visit, expect_locations=dict.fromkeys(expect or {}, "h.yaml:7")), {})
+    undecided = [finding.reason for finding in report.undecided]
     return next(iter(undecided), "found" if report.findings else "absent" if report.not_applicable else "healthy")
 
 
@@ -49,18 +49,18 @@ def test_a_condition_sees_the_name_labels_and_groups_of_its_host(when: str, resu
 
 
 @pytest.mark.parametrize(
-    ("finding", "told"),
+    ("finding", "expected"),
     [
         ("let: {host: queues.rows.size()}\n  when: host == 1\n  say: '{host}'", "1"),
         ("each: queues.rows\n  as: host\n  when: true\n  scope: {port: host.port}\n  say: '{host.port}'", "80"),
         ('let: {host: "queues.rows[3].port"}\n  when: host == 80 || true\n  say: "{host}"', "unknown"),
     ],
 )
-def test_an_item_or_value_of_the_same_name_hides_the_host(finding: str, told: str) -> None:
+def test_item_or_let_named_host_shadows_the_inventory_host(finding: str, expected: str) -> None:
     row = [Queue(netns="1", port=80, recv_q=0, send_q=0)]
-    book = playbook(f"- id: test\n  severity: warning\n  {finding}\n")
-    (found,) = diagnose_snapshot([book], snapshot(queues=queues(row, row, row)), {}).findings
-    assert found.summary == told
+    book = make_playbook(f"- id: test\n  severity: warning\n  {finding}\n")
+    (found,) = diagnose_snapshot([book], make_snapshot(queues=make_queue_samples(row, row, row)), {}).findings
+    assert found.summary == expected
 
 
 @pytest.mark.parametrize(
@@ -91,24 +91,24 @@ def test_an_item_or_value_of_the_same_name_hides_the_host(finding: str, told: st
         ),
     ],
 )  # fmt: skip
-def test_what_the_inventory_expects_has_the_types_that_the_playbook_declares(
+def test_expectations_have_the_types_that_the_playbook_declares(
     when: str, expect: Mapping[str, Any], result: str
 ) -> None:
     assert diagnose(when, expect) == result
 
 
-def test_a_key_of_another_playbook_is_no_misspelt_one() -> None:
+def test_expect_key_of_another_playbook_is_not_treated_as_a_typo() -> None:
     finding = "- {id: NAME, when: has(expect.KEY), severity: warning, say: found}\n"
     books = [
-        playbook(
+        make_playbook(
             finding.replace("KEY", key).replace("NAME", name), head=f"expects: {{{key}: {{type: number}}}}\n" + HEAD
         )
         for name, key in (("one", "min_workers"), ("two", "max_workers"))
     ]
-    seen = replace(snapshot(), expect={"min_workers": 2})
-    assert [one.id for one in diagnose_snapshot([books[1]], seen, {}).undecided] == ["two"]
+    visit = replace(make_snapshot(), expect={"min_workers": 2})
+    assert [finding.id for finding in diagnose_snapshot([books[1]], visit, {}).undecided] == ["two"]
     shared = share_expected_keys([replace(books[0], name="other"), books[1]])
-    assert diagnose_snapshot([shared["test"]], seen, {}).healthy == ("two",)
+    assert diagnose_snapshot([shared["test"]], visit, {}).healthy == ("two",)
 
 
 @pytest.mark.parametrize(
@@ -121,9 +121,9 @@ def test_a_key_of_another_playbook_is_no_misspelt_one() -> None:
         ("when: host.labels.role == 7\n  say: x", "cannot be applied to a string and an integer"),
     ],
 )
-def test_a_playbook_that_uses_them_wrongly_is_refused(written: str, error: str) -> None:
+def test_invalid_use_of_inventory_variables_is_rejected(written: str, error: str) -> None:
     with pytest.raises(ConfigError, match=error):
-        playbook(f"- id: test\n  severity: warning\n  {written}\n", head=EXPECTS + HEAD)
+        make_playbook(f"- id: test\n  severity: warning\n  {written}\n", head=EXPECTS + HEAD)
 
 
 @pytest.mark.parametrize(
@@ -139,4 +139,4 @@ def test_a_playbook_that_uses_them_wrongly_is_refused(written: str, error: str) 
 )
 def test_a_key_that_cannot_be_declared_is_refused(key: str, error: str) -> None:
     with pytest.raises(ConfigError, match=error):
-        playbook("- {id: test, when: true, severity: info, say: x}\n", head=f"expects:\n  {key}\n" + HEAD)
+        make_playbook("- {id: test, when: true, severity: info, say: x}\n", head=f"expects:\n  {key}\n" + HEAD)

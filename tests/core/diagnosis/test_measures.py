@@ -15,7 +15,16 @@ from bot.core.report.measure import Measure, format_scope, split_measure_key
 from bot.core.report.report import HostReport, Report, Status
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import Snapshot
-from tests.fakes.doctor import ACTIONS, PROBES, Queue, Sysctls, TcpExt, counted, queues, snapshot
+from tests.fakes.playbooks import (
+    ACTIONS,
+    PROBES,
+    Queue,
+    Sysctls,
+    TcpExt,
+    make_counters,
+    make_queue_samples,
+    make_snapshot,
+)
 
 HEAD = "name: test\ntitle: A test\nabout: Is it?\nprobes: [queues, tcp_ext, sysctl_net]\n"
 FULL = """measures:
@@ -41,16 +50,18 @@ RATE = """measures:
 """
 
 
-def taken(measures: str, seen: Snapshot) -> HostReport:
-    return diagnose_snapshot([read_playbook(HEAD + measures, "test.yaml", PROBES, ACTIONS)], seen, {})
+def take_measures(measures: str, visit: Snapshot) -> HostReport:
+    return diagnose_snapshot([read_playbook(HEAD + measures, "test.yaml", PROBES, ACTIONS)], visit, {})
 
 
 def row(port: int = 80, recv_q: int = 3, send_q: int = 128, **more: object) -> Queue:
     return Queue.model_validate({"netns": "1", "port": port, "recv_q": recv_q, "send_q": send_q, **more})
 
 
-def test_a_measure_says_how_much_of_what_and_where() -> None:
-    report = taken(FULL, snapshot(queues=queues([row(recv_q=1)], [row(recv_q=2)], [row(recv_q=3)])))
+def test_measure_has_its_value_limit_and_scope() -> None:
+    report = take_measures(
+        FULL, make_snapshot(queues=make_queue_samples([row(recv_q=1)], [row(recv_q=2)], [row(recv_q=3)]))
+    )
     (found,) = report.measures
     assert (found.id, found.playbook, found.value, found.limit) == ("waiting", "test", 3, 128)
     assert found.scope == {"netns": "1", "process": "web", "port": 80, "pid": 1}
@@ -60,40 +71,42 @@ def test_a_measure_says_how_much_of_what_and_where() -> None:
     assert report.status is Status.OK
 
 
-def test_what_is_unknown_is_left_out_and_never_0() -> None:
-    assert not taken(FULL, snapshot(queues=Unknown("ss: not found"))).measures
-    gone = TcpExt(namespaces={"1": counted(ListenDrops=8), "2": counted()})
-    (found,) = taken(RATE, snapshot(tcp_ext=gone)).measures
+def test_unknown_measure_is_omitted_instead_of_zero() -> None:
+    assert not take_measures(FULL, make_snapshot(queues=Unknown("ss: not found"))).measures
+    gone = TcpExt(namespaces={"1": make_counters(ListenDrops=8), "2": make_counters()})
+    (found,) = take_measures(RATE, make_snapshot(tcp_ext=gone)).measures
     assert (found.scope["netns"], found.value, found.rate) == ("1", 2.0, True)
 
 
 @pytest.mark.parametrize("limit", ["0", "-1", "null", 'int(sysctl(q.netns, "net.core.somaxconn"))', "1 / 0"])
-def test_a_limit_that_is_none_or_not_known_is_none(limit: str) -> None:
-    report = taken(FULL.replace("limit: q.send_q", f"limit: '{limit}'"), snapshot(queues=queues([row()])))
+def test_invalid_or_unknown_limit_becomes_none(limit: str) -> None:
+    report = take_measures(
+        FULL.replace("limit: q.send_q", f"limit: '{limit}'"), make_snapshot(queues=make_queue_samples([row()]))
+    )
     assert [(found.value, found.limit) for found in report.measures] == [(3, None)]
 
 
-def test_of_places_with_one_name_the_one_nearest_to_its_limit_counts() -> None:
+def test_duplicate_measure_keys_keep_the_value_closest_to_its_limit() -> None:
     workers = [row(recv_q=90, send_q=1000, pid=1), row(recv_q=60, send_q=100, pid=2), row(recv_q=5, send_q=10, pid=3)]
-    (found,) = taken(FULL, snapshot(queues=queues(workers))).measures
+    (found,) = take_measures(FULL, make_snapshot(queues=make_queue_samples(workers))).measures
     assert (found.value, found.scope["pid"]) == (60, 2)
 
 
-def test_fifty_numbers_are_kept_the_nearest_to_their_limit_and_the_rest_is_counted() -> None:
+def test_only_the_fifty_values_closest_to_their_limit_are_kept() -> None:
     many = [row(port=1000 + number, recv_q=number) for number in range(120)] + [row(port=60_001, recv_q=127)]
-    report = taken(FULL, snapshot(queues=queues(many)))
+    report = take_measures(FULL, make_snapshot(queues=make_queue_samples(many)))
     assert [found.value for found in report.measures] == [*range(119, 69, -1)]
     assert report.unkept == {"waiting": 70}
 
 
 def test_a_process_name_from_the_host_is_neutralised() -> None:
-    (found,) = taken(FULL, snapshot(queues=queues([row(process="\x1b[31m\u202e")]))).measures
+    (found,) = take_measures(FULL, make_snapshot(queues=make_queue_samples([row(process="\x1b[31m\u202e")]))).measures
     assert "\x1b" not in found.key
     assert "\u202e" not in found.key
 
 
-def test_the_document_has_the_measures_and_not_what_every_one_of_them_repeats() -> None:
-    host = taken(FULL, snapshot(queues=queues([row()])))
+def test_json_report_has_measure_values_without_descriptions_or_settings() -> None:
+    host = take_measures(FULL, make_snapshot(queues=make_queue_samples([row()])))
     text = Report(run="r", started="", seconds=1, hosts=(host,)).document()
     assert '"value": 3.0' in text
     assert "It is full." not in text
@@ -114,21 +127,21 @@ WRONG = {
 
 
 @pytest.mark.parametrize(("text", "fault"), WRONG.values(), ids=WRONG)
-def test_a_wrong_measure_is_refused_with_place_and_remedy(text: str, fault: str) -> None:
+def test_invalid_measure_is_rejected_with_location_and_advice(text: str, fault: str) -> None:
     with pytest.raises(ConfigError) as refused:
         read_playbook(HEAD + text, "test.yaml", PROBES, ACTIONS)
     assert fault in str(refused.value)
 
 
-def test_two_playbooks_do_not_keep_a_past_under_one_name(tmp_path: Path) -> None:
+def test_duplicate_measure_id_across_playbooks_is_rejected(tmp_path: Path) -> None:
     (tmp_path / "a.yaml").write_text(HEAD.replace("test", "a") + RATE)
     (tmp_path / "b.yaml").write_text(HEAD.replace("test", "b") + RATE)
     (fault,) = lint_playbooks(tmp_path, PROBES, ACTIONS)
-    told = 'measures.lost.id: playbook "a" already has a measure "lost": use another id'
-    assert fault == f"{tmp_path}/b.yaml:6: {told} ({tmp_path}/a.yaml:6)"
+    expected = 'measures.lost.id: playbook "a" already has a measure "lost": use another id'
+    assert fault == f"{tmp_path}/b.yaml:6: {expected} ({tmp_path}/a.yaml:6)"
 
 
-def test_a_key_comes_apart_again() -> None:
+def test_measure_key_splits_into_id_and_scope() -> None:
     measure = Measure(id="x-y", playbook="p", scope={"namespace": "a b", "pid": 3}, value=1)
     assert split_measure_key(measure.key) == ("x-y", {"namespace": "a b"})
     assert split_measure_key("plain") == ("plain", {})
@@ -145,11 +158,11 @@ def test_a_key_comes_apart_again() -> None:
         ({"family": "ipv4"}, "ipv4"),
     ],
 )
-def test_a_place_reads_as_people_say_it(scope: dict[str, object], words: str) -> None:
+def test_scope_is_formatted_readably(scope: dict[str, object], words: str) -> None:
     assert format_scope(scope) == words
 
 
-def test_settings_are_those_of_namespaces_that_last_and_no_counters() -> None:
+def test_comparable_settings_exclude_transient_namespaces_and_counters() -> None:
     def space(label: str, **more: object) -> dict[str, object]:
         return {"label": label, "host": False, "pod": "", "unit": "", **more}
 
@@ -169,12 +182,12 @@ def test_settings_are_those_of_namespaces_that_last_and_no_counters() -> None:
     }
 
 
-def test_a_case_tells_a_measure_that_is_missing_wrong_or_too_much() -> None:
-    report = taken(FULL, snapshot(queues=queues([row()])))
+def test_case_reports_missing_wrong_and_unexpected_measures() -> None:
+    report = take_measures(FULL, make_snapshot(queues=make_queue_samples([row()])))
 
     def wrong(**wanted: object) -> list[str]:
-        one = ExpectedMeasure.model_validate(wanted)
-        return list(find_differences(report, Wanted(status=Status.OK, measures=(one,))))
+        measure = ExpectedMeasure.model_validate(wanted)
+        return list(find_differences(report, Wanted(status=Status.OK, measures=(measure,))))
 
     assert wrong(id="waiting", scope={"port": 80}, value=3, limit=128) == []
     assert wrong(id="waiting", value=4) == ["measure waiting is 3.0 of 128.0, not 4.0 of None"]

@@ -54,7 +54,7 @@ def test_a_selector_that_cannot_match_is_rejected(text: str, problem: str) -> No
 
 
 @given(st.text(min_size=1) | st.sampled_from(['x" for 9d because y', "a + *", "x because y", "a\\"]))
-def test_text_from_a_host_stays_one_value(rule: str) -> None:
+def test_selector_value_with_arbitrary_host_text_round_trips(rule: str) -> None:
     selector = FindingSelector("own-traffic-filtered", {"rule": rule})
     requests = (parse_expected(f"web {selector} because why"), parse_silence(f"web {selector} for 1h because why"))
-    assert [(parse_selectors(one.findings), one.why) for one in requests] == [((selector,), "why")] * 2
+    assert [(parse_selectors(request.findings), request.reason) for request in requests] == [((selector,), "why")] * 2

@@ -11,15 +11,15 @@ from bot.core.change.policy import Policy
 from bot.core.durations import parse_duration
 from bot.core.errors import RequestError
 from bot.core.faults.silence import (
-    LONGEST_SILENCE,
+    MAX_SILENCE_SECONDS,
     SilenceRequest,
     add_silence,
     end_silence,
     find_silence,
-    is_in_force,
+    is_active,
     parse_silence,
 )
-from tests.fakes.approval import ALICE, HOST, POLICY, slack, terminal
+from tests.fakes.approval import ALICE, HOST, POLICY, make_slack_account, make_terminal_account
 from tests.fakes.clock import START
 
 KNOWN = ("accept-queue-overflow", "rp-filter-drops", "rp-filter-unroutable")
@@ -45,26 +45,26 @@ BROKEN = [
 
 
 @pytest.mark.parametrize(("text", "wanted"), WORDS)
-def test_a_silence_is_read_from_words(text: str, wanted: SilenceRequest) -> None:
+def test_silence_request_is_parsed(text: str, wanted: SilenceRequest) -> None:
     assert parse_silence(text) == wanted
 
 
 @pytest.mark.parametrize(("text", "fault"), BROKEN)
-def test_what_is_no_silence_is_told_with_what_is_missing(text: str, fault: str) -> None:
+def test_incomplete_silence_request_names_the_missing_part(text: str, fault: str) -> None:
     with pytest.raises(RequestError, match=fault):
         parse_silence(text)
 
 
 @given(st.text())
-def test_any_text_is_a_silence_or_an_error_for_the_one_who_typed_it(text: str) -> None:
+def test_arbitrary_text_parses_or_raises_a_request_error(text: str) -> None:
     for read in (parse_silence, parse_duration):
         with suppress(RequestError):
             read(text)
 
 
-def test_people_of_the_policy_may_silence_and_it_is_logged() -> None:
+def test_user_in_the_policy_can_add_a_silence_and_it_is_logged() -> None:
     silence, event = add_silence(
-        SilenceRequest("all", "rp-*", 3600, "moving\x1b[2J"), slack(ALICE), POLICY, KNOWN, START, "s1"
+        SilenceRequest("all", "rp-*", 3600, "moving\x1b[2J"), make_slack_account(ALICE), POLICY, KNOWN, START, "s1"
     )
     assert (silence.owner, silence.until) == (f"slack:{ALICE}", START + timedelta(hours=1))
     assert "\x1b" not in silence.why
@@ -74,17 +74,17 @@ def test_people_of_the_policy_may_silence_and_it_is_logged() -> None:
 @pytest.mark.parametrize(
     ("who", "policy", "fault"),
     [
-        (slack("T0TEAM:U0MALLORY"), POLICY, "not in the access policy"),
-        (terminal("mallory"), POLICY, "not in the access policy"),
-        (slack(ALICE, fault="deactivated"), POLICY, "deactivated"),
-        (slack(ALICE), Policy(), "the access policy lists no users"),
+        (make_slack_account("T0TEAM:U0MALLORY"), POLICY, "not in the access policy"),
+        (make_terminal_account("mallory"), POLICY, "not in the access policy"),
+        (make_slack_account(ALICE, ineligible_reason="deactivated"), POLICY, "deactivated"),
+        (make_slack_account(ALICE), Policy(), "the access policy lists no users"),
     ],
 )
-def test_nobody_else_may_silence_or_end_a_silence(who, policy, fault) -> None:
+def test_unauthorized_user_cannot_add_or_end_a_silence(who, policy, fault) -> None:
     wanted = SilenceRequest("all", "*", 3600, "x")
     with pytest.raises(RequestError, match=fault):
         add_silence(wanted, who, policy, KNOWN, START, "s1")
-    made, _ = add_silence(wanted, terminal("root"), Policy(), KNOWN, START, "s1")
+    made, _ = add_silence(wanted, make_terminal_account("root"), Policy(), KNOWN, START, "s1")
     with pytest.raises(RequestError, match=fault):
         end_silence(made, who, policy, START)
 
@@ -92,23 +92,28 @@ def test_nobody_else_may_silence_or_end_a_silence(who, policy, fault) -> None:
 @pytest.mark.parametrize(
     ("wanted", "fault"),
     [
-        (SilenceRequest("all", "*", LONGEST_SILENCE + 1, "x"), "30 days"),
+        (SilenceRequest("all", "*", MAX_SILENCE_SECONDS + 1, "x"), "30 days"),
         (SilenceRequest("all", "*", 59, "x"), "1 minute"),
         (SilenceRequest("all", "*", 3600, "  "), "needs a reason"),
         (SilenceRequest("all", "rp-filter-drop", 3600, "x"), 'did you mean "rp-filter-drops"'),
     ],
 )
-def test_a_silence_has_a_reason_an_end_and_something_to_silence(wanted: SilenceRequest, fault: str) -> None:
+def test_silence_requires_a_reason_a_duration_and_a_valid_target(wanted: SilenceRequest, fault: str) -> None:
     with pytest.raises(RequestError, match=fault):
-        add_silence(wanted, terminal("root"), Policy(), KNOWN, START, "s1")
+        add_silence(wanted, make_terminal_account("root"), Policy(), KNOWN, START, "s1")
 
 
-def test_a_silence_covers_what_it_names_until_its_end() -> None:
+def test_silence_covers_matching_findings_until_it_expires() -> None:
     made, _ = add_silence(
-        SilenceRequest("role=ingress", "rp-filter-*", 3600, "x"), terminal("root"), Policy(), KNOWN, START, "s1"
+        SilenceRequest("role=ingress", "rp-filter-*", 3600, "x"),
+        make_terminal_account("root"),
+        Policy(),
+        KNOWN,
+        START,
+        "s1",
     )
     longer, _ = add_silence(
-        SilenceRequest("node-*", "*-drops", 7200, "y"), terminal("root"), Policy(), KNOWN, START, "s2"
+        SilenceRequest("node-*", "*-drops", 7200, "y"), make_terminal_account("root"), Policy(), KNOWN, START, "s2"
     )
     soon, late = START + timedelta(minutes=59), START + timedelta(minutes=60)
     assert find_silence([made, longer], HOST, "rp-filter-drops", soon) is longer
@@ -116,6 +121,6 @@ def test_a_silence_covers_what_it_names_until_its_end() -> None:
     assert find_silence([made], HOST, "rp-filter-drops", late) is None
     assert find_silence([made], HOST, "accept-queue-overflow", soon) is None
     assert find_silence([made], HOST.model_copy(update={"labels": {}}), "rp-filter-drops", soon) is None
-    ended, event = end_silence(made, terminal("root"), Policy(), soon)
-    assert not is_in_force(ended, soon)
+    ended, event = end_silence(made, make_terminal_account("root"), Policy(), soon)
+    assert not is_active(ended, soon)
     assert event.kind == "SilenceEnded"

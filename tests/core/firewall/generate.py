@@ -68,7 +68,9 @@ def generate_iptables(random: Random) -> str:
         if chain.isupper():
             lines += [f":{chain} {random.choice(('ACCEPT',) * 4 + ('DROP',))}", f"-A {chain} -p {{icmp}} -j ACCEPT"]
         targets = [*IPTABLES_TARGETS, *(f"{verb} {jump}" for jump in jumps for verb in ("-j", "-j", "-g"))]
-        matches = [one for one in IPTABLES_MATCHES if {"INPUT": "-o ", "OUTPUT": "-i "}.get(chain, "?") not in one]
+        matches = [
+            match for match in IPTABLES_MATCHES if {"INPUT": "-o ", "OUTPUT": "-i "}.get(chain, "?") not in match
+        ]
         lines += [f"-A {chain} {random.choice(matches)} {random.choice(targets)}" for _ in range(random.randint(1, 4))]
     nat = ("--dport 80 -j DNAT --to-destination {target}:8080", "--dport 22 -j REDIRECT --to-ports 80", "-j ACCEPT")
     lines += ["COMMIT", "*nat", *(f"-A {chain} -p tcp {random.choice(nat)}" for chain in ("PREROUTING", "OUTPUT"))]

@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field
 
-from bot.core.path.flow import Flow, ask_about
+from bot.core.path.flow import Flow, bind_flow
 from bot.core.visit.probe import Reading
 from bot.probes import flow_filter
 
@@ -36,9 +36,9 @@ class Lab:
 
     def run(self, host: str, script: str, text: str = "") -> str:
         command = ["nsenter", "-t", str(self.pids[host]), "-n", "-m", "sh", "-c", script]
-        done = subprocess.run(command, input=text, capture_output=True, text=True, timeout=120, check=False)
-        assert done.returncode == 0, done.stderr
-        return done.stdout
+        result = subprocess.run(command, input=text, capture_output=True, text=True, timeout=120, check=False)
+        assert result.returncode == 0, result.stderr
+        return result.stdout
 
     def open_socket(self, host: str, family: socket.AddressFamily, *kind: int) -> socket.socket:
         def enter_and_open() -> socket.socket:
@@ -50,13 +50,13 @@ class Lab:
         with ThreadPoolExecutor(1) as thread:  # the thread ends with the pool, and its namespace with it
             return thread.submit(enter_and_open).result()
 
-    def connect(self, host: str, address: str, port: int, patience: float = 0.2) -> str:
+    def connect(self, host: str, address: str, port: int, timeout: float = 0.2) -> str:
         """Return "accept", "reject" or "drop". veth delivers synchronously, so a short wait is enough."""
         with self.open_socket(host, socket.AF_INET6 if ":" in address else socket.AF_INET) as client:
             client.setblocking(False)
             client.connect_ex((address, port))
             # an ICMP error that arrives while connect() still holds the socket is only a soft error
-            if not select.select([], [client], [], patience)[1]:
+            if not select.select([], [client], [], timeout)[1]:
                 return "reject" if client.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR) else "drop"
             try:
                 client.getpeername()
@@ -65,7 +65,7 @@ class Lab:
             return "accept"
 
     def read(self, flow: Flow) -> str:
-        return self.run("firewall", ask_about(flow_filter.PROBE, flow).script)
+        return self.run("firewall", bind_flow(flow_filter.PROBE, flow).script)
 
     def predict(self, host: str, address: str, port: int) -> flow_filter.FlowFilterFacts:
         """Return what the firewall's rules say about a connection from `host`."""

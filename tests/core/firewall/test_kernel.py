@@ -38,7 +38,7 @@ def lab(network: Lab) -> Lab:
 
 @pytest.mark.parametrize("seed", range(int(os.environ.get("FIREWALL_SEEDS", "2"))))
 @pytest.mark.parametrize("tool", ["nft", "iptables-nft", "iptables-legacy"])
-def test_random_rules_do_what_was_predicted(lab: Lab, tool: str, seed: int) -> None:
+def test_kernel_verdicts_on_random_rules_match_the_prediction(lab: Lab, tool: str, seed: int) -> None:
     random, version = Random(f"{tool} {seed}"), (4, 6)[seed % 2]
     addresses = ADDRESSES[version]
     if tool == "nft":
@@ -52,7 +52,7 @@ def test_random_rules_do_what_was_predicted(lab: Lab, tool: str, seed: int) -> N
         facts = lab.predict(host, addresses[to], port)
         # a rejected reply is reported to the server, so the client only sees silence
         expected = facts.verdict if facts.verdict != "accept" else facts.reply_verdict.replace("reject", "drop")
-        seen = lab.connect(host, addresses[to], port, patience=0.1 if expected == "drop" else 3)
+        seen = lab.connect(host, addresses[to], port, timeout=0.1 if expected == "drop" else 3)
         assert seen == expected, f"{host} to {to}:{port}\n{facts}\n{rules}"
 
 
@@ -77,14 +77,14 @@ def test_the_rules_of_kube_proxy_lead_to_the_endpoints_of_a_service(lab: Lab, mo
     rules = (RULES / f"kube-proxy-{mode}.rules").read_text()
     lab.run("firewall", load, "\n".join(line for line in rules.split("\n") if "nfacct" not in line))
     web, empty = (lab.predict("client", address, 80) for address in ("10.96.1.1", "10.96.1.3"))
-    assert [(one.address, one.port, one.comment) for one in web.backends] == [
+    assert [(backend.address, backend.port, backend.comment) for backend in web.backends] == [
         ("10.244.1.4", 8080, "shop/web"),
         ("10.244.1.6", 8080, "shop/web"),
     ]
     assert (web.verdict, web.source_nat) == ("accept", "masquerade")
     assert empty.decided_by is not None
     assert (empty.verdict, empty.decided_by.service, empty.backends) == ("reject", "shop/scaled-to-zero", [])
-    assert lab.connect("client", "10.96.1.3", 80, patience=3) == "reject"
+    assert lab.connect("client", "10.96.1.3", 80, timeout=3) == "reject"
 
 
 @pytest.mark.parametrize("mode", ["iptables", "nftables"])
@@ -106,7 +106,7 @@ def test_thousands_of_services_are_pruned_to_the_one_that_was_asked_about(lab: L
         )
         lab.run("firewall", "nft -f -", rules)
     assert len(lab.read(Flow("10.96.2.7", 80, source="10.7.1.2"))) < 4000
-    assert [one.address for one in lab.predict("client", "10.96.2.7", 80).backends] == ["10.244.2.7"]
+    assert [backend.address for backend in lab.predict("client", "10.96.2.7", 80).backends] == ["10.244.2.7"]
 
 
 @pytest.mark.parametrize(
@@ -124,7 +124,10 @@ def test_a_rate_limit_is_reported_and_taken_as_not_reached(
 ) -> None:
     lab.run("firewall", f"iptables-nft -A INPUT -m limit --limit 9/min -j LOG && {rules}")
     facts = lab.predict("client", "10.7.1.1", 22)
-    assert (facts.verdict, [(one.count, one.seconds) for one in facts.rate_limits]) == ("accept", [(count, seconds)])
+    assert (facts.verdict, [(limit.count, limit.seconds) for limit in facts.rate_limits]) == (
+        "accept",
+        [(count, seconds)],
+    )
 
 
 def test_notrack_skips_nat_and_a_huge_counter_stays_exact(lab: Lab) -> None:
@@ -134,5 +137,5 @@ def test_notrack_skips_nat_and_a_huge_counter_stays_exact(lab: Lab) -> None:
         "iptables-nft -A INPUT -m conntrack --ctstate UNTRACKED -c 9007199254740993 1 -j DROP",
     )
     facts = lab.predict("client", "10.7.1.1", 80)
-    assert (facts.untracked, facts.backends, [one.packets for one in facts.denials]) == (True, [], [2**53 + 1])
+    assert (facts.untracked, facts.backends, [denial.packets for denial in facts.denials]) == (True, [], [2**53 + 1])
     assert lab.connect("client", "10.7.1.1", 80) == facts.verdict == "drop"

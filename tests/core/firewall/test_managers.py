@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.core.hosts.host import Host
-from bot.core.path.flow import Flow, ask_about
+from bot.core.path.flow import Flow, bind_flow
 from bot.core.report.report import Finding
 from bot.core.visit.probe import Reading
 from bot.core.visit.snapshot import Snapshot
@@ -32,16 +32,16 @@ def diagnose(lab: Lab, to: str, verdict: str) -> Finding:
     """Check the verdict for port 80, and return the finding about it."""
     flow = Flow(to, 80, source=ADDRESSES[6 if ":" in to else 4]["client"])
     rules = lab.predict("client", to, 80)
-    assert (rules.verdict, lab.connect("client", to, 80, patience=0.1 if verdict == "drop" else 3)) == (verdict,) * 2
-    route = flow_route.parse([Reading(lab.run("firewall", ask_about(flow_route.PROBE, flow).script))], {})
+    assert (rules.verdict, lab.connect("client", to, 80, timeout=0.1 if verdict == "drop" else 3)) == (verdict,) * 2
+    route = flow_route.parse([Reading(lab.run("firewall", bind_flow(flow_route.PROBE, flow).script))], {})
     outcomes = {
         "flow_route": (route,),
         "flow_filter": (rules,),
         "flow_seen": NOT_REQUESTED,
         "flow_attempts": NOT_REQUESTED,
     }
-    seen = Snapshot("firewall", datetime.now(UTC), 0.0, "", outcomes)
-    (finding,) = diagnose_host(Host(name="firewall", address=to), seen, [playbooks()["path"]], {}).findings
+    visit = Snapshot("firewall", datetime.now(UTC), 0.0, "", outcomes)
+    (finding,) = diagnose_host(Host(name="firewall", address=to), visit, [playbooks()["path"]], {}).findings
     assert (finding.id, finding.severity) == ("path-filtered", "critical")
     return finding
 
@@ -50,7 +50,7 @@ def follow_advice(lab: Lab, to: str, verdict: str) -> Finding:
     """Run the first suggested command, and check that the client gets in."""
     finding = diagnose(lab, to, verdict)
     lab.run("firewall", finding.by_hand[0].run)
-    assert (lab.predict("client", to, 80).verdict, lab.connect("client", to, 80, patience=3)) == ("accept",) * 2
+    assert (lab.predict("client", to, 80).verdict, lab.connect("client", to, 80, timeout=3)) == ("accept",) * 2
     return finding
 
 
@@ -66,7 +66,7 @@ def follow_advice(lab: Lab, to: str, verdict: str) -> Finding:
     ],
     ids=["iptables", "docker", "nft"],
 )
-def test_the_command_for_plain_rules_works(lab: Lab, rules: str) -> None:
+def test_suggested_command_opens_the_port_in_unmanaged_rules(lab: Lab, rules: str) -> None:
     lab.run("firewall", rules)
     follow_advice(lab, "10.7.2.2", "reject")
 
@@ -92,23 +92,23 @@ def test_the_advice_covers_what_would_block_the_connection_next(lab: Lab, rules:
     lab.run("firewall", rules)
     first, second, _list_chain = diagnose(lab, "10.7.2.2", "drop").by_hand
     lab.run("firewall", first.run)
-    assert lab.connect("client", "10.7.2.2", 80, patience=0.1) == "drop"
+    assert lab.connect("client", "10.7.2.2", 80, timeout=0.1) == "drop"
     lab.run("firewall", second.run)
-    assert lab.connect("client", "10.7.2.2", 80, patience=3) == "accept"
+    assert lab.connect("client", "10.7.2.2", 80, timeout=3) == "accept"
 
 
 @pytest.mark.skipif(not shutil.which("ufw"), reason="needs ufw")
-def test_ufw(lab: Lab) -> None:
+def test_ufw_rule_is_identified_and_the_advice_opens_the_port(lab: Lab) -> None:
     lab.run("firewall", PRIVATE.format("ufw") + "ufw limit 22/tcp && ufw --force enable")
     for to in ("fd07:1::1", "10.7.2.2"):
         assert follow_advice(lab, to, "drop").evidence["written_by"] == "ufw"
     (limit,) = lab.predict("client", "10.7.1.1", 22).rate_limits
     assert (limit.owner, limit.count, limit.seconds, limit.rejects) == ("ufw", 6, 30, True)
-    assert [lab.connect("client", "10.7.1.1", 22, patience=3) for _ in range(6)] == ["accept"] * 5 + ["reject"]
+    assert [lab.connect("client", "10.7.1.1", 22, timeout=3) for _ in range(6)] == ["accept"] * 5 + ["reject"]
 
 
 @pytest.mark.skipif(not shutil.which("firewalld"), reason="needs firewalld")
-def test_firewalld(lab: Lab) -> None:
+def test_firewalld_rule_is_identified_and_the_advice_opens_the_port(lab: Lab) -> None:
     start = (
         "mkdir /run/dbus; dbus-daemon --system --nofork --nopidfile >/run/log 2>&1 & echo $! >/run/pids;"
         "until [ -S /run/dbus/system_bus_socket ]; do sleep 0.1; done;"

@@ -8,7 +8,7 @@ import pytest
 
 from bot.core.firewall.decision import decide, parse_ruleset
 from bot.core.firewall.packet import Packet, Route
-from bot.core.firewall.walk import Walk
+from bot.core.firewall.walk import PacketTraversal
 from tests.core.firewall.generate import NFT_ACTIONS, NFT_MATCHES, NFT_NAT
 
 CLIENT, HOST = ip_address("10.7.1.2"), ip_address("10.96.1.1")
@@ -28,10 +28,10 @@ STRANGE = {
 }  # fmt: skip
 
 
-def judge(text: str) -> str:
+def evaluate(text: str) -> str:
     routes = {HOST: Route("local", "lo"), CLIENT: Route("unicast", "lan")}
     packet = Packet("ip", "tcp", CLIENT, HOST, 80, iif="lan")
-    return decide(Walk(parse_ruleset(text.split("\n")), routes), packet).request.kind
+    return decide(PacketTraversal(parse_ruleset(text.split("\n")), routes), packet).request.kind
 
 
 def garble(random: Random, text: str) -> str:
@@ -45,14 +45,14 @@ def garble(random: Random, text: str) -> str:
 @pytest.mark.parametrize("path", SAMPLES, ids=lambda path: path.stem)
 def test_garbled_rule_sets_get_a_verdict(path: Path) -> None:
     random, tool = Random(path.name), "iptables" if "iptables" in path.name else "nft"
-    verdicts = {judge(f"tool {tool}\n{garble(random, path.read_text())}") for _ in range(40)}
+    verdicts = {evaluate(f"tool {tool}\n{garble(random, path.read_text())}") for _ in range(40)}
     assert "unknown" in verdicts
 
 
 def test_garbled_nftables_rules_get_a_verdict() -> None:
     random = Random(1)
     rules = (f"{random.choice(NFT_MATCHES)} {random.choice(NFT_ACTIONS + NFT_NAT)}" for _ in range(1500))
-    assert {judge(NFT.format("accept", garble(random, rule))) for rule in rules} == {
+    assert {evaluate(NFT.format("accept", garble(random, rule))) for rule in rules} == {
         "accept",
         "drop",
         "reject",
@@ -68,21 +68,21 @@ def test_an_unknown_match_or_target_makes_the_verdict_unknown(form: str) -> None
         word = "z" + "".join(random.choices("abcdefgh", k=5))
         known = random.sample(MATCHING[form], 2)
         matches = " ".join(random.sample([*known, random.choice(STRANGE[form]).format(word)], 3))
-        assert judge(form.format(accept, f"{' '.join(known)} {jump}{drop}")) == "drop"
+        assert evaluate(form.format(accept, f"{' '.join(known)} {jump}{drop}")) == "drop"
         for policy, rule in ((accept, f"{matches} {jump}{drop}"), (drop, f"{matches} {jump}{accept}")):
-            assert judge(form.format(policy, rule)) == "unknown", rule
-        assert judge(form.format(accept, f"{' '.join(known)} {jump}{word}")) == "unknown"
+            assert evaluate(form.format(policy, rule)) == "unknown", rule
+        assert evaluate(form.format(accept, f"{' '.join(known)} {jump}{word}")) == "unknown"
 
 
 @pytest.mark.parametrize("path", SAMPLES, ids=lambda path: path.stem)
 def test_a_table_that_is_cut_short_makes_the_verdict_unknown(path: Path) -> None:
     tool, text = "iptables" if "iptables" in path.name else "nft", path.read_text()
-    assert judge(f"tool {tool}\n{text}") != "unknown"
-    assert judge(f"tool {tool}\n{text[: len(text) // 2]}") == "unknown"
+    assert evaluate(f"tool {tool}\n{text}") != "unknown"
+    assert evaluate(f"tool {tool}\n{text[: len(text) // 2]}") == "unknown"
 
 
 def test_chains_that_call_each_other_make_the_verdict_unknown() -> None:
-    assert judge(NFT.format("accept", "jump c")) == "unknown"
+    assert evaluate(NFT.format("accept", "jump c")) == "unknown"
 
 
 RETURNING = {
@@ -94,12 +94,12 @@ RETURNING = {
 
 @pytest.mark.parametrize(("tool", "jump", "goto"), [("nft", "jump", "goto"), ("iptables", "-j", "-g")])
 def test_a_goto_does_not_return_to_the_calling_chain(tool: str, jump: str, goto: str) -> None:
-    assert (judge(RETURNING[tool].format(jump)), judge(RETURNING[tool].format(goto))) == ("drop", "accept")
+    assert (evaluate(RETURNING[tool].format(jump)), evaluate(RETURNING[tool].format(goto))) == ("drop", "accept")
 
 
-def test_a_goto_in_a_verdict_map_does_not_return_either() -> None:
+def test_goto_in_a_verdict_map_does_not_return_to_the_calling_chain() -> None:
     rules = RETURNING["nft"].replace("{} empty", "tcp dport vmap {{ 80 : {} empty }}")
-    assert (judge(rules.format("jump")), judge(rules.format("goto"))) == ("drop", "accept")
+    assert (evaluate(rules.format("jump")), evaluate(rules.format("goto"))) == ("drop", "accept")
 
 
 DROPS = NFT.format("accept", "tcp dport 80 drop")
@@ -122,7 +122,7 @@ OUTPUT_CHAIN = "chain o {{\ntype filter hook output priority filter; policy acce
     ],
 )
 def test_an_unfamiliar_line_of_nft_affects_only_the_packets_that_may_reach_it(old: str, new: str, verdict: str) -> None:
-    assert judge(DROPS.replace(old, new)) == verdict
+    assert evaluate(DROPS.replace(old, new)) == verdict
 
 
 @pytest.mark.parametrize(
@@ -130,4 +130,4 @@ def test_an_unfamiliar_line_of_nft_affects_only_the_packets_that_may_reach_it(ol
     [("zz 7", "drop"), (":OUTPUT ZZ\n-Z OUTPUT zz", "drop"), ("-Z INPUT zz", "unknown"), ("zz -j ACCEPT", "unknown")],
 )
 def test_an_unfamiliar_line_of_iptables_affects_only_the_chain_that_it_names(line: str, verdict: str) -> None:
-    assert judge(IPTABLES.format("ACCEPT", "-j DROP").replace("-A INPUT", f"{line}\n-A INPUT")) == verdict
+    assert evaluate(IPTABLES.format("ACCEPT", "-j DROP").replace("-A INPUT", f"{line}\n-A INPUT")) == verdict

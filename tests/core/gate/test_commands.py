@@ -11,10 +11,10 @@ import pytest
 from bot import api
 from bot.core.change import host_program
 from bot.core.change.change import Change, HostCheck, Plan
-from bot.core.gate.change_requests import request_change
+from bot.core.gate.change_requests import format_change_request
 from bot.core.gate.table import write_table
 from bot.engine.change.revert import inverse_change
-from tests.actions.test_actions import CATALOG, PLANNED, read_case, seen
+from tests.actions.test_actions import CATALOG, PLANNED, make_snapshot, read_case
 from tests.fakes.gate import SYSTEMS, GateHost, make_change
 
 PRINT = 'main() { printf "%s\\0" "$CHANGE" "$2$3$4"; }; main "$@"; exit\n'
@@ -29,13 +29,13 @@ def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactor
 
 def plan_case(path: Path) -> Change:
     case, action = read_case(path), CATALOG[path.parent.name]
-    planned = action.plan(action.params.model_validate(case["with"]), seen(case))
+    planned = action.plan(action.params.model_validate(case["with"]), make_snapshot(case))
     assert isinstance(planned, Plan)
     return make_change(action.name, planned)
 
 
 def compare_with_root_mode(gate: GateHost, change: Change) -> str:
-    answer = gate.ask(request_change("apply", change, CATALOG))
+    answer = gate.send(format_change_request("apply", change, CATALOG))
     assert not answer.refusal
     entry, functions, _ = answer.stdout.decode().split("\0")
     functions = re.sub(r"named\w* \d+ '[^']*' && ", "", functions)  # only the gate needs to check a process's name
@@ -49,7 +49,7 @@ def compare_with_root_mode(gate: GateHost, change: Change) -> str:
 
 
 def list_shapes(path: Path) -> tuple[str, ...]:
-    return tuple(re.findall(r"\t\w+\|([^|]+)", request_change("check", plan_case(path), CATALOG)))
+    return tuple(re.findall(r"\t\w+\|([^|]+)", format_change_request("check", plan_case(path), CATALOG)))
 
 
 @pytest.mark.parametrize("action", sorted(CATALOG.keys() - {"script.run"}))  # it has declarations instead of rules
@@ -61,7 +61,7 @@ def test_the_suggested_rules_allow_a_plan_and_its_revert(gate: GateHost, action:
     for path in paths:
         change, rules = plan_case(path), ["allow read"]
         gate.allow(*rules)
-        while refusal := gate.ask(request_change("check", change, CATALOG)).refusal:
+        while refusal := gate.send(format_change_request("check", change, CATALOG)).refusal:
             rule = re.search(rf"`(allow {action} .*)`", refusal)
             assert rule, (path.name, refusal)
             assert rule[1] not in rules, path.name
@@ -93,8 +93,8 @@ def test_the_action_of_a_plugin_works_as_the_manual_declares_it(tmp_path: Path) 
     plan = Plan(
         steps=(step,), precondition=(read,), inverse=(undo,), verify=(read,), risk=api.Risk.LOW, summary="", impact=""
     )
-    request = request_change("check", make_change(action.name, plan), {action.name: action})
+    request = format_change_request("check", make_change(action.name, plan), {action.name: action})
     with GateHost(tmp_path, replaced={"table": write_table([action])}).serve() as gate:
-        assert "`allow ttl.restore host 64`" in gate.ask(request).refusal
+        assert "`allow ttl.restore host 64`" in gate.send(request).refusal
         gate.allow("allow read", "allow ttl.restore host 64..255")
-        assert gate.ask(request).status == 0
+        assert gate.send(request).status == 0

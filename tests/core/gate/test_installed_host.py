@@ -8,12 +8,12 @@ from contextlib import ExitStack
 
 import pytest
 
-from bot.adapters.ssh.installer import PLACES, write_installer
+from bot.adapters.ssh.installer import INSTALL_DIRECTORIES, write_installer
 from tests.core.gate.test_lock import ENDLESS
-from tests.core.gate.test_refusals import KEY, apply, set_sysctl
+from tests.core.gate.test_refusals import KEY, make_apply_request, set_sysctl
 from tests.engine.path.network import wait_for_sleeper
 from tests.fakes.gate import frame
-from tests.fakes.host import until
+from tests.fakes.host import wait_until
 
 PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 pytestmark = pytest.mark.skipif(
@@ -37,7 +37,7 @@ SSH = "ssh -F none -T -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/nul
 KEYS = "/home/netdiag/.ssh/authorized_keys"
 SNAPSHOT = f"""
 cat /etc/passwd /etc/group
-find /home /etc/sudoers.d /etc/netdiag {" ".join(PLACES)} -printf '%p %u %m\\n' -type f -exec cksum {{}} ';' 2>&1 | sort
+find /home /etc/sudoers.d /etc/netdiag {" ".join(INSTALL_DIRECTORIES)} -printf '%p %u %m\\n' -type f -exec cksum {{}} ';' 2>&1 | sort
 """
 Session = subprocess.Popen[bytes]
 
@@ -62,14 +62,16 @@ class Host:
 
     def age(self) -> None:
         """Make the installed gate one of another release."""
-        self.sh(f"for place in {' '.join(PLACES)}; do [ ! -d $place ] || echo '#' >>$place/current/visit; done")
+        self.sh(
+            f"for place in {' '.join(INSTALL_DIRECTORIES)}; do [ ! -d $place ] || echo '#' >>$place/current/visit; done"
+        )
 
     def connect(self, options: str = "-i /run/old") -> Session:
         argv = [*self.enter, *SSH.split(), *options.split()]
         return self.stack.enter_context(subprocess.Popen(argv, stdin=-1, stdout=-1, stderr=-3, bufsize=0))
 
 
-def answers(session: Session, request: str = "run|greet|x") -> bool:
+def is_responding(session: Session, request: str = "run|greet|x") -> bool:
     assert session.stdin
     assert session.stdout
     try:
@@ -99,65 +101,74 @@ def test_revoking_a_key_ends_its_requests_and_connections_but_not_a_rollback(hos
     host.install("old")
     host.sh("echo allow sysctl.set host >>/etc/netdiag/limits")
     idle, busy = host.connect("-i /run/old -M -S /run/shared"), host.connect()
-    assert answers(idle)
-    assert answers(host.connect("-S /run/shared"))
+    assert is_responding(idle)
+    assert is_responding(host.connect("-S /run/shared"))
     change = set_sysctl()
     assert busy.stdin
-    busy.stdin.write(frame(f"{apply(change.model_copy(update={'confirm_within': 1}))}\tstep|{ENDLESS}"))
-    until(lambda: host.sh(f"sysctl -n {KEY}") == "4096", "the first step")
+    busy.stdin.write(frame(f"{make_apply_request(change.model_copy(update={'confirm_within': 1}))}\tstep|{ENDLESS}"))
+    wait_until(lambda: host.sh(f"sysctl -n {KEY}") == "4096", "the first step")
     uid = host.sh("id -u netdiag")
     unrelated = f"cp /bin/sleep /run/sshd-other; exec unshare -p --fork setpriv --reuid {uid} /run/sshd-other 600"
     container = host.stack.enter_context(subprocess.Popen([*host.enter, "sh", "-ec", unrelated]))
-    until(lambda: "sshd-other" in host.run("cat /proc/[0-9]*/comm").stdout, "a container with the same uid")
+    wait_until(lambda: "sshd-other" in host.run("cat /proc/[0-9]*/comm").stdout, "a container with the same uid")
 
     assert host.install("new", verb=verb) == "changed"
-    assert not answers(host.connect("-S /run/shared"))
-    assert not answers(idle)
-    until(lambda: host.sh(f"sysctl -n {KEY}") == "128", "the rollback")
+    assert not is_responding(host.connect("-S /run/shared"))
+    assert not is_responding(idle)
+    wait_until(lambda: host.sh(f"sysctl -n {KEY}") == "128", "the rollback")
     assert container.poll() is None
-    assert answers(host.connect("-i /run/new")) == (verb == "install")
+    assert is_responding(host.connect("-i /run/new")) == (verb == "install")
 
 
 def test_only_an_upgrade_or_a_removed_key_ends_a_session(host: Host) -> None:
     host.install("old")
     session = host.connect()
-    assert answers(session)
+    assert is_responding(session)
     assert [host.install("old"), host.install("old", "new")] == ["up to date", "changed"]
-    assert answers(session)
+    assert is_responding(session)
     host.age()
     assert host.install("old", "new") == "changed"
-    assert not answers(session)
+    assert not is_responding(session)
 
 
 def test_a_key_that_was_removed_manually_gets_no_further_answer(host: Host) -> None:
     host.install("old", "new")
     shared, session = host.connect("-i /run/old -M -S /run/shared"), host.connect()
-    assert answers(shared)
-    assert answers(session)
+    assert is_responding(shared)
+    assert is_responding(session)
     host.sh(f"sed -i '1s/^/#/' {KEYS}")
-    assert not answers(session)
+    assert not is_responding(session)
     host.sh(f": >{KEYS}")
-    assert not answers(host.connect("-S /run/shared"))
+    assert not is_responding(host.connect("-S /run/shared"))
 
 
 @pytest.mark.parametrize(
     ("options", "place", "shell"),
-    [("exec", PLACES[1], "dash"), ("noexec", PLACES[2], "bash"), ("ro", PLACES[2], "busybox sh")],
+    [
+        ("exec", INSTALL_DIRECTORIES[1], "dash"),
+        ("noexec", INSTALL_DIRECTORIES[2], "bash"),
+        ("ro", INSTALL_DIRECTORIES[2], "busybox sh"),
+    ],
 )
-def test_it_finds_a_place_if_usr_is_read_only(host: Host, options: str, place: str, shell: str) -> None:
+def test_installer_uses_another_directory_if_usr_is_read_only(host: Host, options: str, place: str, shell: str) -> None:
     if not shutil.which(shell.partition(" ")[0]):
         pytest.skip(f"needs {shell}")
     host.sh(f"mount -o remount,bind,ro /usr/libexec; mount -o remount,bind,{options} /var/lib")
     assert [host.install("old", shell=shell) for _ in range(2)] == ["changed", "up to date"]
     session = host.connect()
-    assert answers(session, "visit|n|1")
+    assert is_responding(session, "visit|n|1")
     host.sh("mount -o remount,bind,rw /usr/libexec")
     host.age()
     assert host.install("old", shell=shell) == "changed"
-    assert not answers(session)
-    assert host.run(f"ls -d {' '.join(f'{one}/previous' for one in PLACES)}").stdout == f"{place}/previous\n"
+    assert not is_responding(session)
+    assert (
+        host.run(f"ls -d {' '.join(f'{item}/previous' for item in INSTALL_DIRECTORIES)}").stdout
+        == f"{place}/previous\n"
+    )
     assert [host.install("old", verb=verb, shell=shell) for verb in ("prune", "uninstall")] == ["changed"] * 2
-    assert not host.run(f"ls -d {' '.join(PLACES)} /home/netdiag /etc/sudoers.d/netdiag*; id netdiag").stdout
+    assert not host.run(
+        f"ls -d {' '.join(INSTALL_DIRECTORIES)} /home/netdiag /etc/sudoers.d/netdiag*; id netdiag"
+    ).stdout
 
 
 FAIL_ONCE = """
@@ -177,22 +188,22 @@ def test_a_failure_at_any_point_leaves_the_host_as_it_was(host: Host, upgrade: b
             host.install("old")
             host.age()
     # Otherwise the installer would get past some of the failures by choosing another place.
-    host.sh(f"mount -o remount,bind,ro /var/lib; touch {PLACES[2]}")
+    host.sh(f"mount -o remount,bind,ro /var/lib; touch {INSTALL_DIRECTORIES[2]}")
     before = host.sh(SNAPSHOT)
     number = 2 if upgrade else 1  # the first call only tests the installed gate's place, which is tried twice
     while host.install("new", before=FAIL_ONCE.format(number=number)) == "failed":
         assert host.sh(SNAPSHOT) == before, number
         number += 1
     assert number > int(host.sh("wc -l </run/calls")) > 10
-    assert answers(host.connect("-i /run/new"))
+    assert is_responding(host.connect("-i /run/new"))
 
 
 def test_a_full_disk_leaves_the_old_gate_working(host: Host) -> None:
-    host.sh(f"mkdir {PLACES[0]}; mount -t tmpfs -o mode=755 tmpfs {PLACES[0]}")
+    host.sh(f"mkdir {INSTALL_DIRECTORIES[0]}; mount -t tmpfs -o mode=755 tmpfs {INSTALL_DIRECTORIES[0]}")
     host.install("old")
     host.age()
-    host.sh(f"mount -o remount,size=$(($(du -sk {PLACES[0]} | cut -f 1) + 100))k {PLACES[0]}")
+    host.sh(f"mount -o remount,size=$(($(du -sk {INSTALL_DIRECTORIES[0]} | cut -f 1) + 100))k {INSTALL_DIRECTORIES[0]}")
     before, session = host.sh(SNAPSHOT), host.connect()
     assert host.install("new") == "failed"
     assert host.sh(SNAPSHOT) == before
-    assert answers(session)
+    assert is_responding(session)

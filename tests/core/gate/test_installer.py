@@ -96,7 +96,7 @@ def test_the_gates_user_cannot_plant_a_symlink_while_the_keys_are_written(root: 
     assert (root / "said").read_text().startswith("ln: ")
 
 
-def test_the_shells_of_other_users_cost_the_search_for_sessions_no_process() -> None:
+def test_session_search_spawns_no_process_for_shells_of_other_users() -> None:
     functions = read_script("bot.core.gate", "sessions.sh")
     script = f"""{functions}
         setpriv --reuid 999 sh -c 'sleep 60; exit' &

@@ -10,10 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from bot.core.change import host_answer
+from bot.core.change import host_response
 from bot.core.change.change import Argv, HostCheck
-from bot.core.gate.table import name_command
-from bot.core.path.flow import Flow, ask_about
+from bot.core.gate.table import command_id
+from bot.core.path.flow import Flow, bind_flow
 from bot.probes import flow_attempts
 from tests.core.gate.test_refusals import (  # noqa: F401
     ACTIONS,
@@ -22,12 +22,12 @@ from tests.core.gate.test_refusals import (  # noqa: F401
     LIMITS,
     NONCE,
     PROBES,
-    apply,
     gate,
+    make_apply_request,
     pytestmark,
     revert,
+    running_gate,
     send,
-    served,
     set_sysctl,
     visit,
 )
@@ -38,12 +38,14 @@ NO_PID = "99999999"
 
 def write_record(kind: str, action: str, text: str, **holes: str) -> str:
     """A record for the action's command whose template contains `text`."""
-    command = next(one for one in ACTIONS[action].commands if text in one.template)
-    return "|".join((kind, name_command(action, command), "0", *(holes.get(name, "") for name in command.list_holes())))
+    command = next(command for command in ACTIONS[action].commands if text in command.template)
+    return "|".join(
+        (kind, command_id(action, command), "0", *(holes.get(name, "") for name in command.list_placeholders()))
+    )
 
 
 def check(gate: GateHost, *records: str) -> str:
-    return gate.ask("\t".join(("check|0|c1||0|60|30", *records))).refusal
+    return gate.send("\t".join(("check|0|c1||0|60|30", *records))).refusal
 
 
 def write_route(kind: str, verb: str, **changed: str) -> str:
@@ -54,17 +56,17 @@ def write_route(kind: str, verb: str, **changed: str) -> str:
 @pytest.mark.parametrize("key", ["net.ipv4", "net.core", "net.ipv6", "net.ipv6.conf", "net.ipv6.conf.all"])
 def test_a_directory_of_sysctls_with_a_secret_cannot_be_read(gate: GateHost, key: str) -> None:
     gate.allow("allow read", "allow sysctl.set host net.*")
-    assert "malformed key" in gate.ask(GOOD.replace(f"{KEY}|equals|4096", f"{key}|equals|")).refusal
+    assert "malformed key" in gate.send(GOOD.replace(f"{KEY}|equals|4096", f"{key}|equals|")).refusal
 
 
-def test_a_revert_leaves_tightened_limits_only_for_a_value_that_the_host_had(gate: GateHost) -> None:
+def test_rollback_outside_the_limits_needs_a_proven_previous_value(gate: GateHost) -> None:
     gate.allow("allow read", f"allow sysctl.set host {KEY} 1..65535")
     change = set_sysctl(back="1")
-    assert isinstance(send(gate, "apply", change), host_answer.Applied)
-    assert isinstance(send(gate, "confirm", change), host_answer.Confirmed)
+    assert isinstance(send(gate, "apply", change), host_response.Applied)
+    assert isinstance(send(gate, "confirm", change), host_response.Confirmed)
     gate.allow(*LIMITS)
-    assert f"{KEY} 1`" in gate.ask(apply(revert(change))).refusal
-    assert "malformed record" in gate.ask(GOOD.replace("\tundo|", "\tproven|")).refusal
+    assert f"{KEY} 1`" in gate.send(make_apply_request(revert(change))).refusal
+    assert "malformed record" in gate.send(GOOD.replace("\tundo|", "\tproven|")).refusal
 
 
 def test_a_route_must_match_every_word_of_its_rule(gate: GateHost) -> None:
@@ -109,7 +111,7 @@ def test_limits_that_others_can_write_refuse_everything(gate: GateHost, name: st
     path = gate.root / name
     before = path.stat().st_mode
     path.chmod(mode)
-    refusal = gate.ask(f"visit|{NONCE}|1").refusal
+    refusal = gate.send(f"visit|{NONCE}|1").refusal
     path.chmod(before)
     assert "writable only by root" in refusal
 
@@ -118,20 +120,22 @@ def test_a_ledger_of_another_user_is_not_trusted(gate: GateHost) -> None:
     ledger = gate.root / "ledger"
     ledger.mkdir(mode=0o700, exist_ok=True)
     os.chown(ledger, 1, 1)
-    refusals = [gate.ask(apply(set_sysctl()).replace("apply", verb, 1)).refusal for verb in ("check", "apply")]
+    refusals = [
+        gate.send(make_apply_request(set_sysctl()).replace("apply", verb, 1)).refusal for verb in ("check", "apply")
+    ]
     os.chown(ledger, 0, 0)
     assert all(f"{ledger} and its parent" in refusal for refusal in refusals)
 
 
 def test_the_scripts_reveal_no_files_and_no_services_without_a_rule(gate: GateHost) -> None:
-    assert "malformed argument" in gate.ask("run|preflight|/root/.ssh/id_ed25519").refusal
-    assert not gate.ask("run|preflight|rc-service|/var/lib/rancher/rke2/bin/crictl").refusal
+    assert "malformed argument" in gate.send("run|preflight|/root/.ssh/id_ed25519").refusal
+    assert not gate.send("run|preflight|rc-service|/var/lib/rancher/rke2/bin/crictl").refusal
     gate.allow()
-    assert "`allow read`" in gate.ask("run|services").refusal
+    assert "`allow read`" in gate.send("run|services").refusal
 
 
 def test_a_flow_needs_its_port_protocol_and_pid(gate: GateHost) -> None:
-    assert "incomplete" in gate.ask(f"visit|{NONCE}|1\twith|flow_to|127.0.0.1\twith|flow_protocol|tcp").refusal
+    assert "incomplete" in gate.send(f"visit|{NONCE}|1\twith|flow_to|127.0.0.1\twith|flow_protocol|tcp").refusal
 
 
 def test_a_stalled_syslog_daemon_does_not_block_a_request(tmp_path: Path) -> None:
@@ -149,7 +153,7 @@ def test_a_stalled_syslog_daemon_does_not_block_a_request(tmp_path: Path) -> Non
 
 
 def test_each_visit_is_logged_in_one_line(gate: GateHost) -> None:
-    probe = ask_about(flow_attempts.PROBE, Flow(to="127.0.0.1", port=9, attempts=1))
+    probe = bind_flow(flow_attempts.PROBE, Flow(to="127.0.0.1", port=9, attempts=1))
     visit(gate, PROBES["identity"], PROBES["netns"])
     visit(gate, probe)
     gate.allow("allow read", "allow connect host")

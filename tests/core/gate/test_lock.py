@@ -11,16 +11,16 @@ import pytest
 
 from bot.actions.container_restart import WAIT_FOR_START
 from bot.adapters.ssh import installer
-from bot.core.change import host_answer
+from bot.core.change import host_response
 from bot.core.change.change import Change, HostCheck
-from bot.core.gate.table import name_command
-from tests.core.gate.test_refusals import ACTIONS, KEY, LIMITS, apply, pytestmark, send, set_sysctl  # noqa: F401
+from bot.core.gate.table import command_id
+from tests.core.gate.test_refusals import ACTIONS, KEY, LIMITS, make_apply_request, pytestmark, send, set_sysctl  # noqa: F401
 from tests.engine.path.network import wait_for_sleeper
 from tests.fakes.gate import SYSTEMS, GateHost, frame
-from tests.fakes.host import until
+from tests.fakes.host import wait_until
 
 RESTART = ACTIONS["container.restart"]
-WAIT = name_command(RESTART.name, next(one for one in RESTART.commands if "until up" in one.template))
+WAIT = command_id(RESTART.name, next(command for command in RESTART.commands if "until up" in command.template))
 ENDLESS, SLOW = f"{WAIT}|0|x|a|999999", f"{WAIT}|0|x|a|0"
 OTHER = "net.ipv4.tcp_fin_timeout"
 
@@ -61,24 +61,24 @@ class Host:
     def make_change(self) -> Change:
         """Apply a change whose automatic rollback is far away."""
         change = set_sysctl().model_copy(update={"confirm_within": 600})
-        assert isinstance(send(self.gate, "apply", change), host_answer.Applied)
+        assert isinstance(send(self.gate, "apply", change), host_response.Applied)
         return change
 
     def undo_now(self, change: Change) -> tuple[str, str]:
-        said = self.run(self.gate.layout.shell, self.entry(change) / "undo", "now")
-        return said, self.run("sysctl", "-n", KEY)
+        output = self.run(self.gate.layout.shell, self.entry(change) / "undo", "now")
+        return output, self.run("sysctl", "-n", KEY)
 
     def expire(self, change: Change) -> None:
         """End the sleep of a change's automatic rollback."""
         pid = (self.entry(change) / "deadman").read_text().split()[0]
         children = ("cat", f"/proc/{pid}/task/{pid}/children")
-        until(lambda: self.run(*children), "the timer")
+        wait_until(lambda: self.run(*children), "the timer")
         self.run("sh", "-c", f"kill -KILL {self.run(*children)}")
 
 
 @contextmanager
 def start_host(root: Path, system: str = "dash") -> Iterator[Host]:
-    gate = GateHost(root, system, turn=2)
+    gate = GateHost(root, system, turn_seconds=2)
     gate.allow(*LIMITS, f"allow sysctl.set host {OTHER}")
     with ExitStack() as stack:
         unshare = ["unshare", "-n", "-p", "--fork", "--kill-child", "--mount-proc", "sleep", "infinity"]
@@ -103,7 +103,7 @@ def write_slow_change(*records: str, reversible: bool = True, within: int = 1) -
     change = set_sysctl("30", key=OTHER, old="60")
     plan = change.plan.model_copy(update={"step_limit": 600, "inverse": change.plan.inverse * reversible})
     change = change.model_copy(update={"plan": plan, "confirm_within": within})
-    return change, "\t".join((apply(change), *records))
+    return change, "\t".join((make_apply_request(change), *records))
 
 
 @pytest.mark.parametrize("system", SYSTEMS)
@@ -112,9 +112,9 @@ def test_undo_now_interrupts_long_steps_and_their_change_rolls_back(tmp_path: Pa
         first = host.make_change()
         slow, request = write_slow_change(*[f"step|{ENDLESS}"] * 50)
         host.open_session(request)
-        until(lambda: host.run("sysctl", "-n", OTHER) == "30", "the first step")
+        wait_until(lambda: host.run("sysctl", "-n", OTHER) == "30", "the first step")
         assert host.undo_now(first) == ("reverted", "128")
-        until(lambda: host.state(slow) == "reverted", "the other rollback")
+        wait_until(lambda: host.state(slow) == "reverted", "the other rollback")
         assert host.run("sysctl", "-n", OTHER) == "60"
 
 
@@ -122,9 +122,9 @@ def test_the_automatic_rollback_does_not_cut_off_an_irreversible_step(host: Host
     first = host.make_change()
     slow, request = write_slow_change(f"step|{ENDLESS}", reversible=False)
     host.open_session(request)
-    until(lambda: host.run("sysctl", "-n", OTHER) == "30", "the first step")
+    wait_until(lambda: host.run("sysctl", "-n", OTHER) == "30", "the first step")
     host.expire(first)
-    until(lambda: host.state(first) == "reverted", "the rollback")
+    wait_until(lambda: host.state(first) == "reverted", "the rollback")
     assert host.state(slow) == "underway"
     assert WAIT_FOR_START in host.run("sh", "-c", "cat /proc/[0-9]*/cmdline")
 
@@ -134,24 +134,26 @@ def test_a_stream_of_requests_with_slow_checks_does_not_starve_a_rollback(host: 
     first = host.make_change()
     slow, request = write_slow_change(*[f"{kind}|{SLOW}|equals|"] * 30, within=600)
     if verb == "confirm":
-        host.open_session(apply(slow))
-        until(lambda: host.state(slow) == "applied", "the change")
+        host.open_session(make_apply_request(slow))
+        wait_until(lambda: host.state(slow) == "applied", "the change")
         plan = host.entry(slow) / "change"  # as if the checks had been fast when it was applied
         plan.write_text("netdiag-gate 1\n" + request.partition("\t")[2].replace("\t", "\n") + "\n")
-        until(lambda: not host.is_locked(), "the end of the change")
+        wait_until(lambda: not host.is_locked(), "the end of the change")
     for _ in range(4):
         host.open_session(*[request.replace("apply", verb, 1)] * 8)
-    until(host.is_locked, "a request")
+    wait_until(host.is_locked, "a request")
     host.expire(first)
-    until(lambda: host.state(first) == "reverted", "the rollback")
+    wait_until(lambda: host.state(first) == "reverted", "the rollback")
 
 
-def test_a_slow_automatic_rollback_gives_way_and_does_not_start_again_forever(host: Host) -> None:
+def test_slow_automatic_rollback_yields_the_lock_and_has_limited_retries(host: Host) -> None:
     first = host.make_change()
     slow, request = write_slow_change(f"undo|{ENDLESS}")
     host.open_session(request)
     for _ in range(3):
-        until(lambda: host.state(slow) == "applied" and (host.gate.root / "lock.step").exists(), "the slow rollback")
+        wait_until(
+            lambda: host.state(slow) == "applied" and (host.gate.root / "lock.step").exists(), "the slow rollback"
+        )
         assert host.undo_now(first)[1] == "128"
     assert host.state(slow) == "unrestored"
 
@@ -164,9 +166,9 @@ def test_a_client_that_does_not_read_does_not_hold_the_lock(host: Host) -> None:
     change = set_sysctl().model_copy(update={"action": "service.reload"})
     update = {"precondition": (long,) * 30, "steps": (("systemctl", "reload", "nginx.service"),)}
     plan = change.plan.model_copy(update=update | {"verify": (), "inverse": ()})
-    host.open_session(apply(change.model_copy(update={"plan": plan})))
-    until(lambda: host.state(change) == "stale", "an answer that exceeds the pipe")
-    until(lambda: not host.is_locked(), "the lock")
+    host.open_session(make_apply_request(change.model_copy(update={"plan": plan})))
+    wait_until(lambda: host.state(change) == "stale", "an answer that exceeds the pipe")
+    wait_until(lambda: not host.is_locked(), "the lock")
     assert f"{change.id}: exit status" not in host.gate.syslog.read_text()
 
 
@@ -176,17 +178,17 @@ def test_a_client_that_does_not_read_standard_error_does_not_hold_the_lock(host:
     host.stack.callback(os.close, full)
     os.write(full, bytes(fcntl.fcntl(full, fcntl.F_GETPIPE_SZ)))
     change = set_sysctl()
-    request = apply(change)
+    request = make_apply_request(change)
     assert "|60|20\t" in request
     # The shell reports the step that its timeout has killed.
     host.open_session(request.replace("|60|20\t", "|1|20\t") + f"\tstep|{ENDLESS}", stderr=full)
-    until(lambda: host.state(change) in ("failed", "unrestored"), "the end of the change")
-    until(lambda: not host.is_locked(), "the lock")
+    wait_until(lambda: host.state(change) in ("failed", "unrestored"), "the end of the change")
+    wait_until(lambda: not host.is_locked(), "the lock")
 
 
-def test_a_request_gives_up_the_lock_even_if_nobody_waits(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_lock_hold_time_is_limited_even_without_contention(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(installer, "MAX_HOLD", 1)
     with start_host(tmp_path) as host:
         _, request = write_slow_change(*[f"pre|{SLOW}|equals|"] * 90)
-        answer = host.gate.ask(request)
+        answer = host.gate.send(request)
     assert f"result refused busy {b'the request held the lock for too long'.hex()}" in answer.stdout.decode()

@@ -15,10 +15,10 @@ import pytest
 
 from bot.actions._common import check_in_namespace
 from bot.core.change.change import Change
-from bot.core.change.host_answer import Applied, FailedOnHost, HostAnswer, Stale, parse_answer
 from bot.core.change.host_program import compose_apply_program
+from bot.core.change.host_response import Applied, FailedOnHost, HostResponse, Stale, parse_response
 from tests.core.gate.test_limits import write_record
-from tests.core.gate.test_refusals import KEY, gate, inside, pytestmark, send, served, set_sysctl  # noqa: F401
+from tests.core.gate.test_refusals import KEY, gate, pytestmark, run_in_netns, running_gate, send, set_sysctl  # noqa: F401
 from tests.core.gate.test_targets import run_step, start
 from tests.engine.path.network import wait_for_sleeper
 from tests.fakes.gate import GateHost
@@ -66,13 +66,13 @@ def plan_for_moving_process(gate: GateHost, fifo: Path, link: str, call: int) ->
             wrapper.unlink()
 
 
-def apply_in_mode(gate: GateHost, mode: str, change: Change) -> HostAnswer:
+def apply_in_mode(gate: GateHost, mode: str, change: Change) -> HostResponse:
     if mode == "gate":
         return send(gate, "apply", change)
     program = compose_apply_program(change, nonce="0", now=int(time.time()), layout=gate.layout)
     argv = ["nsenter", "-t", str(gate.process.pid), "-n", gate.layout.shell]
     done = subprocess.run(argv, input=program.encode(), capture_output=True, check=False)
-    return parse_answer(done.stdout, done.returncode, "0", change.plan)
+    return parse_response(done.stdout, done.returncode, "0", change.plan)
 
 
 @pytest.mark.parametrize("mode", ["root", "gate"])
@@ -87,20 +87,20 @@ def test_a_change_does_not_follow_a_process_to_the_host(
     link, call, outcome = move
     with plan_for_moving_process(gate, tmp_path / "move", link, call) as change:
         answer = apply_in_mode(gate, mode, change)
-    assert inside(gate, "sysctl", "-n", KEY) == "128"
+    assert run_in_netns(gate, "sysctl", "-n", KEY) == "128"
     assert isinstance(answer, outcome)
 
 
 @pytest.mark.parametrize("mode", ["root", "gate"])
 def test_a_rollback_does_not_follow_a_process_to_the_host(gate: GateHost, tmp_path: Path, mode: str) -> None:
-    inside(gate, "sysctl", "-w", f"{KEY}=777")
+    run_in_netns(gate, "sysctl", "-w", f"{KEY}=777")
     # Applying reads the link three times. The rollback reads it for the preconditions, and then before its step.
     with plan_for_moving_process(gate, tmp_path / "move", "/proc/{pid}/ns/net", 5) as change:
         assert isinstance(apply_in_mode(gate, mode, change.model_copy(update={"confirm_within": 120})), Applied)
         undo = [gate.layout.shell, f"{gate.layout.ledger}/{change.id}/undo", "now"]
-        assert inside(gate, "sh", "-c", '"$@" || :', "sh", *undo) == "unrestored"
+        assert run_in_netns(gate, "sh", "-c", '"$@" || :', "sh", *undo) == "unrestored"
         os.killpg(int(Path(gate.layout.ledger, change.id, "deadman").read_text().split()[0]), signal.SIGKILL)
-    assert inside(gate, "sysctl", "-n", KEY) == "777"
+    assert run_in_netns(gate, "sysctl", "-n", KEY) == "777"
 
 
 @pytest.mark.parametrize(("source", "is_exact"), [("all", True), ("10.5.0.0/16", False)])

@@ -8,12 +8,12 @@ from pathlib import Path
 import pytest
 
 import bot
-from bot.core.gate.requests import request_visit
+from bot.core.gate.requests import format_visit_request
 from bot.core.gate.table import PARAMETERS
 from bot.core.hosts.host import Host
-from bot.core.path.flow import Flow, ask_about, join_known
+from bot.core.path.flow import Flow, bind_flow, join_known_addresses
 from bot.core.path.packet_filter import Leg
-from bot.core.path.question import MAX_ATTEMPTS, locate_host, parse_question
+from bot.core.path.question import MAX_ATTEMPTS, parse_question, reachable_address
 from bot.core.visit.probe import Probe
 from bot.core.visit.program import list_parameters
 from bot.probes import (
@@ -40,37 +40,41 @@ SSH_ALIASES = ("db+bastion", "büro", "db/1")
 
 def list_flows() -> Iterator[Flow]:
     for address in ADDRESSES:
-        yield Flow(address, source=address, via=address, local=address, known=join_known([address], address))
+        yield Flow(address, source=address, via=address, local=address, known=join_known_addresses([address], address))
     for name in NAMES:
-        yield Flow(name, name=name, known=join_known([], name))
+        yield Flow(name, name=name, known=join_known_addresses([], name))
     for alias in SSH_ALIASES:
-        yield Flow(locate_host(Host(name="db", address=alias)))
+        yield Flow(reachable_address(Host(name="db", address=alias)))
     for interface in INTERFACES:
         yield Flow("::1", card=interface)
-    yield Flow("::1", known=join_known((f"fd00:1111:2222:3333::{number:x}" for number in range(5000)), "::1"))
-    yield Flow("::1", 65_535, "udp", pid=4_194_304, attempts=MAX_ATTEMPTS, together=flow_attempts.KNOCKS, large=1)
+    yield Flow("::1", known=join_known_addresses((f"fd00:1111:2222:3333::{number:x}" for number in range(5000)), "::1"))
+    yield Flow("::1", 65_535, "udp", pid=4_194_304, attempts=MAX_ATTEMPTS, together=flow_attempts.BURST_SIZE, large=1)
 
 
 def list_probes() -> Iterator[Probe]:
-    yield from (ask_about(flow_route.PROBE, flow) for flow in list_flows())
+    yield from (bind_flow(flow_route.PROBE, flow) for flow in list_flows())
     questions = [parse_question("web", f"[{to}]:53/udp") for to in (*ADDRESSES, *NAMES)]
-    places = [(one.end, one.destination, 53, one.protocol) for one in questions]
-    yield expected_paths.ask_for_paths(expected_paths.PROBE, places)
-    yield flow_capture.ask_for_capture([0], "tcp", [], [])
-    yield flow_capture.ask_for_capture([0, 7], "udp", [Leg(one, one, 53) for one in ADDRESSES], ADDRESSES)
-    yield flow_attempts.ask_for_handshakes(flow_attempts.PROBE)
-    yield flow_counters.ask_for_links(flow_counters.PROBE, INTERFACES)
-    yield flow_counters.ask_for_links(flow_counters.PROBE, [])
+    places = [(question.target, question.destination, 53, question.protocol) for question in questions]
+    yield expected_paths.with_destinations(expected_paths.PROBE, places)
+    yield flow_capture.build_capture_probe([0], "tcp", [], [])
+    yield flow_capture.build_capture_probe(
+        [0, 7], "udp", [Leg(address, address, 53) for address in ADDRESSES], ADDRESSES
+    )
+    yield flow_attempts.with_handshakes_only(flow_attempts.PROBE)
+    yield flow_counters.with_interfaces(flow_counters.PROBE, INTERFACES)
+    yield flow_counters.with_interfaces(flow_counters.PROBE, [])
     for text in URLS:
         url = parse_question("web", text).url
         assert url
-        yield flow_request.ask_for_url(flow_request.PROBE, url, MAX_ATTEMPTS, mss=1240)
+        yield flow_request.with_url(flow_request.PROBE, url, MAX_ATTEMPTS, mss=1240)
     for key in ("", "somaxconn", "net.ipv4.conf.br-1.rp_filter", "net.ipv4.ipfrag_secret_interval", "net.é.x"):
         yield sysctl_net.widen_probe(key)
-    yield sysctl_keys.ask_for_keys([], [])
-    yield sysctl_keys.ask_for_keys(["fs.file-max", "net.ipv4.tcp_fastopen_key", "net.a.b", "-x"], ["host", "12", "²"])
-    yield unit_details.ask_for_units([])
-    yield unit_details.ask_for_units(["a@b\\x2d:1.service", "nginx", "-H", "a b", "*", "../x"])
+    yield sysctl_keys.build_sysctl_probe([], [])
+    yield sysctl_keys.build_sysctl_probe(
+        ["fs.file-max", "net.ipv4.tcp_fastopen_key", "net.a.b", "-x"], ["host", "12", "²"]
+    )
+    yield unit_details.build_units_probe([])
+    yield unit_details.build_units_probe(["a@b\\x2d:1.service", "nginx", "-H", "a b", "*", "../x"])
 
 
 @pytest.fixture(scope="module", params=SYSTEMS)
@@ -84,16 +88,16 @@ def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactor
 
 def test_unusual_values_pass(gate: GateHost) -> None:
     for probe in list_probes():
-        answer = gate.ask(request_visit([probe], nonce="n", window=3))
+        answer = gate.send(format_visit_request([probe], nonce="n", window=3))
         assert (answer.stdout, answer.status) == (b"", 0)
 
 
 def test_the_longest_window_passes(gate: GateHost) -> None:
     longest = Settings.model_json_schema()["properties"]["window"]["maximum"]
-    assert not gate.ask(request_visit([], nonce="n", window=longest)).refusal
+    assert not gate.send(format_visit_request([], nonce="n", window=longest)).refusal
 
 
-def test_every_parameter_and_every_source_of_parameters_has_a_case() -> None:
+def test_every_probe_parameter_and_its_source_module_are_covered_by_tests() -> None:
     assert list_parameters(list(list_probes())).keys() == PARAMETERS.keys()
     files = Path(bot.__file__).parent.rglob("*.py")
     sources = {file.stem for file in files if re.search(r"(?<!def )give_parameters\(", file.read_text())}
@@ -110,6 +114,6 @@ def test_every_parameter_and_every_source_of_parameters_has_a_case() -> None:
     }
 
 
-def test_the_address_that_a_name_resolved_to_stays_known() -> None:
+def test_resolved_address_survives_truncation_of_the_known_list() -> None:
     addresses = [f"fd00::{number:x}" for number in range(5000)]
-    assert "fd00::fff" in join_known(addresses, "fd00::fff").split()
+    assert "fd00::fff" in join_known_addresses(addresses, "fd00::fff").split()

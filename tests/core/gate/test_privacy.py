@@ -31,18 +31,18 @@ def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactor
 def test_the_probes_find_every_spelling_that_the_gate_accepts(gate: GateHost, spelling: str) -> None:
     for line in LINES:
         gate.allow("allow read", *(f"# {other}" for other in LINES), spelling.format(*line.split()))
-        assert gate.ask("visit|n|1").stdout.decode().split() == ["yes" if line == other else "no" for other in LINES]
-        assert f"\nprivacy {line}\n" in gate.ask("describe").stdout.decode()
+        assert gate.send("visit|n|1").stdout.decode().split() == ["yes" if line == other else "no" for other in LINES]
+        assert f"\nprivacy {line}\n" in gate.send("describe").stdout.decode()
 
 
 @pytest.mark.parametrize(
     "line", ["deny", "deny log", "deny files", "deny logs host", "deny log-lines", "allow log-lines host", "allow logs"]
 )
-def test_any_other_line_is_malformed(gate: GateHost, line: str) -> None:
+def test_unsupported_privacy_line_is_malformed(gate: GateHost, line: str) -> None:
     gate.allow("allow read", line)
-    assert gate.ask("visit|n|1").refusal == f"{gate.limits}:2 is malformed"
+    assert gate.send("visit|n|1").refusal == f"{gate.limits}:2 is malformed"
 
 
 def test_a_request_cannot_choose_the_limits_file(gate: GateHost) -> None:
     gate.allow("allow read", "deny logs")
-    assert "unknown parameter" in gate.ask("visit|n|1\twith|NETDIAG_LIMITS|/dev/null").refusal
+    assert "unknown parameter" in gate.send("visit|n|1\twith|NETDIAG_LIMITS|/dev/null").refusal

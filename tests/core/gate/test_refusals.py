@@ -17,11 +17,11 @@ import pytest
 from bot import actions, probes
 from bot.actions.process_terminate import TERMINATE
 from bot.adapters.ssh.installer import MAX_PER_HOUR
-from bot.core.change import host_answer
+from bot.core.change import host_response
 from bot.core.change.change import Change, HostCheck, Plan
-from bot.core.gate.change_requests import request_change
-from bot.core.gate.requests import name_probe_file, request_visit
-from bot.core.path.flow import Flow, ask_about
+from bot.core.gate.change_requests import format_change_request
+from bot.core.gate.requests import format_visit_request, probe_file_name
+from bot.core.path.flow import Flow, bind_flow
 from bot.core.path.packet_filter import Leg
 from bot.core.report.report import Risk
 from bot.core.visit.output import parse_output
@@ -31,7 +31,7 @@ from bot.probes import expected_paths, flow_attempts, flow_capture, sysctl_net
 from tests.actions.test_actions import PLANNED
 from tests.core.gate.test_commands import plan_case
 from tests.fakes.gate import SYSTEMS, GateHost, make_change
-from tests.fakes.host import until
+from tests.fakes.host import wait_until
 
 ACTIONS, PROBES = actions.catalog(), probes.catalog()
 KEY, NONCE = "net.core.somaxconn", "n" * 32
@@ -41,22 +41,22 @@ pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for a netw
 
 
 @pytest.fixture(scope="module", params=SYSTEMS)
-def served(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
+def running_gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
     with GateHost(tmp_path_factory.mktemp("gate"), request.param).serve(["unshare", "-n"]) as host:
-        assert host.ask("run|greet|x").stdout == b"netdiag-hello x\n"
-        inside(host, "ip", "link", "set", "lo", "up")
+        assert host.send("run|greet|x").stdout == b"netdiag-hello x\n"
+        run_in_netns(host, "ip", "link", "set", "lo", "up")
         yield host
 
 
 @pytest.fixture
-def gate(served: GateHost) -> GateHost:
-    served.allow(*LIMITS)
-    served.syslog.write_text("")
-    inside(served, "sysctl", "-w", f"{KEY}=128")
-    return served
+def gate(running_gate: GateHost) -> GateHost:
+    running_gate.allow(*LIMITS)
+    running_gate.syslog.write_text("")
+    run_in_netns(running_gate, "sysctl", "-w", f"{KEY}=128")
+    return running_gate
 
 
-def inside(gate: GateHost, *argv: str) -> str:
+def run_in_netns(gate: GateHost, *argv: str) -> str:
     return subprocess.check_output(["nsenter", "-t", str(gate.process.pid), "-n", *argv], text=True).strip()
 
 
@@ -70,14 +70,14 @@ def set_sysctl(new: str = "4096", *, key: str = KEY, old: str = "128", back: str
     return make_change("sysctl.set", plan, next(IDS))
 
 
-def apply(change: Change) -> str:
-    return request_change("apply", change, ACTIONS, "0", int(time.time()))
+def make_apply_request(change: Change) -> str:
+    return format_change_request("apply", change, ACTIONS, "0", int(time.time()))
 
 
-def send(gate: GateHost, verb: str, change: Change) -> host_answer.HostAnswer:
-    answer = gate.ask(apply(change).replace("apply", verb, 1))
+def send(gate: GateHost, verb: str, change: Change) -> host_response.HostResponse:
+    answer = gate.send(make_apply_request(change).replace("apply", verb, 1))
     assert not answer.refusal
-    return host_answer.parse_answer(answer.stdout, answer.status, "0", change.plan)
+    return host_response.parse_response(answer.stdout, answer.status, "0", change.plan)
 
 
 def revert(change: Change) -> Change:
@@ -86,27 +86,30 @@ def revert(change: Change) -> Change:
 
 def replace_steps(*argv: str) -> str:
     change = set_sysctl()
-    return apply(change.model_copy(update={"plan": change.plan.model_copy(update={"steps": (argv,)})}))
+    return make_apply_request(change.model_copy(update={"plan": change.plan.model_copy(update={"steps": (argv,)})}))
 
 
-GOOD = apply(set_sysctl())
+GOOD = make_apply_request(set_sysctl())
 REFUSALS = {
     "an unknown verb": ("exec|id", "unknown verb"),
     "shell code": ("id; exec sh", "unknown verb"),
     "a script that is not installed": ("run|../gate", "malformed script"),
-    "a key outside the limits": (apply(set_sysctl(key="net.ipv4.ip_forward")), "host net.ipv4.ip_forward 4096`"),
-    "a value below the limits": (apply(set_sysctl("1023")), f"`allow sysctl.set host {KEY} 1023`"),
-    "a value above the limits": (apply(set_sysctl("65536")), f"{KEY} 65536`"),
-    "an octal value": (apply(set_sysctl("01024")), f"{KEY} 01024`"),
-    "an exponent": (apply(set_sysctl("2e3")), f"{KEY} 2e3`"),
-    "a second value": (apply(set_sysctl("4096 1")), f"{KEY} 4096,1`"),
-    "another namespace": (apply(set_sysctl(pid="1")), "`allow sysctl.set anywhere"),
-    "reading a secret": (apply(set_sysctl(key="net.ipv4.tcp_fastopen_key")), "malformed key"),
+    "a key outside the limits": (
+        make_apply_request(set_sysctl(key="net.ipv4.ip_forward")),
+        "host net.ipv4.ip_forward 4096`",
+    ),
+    "a value below the limits": (make_apply_request(set_sysctl("1023")), f"`allow sysctl.set host {KEY} 1023`"),
+    "a value above the limits": (make_apply_request(set_sysctl("65536")), f"{KEY} 65536`"),
+    "an octal value": (make_apply_request(set_sysctl("01024")), f"{KEY} 01024`"),
+    "an exponent": (make_apply_request(set_sysctl("2e3")), f"{KEY} 2e3`"),
+    "a second value": (make_apply_request(set_sysctl("4096 1")), f"{KEY} 4096,1`"),
+    "another namespace": (make_apply_request(set_sysctl(pid="1")), "`allow sysctl.set anywhere"),
+    "reading a secret": (make_apply_request(set_sysctl(key="net.ipv4.tcp_fastopen_key")), "malformed key"),
     "reading other keys": (GOOD.replace(f"{KEY}|equals|4096", "net.ipv4.conf|equals|"), "host net.ipv4.conf`"),
-    "a rollback to a value that the host never had": (apply(set_sysctl(back="1")), f"{KEY} 1`"),
+    "a rollback to a value that the host never had": (make_apply_request(set_sysctl(back="1")), f"{KEY} 1`"),
     "a rollback proved by a difference": (GOOD.replace("|equals|128", "|differs|128"), f"{KEY} 128`"),
     "a rollback proved by a later check": (GOOD.replace("\tpre|", "\tlast|"), f"{KEY} 128`"),
-    "a revert of a change that never ran": (apply(revert(set_sysctl())), f"{KEY} 128`"),
+    "a revert of a change that never ran": (make_apply_request(revert(set_sysctl())), f"{KEY} 128`"),
     "a change disguised as a check": (GOOD.replace("\tundo|", "\tpre|") + "|equals|", "malformed record"),
     "no change at all": (re.sub(r"\t(step|undo)[^\t]*", "", GOOD), "changes nothing"),
     "an undeclared command": (replace_steps("sh", "-c", "id"), "does not declare"),
@@ -130,14 +133,14 @@ REFUSALS = {
 
 
 @pytest.mark.parametrize(("request_", "reason"), REFUSALS.values(), ids=REFUSALS)
-def test_refusal(gate: GateHost, request_: str, reason: str) -> None:
-    assert reason in gate.ask(request_).refusal
+def test_forbidden_request_is_refused_logged_and_changes_nothing(gate: GateHost, request_: str, reason: str) -> None:
+    assert reason in gate.send(request_).refusal
     assert reason in gate.syslog.read_text()
-    assert inside(gate, "sysctl", "-n", KEY) == "128"
+    assert run_in_netns(gate, "sysctl", "-n", KEY) == "128"
 
 
 @pytest.mark.parametrize("line", ["touch {}\n", f"f00d\t1\t{GOOD}{'1' * 70_000}\n", GOOD], ids=["shell", "long", "cut"])
-def test_what_is_no_request_ends_the_session(gate: GateHost, line: str) -> None:
+def test_invalid_request_line_ends_the_session(gate: GateHost, line: str) -> None:
     file = gate.root / "touched"
     done = subprocess.run(
         ["unshare", "-n", *gate.argv], input=line.format(file).encode(), capture_output=True, check=False
@@ -152,55 +155,57 @@ def test_what_is_no_request_ends_the_session(gate: GateHost, line: str) -> None:
 )
 def test_a_malformed_file_refuses_everything(gate: GateHost, line: str) -> None:
     gate.allow(*LIMITS, line)
-    assert gate.ask(GOOD).refusal == gate.ask(f"visit|{NONCE}|1").refusal == f"{gate.limits}:4 is malformed"
+    assert gate.send(GOOD).refusal == gate.send(f"visit|{NONCE}|1").refusal == f"{gate.limits}:4 is malformed"
 
 
 def test_the_limits_must_exist_belong_to_root_and_allow_reading(gate: GateHost) -> None:
     gate.allow("# nothing")
-    assert "`allow read`" in gate.ask(f"visit|{NONCE}|1").refusal
+    assert "`allow read`" in gate.send(f"visit|{NONCE}|1").refusal
     gate.allow(*LIMITS)
     os.chown(gate.limits, 1, 1)
-    assert "writable only by root" in gate.ask(GOOD).refusal
+    assert "writable only by root" in gate.send(GOOD).refusal
     gate.limits.unlink()
-    assert "is missing" in gate.ask(GOOD).refusal
-    assert "protocol" in gate.ask(GOOD, protocol=2).refusal
+    assert "is missing" in gate.send(GOOD).refusal
+    assert "protocol" in gate.send(GOOD, protocol=2).refusal
 
 
 def test_a_change_runs_once_and_only_a_confirmed_one_can_be_reverted(gate: GateHost) -> None:
     change = set_sysctl()
-    assert isinstance(send(gate, "apply", change), host_answer.Applied)
+    assert isinstance(send(gate, "apply", change), host_response.Applied)
     assert f"apply {change.id}: sysctl.set pid=0 {KEY} 4096 (sysctl -w {KEY}=4096)" in gate.syslog.read_text()
-    assert gate.ask(apply(revert(change))).refusal
-    assert isinstance(send(gate, "confirm", change), host_answer.Confirmed)
+    assert gate.send(make_apply_request(revert(change))).refusal
+    assert isinstance(send(gate, "confirm", change), host_response.Confirmed)
     back = revert(change)
-    assert gate.ask(re.sub(r"\tpre[^\t]*", "", apply(back))).refusal, "it must check the state that the change left"
-    assert gate.ask(apply(back).replace(f"{KEY}|128\t", f"{KEY}|127\t")).refusal
-    assert isinstance(send(gate, "apply", back), host_answer.Applied)
-    assert isinstance(send(gate, "confirm", back), host_answer.Confirmed)
-    assert send(gate, "apply", change) == host_answer.AlreadySeen("confirmed"), "a replay"
-    assert inside(gate, "sysctl", "-n", KEY) == "128"
+    assert gate.send(re.sub(r"\tpre[^\t]*", "", make_apply_request(back))).refusal, (
+        "it must check the state that the change left"
+    )
+    assert gate.send(make_apply_request(back).replace(f"{KEY}|128\t", f"{KEY}|127\t")).refusal
+    assert isinstance(send(gate, "apply", back), host_response.Applied)
+    assert isinstance(send(gate, "confirm", back), host_response.Confirmed)
+    assert send(gate, "apply", change) == host_response.AlreadySeen("confirmed"), "a replay"
+    assert run_in_netns(gate, "sysctl", "-n", KEY) == "128"
 
 
 def test_a_false_precondition_yields_no_rollback(gate: GateHost) -> None:
     lie = set_sysctl(old="1")
-    assert isinstance(send(gate, "apply", lie), host_answer.Stale)
-    assert send(gate, "confirm", lie) == host_answer.AlreadySeen("stale")
-    assert gate.ask(apply(revert(lie))).refusal
+    assert isinstance(send(gate, "apply", lie), host_response.Stale)
+    assert send(gate, "confirm", lie) == host_response.AlreadySeen("stale")
+    assert gate.send(make_apply_request(revert(lie))).refusal
     assert subprocess.check_output(["sh", gate.root / "ledger" / lie.id / "undo", "now"]) == b"nothing to undo\n"
 
 
 def test_an_unconfirmed_change_rolls_back_and_can_be_inquired_after_the_limits_tighten(gate: GateHost) -> None:
     change = set_sysctl().model_copy(update={"confirm_within": 0})
-    assert isinstance(send(gate, "apply", change), host_answer.Applied)
+    assert isinstance(send(gate, "apply", change), host_response.Applied)
     gate.allow("allow read")
-    until(lambda: (gate.root / "ledger" / change.id / "state").read_text().startswith("reverted"), "the rollback")
+    wait_until(lambda: (gate.root / "ledger" / change.id / "state").read_text().startswith("reverted"), "the rollback")
     answer = send(gate, "inquire", change)
-    assert isinstance(answer, host_answer.InquiryAnswer)
-    assert (answer.state, answer.before[0].printed) == ("reverted", "128")
-    assert send(gate, "inquire", set_sysctl()) == host_answer.InquiryAnswer("absent", False, (), ())
+    assert isinstance(answer, host_response.InquiryResponse)
+    assert (answer.state, answer.before[0].output) == ("reverted", "128")
+    assert send(gate, "inquire", set_sysctl()) == host_response.InquiryResponse("absent", False, (), ())
 
 
-def test_a_process_must_still_have_its_name_when_a_slow_change_reaches_it(gate: GateHost) -> None:
+def test_process_name_is_rechecked_when_a_delayed_change_runs(gate: GateHost) -> None:
     """A process that renames itself stands in for a reused pid."""
     rename = "read -r _; printf other >/proc/$$/comm; echo; read -r _"
     argv = ["nsenter", "-t", str(gate.process.pid), "-n", "sh", "-c", f"echo; {rename}"]
@@ -215,11 +220,11 @@ def test_a_process_must_still_have_its_name_when_a_slow_change_reaches_it(gate: 
         with ThreadPoolExecutor() as pool, Path(gate.layout.lock).open("a") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)  # the change waits here, after the gate has accepted it
             answer = pool.submit(send, gate, "apply", change)
-            until(lambda: change.id in gate.syslog.read_text(), "the request")
+            wait_until(lambda: change.id in gate.syslog.read_text(), "the request")
             os.write(target.stdin.fileno(), b"\n")
             target.stdout.readline()
             fcntl.flock(lock, fcntl.LOCK_UN)
-            assert isinstance(answer.result(), host_answer.FailedOnHost)
+            assert isinstance(answer.result(), host_response.FailedOnHost)
         assert target.poll() is None
 
 
@@ -227,11 +232,11 @@ def test_the_ledger_cannot_be_flooded(tmp_path: Path) -> None:
     for number in range(MAX_PER_HOUR):
         (tmp_path / "ledger" / str(number)).mkdir(parents=True)
     with GateHost(tmp_path).serve(["unshare", "-n"]) as gate:
-        assert "per hour" in gate.ask(GOOD.replace("apply", "inquire")).refusal
+        assert "per hour" in gate.send(GOOD.replace("apply", "inquire")).refusal
 
 
 def visit(gate: GateHost, *asked: Probe) -> list[object]:
-    answer = gate.ask(request_visit(asked, nonce=NONCE, window=0.02))
+    answer = gate.send(format_visit_request(asked, nonce=NONCE, window=0.02))
     return list(parse_output(answer.stdout, asked, nonce=NONCE, root=True).values())
 
 
@@ -251,22 +256,22 @@ def visit(gate: GateHost, *asked: Probe) -> list[object]:
 )
 def test_connections_need_a_rule(gate: GateHost, pattern: str, to: str, allowed: bool) -> None:
     gate.allow("allow read", f"allow connect host {pattern}")
-    one = ask_about(flow_attempts.PROBE, Flow(to=to, port=9, attempts=1))
-    many = expected_paths.ask_for_paths(expected_paths.PROBE, [("[a]:9", to, 9, "tcp")])
+    probe = bind_flow(flow_attempts.PROBE, Flow(to=to, port=9, attempts=1))
+    many = expected_paths.with_destinations(expected_paths.PROBE, [("[a]:9", to, 9, "tcp")])
     refused = Unknown(f"{gate.limits} needs the line `allow connect host {to} 9 tcp`")
-    (outcome,) = visit(gate, many if "::" in pattern or "," in pattern else one)
+    (outcome,) = visit(gate, many if "::" in pattern or "," in pattern else probe)
     assert "refused" in str(outcome) if allowed else outcome == refused
 
 
 def test_a_capture_needs_a_rule(gate: GateHost) -> None:
-    capture = flow_capture.ask_for_capture([0], "tcp", [Leg("127.0.0.1", "127.0.0.1", 9)], [])
+    capture = flow_capture.build_capture_probe([0], "tcp", [Leg("127.0.0.1", "127.0.0.1", 9)], [])
     assert "`allow capture host`" in str(visit(gate, capture))
 
 
 def test_probes_of_two_releases_work_and_a_missing_one_is_reported_alone(gate: GateHost) -> None:
     old, new = PROBES["kernel_modules"], replace(PROBES["identity"], timeout=99)
     (gate.root / "previous/probes").mkdir(parents=True)
-    (gate.root / "current/probes" / name_probe_file(old)).rename(gate.root / "previous/probes" / name_probe_file(old))
+    (gate.root / "current/probes" / probe_file_name(old)).rename(gate.root / "previous/probes" / probe_file_name(old))
     kept, missing, _, wide = visit(gate, old, new, PROBES["netns"], sysctl_net.widen_probe("net.ipv4.tcp_sack"))
     assert not isinstance(kept, Unknown)
     assert "netdiag gate script" in missing.reason
@@ -336,19 +341,26 @@ def is_allowed(kind: str, argv: list[str], proven: set[str]) -> bool:
 def test_no_generated_request_runs_a_command_outside_the_limits(system: str, tmp_path: Path) -> None:
     seed, rounds = int(os.environ.get("GATE_SEED", "32")), int(os.environ.get("GATE_ROUNDS", "120"))
     rng, changes = random.Random(f"{seed}{system}"), [plan_case(path) for path in PLANNED]
-    others = [record.split("|") for change in changes for record in apply(change).split("\t")[1:]]
-    checks = [check.argv for one in changes for check in (*one.plan.precondition, *one.plan.verify)]
+    others = [record.split("|") for change in changes for record in make_apply_request(change).split("\t")[1:]]
+    checks = [check.argv for change in changes for check in (*change.plan.precondition, *change.plan.verify)]
     reads = {argv[argv.index("-c") + 1] for argv in checks if "-c" in argv}
     accepted = 0
     with GateHost(tmp_path, system, {"change": "", "apply": RECORD_COMMANDS}).serve(["unshare", "-n"]) as gate:
         gate.allow(*LIMITS)
-        starts = [GOOD, *(apply(one) for one in changes if one.action == "service.reload" and "systemctl" in str(one))]
+        starts = [
+            GOOD,
+            *(
+                make_apply_request(change)
+                for change in changes
+                if change.action == "service.reload" and "systemctl" in str(change)
+            ),
+        ]
         for _ in range(rounds):
             records = [record.split("|") for record in rng.choice((GOOD, rng.choice(starts))).split("\t")]
             for _ in range(rng.randint(1, 2)):
                 mutate(rng, records, others)
             request = "\t".join(map("|".join, records))
-            answer, proven = gate.ask(request), set[str]()
+            answer, proven = gate.send(request), set[str]()
             if answer.refusal:
                 continue
             accepted += 1

@@ -8,9 +8,9 @@ from ipaddress import ip_address, ip_network
 
 import pytest
 
-from bot.core.change import host_answer
+from bot.core.change import host_response
 from bot.core.runbooks.parameters import has_type
-from tests.core.gate.test_refusals import HOSTILE, apply, mutate
+from tests.core.gate.test_refusals import HOSTILE, make_apply_request, mutate
 from tests.fakes.gate import SYSTEMS, GateHost
 from tests.fakes.runbooks import IDS, RunbookHost, trusted_directory
 
@@ -50,8 +50,8 @@ def host(request: pytest.FixtureRequest) -> Iterator[RunbookHost]:
         yield served
 
 
-def test_refusals(host: RunbookHost) -> None:
-    good = apply(host.propose("ban", **BAN))
+def test_invalid_script_requests_are_refused_and_run_nothing(host: RunbookHost) -> None:
+    good = make_apply_request(host.propose("ban", **BAN))
     call = "ban|jail=sshd;address=10.0.0.9;seconds=60"
     refusals = {
         "other|": 'declares no script "other"',
@@ -70,10 +70,10 @@ def test_refusals(host: RunbookHost) -> None:
     }
     for words, reason in refusals.items():
         for verb in ("check", "apply"):
-            assert reason in host.gate.ask(good.replace(call, words).replace("apply", verb, 1)).refusal, words
+            assert reason in host.gate.send(good.replace(call, words).replace("apply", verb, 1)).refusal, words
         assert reason in host.gate.syslog.read_text()
     host.gate.allow("# nothing")
-    assert "`allow read`" in host.gate.ask(good).refusal
+    assert "`allow read`" in host.gate.send(good).refusal
     assert host.logged() == []
 
 
@@ -83,7 +83,7 @@ def test_a_request_cannot_repeat_a_script_or_roll_back_what_never_ran(host: Runb
     for steps in (plan.inverse, plan.steps * 2):
         forged = plan.model_copy(update={"steps": steps, "inverse": ()})
         answer = host.run(change.model_copy(update={"id": next(IDS), "plan": forged}))
-        assert isinstance(answer, host_answer.FailedOnHost)
+        assert isinstance(answer, host_response.FailedOnHost)
     assert host.logged() == ["ban|sshd|10.0.0.9|60|"]
 
 
@@ -110,10 +110,10 @@ def test_the_bot_and_the_host_agree_on_each_type(host: RunbookHost) -> None:
     declared = host.read("scripts").declared
     disagreements = []
     for script, arguments in {"ban": BAN, "kick": KICK}.items():
-        good = apply(host.propose(script, **arguments)).replace("apply", "check", 1)
+        good = make_apply_request(host.propose(script, **arguments)).replace("apply", "check", 1)
         for name, kind in declared[script].parameters.items():
-            for value in (one for one in VALUES if "address" in kind or ":" not in one):
-                answer = host.gate.ask(good.replace(f"{name}={arguments[name]}", f"{name}={value}"))
+            for value in (value for value in VALUES if "address" in kind or ":" not in value):
+                answer = host.gate.send(good.replace(f"{name}={arguments[name]}", f"{name}={value}"))
                 if has_type(value, kind) != (answer.status == 0):
                     disagreements.append((kind, value, answer.refusal))
     assert disagreements == []
@@ -143,7 +143,7 @@ def test_no_generated_request_starts_anything_but_a_declared_call(host: RunbookH
     """Unlike the property test of the other actions, this one runs the steps, because the host checks them again."""
     seed, rounds = int(os.environ.get("GATE_SEED", "32")), int(os.environ.get("GATE_ROUNDS", "60"))
     rng, accepted = random.Random(f"{seed}{host.root.joinpath('bin/sh').resolve().name}"), 0
-    starts = [apply(host.propose("ban", **BAN)), apply(host.propose("kick", **KICK))]
+    starts = [make_apply_request(host.propose("ban", **BAN)), make_apply_request(host.propose("kick", **KICK))]
     others = [record.split("|") for start in starts for record in start.split("\t")[1:]]
     for _ in range(rounds):
         # An attacker would omit the checks.
@@ -153,8 +153,8 @@ def test_no_generated_request_starts_anything_but_a_declared_call(host: RunbookH
         head[2] = ident = next(IDS)
         host.log.write_text("")
         request = "\t".join(map("|".join, records))
-        host.gate.ask(request)
-        host.gate.ask(f"confirm|0|{ident}||0|60|20")
+        host.gate.send(request)
+        host.gate.send(f"confirm|0|{ident}||0|60|20")
         for entry in (host.root / "ledger").glob("*"):
             os.utime(entry, (0, 0))  # below the hourly limit, however many rounds there are
         lines = host.logged()

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from tests.core.gate.test_limits import check, write_record
-from tests.core.gate.test_refusals import IDS, gate, inside, pytestmark, served  # noqa: F401
+from tests.core.gate.test_refusals import IDS, gate, pytestmark, run_in_netns, running_gate  # noqa: F401
 from tests.engine.path.network import wait_for_sleeper
 from tests.fakes.gate import GateHost
 
@@ -27,7 +27,7 @@ threading.Thread(target=name_thread).start()
 
 
 def run_step(gate: GateHost, record: str) -> bytes:
-    answer = gate.ask(f"apply|0|{next(IDS)}||{int(time.time())}|60|30\t{record}")
+    answer = gate.send(f"apply|0|{next(IDS)}||{int(time.time())}|60|30\t{record}")
     assert not answer.refusal
     return answer.stdout
 
@@ -64,7 +64,7 @@ def test_a_host_rule_excludes_the_processes_of_containers(gate: GateHost, unshar
         assert b"result applied" in run_step(gate, terminate(pid))
 
 
-def test_a_container_that_shares_the_hosts_network_and_pids_is_not_the_host(gate: GateHost, tmp_path: Path) -> None:
+def test_container_sharing_host_network_and_pids_needs_an_anywhere_rule(gate: GateHost, tmp_path: Path) -> None:
     script = """
         mount -t tmpfs none "$0"; cd "$0"
         for name in usr bin lib lib64; do [ ! -d "/$name" ] || { mkdir $name; mount -o bind,ro "/$name" $name; }; done
@@ -77,7 +77,7 @@ def test_a_container_that_shares_the_hosts_network_and_pids_is_not_the_host(gate
 @pytest.mark.parametrize(
     ("name", "word"), [("db", "db"), ("worker\nx", "worker_x"), ("worker\n", "worker_"), ("a..b", "a__b")]
 )
-def test_a_process_name_is_neither_a_threads_name_nor_its_first_line(gate: GateHost, name: str, word: str) -> None:
+def test_process_rule_matches_the_full_name_and_rejects_threads(gate: GateHost, name: str, word: str) -> None:
     gate.allow("allow read", "allow process.terminate host worker")
     with start(gate, sys.executable, "-IS", "-c", NAME_ITSELF, name) as process:
         assert process.stdout
@@ -92,7 +92,7 @@ def test_a_process_name_is_neither_a_threads_name_nor_its_first_line(gate: GateH
 def router(gate: GateHost) -> GateHost:
     if Path(gate.layout.shell).resolve().name == "busybox":
         pytest.skip("this busybox prefers its own ip, and the actions need that of iproute2")
-    inside(gate, "sh", "-c", "while ip rule del priority 100 2>&-; do :; done")
+    run_in_netns(gate, "sh", "-c", "while ip rule del priority 100 2>&-; do :; done")
     return gate
 
 
@@ -116,10 +116,10 @@ RULES = {
 def test_only_the_exact_rule_is_deleted(router: GateHost, rules: list[str], asked: dict, deleted: str | None) -> None:
     router.allow("allow read", "allow rule.delete host 100")
     adding = "".join(f"ip rule add priority 100 {rule}; " for rule in rules)
-    before = inside(router, "sh", "-ec", f"{adding}ip rule")
+    before = run_in_netns(router, "sh", "-ec", f"{adding}ip rule")
     holes = {"family": "-4", "priority": "100", "src": "all", "table": "100"}
     run_step(router, write_record("step", "rule.delete", "rule delete", **holes | asked))
-    gone = set(before.splitlines()) - set(inside(router, "ip", "rule").splitlines())
+    gone = set(before.splitlines()) - set(run_in_netns(router, "ip", "rule").splitlines())
     assert [" ".join(line.split()[1:]) for line in gone] == [deleted] * bool(deleted)
 
 
@@ -148,10 +148,10 @@ def test_only_the_exact_route_is_deleted(router: GateHost, routes: list[str], as
     router.allow("allow read", "allow route.delete host")
     listing = f"ip -o route show {V4}; ip -o -6 route show {V6}"
     adding = "".join(f"ip route append {route}; " for route in routes)
-    before = inside(router, "sh", "-ec", f"{LINK}{adding}{listing}").replace("linkdown", "")
+    before = run_in_netns(router, "sh", "-ec", f"{LINK}{adding}{listing}").replace("linkdown", "")
     holes = {"family": "-4", "type": "unicast", "to": V4, "table": "main", "metric": "0"}
     run_step(router, write_record("step", "route.delete", "route delete", **holes | asked))
-    after = inside(router, "sh", "-c", listing).replace("linkdown", "")
+    after = run_in_netns(router, "sh", "-c", listing).replace("linkdown", "")
     gone = {" ".join(line.split()) for line in before.splitlines()} - {
         " ".join(line.split()) for line in after.splitlines()
     }

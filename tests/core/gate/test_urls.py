@@ -4,11 +4,11 @@ from collections.abc import Iterator
 
 import pytest
 
-from bot.core.gate.requests import request_visit
+from bot.core.gate.requests import format_visit_request
 from bot.core.hosts.url import Url
-from bot.core.path.flow import Flow, ask_about
+from bot.core.path.flow import Flow, bind_flow
 from bot.probes import flow_request
-from tests.fakes.gate import SYSTEMS, Answer, GateHost
+from tests.fakes.gate import SYSTEMS, GateHost, GateResponse
 
 
 @pytest.fixture(scope="module", params=SYSTEMS)
@@ -19,10 +19,10 @@ def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactor
         yield host
 
 
-def ask(gate: GateHost, patterns: str, path: str, query: str = "", body: str = "") -> Answer:
+def ask(gate: GateHost, patterns: str, path: str, query: str = "", body: str = "") -> GateResponse:
     gate.allow("allow read", f"allow connect host {patterns}")
-    probe = flow_request.ask_for_url(flow_request.PROBE, Url("http", "app", path, query), 1, pattern=body)
-    return gate.ask(request_visit([ask_about(probe, Flow("127.0.0.1", 80))], nonce="n", window=1))
+    probe = flow_request.with_url(flow_request.PROBE, Url("http", "app", path, query), 1, pattern=body)
+    return gate.send(format_visit_request([bind_flow(probe, Flow("127.0.0.1", 80))], nonce="n", window=1))
 
 
 @pytest.mark.parametrize(
@@ -64,7 +64,7 @@ def test_a_search_in_the_body_needs_a_rule_with_the_path(gate: GateHost, pattern
         "/api/ HTTP/1.1",
     ],
 )
-def test_a_path_cannot_leave_its_pattern(gate: GateHost, path: str) -> None:
+def test_path_that_could_escape_its_pattern_is_malformed(gate: GateHost, path: str) -> None:
     assert "malformed request_path" in ask(gate, "* * * /api/*", path).refusal
 
 

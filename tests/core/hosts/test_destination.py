@@ -39,7 +39,7 @@ def test_a_pattern_matches_whole_addresses_and_ports(pattern: str, address: str,
     "text",
     ["", "*", ":", "db:5432", "10.9.0", "10.9.0.7:", "10.9.0.7:5432/tcp", "0", "65536", "1.5", "::/129", "9" * 5000],
 )
-def test_anything_else_is_rejected(text: str) -> None:
+def test_invalid_destination_is_rejected(text: str) -> None:
     with pytest.raises(RequestError, match=r"is not a destination|invalid port"):
         parse_destination(text)
 

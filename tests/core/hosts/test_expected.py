@@ -5,10 +5,10 @@ from dataclasses import replace
 import pytest
 
 from bot.core.diagnosis.diagnosis import diagnose_snapshot
-from bot.core.hosts.expected import normalise_expected
-from tests.fakes.doctor import playbook, snapshot
+from bot.core.hosts.expected import normalize_expected
+from tests.fakes.playbooks import make_playbook, make_snapshot
 
-BOOK = playbook("""
+BOOK = make_playbook("""
 - id: not-meant
   when: '!("ipvs" in expect && size(expect.ipvs["192.0.2.1:80/tcp"]) == 1)'
   severity: warning
@@ -16,9 +16,9 @@ BOOK = playbook("""
 """)
 
 
-def test_services_and_servers_are_written_one_way() -> None:
+def test_ipvs_services_and_servers_are_normalized() -> None:
     written = {"ipvs": {"[2001:DB8:0::1]:0080/TCP": ["[2001:db8::0:b]:80"]}, "other": {"a": 1}}
-    assert normalise_expected(written) == {"ipvs": {"[2001:db8::1]:80/tcp": ["[2001:db8::b]:80"]}, "other": {"a": 1}}
+    assert normalize_expected(written) == {"ipvs": {"[2001:db8::1]:80/tcp": ["[2001:db8::b]:80"]}, "other": {"a": 1}}
 
 
 @pytest.mark.parametrize(
@@ -34,14 +34,14 @@ def test_services_and_servers_are_written_one_way() -> None:
         {"192.0.2.1:80/tcp": [], "192.0.2.1:080/TCP": []},
     ],
 )
-def test_what_is_no_service_is_refused(section: object) -> None:
+def test_invalid_ipvs_service_is_rejected(section: object) -> None:
     with pytest.raises(ValueError, match=r"^expect\.ipvs: "):
-        normalise_expected({"ipvs": section})
+        normalize_expected({"ipvs": section})
 
 
-def test_a_condition_sees_what_is_meant_to_be() -> None:
-    meant = replace(snapshot(), expect=normalise_expected({"ipvs": {"192.0.2.1:80/tcp": ["192.0.2.11:80"]}}))
-    other = replace(snapshot(), expect=normalise_expected({"ipvs": {"192.0.2.2:80/tcp": []}}))
-    assert [finding.id for finding in diagnose_snapshot([BOOK], snapshot(), {}).findings] == ["not-meant"]
+def test_condition_can_read_inventory_expectations() -> None:
+    meant = replace(make_snapshot(), expect=normalize_expected({"ipvs": {"192.0.2.1:80/tcp": ["192.0.2.11:80"]}}))
+    other = replace(make_snapshot(), expect=normalize_expected({"ipvs": {"192.0.2.2:80/tcp": []}}))
+    assert [finding.id for finding in diagnose_snapshot([BOOK], make_snapshot(), {}).findings] == ["not-meant"]
     assert diagnose_snapshot([BOOK], meant, {}).findings == ()
-    assert [one.id for one in diagnose_snapshot([BOOK], other, {}).undecided] == ["not-meant"]
+    assert [finding.id for finding in diagnose_snapshot([BOOK], other, {}).undecided] == ["not-meant"]

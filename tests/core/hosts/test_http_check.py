@@ -20,7 +20,7 @@ URL = "http://127.0.0.1:8080/health"
         ({"url": URL, "status": [200, 302], "timeout": "2000ms"}, {"statuses": (200, 302), "seconds": 2}),
     ],
 )
-def test_an_entry_is_read(entry, expected):
+def test_valid_entry_is_parsed(entry, expected):
     check = read_http_checks({"shop": entry})["shop"]
     assert {key: getattr(check, key) for key in expected} == expected
 
@@ -44,7 +44,7 @@ def test_an_entry_is_read(entry, expected):
         ({"url": URL, "timeout": "soon"}, "from 1s to 10s"),
     ],
 )
-def test_a_mistake_is_named(entry, message):
+def test_invalid_entry_is_rejected_with_the_reason(entry, message):
     with pytest.raises(RequestError, match=r"^http\.shop: ") as refused:
         read_http_checks({"shop": entry})
     assert message in str(refused.value)
@@ -58,7 +58,7 @@ def test_a_host_has_at_most_eight_checks():
 
 
 @given(st.text(alphabet="ab1.:[]-%/ @?\n", max_size=12))
-def test_any_url_is_refused_or_has_a_plain_server(rest):
+def test_arbitrary_url_is_rejected_or_has_a_safe_host_and_port(rest):
     try:
         check = read_http_checks({"shop": {"url": f"http://{rest}"}})["shop"]
     except RequestError:

@@ -47,19 +47,19 @@ REFUSED = [
 
 
 @pytest.mark.parametrize(("target", "names"), MEANT, ids=[target for target, _ in MEANT])
-def test_a_target_means(target: str, names: str) -> None:
+def test_target_selects_the_expected_hosts(target: str, names: str) -> None:
     assert [host.name for host in select_hosts(FLEET, target)] == names.split()
 
 
 @pytest.mark.parametrize(("target", "message"), REFUSED, ids=[repr(target) for target, _ in REFUSED])
-def test_a_target_that_means_nothing_says_what_is_near(target: str, message: str) -> None:
+def test_unknown_target_is_rejected_with_a_suggestion(target: str, message: str) -> None:
     with pytest.raises(RequestError) as refusal:
         select_hosts(FLEET, target)
     assert message in str(refusal.value)
 
 
 @given(st.text(max_size=40) | st.lists(st.sampled_from([term for term, _ in MEANT] + ["!lb-1", "!all"])).map(",".join))
-def test_a_selection_is_a_part_of_the_inventory_in_its_order_or_an_ask_error(target: str) -> None:
+def test_any_target_yields_hosts_in_inventory_order_or_a_request_error(target: str) -> None:
     try:
         chosen = [host.name for host in select_hosts(FLEET, target)]
     except RequestError:

@@ -2,16 +2,16 @@
 
 import pytest
 
-from bot.core.path.answer import PathReport, describe_new_answer, split_summary
+from bot.core.path.answer import PathReport, describe_path_after_change, split_summary
 from bot.core.path.question import PathQuestion
-from bot.core.path.verdict import AttemptResult, judge_path
+from bot.core.path.verdict import AttemptResult, evaluate_path
 
 
 def build_report(*outcomes: str) -> PathReport:
     question = PathQuestion(host="web-1", destination="db-1", port=80)
-    verdict = judge_path(question, [AttemptResult(outcome, 2) for outcome in outcomes], (), arrives=True)
+    verdict = evaluate_path(question, [AttemptResult(outcome, 2) for outcome in outcomes], (), reached_destination=True)
     return PathReport(
-        run="r1", started="", seconds=1, from_=question.begin, to=question.end, protocol="tcp", status=verdict.status,
+        run="r1", started="", seconds=1, from_=question.source, to=question.target, protocol="tcp", status=verdict.status,
         summary=verdict.summary, parts=verdict.parts,
     )  # fmt: skip
 
@@ -26,7 +26,7 @@ def build_report(*outcomes: str) -> PathReport:
     ],
 )
 def test_the_summary_after_a_change_refers_to_the_earlier_result(outcomes: list[str], expected: str) -> None:
-    assert describe_new_answer(build_report(*outcomes)) == expected
+    assert describe_path_after_change(build_report(*outcomes)) == expected
 
 
 @pytest.mark.parametrize(
@@ -44,4 +44,4 @@ def test_the_summary_splits_into_a_heading_and_a_detail(outcomes: list[str], exp
 
 def test_a_report_without_parts_is_shown_whole() -> None:
     report = build_report("refused").model_copy(update={"parts": None})
-    assert (split_summary(report), describe_new_answer(report)) == ((report.summary, ""), report.summary)
+    assert (split_summary(report), describe_path_after_change(report)) == ((report.summary, ""), report.summary)

@@ -21,51 +21,51 @@ MS = 1_000_000
 END = 9_000 * MS
 
 
-def segment(
-    at: float, way: int, card: str, flags: int, *, number: int = 1, size: int = 0, back: bool = False
+def make_segment(
+    at: float, direction: int, interface: str, flags: int, *, number: int = 1, size: int = 0, back: bool = False
 ) -> CapturedPacket:
     """A TCP segment. `number` tells connections and their segments apart, `size` is its payload."""
     source, to, ports = (DB, WEB, (5432, 40000)) if back else (WEB, DB, (40000, 5432))
     addresses = ipaddress.ip_address(source).packed + ipaddress.ip_address(to).packed
     ip = struct.pack(">BBHHHBBH", 0x45, 0, 40 + size, number, 0x4000, 64, 6, 0) + addresses
     tcp = struct.pack(">HHIIBBHHH", *ports, 1_000 + number, 1_001 + number, 0x50, flags, 0, 0, 0)
-    return CapturedPacket(int(at * MS), card, way, IPV4, 1, b"\2\0\0\0\0\1", ip + tcp)
+    return CapturedPacket(int(at * MS), interface, direction, IPV4, 1, b"\2\0\0\0\0\1", ip + tcp)
 
 
-def question(at: float, way: int, card: str, about: str, *, answer: bool = False) -> CapturedPacket:
+def make_arp_packet(at: float, direction: int, interface: str, about: str, *, answer: bool = False) -> CapturedPacket:
     """An ARP request for an address, or the answer of its owner."""
     speaker, other = (about, WEB) if answer else (WEB, about)
     head = struct.pack(">HHBBH", 1, 0x0800, 6, 4, 2 if answer else 1)
-    ends = b"".join(bytes(6) + ipaddress.ip_address(one).packed for one in (speaker, other))
-    return CapturedPacket(int(at * MS), card, way, ARP, 1, bytes(6), head + ends)
+    ends = b"".join(bytes(6) + ipaddress.ip_address(item).packed for item in (speaker, other))
+    return CapturedPacket(int(at * MS), interface, direction, ARP, 1, bytes(6), head + ends)
 
 
-def build_way(*packets: Sequence[CapturedPacket]) -> Sequence[HostCapture]:
+def make_captures(*packets: Sequence[CapturedPacket]) -> Sequence[HostCapture]:
     """A client, a router and a server that looked at the same time."""
     rows = zip(("web-1", "gw-1", "db-1"), (Role.CLIENT, Role.ROUTER, Role.SERVER), packets, strict=True)
-    return [HostCapture(name, role, some, begun=-1, busy=END, ended=END) for name, role, some in rows]
+    return [HostCapture(name, role, some, started=-1, filtered_since=END, ended=END) for name, role, some in rows]
 
 
-CONNECT = [segment(0, OUT, "eth0", SYN)], [segment(0.1, IN, "lan", SYN), segment(0.2, OUT, "wan", SYN)]
+CONNECT = [make_segment(0, OUT, "eth0", SYN)], [make_segment(0.1, IN, "lan", SYN), make_segment(0.2, OUT, "wan", SYN)]
 STORIES = {
     "a link eats it": (
-        build_way(*CONNECT, []), ["0.0 s: web-1 sends SYN. It leaves gw-1 on wan, and is not seen on db-1."],
+        make_captures(*CONNECT, []), ["0.0 s: web-1 sends SYN. It leaves gw-1 on wan, and is not seen on db-1."],
     ),
     "a router eats it, several times": (
-        build_way(
-            [segment(n * 1000, OUT, "eth0", SYN, number=n) for n in range(4)],
-            [segment(n * 1000 + 0.1, IN, "lan", SYN, number=n) for n in range(4)], [],
+        make_captures(
+            [make_segment(n * 1000, OUT, "eth0", SYN, number=n) for n in range(4)],
+            [make_segment(n * 1000 + 0.1, IN, "lan", SYN, number=n) for n in range(4)], [],
         ),
         ["0.0 s: web-1 sends SYN 4 times. It arrives at gw-1 on lan, and is not seen after that."],
     ),
     "a server that says nothing": (
-        build_way(*CONNECT, [segment(0.3, IN, "eth0", SYN)]),
+        make_captures(*CONNECT, [make_segment(0.3, IN, "eth0", SYN)]),
         ["0.0 s: web-1 sends SYN. It arrives at db-1.", "db-1 sends no reply."],
     ),
     "a router refuses in the name of the server": (
-        build_way(
-            [segment(0, OUT, "eth0", SYN), segment(0.3, IN, "eth0", RST, back=True)],
-            [segment(0.1, IN, "lan", SYN), segment(0.2, OUT, "lan", RST, back=True)], [],
+        make_captures(
+            [make_segment(0, OUT, "eth0", SYN), make_segment(0.3, IN, "eth0", RST, back=True)],
+            [make_segment(0.1, IN, "lan", SYN), make_segment(0.2, OUT, "lan", RST, back=True)], [],
         ),
         [
             "0.0 s: web-1 sends SYN. It arrives at gw-1 on lan, and is not seen after that.",
@@ -73,9 +73,9 @@ STORIES = {
         ],
     ),
     "answers, one of them to a connection that was tried before": (
-        build_way(
-            [segment(0, OUT, "eth0", SYN)], [],
-            [segment(0.3, IN, "eth0", SYN), *(segment(n, OUT, "eth0", SYN_ACK, number=n, back=True) for n in (1, 7))],
+        make_captures(
+            [make_segment(0, OUT, "eth0", SYN)], [],
+            [make_segment(0.3, IN, "eth0", SYN), *(make_segment(n, OUT, "eth0", SYN_ACK, number=n, back=True) for n in (1, 7))],
         ),
         [
             "0.0 s: db-1 sends SYN-ACK. It leaves db-1 on eth0, and is not seen on gw-1.",
@@ -83,46 +83,51 @@ STORIES = {
         ],
     ),
     "segments that a card joined": (
-        build_way(
-            [segment(0, OUT, "eth0", ACK, size=3000)],
-            [segment(0.1, IN, "lan", ACK, size=1000), segment(0.1, OUT, "wan", ACK, size=1000)],
-            [segment(0.2, IN, "eth0", ACK, size=3000)],
+        make_captures(
+            [make_segment(0, OUT, "eth0", ACK, size=3000)],
+            [make_segment(0.1, IN, "lan", ACK, size=1000), make_segment(0.1, OUT, "wan", ACK, size=1000)],
+            [make_segment(0.2, IN, "eth0", ACK, size=3000)],
         ),
         ["0.0 s: web-1 sends data. It arrives at db-1.", "db-1 sends no reply."],
     ),
     "nobody has the address of the gateway": (
-        build_way([question(0, OUT, "eth0", HOP), question(1000, OUT, "eth0", HOP)], [], []),
+        make_captures([make_arp_packet(0, OUT, "eth0", HOP), make_arp_packet(1000, OUT, "eth0", HOP)], [], []),
         ["0.0 s: web-1 tries 2 times to resolve 10.0.1.1 and gets no reply."],
     ),
     "the gateway answers, and no packet leaves": (
-        build_way([question(0, OUT, "eth0", HOP), question(1, IN, "eth0", HOP, answer=True)], [], []),
+        make_captures([make_arp_packet(0, OUT, "eth0", HOP), make_arp_packet(1, IN, "eth0", HOP, answer=True)], [], []),
         ["No packets were captured: none left web-1."],
     ),
-    "nothing leaves": (build_way([], [], []), ["No packets were captured: none left web-1."]),
+    "nothing leaves": (make_captures([], [], []), ["No packets were captured: none left web-1."]),
 }  # fmt: skip
 
 
-@pytest.mark.parametrize(("places", "told"), STORIES.values(), ids=STORIES)
-def test_a_story_says_where_packets_were_last_seen(places: Sequence[HostCapture], told: Sequence[str]) -> None:
-    assert describe_packets(places, LEGS) == told
+@pytest.mark.parametrize(("places", "expected"), STORIES.values(), ids=STORIES)
+def test_description_says_where_packets_were_last_seen(places: Sequence[HostCapture], expected: Sequence[str]) -> None:
+    assert describe_packets(places, LEGS) == expected
 
 
-def test_what_one_host_did_not_look_at_is_not_lost() -> None:
-    sent = [segment(at, OUT, "eth0", SYN, number=at) for at in (10, 5_000)]
-    web, gw, _ = build_way([*sent, segment(20, OUT, "eth0", ACK, number=20, size=9)], [], [])
+def test_packet_outside_the_capture_of_a_host_is_not_reported_lost() -> None:
+    sent = [make_segment(at, OUT, "eth0", SYN, number=at) for at in (10, 5_000)]
+    web, gw, _ = make_captures([*sent, make_segment(20, OUT, "eth0", ACK, number=20, size=9)], [], [])
     lost = "It leaves web-1 on eth0, and"
     stories = {
-        "0.0 s: web-1 sends SYN. " + lost + " is not seen on gw-1.": replace(gw, busy=15 * MS, ended=4_000 * MS),
-        "0.0 s: web-1 sends SYN 2 times. " + lost + " is not seen on gw-1.": replace(gw, busy=15 * MS),
-        "The captures did not overlap, because one host was busy. Try again.": replace(gw, begun=6_000 * MS),
+        "0.0 s: web-1 sends SYN. " + lost + " is not seen on gw-1.": replace(
+            gw, filtered_since=15 * MS, ended=4_000 * MS
+        ),
+        "0.0 s: web-1 sends SYN 2 times. " + lost + " is not seen on gw-1.": replace(gw, filtered_since=15 * MS),
+        "The captures did not overlap, because one host was busy. Try again.": replace(gw, started=6_000 * MS),
     }
-    for told, there in stories.items():
-        assert describe_packets([web, there], LEGS) == [told]
-    unread = replace(gw, unread="it has no python3")
+    for output, there in stories.items():
+        assert describe_packets([web, there], LEGS) == [output]
+    unread = replace(gw, unread_reason="it has no python3")
     assert describe_packets([web, unread], LEGS)[0].endswith("there is no capture from gw-1.")
     assert describe_packets([unread], LEGS) == []
-    web, lb, db = build_way(*CONNECT, [])
-    lb, others = replace(lb, role=Role.DIRECTOR), HostCapture("other servers", Role.SERVER, unread="they are too many")
+    web, lb, db = make_captures(*CONNECT, [])
+    lb, others = (
+        replace(lb, role=Role.DIRECTOR),
+        HostCapture("other servers", Role.SERVER, unread_reason="they are too many"),
+    )
     assert describe_packets([web, lb, db, others], LEGS)[0].endswith(
         "It leaves gw-1 on wan; there is no capture from other servers."
     )
@@ -130,9 +135,9 @@ def test_what_one_host_did_not_look_at_is_not_lost() -> None:
 
 @pytest.mark.parametrize(("ahead", "note"), [(0, ""), (5_000, "5.000 s ahead"), (-70, "0.070 s behind")])
 def test_clocks_are_compared_by_the_packets_that_both_hosts_saw(ahead: int, note: str) -> None:
-    web = [segment(10, OUT, "eth0", SYN), segment(12, IN, "eth0", SYN_ACK, back=True)]
-    db = [segment(11 + ahead, IN, "eth0", SYN), segment(11 + ahead, OUT, "eth0", SYN_ACK, back=True)]
-    first, _, last = align_clocks(build_way(web, [], db), LEGS)
+    web = [make_segment(10, OUT, "eth0", SYN), make_segment(12, IN, "eth0", SYN_ACK, back=True)]
+    db = [make_segment(11 + ahead, IN, "eth0", SYN), make_segment(11 + ahead, OUT, "eth0", SYN_ACK, back=True)]
+    first, _, last = align_clocks(make_captures(web, [], db), LEGS)
     assert note in last.clock_note
     assert bool(note) == bool(last.clock_note)
     assert [packet.at for packet in last.packets] == [11 * MS] * 2
@@ -140,7 +145,7 @@ def test_clocks_are_compared_by_the_packets_that_both_hosts_saw(ahead: int, note
 
 
 def test_the_file_names_the_interface_of_each_packet_and_is_sorted_by_time() -> None:
-    file = write_pcapng(build_way(*CONNECT, [segment(0.3, IN, "eth0", ACK, size=70)]), "web-1 to db-1:5432")
+    file = write_pcapng(make_captures(*CONNECT, [make_segment(0.3, IN, "eth0", ACK, size=70)]), "web-1 to db-1:5432")
     blocks = []
     while file:
         kind, size = struct.unpack("<II", file[:8])

@@ -11,7 +11,7 @@ from bot.core.path.question import ObservedFlow, PathQuestion
 from bot.core.report.order import root_causes
 from bot.core.report.report import Finding, Role, Severity
 from bot.core.report.traits import PathTraits
-from tests.core.sweep.channel import finding, host_report
+from tests.core.sweep.channel import host_report, make_finding
 from tests.engine.path.network import playbooks
 
 ADDRESSES = {"client": "10.1.0.10", "gw": "10.1.0.1", "web": "10.2.0.80"}
@@ -21,10 +21,10 @@ Trace = tuple[PathQuestion, PathReport]
 
 def cause(name: str, layer: str, rank: str = "cause", intent: str | None = None, **fields: Any) -> Finding:
     traits = PathTraits(layer=layer, rank=rank, intent=intent)
-    return finding("", name, Severity.CRITICAL, playbook="path", traits=traits, **fields)
+    return make_finding("", name, Severity.CRITICAL, playbook="path", traits=traits, **fields)
 
 
-def ask(host: str, port: int = 80, source: str = "") -> PathQuestion:
+def make_question(host: str, port: int = 80, source: str = "") -> PathQuestion:
     observed = ObservedFlow("unanswered", "forwarded" if source else "outbound", source or ADDRESSES[host], "", 0)
     return PathQuestion(host, ADDRESSES["web"], port, observed=observed)
 
@@ -34,7 +34,7 @@ def trace(question: PathQuestion, at: str, found: Finding) -> Trace:
         PathHop(host=host, role=role, state=HopState.OK, summary="", details=(found,) if host == at else ())
         for host, role in ROLES.items()
     ]
-    where = {"from_": question.host, "to": question.end, "broken_at": at, "hops": hops}
+    where = {"from_": question.host, "to": question.target, "broken_at": at, "hops": hops}
     common = {"run": "r", "started": "", "seconds": 0, "protocol": "tcp", "status": PathStatus.BROKEN, "summary": ""}
     return question, PathReport(**where, **common, cause=PathCause(id=found.id, summary=""))
 
@@ -43,17 +43,19 @@ def list_roots(*traces: Trace, seen: tuple[str, Finding] | None = None) -> list[
     """The hosts of the root causes, given a failing flow for each trace and one more finding."""
     found: dict[str, list[Finding]] = {host: [] for host in ROLES}
     for number, (question, _) in enumerate(traces):
-        found[question.host].append(finding("", "connections-failing", playbook="traffic", fingerprint=str(number)))
+        found[question.host].append(
+            make_finding("", "connections-failing", playbook="traffic", fingerprint=str(number))
+        )
     if seen:
         found[seen[0]].append(seen[1])
     hosts = [host_report(host, *findings) for host, findings in found.items()]
-    linked = link_causes(hosts, {str(number): one for number, one in enumerate(traces)}, playbooks(), ADDRESSES)
+    linked = link_causes(hosts, {str(number): item for number, item in enumerate(traces)}, playbooks(), ADDRESSES)
     return [host.host for host in linked for _ in root_causes(host)]
 
 
 def observation(layer: str, **fields: Any) -> Finding:
     traits = PathTraits(layer=layer, rank="symptom")
-    return finding("", "listen-drops", playbook="listen-queue", traits=traits, **fields)
+    return make_finding("", "listen-drops", playbook="listen-queue", traits=traits, **fields)
 
 
 FILTERED = cause("path-filtered", "firewall", evidence={"rule": "policy DROP"})
@@ -69,66 +71,71 @@ OBSERVATIONS = {
     "another rule": ("gw", observation("firewall", evidence={"rule": "-j REJECT"}), False),
     "the same rule on another host": ("web", observation("firewall", evidence={"rule": "policy DROP"}), False),
     "a NIC": ("gw", observation("firewall", evidence={"physical": True}), False),
-    "a finding that is no observation": ("web", finding("", "backlog-capped", playbook="listen-queue"), False),
+    "a finding that is no observation": ("web", make_finding("", "backlog-capped", playbook="listen-queue"), False),
 }
 
 
 @pytest.mark.parametrize(("client", "roots"), [("10.1.0.129", ["client"]), ("10.1.0.7", ["client", "web"])])
-def test_a_wrong_address_explains_a_server_that_turns_it_away(client: str, roots: list[str]) -> None:
+def test_wrong_client_address_explains_rejections_by_the_server(client: str, roots: list[str]) -> None:
     wrong = cause("path-address-missing", "address", "root", evidence={"present": "10.1.0.129/24"})
     closing = observation("response", scope={"port": 179}, evidence={"top_client": client})
-    assert list_roots(trace(ask("client"), "gw", wrong), seen=("web", closing)) == roots
+    assert list_roots(trace(make_question("client"), "gw", wrong), seen=("web", closing)) == roots
 
 
 @pytest.mark.parametrize("name", OBSERVATIONS)
 def test_an_observation_is_explained_only_if_the_cause_can_produce_it(name: str) -> None:
     host, seen, explained = OBSERVATIONS[name]
-    roots = list_roots(trace(ask("client"), "gw", FILTERED), seen=(host, seen))
+    roots = list_roots(trace(make_question("client"), "gw", FILTERED), seen=(host, seen))
     assert roots == (["client"] if explained else ["client", host])
 
 
 def test_two_rules_of_one_firewall_are_two_causes() -> None:
     other = cause("path-filtered", "firewall", evidence={"rule": "-j REJECT"})
-    first = trace(ask("client"), "gw", FILTERED)
-    assert list_roots(first, trace(ask("client", 443), "gw", FILTERED)) == ["client"]
-    assert list_roots(first, trace(ask("client", 443), "gw", other)) == ["client", "client"]
+    first = trace(make_question("client"), "gw", FILTERED)
+    assert list_roots(first, trace(make_question("client", 443), "gw", FILTERED)) == ["client"]
+    assert list_roots(first, trace(make_question("client", 443), "gw", other)) == ["client", "client"]
 
 
 def test_the_root_cause_of_a_flow_replaces_what_a_router_found_for_the_same_flow() -> None:
-    deep = trace(ask("client"), "client", cause("path-resolver-differs", "name", "root"))
+    deep = trace(make_question("client"), "client", cause("path-resolver-differs", "name", "root"))
     silent = cause("path-next-hop-silent", "neighbor")
-    assert list_roots(deep, trace(ask("gw", source="10.1.0.10"), "gw", silent)) == ["client"]
-    assert list_roots(deep, trace(ask("gw", source="10.1.0.11"), "gw", silent)) == ["client", "gw"]
+    assert list_roots(deep, trace(make_question("gw", source="10.1.0.10"), "gw", silent)) == ["client"]
+    assert list_roots(deep, trace(make_question("gw", source="10.1.0.11"), "gw", silent)) == ["client", "gw"]
 
 
 def test_a_lost_address_explains_a_missing_route_only_through_the_same_interface() -> None:
     lost = cause("path-address-missing", "address", "root", scope={"interface": "eth0"})
     for interface, roots in (("eth0", ["client"]), ("eth1", ["client", "gw"])):
         unrouted = cause("path-no-route", "route", summary=f"has no default route; {interface} has no address")
-        assert list_roots(trace(ask("client"), "gw", lost), trace(ask("gw", 53), "gw", unrouted)) == roots
+        assert (
+            list_roots(trace(make_question("client"), "gw", lost), trace(make_question("gw", 53), "gw", unrouted))
+            == roots
+        )
 
 
 def test_a_wrong_gateway_explains_only_its_own_silence() -> None:
-    wrong = trace(ask("client"), "gw", cause("path-gateway-wrong", "route", "root", evidence={"gateway": "10.2.0.9"}))
+    wrong = trace(
+        make_question("client"), "gw", cause("path-gateway-wrong", "route", "root", evidence={"gateway": "10.2.0.9"})
+    )
     for gateway, roots in (("10.2.0.9", ["client"]), ("10.3.0.1", ["client", "gw"])):
         assert list_roots(wrong, seen=("gw", observation("neighbor", scope={"gateway": gateway}))) == roots
 
 
 def test_a_stopped_routing_daemon_explains_its_closed_port_but_a_firewall_explains_the_daemon() -> None:
-    unrouted = trace(ask("client"), "web", DAEMON)
-    assert list_roots(unrouted, trace(ask("gw", 179), "web", CLOSED)) == ["client"]
-    assert list_roots(unrouted, trace(ask("gw", 179), "web", FILTERED)) == ["gw"]
+    unrouted = trace(make_question("client"), "web", DAEMON)
+    assert list_roots(unrouted, trace(make_question("gw", 179), "web", CLOSED)) == ["client"]
+    assert list_roots(unrouted, trace(make_question("gw", 179), "web", FILTERED)) == ["gw"]
 
 
 def test_a_routing_daemon_explains_observations_about_its_port() -> None:
     closing = observation("response", scope={"port": 179})
-    assert list_roots(trace(ask("client"), "gw", DAEMON), seen=("gw", closing)) == ["client"]
+    assert list_roots(trace(make_question("client"), "gw", DAEMON), seen=("gw", closing)) == ["client"]
 
 
 def test_a_trace_is_shared_only_if_its_cause_stops_every_client_of_that_destination() -> None:
-    lost = trace(ask("client"), "web", cause("path-address-missing", "address", "root"))
-    filtered = trace(ask("client"), "web", FILTERED)
-    assert is_shared_cause(*lost, ask("gw"))
-    assert not is_shared_cause(*lost, ask("gw", 443))
-    assert not is_shared_cause(*filtered, ask("gw"))
-    assert is_shared_cause(*filtered, ask("gw", source="10.1.0.10"))
+    lost = trace(make_question("client"), "web", cause("path-address-missing", "address", "root"))
+    filtered = trace(make_question("client"), "web", FILTERED)
+    assert is_shared_cause(*lost, make_question("gw"))
+    assert not is_shared_cause(*lost, make_question("gw", 443))
+    assert not is_shared_cause(*filtered, make_question("gw"))
+    assert is_shared_cause(*filtered, make_question("gw", source="10.1.0.10"))

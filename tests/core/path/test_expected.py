@@ -6,7 +6,7 @@ import pytest
 
 from bot.core.hosts.host import Host, Inventory
 from bot.core.path.answer import PathCause, PathHop, PathReport
-from bot.core.path.expected_answers import add_answer, find_other_hosts
+from bot.core.path.expected_answers import add_path_report, find_other_hosts
 from bot.core.path.question import PathQuestion
 from bot.core.report.report import Finding, ManualStep, Role
 
@@ -21,7 +21,7 @@ OFF = Finding(
 )  # fmt: skip
 
 
-def answer(begin: str, status: str, at: str | None = None) -> PathReport:
+def make_path_report(begin: str, status: str, at: str | None = None) -> PathReport:
     cause = PathCause(id=OFF.id, summary=OFF.short) if at else PathCause(id="path-silent", summary="nothing answers")
     return PathReport(
         run="r1", started="", seconds=1, from_=begin, to="db-1:5432", protocol="tcp", status=status, broken_at=at,
@@ -33,29 +33,31 @@ def answer(begin: str, status: str, at: str | None = None) -> PathReport:
 
 CASES = {
     "its own answer": (
-        answer("web-1", "broken", "gw-1"),
+        make_path_report("web-1", "broken", "gw-1"),
         ("cannot reach db-1:5432: gw-1 does not pass on packets", "gw-1", "Switch it on", "gw-1"),
     ),
     "that of another client": (
-        answer("web-2", "broken", "gw-1"),
+        make_path_report("web-2", "broken", "gw-1"),
         (f"{BROKEN.summary}. From web-2, it fails at gw-1: Forwarding is off.", "gw-1", "Switch it on", "gw-1"),
     ),
     "another client does not know either": (
-        answer("web-2", "broken"),
+        make_path_report("web-2", "broken"),
         (BROKEN.summary, None, "Ask netdiag path", ""),
     ),
     "it gets through now": (
-        answer("web-1", "ok"),
+        make_path_report("web-1", "ok"),
         (f"{BROKEN.summary}. A retry succeeded", None, "Ask netdiag path", ""),
     ),
-    "another client gets through": (answer("web-2", "ok"), (BROKEN.summary, None, "Ask netdiag path", "")),
-    "nobody can tell": (answer("web-1", "unknown"), (BROKEN.summary, None, "Ask netdiag path", "")),
+    "another client gets through": (make_path_report("web-2", "ok"), (BROKEN.summary, None, "Ask netdiag path", "")),
+    "nobody can tell": (make_path_report("web-1", "unknown"), (BROKEN.summary, None, "Ask netdiag path", "")),
 }
 
 
-@pytest.mark.parametrize(("told", "expected"), CASES.values(), ids=CASES.keys())
-def test_a_finding_has_what_the_answer_proves(told: PathReport, expected: tuple[str, str | None, str, str]) -> None:
-    found = add_answer(BROKEN, "web-1", told)
+@pytest.mark.parametrize(("expected_text", "expected"), CASES.values(), ids=CASES.keys())
+def test_finding_is_updated_with_the_path_result(
+    expected_text: PathReport, expected: tuple[str, str | None, str, str]
+) -> None:
+    found = add_path_report(BROKEN, "web-1", expected_text)
     step = found.by_hand[0]
     assert (found.summary, found.evidence.get("broken_at"), step.say, step.on) == expected
     assert found.fingerprint == BROKEN.fingerprint
@@ -66,21 +68,23 @@ HOSTS = Inventory(
 )
 
 
-def silent(next_hop: str) -> PathReport:
+def make_silent_hop_report(next_hop: str) -> PathReport:
     found = OFF.model_copy(update={"scope": {"next_hop": next_hop}})
     hop = PathHop(host="gw-1", role=Role.ROUTER, state="bad", summary="", details=(found,))
-    return answer("web-1", "broken", "gw-1").model_copy(update={"hops": (hop,)})
+    return make_path_report("web-1", "broken", "gw-1").model_copy(update={"hops": (hop,)})
 
 
 @pytest.mark.parametrize(
-    ("to", "told", "others"),
+    ("to", "expected", "others"),
     [
         ("db-1", None, ("db-1",)),
         ("api.example.org", None, ()),
-        ("web-1", answer("web-1", "broken", "web-1"), ()),
-        ("db-1", answer("web-1", "broken", "gw-1"), ("db-1", "gw-1")),
-        ("api.example.org", silent("10.0.0.2"), ("gw-1", "gw-2")),
+        ("web-1", make_path_report("web-1", "broken", "web-1"), ()),
+        ("db-1", make_path_report("web-1", "broken", "gw-1"), ("db-1", "gw-1")),
+        ("api.example.org", make_silent_hop_report("10.0.0.2"), ("gw-1", "gw-2")),
     ],
 )
-def test_another_host_may_be_to_blame(to: str, told: PathReport | None, others: tuple[str, ...]) -> None:
-    assert find_other_hosts(PathQuestion("web-1", to, 80), told, HOSTS) == others
+def test_other_hosts_involved_in_a_broken_path_are_identified(
+    to: str, expected: PathReport | None, others: tuple[str, ...]
+) -> None:
+    assert find_other_hosts(PathQuestion("web-1", to, 80), expected, HOSTS) == others

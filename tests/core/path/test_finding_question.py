@@ -39,12 +39,12 @@ def build_finding(scope: dict[str, Any], evidence: dict[str, Any], severity: Sev
 
 
 @pytest.mark.parametrize(("scope", "evidence", "asked"), CASES.values(), ids=CASES)
-def test_a_finding_raises_a_question_if_it_names_a_connection(
+def test_finding_that_names_a_connection_yields_a_path_question(
     scope: dict[str, Any], evidence: dict[str, Any], asked: str
 ) -> None:
     found = find_question("n1", build_finding(scope, evidence))
-    assert (f"{found.begin} {found.end}" if found else "") == asked
+    assert (f"{found.source} {found.target}" if found else "") == asked
 
 
-def test_a_finding_that_hurts_nobody_raises_none() -> None:
+def test_info_finding_yields_no_path_question() -> None:
     assert find_question("n1", build_finding({"server": "192.0.2.1:80"}, {}, Severity.INFO)) is None

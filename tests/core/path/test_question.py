@@ -19,9 +19,9 @@ TYPED = {
 
 
 @pytest.mark.parametrize(("typed", "question"), TYPED.items(), ids=str)
-def test_a_question_is_read_as_typed(typed: tuple[str, str], question: PathQuestion) -> None:
+def test_path_question_is_parsed_and_round_trips(typed: tuple[str, str], question: PathQuestion) -> None:
     assert parse_question(*typed) == question
-    assert parse_question(question.begin, question.typed_end) == question
+    assert parse_question(question.source, question.target_arguments) == question
     assert parse_question(*typed, udp=True).protocol is Protocol.UDP
 
 
@@ -39,8 +39,8 @@ WRONG = {
 }
 
 
-@pytest.mark.parametrize(("typed", "told"), WRONG.items(), ids=str)
-def test_what_is_no_question_is_refused_with_the_way_to_write_it(typed: tuple[str, str], told: str) -> None:
+@pytest.mark.parametrize(("typed", "expected"), WRONG.items(), ids=str)
+def test_invalid_path_question_is_rejected_with_usage_advice(typed: tuple[str, str], expected: str) -> None:
     with pytest.raises(RequestError) as refused:
         parse_question(*typed)
-    assert told in str(refused.value)
+    assert expected in str(refused.value)

@@ -15,10 +15,10 @@ from bot.core.path.verdict import AttemptResult, can_cause
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.report import Finding, Role, Severity
 from bot.core.report.traits import Outcome, PathTraits
-from tests.playbooks.shipped import ACTIONS, FOLDER, PROBES, SPECS
+from tests.playbooks.shipped import ACTIONS, DIRECTORY, PROBES, SPECS
 
 SERVER, OTHER = "10.0.0.2", "10.0.0.3"
-SHIPPED = (FOLDER / "path.yaml").read_text()
+SHIPPED = (DIRECTORY / "path.yaml").read_text()
 WITHOUT_TRAITS = re.sub(r"^    traits:.*\n(?:      .*\n)*", "", SHIPPED, flags=re.MULTILINE)
 MakeFinding = Callable[..., Finding]
 
@@ -28,7 +28,7 @@ def load(text: str) -> Playbook:
     return read_playbook(text, "path.yaml", PROBES, ACTIONS)
 
 
-def make(name: str, traits: PathTraits | None, severity: str = "critical", **scope: str) -> Finding:
+def make_finding(name: str, traits: PathTraits | None, severity: str = "critical", **scope: str) -> Finding:
     return Finding(
         id=name,
         playbook="path",
@@ -42,11 +42,11 @@ def make(name: str, traits: PathTraits | None, severity: str = "critical", **sco
     )
 
 
-def declare(name: str, severity: str = "critical", **traits: Any) -> Finding:
-    return make(name, PathTraits(**traits), severity)
+def make_with_traits(name: str, severity: str = "critical", **traits: Any) -> Finding:
+    return make_finding(name, PathTraits(**traits), severity)
 
 
-def line_up(*findings: Finding) -> list[PathHop]:
+def make_hops(*findings: Finding) -> list[PathHop]:
     """A path with one finding on each hop."""
     return [
         PathHop(host=f"host-{number}", role=Role.ROUTER, state=HopState.BAD, summary="", details=(finding,))
@@ -55,76 +55,81 @@ def line_up(*findings: Finding) -> list[PathHop]:
 
 
 def name_cause(*findings: Finding) -> str | None:
-    _, cause = find_cause(line_up(*findings))
+    _, cause = find_cause(make_hops(*findings))
     return cause.id if cause else None
 
 
 @pytest.fixture(params=[SHIPPED, WITHOUT_TRAITS], ids=["shipped", "a copy from before traits"])
-def found(request: pytest.FixtureRequest) -> MakeFinding:
+def make_shipped(request: pytest.FixtureRequest) -> MakeFinding:
     traits = {check.id: check.traits for check in load(request.param).checks}
     assert any(traits.values()) == (request.param is SHIPPED)
-    return lambda name, *severity, **scope: make(name, traits[name], *severity, **scope)
+    return lambda name, *severity, **scope: make_finding(name, traits[name], *severity, **scope)
 
 
 def test_every_shipped_path_finding_declares_its_layer() -> None:
     assert [finding.id for finding in SPECS["path"].findings if not (finding.traits and finding.traits.layer)] == []
 
 
-def test_the_first_hop_wins_among_equals(found: MakeFinding) -> None:
-    assert name_cause(found("path-filtered"), found("path-no-route")) == "path-filtered"
+def test_the_first_hop_wins_among_equals(make_shipped: MakeFinding) -> None:
+    assert name_cause(make_shipped("path-filtered"), make_shipped("path-no-route")) == "path-filtered"
 
 
-def test_a_symptom_yields_to_a_cause_on_a_later_hop(found: MakeFinding) -> None:
-    assert name_cause(found("path-not-listening"), found("path-filtered")) == "path-filtered"
+def test_a_symptom_yields_to_a_cause_on_a_later_hop(make_shipped: MakeFinding) -> None:
+    assert name_cause(make_shipped("path-not-listening"), make_shipped("path-filtered")) == "path-filtered"
 
 
-def test_a_certain_symptom_precedes_a_likely_cause(found: MakeFinding) -> None:
-    assert name_cause(found("path-filtered", "warning"), found("path-not-listening")) == "path-not-listening"
+def test_a_certain_symptom_precedes_a_likely_cause(make_shipped: MakeFinding) -> None:
+    assert (
+        name_cause(make_shipped("path-filtered", "warning"), make_shipped("path-not-listening")) == "path-not-listening"
+    )
 
 
-def test_a_fallback_yields_to_another_playbook(found: MakeFinding) -> None:
-    other = make("softnet-drops", None).model_copy(update={"playbook": "softnet"})
-    assert name_cause(found("path-lost-in-transit", "warning"), other) == "softnet-drops"
-    assert name_cause(other, found("path-refused-in-transit", "warning")) == "path-refused-in-transit"
+def test_a_fallback_yields_to_another_playbook(make_shipped: MakeFinding) -> None:
+    other = make_finding("softnet-drops", None).model_copy(update={"playbook": "softnet"})
+    assert name_cause(make_shipped("path-lost-in-transit", "warning"), other) == "softnet-drops"
+    assert name_cause(other, make_shipped("path-refused-in-transit", "warning")) == "path-refused-in-transit"
 
 
-def test_the_lowest_layer_explains_a_silent_next_hop(found: MakeFinding) -> None:
-    findings = [found("path-next-hop-silent"), found("path-server-silent", server=SERVER)]
+def test_the_lowest_layer_explains_a_silent_next_hop(make_shipped: MakeFinding) -> None:
+    findings = [make_shipped("path-next-hop-silent"), make_shipped("path-server-silent", server=SERVER)]
     assert name_cause(*findings) == "path-server-silent"
-    findings.append(found("path-route-shadowed"))
+    findings.append(make_shipped("path-route-shadowed"))
     assert name_cause(*findings) == "path-route-shadowed"
-    findings.append(found("path-veth-detached"))
+    findings.append(make_shipped("path-veth-detached"))
     assert name_cause(*findings) == "path-veth-detached"
-    findings.append(found("path-name-elsewhere", "warning"))
+    findings.append(make_shipped("path-name-elsewhere", "warning"))
     assert name_cause(*findings) == "path-name-elsewhere"
 
 
-def test_a_name_or_backend_explains_only_its_own_address(found: MakeFinding) -> None:
-    gateway = found("path-next-hop-silent", next_hop=OTHER)
-    assert name_cause(gateway, found("path-name-elsewhere", "warning")) == "path-next-hop-silent"
-    assert name_cause(gateway, found("path-server-silent", server=SERVER)) == "path-next-hop-silent"
+def test_a_name_or_backend_explains_only_its_own_address(make_shipped: MakeFinding) -> None:
+    gateway = make_shipped("path-next-hop-silent", next_hop=OTHER)
+    assert name_cause(gateway, make_shipped("path-name-elsewhere", "warning")) == "path-next-hop-silent"
+    assert name_cause(gateway, make_shipped("path-server-silent", server=SERVER)) == "path-next-hop-silent"
 
 
-def test_a_refusal_rules_out_findings_that_drop_packets(found: MakeFinding) -> None:
+def test_a_refusal_rules_out_findings_that_drop_packets(make_shipped: MakeFinding) -> None:
     refused = [AttemptResult("refused", 0.3)]
-    assert can_cause(found("path-not-listening"), refused)
-    assert not can_cause(found("path-queue-full"), refused)
+    assert can_cause(make_shipped("path-not-listening"), refused)
+    assert not can_cause(make_shipped("path-queue-full"), refused)
 
 
-def test_a_full_queue_holds_only_until_the_server_answers(found: MakeFinding) -> None:
-    hops = line_up(found("path-filtered"), found("path-queue-full"))
+def test_a_full_queue_holds_only_until_the_server_answers(make_shipped: MakeFinding) -> None:
+    hops = make_hops(make_shipped("path-filtered"), make_shipped("path-queue-full"))
     assert find_cause_despite(Outcome.CONNECTED, hops)[0] == hops[1]
     assert find_cause_despite(Outcome.ANSWERED, hops) == (None, None)
 
 
 def test_a_new_finding_is_ranked_by_its_traits_alone() -> None:
-    assert name_cause(declare("first", rank="symptom"), declare("second")) == "second"
-    assert name_cause(declare("first"), declare("second", "warning", explains=["first"])) == "second"
-    assert can_cause(declare("new", consistent_with=["refused"]), [AttemptResult("refused", 0.3)])
+    assert name_cause(make_with_traits("first", rank="symptom"), make_with_traits("second")) == "second"
+    assert name_cause(make_with_traits("first"), make_with_traits("second", "warning", explains=["first"])) == "second"
+    assert can_cause(make_with_traits("new", consistent_with=["refused"]), [AttemptResult("refused", 0.3)])
 
 
 def test_declared_traits_replace_those_of_an_earlier_release() -> None:
-    assert name_cause(declare("path-not-listening", layer="connection"), declare("second")) == "path-not-listening"
+    assert (
+        name_cause(make_with_traits("path-not-listening", layer="connection"), make_with_traits("second"))
+        == "path-not-listening"
+    )
 
 
 @pytest.mark.parametrize(

@@ -18,15 +18,15 @@ from bot.core.path.question import parse_question
 )
 def test_a_url_has_a_port_and_can_be_parsed_again(typed: str, endpoint: str, shown: str) -> None:
     question = parse_question("web", typed)
-    assert (question.endpoint, question.end) == (endpoint, shown)
-    assert parse_question("web", question.storable_end) == question
+    assert (question.endpoint, question.target) == (endpoint, shown)
+    assert parse_question("web", question.storable_target) == question
 
 
 def test_only_the_request_has_the_query_string() -> None:
     question = parse_question("web", "https://app/search?q=hunter2")
     assert question.url
     assert question.url.query == "q=hunter2"
-    assert (question.end, question.storable_end) == ("https://app/search?…", "app:443")
+    assert (question.target, question.storable_target) == ("https://app/search?…", "app:443")
     assert "hunter2" not in repr(question)
 
 

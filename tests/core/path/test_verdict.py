@@ -4,7 +4,7 @@ import pytest
 
 from bot.core.path.answer import HopState, PathHop
 from bot.core.path.question import PathQuestion
-from bot.core.path.verdict import AttemptResult, judge_path
+from bot.core.path.verdict import AttemptResult, evaluate_path
 from bot.core.report.report import Finding, Role, Severity
 
 ANSWERED = AttemptResult("answered", 1.0)
@@ -96,7 +96,7 @@ CASES = {
 
 
 @pytest.mark.parametrize(("port", "tried", "hops", "arrives", "status", "says"), CASES.values(), ids=CASES.keys())
-def test_a_path_is_judged_by_what_got_through(port, tried, hops, *, arrives, status, says) -> None:
-    found = judge_path(PathQuestion("a", "b", port), tried, hops, arrives=arrives)
+def test_path_status_follows_from_attempts_and_hops(port, tried, hops, *, arrives, status, says) -> None:
+    found = evaluate_path(PathQuestion("a", "b", port), tried, hops, reached_destination=arrives)
     assert found.status == status, found.summary
     assert says in found.summary

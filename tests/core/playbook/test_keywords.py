@@ -43,6 +43,6 @@ def test_a_term_for_one_finding_becomes_its_id(term: str, finding: str) -> None:
         ("--", 'unknown finding "--"'),
     ],
 )
-def test_any_other_term_is_refused_with_the_candidates(term: str, listed: str) -> None:
+def test_term_without_a_unique_finding_is_rejected_with_candidates(term: str, listed: str) -> None:
     with pytest.raises(RequestError, match=f"(?s){listed}"):
         resolve(term)

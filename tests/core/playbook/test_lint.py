@@ -14,7 +14,7 @@ from bot.core.errors import ConfigError, RequestError
 from bot.core.playbook.params import bind_parameters, check_parameters
 from bot.core.playbook.playbook import Playbook, required_by_playbooks
 from tests import phrases
-from tests.fakes.doctor import ACTIONS, HEAD, PROBES, playbook
+from tests.fakes.playbooks import ACTIONS, HEAD, PROBES, make_playbook
 
 GOOD = """
 - id: full
@@ -26,22 +26,22 @@ GOOD = """
 """
 
 
-def faults(findings: str, head: str = HEAD) -> list[str]:
+def lint_errors(findings: str, head: str = HEAD) -> list[str]:
     with pytest.raises(ConfigError) as refused:
-        playbook(findings, head=head)
+        make_playbook(findings, head=head)
     return str(refused.value).splitlines()
 
 
-def test_a_sound_playbook_knows_what_a_visit_must_ask() -> None:
+def test_valid_playbook_lists_its_required_probes_and_actions() -> None:
     offering = GOOD + "  offer:\n    - action: service.restart\n      with: {unit: web}\n"
-    loaded = playbook(offering, head=HEAD.replace("[queues, tcp_ext, sysctl_net]", "[queues]"))
+    loaded = make_playbook(offering, head=HEAD.replace("[queues, tcp_ext, sysctl_net]", "[queues]"))
     assert required_by_playbooks([loaded, loaded]) == ("units", "queues")
     assert loaded.actions == {"service.restart"}
     assert len(loaded.revision) == 64
 
 
-def test_the_revision_is_of_the_bytes() -> None:
-    assert playbook(GOOD).revision != playbook(GOOD + "# a word\n").revision
+def test_revision_changes_with_any_byte_of_the_file() -> None:
+    assert make_playbook(GOOD).revision != make_playbook(GOOD + "# a word\n").revision
 
 
 WRONG = {
@@ -135,21 +135,26 @@ WRONG = {
 
 
 @pytest.mark.parametrize(("findings", "head", "line"), WRONG.values(), ids=WRONG)
-def test_a_wrong_playbook_is_refused_with_place_fault_and_remedy(findings: str, head: str, line: str) -> None:
-    told = faults(findings, head)
-    assert any(line in fault for fault in told), told
+def test_invalid_playbook_is_rejected_with_location_error_and_advice(findings: str, head: str, line: str) -> None:
+    problems = lint_errors(findings, head)
+    assert any(line in fault for fault in problems), problems
 
 
-def test_a_plain_number_or_truth_is_an_expression_too() -> None:
-    assert playbook(GOOD.replace("q.recv_q > q.send_q", "true") + "  evidence: {limit: 5, share: 0.5}\n").checks
+def test_literal_number_or_boolean_is_a_valid_expression() -> None:
+    assert make_playbook(GOOD.replace("q.recv_q > q.send_q", "true") + "  evidence: {limit: 5, share: 0.5}\n").checks
 
 
-def test_every_fault_is_told_at_once() -> None:
-    told = faults(
+def test_all_errors_are_reported_together() -> None:
+    problems = lint_errors(
         GOOD.replace("q.recv_q >", "q.recvq >").replace("{q.process}", "{q.proces}") + "  explains: [nothing]\n",
         HEAD.replace("tcp_ext", "tcp"),
     )
-    assert [fault.split(": ")[0] for fault in told] == ["test.yaml:4", "test.yaml:10", "test.yaml:12", "test.yaml:13"]
+    assert [fault.split(": ")[0] for fault in problems] == [
+        "test.yaml:4",
+        "test.yaml:10",
+        "test.yaml:12",
+        "test.yaml:13",
+    ]
 
 
 PARAMS = """params:
@@ -162,10 +167,10 @@ PARAMS = """params:
 
 
 def with_params() -> Playbook:
-    return playbook(GOOD, head=PARAMS + HEAD)
+    return make_playbook(GOOD, head=PARAMS + HEAD)
 
 
-def test_parameters_are_typed_and_default() -> None:
+def test_parameters_are_converted_to_their_types_and_have_defaults() -> None:
     assert bind_parameters(with_params(), {}) == {"port": None, "wait": 30.0, "share": 0.5, "deep": False, "way": "in"}
     given = {"port": "80", "wait": "5m", "share": "1", "deep": "yes", "way": "out", "other": "x"}
     assert bind_parameters(with_params(), given) == {
@@ -189,13 +194,13 @@ def test_parameters_are_typed_and_default() -> None:
         ({"prot": "80"}, 'no parameter "prot" in test; did you mean "port"?'),
     ],
 )
-def test_a_wrong_parameter_is_told_to_the_asker(given: dict[str, str], words: str) -> None:
+def test_invalid_parameter_raises_a_request_error(given: dict[str, str], words: str) -> None:
     with pytest.raises(RequestError, match=re.escape(words)):
         check_parameters([with_params()], given)
 
 
-def test_a_parameter_without_a_default_is_asked_for() -> None:
-    needy = playbook(GOOD, head="params: {port: {type: integer, about: which port}}\n" + HEAD)
+def test_parameter_without_a_default_is_required() -> None:
+    needy = make_playbook(GOOD, head="params: {port: {type: integer, about: which port}}\n" + HEAD)
     with pytest.raises(RequestError, match=r"test needs port=… \(which port\)"):
         bind_parameters(needy, {})
 
@@ -213,7 +218,7 @@ VALUES = st.recursive(
 
 
 @given(st.one_of(VALUES, st.text(max_size=100)))
-def test_no_text_crashes_the_loader_with_anything_but_config_error(value: object) -> None:
+def test_arbitrary_text_raises_only_a_config_error(value: object) -> None:
     import json
 
     text = value if isinstance(value, str) else json.dumps(value)
@@ -222,7 +227,7 @@ def test_no_text_crashes_the_loader_with_anything_but_config_error(value: object
 
 
 @given(st.dictionaries(KEYS, VALUES, max_size=6))
-def test_no_finding_crashes_the_loader_with_anything_but_config_error(keys: dict[str, object]) -> None:
+def test_arbitrary_finding_loads_or_raises_a_config_error(keys: dict[str, object]) -> None:
     import json
 
     finding = {"id": "x", "when": "true", "severity": "info", "say": "x", **keys}

@@ -4,22 +4,22 @@ import pytest
 
 from bot import probes
 from bot.core.playbook.kernel_names import COUNTERS, SETTINGS, split_setting
-from bot.core.playbook.lint_spelling import find_misspelt, find_setting, judge_names, list_settings
+from bot.core.playbook.lint_spelling import check_spelling, find_misspelt, find_setting, list_settings
 from bot.probes.sysctl_net import KEYS
-from bot.probes.tcp_ext import SIX
+from bot.probes.tcp_ext import IPV6_COUNTERS
 
 PROBES = probes.catalog()
 TWINS = {"TCPFACKReorder", "TCPSACKReorder"}
 """The only names that differ in one letter inside a word."""
 
 
-def test_the_names_are_those_that_the_probes_read() -> None:
+def test_known_names_match_those_that_the_probes_read() -> None:
     assert list_settings(PROBES) == set(KEYS)
     assert {split_setting(key)[0] for key in KEYS} <= SETTINGS
-    assert set(SIX) == {name for name in COUNTERS if name.startswith(("Ip6", "Icmp6", "Udp6"))}
+    assert set(IPV6_COUNTERS) == {name for name in COUNTERS if name.startswith(("Ip6", "Icmp6", "Udp6"))}
 
 
-def test_a_name_that_a_newer_kernel_adds_is_no_slip_of_an_older_one() -> None:
+def test_real_kernel_names_are_not_flagged_as_typos_of_each_other() -> None:
     for known in (COUNTERS, SETTINGS):
         assert {name for name in known if find_misspelt(name, known - {name})} <= TWINS
 
@@ -37,7 +37,7 @@ SLIPS = {
 
 
 @pytest.mark.parametrize(("written", "meant"), SLIPS.items())
-def test_the_setting_that_is_meant_is_found(written: str, meant: str | None) -> None:
+def test_intended_setting_is_suggested(written: str, meant: str | None) -> None:
     assert find_setting(written) == meant
 
 
@@ -54,5 +54,5 @@ EXPRESSIONS = {
 
 
 @pytest.mark.parametrize(("source", "found"), EXPRESSIONS.items())
-def test_only_names_that_functions_get_are_judged(source: str, found: list[tuple[int, bool]]) -> None:
-    assert [(at, doubt.certain) for at, doubt in judge_names(source, PROBES)] == found
+def test_only_names_in_function_arguments_are_spell_checked(source: str, found: list[tuple[int, bool]]) -> None:
+    assert [(at, doubt.is_certain) for at, doubt in check_spelling(source, PROBES)] == found

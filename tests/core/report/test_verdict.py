@@ -30,11 +30,11 @@ LATER = {
 
 
 @pytest.mark.parametrize("case", LATER)
-def test_a_cause_is_over_only_where_a_later_reading_proves_it(case: str) -> None:
+def test_cause_is_resolved_only_if_a_later_report_proves_it_absent(case: str) -> None:
     later, over = LATER[case]
     assert bool(find_absent([("queue-full", ("node-3", "f1"))], later)) is over
 
 
-def test_a_host_with_something_unknown_is_not_among_the_fine_ones() -> None:
+def test_host_with_undecided_checks_is_not_counted_as_healthy() -> None:
     assert build_verdict(report()).fine == 1
     assert build_verdict(report(undecided=(UNDECIDED,))).fine == 0

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from bot.core.visit.probe import Unknown
-from tests.fakes.host import until
+from tests.fakes.host import wait_until
 from tests.fakes.runbooks import RunbookHost
 
 PLUGINS = Path("/usr/lib/nagios/plugins")
@@ -28,7 +28,7 @@ def test_the_exit_status_the_first_line_and_the_performance_data_are_the_result(
         flood="yes",
     )
     facts = host.read("checks")
-    results = {name: (one.status, one.output, list(one.metrics)) for name, one in facts.results.items()}
+    results = {name: (item.status, item.output, list(item.metrics)) for name, item in facts.results.items()}
     assert results == {
         "good": ("ok", "OK", []),
         "warn": ("warning", "WARNING - slow", ["time", "a", "b"]),
@@ -52,19 +52,19 @@ def test_a_check_runs_as_nobody_unless_the_owner_names_a_user(host: RunbookHost,
 
 def test_a_check_that_hangs_is_critical_runs_once_and_delays_no_other_probe(debian: RunbookHost) -> None:
     declare(debian, "user = root\ntimeout = 11", hung="sleep 100 & echo $! >>LOG; wait", good="echo OK")
-    seen = debian.visit("checks", "identity", "kernel_modules")
-    results = seen.facts("checks").results
+    visit = debian.visit("checks", "identity", "kernel_modules")
+    results = visit.facts("checks").results
     assert (results["hung"].critical, results["hung"].output) == (True, "timed out after 11 s")
     assert results["good"].status == "ok"
-    assert not isinstance(seen.facts("identity"), Unknown)
+    assert not isinstance(visit.facts("identity"), Unknown)
     (child,) = debian.logged()
-    until(lambda: not Path(f"/proc/{child}/fd/1").exists(), "the end of the child")
+    wait_until(lambda: not Path(f"/proc/{child}/fd/1").exists(), "the end of the child")
 
 
 def test_checks_run_at_the_same_time(host: RunbookHost) -> None:
     meet = "echo >>LOG; until [ $(wc -l <LOG) = 2 ]; do sleep 0.1; done"
     declare(host, "user = root\ntimeout = 30", first=meet, second=meet)
-    assert [one.status for one in host.read("checks").results.values()] == ["ok", "ok"]
+    assert [result.status for result in host.read("checks").results.values()] == ["ok", "ok"]
 
 
 def test_a_check_that_cannot_run_leaves_the_others_alone(host: RunbookHost) -> None:
@@ -106,7 +106,7 @@ def test_debians_plugins_work_unchanged(debian: RunbookHost) -> None:
         command = {PLUGINS}/check_tcp
         """)
     facts = debian.read("checks")
-    statuses = {name: one.status for name, one in facts.results.items()}
+    statuses = {name: item.status for name, item in facts.results.items()}
     assert statuses == {"disk": "warning", "load": "ok", "dummy": "critical", "icmp": "ok"}
     assert facts.results["dummy"].output == "CRITICAL: it's down"
     assert list(facts.results["load"].metrics) == ["load1", "load5", "load15"]

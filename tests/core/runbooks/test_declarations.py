@@ -33,7 +33,7 @@ TYPED: dict[str, Callable[[str], str]] = {
 }
 
 
-def test_every_way_to_type_it_gives_the_same_declarations(host: RunbookHost) -> None:
+def test_formatting_variants_give_the_same_declarations(host: RunbookHost) -> None:
     host.declare(CLEAN)
     clean = host.visit("checks", "scripts")
     script = clean.facts("scripts").declared["fix"]
@@ -100,7 +100,7 @@ def test_a_mistake_is_reported_with_its_line_and_without_the_arguments(host: Run
         assert "hunter2" not in facts.reason
 
 
-def test_utf_16_is_named(host: RunbookHost) -> None:
+def test_utf_16_file_is_rejected_with_advice(host: RunbookHost) -> None:
     host.file.write_bytes(CLEAN.encode("utf-16"))
     assert host.read("checks") == Unknown(f"{host.file}:1: the file is UTF-16: save it as UTF-8")
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.core.change import host_answer
+from bot.core.change import host_response
 from bot.core.change.action import Refused
 from bot.core.change.approval import ChangeState
 from bot.core.change.change import Change
@@ -17,7 +17,7 @@ from bot.core.change.script_output import OMITTED
 from bot.engine.change.apply import outcome_of_answer
 from bot.engine.change.reconcile import settle_outcome
 from bot.engine.change.revert import inverse_change
-from tests.fakes.host import until
+from tests.fakes.host import wait_until
 from tests.fakes.runbooks import IDS, RunbookHost
 
 ONE_WAY = """
@@ -51,14 +51,14 @@ def test_a_script_runs_once_and_so_does_its_rollback(host: RunbookHost) -> None:
     change = host.propose("fix", port=80)
     assert change.plan.runs == (str(path), "two words", "--port=80")
     assert hashlib.sha256(path.read_bytes()).hexdigest() in [check.expect for check in change.plan.precondition]
-    assert isinstance(host.run(revert(change)), host_answer.Stale), "there is nothing to roll back yet"
+    assert isinstance(host.run(revert(change)), host_response.Stale), "there is nothing to roll back yet"
     done = outcome_of_answer(host.run(change), change)
     assert (done.state, done.output) == (ChangeState.DONE, "fixed")
-    assert host.send("apply", change) == host_answer.AlreadySeen("confirmed")
+    assert host.send("apply", change) == host_response.AlreadySeen("confirmed")
     back = revert(change)
     assert back.plan.runs == (f"{host.root}/own/unfix", "80")
     assert outcome_of_answer(host.run(back), back).output == "unfixed"
-    assert isinstance(host.run(revert(change)), host_answer.Stale)
+    assert isinstance(host.run(revert(change)), host_response.Stale)
     assert host.undo_manually(change) == "nothing to undo"
     assert host.logged() == [RAN, "unfix 80"]
 
@@ -67,7 +67,7 @@ def test_an_earlier_run_can_be_rolled_back_after_a_later_one(debian: RunbookHost
     set_up(debian)
     first, second = debian.propose("fix", port=80), debian.propose("fix", port=81)
     for change in (first, second, revert(first)):
-        assert isinstance(debian.run(change), host_answer.Confirmed)
+        assert isinstance(debian.run(change), host_response.Confirmed)
     assert debian.undo_manually(second) == "reverted"
     assert debian.logged()[2:] == ["unfix 80", "unfix 81"]
 
@@ -82,11 +82,11 @@ def test_an_edit_after_the_approval_makes_the_change_stale(host: RunbookHost, ed
     assert (outcome.state, outcome.reason.count("SHA-256 of "), host.logged()) == (ChangeState.STALE, 1, [])
 
 
-def test_comments_and_other_declarations_do_not(debian: RunbookHost) -> None:
+def test_editing_comments_or_other_declarations_keeps_the_change_valid(debian: RunbookHost) -> None:
     set_up(debian)
     change = debian.propose("fix", port=80)
     debian.declare(f"# a comment\n[check other]\ncommand = /bin/true\n{REVERSIBLE}")
-    assert isinstance(debian.run(change), host_answer.Confirmed)
+    assert isinstance(debian.run(change), host_response.Confirmed)
 
 
 def link_to_a_user(path: Path) -> None:
@@ -142,7 +142,7 @@ def test_a_script_that_others_can_modify_is_neither_proposed_nor_run(host: Runbo
         assert isinstance(refused, Refused), case
         assert reason in refused.reason, case
         answer = host.run(change.model_copy(update={"id": next(IDS)}))
-        assert isinstance(answer, host_answer.RefusedOnHost if host.gated else host_answer.Stale), case
+        assert isinstance(answer, host_response.RefusedOnHost if host.gated else host_response.Stale), case
         assert (reason in str(answer), host.logged()) == (True, []), case
 
 
@@ -150,7 +150,7 @@ def test_links_that_only_root_controls_are_followed(host: RunbookHost) -> None:
     path = set_up(host)
     path.rename(host.root / "elsewhere")
     path.symlink_to("./../own/../elsewhere")
-    assert isinstance(host.run(host.propose("fix", port=80)), host_answer.Confirmed)
+    assert isinstance(host.run(host.propose("fix", port=80)), host_response.Confirmed)
 
 
 def test_a_failed_script_is_rolled_back(host: RunbookHost) -> None:
@@ -164,8 +164,8 @@ def test_a_failed_script_is_rolled_back(host: RunbookHost) -> None:
 def test_a_requested_rollback_that_fails_does_not_run_the_script_again(host: RunbookHost) -> None:
     set_up(host, rollback="exit 1")
     change = host.propose("fix", port=80)
-    assert isinstance(host.run(change), host_answer.Confirmed)
-    assert isinstance(host.run(revert(change)), host_answer.FailedOnHost)
+    assert isinstance(host.run(change), host_response.Confirmed)
+    assert isinstance(host.run(revert(change)), host_response.FailedOnHost)
     assert host.logged() == [RAN, "unfix 80"]
 
 
@@ -173,7 +173,7 @@ def test_a_failed_rollback_is_repeated_only_manually(debian: RunbookHost) -> Non
     set_up(debian, code="exit 1", rollback="exit 1")
     change = debian.propose("fix", port=80).model_copy(update={"confirm_within": 1})
     assert "the rollback did not succeed" in outcome_of_answer(debian.run(change), change).reason
-    until((debian.root / "ledger" / change.id / "log").exists, "the end of the rollback timer")
+    wait_until((debian.root / "ledger" / change.id / "log").exists, "the end of the rollback timer")
     assert debian.logged() == [RAN, "unfix 80"]
     assert debian.undo_manually(change) == "unrestored"
     assert debian.logged() == [RAN, "unfix 80", "unfix 80"]
@@ -182,10 +182,10 @@ def test_a_failed_rollback_is_repeated_only_manually(debian: RunbookHost) -> Non
 def test_an_unconfirmed_script_is_rolled_back(host: RunbookHost) -> None:
     set_up(host)
     change = host.propose("fix", port=80).model_copy(update={"confirm_within": 1})
-    assert isinstance(host.send("apply", change), host_answer.Applied)
-    until((host.root / "ledger" / change.id / "log").exists, "the rollback", 60)
+    assert isinstance(host.send("apply", change), host_response.Applied)
+    wait_until((host.root / "ledger" / change.id / "log").exists, "the rollback", 60)
     answer = host.send("inquire", change)
-    assert isinstance(answer, host_answer.InquiryAnswer)
+    assert isinstance(answer, host_response.InquiryResponse)
     assert (answer.state, "unfixed" in answer.output, host.logged()) == ("reverted", True, [RAN, "unfix 80"])
 
 
@@ -194,7 +194,7 @@ def test_the_outcome_and_the_output_survive_a_lost_response(debian: RunbookHost)
     change = debian.propose("fix", port=80)
     debian.send("apply", change)
     answer = debian.send("inquire", change)
-    assert isinstance(answer, host_answer.InquiryAnswer)
+    assert isinstance(answer, host_response.InquiryResponse)
     assert (settle_outcome(answer).state, answer.output, debian.logged()) == (ChangeState.DONE, "fixed", [RAN])
 
 
@@ -203,7 +203,7 @@ def test_the_time_limit_kills_the_script_with_its_children(host: RunbookHost) ->
     change = host.propose("fix", port=80)
     outcome = outcome_of_answer(host.run(change), change)
     assert (outcome.state, "timed out after 6 s" in outcome.reason) == (ChangeState.FAILED, True)
-    until(lambda: not is_running(host.logged()[1]), "the end of the child")
+    wait_until(lambda: not is_running(host.logged()[1]), "the end of the child")
 
 
 def test_only_the_end_of_a_long_output_is_kept(host: RunbookHost) -> None:
@@ -222,7 +222,7 @@ def test_a_daemon_that_a_script_starts_keeps_running(host: RunbookHost) -> None:
     try:
         assert outcome_of_answer(host.run(change), change).output.startswith("up")
         ticks = len(host.logged())
-        until(lambda: len(host.logged()) > ticks + 1, "the daemon's next lines")
+        wait_until(lambda: len(host.logged()) > ticks + 1, "the daemon's next lines")
     finally:
         os.kill(int(host.logged()[1]), signal.SIGKILL)
 
@@ -246,7 +246,7 @@ def test_without_declarations_no_script_runs(host: RunbookHost) -> None:
     assert ("does not exist" in str(host.run(change)), host.logged()) == (True, [])
 
 
-def test_doctor_learns_of_the_scripts(debian: RunbookHost) -> None:
-    assert b"script.run host" not in debian.gate.ask("describe").stdout
+def test_gate_describe_lists_the_declared_scripts(debian: RunbookHost) -> None:
+    assert b"script.run host" not in debian.gate.send("describe").stdout
     set_up(debian)
-    assert b"\nallow script.run host fix\n" in debian.gate.ask("describe").stdout
+    assert b"\nallow script.run host fix\n" in debian.gate.send("describe").stdout

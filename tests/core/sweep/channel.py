@@ -19,26 +19,26 @@ from tests.fakes.clock import START
 
 C, W = Severity.CRITICAL, Severity.WARNING
 SWEEP = Sweep("fleet", IntervalSchedule(3_600), "all", channel="C1")
-ASKED = CheckedScope({"rp-filter": {}, "listen-queue": {}, "trends": {}})
+CHECKED_SCOPE = CheckedScope({"rp-filter": {}, "listen-queue": {}, "trends": {}})
 CHECKS = (
     "rp-filter-drops", "backlog-capped", "listen-drops", "limit-forecast", "setting-changed", "connections-failing",
     "peer-silent",
 )  # fmt: skip
 QUARTER = timedelta(minutes=15)
 UNREADABLE = HostFailure(cause=FailureCause.UNREACHABLE, reason="connection refused", remedy="start it")
-HUSH = Silence("s1", "n1", "rp-*", "slack:U1", "we know", START, START + timedelta(hours=3))
+SILENCE = Silence("s1", "n1", "rp-*", "slack:U1", "we know", START, START + timedelta(hours=3))
 
 
-def finding(host: str, ident: str = "rp-filter-drops", severity: Severity = W, **fields: Any) -> Finding:
+def make_finding(host: str, finding_id: str = "rp-filter-drops", severity: Severity = W, **fields: Any) -> Finding:
     values = {
-        "id": ident, "playbook": "trends" if ident == "limit-forecast" else "rp-filter", "severity": severity,
-        "title": ident.replace("-", " "), "scope": {}, "summary": f"{ident} on {host}", "cause": "", "evidence": {},
-        "fingerprint": f"{ident}@{host}",
+        "id": finding_id, "playbook": "trends" if finding_id == "limit-forecast" else "rp-filter", "severity": severity,
+        "title": finding_id.replace("-", " "), "scope": {}, "summary": f"{finding_id} on {host}", "cause": "", "evidence": {},
+        "fingerprint": f"{finding_id}@{host}",
     }  # fmt: skip
     return Finding.model_validate(values | fields)
 
 
-def flow(host: str, to: str, process: str = "orders", connections: int = 20, **fields: Any) -> Finding:
+def make_flow_finding(host: str, to: str, process: str = "orders", connections: int = 20, **fields: Any) -> Finding:
     """Failing connections. `source`, `direction` and `netns` go into the scope and evidence."""
     scope = {"netns": fields.pop("netns", 1), "source": fields.pop("source", "10.0.0.1"), "to": to, "port": 443}
     evidence = {"connections": connections, "client_process": process, "namespace": "host"}
@@ -50,14 +50,14 @@ def flow(host: str, to: str, process: str = "orders", connections: int = 20, **f
         "harm": f"connections to {to}:443 are failing",
         "summary": f"{process} → {to}:443",
     }
-    return finding(host, "connections-failing", **(values | fields))
+    return make_finding(host, "connections-failing", **(values | fields))
 
 
-def event(
-    host: str, start: datetime, end: datetime, ident: str = "listen-drops", count: int = 600, **fields: Any
+def make_event(
+    host: str, start: datetime, end: datetime, finding_id: str = "listen-drops", count: int = 600, **fields: Any
 ) -> Finding:
     values = {"period": Period(start=start, end=end), "evidence": {"count": count}, "summary": f"dropped {count}"}
-    return finding(host, ident, **(values | fields))
+    return make_finding(host, finding_id, **(values | fields))
 
 
 def host_report(host: str, *findings: Finding, undecided: Sequence[UndecidedFinding] = ()) -> HostReport:
@@ -69,7 +69,7 @@ def host_report(host: str, *findings: Finding, undecided: Sequence[UndecidedFind
     )  # fmt: skip
 
 
-def blind(host: str, reason: str = "connection refused") -> HostReport:
+def make_unreadable_host(host: str, reason: str = "connection refused") -> HostReport:
     failure = UNREADABLE.model_copy(update={"reason": reason})
     return HostReport(host=host, status=Status.UNKNOWN, failure=failure)
 
@@ -81,53 +81,55 @@ class Fleet:
     sweep: Sweep = SWEEP
     now: Any = START
     faults: tuple[Fault, ...] = ()
-    before: Digest | None = None
-    said: list[Digest] = field(default_factory=list)
+    previous: Digest | None = None
+    digests: list[Digest] = field(default_factory=list)
     every: timedelta = timedelta(hours=1)
 
-    def sees(
-        self, *hosts: HostReport, told: bool = True, sweep: Sweep | None = None, off: str = "", **scene: Any
+    def run_sweep(
+        self, *hosts: HostReport, delivered: bool = True, sweep: Sweep | None = None, off: str = "", **inputs: Any
     ) -> Digest:
         """Run one sweep and return its digest. `told=False` means that the channel did not receive it."""
         sweep = sweep or self.sweep
         self.now += self.every
         by_host = {host.host: [fault for fault in self.faults if fault.host == host.host] for host in hosts}
-        under = scene.get("maintenance", {})
-        looks = [observe_faults(host, ASKED, by_host[host.host]) for host in hosts if host.host not in under]
-        self.faults = update_faults(self.faults, looks, self.now, sweep.tuning)
+        in_maintenance = inputs.get("maintenance", {})
+        observations = [
+            observe_faults(host, CHECKED_SCOPE, by_host[host.host]) for host in hosts if host.host not in in_maintenance
+        ]
+        self.faults = update_faults(self.faults, observations, self.now, sweep.tuning)
         named = {host.host for host in hosts}
         report = Report(run="r1", started="", seconds=1.0, hosts=hosts, tuned={off: "off"} if off else {})
-        made = build_digest(
+        digest = build_digest(
             DigestInput(
-                sweep=sweep, due=self.now, begun=self.now, now=self.now, report=report,
+                sweep=sweep, due=self.now, started=self.now, now=self.now, report=report,
                 hosts={name: Host(name=name, address="192.0.2.1") for name in named},
-                faults=[fault for fault in self.faults if fault.host in named or fault.stage is FaultStage.LEFT],
-                before=self.before, **scene,
+                faults=[fault for fault in self.faults if fault.host in named or fault.stage is FaultStage.UNTRACKED],
+                previous_digest=self.previous, **inputs,
             )
         )  # fmt: skip
-        if told:
-            self.hears(made, sweep.channel)
-        self.before = made
-        return made
+        if delivered:
+            self.deliver(digest, sweep.channel)
+        self.previous = digest
+        return digest
 
-    def since_last_sweep(self, host: str, ident: str = "listen-drops", **fields: Any) -> Finding:
+    def since_last_sweep(self, host: str, finding_id: str = "listen-drops", **fields: Any) -> Finding:
         """An event for the next sweep. Its visit comes a few seconds before it is judged."""
         visit = self.now - timedelta(seconds=5)
-        return event(host, visit, visit + self.every, ident, **fields)
+        return make_event(host, visit, visit + self.every, finding_id, **fields)
 
     def kinds(self) -> list[str]:
         """The updates of all digests so far."""
-        return [item.news.value for said in self.said for item in said.items]
+        return [item.news.value for digest in self.digests for item in digest.items]
 
-    def hears(self, said: Digest, channel: str = "C1") -> None:
+    def deliver(self, digest: Digest, channel: str = "C1") -> None:
         known = {(fault.host, fault.fingerprint): fault for fault in self.faults}
-        known |= {(fault.host, fault.fingerprint): fault for fault in mark_notified(self.faults, said.heard, channel)}
+        known |= {(fault.host, fault.fingerprint): fault for fault in mark_notified(self.faults, digest.heard, channel)}
         self.faults = tuple(known.values())
-        self.said.append(said)
+        self.digests.append(digest)
 
 
-def news(said: Digest) -> list[tuple[str, str, tuple[str, ...]]]:
-    return [(item.news.value, item.id, tuple(place.host for place in item.places)) for item in said.items]
+def list_updates(digest: Digest) -> list[tuple[str, str, tuple[str, ...]]]:
+    return [(item.news.value, item.id, tuple(affected.host for affected in item.places)) for item in digest.items]
 
 
 def default_fleet() -> Fleet:

@@ -6,13 +6,13 @@ import pytest
 
 from bot.core.report.report import Severity
 from bot.core.sweep.canary import MAX_CANARIES, add_canaries, faults_to_propose
-from bot.core.sweep.digest import AffectedHost, Digest, DigestItem, NewsKind
+from bot.core.sweep.digest import AffectedHost, Digest, DigestItem, UpdateKind
 from bot.core.sweep.digest_text import describe_canaries
 
 AT = datetime(2030, 5, 13, tzinfo=UTC)
 
 
-def told(news: NewsKind, hosts: int, *, places: int = 1) -> Digest:
+def make_digest(news: UpdateKind, hosts: int, *, places: int = 1) -> Digest:
     found = tuple(
         AffectedHost(
             host=f"node-{host}", fingerprint=f"{host}-{place}", summary="", since=AT, severity=Severity.WARNING
@@ -26,32 +26,32 @@ def told(news: NewsKind, hosts: int, *, places: int = 1) -> Digest:
     return Digest(sweep="fleet", due=AT, run="r1", begun=AT, seconds=1.0, hosts={}, items=(item,))
 
 
-def everywhere(said: Digest) -> set[tuple[str, str]]:
-    return {(place.host, place.fingerprint) for item in said.items for place in item.places}
+def all_fault_keys(digest: Digest) -> set[tuple[str, str]]:
+    return {(place.host, place.fingerprint) for item in digest.items for place in item.places}
 
 
-@pytest.mark.parametrize("news", [NewsKind.NEW, NewsKind.WORSE])
-def test_of_many_hosts_the_first_few_are_asked_for(news: NewsKind) -> None:
-    said = told(news, 60, places=2)
-    said = add_canaries(said, everywhere(said))
-    assert said.items[0].canaries == ("node-0", "node-1", "node-2")
-    assert {host for host, _ in faults_to_propose(said)} == {"node-0", "node-1", "node-2"}
-    assert len(faults_to_propose(said)) == 2 * MAX_CANARIES
-    assert "node-0, node-1, node-2 first" in describe_canaries(said.items[0])
+@pytest.mark.parametrize("news", [UpdateKind.NEW, UpdateKind.WORSE])
+def test_fixes_are_proposed_only_for_the_first_few_hosts(news: UpdateKind) -> None:
+    digest = make_digest(news, 60, places=2)
+    digest = add_canaries(digest, all_fault_keys(digest))
+    assert digest.items[0].canaries == ("node-0", "node-1", "node-2")
+    assert {host for host, _ in faults_to_propose(digest)} == {"node-0", "node-1", "node-2"}
+    assert len(faults_to_propose(digest)) == 2 * MAX_CANARIES
+    assert "node-0, node-1, node-2 first" in describe_canaries(digest.items[0])
 
 
-def test_a_host_that_cannot_be_cured_is_no_canary() -> None:
-    said = told(NewsKind.NEW, 60)
-    curable = {place for place in everywhere(said) if place[0] not in ("node-0", "node-2")}
-    assert add_canaries(said, curable).items[0].canaries == ("node-1", "node-3", "node-4")
+def test_host_without_a_fix_is_not_a_canary() -> None:
+    digest = make_digest(UpdateKind.NEW, 60)
+    curable = {place for place in all_fault_keys(digest) if place[0] not in ("node-0", "node-2")}
+    assert add_canaries(digest, curable).items[0].canaries == ("node-1", "node-3", "node-4")
 
 
 @pytest.mark.parametrize(
-    ("news", "hosts"), [(NewsKind.NEW, MAX_CANARIES), (NewsKind.RESOLVED, 60), (NewsKind.REMIND, 60)]
+    ("news", "hosts"), [(UpdateKind.NEW, MAX_CANARIES), (UpdateKind.RESOLVED, 60), (UpdateKind.REMIND, 60)]
 )
-def test_few_hosts_and_old_news_need_no_canaries(news: NewsKind, hosts: int) -> None:
-    said = told(news, hosts)
-    said = add_canaries(said, everywhere(said))
-    assert said.items[0].canaries == ()
-    assert describe_canaries(said.items[0]) == ""
-    assert faults_to_propose(said) == (everywhere(said) if news is NewsKind.NEW else set())
+def test_few_hosts_or_known_faults_need_no_canaries(news: UpdateKind, hosts: int) -> None:
+    digest = make_digest(news, hosts)
+    digest = add_canaries(digest, all_fault_keys(digest))
+    assert digest.items[0].canaries == ()
+    assert describe_canaries(digest.items[0]) == ""
+    assert faults_to_propose(digest) == (all_fault_keys(digest) if news is UpdateKind.NEW else set())

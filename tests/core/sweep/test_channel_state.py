@@ -11,79 +11,98 @@ from bot.core.sweep.channel_state import (
     remaining_notifications,
     undo_notified,
 )
-from tests.core.sweep.channel import ASKED, SWEEP, C, Fleet, blind, finding, host_report, news
+from tests.core.sweep.channel import (
+    CHECKED_SCOPE,
+    SWEEP,
+    C,
+    Fleet,
+    host_report,
+    list_updates,
+    make_finding,
+    make_unreadable_host,
+)
 from tests.fakes.clock import START
 
 
-def test_what_another_sweep_or_an_answer_told_the_channel_is_no_news() -> None:
+def test_fault_already_posted_by_another_sweep_or_diagnosis_is_not_repeated() -> None:
     fleet = Fleet()
-    fleet.sees(host_report("n1", finding("n1")), sweep=replace(SWEEP, name="nightly"))
-    assert fleet.sees(host_report("n1", finding("n1"))).quiet
+    fleet.run_sweep(host_report("n1", make_finding("n1")), sweep=replace(SWEEP, name="nightly"))
+    assert fleet.run_sweep(host_report("n1", make_finding("n1"))).quiet
     elsewhere = replace(SWEEP, channel="C2")
-    assert news(fleet.sees(host_report("n1", finding("n1")), sweep=elsewhere)) == [("new", "rp-filter-drops", ("n1",))]
+    assert list_updates(fleet.run_sweep(host_report("n1", make_finding("n1")), sweep=elsewhere)) == [
+        ("new", "rp-filter-drops", ("n1",))
+    ]
 
     fleet = Fleet()
     fleet.faults = update_faults(
-        (), [observe_faults(host_report("n1", finding("n1")), ASKED, ())], START, FaultTuning()
+        (), [observe_faults(host_report("n1", make_finding("n1")), CHECKED_SCOPE, ())], START, FaultTuning()
     )
     fleet.faults = mark_answered(fleet.faults, "C1", START)
-    assert fleet.sees(host_report("n1", finding("n1"))).quiet
-    assert news(fleet.sees(host_report("n1", finding("n1", severity=C)))) == [("worse", "rp-filter-drops", ("n1",))]
+    assert fleet.run_sweep(host_report("n1", make_finding("n1"))).quiet
+    assert list_updates(fleet.run_sweep(host_report("n1", make_finding("n1", severity=C)))) == [
+        ("worse", "rp-filter-drops", ("n1",))
+    ]
 
 
-def test_an_answer_tells_also_what_a_sweep_would_still_confirm() -> None:
+def test_unconfirmed_fault_shown_in_a_diagnosis_is_not_posted_again() -> None:
     fleet = Fleet(replace(SWEEP, tuning=FaultTuning(open_after=3)))
     fleet.faults = update_faults(
-        (), [observe_faults(host_report("n1", finding("n1")), ASKED, ())], START, fleet.sweep.tuning
+        (), [observe_faults(host_report("n1", make_finding("n1")), CHECKED_SCOPE, ())], START, fleet.sweep.tuning
     )
     fleet.faults = mark_answered(fleet.faults, "C1", START)
-    assert all(fleet.sees(host_report("n1", finding("n1"))).quiet for _ in range(5))
+    assert all(fleet.run_sweep(host_report("n1", make_finding("n1"))).quiet for _ in range(5))
 
 
-def test_a_stored_digest_is_told_without_what_the_channel_heard_meanwhile() -> None:
+def test_delayed_digest_omits_updates_posted_in_the_meantime() -> None:
     fleet = Fleet()
-    late = fleet.sees(host_report("n1", finding("n1")), blind("n2"), host_report("n3"), told=False)
-    later = fleet.sees(host_report("n1", finding("n1")), host_report("n2"), host_report("n3", finding("n3")))
-    assert news(later) == [("new", "rp-filter-drops", ("n1", "n3"))]
+    late = fleet.run_sweep(
+        host_report("n1", make_finding("n1")), make_unreadable_host("n2"), host_report("n3"), delivered=False
+    )
+    later = fleet.run_sweep(
+        host_report("n1", make_finding("n1")), host_report("n2"), host_report("n3", make_finding("n3"))
+    )
+    assert list_updates(later) == [("new", "rp-filter-drops", ("n1", "n3"))]
     now = reduce_digest(late, remaining_notifications(fleet.faults, late.heard, "C1"))
     assert (now.items, now.blind[0].news, now.quiet) == ((), True, False), "only of n2 it has not heard"
-    fleet.hears(now)
-    assert fleet.sees(host_report("n1", finding("n1")), host_report("n2"), host_report("n3", finding("n3"))).sighted
+    fleet.deliver(now)
+    assert fleet.run_sweep(
+        host_report("n1", make_finding("n1")), host_report("n2"), host_report("n3", make_finding("n3"))
+    ).sighted
 
 
-def test_a_digest_that_was_told_by_a_process_that_died_is_told_the_same() -> None:
+def test_digest_is_unchanged_when_resumed_after_a_crash() -> None:
     fleet = Fleet()
-    said = fleet.sees(host_report("n1", finding("n1")), blind("n2"))
-    assert reduce_digest(said, remaining_notifications(fleet.faults, said.heard, "C1")) == said
+    digest = fleet.run_sweep(host_report("n1", make_finding("n1")), make_unreadable_host("n2"))
+    assert reduce_digest(digest, remaining_notifications(fleet.faults, digest.heard, "C1")) == digest
 
 
-def test_of_two_digests_that_would_tell_the_same_in_the_same_moment_one_may() -> None:
+def test_only_one_of_two_concurrent_digests_can_post_an_update() -> None:
     fleet = Fleet()
-    first = fleet.sees(host_report("n1", finding("n1")), blind("n2"), told=False)
+    first = fleet.run_sweep(host_report("n1", make_finding("n1")), make_unreadable_host("n2"), delivered=False)
     twin = [part.model_copy(update={"told": part.told.model_copy(update={"by": "r2"})}) for part in first.heard]
     assert remaining_notifications(fleet.faults, twin, "C1") == tuple(twin)
-    fleet.hears(first)
+    fleet.deliver(first)
     assert remaining_notifications(fleet.faults, twin, "C1") == ()
     assert remaining_notifications(fleet.faults, first.heard, "C1") == first.heard, "the same again"
 
 
-def test_what_the_chat_did_not_take_is_as_it_was_but_for_what_others_told_meanwhile() -> None:
+def test_failed_post_reverts_notifications_unless_superseded() -> None:
     fleet = Fleet()
-    fleet.sees(host_report("n1", finding("n1")), host_report("n2"))
+    fleet.run_sweep(host_report("n1", make_finding("n1")), host_report("n2"))
     before = fleet.faults
-    said = fleet.sees(host_report("n1"), host_report("n2", finding("n2")))
-    assert {fault.host for fault in undo_notified(fleet.faults, said.heard, "C1")} == {"n1", "n2"}
-    back = {fault.host: fault.told for fault in undo_notified(fleet.faults, said.heard, "C1")}
+    digest = fleet.run_sweep(host_report("n1"), host_report("n2", make_finding("n2")))
+    assert {fault.host for fault in undo_notified(fleet.faults, digest.heard, "C1")} == {"n1", "n2"}
+    back = {fault.host: fault.told for fault in undo_notified(fleet.faults, digest.heard, "C1")}
     assert back == {"n1": before[0].told, "n2": {}}
-    other = [part.model_copy(update={"told": part.told.model_copy(update={"by": "r2"})}) for part in said.heard[:1]]
+    other = [part.model_copy(update={"told": part.told.model_copy(update={"by": "r2"})}) for part in digest.heard[:1]]
     others = mark_notified(fleet.faults, other, "C1")
-    assert undo_notified(others, said.heard, "C1") == ()
+    assert undo_notified(others, digest.heard, "C1") == ()
 
 
-def test_a_clock_that_is_set_back_tells_nothing_twice() -> None:
+def test_backward_clock_jump_causes_no_duplicate_notification() -> None:
     fleet = Fleet()
-    fleet.sees(host_report("n1", finding("n1")))
+    fleet.run_sweep(host_report("n1", make_finding("n1")))
     fleet.now -= timedelta(hours=12)
-    assert news(fleet.sees(host_report("n1"))) == [("resolved", "rp-filter-drops", ("n1",))]
+    assert list_updates(fleet.run_sweep(host_report("n1"))) == [("resolved", "rp-filter-drops", ("n1",))]
     (fault,) = fleet.faults
     assert fault.told["C1"].at > START + timedelta(hours=1), "the newest telling counts, so it is the newest"

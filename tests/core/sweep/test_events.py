@@ -11,28 +11,39 @@ from bot.core.faults.lifecycle import observe_faults, update_faults
 from bot.core.report.report import Finding, Severity, Status
 from bot.core.status.finding import FindingState, HostState, finding_status, host_status
 from bot.core.sweep.channel_state import mark_answered
-from tests.core.sweep.channel import ASKED, HUSH, QUARTER, C, Fleet, default_fleet, event, finding, host_report, news
+from tests.core.sweep.channel import (
+    CHECKED_SCOPE,
+    QUARTER,
+    SILENCE,
+    C,
+    Fleet,
+    default_fleet,
+    host_report,
+    list_updates,
+    make_event,
+    make_finding,
+)
 
 HAPPENED = [("event", "listen-drops", ("n1",))]
-STATE = finding("n1", "listen-drops")
+STATE = make_finding("n1", "listen-drops")
 DAY = 96
 
 
-def stays_calm(fleet: Fleet, sweeps: int, **scene: Any) -> None:
+def run_clean_sweeps(fleet: Fleet, sweeps: int, **context: Any) -> None:
     for _ in range(sweeps):
-        fleet.sees(host_report("n1"), **scene)
+        fleet.run_sweep(host_report("n1"), **context)
 
 
-def strikes(fleet: Fleet, times: int = 1, **scene: Any) -> None:
+def run_sweeps_with_event(fleet: Fleet, times: int = 1, **context: Any) -> None:
     for _ in range(times):
-        fleet.sees(host_report("n1", fleet.since_last_sweep("n1")), **scene)
+        fleet.run_sweep(host_report("n1", fleet.since_last_sweep("n1")), **context)
 
 
-def asks(fleet: Fleet, found: Finding, channel: str = "") -> None:
+def diagnose_manually(fleet: Fleet, found: Finding, channel: str = "") -> None:
     """Someone runs a diagnosis five minutes after the last sweep."""
     at = fleet.now + timedelta(minutes=5)
-    look = observe_faults(host_report("n1", found), ASKED, fleet.faults)
-    fleet.faults = update_faults(fleet.faults, [look], at, fleet.sweep.tuning)
+    observation = observe_faults(host_report("n1", found), CHECKED_SCOPE, fleet.faults)
+    fleet.faults = update_faults(fleet.faults, [observation], at, fleet.sweep.tuning)
     if channel:
         fleet.faults = mark_answered(fleet.faults, channel, at)
 
@@ -40,18 +51,18 @@ def asks(fleet: Fleet, found: Finding, channel: str = "") -> None:
 def test_an_event_is_posted_at_once_and_gets_no_resolution_and_no_reminder() -> None:
     fleet = default_fleet()
     found = fleet.since_last_sweep("n1")
-    said = fleet.sees(host_report("n1", found))
-    assert (news(said), said.items[0].places[0].period, said.open) == (HAPPENED, found.period, ())
+    digest = fleet.run_sweep(host_report("n1", found))
+    assert (list_updates(digest), digest.items[0].places[0].period, digest.open) == (HAPPENED, found.period, ())
     assert finding_status(fleet.faults[0], ()).state is FindingState.RESOLVED
-    stays_calm(fleet, 2 * DAY)
+    run_clean_sweeps(fleet, 2 * DAY)
     assert fleet.kinds() == ["event"]
-    strikes(fleet)
+    run_sweeps_with_event(fleet)
     assert fleet.kinds() == ["event", "event"]
 
 
-def test_a_total_since_boot_opens_nothing() -> None:
+def test_info_level_total_opens_no_fault() -> None:
     fleet = default_fleet()
-    assert fleet.sees(host_report("n1", fleet.since_last_sweep("n1", severity=Severity.INFO))).quiet
+    assert fleet.run_sweep(host_report("n1", fleet.since_last_sweep("n1", severity=Severity.INFO))).quiet
     assert not fleet.faults
 
 
@@ -60,17 +71,17 @@ def test_a_log_message_that_several_sweeps_find_is_posted_once() -> None:
     logged = fleet.now + timedelta(minutes=14)
     for seconds in (0, 12, -9, 3):
         dated = logged + timedelta(seconds=seconds)
-        said = fleet.sees(host_report("n1", event("n1", dated, dated, count=1)))
-    assert (fleet.kinds(), said.open) == (["event"], ())
+        digest = fleet.run_sweep(host_report("n1", make_event("n1", dated, dated, count=1)))
+    assert (fleet.kinds(), digest.open) == (["event"], ())
 
 
 @pytest.mark.parametrize(("count", "kinds"), [(610, ["event"]), (5_000, ["event", "event"])])
-def test_a_longer_period_of_another_sweep_is_posted_only_for_what_it_adds(count: int, kinds: list[str]) -> None:
+def test_overlapping_event_is_posted_only_if_it_adds_to_the_count(count: int, kinds: list[str]) -> None:
     fleet = default_fleet()
     yesterday = fleet.now - timedelta(hours=12)
-    strikes(fleet)
-    stays_calm(fleet, 40)
-    fleet.sees(host_report("n1", event("n1", yesterday, fleet.now + QUARTER, count=count)))
+    run_sweeps_with_event(fleet)
+    run_clean_sweeps(fleet, 40)
+    fleet.run_sweep(host_report("n1", make_event("n1", yesterday, fleet.now + QUARTER, count=count)))
     assert fleet.kinds() == kinds
 
 
@@ -80,80 +91,87 @@ def test_an_event_that_someone_saw_first_is_posted_unless_the_channel_saw_it(
     channel: str, expected: list[object], sweep_sees_it: bool
 ) -> None:
     fleet = default_fleet()
-    asks(fleet, event("n1", fleet.now, fleet.now + timedelta(minutes=4)), channel)
+    diagnose_manually(fleet, make_event("n1", fleet.now, fleet.now + timedelta(minutes=4)), channel)
     found = [fleet.since_last_sweep("n1")] if sweep_sees_it else []
-    assert news(fleet.sees(host_report("n1", *found))) == expected
-    assert fleet.sees(host_report("n1")).quiet
+    assert list_updates(fleet.run_sweep(host_report("n1", *found))) == expected
+    assert fleet.run_sweep(host_report("n1")).quiet
 
 
 def test_each_channel_gets_an_event() -> None:
     fleet = default_fleet()
-    strikes(fleet)
-    assert news(fleet.sees(host_report("n1"), sweep=replace(fleet.sweep, channel="C2"))) == HAPPENED
+    run_sweeps_with_event(fleet)
+    assert list_updates(fleet.run_sweep(host_report("n1"), sweep=replace(fleet.sweep, channel="C2"))) == HAPPENED
 
 
-@pytest.mark.parametrize("scene", [{"quiet": "night"}, {"capped": "20 messages per hour"}, {"told": False}])
-def test_a_delayed_event_is_posted_afterwards_as_it_was(scene: dict[str, Any]) -> None:
+@pytest.mark.parametrize(
+    "context", [{"quiet_reason": "night"}, {"rate_cap_reason": "20 messages per hour"}, {"delivered": False}]
+)
+def test_a_delayed_event_is_posted_afterwards_as_it_was(context: dict[str, Any]) -> None:
     fleet = default_fleet()
-    strikes(fleet, 2, **scene)
+    run_sweeps_with_event(fleet, 2, **context)
     for _ in range(30):
-        fleet.sees(host_report("n1", finding("n1", "listen-drops", Severity.INFO)), **scene)
+        fleet.run_sweep(host_report("n1", make_finding("n1", "listen-drops", Severity.INFO)), **context)
     assert not fleet.kinds()
-    (item,) = fleet.sees(host_report("n1")).items
+    (item,) = fleet.run_sweep(host_report("n1")).items
     assert (item.news, item.severity, item.places[0].summary) == ("event", Severity.WARNING, "dropped 600")
-    assert fleet.sees(host_report("n1")).quiet
+    assert fleet.run_sweep(host_report("n1")).quiet
 
 
 def test_a_critical_event_does_not_wait() -> None:
     fleet = default_fleet()
     found = fleet.since_last_sweep("n1", severity=C)
-    assert news(fleet.sees(host_report("n1", found), quiet="night", capped="20 messages per hour")) == HAPPENED
+    assert (
+        list_updates(
+            fleet.run_sweep(host_report("n1", found), quiet_reason="night", rate_cap_reason="20 messages per hour")
+        )
+        == HAPPENED
+    )
 
 
 def test_an_event_under_a_silence_is_not_posted_when_the_silence_ends() -> None:
     fleet = default_fleet()
-    strikes(fleet, silences=[replace(HUSH, findings="*")])
-    stays_calm(fleet, 2)
+    run_sweeps_with_event(fleet, silences=[replace(SILENCE, findings="*")])
+    run_clean_sweeps(fleet, 2)
     assert not fleet.kinds()
 
 
-def test_an_event_that_keeps_returning_is_one_message_and_one_problem_until_it_stays_away() -> None:
+def test_recurring_event_is_one_open_problem_until_it_stops() -> None:
     fleet = default_fleet()
     for _ in range(10):
-        strikes(fleet)
-        stays_calm(fleet, 1)
+        run_sweeps_with_event(fleet)
+        run_clean_sweeps(fleet, 1)
     assert fleet.kinds() == ["event"]
-    (problem,) = fleet.said[-1].open
+    (problem,) = fleet.digests[-1].open
     assert problem.places[0].times == 10
-    stays_calm(fleet, DAY)
+    run_clean_sweeps(fleet, DAY)
     assert fleet.kinds() == ["event", "resolved"]
 
 
 def test_an_event_every_few_hours_becomes_a_problem_the_third_time() -> None:
     fleet = default_fleet()
     for _ in range(6):
-        strikes(fleet)
-        stays_calm(fleet, 12)
+        run_sweeps_with_event(fleet)
+        run_clean_sweeps(fleet, 12)
     assert fleet.kinds() == ["event", "event", "new"]
-    assert fleet.faults[0].stage is FaultStage.GOING
+    assert fleet.faults[0].stage is FaultStage.RESOLVING
 
 
 @pytest.mark.parametrize("times", [1, 5])
 def test_an_outage_after_events_is_posted(times: int) -> None:
     fleet = default_fleet()
-    strikes(fleet, times)
+    run_sweeps_with_event(fleet, times)
     for _ in range(4):
-        fleet.sees(host_report("n1", STATE))
+        fleet.run_sweep(host_report("n1", STATE))
     assert fleet.kinds() == ["event", "new"]
 
 
-def test_the_trace_of_a_reported_outage_resolves_it_and_is_no_event() -> None:
+def test_counters_left_by_a_reported_outage_are_not_a_new_event() -> None:
     fleet = default_fleet()
-    begun = fleet.now
+    started = fleet.now
     for _ in range(2):
-        fleet.sees(host_report("n1", STATE))
-    strikes(fleet)
-    fleet.sees(host_report("n1", event("n1", begun, fleet.now + QUARTER, count=90_000)))
+        fleet.run_sweep(host_report("n1", STATE))
+    run_sweeps_with_event(fleet)
+    fleet.run_sweep(host_report("n1", make_event("n1", started, fleet.now + QUARTER, count=90_000)))
     assert fleet.kinds() == ["new", "resolved"]
 
 
@@ -161,33 +179,35 @@ def test_the_trace_of_a_reported_outage_resolves_it_and_is_no_event() -> None:
 def test_an_outage_that_was_never_posted_is_posted_as_an_event(sightings: int) -> None:
     fleet = default_fleet()
     for _ in range(sightings):
-        fleet.sees(host_report("n1", STATE), quiet="night")
-    strikes(fleet)
+        fleet.run_sweep(host_report("n1", STATE), quiet_reason="night")
+    run_sweeps_with_event(fleet)
     assert fleet.kinds() == ["event"]
 
 
 def test_an_event_is_not_hidden_by_a_cause_that_is_only_info() -> None:
     fleet = default_fleet()
-    cause = finding("n1", "backlog-capped", Severity.INFO)
+    cause = make_finding("n1", "backlog-capped", Severity.INFO)
     for _ in range(3):
-        fleet.sees(host_report("n1", cause))
+        fleet.run_sweep(host_report("n1", cause))
     found = fleet.since_last_sweep("n1", explained_by=cause.fingerprint)
-    assert news(fleet.sees(host_report("n1", cause, found))) == HAPPENED
+    assert list_updates(fleet.run_sweep(host_report("n1", cause, found))) == HAPPENED
 
 
-@pytest.mark.parametrize("scene", [{}, {"quiet": "night"}])
-def test_the_symptoms_of_an_event_get_no_lines_of_their_own(scene: dict[str, Any]) -> None:
+@pytest.mark.parametrize("context", [{}, {"quiet_reason": "night"}])
+def test_the_symptoms_of_an_event_get_no_lines_of_their_own(context: dict[str, Any]) -> None:
     fleet = default_fleet()
     for _ in range(6):
         cause = fleet.since_last_sweep("n1", "backlog-capped")
-        fleet.sees(host_report("n1", cause, fleet.since_last_sweep("n1", explained_by=cause.fingerprint)), **scene)
-    stays_calm(fleet, 12)
-    assert [item.id for said in fleet.said for item in said.items] == ["backlog-capped"] * 2
+        fleet.run_sweep(
+            host_report("n1", cause, fleet.since_last_sweep("n1", explained_by=cause.fingerprint)), **context
+        )
+    run_clean_sweeps(fleet, 12)
+    assert [item.id for digest in fleet.digests for item in digest.items] == ["backlog-capped"] * 2
 
 
 def test_a_host_is_listed_with_its_event_until_the_next_visit() -> None:
     fleet = default_fleet()
-    strikes(fleet)
+    run_sweeps_with_event(fleet)
     findings = [finding_status(fault, ()) for fault in fleet.faults]
     assert host_status(HostState(Status.WARNING, fleet.now), findings) == HostState(
         Status.WARNING, fleet.now, "dropped 600"

@@ -9,7 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from bot.core.sweep.next_run import (
-    LEASE,
+    LEASE_SECONDS,
     MAX_ATTEMPTS,
     MAX_DUE_TIMES,
     NextStep,
@@ -33,10 +33,10 @@ def at(minutes: float) -> datetime:
     return NOON + minutes * MINUTE
 
 
-def told(found: NextStep) -> dict[str, str]:
+def outcomes_by_time(found: NextStep) -> dict[str, str]:
     """The outcome of each run, by its due time such as `12:00`."""
-    said = {f"{fire.due:%H:%M}": f"{fire.phase}: {fire.why}" for fire in found.notes}
-    return said | ({f"{found.due:%H:%M}": "run"} if found.due else {})
+    outcomes = {f"{sweep_run.due:%H:%M}": f"{sweep_run.phase}: {sweep_run.why}" for sweep_run in found.unstarted_runs}
+    return outcomes | ({f"{found.due:%H:%M}": "run"} if found.due else {})
 
 
 CASES: list[tuple[str, Sweep, float, float, dict, dict[str, str], float]] = [
@@ -47,7 +47,7 @@ CASES: list[tuple[str, Sweep, float, float, dict, dict[str, str], float]] = [
     ("too late", SWEEP, 0, 14.99 + 30, {}, {"12:15": "missed: down", "12:30": "run"}, 30),
     ("nothing is made up for", replace(SWEEP, catch_up=0), 0, 16.1, {}, {"12:15": "missed: down"}, 15),
     ("on time", replace(SWEEP, catch_up=0), 0, 15.9, {}, {"12:15": "run"}, 15),
-    ("stored already", SWEEP, 0, 15, {"known": [SweepRun("fleet", at(15), RunPhase.TOLD)]}, {}, 15),
+    ("stored already", SWEEP, 0, 15, {"known": [SweepRun("fleet", at(15), RunPhase.POSTED)]}, {}, 15),
     ("stored as missed", SWEEP, 0, 15, {"known": [SweepRun("fleet", at(15), RunPhase.MISSED)]}, {"12:15": "run"}, 15),
     ("paused", SWEEP, 0, 15, {"pause": PAUSE}, {"12:15": "skipped: paused by alice: the switch is exchanged"}, 15),
     ("a pause that is over", SWEEP, 0, 15, {"pause": replace(PAUSE, until=at(15))}, {"12:15": "run"}, 15),
@@ -79,30 +79,30 @@ CASES: list[tuple[str, Sweep, float, float, dict, dict[str, str], float]] = [
 @pytest.mark.parametrize(
     ("sweep", "mark", "now", "more", "wanted", "after"), [case[1:] for case in CASES], ids=[case[0] for case in CASES]
 )
-def test_what_is_done(
+def test_next_step_decides_the_outcome_of_each_due_time(
     sweep: Sweep, mark: float, now: float, *, more: dict, wanted: dict[str, str], after: float
 ) -> None:
-    found = decide_next_step(sweep, at(now), at(mark), blame="down", **more)
-    assert told(found) == wanted
-    assert found.mark == at(after)
+    found = decide_next_step(sweep, at(now), at(mark), missed_reason="down", **more)
+    assert outcomes_by_time(found) == wanted
+    assert found.watermark == at(after)
 
 
-def test_after_a_long_absence_every_run_is_noted_batch_by_batch_and_the_newest_is_run() -> None:
-    mark, now, notes, begun = NOON, NOON + timedelta(days=30), list[SweepRun](), list[datetime]()
-    while (found := decide_next_step(SWEEP, now, mark)).mark != mark:
-        assert len(found.notes) <= MAX_DUE_TIMES
-        notes += found.notes
-        begun += [found.due] if found.due else []
-        mark = found.mark
-    assert [fire.due for fire in notes] + begun == list(due_times_between(SWEEP, NOON, now, 10_000))
-    assert len(begun) == 1
+def test_long_downtime_records_missed_runs_in_batches_and_runs_the_latest() -> None:
+    mark, now, notes, started = NOON, NOON + timedelta(days=30), list[SweepRun](), list[datetime]()
+    while (found := decide_next_step(SWEEP, now, mark)).watermark != mark:
+        assert len(found.unstarted_runs) <= MAX_DUE_TIMES
+        notes += found.unstarted_runs
+        started += [found.due] if found.due else []
+        mark = found.watermark
+    assert [sweep_run.due for sweep_run in notes] + started == list(due_times_between(SWEEP, NOON, now, 10_000))
+    assert len(started) == 1
 
 
 GONE = SweepRun("fleet", NOON, RunPhase.RUNNING, attempt=2, beat=at(-5))
 
 
 @pytest.mark.parametrize(
-    ("sweep", "fire", "minutes", "said"),
+    ("sweep", "sweep_run", "minutes", "expected"),
     [
         (SWEEP, GONE, 5, ""),
         (None, GONE, 5, phrases.SWEEP_REMOVED),
@@ -110,29 +110,33 @@ GONE = SweepRun("fleet", NOON, RunPhase.RUNNING, attempt=2, beat=at(-5))
         (SWEEP, replace(GONE, attempt=MAX_ATTEMPTS), 5, ""),
         (SWEEP, replace(GONE, attempt=MAX_ATTEMPTS + 1), 5, "each of 3 attempts"),
         (SWEEP, GONE, 600, "too old"),
-        (SWEEP, replace(GONE, phase=RunPhase.JUDGED, attempt=9), 6000, ""),
-        (None, replace(GONE, phase=RunPhase.JUDGED), 5, phrases.SWEEP_REMOVED),
+        (SWEEP, replace(GONE, phase=RunPhase.EVALUATED, attempt=9), 6000, ""),
+        (None, replace(GONE, phase=RunPhase.EVALUATED), 5, phrases.SWEEP_REMOVED),
     ],
 )
-def test_a_run_whose_process_died_is_taken_up_while_that_makes_sense(
-    sweep: Sweep | None, fire: SweepRun, minutes: float, said: str
+def test_abandoned_run_is_resumed_unless_there_is_a_reason_to_give_up(
+    sweep: Sweep | None, sweep_run: SweepRun, minutes: float, expected: str
 ) -> None:
-    found = reason_to_give_up(sweep, fire, at(minutes))
-    assert said in found
-    assert bool(found) == bool(said)
+    found = reason_to_give_up(sweep, sweep_run, at(minutes))
+    assert expected in found
+    assert bool(found) == bool(expected)
 
 
-def test_a_run_is_under_way_while_its_heart_beats() -> None:
-    fires = [replace(BUSY, beat=NOON - timedelta(seconds=LEASE + 1)), replace(BUSY, phase=RunPhase.JUDGED), BUSY]
-    assert find_active_run(fires, NOON) is BUSY
-    assert find_active_run(fires, NOON + timedelta(seconds=LEASE + 1)) is None
-    assert find_active_run(fires, NOON - timedelta(hours=2)) is None, "that beat is of a clock that ran ahead"
+def test_run_is_active_while_its_heartbeat_is_recent() -> None:
+    sweep_runs = [
+        replace(BUSY, beat=NOON - timedelta(seconds=LEASE_SECONDS + 1)),
+        replace(BUSY, phase=RunPhase.EVALUATED),
+        BUSY,
+    ]
+    assert find_active_run(sweep_runs, NOON) is BUSY
+    assert find_active_run(sweep_runs, NOON + timedelta(seconds=LEASE_SECONDS + 1)) is None
+    assert find_active_run(sweep_runs, NOON - timedelta(hours=2)) is None, "that beat is of a clock that ran ahead"
 
 
 # --- any series of events --------------------------------------------------------------------------------------------
 
 
-class Machine:
+class SimulatedBot:
     """A bot that runs one sweep, over a store that survives crashes.
 
     `crash` says after how many steps of the next decision it dies. The steps are notes, claim and mark.
@@ -141,24 +145,24 @@ class Machine:
     def __init__(self, sweep: Sweep, now: datetime) -> None:
         self.sweep, self.now, self.mark, self.first = sweep, now, now, now
         self.rows: dict[datetime, SweepRun] = {}
-        self.begun: list[datetime] = []
+        self.started: list[datetime] = []
         self.mine: SweepRun | None = None
 
     def wake(self, crash: int = 9) -> None:
         while True:
-            known = [fire for fire in self.rows.values() if fire.due > self.mark]
+            known = [sweep_run for sweep_run in self.rows.values() if sweep_run.due > self.mark]
             busy = self.mine or find_active_run(self.rows.values(), self.now)
-            found = decide_next_step(self.sweep, self.now, self.mark, known, busy=busy)
+            found = decide_next_step(self.sweep, self.now, self.mark, known, active_run=busy)
             for step in (self._notes, self._claim, self._move)[:crash]:
                 step(found)
             if crash < 3:
                 self.mine = None  # the process died
-            if crash < 3 or not found.more:
+            if crash < 3 or not found.has_more:
                 return
 
     def _notes(self, found: NextStep) -> None:
-        for fire in found.notes:
-            self.rows.setdefault(fire.due, fire)
+        for sweep_run in found.unstarted_runs:
+            self.rows.setdefault(sweep_run.due, sweep_run)
 
     def _claim(self, found: NextStep) -> None:
         if found.due is None:
@@ -166,16 +170,16 @@ class Machine:
         assert self.mine is None, "one at a time"
         stored = self.rows.get(found.due)
         if stored is None or stored.phase is RunPhase.MISSED:
-            self.begun.append(found.due)
+            self.started.append(found.due)
             self.mine = SweepRun("fleet", found.due, RunPhase.RUNNING, beat=self.now, begun=self.now)
             self.rows[found.due] = self.mine
 
     def _move(self, found: NextStep) -> None:
-        self.mark = found.mark
+        self.mark = found.watermark
 
     def finish(self) -> None:
         if self.mine is not None:
-            self.rows[self.mine.due] = replace(self.mine, phase=RunPhase.TOLD)
+            self.rows[self.mine.due] = replace(self.mine, phase=RunPhase.POSTED)
             self.mine = None
 
     def beat(self) -> None:
@@ -221,7 +225,7 @@ SWEEPS = st.builds(
 NIGHTS = [datetime(2030, 3, 30, 20, tzinfo=UTC), datetime(2030, 10, 26, 20, tzinfo=UTC), NOON]
 
 
-def played(machine: Machine, steps: list[tuple[str, int]]) -> Iterator[str]:
+def play_steps(machine: SimulatedBot, steps: list[tuple[str, int]]) -> Iterator[str]:
     """Execute the steps. The bot checks its sweep after each of them."""
     for what, much in steps:
         crash = much if what == "crash" else 9
@@ -241,13 +245,13 @@ def played(machine: Machine, steps: list[tuple[str, int]]) -> Iterator[str]:
 
 @settings(max_examples=300)
 @given(SWEEPS, st.sampled_from(NIGHTS), STEPS)
-def test_no_run_is_lost_and_none_is_doubled_whatever_the_clock_and_the_process_do(
+def test_crashes_and_clock_jumps_neither_lose_nor_duplicate_runs(
     sweep: Sweep, begin: datetime, steps: list[tuple[str, int]]
 ) -> None:
-    machine = Machine(sweep, begin)
-    for what in played(machine, steps):
+    machine = SimulatedBot(sweep, begin)
+    for what in play_steps(machine, steps):
         assert machine.lost() == [], what
-        assert len(machine.begun) == len(set(machine.begun)), what
+        assert len(machine.started) == len(set(machine.started)), what
     # After enough undisturbed time everything up to now is settled, and the next run happens.
     machine.restart()
     machine.now = max(machine.now, machine.mark, *machine.rows, begin) + timedelta(hours=3)
@@ -257,20 +261,20 @@ def test_no_run_is_lost_and_none_is_doubled_whatever_the_clock_and_the_process_d
     dues = due_times_between(sweep, machine.first, machine.now - timedelta(seconds=sweep.jitter), 100_000)
     assert set(dues) <= set(machine.rows)
     assert all(
-        fire.phase in {RunPhase.TOLD, RunPhase.MISSED, RunPhase.SKIPPED, RunPhase.RUNNING}
-        for fire in machine.rows.values()
+        sweep_run.phase in {RunPhase.POSTED, RunPhase.MISSED, RunPhase.SKIPPED, RunPhase.RUNNING}
+        for sweep_run in machine.rows.values()
     )
-    done = [due for due, fire in machine.rows.items() if fire.phase in {RunPhase.TOLD, RunPhase.RUNNING}]
-    assert sorted(done) == sorted(machine.begun)
+    done = [due for due, sweep_run in machine.rows.items() if sweep_run.phase in {RunPhase.POSTED, RunPhase.RUNNING}]
+    assert sorted(done) == sorted(machine.started)
 
 
 @given(SWEEPS, st.sampled_from(NIGHTS), st.integers(1, 12))
-def test_a_bot_that_is_never_disturbed_runs_everything_once(sweep: Sweep, begin: datetime, hours: int) -> None:
-    machine = Machine(sweep, begin)
+def test_uninterrupted_bot_runs_every_due_time(sweep: Sweep, begin: datetime, hours: int) -> None:
+    machine = SimulatedBot(sweep, begin)
     for _ in range(hours * 60):
         machine.now += MINUTE
         machine.wake()
         machine.finish()
     wanted = due_times_between(sweep, begin, machine.now - timedelta(seconds=sweep.jitter + 60), 10_000)
-    assert set(wanted) <= set(machine.begun)
-    assert all(fire.phase is RunPhase.TOLD for fire in machine.rows.values())
+    assert set(wanted) <= set(machine.started)
+    assert all(sweep_run.phase is RunPhase.POSTED for sweep_run in machine.rows.values())

@@ -34,7 +34,7 @@ def sweep(text: str, zone: str = "Europe/Berlin", **more: object) -> Sweep:
     return Sweep("fleet", CronSchedule(text), "all", zone=zone, **more)  # type: ignore[arg-type]
 
 
-def night(text: str, begin: datetime, zone: str = "Europe/Berlin") -> list[str]:
+def due_times_of_day(text: str, begin: datetime, zone: str = "Europe/Berlin") -> list[str]:
     """The due times of one local day, as wall-clock times with their UTC offset."""
     start = begin.astimezone(UTC)
     dues = due_times_between(sweep(text, zone), start - timedelta(seconds=1), start + timedelta(hours=25), 300)
@@ -53,16 +53,14 @@ def night(text: str, begin: datetime, zone: str = "Europe/Berlin") -> list[str]:
         ("0 */12 * * sun", ["00:00+01", "12:00+02"], ["00:00+02", "12:00+01"]),
     ],
 )
-def test_a_time_of_the_day_comes_exactly_once_on_the_nights_of_the_change(
-    text: str, spring: list[str], autumn: list[str]
-) -> None:
-    assert night(text, SPRING) == spring
-    assert night(text, AUTUMN) == autumn
+def test_daily_schedule_runs_exactly_once_across_dst_changes(text: str, spring: list[str], autumn: list[str]) -> None:
+    assert due_times_of_day(text, SPRING) == spring
+    assert due_times_of_day(text, AUTUMN) == autumn
 
 
 @pytest.mark.parametrize("hour", ["*", "*/1", "0-23", "0-23/1", "0-11,12-23"])
 @pytest.mark.parametrize(("minute", "distance"), [("0", 60), ("*/15", 15), ("7", 60), ("*", 1)])
-def test_what_runs_every_hour_follows_elapsed_time(hour: str, minute: str, distance: int) -> None:
+def test_hourly_schedule_keeps_its_interval_across_dst_changes(hour: str, minute: str, distance: int) -> None:
     for begin in (SPRING, AUTUMN):
         dues = due_times_between(sweep(f"{minute} {hour} * * *"), begin, begin + timedelta(hours=9), 2000)
         assert {after - before for before, after in pairwise(dues)} == {timedelta(minutes=distance)}
@@ -80,8 +78,8 @@ def test_what_runs_every_hour_follows_elapsed_time(hour: str, minute: str, dista
         ("30 5 * * *", "Asia/Kathmandu", "2030-06-01", ["05:30+05"]),
     ],
 )
-def test_odd_places_are_places_too(text: str, zone: str, day: str, wanted: list[str]) -> None:
-    found = night(text, datetime.fromisoformat(day).replace(tzinfo=ZoneInfo(zone)), zone)
+def test_unusual_time_zone_transitions_are_handled(text: str, zone: str, day: str, wanted: list[str]) -> None:
+    found = due_times_of_day(text, datetime.fromisoformat(day).replace(tzinfo=ZoneInfo(zone)), zone)
     assert found[: len(wanted)] == wanted
 
 
@@ -103,7 +101,7 @@ def test_odd_places_are_places_too(text: str, zone: str, day: str, wanted: list[
         ("@Yearly", "2031-01-01 00:00"),
     ],
 )
-def test_a_crontab_means_what_it_says(text: str, first: str) -> None:
+def test_crontab_yields_the_expected_next_due_time(text: str, first: str) -> None:
     due = next_due(sweep(text, "UTC"), datetime(2030, 1, 1, 0, 0, tzinfo=UTC))
     assert due == datetime.fromisoformat(first).replace(tzinfo=UTC)
 
@@ -127,7 +125,7 @@ def test_a_crontab_means_what_it_says(text: str, first: str) -> None:
         ("6,0", "sat,sun"),
     ],
 )
-def test_weekdays_have_the_numbers_of_every_crontab(weekday: str, days: str) -> None:
+def test_weekday_numbers_follow_standard_cron(weekday: str, days: str) -> None:
     assert parse_crontab(f"0 7 * * {weekday}").fields == parse_crontab(f"0 7 * * {days}").fields
 
 
@@ -160,19 +158,19 @@ FAULTS = [
 ]
 
 
-@pytest.mark.parametrize(("text", "said"), FAULTS)
-def test_what_is_no_crontab_is_refused_with_the_remedy(text: str, said: str) -> None:
-    with pytest.raises(ValueError, match=re.escape(said)):
+@pytest.mark.parametrize(("text", "expected"), FAULTS)
+def test_invalid_crontab_is_rejected_with_advice(text: str, expected: str) -> None:
+    with pytest.raises(ValueError, match=re.escape(expected)):
         parse_crontab(text)
 
 
 @given(st.text(alphabet="0123456789*/,- @abdefjmnostuw\u0661", max_size=40))
-def test_whatever_is_written_is_read_or_refused_in_words(text: str) -> None:
+def test_arbitrary_crontab_parses_or_raises_a_value_error(text: str) -> None:
     with suppress(ValueError):
         assert all(parse_crontab(text).fields.values())
 
 
-def values(low: int, high: int) -> st.SearchStrategy[tuple[str, frozenset[int]]]:
+def cron_fields(low: int, high: int) -> st.SearchStrategy[tuple[str, frozenset[int]]]:
     """A crontab field as text, with the values that it matches."""
     size = high - low
     lists = st.frozensets(st.integers(low, high), min_size=1, max_size=4)
@@ -200,25 +198,27 @@ CHANGES = [
 ]
 
 
-def shown(moment: datetime, zone: ZoneInfo) -> datetime:
+def to_wall_clock(moment: datetime, zone: ZoneInfo) -> datetime:
     return moment.astimezone(zone).replace(tzinfo=None, fold=0)
 
 
-def by_hand(matches: Callable[[datetime], bool], zone: ZoneInfo, begin: datetime, end: datetime, every: bool) -> set:
+def brute_force_due_times(
+    matches: Callable[[datetime], bool], zone: ZoneInfo, begin: datetime, end: datetime, every: bool
+) -> set:
     """Compute the due times by checking every minute, including wall-clock times that are skipped."""
     minute = timedelta(minutes=1)
     instants = [begin + minute * at for at in range(int((end - begin) / minute) + 1)]
     seen: dict[datetime, datetime] = {}
     due = set()
     for moment in instants:
-        wall = shown(moment, zone)
+        wall = to_wall_clock(moment, zone)
         if matches(wall) and (every or wall not in seen):
             due.add(moment)
         seen.setdefault(wall, moment)
     if not every:
         for before, after in pairwise(instants):
-            left_out = shown(before, zone) + minute
-            while left_out < shown(after, zone):
+            left_out = to_wall_clock(before, zone) + minute
+            while left_out < to_wall_clock(after, zone):
                 if matches(left_out):
                     due.add(after)
                 left_out += minute
@@ -226,16 +226,18 @@ def by_hand(matches: Callable[[datetime], bool], zone: ZoneInfo, begin: datetime
 
 
 @settings(max_examples=75)
-@given(st.sampled_from(CHANGES), values(0, 59), values(0, 23), st.integers(0, 59))
+@given(st.sampled_from(CHANGES), cron_fields(0, 59), cron_fields(0, 23), st.integers(0, 59))
 @example(CHANGES[0], ("30", frozenset({30})), ("2", frozenset({2})), 0)
 @example(CHANGES[5], ("0", frozenset({0})), ("*", frozenset(range(24))), 0)
-def test_every_due_time_is_what_counting_minutes_says(
+def test_due_times_match_a_brute_force_scan(
     change: tuple[str, datetime], minute: tuple[str, frozenset[int]], hour: tuple[str, frozenset[int]], second: int
 ) -> None:
     zone, at = ZoneInfo(change[0]), change[1]
     begin, end = at - timedelta(hours=30), at + timedelta(hours=30)
     every = len(hour[1]) == 24
-    wanted = by_hand(lambda wall: wall.minute in minute[1] and wall.hour in hour[1], zone, begin, end, every)
+    wanted = brute_force_due_times(
+        lambda wall: wall.minute in minute[1] and wall.hour in hour[1], zone, begin, end, every
+    )
     asked = sweep(f"{minute[0]} {hour[0]} * * *", change[0])
     # Start in the middle of the range, so that the first of two equal wall-clock times may lie before it.
     after = begin + timedelta(hours=26, seconds=second)
@@ -246,7 +248,7 @@ MOMENTS = st.integers(915_148_800, 2_208_988_800).map(lambda at: datetime.fromti
 
 
 @given(st.integers(10, 10_000_000), MOMENTS)
-def test_an_interval_keeps_its_phase_whenever_it_is_asked(seconds: int, moment: datetime) -> None:
+def test_interval_due_times_are_aligned_to_the_epoch(seconds: int, moment: datetime) -> None:
     every = Sweep("fleet", IntervalSchedule(seconds), "all")
     due = next_due(every, moment)
     assert due is not None
@@ -255,13 +257,13 @@ def test_an_interval_keeps_its_phase_whenever_it_is_asked(seconds: int, moment: 
 
 
 @given(st.integers(0, 600), MOMENTS)
-def test_jitter_is_bounded_and_everywhere_the_same(jitter: int, moment: datetime) -> None:
-    one, other = (Sweep("fleet", IntervalSchedule(1200), "all", jitter=jitter) for _ in range(2))
-    due = next_due(one, moment)
+def test_jitter_is_bounded_and_deterministic(jitter: int, moment: datetime) -> None:
+    sweep, other = (Sweep("fleet", IntervalSchedule(1200), "all", jitter=jitter) for _ in range(2))
+    due = next_due(sweep, moment)
     assert due is not None
-    assert start_time(one, due) == start_time(other, due)
-    assert timedelta() <= start_time(one, due) - due <= timedelta(seconds=jitter)
-    begin = next_start_time(one, moment)
+    assert start_time(sweep, due) == start_time(other, due)
+    assert timedelta() <= start_time(sweep, due) - due <= timedelta(seconds=jitter)
+    begin = next_start_time(sweep, moment)
     assert begin is not None
     assert begin > moment
 
@@ -294,12 +296,12 @@ def test_no_more_due_times_are_listed_than_were_asked_for() -> None:
         (CronSchedule("0 6 1 * *"), 'cron "0 6 1 * *" Europe/Berlin'),
     ],
 )
-def test_a_schedule_is_told_in_words(when: IntervalSchedule | CronSchedule, words: str) -> None:
+def test_schedule_has_a_readable_description(when: IntervalSchedule | CronSchedule, words: str) -> None:
     assert describe_schedule(Sweep("fleet", when, "all", zone="Europe/Berlin")) == words
 
 
 @pytest.mark.parametrize("when", [IntervalSchedule(900), CronSchedule("*/10 8-17 * * mon-fri")])
-def test_a_schedule_that_was_written_down_is_read_back(when: IntervalSchedule | CronSchedule) -> None:
+def test_schedule_round_trips_through_serialization(when: IntervalSchedule | CronSchedule) -> None:
     known = Sweep("fleet", when, "all", zone="Europe/Berlin")
     other = Sweep("fleet", IntervalSchedule(10), "all")
     back = restore_schedule(other, serialize_schedule(known))
@@ -308,5 +310,5 @@ def test_a_schedule_that_was_written_down_is_read_back(when: IntervalSchedule | 
 
 
 @pytest.mark.parametrize("text", ["off", "", "every soon", "Europe/Berlin 0 0 * * 8", "Mars/Base 0 0 * * *"])
-def test_a_schedule_that_cannot_be_read_back_is_none(text: str) -> None:
+def test_invalid_serialized_schedule_is_restored_as_none(text: str) -> None:
     assert restore_schedule(Sweep("fleet", IntervalSchedule(10), "all"), text) is None

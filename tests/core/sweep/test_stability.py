@@ -9,20 +9,20 @@ from bot.core.report.report import Severity
 from bot.core.report.verdict import strip_figures
 from bot.core.status.finding import FindingState, finding_status
 from bot.core.sweep.canary import MAX_CANARIES, add_canaries, faults_to_propose
-from tests.core.sweep.channel import C, Fleet, default_fleet, finding, flow, host_report, news
+from tests.core.sweep.channel import C, Fleet, default_fleet, host_report, list_updates, make_finding, make_flow_finding
 
 SAMPLES = {
-    "w": [flow("n1", "10.40.0.21", connections=1)],
-    "i": [flow("n1", "10.40.0.21", connections=1, severity=Severity.INFO)],
-    "c": [flow("n1", "10.40.0.21", connections=1, severity=C)],
-    "W": [flow("n1", "10.40.0.21", connections=50)],
+    "w": [make_flow_finding("n1", "10.40.0.21", connections=1)],
+    "i": [make_flow_finding("n1", "10.40.0.21", connections=1, severity=Severity.INFO)],
+    "c": [make_flow_finding("n1", "10.40.0.21", connections=1, severity=C)],
+    "W": [make_flow_finding("n1", "10.40.0.21", connections=50)],
     "-": [],
 }
 
 
 def watch(fleet: Fleet, samples: str) -> list[str]:
     for sample in samples:
-        fleet.sees(host_report("n1", *SAMPLES[sample]))
+        fleet.run_sweep(host_report("n1", *SAMPLES[sample]))
     return fleet.kinds()
 
 
@@ -43,7 +43,7 @@ def test_a_missed_fault_is_still_open_and_says_when_it_was_last_seen() -> None:
     fleet = default_fleet()
     watch(fleet, "ww-")
     assert finding_status(fleet.faults[0], ()).state is FindingState.OPEN
-    assert fleet.said[-1].open[0].places[0].last_seen == fleet.said[-2].due
+    assert fleet.digests[-1].open[0].places[0].last_seen == fleet.digests[-2].due
 
 
 @pytest.mark.parametrize(
@@ -63,10 +63,11 @@ def test_a_real_change_is_still_posted(samples: str, kinds: list[str]) -> None:
 def test_hosts_share_a_line_only_if_they_share_the_destination() -> None:
     fleet = Fleet()
     hosts = [
-        host_report(name, flow(name, to)) for name, to in (("a", "10.0.0.8"), ("b", "10.0.0.9"), ("c", "10.0.0.8"))
+        host_report(name, make_flow_finding(name, to))
+        for name, to in (("a", "10.0.0.8"), ("b", "10.0.0.9"), ("c", "10.0.0.8"))
     ]
-    assert [hosts for _, _, hosts in news(fleet.sees(*hosts))] == [("a", "c"), ("b",)]
-    assert [(one.hosts, one.harm) for one in fleet.sees(*hosts).open] == [
+    assert [hosts for _, _, hosts in list_updates(fleet.run_sweep(*hosts))] == [("a", "c"), ("b",)]
+    assert [(cause.hosts, cause.harm) for cause in fleet.run_sweep(*hosts).open] == [
         (("a", "c"), "connections to 10.0.0.8:443 are failing"),
         (("b",), "connections to 10.0.0.9:443 are failing"),
     ]
@@ -91,21 +92,21 @@ def test_figures_may_differ_within_a_line_but_names_may_not(one: str, other: str
 
 def test_the_worst_problem_comes_first_whatever_its_update() -> None:
     fleet = Fleet()
-    fleet.sees(host_report("n1", finding("n1"), finding("n1", "listen-drops", C)))
-    said = fleet.sees(host_report("n1", finding("n1", severity=C), finding("n1", "backlog-capped")))
-    assert [item.news for item in said.items] == ["worse", "new", "resolved"]
+    fleet.run_sweep(host_report("n1", make_finding("n1"), make_finding("n1", "listen-drops", C)))
+    digest = fleet.run_sweep(host_report("n1", make_finding("n1", severity=C), make_finding("n1", "backlog-capped")))
+    assert [item.news for item in digest.items] == ["worse", "new", "resolved"]
 
 
 def test_a_finding_with_many_subjects_still_gets_few_proposals() -> None:
-    said = Fleet().sees(*(host_report(f"n{n}", flow(f"n{n}", f"10.0.0.{n}")) for n in range(9)))
-    offering = {(place.host, place.fingerprint) for item in said.items for place in item.places}
-    assert (len(said.items), len(faults_to_propose(add_canaries(said, offering)))) == (9, MAX_CANARIES)
+    digest = Fleet().run_sweep(*(host_report(f"n{n}", make_flow_finding(f"n{n}", f"10.0.0.{n}")) for n in range(9)))
+    offering = {(place.host, place.fingerprint) for item in digest.items for place in item.places}
+    assert (len(digest.items), len(faults_to_propose(add_canaries(digest, offering)))) == (9, MAX_CANARIES)
 
 
 def test_a_setting_that_returns_to_a_reported_value_is_reported_again() -> None:
     fleet = Fleet()
-    up, down = (finding("n1", "setting-changed", playbook="trends", fingerprint=way, summary=way) for way in "↑↓")
-    assert [news(fleet.sees(host_report("n1", change))) for change in (up, down, up)] == [
+    up, down = (make_finding("n1", "setting-changed", playbook="trends", fingerprint=way, summary=way) for way in "↑↓")
+    assert [list_updates(fleet.run_sweep(host_report("n1", change))) for change in (up, down, up)] == [
         [("new", "setting-changed", ("n1",))]
     ] * 3
 
@@ -117,5 +118,5 @@ def test_a_trickle_that_is_sometimes_sampled_and_sometimes_only_counted_is_one_m
     (state,) = SAMPLES["w"]
     for sample in random.Random(seed).choices("we-", k=60):
         counted = state.model_copy(update={"period": fleet.since_last_sweep("n1").period})
-        fleet.sees(host_report("n1", *([counted] if sample == "e" else SAMPLES[sample])))
+        fleet.run_sweep(host_report("n1", *([counted] if sample == "e" else SAMPLES[sample])))
     assert len(fleet.kinds()) == 1

@@ -7,7 +7,7 @@ import pytest
 from bot.core.errors import RequestError
 from bot.core.faults.fault import Fault, FaultStage
 from bot.core.report.report import Severity
-from bot.core.timeline.events import EventKind, TimelineEvent, list_open_faults, merge_events, tell_fault
+from bot.core.timeline.events import EventKind, TimelineEvent, list_fault_events, list_open_faults, merge_events
 from bot.core.timeline.timeline import Timeline, parse_moment, write_markdown
 from tests.fakes.clock import START
 
@@ -38,7 +38,7 @@ COURSES = {
     ),
     "over before": (fault(FaultStage.RESOLVED, -30, -10), []),
     "after the end": (fault(FaultStage.OPEN, 130), []),
-    "its host left": (fault(FaultStage.LEFT, 5, 9), ["5 shop drops connections", "9 no longer checked"]),
+    "its host left": (fault(FaultStage.UNTRACKED, 5, 9), ["5 shop drops connections", "9 no longer checked"]),
     "flapping": (
         fault(FaultStage.RESOLVED, *range(1, 11)),
         ["1 shop drops connections", "2 flapped 5 times: shop drops connections", "10 shop is well"],
@@ -56,22 +56,26 @@ COURSES = {
         ["5 queue full", "50 resolved: queue full"],
     ),
     "a symptom": (fault(FaultStage.OPEN, 5, under="f2"), []),
-    "not confirmed": (fault(FaultStage.SEEN), []),
+    "not confirmed": (fault(FaultStage.UNCONFIRMED), []),
     "for information": (fault(FaultStage.OPEN, 5, severity=Severity.INFO), []),
 }
 
 
 @pytest.mark.parametrize("name", COURSES)
-def test_a_fault_is_told_as_it_went(name: str) -> None:
+def test_fault_history_yields_the_expected_events(name: str) -> None:
     given, expected = COURSES[name]
-    events = sorted(tell_fault(given, SINCE, UNTIL), key=lambda event: event.at)
+    events = sorted(list_fault_events(given, SINCE, UNTIL), key=lambda event: event.at)
     assert [f"{int((event.at - SINCE).total_seconds() // 60)} {event.text}" for event in events] == expected
 
 
-def test_what_hosts_have_in_common_is_told_once_and_what_is_left_open_at_the_end() -> None:
+def test_shared_events_are_merged_and_open_faults_are_listed() -> None:
     hosts = [f"node-{number}" for number in range(6)]
-    courses = [event for host in hosts for event in tell_fault(fault(FaultStage.OPEN, -5, host=host), SINCE, UNTIL)]
-    courses += tell_fault(fault(FaultStage.RESOLVED, 5, 9, host="node-0", id="other", fingerprint="g"), SINCE, UNTIL)
+    courses = [
+        event for host in hosts for event in list_fault_events(fault(FaultStage.OPEN, -5, host=host), SINCE, UNTIL)
+    ]
+    courses += list_fault_events(
+        fault(FaultStage.RESOLVED, 5, 9, host="node-0", id="other", fingerprint="g"), SINCE, UNTIL
+    )
     gaps = [TimelineEvent(at(number), EventKind.GAP, "missed", "no sweep") for number in (20, 30, 40)]
     first, *_, last = merge_events([*gaps, *courses], hosts)
     assert first.text == "6 hosts (node-0, node-1, node-2, node-3 and 2 more): already open: shop drops connections"
@@ -92,7 +96,7 @@ TIMES = {
 
 
 @pytest.mark.parametrize("text", TIMES)
-def test_a_time_is_read_as_people_write_it(text: str) -> None:
+def test_common_time_formats_are_parsed(text: str) -> None:
     expected = TIMES[text]
     if expected is None:
         with pytest.raises(RequestError, match='use 2h, 15:44 or "2030-05-13 09:00"'):
@@ -101,9 +105,9 @@ def test_a_time_is_read_as_people_write_it(text: str) -> None:
         assert parse_moment(text, START) == expected
 
 
-def test_a_post_mortem_shows_text_as_it_is() -> None:
+def test_markdown_export_escapes_event_text() -> None:
     event = TimelineEvent(at(5), EventKind.CHANGE, "IntentWritten", "began <b>*x*</b>", commands=("sysctl -w `x`",))
-    page = write_markdown(Timeline(("node-3",), SINCE, UNTIL, (event,), missing=("all [before](x)",)))
+    page = write_markdown(Timeline(("node-3",), SINCE, UNTIL, (event,), data_gaps=("all [before](x)",)))
     assert "## Timeline of node-3, 2030-05-13 07:00 to 09:00 UTC" in page
     assert r"- 07:05 began \<b>\*x\*\</b>" in page
     assert "  - `` sysctl -w `x` ``" in page

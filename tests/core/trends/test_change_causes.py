@@ -68,7 +68,7 @@ def test_a_change_explains_only_its_own_failure(changed, finding, expected):
 @pytest.mark.parametrize(
     ("before", "after", "expected"), [(1400, 1500, True), (1500, 9000, False), (1300, 1400, False)]
 )
-def test_a_raised_mtu_counts_if_it_passed_that_of_the_path(before, after, expected):
+def test_raised_mtu_is_a_cause_if_it_exceeds_the_path_mtu(before, after, expected):
     lost = failure(Layer.LINK, "large packets are dropped").model_copy(update={"evidence": {"mtu": 1400}})
     assert exceeds_path_mtu(change("link", "eth0 mtu", str(before), str(after)), lost) is expected
 

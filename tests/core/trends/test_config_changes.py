@@ -10,7 +10,14 @@ import pytest
 from bot import actions
 from bot.core.diagnosis.kernel_settings import pack_config
 from bot.core.report.report import Finding, Severity
-from bot.core.trends.config_changes import DROPPED, MAX_KEPT, ConfigChange, StoredSettings, limit_changes, merge_reading
+from bot.core.trends.config_changes import (
+    DROPPED,
+    MAX_STORED_CHANGES,
+    ConfigChange,
+    StoredSettings,
+    limit_changes,
+    merge_reading,
+)
 from bot.core.trends.flow_changes import Flow, add_related_changes, find_related_changes, plan_revert
 
 NOW = datetime(2030, 5, 13, 9, tzinfo=UTC)
@@ -27,7 +34,7 @@ def compare(*readings: Mapping[str, str]) -> Sequence[tuple[str, str | None, str
     found = []
     for reading in readings:
         held, changes = merge_reading(held, reading, 0, NOW)
-        found += [(one.key, one.before, one.after) for one in changes]
+        found += [(change.key, change.before, change.after) for change in changes]
     return found
 
 
@@ -60,8 +67,8 @@ def test_containers_that_come_and_go_do_not_displace_other_changes() -> None:
     churn = [change("interface", "veth1", None, "veth"), change("firewall iptables", "nat DOCKER", None, "-j DNAT")]
     kept = limit_changes(limit_changes([replace(route, at=old), route, rule, *churn * 1_000]))
     assert kept[:2] == [route, rule]
-    assert len(kept) == MAX_KEPT + 2
-    assert {one.key for one in kept if one.part == DROPPED} == {"interface", "firewall"}
+    assert len(kept) == MAX_STORED_CHANGES + 2
+    assert {change.key for change in kept if change.part == DROPPED} == {"interface", "firewall"}
 
 
 def test_a_default_route_is_compared_once_however_many_routes_there_are() -> None:
@@ -74,7 +81,7 @@ def test_a_default_route_is_compared_once_however_many_routes_there_are() -> Non
 
 
 @pytest.mark.parametrize(
-    ("one", "touches"),
+    ("change", "touches"),
     [
         (change("ipv4 route", "10.2.0.0/24", "dev eth1", None), True),
         (change("ipv4 route", "10.1.0.0/24", "dev br0", None), True),
@@ -92,20 +99,20 @@ def test_a_default_route_is_compared_once_however_many_routes_there_are() -> Non
         (change("sysctl", "net.ipv4.conf.eth2.rp_filter", "0", "1"), False),
         (change("listener", "0.0.0.0:443", "tcp", None), True),
     ],
-    ids=lambda one: getattr(one, "text", ""),
+    ids=lambda item: getattr(item, "text", ""),
 )
-def test_a_change_touches_a_flow_by_address_port_or_interface(one: ConfigChange, *, touches: bool) -> None:
-    assert bool(find_related_changes([one], FLOW)) == touches
+def test_a_change_touches_a_flow_by_address_port_or_interface(change: ConfigChange, *, touches: bool) -> None:
+    assert bool(find_related_changes([change], FLOW)) == touches
 
 
-def test_a_change_that_was_put_back_is_no_suspect_unless_it_recurs() -> None:
+def test_reverted_change_is_not_related_unless_it_recurs() -> None:
     broken, repaired = change("link", "eth1 mtu", "1500", "1400"), change("link", "eth1 mtu", "1400", "1500")
     assert not find_related_changes([broken, repaired], FLOW)
-    assert [one.change for one in find_related_changes([broken, repaired, broken], FLOW)] == [broken]
+    assert [change.change for change in find_related_changes([broken, repaired, broken], FLOW)] == [broken]
 
 
 @pytest.mark.parametrize(
-    ("one", "action", "params"),
+    ("change", "action", "params"),
     [
         (change("ipv4 route", "10.2.0.0/24 table 7", "dev a", None), "route.add", {"table": "7", "dev": "a"}),
         (change("ipv6 route", "::/0 metric 5", None, "blackhole"), "route.delete", {"to": "::/0", "metric": "5"}),
@@ -116,9 +123,9 @@ def test_a_change_that_was_put_back_is_no_suspect_unless_it_recurs() -> None:
     ],
 )
 def test_a_revert_has_parameters_that_its_action_accepts(
-    one: ConfigChange, action: str, params: dict[str, Any]
+    change: ConfigChange, action: str, params: dict[str, Any]
 ) -> None:
-    offer = plan_revert(one)
+    offer = plan_revert(change)
     assert offer is not None
     assert offer.action == action
     assert params.items() <= offer.params.items()

@@ -21,25 +21,25 @@ from bot.engine.change.revert import inverse_change
 from bot.engine.trends.load_history import load_applied_settings
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.sysctl_net import SysctlFacts
-from tests.fakes.approval import change, proposed
+from tests.fakes.approval import build_change, make_pending_record
 from tests.fakes.clock import FakeClock
-from tests.fakes.journal import MemoryJournal
+from tests.fakes.store import MemoryStore
 
 NOW = datetime(2026, 3, 10, 12, tzinfo=UTC)
 KEY = "net.core.somaxconn"
 
 
-def space(inode: str, label: str, *, host: bool) -> Namespace:
+def make_namespace(inode: str, label: str, *, host: bool) -> Namespace:
     return Namespace(
         id=inode, host=host, pid=1, start_time=1, process="x", processes=1, container="", container_runtime="",
         pod="" if host else label, unit="", label=label,
     )  # fmt: skip
 
 
-def done(netns: str, state: ChangeState = ChangeState.DONE, **more: Any) -> ChangeRecord:
+def make_record(netns: str, state: ChangeState = ChangeState.DONE, **more: Any) -> ChangeRecord:
     """A change in this state, with the plan that the action makes."""
-    spaces = {"1": space("1", "host", host=True), "2": space("2", "web/shop", host=False)}
-    seen = Snapshot(
+    spaces = {"1": make_namespace("1", "host", host=True), "2": make_namespace("2", "web/shop", host=False)}
+    visit = Snapshot(
         "node-1", NOW, 1.0, "k",
         {
             "netns": (NetnsFacts(namespaces=spaces, pinned=[]),),
@@ -48,24 +48,24 @@ def done(netns: str, state: ChangeState = ChangeState.DONE, **more: Any) -> Chan
     )  # fmt: skip
     action = actions.catalog()["sysctl.set"]
     values = {"netns": netns, "key": KEY, "value": "4096"}
-    plan = action.plan(action.params.model_validate(values), seen)
+    plan = action.plan(action.params.model_validate(values), visit)
     assert isinstance(plan, Plan), plan
-    return proposed(change(plan=plan, **{"with": values})).model_copy(update={"state": state, **more})
+    return make_pending_record(build_change(plan=plan, **{"with": values})).model_copy(update={"state": state, **more})
 
 
 @pytest.mark.parametrize(("netns", "key"), [("host", f"host {KEY}"), ("1", f"host {KEY}"), ("2", f"web/shop {KEY}")])
-def test_what_the_action_set_is_known_under_the_settings_own_key(netns: str, key: str) -> None:
-    record = done(netns)
-    (deed,) = list_applied_settings([record])
-    assert (deed.key, deed.value, deed.change) == (key, "4096", record.change.id)
-    assert (deed.host, deed.requester) == (record.change.host, "dave")
+def test_applied_sysctl_change_is_listed_under_its_setting_key(netns: str, key: str) -> None:
+    record = make_record(netns)
+    (setting,) = list_applied_settings([record])
+    assert (setting.key, setting.value, setting.change) == (key, "4096", record.change.id)
+    assert (setting.host, setting.requester) == (record.change.host, "dave")
 
 
 @pytest.mark.parametrize(
     "stored", [{"about": "any text"}, {"about": f"{KEY} in web/shop", "namespace": ""}], ids=["reworded", "0.2.0"]
 )
 def test_the_namespace_comes_from_its_field_or_from_the_text_of_an_older_release(stored: dict[str, str]) -> None:
-    record = done("2")
+    record = make_record("2")
     *others, read = record.change.plan.verify
     plan = record.change.plan.model_copy(update={"verify": (*others, read.model_copy(update=stored))})
     (found,) = list_applied_settings(
@@ -74,19 +74,19 @@ def test_the_namespace_comes_from_its_field_or_from_the_text_of_an_older_release
     assert (found.key, found.value) == (f"web/shop {KEY}", "4096")
 
 
-def test_a_revert_is_netdiags_too() -> None:
-    record = done("host")
+def test_rollback_is_also_listed_as_an_applied_setting() -> None:
+    record = make_record("host")
     back = inverse_change(record.change, "c9", "n", "bob", "v")
-    (deed,) = list_applied_settings([record.model_copy(update={"change": back})])
-    assert (deed.key, deed.value, deed.requester) == (f"host {KEY}", "128", "bob")
+    (setting,) = list_applied_settings([record.model_copy(update={"change": back})])
+    assert (setting.key, setting.value, setting.requester) == (f"host {KEY}", "128", "bob")
 
 
-async def test_who_set_it_is_known_however_many_changes_other_hosts_had_since() -> None:
-    journal = MemoryJournal(FakeClock())
+async def test_applied_settings_are_found_despite_many_changes_on_other_hosts() -> None:
+    store = MemoryStore(FakeClock())
 
     async def keep(ident: str, host: str, **more: Any) -> None:
-        record = done("host", **more)
-        journal.records[ident] = record.model_copy(
+        record = make_record("host", **more)
+        store.records[ident] = record.model_copy(
             update={"change": record.change.model_copy(update={"id": ident, "host": host})}
         )
 
@@ -95,18 +95,22 @@ async def test_who_set_it_is_known_however_many_changes_other_hosts_had_since() 
     await keep("c-no", "node-1", state=ChangeState.DENIED)
     for number in range(300):
         await keep(f"c{number}", f"web-{number}")
-    found = await load_applied_settings(journal, ["node-1", "node-2", "web-7"])
-    assert [(deed.host, deed.change) for deed in found] == [("node-1", "c-new"), ("node-1", "c-old"), ("web-7", "c7")]
+    found = await load_applied_settings(store, ["node-1", "node-2", "web-7"])
+    assert [(setting.host, setting.change) for setting in found] == [
+        ("node-1", "c-new"),
+        ("node-1", "c-old"),
+        ("web-7", "c7"),
+    ]
 
 
 @pytest.mark.parametrize(
     "state", [ChangeState.PENDING, ChangeState.DENIED, ChangeState.STALE, ChangeState.FAILED, ChangeState.REVERTED]
 )
-def test_what_was_not_done_is_nobodys_deed(state: ChangeState) -> None:
-    assert not list_applied_settings([done("host", state)])
+def test_unapplied_change_yields_no_applied_setting(state: ChangeState) -> None:
+    assert not list_applied_settings([make_record("host", state)])
 
 
-def told(report: dict[str, Any], *playbooks: str) -> frozenset[str]:
+def cleared_faults(report: dict[str, Any], *playbooks: str) -> frozenset[str]:
     """The faults that a sweep with these playbooks reports as gone."""
     fault = Fault(
         host="a", fingerprint="f", id="limit-forecast", playbook="socket-fds", severity=Severity.WARNING,
@@ -114,20 +118,20 @@ def told(report: dict[str, Any], *playbooks: str) -> frozenset[str]:
     )  # fmt: skip
     values = {"host": "a", "status": Status.OK, "healthy": ("limit-forecast",), **report}
     asked = CheckedScope({name: {} for name in (*playbooks, "trends", "fleet")})
-    return observe_faults(HostReport.model_validate(values), asked, [fault]).gone
+    return observe_faults(HostReport.model_validate(values), asked, [fault]).absent
 
 
-def test_a_forecast_is_gone_only_where_its_playbook_was_read_and_says_so() -> None:
-    assert told({}, "socket-fds") == {"f"}
-    assert not told({}, "conntrack")
-    assert not told({"healthy": ()}, "socket-fds")
+def test_forecast_is_cleared_only_if_its_playbook_ran_and_passed() -> None:
+    assert cleared_faults({}, "socket-fds") == {"f"}
+    assert not cleared_faults({}, "conntrack")
+    assert not cleared_faults({"healthy": ()}, "socket-fds")
 
 
 @pytest.mark.parametrize(
     ("seconds", "words"),
     [(0, "0 s"), (40, "40 s"), (89.6, "90 s"), (600, "10 min"), (7200, "2 h"), (86_400, "24 h"), (200_000, "2.3 days")],
 )
-def test_a_span_is_said_in_the_unit_that_fits(seconds: float, words: str) -> None:
+def test_duration_is_formatted_in_a_suitable_unit(seconds: float, words: str) -> None:
     assert format_duration(seconds) == words
 
 
@@ -138,7 +142,7 @@ def test_a_range_of_time_names_its_unit_once() -> None:
     assert format_duration_range(7200, None) == "2 h or more"
 
 
-def test_paces_and_amounts_are_numbers_that_people_read() -> None:
+def test_rates_and_numbers_are_formatted_readably() -> None:
     assert (format_rate(4), format_rate(0.05), format_rate(0.0005), format_rate(1e-6)) == (
         "4/s",
         "3/min",
@@ -154,9 +158,9 @@ def test_paces_and_amounts_are_numbers_that_people_read() -> None:
     ]
 
 
-def test_a_course_in_one_line_has_gaps_where_nobody_looked() -> None:
-    begun = NOW - timedelta(hours=8)
-    points = [Point(begun + timedelta(hours=hour), 0, 1, hour, hour, hour) for hour in (0, 1, 2, 6, 7)]
-    assert draw_sparkline(points, begun, NOW, width=8) == "▁▂▃   ▇█"
-    assert draw_sparkline([], begun, NOW, width=3) == "   "
-    assert draw_sparkline([points[0]], begun, NOW, width=4) == "▁   "
+def test_sparkline_has_gaps_for_missing_samples() -> None:
+    started = NOW - timedelta(hours=8)
+    points = [Point(started + timedelta(hours=hour), 0, 1, hour, hour, hour) for hour in (0, 1, 2, 6, 7)]
+    assert draw_sparkline(points, started, NOW, width=8) == "▁▂▃   ▇█"
+    assert draw_sparkline([], started, NOW, width=3) == "   "
+    assert draw_sparkline([points[0]], started, NOW, width=4) == "▁   "

@@ -14,7 +14,7 @@ from bot.core.hosts.host import FailureCause, HostFailure
 from bot.core.report.measure import Measure
 from bot.core.report.report import Finding, HostReport, ProbeCoverage, Severity, Status
 from bot.core.trends.drift import AppliedSetting
-from bot.core.trends.findings import add_trend_findings, hosts_with_odd_settings
+from bot.core.trends.findings import add_trend_findings, hosts_with_drift
 from bot.core.trends.history import Baseline, KernelSetting, Point, TrendHistory
 
 NOW = datetime(2026, 3, 10, 12, tzinfo=UTC)
@@ -55,7 +55,9 @@ def leak(per_hour: float, *, hours: int = 6, now: float = 800, quiet: int = 48) 
     return [Point(NOW - timedelta(minutes=10 * step), 0, 1, value, value, value, 1024) for step, value in values]
 
 
-def past(points: Sequence[Point], host: str = "web-1", measure: Measure | None = None, **more: object) -> TrendHistory:
+def make_history(
+    points: Sequence[Point], host: str = "web-1", measure: Measure | None = None, **more: object
+) -> TrendHistory:
     return TrendHistory(series={(host, (measure or descriptors(0)).key): points}, **more)  # type: ignore[arg-type]
 
 
@@ -70,8 +72,8 @@ def one(found: Mapping[str, tuple[Finding, ...]], host: str = "web-1") -> Findin
     return finding
 
 
-def test_a_leak_is_called_with_its_process_its_limit_and_its_time() -> None:
-    finding = one(find_trends([report("web-1", descriptors(800))], past(leak(50)), {}, NOW, HORIZON))
+def test_leak_forecast_names_the_process_limit_and_time() -> None:
+    finding = one(find_trends([report("web-1", descriptors(800))], make_history(leak(50)), {}, NOW, HORIZON))
     assert (finding.id, finding.playbook, finding.severity) == ("limit-forecast", "socket-fds", Severity.WARNING)
     assert (
         finding.summary
@@ -82,34 +84,34 @@ def test_a_leak_is_called_with_its_process_its_limit_and_its_time() -> None:
     assert finding.evidence["reached_in_seconds"] == pytest.approx(224 / 50 * 3600, rel=0.02)
 
 
-def test_below_an_hour_it_is_critical() -> None:
-    finding = one(find_trends([report("web-1", descriptors(800))], past(leak(300, hours=2)), {}, NOW, HORIZON))
+def test_forecast_under_an_hour_is_critical() -> None:
+    finding = one(find_trends([report("web-1", descriptors(800))], make_history(leak(300, hours=2)), {}, NOW, HORIZON))
     assert finding.severity is Severity.CRITICAL
 
 
-def test_a_limit_beyond_the_horizon_is_not_told() -> None:
-    assert not find_trends([report("web-1", descriptors(800))], past(leak(50)), {}, NOW, 3600)
+def test_limit_beyond_the_horizon_is_not_reported() -> None:
+    assert not find_trends([report("web-1", descriptors(800))], make_history(leak(50)), {}, NOW, 3600)
 
 
-def test_what_has_reached_its_limit_is_told_as_reached_and_keeps_its_print() -> None:
-    before = one(find_trends([report("web-1", descriptors(800))], past(leak(50)), {}, NOW, HORIZON))
-    there = one(find_trends([report("web-1", descriptors(1024))], past(leak(50, now=1040)), {}, NOW, HORIZON))
+def test_reached_limit_is_critical_and_keeps_its_fingerprint() -> None:
+    before = one(find_trends([report("web-1", descriptors(800))], make_history(leak(50)), {}, NOW, HORIZON))
+    there = one(find_trends([report("web-1", descriptors(1024))], make_history(leak(50, now=1040)), {}, NOW, HORIZON))
     assert there.severity is Severity.CRITICAL
     assert "at the limit" in there.summary
     assert there.fingerprint == before.fingerprint
 
 
-def test_a_restart_changes_the_pid_and_not_the_print() -> None:
+def test_fingerprint_survives_a_pid_change() -> None:
     again = descriptors(800).model_copy(update={"scope": {"namespace": "shop", "process": "legacy-api", "pid": 99}})
     a, b = (
-        one(find_trends([report("web-1", each)], past(leak(50)), {}, NOW, HORIZON))
+        one(find_trends([report("web-1", each)], make_history(leak(50)), {}, NOW, HORIZON))
         for each in (descriptors(800), again)
     )
     assert a.fingerprint == b.fingerprint
     assert b.scope["pid"] == 99
 
 
-def test_a_measure_without_a_past_a_limit_or_a_report_says_nothing() -> None:
+def test_no_forecast_without_history_a_limit_or_a_successful_visit() -> None:
     dead = HostFailure(cause=FailureCause.TIMEOUT, reason="no answer", remedy="")
     hosts = [
         report("web-1", descriptors(800)),
@@ -132,15 +134,15 @@ def test_a_host_with_ten_times_its_peers_is_an_outlier() -> None:
 
 
 @pytest.mark.parametrize(
-    ("hosts", "why"),
+    ("hosts", "reason"),
     [
         (fleet(3_000), "not ten times as much"),
         (fleet(48_210, count=4), "three peers are no group"),
         (fleet(90, others=2), "too little to matter"),
     ],
 )
-def test_what_is_no_outlier(hosts: list[HostReport], why: str) -> None:
-    assert not find_trends(hosts, TrendHistory(), WEB, NOW, HORIZON), why
+def test_borderline_cases_are_not_outliers(hosts: list[HostReport], reason: str) -> None:
+    assert not find_trends(hosts, TrendHistory(), WEB, NOW, HORIZON), reason
 
 
 @given(st.lists(st.one_of(st.integers(0, 5_000), st.floats(0, 1e9)), min_size=5, max_size=12))
@@ -158,7 +160,7 @@ def test_an_outlier_has_ten_times_the_median_of_the_others_and_lies_six_spreads_
     assert set(find_trends(hosts, TrendHistory(), roles, NOW, HORIZON)) == far
 
 
-def two_kinds(high: int, low: int) -> tuple[list[HostReport], dict[str, str]]:
+def make_split_role(high: int, low: int) -> tuple[list[HostReport], dict[str, str]]:
     hosts = [report(f"web-{number}", sockets(48_210 if number <= high else 400)) for number in range(1, high + low + 1)]
     return hosts, {host.host: "web" for host in hosts}
 
@@ -168,28 +170,28 @@ def two_kinds(high: int, low: int) -> tuple[list[HostReport], dict[str, str]]:
     [(4, 4, 4), (5, 20, 5), (5, 19, 0), (50, 50, 0)],
     ids=["a few", "a fifth", "more than a fifth", "half"],
 )
-def test_hosts_that_stand_out_together_are_no_outliers(high: int, low: int, outliers: int) -> None:
-    hosts, roles = two_kinds(high, low)
+def test_many_equally_high_hosts_are_not_outliers(high: int, low: int, outliers: int) -> None:
+    hosts, roles = make_split_role(high, low)
     assert len(find_trends(hosts, TrendHistory(), roles, NOW, HORIZON)) == outliers
 
 
 @pytest.mark.parametrize(
-    ("norms", "outliers", "unclear"),
+    ("baselines", "outliers", "unclear"),
     [((), 0, 5), (("role:web", 600), 5, 0), (("role:web", 50_000), 0, 0)],
     ids=["nothing learnt: a known outlier stays", "a leak that spreads", "two kinds of hosts"],
 )
-def test_of_two_kinds_of_hosts_only_baselines_know_which_is_right(
-    norms: tuple[str, float] | tuple[()], outliers: int, unclear: int
+def test_evenly_split_role_needs_a_baseline_to_find_outliers(
+    baselines: tuple[str, float] | tuple[()], outliers: int, unclear: int
 ) -> None:
-    hosts, roles = two_kinds(5, 5)
-    past = TrendHistory(norms=[norm(*norms)] if norms else [])
-    judged = add_trend_findings(hosts, past, roles, NOW, HORIZON)
-    assert sum(bool(host.findings) for host in judged) == outliers
-    assert [len(host.unclear) for host in judged] == [unclear > 0] * 5 + [0] * 5
+    hosts, roles = make_split_role(5, 5)
+    history = TrendHistory(baselines=[baseline(*baselines)] if baselines else [])
+    evaluated = add_trend_findings(hosts, history, roles, NOW, HORIZON)
+    assert sum(bool(host.findings) for host in evaluated) == outliers
+    assert [len(host.unclear) for host in evaluated] == [unclear > 0] * 5 + [0] * 5
 
 
 @pytest.mark.parametrize("busy", [1, 3])
-def test_a_role_costs_as_much_as_it_has_hosts_and_not_their_square(busy: int) -> None:
+def test_outlier_detection_is_subquadratic_in_the_number_of_hosts(busy: int) -> None:
     """A slow evaluation would block the event loop for longer than Slack waits for an answer."""
 
     def steps(count: int) -> int:
@@ -218,32 +220,38 @@ def test_hosts_without_a_role_have_no_peers() -> None:
     assert not find_trends(fleet(48_210), TrendHistory(), {}, NOW, HORIZON)
 
 
-def norm(subject: str, high: float, middle: float = 100) -> Baseline:
+def baseline(subject: str, high: float, middle: float = 100) -> Baseline:
     return Baseline(subject, sockets(0).key, 10, middle, high, 500, NOW)
 
 
-def test_a_host_that_always_has_so_many_is_no_outlier() -> None:
-    assert not find_trends(fleet(48_210), TrendHistory(norms=[norm("host:web-1", 50_000)]), WEB, NOW, HORIZON)
+def test_host_within_its_own_baseline_is_not_an_outlier() -> None:
+    assert not find_trends(fleet(48_210), TrendHistory(baselines=[baseline("host:web-1", 50_000)]), WEB, NOW, HORIZON)
 
 
-def test_with_too_few_peers_the_role_as_learnt_stands_in_for_them() -> None:
-    finding = one(find_trends(fleet(48_210, count=3), TrendHistory(norms=[norm("role:web", 600)]), WEB, NOW, HORIZON))
+def test_role_baseline_is_used_if_there_are_too_few_peers() -> None:
+    finding = one(
+        find_trends(fleet(48_210, count=3), TrendHistory(baselines=[baseline("role:web", 600)]), WEB, NOW, HORIZON)
+    )
     assert "the baseline median" in finding.summary
 
 
-def test_without_peers_a_host_is_held_against_itself() -> None:
-    finding = one(find_trends(fleet(48_210, count=1), TrendHistory(norms=[norm("host:web-1", 600)]), WEB, NOW, HORIZON))
+def test_host_baseline_is_used_if_there_are_no_peers() -> None:
+    finding = one(
+        find_trends(fleet(48_210, count=1), TrendHistory(baselines=[baseline("host:web-1", 600)]), WEB, NOW, HORIZON)
+    )
     assert "80 times this host's usual maximum (600)" in finding.summary
 
 
-def tuned(odd: str, *, count: int = 6, key: str = SOMAXCONN, common: str = "4096") -> list[HostReport]:
+def make_hosts_with_setting(
+    odd: str, *, count: int = 6, key: str = SOMAXCONN, common: str = "4096"
+) -> list[HostReport]:
     return [report("web-1", settings={key: odd})] + [
         report(f"web-{number}", settings={key: common}) for number in range(2, count + 1)
     ]
 
 
-def test_a_setting_that_all_peers_have_but_one_is_named() -> None:
-    finding = one(find_trends(tuned("128"), TrendHistory(), WEB, NOW, HORIZON))
+def test_setting_that_differs_from_all_peers_is_reported() -> None:
+    finding = one(find_trends(make_hosts_with_setting("128"), TrendHistory(), WEB, NOW, HORIZON))
     assert finding.id == "setting-differs"
     assert finding.summary == "net.core.somaxconn in host is 128; 5 peers in role web have 4096"
     assert finding.evidence["peers"] == "web-2, web-3, web-4, web-5, web-6"
@@ -252,91 +260,113 @@ def test_a_setting_that_all_peers_have_but_one_is_named() -> None:
 def test_without_a_majority_no_setting_differs() -> None:
     split = [report(f"web-{number}", settings={SOMAXCONN: str(number % 2)}) for number in range(1, 8)]
     assert not find_trends(split, TrendHistory(), WEB, NOW, HORIZON)
-    assert not find_trends(tuned("128", count=4), TrendHistory(), WEB, NOW, HORIZON)
+    assert not find_trends(make_hosts_with_setting("128", count=4), TrendHistory(), WEB, NOW, HORIZON)
 
 
-def test_a_setting_still_differs_when_another_host_differs_too() -> None:
-    found = one(find_trends(tuned("128"), TrendHistory(), WEB, NOW, HORIZON))
-    hosts = [*tuned("128")[:2], report("web-3", settings={SOMAXCONN: "256"}), *tuned("128")[3:]]
-    judged = add_trend_findings(hosts, TrendHistory(), WEB, NOW, HORIZON)
-    assert not any(host.findings for host in judged)
-    assert [host.host for host in judged if host.unclear] == ["web-1", "web-3"]
-    assert judged[0].unclear == (found.fingerprint,)
+def test_second_differing_host_makes_the_setting_finding_unclear() -> None:
+    found = one(find_trends(make_hosts_with_setting("128"), TrendHistory(), WEB, NOW, HORIZON))
+    hosts = [
+        *make_hosts_with_setting("128")[:2],
+        report("web-3", settings={SOMAXCONN: "256"}),
+        *make_hosts_with_setting("128")[3:],
+    ]
+    evaluated = add_trend_findings(hosts, TrendHistory(), WEB, NOW, HORIZON)
+    assert not any(host.findings for host in evaluated)
+    assert [host.host for host in evaluated if host.unclear] == ["web-1", "web-3"]
+    assert evaluated[0].unclear == (found.fingerprint,)
 
 
-def test_what_the_kernel_sizes_by_its_memory_may_differ_a_little() -> None:
+def test_memory_dependent_settings_tolerate_small_differences() -> None:
     key = "host net.ipv4.tcp_mem"
     assert not find_trends(
-        tuned("91026 121371 182052", key=key, common="91035 121380 182070"), TrendHistory(), WEB, NOW, HORIZON
+        make_hosts_with_setting("91026 121371 182052", key=key, common="91035 121380 182070"),
+        TrendHistory(),
+        WEB,
+        NOW,
+        HORIZON,
     )
     assert find_trends(
-        tuned("91026 121371 182052", key=key, common="9000 12000 18000"), TrendHistory(), WEB, NOW, HORIZON
+        make_hosts_with_setting("91026 121371 182052", key=key, common="9000 12000 18000"),
+        TrendHistory(),
+        WEB,
+        NOW,
+        HORIZON,
     )
 
 
-def was(value: str, *, before: str | None = None, hours: float = 240) -> TrendHistory:
+def make_setting_history(value: str, *, before: str | None = None, hours: float = 240) -> TrendHistory:
     return TrendHistory(settings=[KernelSetting("web-1", SOMAXCONN, value, NOW - timedelta(hours=hours), before)])
 
 
-def changed(known: TrendHistory, value: str = "128", deeds: Sequence[AppliedSetting] = ()) -> Sequence[Finding]:
-    found = find_trends([report("web-1", settings={SOMAXCONN: value})], known, {}, NOW, HORIZON, by_netdiag=deeds)
+def find_setting_changes(
+    known: TrendHistory, value: str = "128", actions: Sequence[AppliedSetting] = ()
+) -> Sequence[Finding]:
+    found = find_trends(
+        [report("web-1", settings={SOMAXCONN: value})], known, {}, NOW, HORIZON, applied_settings=actions
+    )
     return found.get("web-1", ())
 
 
-def test_a_setting_that_changed_is_told_with_what_it_was() -> None:
-    (finding,) = changed(was("4096"))
+def test_changed_setting_is_reported_with_its_old_value() -> None:
+    (finding,) = find_setting_changes(make_setting_history("4096"))
     assert (finding.id, finding.playbook, finding.severity) == ("setting-changed", "trends", Severity.WARNING)
     assert finding.summary == "net.core.somaxconn in host changed from 4096 to 128 (not by netdiag)"
 
 
-def test_a_change_is_told_for_a_day_and_a_first_look_is_none() -> None:
-    assert changed(was("128", before="4096", hours=3))
-    assert not changed(was("128", before="4096", hours=30))
-    assert not changed(was("128"))
-    assert not changed(TrendHistory())
+def test_setting_change_is_reported_for_a_day_and_not_on_the_first_visit() -> None:
+    assert find_setting_changes(make_setting_history("128", before="4096", hours=3))
+    assert not find_setting_changes(make_setting_history("128", before="4096", hours=30))
+    assert not find_setting_changes(make_setting_history("128"))
+    assert not find_setting_changes(TrendHistory())
 
 
-def test_one_change_is_one_fault_and_the_next_is_another() -> None:
-    (first,) = changed(was("4096"))
-    (later,) = changed(was("128", before="4096", hours=0))  # the next sweep, after it was stored
-    (again,) = changed(was("128", before="4096", hours=3))  # a change on another day
+def test_each_setting_change_has_its_own_stable_fingerprint() -> None:
+    (first,) = find_setting_changes(make_setting_history("4096"))
+    (later,) = find_setting_changes(
+        make_setting_history("128", before="4096", hours=0)
+    )  # the next sweep, after it was stored
+    (again,) = find_setting_changes(make_setting_history("128", before="4096", hours=3))  # a change on another day
     assert first.fingerprint == later.fingerprint != again.fingerprint
 
 
-def test_only_hosts_whose_settings_changed_or_differ_need_to_be_explained() -> None:
-    assert hosts_with_odd_settings(tuned("128"), TrendHistory(), WEB, NOW) == ["web-1"]
-    assert hosts_with_odd_settings(tuned("4096"), was("128"), WEB, NOW) == ["web-1"]
-    assert hosts_with_odd_settings(tuned("4096"), TrendHistory(), WEB, NOW) == []
+def test_only_hosts_with_changed_or_differing_settings_are_selected() -> None:
+    assert hosts_with_drift(make_hosts_with_setting("128"), TrendHistory(), WEB, NOW) == ["web-1"]
+    assert hosts_with_drift(make_hosts_with_setting("4096"), make_setting_history("128"), WEB, NOW) == ["web-1"]
+    assert hosts_with_drift(make_hosts_with_setting("4096"), TrendHistory(), WEB, NOW) == []
     lost = HostFailure(cause=FailureCause.UNREACHABLE, reason="connection refused", remedy="start it")
     assert (
-        hosts_with_odd_settings([HostReport(host="web-1", status=Status.UNKNOWN, failure=lost)], was("128"), WEB, NOW)
+        hosts_with_drift(
+            [HostReport(host="web-1", status=Status.UNKNOWN, failure=lost)], make_setting_history("128"), WEB, NOW
+        )
         == []
     )
 
 
-def test_what_netdiag_changed_says_who_asked_and_who_approved() -> None:
+def test_setting_changed_by_netdiag_names_the_requester_and_approver() -> None:
     mine = AppliedSetting("web-1", SOMAXCONN, "128", "c123", "alice", "bob", "2026-03-10T11:00:00Z")
-    (finding,) = changed(was("4096"), deeds=[mine])
+    (finding,) = find_setting_changes(make_setting_history("4096"), actions=[mine])
     assert finding.severity is Severity.INFO
     assert "change c123, requested by alice and approved by bob" in finding.summary
-    (other,) = changed(was("4096"), "256", deeds=[mine])
+    (other,) = find_setting_changes(make_setting_history("4096"), "256", actions=[mine])
     assert "not by netdiag" in other.summary
 
 
-def test_judged_reports_say_what_is_healthy_and_nothing_of_what_was_not_read() -> None:
+def test_trend_checks_are_healthy_only_if_their_data_was_read() -> None:
     lost = (ProbeCoverage(probe="sockstat", state="unknown", reason="needs root"),)
     hosts = [
         report("web-1", descriptors(800), settings={SOMAXCONN: "1"}),
         report("web-2", coverage=lost),
         *(report(f"web-{number}", settings={SOMAXCONN: "1"}) for number in range(3, 8)),
     ]
-    full, blind, *_ = add_trend_findings(hosts, past(leak(50)), WEB, NOW, HORIZON)
+    full, unreadable, *_ = add_trend_findings(hosts, make_history(leak(50)), WEB, NOW, HORIZON)
     assert full.status is Status.WARNING
     assert set(full.healthy) == {"outlier", "setting-differs", "setting-changed"}
-    assert not blind.healthy
-    assert blind.status is Status.OK  # the report itself already decided this
+    assert not unreadable.healthy
+    assert unreadable.status is Status.OK  # the report itself already decided this
     (alone,) = add_trend_findings(hosts[2:3], TrendHistory(), WEB, NOW, HORIZON)
     assert set(alone.healthy) == {"limit-forecast", "setting-changed"}, "without peers nothing was compared"
-    (half,) = add_trend_findings([report("web-1", descriptors(800), coverage=lost)], past(leak(50)), {}, NOW, HORIZON)
-    assert [(one.id, one.playbook) for one in half.undecided] == [("limit-forecast", "socket-fds")]
+    (half,) = add_trend_findings(
+        [report("web-1", descriptors(800), coverage=lost)], make_history(leak(50)), {}, NOW, HORIZON
+    )
+    assert [(finding.id, finding.playbook) for finding in half.undecided] == [("limit-forecast", "socket-fds")]
     assert not half.healthy

@@ -24,19 +24,19 @@ from bot.core.visit.recording import (
 NONCE, AGAIN = "0123456789abcdef0123456789abcdef", "fedcba9876543210fedcba9876543210"
 
 
-class Said(Facts):
+class OutputFacts(Facts):
     """The output of a section."""
 
     texts: tuple[str, ...]
     uptime: float
 
 
-def said(readings: Sequence[Reading], _seen: JoinedFacts) -> Said:
-    return Said(texts=tuple(reading.text for reading in readings), uptime=readings[-1].uptime)
+def parse_facts(readings: Sequence[Reading], _seen: JoinedFacts) -> OutputFacts:
+    return OutputFacts(texts=tuple(reading.text for reading in readings), uptime=readings[-1].uptime)
 
 
-def probe(name: str, **options: object) -> Probe[Said]:
-    return Probe(name=name, question="?", script=f"echo {name}", parse=said, facts=Said, **options)  # type: ignore[arg-type]
+def probe(name: str, **options: object) -> Probe[OutputFacts]:
+    return Probe(name=name, question="?", script=f"echo {name}", parse=parse_facts, facts=OutputFacts, **options)  # type: ignore[arg-type]
 
 
 PROBES = (
@@ -52,20 +52,23 @@ def recording(root: bool = True, **probes: Sequence[Reading]) -> Recording:
     return Recording(host="node-3", taken="2024-05-01T10:00:00Z", root=root, host_key="SHA256:abc", probes=kept)
 
 
-def answer(kept: Recording, probes: Sequence[Probe[Said]] = PROBES):
+def replay(kept: Recording, probes: Sequence[Probe[OutputFacts]] = PROBES):
     stdout = replay_recording(kept, compose_program(probes, nonce=AGAIN))
     return parse_output(stdout, probes, nonce=AGAIN, root=kept.root, root_reason=kept.root_reason)
 
 
-def rows(*texts: str) -> list[Reading]:
+def make_readings(*texts: str) -> list[Reading]:
     return [Reading(text=text, uptime=10.0 + n) for n, text in enumerate(texts)]
 
 
-def test_each_sample_answers_in_its_turn() -> None:
+def test_samples_are_replayed_in_order() -> None:
     kept = recording(
-        once=rows("a\n"), counter=rows("1\n", "2\n"), momentary=rows("x\n", "y\n", "z\n"), deep=rows("root\n")
+        once=make_readings("a\n"),
+        counter=make_readings("1\n", "2\n"),
+        momentary=make_readings("x\n", "y\n", "z\n"),
+        deep=make_readings("root\n"),
     )
-    outcomes = answer(kept)
+    outcomes = replay(kept)
     assert outcomes["once"][0].texts == ("a\n",)
     assert outcomes["counter"][0].texts == ("1\n", "2\n")
     assert [facts.texts[-1] for facts in outcomes["momentary"]] == ["x\n", "y\n", "z\n"]
@@ -73,14 +76,14 @@ def test_each_sample_answers_in_its_turn() -> None:
     assert outcomes["deep"][0].texts == ("root\n",)
 
 
-def test_every_kind_of_trouble_is_told_again() -> None:
+def test_recorded_probe_failures_are_replayed() -> None:
     kept = recording(
         once=[Reading(text="half", timed_out=True, exit_status=124)],
-        counter=rows("only one"),
+        counter=make_readings("only one"),
         momentary=[Reading(text="", exit_status=127, stderr="sh: 1: ss: not found")] * 3,
         deep=[Reading(text="y\n" * 10, complete=False, exit_status=141)],
     )
-    assert answer(kept) == {
+    assert replay(kept) == {
         "once": Unknown("timed out after 4 s"),
         "counter": Unknown("no answer"),
         "momentary": Unknown("ss: not found"),
@@ -89,16 +92,16 @@ def test_every_kind_of_trouble_is_told_again() -> None:
 
 
 def test_a_visit_without_root_is_replayed_without_root() -> None:
-    kept = recording(root=False, once=rows("a\n"), deep=rows("never\n"))
+    kept = recording(root=False, once=make_readings("a\n"), deep=make_readings("never\n"))
     assert b"never" not in replay_recording(kept, compose_program(PROBES, nonce=AGAIN))
-    assert answer(kept)["deep"] == Unknown("needs root")
+    assert replay(kept)["deep"] == Unknown("needs root")
 
 
-def test_what_was_not_recorded_has_no_answer() -> None:
-    assert answer(recording())["once"] == Unknown("no answer")
+def test_unrecorded_probe_is_unknown() -> None:
+    assert replay(recording())["once"] == Unknown("no answer")
 
 
-def test_a_recording_answers_visits_only() -> None:
+def test_replay_rejects_a_program_that_is_not_a_visit() -> None:
     with pytest.raises(ValueError, match="no mark"):
         replay_recording(recording(), "echo hello")
 
@@ -116,7 +119,7 @@ READINGS = st.builds(
 
 @example([Reading(text=text) for text in ("\x85", "x\n\u2028", "\r\n")])
 @given(st.lists(READINGS, min_size=3, max_size=3))
-def test_a_file_gives_back_what_was_written(readings: list[Reading]) -> None:
+def test_recording_round_trips_through_its_file_format(readings: list[Reading]) -> None:
     kept = recording(momentary=readings)
     assert load_recording(dump_recording(kept)) == kept
 
@@ -132,8 +135,8 @@ def test_recording_a_replay_gives_the_same_recording(readings: list[Reading]) ->
     assert again == kept or any(timed_out)
 
 
-def test_a_person_can_read_the_file() -> None:
-    text = dump_recording(recording(once=rows("TCP: inuse 3\nUDP: inuse 1\n")))
+def test_recording_file_uses_literal_blocks_and_omits_defaults() -> None:
+    text = dump_recording(recording(once=make_readings("TCP: inuse 3\nUDP: inuse 1\n")))
     assert "  - text: |\n      TCP: inuse 3\n      UDP: inuse 1\n    uptime: 10.0\n" in text
     assert "exit_status" not in text
 
@@ -150,7 +153,7 @@ REFUSED = {
 
 
 @pytest.mark.parametrize(("text", "message"), REFUSED.values(), ids=REFUSED.keys())
-def test_a_broken_file_says_where(text: str, message: str) -> None:
+def test_invalid_recording_reports_the_error_location(text: str, message: str) -> None:
     with pytest.raises(ConfigError) as fault:
         load_recording(text, "rec.yaml")
     assert message in str(fault.value)
@@ -162,11 +165,11 @@ def test_an_unquoted_time_stays_text() -> None:
 
 def redacted(text: str, **options: object) -> str:
     identity = Reading(text="hostname=node-3.example.com\nkernel=6.1.0.3\nboot_id=675716b9-db8d\n")
-    kept = recording(identity=[identity], once=rows(text))
+    kept = recording(identity=[identity], once=make_readings(text))
     return redact_recording(kept, **options).probes["once"][0].text  # type: ignore[arg-type]
 
 
-def test_public_addresses_are_replaced_the_same_way_everywhere() -> None:
+def test_public_addresses_are_replaced_consistently() -> None:
     assert redacted("8.8.8.8:53 1.1.1.1:80 8.8.8.8:443\n") == "192.0.2.1:53 192.0.2.2:80 192.0.2.1:443\n"
     six = redacted("[2a00:1450::1]:443 2A00:1450::1\n")
     assert re.fullmatch(r"\[(2001:db8:\S+::1)\]:443 \1\n", six), six
@@ -181,16 +184,16 @@ def test_public_addresses_are_replaced_the_same_way_everywhere() -> None:
         "ino:452086", "skmem:(r0,rb131072)", "/proc/1/net/sockstat:TCP: inuse 3", "12:34:56", "1.2.3", "v1.2.3.4.5",
     ],
 )  # fmt: skip
-def test_what_names_nobody_stays(kept: str) -> None:
+def test_non_identifying_text_is_not_redacted(kept: str) -> None:
     assert redacted(f"{kept}\n") == f"{kept}\n"
 
 
-def test_the_host_s_name_goes_wherever_it_stands() -> None:
+def test_host_name_is_redacted_everywhere() -> None:
     text = redacted("node-3 node-3.example.com node-30 x.node-3 /run/node-3/pid\n", name="host")
     assert text == "host host node-30 x.host /run/host/pid\n"
 
 
-def test_what_identifies_the_machine_goes_and_its_kernel_stays() -> None:
+def test_machine_ids_are_redacted_and_the_kernel_version_is_kept() -> None:
     kept = recording(identity=[Reading(text="hostname=node-3\nkernel=6.1.0.3\nboot_id=675716b9-db8d\n")])
     clean = redact_recording(kept, name="web")
     assert clean.host == "web"
@@ -209,7 +212,7 @@ IPV6 = st.sampled_from(["fd00::/8", "2a02:1f8::/32", "fe80::/64"]).flatmap(
 
 
 @given(st.one_of(st.tuples(IPV4, IPV4, st.integers(18, 32)), st.tuples(IPV6, IPV6, st.integers(32, 64))))
-def test_networks_keep_what_is_in_them(given: tuple[IPv4Address, IPv4Address, int]) -> None:
+def test_redaction_preserves_subnet_membership(given: tuple[IPv4Address, IPv4Address, int]) -> None:
     """The diagnosis of a route, a filter rule or a gateway stays the same."""
     one, other, length = given
     network = ip_network(f"{one}/{length}", strict=False)
@@ -223,7 +226,7 @@ def test_networks_keep_what_is_in_them(given: tuple[IPv4Address, IPv4Address, in
     assert here != one or one in ip_network("fe80::/64")
 
 
-def test_an_address_is_the_same_in_every_form() -> None:
+def test_address_is_redacted_consistently_in_every_encoding() -> None:
     dotted, tcp, ipvs, route = redacted(
         "10.1.2.3\n/proc/1/net/udp: 9: 0302010A:0035 00000000:0000 07\nconn 1 TCP 0A010203 0050 0A010203 0050 UDP 2\n"
         "/proc/1/net/route:eth0 0002010A 0302010A 0003 100 00FFFFFF 0\n"
@@ -235,14 +238,14 @@ def test_an_address_is_the_same_in_every_form() -> None:
     assert route == f"/proc/1/net/route:eth0 00{little[2:]} {little} 0003 100 00FFFFFF 0"
 
 
-def test_a_network_card_is_the_same_in_its_address() -> None:
+def test_redacted_mac_matches_its_eui64_address() -> None:
     mac, address = redacted("00:1b:54:c2:00:07 fe80::21b:54ff:fec2:7\n").split()
     made = bytes.fromhex(mac.replace(":", ""))
     assert made[0] == 2, "it is marked as made up"
     assert ip_address(address).packed[8:] == bytes([made[0] ^ 2, *made[1:3], 0xFF, 0xFE, *made[3:]])
 
 
-def test_names_of_hosts_and_domains_go_and_keep_their_parts() -> None:
+def test_domain_names_are_redacted_and_keep_their_structure() -> None:
     text = redacted(
         "search corp.acme.com acme.com\nfrom Nov 21 16:18:36 gw-1 cron[1]: to db.corp.acme.com, gw-1 and ip-10-1-2-3\n"
     )
@@ -253,18 +256,18 @@ def test_names_of_hosts_and_domains_go_and_keep_their_parts() -> None:
     assert f".{inner}," in log
 
 
-def test_process_names_go_only_when_asked() -> None:
+def test_process_names_are_redacted_only_on_request() -> None:
     line = "/proc/7/stat:7 (secretd (v2)) S 1 1\n"
     assert redacted(line) == line
     assert redacted(line * 2, processes=True) == "/proc/7/stat:7 (process-1) S 1 1\n" * 2
 
 
-def test_more_addresses_than_the_documentation_has() -> None:
+def test_redaction_handles_more_addresses_than_the_documentation_ranges() -> None:
     text = redacted("".join(f"8.8.{n // 250}.{n % 250}\n" for n in range(1000)))
     assert len(set(text.split())) == 1000
     assert "8.8." not in text
 
 
 @given(TEXTS)
-def test_redaction_takes_any_text(text: str) -> None:
-    assert redact_recording(redact_recording(recording(once=rows(text)))).host == "host"
+def test_redaction_handles_arbitrary_text(text: str) -> None:
+    assert redact_recording(redact_recording(recording(once=make_readings(text)))).host == "host"

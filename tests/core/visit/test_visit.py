@@ -27,14 +27,14 @@ from bot.core.visit.probe import (
     Unknown,
 )
 from bot.core.visit.program import compose_program, program_limits, with_dependencies
-from bot.core.visit.shell import HEAD, MAX_NETNS
+from bot.core.visit.shell import MAX_NETNS, RUN_VISIT
 
 NONCE = uuid.uuid4().hex  # of this process alone: a test looks for it in all others
 SHELLS = {"dash": ["dash"], "bash": ["bash"], "busybox ash": ["busybox", "sh"]}
 SHELLS = {name: argv for name, argv in SHELLS.items() if shutil.which(argv[0])}
 
 
-class Said(Facts):
+class OutputFacts(Facts):
     """The output of a section."""
 
     text: str
@@ -43,7 +43,7 @@ class Said(Facts):
     seen: tuple[str, ...] = ()
 
 
-def said(readings: Sequence[Reading], seen: JoinedFacts) -> Said:
+def parse_facts(readings: Sequence[Reading], seen: JoinedFacts) -> OutputFacts:
     last = readings[-1]
     if "nonsense" in last.text:
         raise ParseError("that is nonsense")
@@ -51,14 +51,16 @@ def said(readings: Sequence[Reading], seen: JoinedFacts) -> Said:
         raise KeyError(7)
     if "partly" in last.text:
         raise NoEvidence("only a part was told")
-    return Said(text=last.text, stderr=last.stderr, uptimes=tuple(r.uptime for r in readings), seen=tuple(sorted(seen)))
+    return OutputFacts(
+        text=last.text, stderr=last.stderr, uptimes=tuple(r.uptime for r in readings), seen=tuple(sorted(seen))
+    )
 
 
-def probe(name: str, script: str, **options: object) -> Probe[Said]:
-    return Probe(name=name, question="?", script=script, parse=said, facts=Said, **options)  # type: ignore[arg-type]
+def probe(name: str, script: str, **options: object) -> Probe[OutputFacts]:
+    return Probe(name=name, question="?", script=script, parse=parse_facts, facts=OutputFacts, **options)  # type: ignore[arg-type]
 
 
-def visit(argv: Sequence[str], *probes: Probe[Said], root: bool = True, window: float = 0.2, feed: str = "{}"):
+def visit(argv: Sequence[str], *probes: Probe[OutputFacts], root: bool = True, window: float = 0.2, feed: str = "{}"):
     program = feed.format(compose_program(probes, nonce=NONCE, window=window))
     done = subprocess.run(argv, input=program.encode(), capture_output=True, timeout=60, check=True)
     assert done.stderr == b""
@@ -78,13 +80,13 @@ def shell(request: pytest.FixtureRequest) -> Sequence[str]:
 OK = probe("ok", "echo fine")
 
 
-def test_each_probe_has_its_own_answer_with_stderr_apart(shell) -> None:
+def test_each_probe_has_its_own_stdout_without_stderr(shell) -> None:
     outcomes = visit(shell, OK, probe("loud", "echo out; echo err >&2; printf 'no newline'"))
     assert text_of(outcomes["ok"]) == "fine\n"
     assert outcomes["loud"][-1].text == "out\nno newline"
 
 
-def readings(argv: Sequence[str], *probes: Probe[Said]):
+def readings(argv: Sequence[str], *probes: Probe[OutputFacts]):
     program = compose_program(probes, nonce=NONCE, window=0.2)
     done = subprocess.run(argv, input=program.encode(), capture_output=True, timeout=60, check=True)
     return split_sections(done.stdout, probes, nonce=NONCE).readings
@@ -107,26 +109,26 @@ TROUBLE = {
 
 
 @pytest.mark.parametrize(("script", "reason"), TROUBLE.values(), ids=TROUBLE.keys())
-def test_trouble_makes_that_probe_unknown_and_no_other(shell, script: str, reason: str) -> None:
+def test_failing_probe_does_not_affect_the_others(shell, script: str, reason: str) -> None:
     limit = 1.0 if "timed out" in reason else 20.0
     outcomes = visit(shell, probe("bad", script, timeout=limit, max_bytes=4096), OK)
     assert outcomes["bad"] == Unknown(reason)
     assert text_of(outcomes["ok"]) == "fine\n"
 
 
-def test_what_fails_is_not_asked_for_its_later_samples(shell) -> None:
+def test_failed_probe_skips_its_later_samples(shell) -> None:
     found = readings(shell, probe("bad", "echo $SAMPLE; exit 3", sampling=Sampling.MOMENTARY), OK)["bad"]
     assert {sample: reading.text for sample, reading in found.items()} == {1: "1\n"}
 
 
-def test_a_flood_of_complaints_is_read_to_its_end_and_cut(shell) -> None:
+def test_stderr_flood_is_drained_and_truncated(shell) -> None:
     flood = "i=0; while [ $i -lt 5000 ]; do echo complaint $i >&2; i=$((i + 1)); done; echo done; exit 3"
     reading = readings(shell, probe("bad", flood, timeout=30.0), OK)["bad"][1]
     assert reading.text == "done\n"
     assert 0 < len(reading.stderr) < 3000
 
 
-def test_a_single_endless_complaint_does_not_fill_the_memory(shell) -> None:
+def test_very_long_stderr_line_is_truncated(shell) -> None:
     flood = "echo x; yes | tr -d '\\n' | head -c 200000 >&2; exit 3"
     reading = readings(shell, probe("bad", flood, timeout=30.0), OK)["bad"][1]
     assert reading.text == "x\n"
@@ -143,15 +145,15 @@ def test_a_single_endless_complaint_does_not_fill_the_memory(shell) -> None:
     ],
     ids=["an old visit's marks", "guessed marks", "the variable", "what the environment and argv hold"],
 )
-def test_what_a_host_prints_cannot_end_or_open_a_section(shell, forged: str) -> None:
+def test_probe_output_cannot_forge_section_markers(shell, forged: str) -> None:
     outcomes = visit(shell, probe("bad", forged), OK)
     assert NONCE not in text_of(outcomes["bad"])
     assert text_of(outcomes["ok"]) == "fine\n"
 
 
-def test_nothing_of_the_nonce_shows_to_other_processes(shell) -> None:
-    look = "grep -asl '" + NONCE[:8] + "''" + NONCE[8:] + "' /proc/[0-9]*/cmdline /proc/[0-9]*/environ; :"
-    assert text_of(visit(shell, probe("look", look))["look"]) == ""
+def test_nonce_is_not_visible_to_other_processes(shell) -> None:
+    search_command = "grep -asl '" + NONCE[:8] + "''" + NONCE[8:] + "' /proc/[0-9]*/cmdline /proc/[0-9]*/environ; :"
+    assert text_of(visit(shell, probe("look", search_command))["look"]) == ""
 
 
 def test_a_probe_that_needs_root_is_not_run_without_it(shell) -> None:
@@ -167,7 +169,7 @@ def test_a_probe_that_needs_root_is_not_run_without_it(shell) -> None:
     assert text_of(outcomes["ok"]) == "fine\n"
 
 
-def test_momentary_is_asked_three_times_a_counter_twice_and_the_rest_once_between(shell) -> None:
+def test_each_sampling_mode_takes_its_number_of_samples_in_order(shell) -> None:
     outcomes = visit(
         shell,
         probe("once", "read up rest </proc/uptime; echo $up"),
@@ -190,7 +192,7 @@ def test_samples_are_spread_over_the_window() -> None:
     assert re.findall(r"pause .*|\+ m \d", stdout) == ["+ m 1", "pause 150 75", "+ m 2", "pause 300 75", "+ m 3"]
 
 
-def test_what_is_carried_reaches_the_later_sections_only(shell) -> None:
+def test_carried_lines_reach_only_later_sections(shell) -> None:
     outcomes = visit(
         shell,
         probe("a", 'echo "[$CARRY]"; echo first word >&4; echo * >&4'),
@@ -200,7 +202,7 @@ def test_what_is_carried_reaches_the_later_sections_only(shell) -> None:
     assert text_of(outcomes["b"]).startswith("first word\n")
 
 
-def test_a_long_lived_shell_goes_on_unchanged_after_a_visit(shell) -> None:
+def test_visit_leaves_the_calling_shell_unchanged(shell) -> None:
     before = "cd /; umask 027; IFS=:; x=kept"
     after = '[ "$PATH" = "$old" ] && [ "$IFS" = : ] && [ "$x" = kept ] && [ -z "${mark+set}" ] && echo went on'
     program = f"old=$PATH\n{before}\n{compose_program([OK], nonce=NONCE)}{after}\n"
@@ -217,13 +219,15 @@ def test_a_section_reads_no_standard_input_and_holds_no_descriptor_of_the_collec
     assert "5" not in links
 
 
-def test_the_visit_is_nice(shell, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("bot.core.visit.program.HEAD", HEAD)  # conftest.py keeps the priority of all other visits
+def test_visit_runs_at_nice_19(shell, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(
+        "bot.core.visit.program.RUN_VISIT", RUN_VISIT
+    )  # conftest.py keeps the priority of all other visits
     script = "read -r line </proc/self/stat; set -- ${line##*) }; shift 16; echo $1"  # field 19 of stat
     assert text_of(visit(shell, probe("nice", script))["nice"]) == "19\n"
 
 
-def test_where_timeout_is_missing_a_section_is_still_cut_short() -> None:
+def test_section_times_out_without_the_timeout_command() -> None:
     program = compose_program([probe("bad", "sleep 30 & sleep 30", timeout=1.0), OK], nonce=NONCE, window=0.2)
     program = program.replace("timeout --help", "false").replace("if likely", "if false")
     stdout = subprocess.run(["sh"], input=program.encode(), capture_output=True, timeout=25, check=True).stdout
@@ -264,31 +268,31 @@ TIMEOUTS: dict[str, tuple[dict[str, Callable[[Path], object]], bool]] = {
 }  # fmt: skip
 
 
-def guessed(argv: Sequence[str], path: str) -> str:
-    function = HEAD[HEAD.index("timeout_looks_like_gnu() {") : HEAD.index("detect_timeout() {")]
+def detect_timeout_kind(argv: Sequence[str], path: str) -> str:
+    function = RUN_VISIT[RUN_VISIT.index("timeout_looks_like_gnu() {") : RUN_VISIT.index("detect_timeout() {")]
     program = f"PATH={path}\n{function}\nif timeout_looks_like_gnu; then echo GNU; else echo ask; fi\n"
     done = subprocess.run(argv, input=program, capture_output=True, text=True, timeout=20, check=True)
     return done.stdout.strip()
 
 
 @pytest.mark.parametrize(("files", "known"), TIMEOUTS.values(), ids=TIMEOUTS.keys())
-def test_timeout_is_asked_what_it_is_unless_its_file_tells(shell, files, known: bool, tmp_path: Path) -> None:
+def test_gnu_timeout_is_detected_from_its_file_where_possible(shell, files, known: bool, tmp_path: Path) -> None:
     if not all(map(os.path.isabs, (GNU, BUSYBOX))):
         pytest.skip("needs timeout and busybox")
     for name, make in files.items():
         (tmp_path / name).parent.mkdir(exist_ok=True)
         make(tmp_path / name)
     # busybox's shell uses its built-in timeout, whatever is in PATH
-    told = "GNU" if known and "busybox" not in shell else "ask"
-    assert guessed(shell, f"{tmp_path}/a:{tmp_path}/b") == told
+    expected = "GNU" if known and "busybox" not in shell else "ask"
+    assert detect_timeout_kind(shell, f"{tmp_path}/a:{tmp_path}/b") == expected
 
 
 @pytest.mark.parametrize("does", ["exit 0", "exit 125", "kill -9 $$"])
-def test_a_timeout_that_was_taken_for_another_loses_nothing(does: str, tmp_path: Path) -> None:
+def test_misdetected_timeout_command_loses_no_output(does: str, tmp_path: Path) -> None:
     (tmp_path / "timeout").write_text(f"#!/bin/sh\n{does}\n")
     (tmp_path / "timeout").chmod(0o755)
     path = f"{tmp_path}:{os.defpath}"
-    assert guessed(["dash"], path) == "GNU"
+    assert detect_timeout_kind(["dash"], path) == "GNU"
     probes = [OK, probe("bad", "exit 7"), probe("slow", "sleep 30", timeout=1.0)]
     program = compose_program(probes, nonce=NONCE, window=0.2).replace("PATH=/usr/sbin:", f"PATH={tmp_path}:/usr/sbin:")
     stdout = subprocess.run(["dash"], input=program.encode(), capture_output=True, timeout=60, check=True).stdout
@@ -297,7 +301,7 @@ def test_a_timeout_that_was_taken_for_another_loses_nothing(does: str, tmp_path:
     assert [outcomes["bad"], outcomes["slow"]] == [Unknown("exit status 7"), Unknown("timed out after 1 s")]
 
 
-def test_a_visit_that_broke_off_says_so_and_keeps_what_it_has() -> None:
+def test_interrupted_visit_keeps_its_completed_sections() -> None:
     probes = [OK, probe("late", "echo later")]
     stdout = subprocess.run(
         ["sh"], input=compose_program(probes, nonce=NONCE).encode(), capture_output=True, check=True
@@ -309,14 +313,14 @@ def test_a_visit_that_broke_off_says_so_and_keeps_what_it_has() -> None:
     assert parse_output(b"", probes, nonce=NONCE, root=True)["ok"] == Unknown("no answer: the visit ended early")
 
 
-def test_joins_see_what_went_before_and_unknown_stays_unknown(shell) -> None:
+def test_parser_receives_the_outcomes_of_its_dependencies(shell) -> None:
     joined = probe("c", "echo c", after=("a", "b", "absent"))
     outcomes = visit(shell, joined, probe("a", "echo a"), probe("b", "exit 1"))
     assert list(outcomes) == ["c", "a", "b"]
     assert outcomes["c"][-1].seen == ("a", "b")
 
 
-def test_what_is_joined_is_asked_too_and_a_circle_is_refused() -> None:
+def test_dependencies_are_included_and_cycles_are_rejected() -> None:
     catalog = {p.name: p for p in (probe("a", "a", after=("b",)), probe("b", "b"), probe("c", "c", after=("d",)))}
     assert [p.name for p in with_dependencies(["a"], catalog)] == ["b", "a"]
     with pytest.raises(KeyError):
@@ -326,7 +330,7 @@ def test_what_is_joined_is_asked_too_and_a_circle_is_refused() -> None:
         with_dependencies(["c"], catalog)
 
 
-def test_the_budget_covers_every_section_at_its_worst() -> None:
+def test_time_and_size_limits_cover_the_worst_case() -> None:
     slow = probe("slow", "x", timeout=7.0, max_bytes=1000, sampling=Sampling.MOMENTARY)
     seconds, size = program_limits([slow], window=3.0)
     assert seconds > 3 * 7.0 + 3.0
@@ -334,13 +338,13 @@ def test_the_budget_covers_every_section_at_its_worst() -> None:
 
 
 @pytest.mark.parametrize("nonce", ["", "short", "x" * 200, "Upper" * 8, "a" * 30 + "\n", "a' b" * 8])
-def test_an_unfit_nonce_is_refused(nonce: str) -> None:
+def test_invalid_nonce_is_rejected(nonce: str) -> None:
     with pytest.raises(ValueError, match="nonce"):
         compose_program([OK], nonce=nonce)
 
 
 @given(st.binary(max_size=400))
-def test_no_output_of_a_host_makes_reading_fail(junk: bytes) -> None:
+def test_parser_handles_arbitrary_output(junk: bytes) -> None:
     outcomes = parse_output(junk, [OK], nonce=NONCE, root=True)
     assert set(outcomes) == {"ok"}
 
@@ -351,7 +355,7 @@ _PIECES = [
 
 
 @given(st.lists(st.sampled_from([*_PIECES, b"fine", b"\n", b"\xff\xfe", b"@"]), max_size=14).map(b"".join))
-def test_marks_in_any_order_give_an_answer_only_when_whole(stdout: bytes) -> None:
+def test_only_a_correctly_framed_section_yields_facts(stdout: bytes) -> None:
     outcome = parse_output(stdout, [OK], nonce=NONCE, root=True)["ok"]
     whole = re.search(
         rb"\+ ok 1 1\.0\n(?:[^@]|@(?!%b)|@%b\.\n)*?\n@%b- ok 1 1\.1 0\n" % ((NONCE.encode(),) * 3), stdout
@@ -369,7 +373,7 @@ def test_a_section_is_read_as_it_was_printed(status: int, text: str) -> None:
     assert (reading.exit_status, reading.uptime, reading.complete) == (status % 256, 5.0, True)
 
 
-def test_namespaces_are_told_to_a_script_that_asks_for_them(shell) -> None:
+def test_script_receives_the_namespace_variables(shell) -> None:
     script = 'printf "%s\\n" "$NETNS" "self $NETNS_SELF" "total $NETNS_TOTAL"'
     lines = text_of(visit(shell, probe("spaces", script))["spaces"]).splitlines()
     rows = [line for line in lines if re.fullmatch(r"\d+ \d+ \d+", line)]
@@ -380,36 +384,36 @@ def test_namespaces_are_told_to_a_script_that_asks_for_them(shell) -> None:
     assert len(rows) <= MAX_NETNS
 
 
-def test_sections_that_give_no_trouble_share_one_shell() -> None:
+def test_successful_sections_share_one_shell() -> None:
     probes = [probe(f"p{n}", "echo $PPID") for n in range(3)]
     outcomes = visit(["sh"], *probes)
     assert len({text_of(outcome) for outcome in outcomes.values()}) == 1
 
 
-@pytest.mark.parametrize(("carries", "told"), [("", "nothing\n"), ("one word", "asked\n")])
+@pytest.mark.parametrize(("carries", "expected"), [("", "nothing\n"), ("one word", "asked\n")])
 @pytest.mark.parametrize("alone", [False, True])
-def test_where_nothing_was_carried_that_it_waits_for_a_probe_says_its_line(shell, carries, told, alone) -> None:
+def test_probe_prints_its_idle_line_unless_its_trigger_was_carried(shell, carries, expected, alone) -> None:
     first = probe("first", f"echo {carries} >&4; " + ("kill -9 $PPID" if alone else ":"))
     then = probe("then", "echo asked", idle=Idle("one word", "nothing"))
-    assert text_of(visit(shell, first, then)["then"]) == told
+    assert text_of(visit(shell, first, then)["then"]) == expected
 
 
-def test_a_probe_that_waits_for_the_word_of_an_unknown_one_is_unknown_too(shell) -> None:
+def test_probe_is_unknown_if_its_trigger_probe_is_unknown(shell) -> None:
     first = probe("first", "echo gone >&2; exit 3")
     then = probe("then", "echo asked", after=("first",), idle=Idle("one word", "nothing"))
     assert visit(shell, first, then)["then"] == Unknown("first is unknown: gone")
 
 
 @pytest.mark.parametrize(("carries", "waits"), [("", False), ("one word", True)])
-def test_a_last_sample_is_waited_for_only_if_a_probe_of_it_has_something_to_do(shell, carries, waits: bool) -> None:
+def test_visit_waits_for_the_last_sample_only_if_a_probe_needs_it(shell, carries, waits: bool) -> None:
     first = probe("first", f"echo {carries} >&4")
     then = probe("then", "echo asked", idle=Idle("one word", "nothing"), sampling=Sampling.LAST)
     outcomes = visit(shell, first, then, window=0.6 if waits else 30.0)
-    begun, asked = (outcomes[name][0].uptimes[0] for name in ("first", "then"))
-    assert asked - begun >= 0.5 if waits else asked - begun < 15.0
+    started, asked = (outcomes[name][0].uptimes[0] for name in ("first", "then"))
+    assert asked - started >= 0.5 if waits else asked - started < 15.0
 
 
-def middling(carries: str, first: str = ":") -> Probe[Said]:
+def make_triggered_probe(carries: str, first: str = ":") -> Probe[OutputFacts]:
     """A probe that runs in each sample. In the middle one it only runs if `carries` is the word that it waits for."""
     awk = f"""
 function middling() {{
@@ -417,24 +421,24 @@ function middling() {{
   if (SAMPLE == 1) {{ carry("{carries} here"); ask("more") }}
 }}
 """
-    gather = Gather((), awk, between=("waiting", "dropped"))
+    gather = Gather((), awk, resample_triggers=("waiting", "dropped"))
     return probe("middling", first, sampling=Sampling.MOMENTARY, gather=gather)
 
 
 @pytest.mark.parametrize(
-    ("carries", "told"),
+    ("carries", "expected"),
     [("nobody", ["sample 1\n", "", "sample 3\n"]), ("dropped", ["sample 1\n", "sample 2\n", "sample 3\n"])],
 )
-def test_a_sample_in_the_middle_is_taken_only_where_it_may_find_something_new(carries: str, told: list[str]) -> None:
-    outcomes = visit(["sh"], middling(carries), OK)
-    assert [facts.text.lstrip("\n") for facts in outcomes["middling"]] == told
+def test_middle_sample_is_taken_only_when_triggered(carries: str, expected: list[str]) -> None:
+    outcomes = visit(["sh"], make_triggered_probe(carries), OK)
+    assert [facts.text.lstrip("\n") for facts in outcomes["middling"]] == expected
 
 
-def test_after_a_first_sample_that_failed_no_later_one_is_taken_for_calm() -> None:
+def test_no_later_sample_is_skipped_after_the_first_one_fails() -> None:
     # the first probe runs again at the end, alone: the file exists by then
     with tempfile.TemporaryDirectory() as directory:
         again = f"if [ -e {directory}/again ]; then echo again; else : >{directory}/again; exit 3; fi"
-        outcomes = visit(["sh"], middling("nobody", again), OK)
+        outcomes = visit(["sh"], make_triggered_probe("nobody", again), OK)
     assert ["sample" in facts.text for facts in outcomes["middling"]] == [True, True, True]
 
 
@@ -442,7 +446,7 @@ def test_after_a_first_sample_that_failed_no_later_one_is_taken_for_calm() -> No
     "script",
     ["sleep 30", "yes", "head -c 20000 /dev/zero", "kill -9 $$", "kill -9 $PPID", "exec 1>&-", "exec 4>&-; sleep 30"],
 )
-def test_trouble_in_the_middle_loses_nothing_of_those_before_and_after(shell, script: str) -> None:
+def test_failing_section_preserves_the_output_before_and_after_it(shell, script: str) -> None:
     before, after = (
         probe("before", "echo a >&4; echo fine", timeout=1.0),
         probe("after", 'echo "fine $CARRY"', timeout=1.0),
@@ -452,16 +456,16 @@ def test_trouble_in_the_middle_loses_nothing_of_those_before_and_after(shell, sc
     assert text_of(outcomes["after"]) == "fine a\n\n"
 
 
-def test_each_of_several_sections_is_told_once_though_it_was_asked_again(shell) -> None:
+def test_sections_rerun_after_a_crash_are_reported_once(shell) -> None:
     bad = probe("bad", "echo begun; kill -9 $PPID; exit 1", sampling=Sampling.MOMENTARY)
     counted = [probe(f"c{n}", "echo $SAMPLE", sampling=Sampling.COUNTER) for n in range(3)]
     outcomes = visit(shell, *counted, bad)
     assert isinstance(outcomes["bad"], Unknown)
-    for one in counted:
-        assert text_of(outcomes[one.name]) == "3\n"
+    for other in counted:
+        assert text_of(outcomes[other.name]) == "3\n"
 
 
-def test_variables_of_the_collector_are_not_those_of_a_section(shell) -> None:
+def test_collector_variables_do_not_leak_into_sections(shell) -> None:
     names = "mark name script said status errors line n up up_frac cs rest nl told lib sent steps program cap alone "
     names += "guessed at dir word idle sized SIZES tables sent_ask_seen"
     seen = probe("seen", f'for v in {names}; do eval "echo $v=\\$$v"; done; echo "$#"')

@@ -38,7 +38,7 @@ async def workspace() -> AsyncIterator[LocalSlack]:
 
 
 @asynccontextmanager
-async def calling(slack: LocalSlack) -> AsyncIterator[AsyncWebClient]:
+async def open_client(slack: LocalSlack) -> AsyncIterator[AsyncWebClient]:
     """Return the SDK's client, as the bot uses it."""
     async with aiohttp.ClientSession() as session:
         yield AsyncWebClient(token=slack.bot_token, base_url=slack.api_url, session=session)
@@ -52,8 +52,8 @@ async def slack() -> AsyncIterator[LocalSlack]:
 
 @pytest.fixture
 async def client(slack: LocalSlack) -> AsyncIterator[AsyncWebClient]:
-    async with calling(slack) as made:
-        yield made
+    async with open_client(slack) as web_client:
+        yield web_client
 
 
 @asynccontextmanager
@@ -65,7 +65,7 @@ async def connected(slack: LocalSlack, listeners: Listeners) -> AsyncIterator[As
         handler = AsyncSocketModeHandler(app, slack.app_token, ping_interval=1)
         before = slack.connections
         await handler.connect_async()
-        await slack.until(lambda: slack.connections > before)
+        await slack.wait_until(lambda: slack.connections > before)
         try:
             yield handler
         finally:
@@ -86,24 +86,24 @@ async def bolt(slack: LocalSlack) -> AsyncIterator[Callable[[Listeners], Awaitab
 @asynccontextmanager
 async def raw_socket(slack: LocalSlack, answer: Answer) -> AsyncIterator[list[dict[str, Any]]]:
     """Connect a plain Socket Mode client. It acknowledges with `answer(envelope)`, unless that is None."""
-    heard: list[dict[str, Any]] = []
+    received: list[dict[str, Any]] = []
     async with aiohttp.ClientSession() as session:
         headers = {"Authorization": f"Bearer {slack.app_token}"}
         async with session.post(f"{slack.api_url}apps.connections.open", headers=headers) as reply:
             url = (await reply.json())["url"]
-        async with session.ws_connect(url) as socket, _pump(socket, heard, answer):
-            await slack.until(lambda: slack.connections)
-            yield heard
+        async with session.ws_connect(url) as socket, _pump(socket, received, answer):
+            await slack.wait_until(lambda: slack.connections)
+            yield received
 
 
 @asynccontextmanager
 async def _pump(
-    socket: aiohttp.ClientWebSocketResponse, heard: list[dict[str, Any]], answer: Answer
+    socket: aiohttp.ClientWebSocketResponse, received: list[dict[str, Any]], answer: Answer
 ) -> AsyncIterator[None]:
     async def listen() -> None:
         async for frame in socket:
             envelope = frame.json()
-            heard.append(envelope)
+            received.append(envelope)
             payload = answer(envelope) if "envelope_id" in envelope else None
             if payload is not None:
                 await socket.send_json({"envelope_id": envelope["envelope_id"], "payload": payload})
@@ -126,9 +126,9 @@ def socket() -> Any:
 def button() -> Callable[..., dict[str, Any]]:
     """`button(action_id, label)` returns an actions block with one button."""
 
-    def make(action_id: str, label: str = "Press", **more: Any) -> dict[str, Any]:
+    def make(action_id: str, label: str = "Press", **extra: Any) -> dict[str, Any]:
         text = {"type": "plain_text", "text": label}
-        element = {"type": "button", "action_id": action_id, "text": text, **more}
+        element = {"type": "button", "action_id": action_id, "text": text, **extra}
         return {"type": "actions", "block_id": f"b-{action_id}", "elements": [element]}
 
     return make

@@ -37,7 +37,7 @@ POST = {"channel": "C0NETOPS", "text": "hello", "blocks": json.dumps(section("he
         pytest.param({"params": POST}, id="query of a POST"),
     ],
 )
-async def test_arguments_arrive_every_way(slack, http, request_of) -> None:
+async def test_arguments_are_accepted_in_every_request_encoding(slack, http, request_of) -> None:
     async with http.post(f"{slack.api_url}chat.postMessage", **request_of) as reply:
         assert (await reply.json())["ok"] is True
     (message,) = slack.messages("#netops")
@@ -59,7 +59,7 @@ async def test_arguments_arrive_in_the_query_of_a_get(slack, http) -> None:
         ("bot", "no.suchMethod", "unknown_method"),
     ],
 )
-async def test_tokens_are_told_apart(slack, token, method, error) -> None:
+async def test_missing_or_wrong_token_gets_the_matching_error(slack, token, method, error) -> None:
     known = {"app": slack.app_token, "bot": slack.bot_token}
     headers = {"Authorization": f"Bearer {known.get(token, token)}"} if token else {}
     async with aiohttp.ClientSession() as session, session.post(f"{slack.api_url}{method}", headers=headers) as reply:
@@ -123,7 +123,7 @@ REFUSALS: list[tuple[str, dict[str, Any], str]] = [
 
 
 @pytest.mark.parametrize(("method", "arguments", "error"), REFUSALS, ids=lambda part: str(part)[:40])
-async def test_what_slack_refuses_is_refused_with_its_code(slack, client, method, arguments, error) -> None:
+async def test_invalid_call_returns_the_slack_error_code(slack, client, method, arguments, error) -> None:
     posted = await client.chat_postMessage(channel="C0NETOPS", text="mine")
     theirs = (await slack.post_as("alice", "#netops", "mine")).message
     names = {"BOT": posted["ts"], "PERSON": theirs.ts}
@@ -133,14 +133,14 @@ async def test_what_slack_refuses_is_refused_with_its_code(slack, client, method
     assert refused.value.response["error"] == error
 
 
-async def test_a_refusal_of_blocks_names_the_place(client) -> None:
+async def test_invalid_blocks_error_includes_a_json_pointer(client) -> None:
     with pytest.raises(SlackApiError) as refused:
         await client.chat_postMessage(channel="C0NETOPS", text="x", blocks=section(LONG))
     [message] = refused.value.response["response_metadata"]["messages"]
     assert message.endswith("3000 characters [json-pointer:/0]")
 
 
-async def test_blocks_that_are_not_given_to_an_update_stay(slack, client, button) -> None:
+async def test_update_without_blocks_keeps_the_existing_blocks(slack, client, button) -> None:
     posted = await client.chat_postMessage(channel="C0NETOPS", text="one", blocks=[button("go")])
     await client.chat_update(channel="C0NETOPS", ts=posted["ts"], text="two")
     kept = slack.message("#netops", posted["ts"])
@@ -152,7 +152,7 @@ async def test_history_comes_in_pages_newest_first(client) -> None:
         await client.chat_postMessage(channel="C0NETOPS", text=str(number))
     texts: list[str] = []
     async for part in await client.conversations_history(channel="C0NETOPS", limit=2):
-        texts += [one["text"] for one in part["messages"]]
+        texts += [item["text"] for item in part["messages"]]
     assert texts == ["4", "3", "2", "1", "0"]
 
 
@@ -169,7 +169,7 @@ async def test_a_reply_to_a_reply_goes_under_the_parent(slack, client) -> None:
     parent = await client.chat_postMessage(channel="C0NETOPS", text="parent")
     reply = await client.chat_postMessage(channel="C0NETOPS", text="one", thread_ts=parent["ts"])
     await client.chat_postMessage(channel="C0NETOPS", text="two", thread_ts=reply["ts"])
-    assert [one.text for one in slack.thread("#netops", parent["ts"])] == ["one", "two"]
+    assert [item.text for item in slack.thread("#netops", parent["ts"])] == ["one", "two"]
 
 
 async def test_the_bot_joins_a_public_channel_and_writes_there(slack, client) -> None:
@@ -181,7 +181,7 @@ async def test_the_bot_joins_a_public_channel_and_writes_there(slack, client) ->
 async def test_a_message_to_a_person_opens_their_direct_conversation(slack, client) -> None:
     posted = await client.chat_postMessage(channel="U0BOB", text="psst")
     assert posted["channel"] == slack.dm("bob")
-    assert [one.text for one in slack.messages(slack.dm("bob"))] == ["psst"]
+    assert [item.text for item in slack.messages(slack.dm("bob"))] == ["psst"]
 
 
 @asynccontextmanager
@@ -193,13 +193,13 @@ async def workspace(**settings: Any) -> AsyncIterator[tuple[LocalSlack, aiohttp.
         yield slack, session
 
 
-async def test_a_scope_the_manifest_does_not_grant_is_missing() -> None:
+async def test_call_outside_the_manifest_scopes_returns_missing_scope() -> None:
     async with workspace(app_manifest=Manifest(scopes=frozenset({"channels:read"}))) as (slack, session):
         async with session.post(f"{slack.api_url}chat.postMessage", json={"channel": "C0NETOPS"}) as reply:
-            said = await reply.json()
+            body = await reply.json()
         async with session.get(f"{slack.api_url}conversations.info?channel=C0NETOPS") as reply:
             assert (await reply.json())["ok"]
-    assert said == {"ok": False, "error": "missing_scope", "needed": "chat:write", "provided": "channels:read"}
+    assert body == {"ok": False, "error": "missing_scope", "needed": "chat:write", "provided": "channels:read"}
 
 
 class Clock:
@@ -212,7 +212,7 @@ class Clock:
         return self.at
 
 
-async def test_messages_are_limited_per_channel_and_a_second_gives_one_back() -> None:
+async def test_message_rate_limit_is_per_channel_and_refills_each_second() -> None:
     clock = Clock()
     async with workspace(now=clock) as (slack, session):
 
@@ -235,9 +235,9 @@ async def test_messages_are_limited_per_channel_and_a_second_gives_one_back() ->
 async def test_trigger_ids_are_used_once_and_only_for_three_seconds() -> None:
     clock = Clock()
     view = {"type": "modal", "title": {"type": "plain_text", "text": "T"}, "blocks": []}
-    async with workspace(now=clock, pace=DeliveryTiming()) as (slack, session):
+    async with workspace(now=clock, timing=DeliveryTiming()) as (slack, session):
         client = AsyncWebClient(token=slack.bot_token, base_url=slack.api_url, session=session)
-        fresh, late = slack.desk.trigger("U0ALICE"), slack.desk.trigger("U0ALICE")
+        fresh, late = slack.state.create_trigger_id("U0ALICE"), slack.state.create_trigger_id("U0ALICE")
         await client.views_open(trigger_id=fresh, view=view)
         codes = []
         for moment, trigger in ((0.0, fresh), (3.1, late), (0.0, "never given out")):
@@ -248,22 +248,22 @@ async def test_trigger_ids_are_used_once_and_only_for_three_seconds() -> None:
     assert codes == ["exchanged_trigger_id", "expired_trigger_id", "invalid_trigger_id"]
 
 
-async def test_a_response_url_dies_after_half_an_hour() -> None:
+async def test_response_url_expires_after_30_minutes() -> None:
     clock = Clock()
     async with workspace(now=clock) as (slack, session):
-        url = slack.desk.hook("commands", "U0ALICE", "C0NETOPS")
+        url = slack.state.create_response_url("commands", "U0ALICE", "C0NETOPS")
         clock.at += 1801
         async with session.post(url, json={"text": "x"}) as reply:
             assert (reply.status, await reply.text()) == (404, "expired_url")
 
 
-async def test_a_modal_stack_holds_three(slack, client) -> None:
+async def test_modal_stack_is_limited_to_three_views(slack, client) -> None:
     view = {"type": "modal", "title": {"type": "plain_text", "text": "T"}, "blocks": []}
-    opened = await client.views_open(trigger_id=slack.desk.trigger("U0ALICE"), view=view)
+    opened = await client.views_open(trigger_id=slack.state.create_trigger_id("U0ALICE"), view=view)
     for _ in range(2):
-        await client.views_push(trigger_id=slack.desk.trigger("U0ALICE", opened["view"]["id"]), view=view)
+        await client.views_push(trigger_id=slack.state.create_trigger_id("U0ALICE", opened["view"]["id"]), view=view)
     with pytest.raises(SlackApiError, match="push_limit_reached"):
-        await client.views_push(trigger_id=slack.desk.trigger("U0ALICE", opened["view"]["id"]), view=view)
+        await client.views_push(trigger_id=slack.state.create_trigger_id("U0ALICE", opened["view"]["id"]), view=view)
 
 
 async def test_an_old_hash_does_not_overwrite_a_newer_view(slack, client) -> None:

@@ -35,20 +35,20 @@ async def test_a_command_becomes_a_message_whose_button_edits_it(slack, bolt, bu
         @app.action("approve")
         async def approve(ack: Any, body: Any, client: Any) -> None:
             await ack()
-            said = f"Approved by <@{body['user']['id']}>: {body['actions'][0]['value']}"
-            await client.chat_update(channel=body["channel"]["id"], ts=body["message"]["ts"], text=said, blocks=[])
+            text = f"Approved by <@{body['user']['id']}>: {body['actions'][0]['value']}"
+            await client.chat_update(channel=body["channel"]["id"], ts=body["message"]["ts"], text=text, blocks=[])
 
     await bolt(listeners)
     assert (await slack.command("alice", "#netops", "/netdiag node-3")).ok
-    await slack.until(lambda: slack.messages("#netops"))
+    await slack.wait_until(lambda: slack.messages("#netops"))
     (parent,) = slack.messages("#netops")
     assert parent.text == "Diagnosing node-3"
     assert (await slack.click("bob", "#netops", parent.ts, "approve")).ok
-    await slack.until(lambda: not slack.message("#netops", parent.ts).blocks)
+    await slack.wait_until(lambda: not slack.message("#netops", parent.ts).blocks)
     assert slack.message("#netops", parent.ts).text == "Approved by <@U0BOB>: token-1"
 
 
-async def test_a_modal_opens_refuses_and_closes(slack, bolt) -> None:
+async def test_modal_opens_shows_validation_errors_and_closes(slack, bolt) -> None:
     closed: list[Any] = []
 
     def listeners(app: AsyncApp) -> None:
@@ -71,7 +71,7 @@ async def test_a_modal_opens_refuses_and_closes(slack, bolt) -> None:
 
     await bolt(listeners)
     await slack.command("alice", "#netops", "/netdiag")
-    await slack.until(lambda: slack.views("alice"))
+    await slack.wait_until(lambda: slack.views("alice"))
     missing = await slack.submit_view("alice")
     assert missing.errors == {"host": "Please complete this required field."}
     wrong = await slack.submit_view("alice", {"host": {"h": "node-33"}})
@@ -80,9 +80,9 @@ async def test_a_modal_opens_refuses_and_closes(slack, bolt) -> None:
     assert (await slack.submit_view("alice", {"host": {"h": "node-3"}})).ok
     assert not slack.views("alice")
     await slack.command("alice", "#netops", "/netdiag")
-    await slack.until(lambda: slack.views("alice"))
+    await slack.wait_until(lambda: slack.views("alice"))
     await slack.close_view("alice", everything=True)
-    await slack.until(lambda: closed)
+    await slack.wait_until(lambda: closed)
     assert closed == [True]
 
 
@@ -103,14 +103,14 @@ async def test_a_submission_answers_with_another_view(slack, bolt, action, depth
 
     await bolt(listeners)
     await slack.command("alice", "#netops", "/netdiag")
-    await slack.until(lambda: slack.views("alice"))
+    await slack.wait_until(lambda: slack.views("alice"))
     await slack.submit_view("alice", {"host": {"h": "node-3"}})
     stack = slack.views("alice")
     assert len(stack) == depth
     assert [view.body["title"]["text"] for view in stack[-1:]] == ["Second"] * bool(depth)
 
 
-async def test_a_mention_in_a_thread_is_heard_once_as_mention_and_once_as_message(slack, bolt) -> None:
+async def test_thread_mention_sends_both_a_mention_and_a_message_event(slack, bolt) -> None:
     heard: list[tuple[str, str | None]] = []
 
     def listeners(app: AsyncApp) -> None:
@@ -126,11 +126,11 @@ async def test_a_mention_in_a_thread_is_heard_once_as_mention_and_once_as_messag
     await bolt(listeners)
     parent = (await slack.post_as("alice", "#netops", "node-3 is slow")).message
     await slack.post_as("bob", "#netops", "@netdiag node-3", thread_ts=parent.ts)
-    await slack.until(lambda: len(heard) == 3 and len(slack.thread("#netops", parent.ts)) == 2)
+    await slack.wait_until(lambda: len(heard) == 3 and len(slack.thread("#netops", parent.ts)) == 2)
     assert sorted(heard, key=str) == sorted(
         [("message", None), ("message", parent.ts), ("app_mention", parent.ts)], key=str
     )
-    assert [one.text for one in slack.thread("#netops", parent.ts)] == ["<@U0NETDIAG> node-3", "here"]
+    assert [item.text for item in slack.thread("#netops", parent.ts)] == ["<@U0NETDIAG> node-3", "here"]
 
 
 async def test_the_home_tab_is_published_when_it_is_opened(slack, bolt, button) -> None:
@@ -146,12 +146,12 @@ async def test_the_home_tab_is_published_when_it_is_opened(slack, bolt, button) 
 
     await bolt(listeners)
     await slack.open_home("carol")
-    await slack.until(lambda: slack.home("carol"))
+    await slack.wait_until(lambda: slack.home("carol"))
     await slack.click_view("carol", "new", view=slack.home("carol"))
-    await slack.until(lambda: slack.views("carol"))
+    await slack.wait_until(lambda: slack.views("carol"))
 
 
-async def test_a_response_url_answers_only_the_one_who_asked_five_times(slack, bolt) -> None:
+async def test_response_url_is_ephemeral_and_usable_five_times(slack, bolt) -> None:
     codes: list[int] = []
 
     def listeners(app: AsyncApp) -> None:
@@ -163,9 +163,9 @@ async def test_a_response_url_answers_only_the_one_who_asked_five_times(slack, b
     await bolt(listeners)
     # The bot is not a member of #general, but response URLs work there too.
     await slack.command("alice", "#general", "/netdiag node-3")
-    await slack.until(lambda: len(codes) == 6)
+    await slack.wait_until(lambda: len(codes) == 6)
     assert codes == [200] * 5 + [404]
-    assert [one.text for one in slack.ephemerals("alice")] == [f"answer {number}" for number in range(5)]
+    assert [item.text for item in slack.ephemerals("alice")] == [f"answer {number}" for number in range(5)]
     assert not slack.ephemerals("bob")
     assert not slack.messages("#general")
 
@@ -190,9 +190,9 @@ async def test_an_ephemeral_message_is_replaced_and_removed_through_its_response
     await slack.command("alice", "#netops", "/netdiag node-3")
     (asked,) = slack.ephemerals("alice")
     await slack.click("alice", "#netops", asked.ts, "yes")
-    await slack.until(lambda: slack.ephemerals("alice")[0].text == "Done")
+    await slack.wait_until(lambda: slack.ephemerals("alice")[0].text == "Done")
     await slack.click("alice", "#netops", asked.ts, "no")
-    await slack.until(lambda: not slack.ephemerals("alice"))
+    await slack.wait_until(lambda: not slack.ephemerals("alice"))
 
 
 async def test_an_external_select_is_filled_by_the_app(slack, bolt, client) -> None:
@@ -207,7 +207,7 @@ async def test_an_external_select_is_filled_by_the_app(slack, bolt, client) -> N
     blocks = [{"type": "actions", "elements": [select]}]
     posted = await client.chat_postMessage(channel="C0NETOPS", text="which?", blocks=blocks)
     found = await slack.suggest("alice", "#netops", posted["ts"], "host", "node")
-    assert [one["value"] for one in found] == ["node-0", "node-1", "node-2"]
+    assert [item["value"] for item in found] == ["node-0", "node-1", "node-2"]
 
 
 @pytest.mark.parametrize("kind", ["global", "message"])
@@ -245,13 +245,13 @@ async def test_files_are_shared_as_one_message(slack, client) -> None:
     assert shared["shares"]["public"]["C0NETOPS"] == [{"ts": message.ts}]
 
 
-async def test_a_silent_app_is_told_to_the_person_who_pressed(slack, bolt, button, client) -> None:
+async def test_unacknowledged_click_shows_a_notice_to_the_user(slack, bolt, button, client) -> None:
     def listeners(app: AsyncApp) -> None:
         @app.action("never")
         async def never() -> None:
             return None
 
-    slack.desk.link.pace = DeliveryTiming(ack=0.2)
+    slack.state.socket_mode.timing = DeliveryTiming(ack=0.2)
     await bolt(listeners)
     posted = await client.chat_postMessage(channel="C0NETOPS", text="press", blocks=[button("never")])
     outcome = await slack.click("alice", "#netops", posted["ts"], "never")

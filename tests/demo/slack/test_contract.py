@@ -29,9 +29,9 @@ def reference(method: str) -> dict[str, Any]:
 def codes(method: str) -> set[str]:
     """Return every error code that the reference has for a method: listed, common, or in an example."""
     page = reference(method)
-    shown = {one["example"].get("error") for one in page["examples"].values() if isinstance(one["example"], dict)}
+    shown = {item["example"].get("error") for item in page["examples"].values() if isinstance(item["example"], dict)}
     common = set(json.loads((REFERENCE / "common-errors.json").read_text("utf-8"))["errors"])
-    return set(page.get("errors") or ()) | common | TOKEN_ERRORS | {one for one in shown if one}
+    return set(page.get("errors") or ()) | common | TOKEN_ERRORS | {item for item in shown if item}
 
 
 @pytest.mark.parametrize("name", sorted(METHODS))
@@ -81,8 +81,8 @@ CALLS: list[tuple[str, dict[str, Any]]] = [
 @pytest.mark.parametrize(("method", "arguments"), CALLS, ids=[name for name, _ in CALLS])
 async def test_replies_match_the_reference(slack, client, method, arguments) -> None:
     posted = await client.chat_postMessage(channel="C0NETOPS", text="first")
-    slack.desk.manifest = slack.desk.manifest.__class__(scopes=slack.desk.manifest.scopes | {"team:read"})
-    names = {"TS": posted["ts"], "TRIGGER": slack.desk.trigger("U0ALICE")}
+    slack.state.manifest = slack.state.manifest.__class__(scopes=slack.state.manifest.scopes | {"team:read"})
+    names = {"TS": posted["ts"], "TRIGGER": slack.state.create_trigger_id("U0ALICE")}
     given = {key: names.get(value, value) if isinstance(value, str) else value for key, value in arguments.items()}
     reply = (await client.api_call(method, json=given)).data
     page = reference(method)
@@ -106,7 +106,7 @@ WRONG: list[dict[str, Any]] = [
 
 
 @pytest.mark.parametrize("method", sorted(METHODS))
-async def test_wrong_arguments_get_only_codes_of_the_reference(slack, client, method) -> None:
+async def test_invalid_arguments_return_only_documented_error_codes(slack, client, method) -> None:
     posted = await client.chat_postMessage(channel="C0NETOPS", text="first")
     token = slack.app_token if METHODS[method].credential == "app" else slack.bot_token
     seen: set[str] = set()
@@ -140,7 +140,7 @@ def shape(value: Any, at: str = "") -> Iterator[tuple[str, str]]:
             yield from shape(inner, f"{at}/[]")
 
 
-def lacking(ours: dict[str, Any], theirs: dict[str, Any]) -> set[tuple[str, str]]:
+def missing_fields(ours: dict[str, Any], theirs: dict[str, Any]) -> set[tuple[str, str]]:
     return set(shape(theirs)) - set(shape(ours))
 
 
@@ -149,7 +149,7 @@ def text(words: str, **more: Any) -> dict[str, Any]:
 
 
 @pytest.fixture
-async def heard(slack, socket) -> Any:
+async def last_payload(slack, socket) -> Any:
     """Start a workspace with a client that acknowledges everything. `await heard(kind)` returns the last payload."""
     async with socket(slack, lambda _envelope: {}):
 
@@ -159,34 +159,34 @@ async def heard(slack, socket) -> Any:
                     kind == "command" and "command" in payload
                 )
 
-            await slack.until(lambda: any(of_kind(one.envelope["payload"]) for one in slack.sent))
-            return [one.envelope["payload"] for one in slack.sent if of_kind(one.envelope["payload"])][-1]
+            await slack.wait_until(lambda: any(of_kind(item.envelope["payload"]) for item in slack.sent))
+            return [item.envelope["payload"] for item in slack.sent if of_kind(item.envelope["payload"])][-1]
 
         yield last
 
 
 @pytest.mark.parametrize("name", ["slashCommand", "slashCommandWithArgs"])
-async def test_a_slash_command_looks_like_the_recorded_one(slack, heard, name) -> None:
+async def test_slash_command_payload_matches_the_recording(slack, last_payload, name) -> None:
     await slack.command("alice", "#netops", "/netdiag some arguments")
-    ours = await heard("command")
+    ours = await last_payload("command")
     assert set(shape(ours)) == set(shape(recorded("slash-commands-slack", name)))
 
 
-async def test_a_submission_looks_like_the_recorded_one(slack, client, heard) -> None:
+async def test_view_submission_payload_matches_the_recording(slack, client, last_payload) -> None:
     theirs = recorded("slash-commands-slack", "viewSubmission")
     view = {
         key: theirs["view"][key]
         for key in ("type", "blocks", "private_metadata", "callback_id", "title", "close", "submit", "notify_on_close")
     }
-    await client.views_open(trigger_id=slack.desk.trigger("U0ALICE"), view=view)
+    await client.views_open(trigger_id=slack.state.create_trigger_id("U0ALICE"), view=view)
     values = {
         "message": {"message": "Hello!"},
         "category": {"category": "feature"},
         "email": {"email": "user@example.com"},
     }
     await slack.submit_view("alice", values)
-    ours = await heard("view_submission")
-    assert lacking(ours, theirs) == set()
+    ours = await last_payload("view_submission")
+    assert missing_fields(ours, theirs) == set()
     assert ours["view"]["state"] == theirs["view"]["state"]
     assert ours["view"]["blocks"] == theirs["view"]["blocks"]
 
@@ -200,11 +200,11 @@ async def test_a_submission_looks_like_the_recorded_one(slack, client, heard) ->
         ("actions-reactions-slack", "reaction", "reaction_added"),
     ],
 )
-async def test_events_look_like_the_recorded_ones(slack, heard, file, name, kind) -> None:
+async def test_event_payloads_match_the_recordings(slack, last_payload, file, name, kind) -> None:
     message = (await slack.post_as("alice", "#netops", "@netdiag see #general?")).message
     await slack.react_as("bob", "#netops", message.ts, "+1")
     # In the recording, the app reacts to its own message. This does not change the format.
-    assert lacking(await heard(kind), recorded(file, name)) == set()
+    assert missing_fields(await last_payload(kind), recorded(file, name)) == set()
 
 
 @pytest.mark.parametrize(
@@ -217,7 +217,7 @@ async def test_events_look_like_the_recorded_ones(slack, heard, file, name, kind
     ],
     ids=lambda case: case[1],
 )
-async def test_clicks_look_like_the_recorded_ones(slack, client, heard, case) -> None:
+async def test_click_payloads_match_the_recordings(slack, client, last_payload, case) -> None:
     file, name, value = case
     theirs = recorded(file, name)
     parent = (await slack.post_as("alice", "#netops", "start")).message
@@ -228,8 +228,8 @@ async def test_clicks_look_like_the_recorded_ones(slack, client, heard, case) ->
     block = {"type": "actions", "block_id": used["block_id"], "elements": [element]}
     posted = await client.chat_postMessage(channel="C0NETOPS", thread_ts=parent.ts, text="x", blocks=[block])
     assert (await slack.click("alice", "#netops", posted["ts"], used["action_id"], value)).ok
-    ours = await heard("block_actions")
-    assert lacking(ours, theirs) == set()
-    assert {key: one for key, one in ours["actions"][0].items() if key != "action_ts"} == {
-        key: one for key, one in used.items() if key != "action_ts"
+    ours = await last_payload("block_actions")
+    assert missing_fields(ours, theirs) == set()
+    assert {key: item for key, item in ours["actions"][0].items() if key != "action_ts"} == {
+        key: item for key, item in used.items() if key != "action_ts"
     }

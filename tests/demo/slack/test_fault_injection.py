@@ -19,12 +19,12 @@ def acked(_envelope: dict[str, Any]) -> dict[str, Any]:
 
 
 async def test_a_dropped_command_is_never_delivered_and_the_next_one_is(slack, socket) -> None:
-    slack.desk.link.pace = DeliveryTiming(ack=0.1)
+    slack.state.socket_mode.timing = DeliveryTiming(ack=0.1)
     slack.faults.arm("drop", "slash_commands")
     async with socket(slack, acked) as heard:
         outcomes = [(await slack.command("alice", "#netops", "/netdiag x")).ok for _ in range(2)]
     assert outcomes == [False, True]
-    assert len([one for one in heard if one["type"] == "slash_commands"]) == 1
+    assert len([item for item in heard if item["type"] == "slash_commands"]) == 1
 
 
 async def test_a_duplicated_envelope_carries_the_same_id(slack, socket) -> None:
@@ -32,7 +32,7 @@ async def test_a_duplicated_envelope_carries_the_same_id(slack, socket) -> None:
     async with socket(slack, acked) as heard:
         await slack.command("alice", "#netops", "/netdiag x")
         await slack.command("alice", "#netops", "/netdiag y")
-    ids = [one["envelope_id"] for one in heard if one["type"] == "slash_commands"]
+    ids = [item["envelope_id"] for item in heard if item["type"] == "slash_commands"]
     assert len(ids) == 3
     assert len(set(ids)) == 2
 
@@ -53,7 +53,7 @@ async def test_a_delayed_command_arrives_with_its_trigger_expired(slack, bolt) -
     slack.faults.arm("delay", "slash_commands", seconds=0.05)
     slack.faults.arm("error", "views.open", error="expired_trigger_id")
     assert (await slack.command("alice", "#netops", "/netdiag x")).ok
-    await slack.until(lambda: codes)
+    await slack.wait_until(lambda: codes)
     assert codes == ["expired_trigger_id"]
 
 
@@ -63,16 +63,16 @@ async def test_a_rate_limit_carries_retry_after_and_the_sdk_waits_it_out(slack, 
     client.retry_handlers.append(AsyncRateLimitErrorRetryHandler(max_retry_count=1))
     slack.faults.arm("rate_limit", "chat.postMessage", retry_after=1)
     assert (await client.chat_postMessage(channel="C0NETOPS", text="x"))["ok"]
-    assert [one.status for one in slack.calls if one.method == "chat.postMessage"] == [429, 200]
+    assert [call.status for call in slack.calls if call.method == "chat.postMessage"] == [429, 200]
 
 
 async def test_a_lost_reply_leaves_the_message_and_makes_the_sdk_send_it_twice(slack, client) -> None:
     slack.faults.arm("lost_reply", "chat.postMessage")
     await client.chat_postMessage(channel="C0NETOPS", text="once")
-    assert [one.text for one in slack.messages("#netops")] == ["once", "once"]
+    assert [item.text for item in slack.messages("#netops")] == ["once", "once"]
 
 
-async def test_an_http_error_does_nothing(slack) -> None:
+async def test_injected_http_error_posts_no_message(slack) -> None:
     slack.faults.arm("status", "chat.postMessage", status=503)
     headers = {"Authorization": f"Bearer {slack.bot_token}"}
     async with aiohttp.ClientSession(headers=headers) as session:
@@ -90,7 +90,7 @@ async def test_an_armed_error_carries_its_messages(slack, client) -> None:
     assert (await client.chat_postMessage(channel="C0NETOPS", text="x"))["ok"]
 
 
-async def test_a_burned_ticket_is_refused_and_the_next_is_good(slack, client) -> None:
+async def test_invalidated_socket_url_is_refused_and_the_next_one_works(slack, client) -> None:
     slack.faults.arm("burned_ticket")
     urls = [(await client.apps_connections_open(app_token=slack.app_token))["url"] for _ in range(2)]
     async with aiohttp.ClientSession() as session:
@@ -109,14 +109,14 @@ async def test_a_revoked_token_is_refused_until_it_is_restored(slack, client) ->
 
 
 async def test_exhausted_response_urls_answer_404(slack) -> None:
-    url = slack.desk.hook("commands", "U0ALICE", "C0NETOPS")
+    url = slack.state.create_response_url("commands", "U0ALICE", "C0NETOPS")
     slack.exhaust_response_urls()
     async with aiohttp.ClientSession() as session, session.post(url, json={"text": "x"}) as reply:
         assert (reply.status, await reply.text()) == (404, "used_url")
 
 
 async def test_expired_triggers_open_nothing(slack, client) -> None:
-    trigger = slack.desk.trigger("U0ALICE")
+    trigger = slack.state.create_trigger_id("U0ALICE")
     slack.expire_triggers()
     with pytest.raises(SlackApiError, match="expired_trigger_id"):
         await client.views_open(trigger_id=trigger, view=VIEW)
@@ -134,12 +134,12 @@ async def test_every_fault_is_injected_over_http(slack, kind) -> None:
         async with session.post(url, json={"kind": kind}) as reply:
             assert (await reply.json()) == {"ok": True}
         async with session.get(url) as reply:
-            armed = [one["kind"] for one in (await reply.json())["armed"]]
+            armed = [item["kind"] for item in (await reply.json())["armed"]]
     assert armed == ([kind] if kind in KINDS else [])
 
 
 @pytest.mark.parametrize("token", ["", "wrong", "bot"])
-async def test_faults_are_injected_by_the_admin_token_alone(slack, token) -> None:
+async def test_fault_injection_requires_the_admin_token(slack, token) -> None:
     headers = {"Authorization": f"Bearer {slack.bot_token if token == 'bot' else token}"}
     async with aiohttp.ClientSession(headers=headers) as session:
         for call in (session.get, session.post):
@@ -148,7 +148,7 @@ async def test_faults_are_injected_by_the_admin_token_alone(slack, token) -> Non
 
 
 @pytest.mark.parametrize("body", ["{", "[]", '{"at": "x"}', '{"kind": "explode"}', '{"kind": "drop", "times": "many"}'])
-async def test_an_injection_that_makes_no_sense_is_refused(slack, body) -> None:
+async def test_invalid_injection_request_is_rejected(slack, body) -> None:
     headers = {"Authorization": f"Bearer {slack.admin_token}"}
     url = f"{slack.url.partition('?')[0]}admin/faults"
     async with aiohttp.ClientSession(headers=headers) as session, session.post(url, data=body) as reply:

@@ -25,13 +25,13 @@ typed = st.text(max_size=200) | st.lists(
 
 
 @given(typed)
-def test_what_is_typed_makes_no_markup_beyond_what_it_names(words) -> None:
+def test_typed_text_yields_no_markup_except_recognized_tokens(words) -> None:
     text, _ = compose_message(words, WORLD, "b")
     assert not re.search(r"[<>]", TOKENS.sub("", text))
 
 
 @given(typed.filter(lambda words: words.strip()))
-def test_what_is_typed_makes_blocks_that_slack_takes(words) -> None:
+def test_typed_text_yields_valid_blocks(words) -> None:
     _, rich = compose_message(words, WORLD, "b")
     assert find_violations(rich) == []
 
@@ -40,18 +40,18 @@ def test_what_is_typed_makes_blocks_that_slack_takes(words) -> None:
 def test_plain_words_are_only_escaped(words) -> None:
     text, (rich,) = compose_message(words, WORLD, "b")
     assert text == escape_text(words)
-    assert "".join(one["text"] for part in rich["elements"] for one in part["elements"]) == words
+    assert "".join(item["text"] for part in rich["elements"] for item in part["elements"]) == words
 
 
 def test_a_channel_keeps_its_newest_messages() -> None:
     kept = WORLD
     for number in range(model.MESSAGES_MAX + 5):
         kept = model.add_message(kept, StoredMessage(f"{number}.0", "C0NETOPS", "U0ALICE"))
-    assert [one.ts for one in kept.messages["C0NETOPS"]][:1] == ["5.0"]
+    assert [message.ts for message in kept.messages["C0NETOPS"]][:1] == ["5.0"]
     assert len(kept.messages["C0NETOPS"]) == model.MESSAGES_MAX
 
 
-def test_what_only_one_person_saw_is_bounded_too() -> None:
+def test_ephemeral_messages_are_capped() -> None:
     kept = WORLD
     for number in range(model.EPHEMERALS_MAX + 5):
         kept = model.add_message(kept, StoredMessage(f"{number}.0", "C0NETOPS", "U0BOB", recipient="U0ALICE"))
@@ -59,37 +59,41 @@ def test_what_only_one_person_saw_is_bounded_too() -> None:
     assert "C0NETOPS" not in kept.messages
 
 
-def test_passes_are_forgotten_oldest_first() -> None:
+def test_oldest_response_urls_are_evicted_first() -> None:
     passes = TicketStore(lambda: 0.0)
     for number in range(TICKETS_MAX + 1):
         passes.hook(ResponseUrl(str(number), "U0ALICE", "C0NETOPS", 0.0))
-    assert passes.use("0") == "expired_url"
-    assert isinstance(passes.use("1"), ResponseUrl)
+    assert passes.use_response_url("0") == "expired_url"
+    assert isinstance(passes.use_response_url("1"), ResponseUrl)
 
 
-def test_a_change_leaves_the_workspace_before_it_as_it_was() -> None:
+def test_model_updates_do_not_mutate_the_previous_workspace() -> None:
     message = StoredMessage("1.0", "C0NETOPS", "U0ALICE", "one")
     before = model.add_message(WORLD, message)
     after = model.replace_message(before, replace(message, text="two"))
     gone = model.remove_message(after, message)
-    texts = [[one.text for one in each.messages.get("C0NETOPS", ())] for each in (WORLD, before, after, gone)]
+    texts = [[message.text for message in each.messages.get("C0NETOPS", ())] for each in (WORLD, before, after, gone)]
     assert texts == [[], ["one"], ["two"], []]
 
 
 @given(st.lists(st.tuples(st.sampled_from(["eyes", "x"]), st.sampled_from(["U0ALICE", "U0BOB"]), st.booleans())))
-def test_a_reaction_is_there_while_somebody_holds_it(steps) -> None:
+def test_reaction_exists_while_it_has_at_least_one_user(steps) -> None:
     message = StoredMessage("1.0", "C0NETOPS", "U0ALICE")
     held: set[tuple[str, str]] = set()
     for name, user, add in steps:
         message = (model.add_reaction if add else model.remove_reaction)(message, name, user)
         held = held | {(name, user)} if add else held - {(name, user)}
-    assert {(one.name, user) for one in message.reactions for user in one.users} == held
-    assert all(one.users for one in message.reactions)
+    assert {(reaction.name, user) for reaction in message.reactions for user in reaction.users} == held
+    assert all(reaction.users for reaction in message.reactions)
 
 
 def test_a_guest_sees_only_their_own_channels() -> None:
-    assert [one.name for one in WORLD.visible("U0DAVE")] == ["netops"]
-    assert [one.name for one in WORLD.visible("U0BOB")] == ["netops", "general", "netdiag-audit"]
+    assert [conversation.name for conversation in WORLD.visible_channels("U0DAVE")] == ["netops"]
+    assert [conversation.name for conversation in WORLD.visible_channels("U0BOB")] == [
+        "netops",
+        "general",
+        "netdiag-audit",
+    ]
 
 
 SELECT = {
@@ -100,7 +104,7 @@ SELECT = {
 }
 
 
-def test_state_begins_with_the_initial_values_and_takes_plain_ones() -> None:
+def test_form_state_starts_from_initial_values_and_accepts_overrides() -> None:
     surface = [
         {
             "type": "input",
@@ -119,4 +123,4 @@ def test_state_begins_with_the_initial_values_and_takes_plain_ones() -> None:
     assert blocks.build_state(surface)["c"]["c"] == {"type": "checkboxes", "selected_options": []}
     given_ = blocks.build_state(surface, {"a": {"t": "y"}, "c": {"c": ["1"]}})
     assert given_["a"]["t"]["value"] == "y"
-    assert [one["value"] for one in given_["c"]["c"]["selected_options"]] == ["1"]
+    assert [item["value"] for item in given_["c"]["c"]["selected_options"]] == ["1"]

@@ -16,7 +16,7 @@ from netdiag_demo.slack import LocalSlack
 from netdiag_demo.slack.model import Workspace
 from netdiag_demo.slack.state import PageUpdate
 from tests.conftest import fresh_page
-from tests.demo.slack.conftest import calling, connected, workspace
+from tests.demo.slack.conftest import connected, open_client, workspace
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")  # the loop of the browser
 expect.set_options(timeout=60_000)  # milliseconds; starting the browser can take long on a busy machine
@@ -95,8 +95,8 @@ def listeners(app: AsyncApp) -> None:
     async def run(ack: Any, command: Any, client: Any) -> None:
         await ack()
         if command["text"]:
-            said = f"Diagnosing {command['text']}"
-            posted = await client.chat_postMessage(channel=command["channel_id"], text=said, blocks=CARD)
+            text = f"Diagnosing {command['text']}"
+            posted = await client.chat_postMessage(channel=command["channel_id"], text=text, blocks=CARD)
             await client.chat_postMessage(channel=command["channel_id"], thread_ts=posted["ts"], text="evidence")
         else:
             await client.views_open(trigger_id=command["trigger_id"], view=FORM)
@@ -104,8 +104,8 @@ def listeners(app: AsyncApp) -> None:
     @app.action("approve")
     async def approve(ack: Any, body: Any, client: Any) -> None:
         await ack()
-        said = f"Approved by <@{body['user']['id']}>"
-        await client.chat_update(channel=body["channel"]["id"], ts=body["message"]["ts"], text=said, blocks=[])
+        text = f"Approved by <@{body['user']['id']}>"
+        await client.chat_update(channel=body["channel"]["id"], ts=body["message"]["ts"], text=text, blocks=[])
 
     @app.action("more")
     async def more(ack: Any, action: Any, respond: Any) -> None:
@@ -123,7 +123,7 @@ def listeners(app: AsyncApp) -> None:
             await ack(response_action="errors", errors={"target": "No such host; did you mean node-3?"})
             return
         await ack()
-        books = [one["value"] for one in values["books"]["b"]["selected_options"]]
+        books = [value["value"] for value in values["books"]["b"]["selected_options"]]
         chosen = values["near"]["n"]["selected_option"]["value"]
         await client.chat_postMessage(channel="C0NETOPS", text=f"ran {books} near {chosen}")
 
@@ -146,45 +146,45 @@ async def running() -> AsyncIterator[LocalSlack]:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def client(running: LocalSlack) -> AsyncIterator[AsyncWebClient]:
-    async with calling(running) as made:
+    async with open_client(running) as made:
         yield made
 
 
 @dataclass(frozen=True)
-class Opened:
+class OpenPage:
     """The page, what went wrong on it, and the workspace in which nobody has said anything yet."""
 
     page: Page
-    wrong: list[str]
-    silent: Workspace
+    errors: list[str]
+    empty_workspace: Workspace
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def opened(running: LocalSlack, browser: Browser) -> AsyncIterator[Opened]:
+async def opened(running: LocalSlack, browser: Browser) -> AsyncIterator[OpenPage]:
     """Open the page once for all tests: a new one costs more than what most of them do."""
-    wrong: list[str] = []
+    errors: list[str] = []
     async with fresh_page(await browser.new_context()) as page:
-        page.on("pageerror", lambda error: wrong.append(str(error)))
-        page.on("console", lambda said: wrong.append(said.text) if said.type == "error" else None)
+        page.on("pageerror", lambda error: errors.append(str(error)))
+        page.on("console", lambda text: errors.append(text.text) if text.type == "error" else None)
         await page.goto(running.url)
         await expect(composer(page)).to_be_visible()
-        yield Opened(page, wrong, running.desk.world)
+        yield OpenPage(page, errors, running.state.workspace)
 
 
 @pytest.fixture
-def slack(running: LocalSlack, opened: Opened) -> LocalSlack:
+def slack(running: LocalSlack, opened: OpenPage) -> LocalSlack:
     """Empty the workspace for each test."""
-    running.desk.put(opened.silent, PageUpdate("reload", {}))
+    running.state.commit(opened.empty_workspace, PageUpdate("reload", {}))
     return running
 
 
 @pytest_asyncio.fixture(loop_scope="module")
-async def page(slack: LocalSlack, opened: Opened) -> AsyncIterator[Page]:
+async def page(slack: LocalSlack, opened: OpenPage) -> AsyncIterator[Page]:
     """Be Alice in an empty #netops. Errors and blocked resources in the browser fail the test."""
     await opened.page.evaluate("location.hash = '/as/alice/c/C0NETOPS'")
     await expect(channel(opened.page).get_by_role("article")).to_have_count(0)
     yield opened.page
-    assert opened.wrong == []
+    assert opened.errors == []
 
 
 def composer(page: Page) -> Any:
@@ -195,11 +195,11 @@ def channel(page: Page) -> Any:
     return page.get_by_role("log", name="Messages in #netops")
 
 
-async def test_the_token_leaves_the_address(page) -> None:
+async def test_token_is_removed_from_the_url(page) -> None:
     assert "token" not in page.url
 
 
-async def test_what_is_typed_is_sent_with_enter_and_seen_by_others(slack, page) -> None:
+async def test_enter_sends_a_message_and_incoming_messages_appear(slack, page) -> None:
     await composer(page).fill("node-3 is *slow*, @bob")
     await composer(page).press("Enter")
     article = channel(page).get_by_role("article", name="Alice Moreau")
@@ -210,7 +210,7 @@ async def test_what_is_typed_is_sent_with_enter_and_seen_by_others(slack, page) 
     await expect(channel(page).get_by_text("I see")).to_be_visible()
 
 
-async def test_a_slash_command_is_completed_and_its_message_appears(page) -> None:
+async def test_slash_command_autocompletes_and_its_message_appears(page) -> None:
     await composer(page).press_sequentially("/net")
     await expect(page.get_by_role("listbox", name="Commands").get_by_role("option")).to_contain_text("/netdiag")
     await composer(page).press("Tab")
@@ -221,7 +221,7 @@ async def test_a_slash_command_is_completed_and_its_message_appears(page) -> Non
     await expect(channel(page).get_by_role("heading", name="node-3: 1 critical")).to_be_visible()
 
 
-async def test_a_mention_is_completed(slack, page) -> None:
+async def test_mention_autocompletes(slack, page) -> None:
     await composer(page).press_sequentially("hello @netd")
     await composer(page).press("Enter")
     await expect(composer(page)).to_have_value("hello @netdiag ")
@@ -242,11 +242,11 @@ async def test_a_button_asks_for_confirmation_and_then_the_message_changes(slack
     await expect(press).to_have_count(0)
 
 
-async def test_a_button_is_busy_until_it_is_acknowledged_and_says_when_it_is_not(slack, page, monkeypatch) -> None:
+async def test_button_shows_busy_and_then_an_error_if_unacknowledged(slack, page, monkeypatch) -> None:
     from netdiag_demo.slack import DeliveryTiming
 
     await slack.command("alice", "#netops", "/netdiag node-3")
-    monkeypatch.setattr(slack.desk.link, "pace", DeliveryTiming(ack=0.5))
+    monkeypatch.setattr(slack.state.socket_mode, "timing", DeliveryTiming(ack=0.5))
     slack.faults.arm("drop", "interactive")
     press = channel(page).get_by_role("button", name="Deny")
     await press.click()
@@ -255,7 +255,7 @@ async def test_a_button_is_busy_until_it_is_acknowledged_and_says_when_it_is_not
     await expect(press).not_to_have_attribute("aria-busy", "true")
 
 
-async def test_an_overflow_menu_answers_only_the_one_who_chose(slack, page) -> None:
+async def test_overflow_menu_choice_gets_an_ephemeral_reply(slack, page) -> None:
     await slack.command("alice", "#netops", "/netdiag node-3")
     await channel(page).get_by_role("button", name="More options").click()
     await page.get_by_role("menuitem", name="Show evidence").click()
@@ -311,7 +311,7 @@ async def test_a_thread_opens_beside_the_channel_takes_replies_and_refuses_comma
     await expect(thread).to_be_hidden()
 
 
-async def test_one_acts_as_several_people(slack, page) -> None:
+async def test_user_switcher_changes_the_acting_user(slack, page) -> None:
     await page.get_by_role("radio", name="Dave Rossi (guest)").click()
     await expect(page.get_by_role("radio", name="Dave Rossi (guest)")).to_be_checked()
     await expect(page.get_by_role("link", name="general")).to_have_count(0)
@@ -323,7 +323,7 @@ async def test_one_acts_as_several_people(slack, page) -> None:
     await expect(page.get_by_role("link", name="general")).to_be_visible()
 
 
-async def test_what_was_said_elsewhere_is_marked_unread(slack, page) -> None:
+async def test_messages_in_other_channels_are_marked_unread(slack, page) -> None:
     await slack.post_as("bob", "#netdiag-audit", "head 1")
     await slack.post_as("bob", "#netdiag-audit", "head 2")
     await page.get_by_role("link", name="netdiag-audit, 2 unread").click()
@@ -340,7 +340,7 @@ async def test_the_home_tab_greets_and_a_direct_message_is_announced(page, clien
     await expect(page.get_by_role("link", name="netdiag", exact=True)).to_be_visible()
 
 
-async def test_a_reaction_is_put_and_taken_back(slack, page) -> None:
+async def test_reaction_is_added_and_removed(slack, page) -> None:
     await slack.post_as("bob", "#netops", "done")
     await channel(page).get_by_role("article").hover()
     await page.get_by_role("button", name="React with eyes").click()
@@ -371,7 +371,7 @@ async def test_the_theme_follows_the_system_until_it_is_switched(page) -> None:
         await expect(root).to_have_attribute("data-theme", scheme)
 
 
-def holding(words: str, where: str) -> list[dict[str, Any]] | None:
+def make_blocks_with(words: str, where: str) -> list[dict[str, Any]] | None:
     """Return blocks that contain this text in each place where host output is shown."""
     literal = {"type": "rich_text_preformatted", "elements": [{"type": "text", "text": words}]}
     rows = [[{"type": "raw_text", "text": "head"}], [{"type": "raw_text", "text": words}]]
@@ -386,29 +386,31 @@ def holding(words: str, where: str) -> list[dict[str, Any]] | None:
 
 
 @pytest.mark.parametrize("where", ["text", "plain", "mrkdwn", "preformatted", "table", "markdown"])
-async def test_what_a_host_printed_never_becomes_markup(page, client, where) -> None:
+async def test_host_output_is_never_rendered_as_markup(page, client, where) -> None:
     for hostile in HOSTILE:
-        await client.chat_postMessage(channel="C0NETOPS", text=hostile, blocks=holding(hostile, where))
+        await client.chat_postMessage(channel="C0NETOPS", text=hostile, blocks=make_blocks_with(hostile, where))
     articles = channel(page).get_by_role("article")
     await expect(articles).to_have_count(len(HOSTILE))
     assert await articles.locator("script, img, iframe, b").count() == 0
     assert await articles.locator("a[href^='javascript:']").count() == 0
     assert "owned" not in await page.title()
     if where in ("preformatted", "table"):
-        shown = [await one.text_content() or "" for one in await articles.all()]
+        shown = [await item.text_content() or "" for item in await articles.all()]
         assert [hostile in words for hostile, words in zip(HOSTILE, shown, strict=True)] == [True] * len(HOSTILE)
 
 
-async def test_a_phone_shows_times_in_its_own_zone_and_marks_whom_a_message_calls(page, client) -> None:
+async def test_phone_layout_shows_local_times_and_highlights_mentions(page, client) -> None:
     await page.set_viewport_size({"width": 390, "height": 780})
     due = {"type": "date", "timestamp": int(time.time()) + 86_400, "format": "{time}, {date_short_pretty}"}
     people = [{"type": "user", "user_id": name} for name in ("U0ALICE", "U0BOB")]
     line = {"type": "rich_text_section", "elements": [*people, {"type": "text", "text": " decide by "}, due]}
     blocks = [{"type": "rich_text", "elements": [line]}]
     await client.chat_postMessage(channel="C0NETOPS", text="decide", blocks=blocks)
-    told = channel(page).get_by_role("article").last
-    await expect(told).to_contain_text(re.compile(r"@alice@bob decide by [0-9]{1,2}:[0-9]{2}( [AP]M)?, tomorrow"))
-    await expect(told.locator(".mention-me")).to_have_text("@alice")
+    last_message = channel(page).get_by_role("article").last
+    await expect(last_message).to_contain_text(
+        re.compile(r"@alice@bob decide by [0-9]{1,2}:[0-9]{2}( [AP]M)?, tomorrow")
+    )
+    await expect(last_message.locator(".mention-me")).to_have_text("@alice")
     await page.get_by_role("button", name="Open the sidebar").click()
     await page.get_by_role("link", name="general").click()
     await expect(page.get_by_role("heading", name="general", exact=True)).to_be_visible()

@@ -27,7 +27,7 @@ async def test_without_the_token_nothing_is_shown(slack, visitor, path) -> None:
         assert reply.status == 403
 
 
-async def test_a_wrong_token_is_no_token(slack, visitor) -> None:
+async def test_wrong_token_gets_403(slack, visitor) -> None:
     async with visitor.get(f"{root(slack)}?token=wrong") as reply:
         assert reply.status == 403
 
@@ -55,14 +55,14 @@ async def test_another_origin_is_refused_everywhere(slack, visitor, origin, path
         assert reply.status == 403
 
 
-async def test_every_answer_carries_the_policy(slack, visitor) -> None:
+async def test_every_response_has_the_content_security_policy(slack, visitor) -> None:
     for path in ("", "static/js/main.js", "api/auth.test", "nowhere"):
         async with visitor.get(f"{root(slack)}{path}") as reply:
             assert reply.headers["Content-Security-Policy"] == CSP
             assert reply.headers["X-Content-Type-Options"] == "nosniff"
 
 
-def test_the_policy_allows_no_inline_script_no_other_site_and_no_markup_from_text() -> None:
+def test_csp_forbids_inline_scripts_and_external_sources() -> None:
     assert "default-src 'none'" in CSP
     assert "unsafe" not in CSP
     assert "http" not in CSP
@@ -81,8 +81,8 @@ async def test_files_are_downloads_unless_they_are_pictures(slack, client, visit
         ],
     )
     kinds = []
-    for one in shared["files"]:
-        async with visitor.get(one["url_private"]) as reply:
+    for item in shared["files"]:
+        async with visitor.get(item["url_private"]) as reply:
             kinds.append((reply.content_type, reply.headers["Content-Disposition"].split(";")[0]))
     assert kinds == [("application/octet-stream", "attachment")] * 2 + [("image/png", "inline")]
 
@@ -100,7 +100,7 @@ async def test_files_are_downloads_unless_they_are_pictures(slack, client, visit
         ('{"as": "alice", "act": "submit", "view": "V0NONE"}', 404),
     ],
 )
-async def test_an_act_that_makes_no_sense_is_refused(slack, visitor, body, status) -> None:
+async def test_invalid_page_action_is_rejected(slack, visitor, body, status) -> None:
     async with visitor.get(slack.url):
         pass
     async with visitor.post(f"{root(slack)}page/act", data=body) as reply:

@@ -22,12 +22,12 @@ def silent(_envelope: dict[str, Any]) -> None:
 async def test_hello_comes_first_and_counts_the_connections(slack, socket) -> None:
     async with socket(slack, acked) as first, socket(slack, acked) as second:
         await slack.post_as("alice", "#netops", "hi")
-        await slack.until(lambda: slack.sent)
+        await slack.wait_until(lambda: slack.sent)
     assert [heard[0]["type"] for heard in (first, second)] == ["hello", "hello"]
     assert [heard[0]["num_connections"] for heard in (first, second)] == [1, 2]
 
 
-async def test_a_ticket_opens_one_socket(slack, client) -> None:
+async def test_socket_url_is_single_use(slack, client) -> None:
     url = (await client.apps_connections_open(app_token=slack.app_token))["url"]
     async with aiohttp.ClientSession() as session:
         async with session.ws_connect(url) as first:
@@ -36,51 +36,51 @@ async def test_a_ticket_opens_one_socket(slack, client) -> None:
             await session.ws_connect(url)
 
 
-async def test_envelopes_take_turns_over_the_sockets(slack, socket) -> None:
+async def test_envelopes_are_sent_round_robin(slack, socket) -> None:
     async with socket(slack, acked) as first, socket(slack, acked) as second:
         for _ in range(4):
             await slack.command("alice", "#netops", "/netdiag x")
     assert [len(heard) - 1 for heard in (first, second)] == [2, 2]
 
 
-async def test_an_unacknowledged_event_comes_again_with_its_attempt_and_reason(slack, socket) -> None:
-    slack.desk.link.pace = DeliveryTiming(ack=0.1, retries=(0.0, 0.0, 0.0))
+async def test_unacknowledged_event_is_retried_with_its_attempt_and_reason(slack, socket) -> None:
+    slack.state.socket_mode.timing = DeliveryTiming(ack=0.1, retries=(0.0, 0.0, 0.0))
     async with socket(slack, silent) as heard:
         await slack.post_as("alice", "#netops", "hi")
-        await slack.until(lambda: len(slack.sent) == 4)
-    events = [one for one in heard if one["type"] == "events_api"]
-    assert [(one["retry_attempt"], one["retry_reason"]) for one in events] == [
+        await slack.wait_until(lambda: len(slack.sent) == 4)
+    events = [item for item in heard if item["type"] == "events_api"]
+    assert [(event["retry_attempt"], event["retry_reason"]) for event in events] == [
         (0, ""),
         (1, "timeout"),
         (2, "timeout"),
         (3, "timeout"),
     ]
-    assert len({one["payload"]["event_id"] for one in events}) == 1
-    assert len({one["envelope_id"] for one in events}) == 4
+    assert len({event["payload"]["event_id"] for event in events}) == 1
+    assert len({event["envelope_id"] for event in events}) == 4
 
 
-async def test_an_acknowledged_event_does_not_come_again(slack, socket) -> None:
-    slack.desk.link.pace = DeliveryTiming(ack=1, retries=(0.0, 0.0))
+async def test_acknowledged_event_is_not_retried(slack, socket) -> None:
+    slack.state.socket_mode.timing = DeliveryTiming(ack=1, retries=(0.0, 0.0))
     async with socket(slack, acked):
         await slack.post_as("alice", "#netops", "hi")
-        await slack.until(lambda: slack.sent)
+        await slack.wait_until(lambda: slack.sent)
         assert (await slack.command("alice", "#netops", "/netdiag x")).ok
-    assert [one.envelope["type"] for one in slack.sent] == ["events_api", "slash_commands"]
+    assert [item.envelope["type"] for item in slack.sent] == ["events_api", "slash_commands"]
 
 
-async def test_commands_are_not_retried_and_the_person_is_told(slack, socket) -> None:
-    slack.desk.link.pace = DeliveryTiming(ack=0.1)
+async def test_unacknowledged_command_shows_a_notice_and_is_not_retried(slack, socket) -> None:
+    slack.state.socket_mode.timing = DeliveryTiming(ack=0.1)
     async with socket(slack, silent):
         outcome = await slack.command("alice", "#netops", "/netdiag x")
     assert not outcome.ok
     assert "netdiag did not respond" in slack.ephemerals("alice")[-1].text
-    assert [one.fate for one in slack.sent] == ["timeout"]
+    assert [item.status for item in slack.sent] == ["timeout"]
 
 
 async def test_with_no_app_connected_a_command_says_so_at_once(slack) -> None:
     outcome = await slack.command("alice", "#netops", "/netdiag x")
     assert "not connected" in outcome.notice
-    assert [one.fate for one in slack.sent] == ["no_socket"]
+    assert [item.status for item in slack.sent] == ["no_socket"]
 
 
 async def test_commands_are_refused_in_threads_and_unknown_ones_everywhere(slack, socket) -> None:
@@ -90,18 +90,18 @@ async def test_commands_are_refused_in_threads_and_unknown_ones_everywhere(slack
         unknown = await slack.command("alice", "#netops", "/nosuch x")
     assert inside.notice == "/netdiag is not supported in threads. Sorry!"
     assert "is not a valid command" in unknown.notice
-    assert [one["type"] for one in heard if one["type"] == "slash_commands"] == []
+    assert [item["type"] for item in heard if item["type"] == "slash_commands"] == []
 
 
-async def test_a_bot_that_is_no_member_hears_nothing_and_the_writer_is_told(slack, socket) -> None:
+async def test_mention_of_a_non_member_bot_sends_no_event_and_shows_a_notice(slack, socket) -> None:
     async with socket(slack, acked):
         await slack.post_as("alice", "#general", "@netdiag node-3")
         assert (await slack.command("alice", "#netops", "/netdiag x")).ok
         assert (await slack.command("alice", "#general", "/invite @netdiag")).ok
         await slack.post_as("alice", "#general", "@netdiag node-3")
-        await slack.until(lambda: len(slack.sent) == 4)
+        await slack.wait_until(lambda: len(slack.sent) == 4)
     assert "not in this channel" in slack.ephemerals("alice")[0].text
-    kinds = [one.envelope["payload"].get("event", {}).get("type") for one in slack.sent]
+    kinds = [item.envelope["payload"].get("event", {}).get("type") for item in slack.sent]
     assert kinds[0] is None
     assert sorted(kinds[1:]) == ["app_mention", "member_joined_channel", "message"]
 
@@ -109,16 +109,16 @@ async def test_a_bot_that_is_no_member_hears_nothing_and_the_writer_is_told(slac
 async def test_an_event_the_manifest_does_not_ask_for_is_not_sent(slack, socket) -> None:
     from dataclasses import replace
 
-    slack.desk.manifest = replace(slack.desk.manifest, events=frozenset({"app_mention"}))
+    slack.state.manifest = replace(slack.state.manifest, events=frozenset({"app_mention"}))
     async with socket(slack, acked):
         await slack.post_as("alice", "#netops", "@netdiag hi")
-        await slack.until(lambda: slack.sent)
+        await slack.wait_until(lambda: slack.sent)
         await slack.command("alice", "#netops", "/netdiag x")
-    assert [one.envelope["payload"].get("event", {}).get("type") for one in slack.sent] == ["app_mention", None]
+    assert [item.envelope["payload"].get("event", {}).get("type") for item in slack.sent] == ["app_mention", None]
 
 
 @pytest.mark.parametrize("reason", ["warning", "refresh_requested", "cut"])
-async def test_bolt_reconnects_and_goes_on(slack, bolt, reason) -> None:
+async def test_bolt_reconnects_after_a_disconnect(slack, bolt, reason) -> None:
     def listeners(app: AsyncApp) -> None:
         @app.command("/netdiag")
         async def run(ack: Any) -> None:
@@ -127,16 +127,16 @@ async def test_bolt_reconnects_and_goes_on(slack, bolt, reason) -> None:
     await bolt(listeners)
     assert (await slack.command("alice", "#netops", "/netdiag x")).ok
     opened = _opened(slack)
-    await (slack.cut() if reason == "cut" else slack.disconnect(reason))
-    await slack.until(lambda: _opened(slack) > opened and slack.connections, seconds=30)
+    await (slack.abort_connections() if reason == "cut" else slack.disconnect(reason))
+    await slack.wait_until(lambda: _opened(slack) > opened and slack.connections, seconds=30)
     assert (await slack.command("alice", "#netops", "/netdiag x")).ok
 
 
 def _opened(slack: Any) -> int:
-    return len([one for one in slack.calls if one.method == "apps.connections.open"])
+    return len([call for call in slack.calls if call.method == "apps.connections.open"])
 
 
-async def test_an_ack_counts_on_whichever_socket_it_comes(slack, client) -> None:
+async def test_ack_is_accepted_on_any_socket(slack, client) -> None:
     async with aiohttp.ClientSession() as session:
         urls = [(await client.apps_connections_open(app_token=slack.app_token))["url"] for _ in range(2)]
         one, two = [await session.ws_connect(url) for url in urls]
@@ -163,8 +163,8 @@ async def test_an_eleventh_connection_is_turned_away(slack, client) -> None:
             url = (await client.apps_connections_open(app_token=slack.app_token))["url"]
             sockets.append(await session.ws_connect(url))
         frames = [await socket.receive_json() for socket in sockets]
-        for one in sockets:
-            await one.close()
+        for socket in sockets:
+            await socket.close()
     assert [frame["type"] for frame in frames] == ["hello"] * 10 + ["disconnect"]
     assert frames[-1]["reason"] == "too_many_websockets"
 

@@ -16,13 +16,13 @@ from bot.core.report.report import Severity, Status
 from bot.core.report.request import RunProgress
 from bot.engine.ports.chat import Picture
 from netdiag_demo.slack import LocalSlack
-from tests.adapters.slack.fake_slack import FakeSilences, FakeSweeps, finding, host, report, sick
-from tests.adapters.slack.test_live import MANIFEST, Bot, make
+from tests.adapters.slack.fake_slack import FakeSilences, FakeSweeps, host, make_faulty_host, make_finding, make_report
+from tests.adapters.slack.test_live import MANIFEST, Bot, make_bot
 from tests.conftest import fresh_page
-from tests.fakes.approval import plan
+from tests.fakes.approval import make_plan
 from tests.fakes.clock import FakeClock
-from tests.fakes.journal import MemoryJournal
-from tests.fakes.sweep import DIGEST, KEY, PAST, SWEEP, TABLE
+from tests.fakes.store import MemoryStore
+from tests.fakes.sweep import DIGEST, HOST_HISTORY, KEY, SWEEP, TABLE
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")  # the loop of the browser
 expect.set_options(timeout=60_000)
@@ -43,10 +43,10 @@ async def bot() -> AsyncIterator[Bot]:
     painter = ChartPainter()
 
     async def history(_: str) -> Picture | None:
-        return await painter.history(PAST, zone=SWEEP.zone)
+        return await painter.draw_history(HOST_HISTORY, zone=SWEEP.zone)
 
     async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as slack:
-        running = make(slack, MemoryJournal(clock), clock)
+        running = make_bot(slack, MemoryStore(clock), clock)
         running.front.attach(sweeps=FakeSweeps(), silences=FakeSilences(), picture=history)
         await running.start()
         yield running
@@ -75,7 +75,7 @@ def thread(page: Page) -> Locator:
     return page.get_by_role("complementary", name="Thread")
 
 
-async def shoot(page: Page, shots: Path | None, name: str) -> None:
+async def take_screenshots(page: Page, shots: Path | None, name: str) -> None:
     """Take screenshots in the light and the dark theme, if they are requested."""
     if shots is None:
         return
@@ -87,31 +87,35 @@ async def shoot(page: Page, shots: Path | None, name: str) -> None:
         await page.screenshot(animations="disabled", path=shots / f"{name}-{theme}.png")
 
 
-async def told(bot: Bot) -> None:
+async def post_sweep(bot: Bot) -> None:
     """Post one sweep run as the engine does: start, proposals, results, digest."""
-    herald = bot.front.herald
-    pictures = await ChartPainter().digest(DIGEST, title=SWEEP.title, zone=SWEEP.zone)
-    receipt = await herald.begin(SWEEP, DIGEST.run, KEY, RunProgress(DIGEST.run, 0, 200, "reading"))
+    notifier = bot.front.notifier
+    pictures = await ChartPainter().draw_digest(DIGEST, title=SWEEP.title, zone=SWEEP.zone)
+    receipt = await notifier.post_start(SWEEP, DIGEST.run, KEY, RunProgress(DIGEST.run, 0, 200, "reading"))
     assert receipt is not None
-    harm = "nginx is dropping about 40 connections/s"
-    await bot.desk.propose("carol", DIGEST.run, id="c0sweep00", plan=plan().model_copy(update=FIX), because=harm)
-    full = finding("conntrack-full", title="Conntrack table is nearly full", severity=Severity.WARNING, summary=TABLE)
-    whole = report(sick("node-3"), host("node-42", Status.WARNING, findings=(full,)), run=DIGEST.run)
+    impact = "nginx is dropping about 40 connections/s"
+    await bot.operations.propose(
+        "carol", DIGEST.run, id="c0sweep00", plan=make_plan().model_copy(update=FIX), because=impact
+    )
+    full = make_finding(
+        "conntrack-full", title="Conntrack table is nearly full", severity=Severity.WARNING, summary=TABLE
+    )
+    whole = make_report(make_faulty_host("node-3"), host("node-42", Status.WARNING, findings=(full,)), run=DIGEST.run)
     assert len(pictures) == 2
-    assert await herald.tell(SWEEP, KEY, DIGEST, report=whole, pictures=pictures)
+    assert await notifier.post_digest(SWEEP, KEY, DIGEST, report=whole, pictures=pictures)
 
 
-async def test_a_digest_with_its_pictures_is_read_its_card_approved_and_a_finding_silenced(
-    bot: Bot, page: Page, shots: Path | None
+async def test_user_reads_a_digest_approves_its_card_and_silences_a_finding(
+    bot: Bot, page: Page, screenshot_dir: Path | None
 ) -> None:
-    await told(bot)
+    await post_sweep(bot)
     digest = page.get_by_role("log", name="Messages in").locator("[data-ts]").filter(has_text="Fleet every 15 min").last
     await expect(digest.get_by_role("heading")).to_have_text(re.compile(r"\d+ of 200 hosts healthy in the \S+ sweep"))
     await expect(digest).to_contain_text("node-3: nginx is dropping about 40 connections/s")
-    if shots and (desktop := page.viewport_size):
+    if screenshot_dir and (desktop := page.viewport_size):
         await page.set_viewport_size({"width": 390, "height": 844})
         await digest.get_by_role("heading").scroll_into_view_if_needed()
-        await page.screenshot(animations="disabled", path=shots / "6-digest.png")
+        await page.screenshot(animations="disabled", path=screenshot_dir / "6-digest.png")
         await page.set_viewport_size(desktop)
     await expect(digest).to_contain_text("node-58, node-59, node-61: Reverse path filter is strict, for 3 d")
     await digest.get_by_role("button", name="view thread").click()
@@ -119,18 +123,18 @@ async def test_a_digest_with_its_pictures_is_read_its_card_approved_and_a_findin
     await expect(heat).to_be_visible()
     assert await heat.evaluate("img => img.decode().then(() => img.naturalWidth)") == 1_300
     await heat.scroll_into_view_if_needed()
-    await shoot(page, shots, "sweep-1-digest")
+    await take_screenshots(page, screenshot_dir, "sweep-1-digest")
     await heat.click()
     whole = page.get_by_role("dialog").get_by_role("img", name="Heat map of 200 hosts")
     await expect(whole).to_be_visible()
-    if shots:
-        await page.screenshot(animations="disabled", path=shots / "sweep-4-heat-map.png")
+    if screenshot_dir:
+        await page.screenshot(animations="disabled", path=screenshot_dir / "sweep-4-heat-map.png")
     await page.keyboard.press("Escape")
     await expect(whole).to_have_count(0)
     moved = thread(page).get_by_role("img", name="Line charts of 2 measures that changed")
     await moved.scroll_into_view_if_needed()
     assert await moved.evaluate("img => img.decode().then(() => img.naturalWidth)") == 1_300
-    await shoot(page, shots, "sweep-2-moved")
+    await take_screenshots(page, screenshot_dir, "sweep-2-moved")
 
     await page.get_by_role("radio", name="Bob Okafor").click()
     await page.get_by_role("log", name="Messages in").get_by_role("button", name="view thread").last.click()
@@ -138,49 +142,55 @@ async def test_a_digest_with_its_pictures_is_read_its_card_approved_and_a_findin
     await expect(waiting).to_be_visible()
     card = thread(page).locator(f"[data-ts='{await waiting.get_attribute('data-ts')}']")
     await card.scroll_into_view_if_needed()
-    await shoot(page, shots, "sweep-3-card")
+    await take_screenshots(page, screenshot_dir, "sweep-3-card")
     await card.get_by_role("button", name="Approve").click()
     await page.get_by_role("alertdialog").get_by_role("button").last.click()
     await expect(card).to_contain_text("approved by")
     await expect(card.get_by_role("button", name="Approve")).to_have_count(0)
-    assert [vote.actor for vote in bot.journal.records["c0sweep00"].votes] == [f"slack:{bot.slack.team_id}:U0BOB"]
+    assert [vote.actor for vote in bot.store.records["c0sweep00"].votes] == [f"slack:{bot.slack.team_id}:U0BOB"]
 
     await page.get_by_role("log", name="Messages in").get_by_role("button", name="Silence a finding").click()
     form = page.get_by_role("dialog")
     await expect(form).to_contain_text("Silence a finding")
     await form.get_by_role("textbox", name="Reason").fill("the rack moves")
-    if shots:
-        await page.screenshot(animations="disabled", path=shots / "sweep-6-silence.png")
+    if screenshot_dir:
+        await page.screenshot(animations="disabled", path=screenshot_dir / "sweep-6-silence.png")
     await form.get_by_role("button", name="Silence", exact=True).click()
     await expect(thread(page)).to_contain_text("Silenced")
     await expect(thread(page)).to_contain_text("the rack moves")
 
 
-async def test_an_alert_leads_to_what_its_host_suffers_from(bot: Bot, page: Page, shots: Path | None) -> None:
+async def test_alert_links_to_the_diagnosis_of_its_host(bot: Bot, page: Page, screenshot_dir: Path | None) -> None:
     async def allow() -> bool:
         return True
 
-    alert = await bot.front.herald.say("C0NETOPS", "alert:1", "▲ 1 alert firing: Errors", ["firing: Errors on node-7"])
+    alert = await bot.front.notifier.post_message(
+        "C0NETOPS", "alert:1", "▲ 1 alert firing: Errors", ["firing: Errors on node-7"]
+    )
     assert alert is not None
-    assert await bot.front.herald.diagnosed(alert, report(sick("node-7"), run="r7", target="node-7"), allow)
+    assert await bot.front.notifier.post_diagnosis(
+        alert, make_report(make_faulty_host("node-7"), run="r7", target="node-7"), allow
+    )
     messages = page.get_by_role("log", name="Messages in").locator("[data-ts]")
     await expect(messages.last.get_by_role("heading")).to_have_text("node-7: nginx is dropping about 40 connections/s")
     leads = messages.filter(has_text="▲ 1 alert firing: Errors").get_by_role("link", name="See the diagnosis")
     await expect(leads).to_be_visible()
-    await shoot(page, shots, "sweep-4-alert")
+    await take_screenshots(page, screenshot_dir, "sweep-4-alert")
 
 
-async def test_the_history_of_a_host_is_asked_for_and_seen(bot: Bot, page: Page, shots: Path | None) -> None:
+async def test_history_command_shows_a_chart(bot: Bot, page: Page, screenshot_dir: Path | None) -> None:
     await bot.slack.command("alice", "#netops", "/netdiag history node-3")
     picture = page.get_by_role("img", name="History of node-3 over 14 d")
     await expect(picture).to_be_visible()
     assert await picture.evaluate("img => img.decode().then(() => img.naturalWidth)") == 1_300
     await bot.slack.command("alice", "#netops", "/netdiag sweeps")
     await expect(page.get_by_role("log", name="Messages in")).to_contain_text("every 1 h. ")
-    await shoot(page, shots, "sweep-5-history")
+    await take_screenshots(page, screenshot_dir, "sweep-5-history")
 
 
-async def test_the_answer_about_a_path_fits_a_phone_and_leads_to_its_packets(page: Page, shots: Path | None) -> None:
+async def test_path_result_fits_a_phone_and_has_its_capture_in_the_thread(
+    page: Page, screenshot_dir: Path | None
+) -> None:
     await page.set_viewport_size({"width": 390, "height": 844})
     box = page.get_by_role("textbox", name="Message #netops")
     await box.fill("/netdiag can web-1 reach db-1:5432?")
@@ -189,11 +199,11 @@ async def test_the_answer_about_a_path_fits_a_phone_and_leads_to_its_packets(pag
     await expect(page.get_by_role("heading", name="web-1 cannot reach it")).to_be_in_viewport()
     await expect(capture).to_be_in_viewport()
     await expect(page.get_by_text("gw-1 has no route")).to_be_in_viewport()
-    if shots:
-        await page.screenshot(animations="disabled", path=shots / "path-1-answer.png")
+    if screenshot_dir:
+        await page.screenshot(animations="disabled", path=screenshot_dir / "path-1-answer.png")
     await capture.click()
     await page.get_by_role("button", name="2 replies").click()
     await expect(thread(page).get_by_text("last seen coming to gw-1 by lan")).to_be_visible()
     await expect(thread(page).get_by_text("PCAPNG")).to_be_visible()
-    if shots:
-        await page.screenshot(animations="disabled", path=shots / "path-2-capture.png")
+    if screenshot_dir:
+        await page.screenshot(animations="disabled", path=screenshot_dir / "path-2-capture.png")

@@ -52,9 +52,9 @@ def test_malformed_json_is_reported_without_an_exception(blocks: list[Any]) -> N
 
 
 @pytest.mark.skipif(not SHARED.exists(), reason="the Slack contract data is not beside this checkout")
-@pytest.mark.parametrize("folder", ["views", "blocks"])
-def test_recorded_payloads_are_accepted(folder: str) -> None:
-    samples = [path for path in sorted((SHARED / folder).glob("*.json")) if "changed" not in path.name]
+@pytest.mark.parametrize("directory", ["views", "blocks"])
+def test_recorded_payloads_are_accepted(directory: str) -> None:
+    samples = [path for path in sorted((SHARED / directory).glob("*.json")) if "changed" not in path.name]
     assert samples
     for path in samples:
         document = json.loads(path.read_text())

@@ -5,14 +5,14 @@ from datetime import timedelta
 
 from bot.engine.alert.groups import AlertGroups
 from bot.engine.alert.inbox import AlertInbox, UnpostedAlerts
-from bot.engine.alert.messages import MAX_REMEMBERED
-from tests.engine.alert.test_worker import World
+from bot.engine.alert.messages import MAX_CACHED_SUMMARIES
+from tests.engine.alert.test_worker import AlertHarness
 from tests.fakes.clock import FakeClock
-from tests.fakes.journal import MemoryJournal
+from tests.fakes.store import MemoryStore
 
 
-async def test_a_turn_is_one_for_a_name_and_forgotten_once_nobody_has_it() -> None:
-    shelf = AlertGroups(AlertInbox(MemoryJournal(FakeClock())))
+async def test_group_lock_is_shared_by_name_and_freed_when_unused() -> None:
+    shelf = AlertGroups(AlertInbox(MemoryStore(FakeClock())))
     async with shelf.lock("a"):
         gc.collect()
         assert shelf.lock("a").locked()
@@ -24,21 +24,21 @@ async def test_a_turn_is_one_for_a_name_and_forgotten_once_nobody_has_it() -> No
     assert not shelf._locks
 
 
-async def test_of_summaries_only_the_newest_are_remembered_and_none_of_them_is_told_twice() -> None:
-    world = World()
+async def test_summary_cache_is_bounded_and_causes_no_duplicate_edits() -> None:
+    world = AlertHarness()
     bot = world.bot()
     messages = bot._messages
-    for number in range(MAX_REMEMBERED + 20):
+    for number in range(MAX_CACHED_SUMMARIES + 20):
         world.clock.tick(3_600)
         hour = f"{world.clock.now() - timedelta(hours=1):%Y%m%d%H}"
         key = f"C0NET {hour}"
         untold = {key: UnpostedAlerts(hour=hour, count=number + 1, names=("Down",))}
-        await bot.intake.change(lambda at, kept=untold: at.model_copy(update={"untold": kept}))  # type: ignore[misc]
-        await messages.sum_up()
-    assert len(world.chat.told) == MAX_REMEMBERED + 20
-    assert len(messages._summed) == MAX_REMEMBERED
-    newest = list(messages._summed)[-1]
+        await bot.inbox.update_index(lambda at, kept=untold: at.model_copy(update={"untold": kept}))  # type: ignore[misc]
+        await messages.post_summaries()
+    assert len(world.chat.messages) == MAX_CACHED_SUMMARIES + 20
+    assert len(messages._summaries) == MAX_CACHED_SUMMARIES
+    newest = list(messages._summaries)[-1]
     assert newest.endswith(hour)
     before = len(world.chat.edits)
-    await messages.sum_up()
+    await messages.post_summaries()
     assert len(world.chat.edits) == before

@@ -9,10 +9,10 @@ from bot.core.hosts.host import Host, HostFailure, Inventory
 from bot.core.timestamps import format_timestamp
 from bot.engine.change.service import ChangeService
 from bot.engine.ports.hosts import ProgramOutput
-from tests.fakes.approval import BOB, DAVE, change
+from tests.fakes.approval import BOB, DAVE, build_change
+from tests.fakes.changes import CONNECTION_FAILURE, NODE, FakeDirectory, FakePolicySource
 from tests.fakes.clock import START, FakeClock
-from tests.fakes.journal import MemoryJournal
-from tests.fakes.remedy import CONNECTION, NODE, OneDirectory, OnePolicy
+from tests.fakes.store import MemoryStore
 
 HOSTS = [f"node-{number}" for number in range(22)]
 FIXED = {"state": ChangeState.DONE, "effect": Effect.RESOLVED, "effect_note": "fixed"}
@@ -30,23 +30,23 @@ class Unreachable:
 
     async def run(self, host: Host, *_: Any, **__: Any) -> ProgramOutput | HostFailure:
         self.contacted.append(host.name)
-        return CONNECTION
+        return CONNECTION_FAILURE
 
-    observe = look = glance = run
+    observe = visit = glance = run
 
 
 def make_bot() -> ChangeService:
     clock, network = FakeClock(), Unreachable()
     inventory = Inventory(hosts={name: NODE.model_copy(update={"name": name}) for name in HOSTS})
-    ports: Any = (MemoryJournal(clock), OnePolicy(), OneDirectory(), network, clock, inventory, {}, {}, network)
-    return ChangeService(*ports, pause=0)
+    ports: Any = (MemoryStore(clock), FakePolicySource(), FakeDirectory(), network, clock, inventory, {}, {}, network)
+    return ChangeService(*ports, poll_interval=0)
 
 
-def seed(bot: ChangeService, made: Change | None = None, **fields: Any) -> ChangeRecord:
+def seed(bot: ChangeService, planned: Change | None = None, **fields: Any) -> ChangeRecord:
     """Store a change that dave requested and bob approved, with the given fields."""
-    made = made or change()
+    planned = planned or build_change()
     vote = Vote(person="bob", actor=f"slack:{BOB}", at=at(0), why="INC-1")
-    usual = {"state": ChangeState.APPROVED, "votes": (vote,), "groups": ("net-oncall",), "asker": f"slack:{DAVE}"}
-    record = ChangeRecord(change=made, **{"digest": made.digest, "run": "r7", **usual, **fields})
-    bot.journal.records[made.id] = record
+    defaults = {"state": ChangeState.APPROVED, "votes": (vote,), "groups": ("net-oncall",), "asker": f"slack:{DAVE}"}
+    record = ChangeRecord(change=planned, **{"digest": planned.digest, "run": "r7", **defaults, **fields})
+    bot.store.records[planned.id] = record
     return record

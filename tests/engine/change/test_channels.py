@@ -3,8 +3,8 @@
 from bot.core.alert.route import AlertRoute, AlertRouting
 from bot.core.sweep.sweep import IntervalSchedule, Sweep, SweepConfig
 from bot.engine.change.channels import HostChannels
-from tests.fakes.approval import change
-from tests.fakes.fleet import Fleet, full
+from tests.fakes.approval import build_change
+from tests.fakes.fleet import FakeFleet, make_full_queues
 
 SWEEPS = {
     name: Sweep(name, IntervalSchedule(3_600), target, channel=channel, enabled=name != "off")
@@ -17,14 +17,14 @@ ROUTES = AlertRouting((AlertRoute("db", channel="C-DB"), AlertRoute("rest", chan
 ALWAYS = ["C-SOME", "C-FLEET", "C-ALERTS", "C-DB"]
 
 
-async def test_first_come_channels_that_know_of_the_fault_then_of_the_host_then_those_of_sweeps_and_alerts() -> None:
-    fleet = Fleet(hosts=3, plan=SweepConfig(SWEEPS))
-    fleet.eyes.hosts["node-1"] = full(80, 81)
+async def test_channels_are_ranked_by_fault_then_host_then_sweeps_and_alerts() -> None:
+    fleet = FakeFleet(hosts=3, plan=SweepConfig(SWEEPS))
+    fleet.observer.hosts["node-1"] = make_full_queues(80, 81)
     channels = HostChannels(fleet.history, fleet.inventory, fleet.plans, lambda: ROUTES)
-    assert await channels.rank(change(host="node-1")) == ALWAYS
+    assert await channels.rank(build_change(host="node-1")) == ALWAYS
     for channel, port in (("C-80", "80"), ("C-81", "81"), ("C-FLEET", "81")):
         fleet.clock.tick(60)
-        await fleet.ask("node-1", channel, port=port)
+        await fleet.diagnose("node-1", channel, port=port)
     (first,) = [fault for fault in await fleet.history.faults() if "C-80" in fault.told]
-    ranked = await channels.rank(change(host="node-1", fingerprint=first.fingerprint))
+    ranked = await channels.rank(build_change(host="node-1", fingerprint=first.fingerprint))
     assert ranked == ["C-80", "C-FLEET", "C-81", "C-SOME", "C-ALERTS", "C-DB"]

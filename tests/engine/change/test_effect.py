@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
-from tests.fakes.remedy import PLAYBOOK, World, read_values
+from tests.fakes.changes import PLAYBOOK, ChangeHarness, read_values
 
 PROVES = """\
     units: {lost: {label: Lost, unit: a second, proves: PROVES}}
@@ -62,13 +62,13 @@ CASES = {
 
 
 @pytest.mark.parametrize(("text", "effect", "note"), CASES.values(), ids=CASES.keys())
-async def test_a_change_has_helped_when_its_users_are_served(
+async def test_effect_is_resolved_only_if_the_impact_is_gone(
     tmp_path: Path, text: str, effect: Effect, note: str
 ) -> None:
-    world = World(tmp_path)
+    world = ChangeHarness(tmp_path)
     world.playbook = read_values(text, world.actions)
     bot = world.bot()
-    record = await bot.drive_one(await world.approved(bot))
+    record = await bot.apply_one(await world.propose_and_approve(bot))
     assert isinstance(record, ChangeRecord)
     assert (record.state, record.effect) == (ChangeState.DONE, effect), record
     assert record.effect_note.startswith(note)

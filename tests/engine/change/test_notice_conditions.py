@@ -5,30 +5,30 @@ from typing import Any
 import pytest
 
 from bot.core.change.notices import NoticeRules, OnCallKind
-from tests.engine.change.test_notices import SCHEDULE, Schedule, service
-from tests.fakes.approval import BOB, POLICY, proposed, slack
+from tests.engine.change.test_notices import SCHEDULE, FakeOnCall, service
+from tests.fakes.approval import BOB, POLICY, make_pending_record, make_slack_account
 from tests.fakes.clock import FakeClock
 
 
 @pytest.mark.parametrize(
-    ("standing", "seconds", "taken"),
+    ("account", "seconds", "taken"),
     [
-        (slack(BOB), 1799, True),
-        (slack(BOB), 1800, False),
-        (slack(BOB, fault="guest"), 0, False),
-        (slack("T0:U0X"), 0, False),
+        (make_slack_account(BOB), 1799, True),
+        (make_slack_account(BOB), 1800, False),
+        (make_slack_account(BOB, ineligible_reason="guest"), 0, False),
+        (make_slack_account("T0:U0X"), 0, False),
     ],
 )
-async def test_only_a_known_user_can_take_on_a_waiting_change(standing: Any, seconds: int, taken: bool) -> None:
+async def test_only_a_known_user_can_take_on_a_waiting_change(account: Any, seconds: int, taken: bool) -> None:
     clock = FakeClock()
     notices = service(clock)
     clock.tick(seconds)
-    refusal = await notices.take(proposed(), standing)
+    refusal = await notices.acknowledge(make_pending_record(), account)
     assert (not refusal, bool((await notices.state("c0ffee01")).taken_by)) == (taken, taken)
 
 
 async def test_a_reminder_needs_five_minutes_since_the_last_one_and_a_waiting_change() -> None:
-    clock, record = FakeClock(), proposed()
+    clock, record = FakeClock(), make_pending_record()
     notices = service(clock)
     since = (await notices.advance(record)).since
     for seconds, sent in ((299, False), (1, True), (299, False), (1, True), (1200, False)):
@@ -38,7 +38,7 @@ async def test_a_reminder_needs_five_minutes_since_the_last_one_and_a_waiting_ch
 
 
 async def test_an_on_call_lookup_is_cached_for_a_minute() -> None:
-    clock, schedule = FakeClock(), Schedule(())
+    clock, schedule = FakeClock(), FakeOnCall(())
     notices = service(clock, on_call={OnCallKind.PAGERDUTY: schedule})
     for seconds, lookups in ((0, 1), (59, 1), (1, 2)):
         clock.tick(seconds)

@@ -6,16 +6,16 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from bot.core.change import host_answer as said
+from bot.core.change import host_response as responses
 from bot.core.change.approval import ChangeOutcome, ChangeState
 from bot.engine.change import reconcile
 from bot.engine.change.apply import format_readings, outcome_of_answer
 from bot.engine.change.reconcile import StillUnknown, settle_outcome, settle_unknown
 from bot.engine.ports.hosts import ProgramOutput
 from tests.engine.change.seeded import FIXED, at, make_bot, seed
-from tests.fakes.approval import change, plan
+from tests.fakes.approval import build_change, make_plan
 
-GOOD, BAD = said.CheckResult("mtu", "1500", True), said.CheckResult("backlog", "128", False)
+GOOD, BAD = responses.CheckResult("mtu", "1500", True), responses.CheckResult("backlog", "128", False)
 BOTH, READ = (GOOD, BAD), (("mtu", "1500"), ("backlog", "128"))
 CHECKS = {"yes": (GOOD,), "no": BOTH, "-": ()}
 
@@ -23,47 +23,47 @@ CHECKS = {"yes": (GOOD,), "no": BOTH, "-": ()}
 @pytest.mark.parametrize(
     ("answer", "mode", "state", "readback", "data"),
     [
-        (said.Confirmed(BOTH), "", "done", READ, {}),
-        (said.Confirmed(BOTH, "no space"), "", "done", READ, {"lasts": False}),
-        (said.Stale(BOTH), "", "stale", READ, {}),
-        (said.RefusedOnHost("busy", "locked"), "", "failed", (), {"code": "busy"}),
-        (said.RefusedOnHost("busy", "locked"), "confirming", "unknown", (), {}),
-        (said.FailedOnHost("step 1", "", True, BOTH), "", "failed", READ, {"restored": True}),
-        (said.FailedOnHost("step 1", "", False, BOTH), "", "failed", READ, {"restored": False}),
-        (said.AlreadySeen("reverted"), "", "reverted", (), {}),
-        (said.AlreadySeen("applied"), "", "unknown", (), {}),
-        (said.Unverified(BOTH), "confirming", "unknown", READ, {}),
-        (said.Unverified(BOTH), "irreversible", "failed", READ, {}),
-        (said.NoAnswer("reset"), "", "unknown", (), {}),
+        (responses.Confirmed(BOTH), "", "done", READ, {}),
+        (responses.Confirmed(BOTH, "no space"), "", "done", READ, {"lasts": False}),
+        (responses.Stale(BOTH), "", "stale", READ, {}),
+        (responses.RefusedOnHost("busy", "locked"), "", "failed", (), {"code": "busy"}),
+        (responses.RefusedOnHost("busy", "locked"), "confirming", "unknown", (), {}),
+        (responses.FailedOnHost("step 1", "", True, BOTH), "", "failed", READ, {"restored": True}),
+        (responses.FailedOnHost("step 1", "", False, BOTH), "", "failed", READ, {"restored": False}),
+        (responses.AlreadySeen("reverted"), "", "reverted", (), {}),
+        (responses.AlreadySeen("applied"), "", "unknown", (), {}),
+        (responses.Unverified(BOTH), "confirming", "unknown", READ, {}),
+        (responses.Unverified(BOTH), "irreversible", "failed", READ, {}),
+        (responses.NoResponse("reset"), "", "unknown", (), {}),
     ],
 )
 def test_each_answer_has_its_outcome(answer: Any, mode: str, state: str, readback: Any, data: Any) -> None:
-    found = outcome_of_answer(answer, change(reversible=mode != "irreversible"), confirming=mode == "confirming")
+    found = outcome_of_answer(answer, build_change(reversible=mode != "irreversible"), confirming=mode == "confirming")
     assert (found.state, found.readback, found.data) == (state, readback, data)
 
 
 @pytest.mark.parametrize(
     ("answer", "reversible", "listed"),
     [
-        (said.Stale(BOTH), True, [BAD]),
-        (said.FailedOnHost("step 1", "", True, BOTH), True, []),
-        (said.FailedOnHost("step 1", "", False, (GOOD,)), True, [GOOD]),
-        (said.FailedOnHost("step 1", "", False, BOTH), False, [GOOD, BAD]),
+        (responses.Stale(BOTH), True, [BAD]),
+        (responses.FailedOnHost("step 1", "", True, BOTH), True, []),
+        (responses.FailedOnHost("step 1", "", False, (GOOD,)), True, [GOOD]),
+        (responses.FailedOnHost("step 1", "", False, BOTH), False, [GOOD, BAD]),
     ],
 )
 def test_a_reason_lists_the_readings_that_need_attention(answer: Any, reversible: bool, listed: Any) -> None:
-    reason = outcome_of_answer(answer, change(reversible=reversible)).reason
-    assert [one for one in BOTH if one.about in reason] == listed
+    reason = outcome_of_answer(answer, build_change(reversible=reversible)).reason
+    assert [result for result in BOTH if result.subject in reason] == listed
 
 
 @pytest.mark.parametrize("reversible", [True, False])
 def test_an_automatic_rollback_is_promised_only_if_there_is_one(reversible: bool) -> None:
-    found = outcome_of_answer(said.NoAnswer("reset"), change(reversible=reversible), confirming=True)
+    found = outcome_of_answer(responses.NoResponse("reset"), build_change(reversible=reversible), confirming=True)
     assert ("roll it back" in found.reason) == reversible
 
 
 def test_failed_checks_are_listed_first() -> None:
-    assert format_readings(BOTH).startswith(BAD.about)
+    assert format_readings(BOTH).startswith(BAD.subject)
 
 
 INQUIRIES = """
@@ -96,25 +96,25 @@ applied    no    yes    yes    unknown  no
 def test_each_inquiry_result_has_its_outcome(row: str) -> None:
     """`before` and `after`: whether those checks hold. `readings`: whether the reason quotes the failed check."""
     ledger, armed, before, after, outcome, readings = row.split()
-    found = settle_outcome(said.InquiryAnswer(ledger, armed == "yes", CHECKS[before], CHECKS[after]))
+    found = settle_outcome(responses.InquiryResponse(ledger, armed == "yes", CHECKS[before], CHECKS[after]))
     if isinstance(found, StillUnknown):
-        state, reason = "running" if found.at_work else "unknown", found.why
+        state, reason = "running" if found.in_progress else "unknown", found.reason
     else:
         state, reason = found.state, found.reason
         assert found.readback == READ[: len(CHECKS[after])]
-    assert (state, BAD.about in reason) == (outcome, readings == "yes")
+    assert (state, BAD.subject in reason) == (outcome, readings == "yes")
 
 
 def test_a_recovered_change_names_what_is_not_persistent() -> None:
-    found: Any = settle_outcome(said.InquiryAnswer("started", False, BOTH, (GOOD,), BOTH))
-    assert [one.about in found.reason for one in BOTH] == [False, True]
+    found: Any = settle_outcome(responses.InquiryResponse("started", False, BOTH, (GOOD,), BOTH))
+    assert [result.subject in found.reason for result in BOTH] == [False, True]
 
 
 @pytest.mark.parametrize(
     ("deadline", "contacted", "stored"),
     [(None, True, None), (-1, True, -1), (0, False, 0), (120, False, 120), (121, False, 60)],
 )
-async def test_a_host_is_read_only_after_its_deadline(
+async def test_unknown_outcome_is_queried_only_after_the_deadline(
     deadline: int | None, contacted: bool, stored: int | None
 ) -> None:
     """A deadline over two minutes ahead means that the clock was set back."""
@@ -122,8 +122,8 @@ async def test_a_host_is_read_only_after_its_deadline(
     record = seed(bot, state=ChangeState.UNKNOWN, deadline=None if deadline is None else at(deadline))
     left = await settle_unknown(bot, record)
     assert left is not None
-    assert (bool(bot.shell.contacted), left.at_work) == (contacted, not contacted)
-    assert bot.journal.records["c0ffee01"].deadline == (None if stored is None else at(stored))
+    assert (bool(bot.shell.contacted), left.in_progress) == (contacted, not contacted)
+    assert bot.store.records["c0ffee01"].deadline == (None if stored is None else at(stored))
 
 
 async def test_an_unchanged_reason_is_logged_once() -> None:
@@ -131,27 +131,27 @@ async def test_an_unchanged_reason_is_logged_once() -> None:
     seed(bot, state=ChangeState.UNKNOWN, deadline=at(-1))
     await bot.reconcile()
     await bot.reconcile()
-    assert (len(bot.shell.contacted), len(bot.journal.events)) == (2, 1)
+    assert (len(bot.shell.contacted), len(bot.store.events)) == (2, 1)
 
 
 @pytest.mark.parametrize(
     ("heard", "persistent", "calls", "result"),
     [
-        (said.RefusedOnHost("busy", ""), False, 1, True),
-        (said.RefusedOnHost("lock", ""), False, 1, False),
-        (said.InquiryAnswer("applied", True, BOTH, (GOOD,)), False, 5, True),
-        (said.InquiryAnswer("applied", False, BOTH, (GOOD,)), False, 5, False),
-        (said.InquiryAnswer("applied", True, BOTH, BOTH), False, 1, True),
-        (said.InquiryAnswer("confirmed", False, BOTH, (GOOD,)), False, 1, "done"),
-        (said.InquiryAnswer("confirmed", False, BOTH, (GOOD,), (GOOD,)), True, 1, "done"),
-        (said.InquiryAnswer("confirmed", False, BOTH, (GOOD,), BOTH), True, 5, False),
-        (said.InquiryAnswer("confirmed", False, BOTH, (GOOD,)), True, 5, False),
+        (responses.RefusedOnHost("busy", ""), False, 1, True),
+        (responses.RefusedOnHost("lock", ""), False, 1, False),
+        (responses.InquiryResponse("applied", True, BOTH, (GOOD,)), False, 5, True),
+        (responses.InquiryResponse("applied", False, BOTH, (GOOD,)), False, 5, False),
+        (responses.InquiryResponse("applied", True, BOTH, BOTH), False, 1, True),
+        (responses.InquiryResponse("confirmed", False, BOTH, (GOOD,)), False, 1, "done"),
+        (responses.InquiryResponse("confirmed", False, BOTH, (GOOD,), (GOOD,)), True, 1, "done"),
+        (responses.InquiryResponse("confirmed", False, BOTH, (GOOD,), BOTH), True, 5, False),
+        (responses.InquiryResponse("confirmed", False, BOTH, (GOOD,)), True, 5, False),
     ],
 )
 async def test_an_inquiry_confirms_only_what_is_in_effect_and_incomplete(
     monkeypatch: pytest.MonkeyPatch, heard: Any, persistent: bool, calls: int, result: Any
 ) -> None:
-    """The host answers the inquiry and none of the four confirmations. `result` is a state, or `at_work`."""
+    """The host answers the inquiry and none of the four confirmations. `result` is a state, or `in_progress`."""
     bot, programs = make_bot(), []
 
     async def run(_host: Any, program: str, **_: Any) -> ProgramOutput:
@@ -159,10 +159,12 @@ async def test_an_inquiry_confirms_only_what_is_in_effect_and_incomplete(
         return ProgramOutput(stdout=b"", status=None, root=True, root_reason="", host_key="SHA256:abc")
 
     bot.shell.run = run
-    monkeypatch.setattr(said, "parse_answer", lambda *_: heard if len(programs) == 1 else said.NoAnswer("reset"))
-    lasting = plan().model_copy(update={"lasting": (("sync",),) if persistent else ()})
-    found = await reconcile.inquire_outcome(bot, change(plan=lasting))
-    assert (len(programs), found.at_work if isinstance(found, StillUnknown) else found.state) == (calls, result)
+    monkeypatch.setattr(
+        responses, "parse_response", lambda *_: heard if len(programs) == 1 else responses.NoResponse("reset")
+    )
+    lasting = make_plan().model_copy(update={"lasting": (("sync",),) if persistent else ()})
+    found = await reconcile.query_outcome(bot, build_change(plan=lasting))
+    assert (len(programs), found.in_progress if isinstance(found, StillUnknown) else found.state) == (calls, result)
 
 
 @pytest.mark.parametrize(
@@ -180,23 +182,21 @@ async def test_a_gate_that_hides_the_checks_proves_only_that_nothing_started(
 ) -> None:
     bot = make_bot()
     bot.host, bot.shell.run = lambda name: SimpleNamespace(name=name, gated=gated), AsyncMock()
-    monkeypatch.setattr(reconcile, "request_change", lambda *_: "request")
-    monkeypatch.setattr(reconcile, "interpret_output", lambda *_: said.InquiryAnswer(ledger, False, (), after))
-    assert isinstance(await reconcile.inquire_outcome(bot, change()), ChangeOutcome) == settled
+    monkeypatch.setattr(reconcile, "format_change_request", lambda *_: "request")
+    monkeypatch.setattr(reconcile, "interpret_output", lambda *_: responses.InquiryResponse(ledger, False, (), after))
+    assert isinstance(await reconcile.query_outcome(bot, build_change()), ChangeOutcome) == settled
     assert (bot.shell.run.call_args.args[1] == "request") == gated
 
 
 @pytest.mark.parametrize("reverts", [None, "c1"])
 async def test_a_recovered_rollback_marks_its_original_at_once(monkeypatch: pytest.MonkeyPatch, reverts: Any) -> None:
     bot = make_bot()
-    seed(bot, change(id="c1"), **FIXED)
-    monkeypatch.setattr(
-        reconcile, "inquire_outcome", AsyncMock(return_value=ChangeOutcome(ChangeState.DONE, "ok", READ))
-    )
+    seed(bot, build_change(id="c1"), **FIXED)
+    monkeypatch.setattr(reconcile, "query_outcome", AsyncMock(return_value=ChangeOutcome(ChangeState.DONE, "ok", READ)))
     assert (
-        await settle_unknown(bot, seed(bot, change(reverts=reverts), state=ChangeState.UNKNOWN, deadline=at(-1)))
+        await settle_unknown(bot, seed(bot, build_change(reverts=reverts), state=ChangeState.UNKNOWN, deadline=at(-1)))
         is None
     )
-    original, recovered = bot.journal.records.values()
+    original, recovered = bot.store.records.values()
     assert (recovered.state, bot.wake.is_set()) == (ChangeState.DONE, True)
     assert (bool(original.reverted_by), bool(recovered.effect_note)) == (bool(reverts),) * 2

@@ -8,8 +8,8 @@ import pytest
 from bot.core.change.change import Argv
 from bot.core.change.host_preflight import compose_preflight_program, parse_preflight
 from bot.core.change.host_tools import PROGRAM_TOOLS, list_needed_tools
+from tests.fakes.changes import ChangeHarness
 from tests.fakes.host import SHELLS, FileHost
-from tests.fakes.remedy import World
 
 
 @pytest.mark.parametrize(
@@ -18,24 +18,24 @@ from tests.fakes.remedy import World
     ids=["for the host program", "for the automatic rollback", "for a step"],
 )
 async def test_a_missing_tool_is_named_and_nothing_is_stored(tmp_path: Path, tool: str, named: str) -> None:
-    world = World(tmp_path)
-    world.host.tools(tool)
-    proposal = await world.proposed()
+    world = ChangeHarness(tmp_path)
+    world.host.restrict_tools(tool)
+    proposal = await world.propose()
     assert proposal.refused == f"this change needs tools that are not installed on node-3: {named}"
-    assert not await world.journal.list()
+    assert not await world.store.list()
 
 
 async def test_the_documented_tools_are_enough(tmp_path: Path) -> None:
-    world = World(tmp_path)
-    world.host.tools()
-    assert (await world.proposed()).refused is None
+    world = ChangeHarness(tmp_path)
+    world.host.restrict_tools()
+    assert (await world.propose()).refused is None
 
 
-@pytest.mark.parametrize(("cut", "why"), [("before", "failed: connection refused"), ("after", "did not finish")])
-async def test_a_preflight_without_an_answer_does_not_pass(tmp_path: Path, cut: str, why: str) -> None:
-    world = World(tmp_path)
+@pytest.mark.parametrize(("cut", "reason"), [("before", "failed: connection refused"), ("after", "did not finish")])
+async def test_a_preflight_without_an_answer_does_not_pass(tmp_path: Path, cut: str, reason: str) -> None:
+    world = ChangeHarness(tmp_path)
     world.shell.cut["preflight"] = cut
-    assert (await world.proposed()).refused == f"the preflight check on node-3 {why}"
+    assert (await world.propose()).refused == f"the preflight check on node-3 {reason}"
 
 
 @pytest.mark.parametrize(
@@ -58,7 +58,7 @@ def test_the_tools_of_a_step_are_found(tmp_path: Path, step: Argv, tools: set[st
 
 
 @pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
-def test_the_name_of_a_tool_stays_text(shell: list[str]) -> None:
+def test_tool_name_is_not_interpreted_by_the_shell(shell: list[str]) -> None:
     tools = ("cat", "no such; exit", "$(exit)")
     done = subprocess.run(shell, input=compose_preflight_program(tools).encode(), capture_output=True, check=True)
     found = parse_preflight(done.stdout, tools)

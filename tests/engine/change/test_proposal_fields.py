@@ -9,7 +9,7 @@ import pytest
 from bot.core.change.change import FollowUp, LaterStep
 from bot.core.change.kill_switch import KILL_SWITCH_KEY
 from bot.core.report.report import Offer, Risk
-from bot.engine.change import ask, kill_switch
+from bot.engine.change import kill_switch, request
 from bot.engine.change.propose import (
     NO_FINDING,
     ProposalRequest,
@@ -19,8 +19,8 @@ from bot.engine.change.propose import (
 )
 from bot.probes.netns import Namespace, NetnsFacts
 from tests.engine.change.seeded import make_bot, seed
-from tests.fakes.approval import BOB, change, plan, slack
-from tests.fakes.remedy import ASKER, NODE
+from tests.fakes.approval import BOB, build_change, make_plan, make_slack_account
+from tests.fakes.changes import NODE, REQUESTER
 
 SPACES = [
     ("1", "host", "", "", "init"),
@@ -40,7 +40,7 @@ def test_a_namespace_is_found_by_an_unambiguous_name(typed: str, found: str) -> 
         row[0]: Namespace.model_construct(host=row[0] == "1", **dict(zip(fields, row, strict=True))) for row in SPACES
     }
     seen: Any = SimpleNamespace(facts=lambda _: NetnsFacts.model_construct(namespaces=spaces))
-    assert ask._find_namespace(typed, seen) == found
+    assert request._find_namespace(typed, seen) == found
 
 
 @pytest.mark.parametrize(
@@ -51,17 +51,17 @@ def test_a_request_matches_an_offer_for_its_target_whatever_the_value(
 ) -> None:
     action: Any = SimpleNamespace(guide=SimpleNamespace(sets=frozenset({"value"})))
     offer = Offer(action="set", params={"key": "a", "value": 1})
-    monkeypatch.setattr(ask, "_complete_parameters", lambda _action, params, _seen: params)
-    assert ask._is_same_change(action, offer, Offer(action="set", params=asked), None) == same
-    assert ask._may_name(offer, action, asked) == (asked["key"] == "a")
+    monkeypatch.setattr(request, "_complete_parameters", lambda _action, params, _seen: params)
+    assert request._is_same_change(action, offer, Offer(action="set", params=asked), None) == same
+    assert request._may_match(offer, action, asked) == (asked["key"] == "a")
 
 
 @pytest.mark.parametrize("reversible", [True, False, None], ids=["reversible", "irreversible", "no plan"])
 def test_a_refused_proposal_shows_its_plan_or_assumes_high_risk(reversible: bool | None) -> None:
     texts = {"lasting": (("sync",),), "title": "title", "does": "does"}
-    planned = None if reversible is None else plan(reversible=reversible).model_copy(update=texts)
+    planned = None if reversible is None else make_plan(reversible=reversible).model_copy(update=texts)
     finding = NO_FINDING.model_copy(update={"id": "full", "fingerprint": "f1"})
-    request = ProposalRequest(finding, Offer(action="set", params={"a": 1}, say="say"), None, NODE, ASKER, "r7", "")
+    request = ProposalRequest(finding, Offer(action="set", params={"a": 1}, say="say"), None, NODE, REQUESTER, "r7", "")
     found = refused_proposal(request, "why", planned)
     assert (found.for_, found.fingerprint, found.with_, found.say, found.refused) == (
         "full",
@@ -70,9 +70,9 @@ def test_a_refused_proposal_shows_its_plan_or_assumes_high_risk(reversible: bool
         "say",
         "why",
     )
-    assert (found.reversible, found.inverse) == (bool(reversible), plan().inverse if reversible else ())
+    assert (found.reversible, found.inverse) == (bool(reversible), make_plan().inverse if reversible else ())
     expected = (
-        (Risk.LOW, (*plan().steps, ("sync",)), plan().summary, "title", "does")
+        (Risk.LOW, (*make_plan().steps, ("sync",)), make_plan().summary, "title", "does")
         if planned
         else (Risk.HIGH, (), "", "", "")
     )
@@ -80,13 +80,15 @@ def test_a_refused_proposal_shows_its_plan_or_assumes_high_risk(reversible: bool
 
 
 def test_the_proposal_and_offer_of_a_change_cover_all_its_steps() -> None:
-    last = plan(Risk.HIGH, reversible=False).model_copy(update={"not_fixed": "the leak"})
+    last = make_plan(Risk.HIGH, reversible=False).model_copy(update={"not_fixed": "the leak"})
     later = tuple(LaterStep(change=name, action=name, with_={"n": name}, plan=last) for name in ("second", "third"))
     record = seed(
-        make_bot(), change(later=later, then=FollowUp(action="fourth", params={}), keeps=True), approval="2 of sre"
+        make_bot(),
+        build_change(later=later, then=FollowUp(action="fourth", params={}), keeps=True),
+        approval="2 of sre",
     )
     found = proposal_of_record(record)
-    assert (found.risk, found.not_fixed, found.commands) == (Risk.HIGH, "the leak", plan().steps * 3)
+    assert (found.risk, found.not_fixed, found.commands) == (Risk.HIGH, "the leak", make_plan().steps * 3)
     assert (found.for_, found.fingerprint, found.approved_by, found.approval) == (
         "backlog-capped",
         "f1",
@@ -107,9 +109,9 @@ def test_the_proposal_and_offer_of_a_change_cover_all_its_steps() -> None:
 
 async def test_a_halt_file_takes_precedence_over_the_kill_switch() -> None:
     bot = make_bot()
-    assert await kill_switch.read_ended_switch(bot.journal) is None
-    await kill_switch.set_kill_switch(bot.journal, bot.policy, bot.clock, slack(BOB), "INC-1")
-    assert (await kill_switch.read_halt(bot.journal)).switch.model_dump() == bot.journal.memory[KILL_SWITCH_KEY]
-    bot.journal.halted = AsyncMock(return_value="maintenance")
-    found = await kill_switch.read_halt(bot.journal)
+    assert await kill_switch.read_cleared_switch(bot.store) is None
+    await kill_switch.set_kill_switch(bot.store, bot.policy, bot.clock, make_slack_account(BOB), "INC-1")
+    assert (await kill_switch.read_halt(bot.store)).switch.model_dump() == bot.store.memory[KILL_SWITCH_KEY]
+    bot.store.read_halt_reason = AsyncMock(return_value="maintenance")
+    found = await kill_switch.read_halt(bot.store)
     assert (found.reason, found.switch) == ("maintenance", None)

@@ -8,82 +8,89 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from bot.core.change import host_answer
+from bot.core.change import host_response
 from bot.core.change.action import Refused
 from bot.core.change.approval import ChangeState, Effect
 from bot.core.change.change import FollowUp, LaterStep, OtherHost
-from bot.core.change.host_preflight import AtLogout
+from bot.core.change.change_request import DirectChangeRequest, NotProposed
+from bot.core.change.host_preflight import LogoutBehavior
 from bot.core.change.policy import Policy, PolicyRule
-from bot.core.change.wish import ChangeWish, NotProposed
 from bot.core.change.wording import WATCH
 from bot.core.errors import RequestError
 from bot.core.report.report import Offer, Risk, Severity
-from bot.engine.change import ask, preflight, propose, worker
+from bot.engine.change import preflight, propose, request, worker
 from bot.engine.change.apply import interpret_output, outcome_of_answer
-from bot.engine.change.effect import check_effect
+from bot.engine.change.effect import verify_effect
 from bot.engine.change.offers import propose_offers
 from bot.engine.change.revert import propose_revert
 from bot.engine.ports.hosts import ProgramOutput
 from tests.engine.change.seeded import FIXED, at, make_bot, seed
-from tests.fakes.approval import BOB, POLICY, change, ground, plan, slack
-from tests.fakes.remedy import ASKER, CONNECTION, HOST_KEY, NODE, World
+from tests.fakes.approval import BOB, POLICY, build_change, make_conditions, make_plan, make_slack_account
+from tests.fakes.changes import CONNECTION_FAILURE, HOST_KEY, NODE, REQUESTER, ChangeHarness
 
 OUTPUT = ProgramOutput(stdout=b"", status=0, root=True, root_reason="", host_key=HOST_KEY)
-IRREVERSIBLE = LaterStep(change="c2", action="reload", with_={}, plan=plan(reversible=False))
+IRREVERSIBLE = LaterStep(change="c2", action="reload", with_={}, plan=make_plan(reversible=False))
 
 
 @pytest.fixture
-def world(tmp_path: Path) -> World:
-    return World(tmp_path)
+def world(tmp_path: Path) -> ChangeHarness:
+    return ChangeHarness(tmp_path)
 
 
 @pytest.mark.parametrize(
-    ("root", "why", "noted"), [(False, "no sudo", True), (False, "", False), (True, "no sudo", False)]
+    ("root", "reason", "noted"), [(False, "no sudo", True), (False, "", False), (True, "no sudo", False)]
 )
-def test_a_refusal_mentions_missing_root(monkeypatch: pytest.MonkeyPatch, root: bool, why: str, noted: bool) -> None:
-    refused, output = host_answer.RefusedOnHost("ledger", "read-only"), replace(OUTPUT, root=root, root_reason=why)
-    monkeypatch.setattr(host_answer, "parse_answer", lambda *_: refused)
-    heard: Any = interpret_output(output, "n", change())
+def test_a_refusal_mentions_missing_root(monkeypatch: pytest.MonkeyPatch, root: bool, reason: str, noted: bool) -> None:
+    refused, output = host_response.RefusedOnHost("ledger", "read-only"), replace(OUTPUT, root=root, root_reason=reason)
+    monkeypatch.setattr(host_response, "parse_response", lambda *_: refused)
+    heard: Any = interpret_output(output, "n", build_change())
     assert (heard.code, heard != refused) == ("ledger", noted)
-    monkeypatch.setattr(host_answer, "parse_answer", lambda *_: host_answer.Applied(()))
-    assert interpret_output(output, "n", change()) == host_answer.Applied(())
+    monkeypatch.setattr(host_response, "parse_response", lambda *_: host_response.Applied(()))
+    assert interpret_output(output, "n", build_change()) == host_response.Applied(())
 
 
 @pytest.mark.parametrize(
     ("second", "refused"),
-    [(OUTPUT, False), (replace(OUTPUT, status=1), True), (replace(OUTPUT, status=None), True), (CONNECTION, True)],
+    [
+        (OUTPUT, False),
+        (replace(OUTPUT, status=1), True),
+        (replace(OUTPUT, status=None), True),
+        (CONNECTION_FAILURE, True),
+    ],
 )
 async def test_the_gate_must_allow_every_step(monkeypatch: pytest.MonkeyPatch, second: Any, refused: bool) -> None:
     bot, host = make_bot(), SimpleNamespace(name="node-3", gated=True)
     bot.shell.run = AsyncMock(side_effect=[OUTPUT, second])
-    monkeypatch.setattr(preflight, "request_change", lambda *_: "request")
-    assert bool(await preflight.ask_gate(bot, host, change(later=(IRREVERSIBLE,)))) == refused
+    monkeypatch.setattr(preflight, "format_change_request", lambda *_: "request")
+    assert bool(await preflight.find_gate_refusal(bot, host, build_change(later=(IRREVERSIBLE,)))) == refused
 
 
 @pytest.mark.parametrize("reversible", [True, False])
-@pytest.mark.parametrize("at_logout", AtLogout)
+@pytest.mark.parametrize("at_logout", LogoutBehavior)
 async def test_a_rollback_timer_must_survive_the_logout(
-    monkeypatch: pytest.MonkeyPatch, at_logout: AtLogout, reversible: bool
+    monkeypatch: pytest.MonkeyPatch, at_logout: LogoutBehavior, reversible: bool
 ) -> None:
     bot = make_bot()
     bot.shell.run = AsyncMock(return_value=OUTPUT)
     monkeypatch.setattr(
         preflight, "parse_preflight", lambda *_: SimpleNamespace(missing=(), at_logout=at_logout, user="bot")
     )
-    obstacle = await preflight.find_obstacle(bot, NODE, change(reversible=reversible, later=(IRREVERSIBLE,)))
-    assert bool(obstacle) == (reversible and at_logout is AtLogout.KILLED)
+    obstacle = await preflight.find_preflight_error(
+        bot, NODE, build_change(reversible=reversible, later=(IRREVERSIBLE,))
+    )
+    assert bool(obstacle) == (reversible and at_logout is LogoutBehavior.KILLED)
 
 
 @pytest.mark.parametrize("reachable", [True, False])
-async def test_only_missing_facts_are_read_late(world: World, reachable: bool) -> None:
-    bot, seen = make_bot(), world.snapshot()
+async def test_only_missing_facts_are_read_late(world: ChangeHarness, reachable: bool) -> None:
+    bot, visit = make_bot(), world.snapshot()
     bot.actions = {"set": SimpleNamespace(name="set", reads_late=("values", "late"), reads_target=None)}
-    bot.observer.glance = AsyncMock(
-        return_value=replace(seen, outcomes={"values": (), "late": ()}) if reachable else CONNECTION
+    bot.observer.quick_visit = AsyncMock(
+        return_value=replace(visit, outcomes={"values": (), "late": ()}) if reachable else CONNECTION_FAILURE
     )
-    found = await preflight.add_late_facts(bot, NODE, Offer(action="set", params={}), seen)
-    bot.observer.glance.assert_awaited_once_with(NODE, ["late"])
-    assert (found.outcomes["values"], found.outcomes["late"] == ()) == (seen.outcomes["values"], reachable)
+    found = await preflight.add_planning_facts(bot, NODE, Offer(action="set", params={}), visit)
+    bot.observer.quick_visit.assert_awaited_once_with(NODE, ["late"])
+    assert (found.outcomes["values"], found.outcomes["late"] == ()) == (visit.outcomes["values"], reachable)
 
 
 @pytest.mark.parametrize("final", [True, False])
@@ -92,26 +99,26 @@ def test_only_a_final_refusal_of_a_later_step_blocks_the_fix(monkeypatch: pytest
     monkeypatch.setattr(propose, "plan_offer", lambda *_: refused)
     then = propose._plan_follow_up(None, Offer(action="set", params={"a": (1,)}, expected=True, together=True), None)
     assert then == FollowUp(action="set", params={"a": [1]}, title="", expected=False, together=final)
-    assert propose._explain_impossible_step("set", refused, ground()) == ("why" if final else "")
-    assert propose._explain_impossible_step("set", plan(), ground(policy=Policy())) == ""
+    assert propose._explain_impossible_step("set", refused, make_conditions()) == ("why" if final else "")
+    assert propose._explain_impossible_step("set", make_plan(), make_conditions(policy=Policy())) == ""
 
 
 @pytest.mark.parametrize(
     ("explained_by", "held", "refusals"), [(None, "", [None]), (None, "silenced", ["silenced"]), ("f0", "", [])]
 )
 async def test_only_root_causes_get_proposals_and_each_fix_once(
-    world: World, explained_by: Any, held: str, refusals: Any
+    world: ChangeHarness, explained_by: Any, held: str, refusals: Any
 ) -> None:
-    findings = [world.finding.model_copy(update={"explained_by": explained_by, "fingerprint": one}) for one in "ab"]
+    findings = [world.finding.model_copy(update={"explained_by": explained_by, "fingerprint": item}) for item in "ab"]
     bot = world.bot()
     found = await propose_offers(
-        bot, bot.playbooks, NODE, world.snapshot(), findings, ASKER, "r1", held=lambda *_: held
+        bot, bot.playbooks, NODE, world.snapshot(), findings, REQUESTER, "r1", hold_reason=lambda *_: held
     )
-    assert [(one.fingerprint, one.refused) for one in found] == [("a", refusal) for refusal in refusals]
+    assert [(proposal.fingerprint, proposal.refused) for proposal in found] == [("a", refusal) for refusal in refusals]
 
 
 def test_a_request_is_verified_by_the_worst_root_cause_that_offers_it(
-    world: World, monkeypatch: pytest.MonkeyPatch
+    world: ChangeHarness, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     then = Offer(action="value.serve", params={}, together=True)
     offer = Offer(action="value.set", params={"value": "new"}, then=then)
@@ -122,8 +129,8 @@ def test_a_request_is_verified_by_the_worst_root_cause_that_offers_it(
         {"severity": Severity.WARNING},
     ]
     findings = [world.finding.model_copy(update={"offers": (offer,), **fields}) for fields in variants]
-    monkeypatch.setattr(ask, "diagnose_snapshot", lambda *_: SimpleNamespace(findings=findings))
-    finding, asked = ask._find_symptom([world.playbook], world.actions["value.set"], offer, world.snapshot())
+    monkeypatch.setattr(request, "diagnose_snapshot", lambda *_: SimpleNamespace(findings=findings))
+    finding, asked = request._find_symptom([world.playbook], world.actions["value.set"], offer, world.snapshot())
     assert (finding, asked.then.action, asked.then.together) == (findings[3], "value.serve", False)
 
 
@@ -137,38 +144,42 @@ def test_a_request_is_verified_by_the_worst_root_cause_that_offers_it(
     ],
 )
 async def test_a_slow_change_is_checked_again_by_its_action(
-    world: World, takes: int, reverts: Any, reachable: bool, caveat: Any
+    world: ChangeHarness, takes: int, reverts: Any, reachable: bool, caveat: Any
 ) -> None:
     bot = make_bot()
-    bot.actions = {"sysctl.set": replace(world.actions["value.set"], judge_result=lambda *_: "reset again")}
-    bot.observer.glance = AsyncMock(return_value=world.snapshot() if reachable else CONNECTION)
-    seed(bot, change(id="c1"), **FIXED)
-    slow = plan().model_copy(update={"takes": takes})
-    made = change(plan=slow, playbook="", reverts=reverts, **{"with": {"value": "new"}})
-    found = dict((await check_effect(bot, seed(bot, made, state=ChangeState.DONE))).measures).get(WATCH)
+    bot.actions = {"sysctl.set": replace(world.actions["value.set"], evaluate_result=lambda *_: "reset again")}
+    bot.observer.quick_visit = AsyncMock(return_value=world.snapshot() if reachable else CONNECTION_FAILURE)
+    seed(bot, build_change(id="c1"), **FIXED)
+    slow = make_plan().model_copy(update={"takes": takes})
+    made = build_change(plan=slow, playbook="", reverts=reverts, **{"with": {"value": "new"}})
+    found = dict((await verify_effect(bot, seed(bot, made, state=ChangeState.DONE))).measures).get(WATCH)
     assert caveat in found if caveat else found is None
 
 
 @pytest.mark.parametrize(("ended", "attempted"), [("", True), ("step 2 failed", False)])
-async def test_the_symptom_persists_if_no_next_step_is_proposed(world: World, ended: str, attempted: bool) -> None:
+async def test_the_symptom_persists_if_no_next_step_is_proposed(
+    world: ChangeHarness, ended: str, attempted: bool
+) -> None:
     bot = make_bot()
     bot.observer, bot.playbooks = world, {"values": world.playbook}
-    made = change(playbook="values", fingerprint=world.finding.fingerprint, then=FollowUp(action="retired", params={}))
-    found = await check_effect(bot, seed(bot, made, state=ChangeState.DONE), ended=ended)
+    made = build_change(
+        playbook="values", fingerprint=world.finding.fingerprint, then=FollowUp(action="retired", params={})
+    )
+    found = await verify_effect(bot, seed(bot, made, state=ChangeState.DONE), abort_reason=ended)
     assert (found.effect, found.follow_up, "retired" in found.effect_note) == (Effect.PERSISTS, None, attempted)
 
 
-async def test_a_rollback_needs_one_reversible_step_and_the_policys_consent(world: World) -> None:
+async def test_a_rollback_needs_one_reversible_step_and_the_policys_consent(world: ChangeHarness) -> None:
     bot = make_bot()
     bot.actions = {"sysctl.set": world.actions["value.set"]}
-    steps = [seed(bot, **FIXED), seed(bot, change(id="c2", reversible=False), **FIXED)]
+    steps = [seed(bot, **FIXED), seed(bot, build_change(id="c2", reversible=False), **FIXED)]
     with pytest.raises(RequestError, match="irreversible"):
-        await propose_revert(bot, steps[1:], slack(BOB))
-    back = bot.journal.records[await propose_revert(bot, steps, slack(BOB))]
+        await propose_revert(bot, steps[1:], make_slack_account(BOB))
+    back = bot.store.records[await propose_revert(bot, steps, make_slack_account(BOB))]
     assert (back.change.reverts, back.change.requester, back.run) == ("c0ffee01", "bob", "r7")
     bot.policy.now = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), None),))
     with pytest.raises(RequestError, match="c0ffee01"):
-        await propose_revert(bot, steps, slack(BOB))
+        await propose_revert(bot, steps, make_slack_account(BOB))
 
 
 @pytest.mark.parametrize(
@@ -178,11 +189,11 @@ async def test_a_rollback_needs_one_reversible_step_and_the_policys_consent(worl
 async def test_the_worker_continues_at_once_after_part_of_a_change(
     monkeypatch: pytest.MonkeyPatch, fields: Any, continued: bool
 ) -> None:
-    done, go_on = SimpleNamespace(change=change().model_copy(update=fields)), AsyncMock()
+    done, go_on = SimpleNamespace(change=build_change().model_copy(update=fields)), AsyncMock()
     monkeypatch.setattr(worker, "apply_and_check", AsyncMock(return_value=done))
     monkeypatch.setattr(worker, "continue_sequences", go_on)
     monkeypatch.setattr(worker, "continue_rollouts", go_on)
-    await worker._run_change(make_bot(), "c0ffee01", worker.RetryPauses())
+    await worker._run_change(make_bot(), "c0ffee01", worker.RetrySchedule())
     assert go_on.await_count == (2 if continued else 0)
 
 
@@ -193,18 +204,20 @@ async def test_the_terminal_waits_for_an_unknown_outcome_until_its_deadline(
     bot = make_bot()
     seed(bot, state=ChangeState.UNKNOWN, deadline=at(deadline + 1))
     settle = AsyncMock(side_effect=lambda _: bot.clock.tick(1))
-    monkeypatch.setattr(worker, "settle_leftovers", settle)
-    assert ((await bot.finish("c0ffee01")).state, settle.await_count) == (ChangeState.UNKNOWN, waited)
+    monkeypatch.setattr(worker, "settle_unfinished", settle)
+    assert ((await bot.wait_until_settled("c0ffee01")).state, settle.await_count) == (ChangeState.UNKNOWN, waited)
 
 
 async def test_an_open_change_for_other_hosts_does_not_answer_a_request(
-    world: World, monkeypatch: pytest.MonkeyPatch
+    world: ChangeHarness, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     bot, other = world.bot(), OtherHost(host="node-4", change="c2", digest="d", summary="", steps=())
-    proposal = propose.proposal_of_record(seed(bot, change(others=(other,))))
-    monkeypatch.setattr(ask, "propose_change", AsyncMock(return_value=proposal))
+    proposal = propose.proposal_of_record(seed(bot, build_change(others=(other,))))
+    monkeypatch.setattr(request, "propose_change", AsyncMock(return_value=proposal))
     with pytest.raises(NotProposed, match="c0ffee01"):
-        await bot.ask(ChangeWish("node-3", "value.set", {"value": "new"}, "INC-1"), slack(BOB), "r1")
+        await bot.request_change(
+            DirectChangeRequest("node-3", "value.set", {"value": "new"}, "INC-1"), make_slack_account(BOB), "r1"
+        )
 
 
 def test_a_recording_cannot_be_changed() -> None:
@@ -213,14 +226,14 @@ def test_a_recording_cannot_be_changed() -> None:
 
 async def test_a_rollback_has_no_symptom_to_verify() -> None:
     bot = make_bot()
-    seed(bot, change(id="c1"), **FIXED)
-    found = await check_effect(bot, seed(bot, change(reverts="c1"), state=ChangeState.DONE))
+    seed(bot, build_change(id="c1"), **FIXED)
+    found = await verify_effect(bot, seed(bot, build_change(reverts="c1"), state=ChangeState.DONE))
     assert (found.effect, "c1" in found.effect_note) == (Effect.NOT_CHECKED, True)
 
 
 def test_a_lost_answer_does_not_claim_that_the_change_was_applied() -> None:
-    lost = host_answer.NoAnswer("reset")
-    assert ["applied" in outcome_of_answer(lost, change(), confirming=one).reason for one in (False, True)] == [
+    lost = host_response.NoResponse("reset")
+    assert ["applied" in outcome_of_answer(lost, build_change(), confirming=item).reason for item in (False, True)] == [
         False,
         True,
     ]

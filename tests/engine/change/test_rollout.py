@@ -10,19 +10,19 @@ import pytest
 
 from bot.core.change.action import Action
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
+from bot.core.change.change_request import DirectChangeRequest, NotProposed
 from bot.core.change.policy import ApproverGroup, PolicyRule, RuleApproval
-from bot.core.change.wish import ChangeWish, NotProposed
 from bot.core.errors import RequestError
 from bot.core.hosts.host import Host, Inventory
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot, VisitResult
-from bot.engine.change.rollout import BATCH
+from bot.engine.change.rollout import BATCH_SIZE
 from bot.engine.change.service import ChangeService
 from bot.engine.ports.hosts import ProgramOutput
-from tests.fakes.approval import ALICE, BOB, POLICY, slack
-from tests.fakes.remedy import NODE, World
+from tests.fakes.approval import ALICE, BOB, POLICY, make_slack_account
+from tests.fakes.changes import NODE, ChangeHarness
 
-NAMES = [f"node-{number}" for number in range(1, BATCH + 3)]
+NAMES = [f"node-{number}" for number in range(1, BATCH_SIZE + 3)]
 
 
 class Fleet:
@@ -30,12 +30,12 @@ class Fleet:
 
     def __init__(self, root: Path) -> None:
         root.mkdir(exist_ok=True)
-        self.worlds = {name: World(root / name) for name in NAMES}
+        self.worlds = {name: ChangeHarness(root / name) for name in NAMES}
         self.first = self.worlds[NAMES[0]]
         set_value = self.first.actions["value.set"]
 
-        def plan(params: Any, seen: Snapshot) -> Any:
-            return self.worlds[seen.host].actions["value.set"].plan(params, seen)
+        def plan(params: Any, visit: Snapshot) -> Any:
+            return self.worlds[visit.host].actions["value.set"].plan(params, visit)
 
         self.actions: Mapping[str, Action[Any]] = {"value.set": replace(set_value, plan=plan)}
         hosts = {name: NODE.model_copy(update={"name": name}) for name in NAMES}
@@ -47,9 +47,9 @@ class Fleet:
             inventory=self.inventory, actions=self.actions, playbooks={}, observer=self, shell=self, layout=layout
         )
 
-    async def look(self, host: Host, names: Any) -> VisitResult:
-        seen = self.worlds[host.name].seen()
-        return replace(seen, host=host.name) if isinstance(seen, Snapshot) else seen
+    async def visit(self, host: Host, probe_names: Any) -> VisitResult:
+        visit = self.worlds[host.name].visit_result()
+        return replace(visit, host=host.name) if isinstance(visit, Snapshot) else visit
 
     async def run(self, host: Host, program: str, **how: Any) -> ProgramOutput | Any:
         own = self.worlds[host.name].host.layout  # each host has its own ledger and lock
@@ -59,7 +59,7 @@ class Fleet:
 
     @property
     def values(self) -> list[str]:
-        return [world.host.now_is for world in self.worlds.values()]
+        return [world.host.current_value for world in self.worlds.values()]
 
 
 @pytest.fixture
@@ -68,91 +68,93 @@ def fleet(tmp_path: Path) -> Fleet:
 
 
 async def ask(fleet: Fleet, target: str = "all") -> ChangeRecord:
-    return await fleet.bot().ask(ChangeWish(target, "value.set", {"value": "new"}, "INC-4711"), slack(ALICE), "r1")
+    return await fleet.bot().request_change(
+        DirectChangeRequest(target, "value.set", {"value": "new"}, "INC-4711"), make_slack_account(ALICE), "r1"
+    )
 
 
-async def test_one_approval_changes_exactly_the_hosts_it_names_one_before_all_others(fleet: Fleet) -> None:
+async def test_one_approval_changes_all_listed_hosts_with_a_canary_first(fleet: Fleet) -> None:
     record = await ask(fleet)
-    assert [one.host for one in record.change.others] == NAMES[1:]
-    assert len(fleet.first.journal.records) == 1, "the others are no changes yet"
+    assert [other.host for other in record.change.others] == NAMES[1:]
+    assert len(fleet.first.store.records) == 1, "the others are no changes yet"
     bot = fleet.bot()
-    await bot.approve(record.change.id, slack(BOB))
-    done = await bot.finish(record.change.id)
+    await bot.approve(record.change.id, make_slack_account(BOB))
+    done = await bot.wait_until_settled(record.change.id)
     assert (done.state, done.effect) == (ChangeState.DONE, Effect.NOT_MEASURED)
     assert fleet.values == ["new"] * len(NAMES)
-    records = fleet.first.journal.records
-    for one in record.change.others:
-        other = records[one.change]
-        assert (other.state, other.digest, other.change.follows) == (ChangeState.DONE, one.digest, record.change.id)
+    records = fleet.first.store.records
+    for host in record.change.others:
+        other = records[host.change]
+        assert (other.state, other.digest, other.change.follows) == (ChangeState.DONE, host.digest, record.change.id)
         assert [vote.person for vote in other.votes] == ["bob"]
-    begun = [event.change for event in fleet.first.journal.events if event.kind == "IntentWritten"]
-    settled = [event.change for event in fleet.first.journal.events if event.kind == "ChangeSettled"]
-    assert begun[0] == settled[0] == record.change.id
+    started = [event.change for event in fleet.first.store.events if event.kind == "IntentWritten"]
+    settled = [event.change for event in fleet.first.store.events if event.kind == "ChangeSettled"]
+    assert started[0] == settled[0] == record.change.id
     last = record.change.others[-1].change
-    assert begun[-1] == last
+    assert started[-1] == last
     assert settled.index(last) == len(NAMES) - 1
 
 
-async def test_it_ends_at_the_first_host_where_it_is_not_done(fleet: Fleet) -> None:
+async def test_rollout_stops_after_the_batch_in_which_a_host_fails(fleet: Fleet) -> None:
     record = await ask(fleet)
     bot = fleet.bot()
     fleet.worlds[NAMES[2]].host.value.write_text("somebody's\n")
-    await bot.approve(record.change.id, slack(BOB))
-    await bot.finish(record.change.id)
+    await bot.approve(record.change.id, make_slack_account(BOB))
+    await bot.wait_until_settled(record.change.id)
     assert fleet.values == ["new", "new", "somebody's", "new", "new", "new", "old"]
-    assert record.change.others[-1].change not in fleet.first.journal.records
+    assert record.change.others[-1].change not in fleet.first.store.records
 
 
-async def test_a_bot_carries_it_out_and_goes_on_after_a_restart(fleet: Fleet) -> None:
+async def test_rollout_continues_after_a_restart(fleet: Fleet) -> None:
     record = await ask(fleet)
     first, second = fleet.bot(), fleet.bot()
-    await first.approve(record.change.id, slack(BOB))
-    await first.drive_one(record.change.id)  # and dies
+    await first.approve(record.change.id, make_slack_account(BOB))
+    await first.apply_one(record.change.id)  # and dies
     async with asyncio.timeout(60), asyncio.TaskGroup() as tasks:
-        loop = tasks.create_task(second.drive())
+        loop = tasks.create_task(second.apply_approved())
         while fleet.values != ["new"] * len(NAMES):
             await asyncio.sleep(0.05)
         loop.cancel()
-    assert [world.host.runs for world in fleet.worlds.values()] == [1] * len(NAMES)
+    assert [world.host.write_count for world in fleet.worlds.values()] == [1] * len(NAMES)
 
 
 async def test_if_the_first_host_fails_no_other_is_touched(fleet: Fleet) -> None:
     record = await ask(fleet)
     fleet.first.host.value.write_text("somebody's\n")
     bot = fleet.bot()
-    await bot.approve(record.change.id, slack(BOB))
-    assert (await bot.finish(record.change.id)).state is ChangeState.STALE
+    await bot.approve(record.change.id, make_slack_account(BOB))
+    assert (await bot.wait_until_settled(record.change.id)).state is ChangeState.STALE
     assert fleet.values == ["somebody's", *["old"] * (len(NAMES) - 1)]
 
 
-async def test_what_the_policy_forbids_meanwhile_ends_it(fleet: Fleet) -> None:
+async def test_policy_tightened_during_a_rollout_stops_it(fleet: Fleet) -> None:
     record = await ask(fleet, "web")
     bot = fleet.bot()
-    await bot.approve(record.change.id, slack(BOB))
-    assert not isinstance(await bot.drive_one(record.change.id), RequestError)
+    await bot.approve(record.change.id, make_slack_account(BOB))
+    assert not isinstance(await bot.apply_one(record.change.id), RequestError)
     never = PolicyRule(NAMES[1], frozenset(Risk), None)
-    fleet.first.policy.now = replace(POLICY, rules=(never, *POLICY.rules))
-    await bot.finish(record.change.id)
+    fleet.first.policy.current = replace(POLICY, rules=(never, *POLICY.rules))
+    await bot.wait_until_settled(record.change.id)
     assert fleet.values[:2] == ["new", "old"]
-    assert fleet.first.kinds().count("ProposalRefused") == 1
+    assert fleet.first.event_kinds().count("ProposalRefused") == 1
 
 
-async def test_hosts_that_cannot_share_an_approval_are_asked_for_apart(fleet: Fleet) -> None:
+async def test_incompatible_hosts_must_be_requested_separately(fleet: Fleet) -> None:
     strict = PolicyRule(NAMES[1], frozenset(Risk), RuleApproval(2, ("net-oncall",), 900))
-    fleet.first.policy.now = replace(POLICY, rules=(strict, *POLICY.rules))
+    fleet.first.policy.current = replace(POLICY, rules=(strict, *POLICY.rules))
     with pytest.raises(NotProposed, match=r"node-1 needs 1 of .* but node-2 needs 2 of .*; request them separately"):
         await ask(fleet, "web")
-    fleet.first.policy.now = POLICY
+    fleet.first.policy.current = POLICY
     fleet.worlds[NAMES[1]].host.value.write_text("new\n")
     with pytest.raises(NotProposed, match=r"node-2: nothing to do.* Request it for the other hosts: node-1$"):
         await ask(fleet, "web")
-    assert not fleet.first.journal.records
+    assert not fleet.first.store.records
 
 
 async def test_hosts_with_different_approver_groups_cannot_share_an_approval(fleet: Fleet) -> None:
     rule = PolicyRule(NAMES[1], frozenset(Risk), RuleApproval(1, ("dba",), 1800))
     groups = {**POLICY.groups, "dba": ApproverGroup(("carol",))}
-    fleet.first.policy.now = replace(POLICY, groups=groups, rules=(rule, *POLICY.rules))
+    fleet.first.policy.current = replace(POLICY, groups=groups, rules=(rule, *POLICY.rules))
     with pytest.raises(NotProposed, match=r"node-1 needs 1 of net-oncall .* node-2 needs 1 of dba"):
         await ask(fleet, "web")
-    assert not fleet.first.journal.records
+    assert not fleet.first.store.records

@@ -8,13 +8,13 @@ import pytest
 
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
 from bot.core.change.change import LaterStep, OtherHost
+from bot.core.change.change_request import NotProposed
 from bot.core.change.policy import PolicyRule, RuleApproval
-from bot.core.change.wish import NotProposed
 from bot.core.errors import RequestError
 from bot.core.report.report import Offer, Risk
-from bot.engine.change.ask import find_hosts
-from bot.engine.change.covered import begin_covered_change
+from bot.engine.change.covered import start_covered_change
 from bot.engine.change.propose import NO_FINDING, ProposalRequest
+from bot.engine.change.request import find_hosts
 from bot.engine.change.rollout import (
     _find_common_approval,
     continue_rollout,
@@ -25,21 +25,23 @@ from bot.engine.change.rollout import (
 from bot.engine.change.service import ChangeService
 from bot.engine.ports import value_kinds
 from tests.engine.change.seeded import FIXED, HOSTS, at, make_bot, seed
-from tests.fakes.approval import BOB, POLICY, change, plan
-from tests.fakes.remedy import ASKER
+from tests.fakes.approval import BOB, POLICY, build_change, make_plan
+from tests.fakes.changes import REQUESTER
 
-OTHERS = [change(id=f"c00000{number}", host=HOSTS[number], follows="c0ffee01") for number in range(1, 8)]
+OTHERS = [build_change(id=f"c00000{number}", host=HOSTS[number], follows="c0ffee01") for number in range(1, 8)]
 PERSISTS = FIXED | {"effect": Effect.PERSISTS, "effect_note": "still dropping", "reason": "applied"}
 FAILED = {"state": ChangeState.FAILED, "reason": "a step failed"}
 ROLLED_BACK = FIXED | {"state": ChangeState.REVERTED, "reason": "rolled back"}
 
 
-def begin(bot: ChangeService, states: list[dict[str, Any]], **stored: Any) -> ChangeRecord:
+def seed_rollout(bot: ChangeService, states: list[dict[str, Any]], **stored: Any) -> ChangeRecord:
     """Store a rollout to eight hosts, of which the first ones have these states."""
-    others = [OtherHost(host=one.host, change=one.id, digest=one.digest, summary="", steps=()) for one in OTHERS]
-    drafts = [one.model_dump(mode="json", by_alias=True) for one in OTHERS]
-    bot.journal.memory[value_kinds.ROLLOUT, "c0ffee01"] = {"changes": drafts, "findings": [None] * 7, **stored}
-    changes = [change(host=HOSTS[0], others=tuple(others)), *OTHERS]
+    others = [
+        OtherHost(host=other.host, change=other.id, digest=other.digest, summary="", steps=()) for other in OTHERS
+    ]
+    drafts = [other.model_dump(mode="json", by_alias=True) for other in OTHERS]
+    bot.store.memory[value_kinds.ROLLOUT, "c0ffee01"] = {"changes": drafts, "findings": [None] * 7, **stored}
+    changes = [build_change(host=HOSTS[0], others=tuple(others)), *OTHERS]
     records = [seed(bot, made, **fields) for made, fields in zip(changes, states, strict=False)]
     return records[0]
 
@@ -66,47 +68,47 @@ PROGRESS = {
 async def test_a_rollout_continues_only_while_every_host_succeeds(name: str) -> None:
     states, seconds, following, over, stopped = PROGRESS[name]
     bot = make_bot()
-    first = begin(bot, states)
+    first = seed_rollout(bot, states)
     bot.clock.tick(seconds)
     rollout = await read_rollout(bot, first)
-    assert (len(rollout.begun), list(rollout.following), rollout.over) == (len(states), following, over)
+    assert (len(rollout.started), list(rollout.next_indexes), rollout.is_over) == (len(states), following, over)
     await continue_rollouts(bot)
-    assert list(bot.journal.records)[len(states) :] == [OTHERS[number].id for number in following]
+    assert list(bot.store.records)[len(states) :] == [OTHERS[number].id for number in following]
     assert bot.wake.is_set() == bool(following)
-    why = bot.journal.records["c0ffee01"].stopped
-    assert (bool(why), stopped in why) == (bool(stopped), True)
+    reason = bot.store.records["c0ffee01"].stopped
+    assert (bool(reason), stopped in reason) == (bool(stopped), True)
 
 
 async def test_a_rollout_whose_drafts_are_gone_is_over() -> None:
     bot = make_bot()
-    first = begin(bot, [FIXED])
-    bot.journal.memory.clear()
-    assert (await continue_rollout(bot, first)).over
+    first = seed_rollout(bot, [FIXED])
+    bot.store.memory.clear()
+    assert (await continue_rollout(bot, first)).is_over
 
 
 async def test_an_edited_draft_is_not_started_and_stops_the_hosts_after_it() -> None:
     bot = make_bot()
-    first = begin(bot, [FIXED])
-    bot.journal.memory[value_kinds.ROLLOUT, "c0ffee01"]["changes"][1]["plan"]["steps"] = [["reboot"]]
+    first = seed_rollout(bot, [FIXED])
+    bot.store.memory[value_kinds.ROLLOUT, "c0ffee01"]["changes"][1]["plan"]["steps"] = [["reboot"]]
     await continue_rollout(bot, first)
-    assert list(bot.journal.records) == ["c0ffee01", OTHERS[0].id]
+    assert list(bot.store.records) == ["c0ffee01", OTHERS[0].id]
     seed(bot, OTHERS[0], **FIXED)
-    assert (await continue_rollout(bot, first)).over
-    assert bot.journal.records["c0ffee01"].stopped.startswith("node-2: ")
+    assert (await continue_rollout(bot, first)).is_over
+    assert bot.store.records["c0ffee01"].stopped.startswith("node-2: ")
 
 
 async def test_each_host_is_verified_against_its_own_finding() -> None:
     bot = make_bot()
-    findings = [NO_FINDING.model_copy(update={"summary": one.host}).model_dump(mode="json") for one in OTHERS]
-    await continue_rollout(bot, begin(bot, [FIXED], findings=findings))
-    assert [bot.journal.memory[value_kinds.FINDING, one.id] for one in OTHERS[:5]] == findings[:5]
+    findings = [NO_FINDING.model_copy(update={"summary": other.host}).model_dump(mode="json") for other in OTHERS]
+    await continue_rollout(bot, seed_rollout(bot, [FIXED], findings=findings))
+    assert [bot.store.memory[value_kinds.FINDING, other.id] for other in OTHERS[:5]] == findings[:5]
 
 
 @pytest.mark.parametrize("ttls", [(600, 1800), (1800, 600)])
 async def test_the_shortest_approval_lifetime_applies_to_all_hosts(ttls: tuple[int, int]) -> None:
     bot = make_bot()
     approvals = [RuleApproval(1, ("net-oncall",), ttl) for ttl in ttls]
-    rules = [PolicyRule(one.host, frozenset(Risk), rule) for one, rule in zip(OTHERS, approvals, strict=False)]
+    rules = [PolicyRule(change.host, frozenset(Risk), rule) for change, rule in zip(OTHERS, approvals, strict=False)]
     bot.policy.now = replace(POLICY, rules=tuple(rules))
     assert (await _find_common_approval(bot, OTHERS[:2])).ttl == 600
     with pytest.raises(NotProposed, match=r"^node-3: "):
@@ -115,7 +117,7 @@ async def test_the_shortest_approval_lifetime_applies_to_all_hosts(ttls: tuple[i
 
 async def test_hosts_with_different_risks_cannot_share_an_approval() -> None:
     with pytest.raises(NotProposed, match="low on node-1, medium on node-3"):
-        await _find_common_approval(make_bot(), [OTHERS[0], change(Risk.MEDIUM)])
+        await _find_common_approval(make_bot(), [OTHERS[0], build_change(Risk.MEDIUM)])
 
 
 def test_a_change_covers_at_most_20_hosts() -> None:
@@ -133,8 +135,8 @@ async def test_a_covered_change_inherits_the_quorum_and_valid_votes(people: int,
     first = seed(bot, people=people, **FIXED)
     bot.directory.faults[f"slack:{BOB}"] = fault
     bot.clock.tick(100)
-    assert await begin_covered_change(bot, first, OTHERS[0]) == ""
-    made = bot.journal.records[OTHERS[0].id]
+    assert await start_covered_change(bot, first, OTHERS[0]) == ""
+    made = bot.store.records[OTHERS[0].id]
     assert (made.state, made.people, made.asker, made.run) == (state, people, first.asker, "r7")
     assert ([vote.why for vote in made.votes], made.change.expires) == ([] if fault else ["INC-1"], at(1800))
 
@@ -142,17 +144,17 @@ async def test_a_covered_change_inherits_the_quorum_and_valid_votes(people: int,
 async def test_a_covered_change_without_timestamps_gets_the_lifetime_from_the_policy() -> None:
     bot = make_bot()
     bot.clock.tick(100)
-    await begin_covered_change(bot, seed(bot, **FIXED), change(id="c2", created=""))
-    made = bot.journal.records["c2"].change
+    await start_covered_change(bot, seed(bot, **FIXED), build_change(id="c2", created=""))
+    made = bot.store.records["c2"].change
     assert (made.created, made.expires) == (at(100), at(1900))
 
 
 @pytest.mark.parametrize("edited", ["change", "change and digest"])
 async def test_an_edited_change_covers_nothing(edited: str) -> None:
-    bot, forged = make_bot(), change(nonce="forged")
+    bot, forged = make_bot(), build_change(nonce="forged")
     fields = {"change": forged} if edited == "change" else {"change": forged, "digest": forged.digest}
-    assert await begin_covered_change(bot, seed(bot, **FIXED).model_copy(update=fields), OTHERS[0])
-    assert list(bot.journal.records) == ["c0ffee01"]
+    assert await start_covered_change(bot, seed(bot, **FIXED).model_copy(update=fields), OTHERS[0])
+    assert list(bot.store.records) == ["c0ffee01"]
 
 
 @pytest.mark.parametrize(
@@ -165,33 +167,42 @@ async def test_an_edited_change_covers_nothing(edited: str) -> None:
     ],
     ids=["twice", "a step during a rollback", "a rollback during a step", "an unrelated rollback"],
 )
-async def test_a_step_never_starts_next_to_itself_or_its_opposite(open_change: Any, new: Any, started: bool) -> None:
+async def test_step_does_not_start_while_its_duplicate_or_rollback_is_open(
+    open_change: Any, new: Any, started: bool
+) -> None:
     bot = make_bot()
-    first = seed(bot, change(later=(LaterStep(change="c2", action="sysctl.set", with_={}, plan=plan()),)), **FIXED)
-    seed(bot, change(**open_change))
-    assert await begin_covered_change(bot, first, change(**new)) == ""
-    assert any(event.change == new["id"] for event in bot.journal.events) == started
+    first = seed(
+        bot, build_change(later=(LaterStep(change="c2", action="sysctl.set", with_={}, plan=make_plan()),)), **FIXED
+    )
+    seed(bot, build_change(**open_change))
+    assert await start_covered_change(bot, first, build_change(**new)) == ""
+    assert any(event.change == new["id"] for event in bot.store.events) == started
 
 
 async def test_a_rollout_stores_each_hosts_draft_finding_and_lifetime(monkeypatch: pytest.MonkeyPatch) -> None:
-    bot, drafts = make_bot(), [change(host=HOSTS[0]), *(one.model_copy(update={"follows": ""}) for one in OTHERS[:2])]
+    bot, drafts = (
+        make_bot(),
+        [build_change(host=HOSTS[0]), *(other.model_copy(update={"follows": ""}) for other in OTHERS[:2])],
+    )
     findings = [NO_FINDING, NO_FINDING.model_copy(update={"id": "full"}), NO_FINDING]
     requests = [
-        ProposalRequest(finding, Offer(action=one.action, params={}), None, bot.host(one.host), ASKER, one.host, "")
-        for finding, one in zip(findings, drafts, strict=True)
+        ProposalRequest(
+            finding, Offer(action=change.action, params={}), None, bot.host(change.host), REQUESTER, change.host, ""
+        )
+        for finding, change in zip(findings, drafts, strict=True)
     ]
     monkeypatch.setattr("bot.engine.change.rollout.draft_change", AsyncMock(side_effect=drafts))
     bot.clock.tick(100)
     assert (await propose_rollout(bot, requests)).run == HOSTS[0]
-    stored = bot.journal.memory[value_kinds.ROLLOUT, "c0ffee01"]
-    assert [one and one["id"] for one in stored["findings"]] == ["full", None]
-    found = [(one["host"], one["follows"], one["created"], one["expires"]) for one in stored["changes"]]
+    stored = bot.store.memory[value_kinds.ROLLOUT, "c0ffee01"]
+    assert [item and item["id"] for item in stored["findings"]] == ["full", None]
+    found = [(item["host"], item["follows"], item["created"], item["expires"]) for item in stored["changes"]]
     assert found == [(host, "c0ffee01", at(100), at(1900)) for host in HOSTS[1:3]]
-    others = bot.journal.records["c0ffee01"].change.others
-    assert [(one.summary, one.steps) for one in others] == [(plan().summary, plan().steps)] * 2
+    others = bot.store.records["c0ffee01"].change.others
+    assert [(other.summary, other.steps) for other in others] == [(make_plan().summary, make_plan().steps)] * 2
 
 
 async def test_a_covered_change_keeps_its_own_larger_quorum() -> None:
     bot = make_bot()
-    await begin_covered_change(bot, seed(bot, **FIXED), change(Risk.HIGH, id="c2", created=""))
-    assert (bot.journal.records["c2"].state, bot.journal.records["c2"].people) == (ChangeState.PENDING, 2)
+    await start_covered_change(bot, seed(bot, **FIXED), build_change(Risk.HIGH, id="c2", created=""))
+    assert (bot.store.records["c2"].state, bot.store.records["c2"].people) == (ChangeState.PENDING, 2)

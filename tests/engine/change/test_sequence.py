@@ -26,12 +26,12 @@ from bot.engine.change.apply import apply_change
 from bot.engine.change.covered import continue_each
 from bot.engine.change.sequence import continue_sequences
 from bot.engine.change.service import ChangeService
-from bot.engine.change.worker import settle_leftovers
-from bot.engine.ports.store import JournalDown
+from bot.engine.change.worker import settle_unfinished
+from bot.engine.ports.store import StoreUnavailable
 from tests import phrases
-from tests.fakes.approval import ALICE, BOB, CAROL, POLICY, change, proposed, slack
+from tests.fakes.approval import ALICE, BOB, CAROL, POLICY, build_change, make_pending_record, make_slack_account
+from tests.fakes.changes import ChangeHarness, CrashCounter, CrashingPort, Killed, read_values
 from tests.fakes.host import WRITE
-from tests.fakes.remedy import Count, Dying, Killed, World, read_values
 
 PLAYBOOK = """
 name: values
@@ -68,7 +68,7 @@ class Part(Params):
     part: str
 
 
-class Steps(World):
+class MultiStepHost(ChangeHarness):
     """A host whose value has three parts. The fault is there until the last one is new."""
 
     def __init__(self, root: Path, on_failure: str = "undo", parts: int = 3) -> None:
@@ -86,7 +86,7 @@ class Steps(World):
             text = text.replace("part: second", "part: served").split("          then:\n            action")[0]
         self.playbook = read_values(text, self.actions)
 
-    def plan_part(self, params: Part, _seen: Snapshot) -> Plan | Refused:
+    def plan_part(self, params: Part, _visit: Snapshot) -> Plan | Refused:
         path, now = str(self.root / params.part), self.now(params.part)
         read = HostCheck(about=params.part, argv=("cat", path), expect=now)
         back = () if params.part in self.lasting else (("sh", "-c", WRITE, "sh", now, path),)
@@ -115,65 +115,65 @@ class Steps(World):
 
     async def begun(self, bot: ChangeService, *approvers: str) -> str:
         """A fix that these people approved, or alice alone, and whose first step is done."""
-        change = (await self.proposed(bot)).change
+        change = (await self.propose(bot)).change
         for person in approvers or (ALICE,):
-            await bot.approve(change, slack(person))
-        await bot.drive_one(change)
+            await bot.approve(change, make_slack_account(person))
+        await bot.apply_one(change)
         return change
 
 
 @pytest.fixture
-def world(tmp_path: Path) -> Steps:
-    return Steps(tmp_path / "host")
+def world(tmp_path: Path) -> MultiStepHost:
+    return MultiStepHost(tmp_path / "host")
 
 
-async def test_one_approval_covers_all_steps_and_the_effect_counts_at_the_end(world: Steps) -> None:
+async def test_one_approval_covers_all_steps_and_the_effect_is_checked_last(world: MultiStepHost) -> None:
     bot = world.bot()
-    proposal = await world.proposed(bot)
+    proposal = await world.propose(bot)
     assert proposal.title == "set value, then set second, then set served"
     assert (proposal.step, proposal.following, proposal.risk) == (0, (), Risk.LOW)
-    await bot.approve(proposal.change, slack(ALICE))
-    done = await bot.finish(proposal.change)
+    await bot.approve(proposal.change, make_slack_account(ALICE))
+    done = await bot.wait_until_settled(proposal.change)
     assert (done.state, done.effect, world.parts) == (ChangeState.DONE, Effect.RESOLVED, ["new"] * 3)
     records = [await world.record(step.change) for step in done.change.later]
     assert [record.effect_note for record in records] == [done.effect_note] * 2
-    assert [(one.change.step, one.change.steps, one.change.follows) for one in records] == [
+    assert [(record.change.step, record.change.steps, record.change.follows) for record in records] == [
         (2, 3, done.change.id),
         (3, 3, done.change.id),
     ]
     assert [[vote.person for vote in record.votes] for record in records] == [["alice"]] * 2
-    begun = [event.change for event in world.journal.events if event.kind == "IntentWritten"]
-    assert begun == [done.change.id, *(record.change.id for record in records)]
+    started = [event.change for event in world.store.events if event.kind == "IntentWritten"]
+    assert started == [done.change.id, *(record.change.id for record in records)]
 
-    undo = await bot.revert(records[1].change.id, slack(BOB))
-    assert [undo.change.reverts, *(step.reverts for step in undo.change.later)] == begun[::-1], "as a whole"
-    await bot.approve(undo.change.id, slack(CAROL))
-    assert (await bot.finish(undo.change.id)).state is ChangeState.DONE
+    undo = await bot.revert(records[1].change.id, make_slack_account(BOB))
+    assert [undo.change.reverts, *(step.reverts for step in undo.change.later)] == started[::-1], "as a whole"
+    await bot.approve(undo.change.id, make_slack_account(CAROL))
+    assert (await bot.wait_until_settled(undo.change.id)).state is ChangeState.DONE
     assert world.parts == ["old"] * 3
-    assert {(await world.record(change)).state for change in begun} == {ChangeState.REVERTED}
+    assert {(await world.record(change)).state for change in started} == {ChangeState.REVERTED}
 
 
-async def forbid(world: Steps, _bot: ChangeService) -> None:
+async def forbid(world: MultiStepHost, _bot: ChangeService) -> None:
     never = PolicyRule("all", frozenset({Risk.HIGH}), None)
-    world.policy.now = replace(POLICY, rules=(never, POLICY.rules[0]))
+    world.policy.current = replace(POLICY, rules=(never, POLICY.rules[0]))
 
 
-async def change_host(world: Steps, _bot: ChangeService) -> None:
+async def change_host(world: MultiStepHost, _bot: ChangeService) -> None:
     (world.root / "served").write_text("somebody's\n")
 
 
-async def break_step(world: Steps, _bot: ChangeService) -> None:
+async def break_step(world: MultiStepHost, _bot: ChangeService) -> None:
     (world.root / "served.log").mkdir()
 
 
-async def deny(world: Steps, bot: ChangeService) -> None:
+async def deny(world: MultiStepHost, bot: ChangeService) -> None:
     await continue_sequences(bot)
-    [step] = await world.journal.list(states=[ChangeState.APPROVED])
-    await bot.deny(step.change.id, slack(BOB), "not now")
+    [step] = await world.store.list(states=[ChangeState.APPROVED])
+    await bot.deny(step.change.id, make_slack_account(BOB), "not now")
 
 
 @pytest.mark.parametrize(
-    ("trouble", "says"),
+    ("disrupt", "says"),
     {
         change_host: "the host had changed",
         break_step: "step 2 of 2 (set served) was not applied: ",
@@ -181,93 +181,93 @@ async def deny(world: Steps, bot: ChangeService) -> None:
         forbid: "step 2 of 2 was not started: the policy never allows",
     }.items(),
 )
-async def test_if_a_step_is_not_done_the_one_before_is_undone(
-    tmp_path: Path, trouble: Callable[[Steps, ChangeService], Any], says: str
+async def test_failed_step_rolls_back_the_previous_one(
+    tmp_path: Path, disrupt: Callable[[MultiStepHost, ChangeService], Any], says: str
 ) -> None:
-    world = Steps(tmp_path / "host", parts=2)
-    if trouble is forbid:
+    world = MultiStepHost(tmp_path / "host", parts=2)
+    if disrupt is forbid:
         world.risks["served"] = Risk.HIGH
     bot = world.bot()
     change = await world.begun(bot, ALICE, BOB)
     assert world.now("value") == "new"
-    await trouble(world, bot)
-    first = await bot.finish(change)
+    await disrupt(world, bot)
+    first = await bot.wait_until_settled(change)
     assert (first.state, first.reverted_by) == (ChangeState.REVERTED, None)
     assert says in first.reason
     assert world.writes("value") == ["new", "old"]
     assert world.now("served") != "new"
 
 
-async def test_a_step_does_not_begin_after_its_time(tmp_path: Path) -> None:
-    world = Steps(tmp_path / "host", parts=2)
+async def test_expired_step_is_not_started(tmp_path: Path) -> None:
+    world = MultiStepHost(tmp_path / "host", parts=2)
     brief = PolicyRule("all", frozenset(Risk), RuleApproval(1, ("net-oncall",), 20))
-    world.policy.now = replace(POLICY, rules=(brief,))
+    world.policy.current = replace(POLICY, rules=(brief,))
     world.clock.ahead = -25  # a host takes that for its own time
     bot = world.bot()
     change = await world.begun(bot)
     world.clock.ahead = 0
-    first = await bot.finish(change)
+    first = await bot.wait_until_settled(change)
     assert first.state is ChangeState.REVERTED
     assert "step 2 of 2 (set served) was not applied: expired at " in first.reason
 
 
-async def test_nothing_follows_a_change_that_is_not_the_approved_one(tmp_path: Path) -> None:
-    world = Steps(tmp_path / "host", parts=2)
+async def test_next_step_is_not_started_after_a_hash_mismatch(tmp_path: Path) -> None:
+    world = MultiStepHost(tmp_path / "host", parts=2)
     bot = world.bot()
     change = await world.begun(bot)
     record = await world.record(change)
     [step] = record.change.later
     forged = step.model_copy(update={"plan": step.plan.model_copy(update={"impact": "another"})})
     kept = record.model_copy(update={"change": record.change.model_copy(update={"later": (forged,)})})
-    world.journal.records[change] = kept
-    assert phrases.HASH_MISMATCH in (await bot.finish(change)).effect_note
+    world.store.records[change] = kept
+    assert phrases.HASH_MISMATCH in (await bot.wait_until_settled(change)).effect_note
     assert world.parts[::2] == ["new", "old"]
 
 
-async def test_what_was_done_is_undone_in_reverse(world: Steps) -> None:
+async def test_steps_are_rolled_back_in_reverse_order(world: MultiStepHost) -> None:
     bot = world.bot()
     change = await world.begun(bot)
     (world.root / "served").write_text("somebody's\n")
-    first = await bot.finish(change)
+    first = await bot.wait_until_settled(change)
     assert first.state is ChangeState.REVERTED
     assert world.parts == ["old", "old", "somebody's"]
-    undone = [event.change for event in world.journal.events if event.kind == "ChangeReverted"]
+    undone = [event.change for event in world.store.events if event.kind == "ChangeReverted"]
     assert undone == [first.change.later[0].change, change]
 
 
-async def test_a_playbook_may_keep_what_was_done(tmp_path: Path) -> None:
-    world = Steps(tmp_path / "host", on_failure="keep", parts=2)
+async def test_on_failure_keep_leaves_earlier_steps_applied(tmp_path: Path) -> None:
+    world = MultiStepHost(tmp_path / "host", on_failure="keep", parts=2)
     bot = world.bot()
     change = await world.begun(bot)
     (world.root / "served").write_text("somebody's\n")
-    first = await bot.finish(change)
+    first = await bot.wait_until_settled(change)
     assert (first.state, first.effect) == (ChangeState.DONE, Effect.PERSISTS)
     assert first.effect_note.startswith("step 2 of 2 (set served) was not applied: the host had changed")
     assert world.writes("value") == ["new"]
 
 
 @pytest.mark.parametrize("parts", [2, 3])
-async def test_what_cannot_be_undone_stays_and_says_so(tmp_path: Path, parts: int) -> None:
+async def test_failed_rollback_of_earlier_steps_is_reported(tmp_path: Path, parts: int) -> None:
     """Also if only some of the steps are undone."""
-    world = Steps(tmp_path / "host", parts=parts)
+    world = MultiStepHost(tmp_path / "host", parts=parts)
     bot = world.bot()
     change = await world.begun(bot)
     (world.root / "served").write_text("somebody's\n")
     (world.root / "value").write_text("somebody's, too\n")
-    first = await bot.finish(change)
+    first = await bot.wait_until_settled(change)
     assert (first.state, first.effect) == (ChangeState.DONE, Effect.PERSISTS)
     assert "rolling back the earlier steps failed: " in first.effect_note
     assert 'the host had changed, so nothing was written: value is "somebody\'s, too"' in first.effect_note
     assert world.now("second") == "old"
 
 
-async def test_a_step_without_an_undo_stays_and_says_so(tmp_path: Path) -> None:
-    world = Steps(tmp_path / "host", parts=2)
+async def test_irreversible_first_step_stays_applied_and_is_reported(tmp_path: Path) -> None:
+    world = MultiStepHost(tmp_path / "host", parts=2)
     world.lasting = frozenset({"value"})
     bot = world.bot()
     change = await world.begun(bot, ALICE, BOB)
     (world.root / "served").write_text("somebody's\n")
-    first = await bot.finish(change)
+    first = await bot.wait_until_settled(change)
     assert describe_failure(first.change) == "earlier steps stay applied"
     assert (
         "the earlier steps cannot be rolled back and stay applied: value old -> new is irreversible"
@@ -275,25 +275,25 @@ async def test_a_step_without_an_undo_stays_and_says_so(tmp_path: Path) -> None:
     )
 
 
-async def test_a_step_without_an_undo_between_others_stays_and_says_so(world: Steps) -> None:
+async def test_irreversible_middle_step_stays_applied_and_is_reported(world: MultiStepHost) -> None:
     world.lasting = frozenset({"second"})
     bot = world.bot()
     change = await world.begun(bot, ALICE, BOB)
     (world.root / "served").write_text("somebody's\n")
-    first = await bot.finish(change)
+    first = await bot.wait_until_settled(change)
     assert (first.state, world.parts) == (ChangeState.REVERTED, ["old", "new", "somebody's"])
     assert describe_failure(first.change).endswith("are rolled back, except: set second")
     assert first.reason.endswith("; irreversible steps stay applied: set second")
 
 
-async def test_in_a_freeze_nothing_follows_and_nothing_is_undone(tmp_path: Path) -> None:
-    world = Steps(tmp_path / "host", parts=2)
+async def test_freeze_blocks_both_the_next_step_and_the_rollback(tmp_path: Path) -> None:
+    world = MultiStepHost(tmp_path / "host", parts=2)
     bot = world.bot()
     change = await world.begun(bot)
     now = world.clock.now()
     window = TimeWindow("year-end freeze", start=now, end=now + timedelta(hours=1))
-    world.policy.now = replace(POLICY, freezes=(window,))
-    first = await bot.finish(change)
+    world.policy.current = replace(POLICY, freezes=(window,))
+    first = await bot.wait_until_settled(change)
     assert (first.state, first.effect) == (ChangeState.DONE, Effect.PERSISTS)
     begins = "step 2 of 2 was not started: changes are frozen on node-3: year-end freeze"
     assert first.effect_note.startswith(begins)
@@ -302,82 +302,82 @@ async def test_in_a_freeze_nothing_follows_and_nothing_is_undone(tmp_path: Path)
 
 
 async def test_the_kill_switch_holds_the_next_step(tmp_path: Path) -> None:
-    world = Steps(tmp_path / "host", parts=2)
+    world = MultiStepHost(tmp_path / "host", parts=2)
     bot = world.bot()
     change = await world.begun(bot)
-    world.journal.memory[KILL_SWITCH_KEY] = {"by": "alice", "at": "2030-05-13T09:00:00Z", "why": "bad rollout"}
+    world.store.memory[KILL_SWITCH_KEY] = {"by": "alice", "at": "2030-05-13T09:00:00Z", "why": "bad rollout"}
     await continue_sequences(bot)
-    [step] = await world.journal.list(states=[ChangeState.APPROVED])
-    await bot.drive_one(step.change.id)
+    [step] = await world.store.list(states=[ChangeState.APPROVED])
+    await bot.apply_one(step.change.id)
     assert (await world.record(step.change.id)).state is ChangeState.APPROVED
     assert world.now("served") == "old"
-    del world.journal.memory[KILL_SWITCH_KEY]
-    assert (await bot.finish(change)).effect is Effect.RESOLVED
+    del world.store.memory[KILL_SWITCH_KEY]
+    assert (await bot.wait_until_settled(change)).effect is Effect.RESOLVED
 
 
 async def test_an_approver_who_left_does_not_count_for_the_next_step(tmp_path: Path) -> None:
-    world = Steps(tmp_path / "host", parts=2)
+    world = MultiStepHost(tmp_path / "host", parts=2)
     bot = world.bot()
     change = await world.begun(bot)
-    world.directory.faults[f"slack:{ALICE}"] = "deactivated"
-    first = await bot.finish(change)
+    world.directory.ineligible[f"slack:{ALICE}"] = "deactivated"
+    first = await bot.wait_until_settled(change)
     assert (first.state, first.effect_note) == (ChangeState.DONE, "")
-    [step] = await world.journal.list(states=[ChangeState.PENDING])
-    await bot.approve(step.change.id, slack(BOB))
-    assert (await bot.finish(change)).effect is Effect.RESOLVED
+    [step] = await world.store.list(states=[ChangeState.PENDING])
+    await bot.approve(step.change.id, make_slack_account(BOB))
+    assert (await bot.wait_until_settled(change)).effect is Effect.RESOLVED
 
 
 @pytest.mark.parametrize("fails", [False, True])
-async def test_a_bot_may_die_between_steps_at_any_moment(tmp_path: Path, fails: bool) -> None:
+async def test_crash_between_steps_yields_exactly_one_next_change(tmp_path: Path, fails: bool) -> None:
     """Another one finds exactly one next change: the next step, or the undo. None is begun twice."""
-    world = Steps(tmp_path / "host", parts=2)
+    world = MultiStepHost(tmp_path / "host", parts=2)
     change = await world.begun(world.bot())
     if fails:
         world.clock.ahead = 1801
-    kept, found, at = deepcopy((world.journal.records, world.journal.memory)), set[str](), 0
+    kept, found, at = deepcopy((world.store.records, world.store.memory)), set[str](), 0
     while True:
         at += 1
-        world.journal.records, world.journal.memory = deepcopy(kept)
-        count = Count(at)
-        ports = {"journal": Dying(world.journal, count), "directory": Dying(world.directory, count)}
+        world.store.records, world.store.memory = deepcopy(kept)
+        count = CrashCounter(at)
+        ports = {"store": CrashingPort(world.store, count), "directory": CrashingPort(world.directory, count)}
         with suppress(Killed):
             await continue_sequences(world.bot(**ports))
         await continue_sequences(world.bot())
-        [after] = [record for record in world.journal.records.values() if record.state is ChangeState.APPROVED]
+        [after] = [record for record in world.store.records.values() if record.state is ChangeState.APPROVED]
         found.add(after.change.id)
         assert after.change.reverts == (change if fails else None)
-        if not count.where:
+        if not count.crash_point:
             break
     assert at > 5
     assert len(found) == 1
 
 
 @pytest.mark.parametrize("parts", [2, 3])
-async def test_an_undo_counts_though_the_bot_died_right_after_it(tmp_path: Path, parts: int) -> None:
-    world = Steps(tmp_path / "host", parts=parts)
+async def test_rollback_is_recorded_despite_a_crash_right_after_it(tmp_path: Path, parts: int) -> None:
+    world = MultiStepHost(tmp_path / "host", parts=parts)
     bot = world.bot()
     change = await world.begun(bot)
     (world.root / "served").write_text("somebody's\n")
     while True:
         await continue_sequences(bot)
-        [step] = await world.journal.list(states=[ChangeState.APPROVED])
+        [step] = await world.store.list(states=[ChangeState.APPROVED])
         if step.change.reverts:
             break
-        await bot.drive_one(step.change.id)
+        await bot.apply_one(step.change.id)
     await apply_change(bot, step.change.id)
     if parts == 2:  # a weekend later
         world.clock.ahead = 200_000
-        await settle_leftovers(world.bot())
-    first = await world.bot().finish(change)
+        await settle_unfinished(world.bot())
+    first = await world.bot().wait_until_settled(change)
     undone = [first, *[await world.record(step.change) for step in first.change.later[:-1]]]
     assert {record.state for record in undone} == {ChangeState.REVERTED}
 
 
 async def test_a_change_that_was_edited_in_the_store_begins_no_step(tmp_path: Path) -> None:
     """Its own hash fits: only the log knows what people approved."""
-    world = Steps(tmp_path / "host", parts=2)
+    world = MultiStepHost(tmp_path / "host", parts=2)
     store = await Store.open(tmp_path / "state", world.clock)
-    bot = world.bot(journal=store)
+    bot = world.bot(store=store)
     change = await world.begun(bot)
     record = await bot.get_record(change)
     [step] = record.change.later
@@ -386,22 +386,22 @@ async def test_a_change_that_was_edited_in_the_store_begins_no_step(tmp_path: Pa
     text = record.model_copy(update={"change": forged, "digest": forged.digest}).model_dump_json(by_alias=True)
     with closing(sqlite3.connect(tmp_path / "state" / "netdiag.db")) as database, database:
         database.execute("UPDATE changes SET record = ? WHERE id = ?", (text, change))
-    with pytest.raises(JournalDown, match="edited outside netdiag"):
-        await bot.finish(change)
+    with pytest.raises(StoreUnavailable, match="edited outside netdiag"):
+        await bot.wait_until_settled(change)
     assert len(await store.list()) == 1
     await store.close()
 
 
-async def test_a_fix_that_cannot_go_on_keeps_no_other_from_it() -> None:
+async def test_error_in_one_sequence_does_not_block_the_others() -> None:
     seen = []
 
     async def go_on(first: ChangeRecord) -> None:
         seen.append(first.change.id)
         if len(seen) == 1:
-            raise JournalDown("edited")
+            raise StoreUnavailable("edited")
 
-    with pytest.raises(JournalDown, match="edited"):
-        await continue_each([proposed(change(id=name)) for name in ("c1", "c2")], go_on)
+    with pytest.raises(StoreUnavailable, match="edited"):
+        await continue_each([make_pending_record(build_change(id=name)) for name in ("c1", "c2")], go_on)
     assert seen == ["c1", "c2"]
 
 
@@ -419,63 +419,63 @@ LEADS: Mapping[str, ApproverGroup] = {**POLICY.groups, "leads": ApproverGroup(("
         ((ONE_LEAD, TWO_OF_ALL), "1 of leads within 30 min"),  # two leads do not exist
     ],
 )
-async def test_the_strictest_step_decides_and_other_people_decide_apart(
+async def test_strictest_step_sets_the_approval_unless_approver_groups_differ(
     tmp_path: Path, rules: tuple[PolicyRule, ...], words: str
 ) -> None:
-    world = Steps(tmp_path / "host", parts=2)
+    world = MultiStepHost(tmp_path / "host", parts=2)
     world.risks["served"] = Risk.HIGH
-    world.policy.now = replace(POLICY, rules=rules, groups=LEADS)
-    proposal = await world.proposed()
+    world.policy.current = replace(POLICY, rules=rules, groups=LEADS)
+    proposal = await world.propose()
     record = await world.record(proposal.change)
     whole = rules is POLICY.rules
     assert (proposal.approval, bool(record.change.later)) == (words, whole)
     assert (proposal.step, proposal.following) == ((0, ()) if whole else (1, ("set served",)))
     if rules[1] is NEEDS_OTHERS:  # step by step, as before
         bot = world.bot()
-        await bot.approve(proposal.change, slack(ALICE))
-        first = await bot.finish(proposal.change)
+        await bot.approve(proposal.change, make_slack_account(ALICE))
+        first = await bot.wait_until_settled(proposal.change)
         assert first.effect is Effect.NEEDS_FOLLOW_UP
         assert first.follow_up
         assert (await world.record(first.follow_up)).approval == "1 of leads within 15 min"
 
 
 async def test_a_fix_is_refused_if_the_policy_never_allows_one_of_its_steps(tmp_path: Path) -> None:
-    world = Steps(tmp_path / "host", parts=2)
+    world = MultiStepHost(tmp_path / "host", parts=2)
     world.risks["served"] = Risk.HIGH
-    world.policy.now = replace(POLICY, rules=(POLICY.rules[0], PolicyRule("all", frozenset({Risk.HIGH}), None)))
-    proposal = await world.proposed()
+    world.policy.current = replace(POLICY, rules=(POLICY.rules[0], PolicyRule("all", frozenset({Risk.HIGH}), None)))
+    proposal = await world.propose()
     assert "never allows" in (proposal.refused or "")
-    assert await world.journal.list() == []
+    assert await world.store.list() == []
 
 
-async def test_a_step_that_needs_what_another_one_changes_is_planned_later(tmp_path: Path) -> None:
-    world = Steps(tmp_path / "host", parts=2)
+async def test_step_that_depends_on_an_earlier_step_is_planned_later(tmp_path: Path) -> None:
+    world = MultiStepHost(tmp_path / "host", parts=2)
     same = world.playbook.checks[0].offers[0]
     assert same.then is not None
     again = replace(same, then=replace(same.then, params=same.params))
     world.playbook = replace(world.playbook, checks=(replace(world.playbook.checks[0], offers=(again,)),))
-    record = await world.record((await world.proposed()).change)
+    record = await world.record((await world.propose()).change)
     assert not record.change.later
     assert record.change.then is not None
     assert record.change.then.expected
 
 
-async def test_steps_under_way_cannot_be_undone_by_people(tmp_path: Path) -> None:
-    world = Steps(tmp_path / "host", parts=2)
+async def test_unfinished_sequence_cannot_be_rolled_back(tmp_path: Path) -> None:
+    world = MultiStepHost(tmp_path / "host", parts=2)
     bot = world.bot()
     change = await world.begun(bot)
     await continue_sequences(bot)
     with pytest.raises(RequestError, match="has not finished: step 2 of 2 is approved; to stop it: netdiag deny c"):
-        await bot.revert(change, slack(BOB))
+        await bot.revert(change, make_slack_account(BOB))
 
 
-async def test_nothing_follows_a_step_that_somebody_asks_to_undo(tmp_path: Path) -> None:
+async def test_pending_rollback_pauses_the_sequence(tmp_path: Path) -> None:
     """A bot died after the first step, and another one starts while the undo waits for approval."""
-    world = Steps(tmp_path / "host", parts=2)
+    world = MultiStepHost(tmp_path / "host", parts=2)
     bot = world.bot()
     change = await world.begun(bot)
-    undo = (await bot.revert(change, slack(BOB))).change.id
+    undo = (await bot.revert(change, make_slack_account(BOB))).change.id
     await continue_sequences(bot)
-    assert len(world.journal.records) == 2
-    await bot.deny(undo, slack(CAROL), "it is needed")
-    assert (await bot.finish(change)).effect is Effect.RESOLVED
+    assert len(world.store.records) == 2
+    await bot.deny(undo, make_slack_account(CAROL), "it is needed")
+    assert (await bot.wait_until_settled(change)).effect is Effect.RESOLVED

@@ -14,7 +14,7 @@ from bot.core.change.approval import ChangeRecord, ChangeState, Effect, Transiti
 from bot.core.change.kill_switch import KILL_SWITCH_KEY
 from bot.core.errors import ConfigError, RequestError
 from bot.core.hosts.host import Inventory
-from bot.core.people import Actor, Standing
+from bot.core.people import AccountStatus, Actor
 from bot.core.report.report import Offer
 from bot.core.timestamps import parse_timestamp
 from bot.engine.change.apply import Postponed
@@ -22,20 +22,20 @@ from bot.engine.change.offers import propose_offers
 from bot.engine.change.worker import is_other_worker_alive, write_heartbeat
 from tests import phrases
 from tests.fakes.approval import BOB
-from tests.fakes.remedy import ASKER, CONNECTION, NODE, World
+from tests.fakes.changes import CONNECTION_FAILURE, NODE, REQUESTER, ChangeHarness
 
-ALICE = Standing(Actor("slack", "T0TEAM:U0ALICE"))
+ALICE = AccountStatus(Actor("slack", "T0TEAM:U0ALICE"))
 
 
 @pytest.fixture
-def world(tmp_path: Path) -> World:
-    return World(tmp_path)
+def world(tmp_path: Path) -> ChangeHarness:
+    return ChangeHarness(tmp_path)
 
 
-async def test_an_approved_change_is_applied_confirmed_and_its_effect_proven(world: World) -> None:
+async def test_an_approved_change_is_applied_confirmed_and_its_effect_proven(world: ChangeHarness) -> None:
     bot = world.bot()
-    change = await world.approved(bot)
-    done = await bot.drive_one(change)
+    change = await world.propose_and_approve(bot)
+    done = await bot.apply_one(change)
     assert not isinstance(done, Postponed)
     assert (done.state, done.effect, done.effect_note) == (
         ChangeState.DONE,
@@ -43,10 +43,10 @@ async def test_an_approved_change_is_applied_confirmed_and_its_effect_proven(wor
         "Value: old → new. Served: old → new.",
     )
     assert done.readback == (("the value", "new"),)
-    assert (world.host.now_is, world.host.runs, world.host.state(done.change)) == ("new", 1, "confirmed")
+    assert (world.host.current_value, world.host.write_count, world.host.state(done.change)) == ("new", 1, "confirmed")
     assert world.shell.sent == ["hello", "apply", "confirm"]
     assert world.shell.fresh == [False, False, True], "only a new connection proves that the host lets us in"
-    assert world.kinds() == [
+    assert world.event_kinds() == [
         "ChangeProposed",
         "ChangeApproved",
         "ChangeClaimed",
@@ -54,13 +54,13 @@ async def test_an_approved_change_is_applied_confirmed_and_its_effect_proven(wor
         "ChangeSettled",
         "EffectObserved",
     ]
-    assert (await world.journal.verify()).verdict is not LogState.TAMPERED
+    assert (await world.store.verify()).verdict is not LogState.TAMPERED
 
 
-async def test_a_proposal_says_everything_that_will_happen(world: World) -> None:
-    proposal = await world.proposed()
+async def test_proposal_lists_its_commands_and_later_steps(world: ChangeHarness) -> None:
+    proposal = await world.propose()
     record = await world.record(proposal.change)
-    assert (record.state, record.run, record.asker) == (ChangeState.PENDING, "r1", ASKER.key)
+    assert (record.state, record.run, record.asker) == (ChangeState.PENDING, "r1", REQUESTER.key)
     assert proposal.commands == record.change.plan.steps
     assert proposal.inverse == record.change.plan.inverse
     assert proposal.digest == record.change.digest
@@ -81,90 +81,90 @@ async def test_a_proposal_says_everything_that_will_happen(world: World) -> None
         (Offer(action="value.set", params={"value": "a\0b"}), "NUL"),
     ],
 )
-async def test_what_cannot_be_planned_is_a_proposal_that_says_why(world: World, offer: Offer, words: str) -> None:
-    proposal = await world.bot().propose(world.finding, offer, world.snapshot(), NODE, ASKER, "r1", "v1")
+async def test_unplannable_offer_yields_a_refused_proposal(world: ChangeHarness, offer: Offer, words: str) -> None:
+    proposal = await world.bot().propose(world.finding, offer, world.snapshot(), NODE, REQUESTER, "r1", "v1")
     assert proposal.refused is not None
     assert words in proposal.refused
     assert proposal.change == ""
-    assert world.journal.records == {}
+    assert world.store.records == {}
 
 
-async def test_without_a_policy_a_proposal_is_refused_and_the_refusal_logged(world: World) -> None:
-    world.policy.now = replace(world.policy.policy(), rules=())
-    proposal = await world.proposed()
+async def test_without_a_policy_a_proposal_is_refused_and_the_refusal_logged(world: ChangeHarness) -> None:
+    world.policy.current = replace(world.policy.policy(), rules=())
+    proposal = await world.propose()
     assert proposal.refused is not None
     assert "policy" in proposal.refused
     assert proposal.commands, "what would have been done is still shown"
-    assert world.kinds() == ["ProposalRefused"]
+    assert world.event_kinds() == ["ProposalRefused"]
 
 
-async def test_a_host_outside_the_inventory_is_read_and_never_changed(world: World) -> None:
+async def test_a_host_outside_the_inventory_is_read_and_never_changed(world: ChangeHarness) -> None:
     typed = NODE.model_copy(update={"name": "ops@web1"})
     offer = Offer(action="value.set", params={"value": "new"})
-    proposal = await world.bot().propose(world.finding, offer, world.snapshot(), typed, ASKER, "r1", "v1")
+    proposal = await world.bot().propose(world.finding, offer, world.snapshot(), typed, REQUESTER, "r1", "v1")
     assert "ops@web1 is not in the inventory" in (proposal.refused or "")
     assert proposal.commands, "what would have been done is still shown"
-    assert world.journal.records == {}
+    assert world.store.records == {}
 
 
-async def test_a_broken_policy_or_a_store_that_is_down_refuses_the_proposal(world: World) -> None:
-    world.policy.now = ConfigError("policy.yaml:3: rules: unknown key")
-    assert "policy.yaml:3" in ((await world.proposed()).refused or "")
+async def test_a_broken_policy_or_a_store_that_is_down_refuses_the_proposal(world: ChangeHarness) -> None:
+    world.policy.current = ConfigError("policy.yaml:3: rules: unknown key")
+    assert "policy.yaml:3" in ((await world.propose()).refused or "")
     world.policy = type(world.policy)()
-    await world.proposed()
-    world.journal.down = "disk full"
-    assert "disk full" in ((await world.proposed(mark="2")).refused or "")
+    await world.propose()
+    world.store.down = "disk full"
+    assert "disk full" in ((await world.propose(mark="2")).refused or "")
 
 
-async def test_the_same_fix_is_one_proposal_for_all_who_ask(world: World) -> None:
+async def test_concurrent_requests_for_a_fix_share_one_proposal(world: ChangeHarness) -> None:
     """Also where they ask at the same time, through different bots."""
-    asked = await asyncio.gather(*(world.proposed(run=run) for run in ("r1", "r2", "r3")))
+    asked = await asyncio.gather(*(world.propose(run=run) for run in ("r1", "r2", "r3")))
     [change] = {proposal.change for proposal in asked}
     await world.vote(change, "T0TEAM:U0ALICE")
-    again = await world.proposed(run="r4")
+    again = await world.propose(run="r4")
     assert (again.change, again.run, again.approved_by) == (change, asked[0].run, ("alice",))
     assert set((await world.record(change)).later_runs) | {again.run} == {"r1", "r2", "r3", "r4"}
     world.host.value.write_text("by hand\n")
-    moved = await world.proposed()
+    moved = await world.propose()
     assert moved.change != change, "what is approved stays, and ends as stale"
     assert (await world.record(change)).state is ChangeState.APPROVED
     world.host.value.write_text("by another hand\n")
-    newest = await world.proposed()
+    newest = await world.propose()
     old = await world.record(moved.change)
     assert (old.state, old.replaced_by) == (ChangeState.REPLACED, newest.change)
 
 
-async def test_a_diagnosis_names_the_next_step_that_waits(world: World) -> None:
+async def test_diagnosis_shows_the_pending_follow_up_step(world: ChangeHarness) -> None:
     """The fault no longer offers its first step, because that one is done."""
     world.follows = False
     bot = world.bot()
-    done = await bot.drive_one(await world.approved(bot))
+    done = await bot.apply_one(await world.propose_and_approve(bot))
     assert isinstance(done, ChangeRecord)
     finding = world.finding.model_copy(update={"offers": ()})
     books = {"values": world.playbook}
-    [found] = await propose_offers(bot, books, NODE, world.snapshot(), [finding], ASKER, "r2")
+    [found] = await propose_offers(bot, books, NODE, world.snapshot(), [finding], REQUESTER, "r2")
     assert (found.change, found.step, found.steps) == (done.follow_up, 2, 2)
 
 
-async def test_a_fault_that_stays_leads_to_the_next_step_which_waits_for_its_own_approval(world: World) -> None:
+async def test_persisting_fault_proposes_a_follow_up_with_its_own_approval(world: ChangeHarness) -> None:
     world.follows = False
     bot = world.bot()
-    done = await bot.drive_one(await world.approved(bot))
+    done = await bot.apply_one(await world.propose_and_approve(bot))
     assert not isinstance(done, Postponed)
     assert (done.state, done.effect) == (ChangeState.DONE, Effect.NEEDS_FOLLOW_UP)
     assert done.effect_note.startswith("still serves old: tell it. Value: old → new.")
     assert done.follow_up is not None
     step = await world.record(done.follow_up)
-    assert (step.state, step.run, step.asker) == (ChangeState.PENDING, "r1", ASKER.key)
+    assert (step.state, step.run, step.asker) == (ChangeState.PENDING, "r1", REQUESTER.key)
     assert step.change.action == "value.serve"
-    assert [(one.change.step, one.change.steps) for one in (done, step)] == [(1, 2), (2, 2)]
+    assert [(record.change.step, record.change.steps) for record in (done, step)] == [(1, 2), (2, 2)]
     assert (step.change.because, step.change.say) == ("it serves an old value", "still serves old: tell it")
     assert step.change.plan.inverse == ()
     assert step.people == 2, "what cannot be undone counts as high risk"
     assert world.served.read_text() == "old\n"
     await world.vote(step.change.id, "T0TEAM:U0ALICE")
     await world.vote(step.change.id, BOB)
-    cured = await bot.drive_one(step.change.id)
+    cured = await bot.apply_one(step.change.id)
     assert not isinstance(cured, Postponed)
     assert (cured.state, cured.effect, cured.effect_note) == (
         ChangeState.DONE,
@@ -173,30 +173,30 @@ async def test_a_fault_that_stays_leads_to_the_next_step_which_waits_for_its_own
     )
 
 
-async def test_a_fault_that_stays_and_has_no_next_step_persists(world: World) -> None:
+async def test_effect_is_persists_if_the_fault_remains_without_a_follow_up(world: ChangeHarness) -> None:
     world.follows = False
     bot = world.bot()
     offer = world.finding.offers[0].model_copy(update={"then": None})
-    proposal = await bot.propose(world.finding, offer, world.snapshot(), NODE, ASKER, "r1", "v1")
+    proposal = await bot.propose(world.finding, offer, world.snapshot(), NODE, REQUESTER, "r1", "v1")
     await world.vote(proposal.change, "T0TEAM:U0ALICE", bot)
-    done = await bot.drive_one(proposal.change)
+    done = await bot.apply_one(proposal.change)
     assert not isinstance(done, Postponed)
     assert (done.effect, done.effect_note) == (Effect.PERSISTS, "Value: old → new.")
 
 
-async def test_an_effect_that_cannot_be_seen_is_unknown_and_never_resolved(world: World) -> None:
+async def test_effect_is_unknown_if_it_cannot_be_measured(world: ChangeHarness) -> None:
     bot = world.bot()
-    first, second = await world.approved(bot), ""
-    world.seen = world.blind
-    done = await bot.drive_one(first)
+    first, second = await world.propose_and_approve(bot), ""
+    world.visit_result = world.unreadable_snapshot
+    done = await bot.apply_one(first)
     assert not isinstance(done, Postponed)
     assert (done.state, done.effect) == (ChangeState.DONE, Effect.UNKNOWN)
     assert "permission denied" in done.effect_note
     world.host.value.write_text("old\n")
-    world.seen = world.snapshot
-    second = await world.approved(bot)
-    world.seen = lambda: CONNECTION
-    done = await bot.drive_one(second)
+    world.visit_result = world.snapshot
+    second = await world.propose_and_approve(bot)
+    world.visit_result = lambda: CONNECTION_FAILURE
+    done = await bot.apply_one(second)
     assert not isinstance(done, Postponed)
     assert (done.effect, done.effect_note) == (
         Effect.UNKNOWN,
@@ -204,126 +204,126 @@ async def test_an_effect_that_cannot_be_seen_is_unknown_and_never_resolved(world
     )
 
 
-async def test_a_host_that_moved_is_stale_and_left_alone(world: World) -> None:
+async def test_change_is_stale_if_the_host_value_has_drifted(world: ChangeHarness) -> None:
     bot = world.bot()
-    change = await world.approved(bot)
+    change = await world.propose_and_approve(bot)
     world.host.value.write_text("by hand\n")
-    done = await bot.drive_one(change)
+    done = await bot.apply_one(change)
     assert not isinstance(done, Postponed)
     assert done.state is ChangeState.STALE
     assert "the value is 'by hand'" in done.reason
-    assert (world.host.now_is, world.host.runs) == ("by hand", 0)
+    assert (world.host.current_value, world.host.write_count) == ("by hand", 0)
 
 
-async def test_another_host_key_is_another_host(world: World) -> None:
+async def test_change_is_stale_if_the_host_key_has_changed(world: ChangeHarness) -> None:
     bot = world.bot()
-    change = await world.approved(bot)
+    change = await world.propose_and_approve(bot)
     world.shell.host_key = "SHA256:other"
-    done = await bot.drive_one(change)
+    done = await bot.apply_one(change)
     assert not isinstance(done, Postponed)
     assert done.state is ChangeState.STALE
     assert "SHA256:other" in done.reason
     assert world.shell.sent == ["hello"], "nothing else was sent"
 
 
-async def test_a_host_that_cannot_be_reached_is_tried_again_and_nothing_was_sent(world: World) -> None:
+async def test_change_is_postponed_while_the_host_is_unreachable(world: ChangeHarness) -> None:
     bot = world.bot()
-    change = await world.approved(bot)
+    change = await world.propose_and_approve(bot)
     world.shell.cut["hello"] = "before"
-    held = await bot.drive_one(change)
+    held = await bot.apply_one(change)
     assert isinstance(held, Postponed)
     assert held.record.state is ChangeState.APPROVED
     assert "connection refused" in held.record.reason
     assert "retrying until" in held.record.reason
     assert world.shell.sent == ["hello"]
     world.shell.cut.clear()
-    done = await bot.drive_one(change)
+    done = await bot.apply_one(change)
     assert not isinstance(done, Postponed)
     assert done.state is ChangeState.DONE
 
 
-async def test_an_approver_who_lost_their_standing_no_longer_counts_at_the_claim(world: World) -> None:
+async def test_vote_of_a_deactivated_approver_is_dropped_at_the_claim(world: ChangeHarness) -> None:
     bot = world.bot()
-    change = await world.approved(bot)
-    world.directory.faults[ALICE.actor.key] = "deactivated"
-    done = await bot.drive_one(change)
+    change = await world.propose_and_approve(bot)
+    world.directory.ineligible[ALICE.actor.key] = "deactivated"
+    done = await bot.apply_one(change)
     assert not isinstance(done, Postponed)
     assert done.state is ChangeState.PENDING
     assert "deactivated" in done.reason
     assert world.shell.sent == []
 
 
-async def test_the_kill_switch_holds_what_is_approved(world: World) -> None:
+async def test_kill_switch_postpones_an_approved_change(world: ChangeHarness) -> None:
     bot = world.bot()
-    change = await world.approved(bot)
-    await world.journal.replace(*KILL_SWITCH_KEY, {"by": "alice", "at": "2030-05-13T09:00:00Z", "why": "bad rollout"})
-    held = await bot.drive_one(change)
+    change = await world.propose_and_approve(bot)
+    await world.store.put_value(*KILL_SWITCH_KEY, {"by": "alice", "at": "2030-05-13T09:00:00Z", "why": "bad rollout"})
+    held = await bot.apply_one(change)
     assert isinstance(held, Postponed)
-    assert "bad rollout" in held.why
+    assert "bad rollout" in held.reason
     assert world.shell.sent == []
 
 
-async def test_a_host_that_left_the_inventory_gets_nothing(world: World) -> None:
-    change = await world.approved()
+async def test_nothing_is_sent_to_a_host_removed_from_the_inventory(world: ChangeHarness) -> None:
+    change = await world.propose_and_approve()
     with pytest.raises(RequestError, match=phrases.HOST_REMOVED):
-        await world.bot(inventory=Inventory(hosts={})).drive_one(change)
+        await world.bot(inventory=Inventory(hosts={})).apply_one(change)
     assert world.shell.sent == []
 
 
-async def test_two_bots_at_once_execute_once(world: World) -> None:
-    one, two = world.bot(), world.bot()
-    change = await world.approved(one)
-    done = await asyncio.gather(one.drive_one(change), two.drive_one(change))
-    assert sorted(type(one).__name__ for one in done) == ["ChangeRecord", "Postponed"]
-    assert world.host.runs == 1
+async def test_two_bots_at_once_execute_once(world: ChangeHarness) -> None:
+    service, two = world.bot(), world.bot()
+    change = await world.propose_and_approve(service)
+    done = await asyncio.gather(service.apply_one(change), two.apply_one(change))
+    assert sorted(type(item).__name__ for item in done) == ["ChangeRecord", "Postponed"]
+    assert world.host.write_count == 1
     assert (await world.record(change)).state is ChangeState.DONE
 
 
-async def test_one_host_has_one_change_at_a_time(world: World) -> None:
+async def test_one_host_has_one_change_at_a_time(world: ChangeHarness) -> None:
     bot = world.bot()
-    first = await world.approved(bot)
-    second = await world.approved(bot, "2")
-    done = await asyncio.gather(bot.drive_one(first), bot.drive_one(second))
-    held = [one for one in done if isinstance(one, Postponed)]
+    first = await world.propose_and_approve(bot)
+    second = await world.propose_and_approve(bot, "2")
+    done = await asyncio.gather(bot.apply_one(first), bot.apply_one(second))
+    held = [item for item in done if isinstance(item, Postponed)]
     assert len(held) == 1
     [other] = {first, second} - {held[0].record.change.id}
-    assert other in held[0].why, "it names the change that holds the host"
-    assert "node-3" in held[0].why
-    again = await bot.drive_one(held[0].record.change.id)
+    assert other in held[0].reason, "it names the change that holds the host"
+    assert "node-3" in held[0].reason
+    again = await bot.apply_one(held[0].record.change.id)
     assert not isinstance(again, Postponed)
     assert again.state is ChangeState.STALE, "the value is not what it was when the second was proposed"
-    assert world.host.runs == 1
+    assert world.host.write_count == 1
 
 
-async def test_a_revert_is_a_change_of_its_own_and_ends_the_first(world: World) -> None:
+async def test_rollback_is_a_separate_change_that_marks_the_original_reverted(world: ChangeHarness) -> None:
     bot = world.bot()
-    change = await world.approved(bot)
-    await bot.drive_one(change)
-    back = await bot.revert(change, Standing(Actor("slack", "T0TEAM:U0DAVE")))
+    change = await world.propose_and_approve(bot)
+    await bot.apply_one(change)
+    back = await bot.revert(change, AccountStatus(Actor("slack", "T0TEAM:U0DAVE")))
     assert (back.state, back.change.reverts, back.change.requester) == (ChangeState.PENDING, change, "dave")
     assert back.change.plan.steps == (await world.record(change)).change.plan.inverse
     await world.vote(back.change.id, "T0TEAM:U0ALICE", bot)
-    done = await bot.drive_one(back.change.id)
+    done = await bot.apply_one(back.change.id)
     assert not isinstance(done, Postponed)
-    assert (done.state, world.host.now_is) == (ChangeState.DONE, "old")
+    assert (done.state, world.host.current_value) == (ChangeState.DONE, "old")
     first = await world.record(change)
     assert (first.state, first.reverted_by) == (ChangeState.REVERTED, back.change.id)
     with pytest.raises(RequestError, match="is reverted"):
         await bot.revert(change, ALICE)
 
 
-async def test_what_is_not_in_force_or_has_no_inverse_cannot_be_reverted(world: World) -> None:
+async def test_rollback_needs_an_applied_change_and_an_eligible_requester(world: ChangeHarness) -> None:
     bot = world.bot()
-    change = await world.approved(bot)
+    change = await world.propose_and_approve(bot)
     with pytest.raises(RequestError, match="is approved: only an applied change"):
         await bot.revert(change, ALICE)
     with pytest.raises(RequestError, match="no change"):
         await bot.revert("c0ffee", ALICE)
     with pytest.raises(RequestError, match="may not request changes"):
-        await bot.revert(change, Standing(ALICE.actor, "deactivated"))
+        await bot.revert(change, AccountStatus(ALICE.actor, "deactivated"))
 
 
-async def become(world: World, change: str, state: ChangeState) -> ChangeRecord:
+async def wait_for_state(world: ChangeHarness, change: str, state: ChangeState) -> ChangeRecord:
     """Wait until another task has brought a change to this state."""
     async with asyncio.timeout(60):
         while (record := await world.record(change)).state is not state:
@@ -331,155 +331,157 @@ async def become(world: World, change: str, state: ChangeState) -> ChangeRecord:
     return record
 
 
-async def test_the_loop_carries_out_what_another_process_approved(world: World) -> None:
+async def test_worker_applies_a_change_approved_in_another_process(world: ChangeHarness) -> None:
     bot, front = world.bot(), world.bot()
     async with asyncio.TaskGroup() as tasks:
-        driving = tasks.create_task(bot.drive())
-        await become(world, await world.approved(front), ChangeState.DONE)
+        driving = tasks.create_task(bot.apply_approved())
+        await wait_for_state(world, await world.propose_and_approve(front), ChangeState.DONE)
         assert await is_other_worker_alive(front)
         driving.cancel()
     assert not await is_other_worker_alive(front), "a loop that ended is not waited for"
 
 
-async def test_a_loop_that_is_told_to_end_brings_to_its_end_what_is_on_its_way(world: World) -> None:
+async def test_cancelled_worker_finishes_the_change_in_progress(world: ChangeHarness) -> None:
     bot = world.bot()
-    change = await world.approved(bot)
+    change = await world.propose_and_approve(bot)
     async with asyncio.TaskGroup() as tasks:
-        driving = tasks.create_task(bot.drive())
-        await become(world, change, ChangeState.INTENT)
+        driving = tasks.create_task(bot.apply_approved())
+        await wait_for_state(world, change, ChangeState.INTENT)
         driving.cancel()
     record = await world.record(change)
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED)
     assert world.shell.sent == ["hello", "apply", "confirm"]
 
 
-async def test_the_loop_lets_die_what_nobody_approved_in_time(world: World) -> None:
+async def test_worker_expires_unapproved_changes(world: ChangeHarness) -> None:
     bot = world.bot()
-    change = (await world.proposed(bot)).change
+    change = (await world.propose(bot)).change
     world.clock.ahead = 1801.0
     async with asyncio.TaskGroup() as tasks:
-        driving = tasks.create_task(bot.drive())
-        await become(world, change, ChangeState.EXPIRED)
+        driving = tasks.create_task(bot.apply_approved())
+        await wait_for_state(world, change, ChangeState.EXPIRED)
         driving.cancel()
     assert world.shell.sent == []
 
 
-async def test_a_journal_that_is_down_pauses_the_loop_and_does_not_end_it(world: World) -> None:
+async def test_worker_pauses_during_a_store_outage_and_then_resumes(world: ChangeHarness) -> None:
     bot = world.bot()
-    change = await world.approved(bot)
-    world.journal.down = "disk full"
+    change = await world.propose_and_approve(bot)
+    world.store.down = "disk full"
     async with asyncio.TaskGroup() as tasks:
-        driving = tasks.create_task(bot.drive())
+        driving = tasks.create_task(bot.apply_approved())
         async with asyncio.timeout(60):
-            while not bot.trouble:
+            while not bot.error_summary:
                 await asyncio.sleep(0.02)
-        assert bot.trouble == "disk full"
+        assert bot.error_summary == "disk full"
         assert "apply" not in world.shell.sent, "no journal, no change"
-        world.journal.down = ""
-        await become(world, change, ChangeState.DONE)
+        world.store.down = ""
+        await wait_for_state(world, change, ChangeState.DONE)
         driving.cancel()
 
 
-async def test_what_must_have_rested_is_touched_no_earlier_and_only_if_it_stayed_so(world: World) -> None:
-    world.rests = 20
+async def test_change_waits_for_its_waiting_period_and_is_stale_after_drift(world: ChangeHarness) -> None:
+    world.cooldown_seconds = 20
     bot = world.bot()
-    change = await world.approved(bot)
-    held = await bot.drive_one(change)
+    change = await world.propose_and_approve(bot)
+    held = await bot.apply_one(change)
     assert isinstance(held, Postponed)
-    assert 18 < held.again <= 20
-    assert "must stay unchanged for 20 s" in held.why
+    assert 18 < held.retry_after <= 20
+    assert "must stay unchanged for 20 s" in held.reason
     assert (world.shell.sent, (await world.record(change)).state) == ([], ChangeState.APPROVED)
     world.clock.ahead = 20.0
     world.host.value.write_text("by hand\n")
-    done = await bot.drive_one(change)
+    done = await bot.apply_one(change)
     assert not isinstance(done, Postponed)
-    assert (done.state, world.host.now_is) == (ChangeState.STALE, "by hand"), "somebody was at work on it meanwhile"
+    assert (done.state, world.host.current_value) == (ChangeState.STALE, "by hand"), (
+        "somebody was at work on it meanwhile"
+    )
 
 
 @pytest.mark.parametrize("way", ["loop", "terminal"])
-async def test_what_must_have_rested_is_waited_for_and_carried_out(world: World, way: str) -> None:
-    world.rests = 2
+async def test_change_is_applied_after_its_waiting_period(world: ChangeHarness, way: str) -> None:
+    world.cooldown_seconds = 2
     bot = world.bot()
-    change = await world.approved(bot)
+    change = await world.propose_and_approve(bot)
     if way == "terminal":
-        record = await bot.finish(change)
+        record = await bot.wait_until_settled(change)
     else:
         async with asyncio.TaskGroup() as tasks:
-            driving = tasks.create_task(bot.drive())
-            record = await become(world, change, ChangeState.DONE)
+            driving = tasks.create_task(bot.apply_approved())
+            record = await wait_for_state(world, change, ChangeState.DONE)
             driving.cancel()
-    claimed = next(event for event in world.journal.events if event.kind == "ChangeClaimed")
+    claimed = next(event for event in world.store.events if event.kind == "ChangeClaimed")
     assert parse_timestamp(claimed.at) >= parse_timestamp(record.change.created) + timedelta(seconds=2)
-    assert world.kinds().count("ChangeClaimed") == 1, "nobody tried before it was time"
+    assert world.event_kinds().count("ChangeClaimed") == 1, "nobody tried before it was time"
 
 
-async def test_a_revert_need_not_rest(world: World) -> None:
-    world.rests = 20
+async def test_rollback_has_no_waiting_period(world: ChangeHarness) -> None:
+    world.cooldown_seconds = 20
     bot = world.bot()
-    change = await world.approved(bot)
+    change = await world.propose_and_approve(bot)
     world.clock.ahead = 20.0
-    await bot.drive_one(change)
+    await bot.apply_one(change)
     back = await bot.revert(change, ALICE)
-    assert (back.change.plan.rests, world.host.now_is) == (0, "new")
+    assert (back.change.plan.rests, world.host.current_value) == (0, "new")
 
 
-async def test_a_host_whose_clock_is_off_refuses(world: World) -> None:
+async def test_change_fails_on_a_host_with_clock_skew(world: ChangeHarness) -> None:
     bot = world.bot()
     world.clock.ahead = 900.0
-    done = await bot.drive_one(await world.approved(bot))
+    done = await bot.apply_one(await world.propose_and_approve(bot))
     assert not isinstance(done, Postponed)
     assert done.state is ChangeState.FAILED
     assert re.search(r"the host's clock is -(900|899|89\d) s off", done.reason), done.reason
-    assert world.host.runs == 0
+    assert world.host.write_count == 0
 
 
-async def test_the_terminal_waits_for_a_living_bot(world: World) -> None:
+async def test_terminal_lets_a_running_bot_apply_the_change(world: ChangeHarness) -> None:
     bot, terminal = world.bot(), world.bot()
-    change = await world.approved(terminal)
+    change = await world.propose_and_approve(terminal)
     await write_heartbeat(bot)
     async with asyncio.TaskGroup() as tasks:
-        waiting = tasks.create_task(terminal.finish(change))
+        waiting = tasks.create_task(terminal.wait_until_settled(change))
         await asyncio.sleep(0.2)
         assert world.shell.sent == [], "it leaves the work to the bot"
-        await bot.drive_one(change)
+        await bot.apply_one(change)
         record = await waiting
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED)
     assert world.shell.sent.count("apply") == 1
 
 
-async def test_the_terminal_does_it_itself_where_no_bot_lives(world: World) -> None:
+async def test_terminal_applies_the_change_if_no_bot_is_running(world: ChangeHarness) -> None:
     terminal = world.bot()
-    record = await terminal.finish(await world.approved(terminal))
-    assert (record.state, record.effect, world.host.runs) == (ChangeState.DONE, Effect.RESOLVED, 1)
+    record = await terminal.wait_until_settled(await world.propose_and_approve(terminal))
+    assert (record.state, record.effect, world.host.write_count) == (ChangeState.DONE, Effect.RESOLVED, 1)
 
 
-async def test_the_terminal_is_told_why_an_approved_change_cannot_be_carried_out_now(world: World) -> None:
+async def test_finish_returns_the_reason_that_a_change_is_postponed(world: ChangeHarness) -> None:
     terminal = world.bot()
-    change = await world.approved(terminal)
-    await world.journal.replace(*KILL_SWITCH_KEY, {"by": "alice", "at": "2030-05-13T09:00:00Z", "why": "bad rollout"})
-    record = await terminal.finish(change)
+    change = await world.propose_and_approve(terminal)
+    await world.store.put_value(*KILL_SWITCH_KEY, {"by": "alice", "at": "2030-05-13T09:00:00Z", "why": "bad rollout"})
+    record = await terminal.wait_until_settled(change)
     assert record.state is ChangeState.APPROVED
     assert "bad rollout" in record.reason
 
 
-async def test_a_denied_change_is_never_carried_out(world: World) -> None:
+async def test_a_denied_change_is_never_carried_out(world: ChangeHarness) -> None:
     bot = world.bot()
-    change = await world.approved(bot)
+    change = await world.propose_and_approve(bot)
     assert isinstance(await bot.deny(change, ALICE, "not now"), Transitioned)
-    held = await bot.drive_one(change)
+    held = await bot.apply_one(change)
     assert isinstance(held, Postponed)
-    assert held.why == "it is denied"
+    assert held.reason == "it is denied"
     assert world.shell.sent == []
 
 
-async def test_a_change_that_fails_on_the_host_tells_the_hosts_own_words_and_what_state_it_left(world: World) -> None:
+async def test_failed_change_reports_the_host_error_and_the_restored_state(world: ChangeHarness) -> None:
     bot = world.bot()
-    change = await world.approved(bot)
+    change = await world.propose_and_approve(bot)
     os.link(world.host.value, world.host.root / "same")
     world.host.value.with_name("value.log").mkdir()
-    done = await bot.drive_one(change)
+    done = await bot.apply_one(change)
     assert not isinstance(done, Postponed)
     assert done.state is ChangeState.FAILED
     assert "Is a directory" in done.reason or "Directory nonexistent" in done.reason
     assert done.reason.endswith("the old state was restored")
-    assert world.host.now_is == "old"
+    assert world.host.current_value == "old"

@@ -9,47 +9,47 @@ import pytest
 
 from bot.core.change.approval import ChangeOutcome, ChangeState, Effect
 from bot.core.change.change import LaterStep, OtherHost, Undo
-from bot.core.change.wish import ChangeWish, NotProposed
+from bot.core.change.change_request import DirectChangeRequest, NotProposed
 from bot.core.errors import RequestError
 from bot.core.hosts.host import FailureCause, HostFailure
 from bot.core.report.report import Risk
 from bot.engine.change import worker
 from bot.engine.change.apply import Postponed, _write_intent, store_outcome
-from bot.engine.change.effect import check_effect
+from bot.engine.change.effect import verify_effect
 from bot.engine.change.propose import submit_change
 from bot.engine.change.revert import explain_unsafe_undo, inverse_change, propose_revert
 from bot.engine.change.sequence import find_first_step
 from bot.engine.ports import value_kinds
 from tests.engine.change.seeded import FIXED, HOSTS, at, make_bot, seed
-from tests.fakes.approval import ALICE, BOB, change, plan, slack
-from tests.fakes.remedy import ASKER, CONNECTION, NODE, World
+from tests.fakes.approval import ALICE, BOB, build_change, make_plan, make_slack_account
+from tests.fakes.changes import CONNECTION_FAILURE, NODE, REQUESTER, ChangeHarness
 
 DAY = 86_400
 
 
 def test_retries_back_off_to_a_minute_and_a_known_delay_resets_them() -> None:
-    retries = worker.RetryPauses()
-    for known, pause in [*((0, one) for one in (1, 2, 4, 8, 16, 32, 60, 60)), (300, 300), (0, 1)]:
-        retries.wait("c1", 1000, known)
-        assert (retries.ready("c1", 999.9 + pause), retries.ready("c1", 1000 + pause)) == (False, True), pause
-    retries.wait("c2", 1000)
-    retries.forget({"c2"})
-    assert (retries.ready("c1", 0), retries.ready("c2", 0)) == (True, False)
+    retries = worker.RetrySchedule()
+    for known, pause in [*((0, item) for item in (1, 2, 4, 8, 16, 32, 60, 60)), (300, 300), (0, 1)]:
+        retries.postpone("c1", 1000, known)
+        assert (retries.is_due("c1", 999.9 + pause), retries.is_due("c1", 1000 + pause)) == (False, True), pause
+    retries.postpone("c2", 1000)
+    retries.retain({"c2"})
+    assert (retries.is_due("c1", 0), retries.is_due("c2", 0)) == (True, False)
 
 
 async def test_the_worker_starts_the_oldest_change_of_at_most_eight_idle_hosts() -> None:
-    bot, retries = make_bot(), worker.RetryPauses()
-    seed(bot, change(id="running", host=HOSTS[0]), state=ChangeState.INTENT)
+    bot, retries = make_bot(), worker.RetrySchedule()
+    seed(bot, build_change(id="running", host=HOSTS[0]), state=ChangeState.INTENT)
     for number, host in enumerate([HOSTS[2], *HOSTS[:12]]):
-        seed(bot, change(id=f"c{number}", host=host))
-    retries.wait("c2", asyncio.get_running_loop().time(), 600)
-    bot.troubles.update(gone="x", settle="x", c2="x")
+        seed(bot, build_change(id=f"c{number}", host=host))
+    retries.postpone("c2", asyncio.get_running_loop().time(), 600)
+    bot.errors.update(gone="x", settle="x", c2="x")
     async with asyncio.TaskGroup() as tasks:
         await worker._start_ready_changes(bot, tasks, {}, retries)
-    claimed = [event.change for event in bot.journal.events if event.kind == "ChangeClaimed"]
+    claimed = [event.change for event in bot.store.events if event.kind == "ChangeClaimed"]
     assert sorted(claimed) == sorted(f"c{number}" for number in (0, *range(4, 11)))
-    assert set(bot.troubles) == {"settle", "c2"}
-    assert not retries.ready("c0", 0), "its host was unreachable"
+    assert set(bot.errors) == {"settle", "c2"}
+    assert not retries.is_due("c0", 0), "its host was unreachable"
 
 
 @pytest.mark.parametrize(
@@ -58,12 +58,12 @@ async def test_the_worker_starts_the_oldest_change_of_at_most_eight_idle_hosts()
 )
 async def test_another_workers_heartbeat_counts_for_20_seconds(own: bool, seconds: int, alive: bool) -> None:
     bot = make_bot()
-    await bot.journal.replace(*worker.HEARTBEAT_KEY, {"owner": bot.owner if own else "other", "at": at(seconds)})
+    await bot.store.put_value(*worker.HEARTBEAT_KEY, {"owner": bot.owner if own else "other", "at": at(seconds)})
     assert await worker.is_other_worker_alive(bot) == alive
     seed(bot, state=ChangeState.UNKNOWN)
     assert (await bot.settle_abandoned(), bool(bot.shell.contacted)) == ("", not alive)
     await worker.clear_heartbeat(bot)
-    assert bot.journal.memory[worker.HEARTBEAT_KEY]["at"] == ("" if own else at(seconds))
+    assert bot.store.memory[worker.HEARTBEAT_KEY]["at"] == ("" if own else at(seconds))
 
 
 @pytest.mark.parametrize("state", [ChangeState.PENDING, ChangeState.APPROVED])
@@ -73,18 +73,18 @@ async def test_the_worker_expires_a_waiting_change(state: ChangeState) -> None:
     for seconds, expected in ((1799, state), (1, ChangeState.EXPIRED)):
         bot.clock.tick(seconds)
         await worker.expire_old_changes(bot)
-        assert bot.journal.records["c0ffee01"].state is expected
+        assert bot.store.records["c0ffee01"].state is expected
 
 
 @pytest.mark.parametrize(("age", "reverts", "checked"), [(DAY - 1, None, True), (DAY, None, False), (DAY, "c1", True)])
 async def test_a_missed_verification_is_made_up_within_a_day(age: int, reverts: str | None, checked: bool) -> None:
     bot = make_bot()
-    seed(bot, change(id="c1"), **FIXED)
-    seed(bot, change(reverts=reverts), state=ChangeState.DONE, settled_at=at(600))
+    seed(bot, build_change(id="c1"), **FIXED)
+    seed(bot, build_change(reverts=reverts), state=ChangeState.DONE, settled_at=at(600))
     bot.clock.tick(600 + age)
-    await worker.settle_leftovers(bot)
-    assert bool(bot.journal.records["c0ffee01"].effect_note) == checked
-    assert bot.journal.records["c1"].reverted_by == ("c0ffee01" if reverts else None)
+    await worker.settle_unfinished(bot)
+    assert bool(bot.store.records["c0ffee01"].effect_note) == checked
+    assert bot.store.records["c1"].reverted_by == ("c0ffee01" if reverts else None)
 
 
 @pytest.mark.parametrize(
@@ -102,19 +102,19 @@ async def test_a_missed_verification_is_made_up_within_a_day(age: int, reverts: 
 async def test_a_verification_is_taken_over_after_two_minutes_at_most_twice(claims: list[int], checked: bool) -> None:
     bot = make_bot()
     for number, seconds in enumerate(claims):
-        await bot.journal.remember(
+        await bot.store.put_if_absent(
             value_kinds.EFFECT, f"c0ffee01/{number}", {"at": bot.clock.now().timestamp() + seconds}
         )
-    record = await check_effect(bot, seed(bot, change(playbook=""), state=ChangeState.DONE))
+    record = await verify_effect(bot, seed(bot, build_change(playbook=""), state=ChangeState.DONE))
     assert record.effect is (Effect.NOT_MEASURED if checked else Effect.NOT_CHECKED)
 
 
 @pytest.mark.parametrize("fields", [FIXED, {"state": ChangeState.FAILED}])
 async def test_only_an_unverified_applied_rollback_marks_its_original(fields: Any) -> None:
     bot = make_bot()
-    seed(bot, change(id="c1"), **FIXED)
-    await check_effect(bot, seed(bot, change(reverts="c1"), **fields))
-    assert not bot.journal.events
+    seed(bot, build_change(id="c1"), **FIXED)
+    await verify_effect(bot, seed(bot, build_change(reverts="c1"), **fields))
+    assert not bot.store.events
 
 
 @pytest.mark.parametrize(
@@ -132,15 +132,15 @@ async def test_only_an_unverified_applied_rollback_marks_its_original(fields: An
 async def test_verification_visits_a_host_at_most_twice(
     tmp_path: Path, age: int, visits: str, effect: Effect, unused: int
 ) -> None:
-    world, bot = World(tmp_path), make_bot()
-    made = change(playbook="values", finding="value-wrong", fingerprint=world.finding.fingerprint)
-    seen = {"broken": world.snapshot(), "down": CONNECTION}
+    world, bot = ChangeHarness(tmp_path), make_bot()
+    made = build_change(playbook="values", finding="value-wrong", fingerprint=world.finding.fingerprint)
+    seen = {"broken": world.snapshot(), "down": CONNECTION_FAILURE}
     world.host.value.write_text("new\n")
     queue = [seen.get(name) or world.snapshot() for name in visits.split()]
-    world.seen = lambda: queue.pop(0)
+    world.visit_result = lambda: queue.pop(0)
     bot.observer, bot.playbooks = world, {"values": world.playbook}
     bot.clock.tick(age)
-    record = await check_effect(bot, seed(bot, made, state=ChangeState.DONE))
+    record = await verify_effect(bot, seed(bot, made, state=ChangeState.DONE))
     assert (record.effect, len(queue)) == (effect, unused)
 
 
@@ -149,7 +149,7 @@ async def test_a_worker_whose_claim_was_taken_over_changes_nothing() -> None:
     late = seed(bot, state=ChangeState.CLAIMED, fence=1, lease=at(60))
     current = seed(bot, state=ChangeState.CLAIMED, fence=2, lease=at(60))
     assert isinstance(await _write_intent(bot, late, NODE), Postponed)
-    assert bot.journal.records["c0ffee01"] == current
+    assert bot.store.records["c0ffee01"] == current
     written: Any = await _write_intent(bot, current, NODE)
     assert (written.state, written.intent_at, written.deadline) == (ChangeState.INTENT, at(0), at(60))
     outcome = ChangeOutcome(ChangeState.FAILED, "a step failed")
@@ -160,20 +160,22 @@ async def test_a_worker_whose_claim_was_taken_over_changes_nothing() -> None:
 async def test_a_proposal_gets_its_lifetime_from_the_policy(risk: Risk, ttl: int) -> None:
     bot = make_bot()
     bot.clock.tick(100)
-    held = await submit_change(bot, change(risk), ASKER, run="r7", finding=None, held="silenced")
-    assert (held.refused, held.change, held.digest, held.expires, bot.journal.records) == ("silenced", "", "", None, {})
-    made = await submit_change(bot, change(risk), ASKER, run="r7", finding=None)
-    record = bot.journal.records[made.change]
+    held = await submit_change(bot, build_change(risk), REQUESTER, run="r7", finding=None, hold_reason="silenced")
+    assert (held.refused, held.change, held.digest, held.expires, bot.store.records) == ("silenced", "", "", None, {})
+    made = await submit_change(bot, build_change(risk), REQUESTER, run="r7", finding=None)
+    record = bot.store.records[made.change]
     assert (record.change.created, made.expires, made.digest, made.run) == (at(100), at(100 + ttl), record.digest, "r7")
-    again = await submit_change(bot, change(risk, id="c2"), ASKER, run="r7", finding=None, held="silenced")
+    again = await submit_change(
+        bot, build_change(risk, id="c2"), REQUESTER, run="r7", finding=None, hold_reason="silenced"
+    )
     assert (again.change, again.refused) == (made.change, None)
 
 
 @pytest.mark.parametrize(("seconds", "within"), [(4.9, 30), (5, 40), (9.9, 40), (10, 50)])
 async def test_a_slow_login_extends_the_time_to_confirm(tmp_path: Path, seconds: float, within: int) -> None:
-    world = World(tmp_path)
-    seen, finding = replace(world.snapshot(), login_seconds=seconds), world.finding
-    proposal = await world.bot().propose(finding, finding.offers[0], seen, NODE, ASKER, "r1", "revision")
+    world = ChangeHarness(tmp_path)
+    visit, finding = replace(world.snapshot(), login_seconds=seconds), world.finding
+    proposal = await world.bot().propose(finding, finding.offers[0], visit, NODE, REQUESTER, "r1", "revision")
     made = (await world.record(proposal.change)).change
     assert (made.confirm_within, made.playbook_revision, made.policy_version) == (within, "revision", "1" * 64)
 
@@ -182,46 +184,48 @@ async def test_a_slow_login_extends_the_time_to_confirm(tmp_path: Path, seconds:
     ("cause", "logged"), [(FailureCause.HOST_KEY_CHANGED, ["HostKeyRefused"]), (FailureCause.UNREACHABLE, [])]
 )
 async def test_a_request_logs_a_refused_host_key(tmp_path: Path, cause: FailureCause, logged: list[str]) -> None:
-    world = World(tmp_path)
-    world.seen = lambda: HostFailure(cause=cause, reason="why", remedy="")
+    world = ChangeHarness(tmp_path)
+    world.visit_result = lambda: HostFailure(cause=cause, reason="why", remedy="")
     with pytest.raises(NotProposed):
-        await world.bot().ask(ChangeWish("node-3", "value.set", {"value": "new"}, "INC-1"), slack(ALICE), "r7")
-    assert world.kinds() == logged
-    found = [(event.actor, event.data) for event in world.journal.events if event.kind in logged]
+        await world.bot().request_change(
+            DirectChangeRequest("node-3", "value.set", {"value": "new"}, "INC-1"), make_slack_account(ALICE), "r7"
+        )
+    assert world.event_kinds() == logged
+    found = [(event.actor, event.data) for event in world.store.events if event.kind in logged]
     assert found == [(f"slack:{ALICE}", {"run": "r7", "hosts": {"node-3": "why"}})] * len(logged)
 
 
 async def test_a_change_for_a_removed_host_can_be_denied_but_not_approved() -> None:
     bot = make_bot()
-    seed(bot, change(host="gone"), state=ChangeState.PENDING, votes=())
+    seed(bot, build_change(host="gone"), state=ChangeState.PENDING, votes=())
     with pytest.raises(RequestError, match="gone"):
-        await bot.approve("c0ffee", slack(BOB))
-    assert (await bot.deny("c0ffee", slack(BOB), "obsolete")).record.denial == "obsolete"
+        await bot.approve("c0ffee", make_slack_account(BOB))
+    assert (await bot.deny("c0ffee", make_slack_account(BOB), "obsolete")).record.denial == "obsolete"
 
 
 async def test_an_approval_stores_its_reason_and_wakes_the_worker() -> None:
     bot = make_bot()
     seed(bot, state=ChangeState.PENDING, votes=())
-    decision = await bot.approve("c0ffee", slack(BOB), "INC-2")
+    decision = await bot.approve("c0ffee", make_slack_account(BOB), "INC-2")
     assert ([vote.why for vote in decision.record.votes], bot.wake.is_set()) == (["INC-2"], True)
 
 
 @pytest.mark.parametrize(("step", "first"), [("c2", "c0ffee01"), ("c3", "c3")])
 async def test_another_host_of_a_rollout_is_not_a_step_of_the_canary(step: str, first: str) -> None:
     bot = make_bot()
-    seed(bot, change(later=(LaterStep(change="c2", action="sysctl.set", with_={}, plan=plan()),)))
-    assert (await find_first_step(bot, seed(bot, change(id=step, follows="c0ffee01")))).change.id == first
+    seed(bot, build_change(later=(LaterStep(change="c2", action="sysctl.set", with_={}, plan=make_plan()),)))
+    assert (await find_first_step(bot, seed(bot, build_change(id=step, follows="c0ffee01")))).change.id == first
 
 
 @pytest.mark.parametrize(("risk", "expected"), [(None, Risk.MEDIUM), (Risk.HIGH, Risk.HIGH)])
 def test_a_rollback_swaps_the_plan_and_inherits_no_approval_scope(risk: Risk | None, expected: Risk) -> None:
     extra = {"lasting": (("sync",),), "undo": Undo(summary="back", impact="drops", risk=risk)}
-    ahead = plan(Risk.MEDIUM).model_copy(update=extra)
+    ahead = make_plan(Risk.MEDIUM).model_copy(update=extra)
     scope = {"follows": "c1", "step": 1, "steps": 2, "keeps": True, "reason": "INC-1", "because": "drops", "say": "do"}
     scope["others"] = (OtherHost(host="node-1", change="c3", digest="d", summary="", steps=()),)
-    scope["later"] = (LaterStep(change="c2", action="sysctl.set", with_={}, plan=plan()),)
-    back = inverse_change(change(plan=ahead, **scope), "c9", "fresh", "bob", "v2")
-    assert back == change(
+    scope["later"] = (LaterStep(change="c2", action="sysctl.set", with_={}, plan=make_plan()),)
+    back = inverse_change(build_change(plan=ahead, **scope), "c9", "fresh", "bob", "v2")
+    assert back == build_change(
         id="c9", nonce="fresh", requester="bob", policy_version="v2", reverts="c0ffee01", plan=back.plan
     )
     assert (back.plan.steps, back.plan.inverse) == (ahead.inverse, (*ahead.steps, ("sync",)))
@@ -229,8 +233,8 @@ def test_a_rollback_swaps_the_plan_and_inherits_no_approval_scope(risk: Risk | N
     assert inverse_change(back, "c10", "n", "bob", "v2").plan.risk is Risk.MEDIUM
 
 
-async def test_a_rollback_needs_a_user_in_good_standing_and_a_known_action() -> None:
+async def test_rollback_needs_an_active_user_and_a_known_action() -> None:
     bot = make_bot()
     with pytest.raises(RequestError, match="deactivated"):
-        await propose_revert(bot, [seed(bot, **FIXED)], slack(BOB, fault="deactivated"))
-    assert "sysctl.set" in explain_unsafe_undo(bot, change())
+        await propose_revert(bot, [seed(bot, **FIXED)], make_slack_account(BOB, ineligible_reason="deactivated"))
+    assert "sysctl.set" in explain_unsafe_undo(bot, build_change())

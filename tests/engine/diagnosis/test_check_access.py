@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.app.doctor_changes import check_changes
+from bot.app.doctor_changes import check_change_support
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.engine.diagnosis.check_access import OPTIONAL_TOOLS, REQUIRED_TOOLS, HostAccess, check_access
 from bot.engine.ports.hosts import ProgramOutput
@@ -14,7 +14,7 @@ from tests.fakes.clock import START, FakeClock
 DOWN = HostFailure(cause=FailureCause.UNREACHABLE, reason="down", remedy="switch it on")
 
 
-class Fleet:
+class FakeShell:
     """A shell that answers like a host. Each visit takes `trip` seconds; the host reads its clock in the middle."""
 
     def __init__(self, clock: FakeClock, *, date: str = "exact", warm: bool = False, **other: object) -> None:
@@ -44,7 +44,7 @@ class Fleet:
         dates = {"exact": f"{now:.9f}", "whole": f"{int(now)}", "no %N": f"{int(now)}.%N", "none": "\x1b[31mnever"}
         self.clock.tick(self.trip / 2)
         stdout = "\n".join([dates[self.date], *self.tools, ""]).encode()
-        return ProgramOutput(**{"stdout": stdout, "status": 0, "trips": trips, **self.output})  # type: ignore[arg-type]
+        return ProgramOutput(**{"stdout": stdout, "status": 0, "round_trips": trips, **self.output})  # type: ignore[arg-type]
 
     async def close(self) -> None:
         pass
@@ -54,60 +54,60 @@ def host(name: str = "node", **fields: object) -> Host:
     return Host(name=name, address="192.0.2.1", **fields)  # type: ignore[arg-type]
 
 
-async def one(fleet: Fleet, at: Host | None = None) -> HostAccess | HostFailure:
+async def check_one_host(fleet: FakeShell, at: Host | None = None) -> HostAccess | HostFailure:
     [(_, result)] = await check_access(fleet, [at or host()], fleet.clock)
     return result
 
 
 async def test_the_clock_is_compared_at_the_middle_of_the_round_trip() -> None:
-    result = await one(Fleet(FakeClock()))
+    result = await check_one_host(FakeShell(FakeClock()))
     assert isinstance(result, HostAccess)
     assert result.clock_skew == pytest.approx(5, abs=0.002)
     assert (result.root, result.host_key, result.missing_tools) == (True, "SHA256:k", ())
 
 
 @pytest.mark.parametrize("date", ["whole", "no %N"])
-async def test_a_clock_without_fractions_is_known_to_half_a_second(date: str) -> None:
-    result = await one(Fleet(FakeClock(START + timedelta(seconds=0.25)), date=date))
+async def test_clock_without_fractions_gives_half_second_precision(date: str) -> None:
+    result = await check_one_host(FakeShell(FakeClock(START + timedelta(seconds=0.25)), date=date))
     assert isinstance(result, HostAccess)
     assert abs(result.clock_skew - 5) <= 0.51
     assert result.clock_within >= 0.5
 
 
 async def test_an_old_systemd_and_a_service_without_a_reload_are_notes() -> None:
-    fleet = Fleet(FakeClock())
+    fleet = FakeShell(FakeClock())
     fleet.preflight = b"systemd 219\nno-reload redis.service\nlogout escaped\nnetdiag-preflight-end\n"
-    result = await one(fleet)
+    result = await check_one_host(fleet)
     assert isinstance(result, HostAccess)
-    (finding,) = check_changes("node", result, "")
+    (finding,) = check_change_support("node", result, "")
     assert finding.state == "ok"
     for note in ("systemd 219 has no InvocationID", "redis.service cannot reload", "runs in its own scope"):
         assert note in finding.detail
 
 
 async def test_each_obstacle_to_changes_has_a_finding_of_its_own() -> None:
-    fleet = Fleet(FakeClock())
+    fleet = FakeShell(FakeClock())
     fleet.preflight = b"missing 1\nlogout killed ops\nnetdiag-preflight-end\n"
-    result = await one(fleet)
+    result = await check_one_host(fleet)
     assert isinstance(result, HostAccess)
-    tools, logind = check_changes("node", result, "")
+    tools, logind = check_change_support("node", result, "")
     assert (tools.state, tools.detail) == ("unknown", "missing: od (package coreutils)")
     assert (logind.state, logind.remedy.startswith("add ops to KillExcludeUsers=")) == ("fault", True)
 
 
-async def test_missing_tools_are_told_and_optional_ones_are_not_missed() -> None:
-    fleet = Fleet(FakeClock())
+async def test_only_missing_required_tools_are_reported() -> None:
+    fleet = FakeShell(FakeClock())
     fleet.tools = ("awk", "ss")
-    result = await one(fleet)
+    result = await check_one_host(fleet)
     assert isinstance(result, HostAccess)
     assert result.tools == ("awk", "ss")
     assert set(result.missing_tools) == set(REQUIRED_TOOLS) - {"awk", "ss"}
 
 
-async def test_a_cold_connection_is_made_once_and_only_a_kept_one_costs_a_fresh_one() -> None:
-    cold, warm = Fleet(FakeClock()), Fleet(FakeClock(), warm=True)
-    await one(cold)
-    await one(warm)
+async def test_fresh_login_is_forced_only_if_the_connection_was_pooled() -> None:
+    cold, warm = FakeShell(FakeClock()), FakeShell(FakeClock(), warm=True)
+    await check_one_host(cold)
+    await check_one_host(warm)
     assert cold.asked == [False, False]
     assert warm.asked == [False, True, False]
 
@@ -122,14 +122,14 @@ async def test_a_cold_connection_is_made_once_and_only_a_kept_one_costs_a_fresh_
         ({"stdout": b""}, "date +%s printed ''"),
     ],
 )
-async def test_a_host_that_answers_badly_is_a_failure_and_never_readable(fault: dict[str, object], reason: str) -> None:
-    result = await one(Fleet(FakeClock(), **fault))  # type: ignore[arg-type]
+async def test_bad_host_response_is_a_failure(fault: dict[str, object], reason: str) -> None:
+    result = await check_one_host(FakeShell(FakeClock(), **fault))  # type: ignore[arg-type]
     assert isinstance(result, HostFailure)
     assert reason in result.reason
 
 
-async def test_why_root_is_not_given_is_passed_on() -> None:
-    result = await one(Fleet(FakeClock(), root=False, root_reason="sudo: a password is required"))
+async def test_reason_for_missing_root_is_reported() -> None:
+    result = await check_one_host(FakeShell(FakeClock(), root=False, root_reason="sudo: a password is required"))
     assert isinstance(result, HostAccess)
     assert (result.root, result.root_reason) == (False, "sudo: a password is required")
 
@@ -144,20 +144,22 @@ WAYS = [
 
 
 @pytest.mark.parametrize(("fields", "auth"), WAYS)
-async def test_the_way_of_logging_in_is_told(fields: dict[str, object], auth: str) -> None:
-    result = await one(Fleet(FakeClock()), host(**fields))
+async def test_authentication_method_is_reported(fields: dict[str, object], auth: str) -> None:
+    result = await check_one_host(FakeShell(FakeClock()), host(**fields))
     assert isinstance(result, HostAccess)
     assert result.auth == auth
 
 
-async def test_hosts_are_read_at_once_within_the_bound_and_dead_ones_take_none_with_them() -> None:
-    fleet = Fleet(FakeClock())
+async def test_hosts_are_checked_with_bounded_concurrency_despite_dead_hosts() -> None:
+    fleet = FakeShell(FakeClock())
     hosts = [host(f"{'dead' if n % 5 == 0 else 'node'}-{n}") for n in range(40)]
-    told: list[tuple[int, int, str]] = []
-    results = await check_access(fleet, hosts, fleet.clock, at_once=7, tell=lambda *step: told.append(step))
+    progress: list[tuple[int, int, str]] = []
+    results = await check_access(
+        fleet, hosts, fleet.clock, concurrency=7, on_progress=lambda *step: progress.append(step)
+    )
     assert [name for name, _ in results] == [each.name for each in hosts]
     assert [isinstance(result, HostFailure) for _, result in results] == [n % 5 == 0 for n in range(40)]
     assert 1 < fleet.most <= 7
-    assert [done for done, _, _ in told] == list(range(1, 41))
-    assert {total for _, total, _ in told} == {40}
-    assert sorted(name for _, _, name in told) == sorted(each.name for each in hosts)
+    assert [done for done, _, _ in progress] == list(range(1, 41))
+    assert {total for _, total, _ in progress} == {40}
+    assert sorted(name for _, _, name in progress) == sorted(each.name for each in hosts)

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from bot.adapters.files.playbooks.case_facts import build_outcome
-from bot.adapters.workers.answers import read_answer, write_answer
+from bot.adapters.workers.results import decode_result, encode_result
 from bot.core.people import Actor
 from bot.core.report.report import Finding, HostReport, Period, Severity, Status
 from bot.core.report.request import RunRequest
@@ -19,13 +19,13 @@ from bot.core.trends.history import Point
 from bot.core.trends.host_history import draw_sparkline, host_document
 from bot.core.trends.retention import Retention
 from bot.core.visit.snapshot import Snapshot
-from bot.engine.diagnosis.batch import Batch, BatchReader, mark_hosts
+from bot.engine.diagnosis.batch import Batch, BatchReader, hash_hosts
 from bot.engine.timeline import TimelineReader
-from bot.engine.trends.history_picture import load_host_history
+from bot.engine.trends.history_chart import load_host_history
+from tests.fakes.changes import ChangeHarness
 from tests.fakes.clock import START
-from tests.fakes.fleet import SWEEP, Fleet
+from tests.fakes.fleet import SWEEP, FakeFleet
 from tests.fakes.history import MemoryHistory
-from tests.fakes.remedy import World
 from tests.playbooks.shipped import PROBES, load_shipped
 
 HOST, POD = "4026531840", "4026532100"
@@ -47,14 +47,14 @@ class Namespace:
 class Site:
     """One host, with the built-in playbooks for accept queues and SYN floods."""
 
-    fleet: Fleet = field(init=False)
+    fleet: FakeFleet = field(init=False)
     uptime: float = 100_000.0
     boot: str = "first"
     namespaces: dict[str, Namespace] = field(default_factory=lambda: {HOST: Namespace()})
 
     def __post_init__(self) -> None:
-        self.fleet = Fleet(1, playbooks={name: load_shipped()[name] for name in ("listen-queue", "syn-flood")})
-        self.fleet.eyes.hosts["node-1"] = self.read
+        self.fleet = FakeFleet(1, playbooks={name: load_shipped()[name] for name in ("listen-queue", "syn-flood")})
+        self.fleet.observer.hosts["node-1"] = self.read
 
     def wait(self, seconds: float) -> None:
         self.uptime += seconds
@@ -94,7 +94,7 @@ class Site:
 
     async def ask(self, *playbooks: str, **params: str) -> HostReport:
         request = RunRequest(Actor("slack", "T0TEAM:U0DAVE"), "all", playbooks, params)
-        return (await self.fleet.desk().diagnose(request, lambda _: None)).hosts[0]
+        return (await self.fleet.make_operations().diagnose(request, lambda _: None)).hosts[0]
 
     async def sweep(self) -> Status:
         run = await self.fleet.sweep(SWEEP, after=0)
@@ -118,11 +118,11 @@ async def test_an_increase_is_reported_with_its_period() -> None:
     assert event.summary == (
         "nginx dropped 623 packets at a full accept queue on 0.0.0.0:80 (limit 128) between 09:00 and 09:10 UTC"
     )
-    assert [one.explained_by for one in report.findings if one is not event] == [event.fingerprint]
+    assert [finding.explained_by for finding in report.findings if finding is not event] == [event.fingerprint]
     assert (event.offers, event.id in report.healthy) == ((), False)
 
 
-async def test_an_event_has_the_fingerprint_of_the_state() -> None:
+async def test_event_and_ongoing_finding_share_a_fingerprint() -> None:
     site = Site()
     await site.ask()
     site.stall()
@@ -137,7 +137,7 @@ async def test_an_event_has_the_fingerprint_of_the_state() -> None:
     ("drops", "accepted", "status"),
     [(9, 0, Status.OK), (10, 0, Status.WARNING), (623, 623_001, Status.OK), (623, 623_000, Status.WARNING)],
 )
-async def test_an_increase_is_judged_against_the_traffic(drops: int, accepted: int, status: Status) -> None:
+async def test_severity_of_an_increase_is_relative_to_the_traffic(drops: int, accepted: int, status: Status) -> None:
     site = Site()
     await site.ask()
     site.namespaces[HOST].accepted += accepted
@@ -150,7 +150,7 @@ async def test_a_large_total_is_only_information_at_the_first_visit(total: int, 
     site = Site(namespaces={HOST: Namespace(overflows=total)})
     report = await site.ask()
     assert (report.status, report.covered_since, bool(report.findings)) == (Status.OK, None, reported)
-    assert all(one.summary.endswith("since boot (28 h ago)") for one in report.findings)
+    assert all(finding.summary.endswith("since boot (28 h ago)") for finding in report.findings)
     site.wait(MINUTES)
     assert (await site.ask()).findings == ()
 
@@ -215,7 +215,7 @@ async def test_a_namespace_that_was_not_read_before_counts_only_if_it_is_new(sta
     assert (await site.ask()).status is status
 
 
-async def test_the_totals_of_a_namespace_go_with_it() -> None:
+async def test_totals_of_a_removed_namespace_are_deleted() -> None:
     site = Site()
     site.namespaces[POD] = Namespace("shop/a", 50.0, overflows=500)
     await site.sweep()
@@ -233,13 +233,15 @@ async def test_a_counter_may_be_reset_or_wrap_around(before: int, after: int, co
     site = Site(namespaces={HOST: Namespace(overflows=before)})
     await site.ask()
     site.stall(after - before)
-    assert {one.evidence["count"] for one in (await site.ask()).findings} == ({count} if count else set())
+    assert {finding.evidence["count"] for finding in (await site.ask()).findings} == ({count} if count else set())
 
 
 @pytest.mark.parametrize(
     ("playbooks", "params"), [((), {}), (("listen-queue",), {}), (("syn-flood",), {}), ((), {"port": "443"})]
 )
-async def test_a_diagnosis_does_not_use_up_an_increase(playbooks: tuple[str, ...], params: dict[str, str]) -> None:
+async def test_increase_seen_by_a_diagnosis_is_still_reported_by_the_sweep(
+    playbooks: tuple[str, ...], params: dict[str, str]
+) -> None:
     site = Site()
     await site.sweep()
     site.stall()
@@ -251,7 +253,9 @@ async def test_a_diagnosis_does_not_use_up_an_increase(playbooks: tuple[str, ...
 
 
 @pytest.mark.parametrize(("playbooks", "params"), [(("syn-flood",), {}), ((), {"port": "443"})])
-async def test_a_partial_run_leaves_the_rest_to_a_full_one(playbooks: tuple[str, ...], params: dict[str, str]) -> None:
+async def test_increase_outside_a_partial_run_is_reported_by_the_next_full_run(
+    playbooks: tuple[str, ...], params: dict[str, str]
+) -> None:
     site = Site()
     await site.ask()
     site.stall()
@@ -266,7 +270,7 @@ async def test_an_event_that_a_sweep_found_is_shown_beside_the_verdict_for_some_
     site.stall()
     await site.sweep()
     site.wait(12 * MINUTES)
-    report = await site.fleet.ask()
+    report = await site.fleet.diagnose()
     verdict = build_verdict(report)
     assert (verdict.causes, verdict.covered) == ((), "now, or since the last check 12 minutes ago")
     assert [event.said for event in verdict.earlier] == [find_overflow(report.hosts[0]).summary]
@@ -275,12 +279,12 @@ async def test_an_event_that_a_sweep_found_is_shown_beside_the_verdict_for_some_
 
 
 async def test_a_first_visit_claims_only_its_sample() -> None:
-    report = await Site().fleet.ask()
+    report = await Site().fleet.diagnose()
     assert report.summary is not None
     assert report.summary.covered == "in a 3 s sample; there is no earlier check"
 
 
-async def test_the_end_of_a_problem_that_was_just_diagnosed_is_not_a_new_one() -> None:
+async def test_trailing_drops_of_a_diagnosed_problem_are_not_a_new_problem() -> None:
     site = Site(namespaces={HOST: Namespace(overflows=30, dropping=30)})
     assert (await site.ask()).status is Status.CRITICAL
     site.namespaces[HOST].dropping = 0
@@ -317,7 +321,7 @@ async def test_the_timeline_has_each_event_once_with_its_most_exact_period() -> 
     await site.ask()
     site.wait(5 * MINUTES)
     await site.sweep()
-    reader = TimelineReader(fleet.journal, fleet.history, fleet.policy, fleet.plans, fleet.clock, Retention())
+    reader = TimelineReader(fleet.store, fleet.history, fleet.policy, fleet.plans, fleet.clock, Retention())
     timeline = await reader.read(list(fleet.inventory.hosts.values()), START)
     (event,) = [event for event in timeline.events if "623" in event.text]
     assert event.text.endswith("between 09:05 and 09:15 UTC")
@@ -343,18 +347,18 @@ async def test_a_worker_compares_with_the_previous_visit_of_the_sweep() -> None:
 
     async def answer(_host: str, found: tuple[Snapshot, HostReport] | None) -> None:
         assert found is not None
-        answers.append(write_answer(*found))
+        answers.append(encode_result(*found))
 
-    reader = BatchReader(fleet.inventory, fleet.playbooks, fleet.sweeper.observer, fleet.journal, fleet.history)
-    hosts = mark_hosts(fleet.inventory.hosts.values(), fleet.inventory)
+    reader = BatchReader(fleet.inventory, fleet.playbooks, fleet.sweeper.observer, fleet.store, fleet.history)
+    hosts = hash_hosts(fleet.inventory.hosts.values(), fleet.inventory)
     async with asyncio.TaskGroup() as tasks:
-        await reader.begin(Batch("r1", hosts, reader.mark_playbooks(), {}, SWEEP.name), tasks, answer)
-    _, report = read_answer(answers[0], fleet.inventory.hosts["node-1"], fleet.inventory, PROBES)
+        await reader.start(Batch("r1", hosts, reader.hash_playbooks(), {}, SWEEP.name), tasks, answer)
+    _, report = decode_result(answers[0], fleet.inventory.hosts["node-1"], fleet.inventory, PROBES)
     assert report.totals is not None
     assert (report.status, report.covered_since, report.totals.key) == (Status.WARNING, START, "sweep fleet")
 
 
-async def test_a_watch_tells_what_it_saw_from_what_came_before() -> None:
+async def test_watch_separates_its_findings_from_earlier_events() -> None:
     site = Site()
     site.namespaces[POD] = Namespace("shop/a", 50.0)
     await site.sweep()
@@ -363,7 +367,7 @@ async def test_a_watch_tells_what_it_saw_from_what_came_before() -> None:
     visits = []
     for drops in (0, 623, 0):
         site.stall(drops)
-        visits.append(await site.fleet.ask())
+        visits.append(await site.fleet.diagnose())
     watch = merge_visits(visits)
     verdict = build_verdict(watch)
     assert watch.watch is not None
@@ -371,17 +375,17 @@ async def test_a_watch_tells_what_it_saw_from_what_came_before() -> None:
     assert (len(verdict.causes), ["77" in event.said for event in verdict.earlier]) == (1, [True])
 
 
-async def verify_fix(site: Site, folder: Path) -> None:
+async def verify_fix(site: Site, directory: Path) -> None:
     """Apply a real change, and keep the totals of its verification as those of a fix of the host's accept queue."""
-    world, history = World(folder), MemoryHistory()
+    world, history = ChangeHarness(directory), MemoryHistory()
 
     def read_both() -> Snapshot:
-        seen = site.read()
-        return replace(world.snapshot(), taken=seen.taken, outcomes={**world.snapshot().outcomes, **seen.outcomes})
+        visit = site.read()
+        return replace(world.snapshot(), taken=visit.taken, outcomes={**world.snapshot().outcomes, **visit.outcomes})
 
-    world.seen = read_both
+    world.visit_result = read_both
     bot = world.bot(history=history)
-    await bot.drive_one(await world.approved(bot))
+    await bot.apply_one(await world.propose_and_approve(bot))
     (totals,) = [packed.unpack() for packed in await history.totals("node-3")]
     assert totals.fixed is not None
     assert (totals.fixed.id, totals.fixed.scope) == (world.playbook.checks[0].id, {"name": "it"})
@@ -389,7 +393,7 @@ async def verify_fix(site: Site, folder: Path) -> None:
     await site.fleet.history.put_totals("node-1", totals.model_copy(update={"fixed": fixed}).pack(), totals.taken)
 
 
-async def test_drops_from_before_a_fix_do_not_come_back(tmp_path: Path) -> None:
+async def test_drops_from_before_a_fix_are_not_reported_again(tmp_path: Path) -> None:
     site = Site()
     await site.sweep()
     site.stall()
@@ -407,5 +411,5 @@ async def test_a_fix_hides_neither_later_drops_nor_those_elsewhere(tmp_path: Pat
     site.stall(77, POD)
     await verify_fix(site, tmp_path)
     site.stall(40)
-    found = [one for one in (await site.ask()).findings if not one.explained_by]
-    assert {one.scope["netns"]: one.evidence["count"] for one in found} == {HOST: 40, POD: 77}
+    found = [finding for finding in (await site.ask()).findings if not finding.explained_by]
+    assert {finding.scope["netns"]: finding.evidence["count"] for finding in found} == {HOST: 40, POD: 77}

@@ -13,13 +13,13 @@ from bot.core.report.counts import (
     CountsReport,
     list_gaps,
     list_timeouts,
-    summarise_counts,
+    summarize_counts,
     tabulate_counts,
 )
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.counts import count_host
-from bot.probes._way_in import WayIn, WayInProcess
+from bot.probes._ssh_connection import SshConnection, SshProcess
 from bot.probes.ipvs import IpvsFacts, RealServer, Service, Table
 from bot.probes.listen_queues import Listener, ListenFacts
 from bot.probes.netns import NetnsFacts
@@ -27,26 +27,28 @@ from bot.probes.socket_fds import ProcessSockets, SocketFdsFacts
 from bot.probes.sockstat import Sockstat, SockstatFacts
 from bot.probes.sysctl_net import SysctlFacts, widen_probe
 from bot.probes.units import UnitsFacts
-from tests.actions.test_actions import SPACES, blank
+from tests.actions.test_actions import SPACES, make_blank_facts
 
 HOST = Host(name="node-3", address="192.0.2.13")
 
 
 def answer(thing: CountedThing, match: str = "", **outcomes: Any) -> CountsReport:
-    told = {name: one if isinstance(one, Unknown) else (one,) for name, one in outcomes.items()}
-    seen = Snapshot("node-3", datetime(2030, 1, 1, tzinfo=UTC), 1.0, "", told)
-    return report(thing, count_host(thing, HOST, seen, match))
+    output = {name: unknown if isinstance(unknown, Unknown) else (unknown,) for name, unknown in outcomes.items()}
+    visit = Snapshot("node-3", datetime(2030, 1, 1, tzinfo=UTC), 1.0, "", output)
+    return report(thing, count_host(thing, HOST, visit, match))
 
 
 def report(thing: CountedThing, *hosts: Any) -> CountsReport:
     return CountsReport(schema=f"netdiag.{thing}/1", run="r1", started="", seconds=1, thing=thing, hosts=hosts)
 
 
-def test_sockets_are_counted_by_process_and_what_was_not_read_is_a_share() -> None:
-    shop = blank(ProcessSockets, pid=812, process="shop", sockets=900, descriptors=950, fd_limit=1000, pod="web/shop")
-    small = [blank(ProcessSockets, pid=pid, process="sh", sockets=1) for pid in range(40)]
+def test_sockets_are_counted_by_process_with_a_coverage_percentage() -> None:
+    shop = make_blank_facts(
+        ProcessSockets, pid=812, process="shop", sockets=900, descriptors=950, fd_limit=1000, pod="web/shop"
+    )
+    small = [make_blank_facts(ProcessSockets, pid=pid, process="sh", sockets=1) for pid in range(40)]
     facts = SocketFdsFacts(processes=[shop, *small], total=940, unwalked=7, listeners={})
-    counted = blank(SockstatFacts, namespaces={"1": blank(Sockstat, used=1000)})
+    counted = make_blank_facts(SockstatFacts, namespaces={"1": make_blank_facts(Sockstat, used=1000)})
     found = answer(CountedThing.SOCKETS, socket_fds=facts, sockstat=counted)
     headings, rows = tabulate_counts(found, 5)
     assert dict(zip(headings, rows[0], strict=True)) == {
@@ -57,25 +59,29 @@ def test_sockets_are_counted_by_process_and_what_was_not_read_is_a_share() -> No
     assert "36 more rows" in gaps
     assert "94 % of its sockets were traced to a process; 7 processes" in gaps
     assert len(found.hosts[0].rows) == MAX_ROWS
-    assert summarise_counts(found) == "node-3: shop[812] has the most sockets, 900"
+    assert summarize_counts(found) == "node-3: shop[812] has the most sockets, 900"
 
 
-def test_the_fullest_queue_comes_first_and_closed_namespaces_are_a_share() -> None:
+def test_queues_are_sorted_fullest_first_with_namespace_coverage() -> None:
     full, calm = ({"local": f"0.0.0.0:{port}", "recv_q": n, "send_q": 128} for port, n in ((80, 129), (443, 0)))
-    facts = ListenFacts(listeners=[blank(Listener, **calm), blank(Listener, **full)], unseen=["shop: denied"])
+    facts = ListenFacts(
+        listeners=[make_blank_facts(Listener, **calm), make_blank_facts(Listener, **full)], unseen=["shop: denied"]
+    )
     spaces = NetnsFacts(namespaces=SPACES.namespaces, pinned=[], nameless=["4026532414"])
     found = answer(CountedThing.QUEUES, listen_queues=facts, netns=spaces)
     assert [row[:2] for row in tabulate_counts(found, 9)[1]] == [("101 %", "0.0.0.0:80"), ("0 %", "0.0.0.0:443")]
     assert list(list_gaps(found, 2)) == ["50 % of its network namespaces were read", "shop: denied"]
-    assert (summarise_counts(found), found.known) == ("node-3: the fullest accept queue is 0.0.0.0:80 (129/128)", False)
+    assert (summarize_counts(found), found.known) == ("node-3: the fullest accept queue is 0.0.0.0:80 (129/128)", False)
 
 
 def test_the_session_of_netdiag_is_left_out_but_not_the_ssh_server() -> None:
     names = {1: "init", 20: "sshd", 30: "sshd", 31: "sudo", 40: "nginx"}
-    processes = [blank(ProcessSockets, pid=pid, process=name, sockets=2) for pid, name in names.items()]
-    way_in = blank(WayIn, processes=[blank(WayInProcess, pid=pid) for pid in (31, 30, 20, 1)])
+    processes = [make_blank_facts(ProcessSockets, pid=pid, process=name, sockets=2) for pid, name in names.items()]
+    way_in = make_blank_facts(
+        SshConnection, processes=[make_blank_facts(SshProcess, pid=pid) for pid in (31, 30, 20, 1)]
+    )
     facts = SocketFdsFacts(processes=processes, total=10, unwalked=0, listeners={"7": 20})
-    found = answer(CountedThing.SOCKETS, socket_fds=facts, units=blank(UnitsFacts, way_in=way_in))
+    found = answer(CountedThing.SOCKETS, socket_fds=facts, units=make_blank_facts(UnitsFacts, way_in=way_in))
     assert [row["process"] for row in found.hosts[0].rows] == ["init[1]", "sshd[20]", "nginx[40]"]
 
 
@@ -102,10 +108,13 @@ def test_only_a_well_formed_key_without_a_secret_reaches_the_host() -> None:
 
 
 def test_the_ipvs_table_has_its_timeouts_and_services_without_a_real_server() -> None:
-    servers = [blank(RealServer, service="10.0.0.1:80/tcp", address=f"10.1.0.{last}:80", weight=1) for last in (1, 10)]
-    table = blank(Table, netns_label="host", tcp=900, tcpfin=120, udp=300)
-    empty = blank(Service, service="10.0.0.2:53/udp", real_servers=0)
-    facts = blank(IpvsFacts, real_servers=servers, services=[empty], tables={"1": table})
+    servers = [
+        make_blank_facts(RealServer, service="10.0.0.1:80/tcp", address=f"10.1.0.{last}:80", weight=1)
+        for last in (1, 10)
+    ]
+    table = make_blank_facts(Table, netns_label="host", tcp=900, tcpfin=120, udp=300)
+    empty = make_blank_facts(Service, service="10.0.0.2:53/udp", real_servers=0)
+    facts = make_blank_facts(IpvsFacts, real_servers=servers, services=[empty], tables={"1": table})
     found = answer(CountedThing.IPVS_TABLE, ipvs=facts)
     first_column = [row[0] for row in tabulate_counts(found, 9)[1]]
     assert first_column == ["10.0.0.1:80/tcp", "→ 10.1.0.1:80", "→ 10.1.0.10:80", "10.0.0.2:53/udp", "→ none"]
@@ -114,9 +123,9 @@ def test_the_ipvs_table_has_its_timeouts_and_services_without_a_real_server() ->
 
 
 @pytest.mark.parametrize("thing", CountedThing)
-def test_no_evidence_is_not_none(thing: CountedThing) -> None:
+def test_missing_evidence_is_reported_as_unknown_rather_than_zero(thing: CountedThing) -> None:
     found = answer(thing, **dict.fromkeys(("socket_fds", "listen_queues", "sysctl_net", "ipvs"), Unknown("timed out")))
-    assert (found.known, summarise_counts(found)) == (False, "node-3: unknown")
+    assert (found.known, summarize_counts(found)) == (False, "node-3: unknown")
     assert "timed out" in next(iter(list_gaps(found, 0)))
     dead = HostFailure(cause=FailureCause.UNREACHABLE, reason="no answer", remedy="see whether it is up")
     both = report(thing, count_host(thing, HOST, dead), found.hosts[0])

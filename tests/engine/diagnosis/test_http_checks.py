@@ -19,7 +19,7 @@ pytestmark = [
 async def run_checks(site: WebSite, host: str, **checks: dict) -> HttpFacts:
     patient = {name: {"timeout": "10s", **check} for name, check in checks.items()}
     observer = replace(site.net.service().observer, expect={"http": patient})
-    facts = (await observer.glance(HOSTS[host], ["http"])).facts("http")
+    facts = (await observer.quick_visit(HOSTS[host], ["http"])).facts("http")
     assert isinstance(facts, HttpFacts), facts
     return facts
 
@@ -29,7 +29,7 @@ def list_problems(facts: HttpFacts) -> dict[str, str]:
     return {check.name: check.problem for check in facts.checks}
 
 
-async def test_the_status_the_body_and_the_time_limit_decide() -> None:
+async def test_check_result_depends_on_status_body_and_timeout() -> None:
     async with web_site() as site:
         await site.serve(81, respond(b"HTTP/1.0 200 OK\r\n\r\nlate", delay=60))
         facts = await run_checks(
@@ -85,7 +85,7 @@ async def test_a_name_is_tried_at_its_second_address() -> None:
     assert list_problems(facts) == {"four": "", "six": ""}
 
 
-async def test_one_failed_request_is_no_failure() -> None:
+async def test_single_failed_request_is_retried() -> None:
     responses = [b"HTTP/1.0 200 OK\r\n\r\n", b"HTTP/1.0 503 Busy\r\n\r\n"]
 
     async def fail_once(reader, writer):

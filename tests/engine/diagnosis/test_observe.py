@@ -13,12 +13,12 @@ from bot.engine.diagnosis.observe import Observer
 from bot.engine.ports.hosts import ProgramOutput
 from bot.probes import catalog
 from tests.fakes.clock import FakeClock
-from tests.fakes.recorded import Shell, states
+from tests.fakes.recorded import ReplayShell, states
 
 HOST = Host(name="web-3", address="192.0.2.3")
 
 
-class HungShell(Shell):
+class HungShell(ReplayShell):
     """Replays the sections up to one, and then nothing."""
 
     def __init__(self, last: str) -> None:
@@ -31,30 +31,30 @@ class HungShell(Shell):
         return replace(output, stdout=stdout, status=None, timed_out=True, hung=True)
 
 
-async def look(last: str) -> VisitResult:
+async def visit_hung_host(last: str) -> VisitResult:
     observer = Observer(HungShell(last), FakeClock(), catalog())  # type: ignore[arg-type]
-    return await observer.look(HOST, ["identity", "resolver"])
+    return await observer.visit(HOST, ["identity", "resolver"])
 
 
 @pytest.mark.parametrize("last", ["identity", "resolver"])
-async def test_what_came_before_the_silence_counts(last: str) -> None:
-    seen = await look(last)
+async def test_sections_received_before_a_hang_are_kept(last: str) -> None:
+    visit = await visit_hung_host(last)
     if last == "identity":
-        assert isinstance(seen, HostFailure)
-        assert seen.cause is FailureCause.TIMEOUT
-        assert re.fullmatch(r"login to web-3 succeeded, but the host then sent no output for \d+ s", seen.reason)
-        assert "ps -eo" in seen.remedy
+        assert isinstance(visit, HostFailure)
+        assert visit.cause is FailureCause.TIMEOUT
+        assert re.fullmatch(r"login to web-3 succeeded, but the host then sent no output for \d+ s", visit.reason)
+        assert "ps -eo" in visit.remedy
     else:
-        assert isinstance(seen, Snapshot)
-        assert not isinstance(seen.facts("identity"), Unknown)
-        missing = seen.facts("resolver")
+        assert isinstance(visit, Snapshot)
+        assert not isinstance(visit.facts("identity"), Unknown)
+        missing = visit.facts("resolver")
         assert isinstance(missing, Unknown)
         assert re.match(
             r"no answer: the host sent no output for \d+ s\. To find hung processes, run: `ps", missing.reason
         )
 
 
-class DeadConnection(Shell):
+class DeadConnection(ReplayShell):
     """Has an open connection to a host that has restarted since."""
 
     def __init__(self) -> None:
@@ -68,7 +68,7 @@ class DeadConnection(Shell):
 
 async def test_a_host_that_restarted_since_the_last_visit_is_read() -> None:
     shell = DeadConnection()
-    seen = await Observer(shell, FakeClock(), catalog()).look(HOST, ["identity"])  # type: ignore[arg-type]
-    assert isinstance(seen, Snapshot)
-    assert not isinstance(seen.facts("identity"), Unknown)
+    visit = await Observer(shell, FakeClock(), catalog()).visit(HOST, ["identity"])  # type: ignore[arg-type]
+    assert isinstance(visit, Snapshot)
+    assert not isinstance(visit.facts("identity"), Unknown)
     assert shell.programs == 2

@@ -13,14 +13,14 @@ from bot.adapters.slack.views import pods as slack
 from bot.blockkit import find_violations
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.core.report.pods import COLUMNS, HostPods, PodsReport, PodsRow, find_row_problems, pods_exit_status, sort_rows
-from bot.core.report.pods_text import HEADINGS, format_cells, format_text_table, group_unknown_cells, summarise_pods
+from bot.core.report.pods_text import HEADINGS, format_cells, format_text_table, group_unknown_cells, summarize_pods
 from bot.core.visit import recording as recordings
 from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.core.visit.snapshot import ProbeOutcome, Snapshot
 from bot.engine.diagnosis.pods import (
     NAMESPACE_CHANGED,
-    NAMESPACE_CLOSED,
+    NAMESPACE_INACCESSIBLE,
     PODS_PROBES,
     PROCESSES_NOT_READ,
     SHARED_NAMESPACE,
@@ -29,7 +29,7 @@ from bot.engine.diagnosis.pods import (
 from bot.probes import catalog
 from netdiag_demo.fleet.replay import write_recorded_inventory
 from tests.fakes.clock import START
-from tests.fakes.hostile_text import NAUGHTY, markup_left
+from tests.fakes.hostile_text import HOSTILE_TEXTS, find_unescaped_markup
 
 ROOT = Path(__file__).parents[3]
 CATALOG = catalog()
@@ -37,7 +37,7 @@ HOST = Host(name="node-3", address="192.0.2.3")
 NONCE = "0123456789abcdefghij"
 
 
-def recorded(name: str) -> HostPods:
+def load_recorded_table(name: str) -> HostPods:
     kept = recordings.load_recording((ROOT / "netdiag_demo/fleet/recordings" / f"{name}.yaml").read_text(), name)
     probes = with_dependencies(PODS_PROBES, CATALOG)
     printed = recordings.replay_recording(kept, compose_program(probes, nonce=NONCE))
@@ -57,7 +57,7 @@ SHOP = {"pid": 50, "process": "shop", "netns": "2", "sockets": 7, "by_state": {"
 QUEUE = {"netns": "2", "local": "0.0.0.0:80", "inode": 7, "send_q": 128, "process": "shop"}
 
 
-def made(*, not_root: str = "", **facts: Any) -> HostPods:
+def make_table(*, not_root: str = "", **facts: Any) -> HostPods:
     given: dict[str, Any] = {
         "netns": NETNS,
         "sockstat": {"namespaces": {"1": COUNTS, "2": COUNTS}},
@@ -68,7 +68,7 @@ def made(*, not_root: str = "", **facts: Any) -> HostPods:
     outcomes: dict[str, ProbeOutcome] = {
         name: build_outcome(ROOT / "case.yaml", CATALOG[name], value) for name, value in given.items()
     }
-    return build_pods_table(HOST, Snapshot("node-3", START, 3.0, "replay", outcomes, not_root=not_root))
+    return build_pods_table(HOST, Snapshot("node-3", START, 3.0, "replay", outcomes, not_root_reason=not_root))
 
 
 def row(host: HostPods, label: str) -> PodsRow:
@@ -76,8 +76,8 @@ def row(host: HostPods, label: str) -> PodsRow:
     return found
 
 
-def test_a_recorded_node_shows_the_pod_that_hurts_before_the_host() -> None:
-    found = recorded("node-3")
+def test_unhealthy_pod_is_listed_before_the_host() -> None:
+    found = load_recorded_table("node-3")
     assert [line.label for line in found.rows][1:] == ["host"]
     shop = found.rows[0]
     assert shop.pod.endswith("/" + shop.pod.split("/")[1])
@@ -91,8 +91,8 @@ def test_a_recorded_node_shows_the_pod_that_hurts_before_the_host() -> None:
     assert not found.rows[1].hurts
 
 
-def test_a_leak_is_told_with_the_process_that_holds_it() -> None:
-    found = recorded("node-4")
+def test_leak_is_shown_with_its_process() -> None:
+    found = load_recorded_table("node-4")
     [host] = found.rows
     assert (host.values["close_wait"] or 0) > 100
     assert (host.values["detached"] or 0) > 100
@@ -100,8 +100,8 @@ def test_a_leak_is_told_with_the_process_that_holds_it() -> None:
     assert {hurt.say.split()[-1] for hurt in host.hurts} >= {"CLOSE_WAIT", "held"}
 
 
-def test_numbers_keep_to_their_namespace() -> None:
-    found = row(made(), "web/shop")
+def test_values_are_attributed_to_their_own_namespace() -> None:
+    found = row(make_table(), "web/shop")
     assert found.values == {
         "sockets": 9,
         "tcp": 4,
@@ -123,12 +123,12 @@ def test_numbers_keep_to_their_namespace() -> None:
         "full_queues": 0,
     }
     assert set(found.values) == {column.name for column in COLUMNS}
-    host = row(made(), "host")
+    host = row(make_table(), "host")
     assert (host.values["descriptors"], host.values["listeners"], host.values["tcp"]) == (0, 0, 4)
 
 
-def test_what_one_probe_could_not_tell_is_unknown_in_its_columns_alone() -> None:
-    found = made(sockstat={"unknown": "timed out after 5 s"})
+def test_failed_probe_makes_only_its_columns_unknown() -> None:
+    found = make_table(sockstat={"unknown": "timed out after 5 s"})
     assert not found.known
     for line in found.rows:
         assert line.values["sockets"] is None
@@ -137,12 +137,12 @@ def test_what_one_probe_could_not_tell_is_unknown_in_its_columns_alone() -> None
     [doubt] = [doubt for doubt in group_unknown_cells(found) if "timed out" in doubt.reason]
     assert doubt.everywhere
     assert format_cells(found.rows[0])[HEADINGS.index("sockets") :][:3] == ("?", "?", "?")
-    assert "not everything was read" in summarise_pods(found)
+    assert "not everything was read" in summarize_pods(found)
 
 
 @pytest.mark.parametrize("probe", ["sockstat", "tcp_ext", "socket_fds", "listen_queues"])
-def test_no_probe_that_is_missing_ever_becomes_a_zero(probe: str) -> None:
-    whole, found = made(), made(**{probe: {"unknown": "ss: not found"}})
+def test_missing_probe_is_never_shown_as_zero(probe: str) -> None:
+    whole, found = make_table(), make_table(**{probe: {"unknown": "ss: not found"}})
     for before, after in zip(sort_rows(whole.rows), sorted(found.rows, key=lambda r: r.netns), strict=False):
         assert set(after.unknown) == {name for name, value in after.values.items() if value is None}
         assert set(before.values) == set(after.values)
@@ -152,7 +152,7 @@ def test_no_probe_that_is_missing_ever_becomes_a_zero(probe: str) -> None:
 
 
 def test_a_namespace_that_came_or_went_is_unknown() -> None:
-    found = row(made(sockstat={"namespaces": {"1": COUNTS}}, tcp_ext={"namespaces": {"1": RATES}}), "web/shop")
+    found = row(make_table(sockstat={"namespaces": {"1": COUNTS}}, tcp_ext={"namespaces": {"1": RATES}}), "web/shop")
     assert found.unknown["sockets"] == NAMESPACE_CHANGED
     assert found.unknown["drops"] == NAMESPACE_CHANGED
 
@@ -160,7 +160,7 @@ def test_a_namespace_that_came_or_went_is_unknown() -> None:
 def test_an_underflown_count_and_a_reset_counter_are_unknown() -> None:
     rates = RATES | {"rate": {"ListenDrops": 0.0}, "delta": {}}
     found = row(
-        made(
+        make_table(
             sockstat={"namespaces": {"2": COUNTS | {"used": None}}},
             tcp_ext={"namespaces": {"2": rates}},
         ),
@@ -172,8 +172,8 @@ def test_an_underflown_count_and_a_reset_counter_are_unknown() -> None:
     assert found.values["retransmit_share"] is None
 
 
-def test_descriptors_that_were_not_looked_through_make_a_lower_bound_or_an_unknown() -> None:
-    found = made(socket_fds={"processes": [SHOP], "total": 40, "unwalked": 12})
+def test_partial_descriptor_scan_gives_a_lower_bound_or_unknown() -> None:
+    found = make_table(socket_fds={"processes": [SHOP], "total": 40, "unwalked": 12})
     shop, host = row(found, "web/shop"), row(found, "host")
     assert set(shop.at_least) == {"descriptors", "close_wait", "detached"}
     assert format_cells(shop)[HEADINGS.index("fds")] == "≥7"
@@ -181,22 +181,22 @@ def test_descriptors_that_were_not_looked_through_make_a_lower_bound_or_an_unkno
     assert host.unknown["descriptors"] == PROCESSES_NOT_READ
 
 
-def test_a_queue_that_was_full_for_one_look_is_not_full() -> None:
-    looks = [{"listeners": [QUEUE | {"recv_q": full}]} for full in (0, 129, 3)]
-    found = row(made(listen_queues=looks), "web/shop")
+def test_queue_full_in_only_one_sample_is_not_counted_as_full() -> None:
+    samples = [{"listeners": [QUEUE | {"recv_q": full}]} for full in (0, 129, 3)]
+    found = row(make_table(listen_queues=samples), "web/shop")
     assert (found.values["queue"], found.values["full_queues"]) == (3, 0)
-    looks = [{"listeners": [QUEUE | {"recv_q": full}]} for full in (129, 129, 0)]
-    found = row(made(listen_queues=looks), "web/shop")
+    samples = [{"listeners": [QUEUE | {"recv_q": full}]} for full in (129, 129, 0)]
+    found = row(make_table(listen_queues=samples), "web/shop")
     assert (found.values["queue"], found.values["full_queues"], found.fullest) == (129, 1, "shop on 0.0.0.0:80")
-    looks = [{"listeners": [QUEUE | {"recv_q": 129}]}, {"listeners": []}, {"listeners": []}]
-    assert row(made(listen_queues=looks), "web/shop").values["listeners"] == 0
+    samples = [{"listeners": [QUEUE | {"recv_q": 129}]}, {"listeners": []}, {"listeners": []}]
+    assert row(make_table(listen_queues=samples), "web/shop").values["listeners"] == 0
 
 
 def test_a_pod_on_the_hosts_network_has_its_own_descriptors_and_not_the_hosts_counts() -> None:
     agent = {"pid": 70, "process": "agent", "netns": "1", "pod": "kube-system/agent", "sockets": 5, "by_state": {}}
     sshd = {"pid": 30, "process": "sshd", "netns": "1", "sockets": 2, "by_state": {}}
     listener = {"netns": "1", "local": "0.0.0.0:9100", "inode": 9, "send_q": 64, "pod": "kube-system/agent"}
-    found = made(
+    found = make_table(
         socket_fds={"processes": [SHOP, agent, sshd], "total": 14},
         listen_queues={"listeners": [QUEUE, listener]},
     )
@@ -207,8 +207,8 @@ def test_a_pod_on_the_hosts_network_has_its_own_descriptors_and_not_the_hosts_co
     assert found.known, "what cannot be counted apart is no missing evidence"
 
 
-def test_hidden_namespaces_leave_no_table_but_a_reason() -> None:
-    found = made(
+def test_unreadable_namespaces_give_no_rows_and_a_reason() -> None:
+    found = make_table(
         netns={"unknown": "the network namespace of 3 process(es) cannot be read (pid 812, permission denied)"}
     )
     assert found.rows == ()
@@ -216,9 +216,9 @@ def test_hidden_namespaces_leave_no_table_but_a_reason() -> None:
     assert pods_exit_status(PodsReport(run="r", started="", seconds=1, hosts=(found,))) == 3
 
 
-def test_without_root_the_table_has_what_the_kernel_tells_everybody() -> None:
+def test_table_without_root_has_the_world_readable_counters() -> None:
     closed = "the open sockets of 90 processes (systemd[1], …) cannot be read: permission denied"
-    found = made(
+    found = make_table(
         netns=NETNS | {"nameless": ["2"]},
         socket_fds={"unseen": [closed]},
         listen_queues={"listeners": []},
@@ -226,24 +226,24 @@ def test_without_root_the_table_has_what_the_kernel_tells_everybody() -> None:
     )
     shop = row(found, "web/shop")
     assert (shop.values["tcp"], shop.values["retransmits"]) == (4, 3.3)
-    assert (shop.unknown["descriptors"], shop.unknown["queue"]) == (closed, NAMESPACE_CLOSED)
+    assert (shop.unknown["descriptors"], shop.unknown["queue"]) == (closed, NAMESPACE_INACCESSIBLE)
     assert not found.known
     assert "password" in found.unread[0]
 
 
-def test_namespaces_without_a_process_are_told_as_not_read() -> None:
-    found = made(netns=NETNS | {"pinned": ["4026532414"]})
+def test_namespaces_without_a_process_are_reported_as_unread() -> None:
+    found = make_table(netns=NETNS | {"pinned": ["4026532414"]})
     assert found.unread == ("1 namespace(s) without processes were not read: net:[4026532414]",)
 
 
 def test_a_host_that_cannot_be_read_says_why() -> None:
     failure = HostFailure(cause=FailureCause.UNREACHABLE, reason="no route to host", remedy="Is it up?")
     found = build_pods_table(HOST, failure)
-    assert summarise_pods(found) == "could not be read: no route to host"
+    assert summarize_pods(found) == "could not be read: no route to host"
     assert pods_exit_status(PodsReport(run="r", started="", seconds=1, hosts=(found,))) == 3
 
 
-def test_what_hurts_more_is_first() -> None:
+def test_rows_are_sorted_by_severity() -> None:
     def line(label: str, **values: Any) -> PodsRow:
         return PodsRow(kind="namespace", label=label, netns="1", values=values, hurts=find_row_problems(values))
 
@@ -262,8 +262,8 @@ def report(*hosts: HostPods) -> PodsReport:
     return PodsReport(run="r1", started=started, seconds=3.1, asker="slack:T1:U1", target="all", hosts=hosts)
 
 
-def test_the_document_is_the_contract_that_the_guide_shows() -> None:
-    document = json.loads(report(made(sockstat={"unknown": "timed out"})).document())
+def test_json_output_matches_the_guide() -> None:
+    document = json.loads(report(make_table(sockstat={"unknown": "timed out"})).document())
     assert document["schema"] == "netdiag.pods/1"
     [host] = document["hosts"]
     assert host["rows"][0]["values"]["sockets"] is None
@@ -274,7 +274,7 @@ def test_the_document_is_the_contract_that_the_guide_shows() -> None:
     assert PodsReport.model_validate(example).hosts[0].rows[0].pod == "web/shop-6d4cf56db6-x7k2p"
 
 
-def crowd(number: int, **fields: Any) -> HostPods:
+def make_large_table(number: int, **fields: Any) -> HostPods:
     rows = [
         PodsRow(kind="namespace", label=f"web/pod-{n:03}", netns=str(n), values={c.name: n for c in COLUMNS}, **fields)
         for n in range(number)
@@ -282,8 +282,11 @@ def crowd(number: int, **fields: Any) -> HostPods:
     return HostPods(host="node-3", rows=tuple(rows))
 
 
-def test_a_long_table_is_shown_in_part_and_whole_in_a_file() -> None:
-    short, long = slack.build_pods_thread(report(crowd(5))), slack.build_pods_thread(report(crowd(60)))
+def test_long_table_is_truncated_and_attached_in_full() -> None:
+    short, long = (
+        slack.build_pods_thread(report(make_large_table(5))),
+        slack.build_pods_thread(report(make_large_table(60))),
+    )
     assert short.files == ()
     [file] = long.files
     assert all(f"web/pod-{n:03} " in file.text for n in range(60))
@@ -294,7 +297,14 @@ def test_a_long_table_is_shown_in_part_and_whole_in_a_file() -> None:
 
 
 @pytest.mark.parametrize(
-    "found", [recorded("node-3"), recorded("node-4"), made(), made(netns={"unknown": "no"}), crowd(200)]
+    "found",
+    [
+        load_recorded_table("node-3"),
+        load_recorded_table("node-4"),
+        make_table(),
+        make_table(netns={"unknown": "no"}),
+        make_large_table(200),
+    ],
 )
 def test_every_message_of_a_table_is_one_that_slack_accepts(found: HostPods) -> None:
     made_of = report(found)
@@ -303,7 +313,7 @@ def test_every_message_of_a_table_is_one_that_slack_accepts(found: HostPods) -> 
         assert message.text.strip()
 
 
-@pytest.mark.parametrize("text", NAUGHTY, ids=range(len(NAUGHTY)))
+@pytest.mark.parametrize("text", HOSTILE_TEXTS, ids=range(len(HOSTILE_TEXTS)))
 def test_nothing_that_a_host_prints_becomes_markup(text: str) -> None:
     values = {column.name: None for column in COLUMNS}
     hurt = find_row_problems({"close_wait": 900})
@@ -315,16 +325,16 @@ def test_nothing_that_a_host_prints_becomes_markup(text: str) -> None:
     made_of = report(host, host).model_copy(update={"target": text, "run": text, "asker": text})
     for message in (slack.pods_message(made_of), *slack.build_pods_thread(made_of).messages):
         assert find_violations(message.body()) == []
-        assert markup_left(message.text, message.blocks) == []
+        assert find_unescaped_markup(message.text, message.blocks) == []
 
 
 def test_the_text_table_is_aligned() -> None:
-    lines = format_text_table(recorded("node-3").rows)
+    lines = format_text_table(load_recorded_table("node-3").rows)
     assert len({len(line) for line in lines}) == 1
     assert lines[0].split() == list(HEADINGS)
 
 
-def test_the_terminal_tells_it_and_exits_by_what_is_unknown(tmp_path: Path) -> None:
+def test_pods_command_prints_json_and_a_table(tmp_path: Path) -> None:
     place = write_recorded_inventory(tmp_path / "inventory")
     words = [sys.executable, "-m", "bot", "pods", "recorded-node-3", "--window", "0.2", "--inventory", str(place)]
     words += ["--state", str(tmp_path / "state")]

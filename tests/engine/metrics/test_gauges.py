@@ -19,10 +19,10 @@ from bot.core.timestamps import format_timestamp
 from bot.engine.metrics.counting_shell import CountingShell
 from bot.engine.metrics.gauges import GaugeUpdater
 from bot.engine.ports.hosts import ProgramOutput
-from tests.fakes.approval import change, proposed
+from tests.fakes.approval import build_change, make_pending_record
 from tests.fakes.clock import START, FakeClock
 from tests.fakes.history import MemoryHistory
-from tests.fakes.journal import MemoryJournal
+from tests.fakes.store import MemoryStore
 
 HOST = Host(name="node-3", address="192.0.2.13")
 
@@ -30,13 +30,13 @@ HOST = Host(name="node-3", address="192.0.2.13")
 class World:
     def __init__(self) -> None:
         self.clock = FakeClock()
-        self.journal, self.history, self.metrics = MemoryJournal(self.clock), MemoryHistory(), Metrics()
-        self.ailing = ""
-        self.levels = GaugeUpdater(
+        self.store, self.history, self.metrics = MemoryStore(self.clock), MemoryHistory(), Metrics()
+        self.health_error = ""
+        self.gauges = GaugeUpdater(
             self.metrics,
-            self.journal,
+            self.store,
             self.clock,
-            head=self.head,
+            checkpoint=self.head,
             size=lambda: 4096,
             queues={"slack": lambda: 3},
             checks={"slack": self.check},
@@ -45,16 +45,16 @@ class World:
         )
 
     async def head(self) -> ChainHead | None:
-        return ChainHead("e", len(self.journal.log), "", "") if self.journal.log else None
+        return ChainHead("e", len(self.store.log), "", "") if self.store.log else None
 
     async def check(self) -> str:
-        return self.ailing
+        return self.health_error
 
     def value(self, name: str, **labels: str) -> float | None:
         return self.metrics.registry.get_sample_value(f"netdiag_{name}", labels)
 
     async def log(self, kind: str) -> None:
-        await self.journal.append([AuditEvent(kind, "system:test", format_timestamp(self.clock.now()))])
+        await self.store.append([AuditEvent(kind, "system:test", format_timestamp(self.clock.now()))])
 
 
 @pytest.fixture
@@ -62,13 +62,13 @@ def world() -> World:
     return World()
 
 
-async def test_the_log_is_counted_from_the_start_on_and_each_entry_once(world: World) -> None:
+async def test_audit_entries_since_startup_are_counted_once(world: World) -> None:
     await world.log("HostsRead")
-    await world.levels.begin()
+    await world.gauges.start()
     await world.log("ChangeProposed")  # before the first request for metrics
     for kind in ("HostsRead", "ApprovalRefused", "ProposalRefused", "ChangeProposed", "HostsRead"):
         await world.log(kind)
-        await world.levels.refresh()
+        await world.gauges.refresh()
     assert world.value("audit_seq") == 7
     assert world.value("audit_entries_total", event="HostsRead") == 2
     assert world.value("refusals_total", what="approval") == 1
@@ -76,17 +76,17 @@ async def test_the_log_is_counted_from_the_start_on_and_each_entry_once(world: W
     assert world.value("proposals_total") == 2
 
 
-async def test_changes_are_told_by_state_as_they_go_on(world: World) -> None:
+async def test_change_gauge_tracks_state_transitions(world: World) -> None:
     for number in range(3):
-        record = proposed(change(id=f"c0ffee0{number}"))
-        await world.journal.create(record, [AuditEvent("ChangeProposed", "x", format_timestamp(START))])
-    await world.levels.refresh()
+        record = make_pending_record(build_change(id=f"c0ffee0{number}"))
+        await world.store.create(record, [AuditEvent("ChangeProposed", "x", format_timestamp(START))])
+    await world.gauges.refresh()
     assert world.value("changes", state="pending") == 3
     gone: Any = record.model_copy(update={"state": ChangeState.DENIED})
-    await world.journal.transact(
+    await world.store.transact(
         record.change.id, lambda _: Transitioned(gone, (AuditEvent("ChangeDenied", "x", format_timestamp(START)),))
     )
-    await world.levels.refresh()
+    await world.gauges.refresh()
     assert (world.value("changes", state="pending"), world.value("changes", state="denied")) == (2, 1)
 
 
@@ -101,22 +101,22 @@ def digest(hosts: Mapping[Status, int]) -> Digest:
     return Digest(sweep="nightly", due=START, run="r1", begun=START, seconds=12.5, hosts=hosts)
 
 
-async def test_faults_and_sweeps_are_told_without_naming_a_host(world: World) -> None:
+async def test_fault_and_sweep_metrics_contain_no_host_names(world: World) -> None:
     await world.history.put_faults(
         [
             fault("rp-filter-drops", "node-1", FaultStage.OPEN),
-            fault("rp-filter-drops", "node-2", FaultStage.GOING),
-            fault("rp-filter-drops", "node-3", FaultStage.SEEN),
+            fault("rp-filter-drops", "node-2", FaultStage.RESOLVING),
+            fault("rp-filter-drops", "node-3", FaultStage.UNCONFIRMED),
             fault("listen-drops", "node-3", FaultStage.RESOLVED),
         ]
     )
-    ran = SweepRun("nightly", START, RunPhase.TOLD, digest=digest({Status.OK: 2, Status.UNKNOWN: 1}))
+    ran = SweepRun("nightly", START, RunPhase.POSTED, digest=digest({Status.OK: 2, Status.UNKNOWN: 1}))
     world.history.runs["nightly", START] = ran
     before = START - timedelta(days=1)
     world.history.runs["nightly", before] = replace(ran, due=before, digest=digest({Status.CRITICAL: 3}))
     missed = START - timedelta(hours=1)
     world.history.runs["nightly", missed] = SweepRun("nightly", missed, RunPhase.MISSED)
-    await world.levels.refresh()
+    await world.gauges.refresh()
     assert world.value("findings_open", finding="rp-filter-drops", severity="warning") == 2
     assert world.value("findings_open", finding="listen-drops", severity="warning") is None
     assert world.value("hosts", sweep="nightly", status="ok") == 2
@@ -129,17 +129,17 @@ async def test_faults_and_sweeps_are_told_without_naming_a_host(world: World) ->
     assert "node-" not in str(list(world.metrics.registry.collect()))
 
 
-async def test_queues_size_and_health_are_as_they_are_now(world: World) -> None:
-    await world.levels.refresh()
+async def test_queue_store_size_and_readiness_gauges_are_refreshed(world: World) -> None:
+    await world.gauges.refresh()
     assert (world.value("queue", where="slack"), world.value("store_bytes")) == (3, 4096)
     assert world.value("ready", check="slack") == 1
-    world.ailing = "not connected"
-    await world.levels.refresh()
+    world.health_error = "not connected"
+    await world.gauges.refresh()
     assert world.value("ready", check="slack") == 0
 
 
 ENDS: dict[str, ProgramOutput | HostFailure] = {
-    "ok": ProgramOutput(b"", 0, root=True, root_reason="", host_key="", trips=1),
+    "ok": ProgramOutput(b"", 0, root=True, root_reason="", host_key="", round_trips=1),
     "lost": ProgramOutput(b"", None, root=True, root_reason="", host_key=""),
     "timeout": ProgramOutput(b"", None, root=True, root_reason="", host_key="", timed_out=True),
     "truncated": ProgramOutput(b"", 0, root=True, root_reason="", host_key="", truncated=True),
@@ -147,7 +147,7 @@ ENDS: dict[str, ProgramOutput | HostFailure] = {
 }
 
 
-class OneShell:
+class StubShell:
     def __init__(self, output: ProgramOutput | HostFailure) -> None:
         self.output, self.closed = output, False
 
@@ -159,8 +159,8 @@ class OneShell:
 
 
 @pytest.mark.parametrize("outcome", ENDS)
-async def test_a_shell_that_counts_gives_what_the_shell_inside_gave(world: World, outcome: str) -> None:
-    inside = OneShell(ENDS[outcome])
+async def test_counting_shell_passes_results_through_and_records_metrics(world: World, outcome: str) -> None:
+    inside = StubShell(ENDS[outcome])
     shell = CountingShell(inside, world.metrics, "visit")
     assert await shell.run(HOST, "true", deadline=1, max_bytes=1) is ENDS[outcome]
     await shell.close()

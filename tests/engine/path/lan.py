@@ -24,20 +24,30 @@ class Lan(Network):
 
     hosts: dict[str, Host] = field(default_factory=dict)
 
-    def add(self, name: str, address: str = "", *, known: bool = True, mac: str = "", link: str = "lan") -> None:
-        words = ["unshare", "-n", "-p", "-m", "--fork", "--kill-child", "--mount-proc", "sleep", "infinity"]
-        self.keepers.append(subprocess.Popen(words))
-        self.pids[name] = wait_for_sleeper(self.keepers[-1].pid)
+    def add(self, name: str, address: str = "", *, in_inventory: bool = True, mac: str = "", link: str = "lan") -> None:
+        argv = ["unshare", "-n", "-p", "-m", "--fork", "--kill-child", "--mount-proc", "sleep", "infinity"]
+        self.holders.append(subprocess.Popen(argv))
+        self.pids[name] = wait_for_sleeper(self.holders[-1].pid)
         self.run(name, "mount -t sysfs sysfs /sys; ip link set lo up; echo 0 >/proc/sys/net/ipv4/ip_forward")
-        if known:
+        if in_inventory:
             self.hosts[name] = Host(name=name, address=name, gate=True)
         if address:
             self.plug(name, "eth0", address, mac=mac, link=link)
 
     def plug(self, name: str, interface: str, address: str, *, mac: str = "", link: str = "lan") -> None:
         port = f"{name}-{interface}"
-        ends = [port, "netns", str(self.pids[SWITCH]), "type", "veth", "peer", interface, "netns", str(self.pids[name])]
-        subprocess.run(["ip", "link", "add", *ends], check=True)
+        veth_args = [
+            port,
+            "netns",
+            str(self.pids[SWITCH]),
+            "type",
+            "veth",
+            "peer",
+            interface,
+            "netns",
+            str(self.pids[name]),
+        ]
+        subprocess.run(["ip", "link", "add", *veth_args], check=True)
         self.run(SWITCH, f"[ -e /sys/class/net/{link} ] || ip link add {link} up type bridge mcast_snooping 0")
         self.run(SWITCH, f"ip link set {port} master {link} up")
         prefix = "64 nodad" if ":" in address else "24"
@@ -52,8 +62,8 @@ class Lan(Network):
     async def start(self, name: str, *argv: str) -> None:
         """Start a program that ends with its machine."""
         enter = ["nsenter", "-t", str(self.pids[name]), "-n", "-m", "-p"]
-        quiet = subprocess.DEVNULL
-        self.children.append(await asyncio.create_subprocess_exec(*enter, *argv, stdout=quiet, stderr=quiet))
+        devnull = subprocess.DEVNULL
+        self.children.append(await asyncio.create_subprocess_exec(*enter, *argv, stdout=devnull, stderr=devnull))
 
     async def wait_until(self, name: str, condition: str) -> None:
         await asyncio.to_thread(self.run, name, f"timeout 60 sh -c 'until {condition}; do sleep 0.1; done'")
@@ -64,7 +74,7 @@ class Lan(Network):
 
     def service(self, *_unknown: str) -> PathService:
         observer = Observer(NamespaceShell(self.pids, self.gate), Clock(), probes.catalog())
-        return PathService(Inventory(hosts=self.hosts), playbooks(), observer, Clock(), book=self.book)
+        return PathService(Inventory(hosts=self.hosts), playbooks(), observer, Clock(), address_cache=self.address_book)
 
 
 @asynccontextmanager
@@ -72,13 +82,13 @@ async def lan(connect_rule: str = "allow connect anywhere") -> AsyncIterator[Lan
     with tempfile.TemporaryDirectory() as directory:
         gate = GateHost(Path(directory))
         gate.allow("allow read", connect_rule)
-        here = Lan(gate)
+        built = Lan(gate)
         try:
-            here.add(SWITCH, known=False)
-            yield here
+            built.add(SWITCH, in_inventory=False)
+            yield built
         finally:
-            for keeper in here.keepers:
+            for keeper in built.holders:
                 keeper.kill()
                 keeper.wait()
-            for child in here.children:
+            for child in built.children:
                 await child.wait()

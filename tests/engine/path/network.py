@@ -35,7 +35,7 @@ from bot.core.path.question import parse_question
 from bot.core.people import Actor
 from bot.core.playbook.playbook import Playbook
 from bot.engine.diagnosis.observe import Observer
-from bot.engine.path.addresses import AddressBook
+from bot.engine.path.addresses import AddressCache
 from bot.engine.path.service import PathService
 from bot.engine.ports.hosts import ProgramOutput
 from tests.fakes.gate import GateHost
@@ -43,13 +43,13 @@ from tests.fakes.gate import GateHost
 ADDRESSES = {"client": "10.66.1.2", "router": "10.66.1.1", "node": "10.66.2.2", "server": "10.66.3.2"}
 HOSTS = {name: Host(name=name, address=name, gate=True) for name in ADDRESSES}
 """The hosts as `netdiag init --gate` writes them."""
-WIRES = (
+VETH_PAIRS = (
     ("client", "eth0", "router", "lan"),
     ("router", "wan", "node", "eth0"),
     ("router", "back", "node", "eth1"),
     ("node", "pod0", "server", "eth0"),
 )
-CARDS = {
+INTERFACES = {
     "client": {"eth0": "10.66.1.2"},
     "router": {"lan": "10.66.1.1", "wan": "10.66.2.1", "back": "10.66.4.1"},
     "node": {"eth0": "10.66.2.2", "eth1": "10.66.4.2", "pod0": "10.66.3.1"},
@@ -78,8 +78,8 @@ CLONE_NEWNET = 0x40000000
 @cache
 def playbooks() -> Mapping[str, Playbook]:
     """The playbooks that have a part in paths."""
-    folder, catalog = Path(__file__).parents[3] / "playbooks", probes.catalog()
-    files = {name: folder / f"{name}.yaml" for name in PLAYBOOKS}
+    directory, catalog = Path(__file__).parents[3] / "playbooks", probes.catalog()
+    files = {name: directory / f"{name}.yaml" for name in PLAYBOOKS}
     return {
         name: read_playbook(file.read_text(), file.name, catalog, actions.catalog(), linked=False)
         for name, file in files.items()
@@ -129,33 +129,36 @@ class Network:
     may_leave: bool = True
     pids: dict[str, int] = field(default_factory=dict)
     """A process in the namespaces of each host. Nothing is mounted where other programs of this machine see it."""
-    keepers: list[subprocess.Popen[bytes]] = field(default_factory=list)
-    book: AddressBook = field(default_factory=AddressBook)
-    closing: list[Callable[[], object]] = field(default_factory=list)
+    holders: list[subprocess.Popen[bytes]] = field(default_factory=list)
+    address_book: AddressCache = field(default_factory=AddressCache)
+    cleanups: list[Callable[[], object]] = field(default_factory=list)
     """Ends the servers."""
     children: list[asyncio.subprocess.Process] = field(default_factory=list)
     """Programs that run on the hosts."""
 
     def add_hosts(self) -> None:
         """Create the hosts: namespaces for network, processes and mounts."""
-        words = ["unshare", "-n", "-p", "-m", "--fork", "--kill-child", "--mount-proc", "sleep", "infinity"]
+        argv = ["unshare", "-n", "-p", "-m", "--fork", "--kill-child", "--mount-proc", "sleep", "infinity"]
         for name in ADDRESSES:
             # the node sees the server's processes, as those of a pod
-            within = ["nsenter", "-t", str(self.pids["node"]), "-p"] if name == "server" else []
-            keeper = subprocess.Popen([*within, *words])
-            self.keepers.append(keeper)
-            self.pids[name] = wait_for_sleeper(keeper.pid)
+            enter = ["nsenter", "-t", str(self.pids["node"]), "-p"] if name == "server" else []
+            holder = subprocess.Popen([*enter, *argv])
+            self.holders.append(holder)
+            self.pids[name] = wait_for_sleeper(holder.pid)
 
     def connect(self) -> None:
         """Wire the hosts, and give them addresses and routes."""
-        for begin, card, end, peer in WIRES:
-            words = ["ip", "link", "add", card, "netns", str(self.pids[begin]), "type", "veth", "peer", peer]
-            subprocess.run([*words, "netns", str(self.pids[end])], check=True)
-        for host, cards in CARDS.items():
-            given = [f"addr add {address}/24 dev {card}\nlink set {card} up" for card, address in cards.items()]
-            batch = "\n".join(["link set lo up", *given])
-            strict = "for f in all default; do echo 0 >/proc/sys/net/ipv4/conf/$f/rp_filter; done"
-            self.run(host, f"{strict}\nip -batch - <<END\n{batch}\nEND\n{ROUTES[host]}")
+        for source, interface, end, peer in VETH_PAIRS:
+            argv = ["ip", "link", "add", interface, "netns", str(self.pids[source]), "type", "veth", "peer", peer]
+            subprocess.run([*argv, "netns", str(self.pids[end])], check=True)
+        for host, interfaces in INTERFACES.items():
+            commands = [
+                f"addr add {address}/24 dev {interface}\nlink set {interface} up"
+                for interface, address in interfaces.items()
+            ]
+            batch = "\n".join(["link set lo up", *commands])
+            disable_rp_filter = "for f in all default; do echo 0 >/proc/sys/net/ipv4/conf/$f/rp_filter; done"
+            self.run(host, f"{disable_rp_filter}\nip -batch - <<END\n{batch}\nEND\n{ROUTES[host]}")
 
     def add_names(self, directory: Path) -> None:
         """Give each host an /etc/hosts of its own, with the names of all hosts."""
@@ -166,17 +169,17 @@ class Network:
 
     def run(self, host: str, script: str) -> str:
         """Run a script in a host's network, with the processes of this machine."""
-        words = ["nsenter", "-t", str(self.pids[host]), "-n", "-m", "sh", "-ec", script]
-        done = subprocess.run(words, capture_output=True, text=True, check=False)
-        assert done.returncode == 0, done.stderr
-        return done.stdout
+        argv = ["nsenter", "-t", str(self.pids[host]), "-n", "-m", "sh", "-ec", script]
+        result = subprocess.run(argv, capture_output=True, text=True, check=False)
+        assert result.returncode == 0, result.stderr
+        return result.stdout
 
     def open_socket(self, host: str, kind: socket.SocketKind, family: int = socket.AF_INET) -> socket.socket:
         """Open a socket in a host's network."""
 
         def enter() -> socket.socket:
-            with Path(f"/proc/{self.pids[host]}/ns/net").open("rb") as space:
-                assert ctypes.CDLL(None, use_errno=True).setns(space.fileno(), CLONE_NEWNET) == 0, os.strerror(
+            with Path(f"/proc/{self.pids[host]}/ns/net").open("rb") as netns:
+                assert ctypes.CDLL(None, use_errno=True).setns(netns.fileno(), CLONE_NEWNET) == 0, os.strerror(
                     ctypes.get_errno()
                 )
             return socket.socket(family, kind)
@@ -189,21 +192,21 @@ class Network:
         listener = self.open_socket("server", socket.SOCK_STREAM)
         listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         listener.bind((address, port))
-        self.closing.append((await asyncio.start_server(greet, sock=listener)).close)
+        self.cleanups.append((await asyncio.start_server(greet, sock=listener)).close)
 
     async def echo(self) -> None:
         """Start a server that sends datagrams back."""
-        heard = self.open_socket("server", socket.SOCK_DGRAM)
-        heard.bind(("0.0.0.0", 5353))
-        transport, _ = await asyncio.get_running_loop().create_datagram_endpoint(Echo, sock=heard)
-        self.closing.append(transport.close)
+        listener = self.open_socket("server", socket.SOCK_DGRAM)
+        listener.bind(("0.0.0.0", 5353))
+        transport, _ = await asyncio.get_running_loop().create_datagram_endpoint(Echo, sock=listener)
+        self.cleanups.append(transport.close)
 
     def open_flow(self, to: tuple[str, int]) -> None:
         """Begin to send datagrams from the client, and go on: the kernel forgets a flow after half a minute."""
         flow = self.open_socket("client", socket.SOCK_DGRAM)
         flow.setblocking(False)
         flow.connect(to)
-        self.closing.append(flow.close)
+        self.cleanups.append(flow.close)
 
         def send() -> None:
             if flow.fileno() >= 0:
@@ -213,7 +216,7 @@ class Network:
 
         send()
 
-    def freeze(self) -> None:
+    def stall_server(self) -> None:
         """Instead of the server, one that accepts nothing and has a full queue."""
         self.stop()
         listener = self.open_socket("server", socket.SOCK_STREAM)
@@ -221,28 +224,28 @@ class Network:
         listener.bind(("0.0.0.0", 8080))
         listener.listen(1)
         waiting = [self.open_socket("server", socket.SOCK_STREAM) for _ in range(3)]
-        for one in waiting:
-            one.setblocking(False)
-            one.connect_ex(("127.0.0.1", 8080))
-        self.closing += [one.close for one in (listener, *waiting)]
+        for item in waiting:
+            item.setblocking(False)
+            item.connect_ex(("127.0.0.1", 8080))
+        self.cleanups += [item.close for item in (listener, *waiting)]
 
     def stop(self) -> None:
         """End the servers."""
-        for close in self.closing:
+        for close in self.cleanups:
             close()
-        self.closing.clear()
+        self.cleanups.clear()
 
     def service(self, *unknown: str) -> PathService:
         """What `netdiag path` asks. Some hosts may be missing in the inventory."""
         hosts = {name: host for name, host in HOSTS.items() if name not in unknown}
         observer = Observer(NamespaceShell(self.pids, self.gate), Clock(), probes.catalog())
-        return PathService(Inventory(hosts=hosts), playbooks(), observer, Clock(), book=self.book)
+        return PathService(Inventory(hosts=hosts), playbooks(), observer, Clock(), address_cache=self.address_book)
 
-    async def ask(
+    async def trace(
         self,
         to: str,
         *,
-        begin: str = "client",
+        source: str = "client",
         udp: bool = False,
         attempts: int = 2,
         unknown: Sequence[str] = (),
@@ -250,7 +253,7 @@ class Network:
     ) -> PathReport:
         """Ask whether the client, or another place, reaches something."""
         return await self.service(*unknown).trace(
-            parse_question(begin, to, udp=udp, attempts=attempts, capture=capture),
+            parse_question(source, to, udp=udp, attempts=attempts, capture=capture),
             Actor("terminal", "root", "root"),
             lambda _: None,
             may_leave=lambda: self.may_leave,
@@ -278,7 +281,7 @@ class NamespaceShell:
         self, host: Host, program: str, *, deadline: float, max_bytes: int, fresh: bool = False, silence: float = 0
     ) -> ProgramOutput:
         """Run a program as the SSH adapter would."""
-        if not host.gated:
+        if not host.uses_gate:
             stdout, status = await self._start(host, ["sh"], program, deadline)
         else:
             assert self.gate
@@ -312,18 +315,18 @@ async def network() -> AsyncIterator[Network]:
     directory = tempfile.TemporaryDirectory()
     gate = GateHost(Path(directory.name))
     gate.allow("allow read", "allow connect anywhere", "allow capture anywhere")
-    here = Network(gate)
+    built = Network(gate)
     try:
-        here.add_hosts()
-        here.add_names(gate.root)
-        here.connect()
-        await here.serve()
-        yield here
+        built.add_hosts()
+        built.add_names(gate.root)
+        built.connect()
+        await built.serve()
+        yield built
     finally:
-        here.stop()
-        for keeper in here.keepers:
-            keeper.kill()
-            keeper.wait()
-        for child in here.children:
+        built.stop()
+        for holder in built.holders:
+            holder.kill()
+            holder.wait()
+        for child in built.children:
             await child.wait()
         directory.cleanup()

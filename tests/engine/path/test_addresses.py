@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from bot.core.hosts.host import Host
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.diagnosis.observe import Observer
-from bot.engine.path.addresses import MAX_QUERIED_HOSTS, AddressBook, OwnerSearch
+from bot.engine.path.addresses import MAX_QUERIED_HOSTS, AddressCache, OwnerSearch
 from bot.engine.path.owners import NamespaceRef
 from bot.probes.host_addresses import AddressedNamespace, HostAddressesFacts
 from tests.fakes.clock import FakeClock
@@ -18,14 +18,14 @@ CLIENT = NamespaceRef("web-0")
 
 
 @dataclass(frozen=True, slots=True)
-class Fleet(Observer):
+class FakeObserver(Observer):
     """Hosts that tell their addresses: that of the inventory, and for some a second one."""
 
     second: Mapping[str, str] = field(default_factory=dict)
     asked: list[str] = field(default_factory=list)
 
-    async def look(self, host: Host, names: Sequence[str]) -> VisitResult:
-        assert names == ["host_addresses"]
+    async def visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:
+        assert probe_names == ["host_addresses"]
         self.asked.append(host.name)
         has = [host.address, *([self.second[host.name]] if host.name in self.second else [])]
         spaces = {"1": AddressedNamespace(label="host", pid=0, addresses=has)}
@@ -33,43 +33,46 @@ class Fleet(Observer):
         return Snapshot(host.name, self.clock.now(), 0.0, "", {"host_addresses": (facts,)})
 
 
-async def find(fleet: Fleet, address: str, book: AddressBook, mac: str = "") -> tuple[str, int]:
+async def find(fleet: FakeObserver, address: str, book: AddressCache, mac: str = "") -> tuple[str, int]:
     """Ask a new question. Returns the owner, and how many hosts had to tell their addresses for it."""
     fleet.asked.clear()
     found = await OwnerSearch(FLEET, fleet, fleet.clock, book, 64).find(address, mac, CLIENT)
     return found[0].host if found else "", len(fleet.asked)
 
 
-def start(second: Mapping[str, str]) -> Fleet:
-    return Fleet(shell=None, clock=FakeClock(), probes={}, second=second)  # type: ignore[arg-type]
+def make_observer(second: Mapping[str, str]) -> FakeObserver:
+    return FakeObserver(shell=None, clock=FakeClock(), probes={}, second=second)  # type: ignore[arg-type]
 
 
-async def test_an_address_of_the_inventory_needs_no_question() -> None:
-    assert await find(start({}), "10.3.0.7", AddressBook()) == ("web-756", 0)
+async def test_inventory_address_is_resolved_without_querying_hosts() -> None:
+    assert await find(make_observer({}), "10.3.0.7", AddressCache()) == ("web-756", 0)
 
 
-async def test_the_hosts_near_an_address_are_asked_first() -> None:
-    assert await find(start({"web-753": "10.3.0.254"}), "10.3.0.254", AddressBook()) == ("web-753", MAX_QUERIED_HOSTS)
-    assert await find(start({"web-996": "10.3.0.254"}), "10.3.0.254", AddressBook()) == ("web-996", 16)
+async def test_hosts_with_nearby_addresses_are_queried_first() -> None:
+    assert await find(make_observer({"web-753": "10.3.0.254"}), "10.3.0.254", AddressCache()) == (
+        "web-753",
+        MAX_QUERIED_HOSTS,
+    )
+    assert await find(make_observer({"web-996": "10.3.0.254"}), "10.3.0.254", AddressCache()) == ("web-996", 16)
 
 
-async def test_the_fleet_is_known_after_a_few_questions() -> None:
-    fleet, book = start({"web-20": "192.0.2.1"}), AddressBook()
-    told = [await find(fleet, "198.51.100.1", book) for _ in range(5)]
-    assert [count for _, count in told] == [256, 256, 256, 232, 0]
+async def test_repeated_lookups_fill_the_address_cache() -> None:
+    fleet, book = make_observer({"web-20": "192.0.2.1"}), AddressCache()
+    owners = [await find(fleet, "198.51.100.1", book) for _ in range(5)]
+    assert [count for _, count in owners] == [256, 256, 256, 232, 0]
     assert await find(fleet, "192.0.2.1", book) == ("web-20", 1), "who had it is asked whether it still does"
     assert await find(fleet, "192.0.2.1", book, mac="0a:web-20") == ("web-20", 0), "the hardware address proves it"
 
 
 async def test_an_address_that_has_moved_is_found_again() -> None:
-    book = AddressBook()
-    assert await find(start({"web-996": "10.3.0.254"}), "10.3.0.254", book) == ("web-996", 16)
-    assert await find(start({"web-995": "10.3.0.254"}), "10.3.0.254", book) == ("web-995", 17)
+    book = AddressCache()
+    assert await find(make_observer({"web-996": "10.3.0.254"}), "10.3.0.254", book) == ("web-996", 16)
+    assert await find(make_observer({"web-995": "10.3.0.254"}), "10.3.0.254", book) == ("web-995", 17)
 
 
-async def test_the_name_by_which_the_inventory_gives_a_host_is_not_one_of_its_addresses() -> None:
-    fleet = start({})
-    search = OwnerSearch(FLEET, fleet, fleet.clock, AddressBook(), 64)
-    await search.ask([FLEET["web-1"]])
+async def test_inventory_host_name_is_not_listed_as_an_address() -> None:
+    fleet = make_observer({})
+    search = OwnerSearch(FLEET, fleet, fleet.clock, AddressCache(), 64)
+    await search.query_hosts([FLEET["web-1"]])
     search.hosts = {"web-1": Host(name="web-1", address="web-1")}
     assert await search.list_addresses("web-1", "10.9.9.9") == {"10.0.0.2"}

@@ -55,7 +55,7 @@ def use_dns_server(bots: Bots, host: str, server: str) -> str:
 async def test_a_fault_that_several_hosts_see_is_one_cause(bots: Bots) -> None:
     report = await diagnose(bots, "node: ip route add blackhole 10.66.3.2", GET, "router> get 10.66.3.2 8081")
     assert list_roots(report) == [("node", "path-route-discards")]
-    [cause] = [one for one in report.summary.causes if one.severity is not Severity.INFO]
+    [cause] = [cause for cause in report.summary.causes if cause.severity is not Severity.INFO]
     assert {"client", "router"} <= {*cause.hosts, *cause.affects}
 
 
@@ -63,23 +63,25 @@ async def test_unrelated_faults_stay_separate_causes(bots: Bots) -> None:
     steps = "node: iptables-legacy -A FORWARD -p tcp --dport 8080 -j DROP", GET, "client> get 10.66.1.1 9"
     report = await diagnose(bots, *steps)
     assert list_roots(report) == [("node", "path-filtered"), ("router", "path-not-listening")]
-    assert len([one for one in report.summary.causes if one.severity is not Severity.INFO]) == 2
+    assert len([cause for cause in report.summary.causes if cause.severity is not Severity.INFO]) == 2
 
 
-async def test_one_fix_is_proposed_for_the_finding_of_the_host_at_fault(bots: Bots) -> None:
+async def test_one_fix_is_proposed_on_the_host_with_the_root_cause(bots: Bots) -> None:
     report = await diagnose(bots, f"node: {STRICT}", GET)
     assert list_roots(report) == [("node", "rp-filter-drops")]
-    assert [(host.host, one.action) for host in report.hosts for one in host.proposals] == [("node", "sysctl.set")]
-    assert {one.cause_host for one in list_remote_symptoms(report.hosts[0])} == {"node"}
+    assert [(host.host, proposal.action) for host in report.hosts for proposal in host.proposals] == [
+        ("node", "sysctl.set")
+    ]
+    assert {finding.cause_host for finding in list_remote_symptoms(report.hosts[0])} == {"node"}
 
 
 async def test_drops_on_the_uplink_get_their_fix_only_from_a_trace(bots: Bots) -> None:
     strict_uplink = "node: ip route add 10.66.1.0/24 via 10.66.4.1; echo 1 >/proc/sys/net/ipv4/conf/eth0/rp_filter"
     report = await diagnose(bots, strict_uplink, GET)
     assert list_roots(report) == [("node", "path-source-refused")]
-    [drops] = [one for host in report.hosts for one in host.findings if one.id == "rp-filter-drops"]
+    [drops] = [finding for host in report.hosts for finding in host.findings if finding.id == "rp-filter-drops"]
     assert not drops.offers
-    assert [one.action for host in report.hosts for one in host.proposals] == ["sysctl.set"]
+    assert [proposal.action for host in report.hosts for proposal in host.proposals] == ["sysctl.set"]
 
 
 async def test_forwarding_is_not_blamed_on_a_server_that_lost_its_address(bots: Bots) -> None:
@@ -92,7 +94,7 @@ async def test_forwarding_is_not_blamed_on_a_server_that_lost_its_address(bots: 
     )
     report = await diagnose(bots, *steps)
     assert list_roots(report) == [("server", "path-address-missing")]
-    [dropped] = [one for one in report.hosts[-1].findings if one.id == "packets-not-forwarded"]
+    [dropped] = [finding for finding in report.hosts[-1].findings if finding.id == "packets-not-forwarded"]
     assert dropped.explained_by
     assert not any(host.proposals for host in report.hosts)
 
@@ -116,4 +118,4 @@ async def test_a_missing_nameserver_is_not_reported_as_a_stopped_server(bots: Bo
 async def test_healthy_traffic_is_not_traced(bots: Bots) -> None:
     report = await diagnose(bots, GET)
     assert list_roots(report) == []
-    assert [event.data["run"] for event in bots.journal.events] == [report.run]
+    assert [event.data["run"] for event in bots.store.events] == [report.run]

@@ -92,7 +92,7 @@ def answers() -> Mapping[str, PathReport]:
     async def ask(fault: Fault, slots: asyncio.Semaphore) -> PathReport:
         async with slots, network() as net:
             await asyncio.to_thread(net.run, fault.host, fault.script)
-            return await net.ask(fault.to)
+            return await net.trace(fault.to)
 
     async def ask_all() -> list[PathReport]:
         slots = asyncio.Semaphore(4)
@@ -102,7 +102,7 @@ def answers() -> Mapping[str, PathReport]:
 
 
 @pytest.mark.parametrize("name", FAULTS)
-def test_the_item_at_fault_is_named(name: str, answers: Mapping[str, PathReport]) -> None:
+def test_misconfigured_item_is_identified_on_its_host(name: str, answers: Mapping[str, PathReport]) -> None:
     fault, report = FAULTS[name], answers[name]
     assert (report.broken_at, report.cause and report.cause.id) == (fault.host, fault.cause), report.summary
     assert fault.words in report.summary
@@ -115,7 +115,7 @@ async def test_a_blackhole_is_named_as_such_on_a_host_whose_routes_are_too_many_
             "router", "for i in $(seq 1000); do echo route add blackhole 10.99.0.0/24 metric $i; done | ip -batch -"
         )
         net.run("router", "echo 1 >/proc/sys/net/ipv4/conf/all/rp_filter; ip route add blackhole 10.66.3.2")
-        report = await net.ask("10.66.3.2:8080")
+        report = await net.trace("10.66.3.2:8080")
     assert report.summary.endswith("router has no route to 10.66.3.2: a blackhole route or rule matches 10.66.3.2")
     assert not any("Invalid argument" in hop.summary for hop in report.hops)
 
@@ -127,7 +127,7 @@ async def test_a_lost_address_behind_a_static_entry_is_not_called_a_missing_rout
         net.run("node", "echo 2 >/proc/sys/net/ipv4/conf/all/rp_filter")
         net.run("router", "ip neigh replace 10.66.4.2 lladdr 02:00:00:00:04:02 dev back nud permanent")
         net.run("router", "ip route replace 10.66.3.0/24 via 10.66.4.2")
-        report = await net.ask("10.66.3.2:8080")
+        report = await net.trace("10.66.3.2:8080")
     assert "node does not have the address 10.66.4.2, which router expects at its MAC address" in report.summary
     assert "path-no-route" not in {finding for hop in report.hops for finding in hop.findings}
 
@@ -135,9 +135,9 @@ async def test_a_lost_address_behind_a_static_entry_is_not_called_a_missing_rout
 async def test_a_gateway_that_has_changed_its_address_is_not_confused_with_a_wrong_route() -> None:
     async with network() as net:
         net.run("router", "ip route replace 10.66.3.0/24 via 10.66.2.9; ip route add 10.66.8.0/24 via 10.66.2.2")
-        wrong_route = await net.ask("10.66.3.2:8080", unknown=["server"])
+        wrong_route = await net.trace("10.66.3.2:8080", unknown=["server"])
         net.run("router", "ip route del 10.66.8.0/24")
-        ambiguous = await net.ask("10.66.3.2:8080", unknown=["server"])
+        ambiguous = await net.trace("10.66.3.2:8080", unknown=["server"])
     assert (wrong_route.broken_at, wrong_route.cause.id) == ("router", "path-gateway-wrong"), wrong_route.summary
     assert "instead of 10.66.2.2 (node)" in wrong_route.summary
     assert ambiguous.cause.id == "path-next-hop-silent", ambiguous.summary
@@ -148,10 +148,10 @@ async def test_a_proxy_that_closes_connections_is_explained_by_the_target_of_the
     async with network() as net:
         listener = net.open_socket("node", socket.SOCK_STREAM)
         listener.bind(("0.0.0.0", 80))
-        net.closing.append((await asyncio.start_server(lambda _, writer: writer.close(), sock=listener)).close)
+        net.cleanups.append((await asyncio.start_server(lambda _, writer: writer.close(), sock=listener)).close)
         net.run("node", rule.format("10.66.3.2:81"))
-        wrong_port = await net.ask("10.66.2.2:80", unknown=["server"])
+        wrong_port = await net.trace("10.66.2.2:80", unknown=["server"])
         net.run("node", rule.format("10.66.3.2:8080"))
-        right_port = await net.ask("10.66.2.2:80", unknown=["server"])
+        right_port = await net.trace("10.66.2.2:80", unknown=["server"])
     assert (wrong_port.broken_at, wrong_port.cause.id) == ("node", "path-backend-closed"), wrong_port.summary
     assert "not listening" not in right_port.summary

@@ -11,17 +11,17 @@ import pytest
 
 from bot import actions, probes
 from bot.adapters.files.playbooks.load import read_playbook
-from bot.app.this_machine import SystemClock
+from bot.app.system import SystemClock
 from bot.core.faults.lifecycle import FaultTuning
 from bot.core.hosts.host import Host, Inventory
-from bot.core.sweep.digest import Digest, NewsKind
+from bot.core.sweep.digest import Digest, UpdateKind
 from bot.core.sweep.sweep import IntervalSchedule, Sweep
 from bot.core.visit.probe import Reading
 from bot.core.visit.recording import Recording, replay_recording
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.ports.hosts import ProgramOutput, Shell
 from tests.engine.path.network import ADDRESSES, HOSTS, NamespaceShell, network
-from tests.fakes.fleet import Fleet
+from tests.fakes.fleet import FakeFleet
 
 PLAYBOOKS = Path(__file__).parents[3] / "playbooks"
 DAY = timedelta(days=1)
@@ -37,44 +37,44 @@ BY_ADDRESS = {name: Host(name=name, address=address) for name, address in ADDRES
 REACH = [{"from": "client,router", "to": "server:8080"}]
 
 
-def watch(shell: Shell, reach: object, hosts: Mapping[str, Host] = BY_ADDRESS) -> Fleet:
+def make_fleet(shell: Shell, reach: object, hosts: Mapping[str, Host] = BY_ADDRESS) -> FakeFleet:
     """A bot that sweeps these hosts, and looks at nothing but their expected paths."""
-    catalog, deeds = probes.catalog(), actions.catalog()
+    catalog, action_catalog = probes.catalog(), actions.catalog()
     books = {
-        name: read_playbook((PLAYBOOKS / f"{name}.yaml").read_bytes(), name, catalog, deeds)
+        name: read_playbook((PLAYBOOKS / f"{name}.yaml").read_bytes(), name, catalog, action_catalog)
         for name in ("expected-paths", "path")
     }
-    fleet = Fleet(playbooks=books)
+    fleet = FakeFleet(playbooks=books)
     fleet.inventory = Inventory(hosts=hosts, expect={"reach": reach})
-    fleet.sweeper = fleet.process(observer=Observer(shell, SystemClock(), catalog, 0.2))
+    fleet.sweeper = fleet.make_sweeper(observer=Observer(shell, SystemClock(), catalog, 0.2))
     return fleet
 
 
-async def sweep(fleet: Fleet) -> Digest:
+async def sweep(fleet: FakeFleet) -> Digest:
     done = await fleet.sweep(SWEEP)
     assert done.digest is not None
     return done.digest
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
-async def test_a_break_is_one_piece_of_news_with_its_host_and_cause_and_resolved_when_it_is_mended() -> None:
+async def test_broken_path_is_reported_once_with_its_cause_and_resolved_when_fixed() -> None:
     async with network() as net:
-        fleet = watch(NamespaceShell(net.pids, net.gate), REACH, HOSTS)
+        fleet = make_fleet(NamespaceShell(net.pids, net.gate), REACH, HOSTS)
         net.run("node", "echo 0 >/proc/sys/net/ipv4/ip_forward")
         [broken] = (await sweep(fleet)).items
         net.run("node", "echo 1 >/proc/sys/net/ipv4/ip_forward")
         [mended] = (await sweep(fleet)).items
-    assert (broken.news, broken.id) == (NewsKind.NEW, "expected-path-broken")
-    told = {place.host: place.summary for place in broken.places}
-    assert told.keys() == {"client", "router"}
-    assert all("node" in summary and "ip_forward is 0" in summary for summary in told.values())
-    assert (mended.news, mended.id, len(mended.places)) == (NewsKind.RESOLVED, "expected-path-broken", 2)
+    assert (broken.news, broken.id) == (UpdateKind.NEW, "expected-path-broken")
+    summaries = {place.host: place.summary for place in broken.places}
+    assert summaries.keys() == {"client", "router"}
+    assert all("node" in summary and "ip_forward is 0" in summary for summary in summaries.values())
+    assert (mended.news, mended.id, len(mended.places)) == (UpdateKind.RESOLVED, "expected-path-broken", 2)
     measured = await fleet.history.series("client", 'path-loss {"to":"server:8080"}', since=fleet.clock.now() - DAY)
     assert [point.mean for point in measured] == [100.0, 0.0]
 
 
 @dataclass
-class Recorded:
+class StubShell:
     """Hosts whose attempts came to this; None: the connection to the host ends before."""
 
     tried: str | None = None
@@ -85,31 +85,31 @@ class Recorded:
         return ProgramOutput(replay_recording(playing, program), 0, root=True, root_reason="", host_key="")
 
 
-def fast(milliseconds: int) -> str:
+def format_attempts(milliseconds: int) -> str:
     return "\n".join(f"try {number} connected {milliseconds} -" for number in range(4))
 
 
 EXPECTED = [{"from": "client", "to": "db-1:5432"}]
 
 
-async def test_a_path_is_only_well_when_it_was_tried_and_over_when_nobody_expects_it() -> None:
-    shell = Recorded("try 0 refused 0.1 -")
-    fleet = watch(shell, EXPECTED)
-    told = []
-    for shell.tried in ("try 0 refused 0.1 -", None, None, fast(1), "try 0 refused 0.1 -"):
-        said = await sweep(fleet)
-        told.append(([item.news.value for item in said.items], [part.reason for part in said.blind]))
+async def test_path_fault_resolves_only_on_success_or_when_no_longer_expected() -> None:
+    shell = StubShell("try 0 refused 0.1 -")
+    fleet = make_fleet(shell, EXPECTED)
+    summaries = []
+    for shell.tried in ("try 0 refused 0.1 -", None, None, format_attempts(1), "try 0 refused 0.1 -"):
+        digest = await sweep(fleet)
+        summaries.append(([item.news.value for item in digest.items], [part.reason for part in digest.blind]))
     lost = ["the expected paths were not tested: no answer"]
-    assert told == [(["new"], []), ([], lost), ([], lost), (["resolved"], []), (["reopened"], [])]
+    assert summaries == [(["new"], []), ([], lost), ([], lost), (["resolved"], []), (["reopened"], [])]
     fleet.inventory = fleet.inventory.model_copy(update={"expect": {}})
-    fleet.sweeper = fleet.process(observer=fleet.sweeper.observer)
+    fleet.sweeper = fleet.make_sweeper(observer=fleet.sweeper.observer)
     assert [item.news.value for item in (await sweep(fleet)).items] == ["resolved"]
 
 
-async def test_a_path_that_gets_slow_is_told_once_its_usual_time_is_known() -> None:
-    shell = Recorded()
-    fleet = watch(shell, EXPECTED)
+async def test_slow_path_is_reported_once_it_has_a_baseline() -> None:
+    shell = StubShell()
+    fleet = make_fleet(shell, EXPECTED)
     news = []
-    for shell.tried in [fast(80)] * 2 + [fast(6)] * 40 + [fast(80)]:
+    for shell.tried in [format_attempts(80)] * 2 + [format_attempts(6)] * 40 + [format_attempts(80)]:
         news += [(item.id, place.summary) for item in (await sweep(fleet)).items for place in item.places]
     assert news == [("expected-path-slow", "connecting to db-1:5432 takes 80 ms (usually 6 ms)")]

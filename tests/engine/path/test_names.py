@@ -46,12 +46,12 @@ async def test_a_fault_on_the_path_to_the_dns_server_is_the_cause() -> None:
     async with network() as net:
         await start_dns_server(net, "server", RECORD.format("10.66.3.2"))
         use_everywhere(net, "nameserver 10.66.3.2")
-        working = await net.ask(DATABASE)
+        working = await net.trace(DATABASE)
         net.run("router", "iptables-legacy -A FORWARD -p udp --dport 53 -j DROP")
-        filtered = await net.ask(DATABASE)
+        filtered = await net.trace(DATABASE)
         use_resolver(net, "client", "nameserver 10.66.3.2", "nameserver 10.66.1.1")
         await start_dns_server(net, "router", RECORD.format("10.66.3.2"))
-        delayed = await net.ask(DATABASE)
+        delayed = await net.trace(DATABASE)
     assert working.status == "ok", working.summary
     assert name_cause(filtered) == ("router", "path-filtered"), filtered.summary
     assert "the DNS query for db.laboratory.example to 10.66.3.2 is failing" in filtered.summary
@@ -66,11 +66,11 @@ async def test_a_server_without_the_record_is_blamed_unless_other_hosts_use_a_be
         await start_dns_server(net, "server", RECORD.format("10.66.3.2"))
         await start_dns_server(net, "router")
         use_everywhere(net, "nameserver 10.66.3.2", "search laboratory.example")
-        misspelled = await net.ask("bd:8080")
+        misspelled = await net.trace("bd:8080")
         use_resolver(net, "client", "nameserver 10.66.3.2")
-        without_search = await net.ask("db:8080")
+        without_search = await net.trace("db:8080")
         use_resolver(net, "client", "nameserver 10.66.1.1")
-        old_server = await net.ask(DATABASE)
+        old_server = await net.trace(DATABASE)
     assert name_cause(misspelled) == ("server", "path-name-not-served"), misspelled.summary
     assert "DNS server 10.66.3.2 answers NXDOMAIN for bd.laboratory.example" in misspelled.summary
     assert name_cause(without_search) == name_cause(old_server) == ("client", "path-resolver-differs")
@@ -83,9 +83,9 @@ async def test_a_stale_answer_is_blamed_only_if_another_one_works() -> None:
         await start_dns_server(net, "server", RECORD.format("10.66.3.2"))
         await start_dns_server(net, "router", RECORD.format("10.66.3.77"))
         use_everywhere(net, "nameserver 10.66.1.1")
-        unproven = await net.ask(DATABASE)
+        unproven = await net.trace(DATABASE)
         use_resolver(net, "node", "nameserver 10.66.3.2")
-        proven = await net.ask(DATABASE)
+        proven = await net.trace(DATABASE)
     assert name_cause(unproven) == ("node", "path-next-hop-silent"), unproven.summary
     assert "either the server is down, or its DNS record is stale" in unproven.summary
     assert name_cause(proven) == ("client", "path-answer-differs"), proven.summary
@@ -98,7 +98,7 @@ async def test_an_address_is_compared_with_the_owner_of_the_names_other_address(
         net.run("client", "ip addr add fd65::2/64 dev eth0 nodad")  # without IPv6, programs do not ask for AAAA records
         await start_dns_server(net, "router", RECORD.format("10.66.3.77,fd66::2"))
         use_everywhere(net, "nameserver 10.66.1.1")
-        report = await net.ask(DATABASE, unknown=["server"])
+        report = await net.trace(DATABASE, unknown=["server"])
     assert name_cause(report) == ("router", "path-answer-differs"), report.summary
     assert ", which owns the name's other address fd66::2, has 10.66.3.2" in report.summary
 
@@ -108,5 +108,5 @@ async def test_the_names_other_address_is_tried_if_the_first_fails_for_an_unknow
         net.run("router", "ip link add void up type veth; ip link set void arp off; ip link set veth0 up")
         net.run("router", "ip route add 10.66.0.77 dev void")
         net.run("client", "echo '10.66.0.77 db.example\n10.66.3.2 db.example' >/etc/hosts")
-        report = await net.ask("db.example:8080")
+        report = await net.trace("db.example:8080")
     assert name_cause(report) == ("client", "path-other-address-works"), report.summary

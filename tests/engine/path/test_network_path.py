@@ -14,10 +14,10 @@ from bot.engine.path.owners import AddressOwners, NamespaceRef
 from bot.probes.flow_route import FlowRouteFacts, FlowServer, RouteAnswer
 from bot.probes.host_addresses import AddressedNamespace, HostAddressesFacts
 
-CARDS = {"lb-1": "0a:00:00:00:00:02", "web-1": "0a:00:00:00:00:03"}
+MACS = {"lb-1": "0a:00:00:00:00:02", "web-1": "0a:00:00:00:00:03"}
 
 
-def has(*addresses: str, mac: str = "", pods: Mapping[str, str] | None = None) -> HostAddressesFacts:
+def make_addresses(*addresses: str, mac: str = "", pods: Mapping[str, str] | None = None) -> HostAddressesFacts:
     spaces = {"1": AddressedNamespace(label="host", pid=0, addresses=list(addresses))}
     for number, (label, address) in enumerate((pods or {}).items(), 2):
         spaces[str(number)] = AddressedNamespace(label=label, pid=number, addresses=[address])
@@ -26,15 +26,15 @@ def has(*addresses: str, mac: str = "", pods: Mapping[str, str] | None = None) -
 
 OWNERS = AddressOwners.of(
     {
-        "client": has("192.0.2.1", "172.17.0.1", pods={"web/shop-1": "172.17.0.2"}),
-        "lb-1": has("192.0.2.2", "172.17.0.1", mac=CARDS["lb-1"]),
-        "web-1": has("192.0.2.3", mac=CARDS["web-1"]),
-        "web-2": has("192.0.2.4"),
+        "client": make_addresses("192.0.2.1", "172.17.0.1", pods={"web/shop-1": "172.17.0.2"}),
+        "lb-1": make_addresses("192.0.2.2", "172.17.0.1", mac=MACS["lb-1"]),
+        "web-1": make_addresses("192.0.2.3", mac=MACS["web-1"]),
+        "web-2": make_addresses("192.0.2.4"),
     }
 )
 
 
-def sent(hop: str, mac: str = "") -> RouteAnswer:
+def make_route(hop: str, mac: str = "") -> RouteAnswer:
     return RouteAnswer(outcome="sent", next_hop=hop, interface="eth0", source="192.0.2.1", mac=mac)
 
 
@@ -46,34 +46,38 @@ SERVERS = [
 ]
 
 
-async def way(answers: Mapping[tuple[str, str], Any], begin: str = "client", to: str = "192.0.2.3") -> NetworkPath:
-    async def ask(spot: NamespaceRef, flow: Flow) -> FlowRouteFacts | Unknown:
-        said = answers.get((spot.host if spot.label == "host" else spot.label, flow.to), LOCAL)
-        if isinstance(said, Unknown):
-            return said
-        servers = SERVERS if (spot.host, flow.to) == ("lb-1", "198.51.100.9") else []
+async def trace_route(
+    answers: Mapping[tuple[str, str], Any], begin: str = "client", to: str = "192.0.2.3"
+) -> NetworkPath:
+    async def ask(namespace_ref: NamespaceRef, flow: Flow) -> FlowRouteFacts | Unknown:
+        route = answers.get(
+            (namespace_ref.host if namespace_ref.label == "host" else namespace_ref.label, flow.to), LOCAL
+        )
+        if isinstance(route, Unknown):
+            return route
+        servers = SERVERS if (namespace_ref.host, flow.to) == ("lb-1", "198.51.100.9") else []
         return FlowRouteFacts(
             to=flow.to, port=flow.port, protocol="tcp", source=flow.source, card=flow.card, forwards=True, strict=False,
-            addresses=[flow.to], name="", known=[], strange=False, forth=said, back=None, servers=servers,
+            addresses=[flow.to], name="", known=[], strange=False, forth=route, back=None, servers=servers,
         )  # fmt: skip
 
     async def find_owner(address: str, mac: str, here: NamespaceRef) -> tuple[NamespaceRef, str] | None:
-        return OWNERS.of_next_hop(address, mac, here)
+        return OWNERS.find_next_hop_owner(address, mac, here)
 
-    spot = OWNERS.inside("client", begin) or NamespaceRef("client", netns="1")
-    return await find_path(ask, find_owner, spot, Flow(to=to, port=80))
+    namespace_ref = OWNERS.find_by_label("client", begin) or NamespaceRef("client", netns="1")
+    return await find_path(ask, find_owner, namespace_ref, Flow(to=to, port=80))
 
 
 def hosts(found: NetworkPath) -> list[tuple[str, str]]:
-    return [(step.spot.host, step.role) for step in found.steps]
+    return [(step.namespace_ref.host, step.role) for step in found.steps]
 
 
 async def test_a_virtual_service_leads_to_its_real_servers() -> None:
-    found = await way(
+    found = await trace_route(
         {
-            ("client", "198.51.100.9"): sent("198.51.100.9", CARDS["lb-1"]),
-            ("lb-1", "192.0.2.3"): sent("192.0.2.3"),
-            ("lb-1", "192.0.2.4"): sent("192.0.2.4"),
+            ("client", "198.51.100.9"): make_route("198.51.100.9", MACS["lb-1"]),
+            ("lb-1", "192.0.2.3"): make_route("192.0.2.3"),
+            ("lb-1", "192.0.2.4"): make_route("192.0.2.4"),
         },
         to="198.51.100.9",
     )
@@ -81,23 +85,26 @@ async def test_a_virtual_service_leads_to_its_real_servers() -> None:
 
 
 async def test_a_pods_gateway_is_its_own_host_though_every_host_has_that_address() -> None:
-    found = await way(
-        {("web/shop-1", "192.0.2.3"): sent("172.17.0.1"), ("client", "192.0.2.3"): sent("192.0.2.3")}, "shop"
+    found = await trace_route(
+        {("web/shop-1", "192.0.2.3"): make_route("172.17.0.1"), ("client", "192.0.2.3"): make_route("192.0.2.3")},
+        "shop",
     )
-    assert [(step.spot.host, step.spot.label) for step in found.steps] == [
+    assert [(step.namespace_ref.host, step.namespace_ref.label) for step in found.steps] == [
         ("client", "web/shop-1"), ("client", "host"), ("web-1", "host")
     ]  # fmt: skip
 
 
-async def test_a_gateway_outside_the_inventory_is_named_and_the_way_goes_on_behind_it() -> None:
-    found = await way({("client", "192.0.2.3"): sent("192.0.2.254")})
+async def test_path_continues_past_a_gateway_outside_the_inventory() -> None:
+    found = await trace_route({("client", "192.0.2.3"): make_route("192.0.2.254")})
     assert hosts(found) == [("client", "client"), ("web-1", "server")]
     assert found.steps[-1].flow.via == "192.0.2.3"
     assert "192.0.2.254, the next hop of client, is not in the inventory" in found.gaps[0]
 
 
-async def test_a_host_that_tells_nothing_ends_the_way() -> None:
-    found = await way({("client", "192.0.2.3"): sent("192.0.2.3"), ("web-1", "192.0.2.3"): Unknown("needs root")})
+async def test_path_ends_at_a_host_with_an_unknown_route() -> None:
+    found = await trace_route(
+        {("client", "192.0.2.3"): make_route("192.0.2.3"), ("web-1", "192.0.2.3"): Unknown("needs root")}
+    )
     assert found.steps[-1].route == Unknown("needs root")
 
 
@@ -109,8 +116,8 @@ async def test_a_host_that_tells_nothing_ends_the_way() -> None:
         ({"interface": "eth7"}, False), ({"process": "sshd"}, True),
     ],
 )  # fmt: skip
-async def test_a_finding_counts_if_its_scope_names_nothing_else(scope: Mapping[str, Any], touches: bool) -> None:
-    found = await way({("client", "192.0.2.3"): sent("192.0.2.3")})
+async def test_finding_affects_a_flow_only_if_its_scope_matches(scope: Mapping[str, Any], touches: bool) -> None:
+    found = await trace_route({("client", "192.0.2.3"): make_route("192.0.2.3")})
     finding = Finding(
         id="x", playbook="x", severity=Severity.WARNING, scope=scope, summary="", cause="", evidence={}, fingerprint="x"
     )

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from bot.engine.path.layout import Layout
-from bot.engine.path.legs import Leg, Survey
+from bot.engine.path.legs import Leg, RoutingSurvey
 from bot.engine.path.overlay_defects import find_node_route_defects, find_tunnel_defects
 from bot.engine.path.owners import AddressOwners, NamespaceRef
 from bot.probes.flow_config import ConfiguredLink, ConfiguredRoute, FdbEntry, FlowConfigFacts
@@ -31,7 +31,7 @@ def compare_routes(
     configs = {
         node: configure(f"10.9.0.1{number}/24", tunnel, routes.get(number, ())) for number, node in NODES.items()
     }
-    survey = Survey([Leg(NODES[1], "10.244.2.2", route, astray=True)])
+    survey = RoutingSurvey([Leg(NODES[1], "10.244.2.2", route, is_misrouted=True)])
     return [defect.detail for _, defect in find_node_route_defects(Layout(configs, {}, PODS), survey)]
 
 
@@ -68,7 +68,7 @@ def test_another_endpoint_is_wrong_only_if_nat_is_ruled_out() -> None:
         entry = FdbEntry(mac="5e:02", interface="vx0", remote="203.0.113.7", overrides=False)
         configs = {NODES[1]: configure(own_address, own, fdb=[entry]), other: configure("10.9.0.12/24", peer)}
         route = RouteAnswer(outcome="sent", next_hop="10.244.2.0", interface="vx0", kind="vxlan", mac="5e:02")
-        survey = Survey([Leg(NODES[1], "10.244.2.2", route)])
+        survey = RoutingSurvey([Leg(NODES[1], "10.244.2.2", route)])
         return [defect.kind for _, defect in find_tunnel_defects(Layout(configs, {}, PODS), survey)]
 
     assert compare_endpoint("10.9.0.11/24") == ["overlay"]

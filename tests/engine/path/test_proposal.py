@@ -12,13 +12,13 @@ import pytest
 
 from bot import actions, probes
 from bot.adapters.files.playbooks.load import load_playbooks
-from bot.app.this_machine import SystemClock
+from bot.app.system import SystemClock
 from bot.core.change.action import Action
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
 from bot.core.change.host_program import HostLayout
 from bot.core.errors import RequestError
 from bot.core.hosts.host import Host, Inventory
-from bot.core.path.answer import PathReport, PathStatus, find_steps
+from bot.core.path.answer import PathReport, PathStatus, list_manual_steps
 from bot.core.path.question import parse_question
 from bot.core.people import Actor
 from bot.core.playbook.playbook import Playbook
@@ -27,17 +27,17 @@ from bot.core.report.request import RunRequest
 from bot.core.visit.probe import Probe
 from bot.engine.change.apply import apply_change
 from bot.engine.change.service import ChangeService
-from bot.engine.change.worker import settle_leftovers
-from bot.engine.desk import DeskService
+from bot.engine.change.worker import settle_unfinished
 from bot.engine.diagnosis.observe import Observer
+from bot.engine.operations import OperationsService
 from bot.engine.path.service import PathService
 from tests import phrases
 from tests.engine.path.network import ADDRESSES, NamespaceShell, Network, network
 from tests.engine.path.test_follow import BRIDGE, play
 from tests.engine.path.test_service import serve_datagrams
-from tests.fakes.approval import ALICE, BOB, DAVE, slack
-from tests.fakes.journal import MemoryJournal
-from tests.fakes.remedy import OneDirectory, OnePolicy
+from tests.fakes.approval import ALICE, BOB, DAVE, make_slack_account
+from tests.fakes.changes import FakeDirectory, FakePolicySource
+from tests.fakes.store import MemoryStore
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
 
@@ -49,8 +49,8 @@ STRICT = "echo 1 >/proc/sys/net/ipv4/conf/eth0/rp_filter; ip route replace defau
 
 @cache
 def read_catalogs() -> tuple[Mapping[str, Probe[Any]], Mapping[str, Action[Any]], Mapping[str, Playbook]]:
-    catalog, deeds = probes.catalog(), actions.catalog()
-    return catalog, deeds, load_playbooks(PLAYBOOKS, catalog, deeds)
+    catalog, action_catalog = probes.catalog(), actions.catalog()
+    return catalog, action_catalog, load_playbooks(PLAYBOOKS, catalog, action_catalog)
 
 
 @dataclass
@@ -60,23 +60,23 @@ class Bots:
     net: Network
     ledgers: Path
     clock: SystemClock = field(default_factory=SystemClock)
-    policy: OnePolicy = field(default_factory=OnePolicy)
+    policy: FakePolicySource = field(default_factory=FakePolicySource)
 
     def __post_init__(self) -> None:
-        self.journal = MemoryJournal(self.clock)
+        self.store = MemoryStore(self.clock)
 
-    def start(self) -> DeskService:
-        catalog, deeds, playbooks = read_catalogs()
+    def start(self) -> OperationsService:
+        catalog, action_catalog, playbooks = read_catalogs()
         inventory = Inventory(hosts={name: Host(name=name, address=address) for name, address in ADDRESSES.items()})
         shell = NamespaceShell(self.net.pids)
         observer = Observer(shell, self.clock, catalog)
-        remedy = ChangeService(
-            journal=self.journal, policy=self.policy, directory=OneDirectory(), shell=shell, clock=self.clock,
-            inventory=inventory, actions=deeds, playbooks=playbooks, observer=observer,
+        change_service = ChangeService(
+            store=self.store, policy=self.policy, directory=FakeDirectory(), shell=shell, clock=self.clock,
+            inventory=inventory, actions=action_catalog, playbooks=playbooks, observer=observer,
             paths=PathService(inventory, playbooks, observer, self.clock),
             layout=HostLayout(ledger=str(self.ledgers / "ledger"), lock=str(self.ledgers / "lock")),
         )  # fmt: skip
-        return DeskService(inventory, playbooks, observer, self.journal, remedy, self.clock)
+        return OperationsService(inventory, playbooks, observer, self.store, change_service, self.clock)
 
     async def ask(self) -> PathReport:
         question = parse_question("client", END, attempts=1)  # each that fails takes seconds
@@ -84,12 +84,12 @@ class Bots:
 
     async def approve(self, change: str) -> None:
         for person in (ALICE, BOB):  # the second vote is declined where one is enough
-            await self.start().approve(change, slack(person))
+            await self.start().approve(change, make_slack_account(person))
 
     async def apply(self, change: str) -> ChangeRecord:
         await self.approve(change)
-        done = await self.start().remedy.drive_one(change)
-        assert isinstance(done, ChangeRecord), done.why
+        done = await self.start().change_service.apply_one(change)
+        assert isinstance(done, ChangeRecord), done.reason
         return done
 
 
@@ -99,49 +99,49 @@ async def bots(tmp_path: Path) -> AsyncIterator[Bots]:
         yield Bots(net, tmp_path)
 
 
-def only(report: PathReport | HostReport) -> Proposal:
+def only_proposal(report: PathReport | HostReport) -> Proposal:
     (proposal,) = report.proposals
     assert proposal.refused is None, proposal.refused
     return proposal
 
 
-async def test_a_change_is_proved_by_the_path_that_was_broken(bots: Bots) -> None:
+async def test_fix_is_verified_by_retesting_the_broken_path(bots: Bots) -> None:
     bots.net.run("node", STRICT)
     answer, again = await asyncio.gather(bots.ask(), bots.ask())
-    proposal = only(answer)
-    assert only(again).change == proposal.change, "who else asks gets the same one"
+    proposal = only_proposal(answer)
+    assert only_proposal(again).change == proposal.change, "who else asks gets the same one"
     assert answer.document()["proposals"][0]["change"] == proposal.change
     assert proposal.commands == (("sysctl", "-w", "net.ipv4.conf.eth0.rp_filter=2"),)
-    assert find_steps(answer) == (), "the change does what the steps by hand would do"
+    assert list_manual_steps(answer) == (), "the change does what the steps by hand would do"
     done = await bots.apply(proposal.change)
     assert (done.state, done.effect) == (ChangeState.DONE, Effect.RESOLVED), done
     assert done.effect_note.startswith("client reaches 10.66.3.2:8080 now")
     assert bots.net.run("node", "cat /proc/sys/net/ipv4/conf/eth0/rp_filter") == "2\n"
 
 
-async def diagnose_traffic(desk: DeskService, host: str) -> HostReport:
-    return (await desk.diagnose(RunRequest(Actor("slack", DAVE), host, ("traffic",)), lambda _: None)).hosts[0]
+async def diagnose_traffic(operations: OperationsService, host: str) -> HostReport:
+    return (await operations.diagnose(RunRequest(Actor("slack", DAVE), host, ("traffic",)), lambda _: None)).hosts[0]
 
 
 async def test_a_diagnosis_proposes_the_fix_on_another_host_and_a_connection_proves_it(bots: Bots) -> None:
     for step in (f"node: {STRICT}", "client> get 10.66.3.2 8080", "wait 2"):
         await play(bots.net, step)
-    done = await bots.apply(only(await diagnose_traffic(bots.start(), "client")).change)
+    done = await bots.apply(only_proposal(await diagnose_traffic(bots.start(), "client")).change)
     assert (done.change.host, done.change.action, done.effect) == ("node", "sysctl.set", Effect.RESOLVED), done
 
 
 async def test_a_route_for_a_hidden_client_ends_its_half_open_connections(bots: Bots) -> None:
     for step in (BRIDGE, "server: ip addr add 10.66.1.99/24 dev br0", "client> get 10.66.3.2 8080", "wait 2"):
         await play(bots.net, step)
-    done = await bots.apply(only(await diagnose_traffic(bots.start(), "server")).change)
+    done = await bots.apply(only_proposal(await diagnose_traffic(bots.start(), "server")).change)
     assert (done.change.action, done.effect) == ("route.add", Effect.RESOLVED), done.effect_note
     assert (await bots.ask()).status is PathStatus.OK
 
 
-async def test_what_else_stops_the_connection_is_the_next_step(bots: Bots) -> None:
+async def test_second_cause_on_the_path_becomes_a_follow_up_change(bots: Bots) -> None:
     bots.net.run("router", OFF)
     bots.net.run("node", STRICT)
-    first = await bots.apply(only(await bots.ask()).change)
+    first = await bots.apply(only_proposal(await bots.ask()).change)
     assert (first.change.host, first.effect) == ("router", Effect.NEEDS_FOLLOW_UP), first
     assert first.effect_note.startswith(
         "client still cannot reach 10.66.3.2:8080: node is dropping packets from 10.66.1.2"
@@ -151,43 +151,43 @@ async def test_what_else_stops_the_connection_is_the_next_step(bots: Bots) -> No
     assert (second.change.host, second.run, second.effect) == ("node", first.run, Effect.RESOLVED), second
 
 
-async def test_another_bot_proves_the_change_after_a_restart(bots: Bots) -> None:
+async def test_another_bot_verifies_the_change_after_a_restart(bots: Bots) -> None:
     bots.net.run("router", OFF)
-    change = only(await bots.ask()).change
+    change = only_proposal(await bots.ask()).change
     await bots.approve(change)
-    done = await apply_change(bots.start().remedy, change)
+    done = await apply_change(bots.start().change_service, change)
     assert isinstance(done, ChangeRecord)
     assert (done.state, done.effect_note) == (ChangeState.DONE, "")
-    await settle_leftovers(bots.start().remedy)
-    proved = await bots.journal.get(change)
+    await settle_unfinished(bots.start().change_service)
+    proved = await bots.store.get(change)
     assert proved is not None
     assert (proved.effect, " now" in proved.effect_note) == (Effect.RESOLVED, True)
 
 
-async def test_without_an_approver_people_do_it_by_hand(bots: Bots) -> None:
-    bots.policy.now = replace(bots.policy.policy(), rules=())
+async def test_manual_steps_are_shown_if_no_rule_allows_the_fix(bots: Bots) -> None:
+    bots.policy.current = replace(bots.policy.policy(), rules=())
     bots.net.run("router", OFF)
     answer = await bots.ask()
     assert (answer.status, answer.proposals[0].change) == (PathStatus.BROKEN, "")
     assert answer.proposals[0].refused
-    assert find_steps(answer)[0].run == "sysctl -w net.ipv4.ip_forward=1"
+    assert list_manual_steps(answer)[0].run == "sysctl -w net.ipv4.ip_forward=1"
 
 
-async def test_only_people_of_the_policy_have_headers_captured_and_the_log_has_who_asked(tmp_path: Path) -> None:
+async def test_capture_requires_a_policy_user_and_an_audit_entry(tmp_path: Path) -> None:
     bots, question = Bots(Network(), tmp_path), parse_question("client", END, capture=True)
     with pytest.raises(RequestError, match=phrases.CAPTURE_REFUSED):
         await bots.start().trace_path(question, Actor("slack", "T0TEAM:U0NOBODY"), lambda _: None)
-    bots.journal.down = "disk full"
+    bots.store.down = "disk full"
     with pytest.raises(RequestError, match="which could not be written: disk full"):
         await bots.start().trace_path(question, Actor("slack", DAVE), lambda _: None)
-    [event] = bots.journal.events
+    [event] = bots.store.events
     assert (event.kind, event.data) == ("CaptureRefused", {"target": f"client {END}"})
 
 
-async def test_an_old_flow_is_forgotten_and_others_are_left_alone(bots: Bots) -> None:
+async def test_deleting_a_stale_conntrack_entry_resolves_the_path(bots: Bots) -> None:
     bots.net.run("router", "ip route add 10.66.9.9 via 10.66.2.2")
     await serve_datagrams(bots.net)
     question = parse_question("client", "10.66.9.9:5353", udp=True, attempts=2)
     answer = await bots.start().trace_path(question, Actor("slack", DAVE), lambda _: None)
-    done = await bots.apply(only(answer).change)
+    done = await bots.apply(only_proposal(answer).change)
     assert (done.state, done.effect) == (ChangeState.DONE, Effect.RESOLVED), done

@@ -9,7 +9,7 @@ import pytest
 
 from bot.adapters.files.playbooks.load import read_playbook
 from tests.engine.path import network as lab
-from tests.playbooks.shipped import ACTIONS, FOLDER, PROBES
+from tests.playbooks.shipped import ACTIONS, DIRECTORY, PROBES
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
 
@@ -19,12 +19,12 @@ PAGE = Path(__file__).parents[3] / "docs/contributing/path.md"
 async def test_the_example_finding_explains_a_routing_loop(monkeypatch: pytest.MonkeyPatch) -> None:
     [example] = re.findall(r"```yaml\n( +- id: .*?) *```", PAGE.read_text(), re.DOTALL)
     example = example.replace("path-routing-loop", "path-example")  # a reader may have added it already
-    text = (FOLDER / "path.yaml").read_text() + indent(dedent(example), "  ")
+    text = (DIRECTORY / "path.yaml").read_text() + indent(dedent(example), "  ")
     playbooks = {**lab.playbooks(), "path": read_playbook(text, "path.yaml", PROBES, ACTIONS)}
     monkeypatch.setattr(lab, "playbooks", lambda: playbooks)
     async with lab.network() as net:
-        assert (await net.ask("10.66.3.2:8080")).status == "ok"
+        assert (await net.trace("10.66.3.2:8080")).status == "ok"
         net.run("node", "ip route add 10.66.3.2 via 10.66.2.1")
-        report = await net.ask("10.66.3.2:8080")
+        report = await net.trace("10.66.3.2:8080")
     assert report.cause is not None
     assert (report.broken_at, report.cause.id) == ("node", "path-example")

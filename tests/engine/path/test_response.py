@@ -20,7 +20,7 @@ def name_cause(report: PathReport) -> tuple[str | None, str | None]:
 
 async def test_a_request_is_timed_and_its_response_stays_on_the_host() -> None:
     async with web_site() as site:
-        report = await site.net.ask("https://server/index.html?q=hunter2", attempts=1)
+        report = await site.net.trace("https://server/index.html?q=hunter2", attempts=1)
         request = report.request
         assert request
         assert (request.status, request.completed, request.failed_in) == (200, 1, None)
@@ -29,14 +29,14 @@ async def test_a_request_is_timed_and_its_response_stays_on_the_host() -> None:
         assert site.net.gate
         assert "hunter2" not in str(report.document()) + site.net.gate.syslog.read_text()
 
-        moved = await site.net.ask("http://server/moved", attempts=1)
+        moved = await site.net.trace("http://server/moved", attempts=1)
         assert moved.request
         assert moved.request.status == 302
-        untrusted = await site.net.ask("https://10.66.3.2/?q=hunter2", attempts=1)
+        untrusted = await site.net.trace("https://10.66.3.2/?q=hunter2", attempts=1)
         assert untrusted.status is PathStatus.UNKNOWN
 
         site.net.gate.allow("allow read", "allow connect host")
-        refused = await site.net.ask("http://server/admin", attempts=1)
+        refused = await site.net.trace("http://server/admin", attempts=1)
         assert refused.status is PathStatus.UNKNOWN
         assert "`allow connect host 10.66.3.2 80 tcp /admin`" in refused.summary
         assert site.list_requests() == ["GET /index.html?q=hunter2 HTTP/1.1 server", "GET /moved HTTP/1.1 server"]
@@ -59,22 +59,22 @@ async def test_a_faulty_application_is_named() -> None:
             "http://server:83/": ("path-not-http", None),
         }
         for url, cause in causes.items():
-            report = await site.net.ask(url, attempts=1)
+            report = await site.net.trace(url, attempts=1)
             assert name_cause(report) == cause, report.summary
             assert report.request
             assert report.request.fault is Side.APPLICATION
 
 
-async def test_a_bare_port_that_closes_is_not_healthy() -> None:
+async def test_port_that_closes_connections_immediately_is_not_healthy() -> None:
     async with web_site() as site:
         await site.serve(82, close)
-        assert name_cause(await site.net.ask("server:82")) == ("path-closed", "server")
-        assert (await site.net.ask("server:8080")).status is PathStatus.UNKNOWN  # nginx's `return 444`
+        assert name_cause(await site.net.trace("server:82")) == ("path-closed", "server")
+        assert (await site.net.trace("server:8080")).status is PathStatus.UNKNOWN  # nginx's `return 444`
         site.net.run(
             "router", "iptables -A FORWARD -p tcp --dport 80 --tcp-flags PSH PSH -j REJECT --reject-with tcp-reset"
         )
         for end in ("server:80", "http://server/"):
-            assert name_cause(await site.net.ask(end)) == ("path-reset-in-transit", None)
+            assert name_cause(await site.net.trace(end)) == ("path-reset-in-transit", None)
 
 
 async def test_measuring_a_black_hole_does_not_hide_it() -> None:
@@ -83,13 +83,13 @@ async def test_measuring_a_black_hole_does_not_hide_it() -> None:
         site.net.run("node", "ip link set eth0 mtu 1400")
         site.net.run("server", "iptables -A INPUT -p icmp -j DROP")
         for end in ("server:80", "https://server/"):
-            assert name_cause(await site.net.ask(end)) == ("path-large-packets-lost", "router")
+            assert name_cause(await site.net.trace(end)) == ("path-large-packets-lost", "router")
             assert "mtu" not in site.net.run("client", "ip route get 10.66.3.2")
         site.net.run("router", "iptables -t mangle -A FORWARD -p tcp --tcp-flags SYN SYN -j TCPMSS --set-mss 1360")
-        assert (await site.net.ask("server:443")).status is PathStatus.OK
+        assert (await site.net.trace("server:443")).status is PathStatus.OK
 
 
-async def test_the_ipv6_ping_teaches_the_client_no_mtu() -> None:
+async def test_ipv6_ping_does_not_update_the_client_path_mtu() -> None:
     async with web_site() as site:
         site.net.run("client", "ip addr add fd00:1::2/64 dev eth0 nodad; ip route add default via fd00:1::1")
         router = (
@@ -99,7 +99,7 @@ async def test_the_ipv6_ping_teaches_the_client_no_mtu() -> None:
         site.net.run("node", "ip addr add fd00:2::2/64 dev eth0 nodad; ip -6 route add default via fd00:2::1")
         await site.serve(81, respond(b""), "node", "::")
         site.net.run("client", "ping -c 1 -w 20 fd00:2::2")
-        assert (await site.net.ask("[fd00:2::2]:81")).attempts.answered
+        assert (await site.net.trace("[fd00:2::2]:81")).attempts.answered
         assert int(site.net.run("router", "awk '/Icmp6OutPktTooBigs/ { print $2 }' /proc/1/net/snmp6"))
         assert "mtu" not in site.net.run("client", "ip route get fd00:2::2")
 
@@ -107,12 +107,12 @@ async def test_the_ipv6_ping_teaches_the_client_no_mtu() -> None:
 async def test_shaping_and_loss_are_located() -> None:
     async with web_site() as site:
         site.net.run("router", "tc qdisc add dev lan root tbf rate 300kbit burst 4k latency 400ms")
-        assert name_cause(await site.net.ask("http://server/", attempts=1)) == ("path-shaped", "router")
-        hidden = await site.net.ask("http://server/", attempts=1, unknown=["router"])
+        assert name_cause(await site.net.trace("http://server/", attempts=1)) == ("path-shaped", "router")
+        hidden = await site.net.trace("http://server/", attempts=1, unknown=["router"])
         assert name_cause(hidden) == ("path-slow-network", None)
 
         site.net.run("router", f"tc qdisc del dev lan root; iptables -A FORWARD -p tcp --syn {LOSS}")
-        assert name_cause(await site.net.ask("server:443")) == ("path-packets-dropped", "router")
+        assert name_cause(await site.net.trace("server:443")) == ("path-packets-dropped", "router")
 
 
 async def test_loss_in_a_switch_is_located_between_its_neighbors() -> None:
@@ -131,7 +131,7 @@ async def test_loss_in_a_switch_is_located_between_its_neighbors() -> None:
         site.net.run(
             "client", "ip addr add 10.66.1.2/24 dev eth0; ip link set eth0 up; ip route add default via 10.66.1.1"
         )
-        report = await site.net.ask("server:443", attempts=10)
+        report = await site.net.trace("server:443", attempts=10)
         assert name_cause(report) == ("path-link-loss", "client"), report.summary
 
 
@@ -146,6 +146,6 @@ async def test_a_live_stream_is_not_a_failure() -> None:
 
     async with web_site() as site:
         await site.serve(8000, stream)
-        report = await site.net.ask("http://server:8000/live", attempts=1)
+        report = await site.net.trace("http://server:8000/live", attempts=1)
         assert report.status is PathStatus.UNKNOWN, report.summary
         assert "normal for a stream" in report.summary

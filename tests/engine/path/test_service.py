@@ -42,7 +42,7 @@ def on(host: str, script: str) -> Sequence[Step]:
 
 
 async def freeze(net: Network) -> None:
-    net.freeze()
+    net.stall_server()
 
 
 async def serve(net: Network, address: str = "0.0.0.0", port: int = 8080) -> None:
@@ -192,7 +192,7 @@ def answers() -> Mapping[str, Sequence[PathReport]]:
     async def ask(net: Network, case: Case, steps: Sequence[Step]) -> PathReport:
         for step in steps:
             await step(net)
-        return await net.ask(
+        return await net.trace(
             case.to, udp=case.udp, attempts=case.attempts, unknown=case.unknown, capture=bool(case.packets)
         )
 
@@ -217,12 +217,16 @@ def answers() -> Mapping[str, Sequence[PathReport]]:
 
 @pytest.mark.parametrize("name", CASES)
 @pytest.mark.timeout(900)  # the first case asks all questions
-def test_the_host_that_stops_it_is_named_until_it_is_mended(
+def test_blocking_host_is_identified_until_the_fault_is_fixed(
     name: str, answers: Mapping[str, Sequence[PathReport]]
 ) -> None:
     case, (found, *later) = CASES[name], answers[name]
-    told = (found.status, found.broken_at or "", found.cause.id if found.cause else "")
-    assert told == ("broken" if case.cause else "ok", case.host, case.cause), (found.summary, found.hops, found.unknown)
+    actual = (found.status, found.broken_at or "", found.cause.id if found.cause else "")
+    assert actual == ("broken" if case.cause else "ok", case.host, case.cause), (
+        found.summary,
+        found.hops,
+        found.unknown,
+    )
     assert re.search(case.packets, " ".join(found.capture.lines if found.capture else ())), found.capture
     assert all(report.status == "ok" for report in later), (later[0].summary, later[0].hops, later[0].unknown)
 
@@ -231,18 +235,18 @@ async def test_the_server_does_not_resolve_its_own_name_again() -> None:
     async with network() as net:
         net.run("client", f"{NAMES}; echo '10.66.3.2 server' >/etc/hosts")
         net.run("server", f"{NAMES}; echo '127.0.1.1 server' >/etc/hosts")
-        answer = await net.ask("server:8081")
+        answer = await net.trace("server:8081")
     assert (answer.broken_at, answer.cause.id) == ("server", "path-not-listening"), answer.summary
 
 
-async def test_a_client_without_local_ports_is_told_so() -> None:
+async def test_client_port_exhaustion_is_identified() -> None:
     async with network() as net:
         net.run("client", "echo '40000 40001' >/proc/sys/net/ipv4/ip_local_port_range")
         for _ in range(2):
             held = net.open_socket("client", socket.SOCK_STREAM)
-            net.closing.append(held.close)
+            net.cleanups.append(held.close)
             await asyncio.to_thread(held.connect, ("10.66.3.2", 8080))
-        answer = await net.ask(SERVER)
+        answer = await net.trace(SERVER)
     assert answer.cause.id in {"path-no-port", "ephemeral-ports-exhausted"}, answer.summary
 
 
@@ -250,20 +254,20 @@ async def test_the_attempts_stay_under_a_rate_limit() -> None:
     new = "iptables-legacy -A INPUT -p tcp --dport 8080 -m conntrack --ctstate NEW -m recent"
     async with network() as net:
         net.run("server", f"{new} --set; {new} --update --seconds 30 --hitcount 6 -j REJECT")
-        answers = [await net.ask(SERVER, attempts=6) for _ in range(3)]
-    assert [(one.status, one.attempts.sent) for one in answers] == [("ok", 1)] * 3
+        answers = [await net.trace(SERVER, attempts=6) for _ in range(3)]
+    assert [(answer.status, answer.attempts.sent) for answer in answers] == [("ok", 1)] * 3
 
 
-async def test_a_translated_port_is_not_taken_for_a_closed_one() -> None:
+async def test_dnat_port_is_followed_to_the_backend() -> None:
     async with network() as net:
         net.run("node", "iptables-legacy -t nat -A PREROUTING -p tcp --dport 80 -j DNAT --to 10.66.3.2:8081")
-        answer = await net.ask("10.66.2.2:80")
+        answer = await net.trace("10.66.2.2:80")
     assert (answer.broken_at, answer.cause.id) == ("server", "path-not-listening"), answer.summary
 
 
-async def test_a_stranger_has_no_connection_tried_to_an_address_that_no_host_has() -> None:
+async def test_unlisted_user_cannot_test_connections_outside_the_inventory() -> None:
     async with network() as net:
         net.may_leave = False
         with pytest.raises(RequestError, match=r"10\.66\.9\.9 is outside the inventory"):
-            await net.ask(SHARED)
-        assert (await net.ask("10.66.9.9")).attempts.sent == 0
+            await net.trace(SHARED)
+        assert (await net.trace("10.66.9.9")).attempts.sent == 0

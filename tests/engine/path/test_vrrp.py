@@ -45,10 +45,10 @@ async def add_pair(net: Lan) -> None:
 async def test_a_closed_port_is_a_missed_failover_only_if_the_backup_is_listening() -> None:
     async with lan() as net:
         await add_pair(net)
-        both_closed = await net.ask(f"{VIP}:8080")
+        both_closed = await net.trace(f"{VIP}:8080")
         await net.serve_http("lb2")
-        backup_listens = await net.ask(f"{VIP}:8080")
-        own_address = await net.ask("10.67.0.11:8080")
+        backup_listens = await net.trace(f"{VIP}:8080")
+        own_address = await net.trace("10.67.0.11:8080")
     assert name_cause(both_closed) == name_cause(own_address) == ("lb1", "path-not-listening")
     assert name_cause(backup_listens) == ("lb1", "path-vrrp-no-failover"), backup_listens.summary
     assert "The backup lb2 is listening on that port" in backup_listens.summary
@@ -66,7 +66,7 @@ async def test_a_gateway_without_its_uplink_is_compared_with_the_backup() -> Non
         net.run("web", "ip route add default via 10.67.1.12")
         await net.serve_http("web")
         net.run("lb1", "ip link set eth1 down")
-        report = await net.ask("10.67.1.3:8080")
+        report = await net.trace("10.67.1.3:8080")
     assert name_cause(report) == ("lb1", "path-link-down"), report.summary
-    [failover] = [one for one in report.hops[1].details if one.id == "path-vrrp-no-failover"]
+    [failover] = [detail for detail in report.hops[1].details if detail.id == "path-vrrp-no-failover"]
     assert "The backup lb2 has a route to it on eth1" in failover.summary

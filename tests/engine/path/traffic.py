@@ -11,13 +11,13 @@ import sys
 import threading
 import time
 
-mode, where = sys.argv[1], (sys.argv[2], int(sys.argv[3]))
+mode, address = sys.argv[1], (sys.argv[2], int(sys.argv[3]))
 number = float(sys.argv[4]) if sys.argv[4:] else 5
 seconds = float(sys.argv[5]) if sys.argv[5:] else 3
-family = socket.AF_INET6 if ":" in where[0] else socket.AF_INET
+family = socket.AF_INET6 if ":" in address[0] else socket.AF_INET
 
 
-def beside(work, *arguments):
+def run_in_thread(work, *arguments):
     def run():
         with contextlib.suppress(OSError):
             work(*arguments)
@@ -27,7 +27,7 @@ def beside(work, *arguments):
 
 def repeat(work):
     while True:
-        beside(work)
+        run_in_thread(work)
         time.sleep(1 / number)
 
 
@@ -37,42 +37,42 @@ def echo(connection):
             connection.sendall(data)
 
 
-def pour(connection):
+def send_forever(connection):
     while True:
         connection.sendall(bytes(16384))
 
 
 def serve(handle, limit=10**6):
-    listener = socket.create_server(where, family=family, backlog=1024)
+    listener = socket.create_server(address, family=family, backlog=1024)
     for _ in range(limit):
-        beside(handle, listener.accept()[0])
+        run_in_thread(handle, listener.accept()[0])
     time.sleep(600)
 
 
-def turn_away():
+def reject_excess():
     """Keep `number` connections, and close all others once their request has arrived."""
-    listener = socket.create_server(where, family=family, backlog=1024)
-    kept = [listener.accept() for _ in range(int(number))]
+    listener = socket.create_server(address, family=family, backlog=1024)
+    accepted = [listener.accept() for _ in range(int(number))]
     listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_DEFER_ACCEPT, 10)
-    while kept:
+    while accepted:
         listener.accept()[0].close()
 
 
 def get():
-    with socket.create_connection(where, timeout=seconds) as connection:
+    with socket.create_connection(address, timeout=seconds) as connection:
         connection.sendall(b"x")
         connection.recv(1)
 
 
 def get_with_fallback():
     with contextlib.suppress(ConnectionRefusedError):
-        socket.create_connection(("::1", where[1]))
+        socket.create_connection(("::1", address[1]))
     get()
 
 
 def pool():
     """Open connections, leave them idle, then use them."""
-    connections = [socket.create_connection(where) for _ in range(int(number))]
+    connections = [socket.create_connection(address) for _ in range(int(number))]
     print("open", flush=True)
     time.sleep(seconds)
     for connection in connections:
@@ -81,21 +81,21 @@ def pool():
 
 
 def download(pause):
-    connection = socket.create_connection(where)
+    connection = socket.create_connection(address)
     while connection.recv(65536):
         time.sleep(pause)
 
 
 def scan():
-    for port in range(where[1], 65535):
-        beside(socket.create_connection, (where[0], port), 3)
+    for port in range(address[1], 65535):
+        run_in_thread(socket.create_connection, (address[0], port), 3)
         time.sleep(1 / number)
 
 
 def datagram():
     with socket.socket(family, socket.SOCK_DGRAM) as client:
         client.settimeout(seconds)
-        client.connect(where)
+        client.connect(address)
         client.send(b"question")
         client.recv(512)
 
@@ -103,22 +103,22 @@ def datagram():
 def delay():
     """Hold each packet that is routed to the interface `slow` for 15 ms."""
     os.nice(-15)  # the link must not stall when the machine is busy
-    tun, held = os.open("/dev/net/tun", os.O_RDWR), queue.SimpleQueue()
+    tun, delayed = os.open("/dev/net/tun", os.O_RDWR), queue.SimpleQueue()
     fcntl.ioctl(tun, 0x400454CA, struct.pack("16sH22x", b"slow", 0x1001))  # TUNSETIFF: a tun without packet info
     routes = "link set slow up\nroute add default dev slow table 9\nrule add iif lan table 9\nrule add iif wan table 9"
     subprocess.run(["ip", "-batch", "-"], input=routes, text=True, check=True)
 
     def release():
         while True:
-            due, packet = held.get()
+            due, packet = delayed.get()
             time.sleep(max(0, due - time.monotonic()))
             os.write(tun, packet)
 
-    beside(release)
+    run_in_thread(release)
     print("open", flush=True)
     while True:
         packet = os.read(tun, 2048)
-        held.put((time.monotonic() + 0.015, packet))
+        delayed.put((time.monotonic() + 0.015, packet))
 
 
 if mode not in ("pool", "delay"):
@@ -126,8 +126,8 @@ if mode not in ("pool", "delay"):
 {
     "echo": lambda: serve(echo),
     "limited": lambda: serve(echo, int(number)),
-    "full": turn_away,
-    "pour": lambda: serve(pour),
+    "full": reject_excess,
+    "pour": lambda: serve(send_forever),
     "get": lambda: repeat(get),
     "datagram": lambda: repeat(datagram),
     "fallback": lambda: repeat(get_with_fallback),

@@ -51,7 +51,7 @@ class WebSite:
 
         listener = self.net.open_socket(host, socket.SOCK_STREAM, socket.AF_INET6 if ":" in address else socket.AF_INET)
         listener.bind((address, port))
-        self.net.closing.append((await asyncio.start_server(serve_one, sock=listener)).close)
+        self.net.cleanups.append((await asyncio.start_server(serve_one, sock=listener)).close)
 
 
 def respond(response: bytes, delay: float = 0) -> Handler:

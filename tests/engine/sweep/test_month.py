@@ -27,7 +27,7 @@ from bot.core.people import Actor
 from bot.core.report.order import root_causes
 from bot.core.report.report import Severity
 from bot.core.report.request import RunRequest
-from bot.core.sweep.digest import NewsKind
+from bot.core.sweep.digest import UpdateKind
 from bot.core.sweep.next_run import NextStep, decide_next_step
 from bot.core.sweep.run import RunPhase, SweepRun, run_message_key
 from bot.core.sweep.schedule import next_start_time
@@ -36,9 +36,9 @@ from bot.core.trends.retention import Retention
 from bot.engine.faults.silences import SilenceService
 from bot.probes import catalog as probes
 from tests import phrases
-from tests.fakes.approval import ALICE, slack
-from tests.fakes.fleet import Fleet
-from tests.fakes.recorded import Episode, Replayed, Script
+from tests.fakes.approval import ALICE, make_slack_account
+from tests.fakes.fleet import FakeFleet
+from tests.fakes.recorded import Episode, ReplayObserver, Script
 
 START = datetime(2030, 3, 11, tzinfo=UTC)
 """The month includes the start of daylight saving time in Berlin, on the 31st."""
@@ -82,7 +82,7 @@ ROLLED_OUT = 14
 FLAPPED = 4
 """Number of days for which some hosts flap."""
 Key = tuple[str, str]
-APPEARS = {NewsKind.NEW, NewsKind.REOPENED, NewsKind.FORECAST}
+APPEARS = {UpdateKind.NEW, UpdateKind.REOPENED, UpdateKind.FORECAST}
 
 
 def at(day: float, hour: float = 0) -> datetime:
@@ -94,11 +94,11 @@ def at(day: float, hour: float = 0) -> datetime:
 class Month:
     """The scripted faults, and a record of what was read, notified and asked."""
 
-    fleet: Fleet
+    fleet: FakeFleet
     script: Script
-    eyes: Replayed
+    eyes: ReplayObserver
     flapping: set[str] = field(default_factory=set)
-    deaf: tuple[datetime, datetime] = (at(17, 9), at(17, 13))
+    chat_outage: tuple[datetime, datetime] = (at(17, 9), at(17, 13))
     """Times in which the chat accepts no messages."""
     down: tuple[datetime, datetime] = (at(18, 1), at(18, 7))
     """Times in which the store is down."""
@@ -117,7 +117,7 @@ def within(span: tuple[datetime, datetime], now: datetime) -> bool:
     return span[0] <= now < span[1]
 
 
-def written(script: Script) -> set[str]:
+def script_faults(script: Script) -> set[str]:
     """Script the faults of the month. Returns the flapping hosts."""
     chance = random.Random(4)
     spare = iter(chance.sample(HOSTS[20:], 60))
@@ -148,7 +148,7 @@ def written(script: Script) -> set[str]:
         add(host, "overflow", at(21, 2), 6)
     for host in kept:
         add(host, "overflow", at(21, 2), 30)
-    script.hushed = (*hushed, *kept)  # type: ignore[attr-defined]
+    script.stored_silences = (*hushed, *kept)  # type: ignore[attr-defined]
     add(DB[0], "udp", at(3, 21.6), 10)  # a warning in the quiet hours of the channel
     add(DB[1], "stuck", at(3, 22.6), 10)  # a critical fault in the same hours
     add(DB[2], "udp", at(4, 0.6), 2)  # opens and ends within quiet hours
@@ -167,7 +167,7 @@ def month(monkeypatch: pytest.MonkeyPatch) -> Month:
     books = load_playbooks(Path(__file__).parents[3] / "playbooks", probes(), actions())
     maintenance = (TimeWindow("new kernels", "role=db", at(20), at(20, 6)),)
     plan = SweepConfig({sweep.name: sweep for sweep in SWEEPS}, maintenance)
-    fleet = Fleet(plan=plan, playbooks=books)
+    fleet = FakeFleet(plan=plan, playbooks=books)
     fleet.clock.time = START
     fleet.inventory = Inventory(
         hosts={
@@ -182,88 +182,94 @@ def month(monkeypatch: pytest.MonkeyPatch) -> Month:
     )
     fleet.history.retention = Retention(visits=6 * 3_600, fires=8 * 86_400)
     script = Script()
-    flapping = written(script)
-    eyes = fleet.eyes = Replayed(fleet.clock, script)  # type: ignore[assignment]
-    monkeypatch.setattr("bot.engine.diagnosis.run.diagnose_host", eyes.judge)
-    fleet.sweeper = fleet.process()
+    flapping = script_faults(script)
+    eyes = fleet.observer = ReplayObserver(fleet.clock, script)  # type: ignore[assignment]
+    monkeypatch.setattr("bot.engine.diagnosis.run.diagnose_host", eyes.evaluate)
+    fleet.sweeper = fleet.make_sweeper()
     return Month(fleet, script, eyes, flapping)
 
 
-async def lived(month: Month) -> None:
+async def simulate(month: Month) -> None:
     """Run through the month: each due run is executed, recorded as missed, or posted late."""
     fleet, marks = month.fleet, dict.fromkeys((sweep.name for sweep in SWEEPS), START)
-    desk = SilenceService(fleet.history, fleet.journal, fleet.policy, fleet.clock, fleet.inventory, fleet.playbooks)
+    operations = SilenceService(fleet.history, fleet.store, fleet.policy, fleet.clock, fleet.inventory, fleet.playbooks)
     plans = sorted([(at(21, 1), "silence"), (at(24, 9.8), "ask")])
     blame, thinned = "", START
     while fleet.clock.now() < END:
         begin, sweep = min(
-            ((due, one) for one in SWEEPS if (due := next_start_time(one, fleet.clock.now()))), key=_first
+            ((due, sweep) for sweep in SWEEPS if (due := next_start_time(sweep, fleet.clock.now()))), key=_first
         )
         while plans and plans[0][0] < begin:
             fleet.clock.time, what = plans.pop(0)
-            await (silence(month, desk) if what == "silence" else ask(month, DB[15]))
+            await (silence(month, operations) if what == "silence" else ask(month, DB[15]))
         fleet.clock.time = begin
-        fleet.herald.deaf = within(month.deaf, begin)
+        fleet.notifier.down = within(month.chat_outage, begin)
         fleet.history.down = "no space left on device" if within(month.down, begin) else ""
         if within(month.off, begin):
             blame = phrases.MISSED_BOT_DOWN
             continue
         if fleet.history.down:
             blame = phrases.MISSED_STORE_DOWN
-            await fleet.sweeper.trouble(sweep, fleet.history.down)
+            await fleet.sweeper.notify_store_down(sweep, fleet.history.down)
             continue
-        for one in SWEEPS:
-            await settled(month, one, marks, blame)
+        for other in SWEEPS:
+            await process_due_runs(month, other, marks, blame)
         blame = ""
         if begin - thinned > timedelta(hours=3):
             thinned = begin
-            await fleet.history.thin(begin)
+            await fleet.history.prune(begin)
 
 
 def _first(pair: tuple[datetime, Sweep]) -> tuple[datetime, str]:
     return pair[0], pair[1].name
 
 
-async def settled(month: Month, sweep: Sweep, marks: dict[str, datetime], blame: str) -> None:
+async def process_due_runs(month: Month, sweep: Sweep, marks: dict[str, datetime], blame: str) -> None:
     """Handle the due times of one sweep as the scheduler does."""
     fleet, history = month.fleet, month.fleet.history
     now = fleet.clock.now()
-    if not fleet.herald.deaf:
-        for fire in reversed(await history.fires(sweep.name, phases=(RunPhase.JUDGED,))):
-            await fleet.sweeper.retell(sweep, fire)
+    if not fleet.notifier.down:
+        for sweep_run in reversed(await history.list_runs(sweep.name, phases=(RunPhase.EVALUATED,))):
+            await fleet.sweeper.repost_digest(sweep, sweep_run)
     if decide_next_step(sweep, now, marks[sweep.name]) == NextStep(marks[sweep.name]):
         return
-    known = await history.fires(sweep.name, since=marks[sweep.name], limit=1_000)
-    found = decide_next_step(sweep, now, marks[sweep.name], known, blame=blame)
-    await history.note(found.notes)
+    known = await history.list_runs(sweep.name, since=marks[sweep.name], limit=1_000)
+    found = decide_next_step(sweep, now, marks[sweep.name], known, missed_reason=blame)
+    await history.record_skipped_runs(found.unstarted_runs)
     if found.due is not None:
-        fire = await history.claim(SweepRun(sweep.name, found.due, RunPhase.RUNNING, owner="bot", beat=now), lease=60)
-        assert fire is not None, "no run twice"
-        month.runs.append((now, sweep, run_message_key(fire)))
-        await fleet.sweeper.run(sweep, fire)
-    marks[sweep.name] = found.mark
+        sweep_run = await history.claim(
+            SweepRun(sweep.name, found.due, RunPhase.RUNNING, owner="bot", beat=now), lease=60
+        )
+        assert sweep_run is not None, "no run twice"
+        month.runs.append((now, sweep, run_message_key(sweep_run)))
+        await fleet.sweeper.run(sweep, sweep_run)
+    marks[sweep.name] = found.watermark
 
 
-async def silence(month: Month, desk: SilenceService) -> None:
-    for host in month.script.hushed:  # type: ignore[attr-defined]
-        made = await desk.add(SilenceRequest(host, "accept-queue-*", 12 * 3_600, "a load test"), slack(ALICE))
+async def silence(month: Month, operations: SilenceService) -> None:
+    for host in month.script.stored_silences:  # type: ignore[attr-defined]
+        made = await operations.add(
+            SilenceRequest(host, "accept-queue-*", 12 * 3_600, "a load test"), make_slack_account(ALICE)
+        )
         month.silences.append(made)
 
 
 async def ask(month: Month, host: str) -> None:
     month.answers.append((month.fleet.clock.now(), NET, host))
-    await month.fleet.desk().diagnose(RunRequest(Actor("slack", ALICE), host, BOOKS, {}, NET), lambda _: None)
+    await month.fleet.make_operations().diagnose(
+        RunRequest(Actor("slack", ALICE), host, BOOKS, {}, NET), lambda _: None
+    )
 
 
 # --- checks -----------------------------------------------------------------------------------------------------------
 
 
-def truth(month: Month, host: str, now: datetime) -> Mapping[Key, tuple[str, Severity]] | None:
+def actual_causes(month: Month, host: str, now: datetime) -> Mapping[Key, tuple[str, Severity]] | None:
     """The root causes on a host at a time, derived from the recording alone; None if it cannot be read."""
     state = month.script.state(host, now)
     if state == "unreachable":
         return None
-    report = month.eyes.judged[host, state]
+    report = month.eyes.reports[host, state]
     return {
         (host, finding.fingerprint): (finding.id, finding.severity)
         for finding in root_causes(report)
@@ -271,61 +277,63 @@ def truth(month: Month, host: str, now: datetime) -> Mapping[Key, tuple[str, Sev
     }
 
 
-def tellings(month: Month, channel: str) -> Iterator[tuple[datetime, Key, str]]:
+def list_updates(month: Month, channel: str) -> Iterator[tuple[datetime, Key, str]]:
     """The news that the channel received, run by run: (time, fault, kind of news)."""
     by_key = {key: when for when, _, key in month.runs}
-    for key, message in month.fleet.herald.messages.items():
+    for key, message in month.fleet.notifier.messages.items():
         if message.channel == channel and message.digests:
-            said = message.digests[-1]
-            for item in said.items:
+            digest = message.digests[-1]
+            for item in digest.items:
                 for place in item.places:
                     yield by_key[key], (place.host, place.fingerprint), item.news.value
-            for part in said.blind:
+            for part in digest.blind:
                 if part.whole and part.news:
                     yield from ((by_key[key], (host, unreadable_host_fingerprint(host)), "new") for host in part.hosts)
-            yield from ((by_key[key], (host, unreadable_host_fingerprint(host)), "resolved") for host in said.sighted)
+            yield from ((by_key[key], (host, unreadable_host_fingerprint(host)), "resolved") for host in digest.sighted)
 
 
 @pytest.mark.timeout(900)  # needs about ten seconds of CPU time, more on a busy machine
-async def test_a_month_of_a_fleet(month: Month, capsys: pytest.CaptureFixture[str]) -> None:
-    await lived(month)
+async def test_simulated_month_reports_each_fault_change_once_and_on_time(
+    month: Month, capsys: pytest.CaptureFixture[str]
+) -> None:
+    await simulate(month)
     for channel in (NET, DBA):
         check(month, channel)
-    messages = month.fleet.herald.messages
+    messages = month.fleet.notifier.messages
     items = [item for message in messages.values() if message.digests for item in message.digests[-1].items]
     rollout = [item for item in items if item.id == "rp-filter-drops" and len(item.places) > 10]
-    assert [(item.news, len(item.places)) for item in rollout if item.news is not NewsKind.REMIND] == [
-        (NewsKind.NEW, ROLLED_OUT), (NewsKind.RESOLVED, ROLLED_OUT),
+    assert [(item.news, len(item.places)) for item in rollout if item.news is not UpdateKind.REMIND] == [
+        (UpdateKind.NEW, ROLLED_OUT), (UpdateKind.RESOLVED, ROLLED_OUT),
     ]  # fmt: skip
     nights = [when for when, sweep, _ in month.runs if sweep.name == "nightly"]
     days = [night.astimezone(ZoneInfo("Europe/Berlin")).date() for night in nights]
     assert len(days) == len(set(days)) == DAYS - 2, "one each night, also when the clocks change, but for two missed"
-    told = [line for message in messages.values() if message.digests for line in message.digests[-1].missed]
-    assert sum(phrases.MISSED_BOT_DOWN in line for line in told) == 3, "each sweep tells what it missed"
-    assert sum(phrases.MISSED_STORE_DOWN in line for line in told) == 3
+    reported = [line for message in messages.values() if message.digests for line in message.digests[-1].missed]
+    assert sum(phrases.MISSED_BOT_DOWN in line for line in reported) == 3, "each sweep tells what it missed"
+    assert sum(phrases.MISSED_STORE_DOWN in line for line in reported) == 3
     assert sum("store is down" in message.title for message in messages.values()) == 2, "each channel once"
     with capsys.disabled():
-        print(figures(month))
+        print(format_statistics(month))
 
 
 def check(month: Month, channel: str) -> None:
     """Check that no news is repeated or false, and that every change is notified in time."""
-    told: dict[Key, dict[datetime, str]] = {}
-    for when, key, news in tellings(month, channel):
+    reported: dict[Key, dict[datetime, str]] = {}
+    for when, key, news in list_updates(month, channel):
         if news != "remind":
-            assert when not in told.setdefault(key, {}), "once in a message"
-            told[key][when] = news
+            assert when not in reported.setdefault(key, {}), "once in a message"
+            reported[key][when] = news
     scripted = {episode.host for episode in month.script.episodes}
-    assert {host for host, _ in told} <= scripted, "nothing of hosts that were well"
-    listener = Listener(month, channel, told)
+    assert {host for host, _ in reported} <= scripted, "nothing of hosts that were well"
+    listener = ChannelChecker(month, channel, reported)
     for when, sweep in ((when, sweep) for when, sweep, _ in month.runs if sweep.channel == channel):
         hosts = [name for name in sorted(scripted) if sweep.target == "all" or name in DB]
-        found = {name: truth(month, name, when) for name in hosts}
+        found = {name: actual_causes(month, name, when) for name in hosts}
         month.naive += any(here is None or here for here in found.values())
         for name, here in found.items():
             if name not in month.flapping:
-                listener.look(sweep, when, name, here)
-    for (host, fingerprint), found_ in told.items():
+                listener.observe(sweep, when, name, here)
+    for (host, fingerprint), found_ in reported.items():
         if host in month.flapping:
             words = list(found_.values())
             reminders = (
@@ -336,22 +344,24 @@ def check(month: Month, channel: str) -> None:
 
 
 @dataclass
-class Listener:
+class ChannelChecker:
     """Compares the news in the channel with the scripted faults."""
 
     month: Month
     channel: str
-    told: Mapping[Key, Mapping[datetime, str]]
+    reported: Mapping[Key, Mapping[datetime, str]]
     belief: dict[Key, bool] = field(default_factory=dict)
     behind: Counter[Key] = field(default_factory=Counter)
     severities: dict[Key, tuple[str, Severity]] = field(default_factory=dict)
 
-    def look(self, sweep: Sweep, when: datetime, name: str, here: Mapping[Key, tuple[str, Severity]] | None) -> None:
+    def observe(self, sweep: Sweep, when: datetime, name: str, here: Mapping[Key, tuple[str, Severity]] | None) -> None:
         """Check one host in one run. `here` are its faults; None if it cannot be read."""
         self.severities |= here or {}
         for asked, where, host in self.month.answers:
             if (where, host) == (self.channel, name) and asked < when:
-                self.belief |= {key: True for key in truth(self.month, host, asked) or () if key not in self.belief}
+                self.belief |= {
+                    key: True for key in actual_causes(self.month, host, asked) or () if key not in self.belief
+                }
         dark = (name, unreadable_host_fingerprint(name))
         known = {key for key in (*self.belief, *(here or ())) if key[0] == name and key != dark}
         for key in known:
@@ -359,11 +369,11 @@ class Listener:
         self.compare(sweep, when, dark, here is None)
 
     def compare(self, sweep: Sweep, when: datetime, key: Key, so: bool | None) -> None:
-        said = self.told.get(key, {}).get(when)
-        if said is not None:
-            appears = NewsKind(said) in APPEARS
-            assert self.belief.get(key, False) is not appears, f"{key} was told twice: {said} at {when}"
-            assert so is appears, f"{key} is not so: {said} at {when}"
+        output = self.reported.get(key, {}).get(when)
+        if output is not None:
+            appears = UpdateKind(output) in APPEARS
+            assert self.belief.get(key, False) is not appears, f"{key} was told twice: {output} at {when}"
+            assert so is appears, f"{key} is not so: {output} at {when}"
             self.belief[key] = appears
         if so is None or self.belief.get(key, False) is so:
             self.behind[key] = 0 if so is not None else self.behind[key]
@@ -377,16 +387,16 @@ class Listener:
         host = self.month.fleet.inventory.hosts[key[0]]
         ident, severity = self.severities.get(key, (HOST_UNREAD, Severity.WARNING))
         return bool(
-            open_window_reason(self.month.fleet.plans.now.maintenance, when, host)
+            open_window_reason(self.month.fleet.plans.current.maintenance, when, host)
             or find_silence(self.month.silences, host, ident, when)
             or (open_window_reason(sweep.quiet_hours, when) and not (so and severity is Severity.CRITICAL))
-            or within(self.month.deaf, when)
+            or within(self.month.chat_outage, when)
         )
 
 
-def figures(month: Month) -> str:
+def format_statistics(month: Month) -> str:
     """Summarize the month as text: the number of visits and the number of messages."""
-    messages = month.fleet.herald.messages
+    messages = month.fleet.notifier.messages
     per_day: dict[str, Counter[int]] = {NET: Counter(), DBA: Counter()}
     kinds: Counter[str] = Counter()
     by_key = {key: when for when, _, key in month.runs}
@@ -398,7 +408,7 @@ def figures(month: Month) -> str:
     ran = ", ".join(f"{name} {number}" for name, number in runs.items())
     lines = [
         f"a month: {len(HOSTS)} hosts, {DAYS} days, {sum(runs.values())} runs ({ran}), {month.eyes.visits} visits",
-        f"  {len(month.eyes.judged)} distinct visits evaluated, {len(month.script.episodes)} scripted episodes",
+        f"  {len(month.eyes.reports)} distinct visits evaluated, {len(month.script.episodes)} scripted episodes",
         f"  items: {', '.join(f'{name} {number}' for name, number in kinds.most_common())}",
     ]
     for channel, days in per_day.items():

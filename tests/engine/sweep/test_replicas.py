@@ -11,15 +11,15 @@ import pytest
 from bot.adapters.store import Store
 from bot.core.sweep.run import RunPhase
 from bot.engine.faults.history import FaultHistory
-from tests.fakes.fleet import SWEEP, UNREADABLE, Fleet, full
+from tests.fakes.fleet import SWEEP, UNREADABLE, FakeFleet, make_full_queues
 from tests.fakes.history import MemoryHistory
-from tests.fakes.journal import MemoryJournal
+from tests.fakes.store import MemoryStore
 
 NEW = [("new", "queue-full", "node-1")]
 
 
 @dataclass
-class Gate:
+class PausePoint:
     """Blocks its process before one store call, and again before one call after its digest was stored."""
 
     at: int
@@ -39,10 +39,10 @@ class Gate:
         self.counts = self.counts or name == self.named
 
 
-class Gated:
+class PausingProxy:
     """A history or journal whose calls pass through a gate."""
 
-    def __init__(self, real: Any, gate: Gate) -> None:
+    def __init__(self, real: Any, gate: PausePoint) -> None:
         self._real, self._gate = real, gate
 
     def __getattr__(self, name: str) -> Any:
@@ -57,76 +57,76 @@ class Gated:
         return call
 
 
-class InMemory(MemoryJournal):
+class InMemory(MemoryStore):
     """A store in memory, which both processes share."""
 
     def __init__(self) -> None:
-        super().__init__(Fleet().clock)
+        super().__init__(FakeFleet().clock)
         self.history = MemoryHistory()
 
 
 @pytest.fixture
 async def stores(tmp_path: Path) -> AsyncIterator[Sequence[Store]]:
     """The connections of two processes to one store."""
-    opened = [await Store.open(tmp_path, Fleet().clock) for _ in range(2)]
+    opened = [await Store.open(tmp_path, FakeFleet().clock) for _ in range(2)]
     yield opened
     for store in opened:
         await store.close()
 
 
-async def swept(stores: Sequence[Store | InMemory], channel: str, gates: Sequence[Gate]) -> Fleet:
+async def run_two_sweeps(stores: Sequence[Store | InMemory], channel: str, gates: Sequence[PausePoint]) -> FakeFleet:
     """Run two sweeps that are due at the same time, in two processes that post to the same new channel.
 
     The first process is blocked at its gate, then the second at its own. Then the first continues to its end, and after
     it the second.
     """
-    fleet = Fleet()
-    fleet.eyes.hosts = {"node-1": full(80), "node-2": UNREADABLE}
+    fleet = FakeFleet()
+    fleet.observer.hosts = {"node-1": make_full_queues(80), "node-2": UNREADABLE}
     due = fleet.clock.tick(60)
     sweeps = [replace(SWEEP, name=f"{channel} {number}", channel=channel) for number in range(2)]
     runs = []
     async with asyncio.TaskGroup() as tasks:
         for sweep, store, gate in zip(sweeps, stores, gates, strict=True):
-            fire = await store.history.claim(fleet.claimed(sweep, due), lease=60)
-            assert fire is not None
-            history: Any = Gated(store.history, gate)
-            annals = FaultHistory(history, fleet.clock, fleet.plans)
-            process = fleet.process(journal=Gated(store, gate), annals=annals)
-            run = tasks.create_task(process.run(sweep, fire))
+            sweep_run = await store.history.claim(fleet.make_claimed_run(sweep, due), lease=60)
+            assert sweep_run is not None
+            history: Any = PausingProxy(store.history, gate)
+            fault_history = FaultHistory(history, fleet.clock, fleet.plans)
+            process = fleet.make_sweeper(store=PausingProxy(store, gate), fault_history=fault_history)
+            run = tasks.create_task(process.run(sweep, sweep_run))
             run.add_done_callback(lambda _, gate=gate: gate.held.set())  # type: ignore[misc]
             runs.append(run)
             await gate.held.wait()
         for gate, run in zip(gates, runs, strict=True):
             gate.go.set()
             await run
-    stored = [fire for sweep in sweeps for fire in await stores[0].history.fires(sweep.name)]
-    assert [fire.phase for fire in stored] == [RunPhase.TOLD] * 2
+    stored = [sweep_run for sweep in sweeps for sweep_run in await stores[0].history.list_runs(sweep.name)]
+    assert [sweep_run.phase for sweep_run in stored] == [RunPhase.POSTED] * 2
     return fleet
 
 
-def check(fleet: Fleet, where: object) -> None:
-    assert fleet.herald.news() == NEW, where
-    assert [part.hosts for said in fleet.herald.told() for part in said.blind if part.news] == [("node-2",)], where
+def check(fleet: FakeFleet, where: object) -> None:
+    assert fleet.notifier.list_updates() == NEW, where
+    assert [part.hosts for digest in fleet.notifier.visible_digests() for part in digest.blind if part.news] == [
+        ("node-2",)
+    ], where
 
 
 @pytest.mark.parametrize("first", [0, 1], ids=["the first is held up", "the second is held up"])
-async def test_one_is_held_up_anywhere_and_the_other_tells_everything_meanwhile(
-    stores: Sequence[Store], first: int
-) -> None:
+async def test_updates_are_posted_once_wherever_one_replica_stalls(stores: Sequence[Store], first: int) -> None:
     """The second time with the store in memory, which passes the same tests as the real one and takes less time."""
     places: Sequence[Store | InMemory] = [InMemory()] * 2 if first else stores
     at = 1
     while True:
-        gates = [Gate(0), Gate(0)]
-        gates[first] = Gate(at)
-        check(await swept(places, f"C{at}", gates), at)
+        gates = [PausePoint(0), PausePoint(0)]
+        gates[first] = PausePoint(at)
+        check(await run_two_sweeps(places, f"C{at}", gates), at)
         if gates[first].calls < at:
             break
         at += 1
     assert at > 15, "there is something to be held up at"
 
 
-async def test_both_are_held_up_while_they_tell() -> None:
+async def test_updates_are_posted_once_if_both_replicas_stall_while_posting() -> None:
     """Block both processes at every pair of calls after both have stored the same news. Only one may post it.
 
     There are many pairs: this is done in memory, too.
@@ -135,8 +135,8 @@ async def test_both_are_held_up_while_they_tell() -> None:
     while True:
         other = 1
         while True:
-            gates = [Gate(one, "judged"), Gate(other, "judged")]
-            check(await swept(stores, f"C{one}-{other}", gates), (one, other))
+            gates = [PausePoint(one, "judged"), PausePoint(other, "judged")]
+            check(await run_two_sweeps(stores, f"C{one}-{other}", gates), (one, other))
             if gates[1].calls < other:
                 break
             other += 1

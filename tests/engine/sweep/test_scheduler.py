@@ -12,7 +12,7 @@ from structlog.testing import capture_logs
 
 from bot.adapters.store import Store
 from bot.core.errors import RequestError
-from bot.core.sweep.next_run import LEASE
+from bot.core.sweep.next_run import LEASE_SECONDS
 from bot.core.sweep.pause import find_sweep
 from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.schedule import due_times_between
@@ -21,12 +21,12 @@ from bot.engine.ports.store import FleetHistory
 from bot.engine.sweep import claimed_run as sweep_carry
 from bot.engine.sweep.scheduler import Scheduler
 from tests import phrases
-from tests.adapters.store.databases import empty
+from tests.adapters.store.databases import clear_store
 from tests.fakes.clock import START, FakeClock
-from tests.fakes.herald import FakeHerald
 from tests.fakes.history import MemoryHistory
-from tests.fakes.journal import MemoryJournal
-from tests.fakes.sweeping import Death, FakeRuns, Keeping, Mortal, keeping
+from tests.fakes.notifier import FakeNotifier
+from tests.fakes.store import MemoryStore
+from tests.fakes.sweeping import Crash, CrashingStore, FakeSweepRunner, SchedulerHarness, make_scheduler
 
 SWEEP = Sweep("fleet", IntervalSchedule(900), "all", channel="C0NETOPS")
 QUARTER = timedelta(minutes=15)
@@ -39,11 +39,11 @@ def clock() -> FakeClock:
 
 
 @dataclass(frozen=True)
-class Place:
+class Stores:
     """The store of runs and marks."""
 
     history: FleetHistory
-    journal: MemoryJournal
+    store: MemoryStore
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
@@ -54,64 +54,64 @@ async def store(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Store
 
 
 @pytest_asyncio.fixture(loop_scope="module", params=["memory", "sqlite"])
-async def place(
+async def stores(
     request: pytest.FixtureRequest, store: Store, clock: FakeClock, monkeypatch: pytest.MonkeyPatch
-) -> Place:
+) -> Stores:
     if request.param == "memory":
-        return Place(MemoryHistory(), MemoryJournal(clock))
-    await empty(store)
+        return Stores(MemoryHistory(), MemoryStore(clock))
+    await clear_store(store)
     monkeypatch.setattr(store, "_clock", clock)
-    return Place(store.history, store)
+    return Stores(store.history, store)
 
 
 @pytest.fixture
-def history(place: Place) -> Any:
-    return place.history
+def history(stores: Stores) -> Any:
+    return stores.history
 
 
-async def states(history: FleetHistory, sweep: str = "fleet") -> dict[str, str]:
+async def run_phases(history: FleetHistory, sweep: str = "fleet") -> dict[str, str]:
     """The phase of each run by its due time such as `09:15`, oldest first."""
-    found = await history.fires(sweep, limit=1000)
-    return {f"{fire.due:%H:%M}": str(fire.phase) for fire in reversed(found)}
+    found = await history.list_runs(sweep, limit=1000)
+    return {f"{sweep_run.due:%H:%M}": str(sweep_run.phase) for sweep_run in reversed(found)}
 
 
-async def test_a_sweep_that_is_new_begins_with_its_next_run(history: FleetHistory, clock: FakeClock) -> None:
-    bot = keeping(history, clock, SWEEP)
-    await bot.look()
-    assert await states(history) == {}
+async def test_new_sweep_starts_at_its_next_due_time(history: FleetHistory, clock: FakeClock) -> None:
+    bot = make_scheduler(history, clock, SWEEP)
+    await bot.poll()
+    assert await run_phases(history) == {}
     clock.tick(900)
-    await bot.look()
-    assert await states(history) == {"09:15": "told"}
+    await bot.poll()
+    assert await run_phases(history) == {"09:15": "told"}
     assert list(bot.runs.messages.values()) == [["r1"]]
-    await bot.look()
-    assert bot.runs.begun == [("fleet", START + QUARTER, 1)]
+    await bot.poll()
+    assert bot.runs.started == [("fleet", START + QUARTER, 1)]
 
 
-class Cluttered(MemoryHistory):
+class SlowPruningHistory(MemoryHistory):
     """A history with so much to downsample that it takes hours."""
 
     def __init__(self, clock: FakeClock, calls: int) -> None:
         super().__init__()
         self.clock, self.left = clock, calls
 
-    async def thin(self, now: datetime) -> Mapping[str, int]:
+    async def prune(self, now: datetime) -> Mapping[str, int]:
         self.clock.tick(900)
         self.left = max(0, self.left - 1)
         return {"measures": self.left}
 
 
-async def test_what_is_due_does_not_wait_until_all_of_the_past_is_coarser(clock: FakeClock) -> None:
-    history = Cluttered(clock, 5)
-    bot = keeping(history, clock, SWEEP)
+async def test_due_runs_do_not_wait_for_downsampling(clock: FakeClock) -> None:
+    history = SlowPruningHistory(clock, 5)
+    bot = make_scheduler(history, clock, SWEEP)
     for _ in range(5):
-        await bot.look()
-    assert await states(history) == {"09:15": "told", "09:30": "told", "09:45": "told", "10:00": "told"}
+        await bot.poll()
+    assert await run_phases(history) == {"09:15": "told", "09:30": "told", "09:45": "told", "10:00": "told"}
     assert not history.left
 
 
-async def test_the_past_is_made_coarser_without_a_pause_between(clock: FakeClock) -> None:
-    history = Cluttered(clock, 5)
-    bot = keeping(history, clock)
+async def test_downsampling_batches_run_without_a_pause(clock: FakeClock) -> None:
+    history = SlowPruningHistory(clock, 5)
+    bot = make_scheduler(history, clock)
     async with asyncio.TaskGroup() as tasks:
         keeper = tasks.create_task(bot.scheduler.run())
         while history.left:
@@ -121,130 +121,128 @@ async def test_the_past_is_made_coarser_without_a_pause_between(clock: FakeClock
 
 async def test_a_run_waits_for_its_jitter(history: FleetHistory, clock: FakeClock) -> None:
     sweep = replace(SWEEP, jitter=300)
-    bot = keeping(history, clock, sweep)
-    await bot.look()
+    bot = make_scheduler(history, clock, sweep)
+    await bot.poll()
     clock.tick(900)
     begins = None
     for _ in range(31):
-        await bot.look()
-        if bot.runs.begun:
+        await bot.poll()
+        if bot.runs.started:
             begins = clock.time
             break
         clock.tick(10)
-    assert bot.runs.begun == [("fleet", START + QUARTER, 1)], "its due time holds no jitter"
+    assert bot.runs.started == [("fleet", START + QUARTER, 1)], "its due time holds no jitter"
     assert begins is not None
     assert begins > START + QUARTER
 
 
-async def test_what_was_missed_is_noted_and_the_newest_is_made_up_for(history: FleetHistory, clock: FakeClock) -> None:
-    bot = keeping(history, clock, SWEEP)
-    await bot.look()
+async def test_missed_runs_are_recorded_and_the_latest_is_run(history: FleetHistory, clock: FakeClock) -> None:
+    bot = make_scheduler(history, clock, SWEEP)
+    await bot.poll()
     clock.tick(3600 + 60)
-    await keeping(history, clock, SWEEP, journal=bot.journal).look()
-    assert await states(history) == {"09:15": "missed", "09:30": "missed", "09:45": "missed", "10:00": "told"}
-    (first, *_) = await history.fires("fleet", phases=[RunPhase.MISSED])
+    await make_scheduler(history, clock, SWEEP, store=bot.store).poll()
+    assert await run_phases(history) == {"09:15": "missed", "09:30": "missed", "09:45": "missed", "10:00": "told"}
+    (first, *_) = await history.list_runs("fleet", phases=[RunPhase.MISSED])
     assert first.why == phrases.MISSED_BOT_DOWN
 
 
-async def test_a_bot_that_was_away_for_a_month_notes_every_run(history: FleetHistory, clock: FakeClock) -> None:
-    bot = keeping(history, clock, SWEEP)
-    await bot.look()
+async def test_month_of_downtime_records_every_missed_run(history: FleetHistory, clock: FakeClock) -> None:
+    bot = make_scheduler(history, clock, SWEEP)
+    await bot.poll()
     clock.tick(30 * 86_400)
-    await keeping(history, clock, SWEEP, journal=bot.journal).look()
-    found = await history.fires("fleet", limit=10_000)
+    await make_scheduler(history, clock, SWEEP, store=bot.store).poll()
+    found = await history.list_runs("fleet", limit=10_000)
     assert len(found) == 30 * 96
-    assert sorted({str(fire.phase) for fire in found}) == ["missed", "told"]
+    assert sorted({str(sweep_run.phase) for sweep_run in found}) == ["missed", "told"]
 
 
 @pytest.mark.parametrize(
-    ("step", "why"),
+    ("step", "reason"),
     [
         (4 * 3600, "the clock was set forward by 4 h, or this machine was suspended"),
         (3600, "the clock was set forward by 1 h, or this machine was suspended"),
     ],
 )
-async def test_a_clock_that_is_put_forward_is_blamed(
-    history: FleetHistory, clock: FakeClock, step: int, why: str
+async def test_runs_missed_by_a_forward_clock_jump_record_the_reason(
+    history: FleetHistory, clock: FakeClock, step: int, reason: str
 ) -> None:
-    bot = keeping(history, clock, SWEEP)
-    await bot.look()
+    bot = make_scheduler(history, clock, SWEEP)
+    await bot.poll()
     clock.tick(step)
-    await bot.look()
-    missed = await history.fires("fleet", phases=[RunPhase.MISSED])
-    assert {fire.why for fire in missed} == {why}
+    await bot.poll()
+    missed = await history.list_runs("fleet", phases=[RunPhase.MISSED])
+    assert {sweep_run.why for sweep_run in missed} == {reason}
     assert len(missed) == step // 900 - 1
 
 
-async def test_a_clock_that_ran_ahead_and_is_put_back_silences_nothing(history: FleetHistory, clock: FakeClock) -> None:
-    bot = keeping(history, clock, SWEEP)
-    await bot.look()
+async def test_sweeps_keep_running_after_a_fast_clock_is_corrected(history: FleetHistory, clock: FakeClock) -> None:
+    bot = make_scheduler(history, clock, SWEEP)
+    await bot.poll()
     clock.tick(6 * 3600)
-    await bot.look()  # the runs of 5 h 45 min are recorded as missed, and the last one is started late
+    await bot.poll()  # the runs of 5 h 45 min are recorded as missed, and the last one is started late
     clock.tick(-6 * 3600)
-    await bot.look()
-    (message,) = bot.herald.messages.values()
+    await bot.poll()
+    (message,) = bot.notifier.messages.values()
     assert message.title == "The bot's clock was set back by 6 h"
     assert message.lines == ("Sweep fleet will not repeat 1 completed run, due up to 15:00 UTC.",)
-    ran = len(bot.runs.begun)
+    ran = len(bot.runs.started)
     for _ in range(6 * 4):
         clock.tick(900)
-        await bot.look()
-    assert len(bot.runs.begun) == ran + 6 * 4 - 1, "all but the one that was run ahead of its time"
-    assert len(set(bot.runs.begun)) == len(bot.runs.begun)
-    assert set((await states(history)).values()) == {"told"}
+        await bot.poll()
+    assert len(bot.runs.started) == ran + 6 * 4 - 1, "all but the one that was run ahead of its time"
+    assert len(set(bot.runs.started)) == len(bot.runs.started)
+    assert set((await run_phases(history)).values()) == {"told"}
 
 
 @pytest.mark.parametrize("night", [datetime(2030, 3, 30, 21, tzinfo=UTC), datetime(2030, 10, 26, 21, tzinfo=UTC)])
 @pytest.mark.parametrize("text", ["30 2 * * *", "*/15 * * * *", "0 */2 * * *", "5,35 1-3 * * *"])
-async def test_on_the_night_of_the_change_each_run_happens_once_through_restarts_and_steps(
-    night: datetime, text: str
-) -> None:
+async def test_runs_happen_once_across_dst_restarts_and_clock_steps(night: datetime, text: str) -> None:
     clock, history = FakeClock(night), MemoryHistory()
     sweep = replace(SWEEP, when=CronSchedule(text), zone="Europe/Berlin", catch_up=7200)
-    bot = keeping(history, clock, sweep)
+    bot = make_scheduler(history, clock, sweep)
     runs = bot.runs
     for minute in range(9 * 60):
         clock.tick(60)
         if minute in (200, 300):
             clock.tick(-40 * 60 if minute == 200 else 25 * 60)
         if minute % 97 == 0:
-            bot = keeping(history, clock, sweep, journal=bot.journal, runs=runs)
-        await bot.look()
+            bot = make_scheduler(history, clock, sweep, store=bot.store, runs=runs)
+        await bot.poll()
     due = due_times_between(sweep, night + timedelta(minutes=1), clock.time, 1000)
-    found = {fire.due: fire.phase for fire in await history.fires("fleet", limit=1000)}
+    found = {sweep_run.due: sweep_run.phase for sweep_run in await history.list_runs("fleet", limit=1000)}
     assert set(found) == set(due)
-    assert len(runs.begun) == len(set(runs.begun))
-    assert all(len(said) == 1 for said in runs.messages.values())
-    passed_over = [phase for phase in found.values() if phase is not RunPhase.TOLD]
+    assert len(runs.started) == len(set(runs.started))
+    assert all(len(messages) == 1 for messages in runs.messages.values())
+    passed_over = [phase for phase in found.values() if phase is not RunPhase.POSTED]
     assert len(passed_over) <= 2, "only the clock that was put forward passes runs over"
 
 
-async def test_two_processes_share_the_runs(place: Place, clock: FakeClock) -> None:
-    history = place.history
-    one, two = (keeping(history, clock, SWEEP, journal=place.journal) for _ in range(2))
+async def test_two_processes_share_the_runs(stores: Stores, clock: FakeClock) -> None:
+    history = stores.history
+    keeping, two = (make_scheduler(history, clock, SWEEP, store=stores.store) for _ in range(2))
     for _ in range(8):
-        await asyncio.gather(one.look(), two.look())
+        await asyncio.gather(keeping.poll(), two.poll())
         clock.tick(900)
-    begun = [*one.runs.begun, *two.runs.begun]
-    assert len(begun) == len(set(begun)) == 7
-    assert set((await states(history)).values()) == {"told"}
+    started = [*keeping.runs.started, *two.runs.started]
+    assert len(started) == len(set(started)) == 7
+    assert set((await run_phases(history)).values()) == {"told"}
 
 
 # --- one at a time ---------------------------------------------------------------------------------------------------
 
 
-async def held(bot: Keeping, minutes: int) -> None:
+async def run_long_sweep(bot: SchedulerHarness, minutes: int) -> None:
     """Start a due run that lasts this long, and check the sweeps every five minutes, when they were told it goes on."""
     bot.runs.gate = asyncio.Event()
-    async with bot.scheduler.hands():
+    async with bot.scheduler.task_scope():
         for _ in range(0, minutes, 5):
             bot.clock.tick(300)
-            for fire in await bot.history.fires(phases=[RunPhase.RUNNING]):
-                await bot.history.beat(fire.sweep, fire.due, fire.owner, bot.clock.now())
-            await bot.scheduler.look()
+            for sweep_run in await bot.history.list_runs(phases=[RunPhase.RUNNING]):
+                await bot.history.heartbeat(sweep_run.sweep, sweep_run.due, sweep_run.owner, bot.clock.now())
+            await bot.scheduler.poll()
             await asyncio.sleep(0)
         bot.runs.gate.set()
-    await bot.look()
+    await bot.poll()
 
 
 @pytest.mark.parametrize(
@@ -254,183 +252,184 @@ async def held(bot: Keeping, minutes: int) -> None:
         (Overlap.WAIT, {"09:15": "told", "09:30": "skipped", "09:45": "told"}),
     ],
 )
-async def test_a_run_that_is_due_while_one_goes_on_is_skipped_or_waits(
+async def test_overlapping_run_is_skipped_or_queued(
     history: FleetHistory, clock: FakeClock, overlap: Overlap, wanted: dict[str, str]
 ) -> None:
-    bot = keeping(history, clock, replace(SWEEP, overlap=overlap))
-    await bot.look()
-    await held(bot, 46)
-    assert await states(history) == wanted
-    (skipped,) = [fire for fire in await history.fires(phases=[RunPhase.SKIPPED]) if fire.due == START + 2 * QUARTER]
+    bot = make_scheduler(history, clock, replace(SWEEP, overlap=overlap))
+    await bot.poll()
+    await run_long_sweep(bot, 46)
+    assert await run_phases(history) == wanted
+    (skipped,) = [
+        sweep_run
+        for sweep_run in await history.list_runs(phases=[RunPhase.SKIPPED])
+        if sweep_run.due == START + 2 * QUARTER
+    ]
     assert skipped.why == f"the run of 09:15 UTC {phrases.RUN_OVERLAPS}"
 
 
-async def test_another_process_that_is_busy_counts_as_well(history: FleetHistory, clock: FakeClock) -> None:
+async def test_run_in_another_process_counts_as_an_overlap(history: FleetHistory, clock: FakeClock) -> None:
     await history.claim(
-        SweepRun("fleet", START, RunPhase.RUNNING, owner="other", beat=START + QUARTER, begun=START), lease=LEASE
+        SweepRun("fleet", START, RunPhase.RUNNING, owner="other", beat=START + QUARTER, begun=START),
+        lease=LEASE_SECONDS,
     )
-    bot = keeping(history, clock, SWEEP)
-    await bot.look()
+    bot = make_scheduler(history, clock, SWEEP)
+    await bot.poll()
     clock.tick(900)
-    await bot.look()
-    assert await states(history) == {"09:00": "running", "09:15": "skipped"}
+    await bot.poll()
+    assert await run_phases(history) == {"09:00": "running", "09:15": "skipped"}
 
 
-async def test_of_two_that_begin_at_once_the_later_one_steps_back(history: FleetHistory, clock: FakeClock) -> None:
-    bot = keeping(history, clock, SWEEP)
-    first = await sweep_carry.claim_due_run(bot.bench, SWEEP, START)
+async def test_later_of_two_overlapping_claims_is_skipped(history: FleetHistory, clock: FakeClock) -> None:
+    bot = make_scheduler(history, clock, SWEEP)
+    first = await sweep_carry.claim_due_run(bot.context, SWEEP, START)
     clock.tick(1)
     assert first is not None
-    assert await sweep_carry.claim_due_run(bot.bench, SWEEP, START + QUARTER) is None
-    assert await states(history) == {"09:00": "running", "09:15": "skipped"}
+    assert await sweep_carry.claim_due_run(bot.context, SWEEP, START + QUARTER) is None
+    assert await run_phases(history) == {"09:00": "running", "09:15": "skipped"}
 
 
-async def test_a_run_that_somebody_asked_for_takes_no_due_one_away(history: FleetHistory, clock: FakeClock) -> None:
-    bot = keeping(history, clock, SWEEP)
-    await bot.look()
+async def test_manual_run_does_not_displace_a_scheduled_run(history: FleetHistory, clock: FakeClock) -> None:
+    bot = make_scheduler(history, clock, SWEEP)
+    await bot.poll()
     clock.tick(880)
-    fire = await sweep_carry.claim_manual_run(bot.bench, SWEEP)
+    sweep_run = await sweep_carry.claim_manual_run(bot.context, SWEEP)
     bot.runs.gate = asyncio.Event()
-    async with bot.scheduler.hands():
-        bot.scheduler.start(SWEEP, fire)
+    async with bot.scheduler.task_scope():
+        bot.scheduler.start(SWEEP, sweep_run)
         clock.tick(40)
-        await bot.scheduler.look()
-        assert len(await states(history)) == 1, "the run that is due waits"
+        await bot.scheduler.poll()
+        assert len(await run_phases(history)) == 1, "the run that is due waits"
         bot.runs.gate.set()
-    await bot.look()
-    assert await states(history) == {"09:14": "told", "09:15": "told"}
+    await bot.poll()
+    assert await run_phases(history) == {"09:14": "told", "09:15": "told"}
 
 
-async def test_a_second_run_at_once_is_refused_while_one_is_under_way(history: FleetHistory, clock: FakeClock) -> None:
-    bot = keeping(history, clock, SWEEP)
-    await sweep_carry.claim_manual_run(bot.bench, SWEEP)
+async def test_manual_run_is_refused_while_one_is_in_progress(history: FleetHistory, clock: FakeClock) -> None:
+    bot = make_scheduler(history, clock, SWEEP)
+    await sweep_carry.claim_manual_run(bot.context, SWEEP)
     with pytest.raises(RequestError, match="a run of fleet is in progress"):
-        await sweep_carry.claim_manual_run(bot.bench, SWEEP)
+        await sweep_carry.claim_manual_run(bot.context, SWEEP)
 
 
 # --- a process that dies ---------------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(("write", "after"), [(1, False), (2, False), (3, False), (4, False), (5, False), (5, True)])
-async def test_a_process_that_dies_at_any_moment_of_a_run_leaves_it_to_the_next(
-    place: Place, clock: FakeClock, write: int, after: bool
+async def test_run_is_resumed_after_a_crash_at_any_write(
+    stores: Stores, clock: FakeClock, write: int, after: bool
 ) -> None:
     """Before each of its five writes, and after the last. After one of the others is before the next."""
-    history = place.history
-    first = keeping(history, clock, SWEEP, journal=place.journal)
-    await first.look()
+    history = stores.history
+    first = make_scheduler(history, clock, SWEEP, store=stores.store)
+    await first.poll()
     clock.tick(900 + 1900)  # two runs were missed, one is started late. Writes: notes, claim, judged, told, mark
     count = [0]
-    mortal, journal = (Mortal(real, count, write, after=after) for real in (history, first.journal))
-    dying = keeping(mortal, clock, SWEEP, journal=journal)
-    with pytest.raises((Death, BaseExceptionGroup)):
-        await dying.look()
+    mortal, store = (CrashingStore(real, count, write, after=after) for real in (history, first.store))
+    dying = make_scheduler(mortal, clock, SWEEP, store=store)
+    with pytest.raises((Crash, BaseExceptionGroup)):
+        await dying.poll()
     assert count == [5 if after else write]
-    clock.tick(LEASE + 1)
+    clock.tick(LEASE_SECONDS + 1)
     for _ in range(3):
-        alive = keeping(history, clock, SWEEP, journal=first.journal, runs=FakeRuns(history, clock))
+        alive = make_scheduler(history, clock, SWEEP, store=first.store, runs=FakeSweepRunner(history, clock))
         alive.runs.messages = dying.runs.messages
-        await alive.look()
-    assert await states(history) == {"09:15": "missed", "09:30": "missed", "09:45": "told"}
-    (said,) = dying.runs.messages.values()
-    assert set(said) == {"r1"}, "one message, whatever edited it"
-    attempts = [attempt for _, _, attempt in (*dying.runs.begun, *alive.runs.begun)]
+        await alive.poll()
+    assert await run_phases(history) == {"09:15": "missed", "09:30": "missed", "09:45": "told"}
+    (messages,) = dying.runs.messages.values()
+    assert set(messages) == {"r1"}, "one message, whatever edited it"
+    attempts = [attempt for _, _, attempt in (*dying.runs.started, *alive.runs.started)]
     assert len(attempts) <= 2
 
 
 async def test_a_run_whose_process_is_gone_is_taken_over_once_its_lease_is_over(
     history: FleetHistory, clock: FakeClock
 ) -> None:
-    await history.claim(SweepRun("fleet", START, RunPhase.RUNNING, owner="gone", beat=START, begun=START), lease=LEASE)
-    bot = keeping(history, clock, SWEEP)
-    clock.tick(LEASE - 1)
-    await bot.look()
-    assert bot.runs.begun == []
+    await history.claim(
+        SweepRun("fleet", START, RunPhase.RUNNING, owner="gone", beat=START, begun=START), lease=LEASE_SECONDS
+    )
+    bot = make_scheduler(history, clock, SWEEP)
+    clock.tick(LEASE_SECONDS - 1)
+    await bot.poll()
+    assert bot.runs.started == []
     clock.tick(2)
-    await bot.look()
-    assert bot.runs.begun == [("fleet", START, 2)]
-    assert await states(history) == {"09:00": "told"}
+    await bot.poll()
+    assert bot.runs.started == [("fleet", START, 2)]
+    assert await run_phases(history) == {"09:00": "told"}
 
 
-async def test_a_process_that_ends_in_order_leaves_its_run_to_be_taken_up_at_once(
-    history: FleetHistory, clock: FakeClock
-) -> None:
-    bot = keeping(history, clock, SWEEP)
-    await bot.look()
+async def test_run_is_resumed_immediately_after_a_clean_shutdown(history: FleetHistory, clock: FakeClock) -> None:
+    bot = make_scheduler(history, clock, SWEEP)
+    await bot.poll()
     clock.tick(900)
     bot.runs.gate = asyncio.Event()
     running = asyncio.Event()
-    bot.scheduler.progress = lambda _sweep, _step: running.set()
+    bot.scheduler.on_progress = lambda _sweep, _step: running.set()
     keeper = asyncio.get_running_loop().create_task(bot.scheduler.run())
     async with asyncio.timeout(60):
         await running.wait()
     keeper.cancel()
     await asyncio.wait({keeper})
-    assert await states(history) == {"09:15": "running"}
-    after = keeping(history, clock, SWEEP, journal=bot.journal)
-    await after.look()
-    assert after.runs.begun == [("fleet", START + QUARTER, 2)]
+    assert await run_phases(history) == {"09:15": "running"}
+    after = make_scheduler(history, clock, SWEEP, store=bot.store)
+    await after.poll()
+    assert after.runs.started == [("fleet", START + QUARTER, 2)]
 
 
-async def test_a_run_that_kills_its_process_each_time_is_given_up_and_told(
-    history: FleetHistory, clock: FakeClock
-) -> None:
-    await history.claim(SweepRun("fleet", START, RunPhase.RUNNING, owner="a", beat=START, begun=START), lease=LEASE)
+async def test_run_that_crashes_three_times_fails_and_is_reported(history: FleetHistory, clock: FakeClock) -> None:
+    await history.claim(
+        SweepRun("fleet", START, RunPhase.RUNNING, owner="a", beat=START, begun=START), lease=LEASE_SECONDS
+    )
     for owner in ("b", "c"):
-        clock.tick(LEASE + 1)
+        clock.tick(LEASE_SECONDS + 1)
         taken = SweepRun("fleet", START, RunPhase.RUNNING, owner=owner, beat=clock.now())
-        assert await history.claim(taken, lease=LEASE) is not None
-    clock.tick(LEASE + 1)
-    bot = keeping(history, clock, SWEEP)
-    await bot.look()
-    (fire,) = await history.fires("fleet")
-    assert (fire.phase, fire.told) == (RunPhase.FAILED, True)
-    assert "each of 3 attempts" in fire.why
-    (message,) = bot.herald.messages.values()
+        assert await history.claim(taken, lease=LEASE_SECONDS) is not None
+    clock.tick(LEASE_SECONDS + 1)
+    bot = make_scheduler(history, clock, SWEEP)
+    await bot.poll()
+    (sweep_run,) = await history.list_runs("fleet")
+    assert (sweep_run.phase, sweep_run.told) == (RunPhase.FAILED, True)
+    assert "each of 3 attempts" in sweep_run.why
+    (message,) = bot.notifier.messages.values()
     assert message.title == "Sweep fleet failed"
 
 
-async def test_a_run_of_a_sweep_that_left_the_plan_is_written_down_as_failed(
-    history: FleetHistory, clock: FakeClock
-) -> None:
-    await history.claim(SweepRun("old", START, RunPhase.RUNNING, owner="gone", beat=START), lease=LEASE)
-    clock.tick(LEASE + 1)
-    await keeping(history, clock, SWEEP).look()
-    (fire,) = await history.fires("old")
-    assert phrases.SWEEP_REMOVED in fire.why
+async def test_run_of_a_removed_sweep_is_marked_failed(history: FleetHistory, clock: FakeClock) -> None:
+    await history.claim(SweepRun("old", START, RunPhase.RUNNING, owner="gone", beat=START), lease=LEASE_SECONDS)
+    clock.tick(LEASE_SECONDS + 1)
+    await make_scheduler(history, clock, SWEEP).poll()
+    (sweep_run,) = await history.list_runs("old")
+    assert phrases.SWEEP_REMOVED in sweep_run.why
 
 
-async def test_a_digest_that_the_chat_did_not_take_is_told_later_and_holds_up_no_run(
-    history: FleetHistory, clock: FakeClock
-) -> None:
-    bot = keeping(history, clock, SWEEP)
-    bot.runs.deaf = True
-    await bot.look()
+async def test_unposted_digest_is_retried_without_blocking_later_runs(history: FleetHistory, clock: FakeClock) -> None:
+    bot = make_scheduler(history, clock, SWEEP)
+    bot.runs.chat_down = True
+    await bot.poll()
     for _ in range(31):
         clock.tick(60)
-        await bot.look()
-    assert await states(history) == {"09:15": "judged", "09:30": "judged"}
-    bot.runs.deaf = False
+        await bot.poll()
+    assert await run_phases(history) == {"09:15": "judged", "09:30": "judged"}
+    bot.runs.chat_down = False
     for _ in range(11):
         clock.tick(60)
-        await bot.look()
-    assert await states(history) == {"09:15": "told", "09:30": "told"}
-    assert all(len(said) == 1 for said in bot.runs.messages.values())
+        await bot.poll()
+    assert await run_phases(history) == {"09:15": "told", "09:30": "told"}
+    assert all(len(messages) == 1 for messages in bot.runs.messages.values())
 
 
-async def test_a_run_that_was_taken_over_ends_here(
+async def test_run_stops_when_another_process_takes_it_over(
     history: FleetHistory, clock: FakeClock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(sweep_carry, "HEARTBEAT_INTERVAL", 0.001)
-    bot = keeping(history, clock, SWEEP)
-    fire = await sweep_carry.claim_due_run(bot.bench, SWEEP, START)
-    assert fire is not None
+    bot = make_scheduler(history, clock, SWEEP)
+    sweep_run = await sweep_carry.claim_due_run(bot.context, SWEEP, START)
+    assert sweep_run is not None
     bot.runs.gate = asyncio.Event()
-    other = replace(fire, owner="other", beat=clock.tick(LEASE + 1))
-    assert await history.claim(other, lease=LEASE) is not None
+    other = replace(sweep_run, owner="other", beat=clock.tick(LEASE_SECONDS + 1))
+    assert await history.claim(other, lease=LEASE_SECONDS) is not None
     async with asyncio.timeout(60):
-        assert await sweep_carry.execute_claimed_run(bot.bench, SWEEP, fire) is None
-    (stored,) = await history.fires("fleet")
+        assert await sweep_carry.execute_claimed_run(bot.context, SWEEP, sweep_run) is None
+    (stored,) = await history.list_runs("fleet")
     assert (stored.owner, stored.phase) == ("other", RunPhase.RUNNING)
 
 
@@ -438,164 +437,169 @@ async def test_a_run_that_was_taken_over_ends_here(
 
 
 @pytest.mark.parametrize(
-    ("fault", "why"),
+    ("fault", "reason"),
     [
         (RequestError('no host or group "ingres"'), 'no host or group "ingres"'),
         (KeyError("oops"), "internal error (KeyError); see the bot's log"),
         (TimeoutError(), "it did not finish within "),
     ],
 )
-async def test_a_run_that_fails_is_told_once_and_takes_no_other_with_it(
-    history: FleetHistory, clock: FakeClock, fault: Exception, why: str
+async def test_failed_run_is_reported_once_and_does_not_affect_other_sweeps(
+    history: FleetHistory, clock: FakeClock, fault: Exception, reason: str
 ) -> None:
     well = replace(SWEEP, name="well")
-    bot = keeping(history, clock, SWEEP, well)
+    bot = make_scheduler(history, clock, SWEEP, well)
     real = bot.runs.run
 
-    async def run(sweep: Sweep, fire: SweepRun, **named: Any) -> SweepRun:
-        bot.runs.fault = fault if sweep.name == "fleet" else None
-        return await real(sweep, fire, **named)
+    async def run(sweep: Sweep, sweep_run: SweepRun, **named: Any) -> SweepRun:
+        bot.runs.error = fault if sweep.name == "fleet" else None
+        return await real(sweep, sweep_run, **named)
 
     bot.runs.run = run  # type: ignore[method-assign]
     with capture_logs() as logs:
-        await bot.look()
+        await bot.poll()
         for _ in range(3):
             clock.tick(900)
-            await bot.look()
+            await bot.poll()
     assert [line["event"] for line in logs].count("sweep.failed") == 3
-    assert set((await states(history)).values()) == {"failed"}
-    assert set((await states(history, "well")).values()) == {"told"}
-    assert all(fire.why.startswith(why) and fire.told for fire in await history.fires("fleet"))
-    assert [message.title for message in bot.herald.messages.values()] == ["Sweep fleet failed"]
+    assert set((await run_phases(history)).values()) == {"failed"}
+    assert set((await run_phases(history, "well")).values()) == {"told"}
+    assert all(sweep_run.why.startswith(reason) and sweep_run.told for sweep_run in await history.list_runs("fleet"))
+    assert [message.title for message in bot.notifier.messages.values()] == ["Sweep fleet failed"]
 
 
-async def test_a_channel_that_is_slow_to_hear_of_a_failure_holds_up_no_run(
+async def test_slow_failure_notification_does_not_delay_the_next_run(
     history: FleetHistory, clock: FakeClock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    bot, asked, heard, say = keeping(history, clock, SWEEP), asyncio.Event(), asyncio.Event(), FakeHerald.say
+    bot, asked, heard, say = (
+        make_scheduler(history, clock, SWEEP),
+        asyncio.Event(),
+        asyncio.Event(),
+        FakeNotifier.post_message,
+    )
 
     async def say_late(*words: Any) -> Any:
         asked.set()
         await heard.wait()
-        return await say(bot.herald, *words)
+        return await say(bot.notifier, *words)
 
-    monkeypatch.setattr(bot.herald, "say", say_late)
-    await bot.look()
-    async with asyncio.timeout(20), bot.scheduler.hands():
+    monkeypatch.setattr(bot.notifier, "post_message", say_late)
+    await bot.poll()
+    async with asyncio.timeout(20), bot.scheduler.task_scope():
         clock.tick(900)
-        bot.runs.fault = RequestError("no host")
-        await bot.scheduler.look()
+        bot.runs.error = RequestError("no host")
+        await bot.scheduler.poll()
         await asked.wait()
         clock.tick(900)
-        bot.runs.fault = None
-        await bot.scheduler.look()
-        while await states(history) != {"09:15": "failed", "09:30": "told"}:
+        bot.runs.error = None
+        await bot.scheduler.poll()
+        while await run_phases(history) != {"09:15": "failed", "09:30": "told"}:
             await asyncio.sleep(0)
         heard.set()
-    assert {fire.told for fire in await history.fires("fleet", phases=[RunPhase.FAILED])} == {True}
+    assert {sweep_run.told for sweep_run in await history.list_runs("fleet", phases=[RunPhase.FAILED])} == {True}
 
 
-async def test_a_run_that_hangs_is_given_up(
+async def test_hanging_run_fails_at_its_timeout(
     history: FleetHistory, clock: FakeClock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(sweep_carry, "GRACE", 0.01)
-    bot = keeping(history, clock, replace(SWEEP, timeout=0))
+    monkeypatch.setattr(sweep_carry, "GRACE_SECONDS", 0.01)
+    bot = make_scheduler(history, clock, replace(SWEEP, timeout=0))
     bot.runs.gate = asyncio.Event()
-    await bot.look()
+    await bot.poll()
     clock.tick(900)
-    await bot.look()
-    (fire,) = await history.fires("fleet")
-    assert fire.phase is RunPhase.FAILED
+    await bot.poll()
+    (sweep_run,) = await history.list_runs("fleet")
+    assert sweep_run.phase is RunPhase.FAILED
 
 
-async def test_a_store_that_is_down_pauses_everything_and_is_blamed_for_what_was_missed(clock: FakeClock) -> None:
+async def test_store_outage_is_recorded_as_the_reason_for_missed_runs(clock: FakeClock) -> None:
     history = MemoryHistory()
-    bot = keeping(history, clock, SWEEP)
-    await bot.look()
+    bot = make_scheduler(history, clock, SWEEP)
+    await bot.poll()
     history.down = "the disk is full"
     clock.tick(1800)
-    await bot.look()
-    assert bot.scheduler.trouble == "the disk is full"
-    assert not bot.runs.troubles, "it may be over in a moment"
-    await bot.look()
-    assert bot.runs.troubles == [("fleet", "the disk is full")]
+    await bot.poll()
+    assert bot.scheduler.last_error == "the disk is full"
+    assert not bot.runs.store_errors, "it may be over in a moment"
+    await bot.poll()
+    assert bot.runs.store_errors == [("fleet", "the disk is full")]
     history.down = ""
-    await bot.look()
-    assert bot.scheduler.trouble == ""
-    assert await states(history) == {"09:15": "missed", "09:30": "told"}
-    (missed,) = await history.fires(phases=[RunPhase.MISSED])
+    await bot.poll()
+    assert bot.scheduler.last_error == ""
+    assert await run_phases(history) == {"09:15": "missed", "09:30": "told"}
+    (missed,) = await history.list_runs(phases=[RunPhase.MISSED])
     assert missed.why == phrases.MISSED_STORE_DOWN
 
 
-async def test_a_store_that_goes_away_during_a_run_has_it_run_again(clock: FakeClock) -> None:
+async def test_run_is_retried_after_a_store_outage(clock: FakeClock) -> None:
     history = MemoryHistory()
-    bot = keeping(history, clock, SWEEP)
-    await bot.look()
+    bot = make_scheduler(history, clock, SWEEP)
+    await bot.poll()
     clock.tick(900)
     bot.runs.gate = asyncio.Event()
-    async with bot.scheduler.hands():
-        await bot.scheduler.look()
+    async with bot.scheduler.task_scope():
+        await bot.scheduler.poll()
         await asyncio.sleep(0)
         history.down = "the disk is full"
         bot.runs.gate.set()
     history.down = ""
-    clock.tick(LEASE + 1)
-    await bot.look()
-    assert await states(history) == {"09:15": "told"}
-    assert [attempt for _, _, attempt in bot.runs.begun] == [1, 2]
+    clock.tick(LEASE_SECONDS + 1)
+    await bot.poll()
+    assert await run_phases(history) == {"09:15": "told"}
+    assert [attempt for _, _, attempt in bot.runs.started] == [1, 2]
 
 
 # --- pauses and schedule changes -------------------------------------------------------------------------------------
 
 
-async def test_a_pause_passes_runs_over_until_it_ends(history: FleetHistory, clock: FakeClock) -> None:
-    bot = keeping(history, clock, SWEEP)
-    await bot.look()
+async def test_runs_are_skipped_until_the_pause_ends(history: FleetHistory, clock: FakeClock) -> None:
+    bot = make_scheduler(history, clock, SWEEP)
+    await bot.poll()
     await history.pause(Pause("fleet", "alice", "switches", START + timedelta(minutes=40)))
     for _ in range(4):
         clock.tick(900)
-        await bot.look()
-    assert await states(history) == {"09:15": "skipped", "09:30": "skipped", "09:45": "told", "10:00": "told"}
-    assert {fire.why for fire in await history.fires(phases=[RunPhase.SKIPPED])} == {"paused by alice: switches"}
+        await bot.poll()
+    assert await run_phases(history) == {"09:15": "skipped", "09:30": "skipped", "09:45": "told", "10:00": "told"}
+    assert {sweep_run.why for sweep_run in await history.list_runs(phases=[RunPhase.SKIPPED])} == {
+        "paused by alice: switches"
+    }
 
 
-async def test_a_schedule_that_changes_counts_from_now_and_what_the_old_one_left_is_noted(
-    history: FleetHistory, clock: FakeClock
-) -> None:
-    bot = keeping(history, clock, SWEEP)
-    await bot.look()
+async def test_schedule_change_marks_overdue_runs_as_missed(history: FleetHistory, clock: FakeClock) -> None:
+    bot = make_scheduler(history, clock, SWEEP)
+    await bot.poll()
     clock.tick(1800 + 60)
     other = replace(SWEEP, when=CronSchedule("0 * * * *"))
-    after = keeping(history, clock, other, journal=bot.journal)
-    await after.look()
-    assert await states(history) == {"09:15": "missed", "09:30": "missed"}
+    after = make_scheduler(history, clock, other, store=bot.store)
+    await after.poll()
+    assert await run_phases(history) == {"09:15": "missed", "09:30": "missed"}
     clock.tick(1800)
-    await after.look()
-    assert (await states(history))["10:00"] == "told"
+    await after.poll()
+    assert (await run_phases(history))["10:00"] == "told"
 
 
-async def test_a_sweep_that_is_switched_off_misses_nothing(history: FleetHistory, clock: FakeClock) -> None:
-    bot = keeping(history, clock, SWEEP)
-    await bot.look()
+async def test_disabled_sweep_records_no_missed_runs(history: FleetHistory, clock: FakeClock) -> None:
+    bot = make_scheduler(history, clock, SWEEP)
+    await bot.poll()
     bot.plans.sweeps = [replace(SWEEP, enabled=False)]
     clock.tick(5)
-    await bot.look()
+    await bot.poll()
     clock.tick(86_400)
-    await bot.look()
+    await bot.poll()
     bot.plans.sweeps = [SWEEP]
-    await bot.look()
+    await bot.poll()
     clock.tick(900)
-    await bot.look()
-    assert list((await states(history)).values()) == ["told"]
+    await bot.poll()
+    assert list((await run_phases(history)).values()) == ["told"]
 
 
-async def test_a_mark_that_cannot_be_read_is_begun_anew(history: FleetHistory, clock: FakeClock) -> None:
-    bot = keeping(history, clock, SWEEP)
-    await bot.journal.replace("sweep", "fleet", {"mark": "yesterday"})
-    await bot.look()
+async def test_corrupt_schedule_position_is_reset(history: FleetHistory, clock: FakeClock) -> None:
+    bot = make_scheduler(history, clock, SWEEP)
+    await bot.store.put_value("sweep", "fleet", {"mark": "yesterday"})
+    await bot.poll()
     clock.tick(900)
-    await bot.look()
-    assert await states(history) == {"09:15": "told"}
+    await bot.poll()
+    assert await run_phases(history) == {"09:15": "told"}
 
 
 # --- the loop itself -------------------------------------------------------------------------------------------------
@@ -606,12 +610,12 @@ class RealClock(FakeClock):
         return datetime.now(UTC)
 
 
-async def test_the_loop_wakes_when_a_run_is_due_and_takes_a_new_plan(
+async def test_loop_runs_due_sweeps_and_picks_up_config_changes(
     history: FleetHistory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    bot = keeping(history, RealClock(), replace(SWEEP, when=IntervalSchedule(1)))
+    bot = make_scheduler(history, RealClock(), replace(SWEEP, when=IntervalSchedule(1)))
     done = asyncio.Queue[SweepRun]()
-    bot.scheduler.told = lambda _sweep, fire: done.put_nowait(fire)
+    bot.scheduler.on_finished = lambda _sweep, sweep_run: done.put_nowait(sweep_run)
     async with asyncio.TaskGroup() as tasks:
         keeper = tasks.create_task(bot.scheduler.run())
         async with asyncio.timeout(60):
@@ -622,61 +626,61 @@ async def test_the_loop_wakes_when_a_run_is_due_and_takes_a_new_plan(
             while (await done.get()).sweep != "other":
                 pass
         keeper.cancel()
-    assert not bot.scheduler.running
+    assert not bot.scheduler.is_running
 
 
-async def test_a_terminal_keeps_only_its_own_sweep(history: FleetHistory, clock: FakeClock) -> None:
-    bot = keeping(history, clock, SWEEP, replace(SWEEP, name="other"))
-    bot.scheduler.only = "other"
-    await bot.look()
+async def test_scheduler_restricted_to_one_sweep_runs_only_that_sweep(history: FleetHistory, clock: FakeClock) -> None:
+    bot = make_scheduler(history, clock, SWEEP, replace(SWEEP, name="other"))
+    bot.scheduler.only_sweep = "other"
+    await bot.poll()
     clock.tick(900)
-    await bot.look()
-    assert [sweep for sweep, _, _ in bot.runs.begun] == ["other"]
+    await bot.poll()
+    assert [sweep for sweep, _, _ in bot.runs.started] == ["other"]
 
 
-async def test_the_channel_of_a_sweep_with_an_error_hears_once_that_it_does_not_run(clock: FakeClock) -> None:
-    bot = keeping(MemoryHistory(), clock, SWEEP)
+async def test_channel_is_notified_once_when_a_config_error_stops_its_sweep(clock: FakeClock) -> None:
+    bot = make_scheduler(MemoryHistory(), clock, SWEEP)
     bot.plans.stopped = (StoppedSweep("morning", "sweeps.yaml:9: owner: no person", "C0NETOPS"), StoppedSweep("x", "y"))
-    bot.herald.deaf = True
-    await bot.look()
-    bot.herald.deaf = False
+    bot.notifier.down = True
+    await bot.poll()
+    bot.notifier.down = False
     for _ in range(2):
-        await bot.look()
-        bot = replace(bot, scheduler=Scheduler(bot.bench))  # after a restart
-    (message,) = bot.herald.messages.values()
+        await bot.poll()
+        bot = replace(bot, scheduler=Scheduler(bot.context))  # after a restart
+    (message,) = bot.notifier.messages.values()
     assert (message.title, message.lines[0]) == ("Sweep morning is not running", "sweeps.yaml:9: owner: no person")
     with pytest.raises(RequestError, match=r"morning is not running: sweeps\.yaml:9"):
-        find_sweep(bot.plans.plan(), "morning")
+        find_sweep(bot.plans.get_config(), "morning")
     bot.plans.sweeps, bot.plans.stopped = [SWEEP, replace(SWEEP, name="morning")], ()
-    await bot.look()
-    assert [one.title for one in bot.herald.messages.values()] == ["Sweep morning is running again"]
+    await bot.poll()
+    assert [message.title for message in bot.notifier.messages.values()] == ["Sweep morning is running again"]
 
 
 async def test_no_sweep_waits_for_a_chat_that_hangs(clock: FakeClock, monkeypatch: pytest.MonkeyPatch) -> None:
-    bot, answer = keeping(MemoryHistory(), clock, SWEEP), asyncio.Event()
+    bot, answer = make_scheduler(MemoryHistory(), clock, SWEEP), asyncio.Event()
     bot.plans.stopped = (StoppedSweep("morning", "sweeps.yaml:9: x", "C0NETOPS"),)
 
     async def hang(*_words: object) -> None:
         await answer.wait()
 
-    monkeypatch.setattr(bot.herald, "say", hang)
-    async with bot.scheduler.hands():
+    monkeypatch.setattr(bot.notifier, "post_message", hang)
+    async with bot.scheduler.task_scope():
         async with asyncio.timeout(1):
-            await bot.scheduler.look()
+            await bot.scheduler.poll()
         answer.set()
 
 
-async def test_a_closed_channel_keeps_no_other_from_hearing_once_of_its_sweep(clock: FakeClock) -> None:
-    bot = keeping(MemoryHistory(), clock, SWEEP)
+async def test_closed_channel_does_not_block_stop_notices_to_other_channels(clock: FakeClock) -> None:
+    bot = make_scheduler(MemoryHistory(), clock, SWEEP)
     bot.plans.stopped = tuple(StoppedSweep(name, "sweeps.yaml:9: x", f"C0{name}") for name in ("A", "B", "C"))
-    bot.herald.closed = ("C0B",)
+    bot.notifier.closed = ("C0B",)
     for _ in range(3):
-        await bot.look()
+        await bot.poll()
         clock.tick(30)
-    assert [one.channel for one in bot.herald.messages.values()] == ["C0A", "C0C"]
-    bot.plans.sweeps, bot.plans.stopped, bot.plans.trouble = (), (), "sweeps.yaml:1: not YAML"
-    await bot.look()
-    assert {one.title for one in bot.herald.messages.values()} == {
+    assert [message.channel for message in bot.notifier.messages.values()] == ["C0A", "C0C"]
+    bot.plans.sweeps, bot.plans.stopped, bot.plans.error_message = (), (), "sweeps.yaml:1: not YAML"
+    await bot.poll()
+    assert {message.title for message in bot.notifier.messages.values()} == {
         "Sweep A is not running",
         "Sweep C is not running",
     }

@@ -22,121 +22,126 @@ from bot.core.sweep.run import RunPhase, run_message_key
 from bot.core.sweep.sweep import QuietMode, Sweep, SweepConfig
 from bot.engine.diagnosis.observe import diagnose_host
 from bot.engine.faults.history import FaultHistory
-from bot.engine.ports.store import JournalDown
-from tests.fakes.approval import ALICE, BOB, slack
-from tests.fakes.doctor import playbook
-from tests.fakes.fleet import SWEEP, UNREADABLE, Fleet, full
-from tests.fakes.remedy import INVENTORY, World
-from tests.fakes.sweeping import Death, Mortal
+from bot.engine.ports.store import StoreUnavailable
+from tests.fakes.approval import ALICE, BOB, make_slack_account
+from tests.fakes.changes import INVENTORY, ChangeHarness
+from tests.fakes.fleet import SWEEP, UNREADABLE, FakeFleet, make_full_queues
+from tests.fakes.playbooks import make_playbook
+from tests.fakes.sweeping import Crash, CrashingStore
 
 NEW = [("new", "queue-full", "node-1")]
 
 
 @pytest.fixture
-def fleet() -> Fleet:
-    return Fleet()
+def fleet() -> FakeFleet:
+    return FakeFleet()
 
 
-async def test_a_run_is_read_stored_told_and_over(fleet: Fleet) -> None:
-    fleet.eyes.hosts = {"node-1": full(80), "node-2": UNREADABLE}
-    fire = await fleet.sweep()
-    assert (fire.phase, fleet.history.runs[fire.sweep, fire.due].phase) == (RunPhase.TOLD, RunPhase.TOLD)
-    (message,) = fleet.herald.messages.values()
+async def test_run_visits_hosts_stores_results_and_posts_its_digest(fleet: FakeFleet) -> None:
+    fleet.observer.hosts = {"node-1": make_full_queues(80), "node-2": UNREADABLE}
+    sweep_run = await fleet.sweep()
+    assert (sweep_run.phase, fleet.history.runs[sweep_run.sweep, sweep_run.due].phase) == (
+        RunPhase.POSTED,
+        RunPhase.POSTED,
+    )
+    (message,) = fleet.notifier.messages.values()
     (report,) = message.reports
-    assert message.begun
+    assert message.started
     assert report is not None
     assert [host.host for host in report.hosts] == ["node-1", "node-2", "node-3"]
-    assert fleet.herald.news() == NEW
-    assert fleet.herald.told()[0].blind[0].hosts == ("node-2",)
+    assert fleet.notifier.list_updates() == NEW
+    assert fleet.notifier.visible_digests()[0].blind[0].hosts == ("node-2",)
     assert {fault.id for fault in await fleet.history.faults()} == {"queue-full", "host-unread"}
     assert [at for at, _ in (await fleet.history.statuses(["node-1"], sweep="fleet", last=5))["node-1"]]
-    assert fleet.herald.progressed[-1].done == 3
-    assert [(event.kind, event.actor) for event in fleet.journal.events] == [("HostsRead", "schedule:fleet")]
+    assert fleet.notifier.progress_updates[-1].done == 3
+    assert [(event.kind, event.actor) for event in fleet.store.events] == [("HostsRead", "schedule:fleet")]
 
 
-async def test_each_change_is_told_once(fleet: Fleet) -> None:
+async def test_each_fault_transition_is_posted_once(fleet: FakeFleet) -> None:
     for ports in ([], [80], [80], [80, 443], [443], [443], []):
-        fleet.eyes.hosts = {"node-1": full(*ports)}
+        fleet.observer.hosts = {"node-1": make_full_queues(*ports)}
         await fleet.sweep()
-    assert [news for news, _, _ in fleet.herald.news()] == ["new", "new", "resolved", "resolved"]
+    assert [news for news, _, _ in fleet.notifier.list_updates()] == ["new", "new", "resolved", "resolved"]
 
 
-async def test_a_silent_sweep_posts_only_news(fleet: Fleet) -> None:
+async def test_silent_sweep_posts_only_if_there_are_updates(fleet: FakeFleet) -> None:
     sweep = replace(SWEEP, quiet=QuietMode.SILENT)
     await fleet.sweep(sweep)
-    assert not fleet.herald.messages
-    fleet.eyes.hosts = {"node-1": full(80)}
+    assert not fleet.notifier.messages
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
     await fleet.sweep(sweep)
     await fleet.sweep(sweep)
-    assert [said.quiet for said in fleet.herald.told()] == [False]
+    assert [digest.quiet for digest in fleet.notifier.visible_digests()] == [False]
 
 
-async def test_a_sweep_without_a_channel_stores_what_it_would_tell(fleet: Fleet) -> None:
+async def test_sweep_without_a_channel_still_stores_its_digest(fleet: FakeFleet) -> None:
     sweep = replace(SWEEP, channel="")
-    fleet.eyes.hosts = {"node-1": full(80)}
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
     first, second = await fleet.sweep(sweep), await fleet.sweep(sweep)
-    assert not fleet.herald.messages
+    assert not fleet.notifier.messages
     assert first.digest is not None
     assert second.digest is not None
     assert (len(first.digest.items), second.digest.quiet) == (1, True)
 
 
-async def test_quiet_hours_post_no_empty_line(fleet: Fleet) -> None:
+async def test_nothing_is_posted_for_warnings_during_quiet_hours(fleet: FakeFleet) -> None:
     start = fleet.clock.now()
     sweep = replace(SWEEP, quiet_hours=(TimeWindow("night", start=start, end=start + timedelta(hours=3, minutes=1)),))
-    fleet.eyes.hosts = {"node-1": full(80)}
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
     for _ in range(3):
-        assert (await fleet.sweep(sweep)).phase is RunPhase.TOLD
-    assert not fleet.herald.messages
+        assert (await fleet.sweep(sweep)).phase is RunPhase.POSTED
+    assert not fleet.notifier.messages
     await fleet.sweep(sweep)
-    assert fleet.herald.news() == NEW
+    assert fleet.notifier.list_updates() == NEW
 
 
-async def test_hosts_that_do_not_answer_in_time_are_unknown_and_the_others_are_told(fleet: Fleet) -> None:
+async def test_timed_out_hosts_are_unknown_and_the_rest_are_reported(fleet: FakeFleet) -> None:
     async def never() -> None:
         await asyncio.Event().wait()
 
-    fleet.eyes.hosts = {"node-1": full(80), "node-2": never}
-    fire = await fleet.sweep(replace(SWEEP, timeout=1))
-    assert fleet.herald.news() == NEW
-    assert fire.digest is not None
-    assert (fire.digest.hosts[Status.UNKNOWN], fire.digest.blind[0].hosts) == (1, ("node-2",))
-    assert "the run timed out after 1 s" in fire.digest.blind[0].reason
+    fleet.observer.hosts = {"node-1": make_full_queues(80), "node-2": never}
+    sweep_run = await fleet.sweep(replace(SWEEP, timeout=1))
+    assert fleet.notifier.list_updates() == NEW
+    assert sweep_run.digest is not None
+    assert (sweep_run.digest.hosts[Status.UNKNOWN], sweep_run.digest.blind[0].hosts) == (1, ("node-2",))
+    assert "the run timed out after 1 s" in sweep_run.digest.blind[0].reason
 
 
-async def test_a_sweep_of_nothing_is_an_error_before_any_host_is_touched(fleet: Fleet) -> None:
+async def test_unknown_target_or_playbook_fails_before_any_visit(fleet: FakeFleet) -> None:
     for sweep in (replace(SWEEP, target="nod-1"), replace(SWEEP, playbooks=("tset",))):
         with pytest.raises(RequestError, match="did you mean"):
             await fleet.sweep(sweep)
-    assert fleet.eyes.reads == 0
+    assert fleet.observer.reads == 0
 
 
 # --- exactly once -----------------------------------------------------------------------------------------------------
 
 
-async def test_what_the_chat_did_not_take_is_told_later_and_once(fleet: Fleet) -> None:
-    fleet.eyes.hosts = {"node-1": full(80)}
-    fleet.herald.deaf = True
+async def test_failed_digest_post_is_retried_and_appears_once(fleet: FakeFleet) -> None:
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
+    fleet.notifier.down = True
     first = await fleet.sweep()
     second = await fleet.sweep()
-    assert (first.phase, second.phase) == (RunPhase.JUDGED, RunPhase.JUDGED)
-    fleet.herald.deaf = False
-    assert (await fleet.sweeper.retell(SWEEP, second)).phase is RunPhase.TOLD
-    assert (await fleet.sweeper.retell(SWEEP, first)).phase is RunPhase.TOLD
-    assert [report.hosts[0].host for message in fleet.herald.messages.values() for report in message.reports if report]
+    assert (first.phase, second.phase) == (RunPhase.EVALUATED, RunPhase.EVALUATED)
+    fleet.notifier.down = False
+    assert (await fleet.sweeper.repost_digest(SWEEP, second)).phase is RunPhase.POSTED
+    assert (await fleet.sweeper.repost_digest(SWEEP, first)).phase is RunPhase.POSTED
+    assert [
+        report.hosts[0].host for message in fleet.notifier.messages.values() for report in message.reports if report
+    ]
     await fleet.sweep()
-    assert fleet.herald.news() == NEW
+    assert fleet.notifier.list_updates() == NEW
 
 
-async def test_a_digest_whose_evidence_is_that_of_a_later_run_is_told_without(fleet: Fleet) -> None:
-    fleet.eyes.hosts = {"node-1": full(80)}
-    fleet.herald.deaf = True
+async def test_delayed_digest_is_posted_without_evidence_from_a_later_run(fleet: FakeFleet) -> None:
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
+    fleet.notifier.down = True
     first = await fleet.sweep()
-    fleet.eyes.hosts = {"node-1": full(80, 443)}
+    fleet.observer.hosts = {"node-1": make_full_queues(80, 443)}
     await fleet.sweep()
-    fleet.herald.deaf = False
-    assert (await fleet.process().retell(SWEEP, first)).phase is RunPhase.TOLD
-    (message,) = [message for message in fleet.herald.messages.values() if message.digests]
+    fleet.notifier.down = False
+    assert (await fleet.make_sweeper().repost_digest(SWEEP, first)).phase is RunPhase.POSTED
+    (message,) = [message for message in fleet.notifier.messages.values() if message.digests]
     assert message.reports == [None]
 
 
@@ -144,83 +149,85 @@ class Died(BaseException):
     """The process died."""
 
 
-async def test_a_process_that_dies_after_telling_is_followed_by_one_that_edits_the_same_message(fleet: Fleet) -> None:
-    fleet.eyes.hosts = {"node-1": full(80)}
+async def test_run_resumed_after_posting_edits_the_same_message(fleet: FakeFleet) -> None:
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
 
     def die() -> None:
         raise Died
 
-    fleet.herald.after_tell = die
+    fleet.notifier.after_digest = die
     with pytest.raises(BaseException):  # noqa: B017, PT011 - a dying process may raise anything
         await fleet.sweep()
-    (fire,) = await fleet.history.fires(phases=[RunPhase.JUDGED])
-    fleet.herald.after_tell = lambda: None
+    (sweep_run,) = await fleet.history.list_runs(phases=[RunPhase.EVALUATED])
+    fleet.notifier.after_digest = lambda: None
     fleet.clock.tick(120)
-    taken = await fleet.history.claim(replace(fire, owner="bot-2", beat=fleet.clock.now()), lease=60)
+    taken = await fleet.history.claim(replace(sweep_run, owner="bot-2", beat=fleet.clock.now()), lease=60)
     assert taken is not None
-    told = await fleet.process().retell(SWEEP, taken)
-    assert told.phase is RunPhase.TOLD
-    (message,) = fleet.herald.messages.values()
-    assert [said.items for said in message.digests] == [message.digests[0].items] * 2
+    run = await fleet.make_sweeper().repost_digest(SWEEP, taken)
+    assert run.phase is RunPhase.POSTED
+    (message,) = fleet.notifier.messages.values()
+    assert [digest.items for digest in message.digests] == [message.digests[0].items] * 2
     first, again = message.reports
     assert first is not None
     assert again is not None
     assert again.hosts == first.hosts[:1], "with the evidence of what is news"
     await fleet.sweep()
-    assert fleet.herald.news() == NEW
+    assert fleet.notifier.list_updates() == NEW
 
 
-def fatal(error: BaseException) -> bool:
-    return isinstance(error, Death) or (
-        isinstance(error, BaseExceptionGroup) and all(fatal(inner) for inner in error.exceptions)
+def is_crash(error: BaseException) -> bool:
+    return isinstance(error, Crash) or (
+        isinstance(error, BaseExceptionGroup) and all(is_crash(inner) for inner in error.exceptions)
     )
 
 
-async def died(fleet: Fleet, sweep: Sweep, at: int, *, after: bool) -> bool:
+async def crash_and_resume(fleet: FakeFleet, sweep: Sweep, at: int, *, after: bool) -> bool:
     """Run a sweep whose process dies before or after its nth write. Another process then resumes it."""
     count = [0]
-    history: Any = Mortal(fleet.history, count, at, after=after)
-    journal: Any = Mortal(fleet.journal, count, at, after=after)
-    mortal = fleet.process(journal=journal, annals=FaultHistory(history, fleet.clock, fleet.plans))
-    fire = await fleet.history.claim(fleet.claimed(sweep, fleet.clock.tick(3_600)), lease=60)
-    assert fire is not None
+    history: Any = CrashingStore(fleet.history, count, at, after=after)
+    store: Any = CrashingStore(fleet.store, count, at, after=after)
+    mortal = fleet.make_sweeper(store=store, fault_history=FaultHistory(history, fleet.clock, fleet.plans))
+    sweep_run = await fleet.history.claim(fleet.make_claimed_run(sweep, fleet.clock.tick(3_600)), lease=60)
+    assert sweep_run is not None
     try:
-        await mortal.run(sweep, fire)
+        await mortal.run(sweep, sweep_run)
     except BaseException as error:
-        if not fatal(error):
+        if not is_crash(error):
             raise
     else:
         return False
     fleet.clock.tick(120)
-    taken = await fleet.history.claim(fleet.claimed(sweep, fire.due, "bot-2"), lease=60)
+    taken = await fleet.history.claim(fleet.make_claimed_run(sweep, sweep_run.due, "bot-2"), lease=60)
     if taken is not None:
-        after_it = fleet.process()
-        await (after_it.retell if taken.phase is RunPhase.JUDGED else after_it.run)(sweep, taken)
+        after_it = fleet.make_sweeper()
+        await (after_it.repost_digest if taken.phase is RunPhase.EVALUATED else after_it.run)(sweep, taken)
     return True
 
 
 @pytest.mark.parametrize("after", [False, True], ids=["before it is done", "after it is done"])
 @pytest.mark.parametrize("quiet", [QuietMode.LINE, QuietMode.SILENT])
-async def test_a_process_may_die_at_any_write_and_nothing_is_lost_or_told_twice(after: bool, quiet: QuietMode) -> None:
+async def test_crash_at_any_write_loses_and_duplicates_no_update(after: bool, quiet: QuietMode) -> None:
     at, sweep = 1, replace(SWEEP, quiet=quiet)
     while True:
-        fleet = Fleet()
-        fleet.eyes.hosts = {"node-1": full(80), "node-2": UNREADABLE}
-        if not await died(fleet, sweep, at, after=after):
+        fleet = FakeFleet()
+        fleet.observer.hosts = {"node-1": make_full_queues(80), "node-2": UNREADABLE}
+        if not await crash_and_resume(fleet, sweep, at, after=after):
             break
         await fleet.sweep(sweep)
-        assert fleet.herald.news() == NEW, at
-        assert [part.hosts for said in fleet.herald.told() for part in said.blind if part.news] == [("node-2",)], at
-        assert {fire.phase for fire in await fleet.history.fires()} == {RunPhase.TOLD}, at
+        assert fleet.notifier.list_updates() == NEW, at
+        assert [part.hosts for digest in fleet.notifier.visible_digests() for part in digest.blind if part.news] == [
+            ("node-2",)
+        ], at
+        assert {sweep_run.phase for sweep_run in await fleet.history.list_runs()} == {RunPhase.POSTED}, at
         at += 1
     assert at > 6, "there is something to die at"
 
 
 @pytest.mark.parametrize(("part", "call"), [("herald", "tell"), ("history", "norms"), ("history", "judged")])
-async def test_an_answer_does_not_wait_for_a_sweep_whose_chat_or_history_is_slow(
-    fleet: Fleet, part: str, call: str, monkeypatch: pytest.MonkeyPatch
+async def test_diagnosis_is_not_blocked_by_a_slow_sweep(
+    fleet: FakeFleet, part: str, call: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    fleet.eyes.hosts = {"node-1": full(80)}
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
     slow, go = asyncio.Event(), asyncio.Event()
     real = getattr(getattr(fleet, part), call)
 
@@ -233,304 +240,318 @@ async def test_an_answer_does_not_wait_for_a_sweep_whose_chat_or_history_is_slow
     async with asyncio.timeout(30), asyncio.TaskGroup() as tasks:
         tasks.create_task(fleet.sweep())
         await slow.wait()
-        assert (await fleet.ask("node-1", channel="C1")).hosts[0].findings
+        assert (await fleet.diagnose("node-1", channel="C1")).hosts[0].findings
         go.set()
     assert {sweep for sweep, *_ in fleet.history.visits} == {"", "fleet"}, "both are stored"
 
 
-async def test_a_run_that_was_taken_over_stores_and_tells_nothing(fleet: Fleet) -> None:
-    fleet.eyes.hosts = {"node-1": full(80)}
+async def test_run_that_was_taken_over_stores_and_posts_nothing(fleet: FakeFleet) -> None:
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
     due = fleet.clock.tick(60)
-    mine = await fleet.history.claim(fleet.claimed(SWEEP, due), lease=60)
+    mine = await fleet.history.claim(fleet.make_claimed_run(SWEEP, due), lease=60)
     fleet.clock.tick(120)
-    theirs = await fleet.history.claim(fleet.claimed(SWEEP, due, "bot-2"), lease=60)
+    theirs = await fleet.history.claim(fleet.make_claimed_run(SWEEP, due, "bot-2"), lease=60)
     assert mine is not None
     assert theirs is not None
     assert (await fleet.sweeper.run(SWEEP, mine)).phase is RunPhase.RUNNING
-    assert not fleet.herald.told()
-    assert not fleet.history.known
-    assert (await fleet.process().run(SWEEP, theirs)).phase is RunPhase.TOLD
-    assert list(fleet.herald.messages) == [run_message_key(mine)]
-    assert fleet.herald.news() == NEW
+    assert not fleet.notifier.visible_digests()
+    assert not fleet.history.stored_faults
+    assert (await fleet.make_sweeper().run(SWEEP, theirs)).phase is RunPhase.POSTED
+    assert list(fleet.notifier.messages) == [run_message_key(mine)]
+    assert fleet.notifier.list_updates() == NEW
 
 
-async def test_that_the_store_is_down_is_told_when_the_chat_hears_again(fleet: Fleet) -> None:
-    fleet.herald.deaf = True
-    await fleet.sweeper.trouble(SWEEP, "disk full")
-    fleet.herald.deaf = False
+async def test_store_outage_notice_is_retried_after_a_chat_outage(fleet: FakeFleet) -> None:
+    fleet.notifier.down = True
+    await fleet.sweeper.notify_store_down(SWEEP, "disk full")
+    fleet.notifier.down = False
     for _ in range(2):
-        await fleet.sweeper.trouble(SWEEP, "disk full")
+        await fleet.sweeper.notify_store_down(SWEEP, "disk full")
         fleet.clock.tick(30)
-    assert [message.lines[0] for message in fleet.herald.messages.values()] == ["disk full"]
+    assert [message.lines[0] for message in fleet.notifier.messages.values()] == ["disk full"]
 
 
-@pytest.mark.parametrize(("failures", "told"), [(1, []), (3, ["disk full"])], ids=["locked for a moment", "full"])
-async def test_what_was_read_is_kept_until_the_store_takes_it(fleet: Fleet, failures: int, told: list[str]) -> None:
-    fleet.eyes.hosts = {"node-1": full(80)}
-    fleet.sweeper.store_again = 0.0
+@pytest.mark.parametrize(("failures", "expected"), [(1, []), (3, ["disk full"])], ids=["locked for a moment", "full"])
+async def test_results_are_retained_until_the_store_recovers(
+    fleet: FakeFleet, failures: int, expected: list[str]
+) -> None:
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
+    fleet.sweeper.store_retry_seconds = 0.0
     steps: list[str] = []
 
     def follow(step: RunProgress) -> None:
-        steps.append(step.say)
+        steps.append(step.message)
         waited = sum(text == "waiting for the store: disk full" for text in steps)
         fleet.history.down = "disk full" if step.done == step.total and waited < failures else ""
 
-    fire = await fleet.history.claim(fleet.claimed(SWEEP, fleet.clock.tick(3_600)), lease=60)
-    assert fire is not None
-    assert (await fleet.sweeper.run(SWEEP, fire, tell=follow)).phase is RunPhase.TOLD
-    assert fleet.eyes.reads == 3, "each host once"
+    sweep_run = await fleet.history.claim(fleet.make_claimed_run(SWEEP, fleet.clock.tick(3_600)), lease=60)
+    assert sweep_run is not None
+    assert (await fleet.sweeper.run(SWEEP, sweep_run, tell=follow)).phase is RunPhase.POSTED
+    assert fleet.observer.reads == 3, "each host once"
     assert steps.count("waiting for the store: disk full") == failures
-    assert fleet.herald.news() == NEW
-    downs = [message for message in fleet.herald.messages.values() if "store is down" in message.title]
-    assert [message.lines[0] for message in downs] == told
+    assert fleet.notifier.list_updates() == NEW
+    downs = [message for message in fleet.notifier.messages.values() if "store is down" in message.title]
+    assert [message.lines[0] for message in downs] == expected
 
 
-async def test_a_store_that_is_down_is_told_once_and_its_runs_are_not_lost(fleet: Fleet) -> None:
-    fleet.eyes.hosts = {"node-1": full(80)}
+async def test_store_outage_and_its_missed_runs_are_reported_once(fleet: FakeFleet) -> None:
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
     await fleet.sweep()
     for _ in range(3):
         due = fleet.clock.tick(3_600)
-        fire = fleet.claimed(SWEEP, due)
-        fleet.history.down = fleet.journal.down = "disk full"
-        with pytest.raises(JournalDown):
-            await fleet.sweeper.run(SWEEP, fire)
-        fleet.history.down = fleet.journal.down = ""
-        await fleet.history.note([replace(fire, phase=RunPhase.MISSED, why="the store was down: disk full")])
-    downs = [message for message in fleet.herald.messages.values() if "store is down" in message.title]
+        sweep_run = fleet.make_claimed_run(SWEEP, due)
+        fleet.history.down = fleet.store.down = "disk full"
+        with pytest.raises(StoreUnavailable):
+            await fleet.sweeper.run(SWEEP, sweep_run)
+        fleet.history.down = fleet.store.down = ""
+        await fleet.history.record_skipped_runs(
+            [replace(sweep_run, phase=RunPhase.MISSED, why="the store was down: disk full")]
+        )
+    downs = [message for message in fleet.notifier.messages.values() if "store is down" in message.title]
     assert [message.lines[0] for message in downs] == ["disk full"]
     await fleet.sweep()
-    assert fleet.herald.told()[-1].missed == ("3 runs missed (11:00, 12:00, 13:00 UTC): the store was down: disk full",)
-    assert [message.title for message in fleet.herald.messages.values()][-1] == "The store is back: sweeps have resumed"
+    assert fleet.notifier.visible_digests()[-1].missed == (
+        "3 runs missed (11:00, 12:00, 13:00 UTC): the store was down: disk full",
+    )
+    assert [message.title for message in fleet.notifier.messages.values()][
+        -1
+    ] == "The store is back: sweeps have resumed"
     await fleet.sweep()
-    assert not fleet.herald.told()[-1].missed, "told once"
+    assert not fleet.notifier.visible_digests()[-1].missed, "told once"
 
 
 # --- noise ------------------------------------------------------------------------------------------------------------
 
 
-async def test_an_answer_in_the_channel_is_no_news_to_sweeps_there(fleet: Fleet) -> None:
-    fleet.eyes.hosts = {"node-1": full(80)}
-    await fleet.ask(channel="C1")
+async def test_sweep_does_not_repeat_a_diagnosis_posted_in_its_channel(fleet: FakeFleet) -> None:
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
+    await fleet.diagnose(channel="C1")
     await fleet.sweep()
-    assert fleet.herald.news() == []
+    assert fleet.notifier.list_updates() == []
     await fleet.sweep(replace(SWEEP, name="other", channel="C2"))
-    assert fleet.herald.news("C2") == NEW
+    assert fleet.notifier.list_updates("C2") == NEW
 
 
-async def test_a_report_that_was_shown_is_no_news_to_sweeps_there_from_then_on(fleet: Fleet) -> None:
-    fleet.eyes.hosts = {"node-1": full(80), "node-2": UNREADABLE}
-    report = await fleet.ask()
-    await fleet.sweeper.annals.shown(report, "C1")
+async def test_sweep_does_not_repeat_a_report_marked_as_shown(fleet: FakeFleet) -> None:
+    fleet.observer.hosts = {"node-1": make_full_queues(80), "node-2": UNREADABLE}
+    report = await fleet.diagnose()
+    await fleet.sweeper.fault_history.mark_posted(report, "C1")
     await fleet.sweep()
-    assert fleet.herald.told()[0].quiet
-    fleet.eyes.hosts = {}
+    assert fleet.notifier.visible_digests()[0].quiet
+    fleet.observer.hosts = {}
     await fleet.sweep()
-    assert [news for news, _, _ in fleet.herald.news()] == ["resolved"]
-    await fleet.sweeper.annals.shown(report, "C1")
-    fleet.eyes.hosts = {"node-1": full(80)}
+    assert [news for news, _, _ in fleet.notifier.list_updates()] == ["resolved"]
+    await fleet.sweeper.fault_history.mark_posted(report, "C1")
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
     await fleet.sweep()
-    assert [news for news, _, _ in fleet.herald.news()] == ["resolved", "reopened"], "what is over is not shown again"
+    assert [news for news, _, _ in fleet.notifier.list_updates()] == ["resolved", "reopened"], (
+        "what is over is not shown again"
+    )
 
 
-async def test_an_answer_about_one_port_resolves_nothing_elsewhere(fleet: Fleet) -> None:
-    fleet.eyes.hosts = {"node-1": full(80)}
+async def test_diagnosis_of_one_port_does_not_resolve_faults_on_another(fleet: FakeFleet) -> None:
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
     await fleet.sweep()
-    fleet.eyes.hosts = {}
-    await fleet.ask(port="443")
+    fleet.observer.hosts = {}
+    await fleet.diagnose(port="443")
     (fault,) = await fleet.history.faults()
     assert fault.stage is FaultStage.OPEN
-    await fleet.ask()
+    await fleet.diagnose()
     (fault,) = await fleet.history.faults(since=fleet.clock.now() - timedelta(days=1))
     assert fault.stage is FaultStage.RESOLVED
     await fleet.sweep()
-    assert [news for news, _, _ in fleet.herald.news()] == ["new", "resolved"]
+    assert [news for news, _, _ in fleet.notifier.list_updates()] == ["new", "resolved"]
 
 
-async def test_a_store_that_is_down_keeps_no_answer_from_anybody(fleet: Fleet) -> None:
-    fleet.eyes.hosts = {"node-1": full(80)}
+async def test_diagnosis_works_while_the_history_store_is_down(fleet: FakeFleet) -> None:
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
     fleet.history.down = "disk full"
-    report = await fleet.ask(channel="C1")
+    report = await fleet.diagnose(channel="C1")
     assert report.hosts[0].findings
 
 
-async def test_two_sweeps_of_one_channel_tell_a_fault_once_even_at_the_same_time(fleet: Fleet) -> None:
-    fleet.eyes.hosts = {"node-1": full(80)}
+async def test_concurrent_sweeps_in_one_channel_report_a_fault_once(fleet: FakeFleet) -> None:
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
     other = replace(SWEEP, name="other")
     due = fleet.clock.tick(60)
-    fires = [await fleet.history.claim(fleet.claimed(sweep, due), lease=60) for sweep in (SWEEP, other)]
+    sweep_runs = [await fleet.history.claim(fleet.make_claimed_run(sweep, due), lease=60) for sweep in (SWEEP, other)]
     await asyncio.gather(
-        *(fleet.sweeper.run(sweep, fire) for sweep, fire in zip((SWEEP, other), fires, strict=True) if fire)
+        *(
+            fleet.sweeper.run(sweep, sweep_run)
+            for sweep, sweep_run in zip((SWEEP, other), sweep_runs, strict=True)
+            if sweep_run
+        )
     )
-    assert fleet.herald.news() == NEW
-    assert sorted(said.quiet for said in fleet.herald.told()) == [False, True]
+    assert fleet.notifier.list_updates() == NEW
+    assert sorted(digest.quiet for digest in fleet.notifier.visible_digests()) == [False, True]
 
 
-async def test_a_silence_is_respected_until_it_ends(fleet: Fleet) -> None:
-    fleet.eyes.hosts = {"node-1": full(80)}
+async def test_a_silence_is_respected_until_it_ends(fleet: FakeFleet) -> None:
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
     now = fleet.clock.now()
     await fleet.history.silence(Silence("s1", "node-1", "queue-*", "slack:U1", "known", now, now + timedelta(hours=2)))
     await fleet.sweep()
-    assert fleet.herald.news() == []
-    assert fleet.herald.told()[0].held[0].why == "silenced by slack:U1: known"
+    assert fleet.notifier.list_updates() == []
+    assert fleet.notifier.visible_digests()[0].held[0].why == "silenced by slack:U1: known"
     await fleet.sweep()
-    assert fleet.herald.news() == NEW
+    assert fleet.notifier.list_updates() == NEW
 
 
-async def test_maintenance_is_read_and_not_told() -> None:
-    fleet = Fleet()
+async def test_host_in_maintenance_is_visited_but_not_reported() -> None:
+    fleet = FakeFleet()
     now = fleet.clock.now()
-    fleet.plans.now = SweepConfig(maintenance=(TimeWindow("new kernel", "node-1", now, now + timedelta(hours=2)),))
-    fleet.eyes.hosts = {"node-1": full(80)}
-    fire = await fleet.sweep()
-    assert fire.digest is not None
-    assert fire.digest.hosts[Status.WARNING] == 1
-    assert fleet.herald.news() == []
+    fleet.plans.current = SweepConfig(maintenance=(TimeWindow("new kernel", "node-1", now, now + timedelta(hours=2)),))
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
+    sweep_run = await fleet.sweep()
+    assert sweep_run.digest is not None
+    assert sweep_run.digest.hosts[Status.WARNING] == 1
+    assert fleet.notifier.list_updates() == []
     await fleet.sweep()
-    assert fleet.herald.news() == NEW
+    assert fleet.notifier.list_updates() == NEW
 
 
-async def test_what_the_rate_cap_holds_back_is_summed_up_in_the_next_message() -> None:
-    fleet = Fleet(plan=SweepConfig(messages_per_hour=2))
+async def test_rate_limited_updates_are_summarized_in_the_next_message() -> None:
+    fleet = FakeFleet(plan=SweepConfig(messages_per_hour=2))
     for number in range(1, 6):
-        fleet.eyes.hosts = {"node-1": full(*range(1, number + 1))}
+        fleet.observer.hosts = {"node-1": make_full_queues(*range(1, number + 1))}
         await fleet.sweep(replace(SWEEP, quiet=QuietMode.SILENT), after=60)
-    told = fleet.herald.told()
-    assert [len(item.places) for said in told for item in said.items] == [1, 1]
+    output = fleet.notifier.visible_digests()
+    assert [len(item.places) for digest in output for item in digest.items] == [1, 1]
     await fleet.sweep(replace(SWEEP, quiet=QuietMode.SILENT), after=3_600)
-    last = fleet.herald.told()[-1]
+    last = fleet.notifier.visible_digests()[-1]
     assert [len(item.places) for item in last.items] == [3], "each place once"
     (line,) = last.missed
     assert line.startswith("3 digests rate-limited to critical updates (09:03, 09:04, 09:05 UTC): ")
 
 
-async def test_what_is_critical_is_told_over_the_cap_counts_and_leaves_the_rest_for_when_there_is_room() -> None:
-    fleet, silent = Fleet(plan=SweepConfig(messages_per_hour=2)), replace(SWEEP, quiet=QuietMode.SILENT)
+async def test_critical_updates_bypass_the_rate_limit_and_the_rest_are_deferred() -> None:
+    fleet, silent = FakeFleet(plan=SweepConfig(messages_per_hour=2)), replace(SWEEP, quiet=QuietMode.SILENT)
     for number in range(1, 6):
-        fleet.eyes.hosts = {
-            "node-1": full(*range(1, number + 1), depth=2_000),
-            "node-2": full(*range(1, number + 1), host="node-2"),
+        fleet.observer.hosts = {
+            "node-1": make_full_queues(*range(1, number + 1), depth=2_000),
+            "node-2": make_full_queues(*range(1, number + 1), host="node-2"),
         }
         await fleet.sweep(silent, after=60)
-    said = [[(item.severity.value, place.host) for item in told.items for place in item.places]
-            for told in fleet.herald.told()]  # fmt: skip
-    assert said == [[("critical", "node-1"), ("critical", "node-2")]] * 2 + [[("critical", "node-1")]] * 3
-    assert [part.count for part in fleet.herald.told()[-1].held] == [3]
+    output = [[(item.severity.value, place.host) for item in digest.items for place in item.places]
+            for digest in fleet.notifier.visible_digests()]  # fmt: skip
+    assert output == [[("critical", "node-1"), ("critical", "node-2")]] * 2 + [[("critical", "node-1")]] * 3
+    assert [part.count for part in fleet.notifier.visible_digests()[-1].held] == [3]
     await fleet.sweep(silent, after=60)
-    assert len(fleet.herald.messages) == 5, "nothing more that is critical"
-    assert await fleet.sweeper.room.quota.used("C1", fleet.clock.now()) == 5
+    assert len(fleet.notifier.messages) == 5, "nothing more that is critical"
+    assert await fleet.sweeper.message_cap.quota.count_recent("C1", fleet.clock.now()) == 5
     await fleet.sweep(silent, after=3_600)
-    last = fleet.herald.told()[-1]
+    last = fleet.notifier.visible_digests()[-1]
     assert [place.host for item in last.items for place in item.places] == ["node-2"] * 3
     assert last.missed[0].startswith("4 digests rate-limited to critical updates (09:03, ")
 
 
-async def test_lines_that_say_nothing_leave_room_for_news() -> None:
-    fleet = Fleet(plan=SweepConfig(messages_per_hour=4))
+async def test_quiet_digests_leave_rate_limit_capacity_for_updates() -> None:
+    fleet = FakeFleet(plan=SweepConfig(messages_per_hour=4))
     for _ in range(6):
         await fleet.sweep(after=60)
-    assert len(fleet.herald.told()) == 2
-    fleet.eyes.hosts = {"node-1": full(80)}
+    assert len(fleet.notifier.visible_digests()) == 2
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
     await fleet.sweep(after=60)
-    assert fleet.herald.news() == NEW
+    assert fleet.notifier.list_updates() == NEW
 
 
-async def test_hysteresis_is_the_sweeps_own() -> None:
-    fleet = Fleet()
+async def test_sweep_applies_its_own_open_and_resolve_thresholds() -> None:
+    fleet = FakeFleet()
     sweep = replace(SWEEP, tuning=FaultTuning(open_after=2, resolve_after=3))
     for there in (1, 0, 1, 1, 0, 0, 1, 0, 0, 0):
-        fleet.eyes.hosts = {"node-1": full(80)} if there else {}
+        fleet.observer.hosts = {"node-1": make_full_queues(80)} if there else {}
         await fleet.sweep(sweep)
-    assert [news for news, _, _ in fleet.herald.news()] == ["new", "resolved"]
+    assert [news for news, _, _ in fleet.notifier.list_updates()] == ["new", "resolved"]
 
 
-async def test_the_faults_of_a_host_that_left_the_inventory_are_told_in_each_channel_and_are_new_when_it_is_back(
-    fleet: Fleet,
+async def test_removed_host_is_reported_per_channel_and_is_new_if_re_added(
+    fleet: FakeFleet,
 ) -> None:
     other, whole = replace(SWEEP, name="other", channel="C2", target="node-2"), fleet.inventory
-    fleet.eyes.hosts = {"node-1": full(80)}
+    fleet.observer.hosts = {"node-1": make_full_queues(80)}
     await fleet.sweep()
-    await fleet.ask("node-1", channel="C2")
+    await fleet.diagnose("node-1", channel="C2")
     fleet.inventory = Inventory(hosts={name: host for name, host in whole.hosts.items() if name != "node-1"})
-    fleet.sweeper = fleet.process()
+    fleet.sweeper = fleet.make_sweeper()
     for _ in range(2):
         await fleet.sweep()
         await fleet.sweep(other)
-    assert fleet.herald.news("C1") == [*NEW, ("left", "queue-full", "node-1")]
-    assert fleet.herald.news("C2") == [("left", "queue-full", "node-1")]
+    assert fleet.notifier.list_updates("C1") == [*NEW, ("left", "queue-full", "node-1")]
+    assert fleet.notifier.list_updates("C2") == [("left", "queue-full", "node-1")]
     assert not await fleet.history.faults()
     fleet.inventory = whole
-    fleet.sweeper = fleet.process()
+    fleet.sweeper = fleet.make_sweeper()
     await fleet.sweep()
-    assert fleet.herald.news("C1") == [*NEW, ("left", "queue-full", "node-1"), *NEW]
+    assert fleet.notifier.list_updates("C1") == [*NEW, ("left", "queue-full", "node-1"), *NEW]
 
 
 # --- proposals --------------------------------------------------------------------------------------------------------
 
 
 @pytest.fixture
-def curable(tmp_path: Path) -> tuple[Fleet, World]:
+def fixable(tmp_path: Path) -> tuple[FakeFleet, ChangeHarness]:
     """A fleet of one host with one fault that a change can fix."""
-    world = World(tmp_path / "host")
-    fleet = Fleet(playbooks={"values": world.playbook})
+    world = ChangeHarness(tmp_path / "host")
+    fleet = FakeFleet(playbooks={"values": world.playbook})
     fleet.inventory = INVENTORY
-    fleet.eyes.hosts = {"node-3": lambda: replace(world.snapshot(), taken=fleet.clock.now())}
-    remedy = world.bot(journal=fleet.journal, clock=fleet.clock)
-    fleet.sweeper = fleet.process(remedy=remedy)
+    fleet.observer.hosts = {"node-3": lambda: replace(world.snapshot(), taken=fleet.clock.now())}
+    change_service = world.bot(store=fleet.store, clock=fleet.clock)
+    fleet.sweeper = fleet.make_sweeper(change_service=change_service)
     return fleet, world
 
 
-async def test_what_is_news_comes_with_a_change_that_the_owner_asks_for(curable: tuple[Fleet, World]) -> None:
-    fleet, _ = curable
-    fire = await fleet.sweep()
-    (message,) = fleet.herald.messages.values()
+async def test_new_fault_gets_a_proposal_requested_by_the_sweep_owner(fixable: tuple[FakeFleet, ChangeHarness]) -> None:
+    fleet, _ = fixable
+    sweep_run = await fleet.sweep()
+    (message,) = fleet.notifier.messages.values()
     (report,) = message.reports
     assert report is not None
     (proposal,) = report.hosts[0].proposals
-    (record,) = fleet.journal.records.values()
+    (record,) = fleet.store.records.values()
     assert (proposal.change, proposal.refused) == (record.change.id, None)
-    assert (record.change.requester, record.asker, record.run) == ("alice", "schedule:fleet", fire.run)
-    decision = await fleet.sweeper.remedy.approve(record.change.id, slack(ALICE))
+    assert (record.change.requester, record.asker, record.run) == ("alice", "schedule:fleet", sweep_run.run)
+    decision = await fleet.sweeper.change_service.approve(record.change.id, make_slack_account(ALICE))
     assert isinstance(decision, Declined), "the owner asked for it"
-    decision = await fleet.sweeper.remedy.approve(record.change.id, slack(BOB))
+    decision = await fleet.sweeper.change_service.approve(record.change.id, make_slack_account(BOB))
     assert isinstance(decision, Transitioned)
 
 
-async def test_what_is_no_news_is_proposed_by_nobody(curable: tuple[Fleet, World]) -> None:
-    fleet, world = curable
+async def test_already_reported_fault_gets_no_new_proposal(fixable: tuple[FakeFleet, ChangeHarness]) -> None:
+    fleet, world = fixable
     await fleet.sweep()
     await fleet.sweep()
-    assert len(fleet.journal.records) == 1
+    assert len(fleet.store.records) == 1
     world.host.value.write_text("new\n")
     await fleet.sweep()
     world.host.value.write_text("old\n")
     await fleet.sweep()
-    assert [news for news, _, _ in fleet.herald.news()] == ["new", "resolved", "reopened"]
-    assert len(fleet.journal.records) == 2, "the first has expired"
+    assert [news for news, _, _ in fleet.notifier.list_updates()] == ["new", "resolved", "reopened"]
+    assert len(fleet.store.records) == 2, "the first has expired"
 
 
-async def test_a_change_that_waits_already_is_not_proposed_again(curable: tuple[Fleet, World]) -> None:
-    fleet, _ = curable
+async def test_a_change_that_waits_already_is_not_proposed_again(fixable: tuple[FakeFleet, ChangeHarness]) -> None:
+    fleet, _ = fixable
     await fleet.sweep()
     await fleet.sweep(replace(SWEEP, name="other", channel="C2"), after=60)
-    (record,) = fleet.journal.records.values()
-    second = list(fleet.herald.messages.values())[1].reports[0]
+    (record,) = fleet.store.records.values()
+    second = list(fleet.notifier.messages.values())[1].reports[0]
     assert second is not None
     assert [proposal.change for proposal in second.hosts[0].proposals] == [record.change.id]
 
 
-async def test_what_is_held_back_is_not_proposed_either(curable: tuple[Fleet, World]) -> None:
-    fleet, _ = curable
+async def test_silenced_fault_gets_no_proposal(fixable: tuple[FakeFleet, ChangeHarness]) -> None:
+    fleet, _ = fixable
     now = fleet.clock.now()
     await fleet.history.silence(Silence("s1", "all", "*", "slack:U1", "known", now, now + timedelta(hours=2)))
     await fleet.sweep()
-    assert not fleet.journal.records
+    assert not fleet.store.records
     await fleet.sweep()
-    assert len(fleet.journal.records) == 1
+    assert len(fleet.store.records) == 1
 
 
 # --- trends and comparisons -------------------------------------------------------------------------------------------
 
-LEAKING = playbook(
+LEAKING = make_playbook(
     """
   - id: queue-full
     each: queues.rows
@@ -553,32 +574,32 @@ measures:
 )
 
 
-async def test_a_limit_ahead_is_told_before_it_is_reached_and_shown_as_moving() -> None:
-    fleet = Fleet(playbooks={"test": LEAKING})
+async def test_limit_forecast_is_reported_once_before_the_limit_is_reached() -> None:
+    fleet = FakeFleet(playbooks={"test": LEAKING})
     hours = 0
-    while not fleet.herald.news():
+    while not fleet.notifier.list_updates():
         hours += 1
         depth = 500 + 90 * hours
         assert depth < 5_000, "it was not told in time"
-        fleet.eyes.hosts = {"node-1": full(80, depth=depth)}
+        fleet.observer.hosts = {"node-1": make_full_queues(80, depth=depth)}
         await fleet.sweep()
-    assert fleet.herald.news() == [("forecast", "limit-forecast", "node-1")]
-    (moved,) = fleet.herald.told()[-1].moved
+    assert fleet.notifier.list_updates() == [("forecast", "limit-forecast", "node-1")]
+    (moved,) = fleet.notifier.visible_digests()[-1].moved
     assert (moved.host, moved.title, moved.limit, moved.now) == ("node-1", "Waiting connections", 5_000, depth)
     assert moved.before < moved.now
     assert moved.outlook is not None
     for _ in range(5):
         depth += 90
-        fleet.eyes.hosts = {"node-1": full(80, depth=depth)}
+        fleet.observer.hosts = {"node-1": make_full_queues(80, depth=depth)}
         await fleet.sweep()
-    assert len(fleet.herald.news()) == 1, "told once"
+    assert len(fleet.notifier.list_updates()) == 1, "told once"
 
 
-async def test_a_sweep_that_does_not_read_settings_knows_nothing_of_them_and_says_nothing(fleet: Fleet) -> None:
+async def test_sweep_without_settings_probes_reports_nothing_as_unknown(fleet: FakeFleet) -> None:
     for _ in range(3):
-        fire = await fleet.sweep()
-        assert fire.digest is not None
-        assert not fire.digest.blind
+        sweep_run = await fleet.sweep()
+        assert sweep_run.digest is not None
+        assert not sweep_run.digest.blind
 
 
 # --- over the real store ----------------------------------------------------------------------------------------------
@@ -587,10 +608,10 @@ async def test_a_sweep_that_does_not_read_settings_knows_nothing_of_them_and_say
 async def test_a_changed_setting_is_posted_once_while_the_clock_runs_and_again_on_another_day(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    fleet = Fleet(hosts=1)
+    fleet = FakeFleet(hosts=1)
     store = await Store.open(tmp_path, fleet.clock)
-    fleet.history, fleet.journal = store.history, store  # type: ignore[assignment]
-    fleet.sweeper = fleet.process()
+    fleet.history, fleet.store = store.history, store  # type: ignore[assignment]
+    fleet.sweeper = fleet.make_sweeper()
     settings: dict[str, str] = {}
     monkeypatch.setattr(fleet.clock, "now", lambda: fleet.clock.tick(1))
     monkeypatch.setattr(
@@ -602,7 +623,7 @@ async def test_a_changed_setting_is_posted_once_while_the_clock_runs_and_again_o
         settings["host net.core.somaxconn"] = value
         for _ in range(3):
             await fleet.sweep()
-        return fleet.herald.news().count(("new", "setting-changed", "node-1"))
+        return fleet.notifier.list_updates().count(("new", "setting-changed", "node-1"))
 
     try:
         assert [await count_posts(value) for value in ("4096", "128", "4096")] == [0, 1, 2]
@@ -612,17 +633,17 @@ async def test_a_changed_setting_is_posted_once_while_the_clock_runs_and_again_o
         await store.close()
 
 
-async def test_the_real_store_remembers_what_was_told_over_a_restart(tmp_path: Path) -> None:
-    fleet = Fleet()
+async def test_notification_state_survives_a_restart_with_the_real_store(tmp_path: Path) -> None:
+    fleet = FakeFleet()
     for ports in ([80], [80, 443], [443], [443], []):
         store = await Store.open(tmp_path, fleet.clock)
-        fleet.history, fleet.journal = store.history, store  # type: ignore[assignment]
-        fleet.sweeper = fleet.process()
-        fleet.eyes.hosts = {"node-1": full(*ports)} if ports else {"node-1": UNREADABLE}
+        fleet.history, fleet.store = store.history, store  # type: ignore[assignment]
+        fleet.sweeper = fleet.make_sweeper()
+        fleet.observer.hosts = {"node-1": make_full_queues(*ports)} if ports else {"node-1": UNREADABLE}
         await fleet.sweep()
         await store.close()
-    assert [news for news, _, _ in fleet.herald.news()] == ["new", "new", "resolved"]
-    told = fleet.herald.told()
-    assert [said.quiet for said in told] == [False, False, False, True, False]
-    assert told[-1].blind[0].news
-    assert told[-1].grid["node-1"] == (*[Status.WARNING] * 4, Status.UNKNOWN)
+    assert [news for news, _, _ in fleet.notifier.list_updates()] == ["new", "new", "resolved"]
+    output = fleet.notifier.visible_digests()
+    assert [digest.quiet for digest in output] == [False, False, False, True, False]
+    assert output[-1].blind[0].news
+    assert output[-1].grid["node-1"] == (*[Status.WARNING] * 4, Status.UNKNOWN)

@@ -30,42 +30,45 @@ def report(host: str, *measures: Measure) -> HostReport:
     return HostReport(host=host, status=Status.OK, measures=measures, settings={"host net.core.somaxconn": "4096"})
 
 
-async def filled(visits: int, hours: float, hosts: Sequence[str] = tuple(ROLES)) -> MemoryHistory:
+async def make_history(visits: int, hours: float, hosts: Sequence[str] = tuple(ROLES)) -> MemoryHistory:
     history = MemoryHistory()
     for step in range(visits):
         at = NOW - timedelta(hours=hours * (visits - 1 - step) / max(1, visits - 1))
         seen = [report(host, sockets(100 * (number + 1) + step % 10)) for number, host in enumerate(hosts)]
-        await history.visited(VisitResults(at, f"r{step}", seen))
+        await history.save_results(VisitResults(at, f"r{step}", seen))
     return history
 
 
-async def test_hosts_and_roles_learn_their_middle_and_their_range() -> None:
-    history = await filled(60, 48)
+async def test_baselines_are_learned_for_hosts_and_roles() -> None:
+    history = await make_history(60, 48)
     found = await learn_baselines(history, ["web-1", "db-1"], ROLES, NOW)
-    by = {norm.subject: norm for norm in found.norms}
+    by = {baseline.subject: baseline for baseline in found.baselines}
     assert set(by) == {"host:web-1", "host:db-1", "role:web"}
     assert (by["host:web-1"].low, by["host:web-1"].middle, by["host:web-1"].high) == (100, 104, 109)
     assert (by["host:web-1"].count, by["role:web"].count) == (60, 180)
     assert (by["role:web"].low, by["role:web"].high) == (101, 308)
     assert found.missing == {"role:db": "no measure is stored for more than 1 host of role db; 3 are needed"}
-    assert {norm.subject for norm in await history.norms(["host:web-1", "role:web"])} == {"host:web-1", "role:web"}
+    assert {baseline.subject for baseline in await history.baselines(["host:web-1", "role:web"])} == {
+        "host:web-1",
+        "role:web",
+    }
 
 
 @pytest.mark.parametrize(("visits", "hours"), [(5, 48), (200, 3), (1, 0)])
-async def test_too_few_visits_or_too_short_a_time_teach_nothing(visits: int, hours: float) -> None:
-    history = await filled(visits, hours)
+async def test_insufficient_data_yields_no_baseline(visits: int, hours: float) -> None:
+    history = await make_history(visits, hours)
     found = await learn_baselines(history, ["web-1"], ROLES, NOW)
-    assert not found.norms
+    assert not found.baselines
     assert f"{visits} sample" in found.missing["host:web-1"]
-    assert not await history.norms(["host:web-1"])
+    assert not await history.baselines(["host:web-1"])
 
 
-async def test_a_host_that_was_never_seen_says_so() -> None:
+async def test_unvisited_host_is_reported_as_having_no_samples() -> None:
     found = await learn_baselines(MemoryHistory(), ["web-1"], {}, NOW)
     assert found.missing == {"host:web-1": "no samples are stored"}
 
 
-def test_merged_points_teach_nearly_what_their_visits_did() -> None:
+def test_downsampled_points_yield_nearly_the_same_baseline() -> None:
     chance = random.Random(5)
     fine = [
         Point(NOW + timedelta(minutes=10 * step), 0, 1, *[value] * 3)
@@ -83,13 +86,13 @@ def test_merged_points_teach_nearly_what_their_visits_did() -> None:
     assert plain.low * 0.95 < merged.low < plain.middle < merged.high < plain.high * 1.05
 
 
-def test_what_is_lacking_is_said() -> None:
+def test_missing_data_description_states_what_is_needed() -> None:
     points = [Point(NOW + timedelta(hours=hour), 0, 1, 1, 1, 1) for hour in range(12)]
     assert describe_missing_data(points) == "12 samples within 11 h; 30 samples over 24 h are needed"
     assert describe_missing_data([]) == "no samples are stored"
 
 
-class Counting(MemoryHistory):
+class RecordingHistory(MemoryHistory):
     """Records which series are read."""
 
     def __init__(self) -> None:
@@ -100,14 +103,14 @@ class Counting(MemoryHistory):
         self.read.append((host, key))
         return await super().series(host, key, since=since)
 
-    async def series_of(self, *_: Any, **__: Any) -> Any:
+    async def series_for_hosts(self, *_: Any, **__: Any) -> Any:
         raise AssertionError("a fleet's whole past is not read for a sweep")
 
 
-async def test_only_the_past_of_what_is_near_a_limit_is_read() -> None:
-    history = Counting()
+async def test_history_is_read_only_for_measures_near_their_limit() -> None:
+    history = RecordingHistory()
     known = [report("web-1", sockets(500, 1000)), report("web-2", sockets(5, 1000)), report("web-3", sockets(9e9))]
-    await history.visited(VisitResults(NOW - timedelta(hours=1), "r", known))
+    await history.save_results(VisitResults(NOW - timedelta(hours=1), "r", known))
     known[1] = known[1].model_copy(update={"settings": {"host net.core.somaxconn": "128"}})
     past = await load_trend_history(history, known, ROLES, NOW)
     assert history.read == [("web-1", "sockets")]
@@ -117,6 +120,6 @@ async def test_only_the_past_of_what_is_near_a_limit_is_read() -> None:
     )
 
 
-def test_a_role_is_the_label_of_that_name() -> None:
+def test_host_role_comes_from_the_role_label() -> None:
     hosts = [Host(name="a", address="a", labels={"role": "web"}), Host(name="b", address="b")]
     assert host_roles(hosts) == {"a": "web"}

@@ -6,7 +6,7 @@ from typing import Any
 
 from bot.adapters.files import strict_yaml
 from bot.adapters.files.inventory import netdiag
-from bot.adapters.files.inventory.ansible_config import find_config, list_usual_inventories
+from bot.adapters.files.inventory.ansible_config import find_config, list_default_inventories
 from bot.adapters.files.inventory.ansible_groups import check_size
 from bot.adapters.files.inventory.draft import InventoryDraft, build_inventory
 from bot.adapters.files.inventory.host_count import check_partial_hosts
@@ -14,37 +14,37 @@ from bot.adapters.files.inventory.sources import FILES, MAX_BYTES, Kind, SourceF
 from bot.core.errors import ConfigError
 from bot.core.hosts.host import Inventory
 
-__all__ = ["FILES", "MAX_BYTES", "USUAL_FOLDER", "has_inventory", "load_inventory", "locate_inventory"]
+__all__ = ["DEFAULT_DIRECTORY", "FILES", "MAX_BYTES", "has_inventory", "load_inventory", "locate_inventory"]
 
 MAX_EVENTS = 2_000_000
 
-USUAL_FOLDER = Path("inventory")
+DEFAULT_DIRECTORY = Path("inventory")
 
 
-def load_inventory(directory: Path, own: Path | None = None, *, lenient: bool = False) -> Inventory:
+def load_inventory(directory: Path, config_dir: Path | None = None, *, lenient: bool = False) -> Inventory:
     """Read an inventory from one or more comma-separated files or directories. Raises ConfigError.
 
     Relative paths are resolved against the inventory's directory. `known_hosts` defaults to the file of that name in
-    `own` (the configuration directory) or next to the inventory, else `~/.ssh/known_hosts`. With `lenient`, an error
+    `config_dir` (the configuration directory) or next to the inventory, else `~/.ssh/known_hosts`. With `lenient`, an error
     skips only the affected host and is recorded in `notes`.
     """
     paths = _find_paths(directory)
     config = find_config(paths[0]) if paths[0].exists() else None
     files = [file for path in paths for file in find_files(path, config.ignored if config else ())]
-    folders = [path if path.is_dir() else path.parent for path in paths]
-    drafts = [_read_own(file) for file in files if file.kind is Kind.OWN]
-    if others := [file for file in files if file.kind is not Kind.OWN]:
+    directories = [path if path.is_dir() else path.parent for path in paths]
+    drafts = [_read_native(file) for file in files if file.kind is Kind.NATIVE]
+    if others := [file for file in files if file.kind is not Kind.NATIVE]:
         from bot.adapters.files.inventory.ansible import read_ansible  # noqa: PLC0415 - Jinja is slow to import
 
         try:
-            drafts.append(read_ansible(others, list(dict.fromkeys(folders))))
+            drafts.append(read_ansible(others, list(dict.fromkeys(directories))))
         except RecursionError:
             raise ConfigError(f"{directory}: groups, variables or ranges are nested too deeply") from None
-    draft = _combine(drafts, folders[0])
+    draft = _combine(drafts, directories[0])
     check_size(directory, len(draft.hosts))
     if lenient:
-        draft.forgive()
-    return build_inventory(draft, own)
+        draft.make_lenient()
+    return build_inventory(draft, config_dir)
 
 
 def locate_inventory(directory: Path) -> Path:
@@ -53,16 +53,16 @@ def locate_inventory(directory: Path) -> Path:
 
 
 def has_inventory(directory: Path) -> bool:
-    return directory != USUAL_FOLDER or directory.exists() or bool(list_usual_inventories())
+    return directory != DEFAULT_DIRECTORY or directory.exists() or bool(list_default_inventories())
 
 
 def _find_paths(directory: Path) -> Sequence[Path]:
-    if directory == USUAL_FOLDER and not directory.exists():
-        return list_usual_inventories() or [directory]
+    if directory == DEFAULT_DIRECTORY and not directory.exists():
+        return list_default_inventories() or [directory]
     return split_paths(directory)
 
 
-def _read_own(file: SourceFile) -> InventoryDraft:
+def _read_native(file: SourceFile) -> InventoryDraft:
     limits: dict[str, Any] = {"max_bytes": MAX_BYTES, "max_events": MAX_EVENTS, "check": check_partial_hosts}
     document = strict_yaml.load(file.text, str(file.path), opaque_tags=True, **limits)
     draft = netdiag.read(document, file.path.parent)
@@ -74,31 +74,31 @@ def _combine(drafts: Sequence[InventoryDraft], directory: Path) -> InventoryDraf
     """Merge several drafts. A host's settings in netdiag's format override those from Ansible."""
     if len(drafts) == 1:
         return drafts[0]
-    whole = InventoryDraft(directory)
+    merged = InventoryDraft(directory)
     for draft in reversed(drafts):
         for name, host in draft.hosts.items():
-            before = whole.hosts.get(name)
-            if before is not None and not before.foreign:
-                whole.fault(host.place, f'host "{name}" is also defined in {before.place}; keep only one')
+            before = merged.hosts.get(name)
+            if before is not None and not before.from_ansible:
+                merged.add_problem(host.location, f'host "{name}" is also defined in {before.location}; keep only one')
             elif before is not None:
-                defaults = {key: given for key, given in host.given.items() if given.shared == "defaults"}
-                host.given = {**defaults, **before.given, **{k: v for k, v in host.given.items() if k not in defaults}}
+                defaults = {key: setting for key, setting in host.raw.items() if setting.inherited_from == "defaults"}
+                host.raw = {**defaults, **before.raw, **{k: v for k, v in host.raw.items() if k not in defaults}}
             host.directory = draft.directory
-            whole.hosts[name] = host
+            merged.hosts[name] = host
         for name, group in draft.groups.items():
-            members = whole.groups[name].members if name in whole.groups else {}
+            members = merged.groups[name].members if name in merged.groups else {}
             group.members = {**members, **group.members}
-            whole.groups[name] = group
+            merged.groups[name] = group
         if draft.expect:
-            whole.expect, whole.expect_at, whole.expect_place = draft.expect, draft.expect_at, draft.expect_place
-        for of, expected in draft.nearer.items():
-            whole.nearer[of] = {**whole.nearer.get(of, {}), **expected}
-        whole.faults += draft.faults
-        whole.faults_of |= draft.faults_of
-        whole.reasons |= draft.reasons
-        whole.notes += draft.notes
-        whole.gone |= draft.gone
-        whole.left_out |= draft.left_out
-        whole.clusters |= draft.clusters
-        whole.sources.update(draft.sources)
-    return whole
+            merged.expect, merged.expect_at, merged.locate_expect = draft.expect, draft.expect_at, draft.locate_expect
+        for scope, expected in draft.scoped_expect.items():
+            merged.scoped_expect[scope] = {**merged.scoped_expect.get(scope, {}), **expected}
+        merged.problems += draft.problems
+        merged.problems_by_host |= draft.problems_by_host
+        merged.reasons |= draft.reasons
+        merged.notes += draft.notes
+        merged.skipped |= draft.skipped
+        merged.skip_notes |= draft.skip_notes
+        merged.clusters |= draft.clusters
+        merged.sources.update(draft.sources)
+    return merged

@@ -21,12 +21,12 @@ from bot.adapters.files.inventory.ansible_scope import AnsibleScope
 from bot.adapters.files.inventory.ansible_vars import (
     CONNECTION,
     EXPECT,
+    EXPORT_COMMAND,
     RELEVANT,
-    REMEDY,
     convert_variables,
     drop_proxies,
 )
-from bot.adapters.files.inventory.draft import NAME, RESERVED, GivenValue, GroupDraft, HostDraft, InventoryDraft
+from bot.adapters.files.inventory.draft import NAME, RESERVED, GroupDraft, HostDraft, InventoryDraft, RawValue
 from bot.adapters.files.inventory.programs import (
     ADHOC,
     INVENTORY,
@@ -45,22 +45,22 @@ _NO_MAPPING = "was skipped: it must be a mapping (key: value)"
 _NOT_IN_NAMES = re.compile(r"[^A-Za-z0-9._:-]")
 
 
-def read_ansible(files: Sequence[SourceFile], folders: Sequence[Path]) -> InventoryDraft:
+def read_ansible(files: Sequence[SourceFile], directories: Sequence[Path]) -> InventoryDraft:
     config = find_config(files[0].path)
-    draft = InventoryDraft(folders[0])
+    draft = InventoryDraft(directories[0])
     tree = AnsibleTree(Location(str(files[0].path), 1))
     computed = _read_with_ansible(draft, tree, files, config)
     for file in files:
         if str(file.path) not in draft.sources:
             _read_file(draft, tree, file)
-    tree.settle(draft.fault)
+    tree.finalize(draft.add_problem)
     for memberships in accumulate(len(tree.lineage(host)) for host in tree.hosts):
-        check_size(tree.place, len(tree.hosts), memberships)
-    places = [list(folders)]
-    if config.folder not in [folder.absolute() for folder in folders]:
-        places.append([config.folder])
-    files_of = [] if computed else [VariableFiles(place, draft.notes.append) for place in places]
-    scope = AnsibleScope(tree, config, files_of, RELEVANT)
+        check_size(tree.location, len(tree.hosts), memberships)
+    search_dirs = [list(directories)]
+    if config.directory not in [directory.absolute() for directory in directories]:
+        search_dirs.append([config.directory])
+    variable_files = [] if computed else [VariableFiles(location, draft.notes.append) for location in search_dirs]
+    scope = AnsibleScope(tree, config, variable_files, RELEVANT)
     _add_hosts(draft, scope, [file.path for file in files if file.kind is not Kind.UNREADABLE])
     if (expect := scope.get_shared(EXPECT)) and isinstance(expect[0], dict):
         draft.expect, draft.expect_at = expect
@@ -79,7 +79,7 @@ def _read_with_ansible(
     usable = [file.path for file in files if file.kind is not Kind.UNREADABLE]
     try:
         if is_installed(INVENTORY):
-            read_groups(tree, list_with_ansible(usable, config.folder), str(unsupported[0].path), draft.notes.append)
+            read_groups(tree, list_with_ansible(usable, config.directory), str(unsupported[0].path), draft.notes.append)
             draft.sources.update({str(path): INVENTORY for path in usable})
             return True
         reason = "which is not installed here. Install ansible-core, or run it elsewhere"
@@ -87,9 +87,9 @@ def _read_with_ansible(
         reason = f"but {error}. For details, run"
     for file in unsupported:
         plugin = file.value.get("plugin")
-        what = f"configures the inventory plugin {plugin}" if plugin else "is encrypted with Ansible Vault"
-        remedy = f"{INVENTORY} -i {file.path} --list > hosts.json"
-        draft.notes.append(f"{file.path}: {what}, so only {INVENTORY} can read it, {reason}: {remedy}")
+        message = f"configures the inventory plugin {plugin}" if plugin else "is encrypted with Ansible Vault"
+        advice = f"{INVENTORY} -i {file.path} --list > hosts.json"
+        draft.notes.append(f"{file.path}: {message}, so only {INVENTORY} can read it, {reason}: {advice}")
         draft.sources[str(file.path)] = "nobody"
     return False
 
@@ -100,7 +100,7 @@ def _read_file(draft: InventoryDraft, tree: AnsibleTree, file: SourceFile) -> No
     try:
         draft.sources[name] = _parse_file(draft, tree, file)
     except ConfigError as error:
-        if file.named or isinstance(error, InventoryTooLarge):
+        if file.explicit or isinstance(error, InventoryTooLarge):
             raise
         draft.notes.append(f"{error}; the rest of this file was skipped")
         draft.sources[name] = "nobody"
@@ -112,45 +112,45 @@ def _parse_file(draft: InventoryDraft, tree: AnsibleTree, file: SourceFile) -> s
     if file.kind is Kind.UNREADABLE:
         raise ConfigError(file.text)
     if file.kind is Kind.INI:
-        read_ini_groups(tree, file.text, name, draft.fault if file.named else _raise_fault)
+        read_ini_groups(tree, file.text, name, draft.add_problem if file.explicit else _raise_problem)
         return "netdiag"
     value = run_script(file.path) if file.kind is Kind.SCRIPT else file.value
     if not isinstance(value, dict):
-        raise ConfigError(f"{name}:1: not the output of ansible-inventory; create it with: {REMEDY}")
+        raise ConfigError(f"{name}:1: not the output of ansible-inventory; create it with: {EXPORT_COMMAND}")
     read_groups(tree, value, name, draft.notes.append)
     return "the script itself" if file.kind is Kind.SCRIPT else "netdiag"
 
 
-def _raise_fault(place: Location, what: str) -> None:
-    raise ConfigError(f"{place}: {what}")
+def _raise_problem(location: Location, message: str) -> None:
+    raise ConfigError(f"{location}: {message}")
 
 
 class _HostSettings:
     def __init__(self, scope: AnsibleScope) -> None:
-        self.given: dict[str, dict[str, GivenValue]] = {}
-        self.faults: dict[str, tuple[Location, str]] = {}
-        self.unclear: dict[str, None] = {}
+        self.raw_values: dict[str, dict[str, RawValue]] = {}
+        self.problems: dict[str, tuple[Location, str]] = {}
+        self.unevaluated: dict[str, None] = {}
         self.expected: dict[str, tuple[Any, Location]] = {}
-        self._of_all = scope.get_shared(EXPECT)
+        self._global_expect = scope.get_shared(EXPECT)
         self._scope = scope
 
     def convert(self, host: str, computed: Mapping[str, Any] | None = None) -> None:
-        place = self._scope.tree.places[host]
-        variables = self._scope.collect(host) | {name: (value, place) for name, value in (computed or {}).items()}
-        self.faults.pop(host, None)
-        if EXPECT in variables and variables[EXPECT] != self._of_all:
+        location = self._scope.tree.locations[host]
+        variables = self._scope.collect(host) | {name: (value, location) for name, value in (computed or {}).items()}
+        self.problems.pop(host, None)
+        if EXPECT in variables and variables[EXPECT] != self._global_expect:
             self.expected[host] = variables[EXPECT]
 
-        def fault(place: Location, what: str) -> None:
-            self.faults.setdefault(host, (place, what))
+        def report_problem(location: Location, message: str) -> None:
+            self.problems.setdefault(host, (location, message))
 
-        self.given[host] = convert_variables(host, variables, {}, fault, partial(self._compute, host))
+        self.raw_values[host] = convert_variables(host, variables, {}, report_problem, partial(self._compute, host))
 
     def _compute(self, host: str, value: Any) -> Any:
         try:
             return self._scope.compute(host, value)
         except TemplateError:
-            self.unclear[host] = None
+            self.unevaluated[host] = None
             raise
 
 
@@ -158,48 +158,48 @@ def _add_hosts(draft: InventoryDraft, scope: AnsibleScope, sources: Sequence[Pat
     tree, settings = scope.tree, _HostSettings(scope)
     for host in tree.hosts:
         settings.convert(host)
-    if settings.unclear and is_installed(ADHOC):
-        for host, values in _ask_ansible(draft, list(settings.unclear), sources, scope.config).items():
+    if settings.unevaluated and is_installed(ADHOC):
+        for host, values in _evaluate_with_ansible(draft, list(settings.unevaluated), sources, scope.config).items():
             settings.convert(host, values)
-    _name_jumps(settings.given)
+    _resolve_jump_hosts(settings.raw_values)
     titles = _make_names(draft, tree.hosts, "host")
-    paths = ProjectPaths(scope.config.folder, draft.notes.append)
+    paths = ProjectPaths(scope.config.directory, draft.notes.append)
     for host, title in titles.items():
-        given, place = settings.given[host], tree.places[host]
+        raw_values, location = settings.raw_values[host], tree.locations[host]
         if title != host:
-            given.setdefault("address", GivenValue(host, place))
-        paths.resolve(given)
-        draft.hosts[title] = HostDraft(place, given, foreign=True)
-        if host in settings.faults:
-            draft.leave_out(title, *settings.faults[host])
+            raw_values.setdefault("address", RawValue(host, location))
+        paths.resolve(raw_values)
+        draft.hosts[title] = HostDraft(location, raw_values, from_ansible=True)
+        if host in settings.problems:
+            draft.skip_host(title, *settings.problems[host])
         if host in settings.expected:
-            written, place = settings.expected[host]
-            _add_expected(draft, title, partial(scope.compute, host, written), place)
+            written, location = settings.expected[host]
+            _add_expected(draft, title, partial(scope.compute, host, written), location)
     for group, title in _make_names(draft, [name for name in tree.groups if name not in _IMPLICIT], "group").items():
-        place = tree.groups[group].place
-        draft.groups[title] = GroupDraft(place, {titles[host]: place for host in tree.list_members(group)})
+        location = tree.groups[group].location
+        draft.groups[title] = GroupDraft(location, {titles[host]: location for host in tree.list_members(group)})
 
 
-def _add_expected(draft: InventoryDraft, title: str, compute: Callable[[], Any], place: Location) -> None:
+def _add_expected(draft: InventoryDraft, title: str, compute: Callable[[], Any], location: Location) -> None:
     try:
         value = compute()
     except TemplateError as error:
-        draft.notes.append(f"{place}: {EXPECT} of {title} was skipped: it cannot be evaluated here ({error})")
+        draft.notes.append(f"{location}: {EXPECT} of {title} was skipped: it cannot be evaluated here ({error})")
         return
     if not isinstance(value, dict):
-        draft.notes.append(f"{place}: {EXPECT} of {title} {_NO_MAPPING}")
+        draft.notes.append(f"{location}: {EXPECT} of {title} {_NO_MAPPING}")
         return
     try:
-        draft.expect_of("host", title, value, lambda _key: place)
+        draft.add_expect("host", title, value, lambda _key: location)
     except ConfigError as error:  # 0.1.0 ignored this variable, so an error in it must not block any host
         draft.notes += [f"{line}; this was skipped" for line in error.lines]
 
 
-def _ask_ansible(
+def _evaluate_with_ansible(
     draft: InventoryDraft, hosts: Sequence[str], sources: Sequence[Path], config: AnsibleConfig
 ) -> Mapping[str, Mapping[str, Any]]:
     try:
-        answers = compute_with_ansible(sources, config.folder, hosts, CONNECTION)
+        answers = compute_with_ansible(sources, config.directory, hosts, CONNECTION)
     except ConfigError as error:
         draft.notes.append(f"{len(hosts)} hosts have variables that netdiag cannot evaluate, and {error}")
         return {}
@@ -213,28 +213,30 @@ def _ask_ansible(
     }
 
 
-def _name_jumps(given: Mapping[str, dict[str, GivenValue]]) -> None:
-    by_address = {str(settings["address"].value): host for host, settings in given.items() if "address" in settings}
-    for host, settings in given.items():
+def _resolve_jump_hosts(raw_values: Mapping[str, dict[str, RawValue]]) -> None:
+    by_address = {
+        str(settings["address"].value): host for host, settings in raw_values.items() if "address" in settings
+    }
+    for host, settings in raw_values.items():
         jump = settings.get("jump")
         if jump is None or not isinstance(jump.value, str) or "," in jump.value:
             continue
         try:
-            there = parse_destination(jump.value)
+            destination = parse_destination(jump.value)
         except ValueError:
             continue
-        listed = there.host if there.host in given else by_address.get(there.host)
+        listed = destination.host if destination.host in raw_values else by_address.get(destination.host)
         if listed == host:
             settings.pop("jump")
             if "ssh_args" in settings:
                 settings["ssh_args"] = drop_proxies(settings["ssh_args"])
-        elif listed is not None and _is_same_login(there, given[listed]):
-            settings["jump"] = GivenValue(listed, jump.place)
+        elif listed is not None and _is_same_login(destination, raw_values[listed]):
+            settings["jump"] = RawValue(listed, jump.location)
 
 
-def _is_same_login(there: Destination, settings: Mapping[str, GivenValue]) -> bool:
+def _is_same_login(destination: Destination, settings: Mapping[str, RawValue]) -> bool:
     user, port = (settings[key].value if key in settings else None for key in ("user", "port"))
-    return there.user in (None, user) and there.port in (None, port or 22)
+    return destination.user in (None, user) and destination.port in (None, port or 22)
 
 
 def _make_names(draft: InventoryDraft, names: Iterable[str], kind: str) -> dict[str, str]:

@@ -11,8 +11,8 @@ from bot.adapters.files.inventory.ansible_groups import Variables
 from bot.core.errors import Location
 
 FILE = "ansible.cfg"
-_USUAL = Path("/etc/ansible/hosts")
-_LEVELS = 3
+_DEFAULT_INVENTORY = Path("/etc/ansible/hosts")
+_MAX_PARENT_LEVELS = 3
 """How many levels above an inventory to search for its project: inventories/production/eu/hosts."""
 
 _VARIABLES = {
@@ -29,7 +29,7 @@ _VARIABLES = {
 class AnsibleConfig:
     """An Ansible project: its directory, default variables, inventories and ignored name patterns."""
 
-    folder: Path
+    directory: Path
     variables: Variables = field(default_factory=dict)
     inventory: Sequence[Path] = ()
     ignored: Sequence[str] = ()
@@ -43,15 +43,15 @@ def find_config(inventory: Path | None, environ: Mapping[str, str] = os.environ)
     return AnsibleConfig(project)
 
 
-def list_usual_inventories(environ: Mapping[str, str] = os.environ) -> Sequence[Path]:
+def list_default_inventories(environ: Mapping[str, str] = os.environ) -> Sequence[Path]:
     words = environ.get("ANSIBLE_INVENTORY", "").split(",")
     named = [Path(word.strip()).expanduser() for word in words if word.strip()]
     found = [path for path in named or find_config(None, environ).inventory if os.path.exists(path)]
-    if found or not _is_readable(_USUAL):
+    if found or not _is_readable(_DEFAULT_INVENTORY):
         return found
-    lines = _USUAL.read_text(encoding="utf-8", errors="replace").split("\n")
+    lines = _DEFAULT_INVENTORY.read_text(encoding="utf-8", errors="replace").split("\n")
     # Ansible packages may install an example file that contains only comments.
-    return [_USUAL] if any(line.strip() and line.strip()[0] not in "#;" for line in lines) else []
+    return [_DEFAULT_INVENTORY] if any(line.strip() and line.strip()[0] not in "#;" for line in lines) else []
 
 
 def _is_readable(file: Path) -> bool:
@@ -69,21 +69,21 @@ def _list_candidates(project: Path, environ: Mapping[str, str]) -> Iterator[Path
 
 def _find_project(inventory: Path) -> Path:
     """The nearest directory at or above the inventory with an ansible.cfg, or with playbooks and variables."""
-    whole = inventory.absolute()
-    start = whole if whole.is_dir() else whole.parent
-    for folder in (start, *start.parents[:_LEVELS]):
-        if (folder / FILE).is_file():
-            return folder
-        variables = any((folder / name).is_dir() for name in ("group_vars", "host_vars"))
-        if variables and folder != start and _has_playbooks(folder):
-            return folder
+    absolute = inventory.absolute()
+    start = absolute if absolute.is_dir() else absolute.parent
+    for directory in (start, *start.parents[:_MAX_PARENT_LEVELS]):
+        if (directory / FILE).is_file():
+            return directory
+        variables = any((directory / name).is_dir() for name in ("group_vars", "host_vars"))
+        if variables and directory != start and _has_playbooks(directory):
+            return directory
     return start
 
 
-def _has_playbooks(folder: Path) -> bool:
-    return (folder / "roles").is_dir() or any(
+def _has_playbooks(directory: Path) -> bool:
+    return (directory / "roles").is_dir() or any(
         file.read_bytes()[:4096].find(b"hosts:") >= 0 or b"import_playbook:" in file.read_bytes()[:4096]
-        for file in sorted(folder.glob("*.y*ml"))[:50]
+        for file in sorted(directory.glob("*.y*ml"))[:50]
         if file.is_file()
     )
 
@@ -101,12 +101,12 @@ def _read_config(file: Path, project: Path) -> AnsibleConfig:
         parser.read_string(file.read_text(encoding="utf-8-sig", errors="replace"))
     except (OSError, ParserError):
         return AnsibleConfig(project)  # netdiag can work without it
-    place = Location(str(file), 1)
+    location = Location(str(file), 1)
     variables: Variables = {}
     for (section, key), variable in _VARIABLES.items():
         if value := _unquote(parser.get(section, key, fallback="").strip()):
             is_path = key == "private_key_file"
-            variables[variable] = (str(file.parent / Path(value).expanduser()) if is_path else value, place)
+            variables[variable] = (str(file.parent / Path(value).expanduser()) if is_path else value, location)
     named = [part.strip() for part in parser.get("defaults", "inventory", fallback="").split(",")]
     ignored = [part.strip() for part in parser.get("inventory", "ignore_patterns", fallback="").split(",")]
     ignored += [part.strip() for part in parser.get("defaults", "inventory_ignore_patterns", fallback="").split(",")]

@@ -5,54 +5,54 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from bot.adapters.files.inventory.ansible_groups import AnsibleTree, Variables, check_size
-from bot.adapters.files.inventory.lenient_yaml import Key, get_place
+from bot.adapters.files.inventory.lenient_yaml import Key, get_location
 from bot.core.errors import ConfigError, Location
 
-LeaveOut = Callable[[str], None]
+OnSkip = Callable[[str], None]
 
 META = "_meta"
 
 
-def read_groups(tree: AnsibleTree, groups: Mapping[str, Any], file: str, leave_out: LeaveOut) -> None:
+def read_groups(tree: AnsibleTree, groups: Mapping[str, Any], file: str, on_skip: OnSkip) -> None:
     for name, body in groups.items():
         if name != META:
-            _read_group(tree, name, body, file, leave_out)
+            _read_group(tree, name, body, file, on_skip)
     meta = groups.get(META)
-    known = meta.get("hostvars") if isinstance(meta, dict) else None
-    for name, given in known.items() if isinstance(known, dict) else ():
-        place = get_place(name, file)
-        check_size(place, len(tree.hosts))
-        tree.host(str(name), place).update(_place_variables(given, file, place))
+    hostvars = meta.get("hostvars") if isinstance(meta, dict) else None
+    for name, raw_vars in hostvars.items() if isinstance(hostvars, dict) else ():
+        location = get_location(name, file)
+        check_size(location, len(tree.hosts))
+        tree.host(str(name), location).update(_locate_variables(raw_vars, file, location))
 
 
-def _read_group(tree: AnsibleTree, name: str, body: Any, file: str, leave_out: LeaveOut) -> None:
+def _read_group(tree: AnsibleTree, name: str, body: Any, file: str, on_skip: OnSkip) -> None:
     """Add one group. Its keys are read in order, so the last value for a host wins."""
-    place = get_place(name, file)
-    group = tree.group(str(name), place)
+    location = get_location(name, file)
+    group = tree.group(str(name), location)
     if isinstance(body, list) and not isinstance(name, Key):  # valid in script output, but not in YAML
         body = {"hosts": body}
     if not isinstance(body, dict):
         if body is not None:
-            leave_out(f'{place}: "{name}" is not a group: its value is {str(body)[:60]!r}')
+            on_skip(f'{location}: "{name}" is not a group: its value is {str(body)[:60]!r}')
         return
     for key, part in body.items():
         if key == "vars":
-            group.vars.update(_place_variables(part, file, place))
+            group.vars.update(_locate_variables(part, file, location))
         elif key == "children":
             for child, inner in _read_names(part).items():
-                group.children[child] = get_place(child, file)
-                _read_group(tree, child, inner, file, leave_out)
+                group.children[child] = get_location(child, file)
+                _read_group(tree, child, inner, file, on_skip)
         elif key == "hosts":
-            for pattern, given in _read_names(part).items():
-                at = get_place(pattern, file)
+            for pattern, raw_vars in _read_names(part).items():
+                at = get_location(pattern, file)
                 try:
-                    variables = _place_variables(given, file, at)
+                    variables = _locate_variables(raw_vars, file, at)
                     tree.add_hosts(group.name, pattern, variables, at, literal=isinstance(part, list))
                 except ValueError as error:
-                    leave_out(f"{at}: {error}")
+                    on_skip(f"{at}: {error}")
         else:
             known = "hosts, children, vars"
-            leave_out(f'{get_place(key, file)}: "{key}" of group "{name}" was skipped; known: {known}')
+            on_skip(f'{get_location(key, file)}: "{key}" of group "{name}" was skipped; known: {known}')
 
 
 def _read_names(part: Any) -> Mapping[str, Any]:
@@ -61,10 +61,12 @@ def _read_names(part: Any) -> Mapping[str, Any]:
     return dict.fromkeys(map(str, part if isinstance(part, list) else [part]))
 
 
-def _place_variables(given: Any, file: str, place: Location) -> Variables:
-    if not isinstance(given, dict):
+def _locate_variables(raw_vars: Any, file: str, location: Location) -> Variables:
+    if not isinstance(raw_vars, dict):
         return {}
-    return {key: (value, Location(file, key.line) if hasattr(key, "line") else place) for key, value in given.items()}
+    return {
+        key: (value, Location(file, key.line) if hasattr(key, "line") else location) for key, value in raw_vars.items()
+    }
 
 
 def parse_json(text: str, file: str) -> Any:

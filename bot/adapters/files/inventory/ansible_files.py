@@ -17,24 +17,24 @@ _SUFFIXES = ("", ".yml", ".yaml", ".json")
 
 @dataclass(slots=True)
 class VariableFiles:
-    """The `group_vars` and `host_vars` of some directories. `leave_out` receives a note for each skipped file."""
+    """The `group_vars` and `host_vars` of some directories. `on_skip` receives a note for each skipped file."""
 
-    folders: Sequence[Path]
-    leave_out: Callable[[str], None]
+    directories: Sequence[Path]
+    on_skip: Callable[[str], None]
     _names: dict[str, frozenset[str]] = field(default_factory=dict)
 
     def read(self, kind: str, name: str) -> Variables:
         merged: Variables = {}
-        for folder in self.folders:
-            for file in self._find(f"{folder}/{kind}", name):
+        for directory in self.directories:
+            for file in self._find(f"{directory}/{kind}", name):
                 merged.update(self._read_file(file))
         return merged
 
-    def _find(self, folder: str, name: str) -> Iterator[str]:
+    def _find(self, directory: str, name: str) -> Iterator[str]:
         """The files for a name. If both `web/` and `web.yml` exist, Ansible reads only the directory."""
-        if (names := self._names.get(folder)) is None:
-            names = self._names[folder] = frozenset(os.listdir(folder) if os.path.isdir(folder) else ())
-        found = next((f"{folder}/{name}{suffix}" for suffix in _SUFFIXES if f"{name}{suffix}" in names), None)
+        if (names := self._names.get(directory)) is None:
+            names = self._names[directory] = frozenset(os.listdir(directory) if os.path.isdir(directory) else ())
+        found = next((f"{directory}/{name}{suffix}" for suffix in _SUFFIXES if f"{name}{suffix}" in names), None)
         if found is not None:
             yield from _walk(found) if os.path.isdir(found) else [found]
 
@@ -42,24 +42,24 @@ class VariableFiles:
         try:
             text = decode_text(read_limited(Path(file), MAX_VARIABLES_BYTES))
             if text.startswith(VAULT):
-                self.leave_out(f"{file} was skipped: it is encrypted with Ansible Vault")
+                self.on_skip(f"{file} was skipped: it is encrypted with Ansible Vault")
                 return {}
             values = lenient_yaml.load(text, file)
         except OSError as error:
-            self.leave_out(f"{file} cannot be read ({error.strerror})")
+            self.on_skip(f"{file} cannot be read ({error.strerror})")
             return {}
         except ConfigError as error:
-            self.leave_out(f"{error}; this file was skipped")
+            self.on_skip(f"{error}; this file was skipped")
             return {}
         if values and not isinstance(values, dict):
-            self.leave_out(f"{file} was skipped: it must be a mapping (key: value)")
+            self.on_skip(f"{file} was skipped: it must be a mapping (key: value)")
             return {}
         return {key: (value, Location(file, key.line)) for key, value in (values or {}).items()}
 
 
-def _walk(folder: str) -> Iterator[str]:
-    for name in sorted(os.listdir(folder)):
-        path, suffix = f"{folder}/{name}", os.path.splitext(name)[1]
+def _walk(directory: str) -> Iterator[str]:
+    for name in sorted(os.listdir(directory)):
+        path, suffix = f"{directory}/{name}", os.path.splitext(name)[1]
         if name.startswith(".") or name.endswith("~"):
             continue
         if os.path.isdir(path):

@@ -26,16 +26,16 @@ class InventoryTooLarge(ConfigError):
     """The inventory exceeds a limit, so none of it is used."""
 
 
-def check_size(place: object, hosts: int, entries: int = 0, groups: int = 0) -> None:
+def check_size(location: object, hosts: int, entries: int = 0, groups: int = 0) -> None:
     if hosts > MAX_HOSTS:
-        what = f"{MAX_HOSTS} hosts"
+        limit = f"{MAX_HOSTS} hosts"
     elif groups > MAX_GROUPS:
-        what = f"{MAX_GROUPS} groups"
+        limit = f"{MAX_GROUPS} groups"
     elif entries > MAX_ENTRIES:
-        what = f"{MAX_ENTRIES} group memberships and inline variables"
+        limit = f"{MAX_ENTRIES} group memberships and inline variables"
     else:
         return
-    raise InventoryTooLarge(f"{place}: the inventory has more than {what}; check its ranges, or use a part of it")
+    raise InventoryTooLarge(f"{location}: the inventory has more than {limit}; check its ranges, or use a part of it")
 
 
 @dataclass(slots=True)
@@ -43,7 +43,7 @@ class AnsibleGroup:
     """A group with its hosts, child groups and variables, each with its location."""
 
     name: str
-    place: Location
+    location: Location
     hosts: dict[str, Location] = field(default_factory=dict)
     children: dict[str, Location] = field(default_factory=dict)
     vars: Variables = field(default_factory=dict)
@@ -53,48 +53,48 @@ class AnsibleGroup:
 class AnsibleTree:
     """An Ansible inventory as written: groups by name, and the variables of each host."""
 
-    place: Location
+    location: Location
     groups: dict[str, AnsibleGroup] = field(default_factory=dict)
     hosts: dict[str, Variables] = field(default_factory=dict)
-    places: dict[str, Location] = field(default_factory=dict)
+    locations: dict[str, Location] = field(default_factory=dict)
     depths: dict[str, int] = field(default_factory=dict)
     _parents: dict[str, list[str]] = field(default_factory=dict)
     _listed_in: dict[str, list[str]] = field(default_factory=dict)
     _lineages: dict[tuple[str, ...], list[str]] = field(default_factory=dict)
     _entries: int = 0
 
-    def group(self, name: str, place: Location) -> AnsibleGroup:
+    def group(self, name: str, location: Location) -> AnsibleGroup:
         if name not in self.groups:
-            self.groups[name] = AnsibleGroup(name, place)
-            check_size(place, 0, groups=len(self.groups))
+            self.groups[name] = AnsibleGroup(name, location)
+            check_size(location, 0, groups=len(self.groups))
         return self.groups[name]
 
-    def host(self, name: str, place: Location) -> Variables:
-        self.places.setdefault(name, place)
+    def host(self, name: str, location: Location) -> Variables:
+        self.locations.setdefault(name, location)
         return self.hosts.setdefault(name, {})
 
     def add_hosts(
-        self, group: str, pattern: str, variables: Variables, place: Location, *, literal: bool = False
+        self, group: str, pattern: str, variables: Variables, location: Location, *, literal: bool = False
     ) -> None:
         """Add the hosts of a pattern such as `web[01:20]:2222`. Raises ValueError, or InventoryTooLarge."""
         bare, port = (pattern, None) if literal else split_port(pattern)
-        members = self.group(group, place).hosts
+        members = self.group(group, location).hosts
         names = [bare] if literal else expand_ranges(bare)
         self._entries += len(names) * (1 + len(variables) if len(names) > 1 else 1)
-        check_size(place, len(self.hosts), self._entries)
+        check_size(location, len(self.hosts), self._entries)
         for name in names:
-            members[name] = place
+            members[name] = location
             if port is not None and name not in self.hosts:
-                self.host(name, place)["ansible_port"] = (port, place)
-            self.host(name, place).update(variables)
+                self.host(name, location)["ansible_port"] = (port, location)
+            self.host(name, location).update(variables)
 
-    def settle(self, fault: ReportError) -> None:
-        top = self.group(ALL, self.place)
+    def finalize(self, report_problem: ReportError) -> None:
+        top = self.group(ALL, self.location)
         for group in list(self.groups.values()):
-            for child, place in group.children.items():
-                self.group(child, place)
-            for host, place in group.hosts.items():
-                self.host(host, place)
+            for child, location in group.children.items():
+                self.group(child, location)
+            for host, location in group.hosts.items():
+                self.host(host, location)
                 self._listed_in.setdefault(host, []).append(group.name)
         self._parents = {name: [] for name in self.groups}
         for group in self.groups.values():
@@ -102,36 +102,36 @@ class AnsibleTree:
                 self._parents[child].append(group.name)
         for name, parents in self._parents.items():
             if not parents and name != ALL:
-                top.children[name] = self.groups[name].place
+                top.children[name] = self.groups[name].location
                 parents.append(ALL)
-        self._compute_depths(fault)
+        self._compute_depths(report_problem)
 
-    def _compute_depths(self, fault: ReportError) -> None:
+    def _compute_depths(self, report_problem: ReportError) -> None:
         """As in Ansible, a group's depth is its longest path to `all`."""
-        left = {name: len(parents) for name, parents in self._parents.items()}
-        ready = [name for name, count in left.items() if not count]
+        pending_parents = {name: len(parents) for name, parents in self._parents.items()}
+        ready = [name for name, count in pending_parents.items() if not count]
         self.depths = dict.fromkeys(self.groups, 0)
         while ready:
             name = ready.pop()
-            del left[name]
+            del pending_parents[name]
             for child in self.groups[name].children:
                 self.depths[child] = max(self.depths[child], self.depths[name] + 1)
-                left[child] -= 1
-                if not left[child]:
+                pending_parents[child] -= 1
+                if not pending_parents[child]:
                     ready.append(child)
-        if left:
-            worst = next(name for name in left if name in self._find_ancestors(self._parents[name]))
-            fault(
-                self.groups[worst].place,
-                f'group "{worst}" is its own descendant; remove one group from the cycle of children',
+        if pending_parents:
+            cyclic = next(name for name in pending_parents if name in self._find_ancestors(self._parents[name]))
+            report_problem(
+                self.groups[cyclic].location,
+                f'group "{cyclic}" is its own descendant; remove one group from the cycle of children',
             )
 
     def _find_ancestors(self, names: list[str]) -> set[str]:
         todo, seen = list(names), set(names)
         while todo:
-            fresh = set(self._parents[todo.pop()]) - seen
-            seen |= fresh
-            todo += fresh
+            unvisited = set(self._parents[todo.pop()]) - seen
+            seen |= unvisited
+            todo += unvisited
         return seen
 
     def members(self, name: str) -> set[str]:
@@ -158,7 +158,7 @@ class AnsibleTree:
         return self._lineages[direct]
 
     def _get_priority(self, name: str) -> int:
-        value = str(self.groups[name].vars.get("ansible_group_priority", (1, self.place))[0])
+        value = str(self.groups[name].vars.get("ansible_group_priority", (1, self.location))[0])
         return int(value) if value.isdigit() else 1
 
 

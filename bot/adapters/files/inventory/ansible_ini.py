@@ -17,25 +17,27 @@ _NUMBER = re.compile(r"0|[1-9][0-9]{0,18}")
 _CONSTANTS = {"True": True, "False": False, "None": None}
 
 
-def read_ini_groups(tree: AnsibleTree, text: str, file: str, fault: ReportError) -> None:
+def read_ini_groups(tree: AnsibleTree, text: str, file: str, report_problem: ReportError) -> None:
     group, kind = UNGROUPED, "hosts"
     for number, line in enumerate(iter_lines(text), start=1):
-        bare = line.strip()
-        if not bare or bare[0] in "#;":
+        stripped = line.strip()
+        if not stripped or stripped[0] in "#;":
             continue
-        place = Location(file, number)
-        section = _SECTION.fullmatch(bare) if bare[0] == "[" else None
+        location = Location(file, number)
+        section = _SECTION.fullmatch(stripped) if stripped[0] == "[" else None
         if section:
             group, kind = section[1].strip(), section[2] or "hosts"
-            tree.group(group, place)
+            tree.group(group, location)
             if kind not in ("hosts", "children", "vars"):
-                fault(place, f'unknown section "{bare}"; use [{group}], [{group}:children] or [{group}:vars]')
+                report_problem(
+                    location, f'unknown section "{stripped}"; use [{group}], [{group}:children] or [{group}:vars]'
+                )
         elif kind == "hosts":
-            _parse_hosts(tree, group, bare, place, fault)
+            _parse_hosts(tree, group, stripped, location, report_problem)
         elif kind == "children":
-            tree.group(group, place).children[bare.split("#")[0].strip()] = place
+            tree.group(group, location).children[stripped.split("#")[0].strip()] = location
         elif kind == "vars":
-            _parse_variable(tree, group, bare, place, fault)
+            _parse_variable(tree, group, stripped, location, report_problem)
 
 
 def parse_value(text: str) -> Any:
@@ -53,20 +55,22 @@ def parse_value(text: str) -> Any:
     return value if isinstance(value, str | int | float | list | dict | None) else text
 
 
-def _parse_variable(tree: AnsibleTree, group: str, line: str, place: Location, fault: ReportError) -> None:
-    key, sign, value = line.partition("=")
-    if not sign:
-        fault(place, f'"{line[:60]}" is not a variable; write key=value')
-    tree.group(group, place).vars[key.strip()] = (parse_value(value.strip()), place)
+def _parse_variable(tree: AnsibleTree, group: str, line: str, location: Location, report_problem: ReportError) -> None:
+    key, separator, value = line.partition("=")
+    if not separator:
+        report_problem(location, f'"{line[:60]}" is not a variable; write key=value')
+    tree.group(group, location).vars[key.strip()] = (parse_value(value.strip()), location)
 
 
-def _parse_hosts(tree: AnsibleTree, group: str, line: str, place: Location, fault: ReportError) -> None:
+def _parse_hosts(tree: AnsibleTree, group: str, line: str, location: Location, report_problem: ReportError) -> None:
     try:
         words = shlex.split(line, comments=True) if _NOT_PLAIN.search(line) else line.split()
-        given = [word.partition("=") for word in words[1:]]
-        for key, sign, _ in given:
-            if not sign:
-                fault(place, f'"{key}" is not a variable; write key=value after the host')
-        tree.add_hosts(group, words[0], {key: (parse_value(value), place) for key, _, value in given}, place)
+        assignments = [word.partition("=") for word in words[1:]]
+        for key, separator, _ in assignments:
+            if not separator:
+                report_problem(location, f'"{key}" is not a variable; write key=value after the host')
+        tree.add_hosts(
+            group, words[0], {key: (parse_value(value), location) for key, _, value in assignments}, location
+        )
     except ValueError as error:
-        fault(place, f"{error}"[:200])
+        report_problem(location, f"{error}"[:200])

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from bot.adapters.files.inventory.ansible_vars import write_arguments
-from bot.adapters.files.inventory.draft import GivenValue
+from bot.adapters.files.inventory.draft import RawValue
 from bot.core.hosts.ssh_arguments import parse_ssh_arguments
 
 
@@ -17,30 +17,30 @@ class ProjectPaths:
     add_note: Callable[[str], None]
     _reported: set[str] = field(default_factory=set)
 
-    def resolve(self, settings: dict[str, GivenValue]) -> None:
+    def resolve(self, settings: dict[str, RawValue]) -> None:
         """Make the paths of the key and of `ssh -F` absolute, where the file exists."""
         key = settings.get("key")
         if key is not None and _is_relative(key.value) and (file := self._find(key.value)):
-            settings["key"] = GivenValue(str(file), key.place)
+            settings["key"] = RawValue(str(file), key.location)
         if "ssh_args" in settings:
             settings["ssh_args"] = self._resolve_ssh_config(settings["ssh_args"])
 
-    def _resolve_ssh_config(self, given: GivenValue) -> GivenValue:
+    def _resolve_ssh_config(self, setting: RawValue) -> RawValue:
         try:
-            arguments = parse_ssh_arguments(str(given.value))
+            arguments = parse_ssh_arguments(str(setting.value))
         except ValueError:
-            return given  # reported when the settings are validated
+            return setting  # reported when the settings are validated
         name = arguments.config
         if name is None or name == "none" or not _is_relative(name):
-            return given
+            return setting
         if file := self._find(name):
-            return GivenValue(write_arguments(arguments.options, str(file)), given.place)
+            return RawValue(write_arguments(arguments.options, str(file)), setting.location)
         if name not in self._reported:  # a whole group usually shares it
             self._reported.add(name)
             self.add_note(
-                f"{given.place}: the SSH configuration {name} (-F) is not in {self.project}, so it is ignored"
+                f"{setting.location}: the SSH configuration {name} (-F) is not in {self.project}, so it is ignored"
             )
-        return given
+        return setting
 
     def _find(self, name: str) -> Path | None:
         # Without an ansible.cfg, `project` is the inventory's directory, and Ansible is usually run one level above it.

@@ -8,7 +8,7 @@ from typing import Any
 from bot.adapters.files.inventory.ansible_config import AnsibleConfig
 from bot.adapters.files.inventory.ansible_files import VariableFiles
 from bot.adapters.files.inventory.ansible_groups import ALL, UNGROUPED, AnsibleTree, Variables
-from bot.adapters.files.inventory.templates import EveryHost, HostVariables
+from bot.adapters.files.inventory.templates import AllHostVariables, HostVariables
 
 
 @dataclass(slots=True)
@@ -22,7 +22,7 @@ class AnsibleScope:
     config: AnsibleConfig
     files: Sequence[VariableFiles]
     relevant: frozenset[str]
-    _of_groups: dict[str, list[Variables]] = field(default_factory=dict)
+    _group_vars: dict[str, list[Variables]] = field(default_factory=dict)
     _shared: dict[int, Variables] = field(default_factory=dict)
     _hosts: dict[str, HostVariables] = field(default_factory=dict)
     _members: dict[str, list[str]] = field(default_factory=dict)
@@ -34,7 +34,7 @@ class AnsibleScope:
             shared = self._shared[id(lineage)] = {}
             for layer in self._list_layers(lineage):
                 shared.update({name: layer[name] for name in self.relevant & layer.keys()})
-        return {**shared, **self._collect_own(host)}
+        return {**shared, **self._collect_host_vars(host)}
 
     def get_shared(self, name: str) -> Any:
         return next((layer[name] for layer in reversed(self._list_layers([ALL])) if name in layer), None)
@@ -43,39 +43,39 @@ class AnsibleScope:
         """Evaluate the templates in a host's value. Raises TemplateError."""
         return self._get_variables(host).compute(value)
 
-    def _collect_own(self, host: str) -> Variables:
-        own = self.tree.hosts[host]
+    def _collect_host_vars(self, host: str) -> Variables:
+        host_vars = self.tree.hosts[host]
         for files in self.files:
             if found := files.read("host_vars", host):
-                own = {**own, **found}
-        return own
+                host_vars = {**host_vars, **found}
+        return host_vars
 
     def _list_layers(self, lineage: Sequence[str]) -> list[Variables]:
         layers = [self.config.variables, *(self.tree.groups[group].vars for group in lineage)]
         for group in lineage:
-            if group not in self._of_groups:
-                self._of_groups[group] = [files.read("group_vars", group) for files in self.files]
+            if group not in self._group_vars:
+                self._group_vars[group] = [files.read("group_vars", group) for files in self.files]
         for names in (lineage[:1], lineage[1:]):  # `all`, then the others
             for number in range(len(self.files)):
-                layers += [self._of_groups[group][number] for group in names]
+                layers += [self._group_vars[group][number] for group in names]
         return layers
 
     def _get_variables(self, host: str) -> HostVariables:
         if host not in self._hosts:
             lineage = self.tree.lineage(host)
-            file = Path(self.tree.places[host].file).absolute()
+            file = Path(self.tree.locations[host].file).absolute()
             values: dict[str, Any] = {}
-            for layer in (*self._list_layers(lineage), self._collect_own(host)):
+            for layer in (*self._list_layers(lineage), self._collect_host_vars(host)):
                 values.update({name: value for name, (value, _) in layer.items()})
             values |= {
                 "inventory_hostname": host,
                 "inventory_hostname_short": host.partition(".")[0],
                 "inventory_file": str(file),
                 "inventory_dir": str(file.parent),
-                "playbook_dir": str(self.config.folder),
+                "playbook_dir": str(self.config.directory),
                 "group_names": sorted(set(lineage) - {ALL, UNGROUPED}),
                 "groups": self._list_members(),
-                "hostvars": EveryHost(self.tree.hosts, self._get_variables),
+                "hostvars": AllHostVariables(self.tree.hosts, self._get_variables),
             }
             self._hosts[host] = HostVariables(values)
         return self._hosts[host]

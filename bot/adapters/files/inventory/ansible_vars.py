@@ -5,12 +5,12 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
 from bot.adapters.files.inventory.ansible_groups import ReportError, Variables
-from bot.adapters.files.inventory.draft import FIELDS, GivenValue
+from bot.adapters.files.inventory.draft import FIELDS, RawValue
 from bot.adapters.files.inventory.templates import HostVariables, TemplateError
 from bot.core.errors import Location
 from bot.core.hosts.ssh_arguments import SshArguments, parse_jump_command, parse_ssh_arguments
 
-REMEDY = "ansible-inventory --list > hosts.json"
+EXPORT_COMMAND = "ansible-inventory --list > hosts.json"
 
 _TRUE = frozenset({"true", "yes", "on", "1", "y", "t"})
 _FALSE = frozenset({"false", "no", "off", "0", "n", "f"})
@@ -30,7 +30,7 @@ _VARIABLES = {key: (f"netdiag_{key}", *_ANSIBLE.get(key, ())) for key in FIELDS}
 """The variables for each setting. The first one present wins, since Ansible prefers its older names."""
 
 _ARGUMENTS = ("ansible_ssh_args", "ansible_ssh_common_args", "ansible_ssh_extra_args")
-_OWN_ARGUMENTS = ("netdiag_ssh_args",)
+_NETDIAG_ARGUMENTS = ("netdiag_ssh_args",)
 PROXIES = frozenset({"proxyjump", "proxycommand"})
 
 CONNECTION = (*(name for names in _ANSIBLE.values() for name in names), *_ARGUMENTS)
@@ -46,51 +46,51 @@ def convert_variables(
     name: str,
     variables: Variables,
     aliases: Mapping[str, str],
-    fault: ReportError,
+    report_problem: ReportError,
     compute: Callable[[Any], Any] | None = None,
-) -> dict[str, GivenValue]:
-    """Convert a host's merged variables to netdiag settings, reporting to `fault` whatever prevents a login.
+) -> dict[str, RawValue]:
+    """Convert a host's merged variables to netdiag settings, reporting to `report_problem` whatever prevents a login.
 
     `aliases` maps the names and addresses of jump hosts. `compute` evaluates templates.
     """
-    values = _Values(variables, fault, compute)
-    given = {key: found for key, names in _VARIABLES.items() if (found := values.find(key, names)) is not None}
-    _check_system(given, values, fault)
-    if not variables.keys().isdisjoint(_OWN_ARGUMENTS + _ARGUMENTS):
-        _add_arguments(given, values, fault)
-    jump = given.get("jump")
+    values = _Values(variables, report_problem, compute)
+    settings = {key: found for key, names in _VARIABLES.items() if (found := values.find(key, names)) is not None}
+    _check_system(settings, values, report_problem)
+    if not variables.keys().isdisjoint(_NETDIAG_ARGUMENTS + _ARGUMENTS):
+        _add_arguments(settings, values, report_problem)
+    jump = settings.get("jump")
     if jump is not None and jump.value in aliases:
-        jump = given["jump"] = GivenValue(aliases[jump.value], jump.place)
+        jump = settings["jump"] = RawValue(aliases[jump.value], jump.location)
     if jump is not None and jump.value == name:  # a group's jump host is often a member of that group
-        del given["jump"]
-    return given
+        del settings["jump"]
+    return settings
 
 
 class _Values:
-    def __init__(self, variables: Variables, fault: ReportError, compute: Callable[[Any], Any] | None) -> None:
+    def __init__(self, variables: Variables, report_problem: ReportError, compute: Callable[[Any], Any] | None) -> None:
         self.variables = variables
-        self._fault = fault
+        self._report_problem = report_problem
         self._compute = compute or HostVariables({}).compute
 
-    def find(self, key: str, names: tuple[str, ...]) -> GivenValue | None:
+    def find(self, key: str, names: tuple[str, ...]) -> RawValue | None:
         """The value of the first variable present. A null `netdiag_*` variable selects the default."""
         for name in names:
             if name in self.variables:
-                value, place = self.get(name, key)
+                value, location = self.get(name, key)
                 if value not in (None, "") or name.startswith("netdiag_"):
-                    return GivenValue(_convert(key, value), place)
+                    return RawValue(_convert(key, value), location)
         return None
 
     def get(self, name: str, key: str) -> tuple[Any, Location]:
         """A variable and its location. If it cannot be evaluated, this reports an error and the value is None."""
-        value, place = self.variables[name]
+        value, location = self.variables[name]
         if isinstance(value, int | float | None) or (isinstance(value, str) and "{" not in value and value[:1] != "$"):
-            return value, place  # fast path: an inventory may have 100,000 plain values
+            return value, location  # fast path: an inventory may have 100,000 plain values
         try:
-            return self._compute(value), place
+            return self._compute(value), location
         except TemplateError as error:
-            self._fault(place, f"{name} cannot be evaluated here ({error}); set netdiag_{key} next to it")
-            return None, place
+            self._report_problem(location, f"{name} cannot be evaluated here ({error}); set netdiag_{key} next to it")
+            return None, location
 
 
 def _convert(key: str, value: Any) -> Any:
@@ -108,65 +108,67 @@ def _convert(key: str, value: Any) -> Any:
     return str(value).partition(" #")[0].rstrip()  # Ansible's INI parser keeps a trailing comment in the value
 
 
-def _check_system(given: dict[str, GivenValue], values: _Values, fault: ReportError) -> None:
+def _check_system(settings: dict[str, RawValue], values: _Values, report_problem: ReportError) -> None:
     if "netdiag_transport" in values.variables:
         return
-    if (connection := given.get("transport")) is not None:
+    if (connection := settings.get("transport")) is not None:
         transport = _TRANSPORTS.get(str(connection.value).rpartition(".")[2])
         if transport is None:
-            fault(
-                connection.place,
+            report_problem(
+                connection.location,
                 f"netdiag supports only Linux over SSH, but its ansible_connection is {connection.value}",
             )
-        given["transport"] = GivenValue(transport, connection.place)
+        settings["transport"] = RawValue(transport, connection.location)
     for name, is_other in (("ansible_shell_type", _WINDOWS_SHELLS.__contains__), ("ansible_network_os", bool)):
-        value, place = values.variables.get(name, (None, None))
-        if place is not None and is_other(str(value or "")):
-            remedy = "; if it is Linux, set netdiag_transport=ssh"
-            fault(place, f"netdiag supports only Linux over SSH, but its {name} is {str(value)[:60]}{remedy}")
+        value, location = values.variables.get(name, (None, None))
+        if location is not None and is_other(str(value or "")):
+            advice = "; if it is Linux, set netdiag_transport=ssh"
+            report_problem(
+                location, f"netdiag supports only Linux over SSH, but its {name} is {str(value)[:60]}{advice}"
+            )
 
 
-def _add_arguments(given: dict[str, GivenValue], values: _Values, fault: ReportError) -> None:
+def _add_arguments(settings: dict[str, RawValue], values: _Values, report_problem: ReportError) -> None:
     """Add the settings found in SSH arguments. Host keys are always checked, regardless of StrictHostKeyChecking.
 
     The first value wins, in Ansible's order: `ansible_ssh_args`, then user, port and key, then the other arguments.
     """
     parsed: dict[str, tuple[SshArguments, Location]] = {}
-    names = _OWN_ARGUMENTS if _OWN_ARGUMENTS[0] in values.variables else _ARGUMENTS
+    names = _NETDIAG_ARGUMENTS if _NETDIAG_ARGUMENTS[0] in values.variables else _ARGUMENTS
     for name in names:
         if name in values.variables:
-            text, place = values.get(name, "ssh_args")
+            text, location = values.get(name, "ssh_args")
             try:
-                parsed[name] = parse_ssh_arguments(str(text or "")), place
+                parsed[name] = parse_ssh_arguments(str(text or "")), location
             except ValueError as error:
-                fault(place, f"{name} cannot be parsed: {error}; check the quotes")
-    options = [(*option, place) for arguments, place in parsed.values() for option in arguments.options]
+                report_problem(location, f"{name} cannot be parsed: {error}; check the quotes")
+    options = [(*option, location) for arguments, location in parsed.values() for option in arguments.options]
     for key, option in (("port", "port"), ("user", "user"), ("key", "identityfile")):
         first = parsed.get(names[0])
         wins = first is not None and first[0].get(option) and f"netdiag_{key}" not in values.variables
-        if wins or key not in given:
-            for value, place in [(value, place) for name, value, place in options if name == option][:1]:
-                given[key] = GivenValue(_convert(key, value), place)
-    for name, value, place in options:
+        if wins or key not in settings:
+            for value, location in [(value, location) for name, value, location in options if name == option][:1]:
+                settings[key] = RawValue(_convert(key, value), location)
+    for name, value, location in options:
         files = tuple(file for file in value.split() if file != "/dev/null")
         if name == "userknownhostsfile" and files:
-            given.setdefault("known_hosts", GivenValue(files if len(files) > 1 else files[0], place))
-        if name in PROXIES and "jump" not in given:
+            settings.setdefault("known_hosts", RawValue(files if len(files) > 1 else files[0], location))
+        if name in PROXIES and "jump" not in settings:
             command = parse_jump_command(value) if name == "proxycommand" else None
             destination = command.destination if command else value if name == "proxyjump" else None
-            given["jump"] = GivenValue(None if str(destination).lower() == "none" else destination, place)
-    key_file = given["key"].value if "key" in given else None
-    own = "netdiag_jump" in values.variables
+            settings["jump"] = RawValue(None if str(destination).lower() == "none" else destination, location)
+    key_file = settings["key"].value if "key" in settings else None
+    has_netdiag_jump = "netdiag_jump" in values.variables
     rest = [
         (name, value)
         for name, value, _ in options
         if name not in {"user", "port"}
         and (name, value) != ("identityfile", key_file)
-        and not (own and name in PROXIES)
+        and not (has_netdiag_jump and name in PROXIES)
     ]
     config = next((arguments.config for arguments, _ in parsed.values() if arguments.config), None)
     if rest or config:
-        given.setdefault("ssh_args", GivenValue(write_arguments(rest, config) or None, next(iter(parsed.values()))[1]))
+        settings.setdefault("ssh_args", RawValue(write_arguments(rest, config) or None, next(iter(parsed.values()))[1]))
 
 
 def write_arguments(options: Iterable[tuple[str, str]], config: str | None) -> str:
@@ -177,7 +179,7 @@ def write_arguments(options: Iterable[tuple[str, str]], config: str | None) -> s
     return shlex.join(words)
 
 
-def drop_proxies(given: GivenValue) -> GivenValue:
-    arguments = parse_ssh_arguments(str(given.value))
+def drop_proxies(ssh_args: RawValue) -> RawValue:
+    arguments = parse_ssh_arguments(str(ssh_args.value))
     rest = [option for option in arguments.options if option[0] not in PROXIES]
-    return GivenValue(write_arguments(rest, arguments.config) or None, given.place)
+    return RawValue(write_arguments(rest, arguments.config) or None, ssh_args.location)

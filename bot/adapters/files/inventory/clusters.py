@@ -12,20 +12,20 @@ SECTION = "kubernetes"
 _KEYS = {"kubeconfig": str, "context": str, "in_cluster": bool, "hosts": str}
 
 
-def read_clusters(draft: InventoryDraft, document: Document, written: object) -> None:
+def read_clusters(draft: InventoryDraft, document: Document, section: object) -> None:
     entries = (
-        {(SECTION, n): one for n, one in enumerate(written)} if isinstance(written, list) else {(SECTION,): written}
+        {(SECTION, n): item for n, item in enumerate(section)} if isinstance(section, list) else {(SECTION,): section}
     )
     for path, entry in entries.items():
         if not isinstance(entry, dict) or bool(entry.get("kubeconfig")) == bool(entry.get("in_cluster")):
-            draft.fault(document.place(path), "a cluster needs either `kubeconfig: FILE` or `in_cluster: true`")
-        elif wrong := [key for key, value in entry.items() if type(value) is not _KEYS.get(key)]:
-            key, kind = wrong[0], "true or false" if wrong[0] == "in_cluster" else "text"
-            what = f"{key} must be {kind}" if key in _KEYS else f'unknown key "{key}"{suggest_name(key, _KEYS)}'
-            draft.fault(document.place((*path, key)), what)
+            draft.add_problem(document.locate(path), "a cluster needs either `kubeconfig: FILE` or `in_cluster: true`")
+        elif invalid_keys := [key for key, value in entry.items() if type(value) is not _KEYS.get(key)]:
+            key, kind = invalid_keys[0], "true or false" if invalid_keys[0] == "in_cluster" else "text"
+            message = f"{key} must be {kind}" if key in _KEYS else f'unknown key "{key}"{suggest_name(key, _KEYS)}'
+            draft.add_problem(document.locate((*path, key)), message)
         elif (hosts := entry.get("hosts", ALL_HOSTS)) in draft.clusters:
-            draft.fault(
-                document.place(path), f'two clusters select the same hosts, "{hosts}"; give each its own `hosts`'
+            draft.add_problem(
+                document.locate(path), f'two clusters select the same hosts, "{hosts}"; give each its own `hosts`'
             )
         else:
             file = entry.get("kubeconfig") and draft.directory.absolute() / Path(entry["kubeconfig"]).expanduser()

@@ -12,7 +12,7 @@ from typing import Any
 from bot.adapters.files.strict_yaml import format_scalar
 from bot.core.errors import ConfigError, Location, suggest_name
 from bot.core.hosts.cluster import Cluster
-from bot.core.hosts.expected import merge_expected, normalise_expected
+from bot.core.hosts.expected import merge_expected, normalize_expected
 from bot.core.hosts.host import Host, Inventory, Transport
 from bot.core.hosts.ssh_arguments import parse_ssh_arguments
 from bot.core.path.expected import SECTION, check_expected_paths
@@ -21,28 +21,28 @@ NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9._:-]{0,252}")
 """Valid host and group names: nothing that a target would parse as a list, glob, label or negation."""
 
 RESERVED = frozenset({"all"})
-MOST_HINTS = 20
+MAX_HINTS = 20
 _KEY_TYPES = ("ssh-", "ecdsa-sha2-", "sk-")
-_OUTSIDE = re.compile(r"[@.:,]")
+_EXTERNAL_JUMP_HOST = re.compile(r"[@.:,]")
 """Marks a jump host outside the inventory: it has a user, domain or port, or is a chain."""
 
 
 @dataclass(frozen=True, slots=True)
-class GivenValue:
-    """A raw value. `shared` names its source if it is inherited, such as "group web"."""
+class RawValue:
+    """A raw value. `inherited_from` names its source if it is inherited, such as "group web"."""
 
     value: Any
-    place: Location
-    shared: str = ""
+    location: Location
+    inherited_from: str = ""
 
 
 @dataclass(slots=True)
 class HostDraft:
-    """A host's raw values. If it is `foreign` (from Ansible), an error skips only this host."""
+    """A host's raw values. If it is `from_ansible` (from Ansible), an error skips only this host."""
 
-    place: Location
-    given: dict[str, GivenValue]
-    foreign: bool = False
+    location: Location
+    raw: dict[str, RawValue]
+    from_ansible: bool = False
     directory: Path | None = None
 
 
@@ -50,7 +50,7 @@ class HostDraft:
 class GroupDraft:
     """A group and its members, each with file and line."""
 
-    place: Location
+    location: Location
     members: dict[str, Location] = field(default_factory=dict)
 
 
@@ -63,77 +63,79 @@ class InventoryDraft:
     groups: dict[str, GroupDraft] = field(default_factory=dict)
     expect: Mapping[str, Any] = field(default_factory=dict)
     expect_at: Location | None = None
-    expect_place: Callable[[tuple[str | int, ...]], Location] | None = None
-    nearer: dict[tuple[str, str], dict[str, GivenValue]] = field(default_factory=dict)
+    locate_expect: Callable[[tuple[str | int, ...]], Location] | None = None
+    scoped_expect: dict[tuple[str, str], dict[str, RawValue]] = field(default_factory=dict)
     """The `expect` section of each host, label or group, by kind and name: `("label", "role=web")`."""
-    faults: list[str] = field(default_factory=list)
+    problems: list[str] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
-    gone: set[str] = field(default_factory=set)
+    skipped: set[str] = field(default_factory=set)
     sources: dict[str, str] = field(default_factory=dict)
-    faults_of: dict[str, list[str]] = field(default_factory=dict)
+    problems_by_host: dict[str, list[str]] = field(default_factory=dict)
     lenient: bool = False
     reasons: dict[str, str] = field(default_factory=dict)
-    """Each error in `faults` without its location."""
-    left_out: dict[str, str] = field(default_factory=dict)
+    """Each error in `problems` without its location."""
+    skip_notes: dict[str, str] = field(default_factory=dict)
     clusters: dict[str, Cluster] = field(default_factory=dict)
 
     def find_expected(self, at: tuple[str | int, ...]) -> Location | Path:
-        return (self.expect_place(at) if self.expect_place else self.expect_at) or self.directory
+        return (self.locate_expect(at) if self.locate_expect else self.expect_at) or self.directory
 
-    def fault(self, place: Location, what: str) -> None:
-        self.faults.append(f"{place}: {what}")
-        self.reasons[self.faults[-1]] = what
+    def add_problem(self, location: Location, message: str) -> None:
+        self.problems.append(f"{location}: {message}")
+        self.reasons[self.problems[-1]] = message
 
-    def fault_host(self, name: str, place: Location, what: str) -> None:
-        if self.hosts[name].foreign:
-            self.leave_out(name, place, what)
+    def add_host_problem(self, name: str, location: Location, message: str) -> None:
+        if self.hosts[name].from_ansible:
+            self.skip_host(name, location, message)
         else:
-            self.fault(place, what)
+            self.add_problem(location, message)
 
     def suggest_host(self, name: str) -> str:
         """Suggest a name for the first few errors only: each lookup takes 0.1 s in a large fleet."""
-        return suggest_name(name, self.hosts) if len(self.faults) < MOST_HINTS else ""
+        return suggest_name(name, self.hosts) if len(self.problems) < MAX_HINTS else ""
 
     @contextmanager
-    def reading(self, host: str) -> Iterator[None]:
-        before = len(self.faults)
+    def track_problems(self, host: str) -> Iterator[None]:
+        before = len(self.problems)
         yield
-        if found := self.faults[before:]:
-            self.faults_of.setdefault(host, []).extend(found)
+        if found := self.problems[before:]:
+            self.problems_by_host.setdefault(host, []).extend(found)
 
-    def forgive(self) -> None:
+    def make_lenient(self) -> None:
         """Make errors non-fatal: each one skips only the affected host or setting."""
         self.lenient = True
         for host in self.hosts.values():
-            host.foreign = True
-        of_hosts = {fault for found in self.faults_of.values() for fault in found}
-        self.faults = [fault for fault in self.faults if fault not in of_hosts]
-        for name, found in self.faults_of.items():
+            host.from_ansible = True
+        of_hosts = {problem for found in self.problems_by_host.values() for problem in found}
+        self.problems = [problem for problem in self.problems if problem not in of_hosts]
+        for name, found in self.problems_by_host.items():
             if name in self.hosts:
-                self.leave_out(name, self.hosts[name].place, self.reasons.get(found[0], found[0]))
+                self.skip_host(name, self.hosts[name].location, self.reasons.get(found[0], found[0]))
 
-    def leave_out(self, name: str, place: Location, what: str) -> None:
+    def skip_host(self, name: str, location: Location, message: str) -> None:
         if self.hosts.pop(name, None) is not None:
-            self.gone.add(name)
-            self.left_out[name] = f"{place}: {name} was skipped: {what}"
-            self.notes.append(self.left_out[name])
+            self.skipped.add(name)
+            self.skip_notes[name] = f"{location}: {name} was skipped: {message}"
+            self.notes.append(self.skip_notes[name])
 
-    def expect_of(self, kind: str, name: str, written: Mapping[str, Any], place: Callable[[str], Location]) -> None:
-        """Add the `expect` section of a host, label or group. `place` locates each key. Raises ConfigError."""
-        wrong = []
-        for key, value in written.items():
+    def add_expect(self, kind: str, name: str, section: Mapping[str, Any], locate: Callable[[str], Location]) -> None:
+        """Add the `expect` section of a host, label or group. `locate` locates each key. Raises ConfigError."""
+        errors = []
+        for key, value in section.items():
             if key == SECTION:
-                remedy = "move it to the top-level `expect`, and select the source hosts with `from`"
-                wrong.append(f"{place(key)}: expect.{key} of {kind} {name}: {remedy}")
+                advice = "move it to the top-level `expect`, and select the source hosts with `from`"
+                errors.append(f"{locate(key)}: expect.{key} of {kind} {name}: {advice}")
                 continue
             try:
-                known = normalise_expected({key: value})[key]
+                normalized = normalize_expected({key: value})[key]
             except ValueError as error:
-                wrong.append(f"{place(key)}: {error}")
+                errors.append(f"{locate(key)}: {error}")
             else:
-                self.nearer.setdefault((kind, name), {})[key] = GivenValue(known, place(key), f"{kind} {name}")
-        if wrong:
-            raise ConfigError(*wrong)
+                self.scoped_expect.setdefault((kind, name), {})[key] = RawValue(
+                    normalized, locate(key), f"{kind} {name}"
+                )
+        if errors:
+            raise ConfigError(*errors)
 
 
 def _convert_text(value: Any, _: Path) -> str:
@@ -217,30 +219,30 @@ FIELDS: Mapping[str, Callable[[Any, Path], Any]] = {
 }
 
 
-def build_inventory(draft: InventoryDraft, own: Path | None = None) -> Inventory:
-    """Build the inventory. `own` is the configuration directory, which may hold `known_hosts`. Raises ConfigError."""
+def build_inventory(draft: InventoryDraft, config_dir: Path | None = None) -> Inventory:
+    """Build the inventory. `config_dir` is the configuration directory, which may hold `known_hosts`. Raises ConfigError."""
     _check_names(draft)
-    common = {"known_hosts": _find_known_hosts(draft.directory, own)}
+    common = {"known_hosts": _find_known_hosts(draft.directory, config_dir)}
     values = {name: _convert_values(draft, name, host, common) for name, host in list(draft.hosts.items())}
     _check_jumps(draft, values)
     groups = _resolve_groups(draft)
-    if not draft.hosts and not draft.faults:
-        draft.faults += draft.notes or [f"{draft.directory}: the inventory has no hosts; add one under `hosts`"]
+    if not draft.hosts and not draft.problems:
+        draft.problems += draft.notes or [f"{draft.directory}: the inventory has no hosts; add one under `hosts`"]
     expect: Mapping[str, Any] = {}
     try:
-        expect = normalise_expected(draft.expect)
+        expect = normalize_expected(draft.expect)
     except ValueError as error:
-        draft.faults.append(f"{draft.expect_at or draft.directory}: {error}")
-    _raise_faults(draft)
+        draft.problems.append(f"{draft.expect_at or draft.directory}: {error}")
+    _raise_problems(draft)
     member_of: dict[str, list[str]] = {name: [] for name in draft.hosts}
     for group, names in groups.items():
         for name in names:
             member_of[name].append(group)
     _note_unused_labels(draft, values)
-    for name in draft.hosts if draft.nearer else ():
-        if near := _collect_expected(draft, name, values[name].get("labels", {}), member_of[name]):
-            values[name]["expect"] = {key: given.value for key, given in near.items()}
-            values[name]["expect_at"] = {key: str(given.place) for key, given in near.items()}
+    for name in draft.hosts if draft.scoped_expect else ():
+        if override := _collect_expected(draft, name, values[name].get("labels", {}), member_of[name]):
+            values[name]["expect"] = {key: raw.value for key, raw in override.items()}
+            values[name]["expect_at"] = {key: str(raw.location) for key, raw in override.items()}
     hosts = {name: Host(name=name, groups=tuple(member_of[name]), **values[name]) for name in draft.hosts}
     inventory = Inventory(
         hosts=hosts,
@@ -249,7 +251,7 @@ def build_inventory(draft: InventoryDraft, own: Path | None = None) -> Inventory
         expect_at={key: str(draft.find_expected((key,))) for key in expect},
         notes=tuple(dict.fromkeys(draft.notes)),
         sources=draft.sources,
-        left_out=draft.left_out,
+        left_out=draft.skip_notes,
         kubernetes=draft.clusters,
     )
     return _check_paths(draft, inventory)
@@ -257,33 +259,35 @@ def build_inventory(draft: InventoryDraft, own: Path | None = None) -> Inventory
 
 def _collect_expected(
     draft: InventoryDraft, host: str, labels: Mapping[str, str], groups: Sequence[str]
-) -> Mapping[str, GivenValue]:
+) -> Mapping[str, RawValue]:
     """Merge a host's `expect` sections. Its own overrides those of its labels, which override those of its groups."""
-    own = draft.nearer.get(("host", host), {})
-    found: dict[str, GivenValue] = {}
+    host_expect = draft.scoped_expect.get(("host", host), {})
+    merged: dict[str, RawValue] = {}
     for kind, names in (("group", groups), ("label", [f"{key}={value}" for key, value in labels.items()])):
-        level: dict[str, GivenValue] = {}
+        level: dict[str, RawValue] = {}
         for name in names:
-            for key, given in draft.nearer.get((kind, name), {}).items():
+            for key, raw in draft.scoped_expect.get((kind, name), {}).items():
                 before = level.get(key)
-                if before is not None and key not in own and _contradicts(before.value, given.value):
-                    where = f"{before.shared} and {given.shared}"
-                    draft.fault(given.place, f'expect.{key} of host "{host}" differs in {where}; set it on the host')
-                level[key] = _merge_given(before, given)
-        found |= {key: _merge_given(found.get(key), given) for key, given in level.items()}
-    return found | {key: _merge_given(found.get(key), given) for key, given in own.items()}
+                if before is not None and key not in host_expect and _contradicts(before.value, raw.value):
+                    where = f"{before.inherited_from} and {raw.inherited_from}"
+                    draft.add_problem(
+                        raw.location, f'expect.{key} of host "{host}" differs in {where}; set it on the host'
+                    )
+                level[key] = _merge_raw(before, raw)
+        merged |= {key: _merge_raw(merged.get(key), raw) for key, raw in level.items()}
+    return merged | {key: _merge_raw(merged.get(key), raw) for key, raw in host_expect.items()}
 
 
 def _note_unused_labels(draft: InventoryDraft, values: Mapping[str, Mapping[str, Any]]) -> None:
     labels = {f"{key}={value}" for settings in values.values() for key, value in settings.get("labels", {}).items()}
-    for (kind, name), expected in draft.nearer.items():
+    for (kind, name), expected in draft.scoped_expect.items():
         if kind == "label" and name not in labels:
-            place = next(iter(expected.values())).place
-            draft.notes.append(f'{place}: no host has the label "{name}"{suggest_name(name, labels)}')
+            location = next(iter(expected.values())).location
+            draft.notes.append(f'{location}: no host has the label "{name}"{suggest_name(name, labels)}')
 
 
-def _merge_given(far: GivenValue | None, near: GivenValue) -> GivenValue:
-    return near if far is None else replace(near, value=merge_expected(far.value, near.value))
+def _merge_raw(base: RawValue | None, override: RawValue) -> RawValue:
+    return override if base is None else replace(override, value=merge_expected(base.value, override.value))
 
 
 def _contradicts(one: Any, other: Any) -> bool:
@@ -292,80 +296,88 @@ def _contradicts(one: Any, other: Any) -> bool:
     return bool(one != other)
 
 
-def _raise_faults(draft: InventoryDraft) -> None:
+def _raise_problems(draft: InventoryDraft) -> None:
     if draft.lenient:
-        draft.notes += draft.faults
-        draft.faults = []
-    if draft.faults:
-        raise ConfigError(*dict.fromkeys(draft.faults))
+        draft.notes += draft.problems
+        draft.problems = []
+    if draft.problems:
+        raise ConfigError(*dict.fromkeys(draft.problems))
 
 
 def _check_paths(draft: InventoryDraft, inventory: Inventory) -> Inventory:
     """Validate the expected paths. This runs last, because they refer to hosts, groups and labels."""
-    for at, what in check_expected_paths(inventory.expect.get(SECTION) or (), inventory):
-        draft.faults.append(f"{draft.find_expected((SECTION, *at))}: expect.{SECTION}: {what}")
-    if not draft.faults:
+    for at, message in check_expected_paths(inventory.expect.get(SECTION) or (), inventory):
+        draft.problems.append(f"{draft.find_expected((SECTION, *at))}: expect.{SECTION}: {message}")
+    if not draft.problems:
         return inventory
-    _raise_faults(draft)
+    _raise_problems(draft)
     others = {key: value for key, value in inventory.expect.items() if key != SECTION}
     return inventory.model_copy(update={"expect": others, "notes": tuple(dict.fromkeys(draft.notes))})
 
 
 def _check_names(draft: InventoryDraft) -> None:
-    named = [("host", name, host.place) for name, host in draft.hosts.items()]
-    named += [("group", name, group.place) for name, group in draft.groups.items()]
-    for kind, name, place in named:
+    named = [("host", name, host.location) for name, host in draft.hosts.items()]
+    named += [("group", name, group.location) for name, group in draft.groups.items()]
+    for kind, name, location in named:
         if name in RESERVED or not NAME.fullmatch(name):
-            what = f'"{name}" is not a valid {kind} name; use letters, digits, ".", "_" and "-", but not "all"'
-            draft.fault(place, what) if kind == "group" else draft.fault_host(name, place, what)
+            message = f'"{name}" is not a valid {kind} name; use letters, digits, ".", "_" and "-", but not "all"'
+            draft.add_problem(location, message) if kind == "group" else draft.add_host_problem(name, location, message)
     for name in draft.hosts.keys() & draft.groups.keys():
-        if not draft.hosts[name].foreign:  # Ansible allows it, and the name selects both
-            draft.fault(draft.hosts[name].place, f'"{name}" is the name of both a host and a group; rename one')
+        if not draft.hosts[name].from_ansible:  # Ansible allows it, and the name selects both
+            draft.add_problem(
+                draft.hosts[name].location, f'"{name}" is the name of both a host and a group; rename one'
+            )
 
 
 def _convert_values(draft: InventoryDraft, name: str, host: HostDraft, common: Mapping[str, Any]) -> dict[str, Any]:
     values: dict[str, Any] = {"address": name, **common}
-    for key, given in host.given.items():
-        if given.value is None:
+    for key, raw in host.raw.items():
+        if raw.value is None:
             continue
         try:
-            values[key] = FIELDS[key](given.value, host.directory or draft.directory)
+            values[key] = FIELDS[key](raw.value, host.directory or draft.directory)
         except ValueError as error:
-            draft.fault_host(name, given.place, f"{key} {error}")
+            draft.add_host_problem(name, raw.location, f"{key} {error}")
     transport = values.get("transport", Transport.SSH)
     if transport is Transport.REPLAY and "recording" not in values:
-        draft.fault_host(name, host.place, f'host "{name}" has transport: replay but no recording; add recording: FILE')
+        draft.add_host_problem(
+            name, host.location, f'host "{name}" has transport: replay but no recording; add recording: FILE'
+        )
     if "recording" in values and transport is not Transport.REPLAY:
-        draft.fault(host.given["recording"].place, f'host "{name}" has a recording but not transport: replay; add it')
+        draft.add_problem(
+            host.raw["recording"].location, f'host "{name}" has a recording but not transport: replay; add it'
+        )
     return values
 
 
-def _find_known_hosts(directory: Path, own: Path | None) -> str:
-    places = [folder.absolute() / "known_hosts" for folder in (own, directory) if folder is not None]
-    return str(next((file for file in places if os.path.isfile(file)), Path("~/.ssh/known_hosts").expanduser()))
+def _find_known_hosts(directory: Path, config_dir: Path | None) -> str:
+    candidates = [
+        directory.absolute() / "known_hosts" for directory in (config_dir, directory) if directory is not None
+    ]
+    return str(next((file for file in candidates if os.path.isfile(file)), Path("~/.ssh/known_hosts").expanduser()))
 
 
 def _check_jumps(draft: InventoryDraft, values: dict[str, dict[str, Any]]) -> None:
     """Check that jump hosts use SSH and form no cycle. An inherited `jump` is ignored on the jump host itself."""
     jumping = [name for name in draft.hosts if values[name].get("jump") is not None]
     for name in jumping:
-        if values[name]["jump"] == name and draft.hosts[name].given["jump"].shared:
+        if values[name]["jump"] == name and draft.hosts[name].raw["jump"].inherited_from:
             del values[name]["jump"]
     for name in jumping:
         jump = values[name].get("jump")
         if jump is None or name not in draft.hosts:
             continue
         host = draft.hosts[name]
-        place = host.given["jump"].place
+        location = host.raw["jump"].location
         if jump not in draft.hosts:
-            if not host.foreign and not _OUTSIDE.search(jump):
+            if not host.from_ansible and not _EXTERNAL_JUMP_HOST.search(jump):
                 hint = draft.suggest_host(jump)
-                draft.fault(place, f'jump host "{jump}" is not in the inventory{hint}; add it as a host')
+                draft.add_problem(location, f'jump host "{jump}" is not in the inventory{hint}; add it as a host')
         elif values[jump].get("transport", Transport.SSH) is not Transport.SSH:
-            draft.fault_host(name, place, f'jump host "{jump}" does not use SSH; choose one that does')
+            draft.add_host_problem(name, location, f'jump host "{jump}" does not use SSH; choose one that does')
         elif (cycle := _find_cycle(values, name)) and name == next(host for host in values if host in cycle):
-            draft.fault_host(
-                name, place, f"jump hosts form a cycle: {' -> '.join(cycle)}; remove `jump` from one of them"
+            draft.add_host_problem(
+                name, location, f"jump hosts form a cycle: {' -> '.join(cycle)}; remove `jump` from one of them"
             )
 
 
@@ -381,9 +393,9 @@ def _find_cycle(values: Mapping[str, Mapping[str, Any]], start: str) -> list[str
 def _resolve_groups(draft: InventoryDraft) -> dict[str, tuple[str, ...]]:
     order = {name: number for number, name in enumerate(draft.hosts)}
     for title, group in draft.groups.items():
-        for name, place in group.members.items():
-            if name not in order and name not in draft.gone:
-                draft.fault(place, f'group "{title}" has an unknown host "{name}"{draft.suggest_host(name)}')
+        for name, location in group.members.items():
+            if name not in order and name not in draft.skipped:
+                draft.add_problem(location, f'group "{title}" has an unknown host "{name}"{draft.suggest_host(name)}')
     return {
         title: tuple(sorted(group.members.keys() & order.keys(), key=order.__getitem__))
         for title, group in draft.groups.items()

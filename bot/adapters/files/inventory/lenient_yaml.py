@@ -37,13 +37,13 @@ def load(text: str, file: str, check: CheckPartial | None = None) -> Any:
         raise explain_yaml_error(error, text, file) from None
 
 
-def get_place(key: str, file: str) -> Location:
+def get_location(key: str, file: str) -> Location:
     return Location(file, getattr(key, "line", 1))
 
 
 def _build(events: Iterator[Any], file: str, check: CheckPartial | None) -> Any:
     root: list[Any] = []
-    open_: list[Any] = [root]
+    stack: list[Any] = [root]
     keys: list[Key | None] = [None]
     anchors: dict[str, Any] = {}
     sizes: dict[str, int] = {}
@@ -55,29 +55,29 @@ def _build(events: Iterator[Any], file: str, check: CheckPartial | None) -> Any:
         kind = type(event)
         total += sizes.get(event.anchor, 1) if kind is yaml.AliasEvent else 1
         if total > MAX_ELEMENTS:
-            what = f"more than {MAX_ELEMENTS} YAML elements with aliases expanded, or an alias inside its own anchor"
-            raise ConfigError(f"{file}:{event.start_mark.line + 1}: {what}")
+            message = f"more than {MAX_ELEMENTS} YAML elements with aliases expanded, or an alias inside its own anchor"
+            raise ConfigError(f"{file}:{event.start_mark.line + 1}: {message}")
         if kind in _ENDS:
             anchor, before = starts.pop()
             sizes[anchor] = total - before
-            ended = open_.pop()
+            ended = stack.pop()
             keys.pop()
             if type(ended) is dict and "<<" in ended:
                 _merge(ended)
-        elif kind is yaml.ScalarEvent and keys[-1] is None and type(open_[-1]) is dict:
+        elif kind is yaml.ScalarEvent and keys[-1] is None and type(stack[-1]) is dict:
             key = keys[-1] = Key(event.value)
             key.line = event.start_mark.line + 1
         elif (start := _STARTS.get(kind)) is not None:
             value = start(event, anchors)
-            _add(open_[-1], keys, value, event, file)
+            _add(stack[-1], keys, value, event, file)
             if kind is not yaml.AliasEvent and event.anchor:
                 anchors[event.anchor] = value
             if kind in _CONTAINERS:
                 starts.append((event.anchor, total))
                 sizes[event.anchor] = MAX_ELEMENTS  # an alias to an unfinished value expands forever
-                open_.append(value)
+                stack.append(value)
                 keys.append(None)
-                if len(open_) > MAX_DEPTH:
+                if len(stack) > MAX_DEPTH:
                     raise ConfigError(f"{file}:{event.start_mark.line + 1}: nested deeper than {MAX_DEPTH} levels")
     return root[0] if root else None
 
@@ -96,10 +96,10 @@ def _add(container: Any, keys: list[Key | None], value: Any, event: Any, file: s
 
 def _merge(mapping: dict[str, Any]) -> None:
     """Apply the merge key `<<`. The mapping's own keys win, then those of the first source."""
-    given = mapping.pop("<<")
-    for one in given if isinstance(given, list) else [given]:
-        if isinstance(one, dict):
-            for key, value in one.items():
+    sources = mapping.pop("<<")
+    for item in sources if isinstance(sources, list) else [sources]:
+        if isinstance(item, dict):
+            for key, value in item.items():
                 mapping.setdefault(key, value)
 
 

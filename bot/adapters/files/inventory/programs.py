@@ -18,7 +18,7 @@ from bot.adapters.files.limited_run import TooMuchOutput, run_limited
 from bot.core.errors import ConfigError
 from bot.core.text import sanitize_text
 
-WITHIN = 60.0
+TIMEOUT_SECONDS = 60.0
 """Timeout in seconds. Cloud APIs return thousands of machines page by page."""
 MAX_OUTPUT = 256_000_000
 MAX_HOST_OUTPUT = 64_000_000
@@ -44,12 +44,12 @@ def run_script(file: Path) -> Any:
     """Run an inventory script and return its groups and hosts. Raises ConfigError."""
     if file.stat().st_mode & stat.S_IWOTH:
         raise ConfigError(f"{file}: this script is world-writable; run chmod o-w {file}")
-    found = _parse_object(_run([str(file.absolute()), "--list"], file.parent), file)
-    if "_meta" not in found:  # an old-style script, which must be called once per host
-        names = {str(name) for body in found.values() for name in _list_hosts(body)}
+    result = _parse_object(_run([str(file.absolute()), "--list"], file.parent), file)
+    if "_meta" not in result:  # an old-style script, which must be called once per host
+        names = {str(name) for body in result.values() for name in _list_hosts(body)}
         check_size(file, len(names))
-        found["_meta"] = {"hostvars": _read_each_host(file, names)}
-    return found
+        result["_meta"] = {"hostvars": _read_each_host(file, names)}
+    return result
 
 
 def _read_each_host(file: Path, names: set[str]) -> dict[str, Any]:
@@ -65,32 +65,32 @@ def _read_each_host(file: Path, names: set[str]) -> dict[str, Any]:
     return hostvars
 
 
-def list_with_ansible(sources: Sequence[Path], folder: Path) -> Any:
+def list_with_ansible(sources: Sequence[Path], directory: Path) -> Any:
     """The groups and hosts of an inventory as `ansible-inventory --list` prints them. Raises ConfigError."""
-    text = _run([INVENTORY, *_name_sources(sources), "--list"], folder)
+    text = _run([INVENTORY, *_source_arguments(sources), "--list"], directory)
     return _parse_object(text[max(text.find("{"), 0) :], sources[0])
 
 
 def compute_with_ansible(
-    sources: Sequence[Path], folder: Path, hosts: Sequence[str], variables: Sequence[str]
+    sources: Sequence[Path], directory: Path, hosts: Sequence[str], variables: Sequence[str]
 ) -> dict[str, Mapping[str, Any]]:
     """Evaluate variables with Ansible. A host that fails has the reason under the key "". Raises ConfigError."""
-    asked = {name: f"{{{{ {name} | default(None) }}}}" for name in variables}
+    templates = {name: f"{{{{ {name} | default(None) }}}}" for name in variables}
     with NamedTemporaryFile("w", prefix="netdiag-", suffix=".hosts") as limit:
         limit.write("".join(f"{name}\n" for name in hosts))
         limit.flush()
-        debug = ["-m", "ansible.builtin.debug", "-a", json.dumps({"msg": asked})]
-        argv = [ADHOC, "all", *_name_sources(sources), "--limit", f"@{limit.name}", "--forks", "20", *debug]
-        text = _run(argv, folder, accepted=(0, 2, 4))
-    decoder, found = json.JSONDecoder(), dict[str, Mapping[str, Any]]()
+        debug = ["-m", "ansible.builtin.debug", "-a", json.dumps({"msg": templates})]
+        argv = [ADHOC, "all", *_source_arguments(sources), "--limit", f"@{limit.name}", "--forks", "20", *debug]
+        text = _run(argv, directory, accepted=(0, 2, 4))
+    decoder, result = json.JSONDecoder(), dict[str, Mapping[str, Any]]()
     for answer in _ANSWER.finditer(text):
         with suppress(ValueError):
-            said = decoder.raw_decode(text, answer.end())[0].get("msg")
-            found[answer[1]] = said if isinstance(said, dict) else {"": sanitize_text(str(said), 200)}
-    return found
+            message = decoder.raw_decode(text, answer.end())[0].get("msg")
+            result[answer[1]] = message if isinstance(message, dict) else {"": sanitize_text(str(message), 200)}
+    return result
 
 
-def _name_sources(sources: Sequence[Path]) -> list[str]:
+def _source_arguments(sources: Sequence[Path]) -> list[str]:
     return [word for source in sources for word in ("-i", str(source.absolute()))]
 
 
@@ -110,24 +110,26 @@ def _parse_object(text: str, file: Path) -> dict[str, Any]:
     return value
 
 
-def _run(argv: Sequence[str], folder: Path, accepted: Sequence[int] = (0,)) -> str:
+def _run(argv: Sequence[str], directory: Path, accepted: Sequence[int] = (0,)) -> str:
     """The output of a program. Raises ConfigError if it fails, takes too long or prints too much."""
     name = Path(argv[0]).name
     try:
-        status, output, errors = run_limited(argv, WITHIN, MAX_OUTPUT, cwd=folder, env={**os.environ, **_QUIET})
+        status, output, errors = run_limited(
+            argv, TIMEOUT_SECONDS, MAX_OUTPUT, cwd=directory, env={**os.environ, **_QUIET}
+        )
     except OSError as error:
         raise ConfigError(f"{argv[0]}: cannot be run ({error.strerror})") from None
     except TooMuchOutput:
         raise ConfigError(f"{name} printed more than {MAX_OUTPUT // 1_000_000} MB") from None
     except subprocess.TimeoutExpired:
-        raise ConfigError(f"{name} timed out after {WITHIN:.0f} s") from None
+        raise ConfigError(f"{name} timed out after {TIMEOUT_SECONDS:.0f} s") from None
     if status not in accepted:
-        said = _find_complaint(errors[:100_000].decode(errors="replace"))
-        raise ConfigError(f"{name} failed with status {status}{f': {said}' if said else ''}")
+        message = _extract_error(errors[:100_000].decode(errors="replace"))
+        raise ConfigError(f"{name} failed with status {status}{f': {message}' if message else ''}")
     return output.decode(errors="replace")
 
 
-def _find_complaint(text: str) -> str:
+def _extract_error(text: str) -> str:
     lines = [line.strip() for line in text.splitlines() if line.strip()]
     named = [line for line in lines if "ERROR" in line or "Failed to parse" in line]
     return sanitize_text("; ".join(dict.fromkeys(named[:2])) or (lines[-1] if lines else ""), 300)

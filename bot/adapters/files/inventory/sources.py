@@ -25,7 +25,7 @@ MAX_TOML_BYTES = 8_000_000
 """The TOML parser is slow, and cannot be stopped at the limit of hosts."""
 MAX_FILES = 1000
 
-_OWN_FILES = re.compile(r"(policy|oncall|sweeps|alerts)\.ya?ml|netdiag\.toml|known_hosts")
+_CONFIG_FILES = re.compile(r"(policy|oncall|sweeps|alerts)\.ya?ml|netdiag\.toml|known_hosts")
 _IGNORED = re.compile(
     r"\.|(host_vars|group_vars|vars_plugins|secrets)$|.*(\.(pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry)|~)$"
 )
@@ -37,7 +37,7 @@ _SCRIPT_SUFFIXES = frozenset({".php", ".pl", ".py", ".rb", ".sh"})
 class Kind(StrEnum):
     """The format of an inventory file."""
 
-    OWN = "netdiag's own"
+    NATIVE = "netdiag's own"
     INI = "INI"
     DATA = "data"
     SCRIPT = "a script"
@@ -48,13 +48,13 @@ class Kind(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class SourceFile:
-    """An inventory file: parsed data in `value`, or raw text or an error in `text`. `named`: given explicitly."""
+    """An inventory file: parsed data in `value`, or raw text or an error in `text`. `explicit`: given explicitly."""
 
     path: Path
     kind: Kind
     text: str = ""
     value: Mapping[str, Any] = field(default_factory=dict)
-    named: bool = True
+    explicit: bool = True
 
 
 def split_paths(inventory: Path) -> list[Path]:
@@ -70,84 +70,86 @@ def find_files(path: Path, ignored: Sequence[str] = ()) -> list[SourceFile]:
     Ansible.
     """
     if path.is_file():
-        return [recognise(path)]
+        return [detect_format(path)]
     if not path.is_dir():
         raise ConfigError(
             f"{path.absolute()}: no such file or directory; change to the directory where you ran `netdiag init`, "
             "or pass --inventory PATH"
         )
-    usual = [recognise(path / name) for name in FILES if (path / name).is_file()]
-    if any(file.kind is Kind.OWN for file in usual):
-        if len(usual) > 1:
-            names = " and ".join(file.path.name for file in usual)
-            both = " ".join(f"--inventory {file.path}" for file in usual)
+    default_files = [detect_format(path / name) for name in FILES if (path / name).is_file()]
+    if any(file.kind is Kind.NATIVE for file in default_files):
+        if len(default_files) > 1:
+            names = " and ".join(file.path.name for file in default_files)
+            both = " ".join(f"--inventory {file.path}" for file in default_files)
             raise ConfigError(f"{path}: several inventories ({names}); keep only one, or pass all of them: {both}")
-        return usual
-    known = {file.path: file for file in usual}
-    found = [known.get(file) or _recognise_any(file) for file in _walk(path, ignored)]
+        return default_files
+    by_path = {file.path: file for file in default_files}
+    found = [by_path.get(file) or _try_detect_format(file) for file in _walk(path, ignored)]
     if not found:
         raise ConfigError(f"{path}: no inventory; create {path / FILES[0]}, or point to yours with --inventory PATH")
     return found
 
 
-def _walk(folder: Path, ignored: Sequence[str]) -> list[Path]:
+def _walk(directory: Path, ignored: Sequence[str]) -> list[Path]:
     found: list[Path] = []
-    for name in sorted(os.listdir(folder)):
-        if _IGNORED.match(name) or _OWN_FILES.fullmatch(name) or any(pattern in name for pattern in ignored):
+    for name in sorted(os.listdir(directory)):
+        if _IGNORED.match(name) or _CONFIG_FILES.fullmatch(name) or any(pattern in name for pattern in ignored):
             continue
-        path = folder / name
+        path = directory / name
         found += _walk(path, ignored) if path.is_dir() else [path] if path.is_file() else []
         if len(found) > MAX_FILES:
-            raise ConfigError(f"{folder}: more than {MAX_FILES} files; point to the inventory's own directory or file")
+            raise ConfigError(
+                f"{directory}: more than {MAX_FILES} files; point to the inventory's own directory or file"
+            )
     return found
 
 
-def _recognise_any(path: Path) -> SourceFile:
+def _try_detect_format(path: Path) -> SourceFile:
     """Read a file found in a directory. If it is not an inventory, the other files still load."""
     try:
-        return recognise(path, named=False)
+        return detect_format(path, explicit=False)
     except InventoryTooLarge:
         raise
     except ConfigError as error:
-        return SourceFile(path, Kind.UNREADABLE, str(error), named=False)
+        return SourceFile(path, Kind.UNREADABLE, str(error), explicit=False)
 
 
-def recognise(path: Path, *, named: bool = True) -> SourceFile:
+def detect_format(path: Path, *, explicit: bool = True) -> SourceFile:
     """Read a file and detect its format. Raises ConfigError if it cannot be read."""
     try:
         data = read_limited(path, MAX_TOML_BYTES if path.suffix.lower() == ".toml" else MAX_BYTES)
     except OSError as error:
         problem = f"{path}: cannot be read ({error.strerror})"
-        raise ConfigError.with_remedy(problem, "make it readable for this user") from None
+        raise ConfigError.with_advice(problem, "make it readable for this user") from None
     if data.startswith(_SCRIPTS) and os.access(path, os.X_OK):
-        return SourceFile(path, Kind.SCRIPT, named=named)
+        return SourceFile(path, Kind.SCRIPT, explicit=explicit)
     if data.startswith(b"#!/") and path.suffix.lower() in _SCRIPT_SUFFIXES:
         raise ConfigError(f"{path}: this script is not executable; run chmod +x {path}")
     text = decode_text(data)
     if text.startswith(VAULT):
-        return SourceFile(path, Kind.VAULT, named=named)
+        return SourceFile(path, Kind.VAULT, explicit=explicit)
     is_data = text.lstrip().startswith("{") or path.suffix.lower() in (".json", ".toml")
     if not is_data and not _looks_like_yaml(text, path):
-        return SourceFile(path, Kind.INI, text, named=named)
-    if not is_data and (not text.strip() or _is_own({"".join(found) for found in _TOP_KEY.findall(text)})):
-        return SourceFile(path, Kind.OWN, text, named=named)
-    return _recognise_data(path, text, _parse_data(text, path), named=named)
+        return SourceFile(path, Kind.INI, text, explicit=explicit)
+    if not is_data and (not text.strip() or _is_native({"".join(found) for found in _TOP_KEY.findall(text)})):
+        return SourceFile(path, Kind.NATIVE, text, explicit=explicit)
+    return _detect_data_format(path, text, _parse_data(text, path), explicit=explicit)
 
 
-def _recognise_data(path: Path, text: str, value: Any, *, named: bool) -> SourceFile:
+def _detect_data_format(path: Path, text: str, value: Any, *, explicit: bool) -> SourceFile:
     if isinstance(value, dict):
         if isinstance(value.get("plugin"), str):
-            return SourceFile(path, Kind.PLUGIN, value=value, named=named)
-        if _is_own(value.keys()) and not any(isinstance(value.get(key), list) for key in ("hosts", "groups")):
-            return SourceFile(path, Kind.OWN, text, named=named)
+            return SourceFile(path, Kind.PLUGIN, value=value, explicit=explicit)
+        if _is_native(value.keys()) and not any(isinstance(value.get(key), list) for key in ("hosts", "groups")):
+            return SourceFile(path, Kind.NATIVE, text, explicit=explicit)
     elif path.suffix.lower() != ".json":
-        if not named:
+        if not explicit:
             raise ConfigError(f"{path} is not an inventory: it has no groups")
-        return SourceFile(path, Kind.OWN, text)  # netdiag's own reader gives the best error
-    return SourceFile(path, Kind.DATA, value=value, named=named)
+        return SourceFile(path, Kind.NATIVE, text)  # netdiag's own reader gives the best error
+    return SourceFile(path, Kind.DATA, value=value, explicit=explicit)
 
 
-def _is_own(keys: Any) -> bool:
+def _is_native(keys: Any) -> bool:
     return not {"all", "ungrouped", META} & set(keys) and bool(set(SECTIONS) & set(keys))
 
 

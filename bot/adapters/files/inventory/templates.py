@@ -77,20 +77,20 @@ class HostVariables(Mapping[str, Any]):
         return self._render(value) if is_template(value) else value
 
     def _render(self, text: str) -> Any:
-        given, reasons = {}, []
+        variables, reasons = {}, []
         try:
             render, names = _compile(text)
             for name in names & self._values.keys():
                 try:
-                    given[name] = self[name]
+                    variables[name] = self[name]
                 except TemplateError as error:
                     reasons.append(str(error))
-            return render(given)
+            return render(variables)
         except _FAILURES as error:
             raise TemplateError(reasons[0] if reasons else str(error).partition("\n")[0]) from None
 
 
-class EveryHost(Mapping[str, Any]):
+class AllHostVariables(Mapping[str, Any]):
     """`hostvars` of a template: the variables of every host by its name."""
 
     def __init__(self, names: Mapping[str, Any], get_variables: Callable[[str], HostVariables]) -> None:
@@ -119,8 +119,8 @@ def _compile(text: str) -> tuple[Callable[[Mapping[str, Any]], Any], frozenset[s
         return _ENVIRONMENT.from_string(text).render, names
     expression = _ENVIRONMENT.compile_expression(inner.strip("-"), undefined_to_none=False)
 
-    def evaluate(given: Mapping[str, Any]) -> Any:
-        value = expression(given)
+    def evaluate(variables: Mapping[str, Any]) -> Any:
+        value = expression(variables)
         # Str() raises an error that names the variable.
         return str(value) if isinstance(value, jinja2.Undefined) else value
 

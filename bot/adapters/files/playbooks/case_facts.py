@@ -8,7 +8,7 @@ from typing import Any, get_args, get_origin
 from pydantic import BaseModel, ValidationError
 
 from bot.core.errors import ConfigError
-from bot.core.playbook.fault_words import describe_fault
+from bot.core.playbook.validation_messages import describe_validation_error
 from bot.core.visit.probe import SAMPLES, Facts, Probe, Sampling, Unknown
 from bot.core.visit.snapshot import ProbeOutcome
 
@@ -22,7 +22,7 @@ def build_outcome(file: Path, probe: Probe[Any], value: Any) -> ProbeOutcome:
     except ValidationError as error:
         detail = error.errors()[0]
         where = ".".join(str(part) for part in ("facts", probe.name, *detail["loc"]))
-        raise ConfigError(f"{file}: {where}: {describe_fault(detail)}") from None
+        raise ConfigError(f"{file}: {where}: {describe_validation_error(detail)}") from None
 
 
 def build_facts(model: type[Facts], value: Any) -> Facts:

@@ -13,37 +13,39 @@ from bot.core.diagnosis.past import COUNTER_UNITS
 from bot.core.errors import suggest_name
 from bot.core.hosts.expected import EXPECTED_SECTIONS
 from bot.core.playbook.case import ExpectedFinding, PlaybookCase
-from bot.core.playbook.fault_words import describe_fault
 from bot.core.playbook.playbook import FindingCheck, OfferRule, Playbook
+from bot.core.playbook.validation_messages import describe_validation_error
 from bot.core.visit.probe import Probe
 from bot.core.visit.program import with_dependencies
 
-Named = tuple[ValuePath, str]
+CaseProblem = tuple[ValuePath, str]
 
 
 def check_case_names(
     document: Document, case: PlaybookCase, playbook: Playbook, probes: Mapping[str, Probe[Any]]
 ) -> Sequence[str]:
     used = {probe.name for probe in with_dependencies(playbook.probes, probes)}
-    faults = [
+    problems = [
         *_check_probes(case, playbook, used, probes),
         *_check_names(("params",), case.params, playbook.params, f"{playbook.name} has no parameter"),
         *_check_expected(case, playbook, used),
     ]
     if case.recording is not None and not (Path(document.file).parent / case.recording).is_file():
-        faults.append((("recording",), f"there is no recording {case.recording} next to this file"))
+        problems.append((("recording",), f"there is no recording {case.recording} next to this file"))
     if playbook.expects:
         valid = (*playbook.expects, *EXPECTED_SECTIONS)
-        faults += _check_names(("inventory",), case.inventory, valid, f"{playbook.name} has no `expects` key")
-    placed = sorted(((document.place(path), path, what) for path, what in faults), key=lambda fault: fault[0].line)
-    return [f"{place}: {'.'.join(map(str, path))}: {what}" for place, path, what in placed]
+        problems += _check_names(("inventory",), case.inventory, valid, f"{playbook.name} has no `expects` key")
+    located = sorted(
+        ((document.locate(path), path, message) for path, message in problems), key=lambda problem: problem[0].line
+    )
+    return [f"{location}: {'.'.join(map(str, path))}: {message}" for location, path, message in located]
 
 
 def _check_probes(
     case: PlaybookCase, playbook: Playbook, used: set[str], probes: Mapping[str, Probe[Any]]
-) -> Iterator[Named]:
-    for part, given in (("facts", case.facts), ("readings", case.readings)):
-        for name in given:
+) -> Iterator[CaseProblem]:
+    for part, provided in (("facts", case.facts), ("readings", case.readings)):
+        for name in provided:
             if name not in used:
                 hint = (
                     "; add it to the playbook's probes, or remove it here"
@@ -61,7 +63,7 @@ def _check_probes(
                 yield from _check_facts(("others", number, "facts", name), probes[name], value)
 
 
-def _check_facts(at: ValuePath, probe: Probe[Any], value: Any) -> Iterator[Named]:
+def _check_facts(at: ValuePath, probe: Probe[Any], value: Any) -> Iterator[CaseProblem]:
     if isinstance(value, Mapping) and set(value) == {"unknown"}:
         return
     samples = [(at, value)]
@@ -77,17 +79,17 @@ def _check_facts(at: ValuePath, probe: Probe[Any], value: Any) -> Iterator[Named
                     key, valid = find_valid_keys(probe.facts, detail["loc"])
                     yield where, f'no field "{key}"{suggest_name(key, valid)}'
                 else:
-                    yield where, describe_fault(detail)
+                    yield where, describe_validation_error(detail)
 
 
-def _check_names(at: ValuePath, given: Iterable[str], valid: Iterable[str], what: str) -> Iterator[Named]:
+def _check_names(at: ValuePath, provided: Iterable[str], valid: Iterable[str], message: str) -> Iterator[CaseProblem]:
     known = list(valid)
-    for name in given:
+    for name in provided:
         if name not in known:
-            yield (*at, name), f'{what} "{name}"{suggest_name(name, known)}'
+            yield (*at, name), f'{message} "{name}"{suggest_name(name, known)}'
 
 
-def _check_expected(case: PlaybookCase, playbook: Playbook, used: set[str]) -> Iterator[Named]:
+def _check_expected(case: PlaybookCase, playbook: Playbook, used: set[str]) -> Iterator[CaseProblem]:
     checks = {check.id: check for check in playbook.checks}
     expected = case.expect
     for number, finding in enumerate(expected.findings):
@@ -100,17 +102,17 @@ def _check_expected(case: PlaybookCase, playbook: Playbook, used: set[str]) -> I
         if finding.explained_by is not None and finding.explained_by not in checks:
             hint = suggest_name(finding.explained_by, checks)
             yield (*at, "explained_by"), f'{playbook.name} has no finding "{finding.explained_by}"{hint}'
-    for part, names, valid, what in (
+    for part, names, valid, message in (
         ("undecided", expected.undecided, checks.keys(), "finding"),
         ("unknown", expected.unknown, used, "probe"),
-        ("measures", [one.id for one in expected.measures], [rule.id for rule in playbook.measures], "measure"),
+        ("measures", [measure.id for measure in expected.measures], [rule.id for rule in playbook.measures], "measure"),
     ):
         for number, name in enumerate(names):
             if name not in valid:
-                yield ("expect", part, number), f'{playbook.name} has no {what} "{name}"{suggest_name(name, valid)}'
+                yield ("expect", part, number), f'{playbook.name} has no {message} "{name}"{suggest_name(name, valid)}'
 
 
-def _check_finding(at: ValuePath, finding: ExpectedFinding, check: FindingCheck) -> Iterator[Named]:
+def _check_finding(at: ValuePath, finding: ExpectedFinding, check: FindingCheck) -> Iterator[CaseProblem]:
     yield from _check_names((*at, "scope"), finding.scope, check.scope, f"{check.id} has no scope")
     evidence = {**check.evidence, **COUNTER_UNITS} if check.past else check.evidence
     yield from _check_names((*at, "evidence"), finding.evidence, evidence, f"{check.id} has no evidence")

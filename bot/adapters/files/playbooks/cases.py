@@ -10,14 +10,14 @@ from typing import Any
 from bot.adapters.files.limited import decode_text, read_limited
 from bot.adapters.files.playbooks.case_facts import build_outcome
 from bot.adapters.files.playbooks.case_names import check_case_names
-from bot.adapters.files.playbooks.folders import PlaybookFolders
+from bot.adapters.files.playbooks.directories import PlaybookDirectories
 from bot.adapters.files.playbooks.load import Actions, Probes, load_playbooks
 from bot.adapters.files.source import list_yaml_files
 from bot.adapters.files.strict_yaml import Document, load
 from bot.adapters.files.validate import validate_document
 from bot.core.diagnosis.diagnosis import add_cross_host_findings, diagnose_snapshot
 from bot.core.diagnosis.increase import read_totals
-from bot.core.diagnosis.kept_visit import KeptVisit, keep_visit, probes_to_keep
+from bot.core.diagnosis.retained_visit import RetainedVisit, probes_to_keep, retain_visit
 from bot.core.durations import DAY
 from bot.core.errors import ConfigError, NetdiagError, suggest_name
 from bot.core.hosts.host import FailureCause, Host, HostFailure
@@ -31,75 +31,79 @@ from bot.core.visit.probe_rules import find_host_change
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.core.visit.recording import Recording
 from bot.core.visit.snapshot import PreviousVisit, Snapshot, VisitResult
-from bot.core.visit.totals import Comparison, name_totals
+from bot.core.visit.totals import Comparison, totals_key
 
-MAX_CASE = 1_000_000
+MAX_CASE_BYTES = 1_000_000
 _NONCE = "0123456789abcdefghij"
 _RECORDING = re.compile(rb"^taken:", re.MULTILINE)
-_HEAD = 4_096
+_HEAD_BYTES = 4_096
 _UPTIME = 30.0 * DAY
-_LONG_AGO = datetime(2026, 1, 1, tzinfo=UTC)
+_VISIT_TIME = datetime(2026, 1, 1, tzinfo=UTC)
 
 
 @dataclass(frozen=True, slots=True)
 class CaseResult:
-    """The result of the case `playbook/name`. `wrong` lists the differences, and is empty if the case passed."""
+    """The result of the case `playbook/name`. `differences` lists the differences, and is empty if the case passed."""
 
     name: str
     file: Path
-    wrong: tuple[str, ...]
+    differences: tuple[str, ...]
     report: HostReport | None = None
 
 
-def run_cases(directory: Path | PlaybookFolders, probes: Probes, actions: Actions) -> Sequence[CaseResult]:
+def run_cases(directory: Path | PlaybookDirectories, probes: Probes, actions: Actions) -> Sequence[CaseResult]:
     """Run every case under `cases/<playbook>/`, without tuning. Raises ConfigError if the playbooks have errors.
 
     Built-in playbooks are tested only if no other layer has any. A playbook without cases counts as a failure.
     """
-    playbooks, place = load_playbooks(directory, probes, actions, tuned=False), PlaybookFolders.of(directory)
-    found = [verdict for folder in place.own for verdict in _run_folder(folder, playbooks, probes)]
-    return found or [verdict for folder in place.layers for verdict in _run_folder(folder, playbooks, probes)]
+    playbooks, directories = load_playbooks(directory, probes, actions, tuned=False), PlaybookDirectories.of(directory)
+    found = [
+        verdict for directory in directories.user_layers for verdict in _run_directory(directory, playbooks, probes)
+    ]
+    return found or [
+        verdict for directory in directories.layers for verdict in _run_directory(directory, playbooks, probes)
+    ]
 
 
-def _run_folder(folder: Path, playbooks: Mapping[str, Playbook], probes: Probes) -> Iterator[CaseResult]:
-    root = folder / "cases"
+def _run_directory(directory: Path, playbooks: Mapping[str, Playbook], probes: Probes) -> Iterator[CaseResult]:
+    root = directory / "cases"
     named = sorted(path.name for path in root.glob("*") if path.is_dir())
-    own = [name for name, playbook in playbooks.items() if Path(playbook.file).parent == folder]
-    for name in dict.fromkeys([*own, *(name for name in named if name in playbooks)]):
+    local_names = [name for name, playbook in playbooks.items() if Path(playbook.file).parent == directory]
+    for name in dict.fromkeys([*local_names, *(name for name in named if name in playbooks)]):
         if playbooks[name].shadowed:  # its cases need the probe, action or `expects` key that was overridden
             continue
         files = list_case_files(root / name)
         if not files:
-            kept = [
+            hints = [
                 f"; refer to {file.name} in a case: `recording: {file.name}`" for file in list_yaml_files(root / name)
             ]
-            yield CaseResult(name, root / name, (f"{name} has no case in {root / name}{''.join(kept[:1])}",))
-        yield from (_judge_case(file, playbooks[name], probes) for file in files)
+            yield CaseResult(name, root / name, (f"{name} has no case in {root / name}{''.join(hints[:1])}",))
+        yield from (_evaluate_case(file, playbooks[name], probes) for file in files)
     for name in named:
         if name not in playbooks:
             yield CaseResult(name, root / name, (f'no playbook "{name}"{suggest_name(name, playbooks)}',))
 
 
-def list_case_files(folder: Path) -> Sequence[Path]:
-    return [file for file in list_yaml_files(folder) if not _is_recording(file)]
+def list_case_files(directory: Path) -> Sequence[Path]:
+    return [file for file in list_yaml_files(directory) if not _is_recording(file)]
 
 
 def _is_recording(file: Path) -> bool:
     with file.open("rb") as opened:
-        return _RECORDING.search(opened.read(_HEAD)) is not None
+        return _RECORDING.search(opened.read(_HEAD_BYTES)) is not None
 
 
 def run_case(file: Path, playbook: Playbook, probes: Probes) -> tuple[str, ...]:
-    return _judge_case(file, playbook, probes).wrong
+    return _evaluate_case(file, playbook, probes).differences
 
 
-def _judge_case(file: Path, playbook: Playbook, probes: Probes) -> CaseResult:
+def _evaluate_case(file: Path, playbook: Playbook, probes: Probes) -> CaseResult:
     name = f"{playbook.name}/{file.stem}"
     try:
         document = _load_document(file)
         case = validate_document(PlaybookCase, document)
-        if wrong := check_case_names(document, case, playbook, probes):
-            return CaseResult(name, file, tuple(wrong))
+        if differences := check_case_names(document, case, playbook, probes):
+            return CaseResult(name, file, tuple(differences))
         report = diagnose_case(case, file, playbook, probes)
     except NetdiagError as error:
         return CaseResult(name, file, error.lines)
@@ -112,7 +116,7 @@ def read_case(file: Path) -> PlaybookCase:
 
 
 def _load_document(file: Path) -> Document:
-    document = load(read_limited(file, MAX_CASE), str(file), max_bytes=MAX_CASE, max_events=MAX_CASE)
+    document = load(read_limited(file, MAX_CASE_BYTES), str(file), max_bytes=MAX_CASE_BYTES, max_events=MAX_CASE_BYTES)
     if isinstance(document.value, Mapping) and {"taken", "probes"} <= document.value.keys():
         raise ConfigError(
             f"{file}: this is a recording, not a case: move it to {file.parent / 'recordings'}, "
@@ -132,13 +136,13 @@ def diagnose_case_snapshot(
     """Raises ConfigError, or RequestError for invalid parameters."""
     check_parameters([playbook], case.params)
     report = diagnose_snapshot([playbook], snapshot, case.params)
-    here = _keep_for_comparison(case, snapshot.host, snapshot, playbook)
-    run = [here]
+    subject = _keep_for_comparison(case, snapshot.host, snapshot, playbook)
+    run = [subject]
     run += [
         _keep_for_comparison(other, other.host, build_other_visit(other, file, probes), playbook)
         for other in case.others
     ]
-    return add_cross_host_findings([playbook], report, here, run, case.params)
+    return add_cross_host_findings([playbook], report, subject, run, case.params)
 
 
 def replay_visit(case: PlaybookCase, file: Path, playbook: Playbook, probes: Probes) -> Snapshot:
@@ -151,27 +155,27 @@ def replay_visit(case: PlaybookCase, file: Path, playbook: Playbook, probes: Pro
         )
     recording = _load_recording(case, file)
     program = compose_program(chosen, nonce=_NONCE)
-    if written := next(filter(None, (find_host_change(probe.script) for probe in chosen)), ""):
-        raise ConfigError(f"{file}: a probe would change the host: {written}")
-    printed = recordings.replay_recording(recording, program)
+    if mutation := next(filter(None, (find_host_change(probe.script) for probe in chosen)), ""):
+        raise ConfigError(f"{file}: a probe would change the host: {mutation}")
+    stdout = recordings.replay_recording(recording, program)
     reason = recording.root_reason or "not root"
     outcomes = dict(
-        parse_output(printed, chosen, nonce=_NONCE, root=recording.root, root_reason=reason, asked=case.asked)
+        parse_output(stdout, chosen, nonce=_NONCE, root=recording.root, root_reason=reason, visit_span=case.asked)
     )
-    given = {name: {} for name in _list_empty_probes(case, playbook, outcomes)} | case.facts
-    outcomes.update({name: build_outcome(file, probes[name], value) for name, value in given.items()})
+    case_facts = {name: {} for name in _list_empty_probes(case, playbook, outcomes)} | case.facts
+    outcomes.update({name: build_outcome(file, probes[name], value) for name, value in case_facts.items()})
     ago = case.previous_visit_seconds_ago
     snapshot = Snapshot(
         case.host or recording.host,
-        _LONG_AGO,
+        _VISIT_TIME,
         4.0,
         recording.host_key or "replay",
         outcomes,
         case.inventory,
-        expect_at=dict.fromkeys(case.inventory, str(file)),
+        expect_locations=dict.fromkeys(case.inventory, str(file)),
         labels=case.labels,
         groups=case.groups,
-        previous=None if ago is None else PreviousVisit(_LONG_AGO - timedelta(seconds=ago), ago),
+        previous=None if ago is None else PreviousVisit(_VISIT_TIME - timedelta(seconds=ago), ago),
     )
     return snapshot if case.previous_facts is None else _add_previous_totals(snapshot, case, file, playbook, probes)
 
@@ -180,8 +184,8 @@ def _add_previous_totals(
     snapshot: Snapshot, case: PlaybookCase, file: Path, playbook: Playbook, probes: Probes
 ) -> Snapshot:
     """Have the visit compared with `previous_facts`, on a host that has not rebooted. Raises ConfigError."""
-    given, ago = case.previous_facts or {}, case.previous_visit_seconds_ago
-    if unknown := sorted(given.keys() - snapshot.outcomes.keys()):
+    case_facts, ago = case.previous_facts or {}, case.previous_visit_seconds_ago
+    if unknown := sorted(case_facts.keys() - snapshot.outcomes.keys()):
         raise ConfigError(f'{file}: previous_facts: {playbook.name} does not use the probe "{unknown[0]}"')
 
     def at_uptime(uptime: float, facts: Mapping[str, Any]) -> Snapshot:
@@ -191,21 +195,23 @@ def _add_previous_totals(
         taken = snapshot.taken - timedelta(seconds=_UPTIME - uptime)
         return replace(snapshot, taken=taken, outcomes={**snapshot.outcomes, **outcomes})
 
-    key = name_totals("", [playbook.name], case.params)
-    earlier = None if ago is None else read_totals(at_uptime(_UPTIME - ago, given), key)
+    key = totals_key("", [playbook.name], case.params)
+    earlier = None if ago is None else read_totals(at_uptime(_UPTIME - ago, case_facts), key)
     return replace(at_uptime(_UPTIME, {}), comparison=Comparison([earlier] if earlier else []))
 
 
 def _list_empty_probes(case: PlaybookCase, playbook: Playbook, answered: Iterable[str]) -> Iterator[str]:
     """Indirect dependencies that a case without a recording does not mention. They count as having found nothing."""
-    mentioned = {*playbook.asked, *case.readings, *case.expect.unknown}
-    if case.recording is None and playbook.asked:
+    mentioned = {*playbook.listed_probes, *case.readings, *case.expect.unknown}
+    if case.recording is None and playbook.listed_probes:
         yield from (name for name in answered if name not in mentioned)
 
 
-def _keep_for_comparison(of: PlaybookCase | OtherHost, name: str, visit: VisitResult, playbook: Playbook) -> KeptVisit:
-    host = Host(name=name, address=name, labels=of.labels, groups=of.groups)
-    return keep_visit(host, visit, probes_to_keep([playbook]), _LONG_AGO)
+def _keep_for_comparison(
+    host_spec: PlaybookCase | OtherHost, name: str, visit: VisitResult, playbook: Playbook
+) -> RetainedVisit:
+    host = Host(name=name, address=name, labels=host_spec.labels, groups=host_spec.groups)
+    return retain_visit(host, visit, probes_to_keep([playbook]), _VISIT_TIME)
 
 
 def build_other_visit(other: OtherHost, file: Path, probes: Probes) -> VisitResult:
@@ -215,19 +221,19 @@ def build_other_visit(other: OtherHost, file: Path, probes: Probes) -> VisitResu
     if unknown:
         raise ConfigError(f'{file}: no probe "{unknown[0]}"{suggest_name(unknown[0], probes)}')
     outcomes = {name: build_outcome(file, probes[name], value) for name, value in other.facts.items()}
-    return Snapshot(other.host, _LONG_AGO, 4.0, "replay", outcomes)
+    return Snapshot(other.host, _VISIT_TIME, 4.0, "replay", outcomes)
 
 
 def _load_recording(case: PlaybookCase, file: Path) -> Recording:
-    kept = Recording(host="host", taken="2026-01-01T00:00:00Z", root=True)
+    recording = Recording(host="host", taken="2026-01-01T00:00:00Z", root=True)
     if case.recording is not None:
         path = file.parent / case.recording
         if not path.is_file():
             raise ConfigError(f"{file}: no recording {path}")
-        kept = recordings.load_recording(decode_text(read_limited(path, recordings.MAX_FILE)), str(path))
-    probes = {**kept.probes, **case.readings}
-    root = kept.root if case.root is None else case.root
-    return kept.model_copy(update={"probes": probes, "root": root})
+        recording = recordings.load_recording(decode_text(read_limited(path, recordings.MAX_FILE_LENGTH)), str(path))
+    probes = {**recording.probes, **case.readings}
+    root = recording.root if case.root is None else case.root
+    return recording.model_copy(update={"probes": probes, "root": root})
 
 
 def list_all_cases(directory: Path) -> Iterator[Path]:

@@ -6,7 +6,7 @@ from pathlib import Path
 from pydantic import ValidationError
 
 from bot.adapters.files.playbooks.cases import diagnose_case_snapshot, list_case_files, read_case, replay_visit
-from bot.adapters.files.playbooks.folders import PlaybookFolders
+from bot.adapters.files.playbooks.directories import PlaybookDirectories
 from bot.adapters.files.playbooks.load import Actions, Probes, load_playbooks, read_specs
 from bot.core.change.change import Plan
 from bot.core.change.sequence import follow_chain
@@ -17,38 +17,40 @@ from bot.core.report.report import Finding
 from bot.core.visit.snapshot import Snapshot
 
 
-def build_finding_page(name: str, playbooks: Path | PlaybookFolders, probes: Probes, actions: Actions) -> str | None:
+def build_finding_page(
+    name: str, playbooks: Path | PlaybookDirectories, probes: Probes, actions: Actions
+) -> str | None:
     """The page of one finding, or None if no playbook has it. Raises ConfigError when playbooks have errors."""
     return build_finding_pages(playbooks, probes, actions, only=name).get(f"{name}.md")
 
 
 def build_finding_pages(
-    playbooks: Path | PlaybookFolders, probes: Probes, actions: Actions, *, only: str = ""
+    playbooks: Path | PlaybookDirectories, probes: Probes, actions: Actions, *, only: str = ""
 ) -> Mapping[str, str]:
     """All pages by file name. `only` skips the slow examples of other findings. Raises ConfigError."""
     loaded = load_playbooks(playbooks, probes, actions, tuned=False)
     if only:
         loaded = {name: book for name, book in loaded.items() if any(check.id == only for check in book.checks)}
     examples: dict[tuple[str, str], list[PlannedExample]] = {}
-    found: dict[tuple[str, str], list[Finding]] = {}
+    findings: dict[tuple[str, str], list[Finding]] = {}
     for playbook in loaded.values():
-        for case, seen, finding in _find_in_cases(playbook, probes):
+        for case, snapshot, finding in _find_in_cases(playbook, probes):
             name = (playbook.name, finding.id)
-            found.setdefault(name, []).append(finding)
-            known = examples.setdefault(name, [])
-            for example in _plan_offers(case, seen, finding, actions):
-                if all(one.action != example.action for one in known):
-                    known.append(example)
-    return render_pages(PageSources(read_specs(playbooks), probes, actions, examples, found=found))
+            findings.setdefault(name, []).append(finding)
+            existing = examples.setdefault(name, [])
+            for example in _plan_offers(case, snapshot, finding, actions):
+                if all(planned_example.action != example.action for planned_example in existing):
+                    existing.append(example)
+    return render_pages(PageSources(read_specs(playbooks), probes, actions, examples, findings=findings))
 
 
-def write_pages(directory: Path, made: Mapping[str, str]) -> tuple[int, int]:
+def write_pages(directory: Path, pages: Mapping[str, str]) -> tuple[int, int]:
     """Write changed pages and remove stale generated ones, returning both counts. Raises ConfigError."""
     try:
         directory.mkdir(parents=True, exist_ok=True)
-        others = [path for path in directory.glob("*.md") if path.name not in made]
+        others = [path for path in directory.glob("*.md") if path.name not in pages]
         stale = [path for path in others if (_read_text(path) or "").startswith(GENERATED_NOTICE)]
-        changed = [(directory / name, text) for name, text in made.items() if _read_text(directory / name) != text]
+        changed = [(directory / name, text) for name, text in pages.items() if _read_text(directory / name) != text]
         for path, text in changed:
             path.write_text(text, encoding="utf-8")
         for path in stale:
@@ -66,18 +68,18 @@ def _find_in_cases(playbook: Playbook, probes: Probes) -> Iterator[tuple[str, Sn
     for file in list_case_files(Path(playbook.file).parent / "cases" / playbook.name):
         try:
             case = read_case(file)
-            seen = replay_visit(case, file, playbook, probes)
-            report = diagnose_case_snapshot(seen, case, file, playbook, probes)
+            snapshot = replay_visit(case, file, playbook, probes)
+            report = diagnose_case_snapshot(snapshot, case, file, playbook, probes)
         except NetdiagError:
             continue  # `netdiag playbooks test` reports its errors
-        yield from ((file.stem, seen, finding) for finding in report.findings)
+        yield from ((file.stem, snapshot, finding) for finding in report.findings)
 
 
-def _plan_offers(case: str, seen: Snapshot, finding: Finding, actions: Actions) -> Iterator[PlannedExample]:
+def _plan_offers(case: str, snapshot: Snapshot, finding: Finding, actions: Actions) -> Iterator[PlannedExample]:
     for offer in (step for first in finding.offers for step in follow_chain(first)):
         action = actions[offer.action]
         try:
-            plan = action.plan(action.params.model_validate(dict(offer.params)), seen)
+            plan = action.plan(action.params.model_validate(dict(offer.params)), snapshot)
         except ValidationError:
             continue
         if isinstance(plan, Plan):

@@ -26,7 +26,7 @@ MAX_REPOSITORY: Final = 64 << 20
 """Maximum packed size of a commit, in bytes."""
 MAX_FILES: Final = 1_000
 MAX_SECONDS: Final = 300
-PROOF: Final = ".objects"
+OBJECTS_DIRECTORY: Final = ".objects"
 """The directory for the commit and tree objects. No fetched file can have this name."""
 
 ReadObject = Callable[[str, str], bytes]
@@ -41,133 +41,133 @@ _ENVIRONMENT: Final = (
 """Environment passed to Git: what it needs to reach the repository, and nothing that could redirect it."""
 
 
-def find_pack_folder(pack: GitPackSpec, fetched: Path | None) -> Path:
+def find_pack_directory(pack: GitPackSpec, git_cache: Path | None) -> Path:
     """Raises ConfigError if the pack has not been fetched."""
-    folder = _name_pack_folder(pack, fetched) if fetched else None
-    if folder is None or not folder.is_dir():
+    directory = _pack_directory(pack, git_cache) if git_cache else None
+    if directory is None or not directory.is_dir():
         raise ConfigError(f"{pack.git} has not been fetched at {pack.commit[:12]}; run `netdiag playbooks fetch`")
-    return folder
+    return directory
 
 
-def read_pack_files(pack: GitPackSpec, fetched: Path | None) -> Mapping[Path, bytes]:
+def read_pack_files(pack: GitPackSpec, git_cache: Path | None) -> Mapping[Path, bytes]:
     """The YAML files of a fetched pack. Raises ConfigError if one differs from the commit."""
-    folder = find_pack_folder(pack, fetched)
+    directory = find_pack_directory(pack, git_cache)
     try:
-        names = _list_files(pack, lambda _kind, ident: (folder / PROOF / ident).read_bytes())
-        read = {folder / name: (folder / name).read_bytes() for name in names}
+        names = _list_files(pack, lambda _kind, object_id: (directory / OBJECTS_DIRECTORY / object_id).read_bytes())
+        read = {directory / name: (directory / name).read_bytes() for name in names}
     except OSError as error:
-        raise ConfigError.with_remedy(f"{error.filename}: {error.strerror}", "run `netdiag playbooks fetch`") from None
-    for (file, data), ident in zip(read.items(), names.values(), strict=True):
-        _check_hash("blob", data, ident, str(file))
+        raise ConfigError.with_advice(f"{error.filename}: {error.strerror}", "run `netdiag playbooks fetch`") from None
+    for (file, data), object_id in zip(read.items(), names.values(), strict=True):
+        _check_hash("blob", data, object_id, str(file))
     return read
 
 
-def fetch_pack(pack: GitPackSpec, base: Path, fetched: Path) -> bool:
+def fetch_pack(pack: GitPackSpec, base: Path, git_cache: Path) -> bool:
     """Fetch a pack, resolving a relative path against `base`. Returns whether it was new. Raises ConfigError."""
-    target = _name_pack_folder(pack, fetched)
+    target = _pack_directory(pack, git_cache)
     if target.is_dir():
         try:
-            read_pack_files(pack, fetched)
+            read_pack_files(pack, git_cache)
         except ConfigError:
             shutil.rmtree(target)
         else:
             return False
-    for folder in (fetched.parent, fetched):
-        folder.mkdir(parents=True, exist_ok=True, mode=0o700)
-    with TemporaryDirectory(dir=fetched, prefix=".new-") as work:
+    for directory in (git_cache.parent, git_cache):
+        directory.mkdir(parents=True, exist_ok=True, mode=0o700)
+    with TemporaryDirectory(dir=git_cache, prefix=".new-") as work:
         git = _Git(Path(work) / "git", find_protocol(pack.git) or "")
         address = str((base / pack.git).resolve()) if git.protocol == "file" else pack.git
-        form = f"--object-format={_name_hash(pack.commit)}"
-        git.run("init", "--quiet", "--bare", "--template=", form, str(git.folder))
+        form = f"--object-format={_hash_algorithm(pack.commit)}"
+        git.run("init", "--quiet", "--bare", "--template=", form, str(git.directory))
         git.run("fetch", "--quiet", "--depth=1", "--no-tags", "--no-recurse-submodules", "--", address, pack.commit)
         new = Path(work) / "pack"
-        (new / PROOF).mkdir(parents=True)
+        (new / OBJECTS_DIRECTORY).mkdir(parents=True)
 
-        def read(kind: str, ident: str) -> bytes:
-            data = git.read_object(kind, ident, "a directory listing" if kind == "tree" else "the commit message")
-            (new / PROOF / ident).write_bytes(data)
+        def read(kind: str, object_id: str) -> bytes:
+            data = git.read_object(kind, object_id, "a directory listing" if kind == "tree" else "the commit message")
+            (new / OBJECTS_DIRECTORY / object_id).write_bytes(data)
             return data
 
-        for name, ident in _list_files(pack, read).items():
-            (new / name).write_bytes(git.read_object("blob", ident, name))
+        for name, object_id in _list_files(pack, read).items():
+            (new / name).write_bytes(git.read_object("blob", object_id, name))
         new.rename(target)
-    read_pack_files(pack, fetched)
+    read_pack_files(pack, git_cache)
     return True
 
 
 class _Git:
-    def __init__(self, folder: Path, protocol: str) -> None:
-        self.folder, self.protocol = folder, protocol
+    def __init__(self, directory: Path, protocol: str) -> None:
+        self.directory, self.protocol = directory, protocol
 
-    def run(self, *words: str) -> bytes:
+    def run(self, *args: str) -> bytes:
         """Raises ConfigError with Git's message."""
-        known = {name: os.environ[name] for name in _ENVIRONMENT if name in os.environ}
-        own = {
+        inherited_env = {name: os.environ[name] for name in _ENVIRONMENT if name in os.environ}
+        git_env = {
             "LC_ALL": "C",
-            "GIT_DIR": str(self.folder),
+            "GIT_DIR": str(self.directory),
             "GIT_ALLOW_PROTOCOL": self.protocol,
             "GIT_TERMINAL_PROMPT": "0",
             "GIT_ASKPASS": "false",
             "SSH_ASKPASS_REQUIRE": "never",
         }
         options = ("core.hooksPath=/dev/null", "protocol.version=2", "fetch.unpackLimit=1", "fetch.fsckObjects=true")
-        argv = ["git", *(word for option in options for word in ("-c", option)), *words]
+        argv = ["git", *(word for option in options for word in ("-c", option)), *args]
         try:
             status, output, errors = run_limited(
-                argv, MAX_SECONDS, MAX_REPOSITORY, env=known | own, preexec_fn=_limit_size
+                argv, MAX_SECONDS, MAX_REPOSITORY, env=inherited_env | git_env, preexec_fn=_limit_size
             )
         except FileNotFoundError:
             raise ConfigError("git: not found; install Git") from None
         except subprocess.TimeoutExpired:
-            raise ConfigError(f"git {words[0]}: timed out after {MAX_SECONDS} s") from None
+            raise ConfigError(f"git {args[0]}: timed out after {MAX_SECONDS} s") from None
         except TooMuchOutput:
-            raise ConfigError(f"git {words[0]}: printed more than {MAX_REPOSITORY >> 20} MiB") from None
+            raise ConfigError(f"git {args[0]}: printed more than {MAX_REPOSITORY >> 20} MiB") from None
         if status:
-            raise ConfigError(_explain_failure(words[0], errors.decode("utf-8", "replace")))
+            raise ConfigError(_explain_failure(args[0], errors.decode("utf-8", "replace")))
         return output
 
-    def read_object(self, kind: str, ident: str, name: str) -> bytes:
+    def read_object(self, kind: str, object_id: str, name: str) -> bytes:
         """The content of an object. Raises ConfigError if it is too large."""
-        size = int(self.run("cat-file", "-s", ident))
+        size = int(self.run("cat-file", "-s", object_id))
         if size > MAX_PLAYBOOK_BYTES:
             raise ConfigError(f"{name} has {size} bytes, but only {MAX_PLAYBOOK_BYTES} are allowed")
-        return self.run("cat-file", kind, ident)
+        return self.run("cat-file", kind, object_id)
 
 
 def _limit_size() -> None:
-    _, most = resource.getrlimit(resource.RLIMIT_FSIZE)
-    size = MAX_REPOSITORY if most == resource.RLIM_INFINITY else min(MAX_REPOSITORY, most)
-    resource.setrlimit(resource.RLIMIT_FSIZE, (size, most))
+    _, hard_limit = resource.getrlimit(resource.RLIMIT_FSIZE)
+    size = MAX_REPOSITORY if hard_limit == resource.RLIM_INFINITY else min(MAX_REPOSITORY, hard_limit)
+    resource.setrlimit(resource.RLIMIT_FSIZE, (size, hard_limit))
 
 
-def _explain_failure(command: str, said: str) -> str:
-    if "index-pack" in said:  # it fails when it hits the file size limit
+def _explain_failure(command: str, stderr: str) -> str:
+    if "index-pack" in stderr:  # it fails when it hits the file size limit
         size = MAX_REPOSITORY >> 20
         return f"the commit is larger than {size} MiB, or corrupt; move the playbooks to their own repository"
-    lines = [line for line in said.splitlines() if line.strip()]
+    lines = [line for line in stderr.splitlines() if line.strip()]
     return f"git {command}: {sanitize_text('; '.join(lines[:3]) or 'it failed', 400)}"
 
 
-def _name_pack_folder(pack: GitPackSpec, fetched: Path) -> Path:
+def _pack_directory(pack: GitPackSpec, git_cache: Path) -> Path:
     name = re.sub(r"[^\w.-]", "", Path(pack.git.rstrip("/")).name.removesuffix(".git"))
-    return fetched / f"{name}@{pack.commit}{quote(f'/{pack.folder}', safe='') if pack.folder else ''}"
+    return git_cache / f"{name}@{pack.commit}{quote(f'/{pack.folder}', safe='') if pack.folder else ''}"
 
 
 def _list_files(pack: GitPackSpec, read: ReadObject) -> Mapping[str, str]:
     """The pack's YAML files with their hashes, verified from the commit down. Raises ConfigError."""
 
-    def follow(kind: str, ident: str) -> bytes:
-        data = read(kind, ident)
-        _check_hash(kind, data, ident, f"{kind} {ident[:12]}")
+    def read_verified(kind: str, object_id: str) -> bytes:
+        data = read(kind, object_id)
+        _check_hash(kind, data, object_id, f"{kind} {object_id[:12]}")
         return data
 
-    head = follow("commit", pack.commit).partition(b"\n")[0].decode("ascii", "replace")
-    entries = _parse_tree(follow("tree", head.removeprefix("tree ")), len(pack.commit) // 2)
+    head = read_verified("commit", pack.commit).partition(b"\n")[0].decode("ascii", "replace")
+    entries = _parse_tree(read_verified("tree", head.removeprefix("tree ")), len(pack.commit) // 2)
     for part in filter(None, pack.folder.split("/")):
-        mode, ident = entries.get(part, ("", ""))
+        mode, object_id = entries.get(part, ("", ""))
         if mode != "40000":
             raise ConfigError(f'the commit has no directory "{pack.folder}"')
-        entries = _parse_tree(follow("tree", ident), len(pack.commit) // 2)
+        entries = _parse_tree(read_verified("tree", object_id), len(pack.commit) // 2)
     found = {name: entry for name, entry in entries.items() if name.endswith(SUFFIXES)}
     for name, (mode, _) in found.items():
         if mode not in _REGULAR or not _PLAIN_NAME.fullmatch(name):
@@ -179,7 +179,7 @@ def _list_files(pack: GitPackSpec, read: ReadObject) -> Mapping[str, str]:
             f"{len(found)} playbooks (*.yaml) in this directory of the commit, but a pack needs 1 to {MAX_FILES}; "
             "select another with `folder`"
         )
-    return {name: ident for name, (_, ident) in found.items()}
+    return {name: object_id for name, (_, object_id) in found.items()}
 
 
 def _parse_tree(data: bytes, size: int) -> Mapping[str, tuple[str, str]]:
@@ -192,12 +192,12 @@ def _parse_tree(data: bytes, size: int) -> Mapping[str, tuple[str, str]]:
     return found
 
 
-def _check_hash(kind: str, data: bytes, ident: str, about: str) -> None:
+def _check_hash(kind: str, data: bytes, object_id: str, label: str) -> None:
     head = f"{kind} {len(data)}\0".encode()
-    made = hashlib.new(_name_hash(ident), head + data, usedforsecurity=False)
-    if made.hexdigest() != ident:
-        raise ConfigError(f"{about}: differs from the commit; run `netdiag playbooks fetch`")
+    digest = hashlib.new(_hash_algorithm(object_id), head + data, usedforsecurity=False)
+    if digest.hexdigest() != object_id:
+        raise ConfigError(f"{label}: differs from the commit; run `netdiag playbooks fetch`")
 
 
-def _name_hash(ident: str) -> str:
-    return "sha1" if len(ident) == 40 else "sha256"  # noqa: PLR2004 - the hex digits of SHA-1
+def _hash_algorithm(object_id: str) -> str:
+    return "sha1" if len(object_id) == 40 else "sha256"  # noqa: PLR2004 - the hex digits of SHA-1

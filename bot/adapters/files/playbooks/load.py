@@ -8,17 +8,17 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
-from bot.adapters.files.playbooks.cut_texts import find_cut_texts
-from bot.adapters.files.playbooks.folders import PlaybookFolders
+from bot.adapters.files.playbooks.directories import PlaybookDirectories
 from bot.adapters.files.playbooks.packs import MAX_PLAYBOOK_BYTES, ChosenFile, Layers, is_misnamed_pack, read_layers
+from bot.adapters.files.playbooks.truncated_strings import find_truncated_strings
 from bot.adapters.files.strict_yaml import Document, get_at, load
 from bot.adapters.files.validate import validate_document
 from bot.core.change.action import Action
 from bot.core.errors import ConfigError
 from bot.core.playbook.expects import share_expected_keys
 from bot.core.playbook.file_format import PlaybookSpec
-from bot.core.playbook.lint import check_playbook, judge_playbook
-from bot.core.playbook.lint_faults import PlaybookError
+from bot.core.playbook.lint import check_playbook, compile_playbook
+from bot.core.playbook.lint_errors import PlaybookError
 from bot.core.playbook.lint_links import check_links
 from bot.core.playbook.pack import check_tuning, tune_playbook
 from bot.core.playbook.playbook import Playbook
@@ -31,38 +31,40 @@ Actions = Mapping[str, Action[Any]]
 
 
 def load_playbooks(
-    directory: Path | PlaybookFolders, probes: Probes, actions: Actions, *, tuned: bool = True
+    directory: Path | PlaybookDirectories, probes: Probes, actions: Actions, *, tuned: bool = True
 ) -> Mapping[str, Playbook]:
     """Load all playbooks by name. `tuned` applies tuning and shadowing from higher layers. Raises ConfigError."""
-    found, faults = _read_playbooks(PlaybookFolders.of(directory), probes, actions, tuned=tuned)
-    if faults:
-        raise ConfigError(*faults)
-    return share_expected_keys(found[name] for name in sorted(found))
+    playbooks, problems = _read_playbooks(PlaybookDirectories.of(directory), probes, actions, tuned=tuned)
+    if problems:
+        raise ConfigError(*problems)
+    return share_expected_keys(playbooks[name] for name in sorted(playbooks))
 
 
 def load_valid_playbooks(
-    directory: Path | PlaybookFolders, probes: Probes, actions: Actions
+    directory: Path | PlaybookDirectories, probes: Probes, actions: Actions
 ) -> tuple[Mapping[str, Playbook], str]:
     """The valid playbooks, and a note on what is missing. An invalid override falls back to the layer below.
 
     Raises ConfigError if no directory exists.
     """
-    place = PlaybookFolders.of(directory)
-    place = replace(place, layers=tuple(layer for layer in place.layers if layer.is_dir()) or place.layers)
-    wrong: set[Path] = set()
+    directories = PlaybookDirectories.of(directory)
+    directories = replace(
+        directories, layers=tuple(layer for layer in directories.layers if layer.is_dir()) or directories.layers
+    )
+    invalid_files: set[Path] = set()
     before = -1
-    while len(wrong) > before:  # dropping one file can break references in others
-        before = len(wrong)
-        found, _ = _read_playbooks(place, probes, actions, tuned=True, leave_out=wrong)
-    names = format_first_names(sorted(file.name for file in wrong), 5)
-    instead = f"netdiag runs without {names}" if wrong else "netdiag runs with the valid playbooks"
-    return share_expected_keys(found[name] for name in sorted(found)), instead
+    while len(invalid_files) > before:  # dropping one file can break references in others
+        before = len(invalid_files)
+        playbooks, _ = _read_playbooks(directories, probes, actions, tuned=True, excluded=invalid_files)
+    names = format_first_names(sorted(file.name for file in invalid_files), 5)
+    consequence = f"netdiag runs without {names}" if invalid_files else "netdiag runs with the valid playbooks"
+    return share_expected_keys(playbooks[name] for name in sorted(playbooks)), consequence
 
 
-def lint_playbooks(directory: Path | PlaybookFolders, probes: Probes, actions: Actions) -> Sequence[str]:
+def lint_playbooks(directory: Path | PlaybookDirectories, probes: Probes, actions: Actions) -> Sequence[str]:
     """All lint errors as `file:line: message`, including those that `load_playbooks` tolerates for compatibility."""
     try:
-        return _read_playbooks(PlaybookFolders.of(directory), probes, actions, tuned=True, strict=True)[1]
+        return _read_playbooks(PlaybookDirectories.of(directory), probes, actions, tuned=True, strict=True)[1]
     except ConfigError as error:
         return error.lines
 
@@ -72,21 +74,21 @@ def read_playbook(text: str | bytes, file: str, probes: Probes, actions: Actions
     data = text.encode("utf-8", "surrogatepass") if isinstance(text, str) else text
     document = _parse(data, file)
     spec = validate_document(PlaybookSpec, document)
-    playbook, wrong = check_playbook(spec, hashlib.sha256(data).hexdigest(), probes, actions)
-    wrong = [*wrong, *(check_links([spec])[0] if linked else ())]
-    if playbook is None or wrong:
-        raise ConfigError(*_format_errors(document, wrong))
+    playbook, errors = check_playbook(spec, hashlib.sha256(data).hexdigest(), probes, actions)
+    errors = [*errors, *(check_links([spec])[0] if linked else ())]
+    if playbook is None or errors:
+        raise ConfigError(*_format_errors(document, errors))
     return playbook
 
 
-def read_specs(directory: Path | PlaybookFolders) -> Sequence[PlaybookSpec]:
+def read_specs(directory: Path | PlaybookDirectories) -> Sequence[PlaybookSpec]:
     """The raw, unchecked playbooks, without findings that a higher layer shadows. Raises ConfigError."""
-    chosen = read_layers(PlaybookFolders.of(directory)).choose_files()
-    specs = {one: validate_document(PlaybookSpec, _parse(one.data, str(one.file))) for one in chosen}
-    highest = {finding.id: one.layer for one, spec in specs.items() for finding in spec.findings}
+    chosen = read_layers(PlaybookDirectories.of(directory)).choose_files()
+    specs = {source: validate_document(PlaybookSpec, _parse(source.data, str(source.file))) for source in chosen}
+    highest = {finding.id: source.layer for source, spec in specs.items() for finding in spec.findings}
     return [
-        spec.model_copy(update={"findings": tuple(each for each in spec.findings if highest[each.id] == one.layer)})
-        for one, spec in sorted(specs.items(), key=lambda pair: pair[0].file.stem)
+        spec.model_copy(update={"findings": tuple(each for each in spec.findings if highest[each.id] == source.layer)})
+        for source, spec in sorted(specs.items(), key=lambda pair: pair[0].file.stem)
     ]
 
 
@@ -95,60 +97,67 @@ def _parse(data: bytes, file: str) -> Document:
 
 
 def _read_playbooks(
-    place: PlaybookFolders,
+    directories: PlaybookDirectories,
     probes: Probes,
     actions: Actions,
     *,
     tuned: bool,
     strict: bool = False,
-    leave_out: set[Path] | None = None,
+    excluded: set[Path] | None = None,
 ) -> tuple[Mapping[str, Playbook], Sequence[str]]:
-    """The loadable playbooks and all errors. Files in `leave_out` are skipped, and invalid ones are added to it."""
-    layers, broken = read_layers(place), set[Path]()
-    faults, chosen = list(layers.faults), layers.choose_files(leave_out or ())
-    if not chosen and not faults:
-        raise ConfigError(*(list(layers.notes()) or [f"{place}: no playbooks (*.yaml) in this directory"]))
+    """The loadable playbooks and all errors. Files in `excluded` are skipped, and invalid ones are added to it."""
+    layers, broken = read_layers(directories), set[Path]()
+    problems, chosen = list(layers.problems), layers.choose_files(excluded or ())
+    if not chosen and not problems:
+        raise ConfigError(*(list(layers.notes()) or [f"{directories}: no playbooks (*.yaml) in this directory"]))
     read: list[tuple[ChosenFile, _CheckedPlaybook]] = []
-    for one in chosen:
+    for source in chosen:
         try:
-            known = not strict and one.file.parent == place.packaged  # built-in playbooks are checked by the test suite
-            read.append((one, _check_cached(one.data, str(one.file), probes, actions, known=known)))
+            trusted = (
+                not strict and source.file.parent == directories.packaged
+            )  # built-in playbooks are checked by the test suite
+            read.append((source, _check_cached(source.data, str(source.file), probes, actions, trusted=trusted)))
         except ConfigError as error:
-            broken.add(one.file)
-            misnamed = f"{one.file}:1: `tune` and `packs` are valid only in pack.yaml: rename this file"
-            faults.extend([misnamed] if is_misnamed_pack(one.data) else error.lines)
+            broken.add(source.file)
+            misnamed = f"{source.file}:1: `tune` and `packs` are valid only in pack.yaml: rename this file"
+            problems.extend([misnamed] if is_misnamed_pack(source.data) else error.lines)
     read = [
-        (one, _yield_to_user(one, checked, read, shipped=one.file.parent == place.packaged)) for one, checked in read
+        (source, _apply_overrides(source, checked, read, shipped=source.file.parent == directories.packaged))
+        for source, checked in read
     ]
-    hidden = layers.list_hidden_names([one for one, _ in read])
-    links = check_links([checked.spec for _, checked in read], hidden, [one.layer for one, _ in read])
-    for index, (one, checked) in enumerate(read):
-        named = () if one.file.stem == checked.spec.name else (PlaybookError(("name",), "must match the file name"),)
-        warnings = [note for note in checked.notes if note.loads] if strict else ()
-        if wrong := [*named, *checked.wrong, *warnings, *links[index]]:
-            broken.add(one.file)
-            located = [_name_other_place(fault, [other for other, _ in read]) for fault in wrong]
-            faults.extend(_format_errors(_parse(one.data, str(one.file)), located))
-    found = {checked.playbook.name: checked.playbook for _, checked in read if checked.playbook}
-    if leave_out is not None:
-        leave_out |= broken
-    if broken or (faults and leave_out is None):
-        return found, faults
+    hidden = layers.list_hidden_names([source for source, _ in read])
+    links = check_links([checked.spec for _, checked in read], hidden, [source.layer for source, _ in read])
+    for index, (source, checked) in enumerate(read):
+        named = () if source.file.stem == checked.spec.name else (PlaybookError(("name",), "must match the file name"),)
+        warnings = [note for note in checked.notes if note.still_loads] if strict else ()
+        if errors := [*named, *checked.errors, *warnings, *links[index]]:
+            broken.add(source.file)
+            located = [_add_related_location(problem, [other for other, _ in read]) for problem in errors]
+            problems.extend(_format_errors(_parse(source.data, str(source.file)), located))
+    playbooks = {checked.playbook.name: checked.playbook for _, checked in read if checked.playbook}
+    if excluded is not None:
+        excluded |= broken
+    if broken or (problems and excluded is None):
+        return playbooks, problems
     if tuned:
-        found = {book.name: book for book in shadow_ids([(one.layer, found[one.file.stem]) for one in chosen])}
+        playbooks = {
+            book.name: book for book in shadow_ids([(source.layer, playbooks[source.file.stem]) for source in chosen])
+        }
     mistuned = [
         error
-        for layer in layers.found
-        if layer.written is not None
-        for error in _format_errors(layer.written, check_tuning(layer.tune, found, hidden))
+        for layer in layers.items
+        if layer.document is not None
+        for error in _format_errors(layer.document, check_tuning(layer.tune, playbooks, hidden))
     ]
     tuned = tuned and not mistuned
-    settled = {one.file.stem: _settle(found[one.file.stem], one, layers, tuned=tuned) for one in chosen}
-    return settled, [*faults, *mistuned]
+    settled = {
+        source.file.stem: _apply_tuning(playbooks[source.file.stem], source, layers, tuned=tuned) for source in chosen
+    }
+    return settled, [*problems, *mistuned]
 
 
-def _yield_to_user(
-    one: ChosenFile,
+def _apply_overrides(
+    source: ChosenFile,
     checked: "_CheckedPlaybook",
     read: Sequence[tuple[ChosenFile, "_CheckedPlaybook"]],
     *,
@@ -157,27 +166,27 @@ def _yield_to_user(
     """Remove what higher layers override in `expects` and, in a built-in playbook, what plugins override."""
     probes, actions = checked.probes, checked.actions
     plugins = find_plugin_names(checked.spec, probes, actions) if shipped else {}
-    above = [(theirs.spec, str(other.file)) for other, theirs in read if other.layer > one.layer]
+    above = [(theirs.spec, str(other.file)) for other, theirs in read if other.layer > source.layer]
     shadowed = plugins | find_retyped_keys(checked.spec, above)
-    if not shadowed or (checked.wrong and not plugins):
+    if not shadowed or (checked.errors and not plugins):
         return checked
     spec = remove_shadowed(checked.spec, shadowed, probes, actions)
-    playbook, wrong = check_playbook(spec, hashlib.sha256(one.data).hexdigest(), probes, actions)
-    playbook = replace(playbook, file=str(one.file), shadowed=shadowed) if playbook else None
-    return replace(checked, spec=spec, playbook=playbook, wrong=wrong, notes=())
+    playbook, errors = check_playbook(spec, hashlib.sha256(source.data).hexdigest(), probes, actions)
+    playbook = replace(playbook, file=str(source.file), shadowed=shadowed) if playbook else None
+    return replace(checked, spec=spec, playbook=playbook, errors=errors, notes=())
 
 
-def _settle(playbook: Playbook, one: ChosenFile, layers: Layers, *, tuned: bool) -> Playbook:
-    tunes = [layer.tune for layer in layers.found[one.layer :] if layer.tune] if tuned else []
+def _apply_tuning(playbook: Playbook, source: ChosenFile, layers: Layers, *, tuned: bool) -> Playbook:
+    tunes = [layer.tune for layer in layers.items[source.layer :] if layer.tune] if tuned else []
     playbook = tune_playbook(playbook, tunes) if tunes else playbook
-    return replace(playbook, replaces=one.replaces) if one.replaces else playbook
+    return replace(playbook, replaces=source.replaces) if source.replaces else playbook
 
 
-def _name_other_place(fault: PlaybookError, files: Sequence[ChosenFile]) -> PlaybookError:
-    if fault.beside is None:
-        return fault
-    other, path = files[fault.beside[0]], fault.beside[1]
-    return replace(fault, what=f"{fault.what} ({_parse(other.data, str(other.file)).place(path)})")
+def _add_related_location(problem: PlaybookError, files: Sequence[ChosenFile]) -> PlaybookError:
+    if problem.related is None:
+        return problem
+    other, path = files[problem.related[0]], problem.related[1]
+    return replace(problem, message=f"{problem.message} ({_parse(other.data, str(other.file)).locate(path)})")
 
 
 @dataclass(frozen=True, slots=True)
@@ -186,7 +195,7 @@ class _CheckedPlaybook:
     actions: Actions
     spec: PlaybookSpec
     playbook: Playbook | None
-    wrong: Sequence[PlaybookError]
+    errors: Sequence[PlaybookError]
     notes: Sequence[PlaybookError]
 
 
@@ -195,29 +204,34 @@ _CHECKED_FILES: OrderedDict[tuple[str, str, bool], _CheckedPlaybook] = OrderedDi
 _CHECKED_FILES_MAX = 128
 
 
-def _check_cached(data: bytes, file: str, probes: Probes, actions: Actions, *, known: bool) -> _CheckedPlaybook:
+def _check_cached(data: bytes, file: str, probes: Probes, actions: Actions, *, trusted: bool) -> _CheckedPlaybook:
     """Raises ConfigError."""
     revision = hashlib.sha256(data).hexdigest()
-    found = _CHECKED_FILES.get((file, revision, known))
-    if found is None or (found.probes, found.actions) != (probes, actions):
+    cached = _CHECKED_FILES.get((file, revision, trusted))
+    if cached is None or (cached.probes, cached.actions) != (probes, actions):
         spec = validate_document(PlaybookSpec, _parse(data, file))
-        playbook, wrong, notes = judge_playbook(spec, revision, probes, actions, known=known)
+        playbook, errors, notes = compile_playbook(spec, revision, probes, actions, prevalidated=trusted)
         playbook = replace(playbook, file=file) if playbook else None
-        _CHECKED_FILES[file, revision, known] = found = _CheckedPlaybook(probes, actions, spec, playbook, wrong, notes)
+        _CHECKED_FILES[file, revision, trusted] = cached = _CheckedPlaybook(
+            probes, actions, spec, playbook, errors, notes
+        )
         if len(_CHECKED_FILES) > _CHECKED_FILES_MAX:
             _CHECKED_FILES.popitem(last=False)
-    return found
+    return cached
 
 
-def _format_errors(document: Document, wrong: Sequence[PlaybookError]) -> list[str]:
-    placed = [
-        (document.inside(fault.path, fault.line) if fault.column else document.place(fault.path), fault)
-        for fault in wrong
+def _format_errors(document: Document, errors: Sequence[PlaybookError]) -> list[str]:
+    located = [
+        (
+            document.locate_in_scalar(problem.path, problem.line) if problem.column else document.locate(problem.path),
+            problem,
+        )
+        for problem in errors
     ]
     lines = []
-    for place, fault in sorted(placed, key=lambda pair: pair[0].line):
-        where = ".".join(_format_step(document, fault.path[: size + 1]) for size in range(len(fault.path)))
-        lines.append(f"{place}: {where}: {fault.what}{f' (column {fault.column})' if fault.column else ''}")
+    for location, problem in sorted(located, key=lambda pair: pair[0].line):
+        where = ".".join(_format_step(document, problem.path[: size + 1]) for size in range(len(problem.path)))
+        lines.append(f"{location}: {where}: {problem.message}{f' (column {problem.column})' if problem.column else ''}")
     return list(dict.fromkeys(lines))
 
 
@@ -230,18 +244,18 @@ def _format_step(document: Document, path: tuple[str | int, ...]) -> str:
     return named if isinstance(named, str) else str(path[-1])
 
 
-def list_all_notes(directory: Path | PlaybookFolders, probes: Probes, actions: Actions) -> Sequence[str]:
+def list_all_notes(directory: Path | PlaybookDirectories, probes: Probes, actions: Actions) -> Sequence[str]:
     """Warnings for the user's playbooks, including invalid ones, so that the author can fix everything at once."""
-    place, messages = PlaybookFolders.of(directory), list[str]()
+    directories, messages = PlaybookDirectories.of(directory), list[str]()
     with suppress(ConfigError):  # `lint_playbooks` reports an unreadable directory
-        for one in read_layers(place).choose_files():
-            if one.file.parent in place.own:
+        for source in read_layers(directories).choose_files():
+            if source.file.parent in directories.user_layers:
                 with suppress(ConfigError):  # and an invalid file
-                    notes = _check_cached(one.data, str(one.file), probes, actions, known=False).notes
-                    messages += _format_notes(notes, one.data, str(one.file))
+                    notes = _check_cached(source.data, str(source.file), probes, actions, trusted=False).notes
+                    messages += _format_notes(notes, source.data, str(source.file))
         messages += [
             f"{winner}: replaces {name} of playbook {playbook.name}; rename yours to use both"
-            for playbook in load_valid_playbooks(place, probes, actions)[0].values()
+            for playbook in load_valid_playbooks(directories, probes, actions)[0].values()
             for name, winner in playbook.shadowed.items()
         ]
     return messages
@@ -249,5 +263,5 @@ def list_all_notes(directory: Path | PlaybookFolders, probes: Probes, actions: A
 
 def _format_notes(notes: Sequence[PlaybookError], data: bytes, file: str) -> list[str]:
     document = _parse(data, file)
-    certain = [note for note in notes if not note.loads]
-    return _format_errors(document, [*certain, *find_cut_texts(data.decode("utf-8-sig"), document)])
+    certain = [note for note in notes if not note.still_loads]
+    return _format_errors(document, [*certain, *find_truncated_strings(data.decode("utf-8-sig"), document)])

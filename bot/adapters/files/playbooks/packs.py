@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
 
-from bot.adapters.files.playbooks.folders import PlaybookFolders
+from bot.adapters.files.playbooks.directories import PlaybookDirectories
 from bot.adapters.files.source import list_yaml_files
 from bot.adapters.files.strict_yaml import Document, load
 from bot.adapters.files.validate import validate_document
@@ -24,21 +24,21 @@ PACK = "pack"
 _REST_OF_COMMIT = re.compile(r"(?<=@[0-9a-f]{12})[0-9a-f]+")
 _ID = re.compile(rb"""\bid: *["']?([a-z][a-z0-9-]*)""")
 _PACK_KEY = re.compile(rb"^(?:tune|packs)\s*:", re.MULTILINE)
-_OWN_KEY = rb"""["']?(?:probes|findings|measures|tune|packs)["']?\s*:"""
-_OWN_MAPPING = re.compile(rb"^(?:\xef\xbb\xbf)?" + _OWN_KEY, re.MULTILINE)
-_OWN_LIST = re.compile(rb"^(?:- +|  )" + _OWN_KEY, re.MULTILINE)
+_NATIVE_KEY = rb"""["']?(?:probes|findings|measures|tune|packs)["']?\s*:"""
+_NATIVE_MAPPING = re.compile(rb"^(?:\xef\xbb\xbf)?" + _NATIVE_KEY, re.MULTILINE)
+_NATIVE_LIST = re.compile(rb"^(?:- +|  )" + _NATIVE_KEY, re.MULTILINE)
 """Keys that only netdiag files have. A list with them is an invalid playbook rather than an Ansible file."""
 
 
 @dataclass(frozen=True, slots=True)
 class Layer:
-    """A playbook directory: its files by name, the Ansible files to skip (`foreign`), and its `pack.yaml`."""
+    """A playbook directory: its files by name, the Ansible files to skip (`ansible_files`), and its `pack.yaml`."""
 
-    folder: Path
+    directory: Path
     files: Mapping[str, tuple[Path, bytes]]
-    foreign: Sequence[Path]
+    ansible_files: Sequence[Path]
     pack: PackSpec | None = None
-    written: Document | None = None
+    document: Document | None = None
 
     @property
     def tune(self) -> Mapping[str, Any]:
@@ -59,87 +59,89 @@ class ChosenFile:
 class Layers:
     """All layers, lowest first, and the errors from reading them."""
 
-    place: PlaybookFolders
-    found: list[Layer] = field(default_factory=list)
-    faults: list[str] = field(default_factory=list)
+    directories: PlaybookDirectories
+    items: list[Layer] = field(default_factory=list)
+    problems: list[str] = field(default_factory=list)
 
-    def choose_files(self, leave_out: Collection[Path] = ()) -> Sequence[ChosenFile]:
+    def choose_files(self, excluded: Collection[Path] = ()) -> Sequence[ChosenFile]:
         """The highest layer's file for each playbook, in layer order. An identical copy is not an override."""
         chosen: dict[str, ChosenFile] = {}
-        for number, layer in enumerate(self.found):
+        for number, layer in enumerate(self.items):
             for name, (file, data) in layer.files.items():
-                if file in leave_out:
+                if file in excluded:
                     continue
                 below = chosen.get(name)
                 if below is None or below.data != data:
                     chosen[name] = ChosenFile(file, data, number, str(below.file) if below else "")
-        return sorted(chosen.values(), key=lambda one: (one.layer, one.file.name))
+        return sorted(chosen.values(), key=lambda file: (file.layer, file.file.name))
 
     def list_hidden_names(self, read: Sequence[ChosenFile]) -> frozenset[str]:
         """Playbooks and findings that exist but are overridden, invalid or inactive. References to them are valid."""
-        used = {one.file for one in read}
-        files = [file for layer in self.found for file in layer.files.values()]
-        if (packaged := self.place.packaged) and packaged not in self.place.layers:
-            files += _read_folder(packaged, []).files.values()
+        used = {file.file for file in read}
+        files = [file for layer in self.items for file in layer.files.values()]
+        if (packaged := self.directories.packaged) and packaged not in self.directories.layers:
+            files += _read_directory(packaged, []).files.values()
         hidden = [(file.stem, data) for file, data in files if file not in used]
         return frozenset(name for stem, data in hidden for name in (stem, *map(bytes.decode, _ID.findall(data))))
 
     def notes(self) -> Iterator[str]:
-        for layer in self.found:
-            if layer.foreign:
-                names = format_first_names([file.name for file in layer.foreign], 3)
-                yield f"{layer.folder}: skipped {format_count(len(layer.foreign), 'Ansible file')} ({names})"
+        for layer in self.items:
+            if layer.ansible_files:
+                names = format_first_names([file.name for file in layer.ansible_files], 3)
+                yield f"{layer.directory}: skipped {format_count(len(layer.ansible_files), 'Ansible file')} ({names})"
 
 
-def read_layers(place: PlaybookFolders) -> Layers:
+def read_layers(directories: PlaybookDirectories) -> Layers:
     """Raises ConfigError if a directory does not exist."""
-    layers = Layers(place)
-    for folder in place.layers:
-        if not folder.is_dir():
-            raise ConfigError(f"{folder}: no such directory; create it and add playbooks (*.yaml)")
-        layer = _read_folder(folder, layers.faults)
-        for pack, where in list_git_packs(layer):
+    layers = Layers(directories)
+    for directory in directories.layers:
+        if not directory.is_dir():
+            raise ConfigError(f"{directory}: no such directory; create it and add playbooks (*.yaml)")
+        layer = _read_directory(directory, layers.problems)
+        for pack, location in list_git_packs(layer):
             try:
-                layers.found.append(_read_fetched(pack, place.fetched, layers.faults))
+                layers.items.append(_read_fetched(pack, directories.fetched, layers.problems))
             except ConfigError as error:
-                layers.faults.append(f"{where}: {error}")
-        layers.found.append(layer)
+                layers.problems.append(f"{location}: {error}")
+        layers.items.append(layer)
     return layers
 
 
 def list_git_packs(layer: Layer) -> Iterator[tuple[GitPackSpec, Location]]:
-    if layer.pack and layer.written:
-        yield from ((pack, layer.written.place(("packs", number))) for number, pack in enumerate(layer.pack.packs))
+    if layer.pack and layer.document:
+        yield from ((pack, layer.document.locate(("packs", number))) for number, pack in enumerate(layer.pack.packs))
 
 
-def fetch_packs(place: PlaybookFolders) -> Sequence[tuple[GitPackSpec, bool]]:
+def fetch_packs(directories: PlaybookDirectories) -> Sequence[tuple[GitPackSpec, bool]]:
     """Fetch all Git packs, returning each with whether it was new. Raises ConfigError."""
     from bot.adapters.files.playbooks.git_packs import fetch_pack  # noqa: PLC0415 - needed only for Git packs
 
     done = []
-    for folder in place.layers:
-        faults: list[str] = []
-        layer = _read_folder(folder, faults)
-        if faults:
-            raise ConfigError(*faults)
-        for pack, where in list_git_packs(layer):
+    for directory in directories.layers:
+        problems: list[str] = []
+        layer = _read_directory(directory, problems)
+        if problems:
+            raise ConfigError(*problems)
+        for pack, location in list_git_packs(layer):
             try:
-                done.append((pack, fetch_pack(pack, folder, place.fetched or folder)))
+                done.append((pack, fetch_pack(pack, directory, directories.fetched or directory)))
             except (ConfigError, OSError) as error:
-                raise ConfigError(f"{where}: {error}") from None
+                raise ConfigError(f"{location}: {error}") from None
     return done
 
 
-def describe_origin(file: Path, place: PlaybookFolders) -> str:
-    folder = file.parent
-    if folder == place.packaged:
+def describe_origin(file: Path, directories: PlaybookDirectories) -> str:
+    directory = file.parent
+    if directory == directories.packaged:
         return "netdiag"
-    return _REST_OF_COMMIT.sub("", unquote(folder.name)) if folder.parent == place.fetched else str(folder)
+    return (
+        _REST_OF_COMMIT.sub("", unquote(directory.name)) if directory.parent == directories.fetched else str(directory)
+    )
 
 
-def _read_folder(folder: Path, faults: list[str]) -> Layer:
-    files = list_yaml_files(folder)
-    faults += [
+def _read_directory(directory: Path, problems: list[str]) -> Layer:
+    files = list_yaml_files(directory)
+    problems += [
         f"{after}: {before.name} also exists; keep only one"
         for before, after in pairwise(files)
         if before.stem == after.stem
@@ -150,38 +152,38 @@ def _read_folder(folder: Path, faults: list[str]) -> Layer:
             with file.open("rb") as opened:
                 read[file] = opened.read(MAX_PLAYBOOK_BYTES + 1)  # enough to report that it is too large
         except OSError as error:
-            faults.append(f"{file}: cannot be read: {error.strerror}")
-    return _sort_files(folder, read, faults)
+            problems.append(f"{file}: cannot be read: {error.strerror}")
+    return _build_layer(directory, read, problems)
 
 
-def _read_fetched(pack: GitPackSpec, fetched: Path | None, faults: list[str]) -> Layer:
+def _read_fetched(pack: GitPackSpec, git_cache: Path | None, problems: list[str]) -> Layer:
     """Raises ConfigError if the pack has not been fetched or has been modified."""
-    from bot.adapters.files.playbooks.git_packs import find_pack_folder, read_pack_files  # noqa: PLC0415 - as above
+    from bot.adapters.files.playbooks.git_packs import find_pack_directory, read_pack_files  # noqa: PLC0415 - as above
 
-    layer = _sort_files(find_pack_folder(pack, fetched), read_pack_files(pack, fetched), faults)
+    layer = _build_layer(find_pack_directory(pack, git_cache), read_pack_files(pack, git_cache), problems)
     if layer.pack and layer.pack.packs:
         raise ConfigError("a Git pack cannot include other packs: list them here and remove them there")
     return layer
 
 
-def _sort_files(folder: Path, read: Mapping[Path, bytes], faults: list[str]) -> Layer:
-    foreign = _find_foreign(read)
-    files = {file.stem: (file, data) for file, data in read.items() if file not in foreign}
+def _build_layer(directory: Path, read: Mapping[Path, bytes], problems: list[str]) -> Layer:
+    ansible_files = _find_ansible_files(read)
+    files = {file.stem: (file, data) for file, data in read.items() if file not in ansible_files}
     if PACK in files:
         file, data = files.pop(PACK)
         try:
-            written = load(data, str(file))
-            return Layer(folder, files, foreign, validate_document(PackSpec, written), written)
+            document = load(data, str(file))
+            return Layer(directory, files, ansible_files, validate_document(PackSpec, document), document)
         except ConfigError as error:
-            faults.extend(error.lines)
-    return Layer(folder, files, foreign)
+            problems.extend(error.lines)
+    return Layer(directory, files, ansible_files)
 
 
-def _find_foreign(read: Mapping[Path, bytes]) -> Sequence[Path]:
+def _find_ansible_files(read: Mapping[Path, bytes]) -> Sequence[Path]:
     """Ansible plays and tasks and, if there are any, all other files without netdiag keys."""
     lists = {file for file, data in read.items() if _is_list(data)}
-    own = {file for file, data in read.items() if (_OWN_LIST if file in lists else _OWN_MAPPING).search(data)}
-    return [file for file in read if file not in own] if lists - own else ()
+    native = {file for file, data in read.items() if (_NATIVE_LIST if file in lists else _NATIVE_MAPPING).search(data)}
+    return [file for file in read if file not in native] if lists - native else ()
 
 
 def is_misnamed_pack(data: bytes) -> bool:

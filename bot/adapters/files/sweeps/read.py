@@ -25,14 +25,14 @@ from bot.core.sweep.sweep import CronSchedule, IntervalSchedule, Sweep
 _NAME = re.compile(r"[a-z0-9][a-z0-9-]{0,62}")
 CHANNEL = re.compile(r"[CGD][A-Z0-9]{2,}")
 _SOME_MONDAY = datetime(2030, 1, 7, tzinfo=UTC)
-_LOOKED_AT = 200
+_MAX_DUE_TIMES = 200
 
 
-def collect_error(faults: list[str], document: Document, path: tuple[str | int, ...], read: Callable[[], Any]) -> Any:
+def collect_error(problems: list[str], document: Document, path: tuple[str | int, ...], read: Callable[[], Any]) -> Any:
     try:
         return read()
     except (ValueError, RequestError) as error:
-        faults.append(f"{document.place(path)}: {error}")
+        problems.append(f"{document.locate(path)}: {error}")
         return None
 
 
@@ -43,15 +43,15 @@ class SweepReader:
     document: Document
     file: SweepsFile
     name: str
-    faults: list[str]
-    world: SweepReferences
+    problems: list[str]
+    references: SweepReferences
     entry: SweepEntry = field(init=False)
 
     def __post_init__(self) -> None:
         self.entry = self.file.sweeps[self.name]
 
     def sweep(self) -> Sweep | None:
-        before = len(self.faults)
+        before = len(self.problems)
         zone = self._get_value("zone") or "UTC"
         self._try_reading("zone", lambda: times.load_zone(zone))
         when = self._read_schedule()
@@ -69,8 +69,8 @@ class SweepReader:
         }
         if not _NAME.fullmatch(self.name):
             self._add_error("", f'"{self.name}" is not a valid name; use lower-case letters, digits and hyphens')
-        self._try_reading("target", lambda: select_hosts(self.world.inventory, self.entry.target))
-        if when is None or len(self.faults) > before:
+        self._try_reading("target", lambda: select_hosts(self.references.inventory, self.entry.target))
+        if when is None or len(self.problems) > before:
             return None
         sweep = Sweep(
             name=self.name,
@@ -80,33 +80,33 @@ class SweepReader:
             zone=zone,
             params={key: format_scalar(value) for key, value in self.entry.params.items()},
             enabled=self.entry.enabled,
-            place=str(self.document.place(("sweeps", self.name))),
+            place=str(self.document.locate(("sweeps", self.name))),
             **{key: value for key, value in read.items() if value is not None},
         )
         self._try_reading("jitter", lambda: _check_jitter(sweep))
-        return sweep if len(self.faults) == before else None
+        return sweep if len(self.problems) == before else None
 
     def _look_up(self, key: str) -> tuple[Any, Any]:
-        own: Any = self.entry
-        shared: Any = self.file.defaults
+        value: Any = self.entry
+        default: Any = self.file.defaults
         for part in key.split("."):
-            own, shared = getattr(own, part, None), getattr(shared, part, None)
-        return own, shared
+            value, default = getattr(value, part, None), getattr(default, part, None)
+        return value, default
 
     def _get_value(self, key: str) -> Any:
-        own, shared = self._look_up(key)
-        return shared if own is None else own
+        value, default = self._look_up(key)
+        return default if value is None else value
 
     def _find_path(self, key: str) -> tuple[str | int, ...]:
-        own, shared = self._look_up(key)
+        value, default = self._look_up(key)
         parts = tuple(key.split(".")) if key else ()
-        return ("defaults", *parts) if own is None and shared is not None else ("sweeps", self.name, *parts)
+        return ("defaults", *parts) if value is None and default is not None else ("sweeps", self.name, *parts)
 
-    def _add_error(self, key: str, said: str) -> None:
-        self.faults.append(f"{self.document.place(self._find_path(key))}: {said}")
+    def _add_error(self, key: str, message: str) -> None:
+        self.problems.append(f"{self.document.locate(self._find_path(key))}: {message}")
 
     def _try_reading(self, key: str, read: Callable[[], Any]) -> Any:
-        return collect_error(self.faults, self.document, self._find_path(key), read)
+        return collect_error(self.problems, self.document, self._find_path(key), read)
 
     def _read_schedule(self) -> IntervalSchedule | CronSchedule | None:
         every, cron = self.entry.every, self.entry.cron
@@ -119,22 +119,22 @@ class SweepReader:
         seconds = self._read_duration("every", 10, 366 * DAY)
         return None if seconds is None else IntervalSchedule(seconds)
 
-    def _read_duration(self, key: str, least: int, most: int) -> int | None:
+    def _read_duration(self, key: str, minimum: int, maximum: int) -> int | None:
         """A duration in seconds; None if it is not set or invalid."""
         name, text = key.rpartition(".")[2], self._get_value(key)
         if text is None:
             return None
-        seconds = times.read_duration(text, zero=True)
+        seconds = times.read_duration(text, allow_zero=True)
         if seconds is None:
             self._add_error(key, f'{name}: "{text}" is not a duration; use 90s, 15m, 2h or 1d')
-        elif not least <= seconds <= most:
-            limits = f"{format_exact_duration(least)} and {format_exact_duration(most)}"
+        elif not minimum <= seconds <= maximum:
+            limits = f"{format_exact_duration(minimum)} and {format_exact_duration(maximum)}"
             self._add_error(key, f"{name}: {text} is not between {limits}")
         return seconds
 
     def _read_owner(self) -> str:
         owner: str = self._get_value("owner") or ""
-        people = self.world.people
+        people = self.references.people
         if owner and people is not None and owner not in people:
             self._add_error("owner", f"owner: {explain_unknown_person(owner)}")
         return owner
@@ -148,16 +148,16 @@ class SweepReader:
         return channel
 
     def _read_playbooks(self) -> tuple[str, ...]:
-        names, known = self.entry.playbooks, self.world.playbooks
+        names, known = self.entry.playbooks, self.references.playbooks
         for index, name in enumerate(names):
-            place = self.document.place(("sweeps", self.name, "playbooks", index))
+            location = self.document.locate(("sweeps", self.name, "playbooks", index))
             if name not in known:
-                self.faults.append(f'{place}: no playbook "{name}"{suggest_name(name, known)}')
+                self.problems.append(f'{location}: no playbook "{name}"{suggest_name(name, known)}')
             elif name in names[:index]:
-                self.faults.append(f'{place}: playbook "{name}" is listed twice; keep one')
+                self.problems.append(f'{location}: playbook "{name}" is listed twice; keep one')
         chosen = [known[name] for name in names or known if name in known]
-        given = {key: format_scalar(value) for key, value in self.entry.params.items()}
-        self._try_reading("params", lambda: check_parameters(chosen, given))
+        params = {key: format_scalar(value) for key, value in self.entry.params.items()}
+        self._try_reading("params", lambda: check_parameters(chosen, params))
         return tuple(names)
 
     def _read_quiet_hours(self, zone: str) -> tuple[TimeWindow, ...]:
@@ -167,8 +167,10 @@ class SweepReader:
         return tuple(found)
 
     def _read_tuning(self) -> FaultTuning:
-        most = {"flap_window": 30 * DAY, "remind_after": 90 * DAY, "horizon": 365 * DAY}
-        read: dict[str, Any] = {key: self._read_duration(f"thresholds.{key}", 60, limit) for key, limit in most.items()}
+        maximum = {"flap_window": 30 * DAY, "remind_after": 90 * DAY, "horizon": 365 * DAY}
+        read: dict[str, Any] = {
+            key: self._read_duration(f"thresholds.{key}", 60, limit) for key, limit in maximum.items()
+        }
         for name in ("open_after", "resolve_after", "flap_changes", "least"):
             read[name] = self._get_value(f"thresholds.{name}")
         assert read.keys() == {known.name for known in fields(FaultTuning)}
@@ -186,5 +188,5 @@ def _check_jitter(sweep: Sweep) -> None:
 
 
 def _list_intervals(sweep: Sweep) -> Iterator[timedelta]:
-    due_times = due_times_between(sweep, _SOME_MONDAY, _SOME_MONDAY + timedelta(days=400), _LOOKED_AT)
+    due_times = due_times_between(sweep, _SOME_MONDAY, _SOME_MONDAY + timedelta(days=400), _MAX_DUE_TIMES)
     return (after - before for before, after in pairwise(due_times))

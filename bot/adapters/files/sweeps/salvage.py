@@ -14,8 +14,8 @@ from bot.core.text import format_first_names
 Convert = Callable[[Document], SweepConfig]
 
 
-def keep_valid_entries(document: Document, convert: Convert, before: SweepConfig) -> tuple[SweepConfig, str] | None:
-    """The valid entries, invalid ones as they were `before`, and the consequence. None if there are no sweeps."""
+def keep_valid_entries(document: Document, convert: Convert, previous: SweepConfig) -> tuple[SweepConfig, str] | None:
+    """The valid entries, invalid ones as they were `previous`, and the consequence. None if there are no sweeps."""
     top = document.value
     if not isinstance(top, dict) or not isinstance(top.get("sweeps"), dict):
         return None
@@ -26,31 +26,33 @@ def keep_valid_entries(document: Document, convert: Convert, before: SweepConfig
         try:
             sweeps |= convert(replace(document, value={**defaults, "sweeps": {name: entry}})).sweeps
         except ConfigError as error:
-            if name in before.sweeps:
-                sweeps[name] = before.sweeps[name]
+            if name in previous.sweeps:
+                sweeps[name] = previous.sweeps[name]
                 kept.append(name)
             else:
                 stopped.append(StoppedSweep(name, str(error), _find_channel(entry, top.get("defaults"))))
-    found = convert(replace(document, value={}))
+    config = convert(replace(document, value={}))
     for key in ("maintenance", "messages_per_hour"):
-        part = before
+        part = previous
         with suppress(ConfigError):
             part = convert(replace(document, value={key: top[key]} if key in top else {}))
-        found = replace(found, **{key: getattr(part, key)})
+        config = replace(config, **{key: getattr(part, key)})
     sentences = [
-        _say(kept, "keeps its previous settings", "keep their previous settings"),
-        _say([one.name for one in stopped]),
+        _describe_sweeps(kept, "keeps its previous settings", "keep their previous settings"),
+        _describe_sweeps([sweep.name for sweep in stopped]),
     ]
-    instead = ", and ".join(filter(None, sentences)) or "the sweeps run without the invalid entries"
-    return replace(found, sweeps=sweeps, stopped=tuple(stopped)), instead
+    consequence = ", and ".join(filter(None, sentences)) or "the sweeps run without the invalid entries"
+    return replace(config, sweeps=sweeps, stopped=tuple(stopped)), consequence
 
 
 def _find_channel(*levels: Any) -> str:
-    given = [level["channel"] for level in levels if isinstance(level, dict) and level.get("channel")]
-    return given[0] if given and isinstance(given[0], str) and CHANNEL.fullmatch(given[0]) else ""
+    channels = [level["channel"] for level in levels if isinstance(level, dict) and level.get("channel")]
+    return channels[0] if channels and isinstance(channels[0], str) and CHANNEL.fullmatch(channels[0]) else ""
 
 
-def _say(names: Sequence[str], one: str = "does not run", many: str = "do not run") -> str:
+def _describe_sweeps(names: Sequence[str], singular: str = "does not run", plural: str = "do not run") -> str:
     if not names:
         return ""
-    return f"the sweep {names[0]} {one}" if len(names) == 1 else f"the sweeps {format_first_names(names, 5)} {many}"
+    return (
+        f"the sweep {names[0]} {singular}" if len(names) == 1 else f"the sweeps {format_first_names(names, 5)} {plural}"
+    )

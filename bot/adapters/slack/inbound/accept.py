@@ -11,11 +11,11 @@ from bot.adapters.slack.inbound.inbox import BUSY_TEXT, STORE_DOWN_TEXT, Inbox, 
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.reply_to import from_body, send_answer
 from bot.adapters.slack.views.answers import short_answer
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 
 log = structlog.get_logger()
 
-PATIENCE = 1.0
+STORE_WAIT_SECONDS = 1.0
 """Seconds that an acknowledgement waits for the store. Slack shows an error after three."""
 
 
@@ -26,7 +26,7 @@ async def accept_job(api: SlackApi, inbox: Inbox, job: Job, ack: Callable[[], Aw
     """
     async with asyncio.TaskGroup() as tasks:
         storing = tasks.create_task(admit_job(inbox, job))
-        await asyncio.wait({storing}, timeout=PATIENCE)
+        await asyncio.wait({storing}, timeout=STORE_WAIT_SECONDS)
         late = not storing.done()
         if late:
             await ack()
@@ -35,19 +35,19 @@ async def accept_job(api: SlackApi, inbox: Inbox, job: Job, ack: Callable[[], Aw
         return stored
     if not late:
         await ack()
-    await go_on(api, inbox, job, stored)
+    await dispatch_stored_job(api, inbox, job, stored)
     return ""
 
 
 async def start_job(api: SlackApi, inbox: Inbox, job: Job) -> None:
-    await go_on(api, inbox, *await admit_job(inbox, job))
+    await dispatch_stored_job(api, inbox, *await admit_job(inbox, job))
 
 
 async def admit_job(inbox: Inbox, job: Job) -> tuple[Job, bool | str]:
     """Apply the user's rate limit and store the job. Returns the job to run, and the result of `store_job`."""
     try:
-        job = await inbox.limit(job)
-    except JournalDown as error:
+        job = await inbox.apply_rate_limit(job)
+    except StoreUnavailable as error:
         log.warning("slack.job.refused", kind=job.kind, key=job.key, why=str(error))
         return job, STORE_DOWN_TEXT
     return job, await store_job(inbox, job)
@@ -56,19 +56,19 @@ async def admit_job(inbox: Inbox, job: Job) -> tuple[Job, bool | str]:
 async def store_job(inbox: Inbox, job: Job) -> bool | str:
     """Whether the job is new, or why it could not be stored."""
     try:
-        return await inbox.take(job)
-    except (InboxFull, JournalDown) as error:
+        return await inbox.accept(job)
+    except (InboxFull, StoreUnavailable) as error:
         log.warning("slack.job.refused", kind=job.kind, key=job.key, why=str(error) or "too many jobs wait")
         return BUSY_TEXT if isinstance(error, InboxFull) else STORE_DOWN_TEXT
 
 
-async def go_on(api: SlackApi, inbox: Inbox, job: Job, stored: bool | str) -> None:
+async def dispatch_stored_job(api: SlackApi, inbox: Inbox, job: Job, stored: bool | str) -> None:
     if stored is True:
-        inbox.go(job)
+        inbox.enqueue(job)
         if job.kind != "say" and (ignored := job.body.get("command", {}).get("ignored")):
-            where, command = from_body(job.body)
-            said = short_answer(f"Ignored: {', '.join(ignored)}.", f"I read that as: {command.typed('').strip()}")
-            await send_answer(api, where, said, key=f"ignored:{job.key}")
+            origin, command = from_body(job.body)
+            notice = short_answer(f"Ignored: {', '.join(ignored)}.", f"I read that as: {command.to_text('').strip()}")
+            await send_answer(api, origin, notice, key=f"ignored:{job.key}")
     elif isinstance(stored, str) and job.kind != "home":
-        where = from_body(job.body)[0] if "where" in job.body else Click(**job.body).where
-        await send_answer(api, where, short_answer(stored), key=f"untaken:{job.key}")
+        origin = from_body(job.body)[0] if "where" in job.body else Click(**job.body).where
+        await send_answer(api, origin, short_answer(stored), key=f"untaken:{job.key}")

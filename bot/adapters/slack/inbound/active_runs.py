@@ -15,7 +15,7 @@ class RunCancelled(RequestError):
     """The requester cancelled the run."""
 
 
-class Flight(Protocol):
+class TrackedRun(Protocol):
     """A run in progress. `latest` is None until it has started."""
 
     latest: RunProgress | None
@@ -24,7 +24,7 @@ class Flight(Protocol):
 @dataclass(eq=False, slots=True)
 class _Entry(Generic[T]):
     user: str
-    flight: Flight
+    tracked: TrackedRun
     task: "asyncio.Task[T]"
 
 
@@ -34,9 +34,9 @@ class ActiveRuns(Generic[T]):
 
     _entries: set[_Entry[T]] = field(default_factory=set)
 
-    async def watch(self, user: str, flight: Flight, work: Coroutine[None, None, T]) -> T | RequestError:
+    async def run_cancellable(self, user: str, tracked: TrackedRun, work: Coroutine[None, None, T]) -> T | RequestError:
         async with asyncio.TaskGroup() as tasks:
-            entry = _Entry(user, flight, tasks.create_task(work))
+            entry = _Entry(user, tracked, tasks.create_task(work))
             self._entries.add(entry)
             try:
                 await asyncio.wait({entry.task})
@@ -51,7 +51,7 @@ class ActiveRuns(Generic[T]):
     def cancel(self, run: str, user: str) -> str:
         """Cancel a run for its requester. Returns the reason for a refusal, or ""."""
         for entry in self._entries:
-            if entry.flight.latest is not None and entry.flight.latest.run == run:
+            if entry.tracked.latest is not None and entry.tracked.latest.run == run:
                 if entry.user != user:
                     return "Only the requester can cancel this."
                 entry.task.cancel()

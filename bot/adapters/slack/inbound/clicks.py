@@ -16,7 +16,7 @@ from bot.adapters.slack.inbound.inbox import Job
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.call_queue import Urgency
 from bot.adapters.slack.outbound.change_cards import ChangeCards
-from bot.adapters.slack.outbound.reply_to import RequestOrigin, excuse_delay, send_answer
+from bot.adapters.slack.outbound.reply_to import RequestOrigin, notify_if_slow, send_answer
 from bot.adapters.slack.outbound.users import SlackDirectory, find_channel_problem
 from bot.adapters.slack.receipts import CardCopy, CardReceipt, RunThread, find_change_by_token
 from bot.adapters.slack.views.answers import short_answer
@@ -28,12 +28,12 @@ from bot.core.audit import AuditEvent
 from bot.core.change.approval import ChangeState, Declined
 from bot.core.change.policy import Refusal
 from bot.core.errors import RequestError
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 from bot.core.text import sanitize_text
 from bot.core.timestamps import format_timestamp
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.desks import Desk
-from bot.engine.ports.store import Journal, JournalDown
+from bot.engine.ports.operations import Operations
+from bot.engine.ports.store import StorePort, StoreUnavailable
 
 log = structlog.get_logger()
 ACTIONS = frozenset({APPROVE, DENY, REVERT})
@@ -111,26 +111,26 @@ def find_origin_problem(click: Click, card: CardReceipt | None, team: str, app: 
     return ""
 
 
-def name_approvers(declined: Declined, action: str) -> tuple[str, ...]:
+def describe_approvers(declined: Declined, action: str) -> tuple[str, ...]:
     record = declined.record
     named = declined.kind in (Refusal.OWN_CHANGE, Refusal.NOT_APPROVER)
     relevant = action == APPROVE and record.state is ChangeState.PENDING and not named
     return (f"Approvers: {record.approval}.",) if relevant else ()
 
 
-def explain_refusal(declined: Declined, action: str, around: CardContext, token: str) -> Message:
+def explain_refusal(declined: Declined, action: str, context: CardContext, token: str) -> Message:
     record = declined.record
     if declined.kind is Refusal.OWN_CHANGE:
-        names = [one.name for one in around.asked] or [f"another member of {' or '.join(record.groups)}"]
+        names = [approver.name for approver in context.approvers] or [f"another member of {' or '.join(record.groups)}"]
         word = "and" if record.people - len(record.votes) >= len(names) else "or"
         others = join_names(names, word)
         machine = MACHINE_ACTORS.get(record.asker.partition(":")[0])
-        begin = f"Your {machine} requested this fix" if machine else "You requested this fix"
-        said = short_answer(f"{begin}, so {others} must approve it.")
-        remind = [actions_block(build_button(REMIND, "Remind them", token))] if around.asked else []
-        return replace(said, blocks=(*said.blocks, *remind))
+        prefix = f"Your {machine} requested this fix" if machine else "You requested this fix"
+        message = short_answer(f"{prefix}, so {others} must approve it.")
+        remind = [actions_block(build_button(REMIND, "Remind them", token))] if context.approvers else []
+        return replace(message, blocks=(*message.blocks, *remind))
     title = f"Not {'approved' if action == APPROVE else 'denied'}."
-    return short_answer(title, declined.reason, *name_approvers(declined, action))
+    return short_answer(title, declined.reason, *describe_approvers(declined, action))
 
 
 @dataclass
@@ -138,76 +138,76 @@ class ClickHandler:
     """Passes clicks to the desk. `app` is the app id from Slack's hello; while it is empty, all clicks are refused."""
 
     api: SlackApi
-    desk: Desk
-    journal: Journal
+    operations: Operations
+    store: StorePort
     directory: SlackDirectory
-    follower: ChangeCards
+    cards: ChangeCards
     clock: Clock
     app: str = ""
 
-    async def press(self, job: Job) -> None:
+    async def handle(self, job: Job) -> None:
         click = Click(**job.body)
         change: str | None = None
         try:
-            change = await find_change_by_token(self.journal, click.token) if click.token else None
-            card = await self.follower.find_card(change) if change else None
+            change = await find_change_by_token(self.store, click.token) if click.token else None
+            card = await self.cards.find_card(change) if change else None
             clicked = await self._find_clicked(click, change, card) if change and card else None
-            if wrong := find_origin_problem(click, clicked, self.api.me.team, self.app):
-                await self._reject_click(click, change, wrong)
+            if problem := find_origin_problem(click, clicked, self.api.me.team, self.app):
+                await self._reject_click(click, change, problem)
                 return
-            wrong, standing = await asyncio.gather(
-                excuse_delay(self.api, click.where, find_channel_problem(self.api, click.channel)),
-                self.directory.standing(click.where.actor.key),
+            problem, account = await asyncio.gather(
+                notify_if_slow(self.api, click.where, find_channel_problem(self.api, click.channel)),
+                self.directory.get_account(click.where.actor.key),
             )
-            if wrong or change is None or card is None:
-                await self._reject_click(click, change, wrong or "its token is unknown")
+            if problem or change is None or card is None:
+                await self._reject_click(click, change, problem or "its token is unknown")
                 return
-            await self._carry_out(click, change, card, standing)
+            await self._execute(click, change, card, account)
         except RequestError as error:
             await self._answer_user(click, "Not done.", str(error))
-        except JournalDown as error:
+        except StoreUnavailable as error:
             log.exception("slack.click.undecided", change=change)
             await self._answer_user(click, "Not recorded: the store cannot be written.", str(error), "Try again later.")
         except Exception:
             await self._answer_user(click, "Internal error.", "The card shows whether your click was recorded.")
             raise
         finally:
-            self.follower.wake.set()
+            self.cards.wake.set()
 
     async def _find_clicked(self, click: Click, change: str, card: CardReceipt) -> CardReceipt:
         """The copy of the card in this user's DM if the click is on it, and otherwise the card itself."""
         if click.channel == card.channel and click.ts == card.ts:
             return card
-        if await self.follower.find_copy(change, click.channel, click.ts) == CardCopy(change, click.user):
+        if await self.cards.find_copy(change, click.channel, click.ts) == CardCopy(change, click.user):
             return CardReceipt(card.token, click.channel, click.ts)
         return card
 
-    async def _carry_out(self, click: Click, change: str, card: CardReceipt, standing: Standing) -> None:
+    async def _execute(self, click: Click, change: str, card: CardReceipt, account: AccountStatus) -> None:
         if click.action == REVERT:
-            proposed = await self.desk.revert(change, standing)
-            if await RunThread.of(self.journal, proposed.run) is None and proposed.run:
-                await RunThread(card.channel, card.thread, click.user, click.respond).keep(self.journal, proposed.run)
+            proposed = await self.operations.revert(change, account)
+            if await RunThread.read(self.store, proposed.run) is None and proposed.run:
+                await RunThread(card.channel, card.thread, click.user, click.respond).save(self.store, proposed.run)
             if click.channel != card.channel:
                 await self._answer_user(click, "Rollback requested.", "Its approval card is in the thread.")
             return
         if click.action == APPROVE:
-            decision = await self.desk.approve(change, standing, click.reason)
+            decision = await self.operations.approve(change, account, click.reason)
         else:
-            decision = await self.desk.deny(change, standing, click.reason)
+            decision = await self.operations.deny(change, account, click.reason)
         if isinstance(decision, Declined):
-            around = await self.follower.read_context(decision.record)
-            await click.reply(self.api, explain_refusal(decision, click.action, around, click.token))
+            context = await self.cards.read_context(decision.record)
+            await click.reply(self.api, explain_refusal(decision, click.action, context, click.token))
         elif decision.record.state is ChangeState.PENDING:
-            await self.follower.show(decision.record, Urgency.ANSWER)  # the card lists the remaining approvers
+            await self.cards.show(decision.record, Urgency.ANSWER)  # the card lists the remaining approvers
         else:
-            await self.follower.answer_click(decision.record, card)
+            await self.cards.answer_click(decision.record, card)
 
     async def _reject_click(self, click: Click, change: str | None, reason: str) -> None:
         data = {"reason": reason, "channel": click.channel, "message": click.ts, "action": click.action}
         event = AuditEvent("ClickRefused", click.where.actor.key, format_timestamp(self.clock.now()), change, data)
         try:
-            await self.journal.append([event])
-        except JournalDown:
+            await self.store.append([event])
+        except StoreUnavailable:
             log.exception("slack.click.unlogged", **data)
         await self._answer_user(click, "Not done.", f"This click was rejected: {reason}.")
 

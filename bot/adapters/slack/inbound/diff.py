@@ -10,7 +10,7 @@ from bot.core.people import Actor
 from bot.core.text import sanitize_text
 from bot.core.timestamps import format_utc
 from bot.core.trends.config_changes import ConfigDiff
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 
 ReadDiff = Callable[[str, str, Actor], Awaitable[ConfigDiff]]
 
@@ -19,11 +19,11 @@ async def answer_diff(read: ReadDiff | None, command: Command, actor: Actor) -> 
     if read is None:
         return short_answer("Cannot show the diff.", "This bot keeps no history of the hosts.")
     try:
-        found = await read(command.target, command.rest or "7d", actor)
-    except (NetdiagError, JournalDown) as error:
+        diff = await read(command.target, command.rest or "7d", actor)
+    except (NetdiagError, StoreUnavailable) as error:
         return short_answer("Cannot show the diff.", str(error))
-    lines = [f"{format_utc(one.at)}  {sanitize_text(one.text, 300)}" for one in found.changes[-MAX_ROWS:]]
-    if len(lines) < len(found.changes):
-        lines.insert(0, f"These are the latest {len(lines)}. To see all, run: netdiag diff {found.host}")
-    notes = (f"Note: {one}." for one in found.missing)
-    return short_answer(f"{found.title} since {format_utc(found.since)}", *lines, *notes)
+    lines = [f"{format_utc(change.at)}  {sanitize_text(change.text, 300)}" for change in diff.changes[-MAX_ROWS:]]
+    if len(lines) < len(diff.changes):
+        lines.insert(0, f"These are the latest {len(lines)}. To see all, run: netdiag diff {diff.host}")
+    notes = (f"Note: {item}." for item in diff.missing)
+    return short_answer(f"{diff.title} since {format_utc(diff.since)}", *lines, *notes)

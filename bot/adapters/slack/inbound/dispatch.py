@@ -14,7 +14,7 @@ from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import Message
 from bot.core.errors import NetdiagError, RequestError
 from bot.core.people import Actor
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 
 if TYPE_CHECKING:
     from bot.adapters.slack.inbound.replies import Replies
@@ -28,7 +28,7 @@ class CommandRequest:
     """A stored command with its origin."""
 
     job: Job
-    where: RequestOrigin
+    origin: RequestOrigin
     command: Command
 
     @classmethod
@@ -42,14 +42,14 @@ async def call_handler(bot: "Replies", request: CommandRequest) -> Message | Non
         return await find_spec(request.command).handler(bot, request)
     except NetdiagError as error:
         return short_answer("Not done.", *error.lines[:MAX_ERROR_LINES])
-    except JournalDown as error:
+    except StoreUnavailable as error:
         log.exception("slack.order.undone", word=request.command.word)
         return short_answer("Not done: the store cannot be read or written.", str(error), "Try again later.")
 
 
-async def answer_directly(command: Command, where: RequestOrigin, **services: object) -> Message:
+async def answer_directly(command: Command, origin: RequestOrigin, **services: object) -> Message:
     """Answer without the inbox, for the released methods that do so. `services` are attributes of `Replies`."""
-    request = CommandRequest(Job(inbox_kind(command), "", to_body(where, command)), where, command)
+    request = CommandRequest(Job(inbox_kind(command), "", to_body(origin, command)), origin, command)
     message = await call_handler(cast("Replies", SimpleNamespace(**services)), request)
     if message is None:
         raise RequestError(f"{command.word} posts its own messages, so it needs the inbox")

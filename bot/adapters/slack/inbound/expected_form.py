@@ -13,7 +13,7 @@ from bot.adapters.slack.inbound.clicks import read_click
 from bot.adapters.slack.inbound.inbox import STORE_DOWN_TEXT, Ack, Body
 from bot.adapters.slack.inbound.modals import FormHandlers, submitting_user
 from bot.adapters.slack.outbound.reply_to import to_body
-from bot.adapters.slack.receipts import ParentMessage, recall_evidence
+from bot.adapters.slack.receipts import ParentMessage, read_evidence
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.evidence import EvidenceOrigin, read_evidence_origin
 from bot.adapters.slack.views.expected import EXPECTED_ACTION
@@ -22,8 +22,8 @@ from bot.adapters.slack.views.forms.fields import read_state
 from bot.adapters.slack.views.outcome import read_verdict
 from bot.core.faults.expected import Candidate, list_candidates
 from bot.core.timestamps import parse_timestamp
-from bot.engine.faults.history import REOPEN_WITHIN
-from bot.engine.ports.store import FleetHistory, JournalDown
+from bot.engine.faults.history import REOPEN_WINDOW
+from bot.engine.ports.store import FleetHistory, StoreUnavailable
 
 log = structlog.get_logger()
 
@@ -37,8 +37,8 @@ class ExpectedForms:
 
     def attach(self, app: AsyncApp) -> None:
         app.action(EXPECTED_ACTION)(self.open)
-        app.action(form.WHAT)(self.chosen)
-        app.view(form.CALLBACK)(self.submitted)
+        app.action(form.FINDING)(self.on_select)
+        app.view(form.CALLBACK)(self.on_submit)
 
     async def open(self, ack: Ack, body: Body) -> None:
         await ack()
@@ -53,52 +53,52 @@ class ExpectedForms:
                 if await self.forms.open_view(str(body.get("trigger_id", "")), view):
                     return
                 problem = "The form could not be opened."
-        except JournalDown:
+        except StoreUnavailable:
             log.exception("slack.expected.unread")
             problem = "The store cannot be read."
         usage = f"Diagnose the host again, or type: {self.forms.name} {BY_NAME['expect'].usage}"
         await click.reply(self.forms.api, short_answer(problem, usage))
 
-    async def chosen(self, ack: Ack, body: Body) -> None:
+    async def on_select(self, ack: Ack, body: Body) -> None:
         """Show what the newly selected finding covers."""
         await ack()
         view = body.get("view") or {}
         origin = read_evidence_origin(str(view.get("private_metadata", "")))
         try:
             offered = await self._list_offered(origin)
-            if origin and (chosen := form.find_chosen(read_state(view), offered)):
-                shown = form.build_expected_form(offered, chosen, origin)
-                await self.forms.api.client.views_update(view=shown, view_id=view.get("id"), hash=view.get("hash"))
-        except JournalDown:
+            if origin and (selected := form.find_chosen(read_state(view), offered)):
+                new_view = form.build_expected_form(offered, selected, origin)
+                await self.forms.api.client.views_update(view=new_view, view_id=view.get("id"), hash=view.get("hash"))
+        except StoreUnavailable:
             log.exception("slack.expected.unread")  # submitting the form reports it
         except CALL_ERRORS as error:
             log.info("slack.form.stale", fault=error_code(error))
 
-    async def submitted(self, ack: Ack, body: Body) -> None:
+    async def on_submit(self, ack: Ack, body: Body) -> None:
         view = body.get("view") or {}
         origin = read_evidence_origin(str(view.get("private_metadata", "")))
         try:
-            read = form.read_expected_form(read_state(view), await self._list_offered(origin))
-        except JournalDown:
-            read = {form.WHY: STORE_DOWN_TEXT}
-        if not isinstance(read, Command):
-            await ack(response_action="errors", errors=dict(read))
+            parsed = form.read_expected_form(read_state(view), await self._list_offered(origin))
+        except StoreUnavailable:
+            parsed = {form.REASON: STORE_DOWN_TEXT}
+        if not isinstance(parsed, Command):
+            await ack(response_action="errors", errors=dict(parsed))
             return
         assert origin is not None, "nothing is offered without an origin"
-        where = submitting_user(body, origin.channel, origin.thread)
-        await self.forms.store_submission(ack, view, inbox_kind(read), to_body(where, read), form.WHY)
+        requester = submitting_user(body, origin.channel, origin.thread)
+        await self.forms.store_submission(ack, view, inbox_kind(parsed), to_body(requester, parsed), form.REASON)
 
     async def _list_offered(self, origin: EvidenceOrigin | None) -> Sequence[Candidate]:
-        """The message's own findings come first, in its order. Raises JournalDown."""
-        journal = self.forms.journal
-        parent = await ParentMessage.of(journal, origin.run) if origin else None
+        """The message's own findings come first, in its order. Raises StoreUnavailable."""
+        store = self.forms.store
+        parent = await ParentMessage.read(store, origin.run) if origin else None
         if origin is None or parent is None or parent.channel != origin.channel:
             return ()
-        report = await recall_evidence(journal, origin.run)
+        report = await read_evidence(store, origin.run)
         if report is None:
             return ()
-        places = {place: number for number, place in enumerate(read_verdict(parent).places)}
-        hosts, since = sorted({host for host, _ in places}), parse_timestamp(report.started) - REOPEN_WITHIN
+        ranks = {key: number for number, key in enumerate(read_verdict(parent).places)}
+        hosts, since = sorted({host for host, _ in ranks}), parse_timestamp(report.started) - REOPEN_WINDOW
         faults = await self.history.faults(hosts=hosts, since=since) if self.history and hosts else ()
-        offered = list_candidates(report.hosts, [one for one in faults if (one.host, one.fingerprint) in places])
-        return sorted(offered, key=lambda one: places.get((one.host, one.fingerprint), len(places)))
+        offered = list_candidates(report.hosts, [fault for fault in faults if (fault.host, fault.fingerprint) in ranks])
+        return sorted(offered, key=lambda candidate: ranks.get((candidate.host, candidate.fingerprint), len(ranks)))

@@ -25,29 +25,29 @@ class HomeButtons:
 
     def attach(self, app: AsyncApp) -> None:
         app.action(home.RUN)(self.run)
-        app.action(home.HALT)(self.ask_why)
-        app.view(HALT_FORM)(self.halted)
+        app.action(home.HALT)(self.open_halt_form)
+        app.view(HALT_FORM)(self.on_halt_submit)
 
     async def run(self, ack: Ack, body: Body) -> None:
         await ack()
         await self.forms.show(str(body.get("trigger_id", "")), clicks.read_click(body).where)
 
-    async def ask_why(self, ack: Ack, body: Body) -> None:
+    async def open_halt_form(self, ack: Ack, body: Body) -> None:
         await ack()
         await self.forms.open_view(str(body.get("trigger_id", "")), build_halt_form())
 
-    async def halted(self, ack: Ack, body: Body) -> None:
+    async def on_halt_submit(self, ack: Ack, body: Body) -> None:
         view = body.get("view") or {}
-        why = " ".join(read_typed_text(read_state(view), REASON).split())
-        if not why:
+        reason = " ".join(read_typed_text(read_state(view), REASON).split())
+        if not reason:
             await ack(response_action="errors", errors={REASON: "A reason is required."})
             return
-        request = to_body(submitting_user(body, "", ""), Command(CommandWord.HALT, rest=why))
+        request = to_body(submitting_user(body, "", ""), Command(CommandWord.HALT, rest=reason))
         await self.forms.store_submission(ack, view, "order", request, REASON)
 
 
 def build_halt_form() -> dict[str, object]:
-    said = "No change will start on any host until approvers agree to resume. Changes in progress will finish."
+    explanation = "No change will start on any host until approvers agree to resume. Changes in progress will finish."
     reason = build_input(REASON, "Reason", build_text_input(REASON, "", "Bad rollout", REASON_MAX))
-    blocks = [rich_text_block(text_line(said)), reason]
+    blocks = [rich_text_block(text_line(explanation)), reason]
     return modal_view("Stop all changes?", blocks, submit="Stop changes", callback=HALT_FORM)

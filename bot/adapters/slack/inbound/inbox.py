@@ -17,16 +17,23 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from bot.core.durations import MINUTE
 from bot.core.timestamps import format_timestamp
-from bot.engine.lease import GONE, WorkLost, confirm_work, is_doubtful, is_gone, work_while
+from bot.engine.lease import (
+    SHUTDOWN_HEARTBEAT,
+    LeaseLost,
+    is_lease_expired,
+    is_lease_uncertain,
+    ownership_scope,
+    require_ownership,
+)
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.store import Journal, JournalDown, Place, Values
-from bot.engine.right_of_way import go_first
+from bot.engine.ports.store import StorePort, StoreUnavailable, ValueKey, Values
+from bot.engine.priority import prioritized
 
 log = structlog.get_logger()
 
-OPEN: Place = (value_kinds.SLACK_INBOX_OPEN, "bots")
-OPEN_BEFORE: Place = (value_kinds.SLACK_INBOX_OPEN, "keys")
+OPEN_JOBS: ValueKey = (value_kinds.SLACK_INBOX_OPEN, "bots")
+LEGACY_OPEN_JOBS: ValueKey = (value_kinds.SLACK_INBOX_OPEN, "keys")
 """The single list that netdiag 0.1 shared between all bots."""
 Body = Mapping[str, Any]
 Ack = Callable[..., Awaitable[Any]]
@@ -62,7 +69,7 @@ class BotJobs(BaseModel):
 
     model_config = ConfigDict(frozen=True, extra="ignore")
 
-    seen: str = GONE
+    seen: str = SHUTDOWN_HEARTBEAT
     keys: tuple[str, ...] = ()
 
 
@@ -75,27 +82,27 @@ class OpenJobs(BaseModel):
 
     @classmethod
     def read(cls, values: Values) -> Self:
-        found, before = cls.model_validate(values.get(OPEN, {})), values.get(OPEN_BEFORE, {}).get("keys")
+        found, before = cls.model_validate(values.get(OPEN_JOBS, {})), values.get(LEGACY_OPEN_JOBS, {}).get("keys")
         return found.model_copy(update={"bots": {**found.bots, "": BotJobs(keys=before)}}) if before else found
 
     def update(self, bot: str, now: datetime, *, add: Collection[str] = (), drop: Collection[str] = ()) -> Self:
         """Record a heartbeat of this bot, and the jobs that it has accepted or finished."""
-        kept = [key for key in self.bots.get(bot, BotJobs()).keys if key not in drop]
-        mine = BotJobs(seen=format_timestamp(now), keys=tuple(dict.fromkeys((*kept, *add))))
-        return self.model_copy(update={"bots": {**self.bots, bot: mine}})
+        remaining = [key for key in self.bots.get(bot, BotJobs()).keys if key not in drop]
+        bot_jobs = BotJobs(seen=format_timestamp(now), keys=tuple(dict.fromkeys((*remaining, *add))))
+        return self.model_copy(update={"bots": {**self.bots, bot: bot_jobs}})
 
     def take_over(self, bot: str, now: datetime) -> Self:
-        gone = {name: jobs for name, jobs in self.bots.items() if name != bot and is_gone(jobs.seen, now)}
-        left = {name: jobs for name, jobs in self.bots.items() if name not in gone}
+        gone = {name: jobs for name, jobs in self.bots.items() if name != bot and is_lease_expired(jobs.seen, now)}
+        others = {name: jobs for name, jobs in self.bots.items() if name not in gone}
         found = [key for jobs in gone.values() for key in jobs.keys]
-        return self.model_copy(update={"bots": left}).update(bot, now, add=found)
+        return self.model_copy(update={"bots": others}).update(bot, now, add=found)
 
     def leave(self, bot: str) -> Self:
         """Mark this bot as gone, so that others can take over its jobs immediately."""
-        left = {name: jobs for name, jobs in self.bots.items() if name != bot}
+        others = {name: jobs for name, jobs in self.bots.items() if name != bot}
         if keys := self.bots.get(bot, BotJobs()).keys:
-            left[bot] = BotJobs(keys=keys)
-        return self.model_copy(update={"bots": left})
+            others[bot] = BotJobs(keys=keys)
+        return self.model_copy(update={"bots": others})
 
 
 class Inbox:
@@ -106,141 +113,147 @@ class Inbox:
 
     def __init__(
         self,
-        journal: Journal,
+        store: StorePort,
         handlers: Mapping[str, JobHandler],
         slow: frozenset[str],
-        room: int = 100,
+        capacity: int = 100,
         *,
         clock: Clock,
         bot: str = "bot",
     ) -> None:
-        self._journal, self._clock = journal, clock
+        self._store, self._clock = store, clock
         self._handlers = handlers
         self._slow = slow
-        self._capacity = room
+        self._capacity = capacity
         self._bot = bot
-        self._held = {False: 0, True: 0}
+        self._reserved = {False: 0, True: 0}
         self._lanes: dict[bool, asyncio.Queue[Job]] = {on: asyncio.Queue() for on in (False, True)}
         self._watches: asyncio.Queue[Job] = asyncio.Queue()
-        self._mine: dict[str, datetime | None] = {}
+        self._owned: dict[str, datetime | None] = {}
         """The jobs of this process, each with the last time it was seen on the stored list, or None once done."""
-        self._begun = False
+        self._has_recovered = False
         self.queued: dict[str, Job] = {}
         """The jobs that no worker has started yet, by key."""
 
     @property
     def waiting(self) -> int:
-        return len(self._mine)
+        return len(self._owned)
 
-    async def limit(self, job: Job) -> Job:
-        """The job itself, or a refusal with the same key that does not wait behind diagnoses. Raises JournalDown."""
+    async def apply_rate_limit(self, job: Job) -> Job:
+        """The job itself, or a refusal with the same key that does not wait behind diagnoses. Raises StoreUnavailable."""
         if job.kind not in RUN_KINDS:
             return job
-        place, now = (value_kinds.SLACK_RUNS, job.body["where"]["user"]), self._clock.now().timestamp()
+        value_key, now = (value_kinds.SLACK_RUNS, job.body["where"]["user"]), self._clock.now().timestamp()
         times: list[float] = []
 
         def admit(values: Values) -> Values:
-            recent = {key: at for key, at in values.get(place, {}).items() if now - at < MINUTE}
+            recent = {key: at for key, at in values.get(value_key, {}).items() if now - at < MINUTE}
             times[:] = [at for key, at in recent.items() if key != job.key]  # a redelivered job counts once
-            return {place: {job.key: now} | recent} if len(times) < RUNS_PER_MINUTE else {}
+            return {value_key: {job.key: now} | recent} if len(times) < RUNS_PER_MINUTE else {}
 
         # Checking and counting share one transaction, so the limit holds across bots.
-        if await self._journal.amend([place], admit):
+        if await self._store.update_values([value_key], admit):
             return job
         title = f"Not started: the limit is {RUNS_PER_MINUTE} diagnoses per person per minute."
         wait = ceil(min(times) + MINUTE - now)
-        remedy = f"Try again in {wait} s. One command can check many hosts: name a group, or all."
-        return Job("say", job.key, {**job.body, "title": title, "lines": [remedy]})
+        advice = f"Try again in {wait} s. One command can check many hosts: name a group, or all."
+        return Job("say", job.key, {**job.body, "title": title, "lines": [advice]})
 
-    async def take(self, job: Job) -> bool:
-        """Store the job. Returns False if it was stored before. Acknowledge only after this, then call :meth:`go`.
+    async def accept(self, job: Job) -> bool:
+        """Store the job. Returns False if it was stored before. Acknowledge only after this, then call :meth:`enqueue`.
 
-        Raises InboxFull, or JournalDown when the store cannot be written. Do not acknowledge in either case.
+        Raises InboxFull, or StoreUnavailable when the store cannot be written. Do not acknowledge in either case.
         """
-        lane, place = job.kind in self._slow, (value_kinds.SLACK_INBOX, job.key)
+        lane, value_key = job.kind in self._slow, (value_kinds.SLACK_INBOX, job.key)
 
         def add(values: Values) -> Values:
-            if place in values:
+            if value_key in values:
                 return {}
-            lists = OpenJobs.read(values).update(self._bot, self._clock.now(), add=[job.key])
-            return {place: {"kind": job.kind, "body": dict(job.body)}, OPEN: lists.model_dump()}
+            open_jobs = OpenJobs.read(values).update(self._bot, self._clock.now(), add=[job.key])
+            return {value_key: {"kind": job.kind, "body": dict(job.body)}, OPEN_JOBS: open_jobs.model_dump()}
 
-        if job.key in self._mine:
+        if job.key in self._owned:
             return False
-        if self._held[lane] >= self._capacity:
+        if self._reserved[lane] >= self._capacity:
             raise InboxFull
-        self._held[lane] += 1  # reserve the place before storing, so that an acknowledged job always has one
-        self._mine[job.key], taken = self._clock.now(), False
+        self._reserved[lane] += 1  # reserve the place before storing, so that an acknowledged job always has one
+        self._owned[job.key], accepted = self._clock.now(), False
         try:
-            taken = bool(await self._journal.amend([place, OPEN], add))
+            accepted = bool(await self._store.update_values([value_key, OPEN_JOBS], add))
         finally:
-            if not taken:
-                self._held[lane] -= 1
-                del self._mine[job.key]
-        return taken
+            if not accepted:
+                self._reserved[lane] -= 1
+                del self._owned[job.key]
+        return accepted
 
-    def go(self, job: Job) -> None:
+    def enqueue(self, job: Job) -> None:
         queue = self._watches if job.kind == WATCH else self._lanes[job.kind in self._slow]
         self.queued[job.key] = job
         queue.put_nowait(job)
 
     async def recover(self) -> list[Job]:
-        """Record a heartbeat, and return the orphaned jobs to pass to :meth:`go`, oldest first. Raises JournalDown."""
-        places = [OPEN] if self._begun else [OPEN, OPEN_BEFORE]
-        done, asked = self._list_done(), self._clock.now()
+        """Record a heartbeat, and return the orphaned jobs to pass to :meth:`enqueue`, oldest first. Raises StoreUnavailable."""
+        value_keys = [OPEN_JOBS] if self._has_recovered else [OPEN_JOBS, LEGACY_OPEN_JOBS]
+        done, checked_at = self._list_done(), self._clock.now()
 
         def renew(values: Values) -> Values:
             now = self._clock.now()
-            lists = OpenJobs.read(values).update(self._bot, now, drop=done).take_over(self._bot, now)
-            return {OPEN: lists.model_dump()} | ({OPEN_BEFORE: {"keys": []}} if OPEN_BEFORE in values else {})
+            open_jobs = OpenJobs.read(values).update(self._bot, now, drop=done).take_over(self._bot, now)
+            return {OPEN_JOBS: open_jobs.model_dump()} | (
+                {LEGACY_OPEN_JOBS: {"keys": []}} if LEGACY_OPEN_JOBS in values else {}
+            )
 
-        stored = await self._journal.amend(places, renew)
-        self._begun = True
+        stored = await self._store.update_values(value_keys, renew)
+        self._has_recovered = True
         for key in done:
-            self._mine.pop(key, None)
+            self._owned.pop(key, None)
         keys = OpenJobs.read(stored).bots[self._bot].keys
-        left = [key for key in keys if key not in self._mine]
+        orphaned = [key for key in keys if key not in self._owned]
         # before the next await, because other jobs may finish while these are loaded
-        self._mine |= dict.fromkeys((key for key in keys if self._mine.get(key, asked) is not None), asked)
+        self._owned |= dict.fromkeys((key for key in keys if self._owned.get(key, checked_at) is not None), checked_at)
         try:
-            found = {key: await self._journal.recall(value_kinds.SLACK_INBOX, key) for key in left}
-        except JournalDown:
-            for key in left:
-                del self._mine[key]
+            found = {key: await self._store.get_value(value_kinds.SLACK_INBOX, key) for key in orphaned}
+        except StoreUnavailable:
+            for key in orphaned:
+                del self._owned[key]
             raise
         jobs = [Job(str(value["kind"]), key, value["body"]) for key, value in found.items() if value is not None]
         jobs = [job for job in jobs if job.kind in self._handlers]
-        for key in set(left) - {job.key for job in jobs}:
+        for key in set(orphaned) - {job.key for job in jobs}:
             await self.finish(key)  # it has expired, so nobody waits for it any more
         for job in jobs:
-            self._held[job.kind in self._slow] += 1
+            self._reserved[job.kind in self._slow] += 1
         return jobs
 
     async def leave(self) -> None:
-        """Hand the unfinished jobs over to the next bot. Raises JournalDown."""
+        """Hand the unfinished jobs over to the next bot. Raises StoreUnavailable."""
         done = self._list_done()
 
         def end(values: Values) -> Values:
-            lists = OpenJobs.read(values).update(self._bot, self._clock.now(), drop=done)
-            return {OPEN: lists.leave(self._bot).model_dump()}
+            open_jobs = OpenJobs.read(values).update(self._bot, self._clock.now(), drop=done)
+            return {OPEN_JOBS: open_jobs.leave(self._bot).model_dump()}
 
-        await self._journal.amend([OPEN], end)
+        await self._store.update_values([OPEN_JOBS], end)
 
     async def list_peers(self) -> Collection[str]:
-        """The names of the other bots on this store that are alive. Raises JournalDown."""
-        bots = OpenJobs.read({OPEN: await self._journal.recall(*OPEN) or {}}).bots
-        return [name for name, jobs in bots.items() if name != self._bot and not is_gone(jobs.seen, self._clock.now())]
+        """The names of the other bots on this store that are alive. Raises StoreUnavailable."""
+        bots = OpenJobs.read({OPEN_JOBS: await self._store.get_value(*OPEN_JOBS) or {}}).bots
+        return [
+            name
+            for name, jobs in bots.items()
+            if name != self._bot and not is_lease_expired(jobs.seen, self._clock.now())
+        ]
 
     def _list_done(self) -> list[str]:
-        return [key for key, known in self._mine.items() if known is None]
+        return [key for key, confirmed_at in self._owned.items() if confirmed_at is None]
 
-    async def _is_mine(self, key: str) -> bool:
+    async def _owns_job(self, key: str) -> bool:
         """Whether this bot still owns the job. The store is checked only after a gap in the heartbeats."""
-        known = self._mine.get(key)
-        if known is None or not is_doubtful(known, self._clock.now()):
+        confirmed_at = self._owned.get(key)
+        if confirmed_at is None or not is_lease_uncertain(confirmed_at, self._clock.now()):
             return True
-        lists = OpenJobs.read({OPEN: await self._journal.recall(*OPEN) or {}})
-        return key in lists.bots.get(self._bot, BotJobs()).keys
+        open_jobs = OpenJobs.read({OPEN_JOBS: await self._store.get_value(*OPEN_JOBS) or {}})
+        return key in open_jobs.bots.get(self._bot, BotJobs()).keys
 
     async def work(self, *, slow: bool) -> None:
         while True:
@@ -253,38 +266,38 @@ class Inbox:
                 tasks.create_task(self._complete(await self._watches.get(), slow=WATCH in self._slow))
 
     async def _complete(self, job: Job, *, slow: bool) -> None:
-        self._held[slow] -= 1
+        self._reserved[slow] -= 1
         self.queued.pop(job.key, None)
         async with (
             asyncio.TaskGroup() as tasks
         ):  # a job that fails while being cancelled must not hide the cancellation
-            tasks.create_task(self._carry_out(job, watched=not slow))
-        if job.key in self._mine:
+            tasks.create_task(self._execute(job, interactive=not slow))
+        if job.key in self._owned:
             await self.finish(job.key)
 
-    async def _carry_out(self, job: Job, *, watched: bool) -> None:
+    async def _execute(self, job: Job, *, interactive: bool) -> None:
         try:
             # a diagnosis mostly waits for hosts, so it does not need the priority of a click
-            with go_first(watched=watched), work_while(partial(self._is_mine, job.key)):
-                await confirm_work()
+            with prioritized(interactive=interactive), ownership_scope(partial(self._owns_job, job.key)):
+                await require_ownership()
                 await self._handlers[job.kind](job)
-        except* WorkLost:
+        except* LeaseLost:
             log.warning("slack.job.lost", kind=job.kind, key=job.key)
-            self._mine.pop(job.key, None)  # not marked as done, so it is resumed if the other bot dies
+            self._owned.pop(job.key, None)  # not marked as done, so it is resumed if the other bot dies
         except* Exception:
             log.exception("slack.job.failed", kind=job.kind, key=job.key)
         else:
-            self._mine[job.key] = None  # immediately, in case the bot stops before `finish`
+            self._owned[job.key] = None  # immediately, in case the bot stops before `finish`
 
     async def finish(self, key: str) -> None:
         """Mark the job as done, so that nobody resumes it."""
-        self._mine[key] = None
+        self._owned[key] = None
 
         def drop(values: Values) -> Values:
-            return {OPEN: OpenJobs.read(values).update(self._bot, self._clock.now(), drop=[key]).model_dump()}
+            return {OPEN_JOBS: OpenJobs.read(values).update(self._bot, self._clock.now(), drop=[key]).model_dump()}
 
         try:
-            await self._journal.amend([OPEN], drop)
-            self._mine.pop(key, None)
+            await self._store.update_values([OPEN_JOBS], drop)
+            self._owned.pop(key, None)
         except Exception:
             log.exception("slack.inbox.unmarked", key=key)  # the next heartbeat retries

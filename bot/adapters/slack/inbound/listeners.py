@@ -13,24 +13,24 @@ from typing import Any
 import structlog
 from slack_bolt.app.async_app import AsyncApp
 
-from bot.adapters.slack.command import Command, CommandWord, is_whole_wish
+from bot.adapters.slack.command import Command, CommandWord, is_complete_change_request
 from bot.adapters.slack.command_table import find_spec, inbox_kind
 from bot.adapters.slack.inbound import clicks
-from bot.adapters.slack.inbound.accept import accept_job, admit_job, go_on, start_job
+from bot.adapters.slack.inbound.accept import accept_job, admit_job, dispatch_stored_job, start_job
 from bot.adapters.slack.inbound.active_runs import ActiveRuns
+from bot.adapters.slack.inbound.change_request_form import ChangeRequestForms
 from bot.adapters.slack.inbound.expected_form import ExpectedForms
 from bot.adapters.slack.inbound.home_buttons import HomeButtons
 from bot.adapters.slack.inbound.inbox import Ack, Body, Inbox, Job
 from bot.adapters.slack.inbound.modals import FormHandlers
-from bot.adapters.slack.inbound.references import look_up_names, remove_mention, show_references
+from bot.adapters.slack.inbound.references import look_up_names, remove_mention, resolve_references
 from bot.adapters.slack.inbound.run_buttons import CardListeners, RunButtons
 from bot.adapters.slack.inbound.thread_subject import find_subject
-from bot.adapters.slack.inbound.wish_form import WishForms
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, to_body
 from bot.adapters.slack.parser import parse_command
-from bot.adapters.slack.syntax import ask_for_path
-from bot.adapters.slack.typed_names import Misread, ThreadSubject
+from bot.adapters.slack.syntax import build_path_command
+from bot.adapters.slack.typed_names import AmbiguousCommand, ThreadSubject
 from bot.adapters.slack.views import answers, halt
 from bot.adapters.slack.views.approver_notice import NOTICE_ACTIONS
 from bot.adapters.slack.views.blocks import Message
@@ -40,7 +40,7 @@ from bot.adapters.slack.views.evidence import CHECK_PATH
 from bot.adapters.slack.views.path import CAPTURE, TRY_AGAIN
 from bot.core.errors import RequestError
 from bot.core.text import sanitize_text
-from bot.engine.ports.store import FleetHistory, Journal
+from bot.engine.ports.store import FleetHistory, StorePort
 
 log = structlog.get_logger()
 
@@ -52,15 +52,15 @@ class SlackListeners:
     api: SlackApi
     inbox: Inbox
     catalog: answers.Catalog
-    journal: Journal
+    store: StorePort
     name: str = "/netdiag"
     active: ActiveRuns[Any] = field(default_factory=ActiveRuns)
-    pages: str = ""
+    docs_url: str = ""
     history: FleetHistory | None = None
 
     @property
     def modals(self) -> FormHandlers:
-        return FormHandlers(self.api, self.inbox, self.catalog, self.journal, self.name)
+        return FormHandlers(self.api, self.inbox, self.catalog, self.store, self.name)
 
     def attach(self, app: AsyncApp) -> None:
         """Register the listeners. The catch-all ones must come last."""
@@ -70,26 +70,26 @@ class SlackListeners:
         for action in clicks.ACTIONS - {DENY}:
             app.action(action)(self.click)
         for action in NOTICE_ACTIONS:
-            app.action(action)(self.notice)
+            app.action(action)(self.on_notice_click)
         for action in (CHECK_PATH, TRY_AGAIN, CAPTURE):
             app.action(action)(self.check_path)
-        app.action(RUN_AGAIN)(self.again)
+        app.action(RUN_AGAIN)(self.on_rerun)
         app.action(ROLL_BACK)(self.roll_back)
         app.action(answers.CANCEL_RUN)(self.cancel)
         for action in (halt.RESUME, halt.CANCEL_CHANGE):
             app.action(action)(self.resume)
-        RunButtons(self.api, self.journal, self._take_click, self.pages).attach(app)
+        RunButtons(self.api, self.store, self._accept_click, self.docs_url).attach(app)
         self.modals.attach(app)
-        CardListeners(self.api, self.journal).attach(app)
+        CardListeners(self.api, self.store).attach(app)
         HomeButtons(self.modals).attach(app)
-        WishForms(self.modals).attach(app)
+        ChangeRequestForms(self.modals).attach(app)
         ExpectedForms(self.modals, self.history).attach(app)
-        app.event(re.compile(r".+"))(self.ignored)
-        app.action(re.compile(r".*"))(self.unknown)
+        app.event(re.compile(r".+"))(self.on_unused_event)
+        app.action(re.compile(r".*"))(self.on_unknown_action)
 
     async def command(self, ack: Ack, body: Body) -> None:
         """Handle `/netdiag …`. Errors are answered at once and only to the user; the rest goes through the inbox."""
-        where = RequestOrigin(
+        origin = RequestOrigin(
             body.get("team_id", ""),
             body.get("user_id", ""),
             sanitize_text(str(body.get("user_name", "")), 80),
@@ -101,23 +101,23 @@ class SlackListeners:
             command = self._parse_text(str(body.get("text") or ""))
             if command.word is CommandWord.FORM:
                 await ack()
-                await self.modals.show(trigger, where, command)
+                await self.modals.show(trigger, origin, command)
                 return
-            if command.word is CommandWord.PROPOSE and not is_whole_wish(command):
+            if command.word is CommandWord.PROPOSE and not is_complete_change_request(command):
                 await ack()
-                await WishForms(self.modals).show(trigger, where, command)
+                await ChangeRequestForms(self.modals).show(trigger, origin, command)
                 return
         except RequestError as error:
-            await self._refuse(ack, where, answers.ask_back(**self._explain(error)), trigger)
+            await self._refuse(ack, origin, answers.clarification_message(**self._explain(error)), trigger)
             return
-        job = Job(inbox_kind(command), f"trigger:{trigger}", to_body(where, command))
+        job = Job(inbox_kind(command), f"trigger:{trigger}", to_body(origin, command))
         if refusal := await accept_job(self.api, self.inbox, job, ack):
-            await self._refuse(ack, where, answers.short_answer(refusal), trigger)
+            await self._refuse(ack, origin, answers.short_answer(refusal), trigger)
 
-    async def _refuse(self, ack: Ack, where: RequestOrigin, message: Message, trigger: str) -> None:
+    async def _refuse(self, ack: Ack, origin: RequestOrigin, message: Message, trigger: str) -> None:
         """Answer separately: an acknowledgment gets no response, so a rejection of its blocks would go unnoticed."""
         await ack()
-        await send_answer(self.api, where, message, key=f"say:{trigger}")
+        await send_answer(self.api, origin, message, key=f"say:{trigger}")
 
     async def store_mention(self, body: Body, context: dict[str, Any], next_: Callable[[], Awaitable[Any]]) -> None:
         """Store a mention before bolt acknowledges it. If that takes too long, Slack simply resends the event."""
@@ -128,7 +128,7 @@ class SlackListeners:
         """Handle `@netdiag …`. `context` has the result of `store_mention`."""
         job, stored = context["mention"] if context else await self._store_mention(body)
         if job is not None:
-            await go_on(self.api, self.inbox, job, stored)
+            await dispatch_stored_job(self.api, self.inbox, job, stored)
 
     async def _store_mention(self, body: Body) -> tuple[Job | None, bool | str]:
         job = await self._read_mention(body.get("event") or {}, str(body.get("team_id") or ""))
@@ -139,7 +139,7 @@ class SlackListeners:
             log.info("slack.mention.ignored", bot=event.get("bot_id"))
             return None
         ts = str(event.get("ts", ""))
-        where = RequestOrigin(
+        origin = RequestOrigin(
             str(event.get("team") or team),
             str(event["user"]),
             "",
@@ -148,88 +148,88 @@ class SlackListeners:
         )
         text = remove_mention(str(event.get("text") or ""), self.api.me.user)
         # Slack sends an edited mention again with the same `ts`. It is a new request only if its text differs.
-        key = f"mention:{where.channel}:{ts}:{sha256(text.encode(errors='replace')).hexdigest()[:16]}"
-        subject = await find_subject(self.journal, self.catalog, where.channel, str(event.get("thread_ts") or ""))
+        key = f"mention:{origin.channel}:{ts}:{sha256(text.encode(errors='replace')).hexdigest()[:16]}"
+        subject = await find_subject(self.store, self.catalog, origin.channel, str(event.get("thread_ts") or ""))
         try:
-            command = self._parse_text(show_references(text, await look_up_names(self.api, text)), subject)
+            command = self._parse_text(resolve_references(text, await look_up_names(self.api, text)), subject)
             if event.get("edited"):
                 _confirm_edit(command)
         except RequestError as error:
-            said = self._explain(error, subject)
+            explanation = self._explain(error, subject)
         else:
             if command.word is not CommandWord.FORM or not subject.target:
-                return Job(inbox_kind(command), key, to_body(where, command))
-            said = self._explain(Misread("That is not a command.", (), ()), subject)
-        return Job("say", key, to_body(where, Command(CommandWord.HELP)) | {"back": said})
+                return Job(inbox_kind(command), key, to_body(origin, command))
+            explanation = self._explain(AmbiguousCommand("That is not a command.", (), ()), subject)
+        return Job("say", key, to_body(origin, Command(CommandWord.HELP)) | {"back": explanation})
 
     async def home(self, body: Body) -> None:
         """Publish the Home tab. A redelivered event is harmless."""
         event = body.get("event") or {}
         if event.get("tab") not in (None, "home") or not event.get("user"):
             return
-        where = RequestOrigin(str(body.get("team_id") or ""), str(event["user"]), "", str(event.get("channel") or ""))
-        job = Job("home", f"event:{body.get('event_id')}", to_body(where, Command(CommandWord.FORM)))
+        origin = RequestOrigin(str(body.get("team_id") or ""), str(event["user"]), "", str(event.get("channel") or ""))
+        job = Job("home", f"event:{body.get('event_id')}", to_body(origin, Command(CommandWord.FORM)))
         await start_job(self.api, self.inbox, job)
 
     async def click(self, ack: Ack, body: Body) -> None:
-        await self._take_click(ack, clicks.read_click(body).job())
+        await self._accept_click(ack, clicks.read_click(body).job())
 
-    async def notice(self, ack: Ack, body: Body) -> None:
-        await self._take_click(ack, replace(clicks.read_click(body).job(), kind="notice"))
+    async def on_notice_click(self, ack: Ack, body: Body) -> None:
+        await self._accept_click(ack, replace(clicks.read_click(body).job(), kind="notice"))
 
     async def check_path(self, ack: Ack, body: Body) -> None:
         click = clicks.read_click(body)
-        begin, _, end = click.token.rpartition(" ")
+        source, _, destination = click.token.rpartition(" ")
         try:
-            command = ask_for_path(begin, f"{end} capture" if click.action == CAPTURE else end)
+            command = build_path_command(source, f"{destination} capture" if click.action == CAPTURE else destination)
         except RequestError:
             await ack()  # not one of this bot's buttons
             return
-        await self._take_command(ack, replace(click, thread=click.thread or click.ts), command)
+        await self._accept_command(ack, replace(click, thread=click.thread or click.ts), command)
 
-    async def again(self, ack: Ack, body: Body) -> None:
+    async def on_rerun(self, ack: Ack, body: Body) -> None:
         click = clicks.read_click(body)
         try:
-            subject = await find_subject(self.journal, self.catalog, click.channel, _answer_beside(click).thread)
+            subject = await find_subject(self.store, self.catalog, click.channel, _answer_beside(click).thread)
             command = self._parse_text(click.token, subject)
         except RequestError as error:
             await ack()
-            await click.reply(self.api, answers.ask_back(**self._explain(error)))
+            await click.reply(self.api, answers.clarification_message(**self._explain(error)))
             return
-        await self._take_command(ack, _answer_beside(click), command)
+        await self._accept_command(ack, _answer_beside(click), command)
 
     async def roll_back(self, ack: Ack, body: Body) -> None:
         click = clicks.read_click(body)
-        await self._take_command(ack, _answer_beside(click), Command(CommandWord.UNDO, rest=click.token))
+        await self._accept_command(ack, _answer_beside(click), Command(CommandWord.UNDO, rest=click.token))
 
     async def resume(self, ack: Ack, body: Body) -> None:
         click = clicks.read_click(body)
         cancel = click.action == halt.CANCEL_CHANGE
         command = Command(CommandWord.RESUME, click.token if cancel else "", rest="" if cancel else click.token)
-        await self._take_command(ack, _answer_beside(click), command)
+        await self._accept_command(ack, _answer_beside(click), command)
 
     async def cancel(self, ack: Ack, body: Body) -> None:
         await ack()
         click = _answer_beside(clicks.read_click(body))
-        why = self.active.cancel(click.token, click.user if click.user_team == self.api.me.team else "")
-        if why:
-            await click.reply(self.api, answers.short_answer("Not cancelled.", why))
+        reason = self.active.cancel(click.token, click.user if click.user_team == self.api.me.team else "")
+        if reason:
+            await click.reply(self.api, answers.short_answer("Not cancelled.", reason))
 
-    async def _take_command(self, ack: Ack, click: clicks.Click, command: Command) -> None:
+    async def _accept_command(self, ack: Ack, click: clicks.Click, command: Command) -> None:
         if click.user_team != self.api.me.team:
             await ack()  # a user of another organisation in a shared channel
             return
         request = to_body(click.where, command) | {"private": click.container == "ephemeral"}
-        await self._take_click(ack, Job(inbox_kind(command), click.key, request))
+        await self._accept_click(ack, Job(inbox_kind(command), click.key, request))
 
-    async def _take_click(self, ack: Ack, job: Job) -> None:
+    async def _accept_click(self, ack: Ack, job: Job) -> None:
         """Accept a click. If it cannot be stored, it is not acknowledged, so Slack shows the user an error."""
         await accept_job(self.api, self.inbox, job, ack)
 
-    async def ignored(self) -> None:
+    async def on_unused_event(self) -> None:
         """Accept events that the bot does not use. Without this listener Slack would send each of them four times."""
 
-    async def unknown(self, ack: Ack) -> None:
+    async def on_unknown_action(self, ack: Ack) -> None:
         """Acknowledge buttons that no longer exist, and links that were opened."""
         await ack()
 
@@ -237,22 +237,28 @@ class SlackListeners:
         return parse_command(text, self.catalog.playbooks, self.catalog.names, subject, self.catalog.hosts)
 
     def _explain(self, error: RequestError, subject: ThreadSubject | None = None) -> dict[str, Any]:
-        names, meant = (error.names, error.meant) if isinstance(error, Misread) else ((), ())
-        said = str(error) if isinstance(error, Misread) else f"{error}. {self.name} help lists the commands."
-        if subject and subject.target and not meant:
-            said += f" This thread is about {subject.target}: try why, again, queues, what changed or rollback."
+        names, suggestions = (error.names, error.suggestions) if isinstance(error, AmbiguousCommand) else ((), ())
+        explanation = (
+            str(error) if isinstance(error, AmbiguousCommand) else f"{error}. {self.name} help lists the commands."
+        )
+        if subject and subject.target and not suggestions:
+            explanation += f" This thread is about {subject.target}: try why, again, queues, what changed or rollback."
             names = (*names, "why", "again", "queues", "what changed", "rollback")
-        return {"said": said, "names": list(names), "buttons": [self._build_offer(typed) for typed in meant]}
+        return {
+            "said": explanation,
+            "names": list(names),
+            "buttons": [self._build_offer(typed) for typed in suggestions],
+        }
 
     def _build_offer(self, typed: str) -> list[str]:
-        """A button for `ask_back`. A change that was not typed exactly opens its form, so that the user reviews it."""
+        """A button for `clarification_message`. A change that was not typed exactly opens its form, so that the user reviews it."""
         try:
             command = self._parse_text(typed)
         except RequestError:
             return [typed, typed]
         if command.word is CommandWord.PROPOSE:
-            where = f" on {command.target}" if command.target else ""
-            return [f"{find_spec(command).label}{where}…", typed, answers.OPEN_WISH]
+            origin = f" on {command.target}" if command.target else ""
+            return [f"{find_spec(command).label}{origin}…", typed, answers.OPEN_CHANGE_FORM]
         if command.word is CommandWord.FORM:
             return ["Diagnose hosts…", typed, answers.OPEN_FORM]
         return [f"Diagnose {typed}" if command.word is CommandWord.RUN else typed, typed]
@@ -261,8 +267,10 @@ class SlackListeners:
 def _confirm_edit(command: Command) -> None:
     """Raise Misread for a command that changes state, because the original message may have been carried out."""
     if find_spec(command).changes_state:
-        typed = command.typed("").strip()
-        raise Misread(f"You edited your message. Did you mean this? {sanitize_text(typed, 500)}", (typed,), [typed])
+        typed = command.to_text("").strip()
+        raise AmbiguousCommand(
+            f"You edited your message. Did you mean this? {sanitize_text(typed, 500)}", (typed,), [typed]
+        )
 
 
 def _answer_beside(click: clicks.Click) -> clicks.Click:

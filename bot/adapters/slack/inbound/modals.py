@@ -27,7 +27,7 @@ from bot.core.change.wording import label_steps
 from bot.core.errors import RequestError
 from bot.core.text import sanitize_text
 from bot.engine.ports import value_kinds
-from bot.engine.ports.store import Journal, JournalDown
+from bot.engine.ports.store import StorePort, StoreUnavailable
 
 log = structlog.get_logger()
 ERROR_MAX = 300
@@ -40,20 +40,20 @@ class FormHandlers:
     api: SlackApi
     inbox: Inbox
     catalog: answers.Catalog
-    journal: Journal
+    store: StorePort
     name: str
 
     def attach(self, app: AsyncApp) -> None:
         for action in (DENY, APPROVE_WITH_REASON):
-            app.action(action)(self.ask_why)
-        app.view(reasons.CALLBACK)(self.denied)
+            app.action(action)(self.open_reason_form)
+        app.view(reasons.CALLBACK)(self.on_reason_submit)
         app.action(digest.SILENCE_ACTION)(self.open_silence)
-        app.view(silence_form.CALLBACK)(self.silenced)
+        app.view(silence_form.CALLBACK)(self.on_silence_submit)
         app.action(answers.OPEN_FORM)(self.open_form)
         for action in (form.TARGET, form.PLAYBOOKS, form.PARAMS):
-            app.action(action)(self.chosen)
+            app.action(action)(self.on_select)
         app.options(form.TARGET)(self.options)
-        app.view(form.CALLBACK)(self.submitted)
+        app.view(form.CALLBACK)(self.on_submit)
 
     async def open_form(self, ack: Ack, body: Body) -> None:
         await ack()
@@ -65,7 +65,7 @@ class FormHandlers:
         thread = "" if click.container == "ephemeral" else click.thread or click.ts
         await self.show(str(body.get("trigger_id", "")), replace(click.where, thread=thread), filled)
 
-    async def chosen(self, ack: Ack, body: Body) -> None:
+    async def on_select(self, ack: Ack, body: Body) -> None:
         """Update the run form after a choice, so that it shows the equivalent command."""
         await ack()
         view = body.get("view") or {}
@@ -73,9 +73,9 @@ class FormHandlers:
         filled = form.read_run_form(read_state(view), self.catalog)
         if origin is None or filled.command is None:
             return
-        shown = form.build_run_form(self.catalog, origin, filled.command, name=self.name)
+        new_view = form.build_run_form(self.catalog, origin, filled.command, name=self.name)
         try:
-            await self.api.client.views_update(view=shown, view_id=view.get("id"), hash=view.get("hash"))
+            await self.api.client.views_update(view=new_view, view_id=view.get("id"), hash=view.get("hash"))
         except CALL_ERRORS as error:
             log.info("slack.form.stale", fault=error_code(error))  # the form already shows a newer choice
 
@@ -83,22 +83,22 @@ class FormHandlers:
         """Return the targets that match the typed text, for inventories too large to list."""
         await ack(options=list(form.match_targets(self.catalog, str(body.get("value") or ""))))
 
-    async def submitted(self, ack: Ack, body: Body) -> None:
+    async def on_submit(self, ack: Ack, body: Body) -> None:
         view = body.get("view") or {}
         origin = form.read_form_origin(str(view.get("private_metadata", "")))
         filled = form.read_run_form(read_state(view), self.catalog)
         if origin is None or filled.command is None:
             await ack(response_action="errors", errors=dict(filled.errors) or {form.TARGET: "Open the form again."})
             return
-        if wrong := self._find_problem(filled.command):
-            await ack(response_action="errors", errors={form.PARAMS if filled.command.params else form.TARGET: wrong})
+        if problem := self._find_problem(filled.command):
+            await ack(response_action="errors", errors={form.PARAMS if filled.command.params else form.TARGET: problem})
             return
-        where = submitting_user(body, origin.channel, origin.thread)
+        requester = submitting_user(body, origin.channel, origin.thread)
         if not origin.channel:
-            where = replace(where, channel=filled.channel, respond=read_response_url(body))
-        await self.store_submission(ack, view, "run", to_body(where, filled.command), form.TARGET)
+            requester = replace(requester, channel=filled.channel, respond=read_response_url(body))
+        await self.store_submission(ack, view, "run", to_body(requester, filled.command), form.TARGET)
 
-    async def ask_why(self, ack: Ack, body: Body) -> None:
+    async def open_reason_form(self, ack: Ack, body: Body) -> None:
         """Open the form that asks for the reason of a decision. Nothing is decided until it is submitted."""
         await ack()
         click = clicks.read_click(body)
@@ -108,7 +108,7 @@ class FormHandlers:
                 self.api, answers.short_answer("The form could not be opened.", "Try again from the card.")
             )
 
-    async def denied(self, ack: Ack, body: Body) -> None:
+    async def on_reason_submit(self, ack: Ack, body: Body) -> None:
         click = reasons.read_reason_form(body)
         if isinstance(click, str):
             await ack(response_action="errors", errors={reasons.REASON: click})
@@ -119,37 +119,39 @@ class FormHandlers:
         await ack()
         click = clicks.read_click(body)
         try:
-            kept = await self.journal.recall(value_kinds.SLACK_SILENCEABLE, click.token) if click.token else None
-        except JournalDown:
+            stored = await self.store.get_value(value_kinds.SLACK_SILENCEABLE, click.token) if click.token else None
+        except StoreUnavailable:
             log.exception("slack.silence.unread")
-            kept = None
-        offered = silence_form.read_silence_choices(kept or {})
+            stored = None
+        offered = silence_form.read_silence_choices(stored or {})
         origin = silence_form.DigestOrigin(click.token, click.channel, click.thread or click.ts)
         trigger = str(body.get("trigger_id", ""))
         if not offered or not await self.open_view(trigger, silence_form.build_silence_form(offered, origin)):
             gone = "This digest's findings are no longer stored, or the store cannot be read."
             title = "The form could not be opened." if offered else gone
-            said = answers.short_answer(title, f"Type it instead: {self.name} {BY_NAME['silence'].usage}")
-            await click.reply(self.api, said)
+            message = answers.short_answer(title, f"Type it instead: {self.name} {BY_NAME['silence'].usage}")
+            await click.reply(self.api, message)
 
-    async def silenced(self, ack: Ack, body: Body) -> None:
+    async def on_silence_submit(self, ack: Ack, body: Body) -> None:
         view = body.get("view") or {}
         origin = silence_form.read_digest_origin(str(view.get("private_metadata", "")))
         try:
-            kept = await self.journal.recall(value_kinds.SLACK_SILENCEABLE, origin.key) if origin is not None else None
-        except JournalDown:
-            await ack(response_action="errors", errors={silence_form.WHY: STORE_DOWN_TEXT})
+            stored = (
+                await self.store.get_value(value_kinds.SLACK_SILENCEABLE, origin.key) if origin is not None else None
+            )
+        except StoreUnavailable:
+            await ack(response_action="errors", errors={silence_form.REASON: STORE_DOWN_TEXT})
             return
-        read = silence_form.read_silence_form(read_state(view), silence_form.read_silence_choices(kept or {}))
-        if origin is None or not isinstance(read, Command):
-            wrong = read if isinstance(read, Mapping) else {silence_form.WHAT: "Open the form again."}
-            await ack(response_action="errors", errors=dict(wrong))
+        parsed = silence_form.read_silence_form(read_state(view), silence_form.read_silence_choices(stored or {}))
+        if origin is None or not isinstance(parsed, Command):
+            problem = parsed if isinstance(parsed, Mapping) else {silence_form.FINDING: "Open the form again."}
+            await ack(response_action="errors", errors=dict(problem))
             return
-        if refused := self._find_problem(read):
-            await ack(response_action="errors", errors={silence_form.WHERE: refused})
+        if refused := self._find_problem(parsed):
+            await ack(response_action="errors", errors={silence_form.HOSTS: refused})
             return
-        where = submitting_user(body, origin.channel, origin.thread)
-        await self.store_submission(ack, view, inbox_kind(read), to_body(where, read), silence_form.WHY)
+        requester = submitting_user(body, origin.channel, origin.thread)
+        await self.store_submission(ack, view, inbox_kind(parsed), to_body(requester, parsed), silence_form.REASON)
 
     def _find_problem(self, command: Command) -> str:
         """The reason why a command would fail, or "". Checking while the form is open preserves the user's input."""
@@ -159,18 +161,18 @@ class FormHandlers:
             return sanitize_text(str(error), ERROR_MAX)
         return ""
 
-    async def show(self, trigger: str, where: RequestOrigin, filled: Command | None = None) -> None:
-        origin = form.RunFormOrigin(where.channel, where.thread)
+    async def show(self, trigger: str, requester: RequestOrigin, filled: Command | None = None) -> None:
+        origin = form.RunFormOrigin(requester.channel, requester.thread)
         if not await self.open_view(trigger, form.build_run_form(self.catalog, origin, filled, name=self.name)):
             usage = f"Type it instead: {self.name} {BY_NAME['diagnose'].usage}"
             await send_answer(
-                self.api, where, answers.short_answer("The form could not be opened.", usage), key=f"say:{trigger}"
+                self.api, requester, answers.short_answer("The form could not be opened.", usage), key=f"say:{trigger}"
             )
 
     async def _describe_change(self, token: str) -> str:
         try:
-            record = await find_record_by_token(self.journal, token)
-        except JournalDown:
+            record = await find_record_by_token(self.store, token)
+        except StoreUnavailable:
             log.exception("slack.reason.unread")
             return ""
         return f"{record.change.host}: {label_steps(record.change)}" if record is not None else ""

@@ -9,11 +9,11 @@ from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.approver_notices import ApproverNotices
 from bot.adapters.slack.receipts import find_record_by_token
 from bot.adapters.slack.views.answers import short_answer
-from bot.adapters.slack.views.approver_notice import TAKE, join_names
+from bot.adapters.slack.views.approver_notice import CLAIM, join_names
 from bot.core.change.approval import ChangeRecord
 from bot.engine.change.notices import NoticeService
 from bot.engine.ports.chat import PeopleDirectory
-from bot.engine.ports.store import Journal
+from bot.engine.ports.store import StorePort
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,34 +21,38 @@ class NoticeClicks:
     """Handles clicks on approval requests. The button's token identifies the change."""
 
     api: SlackApi
-    journal: Journal
+    store: StorePort
     directory: PeopleDirectory
     service: NoticeService
     notices: ApproverNotices
 
-    async def press(self, job: Job) -> None:
+    async def handle(self, job: Job) -> None:
         click = Click(**job.body)
-        records = [one for token in click.token.split() if (one := await find_record_by_token(self.journal, token))]
+        records = [
+            change_record
+            for token in click.token.split()
+            if (change_record := await find_record_by_token(self.store, token))
+        ]
         if not records or {click.team, click.user_team} != {self.api.me.team}:
-            said: tuple[str, ...] = ("Not done.", "This button does not belong to a known change.")
-        elif click.action == TAKE:
-            said = await self._take(click, records)
+            reply_lines: tuple[str, ...] = ("Not done.", "This button does not belong to a known change.")
+        elif click.action == CLAIM:
+            reply_lines = await self._claim(click, records)
         else:
-            said = await self._remind(records[0])
-        if any(said):
-            await click.reply(self.api, short_answer(*said))
+            reply_lines = await self._remind(records[0])
+        if any(reply_lines):
+            await click.reply(self.api, short_answer(*reply_lines))
         for record in records:
             self.notices.refresh(record.change.id)
             self.notices.wake.set()
 
-    async def _take(self, click: Click, records: Sequence[ChangeRecord]) -> tuple[str, ...]:
+    async def _claim(self, click: Click, records: Sequence[ChangeRecord]) -> tuple[str, ...]:
         """Reply only on failure, since the updated messages show who is on it."""
-        standing = await self.directory.standing(click.where.actor.key)
-        wrong = [await self.service.take(record, standing) for record in records]
-        return ("Not done.", f"{wrong[0][:1].upper()}{wrong[0][1:]}.") if all(wrong) else ()
+        account = await self.directory.get_account(click.where.actor.key)
+        errors = [await self.service.acknowledge(record, account) for record in records]
+        return ("Not done.", f"{errors[0][:1].upper()}{errors[0][1:]}.") if all(errors) else ()
 
     async def _remind(self, record: ChangeRecord) -> tuple[str, ...]:
-        told = await self.service.remind(record)
-        if isinstance(told, str):
-            return ("Nobody was reminded.", f"{told[:1].upper()}{told[1:]}.")
-        return (f"Reminded {join_names([one.name for one in told if not one.quiet], 'and')}.",)
+        reminded = await self.service.remind(record)
+        if isinstance(reminded, str):
+            return ("Nobody was reminded.", f"{reminded[:1].upper()}{reminded[1:]}.")
+        return (f"Reminded {join_names([notice.name for notice in reminded if not notice.quiet], 'and')}.",)

@@ -10,14 +10,14 @@ from bot.adapters.slack.command_table import find_spec
 from bot.adapters.slack.inbound.dispatch import answer_directly, origin_of
 from bot.adapters.slack.inbound.sweep_commands import SlackSweepCommands
 from bot.adapters.slack.outbound.approver_notices import ApproverNotices
-from bot.adapters.slack.outbound.audit_anchor import ReadHead
+from bot.adapters.slack.outbound.audit_anchor import ReadCheckpoint
 from bot.adapters.slack.phrasing.help_topics import HELP_TOPICS
 from bot.adapters.slack.views import answers, halt, home
 from bot.adapters.slack.views import hosts as inventory_list
 from bot.adapters.slack.views.blocks import Message
 from bot.core.audit import AuditEntry, AuditEvent
 from bot.core.change.approval import ChangeRecord
-from bot.core.change.kill_switch import Standstill
+from bot.core.change.kill_switch import HaltStatus
 from bot.core.change.notices import is_waiting
 from bot.core.errors import RequestError
 from bot.core.faults.fault import Fault
@@ -29,16 +29,16 @@ from bot.core.status.finding import HostState
 from bot.core.timestamps import format_timestamp
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.desks import SweepList
-from bot.engine.ports.store import FleetHistory, Journal, JournalDown
+from bot.engine.ports.operations import SweepList
+from bot.engine.ports.store import FleetHistory, StorePort, StoreUnavailable
 from bot.engine.status import read_related
-from bot.engine.trends.history_picture import LOOK_BACK
+from bot.engine.trends.history_chart import HISTORY_WINDOW
 
 ReadStatus = Callable[[], Awaitable[Sequence[tuple[str, str]]]]
 ReadFaults = Callable[[], Awaitable[Sequence[Fault]]]
 
 ReadHostStates = Callable[[Sequence[str]], Awaitable[Mapping[str, HostState]]]
-"""Returns the last known states of hosts. Raises JournalDown."""
+"""Returns the last known states of hosts. Raises StoreUnavailable."""
 
 SEARCHED_ENTRIES = 3_000
 SEARCHED_CHANGES = 500
@@ -48,17 +48,17 @@ SEARCHED_CHANGES = 500
 class QueryCommands:
     """Answers `help`, `hosts`, `playbooks`, `changes`, `history` and `status`, and builds the Home tab."""
 
-    journal: Journal
+    store: StorePort
     clock: Clock
     catalog: answers.Catalog
-    head: ReadHead
+    checkpoint: ReadCheckpoint
     status: ReadStatus
-    orders: SlackSweepCommands
+    controls: SlackSweepCommands
     name: str = "/netdiag"
     states: ReadHostStates | None = None
     notices: ApproverNotices | None = None
-    by_hand: ReadFaults | None = None
-    """Returns the open faults that need a manual fix. Raises JournalDown."""
+    read_manual_faults: ReadFaults | None = None
+    """Returns the open faults that need a manual fix. Raises StoreUnavailable."""
     history: FleetHistory | None = None
 
     async def answer(self, command: Command, actor: Actor) -> Message:
@@ -80,27 +80,27 @@ class QueryCommands:
         return answers.list_playbooks(self.catalog.playbooks)
 
     async def list_changes(self, host: str) -> Message:
-        records = await self.journal.list(host=host or None, limit=answers.MAX_ROWS)
-        return answers.list_changes(records, self.clock.now(), host, await read_related(self.journal, records))
+        records = await self.store.list(host=host or None, limit=answers.MAX_ROWS)
+        return answers.list_changes(records, self.clock.now(), host, await read_related(self.store, records))
 
     async def show_status(self, actor: Actor) -> Message:
-        stop = await self._standstill()
-        if stop and await self._find_fault(actor):
-            stop = replace(stop, ready=(), pending=())
-        return answers.status_message(await self.status(), stop)
+        halt_status = await self._halt_status()
+        if halt_status and await self._find_ineligible_reason(actor):
+            halt_status = replace(halt_status, approved=(), pending=())
+        return answers.status_message(await self.status(), halt_status)
 
     async def refuse_guest(self, command: Command, actor: Actor) -> Message | None:
-        fault = await self._find_fault(actor) if find_spec(command).access is Access.MEMBER else ""
-        if not fault:
+        reason = await self._find_ineligible_reason(actor) if find_spec(command).access is Access.MEMBER else ""
+        if not reason:
             return None
-        return answers.short_answer("Only members of the workspace can read that.", f"Your account {fault}.")
+        return answers.short_answer("Only members of the workspace can read that.", f"Your account {reason}.")
 
-    async def _find_fault(self, actor: Actor) -> str:
+    async def _find_ineligible_reason(self, actor: Actor) -> str:
         """The reason why a user is not a full member, such as "is a guest", or ""."""
-        return (await self.orders.directory.standing(actor.key)).fault
+        return (await self.controls.directory.get_account(actor.key)).ineligible_reason
 
-    async def _standstill(self) -> Standstill:
-        return await self.orders.changes.standstill() if self.orders.changes is not None else Standstill()
+    async def _halt_status(self) -> HaltStatus:
+        return await self.controls.changes.halt_status() if self.controls.changes is not None else HaltStatus()
 
     async def list_hosts(self, target: str) -> Message:
         now = self.clock.now()
@@ -110,61 +110,63 @@ class QueryCommands:
             return answers.short_answer("No such hosts.", str(error))
         try:
             states = await self.states([host.name for host in hosts]) if self.states is not None else {}
-        except JournalDown:
+        except StoreUnavailable:
             states = {}  # the hosts can be listed without the store
         return inventory_list.list_hosts(self.catalog.inventory, hosts, target, states, now=now, name=self.name)
 
     async def home(self, actor: Actor) -> dict[str, object]:
         now = self.clock.now()
-        pending = [record for record in await self.journal.list(states=("pending",)) if is_waiting(record, now)]
-        mine = await self._find_runs(actor=actor.key)
-        by_hand: Sequence[Fault] = ()
+        pending = [record for record in await self.store.list(states=("pending",)) if is_waiting(record, now)]
+        user_runs = await self._find_runs(actor=actor.key)
+        manual_faults: Sequence[Fault] = ()
         try:
-            board, silences = await self.orders.board(), await self.orders.silent()
-            by_hand = await self.by_hand() if self.by_hand is not None else ()
-        except JournalDown as error:
-            board, silences = SweepList(trouble=f"The store cannot be read: {error}"), ()
-        guest = bool(await self._find_fault(actor))
-        stop = await self._standstill()
-        own, links = await self._find_own(pending, actor)
+            sweep_list, silences = await self.controls.read_sweeps(), await self.controls.read_silences()
+            manual_faults = await self.read_manual_faults() if self.read_manual_faults is not None else ()
+        except StoreUnavailable as error:
+            sweep_list, silences = SweepList(error=f"The store cannot be read: {error}"), ()
+        guest = bool(await self._find_ineligible_reason(actor))
+        halt_status = await self._halt_status()
+        awaiting_user, links = await self._find_awaiting_user(pending, actor)
         view = home.build_home_view(
             None if guest else pending,
-            mine,
-            board,
+            user_runs,
+            sweep_list,
             silences,
             now,
             name=self.name,
-            own=own,
+            approvable=awaiting_user,
             links=links,
-            by_hand=by_hand,
-            halted=bool(stop),
+            manual_faults=manual_faults,
+            halted=bool(halt_status),
             severities={record.change.id: await self._find_severity(record) for record in pending},
         )
-        if stop:
-            view["blocks"] = [*halt.home_blocks(stop, guest=guest), *view["blocks"]]
+        if halt_status:
+            view["blocks"] = [*halt.home_blocks(halt_status, guest=guest), *view["blocks"]]
         return view
 
     async def _find_severity(self, record: ChangeRecord) -> Severity:
         """The severity of the finding that a change fixes. A rollback has none and counts as a warning."""
-        kept = await self.journal.recall(value_kinds.FINDING, record.change.id) or {}
-        return Severity(kept.get("severity", Severity.WARNING))
+        stored = await self.store.get_value(value_kinds.FINDING, record.change.id) or {}
+        return Severity(stored.get("severity", Severity.WARNING))
 
-    async def _find_own(
+    async def _find_awaiting_user(
         self, pending: Sequence[ChangeRecord], actor: Actor
     ) -> tuple[Collection[str], Mapping[str, str]]:
         if self.notices is None:
             return (), {}
-        own = {record.change.id for record in pending if await self.notices.service.awaits(record, actor.key)}
-        return own, {record.change.id: await self.notices.find_link(record.change.id) for record in pending}
+        awaiting_user = {
+            record.change.id for record in pending if await self.notices.service.needs_vote_from(record, actor.key)
+        }
+        return awaiting_user, {record.change.id: await self.notices.find_link(record.change.id) for record in pending}
 
     async def show_history(self, target: str, actor: Actor, finding: str = "") -> Message:
         """`finding` is an ID or keyword. Raises RequestError if it matches no finding."""
         runs, now = await self._find_runs(host=target), self.clock.now()
-        records = await self.journal.list(host=target, limit=SEARCHED_CHANGES if finding else answers.MAX_ROWS)
+        records = await self.store.list(host=target, limit=SEARCHED_CHANGES if finding else answers.MAX_ROWS)
         event = AuditEvent("LogRead", actor.key, format_timestamp(now), None, {"what": f"the history of {target}"})
-        with suppress(JournalDown):  # a full disk must stop changes but not reading
-            await self.journal.append([event])
-        stored = await self.history.events([target], since=now - LOOK_BACK) if self.history else {}
+        with suppress(StoreUnavailable):  # a full disk must stop changes but not reading
+            await self.store.append([event])
+        stored = await self.history.events([target], since=now - HISTORY_WINDOW) if self.history else {}
         events = drop_repeats(stored.get(target, ()))
         subject = target
         if finding:
@@ -173,8 +175,8 @@ class QueryCommands:
             runs = [replace(run, findings=tuple(sorted(wanted.intersection(run.findings)))) for run in runs]
             runs = [run for run in runs if run.findings]
             records = [record for record in records if record.change.finding in wanted]
-            events = [one for one in events if one.id in wanted]
-        related = await read_related(self.journal, records)
+            events = [event for event in events if event.id in wanted]
+        related = await read_related(self.store, records)
         return answers.history_message(subject, runs, records, now, related, events=events)
 
     async def _find_runs(self, actor: str = "", host: str = "") -> list[answers.PastRun]:
@@ -193,19 +195,19 @@ class QueryCommands:
         return found
 
     async def _newest_entries(self, count: int) -> list[AuditEntry]:
-        head = await self.head()
-        first = max(1, (head.seq if head is not None else 0) - count + 1)
-        return [entry async for entry in self.journal.entries(first=first)][-count:]
+        checkpoint = await self.checkpoint()
+        first = max(1, (checkpoint.seq if checkpoint is not None else 0) - count + 1)
+        return [entry async for entry in self.store.entries(first=first)][-count:]
 
 
 def _summarize_run(event: AuditEvent, hosts: dict[str, object]) -> answers.PastRun:
-    told = [host for host in hosts.values() if isinstance(host, dict)]
-    findings = [str(name) for host in told for name in host.get("findings") or ()]
-    worst = sorted({str(host.get("status", "?")) for host in told}, key=_status_rank)
+    results = [host for host in hosts.values() if isinstance(host, dict)]
+    findings = [str(name) for host in results for name in host.get("findings") or ()]
+    worst = sorted({str(host.get("status", "?")) for host in results}, key=_status_rank)
     only = f" in {', '.join(map(str, event.data['only']))} only" if event.data.get("only") else ""
     status = f"{worst[0] if worst else '?'}{only}"
-    run, told_findings = str(event.data.get("run", "")), tuple(dict.fromkeys(findings))
-    return answers.PastRun(run, event.at, event.actor, status, told_findings, tuple(hosts))
+    run, finding_ids = str(event.data.get("run", "")), tuple(dict.fromkeys(findings))
+    return answers.PastRun(run, event.at, event.actor, status, finding_ids, tuple(hosts))
 
 
 def _status_rank(status: str) -> int:

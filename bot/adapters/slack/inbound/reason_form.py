@@ -22,7 +22,7 @@ class _Wording:
     decision: str
     title: str
     submit: str
-    then: str
+    consequence: str
     hint: str
     missing: str
 
@@ -47,24 +47,24 @@ _WORDINGS: Mapping[str, _Wording] = {
 }
 
 
-def build_reason_form(click: Click, about: str) -> dict[str, Any]:
-    """Build the form, titled with `about`. It carries the click, but the user is taken from the submission."""
-    words = _WORDINGS[click.action]
-    reason = build_input(REASON, "Reason", build_text_input(REASON, "", words.hint, REASON_MAX))
-    subject = [text_line(text_run(about, bold=True, most=500))] if about else []
-    blocks = [rich_text_block(*subject, text_line(words.then)), reason]
-    return modal_view(words.title, blocks, submit=words.submit, callback=CALLBACK, origin=click)
+def build_reason_form(click: Click, change_title: str) -> dict[str, Any]:
+    """Build the form, titled with `change_title`. It carries the click, but the user is taken from the submission."""
+    wording = _WORDINGS[click.action]
+    reason = build_input(REASON, "Reason", build_text_input(REASON, "", wording.hint, REASON_MAX))
+    subject = [text_line(text_run(change_title, bold=True, max_length=500))] if change_title else []
+    blocks = [rich_text_block(*subject, text_line(wording.consequence)), reason]
+    return modal_view(wording.title, blocks, submit=wording.submit, callback=CALLBACK, origin=click)
 
 
 def read_reason_form(body: Mapping[str, Any]) -> Click | str:
     """Return the decision as a click, with its reason and the submitting user, or the error message for the field."""
     view = body.get("view") or {}
     click = read_metadata(Click, str(view.get("private_metadata", "")))
-    if click is None or (words := _WORDINGS.get(click.action)) is None:
+    if click is None or (wording := _WORDINGS.get(click.action)) is None:
         return "Start again from the card."
-    why = " ".join(read_typed_text(read_state(view), REASON).split())
-    if not why:
-        return words.missing
+    reason = " ".join(read_typed_text(read_state(view), REASON).split())
+    if not reason:
+        return wording.missing
     user, team = body.get("user") or {}, body.get("team") or {}
     return replace(
         click,
@@ -72,6 +72,6 @@ def read_reason_form(body: Mapping[str, Any]) -> Click | str:
         user=str(user.get("id", "")),
         user_team=str(user.get("team_id", "")),
         app=str(body.get("api_app_id", "")),
-        action=words.decision,
-        reason=why,
+        action=wording.decision,
+        reason=reason,
     )

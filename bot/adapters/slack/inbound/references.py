@@ -13,7 +13,7 @@ from bot.adapters.slack.outbound.api import SlackApi
 log = structlog.get_logger()
 
 MAX_LOOKUPS = 10
-PATIENCE = 1.0
+TIMEOUT_SECONDS = 1.0
 """Seconds for all lookups together. They precede the acknowledgement, which is due within three."""
 _REFERENCE = re.compile(r"<([@#!])([^<>|]{1,80})(?:\|([^<>]{0,80}))?>")
 
@@ -27,7 +27,7 @@ def find_references(text: str) -> Sequence[tuple[str, str]]:
     return tuple(dict.fromkeys(found))
 
 
-def show_references(text: str, names: Mapping[str, str]) -> str:
+def resolve_references(text: str, names: Mapping[str, str]) -> str:
 
     def show(match: re.Match[str]) -> str:
         kind, ident, label = match[1], match[2], (match[3] or "").removeprefix("@")
@@ -41,7 +41,7 @@ def show_references(text: str, names: Mapping[str, str]) -> str:
 async def look_up_names(api: SlackApi, text: str) -> Mapping[str, str]:
     found: dict[str, str] = {}
     try:
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(TIMEOUT_SECONDS):
             for kind, ident in find_references(text)[:MAX_LOOKUPS]:
                 try:
                     found[ident] = await _look_up_name(api, kind, ident)

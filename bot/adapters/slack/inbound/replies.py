@@ -8,6 +8,7 @@ from bot.adapters.slack.command_spec import JobKind
 from bot.adapters.slack.command_table import find_spec
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.inbound.change_commands import ChangeCommands
+from bot.adapters.slack.inbound.change_requests import ChangeRequestCommands
 from bot.adapters.slack.inbound.diagnose import DiagnosisCommands
 from bot.adapters.slack.inbound.diff import ReadDiff, answer_diff
 from bot.adapters.slack.inbound.dispatch import CommandRequest, call_handler
@@ -17,7 +18,6 @@ from bot.adapters.slack.inbound.sweep_commands import SlackSweepCommands
 from bot.adapters.slack.inbound.thread_subject import answer_with_evidence
 from bot.adapters.slack.inbound.timeline import TimelineCommand
 from bot.adapters.slack.inbound.waiting import QUERY_DELAY, report_wait
-from bot.adapters.slack.inbound.wishes import WishCommands
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.history_picture import HistoryPictures
 from bot.adapters.slack.outbound.reply_to import from_body, send_answer
@@ -39,55 +39,59 @@ class Replies:
     pictures: HistoryPictures
     read_diff: ReadDiff | None
     runs: DiagnosisCommands
-    wishes: WishCommands
-    pages: str = ""
+    change_requests: ChangeRequestCommands
+    docs_url: str = ""
 
     async def dispatch(self, job: Job) -> None:
         """Every command passes through here, whether it was typed, clicked or submitted in a form."""
         request = CommandRequest.of(job)
-        where = request.where
+        origin = request.origin
         kind = find_spec(request.command).kind
         if kind in (JobKind.QUERY, JobKind.CONTROL):
             answering = self._answer(request)
             message = await report_wait(
-                self.api, where, answering, after=QUERY_DELAY, waiting_for="the store or Slack's API", key=job.key
+                self.api, origin, answering, after=QUERY_DELAY, waiting_for="the store or Slack's API", key=job.key
             )
         else:  # a command that reads hosts reports its own progress
             message = await self._answer(request)
         if message is None:
             return
         # The answer to a button on an ephemeral message replaces that message.
-        replaces = kind is JobKind.CONTROL and job.body.get("private") and where.respond
-        if not (replaces and await self.api.respond(where.respond, message, where.thread, replace=True)):
-            await send_answer(self.api, where, message, key=f"{kind}:{job.key}")
-        if kind is JobKind.CONTROL and not where.channel:
+        replaces = kind is JobKind.CONTROL and job.body.get("private") and origin.respond
+        if not (replaces and await self.api.respond(origin.respond, message, origin.thread, replace=True)):
+            await send_answer(self.api, origin, message, key=f"{kind}:{job.key}")
+        if kind is JobKind.CONTROL and not origin.channel:
             await self.publish_home(job)  # the command came from the Home tab
 
     async def _answer(self, request: CommandRequest) -> Message | None:
-        refusal = await self.queries.refuse_guest(request.command, request.where.actor)
+        refusal = await self.queries.refuse_guest(request.command, request.origin.actor)
         return refusal or await call_handler(self, request)
 
     async def show_diff(self, request: CommandRequest) -> Message:
-        return await answer_diff(self.read_diff, request.command, request.where.actor)
+        return await answer_diff(self.read_diff, request.command, request.origin.actor)
 
     async def show_evidence(self, request: CommandRequest) -> Message:
-        return await answer_with_evidence(self.queries.journal, request.where, self.pages)
+        return await answer_with_evidence(self.queries.store, request.origin, self.docs_url)
 
     async def show_history(self, request: CommandRequest) -> None:
-        where, host = request.where, request.command.target
-        message = await self.queries.show_history(host, where.actor, request.command.rest)
-        await send_answer(self.api, where, message, key=f"ask:{request.job.key}")
+        origin, host = request.origin, request.command.target
+        message = await self.queries.show_history(host, origin.actor, request.command.rest)
+        await send_answer(self.api, origin, message, key=f"ask:{request.job.key}")
         if not request.command.rest:  # the chart covers all findings
-            await self.pictures.show(where, host, request.job.key)
+            await self.pictures.show(origin, host, request.job.key)
 
     async def send_text(self, job: Job) -> None:
-        back = job.body.get("back")
-        message = answers.ask_back(**back) if back else answers.short_answer(job.body["title"], *job.body["lines"])
+        clarification = job.body.get("back")
+        message = (
+            answers.clarification_message(**clarification)
+            if clarification
+            else answers.short_answer(job.body["title"], *job.body["lines"])
+        )
         await send_answer(self.api, from_body(job.body)[0], message, key=f"say:{job.key}")
 
     async def publish_home(self, job: Job) -> None:
-        where, _ = from_body(job.body)
+        origin, _ = from_body(job.body)
         try:
-            await self.api.client.views_publish(user_id=where.user, view=await self.queries.home(where.actor))
+            await self.api.client.views_publish(user_id=origin.user, view=await self.queries.home(origin.actor))
         except CALL_ERRORS as error:
-            log.warning("slack.home.lost", user=where.user, fault=error_code(error))
+            log.warning("slack.home.lost", user=origin.user, fault=error_code(error))

@@ -14,8 +14,8 @@ from bot.adapters.slack.inbound.inbox import Ack, Body, Job
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.posts import KeyedMessages
 from bot.adapters.slack.outbound.reply_to import to_body
-from bot.adapters.slack.receipts import ParentMessage, find_record_by_token, recall_evidence
-from bot.adapters.slack.syntax import ask_for_path
+from bot.adapters.slack.receipts import ParentMessage, find_record_by_token, read_evidence
+from bot.adapters.slack.syntax import build_path_command
 from bot.adapters.slack.views import evidence as view
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import File
@@ -27,30 +27,30 @@ from bot.core.errors import RequestError
 from bot.core.report.order import sort_worst_first
 from bot.core.report.report import Report
 from bot.core.text import sanitize_text
-from bot.engine.ports.store import Journal, JournalDown
+from bot.engine.ports.store import StorePort, StoreUnavailable
 
 log = structlog.get_logger()
 
 
 @dataclass(frozen=True, slots=True)
 class RunButtons:
-    """`take` stores a job and acknowledges the click. `pages`: see `SlackTuning`."""
+    """`accept` stores a job and acknowledges the click. `docs_url`: see `SlackTuning`."""
 
     api: SlackApi
-    journal: Journal
-    take: Callable[[Ack, Job], Awaitable[None]]
-    pages: str = ""
+    store: StorePort
+    accept: Callable[[Ack, Job], Awaitable[None]]
+    docs_url: str = ""
 
     def attach(self, app: AsyncApp) -> None:
         app.action(SHOW_EVIDENCE)(self.show_evidence)
-        app.action(view.WHOLE_REPORT)(self.share_report)
-        app.action(view.CHECK_PATH_HERE)(self.check_path)
+        app.action(view.FULL_REPORT)(self.share_report)
+        app.action(view.CHECK_PATH_IN_MODAL)(self.check_path)
 
     async def show_evidence(self, ack: Ack, body: Body) -> None:
         """Open the modal directly instead of through the inbox, because Slack's trigger expires in three seconds."""
         await ack()
         click = read_click(body)
-        report = await self._find_evidence(click.token, click.channel) if self._is_ours(click) else None
+        report = await self._find_evidence(click.token, click.channel) if self._is_internal(click) else None
         if report is None:
             gone = short_answer(
                 "The evidence of this run is no longer stored.", "Diagnose again for the current state."
@@ -59,65 +59,65 @@ class RunButtons:
             return
         origin = view.EvidenceOrigin(click.token, click.channel, click.thread or click.ts)
         try:
-            shown = view.evidence_view(report, origin, self.pages)
-            await self.api.client.views_open(trigger_id=str(body.get("trigger_id", "")), view=shown)
+            modal = view.evidence_view(report, origin, self.docs_url)
+            await self.api.client.views_open(trigger_id=str(body.get("trigger_id", "")), view=modal)
         except CALL_ERRORS as error:
             log.warning("slack.evidence.unopened", fault=error_code(error))
-            first = view.host_messages(sort_worst_first(report.hosts)[0], report, self.pages)[0]
+            first = view.host_messages(sort_worst_first(report.hosts)[0], report, self.docs_url)[0]
             await click.reply(self.api, first)
 
     async def share_report(self, ack: Ack, body: Body) -> None:
         await ack()
-        shown: Mapping[str, Any] = body.get("view") or {}
-        origin = view.read_evidence_origin(str(shown.get("private_metadata", "")))
+        modal: Mapping[str, Any] = body.get("view") or {}
+        origin = view.read_evidence_origin(str(modal.get("private_metadata", "")))
         report = await self._find_evidence(origin.run, origin.channel) if origin else None
         if origin is None or report is None:
             return
         name = f"netdiag-{sanitize_text(report.run, 40)}.txt"
         file = File(name, f"Full report for {sanitize_text(report.target, 100)}", view.full_report_text(report))
-        said = "The full report is in the thread."
+        notice = "The full report is in the thread."
         try:
-            posts = KeyedMessages(self.api, self.journal)
+            posts = KeyedMessages(self.api, self.store)
             await posts.share(origin.channel, origin.thread, f"report:{report.run}", file)
-        except (*CALL_ERRORS, JournalDown) as error:
+        except (*CALL_ERRORS, StoreUnavailable) as error:
             log.warning("slack.file.lost", run=report.run, fault=error_code(error))
-            said = f"The file could not be uploaded ({error_code(error)})."
-        await self._answer_in_view(shown, view.evidence_view(report, origin, self.pages, said))
+            notice = f"The file could not be uploaded ({error_code(error)})."
+        await self._answer_in_view(modal, view.evidence_view(report, origin, self.docs_url, notice))
 
     async def check_path(self, ack: Ack, body: Body) -> None:
-        shown: Mapping[str, Any] = body.get("view") or {}
-        origin = view.read_evidence_origin(str(shown.get("private_metadata", "")))
+        modal: Mapping[str, Any] = body.get("view") or {}
+        origin = view.read_evidence_origin(str(modal.get("private_metadata", "")))
         click = read_click(body)
-        begin, _, end = click.token.rpartition(" ")
+        source, _, destination = click.token.rpartition(" ")
         try:
-            command = ask_for_path(begin, end)
+            command = build_path_command(source, destination)
         except RequestError:
             command = None
         if origin is None or command is None or click.user_team != self.api.me.team:
             await ack()
             return
-        where = replace(click.where, channel=origin.channel, thread=origin.thread)
-        key = f"view:{shown.get('id')}:{click.action_ts}:{click.user}"
-        await self.take(ack, Job(inbox_kind(command), key, to_body(where, command)))
+        requester = replace(click.where, channel=origin.channel, thread=origin.thread)
+        key = f"view:{modal.get('id')}:{click.action_ts}:{click.user}"
+        await self.accept(ack, Job(inbox_kind(command), key, to_body(requester, command)))
         report = await self._find_evidence(origin.run, origin.channel)
         if report is not None:
-            said = "Checking the path. The result will be posted in the thread."
-            await self._answer_in_view(shown, view.evidence_view(report, origin, self.pages, said))
+            notice = "Checking the path. The result will be posted in the thread."
+            await self._answer_in_view(modal, view.evidence_view(report, origin, self.docs_url, notice))
 
-    def _is_ours(self, click: Click) -> bool:
+    def _is_internal(self, click: Click) -> bool:
         return bool(click.channel) and click.user_team == self.api.me.team
 
     async def _find_evidence(self, run: str, channel: str) -> Report | None:
         try:
-            parent = await ParentMessage.of(self.journal, run)
-            return await recall_evidence(self.journal, run) if parent and parent.channel == channel else None
-        except JournalDown:
+            parent = await ParentMessage.read(self.store, run)
+            return await read_evidence(self.store, run) if parent and parent.channel == channel else None
+        except StoreUnavailable:
             log.exception("slack.evidence.unread")
             return None
 
-    async def _answer_in_view(self, shown: Mapping[str, Any], new: Mapping[str, Any]) -> None:
+    async def _answer_in_view(self, modal: Mapping[str, Any], new: Mapping[str, Any]) -> None:
         try:
-            await self.api.client.views_update(view=dict(new), view_id=shown.get("id"), hash=shown.get("hash"))
+            await self.api.client.views_update(view=dict(new), view_id=modal.get("id"), hash=modal.get("hash"))
         except CALL_ERRORS as error:
             log.info("slack.evidence.closed", fault=error_code(error))  # the result is in the thread anyway
 
@@ -127,7 +127,7 @@ class CardListeners:
     """Handles the card buttons that make no decision."""
 
     api: SlackApi
-    journal: Journal
+    store: StorePort
 
     def attach(self, app: AsyncApp) -> None:
         app.action(DETAILS)(self.show_details)
@@ -137,10 +137,10 @@ class CardListeners:
         """Open the modal directly instead of through the inbox, because Slack's trigger expires in three seconds."""
         await ack()
         click = read_click(body)
-        said = short_answer("This change is no longer stored.")
+        notice = short_answer("This change is no longer stored.")
         try:
-            if record := await find_record_by_token(self.journal, click.token):
-                said = short_answer(
+            if record := await find_record_by_token(self.store, click.token):
+                notice = short_answer(
                     "Slack could not open the details.", f"Try again, or run: netdiag changes show {record.change.id}"
                 )
                 trigger = str(body.get("trigger_id", ""))
@@ -149,9 +149,9 @@ class CardListeners:
                 else:
                     await self.api.client.views_open(trigger_id=trigger, view=build_change_summary(record, click.token))
                 return
-        except JournalDown:
+        except StoreUnavailable:
             log.exception("slack.details.unread")
-            said = short_answer("The store cannot be read.", "Try again later.")
+            notice = short_answer("The store cannot be read.", "Try again later.")
         except CALL_ERRORS as error:
             log.warning("slack.details.unopened", fault=error_code(error))
-        await click.reply(self.api, said)
+        await click.reply(self.api, notice)

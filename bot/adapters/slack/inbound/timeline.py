@@ -11,7 +11,7 @@ from bot.adapters.slack.views.timeline import build_timeline_file, build_timelin
 from bot.core.errors import NetdiagError
 from bot.core.people import Actor
 from bot.core.timeline.timeline import Timeline
-from bot.engine.ports.store import Journal, JournalDown
+from bot.engine.ports.store import StorePort, StoreUnavailable
 
 ReadTimeline = Callable[[str, str, Actor], Awaitable[Timeline]]
 """Reads a target's events since a time, and logs the access."""
@@ -23,21 +23,21 @@ class TimelineCommand:
     """Answers the command. `read` is None if the bot keeps no history."""
 
     api: SlackApi
-    journal: Journal
+    store: StorePort
     read: ReadTimeline | None = None
 
-    async def show(self, where: RequestOrigin, command: Command, key: str) -> None:
+    async def show(self, origin: RequestOrigin, command: Command, key: str) -> None:
         if self.read is None:
             message = short_answer("Cannot show the timeline.", "This bot keeps no history of the hosts.")
-            await send_answer(self.api, where, message, key=f"ask:{key}")
+            await send_answer(self.api, origin, message, key=f"ask:{key}")
             return
         try:
-            found = await self.read(command.target, command.rest or DEFAULT_SINCE, where.actor)
-        except (NetdiagError, JournalDown) as error:
-            await send_answer(self.api, where, short_answer("Cannot show the timeline.", str(error)), key=f"ask:{key}")
+            timeline = await self.read(command.target, command.rest or DEFAULT_SINCE, origin.actor)
+        except (NetdiagError, StoreUnavailable) as error:
+            await send_answer(self.api, origin, short_answer("Cannot show the timeline.", str(error)), key=f"ask:{key}")
             return
-        await send_answer(self.api, where, build_timeline_message(found), key=f"ask:{key}")
-        file = build_timeline_file(found)
-        if file is not None and (why := await share_file(self.api, self.journal, where, file, f"timeline:{key}")):
+        await send_answer(self.api, origin, build_timeline_message(timeline), key=f"ask:{key}")
+        file = build_timeline_file(timeline)
+        if file is not None and (reason := await share_file(self.api, self.store, origin, file, f"timeline:{key}")):
             title = "The full timeline cannot be shared here."
-            await send_answer(self.api, where, short_answer(title, why), key=f"nofile:{key}")
+            await send_answer(self.api, origin, short_answer(title, reason), key=f"nofile:{key}")

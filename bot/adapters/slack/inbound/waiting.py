@@ -35,18 +35,18 @@ async def report_queued_jobs(api: SlackApi, inbox: Inbox) -> None:
         seen = {key for key, job in inbox.queued.items() if job.kind in tuple(JobKind)}
         reported.intersection_update(seen)
 
-    await poll("queue", report, lambda: QUEUE_INTERVAL, failed="slack.queue.unreported")
+    await poll("queue", report, lambda: QUEUE_INTERVAL, error_event="slack.queue.unreported")
 
 
 async def report_wait(
-    api: SlackApi, where: RequestOrigin, work: Awaitable[T], *, after: float, waiting_for: str, key: str
+    api: SlackApi, origin: RequestOrigin, work: Awaitable[T], *, after: float, waiting_for: str, key: str
 ) -> T:
     """Await the work, and notify the requester once if it takes longer than `after` seconds."""
 
     async def notify() -> None:
         await asyncio.sleep(after)
         await send_answer(
-            api, where, short_answer(f"Request received. Waiting for {waiting_for}."), key=f"waiting:{key}"
+            api, origin, short_answer(f"Request received. Waiting for {waiting_for}."), key=f"waiting:{key}"
         )
 
     try:

@@ -30,7 +30,7 @@ from bot.adapters.slack.views.blocks import ALT_MAX, Block, File, Message, fallb
 from bot.adapters.slack.views.text_only import build_text_only
 from bot.blockkit import find_violations
 from bot.core.text import sanitize_text
-from bot.engine.lease import confirm_work
+from bot.engine.lease import require_ownership
 
 log = structlog.get_logger()
 T = TypeVar("T")
@@ -71,36 +71,36 @@ class SlackApi(SlackSession):
         attempt = 0
         while True:
             try:
-                found = await self.sought(channel, thread, key) if attempt else None
+                found = await self.find_or_none(channel, thread, key) if attempt else None
                 if found is not None:
                     return found
-                answer = await self._send(MESSAGE, message, arguments, urgency=urgency)
-                return PostedMessage(answer["channel"], answer["ts"])
+                response = await self._send(MESSAGE, message, arguments, urgency=urgency)
+                return PostedMessage(response["channel"], response["ts"])
             except CALL_ERRORS as error:
                 await self._wait_after(error, attempt, channel=channel, key=key)
             attempt += 1
 
-    async def post_directly(self, user: str, message: Message) -> PostedMessage:
+    async def post_dm(self, user: str, message: Message) -> PostedMessage:
         """Send a DM, which needs only `chat:write`. It is not resent after a lost reply: the bot cannot search DMs."""
-        answer = await self._send(MESSAGE, message, NO_MARKUP | {"channel": user})
-        return PostedMessage(answer["channel"], answer["ts"])
+        response = await self._send(MESSAGE, message, NO_MARKUP | {"channel": user})
+        return PostedMessage(response["channel"], response["ts"])
 
     async def _send(
-        self, method: str, message: Message, arguments: Mapping[str, Any], **how: Any
+        self, method: str, message: Message, arguments: Mapping[str, Any], **options: Any
     ) -> AsyncSlackResponse:
-        """Call a method that takes a message. `how` is passed on to :meth:`CountedClient.api_call`."""
+        """Call a method that takes a message. `how` is passed on to :meth:`RateLimitedClient.api_call`."""
         return await _deliver(
-            message, lambda one: self.client.api_call(method, json={**one.body(), **arguments}, **how)
+            message, lambda message: self.client.api_call(method, json={**message.body(), **arguments}, **options)
         )
 
-    async def _wait_after(self, error: Exception, attempt: int, **about: str) -> None:
+    async def _wait_after(self, error: Exception, attempt: int, **log_fields: str) -> None:
         """Wait before the next attempt. Raises the error if another attempt is useless."""
         if not may_have_succeeded(error) or (attempt >= MAX_INTERNAL_ERRORS and not is_outage(error)):
             raise error
-        log.warning("slack.call.lost", fault=error_code(error), **about)
+        log.warning("slack.call.lost", fault=error_code(error), **log_fields)
         await self.queue.pause(find_retry_delay(attempt))
 
-    async def sought(self, channel: str, thread: str, key: str) -> PostedMessage | None:
+    async def find_or_none(self, channel: str, thread: str, key: str) -> PostedMessage | None:
         """Like :meth:`find`, but None if Slack refuses the search. The message may then be posted twice."""
         try:
             return await self.find(channel, thread, key)
@@ -115,14 +115,14 @@ class SlackApi(SlackSession):
         arguments: dict[str, Any] = {"channel": channel, "include_all_metadata": True, "limit": 200}
         arguments |= {"ts": thread} if thread else {}
         for _ in range(10 if thread else 1):  # replies are sorted oldest first, so the newest are on the last page
-            answer = await read(**arguments)
-            for found in answer.get("messages") or ():
+            response = await read(**arguments)
+            for found in response.get("messages") or ():
                 metadata = found.get("metadata") or {}
-                ours = found.get("bot_id") == self.me.bot or found.get("user") == self.me.user
+                is_from_bot = found.get("bot_id") == self.me.bot or found.get("user") == self.me.user
                 same = metadata.get("event_type") == EVENT_TYPE and metadata.get("event_payload", {}).get("key") == key
-                if ours and same:
+                if is_from_bot and same:
                     return PostedMessage(channel, found["ts"])
-            cursor = (answer.get("response_metadata") or {}).get("next_cursor") or ""
+            cursor = (response.get("response_metadata") or {}).get("next_cursor") or ""
             if not cursor:
                 break
             arguments["cursor"] = cursor
@@ -142,7 +142,7 @@ class SlackApi(SlackSession):
 
     async def show_progress(self, posted: PostedMessage, message: Message) -> bool:
         """Edit a message that will be edited again. Returns False if the rate limit leaves no room."""
-        if not self.queue.has_room("chat.update"):
+        if not self.queue.has_capacity("chat.update"):
             return False
         try:
             await self._send("chat.update", message, _edit_arguments(posted), patience=0)
@@ -151,22 +151,22 @@ class SlackApi(SlackSession):
             return False
         return True
 
-    async def upload(self, channel: str, thread: str, file: File, said: Block | None = None) -> None:
+    async def upload(self, channel: str, thread: str, file: File, caption: Block | None = None) -> None:
         arguments: dict[str, Any] = {"filename": file.name, "title": file.title, "channel": channel}
         if file.png:
             arguments |= {"file": file.png, "alt_txt": sanitize_text(file.alt, ALT_MAX)}
         else:
             arguments |= {"file": file.data} if file.data else {"content": file.text}
         arguments |= {"thread_ts": thread} if thread else {}
-        if said is None:
+        if caption is None:
             await self._upload_once(channel, thread, file.name, arguments)
             return
 
         async def send(comment: Message) -> None:
-            shown = {"blocks": json.dumps(comment.blocks)} if comment.blocks else {"initial_comment": comment.text}
-            await self._upload_once(channel, thread, file.name, arguments | shown)
+            content = {"blocks": json.dumps(comment.blocks)} if comment.blocks else {"initial_comment": comment.text}
+            await self._upload_once(channel, thread, file.name, arguments | content)
 
-        await _deliver(Message(fallback_text(file.title), (said,)), send)
+        await _deliver(Message(fallback_text(file.title), (caption,)), send)
 
     async def _upload_once(self, channel: str, thread: str, name: str, arguments: Mapping[str, Any]) -> None:
         try:
@@ -174,21 +174,21 @@ class SlackApi(SlackSession):
         except CALL_ERRORS as error:
             if not thread or not may_have_succeeded(error):
                 raise
-            if not await self.shared(channel, thread, name):
+            if not await self.has_uploaded(channel, thread, name):
                 await self.client.files_upload_v2(**arguments)
 
-    async def shared(self, channel: str, thread: str, name: str) -> bool:
+    async def has_uploaded(self, channel: str, thread: str, name: str) -> bool:
         """Whether the bot recently shared a file of this name here. Also False if Slack refuses the search."""
         read = self.client.conversations_replies if thread else self.client.conversations_history
         arguments: dict[str, Any] = {"channel": channel, "limit": 200} | ({"ts": thread} if thread else {})
         try:
-            answer = await read(**arguments)
+            response = await read(**arguments)
         except SlackApiError as error:
             if may_have_succeeded(error):
                 raise
             return False
-        mine = [one for one in answer.get("messages") or () if one.get("user") == self.me.user]
-        return any(file.get("name") == name for one in mine for file in one.get("files") or ())
+        bot_messages = [item for item in response.get("messages") or () if item.get("user") == self.me.user]
+        return any(file.get("name") == name for message in bot_messages for file in message.get("files") or ())
 
     async def respond(self, url: str, message: Message, thread: str = "", *, replace: bool = False) -> bool:
         """Reply privately through a response URL, which works five times in 30 minutes. Returns False on failure.
@@ -199,11 +199,11 @@ class SlackApi(SlackSession):
         arguments: dict[str, Any] = {"response_type": "ephemeral", "replace_original": replace}
         arguments |= {"thread_ts": thread} if thread else {}
 
-        async def send(one: Message) -> None:
-            await confirm_work()
-            answer = await self.hook(url).send_dict(one.body() | arguments)
-            if answer.status_code != HTTPStatus.OK:  # the webhook client returns errors, it does not raise
-                raise ResponseRefused(_read_response_error(answer.status_code, answer.body))
+        async def send(message: Message) -> None:
+            await require_ownership()
+            response = await self.hook(url).send_dict(message.body() | arguments)
+            if response.status_code != HTTPStatus.OK:  # the webhook client returns errors, it does not raise
+                raise ResponseRefused(_read_response_error(response.status_code, response.body))
 
         try:
             await _deliver(message, send)
@@ -215,7 +215,7 @@ class SlackApi(SlackSession):
             return False
         return True
 
-    async def whisper(self, channel: str, user: str, thread: str, message: Message) -> None:
+    async def post_ephemeral(self, channel: str, user: str, thread: str, message: Message) -> None:
         """Send an ephemeral message. Slack does not guarantee delivery, so this is never the only record."""
         arguments: dict[str, Any] = NO_LINKS | {"channel": channel, "user": user}
         arguments |= {"thread_ts": thread} if thread else {}
@@ -246,8 +246,8 @@ async def _deliver(message: Message, send: Callable[[Message], Awaitable[T]]) ->
 
 def ensure_valid(message: Message) -> Message:
     """Return the message, or its plain text if its blocks are invalid, which is a bug and is logged as an error."""
-    wrong = find_violations(message.body())
-    if not wrong:
+    violations = find_violations(message.body())
+    if not violations:
         return message
-    log.error("slack.message.unfit", faults=[str(fault) for fault in wrong[:5]])
+    log.error("slack.message.unfit", faults=[str(violation) for violation in violations[:5]])
     return build_text_only(message)

@@ -14,11 +14,11 @@ from bot.adapters.slack.outbound.polling import poll
 from bot.adapters.slack.views.change_lists import build_checkpoint_message
 from bot.core.audit import ChainHead
 from bot.core.change.audit_rows import AuditActivity
-from bot.engine.ports.store import JournalDown
+from bot.engine.ports.store import StoreUnavailable
 
-ReadHead = Callable[[], Awaitable[ChainHead | None]]
+ReadCheckpoint = Callable[[], Awaitable[ChainHead | None]]
 ReadActivity = Callable[[int, int], Awaitable[AuditActivity]]
-"""Summarizes the entries after the first sequence number, up to the second. Raises JournalDown."""
+"""Summarizes the entries after the first sequence number, up to the second. Raises StoreUnavailable."""
 
 
 log = structlog.get_logger()
@@ -34,43 +34,43 @@ class AuditAnchor:
     """Posts a checkpoint for `audit verify --anchors` after each change, and every 15 minutes if the log has grown."""
 
     api: SlackApi
-    head: ReadHead
+    head: ReadCheckpoint
     channel: str
-    every: float = POST_INTERVAL
-    _wanted: asyncio.Event = field(default_factory=asyncio.Event)
-    _posted: int = 0
+    interval: float = POST_INTERVAL
+    _requested: asyncio.Event = field(default_factory=asyncio.Event)
+    _posted_seq: int = 0
     activity: ReadActivity | None = None
     _summarized: int = 0
     """The last entry that a post has covered, or the end of the log when the bot started."""
 
-    def want(self) -> None:
+    def request_post(self) -> None:
         """Request a post soon, if a change has ended."""
-        self._wanted.set()
+        self._requested.set()
 
     async def run(self) -> None:
-        with suppress(JournalDown):  # the first post then summarizes the whole log
+        with suppress(StoreUnavailable):  # the first post then summarizes the whole log
             head = await self.head()
             self._summarized = head.seq if head else 0
-        due = monotonic() + self.every  # a restart alone is no reason to post
+        due = monotonic() + self.interval  # a restart alone is no reason to post
 
         async def update() -> None:
             nonlocal due
             is_due = monotonic() >= due
             if is_due:
-                due = monotonic() + self.every
+                due = monotonic() + self.interval
             if not await self.post(only_changes=not is_due):
                 due = monotonic() + RETRY_DELAY
 
-        await poll("anchor", update, lambda: due - monotonic(), failed="slack.anchor.failed", wake=self._wanted)
+        await poll("anchor", update, lambda: due - monotonic(), error_event="slack.anchor.failed", wake=self._requested)
 
     async def post(self, *, only_changes: bool = False) -> bool:
         """Post the checkpoint if it is new. Returns False if Slack or the store is unavailable."""
         try:
             head = await self.head()
-            if head is None or head.seq == self._posted:
+            if head is None or head.seq == self._posted_seq:
                 return True
             activity = await self.activity(self._summarized, head.seq) if self.activity else AuditActivity()
-        except JournalDown as error:
+        except StoreUnavailable as error:
             log.warning("slack.anchor.lost", fault=str(error))
             return False
         if only_changes and self.activity and not activity.changes:
@@ -81,6 +81,6 @@ class AuditAnchor:
         except CALL_ERRORS as error:
             log.warning("slack.anchor.lost", seq=head.seq, fault=error_code(error))
             return False
-        self._posted = head.seq
+        self._posted_seq = head.seq
         self._summarized = head.seq
         return True

@@ -28,12 +28,12 @@ class Urgency(IntEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Allowance:
-    """A token bucket of `burst` calls, refilled at `rate` per second. `kept` calls are reserved for `ANSWER`."""
+class RateLimit:
+    """A token bucket of `burst` calls, refilled at `rate` per second. `reserved` calls are reserved for `ANSWER`."""
 
     rate: float
     burst: float
-    kept: float = 0
+    reserved: float = 0
 
 
 MESSAGE = "chat.postMessage"
@@ -54,28 +54,28 @@ PER_MINUTE: Mapping[str, int] = {
     "views.update": 100,
 }
 """The calls per minute that Slack's rate limit tiers allow. The bot rarely calls other methods."""
-ALLOWANCES: Mapping[str, Allowance] = {
-    MESSAGE: Allowance(1, 5),
-    **{method: Allowance(calls / 60, calls / 2) for method, calls in PER_MINUTE.items()},
-    "chat.update": Allowance(50 / 60, 25, kept=5),  # many cards may need an update at once
+RATE_LIMITS: Mapping[str, RateLimit] = {
+    MESSAGE: RateLimit(1, 5),
+    **{method: RateLimit(calls / 60, calls / 2) for method, calls in PER_MINUTE.items()},
+    "chat.update": RateLimit(50 / 60, 25, reserved=5),  # many cards may need an update at once
 }
 """Slack tolerates short bursts. It does not promise to show every message of a long one."""
-UNLIMITED = Allowance(1e6, 1e6)
+UNLIMITED = RateLimit(1e6, 1e6)
 
 
 @dataclass
 class _Lane:
     """The calls that share an allowance: those of a method, or for messages those to one channel."""
 
-    allowance: Allowance
-    left: float
-    since: float
+    limit: RateLimit
+    tokens: float
+    refilled_at: float
     waiting: list[tuple[int, int]] = field(default_factory=list)
 
     def refill(self, now: float) -> float:
-        gained = max(now - self.since, 0) * self.allowance.rate
-        self.left, self.since = min(self.allowance.burst, self.left + gained), max(now, self.since)
-        return self.left
+        gained = max(now - self.refilled_at, 0) * self.limit.rate
+        self.tokens, self.refilled_at = min(self.limit.burst, self.tokens + gained), max(now, self.refilled_at)
+        return self.tokens
 
 
 class CallQueue:
@@ -88,18 +88,18 @@ class CallQueue:
         self.closing = False
         """Whether the bot is shutting down. Calls then stop waiting, and the next process sends the rest."""
         self._lanes: dict[tuple[str, str], _Lane] = {}
-        self._closed_until: dict[str, float] = {}
+        self._blocked_until: dict[str, float] = {}
         self._serial = count()
 
     @property
     def waiting(self) -> int:
         return sum(len(lane.waiting) for lane in self._lanes.values())
 
-    async def wait_turn(
-        self, method: str, channel: str = "", urgency: Urgency = Urgency.RESULT, patience: float = inf
+    async def acquire(
+        self, method: str, channel: str = "", urgency: Urgency = Urgency.RESULT, max_wait: float = inf
     ) -> None:
-        """Return when the call may be made. Raises SlackBusy if that takes more than `patience` seconds."""
-        lane, until = self._find_lane(method, channel), self.now() + patience
+        """Return when the call may be made. Raises SlackBusy if that takes more than `max_wait` seconds."""
+        lane, until = self._find_lane(method, channel), self.now() + max_wait
         ticket = (int(urgency), next(self._serial))
         insort(lane.waiting, ticket)
         try:
@@ -107,7 +107,7 @@ class CallQueue:
                 if self.now() + delay > until:
                     raise SlackBusy(f"{method} has to wait for {delay:.0f} s")
                 await self.pause(delay)
-            lane.left -= 1
+            lane.tokens -= 1
         finally:
             lane.waiting.remove(ticket)
 
@@ -117,28 +117,28 @@ class CallQueue:
             raise SlackBusy("the bot is shutting down")
         await self._sleep(seconds)
 
-    def has_room(self, method: str) -> bool:
+    def has_capacity(self, method: str) -> bool:
         lane = self._find_lane(method, "")
-        open_ = self.now() >= self._closed_until.get(method, 0)
-        return open_ and not lane.waiting and lane.refill(self.now()) > lane.allowance.burst / 2
+        open_ = self.now() >= self._blocked_until.get(method, 0)
+        return open_ and not lane.waiting and lane.refill(self.now()) > lane.limit.burst / 2
 
-    def close_method(self, method: str, channel: str, seconds: float) -> None:
+    def block_method(self, method: str, channel: str, seconds: float) -> None:
         """Block a method until the `Retry-After` time of a rate-limited call."""
-        until = max(self.now() + seconds, self._closed_until.get(method, 0))
-        self._closed_until[method] = until
+        until = max(self.now() + seconds, self._blocked_until.get(method, 0))
+        self._blocked_until[method] = until
         lane = self._find_lane(method, channel)
         # after that time, Slack only guarantees a single call
-        lane.left, lane.since = 1 + lane.allowance.kept, until
+        lane.tokens, lane.refilled_at = 1 + lane.limit.reserved, until
 
     def _find_lane(self, method: str, channel: str) -> _Lane:
         key = (method, channel if method == MESSAGE else "")
         if key not in self._lanes:
-            allowance = ALLOWANCES.get(method, UNLIMITED)
-            self._lanes[key] = _Lane(allowance, allowance.burst, self.now())
+            limit = RATE_LIMITS.get(method, UNLIMITED)
+            self._lanes[key] = _Lane(limit, limit.burst, self.now())
         return self._lanes[key]
 
     def _find_delay(self, method: str, lane: _Lane, ticket: tuple[int, int]) -> float:
         now = self.now()
-        kept = 0 if ticket[0] == Urgency.ANSWER else lane.allowance.kept
-        missing = 1 + lane.waiting.index(ticket) + kept - lane.refill(now)
-        return max(self._closed_until.get(method, 0) - now, missing / lane.allowance.rate, 0)
+        reserved = 0 if ticket[0] == Urgency.ANSWER else lane.limit.reserved
+        missing = 1 + lane.waiting.index(ticket) + reserved - lane.refill(now)
+        return max(self._blocked_until.get(method, 0) - now, missing / lane.limit.rate, 0)

@@ -11,18 +11,18 @@ import structlog
 
 from bot.adapters.slack.errors import CALL_ERRORS, error_code, may_have_succeeded
 from bot.adapters.slack.outbound.api import SlackApi
+from bot.adapters.slack.outbound.message_locks import MessageLocks
 from bot.adapters.slack.outbound.polling import poll
 from bot.adapters.slack.outbound.posts import KeyedMessages
-from bot.adapters.slack.outbound.turns import Turns
 from bot.adapters.slack.outbound.users import find_channel_problem
 from bot.adapters.slack.receipts import CardReceipt, MessageReceipt, RunThread
 from bot.adapters.slack.views import halt
 from bot.adapters.slack.views.blocks import Message
-from bot.core.change.kill_switch import Standstill
-from bot.engine.change.kill_switch import read_ended_switch
+from bot.core.change.kill_switch import HaltStatus
+from bot.engine.change.kill_switch import read_cleared_switch
 from bot.engine.ports import value_kinds
-from bot.engine.ports.desks import Desk
-from bot.engine.ports.store import Journal
+from bot.engine.ports.operations import Operations
+from bot.engine.ports.store import StorePort
 
 log = structlog.get_logger()
 
@@ -32,7 +32,7 @@ MAX_CHANNELS = 20
 
 
 @dataclass(frozen=True, slots=True)
-class ToldChannels:
+class NotifiedChannels:
     """The channels that were notified of the halt `key`. `over`: they were also notified of the resume."""
 
     key: str = ""
@@ -42,8 +42,8 @@ class ToldChannels:
     over: bool = True
 
     @classmethod
-    async def of(cls, journal: Journal) -> Self:
-        value = await journal.recall(value_kinds.SLACK_HALT, "told")
+    async def of(cls, store: StorePort) -> Self:
+        value = await store.get_value(value_kinds.SLACK_HALT, "told")
         if value is None:
             return cls()
         return cls(**{**value, "channels": tuple(value["channels"]), "ready": tuple(value["ready"])})
@@ -54,69 +54,83 @@ class HaltMessages:
     """Keeps the channels informed about the kill switch."""
 
     api: SlackApi
-    journal: Journal
-    desk: Desk
-    turns: Turns = field(default_factory=Turns)
+    store: StorePort
+    operations: Operations
+    locks: MessageLocks = field(default_factory=MessageLocks)
 
     def __post_init__(self) -> None:
-        self._posts = KeyedMessages(self.api, self.journal)
+        self._posts = KeyedMessages(self.api, self.store)
 
     async def run(self) -> None:
-        await poll("halt", self.look, lambda: POLL_INTERVAL, failed="slack.halt.failed")
+        await poll("halt", self.poll_once, lambda: POLL_INTERVAL, error_event="slack.halt.failed")
 
-    async def look(self, typed_in: str = "") -> None:
-        """Announce any change of state. `typed_in` is the channel where `halt` or `resume` was just typed."""
-        if not typed_in and not await self.desk.standstill() and (await ToldChannels.of(self.journal)).over:
+    async def poll_once(self, command_channel: str = "") -> None:
+        """Announce any change of state. `command_channel` is the channel where `halt` or `resume` was just typed."""
+        if (
+            not command_channel
+            and not await self.operations.halt_status()
+            and (await NotifiedChannels.of(self.store)).over
+        ):
             return
-        async with self.turns.take("halt"):
-            await self.turns.claim("halt")
-            stop, told = await self.desk.standstill(), await ToldChannels.of(self.journal)
-            if stop:
-                await self._announce_stop(stop, told, typed_in)
-            elif not told.over:
-                await self._announce_resume(told, "")
-            elif typed_in and told.key and typed_in not in told.channels:
-                await self._announce_resume(told, typed_in)
+        async with self.locks.hold("halt"):
+            await self.locks.claim("halt")
+            status, notified = await self.operations.halt_status(), await NotifiedChannels.of(self.store)
+            if status:
+                await self._announce_stop(status, notified, command_channel)
+            elif not notified.over:
+                await self._announce_resume(notified, "")
+            elif command_channel and notified.key and command_channel not in notified.channels:
+                await self._announce_resume(notified, command_channel)
 
-    async def _announce_stop(self, stop: Standstill, told: ToldChannels, typed_in: str) -> None:
-        key = stop.key if told.over else told.key  # a halt file that outlasts the switch continues the same halt
-        known = await self._find_channels(stop) if told.over else told.channels
-        if typed_in and typed_in not in known and not await find_channel_problem(self.api, typed_in):
-            known = (typed_in, *known)
-        why = stop.switch.why if stop.switch else stop.reason
-        now = ToldChannels(key, known, why, tuple(halt.describe_ready(stop)), over=False)
-        await self._keep(told, now)
-        message = halt.halted_message(stop)
-        gone = [channel for channel in known if not await self._put(channel, f"{key}:{channel}", message)]
-        if gone:
-            await self._keep(now, replace(now, channels=tuple(channel for channel in known if channel not in gone)))
-        if stop.switch and stop.switch.clearing and known:
+    async def _announce_stop(self, status: HaltStatus, notified: NotifiedChannels, command_channel: str) -> None:
+        key = (
+            status.key if notified.over else notified.key
+        )  # a halt file that outlasts the switch continues the same halt
+        channels = await self._find_channels(status) if notified.over else notified.channels
+        if (
+            command_channel
+            and command_channel not in channels
+            and not await find_channel_problem(self.api, command_channel)
+        ):
+            channels = (command_channel, *channels)
+        reason = status.switch.why if status.switch else status.reason
+        updated = NotifiedChannels(key, channels, reason, tuple(halt.describe_ready(status)), over=False)
+        await self._save(notified, updated)
+        message = halt.halted_message(status)
+        rejected = [channel for channel in channels if not await self._put(channel, f"{key}:{channel}", message)]
+        if rejected:
+            await self._save(
+                updated, replace(updated, channels=tuple(channel for channel in channels if channel not in rejected))
+            )
+        if status.switch and status.switch.clearing and channels:
             # mention the remaining approvers in one channel only, in a new message so that they are notified
-            call = f"{key}:call:{len(stop.switch.clearing)}"
-            await self._put(known[0], call, halt.call_message(stop), under=f"{key}:{known[0]}")
+            call = f"{key}:call:{len(status.switch.clearing)}"
+            await self._put(channels[0], call, halt.resume_request_message(status), parent_key=f"{key}:{channels[0]}")
 
-    async def _announce_resume(self, told: ToldChannels, typed_in: str) -> None:
-        ended = await read_ended_switch(self.journal)
-        if ended is not None and ended.why != told.why:
+    async def _announce_resume(self, notified: NotifiedChannels, command_channel: str) -> None:
+        ended = await read_cleared_switch(self.store)
+        if ended is not None and ended.why != notified.why:
             ended = None  # the halt came from a file
-        for channel in (typed_in,) if typed_in else told.channels:
-            if not typed_in:
-                await self._put(channel, f"{told.key}:{channel}", halt.past_message(ended, told.why))
-            await self._put(channel, f"{told.key}:{channel}:over", halt.resumed_message(ended, told.ready))
-        now = replace(told, over=True, channels=(*told.channels, *([typed_in] if typed_in else ())))
-        await self._keep(told, now)
+        for channel in (command_channel,) if command_channel else notified.channels:
+            if not command_channel:
+                await self._put(channel, f"{notified.key}:{channel}", halt.ended_halt_message(ended, notified.why))
+            await self._put(channel, f"{notified.key}:{channel}:over", halt.resumed_message(ended, notified.ready))
+        updated = replace(
+            notified, over=True, channels=(*notified.channels, *([command_channel] if command_channel else ()))
+        )
+        await self._save(notified, updated)
 
-    async def _keep(self, before: ToldChannels, now: ToldChannels) -> None:
-        if now != before:
-            await self.journal.replace(value_kinds.SLACK_HALT, "told", asdict(now))
+    async def _save(self, before: NotifiedChannels, updated: NotifiedChannels) -> None:
+        if updated != before:
+            await self.store.put_value(value_kinds.SLACK_HALT, "told", asdict(updated))
 
-    async def _put(self, channel: str, key: str, message: Message, *, under: str = "") -> bool:
-        """Post or edit one message, in the thread of another if `under` has its key.
+    async def _put(self, channel: str, key: str, message: Message, *, parent_key: str = "") -> bool:
+        """Post or edit one message, in the thread of another if `parent_key` has its key.
 
         Returns False if Slack will never accept it, and raises if it may accept it later.
         """
         try:
-            root = await MessageReceipt.of(self.journal, f"halt:{under}") if under else None
+            root = await MessageReceipt.read(self.store, f"halt:{parent_key}") if parent_key else None
             await self._posts.put(channel, f"halt:{key}", message, thread=root.ts if root else "")
         except CALL_ERRORS as error:
             if may_have_succeeded(error) or error_code(error) == "ratelimited":
@@ -125,10 +139,12 @@ class HaltMessages:
             return False
         return True
 
-    async def _find_channels(self, stop: Standstill) -> tuple[str, ...]:
+    async def _find_channels(self, status: HaltStatus) -> tuple[str, ...]:
         found: dict[str, None] = {}
-        for record in (*stop.ready, *stop.pending):
-            place = await CardReceipt.of(self.journal, record.change.id) or await RunThread.of(self.journal, record.run)
-            if place is not None and place.channel:
-                found[place.channel] = None
+        for record in (*status.approved, *status.pending):
+            location = await CardReceipt.read(self.store, record.change.id) or await RunThread.read(
+                self.store, record.run
+            )
+            if location is not None and location.channel:
+                found[location.channel] = None
         return tuple(found)[:MAX_CHANNELS]

@@ -10,7 +10,7 @@ from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, sha
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import File
 from bot.engine.ports.chat import Picture
-from bot.engine.ports.store import Journal, JournalDown
+from bot.engine.ports.store import StorePort, StoreUnavailable
 
 log = structlog.get_logger()
 DrawPicture = Callable[[str], Awaitable[Picture | None]]
@@ -21,19 +21,19 @@ class HistoryPictures:
     """Posts history pictures. `picture` draws one; it is None if the bot keeps no history."""
 
     api: SlackApi
-    journal: Journal
+    store: StorePort
     picture: DrawPicture | None = None
 
-    async def show(self, where: RequestOrigin, host: str, key: str) -> None:
+    async def show(self, origin: RequestOrigin, host: str, key: str) -> None:
         if self.picture is None:
             return
         try:
-            drawn = await self.picture(host)
-            file = drawn and File(drawn.name, drawn.title, png=drawn.png, alt=drawn.alt)
-            why = await share_file(self.api, self.journal, where, file, f"history:{key}") if file else ""
-        except JournalDown as error:
+            chart = await self.picture(host)
+            file = chart and File(chart.name, chart.title, png=chart.png, alt=chart.alt)
+            reason = await share_file(self.api, self.store, origin, file, f"history:{key}") if file else ""
+        except StoreUnavailable as error:
             log.exception("slack.history.unread", host=host)
-            why = str(error)
-        if why:
-            said = short_answer(f"The chart for {host} cannot be shared here.", why)
-            await send_answer(self.api, where, said, key=f"nopicture:{key}")
+            reason = str(error)
+        if reason:
+            message = short_answer(f"The chart for {host} cannot be shared here.", reason)
+            await send_answer(self.api, origin, message, key=f"nopicture:{key}")

@@ -9,11 +9,11 @@ from time import monotonic
 
 import structlog
 
-from bot.engine.ports.store import JournalDown
-from bot.engine.right_of_way import give_way
+from bot.engine.ports.store import StoreUnavailable
+from bot.engine.priority import yield_to_requests
 
 log = structlog.get_logger()
-REPEAT = 600.0
+LOG_INTERVAL_SECONDS = 600.0
 """Seconds after which the same outage is logged again."""
 
 
@@ -22,13 +22,13 @@ class StoreOutage:
     """Logs a store outage once in a while instead of at every round of the loop named `loop`."""
 
     loop: str
-    _why: str = field(init=False, default="")
-    _logged: float = field(init=False, default=-inf)
+    _last_error: str = field(init=False, default="")
+    _logged_at: float = field(init=False, default=-inf)
 
-    def note(self, error: JournalDown) -> None:
-        if str(error) != self._why or monotonic() - self._logged > REPEAT:
-            self._why, self._logged = str(error), monotonic()
-            log.warning("slack.store.down", loop=self.loop, why=self._why)
+    def record(self, error: StoreUnavailable) -> None:
+        if str(error) != self._last_error or monotonic() - self._logged_at > LOG_INTERVAL_SECONDS:
+            self._last_error, self._logged_at = str(error), monotonic()
+            log.warning("slack.store.down", loop=self.loop, why=self._last_error)
 
 
 async def poll(
@@ -36,25 +36,25 @@ async def poll(
     update: Callable[[], Awaitable[None]],
     interval: Callable[[], float | None],
     *,
-    failed: str,
+    error_event: str,
     wake: asyncio.Event | None = None,
     defer: float = 0.0,
 ) -> None:
     """Call `update` until cancelled, every `interval()` seconds (None: never) and whenever `wake` is set.
 
-    An error is logged as the event `failed`, and the next round retries. Each round first waits up to `defer` seconds
+    An error is logged as the event `error_event`, and the next round retries. Each round first waits up to `defer` seconds
     for more urgent work.
     """
     outage, wake = StoreOutage(name), wake or asyncio.Event()
     while True:
-        await give_way(defer)
+        await yield_to_requests(defer)
         wake.clear()  # before the update, so that a wake-up during it starts another round
         try:
             await update()
-        except JournalDown as error:
-            outage.note(error)
+        except StoreUnavailable as error:
+            outage.record(error)
         except Exception:
-            log.exception(failed)
+            log.exception(error_event)
         with suppress(TimeoutError):
             async with asyncio.timeout(interval()):
                 await wake.wait()

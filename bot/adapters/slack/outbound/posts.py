@@ -16,20 +16,20 @@ from slack_sdk.errors import SlackApiError
 from bot.adapters.slack.errors import error_code
 from bot.adapters.slack.outbound.api import PostedMessage, SlackApi
 from bot.adapters.slack.outbound.call_queue import Urgency
-from bot.adapters.slack.outbound.turns import Turns
+from bot.adapters.slack.outbound.message_locks import MessageLocks
 from bot.adapters.slack.receipts import CardReceipt, MessageReceipt, ParentMessage
 from bot.adapters.slack.views.blocks import Block, File, Message
 from bot.engine.ports import value_kinds
-from bot.engine.ports.store import Journal, JournalDown
+from bot.engine.ports.store import StorePort, StoreUnavailable
 
 
 @dataclass
 class KeyedMessages:
-    """Messages by key. Every method raises what the calls of :class:`SlackApi` raise, and JournalDown."""
+    """Messages by key. Every method raises what the calls of :class:`SlackApi` raise, and StoreUnavailable."""
 
     api: SlackApi
-    journal: Journal
-    turns: Turns = field(default_factory=Turns)
+    store: StorePort
+    locks: MessageLocks = field(default_factory=MessageLocks)
 
     async def put(
         self,
@@ -42,14 +42,14 @@ class KeyedMessages:
         urgency: Urgency = Urgency.RESULT,
     ) -> PostedMessage:
         """Post the message, or edit the one posted under this key. A message that someone deleted is posted again."""
-        async with self.turns.take(key):
+        async with self.locks.hold(key):
             return await self._post_or_edit(channel, key, message, thread, broadcast=broadcast, urgency=urgency)
 
-    async def put_anyhow(self, channel: str, key: str, message: Message) -> PostedMessage:
+    async def put_with_fallback(self, channel: str, key: str, message: Message) -> PostedMessage:
         """Like :meth:`put`, but works while the store is down: the message is then searched for in Slack."""
         try:
             return await self.put(channel, key, message)
-        except JournalDown:
+        except StoreUnavailable:
             receipt = await post_or_find(self.api, channel, key, message, retry=True)
             posted = PostedMessage(receipt.channel, receipt.ts)
             if not receipt.shown:
@@ -57,44 +57,44 @@ class KeyedMessages:
             return posted
 
     async def edit(self, key: str, posted: PostedMessage, message: Message) -> None:
-        await edit_if_changed(self.api, self.journal, key, MessageReceipt(posted.channel, posted.ts), message)
+        await edit_if_changed(self.api, self.store, key, MessageReceipt(posted.channel, posted.ts), message)
 
-    async def correct(self, key: str, message: Message) -> bool:
+    async def edit_if_posted(self, key: str, message: Message) -> bool:
         """Edit the message of a key, unless someone deleted it. Returns False if none was ever posted."""
-        if await MessageReceipt.of(self.journal, key) is None:
+        if await MessageReceipt.read(self.store, key) is None:
             return False
-        async with self.turns.take(key):
-            receipt = await MessageReceipt.of(self.journal, key)
+        async with self.locks.hold(key):
+            receipt = await MessageReceipt.read(self.store, key)
             try:
                 if receipt and receipt.ts:
-                    await edit_if_changed(self.api, self.journal, key, receipt, message)
+                    await edit_if_changed(self.api, self.store, key, receipt, message)
             except SlackApiError as error:
                 if error_code(error) != "message_not_found":
                     raise
         return True
 
-    async def share(self, channel: str, thread: str, key: str, file: File, said: Block | None = None) -> None:
-        known = await self.journal.recall(value_kinds.SLACK_SHARED, key)
-        if known is not None and known.get("done"):
+    async def share(self, channel: str, thread: str, key: str, file: File, caption: Block | None = None) -> None:
+        stored = await self.store.get_value(value_kinds.SLACK_UPLOADED, key)
+        if stored is not None and stored.get("done"):
             return
-        if known is None or not await self.api.shared(channel, thread, file.name):
-            await self.journal.replace(value_kinds.SLACK_SHARED, key, {"done": False})
-            await self.api.upload(channel, thread, file, said)
-        await self.journal.replace(value_kinds.SLACK_SHARED, key, {"done": True})
+        if stored is None or not await self.api.has_uploaded(channel, thread, file.name):
+            await self.store.put_value(value_kinds.SLACK_UPLOADED, key, {"done": False})
+            await self.api.upload(channel, thread, file, caption)
+        await self.store.put_value(value_kinds.SLACK_UPLOADED, key, {"done": True})
 
     @asynccontextmanager
     async def sending(self, key: str, posted: PostedMessage, message: Message) -> AsyncIterator[None]:
         """Store a message's final text while it is being sent, so that `resend` can show it after a crash."""
         receipt = MessageReceipt(posted.channel, posted.ts)
-        with suppress(JournalDown):
-            await replace(receipt, unsent=message.body()).keep(self.journal, key)
+        with suppress(StoreUnavailable):
+            await replace(receipt, unsent=message.body()).save(self.store, key)
         yield
-        with suppress(JournalDown):
-            await replace(receipt, shown=message_fingerprint(message)).keep(self.journal, key)
+        with suppress(StoreUnavailable):
+            await replace(receipt, shown=message_fingerprint(message)).save(self.store, key)
 
     async def resend(self, key: str) -> bool:
         """Send the final text that an earlier process could not. Returns False if the key has no receipt."""
-        receipt = await MessageReceipt.of(self.journal, key)
+        receipt = await MessageReceipt.read(self.store, key)
         if receipt is not None and receipt.unsent is not None:
             posted = PostedMessage(receipt.channel, receipt.ts)
             message = Message(receipt.unsent["text"], tuple(receipt.unsent.get("blocks", ())))
@@ -102,52 +102,54 @@ class KeyedMessages:
                 await self.api.update(posted, message)
         return receipt is not None
 
-    async def _post_or_edit(self, channel: str, key: str, message: Message, thread: str, **how: Any) -> PostedMessage:
-        receipt = await MessageReceipt.of(self.journal, key)
+    async def _post_or_edit(
+        self, channel: str, key: str, message: Message, thread: str, **options: Any
+    ) -> PostedMessage:
+        receipt = await MessageReceipt.read(self.store, key)
         if receipt is not None and receipt.ts:
             try:
-                return await edit_if_changed(self.api, self.journal, key, receipt, message)
+                return await edit_if_changed(self.api, self.store, key, receipt, message)
             except SlackApiError as error:
                 if error_code(error) != "message_not_found":
                     raise
                 receipt = None
-        if await self.turns.claim(key):
-            return await self._post_or_edit(channel, key, message, thread, **how)
+        if await self.locks.claim(key):
+            return await self._post_or_edit(channel, key, message, thread, **options)
         retry = receipt is not None
         if not retry:
-            await MessageReceipt(channel).keep(self.journal, key)
-        receipt = await post_or_find(self.api, channel, key, message, thread=thread, retry=retry, **how)
-        await receipt.keep(self.journal, key)
-        return await edit_if_changed(self.api, self.journal, key, receipt, message)
+            await MessageReceipt(channel).save(self.store, key)
+        receipt = await post_or_find(self.api, channel, key, message, thread=thread, retry=retry, **options)
+        await receipt.save(self.store, key)
+        return await edit_if_changed(self.api, self.store, key, receipt, message)
 
 
 async def post_or_find(
-    api: SlackApi, channel: str, key: str, message: Message, *, thread: str = "", retry: bool, **how: Any
+    api: SlackApi, channel: str, key: str, message: Message, *, thread: str = "", retry: bool, **options: Any
 ) -> MessageReceipt:
     """Post the message. On a retry, search first for the one that an earlier attempt may have posted.
 
     A found message may show something else, so `shown` of its receipt is empty and the next edit is not skipped.
     `how` is passed on to :meth:`SlackApi.post`.
     """
-    found = await api.sought(channel, thread, key) if retry else None
+    found = await api.find_or_none(channel, thread, key) if retry else None
     if found is not None:
         return MessageReceipt(found.channel, found.ts)
-    posted = await api.post(channel, message, key=key, thread=thread, **how)
+    posted = await api.post(channel, message, key=key, thread=thread, **options)
     return MessageReceipt(posted.channel, posted.ts, message_fingerprint(message))
 
 
 async def edit_if_changed(  # noqa: PLR0917 - as for `KeyedMessages.put`
     api: SlackApi,
-    journal: Journal,
+    store: StorePort,
     key: str,
     receipt: MessageReceipt | CardReceipt | ParentMessage,
     message: Message,
     urgency: Urgency = Urgency.RESULT,
 ) -> PostedMessage:
-    posted, shown = PostedMessage(receipt.channel, receipt.ts), message_fingerprint(message)
-    if shown != receipt.shown:
+    posted, fingerprint = PostedMessage(receipt.channel, receipt.ts), message_fingerprint(message)
+    if fingerprint != receipt.shown:
         await api.update(posted, message, urgency=urgency)
-        await replace(receipt, shown=shown).keep(journal, key)
+        await replace(receipt, shown=fingerprint).save(store, key)
     return posted
 
 

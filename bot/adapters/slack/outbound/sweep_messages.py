@@ -19,10 +19,10 @@ from bot.adapters.slack.outbound.api import PostedMessage, SlackApi
 from bot.adapters.slack.outbound.call_queue import Urgency
 from bot.adapters.slack.outbound.change_cards import ChangeCards
 from bot.adapters.slack.outbound.posts import KeyedMessages
-from bot.adapters.slack.outbound.silent_channels import SilentChannels
 from bot.adapters.slack.outbound.throttle import EDIT_INTERVAL
+from bot.adapters.slack.outbound.unwritable_channels import UnwritableChannels
 from bot.adapters.slack.outbound.users import check_channel
-from bot.adapters.slack.receipts import MessageReceipt, ParentMessage, RunThread, keep_evidence
+from bot.adapters.slack.receipts import MessageReceipt, ParentMessage, RunThread, save_evidence
 from bot.adapters.slack.views import digest as digest_view
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import File, Message
@@ -36,11 +36,11 @@ from bot.core.sweep.digest_text import ENDED_OR_BETTER
 from bot.core.sweep.sweep import QuietMode, Sweep
 from bot.engine.ports import value_kinds
 from bot.engine.ports.chat import ClaimMessage, MessageLocation, Picture, claim_no_message
-from bot.engine.ports.store import Journal, JournalDown
+from bot.engine.ports.store import StorePort, StoreUnavailable
 
 log = structlog.get_logger()
-CALL_FAILURES = (*CALL_ERRORS, JournalDown)
-BEGIN_PATIENCE, PATIENCE = 20.0, 180.0
+CALL_FAILURES = (*CALL_ERRORS, StoreUnavailable)
+START_TIMEOUT_SECONDS, TIMEOUT_SECONDS = 20.0, 180.0
 """Seconds that a sweep or alert waits for Slack to accept its first message, and its later ones.
 
 Hosts are checked even if Slack is down. Anything not posted in time is posted later, without duplicates.
@@ -51,167 +51,171 @@ T = TypeVar("T")
 def _keep_open_faults(report: Report, digest: Digest) -> Report:
     """Mark the faults that the sweep missed but keeps open, so that no earlier message calls them resolved."""
     unseen: dict[str, list[str]] = {}
-    for place in (place for one in digest.open for place in one.places if place.last_seen):
-        unseen.setdefault(place.host, []).append(place.fingerprint)
+    for occurrence in (occurrence for cause in digest.open for occurrence in cause.places if occurrence.last_seen):
+        unseen.setdefault(occurrence.host, []).append(occurrence.fingerprint)
     hosts = [host.model_copy(update={"unclear": (*host.unclear, *unseen.get(host.host, ()))}) for host in report.hosts]
     return report.model_copy(update={"hosts": tuple(hosts)})
 
 
 @dataclass
 class _MessageProgress:
-    """A progress message: the time of its last edit, its runs, and whether it is final (`over`)."""
+    """A progress message: the time of its last edit, its runs, and whether it is final (`is_final`)."""
 
     at: float = 0.0
-    over: bool = False
+    is_final: bool = False
     runs: set[str] = field(default_factory=set)
-    turn: asyncio.Lock = field(default_factory=asyncio.Lock)
+    lock: asyncio.Lock = field(default_factory=asyncio.Lock)
 
 
 @dataclass
 class SlackSweepMessages:
-    """Implements `SweepMessages`. `pages` is the base URL of the documentation pages about findings."""
+    """Implements `Notifier`. `docs_url` is the base URL of the documentation pages about findings."""
 
     api: SlackApi
-    journal: Journal
-    follower: ChangeCards
-    pages: str = ""
+    store: StorePort
+    cards: ChangeCards
+    docs_url: str = ""
     _edited: dict[str, _MessageProgress] = field(default_factory=dict)
     _posts: KeyedMessages = field(init=False)
     _alerts: AlertVerdicts = field(init=False)
-    silent: SilentChannels = field(init=False)
-    silent_channels: InitVar[SilentChannels | None] = None
+    unwritable: UnwritableChannels = field(init=False)
+    unwritable_channels: InitVar[UnwritableChannels | None] = None
 
-    def __post_init__(self, silent_channels: SilentChannels | None) -> None:
-        self._posts = KeyedMessages(self.api, self.journal)
-        self._alerts = AlertVerdicts(self.api, self.journal, self.follower)
-        self.silent = silent_channels or SilentChannels(self.api, self.journal)
+    def __post_init__(self, unwritable_channels: UnwritableChannels | None) -> None:
+        self._posts = KeyedMessages(self.api, self.store)
+        self._alerts = AlertVerdicts(self.api, self.store, self.cards)
+        self.unwritable = unwritable_channels or UnwritableChannels(self.api, self.store)
 
-    async def begin(self, sweep: Sweep, run: str, key: str, progress: RunProgress) -> MessageLocation | None:
+    async def post_start(self, sweep: Sweep, run: str, key: str, progress: RunProgress) -> MessageLocation | None:
         """Post the parent message, or edit the one of an earlier attempt. Cards wait for the digest."""
         if not sweep.channel:
             return None
-        self.follower.hold(run)
+        self.cards.hold(run)
 
         async def post() -> MessageLocation:
             posted = await self._posts.put(sweep.channel, key, digest_view.sweep_progress_message(sweep, progress))
-            await RunThread(posted.channel, posted.ts, bot=self.follower.turns.bot).keep(self.journal, run)
+            await RunThread(posted.channel, posted.ts, bot=self.cards.locks.bot).save(self.store, run)
             edited = self._edited.setdefault(posted.ts, _MessageProgress())
             edited.at = time.monotonic()
             edited.runs.add(run)
             return MessageLocation(posted.channel, posted.ts)
 
-        return await self._try_call(sweep.channel, key, post, BEGIN_PATIENCE)
+        return await self._try_call(sweep.channel, key, post, START_TIMEOUT_SECONDS)
 
-    async def progress(self, sweep: Sweep, receipt: MessageLocation, progress: RunProgress) -> None:
+    async def update_progress(self, sweep: Sweep, location: MessageLocation, progress: RunProgress) -> None:
         """Show progress at a limited rate, and never over the digest."""
-        edited = self._edited.get(receipt.ts)
-        if edited is None or edited.over or edited.turn.locked() or time.monotonic() - edited.at < EDIT_INTERVAL:
+        edited = self._edited.get(location.ts)
+        if edited is None or edited.is_final or edited.lock.locked() or time.monotonic() - edited.at < EDIT_INTERVAL:
             return
-        async with edited.turn:
+        async with edited.lock:
             edited.at = time.monotonic()
             message = digest_view.sweep_progress_message(sweep, progress)
-            await self.api.show_progress(PostedMessage(receipt.channel, receipt.ts), message)
+            await self.api.show_progress(PostedMessage(location.channel, location.ts), message)
 
-    async def tell(
+    async def post_digest(
         self, sweep: Sweep, key: str, digest: Digest, *, report: Report | None, pictures: Sequence[Picture]
     ) -> bool:
         """Post the digest, then pictures and evidence in its thread, then the cards of its changes."""
         if not sweep.channel:
             return True
 
-        async def tell() -> bool:
+        async def post_digest() -> bool:
             if digest.quiet and sweep.quiet is not QuietMode.DIGEST:
                 posted = await self._post_final(sweep.channel, key, digest_view.quiet_message(sweep, digest))
-                await RunThread(posted.channel, posted.ts).keep(self.journal, digest.run)
+                await RunThread(posted.channel, posted.ts).save(self.store, digest.run)
             else:
                 posted = await self._publish_digest(sweep, key, digest, report, pictures)
             if report is not None and not sweep.params:
-                with suppress(JournalDown):  # the digest is already posted
-                    await self.follower.verdicts.compare(_keep_open_faults(report, digest), posted)
-            await self.follower.release(digest.run)
+                with suppress(StoreUnavailable):  # the digest is already posted
+                    await self.cards.verdicts.compare(_keep_open_faults(report, digest), posted)
+            await self.cards.release(digest.run)
             await self._finish_message(posted)
             return True
 
-        return bool(await self._try_call(sweep.channel, key, tell))
+        return bool(await self._try_call(sweep.channel, key, post_digest))
 
     async def _publish_digest(
         self, sweep: Sweep, key: str, digest: Digest, report: Report | None, pictures: Sequence[Picture]
     ) -> PostedMessage:
         verdict, since = digest_view.digest_verdict(sweep, digest, report)
-        verdict = await self.follower.verdicts.locate_cards(verdict, digest.run)
+        verdict = await self.cards.verdicts.locate_cards(verdict, digest.run)
         footer = digest_view.digest_footer(sweep, digest, key, evidence=report is not None)
         message, *more = digest_view.split_digest(verdict_message(verdict, footer, since))
         if report is not None:
-            await keep_evidence(self.journal, report)
+            await save_evidence(self.store, report)
         urgent = any(item.severity is Severity.CRITICAL and item.news not in ENDED_OR_BETTER for item in digest.items)
-        fresh = await ParentMessage.of(self.journal, digest.run) is None  # otherwise it already has cards in its thread
-        posted = await self._post_final(sweep.channel, key, message, loud=urgent and fresh)
-        await RunThread(posted.channel, posted.ts).keep(self.journal, digest.run)
-        await self.follower.verdicts.keep(digest.run, posted, message, verdict, footer, absent=since.absent)
+        is_first_post = (
+            await ParentMessage.read(self.store, digest.run) is None
+        )  # otherwise it already has cards in its thread
+        posted = await self._post_final(sweep.channel, key, message, notify=urgent and is_first_post)
+        await RunThread(posted.channel, posted.ts).save(self.store, digest.run)
+        await self.cards.verdicts.save(digest.run, posted, message, verdict, footer, absent=since.absent)
         choices = [[ident, title, list(hosts)] for ident, title, hosts in digest_view.silenceable_findings(digest)]
         choices += [
-            [one.findings, f"Only: {one.harm}", [one.host]]
-            for one in list_candidates(report.hosts if report else ())[:MAX_CHOICES]
+            [candidate.findings, f"Only: {candidate.impact}", [candidate.host]]
+            for candidate in list_candidates(report.hosts if report else ())[:MAX_CHOICES]
         ]
         silenceable = {"choices": choices, "channel": posted.channel, "ts": posted.ts}
-        await self.journal.replace(value_kinds.SLACK_SILENCEABLE, key, silenceable)
-        files = [File(one.name, one.title, png=one.png, alt=one.alt) for one in pictures]
-        below = digest_view.build_digest_thread(sweep, digest, report, self.pages)
-        await self._post_thread(posted, key, [*more, *below.messages], [*files, *below.files])
+        await self.store.put_value(value_kinds.SLACK_SILENCEABLE, key, silenceable)
+        files = [File(picture.name, picture.title, png=picture.png, alt=picture.alt) for picture in pictures]
+        thread_content = digest_view.build_digest_thread(sweep, digest, report, self.docs_url)
+        await self._post_thread(posted, key, [*more, *thread_content.messages], [*files, *thread_content.files])
         return posted
 
-    async def say(
-        self, channel: str, key: str, title: str, lines: Sequence[str], ended: str = ""
+    async def post_message(
+        self, channel: str, key: str, title: str, lines: Sequence[str], ended_heading: str = ""
     ) -> MessageLocation | None:
         """Post a short message, or replace the progress message with the same key. Works while the store is down."""
         if not channel:
             return None
 
         async def post() -> MessageLocation:
-            posted = await self._alerts.say(channel, key, title, lines, ended)
+            posted = await self._alerts.post_alert(channel, key, title, lines, ended_heading)
             await self._finish_message(posted)
             return MessageLocation(posted.channel, posted.ts)
 
         return await self._try_call(channel, key, post)
 
-    async def adopt(self, receipt: MessageLocation, run: str) -> bool:
+    async def adopt_thread(self, location: MessageLocation, run: str) -> bool:
 
         async def keep() -> bool:
-            await RunThread(receipt.channel, receipt.ts).keep(self.journal, run)
-            await self.follower.release(run)
+            await RunThread(location.channel, location.ts).save(self.store, run)
+            await self.cards.release(run)
             return True
 
-        return bool(await self._try_call(receipt.channel, f"adopted:{run}", keep))
+        return bool(await self._try_call(location.channel, f"adopted:{run}", keep))
 
-    async def diagnosed(self, receipt: MessageLocation, report: Report, claim: ClaimMessage = claim_no_message) -> bool:
+    async def post_diagnosis(
+        self, location: MessageLocation, report: Report, claim: ClaimMessage = claim_no_message
+    ) -> bool:
         """Post the diagnosis of an alert: in the alert's message, or separately if it must notify."""
 
-        async def tell() -> bool:
-            await self._alerts.tell(receipt, report, claim)
+        async def post() -> bool:
+            await self._alerts.post_diagnosis(location, report, claim)
             return True
 
-        return bool(await self._try_call(receipt.channel, f"diagnosed:{report.run}", tell))
+        return bool(await self._try_call(location.channel, f"diagnosed:{report.run}", post))
 
-    async def _post_final(self, channel: str, key: str, message: Message, *, loud: bool = False) -> PostedMessage:
-        """Replace the progress with the final text. If `loud`, post it as a new message so that Slack notifies."""
-        stood = await MessageReceipt.of(self.journal, key)
-        edited = self._edited.get(stood.ts if stood is not None else "") or _MessageProgress()
-        async with edited.turn:
-            edited.over = True
-            if not loud or stood is None or not stood.ts:
+    async def _post_final(self, channel: str, key: str, message: Message, *, notify: bool = False) -> PostedMessage:
+        """Replace the progress with the final text. If `notify`, post it as a new message so that Slack notifies."""
+        previous = await MessageReceipt.read(self.store, key)
+        edited = self._edited.get(previous.ts if previous is not None else "") or _MessageProgress()
+        async with edited.lock:
+            edited.is_final = True
+            if not notify or previous is None or not previous.ts:
                 return await self._posts.put(channel, key, message)
             posted = await self._posts.put(channel, f"{key}:news", message)
-            if stood.ts != posted.ts:
+            if previous.ts != posted.ts:
                 with suppress(*CALL_ERRORS):  # a leftover progress message is harmless
-                    await self.api.client.chat_delete(channel=stood.channel, ts=stood.ts)
-                await MessageReceipt(posted.channel, posted.ts).keep(self.journal, key)
-            if self._edited.pop(stood.ts, None) is not None:
+                    await self.api.client.chat_delete(channel=previous.channel, ts=previous.ts)
+                await MessageReceipt(posted.channel, posted.ts).save(self.store, key)
+            if self._edited.pop(previous.ts, None) is not None:
                 self._edited[posted.ts] = edited
             return posted
 
     async def _finish_message(self, posted: PostedMessage) -> None:
         for run in self._edited.get(posted.ts, _MessageProgress()).runs:
-            await self.follower.release(run)
+            await self.cards.release(run)
         self._edited.pop(posted.ts, None)
 
     async def _post_thread(
@@ -230,27 +234,27 @@ class SlackSweepMessages:
             await self._posts.share(root.channel, root.ts, f"{key}:{file.name}", file)
         except CALL_ERRORS as error:
             log.warning("slack.file.lost", key=key, file=file.name, fault=error_code(error))
-            said = [file.alt] if file.alt else ["Rerun the diagnosis in a terminal for the full report."]
-            lost = short_answer(f"{file.title}: could not be uploaded ({error_code(error)}).", *said)
+            lines = [file.alt] if file.alt else ["Rerun the diagnosis in a terminal for the full report."]
+            lost = short_answer(f"{file.title}: could not be uploaded ({error_code(error)}).", *lines)
             await self._posts.put(root.channel, f"{key}:{file.name}:lost", lost, thread=root.ts)
 
     async def _try_call(
-        self, channel: str, key: str, act: Callable[[], Awaitable[T]], patience: float = PATIENCE
+        self, channel: str, key: str, call: Callable[[], Awaitable[T]], max_wait: float = TIMEOUT_SECONDS
     ) -> T | None:
         if not self.api.is_open:
             log.warning("slack.herald.closed", key=key)
             return None
         try:
-            async with asyncio.timeout(patience):
+            async with asyncio.timeout(max_wait):
                 if problem := await check_channel(self.api, channel):
                     log.error("slack.herald.refused", channel=channel, key=key, fault=problem.text)
-                    await self.silent.report(channel, problem.code)
+                    await self.unwritable.report(channel, problem.code)
                     return None
-                done = await act()
-                with suppress(JournalDown):  # the message is already posted
-                    await self.silent.forget(channel)
+                done = await call()
+                with suppress(StoreUnavailable):  # the message is already posted
+                    await self.unwritable.mark_writable(channel)
         except CALL_FAILURES as error:
             log.warning("slack.herald.lost", channel=channel, key=key, fault=error_code(error))
-            await self.silent.report(channel, error_code(error))
+            await self.unwritable.report(channel, error_code(error))
             return None
         return done

@@ -13,31 +13,31 @@ Sleep = Callable[[float], Awaitable[None]]
 
 
 class EditThrottle:
-    """Shows the newest progress at most once per `every` seconds. Progress in between is skipped."""
+    """Shows the newest progress at most once per `interval` seconds. Progress in between is skipped."""
 
-    def __init__(self, edit: Edit, *, every: float = EDIT_INTERVAL, sleep: Sleep = asyncio.sleep) -> None:
-        self._edit, self._every, self._sleep = edit, every, sleep
+    def __init__(self, edit: Edit, *, interval: float = EDIT_INTERVAL, sleep: Sleep = asyncio.sleep) -> None:
+        self._edit, self._interval, self._sleep = edit, interval, sleep
         self._latest: RunProgress | None = None
-        self._news = asyncio.Event()
+        self._updated = asyncio.Event()
         self._editing = asyncio.Lock()
-        self._over = False
+        self._stopped = False
 
-    def tell(self, progress: RunProgress) -> None:
+    def update(self, progress: RunProgress) -> None:
         self._latest = progress
-        self._news.set()
+        self._updated.set()
 
     async def run(self) -> None:
         """Edit until cancelled or :meth:`end`. The message was just posted, so the first edit waits as well."""
-        while not self._over:
-            await self._sleep(self._every)
-            await self._news.wait()
-            self._news.clear()
+        while not self._stopped:
+            await self._sleep(self._interval)
+            await self._updated.wait()
+            self._updated.clear()
             async with self._editing:
-                if self._latest is not None and not self._over and await self._edit(self._latest) is False:
-                    self._news.set()
+                if self._latest is not None and not self._stopped and await self._edit(self._latest) is False:
+                    self._updated.set()
 
     async def end(self) -> None:
         """Stop editing and wait for an active edit, so that it cannot overwrite the final text."""
-        self._over = True
+        self._stopped = True
         async with self._editing:
             return

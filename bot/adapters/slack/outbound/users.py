@@ -10,19 +10,19 @@ from slack_sdk.errors import SlackApiError
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.core.errors import ConfigError, Unavailable
-from bot.core.people import Actor, Standing
+from bot.core.people import AccountStatus, Actor
 from bot.core.text import sanitize_text
 
 _KEY = re.compile(r"slack:([TE][A-Z0-9]{1,20}):([UW][A-Z0-9]{1,20})")
 
-MUST_BE_FALSE: Mapping[str, str] = {
+REQUIRED_DENY_FLAGS: Mapping[str, str] = {
     "deleted": "is deactivated",
     "is_restricted": "is a guest",
     "is_ultra_restricted": "is a single-channel guest",
     "is_bot": "is a bot",
 }
 """Flags that users.info returns for an active account, and what each means when set. A missing flag means refusal."""
-MAY_BE_TRUE_OF_OTHERS: Mapping[str, str] = {
+OPTIONAL_DENY_FLAGS: Mapping[str, str] = {
     "is_stranger": "belongs to another workspace",
     "is_workflow_bot": "is a workflow",
     "is_connector_bot": "is a connector",
@@ -36,39 +36,39 @@ SLACKBOT = "USLACKBOT"
 """Slack's own bot, for which `is_bot` is false."""
 
 
-def find_user_problem(user: Mapping[str, Any], team: str, wanted: str, organisation: str = "") -> str:
+def find_user_problem(user: Mapping[str, Any], team: str, user_id: str, organization: str = "") -> str:
     """The reason why this user may not approve, or "". `team` is the organisation for an org-wide installation."""
-    if user.get("id") != wanted:
-        return _find_gap(user, wanted)
+    if user.get("id") != user_id:
+        return _find_response_problem(user, user_id)
     if user.get("deleted") is True:  # Slack omits most other fields of such an account
-        return MUST_BE_FALSE["deleted"]
-    if team and team == organisation:
-        if not is_colleague(user, organisation):
+        return REQUIRED_DENY_FLAGS["deleted"]
+    if team and team == organization:
+        if not is_in_organization(user, organization):
             return "belongs to another organisation"
-    elif user.get("team_id") != team and team not in list_workspaces(user, organisation):
+    elif user.get("team_id") != team and team not in list_workspaces(user, organization):
         return "belongs to another workspace"
-    if gap := _find_gap(user, wanted):
-        return gap
-    set_ = [words for name, words in MUST_BE_FALSE.items() if user[name]]
-    set_ += [words for name, words in MAY_BE_TRUE_OF_OTHERS.items() if user.get(name, False) is not False]
-    set_ += ["is a bot"] * (wanted == SLACKBOT)
-    return set_[0] if set_ else ""
+    if problem := _find_response_problem(user, user_id):
+        return problem
+    reasons = [reason for name, reason in REQUIRED_DENY_FLAGS.items() if user[name]]
+    reasons += [reason for name, reason in OPTIONAL_DENY_FLAGS.items() if user.get(name, False) is not False]
+    reasons += ["is a bot"] * (user_id == SLACKBOT)
+    return reasons[0] if reasons else ""
 
 
-def _find_gap(user: Mapping[str, Any], wanted: str) -> str:
-    if user.get("id") != wanted:
+def _find_response_problem(user: Mapping[str, Any], user_id: str) -> str:
+    if user.get("id") != user_id:
         return "could not be looked up: Slack returned a different user"
-    missing = [name for name in MUST_BE_FALSE if not isinstance(user.get(name), bool)]
+    missing = [name for name in REQUIRED_DENY_FLAGS if not isinstance(user.get(name), bool)]
     return f"could not be looked up: Slack's response lacks {', '.join(missing)}" if missing else ""
 
 
-def is_colleague(user: Mapping[str, Any], organisation: str) -> bool:
+def is_in_organization(user: Mapping[str, Any], organization: str) -> bool:
     account = user.get("enterprise_user")
-    return bool(organisation) and isinstance(account, Mapping) and account.get("enterprise_id") == organisation
+    return bool(organization) and isinstance(account, Mapping) and account.get("enterprise_id") == organization
 
 
-def list_workspaces(user: Mapping[str, Any], organisation: str) -> tuple[str, ...]:
-    teams = user["enterprise_user"].get("teams") if is_colleague(user, organisation) else ()
+def list_workspaces(user: Mapping[str, Any], organization: str) -> tuple[str, ...]:
+    teams = user["enterprise_user"].get("teams") if is_in_organization(user, organization) else ()
     return tuple(team for team in teams if isinstance(team, str)) if isinstance(teams, list) else ()
 
 
@@ -79,37 +79,43 @@ class SlackDirectory:
         self._api = api
         self._usergroups = usergroups
 
-    async def standing(self, key: str) -> Standing:
+    async def get_account(self, key: str) -> AccountStatus:
         """Look up a user now. If the lookup fails, the returned standing has a fault.
 
         Raises Unavailable until Slack has been reached once, so that a reboot does not invalidate an approval.
         """
         match = _KEY.fullmatch(key)
         if match is None:
-            fault = f"is not a Slack user: {sanitize_text(key, 60)}"
-            return Standing(Actor("slack", key.removeprefix("slack:")), fault=fault)
+            reason = f"is not a Slack user: {sanitize_text(key, 60)}"
+            return AccountStatus(Actor("slack", key.removeprefix("slack:")), ineligible_reason=reason)
         team, user = match.groups()
         actor = Actor("slack", f"{team}:{user}")
         if not self._api.is_open:
             raise Unavailable(f"{user} cannot be looked up: not connected to Slack")
         me = self._api.me
-        if team not in (me.team, me.organisation) and me.team != me.organisation:
-            return Standing(actor, fault="belongs to another workspace")
+        if team not in (me.team, me.organization) and me.team != me.organization:
+            return AccountStatus(actor, ineligible_reason="belongs to another workspace")
         try:
             answer = await self._api.client.users_info(user=user)
             found = answer.get("user")
             person: Mapping[str, Any] = found if isinstance(found, Mapping) else {}
             actor = Actor("slack", f"{team}:{user}", sanitize_text(str(person.get("name") or user), 80))
-            wrong = find_user_problem(person, me.team, user, me.organisation)
-            if wrong:
-                return Standing(actor, wrong, lookup_error=INCOMPLETE if wrong == _find_gap(person, user) else "")
+            problem = find_user_problem(person, me.team, user, me.organization)
+            if problem:
+                return AccountStatus(
+                    actor, problem, lookup_error=INCOMPLETE if problem == _find_response_problem(person, user) else ""
+                )
             # A token of the whole organisation has to name the workspace of a group.
-            teams = list_workspaces(person, me.organisation) if me.team == me.organisation else ("",)
-            return Standing(actor, "", await self._find_usergroups(user, teams))
+            teams = list_workspaces(person, me.organization) if me.team == me.organization else ("",)
+            return AccountStatus(actor, "", await self._find_usergroups(user, teams))
         except CALL_ERRORS as error:
-            return Standing(actor, fault=f"could not be looked up: {error_code(error)}", lookup_error=error_code(error))
+            return AccountStatus(
+                actor, ineligible_reason=f"could not be looked up: {error_code(error)}", lookup_error=error_code(error)
+            )
         except (LookupError, ConfigError) as error:
-            return Standing(actor, fault=f"could not be looked up: {error.args[0]}", lookup_error=INCOMPLETE)
+            return AccountStatus(
+                actor, ineligible_reason=f"could not be looked up: {error.args[0]}", lookup_error=INCOMPLETE
+            )
 
     async def _find_usergroups(self, user: str, teams: Sequence[str]) -> frozenset[str]:
         groups = sorted(set(self._usergroups()))

@@ -4,12 +4,12 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 
 from bot.adapters.slack.phrasing import vocabulary
-from bot.adapters.slack.phrasing.patterns import is_topic, list_places, score_pattern
+from bot.adapters.slack.phrasing.patterns import is_topic, list_endpoints, score_pattern
 from bot.adapters.slack.phrasing.sentence import Kind, Sentence, Token
 from bot.adapters.slack.typed_names import looks_like_host, quote_word
 from bot.core.hosts.url import is_url
 from bot.core.path.question import CAPTURE
-from bot.core.report.watch import OFFERED_WATCH
+from bot.core.report.watch import SUGGESTED_WATCH
 
 Collector = Callable[[Sentence], list[str]]
 NO_REASON = "no reason given"
@@ -25,26 +25,28 @@ def find_target(sentence: Sentence) -> str:
         named = [token for token in named if not token.value.isalpha() or _is_listed(token, sentence)]
     hosts = [token.value for token in named]
     if not hosts:
-        ends = (sentence.names.find_name(token.text.partition(":")[0]) for token in sentence.find(Kind.ENDPOINT))
-        hosts = [host for host in ends if host] or sentence.values(Kind.ALL)
+        endpoint_hosts = (
+            sentence.names.find_name(token.text.partition(":")[0]) for token in sentence.find(Kind.ENDPOINT)
+        )
+        hosts = [host for host in endpoint_hosts if host] or sentence.values(Kind.ALL)
     excluded = [f"!{token.value}" for token in sentence.find(Kind.HOST) if token.negated]
     return ",".join(dict.fromkeys([*hosts, *excluded])) if hosts else ""
 
 
 def _is_listed(token: Token, sentence: Sentence) -> bool:
-    place = sentence.tokens.index(token)
-    neighbors = sentence.tokens[max(place - 1, 0) : place] + sentence.tokens[place + 1 : place + 2]
-    return token.previous == "on" or any(one.kind is Kind.HOST or one.word == "and" for one in neighbors)
+    index = sentence.tokens.index(token)
+    neighbors = sentence.tokens[max(index - 1, 0) : index] + sentence.tokens[index + 1 : index + 2]
+    return token.previous == "on" or any(neighbor.kind is Kind.HOST or neighbor.word == "and" for neighbor in neighbors)
 
 
 def _list_names(sentence: Sentence) -> list[Token]:
     """The tokens that may be the name of a service, script or sweep, starting with the most likely."""
-    found = [one for one in sentence.find(Kind.UNKNOWN, Kind.NAME) if not one.negated]
+    found = [token for token in sentence.find(Kind.UNKNOWN, Kind.NAME) if not token.negated]
     return sorted(found, key=lambda token: not _follows_verb(token, sentence))
 
 
 def _follows_verb(token: Token, sentence: Sentence) -> bool:
-    return any(one.word == token.previous and (one.leads or one.word == "run") for one in sentence.tokens)
+    return any(other.word == token.previous and (other.leads or other.word == "run") for other in sentence.tokens)
 
 
 def _find_after(sentence: Sentence, words: Sequence[str], *kinds: Kind) -> str:
@@ -76,7 +78,7 @@ def _find_new_value(sentence: Sentence) -> str:
     after_to = [token for token in numbers if token.previous == "to"]
     if after_to:  # a value can be several numbers: "to 1024 65000"
         following = sentence.tokens[sentence.tokens.index(after_to[0]) :]
-        count = next((place for place, one in enumerate(following) if one.kind is not Kind.NUMBER), len(following))
+        count = next((index for index, token in enumerate(following) if token.kind is not Kind.NUMBER), len(following))
         return " ".join(token.value.replace(",", "") for token in following[:count])
     if len(numbers) == 1:
         return numbers[0].value.replace(",", "")
@@ -145,13 +147,13 @@ def collect_diagnosis(sentence: Sentence) -> list[str]:
 
 
 def collect_watch(sentence: Sentence) -> list[str]:
-    span = _find_only(sentence, Kind.DURATION) or OFFERED_WATCH
+    span = _find_only(sentence, Kind.DURATION) or SUGGESTED_WATCH
     return [find_target(sentence), *_find_playbooks(sentence), "for", span]
 
 
 def _find_playbooks(sentence: Sentence) -> list[str]:
     """The playbooks for the subjects that a sentence names. Empty for a full diagnosis."""
-    if sentence.has("besides|except|excluding|skip") and not any(one.negated for one in sentence.find(Kind.HOST)):
+    if sentence.has("besides|except|excluding|skip") and not any(token.negated for token in sentence.find(Kind.HOST)):
         return []
     found: list[str] = []
     for token in sentence.tokens:
@@ -165,12 +167,12 @@ def _find_playbooks(sentence: Sentence) -> list[str]:
 
 
 def collect_path(sentence: Sentence) -> list[str]:
-    places = list_places(sentence)
-    hosts = [token for token in places if token.kind is Kind.HOST or ("/" in token.text and not is_url(token.value))]
+    endpoints = list_endpoints(sentence)
+    hosts = [token for token in endpoints if token.kind is Kind.HOST or ("/" in token.text and not is_url(token.value))]
     sources = [token for token in hosts if token.previous == "from"]
-    if not sources and len(places) > 1:
+    if not sources and len(endpoints) > 1:
         sources = [token for token in hosts if token.previous not in ("to", "reach")]
-    destinations = [token for token in places if not sources or token is not sources[0]]
+    destinations = [token for token in endpoints if not sources or token is not sources[0]]
     if not destinations:
         return [token.value for token in sources]
     destination = max(destinations, key=lambda token: (token.kind is Kind.ENDPOINT, token.previous in ("to", "reach")))
@@ -185,19 +187,19 @@ def collect_path(sentence: Sentence) -> list[str]:
 def _find_port(sentence: Sentence) -> str:
     if port := _find_after(sentence, ["port"], Kind.NUMBER) or _find_only(sentence, Kind.NUMBER):
         return port.removeprefix(":")
-    known = (vocabulary.WELL_KNOWN_PORTS.get(token.word) for token in sentence.tokens)
-    return next((str(port) for port in known if port), "")
+    ports = (vocabulary.WELL_KNOWN_PORTS.get(token.word) for token in sentence.tokens)
+    return next((str(port) for port in ports if port), "")
 
 
 def collect_audit_filters(sentence: Sentence) -> list[str]:
     words = collect_filter(sentence)
     person = _find_only(sentence, Kind.PERSON) or _find_after(sentence, ["by", "did", "has", "for"], Kind.UNKNOWN)
-    if not person and any(one.word == "my" or (one.previous, one.word) in _MYSELF for one in sentence.tokens):
+    if not person and any(token.word == "my" or (token.previous, token.word) in _MYSELF for token in sentence.tokens):
         person = "me"
     if person:
         words += ["by", person]
     times = sentence.find(Kind.DURATION, Kind.TIME)
-    for token in times or [one for one in sentence.tokens if one.previous in ("since", "until")]:
+    for token in times or [token for token in sentence.tokens if token.previous in ("since", "until")]:
         words += ["until" if token.previous in ("until", "before", "to") else "since", token.value]
     return [*words, "csv"] if sentence.has("csv|export|download") else words
 
@@ -208,7 +210,7 @@ _MYSELF = (("by", "me"), ("did", "i"), ("have", "i"))
 def collect_halt(sentence: Sentence) -> list[str]:
     if reason := _find_reason(sentence):
         return [reason]
-    verb = next((place for place, token in enumerate(sentence.tokens) if token.leads), 0)
+    verb = next((index for index, token in enumerate(sentence.tokens) if token.leads), 0)
     rest = sentence.tokens[verb + 1 :]
     if all(token.is_filler or token.kind is Kind.ALL or "change" in token.keywords for token in rest):
         return [NO_REASON]
@@ -221,7 +223,7 @@ def collect_silence(sentence: Sentence) -> list[str]:
         return []
     findings = [token.value for token in sentence.find(Kind.NAME) if "-" in token.value]
     if not findings:  # the ids of a subject's findings start with its name
-        findings = [f"{min(one.keywords, key=len)}*" for one in sentence.tokens if is_topic(one, sentence)]
+        findings = [f"{min(token.keywords, key=len)}*" for token in sentence.tokens if is_topic(token, sentence)]
     span = _find_only(sentence, Kind.DURATION) or DEFAULT_SILENCE
     subject = map(quote_word, sentence.values(Kind.PARAMETER))
     return [target, *findings[:1], *subject, "for", span, "because", _find_stated_reason(sentence)]
@@ -239,9 +241,9 @@ def collect_sweep(sentence: Sentence) -> list[str]:
     """The name and the action. Without a name, the command lists the sweeps."""
     before = {token.previous for token in sentence.tokens if "sweep" in token.keywords}
     typed = {token.word for token in sentence.tokens if "sweep" in token.keywords}
-    beside = (token for token in sentence.tokens if token.word in before or token.previous in typed)
+    adjacent = (token for token in sentence.tokens if token.word in before or token.previous in typed)
     verbs = f"{vocabulary.STOP}|{vocabulary.RESUME}|start|trigger|all".split("|")
-    named = (token for token in beside if token.kind is not Kind.DURATION and not token.is_filler)
+    named = (token for token in adjacent if token.kind is not Kind.DURATION and not token.is_filler)
     name = next((token.text for token in named if token.word not in verbs), "")
     if not name:
         return []
@@ -272,9 +274,14 @@ def _find_change_target(sentence: Sentence) -> str:
 
 def _write_change(sentence: Sentence, values: Mapping[str, str], action: str = "") -> list[str]:
     """The arguments of a change request. Values that were not found are left for the form."""
-    given = [f"{name}={value}" for name, value in values.items() if value] + sentence.values(Kind.PARAMETER)
+    assignments = [f"{name}={value}" for name, value in values.items() if value] + sentence.values(Kind.PARAMETER)
     reason = _find_reason(sentence)
-    return [_find_change_target(sentence), action, *map(quote_word, given), *(["because", reason] if reason else [])]
+    return [
+        _find_change_target(sentence),
+        action,
+        *map(quote_word, assignments),
+        *(["because", reason] if reason else []),
+    ]
 
 
 def collect_setting(sentence: Sentence) -> list[str]:
@@ -302,8 +309,10 @@ def collect_timeouts(sentence: Sentence) -> list[str]:
 
 def collect_real_server(sentence: Sentence) -> list[str]:
     addresses = sentence.find(Kind.ENDPOINT, Kind.ADDRESS)
-    services = [one for one in addresses if one.previous in ("from", "service", "vip", "virtual-service", "behind")]
-    servers = [one for one in addresses if one not in services]
+    services = [
+        address for address in addresses if address.previous in ("from", "service", "vip", "virtual-service", "behind")
+    ]
+    servers = [address for address in addresses if address not in services]
     if not services and len(servers) > 1 and servers[0].previous not in vocabulary.REAL_SERVER.split("|"):
         services = [servers.pop(0)]  # the order of the exact syntax
     values = {"service": services[:1], "real_server": servers[:1]}
@@ -312,7 +321,7 @@ def collect_real_server(sentence: Sentence) -> list[str]:
 
 def _find_unit(sentence: Sentence) -> str:
     """The word after the verb, or else the only word that can be a name."""
-    daemons = [one for one in sentence.tokens if one.word in vocabulary.DAEMONS]
+    daemons = [token for token in sentence.tokens if token.word in vocabulary.DAEMONS]
     candidates = _list_names(sentence) + daemons
     likely = [token for token in candidates if _follows_verb(token, sentence)] or candidates
     return likely[0].text if len(likely) == 1 else ""
@@ -328,7 +337,7 @@ def collect_script(sentence: Sentence) -> list[str]:
 
 def collect_action(sentence: Sentence) -> list[str]:
     scores = {
-        action: max(score_pattern(pattern, sentence, is_order=True) for pattern in patterns)
+        action: max(score_pattern(pattern, sentence, imperative=True) for pattern in patterns)
         for action, patterns in vocabulary.ACTION_KEYWORDS.items()
     }
     action = max(scores, key=lambda name: scores[name])

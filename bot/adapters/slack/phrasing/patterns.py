@@ -18,22 +18,24 @@ COMMAND_BONUS = 2.0
 """An order outweighs the symptom before it: "nginx is stuck, restart it"."""
 
 
-def list_places(sentence: Sentence) -> list[Token]:
+def list_endpoints(sentence: Sentence) -> list[Token]:
     """The tokens that can be an end of a connection."""
-    places = sentence.find(Kind.HOST, Kind.ENDPOINT, Kind.ADDRESS, Kind.NAME)
-    return [token for token in places if token.kind is not Kind.NAME or "." in token.text or "/" in token.text]
+    endpoints = sentence.find(Kind.HOST, Kind.ENDPOINT, Kind.ADDRESS, Kind.NAME)
+    return [token for token in endpoints if token.kind is not Kind.NAME or "." in token.text or "/" in token.text]
 
 
-def _has_two_ends(sentence: Sentence) -> bool:
-    places = list_places(sentence)
-    starts_in_thread = sentence.names.thread.host and any(one.value != sentence.names.thread.host for one in places)
-    return len(places) > 1 or bool(starts_in_thread)
+def _has_two_endpoints(sentence: Sentence) -> bool:
+    endpoints = list_endpoints(sentence)
+    starts_in_thread = sentence.names.thread.host and any(
+        endpoint.value != sentence.names.thread.host for endpoint in endpoints
+    )
+    return len(endpoints) > 1 or bool(starts_in_thread)
 
 
 _CONDITIONS: Mapping[str, Callable[[Sentence], bool]] = {
     "<thread>": lambda sentence: bool(sentence.names.thread.target),
     "<question>": lambda sentence: sentence.is_question,
-    "<two-ends>": _has_two_ends,
+    "<two-ends>": _has_two_endpoints,
     "<other-host>": lambda sentence: bool({*sentence.values(Kind.HOST, Kind.ALL)} - {sentence.names.thread.target}),
     "<known-endpoint>": lambda sentence: any(
         sentence.names.find_name(token.text.partition(":")[0])
@@ -73,15 +75,15 @@ def _matches(token: Token, term: frozenset[str], sentence: Sentence) -> bool:
     return f"<{token.kind}>" in term or bool(token.keywords & term) or ("<topic>" in term and is_topic(token, sentence))
 
 
-def _is_order(token: Token, term: frozenset[str]) -> bool:
+def _is_imperative(token: Token, term: frozenset[str]) -> bool:
     """Whether a token asks for the verb to be done. "restarts" and "the restart" only describe something."""
     return token.imperative and (token.word in term or token.corrected or token.kind is not Kind.WORD)
 
 
-def score_pattern(pattern: str, sentence: Sentence, *, is_order: bool = False) -> float:
+def score_pattern(pattern: str, sentence: Sentence, *, imperative: bool = False) -> float:
     """One point for each term, plus a bonus for the leading word. 0 if the pattern does not match.
 
-    With `is_order`, the first term is a verb that must be used as an order.
+    With `imperative`, the first term is a verb that must be used as an order.
     """
     used: list[Token] = []
     for is_absent, term in _split_terms(pattern):
@@ -95,12 +97,12 @@ def score_pattern(pattern: str, sentence: Sentence, *, is_order: bool = False) -
                 return 0
             continue
         found = [token for token in found if not any(token is other for other in used)]
-        if is_order and not used:
-            found = [token for token in found if _is_order(token, term)]
+        if imperative and not used:
+            found = [token for token in found if _is_imperative(token, term)]
         if not found:
             return 0
         used.append(max(found, key=lambda token: token.leads))
-    if is_order and used[0].leads and len(used[0].keywords) == 1:  # not a typo with several corrections
+    if imperative and used[0].leads and len(used[0].keywords) == 1:  # not a typo with several corrections
         return len(used) + COMMAND_BONUS
     first = next((token for token in sentence.tokens if token.leads), None)
     return len(used) + (FIRST_WORD_BONUS if any(token is first for token in used) else 0)

@@ -6,9 +6,9 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from bot.adapters.slack.phrasing import vocabulary
+from bot.adapters.slack.typed_changes import find_sysctl_key
 from bot.adapters.slack.typed_names import TypedNames, clean_word, find_closest, looks_like_host
 from bot.adapters.slack.typed_text import split_words
-from bot.adapters.slack.typed_wishes import find_sysctl_key
 from bot.core.errors import RequestError
 from bot.core.hosts.url import is_url
 
@@ -126,7 +126,7 @@ _SPANS = (
 _COUNTED_SPAN = re.compile(rf"(?<![\w.:=-])(\d+|{'|'.join(_COUNTS)}) ({_UNIT})\b(?![-=])", re.IGNORECASE)
 _ARTICLES = frozenset({"a", "an", "the"})
 _INFLECTION = re.compile(r".{4,}(?:ed|ing|ly)")
-_NEVER_MEANT = vocabulary.COMMON - {"help"}
+_NOT_CORRECTIONS = vocabulary.COMMON - {"help"}
 MAX_JOINED = 3
 """The most words that one keyword has."""
 MIN_TYPO_LENGTH = 4
@@ -237,7 +237,7 @@ def _is_question(clause: Sequence[Token]) -> bool:
     words = [token.word for token in clause if token.word not in ("hey", "hi", "and", *vocabulary.CONJUNCTIONS)]
     if " ".join(words).startswith(vocabulary.POLITE_QUESTIONS):
         return False
-    opening = words[: next((place for place, word in enumerate(words) if word not in vocabulary.FILLER), 0) + 1]
+    opening = words[: next((index for index, word in enumerate(words) if word not in vocabulary.FILLER), 0) + 1]
     return not vocabulary.QUESTION_WORDS.isdisjoint(opening)
 
 
@@ -247,14 +247,14 @@ def _mark_clause(clause: Sequence[Token], verbs: Collection[str]) -> Iterator[To
     leader = next((token for token in clause if _can_lead(token)), None)
     is_cancelled = False
     is_excluded = False
-    for place, token in enumerate(clause):
-        before = [one.word for one in clause[:place]]
+    for index, token in enumerate(clause):
+        before = [token.word for token in clause[:index]]
         previous = next((word for word in reversed(before) if word not in _ARTICLES), "")
         content = [word for word in before if word not in vocabulary.FILLER | {"ever", "even"}]
         if token.word in verbs and not vocabulary.NEGATIONS.isdisjoint(content[-1:]):
             is_cancelled = True
         if token.word in vocabulary.EXCLUSIONS:
-            is_excluded = token.word != "but" or place > 0
+            is_excluded = token.word != "but" or index > 0
         elif token.kind is not Kind.HOST and not token.is_filler:
             is_excluded = False
         is_noun = not vocabulary.NOUN_MARKERS.isdisjoint(before[-1:])
@@ -275,17 +275,17 @@ def _can_lead(token: Token) -> bool:
 
 def _correct_typos(tokens: Sequence[Token], names: TypedNames) -> Iterator[Token]:
     """Correct the first word, and a later word that is very close to a keyword."""
-    for place, token in enumerate(tokens):
+    for index, token in enumerate(tokens):
         if token.kind is not Kind.UNKNOWN or len(token.word) < MIN_TYPO_LENGTH:
             yield token
             continue
-        candidates = [word for word in names.keywords if word[0] == token.word[0] and word not in _NEVER_MEANT]
-        likeness, close = find_closest(token.word, candidates)
+        candidates = [word for word in names.keywords if word[0] == token.word[0] and word not in _NOT_CORRECTIONS]
+        similarity, close = find_closest(token.word, candidates)
         is_inflected = _INFLECTION.fullmatch(token.word) and not any(map(_INFLECTION.fullmatch, close))
         is_swap = any(sorted(word) == sorted(token.word) for word in close)
-        if is_inflected or likeness <= names.find_close(token.word)[0] - 0.01:
+        if is_inflected or similarity <= names.find_close(token.word)[0] - 0.01:
             yield token
-        elif close and (place == 0 or is_swap or likeness >= CLOSE_TYPO):
+        elif close and (index == 0 or is_swap or similarity >= CLOSE_TYPO):
             keywords = frozenset().union(*(_find_keywords(word, names) for word in close))
             yield replace(token, kind=Kind.WORD, keywords=keywords, corrected=True)
         else:

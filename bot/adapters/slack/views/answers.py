@@ -33,8 +33,8 @@ from bot.adapters.slack.views.change_card import RUN_AGAIN
 from bot.adapters.slack.views.halt import halted_message
 from bot.core.change.action_help import ActionHelp
 from bot.core.change.approval import ChangeRecord
-from bot.core.change.kill_switch import Standstill
-from bot.core.change.wording import label_steps, name_hosts
+from bot.core.change.kill_switch import HaltStatus
+from bot.core.change.wording import describe_change_hosts, label_steps
 from bot.core.hosts.host import Inventory
 from bot.core.playbook.keywords import MAX_CANDIDATES, FindingIndex, FindingMatches
 from bot.core.report.events import describe_event
@@ -44,7 +44,7 @@ from bot.core.text import format_count, format_first_names
 
 OPEN_FORM = "form.open"
 """Action id of the button that opens the run form. A mention cannot open a form, so it is answered with this button."""
-OPEN_WISH = "wish.open"
+OPEN_CHANGE_FORM = "wish.open"
 """Opens the form for a change, prefilled from the command in the button's value."""
 CANCEL_RUN = "run.cancel"
 VALUE_MAX = 2_000
@@ -117,8 +117,8 @@ def topic_message(topic: HelpTopic) -> Message:
 
 def list_finding_pages(matches: FindingMatches) -> Message:
     rows = [
-        text_line(f"{one.title}: ", text_run(f"netdiag manual {one.id}", code=True))
-        for one in matches.candidates[:MAX_CANDIDATES]
+        text_line(f"{candidate.title}: ", text_run(f"netdiag manual {candidate.id}", code=True))
+        for candidate in matches.candidates[:MAX_CANDIDATES]
     ]
     return _list_message(
         f"Manual pages for {matches.term}", rows, "No finding matches. Run netdiag manual concepts for the glossary."
@@ -127,23 +127,23 @@ def list_finding_pages(matches: FindingMatches) -> Message:
 
 def ask_for_target(name: str, filled: Command | None = None) -> Message:
     """`filled` has the playbooks and parameters for the form."""
-    said = f"Mention me with a host to diagnose it, or with a command. {name} help lists them."
-    typed = replace(filled, word=CommandWord.RUN).typed("diagnose") if filled else ""
+    prompt = f"Mention me with a host to diagnose it, or with a command. {name} help lists them."
+    typed = replace(filled, word=CommandWord.RUN).to_text("diagnose") if filled else ""
     button = actions_block(build_button(OPEN_FORM, "Diagnose hosts…", typed if len(typed) <= VALUE_MAX else ""))
-    return Message(fallback_text(said), (rich_text_block(text_line(said)), button))
+    return Message(fallback_text(prompt), (rich_text_block(text_line(prompt)), button))
 
 
-def list_playbooks(known: Mapping[str, str]) -> Message:
-    rows = [text_line(text_run(name, code=True), f"  {title}") for name, title in sorted(known.items())]
-    return _list_message(f"Playbooks: {len(known)}", rows, "No playbooks are loaded. Run netdiag playbooks lint.")
+def list_playbooks(titles: Mapping[str, str]) -> Message:
+    rows = [text_line(text_run(name, code=True), f"  {title}") for name, title in sorted(titles.items())]
+    return _list_message(f"Playbooks: {len(titles)}", rows, "No playbooks are loaded. Run netdiag playbooks lint.")
 
 
 def list_changes(
     records: Sequence[ChangeRecord], now: datetime, host: str = "", related: Records | None = None
 ) -> Message:
-    of = f" on {host}" if host else ""
+    suffix = f" on {host}" if host else ""
     rows = [_change_line(record, related or {}, now) for record in records[:MAX_ROWS]]
-    return _list_message(f"Changes{of}", rows, f"No changes have been proposed{of}.")
+    return _list_message(f"Changes{suffix}", rows, f"No changes have been proposed{suffix}.")
 
 
 def history_message(
@@ -158,7 +158,7 @@ def history_message(
     rows = [
         text_line(
             text_run(f"{item.status.capitalize()}: ", bold=True),
-            text_run(f"{format_first_names(item.findings, 2) or 'nothing found'}. Requested by ", most=300),
+            text_run(f"{format_first_names(item.findings, 2) or 'nothing found'}. Requested by ", max_length=300),
             actor_mention(item.actor),
             text_run(" at "),
             local_time(item.at, DAY_AND_TIME),
@@ -167,16 +167,16 @@ def history_message(
         for item in runs[:MAX_ROWS]
     ]
     changes = [_change_line(record, related or {}, now) for record in records[:MAX_ROWS]]
-    happened = [
+    event_rows = [
         text_line(
-            text_run(f"{event.period.end:%Y-%m-%d}: ", bold=True), text_run(f"{describe_event(event)}.", most=400)
+            text_run(f"{event.period.end:%Y-%m-%d}: ", bold=True), text_run(f"{describe_event(event)}.", max_length=400)
         )
         for event in reversed(events[-MAX_ROWS:])
         if event.period
     ]
     blocks = [
         header_block(f"History of {target}"),
-        *([rich_text_block(bold_line("Events"), bullet_list(happened))] if happened else []),
+        *([rich_text_block(bold_line("Events"), bullet_list(event_rows))] if event_rows else []),
         rich_text_block(bold_line("Diagnoses"), _rows_or_text(rows, "None in the audit log.")),
         rich_text_block(bold_line("Changes"), _rows_or_text(changes, "None have been proposed.")),
     ]
@@ -184,20 +184,20 @@ def history_message(
     return split_into_messages(text, blocks)[0]
 
 
-def status_message(rows: Sequence[tuple[str, str]], stop: Standstill | None = None) -> Message:
-    told = [bold_line(f"{name}: ", value) for name, value in rows]
-    own = rich_text_block(_rows_or_text(told, "No further details."))
-    if stop:
-        halted = halted_message(stop)
-        return Message(fallback_text("netdiag status") + f": {halted.text}", (*halted.blocks, own))
-    return Message(fallback_text("netdiag status: changes are allowed"), (header_block("Changes are allowed"), own))
+def status_message(rows: Sequence[tuple[str, str]], halt_status: HaltStatus | None = None) -> Message:
+    lines = [bold_line(f"{name}: ", value) for name, value in rows]
+    details = rich_text_block(_rows_or_text(lines, "No further details."))
+    if halt_status:
+        halted = halted_message(halt_status)
+        return Message(fallback_text("netdiag status") + f": {halted.text}", (*halted.blocks, details))
+    return Message(fallback_text("netdiag status: changes are allowed"), (header_block("Changes are allowed"), details))
 
 
 def short_answer(title: str, *lines: str) -> Message:
     return Message(fallback_text(title, *lines), (rich_text_block(bold_line(title), *map(text_line, lines)),))
 
 
-def ask_back(said: str, names: Sequence[str], buttons: Sequence[Sequence[str]]) -> Message:
+def clarification_message(said: str, names: Sequence[str], buttons: Sequence[Sequence[str]]) -> Message:
     """Suggest what the user may have meant. `names` are shown in bold.
 
     Each of the `buttons` is a label and a command, followed by an action id if it opens a form.
@@ -222,19 +222,19 @@ def fixed_width_answer(title: str, lines: Sequence[str]) -> Message:
     return Message(fallback_text(title, *lines[:3]), (rich_text_block(bold_line(title), fixed_width_text(lines)),))
 
 
-def _list_message(title: str, rows: Sequence[Element], none: str) -> Message:
-    text = fallback_text(title, none if not rows else f"{len(rows)} shown")
-    return split_into_messages(text, (header_block(title), rich_text_block(_rows_or_text(rows, none))))[0]
+def _list_message(title: str, rows: Sequence[Element], empty_text: str) -> Message:
+    text = fallback_text(title, empty_text if not rows else f"{len(rows)} shown")
+    return split_into_messages(text, (header_block(title), rich_text_block(_rows_or_text(rows, empty_text))))[0]
 
 
-def _rows_or_text(rows: Sequence[Element], none: str) -> Element:
-    return bullet_list(rows) if rows else text_line(none)
+def _rows_or_text(rows: Sequence[Element], empty_text: str) -> Element:
+    return bullet_list(rows) if rows else text_line(empty_text)
 
 
 def _change_line(record: ChangeRecord, related: Records, now: datetime) -> Element:
-    head = f"{name_hosts(record.change)}: {change_status(record, related, now).label}"
+    head = f"{describe_change_hosts(record.change)}: {change_status(record, related, now).label}"
     return text_line(
         text_run(shorten_heading(head, record.change.host), bold=True),
-        text_run(f" ({label_steps(record.change)}). ", most=200),
+        text_run(f" ({label_steps(record.change)}). ", max_length=200),
         local_time(record.change.created),
     )

@@ -28,17 +28,17 @@ from bot.adapters.slack.views.change_details import TEXT_LIMIT, format_command
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.approvers import Approver
 from bot.core.change.change import Change, Plan
-from bot.core.change.sequence import list_lasting, list_steps, whole_risk
+from bot.core.change.sequence import list_irreversible_steps, list_steps, overall_risk
 from bot.core.change.wording import (
+    describe_change_hosts,
     describe_failure,
     describe_impact,
-    describe_keeping,
-    describe_others,
-    describe_proof,
+    describe_other_hosts,
+    describe_persistence,
     describe_steps,
     describe_undo,
+    describe_verification,
     format_step,
-    name_hosts,
 )
 from bot.core.text import format_count, sanitize_text
 
@@ -48,53 +48,57 @@ SHORT_COMMAND = 90
 MAX_COMMANDS = 3
 
 
-def write_approval_text(record: ChangeRecord, around: CardContext) -> Message:
+def write_approval_text(record: ChangeRecord, context: CardContext) -> Message:
     """The card without its buttons. The last block goes below the buttons."""
     change = record.change
-    head = shorten_heading(f"{name_hosts(change)}: {describe_steps(change)}?", change.host)
+    head = shorten_heading(f"{describe_change_hosts(change)}: {describe_steps(change)}?", change.host)
     fits = len(sanitize_text(head, TEXT_LIMIT)) <= HEADING_MAX
-    begin = [] if fits else [text_line(text_run(describe_steps(change), bold=True, most=TEXT_LIMIT))]
+    intro = [] if fits else [text_line(text_run(describe_steps(change), bold=True, max_length=TEXT_LIMIT))]
     impact = shorten_heading(f"{change.host}: {change.because}", change.host)
     text = notification_text(
         end_sentence(impact) if change.because and not change.reverts else head,
         "A rollback needs approval." if change.reverts else f"Approve {format_step(change) or 'a fix'}?",
-        f"{whole_risk(change).capitalize()} risk.",
+        f"{overall_risk(change).capitalize()} risk.",
     )
     blocks = (
         header_block(head if fits else f"{change.host}: approve this change?"),
-        rich_text_block(*begin, *_describe_commands(change), *_consequences(change)),
-        rich_text_block(text_line(*_ask_approvers(record, around)), *list_vote_reasons(record)),
+        rich_text_block(*intro, *_describe_commands(change), *_consequences(change)),
+        rich_text_block(text_line(*_approver_line(record, context)), *list_vote_reasons(record)),
     )
     return Message(text, blocks)
 
 
-def _ask_approvers(record: ChangeRecord, around: CardContext) -> Iterator[Element]:
+def _approver_line(record: ChangeRecord, context: CardContext) -> Iterator[Element]:
     missing = record.people - len(record.votes)
     if record.votes:
         yield text_run(f"Approved by {format_voters(record)}. ", bold=True)
-    asked = around.asked or tuple(Approver(group) for group in record.groups)
+    approvers = context.approvers or tuple(Approver(group) for group in record.groups)
     yield text_run(f"Needs {format_count(missing, 'more approval' if record.votes else 'approval')}")
-    mentions = [mention_element(one.name, one.slack) for one in asked]
-    yield from (text_run(" from "), *join_mentions(mentions, "and" if missing == len(asked) else "or")) if asked else ()
+    mentions = [mention_element(approver.name, approver.slack_id) for approver in approvers]
+    yield from (
+        (text_run(" from "), *join_mentions(mentions, "and" if missing == len(approvers) else "or"))
+        if approvers
+        else ()
+    )
     if record.approval_reason and not record.votes:
-        yield text_run(f", because {record.approval_reason}", most=TEXT_LIMIT)
-    yield from (text_run(" · expires "), clock_time(record.change.expires, around.now))
-    yield from (text_run(f" · {'rollback ' * bool(record.change.reverts)}requested by "), *name_asker(record))
-    yield from (text_run(" · "), actor_mention(around.taken_by), text_run(" is on it")) if around.taken_by else ()
+        yield text_run(f", because {record.approval_reason}", max_length=TEXT_LIMIT)
+    yield from (text_run(" · expires "), clock_time(record.change.expires, context.now))
+    yield from (text_run(f" · {'rollback ' * bool(record.change.reverts)}requested by "), *mention_requester(record))
+    yield from (text_run(" · "), actor_mention(context.claimed_by), text_run(" is on it")) if context.claimed_by else ()
 
 
 def list_vote_reasons(record: ChangeRecord) -> list[Element]:
-    return [text_line(text_run(f"{vote.person}: {vote.why}", most=1_000)) for vote in record.votes if vote.why]
+    return [text_line(text_run(f"{vote.person}: {vote.why}", max_length=1_000)) for vote in record.votes if vote.why]
 
 
-def name_asker(record: ChangeRecord) -> Iterator[Element]:
+def mention_requester(record: ChangeRecord) -> Iterator[Element]:
     requester = record.change.requester
     kind, _, name = record.asker.partition(":")
     if kind in ("schedule", "alert"):
         owner = f" (owner: {requester})" if requester != record.asker else ""
-        yield text_run(f"the {name} {MACHINE_ACTORS[kind]}{owner}", most=240)
+        yield text_run(f"the {name} {MACHINE_ACTORS[kind]}{owner}", max_length=240)
     elif kind in MACHINE_ACTORS:
-        yield text_run(f"{requester}'s " if requester != record.asker else "the ", most=120)
+        yield text_run(f"{requester}'s " if requester != record.asker else "the ", max_length=120)
         yield actor_mention(record.asker)
     else:
         yield actor_mention(requester)
@@ -105,7 +109,9 @@ def _describe_commands(change: Change) -> Iterator[Element]:
         (line for step in list_steps(change) for line in _list_commands(step.plan)), itemgetter(1)
     ):
         texts = [text for text, _ in lines]
-        yield fixed_width_text(texts) if is_code else bullet_list(text_run(text, most=TEXT_LIMIT) for text in texts)
+        yield (
+            fixed_width_text(texts) if is_code else bullet_list(text_run(text, max_length=TEXT_LIMIT) for text in texts)
+        )
 
 
 def _list_commands(plan: Plan) -> list[tuple[str, bool]]:
@@ -128,20 +134,22 @@ def _consequences(change: Change) -> Iterator[Element]:
     """One line for each thing that an approver has to weigh. Details has the effect of each step."""
     steps = list_steps(change)
     reason = f"“{change.reason}”" if change.reason else change.because
-    why = [end_sentence(text) for text in (reason, *(step.say for step in steps)) if text and not change.reverts]
+    explanation = [
+        end_sentence(text) for text in (reason, *(step.say for step in steps)) if text and not change.reverts
+    ]
     facts = (
-        (format_step(change).capitalize() or "Why", " ".join(why)),
-        (f"{whole_risk(change).capitalize()} risk", describe_impact(change)),
+        (format_step(change).capitalize() or "Why", " ".join(explanation)),
+        (f"{overall_risk(change).capitalize()} risk", describe_impact(change)),
         ("Rollback", _describe_rollback(change)),
         ("Does not fix", "" if change.later else change.plan.not_fixed),
-        ("Not persistent", describe_keeping(change)),
+        ("Not persistent", describe_persistence(change)),
         ("Persistent", "it also survives a reboot" if any(step.plan.lasting for step in steps) else ""),
-        ("Verification", describe_proof(change)),
-        ("Then", describe_others(change) or _describe_next(change)),
+        ("Verification", describe_verification(change)),
+        ("Then", describe_other_hosts(change) or _describe_next(change)),
     )
     for name, text in facts:
         if text:
-            yield bold_line(f"{name}: ", text_run(end_sentence(text), most=TEXT_LIMIT))
+            yield bold_line(f"{name}: ", text_run(end_sentence(text), max_length=TEXT_LIMIT))
 
 
 def _describe_rollback(change: Change) -> str:
@@ -151,8 +159,10 @@ def _describe_rollback(change: Change) -> str:
     when = f"Automatic if a step fails or {unreachable}"
     if change.later and change.keeps:
         when = f"Automatic if {unreachable} If a step fails, {describe_failure(change)}."
-    lasting = [f"The step “{s.plan.title or s.plan.summary}” cannot be rolled back." for s in list_lasting(change)]
-    return " ".join((end_sentence(undo), when, *lasting))
+    irreversible = [
+        f"The step “{s.plan.title or s.plan.summary}” cannot be rolled back." for s in list_irreversible_steps(change)
+    ]
+    return " ".join((end_sentence(undo), when, *irreversible))
 
 
 def _describe_next(change: Change) -> str:

@@ -11,7 +11,7 @@ from dataclasses import asdict, dataclass, field
 from datetime import datetime, timedelta
 from typing import Any, TypeVar
 
-from bot.blockkit import MESSAGE_BLOCKS, TEXT_BUDGET, text_length
+from bot.blockkit import MAX_MESSAGE_BLOCKS, TEXT_BUDGET, text_length
 from bot.core.text import sanitize_text
 from bot.core.timestamps import parse_timestamp
 
@@ -25,7 +25,7 @@ ALT_MAX = 1_000
 """Maximum length of a file's alternative text; Slack's error is `alt_txt_too_large`."""
 LINE_MAX = 600
 CELL_MAX = 90
-QUESTION_MAX = 300
+CONFIRMATION_MAX = 300
 _USER = re.compile(r"slack:[TE][A-Z0-9]{1,20}:([UW][A-Z0-9]{1,20})")
 
 
@@ -69,22 +69,22 @@ NOTIFICATION_MAX = 100
 
 def notification_text(first: str, *more: str) -> str:
     """A message's `text` that stands alone as a notification: as many whole sentences as fit."""
-    said = sanitize_text(first, NOTIFICATION_MAX)
+    cleaned = sanitize_text(first, NOTIFICATION_MAX)
     for sentence in (sanitize_text(text, NOTIFICATION_MAX) for text in more if text.strip(". ")):
-        said = f"{said} {sentence}" if len(said) + len(sentence) < NOTIFICATION_MAX else said
-    return escape_markup(said) if said.strip() else "netdiag"
+        cleaned = f"{cleaned} {sentence}" if len(cleaned) + len(sentence) < NOTIFICATION_MAX else cleaned
+    return escape_markup(cleaned) if cleaned.strip() else "netdiag"
 
 
 def end_sentence(text: str) -> str:
     return text if text.endswith((".", "?", "!", "…", ":", "”")) else f"{text}."
 
 
-PHONE_HEADING = 60
+PHONE_HEADING_MAX = 60
 """Host names are shortened in headings longer than this."""
 
 
 def shorten_heading(text: str, *hosts: str) -> str:
-    if len(text) > PHONE_HEADING:
+    if len(text) > PHONE_HEADING_MAX:
         for host in hosts:
             text = text.replace(host, shorten_host(host), 1)
     return text
@@ -95,16 +95,16 @@ def shorten_host(name: str) -> str:
     return name if ":" in name or name.replace(".", "").isdecimal() else name.partition(".")[0]
 
 
-def plain_text(text: str, most: int) -> Element:
+def plain_text(text: str, max_length: int) -> Element:
     """A plain_text object. Emoji names such as `:smile:` stay text."""
-    return {"type": "plain_text", "text": sanitize_text(text, most) or " ", "emoji": False}
+    return {"type": "plain_text", "text": sanitize_text(text, max_length) or " ", "emoji": False}
 
 
 def text_run(
-    text: str, *, bold: bool = False, code: bool = False, italic: bool = False, most: int = LINE_MAX
+    text: str, *, bold: bool = False, code: bool = False, italic: bool = False, max_length: int = LINE_MAX
 ) -> Element:
     style = {name: True for name, on in (("bold", bold), ("code", code), ("italic", italic)) if on}
-    element: Element = {"type": "text", "text": sanitize_text(text, most) or " "}
+    element: Element = {"type": "text", "text": sanitize_text(text, max_length) or " "}
     return element | {"style": style} if style else element
 
 
@@ -121,10 +121,12 @@ def actor_mention(key: str) -> Element:
     match = _USER.fullmatch(key)
     if match:
         return {"type": "user", "user_id": match.group(1)}
-    return text_run(name_machine(key) if key.partition(":")[0] in MACHINE_ACTORS else key or "nobody", most=120)
+    return text_run(
+        format_machine_actor(key) if key.partition(":")[0] in MACHINE_ACTORS else key or "nobody", max_length=120
+    )
 
 
-def name_machine(key: str) -> str:
+def format_machine_actor(key: str) -> str:
     kind, _, name = key.partition(":")
     return f"{MACHINE_ACTORS[kind]} {name.partition('/')[2] if kind == 'assistant' else name}"
 
@@ -134,13 +136,13 @@ def local_time(stamp: str, form: str = "{date_short_pretty} {time}") -> Element:
     try:
         moment = datetime.fromisoformat(stamp)
     except ValueError:
-        return text_run(stamp, most=60)
+        return text_run(stamp, max_length=60)
     return {"type": "date", "timestamp": int(moment.timestamp()), "format": form, "fallback": sanitize_text(stamp, 60)}
 
 
 def clock_time(stamp: str, now: datetime) -> Element:
     """The time of day, with the date if it is more than 12 hours from now."""
-    near = abs(parse_timestamp(stamp) - now) <= NEAR
+    near = abs(parse_timestamp(stamp) - now) <= TIME_ONLY_WINDOW
     return local_time(stamp, "{time}" if near else DAY_AND_TIME)
 
 
@@ -154,19 +156,19 @@ _STAMP = re.compile(r"(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::\d\dZ| UTC)?")
 """A UTC time within a text, as RFC 3339 or as `format_utc` writes it."""
 
 
-def split_times(text: str, most: int = LINE_MAX) -> Iterator[Element]:
+def split_times(text: str, max_length: int = LINE_MAX) -> Iterator[Element]:
     """Split a text so that the times in it are displayed in the reader's time zone."""
-    said, at = sanitize_text(text, most), 0
-    for found in _STAMP.finditer(said):
-        if before := said[at : found.start()]:
-            yield text_run(before, most=most)
+    cleaned, at = sanitize_text(text, max_length), 0
+    for found in _STAMP.finditer(cleaned):
+        if before := cleaned[at : found.start()]:
+            yield text_run(before, max_length=max_length)
         yield local_time(f"{found[1]}T{found[2]}:00Z", DAY_AND_TIME)
         at = found.end()
-    if rest := said[at:]:
-        yield text_run(rest, most=most)
+    if rest := cleaned[at:]:
+        yield text_run(rest, max_length=max_length)
 
 
-NEAR = timedelta(hours=12)
+TIME_ONLY_WINDOW = timedelta(hours=12)
 
 
 _NAME = re.compile(
@@ -189,7 +191,7 @@ def _style_names(element: Element) -> list[Element]:
 
 
 def text_line(*elements: Element | str) -> Element:
-    runs = (text_run(one) if isinstance(one, str) else one for one in elements)
+    runs = (text_run(element) if isinstance(element, str) else element for element in elements)
     return {"type": "rich_text_section", "elements": [part for run in runs for part in _style_names(run)]}
 
 
@@ -257,17 +259,17 @@ def read_metadata(kind: type[T], private_metadata: str) -> T | None:
         return None
 
 
-def build_button(action: str, label: str, value: str = "", meaning: str = "") -> Element:
-    """A button. `meaning` is what a screen reader says instead of the label."""
+def build_button(action: str, label: str, value: str = "", accessibility_label: str = "") -> Element:
+    """A button. `accessibility_label` is what a screen reader says instead of the label."""
     button: Element = {"type": "button", "action_id": action, "text": plain_text(label, 75)}
     button |= {"value": value} if value else {}
-    return button | ({"accessibility_label": sanitize_text(meaning, 75)} if meaning else {})
+    return button | ({"accessibility_label": sanitize_text(accessibility_label, 75)} if accessibility_label else {})
 
 
-def build_question(title: str, text: str, yes: str, no: str = "Back") -> Element:
+def build_confirmation(title: str, text: str, yes: str, no: str = "Back") -> Element:
     return {
         "title": plain_text(title, 100),
-        "text": plain_text(text, QUESTION_MAX),
+        "text": plain_text(text, CONFIRMATION_MAX),
         "confirm": plain_text(yes, 30),
         "deny": plain_text(no, 30),
     }
@@ -291,7 +293,7 @@ def _split_blocks(blocks: Iterable[Block]) -> Iterator[tuple[Block, ...]]:
     size = 0
     for block in blocks:
         length = text_length(block)
-        if part and (len(part) == MESSAGE_BLOCKS or size + length > TEXT_BUDGET):
+        if part and (len(part) == MAX_MESSAGE_BLOCKS or size + length > TEXT_BUDGET):
             yield tuple(part)
             part, size = [], 0
         part.append(block)

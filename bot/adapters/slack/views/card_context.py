@@ -16,24 +16,24 @@ class CardContext:
     """The state around a change at the time its card is built. `now` is in UTC."""
 
     now: datetime
-    asked: tuple[Approver, ...] = ()
+    approvers: tuple[Approver, ...] = ()
     halted: str = ""
     """The reason for the kill switch, or "". Nothing can be approved while it is set."""
-    taken_by: str = ""
+    claimed_by: str = ""
     """The key of the user who clicked *I'm on it*, or ""."""
-    taken_name: str = ""
+    claimed_by_name: str = ""
     """That user's name, for places where Slack cannot show a mention."""
     finding: Finding | None = None
     next_step: Change | None = None
     """The change that was proposed because this one was not enough."""
     fixed_since: bool = False
-    newer: str = ""
-    stays_in_part: bool = False
+    newer_url: str = ""
+    partly_applied: bool = False
     """Whether an irreversible step is still applied after the rollback."""
     switch: KillSwitch | None = None
     """The kill switch behind `halted`. None if changes are allowed, or if a halt file stops them."""
     related: Records = field(default_factory=dict)
-    named_above: bool = False
+    named_in_parent: bool = False
     """Whether the message at the top of the card's thread already names the change and the people involved."""
 
     def status(self, record: ChangeRecord) -> ChangeStatus:

@@ -26,14 +26,14 @@ from bot.adapters.slack.views.card_context import CardContext
 from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.change.wording import (
     UNFINISHED,
-    describe_gain,
-    describe_keeping,
+    describe_benefit,
+    describe_change_hosts,
+    describe_persistence,
     describe_result,
     describe_steps,
     format_step,
+    format_step_name,
     label_steps,
-    name_hosts,
-    name_step,
 )
 from bot.core.durations import format_exact_duration
 from bot.core.status.change import GOOD_EFFECTS, Phase
@@ -43,10 +43,10 @@ from bot.core.timestamps import parse_timestamp
 Value = str | Element
 
 
-class Hearer(StrEnum):
+class NotificationAudience(StrEnum):
     """The users who get a separate message about a phase, because Slack does not notify anyone of an edit."""
 
-    ASKER = "asker"
+    REQUESTER = "asker"
     VOTERS = "voters"
 
 
@@ -54,15 +54,15 @@ class Hearer(StrEnum):
 class Wording:
     """The heading (the first whose placeholders all have a value), the lines below it, and the next step."""
 
-    heads: tuple[str, ...]
+    headings: tuple[str, ...]
     lines: tuple[tuple[str, str], ...] = ()
     """A label, which may be empty, and the text after it."""
     next: str = ""
     """The second sentence of the notification."""
-    tells: tuple[Hearer, ...] = ()
+    notifies: tuple[NotificationAudience, ...] = ()
     measured: bool = False
     """Whether the lines start with the measurements from before and after the change."""
-    again: bool = False
+    offers_rerun: bool = False
     brief: bool = False
     """Whether the card is reduced to two lines because nothing ran."""
 
@@ -70,7 +70,7 @@ class Wording:
 _WHY = ("Why", "{reason}.")
 _HOSTS = ("{count}", "{hosts}.")
 _UNFINISHED = (UNFINISHED, "{unfinished}.")
-_ASKER, _BOTH = (Hearer.ASKER,), (Hearer.ASKER, Hearer.VOTERS)
+_REQUESTER, _BOTH = (NotificationAudience.REQUESTER,), (NotificationAudience.REQUESTER, NotificationAudience.VOTERS)
 
 WORDINGS: Mapping[str, Wording] = {
     "halted": Wording(
@@ -106,7 +106,7 @@ WORDINGS: Mapping[str, Wording] = {
         ("{host}: change applied and verified",),
         (("Not persistent", "{keep}."), _HOSTS),
         "The problem is fixed.",
-        _ASKER,
+        _REQUESTER,
         measured=True,
     ),
     "needs-next-step": Wording(
@@ -119,13 +119,13 @@ WORDINGS: Mapping[str, Wording] = {
         (("Now", "{relief}."), ("Not persistent", "{keep}.")),
     ),
     "persists": Wording(
-        ("{host}: applied, but it did not help",), (("", "{outcome}."), _HOSTS), "", _ASKER, again=True
+        ("{host}: applied, but it did not help",), (("", "{outcome}."), _HOSTS), "", _REQUESTER, offers_rerun=True
     ),
     "unfinished": Wording(
-        ("{host}: the change is only partly applied",), (("", "{outcome}."), _HOSTS), "", _BOTH, again=True
+        ("{host}: the change is only partly applied",), (("", "{outcome}."), _HOSTS), "", _BOTH, offers_rerun=True
     ),
     "effect-unknown": Wording(
-        ("{host}: applied, effect unknown",), (("Why", "{note}."), _HOSTS), "", _ASKER, again=True
+        ("{host}: applied, effect unknown",), (("Why", "{note}."), _HOSTS), "", _REQUESTER, offers_rerun=True
     ),
     "not-measured": Wording(
         ("{all_hosts}: change applied",),
@@ -138,7 +138,7 @@ WORDINGS: Mapping[str, Wording] = {
             _HOSTS,
         ),
         "It was read back from the host.",
-        _ASKER,
+        _REQUESTER,
     ),
     "undo-done": Wording(("{host}: rollback complete",), (("Change", "{result}."),)),
     "undo-unfinished": Wording(("{host}: the rollback is incomplete",), (_UNFINISHED,), "Check the host.", _BOTH),
@@ -146,18 +146,18 @@ WORDINGS: Mapping[str, Wording] = {
         ("{host}: rolled back by {undoer}", "{host}: rolled back"),
         (("Change", "{title}."), _HOSTS),
         "",
-        _ASKER,
-        again=True,
+        _REQUESTER,
+        offers_rerun=True,
     ),
     "taken-back": Wording(
         ("{host}: rolled back automatically",),
         (_WHY, ("Now", "{restored}."), _HOSTS),
         "Find out why.",
         _BOTH,
-        again=True,
+        offers_rerun=True,
     ),
-    "failed": Wording(("{host}: the change failed",), (_WHY, _HOSTS), "", _BOTH, again=True),
-    "stale": Wording(("{host}: not run, the host has changed",), (_WHY, _HOSTS), "", _ASKER, again=True),
+    "failed": Wording(("{host}: the change failed",), (_WHY, _HOSTS), "", _BOTH, offers_rerun=True),
+    "stale": Wording(("{host}: not run, the host has changed",), (_WHY, _HOSTS), "", _REQUESTER, offers_rerun=True),
     "unknown": Wording(
         ("{host}: unknown whether the change ran",),
         (
@@ -169,18 +169,23 @@ WORDINGS: Mapping[str, Wording] = {
         _BOTH,
     ),
     "denied": Wording(
-        ("{host}: {denier} denied this change",), (("", "“{denial}”"),), "Nothing was changed.", _ASKER, brief=True
+        ("{host}: {denier} denied this change",), (("", "“{denial}”"),), "Nothing was changed.", _REQUESTER, brief=True
     ),
     "expired": Wording(
         ("{host}: expired after {lifetime} without approval",),
         (("", "It was requested at {created}, because {because}."),),
         "Nothing was changed.",
-        _ASKER,
-        again=True,
+        _REQUESTER,
+        offers_rerun=True,
         brief=True,
     ),
     "too-late": Wording(
-        ("{host}: approved, but could not start in time",), (), "Nothing was changed.", _ASKER, again=True, brief=True
+        ("{host}: approved, but could not start in time",),
+        (),
+        "Nothing was changed.",
+        _REQUESTER,
+        offers_rerun=True,
+        brief=True,
     ),
     "replaced": Wording(
         ("{host}: replaced by a newer card",), (("", "{newer}"),), "Nothing ran from this one.", brief=True
@@ -188,14 +193,14 @@ WORDINGS: Mapping[str, Wording] = {
 }
 
 
-def name_moment(record: ChangeRecord, around: CardContext) -> Phase:
+def find_card_phase(record: ChangeRecord, context: CardContext) -> Phase:
     """The phase of a change: a key of `WORDINGS`, unless it is pending."""
-    phase = around.status(record).phase
-    return Phase.FIXED_LATER if around.fixed_since and phase is Phase.NEEDS_NEXT_STEP else phase
+    phase = context.status(record).phase
+    return Phase.FIXED_LATER if context.fixed_since and phase is Phase.NEEDS_NEXT_STEP else phase
 
 
 @dataclass(frozen=True, slots=True)
-class MomentWords:
+class PhaseText:
     """The wording of a phase with its values."""
 
     wording: Wording
@@ -205,23 +210,23 @@ class MomentWords:
     @property
     def head(self) -> str:
         host = str(self.values["host"])
-        return shorten_heading(next(filter(None, map(self._text, self.wording.heads)), host), host)
+        return shorten_heading(next(filter(None, map(self._text, self.wording.headings)), host), host)
 
     @property
     def next_step(self) -> str:
-        return f"{self.wording.next} {'Diagnose it again.' * self.wording.again}".strip()
+        return f"{self.wording.next} {'Diagnose it again.' * self.wording.offers_rerun}".strip()
 
     def lines(self) -> Iterator[Element]:
         if self.wording.measured and self.values["unnamed_result"]:
-            yield bold_line("Change: ", text_run(f"{self.values['unnamed_result']}.", most=1_000))
-        for what, measured in self.measures:
-            yield bold_line(f"{what}: ", text_run(end_sentence(measured), most=1_000))
+            yield bold_line("Change: ", text_run(f"{self.values['unnamed_result']}.", max_length=1_000))
+        for metric, measured in self.measures:
+            yield bold_line(f"{metric}: ", text_run(end_sentence(measured), max_length=1_000))
         for label, text in self.wording.lines:
             name = [text_run(f"{self._text(label)}: ", bold=True)] if label else []
             if parts := fill_template(text, self.values):
                 yield text_line(*name, *(piece for part in parts for piece in _split_part(part)))
 
-    def lines_of_call(self) -> Iterator[Element]:
+    def reply_lines(self) -> Iterator[Element]:
         """The lines of the thread reply. Measurements are left out because the card above it has them."""
         return iter(()) if self.wording.measured else self.lines()
 
@@ -229,25 +234,28 @@ class MomentWords:
         return "".join(str(part["text"]) for part in fill_template(template, self.values))
 
 
-def describe_moment(record: ChangeRecord, around: CardContext) -> MomentWords:
-    moment = name_moment(record, around)
-    wording = WORDINGS.get(moment) or Wording((f"{{host}}: {moment}",))
+def describe_phase(record: ChangeRecord, context: CardContext) -> PhaseText:
+    phase = find_card_phase(record, context)
+    wording = WORDINGS.get(phase) or Wording((f"{{host}}: {phase}",))
     measures = record.measures or ((("Now", record.effect_note),) if record.effect_note else ())
-    return MomentWords(wording, _collect_values(record, around), measures if wording.measured else ())
+    return PhaseText(wording, _collect_values(record, context), measures if wording.measured else ())
 
 
-def list_hearers(record: ChangeRecord, wording: Wording, asker: str = "") -> tuple[str, ...]:
-    """The keys of the Slack users to notify of this phase. `asker` stands in for a requester outside of Slack.
+def list_recipients(record: ChangeRecord, wording: Wording, requester: str = "") -> tuple[str, ...]:
+    """The keys of the Slack users to notify of this phase. `requester` stands in for a requester outside of Slack.
 
     A withdrawn request notifies nobody. A rollout notifies of its overall outcome and of each failure.
     """
     good = record.state is ChangeState.DONE and record.effect in GOOD_EFFECTS
     if record.denied_by == record.change.requester or (record.change.follows and good):
         return ()
-    asker = record.asker if record.asker.startswith("slack:") else asker
-    keys = {Hearer.ASKER: (asker,), Hearer.VOTERS: tuple(vote.actor for vote in record.votes)}
-    called = [key for hearer in wording.tells for key in keys[hearer] if key.startswith("slack:")]
-    return tuple(dict.fromkeys(called))
+    requester = record.asker if record.asker.startswith("slack:") else requester
+    keys = {
+        NotificationAudience.REQUESTER: (requester,),
+        NotificationAudience.VOTERS: tuple(vote.actor for vote in record.votes),
+    }
+    recipients = [key for audience in wording.notifies for key in keys[audience] if key.startswith("slack:")]
+    return tuple(dict.fromkeys(recipients))
 
 
 def fill_template(template: str, values: Mapping[str, Value]) -> list[Element]:
@@ -262,9 +270,9 @@ def fill_template(template: str, values: Mapping[str, Value]) -> list[Element]:
         if isinstance(part, dict):
             elements.append(part)
         elif part and elements and "style" not in elements[-1] and elements[-1]["type"] == "text":
-            elements[-1] = text_run(f"{elements[-1]['text']}{part}", most=2_000)
+            elements[-1] = text_run(f"{elements[-1]['text']}{part}", max_length=2_000)
         elif part:
-            elements.append(text_run(part, most=2_000))
+            elements.append(text_run(part, max_length=2_000))
     return elements
 
 
@@ -276,40 +284,40 @@ def format_voters(record: ChangeRecord) -> str:
     return join_names([vote.person + (" (own change)" if vote.self_approval else "") for vote in record.votes], "and")
 
 
-def _collect_values(record: ChangeRecord, around: CardContext) -> dict[str, Value]:
-    change, finding, status = record.change, around.finding, around.status(record)
-    then = status.next_step.change if status.next_step else around.next_step
-    undo, means = around.related.get(record.reverted_by or ""), change.plan.undo
+def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Value]:
+    change, finding, status = record.change, context.finding, context.status(record)
+    then = status.next_step.change if status.next_step else context.next_step
+    undo, undo_text = context.related.get(record.reverted_by or ""), change.plan.undo
     pending = record.state is ChangeState.PENDING
-    switch = around.switch
+    switch = context.switch
     life = parse_timestamp(change.expires) - parse_timestamp(change.created)
     values: dict[str, Any] = {
         "host": change.host.strip() or "the host",
         "title": label_steps(change),
         "result": describe_result(change),
-        "unnamed_result": "" if around.named_above else describe_result(change),
-        "does": describe_gain(change),
+        "unnamed_result": "" if context.named_in_parent else describe_result(change),
+        "does": describe_benefit(change),
         "because": "" if change.reverts else change.because or change.reason,
-        "keep": describe_keeping(change),
+        "keep": describe_persistence(change),
         "proof": "the script succeeded" if change.plan.runs else "read back from the host",
-        "all_hosts": name_hosts(change).strip() or "the host",
-        "count": status.count,
+        "all_hosts": describe_change_hosts(change).strip() or "the host",
+        "count": status.progress_text,
         "hosts": status.describe_hosts(),
         "undoer": undo.change.requester if undo else "",
         "step": format_step(change),
-        "this_step": name_step(change) if change.step else "",
+        "this_step": format_step_name(change) if change.step else "",
         "voters": format_voters(record),
         "relief": finding.relief if finding else "",
         "reason": record.reason,
         "note": record.effect_note,
         "restored": ""
-        if around.stays_in_part or status.stays_in_part
-        else (means and means.does) or "as it was before",
+        if context.partly_applied or status.partly_applied
+        else (undo_text and undo_text.does) or "as it was before",
         "outcome": record.effect_note[:1].upper() + record.effect_note[1:],
         "halted": switch.why if switch else "",
         "stopper": switch.by if switch else "",
-        "stopped": clock_time(switch.at, around.now) if switch else "",
-        "halt_file": "" if switch else around.halted,
+        "stopped": clock_time(switch.at, context.now) if switch else "",
+        "halt_file": "" if switch else context.halted,
         "after_hold": "it can be approved when changes resume" if pending else "it runs when changes resume",
         "next_title": ", ".join(filter(None, (format_step(then), describe_steps(then)))) if then else "",
         "next_step": format_step(then) if then else "",
@@ -317,9 +325,9 @@ def _collect_values(record: ChangeRecord, around: CardContext) -> dict[str, Valu
         "denier": record.denied_by or "someone",
         "denial": record.denial,
         "lifetime": _spell_duration(int(life.total_seconds())),
-        "created": clock_time(change.created, around.now),
-        "expires": clock_time(change.expires, around.now),
-        "newer": text_link(around.newer, "Open the newer card") if around.newer else "",
+        "created": clock_time(change.created, context.now),
+        "expires": clock_time(change.expires, context.now),
+        "newer": text_link(context.newer_url, "Open the newer card") if context.newer_url else "",
         "settle": text_run(f"netdiag changes settle {change.id} --as done|failed|reverted --reason ...", code=True),
     }
     return {name: value.rstrip(" .") if isinstance(value, str) else value for name, value in values.items()}

@@ -49,10 +49,10 @@ _LABELS = {
 
 
 def build_change_details(record: ChangeRecord) -> dict[str, Any]:
-    change = json.loads(record.change.canonical())
+    change = json.loads(record.change.canonical_json())
     plan = change["plan"]
-    said = "An approval covers everything below. If a precondition fails, nothing runs."
-    begin = [rich_text_block(text_line(said))] if record.state is ChangeState.PENDING else []
+    text = "An approval covers everything below. If a precondition fails, nothing runs."
+    begin = [rich_text_block(text_line(text))] if record.state is ChangeState.PENDING else []
     first_step = [rich_text_block(bold_line(f"Step 1: {plan.get('title', '')}"))] if record.change.later else []
     blocks = [
         *begin,
@@ -83,15 +83,15 @@ def build_history_blocks(record: ChangeRecord, *, readback: bool = True) -> Iter
             actor_mention(vote.actor),
             text_run(f"{' (own change)' if vote.self_approval else ''} "),
             local_time(vote.at),
-            text_run(f": {vote.why}" if vote.why else " ", most=1_000),
+            text_run(f": {vote.why}" if vote.why else " ", max_length=1_000),
         )
         for vote in record.votes
     ]
     if record.state is not ChangeState.PENDING:
-        lines += [text_line(text_run(text, most=1_000)) for text in (record.reason, record.effect_note) if text]
+        lines += [text_line(text_run(text, max_length=1_000)) for text in (record.reason, record.effect_note) if text]
     lines += [
-        text_line(text_run(f"{about}: ", most=1_000), text_run(printed or '""', code=True, most=1_000))
-        for about, printed in record.readback[:10]
+        text_line(text_run(f"{label}: ", max_length=1_000), text_run(output or '""', code=True, max_length=1_000))
+        for label, output in record.readback[:10]
         if readback
     ]
     return [rich_text_block(bold_line("History"), bullet_list(lines))] if lines else []
@@ -115,19 +115,19 @@ def _step_blocks(plan: Mapping[str, Any]) -> Iterator[Block]:
             yield rich_text_block(bold_line(name), *shown)
 
 
-def _command_parts(steps: Sequence[Sequence[str]], told: Sequence[str] = ()) -> Iterator[Element]:
+def _command_parts(steps: Sequence[Sequence[str]], descriptions: Sequence[str] = ()) -> Iterator[Element]:
     """Each command in its own code block, because long ones wrap, below its description."""
     for number, argv in enumerate(steps):
-        if number < len(told):
-            yield text_line(text_run(told[number], most=TEXT_LIMIT))
+        if number < len(descriptions):
+            yield text_line(text_run(descriptions[number], max_length=TEXT_LIMIT))
         yield fixed_width_text([format_command(argv)])
-    yield from (text_line(text_run(sentence, most=TEXT_LIMIT)) for sentence in told[len(steps) :])
+    yield from (text_line(text_run(sentence, max_length=TEXT_LIMIT)) for sentence in descriptions[len(steps) :])
 
 
 def _check_parts(checks: Sequence[Mapping[str, Any]]) -> Iterator[Element]:
     for check in checks:
         differs = [text_run(" (any output except this)")] if check["compare"] == "differs" else []
-        yield text_line(text_run(check["about"], most=TEXT_LIMIT), *differs)
+        yield text_line(text_run(check["about"], max_length=TEXT_LIMIT), *differs)
         yield fixed_width_text([f"$ {format_command(check['argv'])}", _exact_output(check["expect"])])
 
 
@@ -148,7 +148,7 @@ def _undo_block(change: Mapping[str, Any]) -> Block:
         ("Change", undo.get("summary")),
         (f"{(undo.get('risk') or plan['risk']).capitalize()} risk", undo.get("impact")),
         ("Does not fix", undo.get("not_fixed")),
-        *_left_over(undo, _SHOWN_OF_UNDO),
+        *_remaining_fields(undo, _SHOWN_OF_UNDO),
     )
     words = list(_fact_lines(facts))
     timer = f"Runs automatically on {change['host']} unless netdiag reconnects within {change['confirm_within']} s."
@@ -163,18 +163,21 @@ def _later_blocks(change: Mapping[str, Any]) -> Iterator[Block]:
         yield rich_text_block(bold_line(f"Step {number}: {plan.get('title', '')}"), *again)
         yield from _step_blocks(plan)
         yield _undo_block({**change, "plan": plan})
-        facts = [*_plan_lines(step), *_fact_lines(_left_over(step, frozenset({"plan", "say", "again"})))]
+        facts = [*_plan_lines(step), *_fact_lines(_remaining_fields(step, frozenset({"plan", "say", "again"})))]
         yield rich_text_block(bold_line("Plan"), bullet_list(facts))
 
 
 def _next_block(then: Mapping[str, Any] | None) -> Iterable[Block]:
     lines = []
     while then:
-        said = f"{end_sentence(then['say'])} " if then["say"] else ""
+        text = f"{end_sentence(then['say'])} " if then["say"] else ""
         also = "This step is part of the fix. " if then.get("expected") else ""
         action = f"{then['action']} {json.dumps(then['params'], sort_keys=True)}"
         lines.append(
-            text_line(text_run(f"{said}{also}" or " ", most=TEXT_LIMIT), text_run(action, code=True, most=TEXT_LIMIT))
+            text_line(
+                text_run(f"{text}{also}" or " ", max_length=TEXT_LIMIT),
+                text_run(action, code=True, max_length=TEXT_LIMIT),
+            )
         )
         then = then["then"]
     if not lines:
@@ -185,12 +188,12 @@ def _next_block(then: Mapping[str, Any] | None) -> Iterable[Block]:
 
 def _others_block(change: Mapping[str, Any]) -> Iterable[Block]:
     parts: list[Element] = []
-    for one in change.get("others", ()):
-        hashed = text_run(f"{one['change']} {one['digest']}", code=True)
-        said = text_run(f"{one['summary']} ", most=TEXT_LIMIT)
-        parts.append(bold_line(f"{one['host']}: ", said, hashed))
-        if one["steps"] != change["plan"]["steps"]:
-            parts += _command_parts(one["steps"])
+    for item in change.get("others", ()):
+        hashed = text_run(f"{item['change']} {item['digest']}", code=True)
+        text = text_run(f"{item['summary']} ", max_length=TEXT_LIMIT)
+        parts.append(bold_line(f"{item['host']}: ", text, hashed))
+        if item["steps"] != change["plan"]["steps"]:
+            parts += _command_parts(item["steps"])
     return [rich_text_block(bold_line("Then rolled out to these hosts"), *parts)] if parts else []
 
 
@@ -207,12 +210,12 @@ def _plan_lines(change: Mapping[str, Any]) -> Iterator[Element]:
             (f"{plan['risk'].capitalize()} risk", plan["impact"]),
             ("Does not fix", plan["not_fixed"]),
             ("Not persistent", plan.get("keep")),
-            *_left_over(plan, _SHOWN_OF_PLAN),
+            *_remaining_fields(plan, _SHOWN_OF_PLAN),
         )
     )
 
 
-def _left_over(part: Mapping[str, Any], shown: frozenset[str]) -> list[tuple[str, str]]:
+def _remaining_fields(part: Mapping[str, Any], shown: frozenset[str]) -> list[tuple[str, str]]:
     """The fields that no section shows. Texts stay as they are, everything else is JSON."""
     return [
         (_LABELS.get(name, name.replace("_", " ")), value if isinstance(value, str) else json.dumps(value))
@@ -224,11 +227,11 @@ def _left_over(part: Mapping[str, Any], shown: frozenset[str]) -> list[tuple[str
 def _fact_lines(facts: Iterable[tuple[str, str | None]]) -> Iterator[Element]:
     for name, text in facts:
         if text:
-            yield bold_line(f"{name}: ", text_run(text, most=TEXT_LIMIT))
+            yield bold_line(f"{name}: ", text_run(text, max_length=TEXT_LIMIT))
 
 
 def _log_block(change: Mapping[str, Any], record: ChangeRecord) -> Block:
-    facts = _left_over(change, frozenset({"plan", "then", "because", "say", "reason", "others", "later"}))
+    facts = _remaining_fields(change, frozenset({"plan", "then", "because", "say", "reason", "others", "later"}))
     more = [("approvers", record.approval), ("hash", record.digest)]
     lines = [sanitize_text(f"{name}: {text}", TEXT_LIMIT) for name, text in (*facts, *more) if text]
     return rich_text_block(bold_line("Audit record"), fixed_width_text(lines))

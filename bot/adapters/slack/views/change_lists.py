@@ -60,7 +60,7 @@ def build_checkpoint_message(head: ChainHead, activity: AuditActivity) -> Messag
     if not rows:
         summary = f"Routine checkpoint: {format_count(activity.reads, 'read-only run')}, and no completed changes."
         lines = [text_line(summary)]
-    checkpoint = f"Audit log checkpoint {head.seq}: {head.line()}"
+    checkpoint = f"Audit log checkpoint {head.seq}: {head.format_line()}"
     return Message(f"{fallback_text(summary)}\n{checkpoint}", (rich_text_block(*lines), context_block(checkpoint)))
 
 
@@ -68,7 +68,7 @@ def _describe_row(row: AuditRow) -> list[Element]:
     people = {"requested": row.requested_by, "approved": row.approved_by, "denied": row.denied_by}
     who = ", ".join(f"{verb} by {name}" for verb, name in people.items() if name)
     return [
-        *(text_run(" "), text_run(row.host, code=True, most=80)),
-        *(text_run(f" {row.change}", most=200), text_run(f" · {who} · ", most=200)),
-        text_run(row.outcome, bold=True, most=200),
+        *(text_run(" "), text_run(row.host, code=True, max_length=80)),
+        *(text_run(f" {row.change}", max_length=200), text_run(f" · {who} · ", max_length=200)),
+        text_run(row.outcome, bold=True, max_length=200),
     ]

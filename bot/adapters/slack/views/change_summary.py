@@ -22,8 +22,8 @@ from bot.adapters.slack.views.change_details import TEXT_LIMIT, build_history_bl
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.change import Argv, Change, HostCheck, Plan
 from bot.core.change.legacy_text import read_plan_title
-from bot.core.change.sequence import follow_chain, list_repeated, list_steps
-from bot.core.change.wording import describe_others
+from bot.core.change.sequence import follow_chain, list_repeated_steps, list_steps
+from bot.core.change.wording import describe_other_hosts
 from bot.core.text import format_count
 
 FULL_PROGRAM = "change.program"
@@ -41,7 +41,10 @@ def build_change_summary(record: ChangeRecord, token: str) -> dict[str, Any]:
             rich_text_block(bold_line(f"{label}: {read_plan_title(step.plan)}"), *_describe_step(step, change))
         )
     follow_ups = ", then ".join(step.title or step.action for step in follow_chain(change.then))
-    afterwards = [*_label("Then", describe_others(change)), *_label("May follow, with a separate approval", follow_ups)]
+    afterwards = [
+        *_label("Then", describe_other_hosts(change)),
+        *_label("May follow, with a separate approval", follow_ups),
+    ]
     if afterwards:
         blocks.append(rich_text_block(*afterwards))
     blocks.append(actions_block(build_button(FULL_PROGRAM, "Full program", token)))
@@ -52,7 +55,7 @@ def build_change_summary(record: ChangeRecord, token: str) -> dict[str, Any]:
 def _describe_step(step: Change, whole: Change) -> Iterator[Element]:
     plan = step.plan
     if plan.does:
-        yield text_line(text_run(end_sentence(plan.does), most=TEXT_LIMIT))
+        yield text_line(text_run(end_sentence(plan.does), max_length=TEXT_LIMIT))
     yield from _describe_commands(plan.shown_steps, plan.told)
     yield bullet_list(_list_safeguards(step, whole))
 
@@ -67,7 +70,9 @@ def _list_safeguards(step: Change, whole: Change) -> Iterator[Element]:
     yield from _label(f"{plan.risk.capitalize()} risk", plan.impact)
     if not step.later:  # what an earlier step leaves undone is the purpose of the next
         yield from _label("Does not fix", plan.not_fixed)
-    yield from _label("Rollback", "this step runs again" if step in list_repeated(whole) else _name_rollback(plan))
+    yield from _label(
+        "Rollback", "this step runs again" if step in list_repeated_steps(whole) else _name_rollback(plan)
+    )
 
 
 def _describe_commands(commands: Sequence[Argv], descriptions: Sequence[str]) -> Iterator[Element]:
@@ -77,7 +82,7 @@ def _describe_commands(commands: Sequence[Argv], descriptions: Sequence[str]) ->
         if argv and len(command := format_command(argv)) <= READABLE_COMMAND:
             yield fixed_width_text([command])
         elif description:
-            yield text_line(text_run(description, most=TEXT_LIMIT))
+            yield text_line(text_run(description, max_length=TEXT_LIMIT))
         else:
             omitted += 1
     if omitted:
@@ -99,4 +104,4 @@ def _name_rollback(plan: Plan) -> str:
 
 def _label(name: str, text: str) -> Iterator[Element]:
     if text:
-        yield bold_line(f"{name}: ", text_run(end_sentence(text), most=TEXT_LIMIT))
+        yield bold_line(f"{name}: ", text_run(end_sentence(text), max_length=TEXT_LIMIT))

@@ -10,7 +10,7 @@ from bot.adapters.slack.views.blocks import (
     table_block,
     text_line,
 )
-from bot.core.report.counts import RANKED, CountsReport, list_gaps, list_timeouts, summarise_counts, tabulate_counts
+from bot.core.report.counts import RANKED, CountsReport, list_gaps, list_timeouts, summarize_counts, tabulate_counts
 
 MAX_ROWS = 10
 MAX_LISTED_ROWS = 45
@@ -19,15 +19,15 @@ MAX_GAPS = 6
 
 
 def counts_message(report: CountsReport) -> Message:
-    said = summarise_counts(report)
-    most = MAX_ROWS if report.thing in RANKED else MAX_LISTED_ROWS
-    headings, rows = tabulate_counts(report, most)
+    summary = summarize_counts(report)
+    max_rows = MAX_ROWS if report.thing in RANKED else MAX_LISTED_ROWS
+    headings, rows = tabulate_counts(report, max_rows)
     timeouts = [text_line(line) for line in list_timeouts(report)][:MAX_GAPS]
-    blocks: list[Block] = [rich_text_block(bold_line(said), *timeouts)]
+    blocks: list[Block] = [rich_text_block(bold_line(summary), *timeouts)]
     if rows:
-        numeric = (not "".join(one).strip("0123456789,%? ") for one in zip(*rows, strict=True))
+        numeric = (not "".join(item).strip("0123456789,%? ") for item in zip(*rows, strict=True))
         blocks.append(table_block((headings, *rows), [{"align": "right" if right else "left"} for right in numeric]))
-    gaps = list(list_gaps(report, most))
+    gaps = list(list_gaps(report, max_rows))
     if gaps:
         blocks.append(context_block(*gaps[:MAX_GAPS]))
-    return Message(notification_text(f"{said}."), tuple(blocks))
+    return Message(notification_text(f"{summary}."), tuple(blocks))

@@ -30,13 +30,13 @@ from bot.adapters.slack.views.blocks import (
 from bot.adapters.slack.views.report import run_button
 from bot.adapters.slack.views.status import SEVERITY_LABELS, STATUS_LABELS
 from bot.adapters.slack.views.verdict import step_lines
-from bot.blockkit import HOME_BLOCKS
+from bot.blockkit import MAX_VIEW_BLOCKS
 from bot.core.path.finding_question import find_question
 from bot.core.report import order
 from bot.core.report.order import (
     count_by_status,
     describe_evidence,
-    describe_place,
+    describe_finding_scope,
     format_evidence,
     root_causes,
     sort_worst_first,
@@ -47,14 +47,14 @@ from bot.core.report.watch import list_sightings
 from bot.core.text import format_count, format_first_names, sanitize_text
 from bot.core.timestamps import format_timestamp
 
-CHECK_PATH, CHECK_PATH_HERE, WHOLE_REPORT = "path.check", "run.path", "run.file"
+CHECK_PATH, CHECK_PATH_IN_MODAL, FULL_REPORT = "path.check", "run.path", "run.file"
 """Action ids: *Check the path* in a message and in the modal (value: FROM TO), and *Full report*."""
 EVIDENCE_LINES, EVIDENCE_WIDTH = 20, 300
 MAX_FINDINGS = 10
 """Maximum number of root causes per host. The file has all of them."""
 MAX_HOSTS = 12
 """Maximum number of hosts. The file has all of them."""
-MAX_PLACES = 3
+MAX_OCCURRENCES = 3
 MAX_NAMED_CHECKS = 12
 MAX_NAMES = 40
 _BUTTON_ROOM = 4
@@ -70,21 +70,21 @@ class EvidenceOrigin:
     thread: str
 
 
-def evidence_view(report: Report, origin: EvidenceOrigin, pages: str = "", said: str = "") -> dict[str, Any]:
-    """The evidence of a run, worst host first. `said` is the response to a button in the modal."""
-    blocks = [rich_text_block(bold_line(said))] if said else []
+def evidence_view(report: Report, origin: EvidenceOrigin, docs_url: str = "", notice: str = "") -> dict[str, Any]:
+    """The evidence of a run, worst host first. `notice` is the response to a button in the modal."""
+    blocks = [rich_text_block(bold_line(notice))] if notice else []
     hosts = [host for host in sort_worst_first(report.hosts) if _has_evidence(host)] or list(report.hosts)
-    whole = len(hosts) <= MAX_HOSTS and not any(map(is_host_shortened, hosts))
+    is_complete = len(hosts) <= MAX_HOSTS and not any(map(is_host_shortened, hosts))
     causes: set[str] = set()
     for host in hosts[:MAX_HOSTS]:
-        told = list(_host_blocks(host, report, pages, CHECK_PATH_HERE, causes))
-        if len(blocks) + len(told) > HOME_BLOCKS - _BUTTON_ROOM:
-            whole = False
+        host_blocks = list(_host_blocks(host, report, docs_url, CHECK_PATH_IN_MODAL, causes))
+        if len(blocks) + len(host_blocks) > MAX_VIEW_BLOCKS - _BUTTON_ROOM:
+            is_complete = False
             break
-        blocks += told
-    if not whole:
+        blocks += host_blocks
+    if not is_complete:
         blocks.append(context_block("Truncated. The full report has the rest."))
-    blocks.append(actions_block(run_button(WHOLE_REPORT, "Full report", origin.run)))
+    blocks.append(actions_block(run_button(FULL_REPORT, "Full report", origin.run)))
     return modal_view("Evidence", blocks, origin=origin)
 
 
@@ -92,18 +92,18 @@ def read_evidence_origin(private_metadata: str) -> EvidenceOrigin | None:
     return read_metadata(EvidenceOrigin, private_metadata)
 
 
-def host_messages(host: HostReport, report: Report, pages: str = "") -> tuple[Message, ...]:
+def host_messages(host: HostReport, report: Report, docs_url: str = "") -> tuple[Message, ...]:
     roots = root_causes(host)
     head = f"{host.host}: {roots[0].harm or roots[0].title or roots[0].id}" if roots else f"{host.host}: evidence"
-    blocks = [header_block(head), *_host_blocks(host, report, pages, CHECK_PATH, set())]
+    blocks = [header_block(head), *_host_blocks(host, report, docs_url, CHECK_PATH, set())]
     return split_into_messages(notification_text(f"{head}."), blocks)
 
 
 def is_host_shortened(host: HostReport) -> bool:
     groups = order.group_same_findings(root_causes(host))
     return (
-        sum(min(len(group), MAX_PLACES) for group in groups) > MAX_FINDINGS
-        or any(len(group) > MAX_PLACES for group in groups)
+        sum(min(len(group), MAX_OCCURRENCES) for group in groups) > MAX_FINDINGS
+        or any(len(group) > MAX_OCCURRENCES for group in groups)
         or any(
             len(finding.evidence) > EVIDENCE_LINES
             or any(len(row) > EVIDENCE_WIDTH for row in evidence_rows(finding.evidence))
@@ -131,17 +131,20 @@ def full_report_text(report: Report) -> str:
             lines += _finding_rows(finding)
         for symptom in order.list_remote_symptoms(host):
             lines += [*_finding_rows(symptom), f"    {sanitize_text(order.describe_remote_cause([symptom]))}"]
-        lines += [f"  expected {one.id}: {sanitize_text(f'{one.harm} ({one.why})', 800)}" for one in host.expected]
+        lines += [
+            f"  expected {finding.id}: {sanitize_text(f'{finding.harm} ({finding.why})', 800)}"
+            for finding in host.expected
+        ]
         lines += [f"  ? {row}" for row in _unknown_rows(host, 10_000)]
         lines += [f"  ✔ {sanitize_text(name)}" for name in host.passed]
         lines += [f"  could not be checked: {sanitize_text(host.failure.reason, 400)}"] if host.failure else []
         lines.append("")
-    for finding, seen in list_sightings(report):
-        times = f"{format_timestamp(seen.period.start)} to {format_timestamp(seen.period.end)}"
+    for finding, sighting in list_sightings(report):
+        times = f"{format_timestamp(sighting.period.start)} to {format_timestamp(sighting.period.end)}"
         lines.append(
-            f"{seen.host} {sanitize_text(finding.summary)}: seen in {format_count(seen.visits, 'visit')}, {times}"
+            f"{sighting.host} {sanitize_text(finding.summary)}: seen in {format_count(sighting.visits, 'visit')}, {times}"
         )
-    return "\n".join([*lines, *(sanitize_text(told, 1_000) for told in order.describe_overrides(report))])
+    return "\n".join([*lines, *(sanitize_text(sentence, 1_000) for sentence in order.describe_overrides(report))])
 
 
 def _finding_rows(finding: Finding) -> Iterator[str]:
@@ -159,29 +162,29 @@ def _finding_rows(finding: Finding) -> Iterator[str]:
             yield f"      $ {sanitize_text(step.run, 2_000)}"
 
 
-def _host_blocks(host: HostReport, report: Report, pages: str, check_path: str, causes: set[str]) -> Iterator[Block]:
+def _host_blocks(host: HostReport, report: Report, docs_url: str, check_path: str, causes: set[str]) -> Iterator[Block]:
     """Root causes, then unknown checks, then passed checks. `causes` were already explained for another host."""
     shown = 0
     for group in order.group_same_findings(root_causes(host)):
-        told = group[: min(MAX_PLACES, MAX_FINDINGS - shown)]
-        for finding in told:
+        listed = group[: min(MAX_OCCURRENCES, MAX_FINDINGS - shown)]
+        for finding in listed:
             at = local_time(report.started, DAY_AND_TIME)
             first = [text_run(" Measured at "), at, text_run(".")] if not shown else []
             shown += 1
-            yield rich_text_block(*_value_elements(host, finding, pages, first))
-            if why := list(_cause_elements(host, finding, causes)):
-                yield rich_text_block(*why)
+            yield rich_text_block(*_value_elements(host, finding, docs_url, first))
+            if explanation := list(_cause_elements(host, finding, causes)):
+                yield rich_text_block(*explanation)
             yield from _path_button(host, finding, check_path)
-        if told and len(group) > len(told):
-            yield rich_text_block(*_further_places(group[len(told) :]))
+        if listed and len(group) > len(listed):
+            yield rich_text_block(*_more_occurrences(group[len(listed) :]))
     if remote := order.list_remote_symptoms(host):
         impacts = dict.fromkeys(sanitize_text(symptom.harm or symptom.title or symptom.id, 240) for symptom in remote)
         title = bold_line(f"{host.host}: ", text_run(f"{order.describe_remote_cause(remote)}."))
         yield rich_text_block(title, bullet_list(list(impacts)[:MAX_FINDINGS]))
     if host.failure is not None:
         reason = host.failure.describe_without(host.host)
-        said = f"{sanitize_text(reason, 300)}; {sanitize_text(host.failure.remedy, 300)}".removesuffix("; ")
-        yield rich_text_block(bold_line(f"{host.host} could not be checked: ", text_run(said)))
+        notice = f"{sanitize_text(reason, 300)}; {sanitize_text(host.failure.remedy, 300)}".removesuffix("; ")
+        yield rich_text_block(bold_line(f"{host.host} could not be checked: ", text_run(notice)))
     refused = [proposal for proposal in host.proposals if proposal.refused is not None]
     if refused:
         rows = [f"{proposal.summary or proposal.action}: {proposal.refused}" for proposal in refused]
@@ -189,19 +192,19 @@ def _host_blocks(host: HostReport, report: Report, pages: str, check_path: str, 
     unknown = order.reasons_for_unknown(host)
     if unknown:
         lines: list[Element | str] = [_unknown_line(reason) for reason in unknown[:MAX_NAMES]]
-        remedy = [text_line(end_sentence(host.not_root[:1].upper() + host.not_root[1:]))] if host.not_root else []
+        advice = [text_line(end_sentence(host.not_root[:1].upper() + host.not_root[1:]))] if host.not_root else []
         title = bold_line(f"Not checked on {host.host}")
-        yield rich_text_block(title, *remedy, bullet_list(lines))
+        yield rich_text_block(title, *advice, bullet_list(lines))
     if host.passed:
-        yield rich_text_block(text_line(*_healthy_runs(host, report)))
+        yield rich_text_block(text_line(*_passed_elements(host, report)))
 
 
-def _value_elements(host: HostReport, finding: Finding, pages: str, first: Sequence[Element]) -> Iterator[Element]:
-    page = [text_run(" "), text_link(f"{pages.rstrip('/')}/{finding.id}.md", "What it means")] if pages else []
-    harm = finding.harm or finding.title or finding.id
-    yield bold_line(f"{host.host}: ", text_run(f"{harm}."), *first, *page)
+def _value_elements(host: HostReport, finding: Finding, docs_url: str, first: Sequence[Element]) -> Iterator[Element]:
+    page = [text_run(" "), text_link(f"{docs_url.rstrip('/')}/{finding.id}.md", "What it means")] if docs_url else []
+    impact = finding.harm or finding.title or finding.id
+    yield bold_line(f"{host.host}: ", text_run(f"{impact}."), *first, *page)
     rows = _merge_names(describe_evidence(finding, host.sample_seconds))
-    where = describe_place(finding)
+    where = describe_finding_scope(finding)
     lines = [_value_line(label, value) for label, value in rows[:EVIDENCE_LINES]]
     lines += [_value_line("Where", where)] if where else []
     yield bullet_list(lines or [finding.summary])
@@ -220,10 +223,10 @@ def _merge_names(rows: Sequence[tuple[str, str]]) -> Sequence[tuple[str, str]]:
 
 
 def _cause_elements(host: HostReport, finding: Finding, causes: set[str]) -> Iterator[Element]:
-    why = finding.cause or finding.short
-    if why and why not in causes:
-        causes.add(why)
-        yield bold_line("Why: ", text_run(why))
+    reason = finding.cause or finding.short
+    if reason and reason not in causes:
+        causes.add(reason)
+        yield bold_line("Why: ", text_run(reason))
     folded = symptoms_of(host, finding)
     if folded:
         yield bold_line(f"This explains {format_count(len(folded), 'more symptom')}")
@@ -235,21 +238,21 @@ def _cause_elements(host: HostReport, finding: Finding, causes: set[str]) -> Ite
 
 
 def _value_line(label: str, value: str) -> Element:
-    return text_line(text_run(f"{label}: ", bold=True, most=100), text_run(value, most=EVIDENCE_WIDTH))
+    return text_line(text_run(f"{label}: ", bold=True, max_length=100), text_run(value, max_length=EVIDENCE_WIDTH))
 
 
 def _path_button(host: HostReport, finding: Finding, action: str) -> Iterator[Block]:
     if question := find_question(host.host, finding):
-        button = run_button(action, "Check the path", f"{question.begin} {question.end}")
-        label = {"accessibility_label": sanitize_text(f"Check the path to {question.end}", 75)}
+        button = run_button(action, "Check the path", f"{question.source} {question.target}")
+        label = {"accessibility_label": sanitize_text(f"Check the path to {question.target}", 75)}
         yield actions_block(button | label)
 
 
-def _further_places(left: Sequence[Finding]) -> Iterator[Element]:
-    yield bold_line(f"Also in {format_count(len(left), 'more place')}")
-    yield bullet_list([sanitize_text(finding.summary, 200) for finding in left[:8]])
-    if len(left) > 8:  # noqa: PLR2004 - the list above
-        yield text_line(f"and {len(left) - 8} more in the full report")
+def _more_occurrences(omitted: Sequence[Finding]) -> Iterator[Element]:
+    yield bold_line(f"Also in {format_count(len(omitted), 'more place')}")
+    yield bullet_list([sanitize_text(finding.summary, 200) for finding in omitted[:8]])
+    if len(omitted) > 8:  # noqa: PLR2004 - the list above
+        yield text_line(f"and {len(omitted) - 8} more in the full report")
 
 
 def _unknown_line(reason: UnknownReason) -> Element:
@@ -259,15 +262,15 @@ def _unknown_line(reason: UnknownReason) -> Element:
     return bold_line(f"{what}{clear}: ", text_run(f"{reason.reason}{names}"))
 
 
-def _unknown_rows(host: HostReport, most: int) -> list[str]:
+def _unknown_rows(host: HostReport, limit: int) -> list[str]:
     return [
         f"{sanitize_text(reason.reason, 400)}: "
-        f"{format_first_names([sanitize_text(name, 80) for name in (*reason.probes, *reason.checks)], most)}"
+        f"{format_first_names([sanitize_text(name, 80) for name in (*reason.probes, *reason.checks)], limit)}"
         for reason in order.reasons_for_unknown(host)
     ]
 
 
-def _healthy_runs(host: HostReport, report: Report) -> Iterator[Element]:
+def _passed_elements(host: HostReport, report: Report) -> Iterator[Element]:
     count = format_count(len(host.passed), "check")
     names = host.passed if len(host.passed) <= MAX_NAMED_CHECKS else order.playbooks_without_findings(report, host)
     yield text_run(f"{count} on {host.host} passed. ", bold=True)
@@ -275,9 +278,9 @@ def _healthy_runs(host: HostReport, report: Report) -> Iterator[Element]:
         yield text_run(f"They include: {format_first_names([sanitize_text(name, 80) for name in names], MAX_NAMES)}.")
     if skipped := order.list_inapplicable(host):
         yield text_run(f" Not applicable to this host: {format_count(len(skipped), 'check')}.")
-    yield from (text_run(f" {told[:1].upper()}{told[1:]}.") for told in order.describe_overrides(report))
+    yield from (text_run(f" {sentence[:1].upper()}{sentence[1:]}.") for sentence in order.describe_overrides(report))
 
 
 def _has_evidence(host: HostReport) -> bool:
-    grave = any(finding.severity is not Severity.INFO for finding in host.findings)
-    return grave or host.failure is not None or bool(order.reasons_for_unknown(host))
+    is_serious = any(finding.severity is not Severity.INFO for finding in host.findings)
+    return is_serious or host.failure is not None or bool(order.reasons_for_unknown(host))

@@ -35,57 +35,59 @@ NOTHING_EXPECTED = "No findings are marked as expected."
 
 def expected_button(run: str) -> Element:
     return build_button(
-        EXPECTED_ACTION, "Expected…", sanitize_text(run), meaning="Accept one of these findings as expected"
+        EXPECTED_ACTION, "Expected…", sanitize_text(run), accessibility_label="Accept one of these findings as expected"
     )
 
 
 def list_selectors(selectors: Iterable[FindingSelector]) -> Element:
-    return bullet_list(text_line(text_run(str(selector), code=True, most=600)) for selector in selectors)
+    return bullet_list(text_line(text_run(str(selector), code=True, max_length=600)) for selector in selectors)
 
 
 def build_expected_lines(verdict: Verdict) -> Iterator[Block]:
     """One line of small print for each entry that matched, even if it covers several findings."""
     lines: dict[tuple[str, str], str] = {}
-    for host, one in verdict.expected:
-        place = "" if verdict.host else f" on {host}"
-        lines.setdefault((host, one.silence), f"Expected{place}: {one.harm} ({one.why}).")
+    for host, entry in verdict.expected:
+        suffix = "" if verdict.host else f" on {host}"
+        lines.setdefault((host, entry.silence), f"Expected{suffix}: {entry.harm} ({entry.why}).")
     shown = list(lines.values())[:MAX_IN_DIAGNOSIS]
     more = [f"And {len(lines) - len(shown)} more expected."] if len(lines) > len(shown) else []
     if shown:
         yield context_block(" ".join([*shown, *more]))
 
 
-def format_expected(known: Sequence[Silence], name: str, hosts: str = "") -> Message:
-    head = f"Expected findings{f' on {hosts}' if hosts else ''}: {len(known)}"
-    blocks = [header_block(head)] if known else [rich_text_block(text_line(NOTHING_EXPECTED))]
-    for one in known[:MAX_LISTED]:
-        blocks += [_describe_entry(one, ""), _remove_button(one)]
-    if len(known) > MAX_LISTED:
-        left = format_count(len(known) - MAX_LISTED, "more finding")
-        blocks.append(context_block(f"{left}: type {name} expected HOST, or run netdiag expected list"))
+def format_expected(entries: Sequence[Silence], name: str, hosts: str = "") -> Message:
+    head = f"Expected findings{f' on {hosts}' if hosts else ''}: {len(entries)}"
+    blocks = [header_block(head)] if entries else [rich_text_block(text_line(NOTHING_EXPECTED))]
+    for entry in entries[:MAX_LISTED]:
+        blocks += [_describe_entry(entry, ""), _remove_button(entry)]
+    if len(entries) > MAX_LISTED:
+        omitted = format_count(len(entries) - MAX_LISTED, "more finding")
+        blocks.append(context_block(f"{omitted}: type {name} expected HOST, or run netdiag expected list"))
     return Message(fallback_text(head), tuple(blocks))
 
 
-def confirm_expected(one: Silence) -> Message:
-    blocks = (_describe_entry(one, "Marked as expected on "), _remove_button(one))
-    return Message(fallback_text(f"Marked as expected on {one.hosts}: {one.findings}", one.why), blocks)
+def confirm_expected(entry: Silence) -> Message:
+    blocks = (_describe_entry(entry, "Marked as expected on "), _remove_button(entry))
+    return Message(fallback_text(f"Marked as expected on {entry.hosts}: {entry.findings}", entry.why), blocks)
 
 
-def confirm_removal(one: Silence) -> Message:
-    head = bold_line("No longer expected on ", text_run(one.hosts, code=True), ", and reported again:")
-    block = rich_text_block(head, list_selectors(parse_selectors(one.findings)))
-    return Message(fallback_text(f"No longer expected on {one.hosts}: {one.findings}"), (block,))
+def confirm_removal(entry: Silence) -> Message:
+    head = bold_line("No longer expected on ", text_run(entry.hosts, code=True), ", and reported again:")
+    block = rich_text_block(head, list_selectors(parse_selectors(entry.findings)))
+    return Message(fallback_text(f"No longer expected on {entry.hosts}: {entry.findings}"), (block,))
 
 
-def _describe_entry(one: Silence, lead: str) -> Block:
-    hosts, why = text_run(one.hosts, code=True), text_run(f": {end_sentence(one.why)}", most=320)
-    since = local_time(format_timestamp(one.begun))
+def _describe_entry(entry: Silence, lead: str) -> Block:
+    hosts, reason = text_run(entry.hosts, code=True), text_run(f": {end_sentence(entry.why)}", max_length=320)
+    since = local_time(format_timestamp(entry.begun))
     return rich_text_block(
-        bold_line(lead, hosts, why) if lead else text_line(hosts, why),
-        list_selectors(parse_selectors(one.findings)),
-        text_line("By ", actor_mention(one.owner), ", ", since, " · ", text_run(one.id, code=True, most=60)),
+        bold_line(lead, hosts, reason) if lead else text_line(hosts, reason),
+        list_selectors(parse_selectors(entry.findings)),
+        text_line("By ", actor_mention(entry.owner), ", ", since, " · ", text_run(entry.id, code=True, max_length=60)),
     )
 
 
-def _remove_button(one: Silence) -> Block:
-    return actions_block(build_button(RUN_AGAIN, "Remove", f"unexpect {one.id}", meaning=f"Remove {one.id}"))
+def _remove_button(entry: Silence) -> Block:
+    return actions_block(
+        build_button(RUN_AGAIN, "Remove", f"unexpect {entry.id}", accessibility_label=f"Remove {entry.id}")
+    )

@@ -7,7 +7,7 @@ from typing import Any
 
 from bot.adapters.slack.views import sweeps as sweep_view
 from bot.adapters.slack.views.answers import PastRun
-from bot.adapters.slack.views.approver_notice import deadline_element, describe_harm, join_names
+from bot.adapters.slack.views.approver_notice import deadline_element, describe_impact, join_names
 from bot.adapters.slack.views.blocks import (
     DAY_AND_TIME,
     DIVIDER,
@@ -27,13 +27,13 @@ from bot.adapters.slack.views.blocks import (
     text_run,
 )
 from bot.core.change.approval import ChangeRecord
-from bot.core.change.sequence import whole_risk
+from bot.core.change.sequence import overall_risk
 from bot.core.change.wording import label_steps
 from bot.core.faults.fault import Fault
 from bot.core.faults.silence import Silence
 from bot.core.report.report import SEVERITY_RANK, Severity, Status
 from bot.core.timestamps import format_timestamp
-from bot.engine.ports.desks import SweepList
+from bot.engine.ports.operations import SweepList
 
 OPEN, RUN, HALT = "home.open", "home.run", "home.halt"
 MAX_ROWS = 15
@@ -42,39 +42,41 @@ MAX_FIXES = 5
 
 def build_home_view(
     pending: Sequence[ChangeRecord] | None,
-    mine: Sequence[PastRun],
-    board: SweepList,
+    user_runs: Sequence[PastRun],
+    sweep_list: SweepList,
     silences: Sequence[Silence],
     now: datetime,
     *,
     name: str = "/netdiag",
-    own: Collection[str] = (),
+    approvable: Collection[str] = (),
     links: Mapping[str, str] | None = None,
-    by_hand: Sequence[Fault] = (),
+    manual_faults: Sequence[Fault] = (),
     halted: bool = False,
     severities: Mapping[str, Severity] = MappingProxyType({}),
 ) -> dict[str, Any]:
     """Build the view. `pending` are the changes that need approval, or None for a guest.
 
-    `own` has the ids of those that the reader may approve, `links` the URLs of their cards, and `severities` the
-    severity of their findings. `by_hand` are the faults that need a manual fix.
+    `approvable` has the ids of those that the reader may approve, `links` the URLs of their cards, and `severities` the
+    severity of their findings. `manual_faults` are the faults that need a manual fix.
     """
     blocks: list[Block] = []
     if pending is not None:
-        blocks += _waiting_blocks(_list_fixes(pending, severities), own, links or {}, halted=halted)
-        blocks += _by_hand_blocks(by_hand)
+        blocks += _waiting_blocks(_list_fixes(pending, severities), approvable, links or {}, halted=halted)
+        blocks += _manual_blocks(manual_faults)
         blocks.append(DIVIDER)
     blocks.append(actions_block(build_button(RUN, "Diagnose hosts…") | {"style": "primary"}))
-    blocks += _past_blocks(mine, board)
+    blocks += _past_blocks(user_runs, sweep_list)
     blocks.append(DIVIDER)
     if pending is not None and not halted:
-        halt = build_button(HALT, "Stop all changes…", meaning="Stop all changes on every host, with a reason")
+        halt = build_button(
+            HALT, "Stop all changes…", accessibility_label="Stop all changes on every host, with a reason"
+        )
         blocks.append(actions_block(halt))
-    sweeps = list(sweep_view.format_sweep_lines(board, now))
+    sweeps = list(sweep_view.format_sweep_lines(sweep_list, now))
     if sweeps:
         blocks += [header_block("Sweeps"), rich_text_block(bullet_list(sweeps))]
     if silences:
-        rows = bullet_list(sweep_view.format_silence(one) for one in silences[:MAX_ROWS])
+        rows = bullet_list(sweep_view.format_silence(silence) for silence in silences[:MAX_ROWS])
         blocks += [header_block("Silenced"), rich_text_block(rows)]
     return {"type": "home", "blocks": [*blocks, context_block(f"{name} help lists every command.")]}
 
@@ -92,19 +94,21 @@ def _list_fixes(pending: Sequence[ChangeRecord], severities: Mapping[str, Severi
 
 
 def _waiting_blocks(
-    fixes: Sequence[ChangeRecord], own: Collection[str], links: Mapping[str, str], *, halted: bool
+    fixes: Sequence[ChangeRecord], approvable: Collection[str], links: Mapping[str, str], *, halted: bool
 ) -> Iterator[Block]:
-    yours = [record for record in fixes if record.change.id in own]
-    others = [record for record in fixes if record.change.id not in own]
-    count = {0: "Nothing", 1: "1 fix"}.get(len(yours), f"{len(yours)} fixes")
-    waits = "on hold" if halted and yours else f"need{'s' * (len(yours) <= 1)} your approval"
+    for_reader = [record for record in fixes if record.change.id in approvable]
+    others = [record for record in fixes if record.change.id not in approvable]
+    count = {0: "Nothing", 1: "1 fix"}.get(len(for_reader), f"{len(for_reader)} fixes")
+    waits = "on hold" if halted and for_reader else f"need{'s' * (len(for_reader) <= 1)} your approval"
     yield header_block(f"{count} {waits}")
-    for record in yours[:MAX_FIXES]:
+    for record in for_reader[:MAX_FIXES]:
         yield rich_text_block(_fix_line(record, {}))
         if link := links.get(record.change.id):
-            open_ = build_button(OPEN, "View request", meaning=f"View the request for the fix on {record.change.host}")
+            open_ = build_button(
+                OPEN, "View request", accessibility_label=f"View the request for the fix on {record.change.host}"
+            )
             yield actions_block(open_ | {"url": link})
-    rest = yours[MAX_FIXES:]
+    rest = for_reader[MAX_FIXES:]
     if rest:
         yield rich_text_block(bullet_list(_fix_line(record, links) for record in rest[:MAX_ROWS]))
     if others:
@@ -119,34 +123,42 @@ def _fix_line(record: ChangeRecord, links: Mapping[str, str]) -> Element:
     name = shorten_heading(change.host, change.host)
     host = text_link(link, name) if link else text_run(name, bold=True)
     votes = f"{len(record.votes)} of {record.people} approved" if record.votes else f"needs {record.people} approvals"
-    risk = f"{whole_risk(change).capitalize()} risk{f', {votes}' if record.people > 1 else ''}"
+    risk = f"{overall_risk(change).capitalize()} risk{f', {votes}' if record.people > 1 else ''}"
     fix = f" Fix: {label_steps(change)}." if change.because else ""
-    said = text_run(f": {describe_harm(record)}{fix} {risk}. Expires at ")
-    return text_line(host, said, deadline_element(record), text_run("."))
+    summary = text_run(f": {describe_impact(record)}{fix} {risk}. Expires at ")
+    return text_line(host, summary, deadline_element(record), text_run("."))
 
 
-def _by_hand_blocks(faults: Sequence[Fault]) -> Iterator[Block]:
+def _manual_blocks(faults: Sequence[Fault]) -> Iterator[Block]:
     hosts: dict[str, list[str]] = {}
     for fault in faults:
         hosts.setdefault(fault.harm or fault.title or fault.summary, []).append(fault.host)
     if not hosts:
         return
     rows = [
-        bold_line(f"{join_names(sorted(set(names))[:4], 'and')}: ", text_run(f"{said}."))
-        for said, names in list(hosts.items())[:MAX_ROWS]
+        bold_line(f"{join_names(sorted(set(names))[:4], 'and')}: ", text_run(f"{summary}."))
+        for summary, names in list(hosts.items())[:MAX_ROWS]
     ]
     yield from (DIVIDER, header_block("Needs a manual fix"), rich_text_block(bullet_list(rows)))
 
 
-def _past_blocks(mine: Sequence[PastRun], board: SweepList) -> Iterator[Block]:
+def _past_blocks(user_runs: Sequence[PastRun], sweep_list: SweepList) -> Iterator[Block]:
     lines = []
-    last = max((one.last for one in board.sweeps if one.last is not None), key=lambda run: run.due, default=None)
+    last = max(
+        (sweep.last_run for sweep in sweep_list.sweeps if sweep.last_run is not None),
+        key=lambda run: run.due,
+        default=None,
+    )
     if last is not None:
         at = local_time(format_timestamp(last.due), DAY_AND_TIME)
         lines.append(bold_line("Last sweep: ", text_run(f"{last.sweep}, at "), at, text_run(".")))
-    if mine:
-        found = "healthy" if mine[0].status == Status.OK else mine[0].status
-        hosts = join_names(mine[0].hosts[:3], "and") if len(mine[0].hosts) <= 3 else f"{len(mine[0].hosts)} hosts"  # noqa: PLR2004 - names that one line has room for
-        lines.append(bold_line("Your last diagnosis: ", text_run(f"{hosts}, {found}.", most=300)))
+    if user_runs:
+        found = "healthy" if user_runs[0].status == Status.OK else user_runs[0].status
+        hosts = (
+            join_names(user_runs[0].hosts[:3], "and")
+            if len(user_runs[0].hosts) <= 3
+            else f"{len(user_runs[0].hosts)} hosts"
+        )  # noqa: PLR2004 - names that one line has room for
+        lines.append(bold_line("Your last diagnosis: ", text_run(f"{hosts}, {found}.", max_length=300)))
     if lines:
         yield rich_text_block(*lines)

@@ -30,14 +30,14 @@ LISTED_HOSTS = 20
 LISTED_GROUPS = 25
 NAMES_FIRST = 4
 """If more hosts than this share a line, their status comes before their names."""
-_WORDS: Mapping[Status | None, str] = {
+_STATUS_LABELS: Mapping[Status | None, str] = {
     Status.CRITICAL: "critical",
     Status.WARNING: "warning",
     Status.UNKNOWN: "unknown",
     None: "not checked recently",
     Status.OK: "healthy",
 }
-_ORDER = list(_WORDS)
+_ORDER = list(_STATUS_LABELS)
 
 
 def list_hosts(
@@ -54,19 +54,19 @@ def list_hosts(
     title = f"{target}: {format_count(len(hosts), 'host')}" if target else format_count(len(hosts), "host")
     groups = [] if target or len(hosts) <= LISTED_HOSTS else _group_names(inventory)
     if groups:
-        told = [_group_line(group, inventory.groups[group], states) for group in groups[:LISTED_GROUPS]]
-        small = f"{name} hosts {groups[0]} lists the hosts of a group. Labels and globs work too: role=web, web-*."
+        lines = [_group_line(group, inventory.groups[group], states) for group in groups[:LISTED_GROUPS]]
+        footnote = f"{name} hosts {groups[0]} lists the hosts of a group. Labels and globs work too: role=web, web-*."
     else:
-        told = list(_host_lines(ranked[:LISTED_HOSTS], states, now))
-        small = f"Run {name} HOST for details."
-    left = (len(groups) - LISTED_GROUPS) if groups else len(hosts) - LISTED_HOSTS
-    told += [text_line(f"and {left} more")] if left > 0 else []
+        lines = list(_host_lines(ranked[:LISTED_HOSTS], states, now))
+        footnote = f"Run {name} HOST for details."
+    omitted = (len(groups) - LISTED_GROUPS) if groups else len(hosts) - LISTED_HOSTS
+    lines += [text_line(f"and {omitted} more")] if omitted > 0 else []
     names = [*([] if target else _group_names(inventory)), *(host.name for host in ranked)]
     blocks = (
         header_block(title),
-        rich_text_block(text_line(_count_states(hosts, states)), bullet_list(told)),
+        rich_text_block(text_line(_count_states(hosts, states)), bullet_list(lines)),
         actions_block(build_menu(RUN_AGAIN, build_options(names), hint="Diagnose…")),
-        context_block(small),
+        context_block(footnote),
     )
     return Message(fallback_text(f"{title}. {_count_states(hosts, states)}"), blocks)
 
@@ -81,30 +81,32 @@ def _status_of(host: Host, states: Mapping[str, HostState]) -> Status | None:
 
 def _count_states(hosts: Sequence[Host], states: Mapping[str, HostState]) -> str:
     found = [_status_of(host, states) for host in hosts]
-    return ", ".join(f"{found.count(status)} {words}" for status, words in _WORDS.items() if status in found) + "."
+    return (
+        ", ".join(f"{found.count(status)} {words}" for status, words in _STATUS_LABELS.items() if status in found) + "."
+    )
 
 
 def _host_lines(hosts: Sequence[Host], states: Mapping[str, HostState], now: datetime) -> Iterator[Element]:
     """One line per group of hosts in the same state. Healthy hosts share a line, whenever they were checked."""
-    alike: dict[tuple[object, ...], list[str]] = {}
+    by_state: dict[tuple[object, ...], list[str]] = {}
     for host in hosts:
         state = states.get(host.name)
         same = (None, "", "") if state is None else (state.status, state.fault, _format_age(state.at, now))
-        alike.setdefault((Status.OK,) if same[0] is Status.OK else same, []).append(host.name)
-    for names in alike.values():
-        state = min((states[name] for name in names if name in states), key=lambda one: one.at, default=None)
-        said = _WORDS[state.status if state else None]
+        by_state.setdefault((Status.OK,) if same[0] is Status.OK else same, []).append(host.name)
+    for names in by_state.values():
+        state = min((states[name] for name in names if name in states), key=lambda state: state.at, default=None)
+        label = _STATUS_LABELS[state.status if state else None]
         if state is not None:
-            fault = f" ({_begin_small(state.fault)})" if state.fault and state.status is not Status.OK else ""
-            said = f"{said}{fault}, {_format_age(state.at, now)}"
-        who = shorten_heading(", ".join(names), *names)
+            fault = f" ({_lowercase_first(state.fault)})" if state.fault and state.status is not Status.OK else ""
+            label = f"{label}{fault}, {_format_age(state.at, now)}"
+        host_names = shorten_heading(", ".join(names), *names)
         if len(names) > NAMES_FIRST:
-            yield bold_line(f"{said[:1].upper()}{said[1:]}: ", text_run(who, most=2_000))
+            yield bold_line(f"{label[:1].upper()}{label[1:]}: ", text_run(host_names, max_length=2_000))
         else:
-            yield bold_line(f"{who}: ", text_run(said))
+            yield bold_line(f"{host_names}: ", text_run(label))
 
 
-def _begin_small(text: str) -> str:
+def _lowercase_first(text: str) -> str:
     """Lower-case the first letter, unless it starts an acronym."""
     return text[:1].lower() + text[1:] if text[1:2].islower() else text
 
@@ -114,6 +116,8 @@ def _format_age(at: datetime, now: datetime) -> str:
 
 
 def _group_line(group: str, members: Sequence[str], states: Mapping[str, HostState]) -> Element:
-    sick = [name for name in members if name in states and states[name].status in (Status.CRITICAL, Status.WARNING)]
-    hurt = f", {len(sick)} with findings" if sick else ""
-    return bold_line(group, f": {format_count(len(members), 'host')}{hurt}")
+    unhealthy = [
+        name for name in members if name in states and states[name].status in (Status.CRITICAL, Status.WARNING)
+    ]
+    suffix = f", {len(unhealthy)} with findings" if unhealthy else ""
+    return bold_line(group, f": {format_count(len(members), 'host')}{suffix}")

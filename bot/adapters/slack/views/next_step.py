@@ -8,22 +8,22 @@ from functools import cached_property
 from bot.adapters.slack.views.blocks import end_sentence
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.policy import describe_quorum
-from bot.core.change.wording import describe_keeping, describe_result, describe_steps, label_steps
+from bot.core.change.wording import describe_persistence, describe_result, describe_steps, label_steps
 from bot.core.faults.events import list_occurrences
 from bot.core.faults.fault import Fault
-from bot.core.report.verdict import OfferedFix, Place, VerdictCause
-from bot.core.status.finding import GONE, FindingState, FindingStatus, finding_status
+from bot.core.report.verdict import FindingRef, OfferedFix, VerdictCause
+from bot.core.status.finding import ABSENT_STATES, FindingState, FindingStatus, finding_status
 from bot.core.status.fix import FixProgress, FixStage, follow_fix, follow_fixes
 from bot.core.text import sanitize_text
 from bot.core.timestamps import EPOCH
 
 
 @dataclass(frozen=True, slots=True)
-class Deciders:
+class PendingApprovers:
     """The approvers of a pending change, and the user who clicked *I'm on it*."""
 
     names: Sequence[str] = ()
-    taken_by: str = ""
+    claimed_by: str = ""
     token: str = ""
     """The value of the *I'm on it* button. Empty if there is no card yet, or no approver was notified."""
     card: str = ""
@@ -31,43 +31,49 @@ class Deciders:
 
 
 @dataclass(frozen=True)
-class Since:
+class EventsSinceDiagnosis:
     """The events since the hosts were checked."""
 
     now: datetime = EPOCH
     records: Mapping[str, ChangeRecord] = field(default_factory=dict)
-    absent: frozenset[Place] = frozenset()
+    absent: frozenset[FindingRef] = frozenset()
     """The places where a later diagnosis no longer found the cause."""
-    asked: Mapping[str, Deciders] = field(default_factory=dict)
+    approvers: Mapping[str, PendingApprovers] = field(default_factory=dict)
     halted: str = ""
-    ended: str = ""
+    ended_heading: str = ""
     """A heading that replaces the impact although no diagnosis has cleared it, such as for a resolved alert."""
-    faults: Mapping[Place, Fault] = field(default_factory=dict)
-    found: Mapping[str, datetime] = field(default_factory=dict)
+    faults: Mapping[FindingRef, Fault] = field(default_factory=dict)
+    diagnosed_at: Mapping[str, datetime] = field(default_factory=dict)
     """By host, the start of the diagnosis that the message reports."""
     absent_at: Mapping[str, datetime] = field(default_factory=dict)
     """By fingerprint, the start of the diagnosis that cleared it."""
 
     @cached_property
-    def _fixes(self) -> Mapping[Place, Sequence[FixProgress]]:
+    def _fixes(self) -> Mapping[FindingRef, Sequence[FixProgress]]:
         return follow_fixes(self.records, self.now)
 
-    def status(self, place: Place) -> FindingStatus:
-        found = self.found.get(place[0], EPOCH)
-        absent = self.absent_at.get(place[1], found) if place in self.absent else None
-        return finding_status(self.faults.get(place), self._fixes.get(place, ()), found=found, absent=absent)
+    def status(self, key: FindingRef) -> FindingStatus:
+        diagnosed_at = self.diagnosed_at.get(key[0], EPOCH)
+        absent = self.absent_at.get(key[1], diagnosed_at) if key in self.absent else None
+        return finding_status(
+            self.faults.get(key), self._fixes.get(key, ()), reported_at=diagnosed_at, absent_at=absent
+        )
 
-    def status_of(self, cause: VerdictCause, place: Place) -> FindingStatus:
+    def status_of(self, cause: VerdictCause, key: FindingRef) -> FindingStatus:
         """Only a fix ends a cause that was not in progress, because a reading without it is no change."""
-        status = self.status(place)
+        status = self.status(key)
         if cause.in_progress or status.state is FindingState.FIXED:
             return status
-        unread = finding_status(None, self._fixes.get(place, ()), found=self.found.get(place[0], EPOCH))
-        return status if unread.state is FindingState.FIXED else unread  # it has recurred since the fix
+        unchecked = finding_status(None, self._fixes.get(key, ()), reported_at=self.diagnosed_at.get(key[0], EPOCH))
+        return status if unchecked.state is FindingState.FIXED else unchecked  # it has recurred since the fix
 
-    def count_later_events(self, place: Place) -> int:
-        found = self.found.get(place[0])
-        later = [one for one in list_occurrences(self.faults.get(place)) if found and one.start >= found]
+    def count_later_events(self, key: FindingRef) -> int:
+        diagnosed_at = self.diagnosed_at.get(key[0])
+        later = [
+            occurrence
+            for occurrence in list_occurrences(self.faults.get(key))
+            if diagnosed_at and occurrence.start >= diagnosed_at
+        ]
         return len(later)
 
 
@@ -76,59 +82,59 @@ class NextStep:
     """The next step for a cause, as one line that starts with `lead`."""
 
     lead: str = ""
-    said: str = ""
+    text: str = ""
     brief: str = ""
     """The same in a few words, for notifications and lists."""
-    by_hand: bool = False
-    cured: bool = False
+    manual: bool = False
+    resolved: bool = False
     heading: str = ""
     """Replaces the impact in the heading if the current impact is unknown."""
     card: str = ""
-    keep: str = ""
+    persistence_note: str = ""
     fixed_by: str = ""
 
 
 @dataclass(frozen=True, slots=True)
-class _Words:
+class _StageText:
     """A line with `{fix}`, `{reason}`, `{host}` and `{voters}` to fill in."""
 
     lead: str
-    said: str
+    text: str
     brief: str
-    by_hand: bool = False
+    manual: bool = False
     heading: str = ""
 
 
-_WORDS: Mapping[FixStage, _Words] = {
-    FixStage.LOST: _Words(
+_STAGE_TEXTS: Mapping[FixStage, _StageText] = {
+    FixStage.OUTCOME_UNKNOWN: _StageText(
         "Outcome unknown. ", "netdiag keeps checking {host} to see if it ran: {fix}.", "The fix's outcome is unknown."
     ),
-    FixStage.FAILED: _Words("Not fixed. ", "{fix}: {reason}.", "The fix failed.", by_hand=True),
-    FixStage.UNDONE: _Words("The fix was rolled back. ", "{reason}.", "The fix was rolled back.", by_hand=True),
-    FixStage.USELESS: _Words(
-        "The fix did not help. ", "It is still applied: {fix}.", "The fix did not help.", by_hand=True
+    FixStage.FAILED: _StageText("Not fixed. ", "{fix}: {reason}.", "The fix failed.", manual=True),
+    FixStage.ROLLED_BACK: _StageText("The fix was rolled back. ", "{reason}.", "The fix was rolled back.", manual=True),
+    FixStage.INEFFECTIVE: _StageText(
+        "The fix did not help. ", "It is still applied: {fix}.", "The fix did not help.", manual=True
     ),
-    FixStage.UNPROVEN: _Words(
+    FixStage.EFFECT_UNKNOWN: _StageText(
         "The fix is applied. ", "Its effect is unknown: diagnose again.", "The fix's effect is unknown."
     ),
-    FixStage.RUNS: _Words("Approved by {voters}. ", "Applying: {fix}.", "The fix is being applied."),
-    FixStage.WATCHED: _Words("The fix is applied. ", "Verifying…", "The fix is applied."),
-    FixStage.STALE: _Words(
+    FixStage.RUNNING: _StageText("Approved by {voters}. ", "Applying: {fix}.", "The fix is being applied."),
+    FixStage.VERIFYING: _StageText("The fix is applied. ", "Verifying…", "The fix is applied."),
+    FixStage.STALE: _StageText(
         "Nothing was changed. ",
         "{host} has changed since the fix was planned: diagnose again.",
         "Nothing was changed. Diagnose again.",
     ),
-    FixStage.DENIED: _Words("Not fixed. ", "The fix was {reason}.", "The fix was denied.", by_hand=True),
-    FixStage.EXPIRED: _Words(
+    FixStage.DENIED: _StageText("Not fixed. ", "The fix was {reason}.", "The fix was denied.", manual=True),
+    FixStage.EXPIRED: _StageText(
         "Nothing was changed. ",
         "Diagnose again for the current state and a new fix.",
         "Diagnose again.",
-        by_hand=True,
+        manual=True,
         heading="nobody approved the fix in time",
     ),
 }
 _EXPECTED = NextStep("Marked as expected. ", "It is no longer posted.", "Marked as expected.")
-_MOST_URGENT = (FixStage.WAITS, *_WORDS)
+_MOST_URGENT = (FixStage.AWAITING_APPROVAL, *_STAGE_TEXTS)
 
 
 def _is_expected(status: FindingStatus) -> bool:
@@ -136,22 +142,22 @@ def _is_expected(status: FindingStatus) -> bool:
     return status.fault is not None and status.fault.expected and status.state is not FindingState.FIXED
 
 
-def find_next_step(cause: VerdictCause, since: Since) -> NextStep:
-    found = [since.status_of(cause, place) for place in cause.places]
-    states = {one.state for one in found}
-    expected = sum(map(_is_expected, found))
-    cured = sum(one.state in GONE and not _is_expected(one) for one in found)
+def find_next_step(cause: VerdictCause, since: EventsSinceDiagnosis) -> NextStep:
+    statuses = [since.status_of(cause, key) for key in cause.places]
+    states = {status.state for status in statuses}
+    expected = sum(map(_is_expected, statuses))
+    resolved = sum(status.state in ABSENT_STATES and not _is_expected(status) for status in statuses)
     # one fix may address two causes, but it is stored only under the first
     shared = [follow_fix(fix.change, since.records, since.now) for fix in cause.fixes]
-    steps = [step for one in found for step in one.fixes]
-    steps += [step for step in shared if step and _place_of(step.record) not in cause.places]
-    if cured + expected == len(found):
-        return _EXPECTED if expected else _describe_cure(steps)
-    active = [step for step in steps if step.stage is not FixStage.CURED]
-    waiting = [step for step in active if step.stage is FixStage.WAITS]
+    steps = [step for status in statuses for step in status.fixes]
+    steps += [step for step in shared if step and _key_of(step.record) not in cause.places]
+    if resolved + expected == len(statuses):
+        return _EXPECTED if expected else _describe_resolution(steps)
+    active = [step for step in steps if step.stage is not FixStage.FIXED]
+    waiting = [step for step in active if step.stage is FixStage.AWAITING_APPROVAL]
     if since.halted and waiting:
-        why = f"All changes are stopped: {sanitize_text(since.halted, 200)}."
-        return NextStep("The fix is on hold. ", why, "The fix is on hold.")
+        reason = f"All changes are stopped: {sanitize_text(since.halted, 200)}."
+        return NextStep("The fix is on hold. ", reason, "The fix is on hold.")
     if len(waiting) > 1 or (not steps and len(cause.fixes) > 1):
         count = len(waiting) or len(cause.fixes)
         elsewhere = next((fix.card for fix in cause.fixes if fix.card), "")
@@ -159,96 +165,102 @@ def find_next_step(cause: VerdictCause, since: Since) -> NextStep:
         brief = f"{count} fixes need approval."
         return NextStep(f"{count} fixes ", f"need approval{',' * bool(elsewhere)} {where}", brief, card=elsewhere)
     if active:
-        step = min(active, key=lambda one: _MOST_URGENT.index(one.stage))
+        step = min(active, key=lambda progress: _MOST_URGENT.index(progress.stage))
         undo = since.records.get(step.record.reverted_by or "")
-        waits, unread = step.stage is FixStage.WAITS, FindingState.ROLLED_BACK in states
-        return _ask_for_approval(cause, step, since.asked) if waits else _describe_stage(step, undo, unread=unread)
-    if (again := FindingState.RECURRED in states) or steps:
-        some = "The problem has recurred." if again else f"Fixed in {cured} of {len(cause.places)} places."
+        waits, unchecked = step.stage is FixStage.AWAITING_APPROVAL, FindingState.ROLLED_BACK in states
+        return (
+            _ask_for_approval(cause, step, since.approvers)
+            if waits
+            else _describe_stage(step, undo, unchecked=unchecked)
+        )
+    if (recurred := FindingState.RECURRED in states) or steps:
+        some = "The problem has recurred." if recurred else f"Fixed in {resolved} of {len(cause.places)} places."
         return NextStep(f"{some} ", "Diagnose again for the current state.", some)
-    return _offer_fix(cause.fixes[0]) if cause.fixes else _leave_to_people(cause)
+    return _offer_fix(cause.fixes[0]) if cause.fixes else _describe_manual_fix(cause)
 
 
-def find_cured_places(cause: VerdictCause, since: Since) -> frozenset[Place]:
-    return frozenset(place for place in cause.places if since.status_of(cause, place).state in GONE)
+def find_resolved_keys(cause: VerdictCause, since: EventsSinceDiagnosis) -> frozenset[FindingRef]:
+    return frozenset(key for key in cause.places if since.status_of(cause, key).state in ABSENT_STATES)
 
 
-def _place_of(record: ChangeRecord) -> Place:
+def _key_of(record: ChangeRecord) -> FindingRef:
     return record.change.host, record.change.fingerprint
 
 
-def _describe_cure(found: Sequence[FixProgress]) -> NextStep:
-    cure = next((step for step in found if step.stage is FixStage.CURED), None)
-    if cure is None:
-        return NextStep(brief="No action is needed.", cured=True)
-    steps = (*cure.before, cure.record)
+def _describe_resolution(progress: Sequence[FixProgress]) -> NextStep:
+    resolution = next((step for step in progress if step.stage is FixStage.FIXED), None)
+    if resolution is None:
+        return NextStep(brief="No action is needed.", resolved=True)
+    steps = (*resolution.earlier_steps, resolution.record)
     people = dict.fromkeys(vote.person for record in steps for vote in record.votes)
     approved = f" Approved by {' and '.join(people)}." if people else ""
     done = ", ".join(describe_result(step.change) for step in steps)
-    kept = [describe_keeping(record.change) for record in steps]
-    keep = " ".join(dict.fromkeys(end_sentence(said) for said in kept if said))
-    said, brief = f"{done}.{approved}", "The fix is not persistent." if keep else ""
-    return NextStep("Fixed. ", said, brief, cured=True, keep=keep, fixed_by=cure.record.change.id)
+    notes = [describe_persistence(record.change) for record in steps]
+    persistence_note = " ".join(dict.fromkeys(end_sentence(text) for text in notes if text))
+    text, brief = f"{done}.{approved}", "The fix is not persistent." if persistence_note else ""
+    return NextStep(
+        "Fixed. ", text, brief, resolved=True, persistence_note=persistence_note, fixed_by=resolution.record.change.id
+    )
 
 
-def _offer_fix(fix: OfferedFix, taken: str = "") -> NextStep:
+def _offer_fix(fix: OfferedFix, claimed_by: str = "") -> NextStep:
     if len(fix.steps) > 1:
         steps = ", then ".join(fix.steps)
-        said = f"{steps}. Step 1 {_waits_for(fix, taken)}"
-        return NextStep(f"Fix in {len(fix.steps)} steps: ", said, "A fix needs approval.", card=fix.card)
-    said = f"{fix.title}. It {_waits_for(fix, taken)}"
-    return NextStep("Fix: ", said, "A fix needs approval.", card=fix.card)
+        text = f"{steps}. Step 1 {_waits_for(fix, claimed_by)}"
+        return NextStep(f"Fix in {len(fix.steps)} steps: ", text, "A fix needs approval.", card=fix.card)
+    text = f"{fix.title}. It {_waits_for(fix, claimed_by)}"
+    return NextStep("Fix: ", text, "A fix needs approval.", card=fix.card)
 
 
-def _ask_for_approval(cause: VerdictCause, step: FixProgress, asked: Mapping[str, Deciders]) -> NextStep:
+def _ask_for_approval(cause: VerdictCause, step: FixProgress, approvers: Mapping[str, PendingApprovers]) -> NextStep:
     record = step.record
-    missing, deciders = record.people - len(record.votes), asked.get(record.change.id, Deciders())
-    who = name_deciders(deciders.names, missing) or describe_quorum(record.people, record.groups)
-    taken = deciders.taken_by
-    first = (step.before or (record,))[0].change.id
-    card = next((fix.card for fix in cause.fixes if fix.change == first and fix.card), deciders.card)
-    fix = OfferedFix(change=record.change.id, title=describe_steps(record.change), approval=who, card=card)
+    missing, pending = record.people - len(record.votes), approvers.get(record.change.id, PendingApprovers())
+    approver_text = format_approvers(pending.names, missing) or describe_quorum(record.people, record.groups)
+    claimed_by = pending.claimed_by
+    first = (step.earlier_steps or (record,))[0].change.id
+    card = next((fix.card for fix in cause.fixes if fix.change == first and fix.card), pending.card)
+    fix = OfferedFix(change=record.change.id, title=describe_steps(record.change), approval=approver_text, card=card)
     if record.votes:
-        said = f"{record.voters} approved: {fix.title}. It {_waits_for(fix, taken)}"
+        text = f"{record.voters} approved: {fix.title}. It {_waits_for(fix, claimed_by)}"
         brief = f"{len(record.votes)} of {record.people} approved."
-        return NextStep(f"{brief} ", said, brief, card=card)
-    if step.before:
-        done, expected = len(step.before), record.change.steps
+        return NextStep(f"{brief} ", text, brief, card=card)
+    if step.earlier_steps:
+        done, expected = len(step.earlier_steps), record.change.steps
         lead = f"Step {done} of {expected} is done. " if expected else "The fix is applied, but the problem persists. "
-        said = f"Next: {fix.title}. It {_waits_for(fix, taken)}"
-        return NextStep(lead, said, f"Step {done + 1} needs approval.", card=card)
+        text = f"Next: {fix.title}. It {_waits_for(fix, claimed_by)}"
+        return NextStep(lead, text, f"Step {done + 1} needs approval.", card=card)
     known = next((known for known in cause.fixes if known.change == fix.change), fix)
-    return _offer_fix(known.model_copy(update={"approval": who}), taken)
+    return _offer_fix(known.model_copy(update={"approval": approver_text}), claimed_by)
 
 
-def _describe_stage(step: FixProgress, undo: ChangeRecord | None, *, unread: bool) -> NextStep:
-    """Describe the state of a fix. `undo` is its rollback. `unread`: the host has not been checked since then."""
-    record, words = step.record, _WORDS[step.stage]
+def _describe_stage(step: FixProgress, undo: ChangeRecord | None, *, unchecked: bool) -> NextStep:
+    """Describe the state of a fix. `undo` is its rollback. `unchecked`: the host has not been checked since then."""
+    record, words = step.record, _STAGE_TEXTS[step.stage]
     reason = record.reason.rstrip(".") or "see the audit log for the reason"
     if record.reverted_by:
         by = f" by {undo.change.requester}, approved by {undo.voters or 'the policy'}" if undo else ""
-        if unread:
-            said = "Diagnose again to see whether the problem is back."
-            return NextStep(f"Rolled back{by}. ", said, "Diagnose again.", heading="the fix was rolled back")
-        return NextStep(f"The fix was rolled back{by}. ", "", "The fix was rolled back.", by_hand=True)
-    said = words.said.format(
+        if unchecked:
+            text = "Diagnose again to see whether the problem is back."
+            return NextStep(f"Rolled back{by}. ", text, "Diagnose again.", heading="the fix was rolled back")
+        return NextStep(f"The fix was rolled back{by}. ", "", "The fix was rolled back.", manual=True)
+    text = words.text.format(
         fix=label_steps(record.change), reason=reason, host=record.change.host, voters=record.voters or "the policy"
     )
     lead = words.lead.format(voters=record.voters or "the policy")
-    return NextStep(lead, said[:1].upper() + said[1:], words.brief, by_hand=words.by_hand, heading=words.heading)
+    return NextStep(lead, text[:1].upper() + text[1:], words.brief, manual=words.manual, heading=words.heading)
 
 
-def _leave_to_people(cause: VerdictCause) -> NextStep:
-    why = f"No automatic fix: {cause.refused.rstrip('.')}." if cause.refused else ""
-    return NextStep("", why, "It needs a manual fix." if cause.by_hand else "", by_hand=True)
+def _describe_manual_fix(cause: VerdictCause) -> NextStep:
+    reason = f"No automatic fix: {cause.refused.rstrip('.')}." if cause.refused else ""
+    return NextStep("", reason, "It needs a manual fix." if cause.by_hand else "", manual=True)
 
 
-def name_deciders(names: Sequence[str], needed: int) -> str:
+def format_approvers(names: Sequence[str], needed: int) -> str:
     if needed <= 1:
         return " or ".join(names)
     return " and ".join(names) if len(names) <= needed else f"{needed} of {', '.join(names)}"
 
 
-def _waits_for(fix: OfferedFix, taken: str) -> str:
-    who = f", and {taken} is on it" if taken else f" from {fix.approval}" if fix.approval else ""
-    return f"needs approval{who}{'' if fix.card else ' (see thread)'}."
+def _waits_for(fix: OfferedFix, claimed_by: str) -> str:
+    approver_text = f", and {claimed_by} is on it" if claimed_by else f" from {fix.approval}" if fix.approval else ""
+    return f"needs approval{approver_text}{'' if fix.card else ' (see thread)'}."

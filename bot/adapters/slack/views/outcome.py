@@ -6,15 +6,15 @@ from datetime import datetime
 from types import MappingProxyType
 
 from bot.adapters.slack.receipts import ParentMessage
-from bot.adapters.slack.views.approver_notice import take_button
+from bot.adapters.slack.views.approver_notice import claim_button
 from bot.adapters.slack.views.blocks import Block, Message, actions_block
-from bot.adapters.slack.views.next_step import Deciders, Since, find_next_step
+from bot.adapters.slack.views.next_step import EventsSinceDiagnosis, PendingApprovers, find_next_step
 from bot.adapters.slack.views.report import superseded_message
 from bot.adapters.slack.views.verdict import verdict_message
 from bot.core.change.approval import ChangeRecord
 from bot.core.faults.fault import Fault
 from bot.core.report.report import SEVERITY_RANK, Severity
-from bot.core.report.verdict import Verdict, VerdictCause, name_harm
+from bot.core.report.verdict import Verdict, VerdictCause, impact_key
 from bot.core.status.finding import FindingState
 from bot.core.timestamps import EPOCH, parse_timestamp
 
@@ -24,61 +24,76 @@ def add_outcomes(
     records: Sequence[ChangeRecord],
     now: datetime | None = None,
     halted: str = "",
-    asked: Mapping[str, Deciders] = MappingProxyType({}),
+    approvers: Mapping[str, PendingApprovers] = MappingProxyType({}),
     *,
     faults: Sequence[Fault] = (),
 ) -> Message | None:
-    """The current version of a run's message, or None if it reports no finding. See `Since` for the arguments."""
-    told = read_verdict(verdict)
+    """The current version of a run's message, or None if it reports no finding. See `EventsSinceDiagnosis` for the arguments."""
+    reported = read_verdict(verdict)
     if verdict.newer:
-        return superseded_message(told, verdict.newer, verdict.blocks)
-    if not told.places:
+        return superseded_message(reported, verdict.newer, verdict.blocks)
+    if not reported.places:
         return None
-    since = replace(build_since(verdict, records, faults, now or EPOCH), halted=halted, asked=asked)
-    over = all(find_next_step(cause, since).cured for cause in told.causes)
+    since = replace(collect_events_since(verdict, records, faults, now or EPOCH), halted=halted, approvers=approvers)
+    resolved = all(find_next_step(cause, since).resolved for cause in reported.causes)
     footer: Sequence[Block] = verdict.blocks if verdict.verdict is not None else ()
-    tokens = [] if halted else [one.token for one in asked.values() if one.token and not one.taken_by]
-    footer = footer[-verdict.lasting :] if over else _offer_to_take(footer, tokens)
-    return verdict_message(told, footer, since)
+    tokens = (
+        []
+        if halted
+        else [approver.token for approver in approvers.values() if approver.token and not approver.claimed_by]
+    )
+    footer = footer[-verdict.lasting :] if resolved else _add_claim_button(footer, tokens)
+    return verdict_message(reported, footer, since)
 
 
-def build_since(
+def collect_events_since(
     parent: ParentMessage, records: Sequence[ChangeRecord], faults: Sequence[Fault], now: datetime
-) -> Since:
-    told = read_verdict(parent)
-    return Since(
+) -> EventsSinceDiagnosis:
+    reported = read_verdict(parent)
+    return EventsSinceDiagnosis(
         now,
         {record.change.id: record for record in records},
         frozenset(parent.absent),
-        ended=parent.ended,
+        ended_heading=parent.ended,
         faults={(fault.host, fault.fingerprint): fault for fault in faults},
-        found={host: parse_timestamp(at) for host, _ in told.places if (at := told.joined.get(host, told.started))},
-        absent_at={mark: parse_timestamp(at) for mark, at in parent.absent_at.items()},
+        diagnosed_at={
+            host: parse_timestamp(at)
+            for host, _ in reported.places
+            if (at := reported.joined.get(host, reported.started))
+        },
+        absent_at={fingerprint: parse_timestamp(at) for fingerprint, at in parent.absent_at.items()},
     )
 
 
-def _offer_to_take(footer: Sequence[Block], tokens: Sequence[str]) -> Sequence[Block]:
+def _add_claim_button(footer: Sequence[Block], tokens: Sequence[str]) -> Sequence[Block]:
     """Add *I'm on it* to the footer. One click covers every pending fix in the message."""
     if not tokens:
         return footer
-    button = take_button("the pending fixes", " ".join(tokens))
+    button = claim_button("the pending fixes", " ".join(tokens))
     row = next((place for place, block in enumerate(footer) if block["type"] == "actions"), None)
     if row is None:
         return (actions_block(button), *footer)
     return (*footer[:row], footer[row] | {"elements": [*footer[row]["elements"], button]}, *footer[row + 1 :])
 
 
-def tells_harm(verdict: ParentMessage, causes: Collection[VerdictCause], since: Since, *, widens: bool) -> bool:
-    """Whether a message reports these causes, or can add their hosts (`widens`). A recurrence never counts."""
-    told = {name_harm(cause): cause for cause in read_verdict(verdict).causes}
-    if verdict.newer or any(name_harm(cause) not in told for cause in causes):
+def reports_impact(
+    verdict: ParentMessage, causes: Collection[VerdictCause], since: EventsSinceDiagnosis, *, accepts_hosts: bool
+) -> bool:
+    """Whether a message reports these causes, or can add their hosts (`accepts_hosts`). A recurrence never counts."""
+    reported = {impact_key(cause): cause for cause in read_verdict(verdict).causes}
+    if verdict.newer or any(impact_key(cause) not in reported for cause in causes):
         return False
     for cause in causes:
-        known = told[name_harm(cause)]
-        over = {place for place in known.places if since.status(place).state is not FindingState.OPEN}
-        same = set(cause.places) <= set(known.places) and not verdict.ended
-        worse = SEVERITY_RANK[cause.severity] < SEVERITY_RANK[known.severity]
-        if worse or over.issuperset(known.places) or not over.isdisjoint(cause.places) or not (same or widens):
+        existing = reported[impact_key(cause)]
+        resolved = {place for place in existing.places if since.status(place).state is not FindingState.OPEN}
+        same = set(cause.places) <= set(existing.places) and not verdict.ended
+        worse = SEVERITY_RANK[cause.severity] < SEVERITY_RANK[existing.severity]
+        if (
+            worse
+            or resolved.issuperset(existing.places)
+            or not resolved.isdisjoint(cause.places)
+            or not (same or accepts_hosts)
+        ):
             return False
     return True
 
@@ -90,7 +105,7 @@ def read_verdict(parent: ParentMessage) -> Verdict:
     return Verdict(
         hosts=len({host for host, _, _ in parent.roots}),
         causes=tuple(
-            VerdictCause(id=name, severity=Severity.WARNING, harm=name or parent.text, places=((host, mark),))
-            for host, mark, name in parent.roots
+            VerdictCause(id=name, severity=Severity.WARNING, harm=name or parent.text, places=((host, fingerprint),))
+            for host, fingerprint, name in parent.roots
         ),
     )

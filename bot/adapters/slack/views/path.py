@@ -28,8 +28,8 @@ from bot.core.path.answer import (
     PathRequest,
     PathStatus,
     describe_hop,
-    find_steps,
-    name_hop,
+    format_hop,
+    list_manual_steps,
     split_summary,
 )
 from bot.core.path.timing import list_phases
@@ -39,29 +39,31 @@ from bot.core.text import format_count, sanitize_text
 TRY_AGAIN, CAPTURE = "path.again", "path.capture"
 """Action ids of the buttons below the answer. Their value is FROM TO, as for the command `path`."""
 MAX_HOPS = 12
-NOTIFICATION = 100
+MAX_NOTIFICATION_LENGTH = 100
 _SEVERITY = {PathStatus.BROKEN: "Critical. ", PathStatus.SLOW: "Warning. "}
 
 
 def path_message(report: PathReport) -> Message:
-    head, why = split_summary(report)
-    steps = find_steps(report)
+    head, reason = split_summary(report)
+    steps = list_manual_steps(report)
     text = _write_notification(report, head, steps)
     phases = _list_phases(report.request) if report.request else ()
     if report.status is PathStatus.OK:
-        line = bold_line(f"{head}. ", text_run(why))
+        line = bold_line(f"{head}. ", text_run(reason))
         packets = _list_packets(report.capture) if report.capture else ()
         return Message(text, (rich_text_block(line, *phases, *packets), *build_path_footer(report)))
     blocks = [header_block(head)]
-    if why:
+    if reason:
         severity = [text_run(_SEVERITY[report.status], bold=True)] if report.status in _SEVERITY else []
-        blocks.append(rich_text_block(text_line(*severity, text_run(why))))
+        blocks.append(rich_text_block(text_line(*severity, text_run(reason))))
     if phases:
         blocks.append(rich_text_block(*phases))
     if report.capture:
         blocks.append(rich_text_block(*_list_packets(report.capture)))
     if report.proposals:
-        blocks.append(rich_text_block(*(_describe_proposal(one, report.broken_at or "") for one in report.proposals)))
+        blocks.append(
+            rich_text_block(*(_describe_proposal(proposal, report.broken_at or "") for proposal in report.proposals))
+        )
     if steps:
         blocks.append(rich_text_block(bold_line("Manual steps"), *step_lines(steps)))
     return Message(text, (*blocks, *build_path_footer(report)))
@@ -71,8 +73,8 @@ def build_path_footer(report: PathReport) -> tuple[Block, ...]:
     """The hops, buttons and requester, which stay in the message after its cause is fixed."""
     blocks: list[Block] = []
     if report.status is not PathStatus.OK and not report.capture:
-        way = bullet_list(_describe_hop(hop, report) for hop in report.hops[:MAX_HOPS])
-        blocks.append(rich_text_block(bold_line("Path"), way))
+        path = bullet_list(_describe_hop(hop, report) for hop in report.hops[:MAX_HOPS])
+        blocks.append(rich_text_block(bold_line("Path"), path))
     if report.observations:
         blocks.append(context_block("Checked: " + " ".join(report.observations[:MAX_HOPS])))
     if report.unknown:
@@ -83,32 +85,36 @@ def build_path_footer(report: PathReport) -> tuple[Block, ...]:
             buttons.append(_make_button(CAPTURE, "Capture headers", report))
         blocks.append(actions_block(*buttons))
     count = report.attempts.sent
-    small = f"{format_count(count, 'connection')} tried." if count else "No test connections were made."
+    footnote = f"{format_count(count, 'connection')} tried." if count else "No test connections were made."
     if report.request:
-        small = f"{format_count(report.request.sent, 'request')} sent."
+        footnote = f"{format_count(report.request.sent, 'request')} sent."
     if report.status is PathStatus.OK:
-        small = f"Path: {' → '.join(map(name_hop, report.hops[:MAX_HOPS]))}."
-    return (*blocks, rich_text_block(text_line("Requested by ", actor_mention(report.asker), f". {small}")))
+        footnote = f"Path: {' → '.join(map(format_hop, report.hops[:MAX_HOPS]))}."
+    return (*blocks, rich_text_block(text_line("Requested by ", actor_mention(report.asker), f". {footnote}")))
 
 
 def list_path_files(report: PathReport) -> tuple[File, ...]:
     if not report.capture or not report.capture.packets:
         return ()
-    ends = sanitize_text(f"{report.from_} to {report.to}", 150)
-    name = re.sub(r"[^A-Za-z0-9.]+", "-", ends).strip("-")
-    return (File(f"{name}.pcapng", f"{ends}: headers", data=report.capture.file),)
+    endpoints = sanitize_text(f"{report.from_} to {report.to}", 150)
+    name = re.sub(r"[^A-Za-z0-9.]+", "-", endpoints).strip("-")
+    return (File(f"{name}.pcapng", f"{endpoints}: headers", data=report.capture.file),)
 
 
 def _write_notification(report: PathReport, head: str, steps: Sequence[ManualStep]) -> str:
-    told = sanitize_text(report.summary if len(report.summary) < NOTIFICATION else head, NOTIFICATION)
+    summary = sanitize_text(
+        report.summary if len(report.summary) < MAX_NOTIFICATION_LENGTH else head, MAX_NOTIFICATION_LENGTH
+    )
     waits = any(proposal.refused is None for proposal in report.proposals)
     following = " A fix needs approval." if waits else " It needs a manual fix." if steps else ""
-    return escape_markup(f"{told}.{following}" if len(told + following) < NOTIFICATION else f"{told}.")
+    return escape_markup(
+        f"{summary}.{following}" if len(summary + following) < MAX_NOTIFICATION_LENGTH else f"{summary}."
+    )
 
 
 def _describe_hop(hop: PathHop, report: PathReport) -> Element:
-    what = describe_hop(report, hop)
-    return bold_line(f"{name_hop(hop)} ", text_run(what, bold=what != hop.summary, most=300))
+    description = describe_hop(report, hop)
+    return bold_line(f"{format_hop(hop)} ", text_run(description, bold=description != hop.summary, max_length=300))
 
 
 def _describe_proposal(proposal: Proposal, host: str) -> Element:
@@ -116,12 +122,14 @@ def _describe_proposal(proposal: Proposal, host: str) -> Element:
     start, end = f"Fix on {host}: ", " (see thread)."
     if proposal.refused is not None:
         start, end = f"No fix proposed for {host}: ", f": {proposal.refused}"
-    change = text_run(proposal.title or proposal.summary or proposal.action, most=300)
-    return bold_line(start, change, text_run(end, most=300))
+    change = text_run(proposal.title or proposal.summary or proposal.action, max_length=300)
+    return bold_line(start, change, text_run(end, max_length=300))
 
 
 def _list_phases(request: PathRequest) -> tuple[Element, ...]:
-    lines = (text_line(text_run(f"{one.label}: {one.text}", bold=one.stands_out)) for one in list_phases(request))
+    lines = (
+        text_line(text_run(f"{phase.label}: {phase.text}", bold=phase.is_notable)) for phase in list_phases(request)
+    )
     return bold_line("Timing"), bullet_list(lines)
 
 
@@ -134,5 +142,5 @@ def _list_packets(capture: PathCapture) -> Iterator[Element]:
 
 
 def _make_button(action: str, label: str, report: PathReport) -> Element:
-    way = f"{report.from_} {report.to}"
-    return build_button(action, label, way, f"{label}: {report.from_} to {report.to}")
+    path = f"{report.from_} {report.to}"
+    return build_button(action, label, path, f"{label}: {report.from_} to {report.to}")

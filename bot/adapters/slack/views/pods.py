@@ -31,7 +31,7 @@ from bot.core.report.pods_text import (
     format_unknown_cells,
     group_unknown_cells,
     problem_symbol,
-    summarise_pods,
+    summarize_pods,
     unexplained_probes,
 )
 from bot.core.report.report import Severity
@@ -45,40 +45,40 @@ MAX_HOSTS = 8
 
 
 def pods_message(report: PodsReport) -> Message:
-    hurting = [(host, row) for host in report.hosts for row in host.rows if row.hurts]
-    hurting.sort(key=lambda pair: min(_RANK[hurt.severity] for hurt in pair[1].hurts))
+    affected = [(host, row) for host in report.hosts for row in host.rows if row.hurts]
+    affected.sort(key=lambda pair: min(_RANK[problem.severity] for problem in pair[1].hurts))
     where = report.hosts[0].host if len(report.hosts) == 1 else f"{len(report.hosts)} hosts"
     head = f"{_status_symbol(report)} Pods on {where}".lstrip()
     parts: list[Element] = [
-        bullet_list(_problem_line(host, row, len(report.hosts) > 1) for host, row in hurting[:MAX_PROBLEMS])
+        bullet_list(_problem_line(host, row, len(report.hosts) > 1) for host, row in affected[:MAX_PROBLEMS])
     ]
-    parts = parts if hurting else [text_line(_healthy_text(report))]
-    if len(hurting) > MAX_PROBLEMS:
-        parts.append(text_line(f"and {len(hurting) - MAX_PROBLEMS} more in the thread"))
-    if any(hurt.severity is Severity.INFO for _, row in hurting for hurt in row.hurts):
+    parts = parts if affected else [text_line(_healthy_text(report))]
+    if len(affected) > MAX_PROBLEMS:
+        parts.append(text_line(f"and {len(affected) - MAX_PROBLEMS} more in the thread"))
+    if any(problem.severity is Severity.INFO for _, row in affected for problem in row.hurts):
         parts.append(text_line("High counts can be normal under load. Diagnose the host to find out."))
-    unsure = [host.host for host in report.hosts if not host.known]
-    if unsure:
-        parts.append(bold_line("? Incomplete data: ", sanitize_text(", ".join(unsure), 400)))
-    small = f"{report.target} · pods · {report.seconds:.1f} s · raw counters, not a diagnosis · "
+    incomplete = [host.host for host in report.hosts if not host.known]
+    if incomplete:
+        parts.append(bold_line("? Incomplete data: ", sanitize_text(", ".join(incomplete), 400)))
+    footnote = f"{report.target} · pods · {report.seconds:.1f} s · raw counters, not a diagnosis · "
     blocks = (
         header_block(head),
         rich_text_block(*parts),
-        context_block(f"{small}run {report.run}"),
+        context_block(f"{footnote}run {report.run}"),
         rich_text_block(text_line("Requested by ", actor_mention(report.asker))),
     )
-    return Message(notification_text(head, *(summarise_pods(host) for host in report.hosts[:1])), blocks)
+    return Message(notification_text(head, *(summarize_pods(host) for host in report.hosts[:1])), blocks)
 
 
 def build_pods_thread(report: PodsReport) -> ThreadContent:
     messages = [message for host in report.hosts[:MAX_HOSTS] for message in _host_messages(host)]
     if len(report.hosts) <= MAX_HOSTS and all(len(host.rows) <= MAX_ROWS for host in report.hosts):
         return ThreadContent(tuple(messages))
-    said = "The full tables are in the attached file."
+    notice = "The full tables are in the attached file."
     file = File(
         f"netdiag-{sanitize_text(report.run, 40)}-pods.txt", f"Pods of run {report.run}", full_pods_text(report)
     )
-    return ThreadContent((*messages, Message(notification_text(said), (context_block(said),))), (file,))
+    return ThreadContent((*messages, Message(notification_text(notice), (context_block(notice),))), (file,))
 
 
 def full_pods_text(report: PodsReport) -> str:
@@ -88,9 +88,11 @@ def full_pods_text(report: PodsReport) -> str:
         "",
     ]
     for host in report.hosts:
-        lines.append(f"{host.host}: {summarise_pods(host)}")
+        lines.append(f"{host.host}: {summarize_pods(host)}")
         lines += [
-            f"  {SEVERITY_LABELS[hurt.severity]} {row.label}: {hurt.say}" for row in host.rows for hurt in row.hurts
+            f"  {SEVERITY_LABELS[problem.severity]} {row.label}: {problem.say}"
+            for row in host.rows
+            for problem in row.hurts
         ]
         lines += [f"  {row}" for row in format_text_table(host.rows)] if host.rows else []
         lines += [f"  ? {reason}" for reason in _unknown_reasons(host, len(host.rows))]
@@ -102,36 +104,38 @@ _RANK = {severity: rank for rank, severity in enumerate(SEVERITY_LABELS)}
 
 
 def _status_symbol(report: PodsReport) -> str:
-    worst = min((_RANK[hurt.severity] for host in report.hosts for row in host.rows for hurt in row.hurts), default=9)
-    shapes = [words.split()[0] for words in SEVERITY_LABELS.values()]
-    if worst < len(shapes):
-        return "" if worst == _RANK[Severity.INFO] else shapes[worst]
+    worst = min(
+        (_RANK[problem.severity] for host in report.hosts for row in host.rows for problem in row.hurts), default=9
+    )
+    symbols = [words.split()[0] for words in SEVERITY_LABELS.values()]
+    if worst < len(symbols):
+        return "" if worst == _RANK[Severity.INFO] else symbols[worst]
     return "✔" if all(host.known for host in report.hosts) and report.hosts else "?"
 
 
 def _healthy_text(report: PodsReport) -> str:
-    return summarise_pods(report.hosts[0]) if len(report.hosts) == 1 else "No problems found."
+    return summarize_pods(report.hosts[0]) if len(report.hosts) == 1 else "No problems found."
 
 
 def _problem_line(host: HostPods, row: PodsRow, named: bool = False, more: str = "") -> Element:
-    place = text_run(f"{f'{host.host} ' * named}{problem_symbol(row)} {row.label}: ", bold=True, most=300)
-    return text_line(place, text_run(f"{'; '.join(hurt.say for hurt in row.hurts)}{more}"))
+    label = text_run(f"{f'{host.host} ' * named}{problem_symbol(row)} {row.label}: ", bold=True, max_length=300)
+    return text_line(label, text_run(f"{'; '.join(problem.say for problem in row.hurts)}{more}"))
 
 
 def _host_messages(host: HostPods) -> tuple[Message, ...]:
-    head = f"{host.host}: {summarise_pods(host)}"
+    head = f"{host.host}: {summarize_pods(host)}"
     blocks: list[Block] = [rich_text_block(bold_line(head))]
     if host.failure is not None and host.failure.remedy:
         blocks.append(context_block(host.failure.remedy))
-    hurting = [row for row in host.rows if row.hurts][:MAX_PROBLEMS]
-    if hurting:
-        lines = (_problem_line(host, row, more=f" ({describe_processes(row)})") for row in hurting)
+    affected = [row for row in host.rows if row.hurts][:MAX_PROBLEMS]
+    if affected:
+        lines = (_problem_line(host, row, more=f" ({describe_processes(row)})") for row in affected)
         blocks.append(rich_text_block(bullet_list(lines)))
     if host.rows:
         blocks.append(_table_block(host.rows[:MAX_ROWS]))
-    left = len(host.rows) - MAX_ROWS
-    if left > 0:
-        blocks.append(context_block(f"{left} more rows in the file"))
+    omitted = len(host.rows) - MAX_ROWS
+    if omitted > 0:
+        blocks.append(context_block(f"{omitted} more rows in the file"))
     reasons = _unknown_reasons(host, MAX_PROBLEMS)
     if reasons:
         blocks.append(rich_text_block(bold_line("? Missing data"), bullet_list(reasons)))

@@ -23,17 +23,17 @@ from bot.adapters.slack.views.blocks import (
 )
 from bot.adapters.slack.views.change_card import RUN_AGAIN
 from bot.adapters.slack.views.expected import build_expected_lines, expected_button
-from bot.adapters.slack.views.verdict import name_heading, name_hosts, step_lines, unknown_block
+from bot.adapters.slack.views.verdict import format_heading, name_hosts, step_lines, unknown_block
 from bot.adapters.slack.views.watch import watch_progress_message
 from bot.core.report.report import Finding, Report
 from bot.core.report.request import RunProgress
-from bot.core.report.verdict import Verdict, VerdictCause, build_verdict, name_hosts_of_steps
-from bot.core.report.watch import MAX_WATCHED_HOSTS, OFFERED_WATCH
+from bot.core.report.verdict import Verdict, VerdictCause, add_host_to_steps, build_verdict
+from bot.core.report.watch import MAX_WATCHED_HOSTS, SUGGESTED_WATCH
 from bot.core.text import format_count, sanitize_text
 
 SHOW_EVIDENCE = "run.evidence"
 """Action id of the button under the message. Its value is the run."""
-AGAIN_MAX = 1_900
+MAX_COMMAND_LENGTH = 1_900
 MAX_STEPS = 6
 """Maximum number of thread messages with manual steps. The evidence has all of them."""
 MAX_ALERTS = 5
@@ -48,15 +48,15 @@ class ThreadContent:
 
 
 def run_progress_message(
-    command: str, asker: str, step: RunProgress | None, *, name: str = "", seconds: float = 0, overdue: bool = False
+    command: str, requester: str, step: RunProgress | None, *, name: str = "", seconds: float = 0, overdue: bool = False
 ) -> Message:
     """The progress message, without a mention so that it notifies nobody. `seconds` is the expected duration, or 0."""
-    what = sanitize_text(command.partition(" ")[2] or command, 200)
-    if step is not None and step.watch:
-        return watch_progress_message(what, step)
-    owner = f" for {name}" if name else f" for {asker}" if asker and not asker.startswith("slack:") else ""
+    subject = sanitize_text(command.partition(" ")[2] or command, 200)
+    if step is not None and step.is_watch:
+        return watch_progress_message(subject, step)
+    owner = f" for {name}" if name else f" for {requester}" if requester and not requester.startswith("slack:") else ""
     if step is not None and step.total > 1:
-        what = f"all {step.total} hosts" if what == "all" else what.replace(",", ", ")
+        subject = f"all {step.total} hosts" if subject == "all" else subject.replace(",", ", ")
     progress = f"This takes about {format_count(max(1, round(seconds)), 'second')}." if seconds else ""
     if step is not None and step.hops is None and step.total > 1 and step.done:
         progress = f"{step.done} of {step.total} hosts have answered."
@@ -64,51 +64,57 @@ def run_progress_message(
         left = format_count(step.total - step.done, "host")
         waiting = f"Still waiting for {left} to answer over SSH." if step.done < step.total else "Still running checks."
         progress = f"{progress} {waiting}".strip()
-    line = text_line("Checking ", text_run(what, bold=True), f"{owner}… {progress}".rstrip())
+    line = text_line("Checking ", text_run(subject, bold=True), f"{owner}… {progress}".rstrip())
     hops = (bullet_list(step.hops),) if step and step.hops else ()
     buttons = (cancel_button(step.run),) if step else ()
-    text = notification_text(f"Checking {what}.", progress)
+    text = notification_text(f"Checking {subject}.", progress)
     return Message(text, (rich_text_block(line, *hops), *buttons))
 
 
-def failure_message(command: str, asker: str, reason: str) -> Message:
-    what = f"{command} did not finish."
-    blocks = (rich_text_block(bold_line(what), text_line(reason)), _small_line(asker, ""))
-    return Message(notification_text(what, reason), blocks)
+def failure_message(command: str, requester: str, reason: str) -> Message:
+    subject = f"{command} did not finish."
+    blocks = (rich_text_block(bold_line(subject), text_line(reason)), _requester_line(requester, ""))
+    return Message(notification_text(subject, reason), blocks)
 
 
 def superseded_message(verdict: Verdict, newer: str, footer: Sequence[Block] = ()) -> Message:
     """The single line that replaces a result which a newer one repeats. `newer` is the URL of that message."""
     hosts = [host for cause in verdict.causes for host in cause.hosts] or _unknown_hosts(verdict)
-    said = f"{name_hosts(hosts or sorted({host for host, _ in verdict.places}))}: diagnosed again."
-    line = bold_line(f"{said} ", text_link(newer, "See the latest result"))
+    text = f"{name_hosts(hosts or sorted({host for host, _ in verdict.places}))}: diagnosed again."
+    line = bold_line(f"{text} ", text_link(newer, "See the latest result"))
     buttons = [part for block in footer if block["type"] == "actions" for part in block["elements"]]
-    kept = [button for button in buttons if button["action_id"] == SHOW_EVIDENCE]
-    below = (actions_block(*kept),) if kept else ()
-    return Message(notification_text(said, "See the latest result."), (rich_text_block(line), *below))
+    evidence_buttons = [button for button in buttons if button["action_id"] == SHOW_EVIDENCE]
+    below = (actions_block(*evidence_buttons),) if evidence_buttons else ()
+    return Message(notification_text(text, "See the latest result."), (rich_text_block(line), *below))
 
 
-def build_run_footer(verdict: Verdict, run: str, again: str, *, watch: bool = False) -> tuple[Block, ...]:
-    """`again` is the command that repeats the run. With `watch`, a healthy result offers to repeat it as a watch."""
+def build_run_footer(verdict: Verdict, run: str, rerun_command: str, *, watch: bool = False) -> tuple[Block, ...]:
+    """`rerun_command` is the command that repeats the run. With `watch`, a healthy result offers to repeat it as a watch."""
     blocks: list[Block] = []
     if verdict.causes and verdict.unknown:
         blocks.append(unknown_block(verdict, "Unknown"))
     if verdict.causes and verdict.hosts > 1 and (others := _describe_others(verdict)):
         blocks.append(rich_text_block(text_line(others)))
     blocks += build_expected_lines(verdict)
-    wrong = bool(verdict.causes or verdict.unknown)
-    buttons = [run_button(SHOW_EVIDENCE, "Evidence", run)] if wrong or verdict.notes or verdict.earlier else []
+    has_problems = bool(verdict.causes or verdict.unknown)
+    buttons = [run_button(SHOW_EVIDENCE, "Evidence", run)] if has_problems or verdict.notes or verdict.earlier else []
     wider = next((part.ask for part in verdict.unknown if part.ask), "")
-    if wrong and 0 < len(wider or again) <= AGAIN_MAX:
-        buttons.append(run_button(RUN_AGAIN, f"Diagnose {wider}" if wider else "Run again", wider or again))
+    if has_problems and 0 < len(wider or rerun_command) <= MAX_COMMAND_LENGTH:
+        buttons.append(run_button(RUN_AGAIN, f"Diagnose {wider}" if wider else "Run again", wider or rerun_command))
     if verdict.causes:
         buttons.append(expected_button(run))
-    if watch and not wrong and verdict.checks and verdict.hosts <= MAX_WATCHED_HOSTS and len(again) <= AGAIN_MAX:
-        buttons.append(run_button(RUN_AGAIN, f"Watch for {OFFERED_WATCH}", f"{again} for {OFFERED_WATCH}"))
+    if (
+        watch
+        and not has_problems
+        and verdict.checks
+        and verdict.hosts <= MAX_WATCHED_HOSTS
+        and len(rerun_command) <= MAX_COMMAND_LENGTH
+    ):
+        buttons.append(run_button(RUN_AGAIN, f"Watch for {SUGGESTED_WATCH}", f"{rerun_command} for {SUGGESTED_WATCH}"))
     if buttons:
         blocks.append(actions_block(*buttons))
     checks = f"{format_count(verdict.checks, 'other check')} passed" if verdict.causes else ""
-    blocks.append(_small_line(verdict.asker, checks if verdict.hosts == 1 and verdict.checks else ""))
+    blocks.append(_requester_line(verdict.asker, checks if verdict.hosts == 1 and verdict.checks else ""))
     return tuple(blocks)
 
 
@@ -119,20 +125,20 @@ def build_alert_footer(
     rows = [line for line in lines if line not in outcome]
     more = [f"and {len(rows) - MAX_ALERTS} more"] if len(rows) > MAX_ALERTS else []
     head = [title] if len(rows) != 1 else []
-    told = [text_line(*split_times(row)) for row in (*head, *rows[:MAX_ALERTS], *more)]
-    return (*footer[:-1], *([rich_text_block(*told)] if told else []))
+    elements = [text_line(*split_times(row)) for row in (*head, *rows[:MAX_ALERTS], *more)]
+    return (*footer[:-1], *([rich_text_block(*elements)] if elements else []))
 
 
 def run_button(action: str, label: str, value: str) -> Element:
     return build_button(action, label, sanitize_text(value, 2_000))
 
 
-def build_report_thread(report: Report, pages: str = "") -> ThreadContent:
-    del pages  # the evidence links to them
-    return ThreadContent(tuple(remedy_messages(report, build_verdict(report).causes)))
+def build_report_thread(report: Report, docs_url: str = "") -> ThreadContent:
+    del docs_url  # the evidence links to them
+    return ThreadContent(tuple(manual_step_messages(report, build_verdict(report).causes)))
 
 
-def remedy_messages(
+def manual_step_messages(
     report: Report, causes: Sequence[VerdictCause], fixed: Collection[VerdictCause] = ()
 ) -> Iterator[Message]:
     """The manual steps of each cause without a fix. A single cause has its steps in the run's message instead."""
@@ -147,8 +153,8 @@ def remedy_messages(
 
 def _steps_message(cause: VerdictCause, finding: Finding) -> Message:
     first, *others = cause.hosts
-    head = name_heading(cause, cause.harm)
-    lines = [bold_line(f"{head}."), *step_lines(name_hosts_of_steps(finding.by_hand, first))]
+    head = format_heading(cause, cause.harm)
+    lines = [bold_line(f"{head}."), *step_lines(add_host_to_steps(finding.by_hand, first))]
     if others:
         lines.append(text_line(f"The evidence has the commands for {name_hosts(others)}."))
     return Message(notification_text(f"{head}.", "It needs a manual fix."), (rich_text_block(*lines),))
@@ -161,8 +167,8 @@ def _describe_others(verdict: Verdict) -> str:
     return f"{fine if verdict.fine else ''}{below}".strip()
 
 
-def _small_line(asker: str, said: str) -> Block:
-    return rich_text_block(text_line("Requested by ", actor_mention(asker), *([f" · {said}"] if said else [])))
+def _requester_line(requester: str, text: str) -> Block:
+    return rich_text_block(text_line("Requested by ", actor_mention(requester), *([f" · {text}"] if text else [])))
 
 
 def _unknown_hosts(verdict: Verdict) -> list[str]:

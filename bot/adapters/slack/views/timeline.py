@@ -21,38 +21,42 @@ from bot.adapters.slack.views.blocks import (
 from bot.core.text import format_count, sanitize_text
 from bot.core.timeline.events import TimelineEvent
 from bot.core.timeline.summary import select_key_events
-from bot.core.timeline.timeline import Timeline, pick_mark, write_event, write_markdown
+from bot.core.timeline.timeline import Timeline, event_symbol, format_event, write_markdown
 from bot.core.timestamps import format_utc
 
 MAX_EVENTS = 12
 """Maximum number of events in the message. The file has all of them."""
 MAX_LINE = 220
-NEAR = timedelta(days=400)
+MAX_TIME_DISTANCE = timedelta(days=400)
 _UTC_TIME = re.compile(r"(\d{4}-\d\d-\d\d )?(\d\d:\d\d) UTC")
 """A time as `format_utc` writes it, without its date on the last day of the timeline."""
 
 
 def build_timeline_message(timeline: Timeline) -> Message:
-    hurts = f"{format_count(len(timeline.open), 'finding')} still open" if timeline.open else "no open findings"
+    status = (
+        f"{format_count(len(timeline.open_faults), 'finding')} still open"
+        if timeline.open_faults
+        else "no open findings"
+    )
     shown = select_key_events(timeline.events, MAX_EVENTS)
-    blocks = [header_block(f"{_name_hosts(timeline)}: {hurts}")]
-    if timeline.open:
-        blocks.append(rich_text_block(bullet_list([_event_line(event, timeline) for event in timeline.open])))
-    if timeline.now:
-        lines = [text_line(*_text_runs(line, timeline)) for line in timeline.now[:MAX_EVENTS]]
+    blocks = [header_block(f"{_name_hosts(timeline)}: {status}")]
+    if timeline.open_faults:
+        blocks.append(rich_text_block(bullet_list([_event_line(event, timeline) for event in timeline.open_faults])))
+    if timeline.current_state:
+        lines = [text_line(*_text_runs(line, timeline)) for line in timeline.current_state[:MAX_EVENTS]]
         blocks.append(rich_text_block(bold_line("Now"), bullet_list(lines)))
     rows = [_event_line(event, timeline) for event in shown]
     blocks.append(
         rich_text_block(bold_line("Events"), bullet_list(rows) if rows else text_line("No findings or changes."))
     )
-    if left := len(timeline.events) - len(shown):
+    if omitted := len(timeline.events) - len(shown):
         source = "the file" if len(timeline.events) > MAX_EVENTS else "netdiag timeline in a terminal"
-        blocks.append(context_block(f"{format_count(left, 'more event')}: see {source}."))
-    if timeline.missing:
+        blocks.append(context_block(f"{format_count(omitted, 'more event')}: see {source}."))
+    if timeline.data_gaps:
         blocks.append(
-            rich_text_block(*(text_line(*_text_runs(f"Note: {line}.", timeline)) for line in timeline.missing))
+            rich_text_block(*(text_line(*_text_runs(f"Note: {line}.", timeline)) for line in timeline.data_gaps))
         )
-    return Message(fallback_text(f"{_name_hosts(timeline)}: {hurts}"), tuple(blocks))
+    return Message(fallback_text(f"{_name_hosts(timeline)}: {status}"), tuple(blocks))
 
 
 def build_timeline_file(timeline: Timeline) -> File | None:
@@ -67,22 +71,22 @@ def _name_hosts(timeline: Timeline) -> str:
 
 
 def _event_line(event: TimelineEvent, timeline: Timeline) -> Element:
-    mark = pick_mark(event)
-    said = _text_runs(write_event(replace(event, text=event.brief or event.text)), timeline, bold=bool(mark))
-    return text_line(_local_time(event.at, timeline), f" {mark}{' ' * bool(mark)}", *said)
+    mark = event_symbol(event)
+    content = _text_runs(format_event(replace(event, text=event.brief or event.text)), timeline, bold=bool(mark))
+    return text_line(_local_time(event.at, timeline), f" {mark}{' ' * bool(mark)}", *content)
 
 
 def _text_runs(text: str, timeline: Timeline, *, bold: bool = False) -> Iterator[Element]:
-    said, at = sanitize_text(text, MAX_LINE), 0
-    for time in _UTC_TIME.finditer(said):
+    content, at = sanitize_text(text, MAX_LINE), 0
+    for time in _UTC_TIME.finditer(content):
         moment = _read_time(time, timeline)
         if moment is None:
             continue
-        if before := said[at : time.start()]:
+        if before := content[at : time.start()]:
             yield text_run(before, bold=bold)
         yield _local_time(moment, timeline)
         at = time.end()
-    if rest := said[at:]:
+    if rest := content[at:]:
         yield text_run(rest, bold=bold)
 
 
@@ -93,7 +97,7 @@ def _read_time(time: re.Match[str], timeline: Timeline) -> datetime | None:
         moment = datetime.fromisoformat(f"{day}{time[2]}+00:00")
     except ValueError:
         return None
-    return moment if abs(moment - timeline.until) < NEAR else None
+    return moment if abs(moment - timeline.until) < MAX_TIME_DISTANCE else None
 
 
 def _local_time(at: datetime, timeline: Timeline) -> Element:

@@ -20,11 +20,11 @@ from bot.adapters.slack.views.blocks import (
     text_link,
     text_run,
 )
-from bot.adapters.slack.views.next_step import NextStep, Since, find_next_step
-from bot.core.report.coverage import name_all_clear
+from bot.adapters.slack.views.next_step import EventsSinceDiagnosis, NextStep, find_next_step
+from bot.core.report.coverage import describe_all_clear
 from bot.core.report.report import ManualStep, OpenFinding, Severity
 from bot.core.report.verdict import Unknown, Verdict, VerdictCause
-from bot.core.status.finding import GONE
+from bot.core.status.finding import ABSENT_STATES
 from bot.core.text import format_count, format_first_names, sanitize_text
 
 MAX_CAUSES = 8
@@ -41,35 +41,41 @@ MAX_STILL_OPEN = 3
 STILL_OPEN = "Still open"
 MAX_EARLIER = 3
 ACRONYMS = frozenset({"dns", "ipvs", "mtu", "udp", "vrrp"})
-NOTHING_SINCE = Since()
+NO_EVENTS = EventsSinceDiagnosis()
 
 
-def verdict_message(verdict: Verdict, footer: Sequence[Block] = (), since: Since = NOTHING_SINCE) -> Message:
+def verdict_message(verdict: Verdict, footer: Sequence[Block] = (), since: EventsSinceDiagnosis = NO_EVENTS) -> Message:
     """The impact and what to do, as of now. `footer` stays below it. A digest starts with the name of its sweep."""
     message = _build_message(verdict, footer, since)
     if not verdict.sweep:
         return message
     first, *rest = message.blocks
     lead = rich_text_block(text_line(text_run(first["text"]["text"], bold=True))) if "text" in first else first
-    return Message(message.text, (header_block(name_sweep(verdict.sweep, verdict.fine, verdict.hosts)), lead, *rest))
+    return Message(
+        message.text, (header_block(format_sweep_heading(verdict.sweep, verdict.fine, verdict.hosts)), lead, *rest)
+    )
 
 
-def name_sweep(name: str, healthy: int, hosts: int) -> str:
+def format_sweep_heading(name: str, healthy: int, hosts: int) -> str:
     return f"{healthy} of {format_count(hosts, 'host')} healthy in the {name} sweep"
 
 
-def _build_message(verdict: Verdict, footer: Sequence[Block], since: Since) -> Message:
-    steps = _merge_alike((cause, find_next_step(cause, since)) for cause in verdict.causes)
-    hurting = [(cause, step) for cause, step in steps if not step.cured]
-    cured = [(cause, step) for cause, step in steps if step.cured]
-    left = [one for one in verdict.still_open if since.status((one.host, one.fingerprint)).state not in GONE]
-    footer = (*_still_open_blocks(left, several=verdict.hosts > 1), *_earlier_blocks(verdict), *footer)
-    if hurting:
-        head, text, blocks = _open_blocks(verdict, hurting, cured, since)
-    elif cured:
-        head, text, blocks = _cured_blocks(cured, verdict.open + len(left))
+def _build_message(verdict: Verdict, footer: Sequence[Block], since: EventsSinceDiagnosis) -> Message:
+    steps = _merge_duplicates((cause, find_next_step(cause, since)) for cause in verdict.causes)
+    active = [(cause, step) for cause, step in steps if not step.resolved]
+    resolved = [(cause, step) for cause, step in steps if step.resolved]
+    remaining = [
+        finding
+        for finding in verdict.still_open
+        if since.status((finding.host, finding.fingerprint)).state not in ABSENT_STATES
+    ]
+    footer = (*_still_open_blocks(remaining, show_hosts=verdict.hosts > 1), *_earlier_blocks(verdict), *footer)
+    if active:
+        head, text, blocks = _open_blocks(verdict, active, resolved, since)
+    elif resolved:
+        head, text, blocks = _resolved_blocks(resolved, verdict.open + len(remaining))
     else:
-        return _message_without_causes(verdict, footer, left)
+        return _message_without_causes(verdict, footer, remaining)
     return Message(text, (header_block(head), *blocks, *footer))
 
 
@@ -82,31 +88,31 @@ def step_lines(steps: Sequence[ManualStep]) -> Iterator[Element]:
             yield fixed_width_text([sanitize_text(step.run, 1_000)])
 
 
-_Told = tuple[VerdictCause, NextStep]
+_CauseStep = tuple[VerdictCause, NextStep]
 
 
 def _open_blocks(
-    verdict: Verdict, hurting: Sequence[_Told], cured: Sequence[_Told], since: Since
+    verdict: Verdict, active: Sequence[_CauseStep], resolved: Sequence[_CauseStep], since: EventsSinceDiagnosis
 ) -> tuple[str, str, list[Block]]:
-    (cause, step), *others = hurting
-    others.sort(key=lambda told: told[0].known)
-    ended = since.ended if cause.in_progress else ""
-    own = verdict.heading if cause is verdict.causes[0] and not cause.known else ""
-    head = name_heading(cause, step.heading) if step.heading else own or name_heading(cause, cause.harm)
+    (cause, step), *others = active
+    others.sort(key=lambda pair: pair[0].known)
+    ended = since.ended_heading if cause.in_progress else ""
+    custom_heading = verdict.heading if cause is verdict.causes[0] and not cause.known else ""
+    head = format_heading(cause, step.heading) if step.heading else custom_heading or format_heading(cause, cause.harm)
     head = ended or head
-    below = len(verdict.causes) > 1 and not step.lead  # the same condition as in `remedy_messages`
-    why = _why_lines(cause, past=bool(ended or step.heading))
+    in_thread = len(verdict.causes) > 1 and not step.lead  # the same condition as in `manual_step_messages`
+    reason = _cause_lines(cause, past=bool(ended or step.heading))
     symptoms = [text_line("Symptoms:"), *_symptom_list(cause, indent=0)] if cause.symptoms else []
-    blocks = [rich_text_block(*why, *_repeat_lines(cause, since), *symptoms)]
-    blocks += _remedy_blocks(cause, step, below=below)
+    blocks = [rich_text_block(*reason, *_repeat_lines(cause, since), *symptoms)]
+    blocks += _fix_blocks(cause, step, in_thread=in_thread)
     # a digest labels each cause with its update, while a diagnosis groups them by severity
-    for label, same in groupby(others, key=lambda told: _name_section(told[0])):
+    for label, same in groupby(others, key=lambda pair: _name_section(pair[0])):
         blocks.append(_cause_list(label, list(same), verdict.hosts > 1))
-    if cured:
-        blocks.append(_cause_list("Fixed", cured, verdict.hosts > 1))
+    if resolved:
+        blocks.append(_cause_list("Fixed", resolved, verdict.hosts > 1))
     more = [f"{format_count(len(others), 'more finding')}."] if others else []
-    if cause.known and (update := _name_first_update(others, cured) or verdict.heading):
-        known = sum(told[0].known for told in hurting) + verdict.open
+    if cause.known and (update := _name_first_update(others, resolved) or verdict.heading):
+        known = sum(pair[0].known for pair in active) + verdict.open
         return head, notification_text(f"{update}.", _count_still_open(known)), blocks
     return head, notification_text(f"{head}.", step.brief, *more), blocks
 
@@ -121,17 +127,17 @@ def _name_section(cause: VerdictCause) -> str:
     return "Also" if cause.news else _label(cause)
 
 
-def _name_first_update(others: Sequence[_Told], cured: Sequence[_Told]) -> str:
+def _name_first_update(others: Sequence[_CauseStep], resolved: Sequence[_CauseStep]) -> str:
     """What a digest's notification says if a known problem leads the message."""
     for cause, _ in others:
         if not cause.known:
-            return name_heading(cause, cause.harm)
-    for cause, _ in cured:
-        return name_heading(cause, cause.relief or f"resolved: {cause.harm}")
+            return format_heading(cause, cause.harm)
+    for cause, _ in resolved:
+        return format_heading(cause, cause.relief or f"resolved: {cause.harm}")
     return ""
 
 
-def _repeat_lines(cause: VerdictCause, since: Since) -> Iterator[Element]:
+def _repeat_lines(cause: VerdictCause, since: EventsSinceDiagnosis) -> Iterator[Element]:
     """The events that have followed the one in a message, and that got no message of their own."""
     again = max(map(since.count_later_events, cause.places), default=0) if cause.is_event else 0
     if again:
@@ -140,49 +146,53 @@ def _repeat_lines(cause: VerdictCause, since: Since) -> Iterator[Element]:
 
 def _symptom_list(cause: VerdictCause, *, indent: int) -> Iterator[Element]:
     if cause.symptoms:
-        symptoms = bullet_list([text_line(text_run(symptom, most=300)) for symptom in cause.symptoms], indent)
+        symptoms = bullet_list([text_line(text_run(symptom, max_length=300)) for symptom in cause.symptoms], indent)
         yield symptoms
 
 
-def _merge_alike(told: Iterable[_Told]) -> list[_Told]:
-    found: dict[tuple[object, ...], _Told] = {}
-    for cause, step in told:
-        found.setdefault((cause.hosts, cause.harm, step.brief, step.cured), (cause, step))
+def _merge_duplicates(pairs: Iterable[_CauseStep]) -> list[_CauseStep]:
+    found: dict[tuple[object, ...], _CauseStep] = {}
+    for cause, step in pairs:
+        found.setdefault((cause.hosts, cause.harm, step.brief, step.resolved), (cause, step))
     return list(found.values())
 
 
-def _cured_blocks(cured: Sequence[_Told], left: int) -> tuple[str, str, list[Block]]:
-    (cause, step), *others = cured
+def _resolved_blocks(resolved: Sequence[_CauseStep], remaining: int) -> tuple[str, str, list[Block]]:
+    (cause, step), *others = resolved
     fixed = "fixed" if step.lead or not cause.relief else ""
     head = f"{name_hosts(cause.hosts)}: {'. '.join(filter(None, (fixed, cause.relief)))}"
-    lines = [text_line(text_run(step.said))] if step.said else []
-    if not (step.said and cause.relief):
+    lines = [text_line(text_run(step.text))] if step.text else []
+    if not (step.text and cause.relief):
         lines.insert(0, bold_line("Resolved: ", text_run(f"{cause.harm}.")))
-    lines += [bold_line("Not persistent: ", "see the thread for how to make it permanent.")] if step.keep else []
+    lines += (
+        [bold_line("Not persistent: ", "see the thread for how to make it permanent.")] if step.persistence_note else []
+    )
     blocks = [rich_text_block(*lines)]
     if others:
-        blocks.append(_cause_list("Also resolved", others, several=True))
-    brief = _count_still_open(left) if left else step.brief
+        blocks.append(_cause_list("Also resolved", others, show_hosts=True))
+    brief = _count_still_open(remaining) if remaining else step.brief
     return head, notification_text(f"{head}.", brief), blocks
 
 
-def _still_open_blocks(left: Sequence[OpenFinding], *, several: bool) -> Iterator[Block]:
-    for one in left[:MAX_STILL_OPEN]:
-        said = text_run(f": {f'{one.host}, ' if several else ''}{one.harm} ({one.severity}).", most=300)
-        yield rich_text_block(bold_line("Still open", " from ", local_time(one.since), said))
-    if len(left) > MAX_STILL_OPEN:
-        yield rich_text_block(text_line(f"and {len(left) - MAX_STILL_OPEN} more"))
+def _still_open_blocks(remaining: Sequence[OpenFinding], *, show_hosts: bool) -> Iterator[Block]:
+    for finding in remaining[:MAX_STILL_OPEN]:
+        sentence = text_run(
+            f": {f'{finding.host}, ' if show_hosts else ''}{finding.harm} ({finding.severity}).", max_length=300
+        )
+        yield rich_text_block(bold_line("Still open", " from ", local_time(finding.since), sentence))
+    if len(remaining) > MAX_STILL_OPEN:
+        yield rich_text_block(text_line(f"and {len(remaining) - MAX_STILL_OPEN} more"))
 
 
 def _earlier_blocks(verdict: Verdict) -> Iterator[Block]:
     for event in verdict.earlier[:MAX_EARLIER]:
-        said = f"{event.host}: {event.said}." if verdict.hosts > 1 else f"{event.said}."
-        yield rich_text_block(bold_line("Earlier: ", text_run(said, most=400)))
+        sentence = f"{event.host}: {event.said}." if verdict.hosts > 1 else f"{event.said}."
+        yield rich_text_block(bold_line("Earlier: ", text_run(sentence, max_length=400)))
     if len(verdict.earlier) > MAX_EARLIER:
         yield rich_text_block(text_line(f"and {len(verdict.earlier) - MAX_EARLIER} more under Evidence"))
 
 
-def _message_without_causes(verdict: Verdict, footer: Sequence[Block], left: Sequence[OpenFinding]) -> Message:
+def _message_without_causes(verdict: Verdict, footer: Sequence[Block], remaining: Sequence[OpenFinding]) -> Message:
     """The message without findings. It says "healthy" only if every check could run."""
     if verdict.heading:
         line = text_line(text_run(verdict.heading, bold=True))
@@ -190,27 +200,29 @@ def _message_without_causes(verdict: Verdict, footer: Sequence[Block], left: Seq
     if verdict.unknown:
         first = verdict.unknown[0]
         names = name_hosts(first.hosts)
-        head, said = f"{names}: could not be checked, so the state is unknown", f"{names}: could not be checked"
-        said = said if first.remedy else head
+        head, sentence = f"{names}: could not be checked, so the state is unknown", f"{names}: could not be checked"
+        sentence = sentence if first.remedy else head
         if not first.whole:
-            head = said = f"{names}: no problems found, but some checks are incomplete"
+            head = sentence = f"{names}: no problems found, but some checks are incomplete"
         brief = _end_sentence(first.remedy) if first.remedy else f"Diagnose {first.ask or 'again'}."
         blocks = (header_block(head), unknown_block(verdict, ""))
-        return Message(notification_text(f"{said}.", brief), (*blocks, *footer))
+        return Message(notification_text(f"{sentence}.", brief), (*blocks, *footer))
     if not verdict.hosts or not verdict.checks:
-        said = "No checks apply" if verdict.hosts else "There are no hosts to check"
-        said = f"{said}: {verdict.idle}." if verdict.idle else f"{said}."
-        return Message(notification_text(said), (rich_text_block(bold_line(said)), *footer))
-    head, said = _describe_health(verdict)
-    line = bold_line(f"{head} ", text_run(said))
-    more = [f"Still open: {one.harm}." for one in left[:1]] or [f"Earlier: {one.said}." for one in verdict.earlier[:1]]
-    return Message(notification_text(head, *(more or [said])), (rich_text_block(line), *footer))
+        sentence = "No checks apply" if verdict.hosts else "There are no hosts to check"
+        sentence = f"{sentence}: {verdict.idle}." if verdict.idle else f"{sentence}."
+        return Message(notification_text(sentence), (rich_text_block(bold_line(sentence)), *footer))
+    head, sentence = _describe_health(verdict)
+    line = bold_line(f"{head} ", text_run(sentence))
+    more = [f"Still open: {finding.harm}." for finding in remaining[:1]] or [
+        f"Earlier: {event.said}." for event in verdict.earlier[:1]
+    ]
+    return Message(notification_text(head, *(more or [sentence])), (rich_text_block(line), *footer))
 
 
 def _describe_health(verdict: Verdict) -> tuple[str, str]:
     """The heading of a result without problems, and the checks and the period that it rests on."""
     checks = format_count(verdict.checks, "check")
-    clear = f"{name_all_clear(verdict.covered, earlier=bool(verdict.earlier)).capitalize()}."
+    clear = f"{describe_all_clear(verdict.covered, has_earlier_events=bool(verdict.earlier)).capitalize()}."
     if verdict.scope or verdict.still_open:
         names = format_first_names([name.upper() if name in ACRONYMS else name for name in verdict.scope], 3)
         fine = f"{names} {'is' if len(verdict.scope) == 1 else 'are'} fine" if names else "nothing new found"
@@ -223,14 +235,14 @@ def _describe_health(verdict: Verdict) -> tuple[str, str]:
     return f"{who} healthy{' now' if verdict.earlier else ''}.", f"{clear} {ran}{notes}."
 
 
-def _why_lines(cause: VerdictCause, *, past: bool) -> Iterator[Element]:
+def _cause_lines(cause: VerdictCause, *, past: bool) -> Iterator[Element]:
     """The severity, the cause and other affected hosts. `past`: the current state is unknown."""
     if past:
         yield bold_line("At the last check: ", text_run(f"{cause.harm}."))
     if cause.short == cause.harm and len(cause.harm) <= MAX_HEADLINE:
         yield bold_line(f"{_label(cause)}.")
     else:
-        yield bold_line(f"{_label(cause)}. ", text_run(_end_sentence(cause.short), most=300))
+        yield bold_line(f"{_label(cause)}. ", text_run(_end_sentence(cause.short), max_length=300))
     first, *others = cause.hosts
     if others and not cause.alike:
         yield text_line(text_run(f"Also affects {shorten_heading(name_hosts(others), *others)}."))
@@ -240,62 +252,62 @@ def _why_lines(cause: VerdictCause, *, past: bool) -> Iterator[Element]:
         yield text_line(text_run(f"Also in {format_count(len(cause.places) - 1, 'more place')} on {first}."))
 
 
-def _remedy_blocks(cause: VerdictCause, step: NextStep, *, below: bool) -> Iterator[Block]:
-    """The fix, or the manual steps, which are never truncated. `below`: the steps are in the thread."""
+def _fix_blocks(cause: VerdictCause, step: NextStep, *, in_thread: bool) -> Iterator[Block]:
+    """The fix, or the manual steps, which are never truncated. `in_thread`: the steps are in the thread."""
     if step.lead:
         card = [text_run(" "), text_link(step.card, "View request")] if step.card else []
-        yield rich_text_block(text_line(text_run(step.lead, bold=True), text_run(step.said), *card))
-    if step.by_hand and cause.by_hand:
+        yield rich_text_block(text_line(text_run(step.lead, bold=True), text_run(step.text), *card))
+    if step.manual and cause.by_hand:
         title = text_run("Manual steps", bold=True)
-        if below:
+        if in_thread:
             yield rich_text_block(text_line(title, ": see the thread."))
         else:
             yield rich_text_block(text_line(title), *step_lines(cause.by_hand))
-    if step.said and not step.lead:
-        yield rich_text_block(text_line(text_run(step.said)))
+    if step.text and not step.lead:
+        yield rich_text_block(text_line(text_run(step.text)))
 
 
-def _cause_list(title: str, told: Sequence[_Told], several: bool) -> Block:
+def _cause_list(title: str, pairs: Sequence[_CauseStep], show_hosts: bool) -> Block:
     lists: list[Element] = []
     lines = []
-    for cause, step in told[:MAX_CAUSES]:
-        said = cause.relief or cause.harm if step.cured else cause.harm
-        if cause.is_event and cause.short and len(cause.hosts) == 1 and not step.cured:
-            said = cause.short.rstrip(".")  # only this says when it happened
-        brief = "" if step.cured else f" {_end_sentence(_label(cause).removeprefix(title))}" if cause.news else ""
-        brief += f" {step.brief}" if step.brief and not step.cured else ""
-        names = shorten_heading(name_hosts(cause.hosts), *cause.hosts) if several else ""
+    for cause, step in pairs[:MAX_CAUSES]:
+        sentence = cause.relief or cause.harm if step.resolved else cause.harm
+        if cause.is_event and cause.short and len(cause.hosts) == 1 and not step.resolved:
+            sentence = cause.short.rstrip(".")  # only this says when it happened
+        brief = "" if step.resolved else f" {_end_sentence(_label(cause).removeprefix(title))}" if cause.news else ""
+        brief += f" {step.brief}" if step.brief and not step.resolved else ""
+        names = shorten_heading(name_hosts(cause.hosts), *cause.hosts) if show_hosts else ""
         card = [text_run(" "), text_link(step.card, "View request")] if step.card else []
         who = [text_run(f"{names}: ", bold=True)] if names else []
-        lines.append(text_line(*who, text_run(f"{said}.{brief}", most=300), *card))
-        if cause.symptoms and not step.cured:  # Slack nests a list by ending it and starting an indented one
+        lines.append(text_line(*who, text_run(f"{sentence}.{brief}", max_length=300), *card))
+        if cause.symptoms and not step.resolved:  # Slack nests a list by ending it and starting an indented one
             lists += [bullet_list(lines), *_symptom_list(cause, indent=1)]
             lines = []
     lists += [bullet_list(lines)] if lines else []
-    left = len(told) - MAX_CAUSES
-    more = [text_line(f"and {left} more under Evidence")] if left > 0 else []
+    remaining = len(pairs) - MAX_CAUSES
+    more = [text_line(f"and {remaining} more under Evidence")] if remaining > 0 else []
     return rich_text_block(bold_line(title), *lists, *more)
 
 
 def unknown_block(verdict: Verdict, title: str) -> Block:
     lines = []
-    parts = _merge_remedies(verdict.unknown)
+    parts = _merge_by_advice(verdict.unknown)
     for part in parts[:MAX_CAUSES]:
         what = f"{format_count(part.checks, 'check')} incomplete. " if part.checks else "Some data is missing. "
         what = what if part.reason else "Some checks are incomplete. "
         # Without a title, the heading of the message already names the hosts of a single entry.
         names = "" if verdict.host or (not title and len(parts) == 1) else name_hosts(part.hosts)
-        said = " ".join(_end_sentence(text) for text in (part.reason, part.remedy) if text)
+        sentence = " ".join(_end_sentence(text) for text in (part.reason, part.remedy) if text)
         unchecked = f"{names} could not be checked. " if names else ""
         head = unchecked if part.whole else f"{names}: {what[:1].lower()}{what[1:]}" if names else what
-        lines.append(text_line(*([text_run(head, bold=True)] if head else []), text_run(said)))
-    left = len(parts) - len(lines)
-    more = [text_line(f"and {left} more under Evidence")] if left else []
+        lines.append(text_line(*([text_run(head, bold=True)] if head else []), text_run(sentence)))
+    remaining = len(parts) - len(lines)
+    more = [text_line(f"and {remaining} more under Evidence")] if remaining else []
     heading = [bold_line(title)] if title else []
     return rich_text_block(*heading, *(lines if len(lines) == 1 else [bullet_list(lines)]), *more)
 
 
-def _merge_remedies(unknown: Sequence[Unknown]) -> Sequence[Unknown]:
+def _merge_by_advice(unknown: Sequence[Unknown]) -> Sequence[Unknown]:
     """Merge the entries that share a remedy. Their reasons are dropped, since the evidence has them."""
     found: dict[object, Unknown] = {}
     for number, part in enumerate(unknown):
@@ -306,15 +318,15 @@ def _merge_remedies(unknown: Sequence[Unknown]) -> Sequence[Unknown]:
     return list(found.values())
 
 
-def name_heading(cause: VerdictCause, said: str) -> str:
+def format_heading(cause: VerdictCause, sentence: str) -> str:
     hosts = cause.hosts if cause.alike else cause.hosts[:1]
     if len(hosts) > 2:  # noqa: PLR2004 - their names are below
-        return f"{len(hosts)} hosts: {said}"
-    return shorten_heading(f"{name_hosts(hosts)}: {said}", *hosts)
+        return f"{len(hosts)} hosts: {sentence}"
+    return shorten_heading(f"{name_hosts(hosts)}: {sentence}", *hosts)
 
 
-def name_hosts(hosts: Iterable[str], most: int = 3) -> str:
-    return format_first_names([sanitize_text(name, 80) for name in dict.fromkeys(hosts)], most)
+def name_hosts(hosts: Iterable[str], limit: int = 3) -> str:
+    return format_first_names([sanitize_text(name, 80) for name in dict.fromkeys(hosts)], limit)
 
 
 def _label(cause: VerdictCause) -> str:
@@ -324,7 +336,7 @@ def _label(cause: VerdictCause) -> str:
 
 def _end_sentence(text: str) -> str:
     """Capitalize and punctuate. A program name at the start (`ss: not found`) is left as it is."""
-    said = sanitize_text(text.strip(), 600)
-    if said.partition(" ")[0].isalpha():
-        said = said[:1].upper() + said[1:]
-    return said if not said or said.endswith((".", "…", "?", "!")) else f"{said}."
+    sentence = sanitize_text(text.strip(), 600)
+    if sentence.partition(" ")[0].isalpha():
+        sentence = sentence[:1].upper() + sentence[1:]
+    return sentence if not sentence or sentence.endswith((".", "…", "?", "!")) else f"{sentence}."

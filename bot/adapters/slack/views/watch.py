@@ -22,10 +22,10 @@ from bot.core.timestamps import format_timestamp
 MAX_SIGHTINGS = 10
 
 
-def watch_progress_message(what: str, step: RunProgress) -> Message:
-    progress = f"{step.total - step.done} s left: {step.say}."
-    line = text_line("Watching ", text_run(what, bold=True), f"… {progress}")
-    return Message(notification_text(f"Watching {what}.", progress), (rich_text_block(line), cancel_button(step.run)))
+def watch_progress_message(target: str, step: RunProgress) -> Message:
+    progress = f"{step.total - step.done} s left: {step.message}."
+    line = text_line("Watching ", text_run(target, bold=True), f"… {progress}")
+    return Message(notification_text(f"Watching {target}.", progress), (rich_text_block(line), cancel_button(step.run)))
 
 
 def build_watch_summary(report: Report) -> tuple[Block, ...]:
@@ -36,14 +36,16 @@ def build_watch_summary(report: Report) -> tuple[Block, ...]:
     head = bold_line("Watched ", *_describe_period(report.watch.period), f" in {format_count(visits, 'visit')}.")
     rows = [
         text_line(
-            text_run(f"{f'{seen.host}: ' if len(report.hosts) > 1 else ''}{finding.title or finding.id}", most=200),
-            text_run(f" ({finding.severity}): {seen.visits} of {visits} visits, "),
-            *_describe_period(seen.period),
+            text_run(
+                f"{f'{sighting.host}: ' if len(report.hosts) > 1 else ''}{finding.title or finding.id}", max_length=200
+            ),
+            text_run(f" ({finding.severity}): {sighting.visits} of {visits} visits, "),
+            *_describe_period(sighting.period),
         )
-        for finding, seen in sightings[:MAX_SIGHTINGS]
+        for finding, sighting in sightings[:MAX_SIGHTINGS]
     ]
-    left = len(sightings) - len(rows)
-    more = [text_line(f"and {left} more in the full report, under Evidence")] if left else []
+    omitted = len(sightings) - len(rows)
+    more = [text_line(f"and {omitted} more in the full report, under Evidence")] if omitted else []
     return (rich_text_block(head, *([bullet_list(rows)] if rows else []), *more),)
 
 

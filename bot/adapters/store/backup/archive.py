@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from bot.adapters.store import tables
-from bot.adapters.store.signed_head import HEADS_FILE
+from bot.adapters.store.checkpoints import HEADS_FILE
 from bot.adapters.store.signing_key import KEY, PUBLIC
 from bot.adapters.store.sqlite_copy import flush_to_disk, open_read_only
 from bot.adapters.store.state_dir import DATABASE, open_or_create
@@ -25,7 +25,7 @@ from bot.core.errors import ConfigError
 FORMAT = "netdiag.backup/1"
 MANIFEST = "backup.json"
 REQUIRED_FILES, ALL_FILES = (DATABASE, PUBLIC, HEADS_FILE), (DATABASE, PUBLIC, HEADS_FILE, KEY)
-_LARGEST = 1 << 20
+_MAX_MANIFEST_BYTES = 1 << 20
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +35,7 @@ class StoreSummary:
     schema: int
     epoch: str
     entries: int
-    moved: str = ""
+    moved_to: str = ""
 
 
 def summarize_store(database: Path) -> StoreSummary:
@@ -50,31 +50,36 @@ def summarize_store(database: Path) -> StoreSummary:
 def summarize_database(opened: sqlite3.Connection, database: Path) -> StoreSummary:
     try:
         (integrity,) = opened.execute("PRAGMA quick_check(1)").fetchone()
-        known = dict(opened.execute("SELECT key, value FROM meta").fetchall())
+        meta = dict(opened.execute("SELECT key, value FROM meta").fetchall())
         (entries,) = opened.execute("SELECT seq FROM tail WHERE id = 1").fetchone()
-        found = StoreSummary(int(known["schema"]), str(known["epoch"]), int(entries), known.get(tables.MOVED, ""))
+        summary = StoreSummary(int(meta["schema"]), str(meta["epoch"]), int(entries), meta.get(tables.MOVED, ""))
     except (sqlite3.Error, KeyError, TypeError, ValueError) as error:
         raise ConfigError(f"{database}: corrupt, or not a netdiag store ({error})") from error
     if integrity != "ok":
         raise ConfigError(f"{database}: corrupt ({integrity})")
-    return found
+    return summary
 
 
-def pack_backup(directory: Path, file: Path, made: str) -> None:
+def pack_backup(directory: Path, file: Path, created_at: str) -> None:
     """Write a backup file atomically. Raises FileExistsError rather than overwriting, and OSError."""
     names = [name for name in ALL_FILES if (directory / name).exists()]
     files = {
         name: {"size": (directory / name).stat().st_size, "sha256": _hash_file(directory / name)} for name in names
     }
-    manifest = {"format": FORMAT, "made": made, "schema": summarize_store(directory / DATABASE).schema, "files": files}
+    manifest = {
+        "format": FORMAT,
+        "made": created_at,
+        "schema": summarize_store(directory / DATABASE).schema,
+        "files": files,
+    }
     (directory / MANIFEST).write_text(json.dumps(manifest, indent=2))
-    draft = directory / "draft.tar"
-    os.close(open_or_create(draft, os.O_WRONLY, 0o600))  # it contains the log, and perhaps the signing key
-    with tarfile.open(draft, "w") as tar:
+    temp_file = directory / "draft.tar"
+    os.close(open_or_create(temp_file, os.O_WRONLY, 0o600))  # it contains the log, and perhaps the signing key
+    with tarfile.open(temp_file, "w") as tar:
         for name in (MANIFEST, *names):
             tar.add(directory / name, name, recursive=False, filter=_remove_owner)
-    flush_to_disk(draft)
-    os.link(draft, file)
+    flush_to_disk(temp_file)
+    os.link(temp_file, file)
     flush_to_disk(file.parent)
 
 
@@ -102,7 +107,7 @@ def unpack_backup(file: Path, into: Path, modes: Mapping[str, int]) -> frozenset
 
 
 def _read_manifest(tar: tarfile.TarFile, members: Mapping[str, tarfile.TarInfo], file: Path) -> Mapping[str, Any]:
-    if MANIFEST not in members or members[MANIFEST].size > _LARGEST:
+    if MANIFEST not in members or members[MANIFEST].size > _MAX_MANIFEST_BYTES:
         raise ConfigError(f"{file}: not a netdiag backup; create one with `netdiag backup FILE`")
     source = tar.extractfile(members[MANIFEST])
     assert source is not None  # a regular file
@@ -115,11 +120,11 @@ def _read_manifest(tar: tarfile.TarFile, members: Mapping[str, tarfile.TarInfo],
         newer = f"{file}: its store has schema {manifest['schema']}, this netdiag supports up to {tables.SCHEMA}"
         raise ConfigError(f"{newer}: install a newer netdiag")
     files: Mapping[str, Any] = manifest["files"]
-    wrong = {
+    invalid = {
         name for name in (*REQUIRED_FILES, *files) if name not in members or name not in files or name not in ALL_FILES
     }
-    if wrong:
-        raise ConfigError(f"{file}: not a complete netdiag backup ({', '.join(sorted(wrong))}); use another one")
+    if invalid:
+        raise ConfigError(f"{file}: not a complete netdiag backup ({', '.join(sorted(invalid))}); use another one")
     return files
 
 

@@ -17,8 +17,8 @@ from bot.core.visit.totals import MAX_TOTALS, SWEEP_KEY, PackedTotals
 
 
 async def get_totals(connection: AsyncConnection, host: str) -> Sequence[PackedTotals]:
-    wanted = select(counter_totals).where(counter_totals.c.host == host)
-    return [PackedTotals(key=row["key"], body=row["body"]) for row in await rows.fetch_all(connection, wanted)]
+    query = select(counter_totals).where(counter_totals.c.host == host)
+    return [PackedTotals(key=row["key"], body=row["body"]) for row in await rows.fetch_all(connection, query)]
 
 
 async def put_totals(connection: AsyncConnection, totals: Mapping[str, PackedTotals], at: datetime) -> None:
@@ -33,24 +33,24 @@ async def get_events(
     connection: AsyncConnection, hosts: Sequence[str], since: datetime
 ) -> Mapping[str, Sequence[Finding]]:
     found: dict[str, list[Finding]] = defaultdict(list)
-    for some in split_items(hosts):
-        wanted = select(events).where(events.c.host.in_(some), events.c.ended >= since).order_by(events.c.ended)
-        for row in await rows.fetch_all(connection, wanted):
+    for batch in split_items(hosts):
+        query = select(events).where(events.c.host.in_(batch), events.c.ended >= since).order_by(events.c.ended)
+        for row in await rows.fetch_all(connection, query):
             found[row["host"]].append(Finding.model_validate_json(zlib.decompress(row["body"])))
     return dict(found)
 
 
 async def put_events(connection: AsyncConnection, hosts: Sequence[HostReport]) -> None:
-    for some in split_items(hosts):
+    for batch in split_items(hosts):
         found = {
             (host.host, period.end, event.fingerprint): zlib.compress(event.model_dump_json().encode())
-            for host in some
+            for host in batch
             for period, event in list_events_to_keep(host)
         }
         if found:
             columns = ("host", "ended", "fingerprint", "body")
-            made = [dict(zip(columns, (*key, body), strict=True)) for key, body in found.items()]
-            await upsert_rows(connection, events, made)
+            new_rows = [dict(zip(columns, (*key, body), strict=True)) for key, body in found.items()]
+            await upsert_rows(connection, events, new_rows)
             await _delete_surplus(connection, events, [host for host, _, _ in found], (events.c.ended,), MAX_EVENTS)
 
 
@@ -58,11 +58,11 @@ async def _delete_surplus(
     connection: AsyncConnection,
     table: Table,
     hosts: Sequence[str],
-    worth: Sequence[ColumnElement[bool] | Column[datetime]],
-    most: int,
+    order_by: Sequence[ColumnElement[bool] | Column[datetime]],
+    limit: int,
 ) -> None:
-    """Keep only the `most` rows of each host that are highest in `worth`."""
-    place = func.row_number().over(partition_by=table.c.host, order_by=[part.desc() for part in worth])
-    ranked = select(*table.primary_key, place.label("place")).where(table.c.host.in_(set(hosts))).subquery()
-    surplus = select(*(ranked.c[column.name] for column in table.primary_key)).where(ranked.c.place > most)
+    """Keep only the `limit` rows of each host that are highest in `order_by`."""
+    rank = func.row_number().over(partition_by=table.c.host, order_by=[part.desc() for part in order_by])
+    ranked = select(*table.primary_key, rank.label("place")).where(table.c.host.in_(set(hosts))).subquery()
+    surplus = select(*(ranked.c[column.name] for column in table.primary_key)).where(ranked.c.place > limit)
     await connection.execute(delete(table).where(tuple_(*table.primary_key).in_(surplus)))

@@ -14,17 +14,17 @@ if TYPE_CHECKING:
 
 Item = TypeVar("Item")
 
-HOSTS_AT_ONCE = 200
+BATCH_SIZE = 200
 """Hosts per batch of rows. A whole fleet at once would use too much memory."""
 
 
-def split_items(items: Sequence[Item], size: int = HOSTS_AT_ONCE) -> Iterator[Sequence[Item]]:
+def split_items(items: Sequence[Item], size: int = BATCH_SIZE) -> Iterator[Sequence[Item]]:
     return (items[begin : begin + size] for begin in range(0, len(items), size))
 
 
-def escape_text(said: str) -> str:
+def escape_text(text: str) -> str:
     """Escape NUL bytes and unpaired surrogates, which databases refuse. Text from hosts may contain anything."""
-    return said.replace("\0", "\\x00").encode("utf-8", "backslashreplace").decode()
+    return text.replace("\0", "\\x00").encode("utf-8", "backslashreplace").decode()
 
 
 def format_row(record: "DataclassInstance", **changed: Any) -> Mapping[str, Any]:
@@ -41,8 +41,8 @@ def _compose_upsert(table: Table, dialect: str) -> Executable:
     insert: Any = sqlite.insert
     if dialect == "postgresql":
         from sqlalchemy.dialects.postgresql import insert  # noqa: PLC0415 - slow to import, and rarely needed
-    added = insert(table)
+    statement = insert(table)
     keys = [column.name for column in table.primary_key]
-    rest = {column.name: added.excluded[column.name] for column in table.columns if column.name not in keys}
-    upsert: Executable = added.on_conflict_do_update(index_elements=keys, set_=rest)
+    rest = {column.name: statement.excluded[column.name] for column in table.columns if column.name not in keys}
+    upsert: Executable = statement.on_conflict_do_update(index_elements=keys, set_=rest)
     return upsert

@@ -41,13 +41,16 @@ async def list_keys(connection: AsyncConnection, host: str) -> Sequence[str]:
 
 async def read_newest_times(connection: AsyncConnection, host: str) -> Mapping[str, tuple[int, datetime]]:
     """The ID of each series of a host that has points, and the end of its newest point, by key."""
-    one, point = tables.series.c, tables.points.c
+    columns, point = tables.series.c, tables.points.c
     # One subquery for each step, finest first: each reads one end of a range of the primary key.
-    ends = [
-        select(func.max(point.at)).where(point.series == one.id, point.step == step).scalar_subquery() + step * SECOND
+    end_times = [
+        select(func.max(point.at)).where(point.series == columns.id, point.step == step).scalar_subquery()
+        + step * SECOND
         for step in reversed(STEPS)
     ]
-    found = await connection.execute(select(one.key, one.id, func.coalesce(*ends)).where(one.host == host))
+    found = await connection.execute(
+        select(columns.key, columns.id, func.coalesce(*end_times)).where(columns.host == host)
+    )
     return {key: (number, from_microseconds(at)) for key, number, at in found if at is not None}
 
 
@@ -55,26 +58,26 @@ async def read_series(
     connection: AsyncConnection, hosts: Sequence[str], since: datetime, key: str | None = None
 ) -> Mapping[SeriesKey, Sequence[Point]]:
     """Every series of these hosts, or only those with one key. A point that covers `since` is included."""
-    asked: ColumnElement[bool] = tables.series.c.host.in_(hosts)
+    condition: ColumnElement[bool] = tables.series.c.host.in_(hosts)
     if key is not None:
-        asked &= tables.series.c.key == key
-    return await _fetch_series(connection, asked, since)
+        condition &= tables.series.c.key == key
+    return await _fetch_series(connection, condition, since)
 
 
 async def read_some_series(
-    connection: AsyncConnection, wanted: Collection[SeriesKey], since: datetime
+    connection: AsyncConnection, series_keys: Collection[SeriesKey], since: datetime
 ) -> Mapping[SeriesKey, Sequence[Point]]:
-    hosts, keys = sorted({host for host, _ in wanted}), {key for _, key in wanted}
+    hosts, keys = sorted({host for host, _ in series_keys}), {key for _, key in series_keys}
     found: dict[SeriesKey, Sequence[Point]] = {}
-    for some in split_items(hosts):
-        ids = await _fetch_series_ids(connection, set(some), keys)
-        asked = tables.series.c.id.in_([number for place, number in ids.items() if place in wanted])
-        found |= await _fetch_series(connection, asked, since)
+    for batch in split_items(hosts):
+        ids = await _fetch_series_ids(connection, set(batch), keys)
+        condition = tables.series.c.id.in_([number for series_key, number in ids.items() if series_key in series_keys])
+        found |= await _fetch_series(connection, condition, since)
     return found
 
 
 async def _fetch_series(
-    connection: AsyncConnection, asked: ColumnElement[bool], since: datetime
+    connection: AsyncConnection, condition: ColumnElement[bool], since: datetime
 ) -> Mapping[SeriesKey, Sequence[Point]]:
     found: list[Any] = []
     for step in STEPS:
@@ -82,22 +85,24 @@ async def _fetch_series(
         # of a fleet are a million points, and text would cost more than all their numbers.
         edge = to_microseconds(since) - step * SECOND + (1 if step else 0)
         joined = tables.series.join(tables.points, tables.points.c.series == tables.series.c.id)
-        wanted = select(*(tables.points.c[name] for name in _COLUMNS)).select_from(joined)
-        wanted = wanted.where(asked, tables.points.c.step == step, tables.points.c.at >= edge)
-        found += (await connection.execute(wanted)).all()
-    named = {one.id: (one.host, one.key) for one in await connection.execute(select(tables.series).where(asked))}
+        query = select(*(tables.points.c[name] for name in _COLUMNS)).select_from(joined)
+        query = query.where(condition, tables.points.c.step == step, tables.points.c.at >= edge)
+        found += (await connection.execute(query)).all()
+    named = {
+        item.id: (item.host, item.key) for item in await connection.execute(select(tables.series).where(condition))
+    }
     return await asyncio.to_thread(_group_points, named, found)  # in a thread, so that the event loop is not blocked
 
 
 def _group_points(named: Mapping[int, SeriesKey], found: Sequence[Any]) -> Mapping[SeriesKey, Sequence[Point]]:
     moments: dict[int, datetime] = {}
-    made: dict[int, list[Point]] = defaultdict(list)
+    by_series: dict[int, list[Point]] = defaultdict(list)
     for series, at, step, count, mean, least, greatest, limit in found:
         when = moments.get(at) or moments.setdefault(at, from_microseconds(at))
         low, high = mean if least is None else least, mean if greatest is None else greatest
         point = Point(when, step, count, low, high, mean, limit)
-        made[series].append(point)
-    return {named[series]: sorted(points, key=attrgetter("at")) for series, points in made.items()}
+        by_series[series].append(point)
+    return {named[series]: sorted(points, key=attrgetter("at")) for series, points in by_series.items()}
 
 
 def format_point_row(series: int, point: Point) -> Mapping[str, Any]:
@@ -113,17 +118,17 @@ def format_point_row(series: int, point: Point) -> Mapping[str, Any]:
     }
 
 
-def parse_point_row(found: RowMapping) -> Point:
-    mean = found["mean"]
-    low, high = (mean if found[name] is None else found[name] for name in ("low", "high"))
-    return Point(from_microseconds(found["at"]), found["step"], found["count"], low, high, mean, found["limit"])
+def parse_point_row(row: RowMapping) -> Point:
+    mean = row["mean"]
+    low, high = (mean if row[name] is None else row[name] for name in ("low", "high"))
+    return Point(from_microseconds(row["at"]), row["step"], row["count"], low, high, mean, row["limit"])
 
 
 async def _fetch_series_ids(
     connection: AsyncConnection, hosts: set[str], keys: Collection[str] | None = None
 ) -> dict[SeriesKey, int]:
-    one = tables.series.c
-    wanted = select(one.host, one.key, one.id).where(one.host.in_(hosts))
+    columns = tables.series.c
+    query = select(columns.host, columns.key, columns.id).where(columns.host.in_(hosts))
     if keys is not None:
-        wanted = wanted.where(one.key.in_(keys))
-    return {(host, key): number for host, key, number in (await connection.execute(wanted)).all()}
+        query = query.where(columns.key.in_(keys))
+    return {(host, key): number for host, key, number in (await connection.execute(query)).all()}

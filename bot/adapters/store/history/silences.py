@@ -8,16 +8,16 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from bot.adapters.store import rows
 from bot.adapters.store.history.rows import escape_text, format_row, upsert_rows
-from bot.adapters.store.history.tables import norms, pauses, silences
+from bot.adapters.store.history.tables import baselines, pauses, silences
 from bot.core.faults.silence import Silence
 from bot.core.sweep.sweep import Pause
 from bot.core.trends.history import Baseline
 
 
 async def get_silences(connection: AsyncConnection, now: datetime) -> Sequence[Silence]:
-    there = (silences.c.begun <= now) & (silences.c.until > now)
-    wanted = select(silences).where(there, or_(silences.c.ended.is_(None), silences.c.ended > now))
-    found = await rows.fetch_all(connection, wanted.order_by(silences.c.begun, silences.c.id))
+    is_active = (silences.c.begun <= now) & (silences.c.until > now)
+    query = select(silences).where(is_active, or_(silences.c.ended.is_(None), silences.c.ended > now))
+    found = await rows.fetch_all(connection, query.order_by(silences.c.begun, silences.c.id))
     return [Silence(**row) for row in found]
 
 
@@ -26,8 +26,8 @@ async def put_silence(connection: AsyncConnection, silence: Silence) -> None:
 
 
 async def get_pauses(connection: AsyncConnection, now: datetime) -> Sequence[Pause]:
-    wanted = select(pauses).where(pauses.c.until > now).order_by(pauses.c.sweep)
-    return [Pause(**row) for row in await rows.fetch_all(connection, wanted)]
+    query = select(pauses).where(pauses.c.until > now).order_by(pauses.c.sweep)
+    return [Pause(**row) for row in await rows.fetch_all(connection, query)]
 
 
 async def put_pause(connection: AsyncConnection, pause: Pause) -> None:
@@ -35,9 +35,9 @@ async def put_pause(connection: AsyncConnection, pause: Pause) -> None:
 
 
 async def get_baselines(connection: AsyncConnection, subjects: Sequence[str]) -> Sequence[Baseline]:
-    wanted = select(norms).where(norms.c.subject.in_(subjects)).order_by(norms.c.subject, norms.c.key)
-    return [Baseline(**row) for row in await rows.fetch_all(connection, wanted)]
+    query = select(baselines).where(baselines.c.subject.in_(subjects)).order_by(baselines.c.subject, baselines.c.key)
+    return [Baseline(**row) for row in await rows.fetch_all(connection, query)]
 
 
-async def put_baselines(connection: AsyncConnection, learnt: Sequence[Baseline]) -> None:
-    await upsert_rows(connection, norms, [format_row(norm) for norm in learnt])
+async def put_baselines(connection: AsyncConnection, new_baselines: Sequence[Baseline]) -> None:
+    await upsert_rows(connection, baselines, [format_row(baseline) for baseline in new_baselines])

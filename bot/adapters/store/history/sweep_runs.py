@@ -12,56 +12,65 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from bot.adapters.store import rows
 from bot.adapters.store.history.rows import escape_text, format_row, upsert_rows
-from bot.adapters.store.history.tables import fires
+from bot.adapters.store.history.tables import sweep_runs
 from bot.core.change.legacy_text import read_suppression
-from bot.core.sweep.digest import LONG_PARTS, Digest
+from bot.core.sweep.digest import EMPTY_LARGE_FIELDS, Digest
 from bot.core.sweep.run import ACTIVE_PHASES, RunPhase, SweepRun, resolve_claim
 
-MOST_SHORT = 1_000_000
+MAX_SHORT_DIGEST_BYTES = 1_000_000
 """Upper bound, in all but rare cases, on the bytes of a digest without its long parts."""
 _LONG_PARTS_FOLLOW = re.compile(rb'"quiet":(true|false)(?=,"items":)')
 
 
 async def get_run(connection: AsyncConnection, sweep: str, due: datetime) -> SweepRun | None:
-    here = (fires.c.sweep == sweep) & (fires.c.due == due)
-    row = await rows.fetch_first(connection, select(fires).where(here))
+    condition = (sweep_runs.c.sweep == sweep) & (sweep_runs.c.due == due)
+    row = await rows.fetch_first(connection, select(sweep_runs).where(condition))
     return None if row is None else _parse_run(row)
 
 
-async def claim_run(connection: AsyncConnection, fire: SweepRun, lease: float) -> SweepRun | None:
-    taken = resolve_claim(await get_run(connection, fire.sweep, fire.due), fire, lease)
-    if taken is not None:
-        await put_run(connection, taken)
-    return taken
+async def claim_run(connection: AsyncConnection, sweep_run: SweepRun, lease: float) -> SweepRun | None:
+    claimed = resolve_claim(await get_run(connection, sweep_run.sweep, sweep_run.due), sweep_run, lease)
+    if claimed is not None:
+        await put_run(connection, claimed)
+    return claimed
 
 
-async def insert_new_runs(connection: AsyncConnection, noted: Sequence[SweepRun]) -> Sequence[SweepRun]:
-    if not noted:
+async def insert_new_runs(connection: AsyncConnection, runs: Sequence[SweepRun]) -> Sequence[SweepRun]:
+    if not runs:
         return []
-    times = sorted(run.due for run in noted)
-    near = fires.c.sweep.in_({run.sweep for run in noted}) & fires.c.due.between(times[0], times[-1])
-    known = set(map(tuple, await connection.execute(select(fires.c.sweep, fires.c.due).where(near))))
-    new = [run for run in noted if (run.sweep, run.due) not in known]
-    await upsert_rows(connection, fires, [_format_run(run) for run in new])
+    times = sorted(run.due for run in runs)
+    in_range = sweep_runs.c.sweep.in_({run.sweep for run in runs}) & sweep_runs.c.due.between(times[0], times[-1])
+    existing = set(map(tuple, await connection.execute(select(sweep_runs.c.sweep, sweep_runs.c.due).where(in_range))))
+    new = [run for run in runs if (run.sweep, run.due) not in existing]
+    await upsert_rows(connection, sweep_runs, [_format_run(run) for run in new])
     return new
 
 
 async def update_heartbeat(connection: AsyncConnection, sweep: str, due: datetime, owner: str, now: datetime) -> bool:
-    owned = (fires.c.sweep == sweep) & (fires.c.due == due) & (fires.c.owner == owner)
-    alive = owned & fires.c.phase.in_([phase.value for phase in ACTIVE_PHASES])
-    return bool((await connection.execute(update(fires).where(alive).values(beat=now))).rowcount)
+    owned = (sweep_runs.c.sweep == sweep) & (sweep_runs.c.due == due) & (sweep_runs.c.owner == owner)
+    alive = owned & sweep_runs.c.phase.in_([phase.value for phase in ACTIVE_PHASES])
+    return bool((await connection.execute(update(sweep_runs).where(alive).values(beat=now))).rowcount)
 
 
-async def get_owned_run(connection: AsyncConnection, fire: SweepRun) -> SweepRun | None:
-    held = await get_run(connection, fire.sweep, fire.due)
-    return held if held is not None and (held.owner, held.attempt) == (fire.owner, fire.attempt) else None
+async def get_owned_run(connection: AsyncConnection, sweep_run: SweepRun) -> SweepRun | None:
+    stored = await get_run(connection, sweep_run.sweep, sweep_run.due)
+    return (
+        stored
+        if stored is not None and (stored.owner, stored.attempt) == (sweep_run.owner, sweep_run.attempt)
+        else None
+    )
 
 
-async def update_run(connection: AsyncConnection, fire: SweepRun) -> bool:
-    here = (fires.c.sweep == fire.sweep) & (fires.c.due == fire.due)
-    same = here & (fires.c.owner == fire.owner) & (fires.c.attempt == fire.attempt)
-    values = {"phase": fire.phase.value, "why": escape_text(fire.why), "ended": fire.ended, "told": fire.told}
-    return bool((await connection.execute(update(fires).where(same).values(**values))).rowcount)
+async def update_run(connection: AsyncConnection, sweep_run: SweepRun) -> bool:
+    condition = (sweep_runs.c.sweep == sweep_run.sweep) & (sweep_runs.c.due == sweep_run.due)
+    same = condition & (sweep_runs.c.owner == sweep_run.owner) & (sweep_runs.c.attempt == sweep_run.attempt)
+    values = {
+        "phase": sweep_run.phase.value,
+        "why": escape_text(sweep_run.why),
+        "ended": sweep_run.ended,
+        "told": sweep_run.told,
+    }
+    return bool((await connection.execute(update(sweep_runs).where(same).values(**values))).rowcount)
 
 
 async def list_runs(
@@ -71,21 +80,21 @@ async def list_runs(
     since: datetime | None,
     limit: int,
     *,
-    whole: bool = True,
+    full_digest: bool = True,
 ) -> Sequence[SweepRun]:
-    wanted = select(fires).order_by(fires.c.due.desc(), fires.c.sweep).limit(limit)
+    query = select(sweep_runs).order_by(sweep_runs.c.due.desc(), sweep_runs.c.sweep).limit(limit)
     if sweep is not None:
-        wanted = wanted.where(fires.c.sweep == sweep)
+        query = query.where(sweep_runs.c.sweep == sweep)
     if phases:
-        wanted = wanted.where(fires.c.phase.in_([phase.value for phase in phases]))
+        query = query.where(sweep_runs.c.phase.in_([phase.value for phase in phases]))
     if since is not None:
-        wanted = wanted.where(fires.c.due >= since)
-    parse = _parse_digest if whole else parse_short_digest
-    return [_parse_run(row, parse) for row in await rows.fetch_all(connection, wanted)]
+        query = query.where(sweep_runs.c.due >= since)
+    parse = _parse_digest if full_digest else parse_short_digest
+    return [_parse_run(row, parse) for row in await rows.fetch_all(connection, query)]
 
 
-async def put_run(connection: AsyncConnection, fire: SweepRun) -> None:
-    await upsert_rows(connection, fires, [_format_run(fire)])
+async def put_run(connection: AsyncConnection, sweep_run: SweepRun) -> None:
+    await upsert_rows(connection, sweep_runs, [_format_run(sweep_run)])
 
 
 def _format_run(run: SweepRun) -> Mapping[str, Any]:
@@ -96,8 +105,8 @@ def _format_run(run: SweepRun) -> Mapping[str, Any]:
 def format_digest(digest: Digest) -> bytes:
     """A digest as compressed JSON with its long parts last. Each part is serialised separately to save memory."""
     packer = zlib.compressobj()
-    packed = [packer.compress(to_json(digest, exclude=set(LONG_PARTS), by_alias=True)[:-1])]
-    for name in LONG_PARTS:
+    packed = [packer.compress(to_json(digest, exclude=set(EMPTY_LARGE_FIELDS), by_alias=True)[:-1])]
+    for name in EMPTY_LARGE_FIELDS:
         part = memoryview(to_json(digest, include={name}, by_alias=True))
         packed += [packer.compress(b","), packer.compress(part[1:-1])]
     return b"".join([*packed, packer.compress(b"}"), packer.flush()])
@@ -108,17 +117,20 @@ def _parse_digest(packed: bytes) -> Digest:
 
 
 def parse_short_digest(packed: bytes) -> Digest:
-    start = zlib.decompressobj().decompress(packed, MOST_SHORT)
+    start = zlib.decompressobj().decompress(packed, MAX_SHORT_DIGEST_BYTES)
     if (found := _LONG_PARTS_FOLLOW.search(start)) is None:  # an older release wrote them in another order
         return _parse_digest(packed).shorten()
     return Digest.model_validate_json(start[: found.end()] + b"}")
 
 
 def _upgrade_digest(digest: Digest) -> Digest:
-    held = (
-        one if one.rate_capped or one.brief else one.model_copy(update=read_suppression(one.why)) for one in digest.held
+    suppressed = (
+        suppressed
+        if suppressed.rate_capped or suppressed.brief
+        else suppressed.model_copy(update=read_suppression(suppressed.why))
+        for suppressed in digest.held
     )
-    return digest.model_copy(update={"held": tuple(held)}) if digest.held else digest
+    return digest.model_copy(update={"held": tuple(suppressed)}) if digest.held else digest
 
 
 def _parse_run(row: RowMapping, parse: Callable[[bytes], Digest] = _parse_digest) -> SweepRun:

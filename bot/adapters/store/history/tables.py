@@ -5,7 +5,7 @@ from sqlalchemy import BigInteger, Boolean, Column, Double, Index, Integer, Larg
 from bot.adapters.store.tables import metadata as metadata  # noqa: PLC0414 - with the tables below it is the complete schema
 from bot.adapters.store.times import Time
 
-fires = Table(
+sweep_runs = Table(
     "fires",
     metadata,
     Column("sweep", String(255), primary_key=True),
@@ -22,7 +22,7 @@ fires = Table(
     Column("digest", LargeBinary),
 )
 """Runs of sweeps. `digest` is JSON, compressed with zlib because heat maps are repetitive."""
-Index("fires_due", fires.c.due)
+Index("fires_due", sweep_runs.c.due)
 
 visits = Table(
     "visits",
@@ -113,7 +113,7 @@ events = Table(
 )
 """Findings about a period in the past. `body` is the finding as JSON, compressed with zlib."""
 
-norms = Table(
+baselines = Table(
     "norms",
     metadata,
     Column("subject", String(512), primary_key=True),

@@ -11,15 +11,15 @@ from bot.core.change.approval.admission import (
     OPEN_STATES,
     Admission,
     admit_proposal,
-    ask_again,
-    does_same_work,
+    has_same_behavior,
+    record_repeated_request,
     replace_change,
 )
 from bot.core.change.approval.execution import (
-    CLAIM_LEASE,
+    CLAIM_LEASE_SECONDS,
     claim_change,
     end_expired_claim,
-    explain_rest,
+    explain_stability_wait,
     has_claim_ended,
     mark_reverted,
     record_effect,
@@ -29,8 +29,8 @@ from bot.core.change.approval.execution import (
     release_claim,
     resolve_unknown,
     seconds_until_ready,
-    settle_by_hand,
     settle_change,
+    settle_manually,
     stop_rollout,
 )
 from bot.core.change.approval.record import (
@@ -42,18 +42,18 @@ from bot.core.change.approval.record import (
     Effect,
     Transitioned,
     Vote,
-    is_under_way,
+    is_in_progress,
 )
 from bot.core.change.approval.transition_request import CLOCK_TOLERANCE, explain_expiry
 from bot.core.change.approval.transition_table import (
-    CLOSING_STATES,
     FINAL_STATES,
     IN_FLIGHT_STATES,
-    LATE_ANSWERS,
+    INVALID_TRANSITION_MESSAGES,
+    MANUAL_OUTCOMES,
     REFUSAL_EVENTS,
     TRANSITIONS,
-    ChangeRequest,
     ChangeState,
+    ChangeTransition,
     transition_diagram,
 )
 from bot.core.change.approval.votes import (

@@ -7,7 +7,7 @@ from typing import Any
 
 from bot.core.change.approval.record import ChangeRecord, Decision, Transitioned
 from bot.core.change.approval.transition_request import TransitionRequest, explain_expiry
-from bot.core.change.approval.transition_table import ChangeRequest, ChangeState
+from bot.core.change.approval.transition_table import ChangeState, ChangeTransition
 from bot.core.change.change import Change, Plan
 from bot.core.change.sequence import list_steps
 from bot.core.timestamps import parse_timestamp
@@ -17,7 +17,18 @@ OPEN_STATES = (ChangeState.PENDING, ChangeState.APPROVED, ChangeState.CLAIMED, C
 
 MAX_LATER_RUNS = 20
 
-_WORK = ("steps", "precondition", "inverse", "verify", "lasting", "lasts", "risk", "takes", "rests", "step_limit")
+_BEHAVIOR_FIELDS = (
+    "steps",
+    "precondition",
+    "inverse",
+    "verify",
+    "lasting",
+    "lasts",
+    "risk",
+    "takes",
+    "rests",
+    "step_limit",
+)
 """The plan fields that define its behaviour and risk. The wording is excluded: it varies with the host's load."""
 
 Fix = tuple[str, Mapping[str, Any]]
@@ -25,52 +36,60 @@ Fix = tuple[str, Mapping[str, Any]]
 
 @dataclass(frozen=True, slots=True)
 class Admission:
-    """`record` is the proposal to vote on, new or existing. `moves` must be stored in order."""
+    """`record` is the proposal to vote on, new or existing. `transitions` must be stored in order."""
 
     record: ChangeRecord
-    moves: tuple[Transitioned, ...] = ()
+    transitions: tuple[Transitioned, ...] = ()
 
 
 def admit_proposal(
-    made: Transitioned, known: Sequence[ChangeRecord], now: datetime, *, offered: Collection[Fix] = ()
+    proposal: Transitioned, open_records: Sequence[ChangeRecord], now: datetime, *, offered: Collection[Fix] = ()
 ) -> Admission:
-    """Admit a proposal or keep the open one. `known` has the host's open changes, `offered` the finding's fixes."""
-    new = made.record
-    rivals = [
-        old for old in known if not explain_expiry(old.change, now) and _competes(old.change, new.change, offered)
+    """Admit a proposal or keep the open one. `open_records` has the host's open changes, `offered` the finding's fixes."""
+    new = proposal.record
+    competing = [
+        old
+        for old in open_records
+        if not explain_expiry(old.change, now) and _competes(old.change, new.change, offered)
     ]
-    why = {old.change.id: _explain_replacement(old, new, now) for old in rivals}
-    kept = [old for old in rivals if not why[old.change.id]]
-    survivor = max(kept, key=lambda old: (OPEN_STATES.index(old.state), len(old.votes)), default=new)
-    moves = [
-        replace_change(old, survivor, why[old.change.id] or "it was proposed twice", now)
-        for old in rivals
+    replacement_reasons = {old.change.id: _explain_replacement(old, new, now) for old in competing}
+    still_valid = [old for old in competing if not replacement_reasons[old.change.id]]
+    survivor = max(still_valid, key=lambda old: (OPEN_STATES.index(old.state), len(old.votes)), default=new)
+    transitions = [
+        replace_change(old, survivor, replacement_reasons[old.change.id] or "it was proposed twice", now)
+        for old in competing
         if old.state is ChangeState.PENDING and old is not survivor
     ]
-    last = made if survivor is new else ask_again(survivor, new.asker, new.run, now)
-    return Admission(last.record, tuple(move for move in (*moves, last) if isinstance(move, Transitioned)))
+    last = proposal if survivor is new else record_repeated_request(survivor, new.asker, new.run, now)
+    return Admission(
+        last.record, tuple(transition for transition in (*transitions, last) if isinstance(transition, Transitioned))
+    )
 
 
-def does_same_work(one: Plan, other: Plan) -> bool:
+def has_same_behavior(plan: Plan, other: Plan) -> bool:
     """Whether two plans have the same commands, checks and risk, which implies that the host has not changed."""
-    return all(getattr(one, part) == getattr(other, part) for part in _WORK)
+    return all(getattr(plan, part) == getattr(other, part) for part in _BEHAVIOR_FIELDS)
 
 
-def replace_change(record: ChangeRecord, by: ChangeRecord, why: str, now: datetime) -> Decision:
-    turn = TransitionRequest(record, ChangeRequest.REPLACE, by.asker, now)
-    if late := turn.late:
-        return turn.refuse(late)
-    new = by.change.id
-    return turn.move(ChangeState.REPLACED, {"by": new}, reason=f"replaced by change {new}: {why}", replaced_by=new)
+def replace_change(record: ChangeRecord, replacement: ChangeRecord, reason: str, now: datetime) -> Decision:
+    transition = TransitionRequest(record, ChangeTransition.REPLACE, replacement.asker, now)
+    if problem := transition.invalid_transition_reason:
+        return transition.refuse(problem)
+    new = replacement.change.id
+    return transition.move_to(
+        ChangeState.REPLACED, {"by": new}, reason=f"replaced by change {new}: {reason}", replaced_by=new
+    )
 
 
-def ask_again(record: ChangeRecord, asker: str, run: str, now: datetime) -> Decision:
+def record_repeated_request(record: ChangeRecord, requester: str, run: str, now: datetime) -> Decision:
     """Record that another run proposed the same fix. The requester does not change."""
-    turn = TransitionRequest(record, ChangeRequest.ASK, asker, now)
-    if late := turn.late or ("this run is already recorded" if run in {"", record.run, *record.later_runs} else ""):
-        return turn.refuse(late)
+    transition = TransitionRequest(record, ChangeTransition.REQUEST_AGAIN, requester, now)
+    if problem := transition.invalid_transition_reason or (
+        "this run is already recorded" if run in {"", record.run, *record.later_runs} else ""
+    ):
+        return transition.refuse(problem)
     runs = (*record.later_runs, run)[-MAX_LATER_RUNS:]
-    return turn.move(record.state, {"run": run}, reason=record.reason, later_runs=runs)
+    return transition.move_to(record.state, {"run": run}, reason=record.reason, later_runs=runs)
 
 
 def _competes(old: Change, new: Change, offered: Collection[Fix]) -> bool:
@@ -85,14 +104,14 @@ def _competes(old: Change, new: Change, offered: Collection[Fix]) -> bool:
 
 def _explain_replacement(old: ChangeRecord, new: ChangeRecord, now: datetime) -> str:
     if (old.change.host_key, old.change.with_) != (new.change.host_key, new.change.with_) or not all(
-        does_same_work(one.plan, other.plan)
-        for one, other in zip(list_steps(old.change), list_steps(new.change), strict=False)
+        has_same_behavior(change.plan, other.plan)
+        for change, other in zip(list_steps(old.change), list_steps(new.change), strict=False)
     ):
         return "the host has changed"
     if old.state is not ChangeState.PENDING or old.votes or old.change.follows:  # other changes depend on it
         return ""
     created, expires = parse_timestamp(old.change.created), parse_timestamp(old.change.expires)
-    hosts, others = ([one.host for one in record.change.others] for record in (old, new))
+    hosts, others = ([other.host for other in record.change.others] for record in (old, new))
     reasons = (
         (old.approval != new.approval, "the access policy has changed"),
         (hosts != others, "the set of hosts has changed"),
@@ -102,4 +121,4 @@ def _explain_replacement(old: ChangeRecord, new: ChangeRecord, now: datetime) ->
         (old.change.fingerprint != new.change.fingerprint and not old.change.reason, "it was for another finding"),
         (expires - now < (expires - created) / 4, "it was about to expire"),
     )
-    return next((why for holds, why in reasons if holds), "")
+    return next((reason for applies, reason in reasons if applies), "")

@@ -23,7 +23,7 @@ class Vote(FrozenModel):
     actor: str
     at: str
     self_approval: bool = False
-    why: str = Field(default="", exclude_if=lambda why: not why)
+    why: str = Field(default="", exclude_if=lambda reason: not reason)
 
 
 class Effect(StrEnum):
@@ -78,7 +78,7 @@ class ChangeRecord(FrozenModel):
     """Later runs that proposed the same fix. Their threads also receive the outcome."""
     measured_at: str = Field(default="", exclude_if=lambda at: not at)
     """When the effect was stored (UTC)."""
-    stopped: str = Field(default="", exclude_if=lambda why: not why)
+    stopped: str = Field(default="", exclude_if=lambda reason: not reason)
     output: str = Field(default="", exclude_if=lambda output: not output)
     """The end of a declared script's output, safe to display. It stays out of the audit log, which cannot be edited."""
 
@@ -87,7 +87,7 @@ class ChangeRecord(FrozenModel):
         return ", ".join(vote.person + (" (own change)" if vote.self_approval else "") for vote in self.votes)
 
 
-def is_under_way(record: ChangeRecord) -> bool:
+def is_in_progress(record: ChangeRecord) -> bool:
     """Whether a change is done while its later steps are still being applied or rolled back."""
     return record.state is ChangeState.DONE and bool(record.change.later) and not record.effect_note
 
@@ -115,12 +115,12 @@ Decision = Transitioned | Declined
 
 @dataclass(frozen=True, slots=True)
 class Conditions:
-    """Freshly read conditions for a decision. `now` is timezone-aware; `halted` is the kill switch's reason, or ""."""
+    """Freshly read conditions for a decision. `now` is timezone-aware; `halt_reason` is the kill switch's reason, or ""."""
 
     now: datetime
     policy: Policy
     host: Host
-    halted: str = ""
+    halt_reason: str = ""
 
 
 @dataclass(frozen=True, slots=True)

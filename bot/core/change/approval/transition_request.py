@@ -8,11 +8,11 @@ from typing import Any
 from bot.core.audit import AuditEvent
 from bot.core.change.approval.record import ChangeRecord, Declined, Transitioned
 from bot.core.change.approval.transition_table import (
-    LATE_ANSWERS,
+    INVALID_TRANSITION_MESSAGES,
     REFUSAL_EVENTS,
     TRANSITIONS,
-    ChangeRequest,
     ChangeState,
+    ChangeTransition,
 )
 from bot.core.change.change import Change
 from bot.core.change.policy import PolicyDenial
@@ -36,17 +36,17 @@ class TransitionRequest:
     """One decision in progress. `actor` is an `Actor.key` or `system:…`; `data` is added to its audit events."""
 
     record: ChangeRecord
-    act: ChangeRequest
+    kind: ChangeTransition
     actor: str
     now: datetime
     data: Mapping[str, Any] = field(default_factory=dict)
 
     @property
-    def late(self) -> str:
+    def invalid_transition_reason(self) -> str:
         record = self.record
-        if (record.state, self.act) in TRANSITIONS:
+        if (record.state, self.kind) in TRANSITIONS:
             return ""
-        return LATE_ANSWERS[record.state].format(
+        return INVALID_TRANSITION_MESSAGES[record.state].format(
             voters=record.voters or "nobody",
             denied_by=record.denied_by or "someone",
             expires=record.change.expires,
@@ -54,37 +54,37 @@ class TransitionRequest:
         )
 
     @property
-    def over(self) -> bool:
+    def is_expired(self) -> bool:
         return bool(explain_expiry(self.record.change, self.now))
 
     @property
-    def lapsed(self) -> bool:
+    def is_lease_expired(self) -> bool:
         return self.record.lease is None or self.now >= parse_timestamp(self.record.lease)
 
     @property
-    def broken(self) -> str:
+    def digest_mismatch(self) -> str:
         same = self.record.change.digest == self.record.digest
         return "" if same else "the stored change is not the one that was approved"
 
-    def fenced(self, fence: int) -> str:
+    def explain_stale_fence(self, fence: int) -> str:
         current = self.record.fence
         return "" if fence == current else f"fence {fence} is outdated (now {current}): another process has the claim"
 
-    def move(self, to: ChangeState, data: Mapping[str, Any], *, reason: str, **fields: Any) -> Transitioned:
+    def move_to(self, to: ChangeState, data: Mapping[str, Any], *, reason: str, **fields: Any) -> Transitioned:
         """The record in its next state, with the event. A transition that is not in the table is a bug: KeyError."""
-        kind = TRANSITIONS[self.record.state, self.act][to]
-        moved = self.record.model_copy(update={"state": to, "reason": reason, **fields})
+        kind = TRANSITIONS[self.record.state, self.kind][to]
+        updated = self.record.model_copy(update={"state": to, "reason": reason, **fields})
         return Transitioned(
-            moved, (self._audit_event(kind, moved, {"from": self.record.state.value, "reason": reason, **data}),)
+            updated, (self._audit_event(kind, updated, {"from": self.record.state.value, "reason": reason, **data}),)
         )
 
     def expire(self) -> Transitioned:
         change = self.record.change
-        why = explain_expiry(change, self.now)
-        return self.move(ChangeState.EXPIRED, {"expires": change.expires}, reason=why, owner=None, lease=None)
+        reason = explain_expiry(change, self.now)
+        return self.move_to(ChangeState.EXPIRED, {"expires": change.expires}, reason=reason, owner=None, lease=None)
 
     def refuse(self, reason: str, data: Mapping[str, Any] | None = None) -> Declined:
-        kind = REFUSAL_EVENTS.get(self.act)
+        kind = REFUSAL_EVENTS.get(self.kind)
         successor = self.record.replaced_by or self.record.reverted_by  # named in the reason for a late request
         data = {"reason": reason, **({"other": successor} if successor else {}), **(data or {})}
         events = (self._audit_event(kind, self.record, data),) if kind else ()
@@ -94,6 +94,6 @@ class TransitionRequest:
         return replace(self.refuse(denial.reason), kind=denial.kind)
 
     def _audit_event(self, kind: str, record: ChangeRecord, data: Mapping[str, Any]) -> AuditEvent:
-        about = {"state": record.state.value, "digest": record.digest, "host": record.change.host}
-        facts = {**about, **self.data, **data}
-        return AuditEvent(kind, self.actor, format_timestamp(self.now), record.change.id, facts)
+        base_data = {"state": record.state.value, "digest": record.digest, "host": record.change.host}
+        event_data = {**base_data, **self.data, **data}
+        return AuditEvent(kind, self.actor, format_timestamp(self.now), record.change.id, event_data)

@@ -22,11 +22,11 @@ class ChangeState(StrEnum):
     REVERTED = "reverted"
 
 
-class ChangeRequest(StrEnum):
+class ChangeTransition(StrEnum):
     """What can be requested for a change."""
 
     PROPOSE = "propose"
-    ASK = "ask"
+    REQUEST_AGAIN = "ask"
     REPLACE = "replace"
     APPROVE = "approve"
     DENY = "deny"
@@ -34,13 +34,13 @@ class ChangeRequest(StrEnum):
     EXPIRE = "expire"
     CLAIM = "claim"
     RELEASE = "release"
-    LAPSE = "lapse"
+    EXPIRE_CLAIM = "lapse"
     INTENT = "intent"
     SETTLE = "settle"
     RESOLVE = "resolve"
-    WONDER = "wonder"
-    CLOSE = "close"
-    NOTE = "note"
+    STILL_UNKNOWN = "wonder"
+    SETTLE_MANUALLY = "close"
+    RECORD_EFFECT = "note"
     REVERT = "revert"
     STOP = "stop"
 
@@ -52,70 +52,70 @@ _OUTCOMES = MappingProxyType(
 FINAL_STATES = frozenset({*_OUTCOMES, ChangeState.DENIED, ChangeState.EXPIRED, ChangeState.REPLACED})
 """A change in one of these states is never applied (again)."""
 
-CLOSING_STATES = (ChangeState.DONE, ChangeState.FAILED, ChangeState.REVERTED)
+MANUAL_OUTCOMES = (ChangeState.DONE, ChangeState.FAILED, ChangeState.REVERTED)
 """The outcomes that an operator may record for a change whose outcome is unknown."""
 
 IN_FLIGHT_STATES = frozenset({ChangeState.CLAIMED, ChangeState.INTENT})
 """At most one change per host is in one of these states: the journal refuses a second claim."""
 
-TRANSITIONS: Mapping[tuple[ChangeState | None, ChangeRequest], Mapping[ChangeState, str]] = MappingProxyType(
+TRANSITIONS: Mapping[tuple[ChangeState | None, ChangeTransition], Mapping[ChangeState, str]] = MappingProxyType(
     {
-        (None, ChangeRequest.PROPOSE): {ChangeState.PENDING: "ChangeProposed"},
-        (ChangeState.PENDING, ChangeRequest.ASK): {ChangeState.PENDING: "ChangeAskedAgain"},
-        (ChangeState.APPROVED, ChangeRequest.ASK): {ChangeState.APPROVED: "ChangeAskedAgain"},
-        (ChangeState.PENDING, ChangeRequest.REPLACE): {ChangeState.REPLACED: "ChangeReplaced"},
-        (ChangeState.PENDING, ChangeRequest.APPROVE): {
+        (None, ChangeTransition.PROPOSE): {ChangeState.PENDING: "ChangeProposed"},
+        (ChangeState.PENDING, ChangeTransition.REQUEST_AGAIN): {ChangeState.PENDING: "ChangeAskedAgain"},
+        (ChangeState.APPROVED, ChangeTransition.REQUEST_AGAIN): {ChangeState.APPROVED: "ChangeAskedAgain"},
+        (ChangeState.PENDING, ChangeTransition.REPLACE): {ChangeState.REPLACED: "ChangeReplaced"},
+        (ChangeState.PENDING, ChangeTransition.APPROVE): {
             ChangeState.PENDING: "VoteCast",
             ChangeState.APPROVED: "ChangeApproved",
             ChangeState.EXPIRED: "ChangeExpired",
         },
-        (ChangeState.PENDING, ChangeRequest.DENY): {ChangeState.DENIED: "ChangeDenied"},
-        (ChangeState.APPROVED, ChangeRequest.DENY): {ChangeState.DENIED: "ChangeDenied"},
-        (ChangeState.CLAIMED, ChangeRequest.DENY): {ChangeState.DENIED: "ChangeDenied"},
-        (ChangeState.PENDING, ChangeRequest.REVOKE): {ChangeState.PENDING: "VoteRevoked"},
-        (ChangeState.APPROVED, ChangeRequest.REVOKE): {ChangeState.PENDING: "VoteRevoked"},
-        (ChangeState.PENDING, ChangeRequest.EXPIRE): {ChangeState.EXPIRED: "ChangeExpired"},
-        (ChangeState.APPROVED, ChangeRequest.EXPIRE): {ChangeState.EXPIRED: "ChangeExpired"},
-        (ChangeState.APPROVED, ChangeRequest.CLAIM): {
+        (ChangeState.PENDING, ChangeTransition.DENY): {ChangeState.DENIED: "ChangeDenied"},
+        (ChangeState.APPROVED, ChangeTransition.DENY): {ChangeState.DENIED: "ChangeDenied"},
+        (ChangeState.CLAIMED, ChangeTransition.DENY): {ChangeState.DENIED: "ChangeDenied"},
+        (ChangeState.PENDING, ChangeTransition.REVOKE): {ChangeState.PENDING: "VoteRevoked"},
+        (ChangeState.APPROVED, ChangeTransition.REVOKE): {ChangeState.PENDING: "VoteRevoked"},
+        (ChangeState.PENDING, ChangeTransition.EXPIRE): {ChangeState.EXPIRED: "ChangeExpired"},
+        (ChangeState.APPROVED, ChangeTransition.EXPIRE): {ChangeState.EXPIRED: "ChangeExpired"},
+        (ChangeState.APPROVED, ChangeTransition.CLAIM): {
             ChangeState.CLAIMED: "ChangeClaimed",
             ChangeState.PENDING: "VotesVoided",
             ChangeState.EXPIRED: "ChangeExpired",
         },
-        (ChangeState.CLAIMED, ChangeRequest.RELEASE): {ChangeState.APPROVED: "ClaimReleased"},
-        (ChangeState.CLAIMED, ChangeRequest.LAPSE): {ChangeState.APPROVED: "ClaimLapsed"},
-        (ChangeState.CLAIMED, ChangeRequest.INTENT): {
+        (ChangeState.CLAIMED, ChangeTransition.RELEASE): {ChangeState.APPROVED: "ClaimReleased"},
+        (ChangeState.CLAIMED, ChangeTransition.EXPIRE_CLAIM): {ChangeState.APPROVED: "ClaimLapsed"},
+        (ChangeState.CLAIMED, ChangeTransition.INTENT): {
             ChangeState.INTENT: "IntentWritten",
             ChangeState.PENDING: "VotesVoided",
             ChangeState.EXPIRED: "ChangeExpired",
         },
-        (ChangeState.INTENT, ChangeRequest.SETTLE): {**_OUTCOMES, ChangeState.UNKNOWN: "OutcomeUnknown"},
-        (ChangeState.INTENT, ChangeRequest.LAPSE): {ChangeState.UNKNOWN: "OutcomeUnknown"},
-        (ChangeState.UNKNOWN, ChangeRequest.RESOLVE): _OUTCOMES,
-        (ChangeState.UNKNOWN, ChangeRequest.WONDER): {ChangeState.UNKNOWN: "OutcomeStillUnknown"},
-        (ChangeState.UNKNOWN, ChangeRequest.CLOSE): dict.fromkeys(CLOSING_STATES, "ChangeSettledByHand"),
-        (ChangeState.DONE, ChangeRequest.NOTE): {ChangeState.DONE: "EffectObserved"},
-        (ChangeState.DONE, ChangeRequest.REVERT): {ChangeState.REVERTED: "ChangeReverted"},
-        **{(state, ChangeRequest.STOP): {state: "RolloutStopped"} for state in _OUTCOMES},
+        (ChangeState.INTENT, ChangeTransition.SETTLE): {**_OUTCOMES, ChangeState.UNKNOWN: "OutcomeUnknown"},
+        (ChangeState.INTENT, ChangeTransition.EXPIRE_CLAIM): {ChangeState.UNKNOWN: "OutcomeUnknown"},
+        (ChangeState.UNKNOWN, ChangeTransition.RESOLVE): _OUTCOMES,
+        (ChangeState.UNKNOWN, ChangeTransition.STILL_UNKNOWN): {ChangeState.UNKNOWN: "OutcomeStillUnknown"},
+        (ChangeState.UNKNOWN, ChangeTransition.SETTLE_MANUALLY): dict.fromkeys(MANUAL_OUTCOMES, "ChangeSettledByHand"),
+        (ChangeState.DONE, ChangeTransition.RECORD_EFFECT): {ChangeState.DONE: "EffectObserved"},
+        (ChangeState.DONE, ChangeTransition.REVERT): {ChangeState.REVERTED: "ChangeReverted"},
+        **{(state, ChangeTransition.STOP): {state: "RolloutStopped"} for state in _OUTCOMES},
     }
 )
 
-REFUSAL_EVENTS: Mapping[ChangeRequest, str] = MappingProxyType(
+REFUSAL_EVENTS: Mapping[ChangeTransition, str] = MappingProxyType(
     {
-        ChangeRequest.PROPOSE: "ProposalRefused",
-        ChangeRequest.APPROVE: "ApprovalRefused",
-        ChangeRequest.DENY: "DenialRefused",
-        ChangeRequest.REVOKE: "RevocationRefused",
-        ChangeRequest.CLAIM: "ClaimRefused",
-        ChangeRequest.RELEASE: "ReleaseRefused",
-        ChangeRequest.INTENT: "IntentRefused",
-        ChangeRequest.SETTLE: "SettlementRefused",
-        ChangeRequest.RESOLVE: "SettlementRefused",
-        ChangeRequest.CLOSE: "SettlementRefused",
+        ChangeTransition.PROPOSE: "ProposalRefused",
+        ChangeTransition.APPROVE: "ApprovalRefused",
+        ChangeTransition.DENY: "DenialRefused",
+        ChangeTransition.REVOKE: "RevocationRefused",
+        ChangeTransition.CLAIM: "ClaimRefused",
+        ChangeTransition.RELEASE: "ReleaseRefused",
+        ChangeTransition.INTENT: "IntentRefused",
+        ChangeTransition.SETTLE: "SettlementRefused",
+        ChangeTransition.RESOLVE: "SettlementRefused",
+        ChangeTransition.SETTLE_MANUALLY: "SettlementRefused",
     }
 )
 """The audit event for a refusal. Timers retry the other requests constantly, so those refusals are not logged."""
 
-LATE_ANSWERS: Mapping[ChangeState, str] = MappingProxyType(
+INVALID_TRANSITION_MESSAGES: Mapping[ChangeState, str] = MappingProxyType(
     {
         ChangeState.PENDING: "not approved yet",
         ChangeState.APPROVED: "already approved by {voters}",
@@ -135,7 +135,7 @@ LATE_ANSWERS: Mapping[ChangeState, str] = MappingProxyType(
 
 def transition_diagram() -> str:
     lines = ["stateDiagram-v2"]
-    for (start, act), ends in TRANSITIONS.items():
-        lines += [f"    {'[*]' if start is None else start} --> {end}: {act}" for end in ends]
+    for (start, transition), targets in TRANSITIONS.items():
+        lines += [f"    {'[*]' if start is None else start} --> {target}: {transition}" for target in targets]
     lines += [f"    {state} --> [*]" for state in ChangeState if state in FINAL_STATES]
     return "\n".join(lines) + "\n"

@@ -7,174 +7,210 @@ from bot.core.audit import AuditEvent, limit_reason, limit_values
 from bot.core.change import policy as policy_rules
 from bot.core.change.approval.record import ChangeRecord, Conditions, Decision, Transitioned, Vote
 from bot.core.change.approval.transition_request import TransitionRequest
-from bot.core.change.approval.transition_table import TRANSITIONS, ChangeRequest, ChangeState
+from bot.core.change.approval.transition_table import TRANSITIONS, ChangeState, ChangeTransition
 from bot.core.change.change import Change
 from bot.core.change.policy import ApprovalRequirement, Policy, PolicyDenial, Refusal
 from bot.core.change.sequence import list_risks, list_steps, strictest_risk
 from bot.core.durations import format_exact_duration
-from bot.core.people import Standing
+from bot.core.people import AccountStatus
 from bot.core.report.report import Finding
 from bot.core.timestamps import format_timestamp, parse_timestamp
 
 
-def required_approval(change: Change, ground: Conditions) -> ApprovalRequirement | PolicyDenial:
+def required_approval(change: Change, conditions: Conditions) -> ApprovalRequirement | PolicyDenial:
     """The approval that the current policy requires for a change and all its steps, or why it is denied or frozen."""
-    if ground.host.name != change.host:
-        return PolicyDenial(f"the change is for {change.host}, not for {ground.host.name}")
-    asked = []
+    if conditions.host.name != change.host:
+        return PolicyDenial(f"the change is for {change.host}, not for {conditions.host.name}")
+    requirements = []
     for action, risk, reversible in list_risks(change):
-        one = policy_rules.find_requirement(ground.policy, ground.host, risk, reversible=reversible, action=action)
-        if isinstance(one, PolicyDenial):
-            return one
-        asked.append(one)
+        requirement = policy_rules.find_requirement(
+            conditions.policy, conditions.host, risk, reversible=reversible, action=action
+        )
+        if isinstance(requirement, PolicyDenial):
+            return requirement
+        requirements.append(requirement)
     for step in list_steps(change):
-        if denial := policy_rules.check_other_sysctl(ground.policy, step.plan.other_sysctl):
+        if denial := policy_rules.check_other_sysctl(conditions.policy, step.plan.other_sysctl):
             return denial
-    if why := policy_rules.freeze_reason(ground.policy, ground.host, ground.now):
-        return PolicyDenial(f"changes are frozen on {change.host}: {why}")
-    return policy_rules.combine_requirements(ground.policy, asked)
+    if reason := policy_rules.freeze_reason(conditions.policy, conditions.host, conditions.now):
+        return PolicyDenial(f"changes are frozen on {change.host}: {reason}")
+    return policy_rules.combine_requirements(conditions.policy, requirements)
 
 
 def create_proposal(
-    change: Change, ground: Conditions, *, asker: str, run: str = "", finding: Finding | None = None
+    change: Change, conditions: Conditions, *, requester: str, run: str = "", finding: Finding | None = None
 ) -> Decision:
-    """Create a PENDING change, or decline it with an event to append. `asker` is the requester's `Actor.key`.
+    """Create a PENDING change, or decline it with an event to append. `requester` is the requester's `Actor.key`.
 
     The summary, cause and evidence of `finding` are logged. Set `change.expires` from `required_approval(...).ttl`
     first, and store the result with `Journal.create(record, events)`.
     """
-    record = ChangeRecord(change=change, digest=change.digest, asker=asker, run=run)
-    turn = TransitionRequest(record, ChangeRequest.PROPOSE, asker, ground.now)
-    asked = required_approval(change, ground)
-    wanted = {"action": change.action, "summary": change.plan.summary}
-    if isinstance(asked, PolicyDenial):
-        return turn.refuse(asked.reason, wanted)
-    if parse_timestamp(change.expires) > parse_timestamp(change.created) + timedelta(seconds=asked.ttl):
-        return turn.refuse(f"its expiry exceeds the policy's limit of {format_exact_duration(asked.ttl)}", wanted)
-    fields = {"people": asked.people, "groups": asked.groups, "approval": asked.words}
-    if asked.people > 1:
-        rule = asked.place.rpartition("/")[2]
-        fields["approval_reason"] = f"{asked.reason} ({rule})" if rule else asked.reason
+    record = ChangeRecord(change=change, digest=change.digest, asker=requester, run=run)
+    transition = TransitionRequest(record, ChangeTransition.PROPOSE, requester, conditions.now)
+    requirement = required_approval(change, conditions)
+    request_data = {"action": change.action, "summary": change.plan.summary}
+    if isinstance(requirement, PolicyDenial):
+        return transition.refuse(requirement.reason, request_data)
+    if parse_timestamp(change.expires) > parse_timestamp(change.created) + timedelta(seconds=requirement.ttl):
+        return transition.refuse(
+            f"its expiry exceeds the policy's limit of {format_exact_duration(requirement.ttl)}", request_data
+        )
+    fields = {"people": requirement.quorum, "groups": requirement.groups, "approval": requirement.description}
+    if requirement.quorum > 1:
+        rule = requirement.location.rpartition("/")[2]
+        fields["approval_reason"] = f"{requirement.reason} ({rule})" if rule else requirement.reason
     record = record.model_copy(update=fields)
     document = change.model_dump(mode="json", by_alias=True)
-    data = {"digest": record.digest, "state": ChangeState.PENDING.value, "host": change.host, "approval": asked.words}
-    seen: dict[str, Any] = {} if finding is None else {"finding": _describe_finding(finding)}
+    data = {
+        "digest": record.digest,
+        "state": ChangeState.PENDING.value,
+        "host": change.host,
+        "approval": requirement.description,
+    }
+    extra_data: dict[str, Any] = {} if finding is None else {"finding": _describe_finding(finding)}
     if change.follows:  # covered by another change's approval
-        seen["covered"] = "undo" if change.reverts else "next"
-    kind = TRANSITIONS[None, ChangeRequest.PROPOSE][ChangeState.PENDING]
+        extra_data["covered"] = "undo" if change.reverts else "next"
+    kind = TRANSITIONS[None, ChangeTransition.PROPOSE][ChangeState.PENDING]
     event = AuditEvent(
-        kind, asker, format_timestamp(ground.now), change.id, {**data, "run": run, "change": document, **seen}
+        kind,
+        requester,
+        format_timestamp(conditions.now),
+        change.id,
+        {**data, "run": run, "change": document, **extra_data},
     )
     return Transitioned(record, (event,))
 
 
 def _describe_finding(finding: Finding) -> dict[str, Any]:
     """The finding as logged. The audit log needs its own copy, because the store expires old findings."""
-    texts, cut = limit_values({"summary": finding.summary, "cause": finding.cause})
-    evidence, more = limit_values(finding.evidence)
-    cut |= {f"evidence.{name}": whole for name, whole in more.items()}
-    return {**texts, "evidence": evidence, **({"cut": cut} if cut else {})}
+    texts, truncated = limit_values({"summary": finding.summary, "cause": finding.cause})
+    evidence, truncated_evidence = limit_values(finding.evidence)
+    truncated |= {f"evidence.{name}": original for name, original in truncated_evidence.items()}
+    return {**texts, "evidence": evidence, **({"cut": truncated} if truncated else {})}
 
 
-def approve_change(record: ChangeRecord, standing: Standing, ground: Conditions, reason: str = "") -> Decision:
+def approve_change(record: ChangeRecord, account: AccountStatus, conditions: Conditions, reason: str = "") -> Decision:
     """Cast one vote, with an optional reason or ticket. The state becomes APPROVED at the quorum, or EXPIRED."""
-    turn = TransitionRequest(record, ChangeRequest.APPROVE, standing.actor.key, ground.now)
-    if late := turn.late:
-        return turn.refuse(late)
-    if turn.over:
-        return turn.expire()
-    asked = current_requirement(turn, ground)
-    if isinstance(asked, PolicyDenial):
-        return turn.refuse(asked.reason)
-    name = counted_voter(record, standing, ground.policy, asked)
+    transition = TransitionRequest(record, ChangeTransition.APPROVE, account.actor.key, conditions.now)
+    if problem := transition.invalid_transition_reason:
+        return transition.refuse(problem)
+    if transition.is_expired:
+        return transition.expire()
+    requirement = current_requirement(transition, conditions)
+    if isinstance(requirement, PolicyDenial):
+        return transition.refuse(requirement.reason)
+    name = find_counted_voter(record, account, conditions.policy, requirement)
     if isinstance(name, PolicyDenial):
-        return turn.refuse_voter(name)
-    people = max(asked.people, record.people)
+        return transition.refuse_voter(name)
+    quorum = max(requirement.quorum, record.people)
     if any(vote.person == name for vote in record.votes):
-        return turn.refuse(f"{name} has already approved; {people - len(record.votes)} more needed")
-    own = name in names_of_requester(record, ground.policy)
-    why = limit_reason(reason)
+        return transition.refuse(f"{name} has already approved; {quorum - len(record.votes)} more needed")
+    is_self_approval = name in names_of_requester(record, conditions.policy)
+    reason_data = limit_reason(reason)
     vote = Vote(
-        person=name, actor=turn.actor, at=format_timestamp(ground.now), self_approval=own, why=why.get("why", "")
+        person=name,
+        actor=transition.actor,
+        at=format_timestamp(conditions.now),
+        self_approval=is_self_approval,
+        why=reason_data.get("why", ""),
     )
     votes = (*record.votes, vote)
-    enough = len(votes) >= people
-    rule = {"approval": asked.words, "rule": asked.place, "policy": ground.policy.version}
-    data = {"person": name, "votes": len(votes), "needed": people, "self_approval": own, **rule, **why}
-    if not _is_requester_known(record, ground.policy):
+    has_quorum = len(votes) >= quorum
+    rule = {"approval": requirement.description, "rule": requirement.location, "policy": conditions.policy.version}
+    data = {
+        "person": name,
+        "votes": len(votes),
+        "needed": quorum,
+        "self_approval": is_self_approval,
+        **rule,
+        **reason_data,
+    }
+    if not _is_requester_known(record, conditions.policy):
         data["unknown_requester"] = record.change.requester
     reason = (
-        f"approved by {', '.join(vote.person for vote in votes)}" if enough else f"{len(votes)} of {people} approvals"
+        f"approved by {', '.join(vote.person for vote in votes)}"
+        if has_quorum
+        else f"{len(votes)} of {quorum} approvals"
     )
-    return turn.move(
-        ChangeState.APPROVED if enough else ChangeState.PENDING, data, reason=reason, votes=votes, people=people
+    return transition.move_to(
+        ChangeState.APPROVED if has_quorum else ChangeState.PENDING, data, reason=reason, votes=votes, people=quorum
     )
 
 
-def deny_change(record: ChangeRecord, standing: Standing, reason: str, ground: Conditions) -> Decision:
+def deny_change(record: ChangeRecord, account: AccountStatus, reason: str, conditions: Conditions) -> Decision:
     """Deny a change as an eligible approver, or withdraw it as the requester. Final, and possible until the intent."""
-    turn = TransitionRequest(record, ChangeRequest.DENY, standing.actor.key, ground.now)
-    if late := turn.late:
-        return turn.refuse(late)
-    allowed = policy_rules.find_eligible_voter(ground.policy, record.groups, standing)
-    who = policy_rules.find_person(ground.policy, standing.actor) or turn.actor
-    if isinstance(allowed, PolicyDenial) and (standing.fault or who not in names_of_requester(record, ground.policy)):
-        return turn.refuse_voter(allowed)
-    why = limit_reason(reason)
-    denial = why.get("why", "")
-    words = f"denied by {who}: {denial}" if denial else f"denied by {who}"
-    fields = {"denied_by": who, "denial": denial, "owner": None, "lease": None}
-    return turn.move(ChangeState.DENIED, {"person": who, **why}, reason=words, **fields)
+    transition = TransitionRequest(record, ChangeTransition.DENY, account.actor.key, conditions.now)
+    if problem := transition.invalid_transition_reason:
+        return transition.refuse(problem)
+    voter = policy_rules.find_eligible_voter(conditions.policy, record.groups, account)
+    person = policy_rules.find_person(conditions.policy, account.actor) or transition.actor
+    if isinstance(voter, PolicyDenial) and (
+        account.ineligible_reason or person not in names_of_requester(record, conditions.policy)
+    ):
+        return transition.refuse_voter(voter)
+    reason_data = limit_reason(reason)
+    denial = reason_data.get("why", "")
+    description = f"denied by {person}: {denial}" if denial else f"denied by {person}"
+    fields = {"denied_by": person, "denial": denial, "owner": None, "lease": None}
+    return transition.move_to(ChangeState.DENIED, {"person": person, **reason_data}, reason=description, **fields)
 
 
-def revoke_vote(record: ChangeRecord, standing: Standing, ground: Conditions) -> Decision:
+def revoke_vote(record: ChangeRecord, account: AccountStatus, conditions: Conditions) -> Decision:
     """Withdraw one's own vote, which is possible until the change is claimed. The state returns to PENDING."""
-    turn = TransitionRequest(record, ChangeRequest.REVOKE, standing.actor.key, ground.now)
-    if late := turn.late:
-        return turn.refuse(late)
-    who = policy_rules.find_person(ground.policy, standing.actor) or turn.actor
-    votes = tuple(vote for vote in record.votes if vote.person != who and vote.actor != turn.actor)
+    transition = TransitionRequest(record, ChangeTransition.REVOKE, account.actor.key, conditions.now)
+    if problem := transition.invalid_transition_reason:
+        return transition.refuse(problem)
+    person = policy_rules.find_person(conditions.policy, account.actor) or transition.actor
+    votes = tuple(vote for vote in record.votes if vote.person != person and vote.actor != transition.actor)
     if len(votes) == len(record.votes):
-        return turn.refuse(f"{who} has not approved this change")
-    return turn.move(ChangeState.PENDING, {"person": who}, reason=f"{who} withdrew their approval", votes=votes)
+        return transition.refuse(f"{person} has not approved this change")
+    return transition.move_to(
+        ChangeState.PENDING, {"person": person}, reason=f"{person} withdrew their approval", votes=votes
+    )
 
 
 def expire_change(record: ChangeRecord, now: datetime) -> Decision:
-    turn = TransitionRequest(record, ChangeRequest.EXPIRE, "system:clock", now)
-    if turn.late or not turn.over:
-        return turn.refuse(turn.late or f"it expires at {record.change.expires}")
-    return turn.expire()
+    transition = TransitionRequest(record, ChangeTransition.EXPIRE, "system:clock", now)
+    if transition.invalid_transition_reason or not transition.is_expired:
+        return transition.refuse(transition.invalid_transition_reason or f"it expires at {record.change.expires}")
+    return transition.expire()
 
 
-def current_requirement(turn: TransitionRequest, ground: Conditions) -> ApprovalRequirement | PolicyDenial:
+def current_requirement(transition: TransitionRequest, conditions: Conditions) -> ApprovalRequirement | PolicyDenial:
     """The approval that the current policy requires, which may be stricter than at the time of the proposal."""
-    change = turn.record.change
-    asked = PolicyDenial(turn.broken) if turn.broken else required_approval(change, ground)
-    if isinstance(asked, PolicyDenial) or ground.now <= parse_timestamp(change.created) + timedelta(seconds=asked.ttl):
-        return asked
-    limit = format_exact_duration(asked.ttl)
+    change = transition.record.change
+    requirement = (
+        PolicyDenial(transition.digest_mismatch)
+        if transition.digest_mismatch
+        else required_approval(change, conditions)
+    )
+    if isinstance(requirement, PolicyDenial) or conditions.now <= parse_timestamp(change.created) + timedelta(
+        seconds=requirement.ttl
+    ):
+        return requirement
+    limit = format_exact_duration(requirement.ttl)
     return PolicyDenial(f"the policy now requires approval within {limit}, and it was proposed at {change.created}")
 
 
-def counted_voter(
-    record: ChangeRecord, standing: Standing, policy: Policy, asked: ApprovalRequirement
+def find_counted_voter(
+    record: ChangeRecord, account: AccountStatus, policy: Policy, requirement: ApprovalRequirement
 ) -> str | PolicyDenial:
     """The person whose vote counts under the rule at proposal and under the current one, or why it does not count."""
-    name = policy_rules.find_eligible_voter(policy, record.groups, standing)
-    if isinstance(name, str) and asked.groups != record.groups:
-        name = policy_rules.find_eligible_voter(policy, asked.groups, standing)
+    name = policy_rules.find_eligible_voter(policy, record.groups, account)
+    if isinstance(name, str) and requirement.groups != record.groups:
+        name = policy_rules.find_eligible_voter(policy, requirement.groups, account)
     if isinstance(name, PolicyDenial):
         return name
-    if not policy.strangers_ask and not _is_requester_known(record, policy):
-        who = record.change.requester
+    if not policy.allow_unknown_requesters and not _is_requester_known(record, policy):
+        person = record.change.requester
         return PolicyDenial(
-            f"{who} requested it but is not in the access policy: add them under `people`, then run it again"
+            f"{person} requested it but is not in the access policy: add them under `people`, then run it again"
         )
     if name in names_of_requester(record, policy) and not may_requester_vote(record, policy):
-        others = policy_rules.format_approvers(policy, asked.groups, without=names_of_requester(record, policy))
-        who = f"an assistant of {name}" if is_by_assistant(record) else name
+        others = policy_rules.format_approvers(policy, requirement.groups, without=names_of_requester(record, policy))
+        person = f"an assistant of {name}" if is_by_assistant(record) else name
         return PolicyDenial(
-            f"{who} requested this change, so someone else must approve it: {others} ({record.approval})",
+            f"{person} requested this change, so someone else must approve it: {others} ({record.approval})",
             Refusal.OWN_CHANGE,
         )
     return name

@@ -16,17 +16,17 @@ from bot.adapters.slack.views.forms.fields import (
     read_typed_text,
 )
 from bot.core.faults.expected import Candidate
-from bot.core.faults.silence import MAX_WHY
+from bot.core.faults.silence import MAX_REASON_LENGTH
 
 CALLBACK = "expected.form"
-WHAT, WHY = "expected.what", "expected.why"
+FINDING, REASON = "expected.what", "expected.why"
 
 
 def build_expected_form(offered: Sequence[Candidate], chosen: Candidate, origin: EvidenceOrigin) -> dict[str, Any]:
     """The form spells out what `chosen` covers, because a menu truncates its labels."""
-    options = [build_option(f"{one.host}: {one.harm}", one.fingerprint) for one in offered]
+    options = [build_option(f"{candidate.host}: {candidate.impact}", candidate.fingerprint) for candidate in offered]
     blocks = [
-        build_input(WHAT, "Finding", build_menu(WHAT, options, chosen.fingerprint), dispatch_action=True),
+        build_input(FINDING, "Finding", build_menu(FINDING, options, chosen.fingerprint), dispatch_action=True),
         rich_text_block(
             bold_line("Accepts only this on ", text_run(chosen.host, code=True), ":"),
             list_selectors(chosen.selectors),
@@ -34,21 +34,23 @@ def build_expected_form(offered: Sequence[Candidate], chosen: Candidate, origin:
                 "It is no longer posted, and does not affect the host's status. Anything else is still reported."
             ),
         ),
-        build_input(WHY, "Reason", build_text_input(WHY, max_length=MAX_WHY)),
+        build_input(REASON, "Reason", build_text_input(REASON, max_length=MAX_REASON_LENGTH)),
         context_block("This lasts until someone removes it. Your name and reason are logged."),
     ]
     return modal_view("Mark as expected", blocks, close="Cancel", submit="Accept", callback=CALLBACK, origin=origin)
 
 
 def find_chosen(state: Mapping[str, Any], offered: Sequence[Candidate]) -> Candidate | None:
-    return next((one for one in offered if one.fingerprint == read_selected_value(state, WHAT)), None)
+    return next(
+        (candidate for candidate in offered if candidate.fingerprint == read_selected_value(state, FINDING)), None
+    )
 
 
 def read_expected_form(state: Mapping[str, Any], offered: Sequence[Candidate]) -> Command | Mapping[str, str]:
     """The command, or the errors by field."""
-    chosen, why = find_chosen(state, offered), " ".join(read_typed_text(state, WHY).split())
+    chosen, reason = find_chosen(state, offered), " ".join(read_typed_text(state, REASON).split())
     if chosen is None:
-        return {WHAT: "Choose a finding. If it is no longer listed, open the form again."}
-    if not why:
-        return {WHY: "A reason is required."}
-    return Command(CommandWord.EXPECT, rest=f"{chosen.host} {chosen.findings} because {why}")
+        return {FINDING: "Choose a finding. If it is no longer listed, open the form again."}
+    if not reason:
+        return {REASON: "A reason is required."}
+    return Command(CommandWord.EXPECT, rest=f"{chosen.host} {chosen.findings} because {reason}")

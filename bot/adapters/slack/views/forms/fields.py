@@ -34,7 +34,7 @@ def build_menu(action: str, options: Sequence[Element] | None, chosen: str = "",
 
 def build_text_input(action: str, value: str = "", example: str = "", max_length: int = 0) -> Element:
     optional = {"initial_value": value, "placeholder": example and plain_text(example, 150), "max_length": max_length}
-    return {"type": "plain_text_input", "action_id": action} | {key: one for key, one in optional.items() if one}
+    return {"type": "plain_text_input", "action_id": action} | {key: item for key, item in optional.items() if item}
 
 
 def build_channel_menu(action: str) -> Element:

@@ -8,7 +8,7 @@ from typing import Any
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.syntax import parse_diagnosis
 from bot.adapters.slack.typed_names import TypedNames
-from bot.adapters.slack.typed_text import undo_formatting
+from bot.adapters.slack.typed_text import strip_formatting
 from bot.adapters.slack.views.answers import Catalog
 from bot.adapters.slack.views.blocks import Element, context_block, modal_view, plain_text, read_metadata
 from bot.adapters.slack.views.forms.fields import (
@@ -53,9 +53,9 @@ def build_run_form(
     catalog: Catalog, origin: RunFormOrigin, filled: Command | None = None, *, name: str = "/netdiag"
 ) -> dict[str, Any]:
     """Build the form. `filled` has the values so far, which the form also shows as the equivalent command."""
-    known = filled or Command(CommandWord.FORM)
+    current = filled or Command(CommandWord.FORM)
     targets = build_options(catalog.targets) if len(catalog.targets) <= OPTIONS_MAX else None
-    target = build_menu(TARGET, targets, known.target, "A host or a group")
+    target = build_menu(TARGET, targets, current.target, "A host or a group")
     blocks = [build_input(TARGET, "Target", target, optional=False, dispatch_action=True)]
     playbooks = [*_pods_option(catalog), *build_options(sorted(catalog.playbooks))][:OPTIONS_MAX]
     element: Element = {
@@ -64,26 +64,26 @@ def build_run_form(
         "placeholder": plain_text("All playbooks", 150),
         "options": playbooks,
     }
-    wanted = (CommandWord.PODS.value,) if known.word is CommandWord.PODS else known.playbooks
+    wanted = (CommandWord.PODS.value,) if current.word is CommandWord.PODS else current.playbooks
     chosen = [option for option in playbooks if option["value"] in wanted]
     element |= {"initial_options": chosen} if chosen else {}
     blocks.append(build_input(PLAYBOOKS, "Playbooks", element, optional=True, dispatch_action=True))
-    typed = " ".join(f"{key}={value}" for key, value in known.params.items())
+    typed = " ".join(f"{key}={value}" for key, value in current.params.items())
     params = build_text_input(PARAMS, typed, "port=443")
     blocks.append(build_input(PARAMS, "Parameters", params, optional=True, dispatch_action=True))
     if not origin.channel:
-        where = build_channel_menu(CHANNEL)
-        blocks.append(build_input(CHANNEL, "Post the result in", where, optional=False, dispatch_action=False))
-    if known.word in (CommandWord.RUN, CommandWord.PODS):
-        blocks.append(context_block(f"Equivalent command: {known.typed(name)}"))
+        channel_menu = build_channel_menu(CHANNEL)
+        blocks.append(build_input(CHANNEL, "Post the result in", channel_menu, optional=False, dispatch_action=False))
+    if current.word in (CommandWord.RUN, CommandWord.PODS):
+        blocks.append(context_block(f"Equivalent command: {current.to_text(name)}"))
     return modal_view("Diagnose hosts", blocks, close="Cancel", submit="Run", callback=CALLBACK, origin=origin)
 
 
 def match_targets(catalog: Catalog, typed: str) -> Sequence[Element]:
     wanted = typed.strip().lower()
-    inside = [name for name in catalog.targets if wanted in name.lower()]
+    matching = [name for name in catalog.targets if wanted in name.lower()]
     close = get_close_matches(wanted, catalog.targets, n=10, cutoff=0.5) if wanted else []
-    return build_options(list(dict.fromkeys([*inside, *close])))
+    return build_options(list(dict.fromkeys([*matching, *close])))
 
 
 def read_run_form(state: Mapping[str, Any], catalog: Catalog) -> RunFormResult:
@@ -98,7 +98,7 @@ def read_run_form(state: Mapping[str, Any], catalog: Catalog) -> RunFormResult:
         return RunFormResult(None, {TARGET: "Choose a target."})
     try:
         typed = parse_diagnosis(
-            CommandWord.RUN, f"x {undo_formatting(params, bool)}", TypedNames(("x",), catalog.playbooks)
+            CommandWord.RUN, f"x {strip_formatting(params, bool)}", TypedNames(("x",), catalog.playbooks)
         )
     except RequestError as error:
         return RunFormResult(None, {PARAMS: str(error)[:150]})
@@ -109,13 +109,13 @@ def read_run_form(state: Mapping[str, Any], catalog: Catalog) -> RunFormResult:
     return RunFormResult(Command(CommandWord.RUN, target, playbooks, typed.params), {}, channel)
 
 
-def _check_pods_choice(asked: Command, playbooks: Sequence[str], params: Mapping[str, str]) -> RunFormResult:
+def _check_pods_choice(command: Command, playbooks: Sequence[str], params: Mapping[str, str]) -> RunFormResult:
     if len(playbooks) > 1:
         error = f'"{CommandWord.PODS}" cannot be combined with playbooks: remove them, or run it separately.'
         return RunFormResult(None, {PLAYBOOKS: error})
     if params:
         return RunFormResult(None, {PARAMS: f'"{CommandWord.PODS}" takes no parameters.'})
-    return RunFormResult(asked, {})
+    return RunFormResult(command, {})
 
 
 def read_form_origin(private_metadata: str) -> RunFormOrigin | None:

@@ -16,7 +16,7 @@ from bot.adapters.slack.views.forms.fields import (
 )
 
 CALLBACK = "silence.form"
-WHAT, WHERE, HOW_LONG, WHY = "silence.what", "silence.where", "silence.long", "silence.why"
+FINDING, HOSTS, DURATION, REASON = "silence.what", "silence.where", "silence.long", "silence.why"
 DURATIONS: Mapping[str, str] = {
     "1h": "1 hour",
     "4h": "4 hours",
@@ -26,9 +26,9 @@ DURATIONS: Mapping[str, str] = {
     "1w": "1 week",
     "4w": "4 weeks",
 }
-THESE, ALL = "these", "all"
+AFFECTED, ALL = "these", "all"
 MAX_CHOICES = 100
-WHY_MAX = 300
+REASON_MAX = 300
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,19 +49,23 @@ class DigestOrigin:
     thread: str
 
 
-def read_silence_choices(kept: Mapping[str, Any]) -> tuple[SilenceChoice, ...]:
-    return tuple(SilenceChoice(str(ident), str(title), tuple(hosts)) for ident, title, hosts in kept.get("choices", ()))
+def read_silence_choices(stored: Mapping[str, Any]) -> tuple[SilenceChoice, ...]:
+    return tuple(
+        SilenceChoice(str(ident), str(title), tuple(hosts)) for ident, title, hosts in stored.get("choices", ())
+    )
 
 
 def build_silence_form(offered: Sequence[SilenceChoice], origin: DigestOrigin) -> dict[str, Any]:
-    what = [build_option(_choice_label(one), str(number)) for number, one in enumerate(offered[:MAX_CHOICES])]
-    where = [build_option("The affected hosts", THESE), build_option("All hosts", ALL)]
+    finding_options = [
+        build_option(_choice_label(choice), str(number)) for number, choice in enumerate(offered[:MAX_CHOICES])
+    ]
+    host_options = [build_option("The affected hosts", AFFECTED), build_option("All hosts", ALL)]
     spans = [build_option(words, value) for value, words in DURATIONS.items()]
     blocks = [
-        build_input(WHAT, "Finding", build_menu(WHAT, what, "0")),
-        build_input(WHERE, "Hosts", build_menu(WHERE, where, THESE)),
-        build_input(HOW_LONG, "Duration", build_menu(HOW_LONG, spans, "1h")),
-        build_input(WHY, "Reason", build_text_input(WHY, max_length=WHY_MAX)),
+        build_input(FINDING, "Finding", build_menu(FINDING, finding_options, "0")),
+        build_input(HOSTS, "Hosts", build_menu(HOSTS, host_options, AFFECTED)),
+        build_input(DURATION, "Duration", build_menu(DURATION, spans, "1h")),
+        build_input(REASON, "Reason", build_text_input(REASON, max_length=REASON_MAX)),
         context_block("Sweeps keep checking, and report it when the silence expires. Your name and reason are logged."),
     ]
     return modal_view("Silence a finding", blocks, close="Cancel", submit="Silence", callback=CALLBACK, origin=origin)
@@ -72,19 +76,19 @@ def read_digest_origin(private_metadata: str) -> DigestOrigin | None:
 
 
 def read_silence_form(state: Mapping[str, Any], offered: Sequence[SilenceChoice]) -> Command | Mapping[str, str]:
-    number = read_selected_value(state, WHAT)
+    number = read_selected_value(state, FINDING)
     if not number.isdecimal() or int(number) >= len(offered):
-        return {WHAT: "Choose a finding. If it is no longer listed, open the form again."}
+        return {FINDING: "Choose a finding. If it is no longer listed, open the form again."}
     chosen = offered[int(number)]
-    span, why = read_selected_value(state, HOW_LONG), " ".join(read_typed_text(state, WHY).split())
+    span, reason = read_selected_value(state, DURATION), " ".join(read_typed_text(state, REASON).split())
     if span not in DURATIONS:
-        return {HOW_LONG: "Choose a duration."}
-    if not why:
-        return {WHY: "A reason is required."}
-    hosts = "all" if read_selected_value(state, WHERE) == ALL else ",".join(chosen.hosts)
-    return Command(CommandWord.SILENCE, rest=f"{hosts} {chosen.finding} for {span} because {why}")
+        return {DURATION: "Choose a duration."}
+    if not reason:
+        return {REASON: "A reason is required."}
+    hosts = "all" if read_selected_value(state, HOSTS) == ALL else ",".join(chosen.hosts)
+    return Command(CommandWord.SILENCE, rest=f"{hosts} {chosen.finding} for {span} because {reason}")
 
 
-def _choice_label(one: SilenceChoice) -> str:
-    hosts = one.hosts[0] if len(one.hosts) == 1 else f"{len(one.hosts)} hosts"
-    return f"{one.title} ({hosts})"
+def _choice_label(choice: SilenceChoice) -> str:
+    hosts = choice.hosts[0] if len(choice.hosts) == 1 else f"{len(choice.hosts)} hosts"
+    return f"{choice.title} ({hosts})"

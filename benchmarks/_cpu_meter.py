@@ -1,0 +1,124 @@
+"""Measures the CPU time that a command costs the host. Runs as process 1 of the namespace with the busy host.
+
+It counts user and system time of everything that the command started, including orphans, because the kernel hands
+those to process 1. Requests and answers are lines of JSON.
+"""
+
+import json
+import os
+import resource
+import secrets
+import subprocess
+import sys
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
+
+from benchmarks._busy_host import HostSize, start_processes
+from benchmarks._router import start_routing
+
+LOOP = "for i in $(ps aux |awk '{print $2}');do echo $i;ls -l /proc/$i/fd |awk '/socket/' |wc -l;done"
+WINDOW = 0.3
+"""Seconds between the samples of a visit. The host's work does not depend on it, so it is short."""
+
+
+def measure_loop() -> dict[str, float]:
+    """Measure the shell loop that netdiag replaces."""
+    return {"cpu": _measure_cpu(["sh", "-c", LOOP], b"")[0]}
+
+
+def measure_visit(playbooks: Sequence[str], shell: str = "sh", *, gate: bool = False) -> dict[str, Any]:
+    """Measure a whole visit for these playbooks.
+
+    The result names the probes that stayed unknown: a visit without them is too cheap to compare.
+    """
+    from bot import actions
+    from bot import probes as catalog
+    from bot.adapters.files.playbooks.load import load_playbooks
+    from bot.adapters.ssh.frame import wrap_program
+    from bot.core.gate.requests import PROTOCOL, format_visit_request
+    from bot.core.playbook.playbook import list_visit_probes
+    from bot.core.visit.output import parse_output
+    from bot.core.visit.probe import Unknown
+    from bot.core.visit.program import compose_program, with_dependencies
+    from bot.settings import CHECKED_OUT_PLAYBOOKS
+
+    probe_catalog = catalog.catalog()
+    all_playbooks = load_playbooks(CHECKED_OUT_PLAYBOOKS, probe_catalog, actions.catalog())
+    wanted = with_dependencies(list_visit_probes([all_playbooks[name] for name in playbooks]), probe_catalog)
+    nonce = secrets.token_hex(16)
+    program = compose_program(wanted, nonce=nonce, window=WINDOW)
+    # as the bot sends it to bash, which reads its input byte by byte
+    sent = wrap_program(program, nonce, bulk=True) if shell == "bash" else program.encode()
+    if gate:
+        request = f"f00d\t{PROTOCOL}\t{format_visit_request(wanted, nonce=nonce, window=WINDOW)}\n"
+        with TemporaryDirectory() as directory:
+            cpu, answer = _measure_cpu([*shell.split(), _install_gate(Path(directory))], request.encode())
+    else:
+        cpu, answer = _measure_cpu(shell.split(), sent)
+    outcomes = parse_output(answer, wanted, nonce=nonce, root=True)
+    unknown = {
+        name: unknown.reason for name, unknown in outcomes.items() if isinstance(unknown, Unknown) and unknown.applies
+    }
+    return {"cpu": cpu, "unknown": unknown, "program": len(program), "answer": len(answer), "probes": len(wanted)}
+
+
+def _install_gate(directory: Path) -> str:
+    """Write the gate's files and read-only limits. Returns the path of the gate."""
+    from bot.adapters.ssh.installer import list_files
+
+    (directory / "limits").write_text("allow read\n")
+    for name, text in list_files(str(directory), str(directory / "limits")).items():
+        (directory / "current" / name).parent.mkdir(parents=True, exist_ok=True)
+        (directory / "current" / name).write_text(text)
+    return str(directory / "current/gate")
+
+
+def count_resources() -> dict[str, int]:
+    """Count the real processes, descriptors, sockets and network namespaces in /proc."""
+    pids = [name for name in os.listdir("/proc") if name.isdecimal()]
+    links = [_read_link(f"/proc/{pid}/fd/{number}") for pid in pids for number in os.listdir(f"/proc/{pid}/fd")]
+    namespaces = {_read_link(f"/proc/{pid}/ns/net") for pid in pids}
+    sockets = sum(link.startswith("socket:") for link in links)
+    return {"processes": len(pids), "descriptors": len(links), "sockets": sockets, "namespaces": len(namespaces)}
+
+
+def _read_link(path: str) -> str:
+    try:
+        return os.readlink(path)
+    except OSError:
+        return ""
+
+
+def _measure_cpu(argv: Sequence[str], program: bytes) -> tuple[float, bytes]:
+    """Run a command. Returns its CPU time in milliseconds and its output."""
+    before = resource.getrusage(resource.RUSAGE_CHILDREN)
+    stdout = subprocess.run(argv, input=program, capture_output=True, timeout=600, check=False).stdout
+    _reap_orphans()
+    after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return (after.ru_utime - before.ru_utime + after.ru_stime - before.ru_stime) * 1e3, stdout
+
+
+def _reap_orphans() -> None:
+    """Reap ended orphans, so that their CPU time is counted."""
+    try:
+        while os.waitpid(-1, os.WNOHANG)[0]:
+            pass
+    except ChildProcessError:
+        return
+
+
+def main() -> None:
+    size = HostSize(**json.loads(sys.argv[1]))
+    start_processes(size)
+    if size.conntrack:
+        start_routing(size.conntrack)
+    tasks: Mapping[str, Any] = {"loop": measure_loop, "visit": measure_visit, "counted": count_resources}
+    for line in sys.stdin:
+        request = json.loads(line)
+        print(json.dumps(tasks[request.pop("do")](**request)), flush=True)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,182 @@
+"""The SSH clients that are compared: netdiag's adapter, parallel-ssh, and `start_plain_ssh` with and without
+ControlMaster.
+
+Each client runs in its own process, which keeps its connections between rounds. All run the same program on the same
+addresses, with the same number at a time. A client is a function `start(place, addresses) -> (ask, close)`;
+`ask(program)` returns how many hosts answered completely.
+"""
+
+import asyncio
+import gc
+import getpass
+import json
+import logging
+import os
+import resource
+import subprocess
+import sys
+import time
+from collections.abc import Callable, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from benchmarks._sshd import PORT, host_address
+
+CONCURRENCY = 64
+"""Hosts that every client queries at the same time."""
+DEADLINE = 120.0
+MAX_BYTES = 8_000_000
+MAX_COMMAND = 30_000
+"""Longest program that libssh2 can send as a command. A longer one is written to the standard input of `sh`."""
+END_MARK = b"the program came to its end"
+"""The last line that every program prints. An answer without it is incomplete and does not count."""
+
+RunOnHosts = Callable[[str], int]
+StartClient = Callable[[Path, Sequence[str]], tuple[RunOnHosts, Callable[[], None]]]
+
+
+def start_netdiag(directory: Path, addresses: Sequence[str]) -> tuple[RunOnHosts, Callable[[], None]]:
+    """netdiag: one connection and one running shell per host."""
+    from bot.adapters.ssh import HostShell
+    from bot.core.hosts.host import Host, Inventory
+    from bot.engine.ports.hosts import ProgramOutput
+
+    gc.set_threshold(50_000)  # as `netdiag` does
+    common = {"port": PORT, "user": getpass.getuser(), "sudo": False, "key": str(directory / "id")}
+    known_hosts = str(directory / "known_hosts")
+    hosts = {name: Host(name=name, address=name, known_hosts=known_hosts, **common) for name in addresses}
+    shell = HostShell(Inventory(hosts=hosts))
+    runner = asyncio.Runner()
+
+    async def visit(program: str) -> int:
+        waiting = iter(hosts.values())
+
+        async def run_worker() -> int:
+            completed = 0
+            for host in waiting:
+                result = await shell.run(host, program, deadline=DEADLINE, max_bytes=MAX_BYTES)
+                completed += (
+                    isinstance(result, ProgramOutput)
+                    and result.status == 0
+                    and result.stdout.endswith(END_MARK + b"\n")
+                )
+            return completed
+
+        return sum(await asyncio.gather(*(run_worker() for _ in range(CONCURRENCY))))
+
+    return (lambda program: runner.run(visit(program))), (lambda: runner.run(shell.close()))
+
+
+def start_parallel_ssh(directory: Path, addresses: Sequence[str]) -> tuple[RunOnHosts, Callable[[], None]]:
+    """parallel-ssh (libssh2 and gevent): one session per host, one channel per command."""
+    from gevent import joinall, spawn
+    from pssh.clients import ParallelSSHClient
+
+    logging.getLogger("pssh").setLevel(logging.CRITICAL)
+    client = ParallelSSHClient(
+        list(addresses), user=getpass.getuser(), port=PORT, pkey=str(directory / "id"), pool_size=CONCURRENCY,
+        allow_agent=False, identity_auth=False,
+    )  # fmt: skip
+
+    def visit(program: str) -> int:
+        large = len(program) > MAX_COMMAND
+        answers = client.run_command("sh" if large else program, read_timeout=DEADLINE, stop_on_errors=False)
+        if large:
+            joinall([spawn(_send_program, answer, program) for answer in answers if answer.exception is None])
+        client.join(answers)
+        # on a busy machine, the exit status of a complete answer is missing now and then
+        return sum(answer.exception is None and END_MARK.decode() in list(answer.stdout) for answer in answers)
+
+    return visit, lambda: None
+
+
+def _send_program(answer: Any, program: str) -> None:
+    answer.stdin.write(f"{program}\nexit\n")
+    answer.stdin.flush()
+
+
+def _start_ssh(directory: Path, addresses: Sequence[str], *, master: bool) -> tuple[RunOnHosts, Callable[[], None]]:
+    argv = ["ssh", "-F", "none", "-p", str(PORT), "-i", str(directory / "id"), "-o", "BatchMode=yes"]
+    argv += ["-o", f"UserKnownHostsFile={directory}/known_hosts", "-o", "GlobalKnownHostsFile=/dev/null"]
+    if master:
+        argv += ["-o", f"ControlPath={directory}/c-%h", "-o", "ControlMaster=auto", "-o", "ControlPersist=300"]
+    out, names = directory / "out", "\n".join(addresses).encode()
+
+    def visit(program: str) -> int:
+        (directory / "program").write_text(program)
+        # one file per host: in a shared pipe the answers would be mixed
+        each = f'exec "$@" sh <{directory}/program >{directory}/answer-"$host" 2>/dev/null'
+        xargs = ["xargs", "-P", str(CONCURRENCY), "-I", "{}", "env", "host={}", "sh", "-c", each, "sh", *argv, "{}"]
+        for old in directory.glob("answer-*"):
+            old.unlink()
+        with out.open("wb") as sink:
+            subprocess.run(xargs, input=names, stdout=sink, stderr=subprocess.DEVNULL, check=False)
+        return sum(END_MARK in answer.read_bytes() for answer in directory.glob("answer-*"))
+
+    def close() -> None:
+        for name in addresses if master else ():
+            subprocess.run([*argv, "-O", "exit", name], stderr=subprocess.DEVNULL, check=False)
+
+    return visit, close
+
+
+def start_control_master(directory: Path, addresses: Sequence[str]) -> tuple[RunOnHosts, Callable[[], None]]:
+    """`start_plain_ssh` started by xargs, over persistent master connections."""
+    return _start_ssh(directory, addresses, master=True)
+
+
+def start_plain_ssh(directory: Path, addresses: Sequence[str]) -> tuple[RunOnHosts, Callable[[], None]]:
+    """`start_plain_ssh` started by xargs, with a new login each time."""
+    return _start_ssh(directory, addresses, master=False)
+
+
+CLIENTS: Mapping[str, StartClient] = {
+    "netdiag": start_netdiag,
+    "parallel-ssh": start_parallel_ssh,
+    "ssh, ControlMaster": start_control_master,
+    "ssh": start_plain_ssh,
+}
+
+
+def _cpu_seconds(directory: Path) -> float:
+    """CPU seconds of this process, its ended children, and the ssh masters that still run in the background."""
+    used: float = sum(
+        getattr(resource.getrusage(who), field)
+        for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)
+        for field in ("ru_utime", "ru_stime")
+    )
+    needle = f"{directory}/c-".encode()
+    masters = any(directory.glob("c-*"))  # looking for them would count as work of a client that has none
+    for process in Path("/proc").glob("[0-9]*") if masters else ():
+        try:
+            if needle in (process / "cmdline").read_bytes() and process.name != str(os.getpid()):
+                used += int((process / "schedstat").read_text().split()[0]) / 1e9
+        except OSError:
+            continue  # the process has ended meanwhile
+    return used
+
+
+def main() -> None:
+    """Run rounds on request. A request is a line of JSON with `mode` (warm or cold) and `program`; the answer is one
+    with `wall`, `cpu` and `good` (complete answers).
+    """
+    peer, directory, count = sys.argv[1], Path(sys.argv[2]), int(sys.argv[3])
+    addresses = [host_address(number) for number in range(count)]
+    warm = None
+    for line in sys.stdin:
+        request = json.loads(line)
+        if request["mode"] == "warm" and warm is None:
+            warm = CLIENTS[peer](directory, addresses)
+        cpu, started = _cpu_seconds(directory), time.perf_counter()
+        run, close = warm or CLIENTS[peer](directory, addresses)
+        completed = run(request["program"])
+        sample = {"wall": time.perf_counter() - started, "cpu": _cpu_seconds(directory) - cpu, "good": completed}
+        if warm is None:
+            close()
+        print(json.dumps(sample), flush=True)
+    if warm is not None:
+        warm[1]()
+
+
+if __name__ == "__main__":
+    main()

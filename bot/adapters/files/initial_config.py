@@ -1,0 +1,195 @@
+"""Generates the initial configuration files for `netdiag init`."""
+
+import re
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from ipaddress import ip_address
+from pathlib import Path
+from typing import Any
+
+from bot.adapters.files.inventory.ansible_groups import check_size, expand_ranges
+from bot.adapters.files.inventory.draft import NAME, RESERVED
+from bot.adapters.files.yaml_text import write_value
+from bot.core.errors import RequestError
+from bot.core.hosts.ad_hoc import LOCALHOST
+from bot.core.hosts.ssh_arguments import Destination, parse_destination
+
+GROUP = "net-oncall"
+_PERSON = re.compile(r"\w[\w.-]{0,63}")
+_SLACK_ID = re.compile(r"(?:[TE][A-Z0-9]{2,}:)?[UW](?=[A-Z0-9]*[0-9])[A-Z0-9]{2,}")
+_CHANNEL = re.compile(r"[CG][A-Z0-9]{2,}")
+_MIN_TEAM_SIZE = 3
+
+
+@dataclass(frozen=True, slots=True)
+class InitialUser:
+    """An approver and their identities."""
+
+    name: str
+    slack: tuple[str, ...] = ()
+    terminal: str = ""
+
+
+def parse_hosts(text: str) -> dict[str, dict[str, Any]]:
+    """Parse ssh-style destinations with ranges, such as `web-[01:20], ops@db-1:2222`. Raises RequestError."""
+    found: dict[str, dict[str, Any]] = {}
+    for word in filter(None, re.split(r"[\s,]+", text)):
+        check_size("hosts", len(found))
+        for destination in _parse_destinations(word):
+            name = (
+                destination.host
+                if destination.host not in found or not destination.port
+                else f"{destination.host}-{destination.port}"
+            )
+            if name in found or name in RESERVED or not NAME.fullmatch(name):
+                reason = "is listed twice" if name in found else "is not a valid host name"
+                raise RequestError(f'"{name}" {reason}; write hosts like web-[01:20], db-1, ops@gw-1:2222')
+            settings = {
+                "address": destination.host if name != destination.host else None,
+                "user": destination.user,
+                "port": destination.port,
+            }
+            found[name] = {key: value for key, value in settings.items() if value}
+            if word == LOCALHOST:
+                found[name] = {"transport": "local"}
+    return found
+
+
+def _parse_destinations(word: str) -> list[Destination]:
+    with suppress(ValueError):
+        destination = parse_destination(word)
+        ip_address(destination.host)  # brackets around an IPv6 address are not a range
+        return [destination]
+    try:
+        return [parse_destination(item, "host") for item in expand_ranges(word)]
+    except ValueError as error:
+        raise RequestError(str(error)) from None
+
+
+def parse_people(text: str, login: str) -> list[InitialUser]:
+    """Parse `alice U024BE7LH, bob U061F7AUR`. The first user gets the terminal `login`. Raises RequestError."""
+    found: dict[str, list[str]] = {}
+    for word in filter(None, re.split(r"[\s,;=]+", text)):
+        if found and _SLACK_ID.fullmatch(word):
+            found[next(reversed(found))].append(word)
+            continue
+        name = word.removeprefix("@")
+        check_person_name(name)
+        if name in found:
+            raise RequestError(f'"{name}" is listed twice; list each user once')
+        found[name] = []
+    return [
+        InitialUser(name, tuple(ids), login if not number else "" if ids else name)
+        for number, (name, ids) in enumerate(found.items())
+    ]
+
+
+def check_person_name(name: str) -> None:
+    if _SLACK_ID.fullmatch(name):
+        raise RequestError(f"{name} is a Slack ID: put the user's name before it, as in alice {name}")
+    if not _PERSON.fullmatch(name):
+        raise RequestError(f'"{name}" is not a valid user name; use letters, digits, ".", "_" and "-"')
+
+
+def check_channel(text: str) -> str:
+    """The id of a channel, or "" for none. Raises RequestError."""
+    if text.lower() in ("", "none", "-"):
+        return ""
+    if not _CHANNEL.fullmatch(text):
+        raise RequestError(
+            f'"{text}" is not a channel ID; copy one like C024BE7LH from the bottom of the channel details'
+        )
+    return text
+
+
+def write_hosts(hosts: Mapping[str, Mapping[str, Any]], user: str, *, gate: bool = False, key: str = "") -> str:
+    comment = "" if user == "root" or gate else "an unprivileged user; netdiag uses `sudo -n`"
+    defaults = [_comment(f"  user: {write_value(user)}", comment), *["  gate: true"] * gate]
+    defaults += [f"  key: {write_value(key)}"] if key else []
+    lines = [
+        "# The hosts that netdiag may access. Add more with `netdiag init HOST`. See `netdiag manual hosts.yaml`.",
+        "",
+        *(["defaults:", *defaults, ""] if user else []),
+        "hosts:",
+        *(f"  {write_value(name)}: {write_value(dict(settings))}" for name, settings in hosts.items()),
+    ]
+    return "\n".join([*lines, ""])
+
+
+def write_policy(people: Sequence[InitialUser]) -> str:
+    alone, team = len(people) == 1, len(people) >= _MIN_TEAM_SIZE
+    high = {"people": 2 if team else 1, "from": [GROUP], "ttl": "15m"}
+    one = write_value({"people": 1, "from": [GROUP], "ttl": "30m"})
+    named = []
+    for person in people:
+        ids = {"slack": person.slack[0] if len(person.slack) == 1 else list(person.slack), "terminal": person.terminal}
+        named.append(
+            f"  {write_value(person.name)}: {write_value({kind: ident for kind, ident in ids.items() if ident})}"
+        )
+    lines = [
+        "# Controls who may approve changes. Manage users with `netdiag people`.",
+        "# Reference: `netdiag manual policy.yaml`",
+        "",
+        _comment("people:", "each user, with all of their identities"),
+        *named,
+        "",
+        "groups:",
+        f"  {GROUP}: {write_value([person.name for person in people])}",
+        "",
+        _comment("rules:", "the first rule that matches host, risk and action applies; no match means denied"),
+        f"  - {{hosts: all, risk: [low, medium], approve: {one}}}",
+        "  # restarting a service is high risk, but it is part of routine fixes, so one approval is enough",
+        f"  - {{hosts: all, risk: [high], actions: [service.reload, service.restart], approve: {one}}}",
+        *([] if team else [f"  # with {_MIN_TEAM_SIZE} or more users, require two approvals for high risk"]),
+        f"  - {{hosts: all, risk: [high], approve: {write_value(high)}}}",
+        "",
+        "# The highest risk at which users may approve their own changes: never, low, medium or high.",
+        *(["# Set it to never once there is a second approver."] if alone else []),
+        f"self_approval: {'medium' if alone else 'never'}",
+        "",
+        _comment(
+            f"halt: {{people: {min(len(people), 2)}}}", "approvers needed to clear the kill switch; any one can set it"
+        ),
+    ]
+    return "\n".join([*lines, ""])
+
+
+def write_sweeps(owner: str, channel: str) -> str:
+    channel_line = _comment(
+        f"    {'' if channel else '# '}channel: {channel or 'C024BE7LH'}",
+        "a channel ID, not a name. Without it, results are stored but not posted",
+    )
+    lines = [
+        "# Scheduled diagnoses, and where their results are posted. Reference: `netdiag manual sweeps.yaml`",
+        "",
+        "sweeps:",
+        _comment("  fleet:", "checks all hosts and posts only what has changed"),
+        "    title: The whole fleet",
+        "    every: 15m",
+        "    target: all",
+        channel_line,
+        _comment(
+            f"    {'' if owner else '# '}owner: {write_value(owner or 'alice')}",
+            "a user in policy.yaml. Counts as the requester of proposed fixes",
+        ),
+        _comment(
+            "    quiet: silent",
+            "when nothing has changed, post: digest (everything), line (one line) or silent (nothing)",
+        ),
+        _comment("    jitter: 30s", "maximum start delay, so that sweeps do not all start at once"),
+        "    thresholds:",
+        _comment("      open_after: 2", "report a finding after two consecutive sweeps have seen it"),
+    ]
+    return "\n".join([*lines, ""])
+
+
+def write_settings(values: Mapping[str, Path]) -> str:
+    lines = ["# File locations. `netdiag manual settings` lists all settings."]
+    return "\n".join(
+        [*lines, *(f"{key} = {write_value(str(value), quoted=True)}" for key, value in values.items()), ""]
+    )
+
+
+def _comment(text: str, comment: str) -> str:
+    return f"{text:<29} # {comment}" if comment else text

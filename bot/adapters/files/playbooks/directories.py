@@ -1,0 +1,49 @@
+"""Defines the playbook directories. The settings import this module, so it must stay free of heavy imports."""
+
+from dataclasses import dataclass
+from pathlib import Path
+
+PACKAGED_PLAYBOOKS = Path(__file__).parents[3] / "_playbooks"
+CHECKED_OUT_PLAYBOOKS = Path(__file__).parents[4] / "playbooks"
+
+
+@dataclass(frozen=True, slots=True)
+class PlaybookDirectories:
+    """Playbook directories as layers: a playbook overrides one of the same name in an earlier layer."""
+
+    layers: tuple[Path, ...]
+    packaged: Path | None = None
+    """The built-in playbooks. Other playbooks may refer to their findings even if they are not a layer."""
+    fetched: Path | None = None
+
+    @staticmethod
+    def of(location: "Path | PlaybookDirectories") -> "PlaybookDirectories":
+        if isinstance(location, PlaybookDirectories):
+            return location
+        packaged = find_packaged_playbooks()
+        return (
+            PlaybookDirectories((packaged,), packaged)
+            if is_same_directory(location, packaged)
+            else PlaybookDirectories((location,))
+        )
+
+    @property
+    def user_layers(self) -> tuple[Path, ...]:
+        return tuple(layer for layer in self.layers if layer != self.packaged) or self.layers
+
+    def with_layer(self, directory: Path) -> "PlaybookDirectories":
+        if any(is_same_directory(directory, layer) for layer in self.layers):
+            return self
+        below = () if self.packaged is None or is_same_directory(directory, self.packaged) else (self.packaged,)
+        return PlaybookDirectories((*below, directory), self.packaged, self.fetched)
+
+    def __str__(self) -> str:
+        return ", ".join(map(str, self.user_layers))
+
+
+def find_packaged_playbooks() -> Path:
+    return CHECKED_OUT_PLAYBOOKS if CHECKED_OUT_PLAYBOOKS.is_dir() else PACKAGED_PLAYBOOKS
+
+
+def is_same_directory(one: Path, other: Path) -> bool:
+    return one == other or (one.exists() and other.exists() and one.samefile(other))

@@ -1,0 +1,129 @@
+"""Handles the form for requesting a change. Checking a host outlasts Slack's timeout, so `wishes` fills it in later."""
+
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Any
+
+import structlog
+from slack_bolt.app.async_app import AsyncApp
+
+from bot.adapters.slack.command import Command, CommandWord, is_complete_change_request
+from bot.adapters.slack.command_table import BY_NAME
+from bot.adapters.slack.errors import CALL_ERRORS, error_code
+from bot.adapters.slack.inbound import clicks
+from bot.adapters.slack.inbound.accept import accept_job, start_job
+from bot.adapters.slack.inbound.inbox import Ack, Body, Job
+from bot.adapters.slack.inbound.modals import ERROR_MAX, FormHandlers, read_response_url, submitting_user
+from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, to_body
+from bot.adapters.slack.parser import parse_command
+from bot.adapters.slack.views.answers import OPEN_CHANGE_FORM, short_answer
+from bot.adapters.slack.views.forms import change_request as form
+from bot.adapters.slack.views.forms.fields import read_field, read_state
+from bot.adapters.slack.views.forms.run import CHANNEL, RunFormOrigin, read_form_origin
+from bot.core.change.change_request import InvalidParameter
+from bot.core.errors import RequestError
+from bot.core.text import sanitize_text
+
+log = structlog.get_logger()
+
+
+@dataclass(frozen=True, slots=True)
+class ChangeRequestForms:
+    """The form for a change. `forms` opens views and stores what is submitted."""
+
+    forms: FormHandlers
+
+    def attach(self, app: AsyncApp) -> None:
+        for action in (form.HOST, form.ACTION):
+            app.action(action)(self.on_select)
+        app.action(OPEN_CHANGE_FORM)(self.reopen)
+        app.options(form.HOST)(self.options)
+        app.view(form.CALLBACK)(self.on_submit)
+
+    async def show(self, trigger: str, requester: RequestOrigin, filled: Command) -> None:
+        origin = RunFormOrigin(requester.channel, requester.thread)
+        try:
+            opened = await self.forms.api.client.views_open(trigger_id=trigger, view=self._build_form(origin, filled))
+        except CALL_ERRORS as error:
+            log.warning("slack.form.unopened", fault=error_code(error))
+            usage = f"Type it instead: {self.forms.name} {BY_NAME['propose'].usage}"
+            notice = short_answer("The form could not be opened.", usage)
+            await send_answer(self.forms.api, requester, notice, key=f"say:{trigger}")
+        else:
+            await self._read_current_values(requester, filled, opened.get("view") or {})
+
+    def _build_form(self, origin: RunFormOrigin, filled: Command) -> dict[str, Any]:
+        notice = "Reading the current values…" if filled.target and filled.playbooks else ""
+        return form.build_change_request_form(self.forms.catalog, origin, filled, notice=notice)
+
+    async def _read_current_values(self, requester: RequestOrigin, filled: Command, view: Body) -> None:
+        if filled.target and filled.playbooks:
+            request = to_body(requester, filled) | {"view": view.get("id"), "hash": view.get("hash", "")}
+            job = Job("targets", f"targets:{view.get('id')}:{view.get('hash')}", request)
+            await start_job(self.forms.api, self.forms.inbox, job)
+
+    async def reopen(self, ack: Ack, body: Body) -> None:
+        await ack()
+        click = clicks.read_click(body)
+        try:
+            command = parse_command(click.token, self.forms.catalog.playbooks, self.forms.catalog.names)
+        except RequestError:
+            command = Command(CommandWord.PROPOSE)
+        requester = replace(click.where, thread=click.thread if click.container != "ephemeral" else "")
+        await self.show(str(body.get("trigger_id", "")), requester, command)
+
+    async def on_select(self, ack: Ack, body: Body) -> None:
+        await ack()
+        view = body.get("view") or {}
+        origin, filled = _read_view(view)
+        if origin is None:
+            return
+        new_view = self._build_form(origin, filled)
+        try:
+            # Without a hash: the choice must also replace values for the previous choice that have just arrived.
+            answer = await self.forms.api.client.views_update(view=new_view, view_id=view.get("id"))
+        except CALL_ERRORS as error:
+            log.info("slack.form.closed", fault=error_code(error))
+            return
+        requester = submitting_user(body, origin.channel, origin.thread)
+        await self._read_current_values(requester, filled, answer.get("view") or {})
+
+    async def options(self, ack: Ack, body: Body) -> None:
+        await ack(options=list(form.match_hosts(self.forms.catalog, str(body.get("value") or ""))))
+
+    async def on_submit(self, ack: Ack, body: Body) -> None:
+        view = body.get("view") or {}
+        origin, filled = _read_view(view)
+        state = read_state(view)
+        if origin is None or not is_complete_change_request(filled):
+            await ack(response_action="errors", errors={form.ACTION: "Choose what to change, and its new value."})
+            return
+        try:
+            self.forms.catalog.check(filled)
+        except InvalidParameter as error:
+            notice = sanitize_text(str(error), ERROR_MAX)
+            await ack(response_action="errors", errors={form.find_field(error.name, state): notice})
+            return
+        except RequestError as error:
+            await ack(response_action="errors", errors={form.HOST: sanitize_text(str(error), ERROR_MAX)})
+            return
+        requester = submitting_user(body, origin.channel, origin.thread)
+        if not origin.channel:
+            channel = str(read_field(state, CHANNEL).get("selected_conversation") or "")
+            requester = replace(requester, channel=channel, respond=read_response_url(body))
+        request = to_body(requester, filled) | {
+            "view": view.get("id"),
+            "submitted": view.get("hash"),
+            "origin": [origin.channel, origin.thread],
+        }
+        job = Job("wish", f"view:{view.get('id')}:{view.get('hash')}", request)
+        ack_with_notice = partial(
+            ack, response_action="update", view=form.build_notice_view(form.PLANNING_TEXT, origin)
+        )
+        if refusal := await accept_job(self.forms.api, self.forms.inbox, job, ack_with_notice):
+            await ack(response_action="errors", errors={form.REASON: refusal})
+
+
+def _read_view(view: Any) -> tuple[RunFormOrigin | None, Command]:
+    origin = read_form_origin(str(view.get("private_metadata", "")))
+    return origin, form.read_change_request_form(read_state(view))

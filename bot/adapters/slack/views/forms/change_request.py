@@ -1,0 +1,176 @@
+"""Builds the form for requesting a change, with the host's current values, and reads it. No I/O."""
+
+import re
+import shlex
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.typed_names import quote_word
+from bot.adapters.slack.views.answers import OPEN_CHANGE_FORM, VALUE_MAX, Catalog
+from bot.adapters.slack.views.blocks import (
+    Block,
+    Element,
+    Message,
+    actions_block,
+    bold_line,
+    build_button,
+    context_block,
+    fallback_text,
+    modal_view,
+    plain_text,
+    rich_text_block,
+    text_line,
+    text_run,
+)
+from bot.adapters.slack.views.forms.fields import (
+    OPTION_VALUE_MAX,
+    OPTIONS_MAX,
+    build_channel_menu,
+    build_input,
+    build_menu,
+    build_option,
+    build_options,
+    build_text_input,
+    read_selected_value,
+    read_typed_text,
+)
+from bot.adapters.slack.views.forms.run import CHANNEL, RunFormOrigin
+from bot.core.change.action_help import ActionHelp, ParameterHelp
+from bot.core.change.change_request import MAX_REASON_LENGTH
+from bot.core.change.guide import Target
+
+CALLBACK = "wish.form"
+HOST, ACTION, TARGET, REASON = "wish.host", "wish.action", "wish.what", "wish.why"
+PARAMETER = "wish.param."
+ARGUMENTS = "wish.arguments"
+PLANNING_TEXT = "Checking the host and planning the change. This takes a few seconds."
+
+
+def build_change_request_form(
+    catalog: Catalog, origin: RunFormOrigin, filled: Command, targets: Sequence[Target] | None = None, notice: str = ""
+) -> dict[str, Any]:
+    """Build the form. `targets` is None until the host has been checked. `notice` is an error or a progress note."""
+    chosen = "".join(filled.playbooks)
+    if dotted := next((name for name in filled.params if "." in name), ""):  # typed as `net.core.somaxconn=4096`
+        filled = replace(filled, params={**filled.params, "key": dotted, "value": filled.params[dotted]})
+    blocks: list[Block] = [rich_text_block(text_line(text_run(notice, bold=True, max_length=1_000)))] if notice else []
+    blocks.append(build_input(HOST, "Host", _host_select(catalog, filled.target), dispatch_action=True))
+    actions = [build_option(f"{action_help.title} ({name})", name) for name, action_help in catalog.actions.items()]
+    blocks.append(build_input(ACTION, "Action", _build_menu(ACTION, actions, chosen), dispatch_action=True))
+    if chosen in catalog.actions:
+        blocks += _list_fields(catalog.actions[chosen], filled, targets)
+    reason = build_text_input(REASON, filled.rest, "INC-42: the accept queue overflows at peak", MAX_REASON_LENGTH)
+    blocks.append(build_input(REASON, "Reason", reason))
+    if not origin.channel:
+        blocks.append(build_input(CHANNEL, "Channel", build_channel_menu(CHANNEL)))
+    return modal_view("Request a change", blocks, close="Close", submit="Request", callback=CALLBACK, origin=origin)
+
+
+def build_notice_view(notice: str, origin: RunFormOrigin) -> dict[str, Any]:
+    blocks = [rich_text_block(text_line(notice))]
+    return modal_view("Request a change", blocks, close="Close", callback=CALLBACK, origin=origin)
+
+
+def refusal_message(notice: str, command: Command) -> Message:
+    typed = command.to_text("").strip()
+    offer: Element = build_button(OPEN_CHANGE_FORM, "Edit the request…", typed)
+    lines = rich_text_block(bold_line("No change was requested."), text_line(text_run(notice, max_length=1_000)))
+    buttons = [actions_block(offer)] if len(typed) <= VALUE_MAX else []
+    return Message(fallback_text(f"No change was requested. {notice}"), (lines, *buttons))
+
+
+def missing_fields_message(command: Command) -> Message:
+    """Answer an incomplete request with a button, because a mention cannot open a form."""
+    parts = {"the host": command.target, "the action": command.playbooks, "the values": command.params}
+    missing = [name for name, given in {**parts, "a reason (because …)": command.rest}.items() if not given]
+    return refusal_message(f"Still missing: {', '.join(missing)}.", command)
+
+
+def read_change_request_form(state: Mapping[str, Any]) -> Command:
+    target = read_selected_value(state, TARGET)
+    params = dict(word.split("=", 1) for word in shlex.split(target) if "=" in word)
+    for word in re.sub(r"\s*=\s*", "=", read_typed_text(state, ARGUMENTS)).replace(",", " ").split():
+        name, _, value = word.partition("=")
+        params.setdefault(name, value)  # a word without a value is refused by name, and not dropped
+    for block in state:
+        if block.startswith(PARAMETER):
+            value = read_selected_value(state, block) or read_typed_text(state, block).strip()
+            if value:
+                params[block.removeprefix(PARAMETER)] = value
+    action = read_selected_value(state, ACTION)
+    reason = " ".join(read_typed_text(state, REASON).split())
+    return Command(CommandWord.PROPOSE, read_selected_value(state, HOST), (action,) if action else (), params, reason)
+
+
+def find_field(name: str, state: Mapping[str, Any]) -> str:
+    return next((block for block in (f"{PARAMETER}{name}", TARGET) if block in state), ACTION)
+
+
+def match_hosts(catalog: Catalog, typed: str) -> Sequence[Element]:
+    wanted = typed.strip().lower()
+    return build_options(name for name in catalog.hosts if wanted in name.lower())
+
+
+def _list_fields(action: ActionHelp, filled: Command, targets: Sequence[Target] | None) -> Iterator[Block]:
+    listed = [_target_option(target) for target in targets or ()]
+    options = [option for option in listed if len(option["value"]) <= OPTION_VALUE_MAX]
+    named = {name for target in targets or () for name in target.params}
+    if options and len(options) == len(listed) < OPTIONS_MAX:
+        assignments = {
+            f"{name}={value}{end}" for name, value in filled.params.items() for end in ("", "/tcp", ".service")
+        }
+        wanted = [option["value"] for option in options if set(shlex.split(option["value"])) <= assignments]
+        if not wanted:  # a partial request selects the only option that agrees with it
+            wanted = [option["value"] for option in options if _agrees(option["value"], filled.params)]
+            wanted = wanted if len(wanted) == 1 else []
+        first = max(wanted, key=len, default="")
+        yield build_input(TARGET, "Target and current value", _build_menu(TARGET, options, first))
+    else:
+        named = set()
+        if targets is not None:
+            yield context_block("The host has no options to list, or too many for a menu. Type the values.")
+    for parameter in action.parameters:
+        if parameter.name not in {*named, "netns"} and not parameter.found:
+            yield _parameter_field(parameter, filled.params.get(parameter.name, ""))
+    if action.takes_any_key:
+        declared = {parameter.name for parameter in action.parameters}
+        typed = " ".join(f"{name}={value}" for name, value in filled.params.items() if name not in declared)
+        yield build_input(ARGUMENTS, "Arguments", build_text_input(ARGUMENTS, typed, "name=value"), optional=True)
+
+
+def _agrees(option: str, given: Mapping[str, str]) -> bool:
+    """Whether an option has each given value that it names. An address may be given without its port."""
+    values = dict(word.split("=", 1) for word in shlex.split(option) if "=" in word)
+    return all(f"{values[name]}:".startswith(f"{given[name]}:") for name in values.keys() & given.keys())
+
+
+def _parameter_field(parameter: ParameterHelp, value: str) -> Block:
+    block = f"{PARAMETER}{parameter.name}"
+    choices = parameter.choices or (("true", "false") if parameter.takes == "true or false" else ())
+    element = (
+        _build_menu(block, build_options(choices), value)
+        if choices
+        else build_text_input(block, value, parameter.example)
+    )
+    label = parameter.name.replace("_", " ").capitalize()
+    field = build_input(block, label, element, optional=not parameter.required)
+    return field | {"hint": plain_text(f"{parameter.about} Allowed: {parameter.takes}.", 2_000)}
+
+
+def _target_option(target: Target) -> Element:
+    names = " in ".join(reversed([value for name, value in target.params.items() if name != "netns"]))
+    value = " ".join(quote_word(f"{name}={value}") for name, value in target.params.items())
+    return build_option(f"{names}: {target.now}" if names else target.now, value)
+
+
+def _host_select(catalog: Catalog, chosen: str) -> Element:
+    typed = [chosen] if chosen not in catalog.hosts else []  # several hosts, or a group
+    hosts = build_options([*typed, *catalog.hosts]) if 0 < len(catalog.hosts) < OPTIONS_MAX else None
+    return build_menu(HOST, hosts, chosen, "One host")
+
+
+def _build_menu(action: str, options: Sequence[Element], chosen: str) -> Element:
+    """Slack rejects an empty menu, so a text field stands in for it."""
+    return build_menu(action, options, chosen) if options else build_text_input(action, chosen)

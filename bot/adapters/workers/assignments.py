@@ -1,0 +1,89 @@
+"""Assigns the hosts of a run to workers in batches."""
+
+import hashlib
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping, Sequence, Set
+from dataclasses import dataclass, field
+from typing import Any
+
+from bot.core.hosts.host import Host
+
+
+@dataclass(frozen=True, slots=True)
+class Worker:
+    """A worker process. Its `name` may be reused later, but its `token` never is."""
+
+    name: str
+    token: str
+    playbooks: Mapping[str, Any] = field(default_factory=dict, compare=False)
+
+
+class BatchAssignments:
+    """The unfinished hosts of a run, either queued or assigned to a worker.
+
+    Rendezvous hashing keeps a host with the same worker, whose SSH connection is then still open at the next run. Small
+    groups stay together, since their hosts are compared at the same moment. An idle worker steals from others.
+    """
+
+    def __init__(self, hosts: Sequence[Host], workers: Iterable[Worker], size: int) -> None:
+        names = sorted({worker.name for worker in workers})
+        shares: dict[str, list[Sequence[str]]] = defaultdict(list)
+        for key, group in _group_hosts(hosts, size).items():
+            shares[max(names, key=lambda name: hashlib.sha256(f"{name} {key}".encode()).digest())].append(group)
+        self._waiting = {name: _pack_batches(shares[name], size) for name in names}
+        self._assigned: dict[Worker, set[str]] = {}
+        self._proven: set[Worker] = set()
+        """Workers with at least one success. One that fails instantly would otherwise drain the whole queue."""
+        self._size = size
+
+    @property
+    def done(self) -> bool:
+        return not any(self._waiting.values()) and not any(self._assigned.values())
+
+    def next_batch(self, worker: Worker) -> Sequence[str]:
+        """The worker's next batch, or one from the longest queue. Empty until its first batch yields a success."""
+        if worker in self._assigned and worker not in self._proven:
+            return ()
+        own_queue = self._waiting.get(worker.name)
+        batches = own_queue or max(self._waiting.values(), key=len)
+        if not batches:
+            return ()
+        batch = batches.pop(0 if own_queue else -1)
+        self._assigned.setdefault(worker, set()).update(batch)
+        return batch
+
+    def finish(self, hosts: Set[str], failed: Set[str] = frozenset()) -> None:
+        """Mark hosts as done. Those in `failed` failed."""
+        for worker, assigned in self._assigned.items():
+            if not assigned.isdisjoint(hosts - failed):
+                self._proven.add(worker)
+            assigned.difference_update(hosts)
+
+    def is_usable(self, worker: Worker) -> bool:
+        return worker in self._proven or worker not in self._assigned or bool(self._assigned[worker])
+
+    def retain_workers(self, workers: Set[Worker]) -> None:
+        """Drop all other workers and requeue their unfinished hosts."""
+        for worker in self._assigned.keys() - workers:
+            lost = sorted(self._assigned.pop(worker))
+            requeued = [lost[begin : begin + self._size] for begin in range(0, len(lost), self._size)]
+            self._waiting.setdefault(worker.name, []).extend(requeued)
+
+
+def _group_hosts(hosts: Sequence[Host], size: int) -> Mapping[tuple[int, str], Sequence[str]]:
+    sizes = Counter(group for host in hosts for group in host.groups)
+    found: dict[tuple[int, str], list[str]] = defaultdict(list)
+    for host in hosts:
+        groups = [(sizes[group], group) for group in host.groups if 1 < sizes[group] <= size]
+        found[min(groups, default=(1, host.name))].append(host.name)
+    return found
+
+
+def _pack_batches(groups: Iterable[Sequence[str]], size: int) -> list[Sequence[str]]:
+    batches: list[Sequence[str]] = []
+    for group in groups:
+        if batches and len(batches[-1]) + len(group) <= size:
+            batches[-1] = (*batches[-1], *group)
+        else:
+            batches.append(group)
+    return batches

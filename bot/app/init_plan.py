@@ -1,0 +1,309 @@
+"""Plans what `netdiag init` does: finds the existing setup, reads host keys, and prepares the missing files."""
+
+import asyncio
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import bot
+from bot.adapters.files import policy, strict_yaml, sweeps
+from bot.adapters.files.initial_config import InitialUser, write_hosts, write_policy, write_settings, write_sweeps
+from bot.adapters.files.inventory import DEFAULT_DIRECTORY, FILES, MAX_BYTES, load_inventory, locate_inventory, netdiag
+from bot.adapters.files.inventory.draft import build_inventory
+from bot.adapters.files.inventory.sources import Kind, detect_format, find_files
+from bot.adapters.files.source import SUFFIXES, find_file
+from bot.adapters.files.write_files import FileChange
+from bot.adapters.files.yaml_text import YamlText
+from bot.adapters.ssh.gate_key import GATE_KEY, create_gate_key
+from bot.adapters.ssh.host_keys import HostKeyReader, PresentedKey
+from bot.adapters.ssh.plan import DEFAULT_KEYS, LoginPlan, LoginPlanner
+from bot.adapters.ssh.trust import SSH_PORT
+from bot.app.system import terminal_actor
+from bot.core.change.policy import find_person
+from bot.core.errors import ConfigError, RequestError
+from bot.core.hosts.host import Host, HostFailure, Inventory, Transport
+from bot.engine.diagnosis.check_access import OnHostChecked
+from bot.engine.diagnosis.observe import SUDO_RULE
+from bot.settings import Settings
+
+KNOWN_HOSTS = "known_hosts"
+DEFAULT_CONFIG_DIR = Path("netdiag")
+"""The directory for netdiag's files next to an Ansible inventory, which would otherwise try to parse them."""
+
+KeyResult = PresentedKey | HostFailure
+
+
+@dataclass(frozen=True, slots=True)
+class Setup:
+    """Where the files of an installation are, or will be, and what is there already."""
+
+    settings: Settings
+    """As later commands will find them without what is written now."""
+    inventory: Path
+    config_dir: Path
+    existing: Inventory
+    """The hosts that are there. None if the inventory is new."""
+    hosts_file: Path | None
+    """netdiag's own file with hosts, which may be new. None: the inventory is Ansible's, and stays as it is."""
+
+    @property
+    def is_ansible(self) -> bool:
+        return self.hosts_file is None
+
+    @property
+    def known_hosts(self) -> Path:
+        candidates = [directory / KNOWN_HOSTS for directory in (self.config_dir, _get_directory(self.inventory))]
+        return next((file for file in candidates if file.is_file()), candidates[0])
+
+    def has_file(self, name: str) -> bool:
+        return find_file(self.config_dir, name).exists()
+
+
+def find_setup(settings: Settings, config: Path | None, inventory_path: Path | None = None) -> Setup:
+    """Find the existing setup. `inventory_path` is an inventory given at the prompt. Raises ConfigError."""
+    path = inventory_path or settings.inventory
+    if config is not None and not path.exists() and settings.inventory == DEFAULT_DIRECTORY:
+        path = config
+    existing = _load_existing(path, config or settings.own_files)
+    file = _find_native_inventory(existing) if existing.hosts else path if path.suffix in SUFFIXES else path / FILES[0]
+    inventory_dir = _get_directory(path)
+    has_config_files = any(find_file(inventory_dir, name).exists() for name in (policy.FILE, sweeps.FILE))
+    default_dir = DEFAULT_CONFIG_DIR if file is None and not has_config_files else inventory_dir
+    return Setup(settings, path, config or settings.config or default_dir, existing, file)
+
+
+def _find_native_inventory(existing: Inventory) -> Path | None:
+    files = (Path(file) for file in existing.sources)
+    return next((file for file in files if file.is_file() and detect_format(file).kind is Kind.NATIVE), None)
+
+
+def _get_directory(path: Path) -> Path:
+    return path.parent if path.is_file() or path.suffix in SUFFIXES else path
+
+
+def suggest_inventory(settings: Settings) -> Path | None:
+    path = locate_inventory(settings.inventory)
+    return path if path != settings.inventory else None
+
+
+def _load_existing(path: Path, config_dir: Path) -> Inventory:
+    if not path.exists() and "," not in str(path):
+        return Inventory(hosts={})
+    if path.is_dir() and not any((path / name).exists() for name in FILES):
+        try:
+            find_files(path)
+        except ConfigError:
+            return Inventory(hosts={})  # a folder with netdiag's other files alone
+    inventory = load_inventory(path, config_dir)
+    package = Path(bot.__file__).parent
+    example = next(filter(Path.is_dir, (package / "_manual/inventory", package.parent / "inventory"))) / FILES[0]
+    if any(Path(file).read_bytes() == example.read_bytes() for file in inventory.sources if Path(file).is_file()):
+        raise RequestError(
+            f"{path} contains the example hosts from the manual: run `netdiag init` in a folder of your own"
+        )
+    return inventory
+
+
+def plan_hosts(
+    setup: Setup, hosts: Mapping[str, Mapping[str, Any]], user: str, *, gate: bool = False
+) -> tuple[Inventory, list[FileChange]]:
+    """The inventory with new hosts, and the file to write for it. Raises ConfigError."""
+    file = setup.hosts_file
+    if not hosts or file is None:
+        return setup.existing, []
+    key = choose_gate_key(setup.existing) if gate else ""
+    if setup.existing.hosts:
+        before, extra = file.read_bytes(), {"user": user, "gate": True, "key": key} if gate else {}
+        text = YamlText.read(before, str(file), MAX_BYTES)
+        text = text.extend(("hosts",), {name: {**fields, **extra} for name, fields in hosts.items()})
+        change = FileChange(file, before, text.content)
+    else:
+        change = FileChange(file, None, write_hosts(hosts, user, gate=gate, key=key).encode())
+    document = strict_yaml.load(change.after, str(file), max_bytes=MAX_BYTES, max_events=MAX_BYTES, opaque_tags=True)
+    return build_inventory(netdiag.read(document, file.parent), setup.config_dir), [change]
+
+
+def is_personal_key(file: str) -> bool:
+    """Whether ssh offers this key by default, so that it probably also opens an administrator's account."""
+    return Path(file).parent == Path("~/.ssh").expanduser() and Path(file).name in DEFAULT_KEYS
+
+
+def _is_gate_key(file: str | None) -> bool:
+    return file == str(Path(GATE_KEY).expanduser())
+
+
+def choose_gate_key(existing: Inventory) -> str:
+    """The key for new gate hosts: the dedicated key of the existing ones, or the one that `init` creates."""
+    keys = (host.key for host in existing.hosts.values() if host.uses_gate and host.key)
+    return next((key for key in keys if not is_personal_key(key) and not _is_gate_key(key)), GATE_KEY)
+
+
+def ensure_gate_key(inventory: Inventory, *, requested: bool) -> Path | None:
+    """Create the key if a host uses it, or will once its owner has edited the inventory. Raises ConfigError."""
+    used = any(_is_gate_key(host.key) for host in inventory.hosts.values())
+    return create_gate_key() if used or (requested and choose_gate_key(inventory) == GATE_KEY) else None
+
+
+KEY_PLACEHOLDER = "PUBLIC-KEY"
+"""Stands in the commands for hosts while netdiag has no key in a file."""
+
+
+def find_public_key(plan: LoginPlan) -> str:
+    """The public key that netdiag logs in with, as `authorized_keys` takes it, or ""."""
+    for key in plan.keys:
+        file = Path(key if key.endswith(".pub") else f"{key}.pub")
+        words = file.read_text(encoding="utf-8", errors="replace").split() if file.is_file() else []
+        if len(words) > 1 and re.fullmatch(r"[a-z0-9@.-]+", words[0]) and re.fullmatch(r"[A-Za-z0-9+/=]+", words[1]):
+            return f"{words[0]} {words[1]} netdiag"
+    return ""
+
+
+def plan_logins(settings: Settings, inventory: Inventory) -> Sequence[LoginPlan]:
+    planner = LoginPlanner(settings.ssh_config, trusts_inventory=True)
+    return [planner.plan(host) for host in inventory.hosts.values() if host.transport is Transport.SSH]
+
+
+def list_hosts_without_key(setup: Setup, inventory: Inventory) -> list[Host]:
+    """The hosts whose key is in no file yet that netdiag would look at. Others have a file of their own."""
+    reader = _create_reader(setup.settings, inventory)
+    file = str(setup.known_hosts.absolute())
+    default_files = {None, file, str(Path("~/.ssh/known_hosts").expanduser())}
+    candidates = [
+        host
+        for host in inventory.hosts.values()
+        if host.transport is Transport.SSH and host.known_hosts in default_files
+    ]
+    return [host for host in candidates if reader.lacks_key(host, file)]
+
+
+async def read_host_keys(
+    settings: Settings, inventory: Inventory, hosts: Sequence[Host], on_progress: OnHostChecked
+) -> Mapping[str, KeyResult]:
+    reader = _create_reader(settings, inventory)
+    results: dict[str, KeyResult] = {}
+    semaphore = asyncio.Semaphore(settings.concurrency)
+
+    async def read(host: Host) -> None:
+        async with semaphore:
+            results[host.name] = await reader.read(host)
+        on_progress(len(results), len(hosts), host.name)
+
+    try:
+        async with asyncio.TaskGroup() as group:
+            for host in hosts:
+                group.create_task(read(host))
+    finally:
+        await reader.close()
+    return {host.name: results[host.name] for host in hosts}
+
+
+def trust_keys(inventory: Inventory, keys: Mapping[str, PresentedKey]) -> Inventory:
+    """The inventory with confirmed keys, to log in to jump hosts before a file is written."""
+    trusted = {
+        name: inventory.hosts[name].model_copy(
+            update={"known_hosts": tuple(line.partition(" ")[2] for line in key.lines)}
+        )
+        for name, key in keys.items()
+        if not any(line.startswith("@") for line in key.lines)
+    }
+    return inventory.model_copy(update={"hosts": {**inventory.hosts, **trusted}})
+
+
+def _create_reader(settings: Settings, inventory: Inventory) -> HostKeyReader:
+    return HostKeyReader(inventory, LoginPlanner(settings.ssh_config, trusts_inventory=True))
+
+
+def plan_known_hosts(setup: Setup, keys: Sequence[PresentedKey]) -> list[FileChange]:
+    file = setup.known_hosts
+    before = file.read_bytes() if file.is_file() else None
+    lines = dict.fromkeys(line for key in keys for line in key.lines)
+    text = "".join(f"{line}\n" for line in lines)
+    separator = b"\n" if before and not before.endswith(b"\n") else b""
+    return [FileChange(file, before, (before or b"") + separator + text.encode())] if text else []
+
+
+def plan_policy(setup: Setup, people: Sequence[InitialUser]) -> list[FileChange]:
+    """The first access policy. Raises ConfigError for people whom it could not have."""
+    file = find_file(setup.config_dir, policy.FILE)
+    content = write_policy(people).encode()
+    policy.read_policy(content, str(file), "")
+    return [FileChange(file, None, content)]
+
+
+def plan_sweeps(setup: Setup, owner: str, channel: str) -> list[FileChange]:
+    return [FileChange(find_file(setup.config_dir, sweeps.FILE), None, write_sweeps(owner, channel).encode())]
+
+
+def plan_settings(setup: Setup, config: Path | None) -> list[FileChange]:
+    """netdiag.toml, if later commands would not find the files without it."""
+    inventory_path, values = setup.settings.inventory, {}
+    if setup.inventory not in (inventory_path, locate_inventory(inventory_path)):
+        inventory_path = setup.inventory
+        values["inventory"] = inventory_path.absolute() if config else inventory_path
+    if config is None and (setup.settings.config or _get_directory(inventory_path)) != setup.config_dir:
+        values["config"] = setup.config_dir
+    file = (config or Path()) / "netdiag.toml"
+    if not values:
+        return []
+    if file.exists():
+        lines = " and ".join(f'{key} = "{value}"' for key, value in values.items())
+        raise ConfigError(f"{file}: add {lines} so that every command finds the files, then try again")
+    return [FileChange(file, None, write_settings(values).encode())]
+
+
+def find_owner(setup: Setup) -> str:
+    """The person of the policy who is at the terminal, or else the first one; "" if it names nobody."""
+    rules = policy.load_policy(setup.config_dir)
+    return find_person(rules, terminal_actor()) or next(iter(rules.people), "")
+
+
+def format_host_setup(plans: Sequence[LoginPlan], *, ansible: bool) -> str:
+    """The commands or Ansible plays that give netdiag access to the hosts; "" if none needs any."""
+    groups: dict[tuple[str, bool], list[LoginPlan]] = {}
+    for plan in plans:
+        if plan.host.gate or (plan.host.sudo and plan.host.user != "root"):
+            groups.setdefault((plan.host.user, plan.host.gate), []).append(plan)
+    texts = []
+    for (user, gate), group_plans in groups.items():
+        hosts = ",".join(plan.host.name for plan in group_plans) if len(group_plans) < len(plans) else "all"
+        key = find_public_key(group_plans[0])
+        texts.append(
+            _format_gate_setup(user, group_plans[0].host, hosts, ansible=ansible)
+            if gate
+            else _format_user_setup(user, key, hosts, ansible=ansible)
+        )
+    return "\n\n".join(texts)
+
+
+def _format_gate_setup(user: str, example: Host, hosts: str, *, ansible: bool) -> str:
+    script = f"netdiag gate script{f' --user {user}' * (user != 'netdiag')} > netdiag-gate.sh\n"
+    if ansible:
+        return f"{script}ansible '{hosts}' --become -m ansible.builtin.script -a netdiag-gate.sh"
+    port = f" -p {example.port}" if example.port != SSH_PORT else ""
+    return f"{script}ssh{port} {example.address} sudo sh < netdiag-gate.sh  # on each host, as your admin user"
+
+
+def _format_user_setup(user: str, key: str, hosts: str, *, ansible: bool) -> str:
+    rule, key = (f"{user} {SUDO_RULE}", key or KEY_PLACEHOLDER)
+    if ansible:
+        return f"""\
+- hosts: {hosts}
+  become: true
+  tasks:
+    - ansible.builtin.user: {{name: {user}}}
+    - ansible.posix.authorized_key: {{user: {user}, key: {key}}}
+    - ansible.builtin.copy:
+        dest: /etc/sudoers.d/netdiag
+        mode: "0440"
+        validate: visudo -cf %s
+        content: |
+          {rule}"""
+    home = f"/home/{user}/.ssh"
+    comment = "" if hosts == "all" else f"# {hosts}\n"
+    return f"""\
+{comment}useradd --create-home --shell /bin/sh --password '*' {user}
+install -d -m 0700 -o {user} -g {user} {home}
+echo '{key}' >> {home}/authorized_keys
+echo '{rule}' > /etc/sudoers.d/netdiag && chmod 0440 /etc/sudoers.d/netdiag"""

@@ -1,0 +1,47 @@
+"""`netdiag diff HOST`: shows what changed in a host's network configuration."""
+
+from itertools import groupby
+from typing import Annotated
+
+import typer
+
+from bot.cli import cli, terminal
+from bot.cli.options import Format, FormatOption, InventoryOption, StateOption, command_settings, run_coroutine
+from bot.core.timestamps import format_utc
+from bot.core.trends.config_changes import ConfigDiff
+
+
+@cli.command(rich_help_panel="Look")
+def diff(
+    host: Annotated[str, typer.Argument(metavar="HOST", help="One host.")],
+    since: Annotated[str, typer.Option(metavar="TIME", help='2h, 15:44 or "2030-05-13 15:44" (UTC).')] = "7d",
+    output: FormatOption = Format.TEXT,
+    inventory: InventoryOption = None,
+    state: StateOption = None,
+) -> None:
+    """Show what changed in a host's network configuration, oldest first.
+
+    The host is checked now and compared with the snapshots of earlier runs and sweeps.
+
+    Exit status: 0 success, 3 the host could not be checked, 2 a usage error.
+
+    Example: netdiag diff node-3 --since 2h
+    """
+    from bot.app import open_app, terminal_actor  # noqa: PLC0415
+
+    async def work() -> ConfigDiff:
+        async with open_app(command_settings(inventory=inventory, state=state), target=host) as app:
+            return await app.read_diff(host, since, terminal_actor())
+
+    result = run_coroutine(work)
+    if output is Format.JSON:
+        terminal.print_json(result.document(), ensure_ascii=False)
+    else:
+        terminal.print_line(f"{result.title} since {format_utc(result.since)}")
+        for at, changes in groupby(result.changes, key=lambda change: change.at):
+            terminal.print_line(f"First seen {format_utc(at)}")
+            for change in changes:
+                terminal.print_line(f"  {change.text}")
+        for line in result.missing:
+            terminal.print_line(f"? {line}")
+    raise typer.Exit(0 if result.read else 3)

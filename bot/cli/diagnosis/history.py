@@ -1,0 +1,183 @@
+"""`netdiag history TARGET`: shows past measures of hosts, their forecasts and their faults."""
+
+from collections.abc import Iterator, Sequence
+from datetime import timedelta
+from pathlib import Path
+from typing import Annotated
+
+import typer
+from rich.console import Group, RenderableType
+from rich.text import Text
+
+from bot.cli import cli, terminal
+from bot.cli.options import (
+    Format,
+    FormatOption,
+    InventoryOption,
+    PlaybooksOption,
+    StateOption,
+    TargetArgument,
+    command_settings,
+    prepare_file,
+    run_coroutine,
+)
+from bot.cli.terminal import format_status, indent_lines
+from bot.core.durations import format_duration, format_duration_range, parse_duration
+from bot.core.errors import ConfigError, RequestError
+from bot.core.faults.fault import ENDED_STAGES, Fault, FaultStage
+from bot.core.hosts.selector import select_hosts
+from bot.core.numbers import format_number, format_rate
+from bot.core.report.events import describe_event
+from bot.core.report.measure import format_scope, split_measure_key
+from bot.core.report.report import SEVERITY_RANK, Finding, Period, Severity
+from bot.core.text import format_count, format_first_names, sanitize_text
+from bot.core.timestamps import format_utc
+from bot.core.trends.finding_index import index_findings
+from bot.core.trends.forecast import Confidence
+from bot.core.trends.history import HostHistory
+from bot.core.trends.host_history import (
+    MeasureHistory,
+    draw_sparkline,
+    host_document,
+    measure_histories,
+    narrow_history,
+    titles_by_measure,
+)
+from bot.engine.trends.history_chart import load_host_history
+
+MAX_ROWS = 40
+"""Measures shown per host. `--measure` and `--format json` give the others."""
+
+
+@cli.command(rich_help_panel="Look")
+def history(
+    target: TargetArgument,
+    measure: Annotated[str, typer.Option(metavar="GLOB", help="Show only matching measures, such as 'tcp-*'.")] = "*",
+    since: Annotated[str, typer.Option(metavar="DURATION", help="How far back to look, such as 12h or 7d.")] = "7d",
+    picture: Annotated[Path | None, typer.Option(metavar="FILE", help="Also draw one host's history as a PNG.")] = None,
+    output: FormatOption = Format.TEXT,
+    inventory: InventoryOption = None,
+    playbooks: PlaybooksOption = None,
+    state: StateOption = None,
+    finding: Annotated[
+        str | None,
+        typer.Argument(metavar="[FINDING]", help="Show only this finding: an ID, or a keyword like oom."),
+    ] = None,
+) -> None:
+    """Show the history of hosts: measures, trends, forecasts and findings.
+
+    The data comes from earlier sweeps and diagnoses. No host is contacted.
+
+    Examples:
+      netdiag history node-3
+      netdiag history node-3 somaxconn
+      netdiag history node-3 --measure 'tcp-*' --since 12h --picture node-3.png
+    """
+    from bot.app import draw_history, open_app  # noqa: PLC0415
+
+    lookback = timedelta(seconds=parse_duration(since))
+    settings = command_settings(inventory=inventory, playbooks=playbooks, state=state)
+
+    async def work() -> list[HostHistory]:
+        async with open_app(settings, create=False, read_only=True) as app:
+            hosts = select_hosts(app.inventory, target)
+            if picture is not None and len(hosts) > 1:
+                raise RequestError(f"--picture takes one host, but {sanitize_text(target)} matches {len(hosts)}")
+            now, names = app.clock.now(), titles_by_measure(app.operations.playbooks.values())
+            found = [
+                await load_host_history(app.fault_history.history, host.name, now - lookback, now, names)
+                for host in hosts
+            ]
+            if finding is not None:
+                books = app.operations.playbooks
+                matches = index_findings(books.values()).require(finding)
+                found = [narrow_history(past, matches, books) for past in found]
+            if picture is not None:
+                _write_picture(picture, await draw_history(found[0]))
+            return found
+
+    prepare_file(picture)
+    histories = run_coroutine(work)
+    if output is Format.JSON:
+        hosts = [host_document(host_history, measure_histories(host_history, measure)) for host_history in histories]
+        terminal.print_json({"schema": "netdiag.history/1", "hosts": hosts}, ensure_ascii=False)
+    else:
+        for past in histories:
+            terminal.stdout().print(Group(*render_history(past, measure_histories(past, measure))))
+
+
+def _write_picture(file: Path, png: bytes | None) -> None:
+    if png is None:
+        raise RequestError(f"no data for this host in that period: {file} was not written; try a longer --since")
+    try:
+        file.write_bytes(png)
+    except OSError as error:
+        raise ConfigError(f"{file}: cannot be written ({error.strerror})") from None
+
+
+def render_history(past: HostHistory, measures: Sequence[MeasureHistory]) -> Iterator[RenderableType]:
+    period = format_duration((past.until - past.since).total_seconds())
+    counts = f"{format_count(len(measures), 'measure')}, {format_count(len(past.faults), 'finding')}"
+    yield Text.assemble((sanitize_text(past.host), "bold"), f"  the last {period}", (f"  {counts}", "dim"))
+    if past.finding_ids:
+        yield indent_lines(Text(f"only {format_first_names(past.finding_ids, 6)}", style="dim"))
+    if measures:
+        yield indent_lines(_measure_table(past, measures[:MAX_ROWS]))
+    elif not past.finding_ids:
+        yield Text("  no measures stored: a sweep or `netdiag diagnose` saves them", style="dim")
+    if len(measures) > MAX_ROWS:
+        more = format_count(len(measures) - MAX_ROWS, "more measure")
+        yield Text(f"  and {more}: --measure GLOB, or --format json", style="dim")
+    # A fault that never opened is only a record of its events, which are listed with their periods.
+    happened = {event.fingerprint for event in past.events}
+    faults = [fault for fault in past.faults if fault.changes or not happened & {fault.fingerprint, fault.under}]
+    ordered = sorted(
+        faults, key=lambda fault: (fault.stage in ENDED_STAGES, SEVERITY_RANK[fault.severity], fault.since)
+    )
+    yield from (indent_lines(_fault_line(fault)) for fault in ordered)
+    yield from (indent_lines(_event_line(event, event.period)) for event in past.events[-MAX_ROWS:] if event.period)
+    yield Text("")
+
+
+def _event_line(event: Finding, period: Period) -> Text:
+    text = format_status(Severity.WARNING, sanitize_text(describe_event(event), 400))
+    return Text.assemble(text, (f"  {event.id}", "dim"), f"  {period.end:%Y-%m-%d}")
+
+
+def _fault_line(fault: Fault) -> Text:
+    now = terminal.today()
+    outcome = "no longer checked" if fault.stage is FaultStage.UNTRACKED else "resolved"
+    ended_period = f"{format_utc(fault.since, now)} to {format_utc(fault.last, now)}, {outcome}"
+    period = ended_period if fault.stage in ENDED_STAGES else f"since {format_utc(fault.since, now)}"
+    repeats = f", {fault.times} times" if fault.times > 1 else ""
+    text = sanitize_text(fault.harm or fault.summary, 300)
+    return Text.assemble(format_status(fault.severity, text), (f"  {fault.id}", "dim"), f"  {period}{repeats}")
+
+
+def _measure_table(host_history: HostHistory, measures: Sequence[MeasureHistory]) -> terminal.Table:
+    table = terminal.create_table("measure", "scope")
+    table.key_columns = 2
+    table.add_column("history", no_wrap=True)
+    for column in ("now", "limit", "rate", "limit reached in"):
+        table.add_column(column, justify="right", overflow="fold")
+    for series in measures:
+        curve = series.curve
+        now = curve.points[-1].mean
+        table.add_row(
+            curve.title,
+            format_scope(split_measure_key(curve.key)[1]),
+            draw_sparkline(curve.points, host_history.since, host_history.until, from_zero=curve.unit.endswith("/s")),
+            f"{format_number(now)} {curve.unit}".strip(),
+            "" if series.limit is None else format_number(series.limit),
+            format_rate(series.rate) if series.rate else "",
+            _format_forecast(series),
+        )
+    return table
+
+
+def _format_forecast(series: MeasureHistory) -> Text:
+    forecast = series.forecast
+    if forecast is None or forecast.confidence is Confidence.NONE or forecast.soonest is None:
+        return Text("")
+    style = "yellow" if forecast.confidence is Confidence.LIKELY else "dim"
+    return Text(f"{format_duration_range(forecast.soonest, forecast.latest)} ({forecast.confidence})", style=style)

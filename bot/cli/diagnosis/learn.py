@@ -1,0 +1,105 @@
+"""`netdiag learn [TARGET]`: computes the baselines of hosts and roles."""
+
+import typer
+from rich.console import Group, RenderableType
+from rich.text import Text
+
+from bot.cli import cli, terminal
+from bot.cli.options import (
+    Format,
+    FormatOption,
+    InventoryOption,
+    OptionalTargetArgument,
+    PlaybooksOption,
+    StateOption,
+    command_settings,
+    run_coroutine,
+)
+from bot.core.hosts.selector import ALL_HOSTS, select_hosts
+from bot.core.numbers import format_number
+from bot.core.report.measure import format_scope, split_measure_key
+from bot.core.text import format_count, sanitize_text
+from bot.engine.trends.learn_baseline import LearnedBaselines, learn_baselines
+from bot.engine.trends.load_history import host_roles
+
+MAX_ROWS = 60
+"""Rows in the table. `--format json` gives all of them."""
+
+
+@cli.command(rich_help_panel="Look")
+def learn(
+    target: OptionalTargetArgument = ALL_HOSTS,
+    output: FormatOption = Format.TEXT,
+    inventory: InventoryOption = None,
+    playbooks: PlaybooksOption = None,
+    state: StateOption = None,
+) -> None:
+    """Compute and store baselines for hosts and roles.
+
+    Sweeps then also compare each host with its baseline.
+
+    The data comes from the last four weeks of diagnoses; no host is contacted.
+    At least 30 samples over 24 hours are needed.
+
+    Exit status: 0 a baseline was learned, 3 there is too little data, 2 a usage error.
+
+    Examples:
+      netdiag learn
+      netdiag learn role=ingress
+    """
+    from bot.app import open_app  # noqa: PLC0415
+
+    settings = command_settings(inventory=inventory, playbooks=playbooks, state=state)
+
+    async def work() -> LearnedBaselines:
+        async with open_app(settings, create=False) as app:
+            hosts = [host.name for host in select_hosts(app.inventory, target)]
+            roles = host_roles(tuple(app.inventory.hosts.values()))
+            return await learn_baselines(app.fault_history.history, hosts, roles, app.clock.now())
+
+    learned = run_coroutine(work)
+    if output is Format.JSON:
+        terminal.print_json(_baseline_document(learned), ensure_ascii=False)
+    else:
+        terminal.stdout().print(render_baselines(learned))
+    raise typer.Exit(0 if learned.baselines else 3)
+
+
+def render_baselines(learned: LearnedBaselines) -> RenderableType:
+    table = terminal.create_table("subject", "measure", "scope")
+    for column in ("low", "median", "high", "samples"):
+        table.add_column(column, justify="right")
+    ordered = sorted(
+        learned.baselines, key=lambda baseline: (baseline.subject.startswith("host:"), baseline.subject, baseline.key)
+    )
+    for baseline in ordered[:MAX_ROWS]:
+        name, scope = split_measure_key(baseline.key)
+        band = map(format_number, (baseline.low, baseline.middle, baseline.high))
+        table.add_row(baseline.subject.replace(":", " "), name, format_scope(scope), *band, str(baseline.count))
+    parts: list[RenderableType] = [table] if ordered else [Text("No baseline was learned.")]
+    if len(ordered) > MAX_ROWS:
+        parts.append(Text(f"and {format_count(len(ordered) - MAX_ROWS, 'more row')}: --format json", style="dim"))
+    parts += [
+        Text(f"? {sanitize_text(subject.replace(':', ' '))}: {sanitize_text(reason)}", style="magenta")
+        for subject, reason in list(learned.missing.items())[:MAX_ROWS]
+    ]
+    return Group(*parts)
+
+
+def _baseline_document(learned: LearnedBaselines) -> object:
+    return {
+        "schema": "netdiag.norms/1",
+        "norms": [
+            {
+                "subject": baseline.subject,
+                "measure": split_measure_key(baseline.key)[0],
+                "scope": dict(split_measure_key(baseline.key)[1]),
+                "low": baseline.low,
+                "middle": baseline.middle,
+                "high": baseline.high,
+                "visits": baseline.count,
+            }
+            for baseline in learned.baselines
+        ],
+        "missing": dict(learned.missing),
+    }

@@ -1,0 +1,105 @@
+"""`netdiag runbooks HOST`: shows the checks and scripts that a host declares."""
+
+import shlex
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+from rich.console import RenderableType
+from rich.text import Text
+
+from bot.cli import cli, terminal
+from bot.cli.completion import complete_host
+from bot.cli.options import Format, FormatOption, InventoryOption, StateOption, command_settings, run_coroutine
+from bot.core.errors import RequestError
+from bot.core.hosts.host import HostFailure
+from bot.core.hosts.selector import select_hosts
+from bot.core.text import sanitize_text
+from bot.core.visit.probe import Unknown
+from bot.core.visit.snapshot import VisitResult
+
+if TYPE_CHECKING:
+    from bot.probes.checks import ChecksFacts
+    from bot.probes.scripts import Script
+
+EXIT_UNUSABLE = 3
+STYLES = {"ok": "green", "warning": "yellow", "critical": "red"}
+
+
+@cli.command(rich_help_panel="Look")
+def runbooks(
+    host: Annotated[str, typer.Argument(metavar="HOST", help="One host.", autocompletion=complete_host)],
+    output: FormatOption = Format.TEXT,
+    inventory: InventoryOption = None,
+    state: StateOption = None,
+) -> None:
+    """Run the checks that a host declares in /etc/netdiag/runbooks, and list its scripts.
+
+    No script runs. To request one, use `netdiag propose HOST script.run script=NAME --reason TEXT`.
+
+    Exit status: 0 every declaration is usable, 3 the host, the file or a declaration is not.
+
+    Example: netdiag runbooks web-1
+    """
+    from bot.app import open_app  # noqa: PLC0415 - not needed for --help
+    from bot.probes.checks import ChecksFacts  # noqa: PLC0415
+    from bot.probes.scripts import ScriptsFacts  # noqa: PLC0415
+
+    async def visit() -> VisitResult:
+        async with open_app(command_settings(inventory=inventory, state=state), target=host) as app:
+            hosts = select_hosts(app.inventory, host)
+            if len(hosts) != 1:
+                raise RequestError(f"runbooks takes one host, but {host} matches {len(hosts)}")
+            return await app.operations.observer.quick_visit(hosts[0], ["checks", "scripts"])
+
+    snapshot = run_coroutine(visit)
+    if isinstance(snapshot, HostFailure):
+        terminal.print_error(f"{host}: {snapshot.reason}\n{snapshot.remedy}")
+        raise typer.Exit(EXIT_UNUSABLE)
+    checks, scripts = snapshot.facts("checks"), snapshot.facts("scripts")
+    if not isinstance(checks, ChecksFacts) or not isinstance(scripts, ScriptsFacts):
+        reason = next(
+            (item.reason for item in (checks, scripts) if isinstance(item, Unknown)), "a plugin hides its facts"
+        )
+        terminal.print_error(f"{host}: {reason}\nsee `netdiag manual runbooks`")
+        raise typer.Exit(EXIT_UNUSABLE)
+    if output is Format.JSON:
+        terminal.print_json({"checks": checks.model_dump(mode="json"), "scripts": scripts.model_dump(mode="json")})
+    else:
+        parts = [
+            *_render_checks(checks),
+            *(part for item in scripts.declared.items() for part in _render_script(*item)),
+        ]
+        terminal.stdout().print(*parts or [Text(f"{host} declares no checks or scripts")], sep="\n")
+    if checks.unknown or any(script.refused for script in scripts.declared.values()):
+        raise typer.Exit(EXIT_UNUSABLE)
+
+
+def _render_checks(checks: "ChecksFacts") -> Iterator[RenderableType]:
+    for name, result in checks.results.items():
+        yield Text.assemble("check ", (name, "bold"), ": ", (result.status, STYLES[result.status]))
+        metrics = ", ".join(f"{label}={metric.value:.15g}{metric.unit}" for label, metric in result.metrics.items())
+        yield from _indent(result.output, metrics and f"metrics: {metrics}")
+    for name, reason in checks.unknown.items():
+        yield Text.assemble("check ", (name, "bold"), ": ", ("unknown", "magenta"))
+        yield from _indent(reason)
+
+
+def _render_script(name: str, script: "Script") -> Iterator[RenderableType]:
+    yield Text.assemble("script ", (name, "bold"), f": {script.description}")
+    yield from _indent(
+        f"runs: {_join(script.command)}",
+        f"rollback: {_join(script.rollback) or 'none'}",
+        *(f"{key}: {kind}" for key, kind in script.parameters.items()),
+        f"{script.risk} risk, as {script.user}, for at most {script.timeout} s",
+    )
+    if script.refused:
+        yield terminal.indent_lines(Text(f"refused: {script.refused}", style="red"))
+
+
+def _join(words: list[str]) -> str:
+    return " ".join(word if word.startswith("{") and " " not in word else shlex.quote(word) for word in words)
+
+
+def _indent(*lines: str) -> Iterator[RenderableType]:
+    return (terminal.indent_lines(Text(sanitize_text(line, 2_000))) for line in lines if line)

@@ -1,0 +1,272 @@
+"""`netdiag sweep`: lists sweeps, runs one in the terminal, and pauses or resumes one."""
+
+import asyncio
+import signal
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, suppress
+from dataclasses import dataclass, replace
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+from rich.text import Text
+
+from bot.cli import EXIT_USAGE, cli, terminal
+from bot.cli.logs import configure_logging
+from bot.cli.options import (
+    EXIT_NOT_DONE,
+    Format,
+    FormatOption,
+    InventoryOption,
+    PlaybooksOption,
+    StateOption,
+    command_settings,
+    run_coroutine,
+)
+from bot.cli.progress import show_progress
+from bot.cli.views import digest as digest_view
+from bot.cli.views import sweep as sweep_view
+from bot.cli.views.change import format_title
+from bot.core.change.approval import ChangeState
+from bot.core.durations import parse_duration
+from bot.core.errors import NoStore, RequestError
+from bot.core.people import AccountStatus
+from bot.core.report.report import Status
+from bot.core.sweep.digest import Digest
+from bot.core.sweep.digest_text import describe_no_updates, format_host_counts
+from bot.core.sweep.pause import find_sweep
+from bot.core.sweep.run import SweepRun
+from bot.core.sweep.sweep import QuietMode, Sweep, SweepConfig
+from bot.core.text import format_count, sanitize_text
+from bot.core.timestamps import format_utc
+from bot.engine.ports.files import SweepConfigSource
+from bot.engine.ports.store import StoreUnavailable
+from bot.settings import Settings
+
+if TYPE_CHECKING:
+    from bot.app import App
+    from bot.engine.sweep.commands import SweepCommands
+
+NEEDS_NAME = "missing sweep name: `netdiag sweep` lists them"
+
+
+@cli.command(rich_help_panel="Look")
+def sweep(
+    name: Annotated[str | None, typer.Argument(metavar="NAME", help="Name of a sweep in sweeps.yaml.")] = None,
+    once: Annotated[bool, typer.Option("--once", help="Run the sweep once and print its digest.")] = False,
+    pause: Annotated[str | None, typer.Option(metavar="DURATION", help="Pause the sweep, such as for 2h.")] = None,
+    reason: Annotated[str, typer.Option(help="Reason for the pause. Required with --pause.")] = "",
+    resume: Annotated[bool, typer.Option("--resume", help="End the pause.")] = False,
+    output: FormatOption = Format.TEXT,
+    inventory: InventoryOption = None,
+    playbooks: PlaybooksOption = None,
+    state: StateOption = None,
+) -> None:
+    """List the sweeps. With NAME, run that sweep on its schedule until stopped, and print each digest.
+
+    A sweep diagnoses hosts on a schedule and reports only what changed: new, worse, recurred, resolved.
+
+    Normally the bot (netdiag serve) runs the sweeps and posts to their channels.
+    This command posts nothing and works without Slack.
+
+    Exit status of --once: 0 healthy, 1 a warning or critical finding, 3 something unknown or unreachable.
+    2 is a usage error or an error in sweeps.yaml.
+
+    Examples:
+      netdiag sweep
+      netdiag sweep fleet --once
+      netdiag sweep fleet --pause 2h --reason "replacing switches"
+      netdiag sweep fleet --resume
+    """
+    if sum((once, pause is not None, resume)) > 1:
+        raise RequestError("use only one of --once, --pause and --resume")
+    if name is None and (once or resume or pause is not None):
+        raise RequestError(NEEDS_NAME)
+    if reason and pause is None:
+        raise RequestError("--reason can only be used with --pause")
+    settings = command_settings(inventory=inventory, playbooks=playbooks, state=state)
+    if settings.log_level == "info":
+        configure_logging(settings.model_copy(update={"log_level": "warning"}))  # keeps the digests readable
+    if name is None:
+        raise typer.Exit(run_coroutine(lambda: _print_sweeps(settings, output)))
+    if pause is not None:
+        raise typer.Exit(run_coroutine(lambda: _pause_sweep(settings, name, int(parse_duration(pause)), reason)))
+    if resume:
+        raise typer.Exit(run_coroutine(lambda: _resume_sweep(settings, name)))
+    raise typer.Exit(run_coroutine(lambda: (_run_once if once else _run_on_schedule)(settings, name, output)))
+
+
+@dataclass(frozen=True, slots=True)
+class _SweepsWithoutChannels:
+    """The sweeps without their channels, so that digests are printed here and posted nowhere."""
+
+    real: SweepConfigSource
+
+    @property
+    def error_message(self) -> str:
+        return self.real.error_message
+
+    def get_config(self) -> SweepConfig:
+        plan = self.real.get_config()
+        return replace(plan, sweeps={name: replace(sweep, channel="") for name, sweep in plan.sweeps.items()})
+
+
+@asynccontextmanager
+async def _open_sweeps(
+    settings: Settings, name: str | None = None, *, create: bool = True
+) -> AsyncIterator[tuple["App", "SweepCommands", AccountStatus]]:
+    """Yield the application, the sweep commands and the current user. Without `create`, the store must exist.
+
+    Raises ConfigError if sweeps.yaml is unusable, and RequestError for an unknown or invalid sweep.
+    """
+    from bot.app import open_app, terminal_actor  # noqa: PLC0415 - asyncssh and SQLAlchemy load only when needed
+    from bot.engine.sweep.commands import SweepCommands  # noqa: PLC0415
+    from bot.engine.sweep.no_chat import NullNotifier  # noqa: PLC0415
+
+    async with open_app(settings, create=create) as app:
+        plan = app.sweep_config.get_config()
+        if app.sweep_config.load_error is not None and not plan.sweeps:
+            raise app.sweep_config.load_error
+        if name is not None:
+            find_sweep(plan, name)
+        yield (
+            app,
+            SweepCommands(app.create_sweep_context(NullNotifier())),
+            await app.directory.get_account(terminal_actor().key),
+        )
+
+
+async def _print_sweeps(settings: Settings, output: Format) -> int:
+    try:
+        return await _print_sweeps_of(settings, output)
+    except NoStore as error:
+        terminal.print_note(f"no run history is available: {error}")
+    with TemporaryDirectory() as empty:
+        return await _print_sweeps_of(settings.model_copy(update={"state": Path(empty)}), output, create=True)
+
+
+async def _print_sweeps_of(settings: Settings, output: Format, *, create: bool = False) -> int:
+    async with _open_sweeps(settings, create=create) as (app, sweeps, _):
+        overview = await sweeps.list()
+        if output is Format.JSON:
+            terminal.print_document(sweep_view.sweeps_document(overview))
+        else:
+            terminal.stdout().print(sweep_view.render_sweeps(overview, app.clock.now()))
+    return EXIT_USAGE if overview.error else 0
+
+
+async def _pause_sweep(settings: Settings, name: str, seconds: int, reason: str) -> int:
+    async with _open_sweeps(settings, name, create=False) as (_, sweeps, requester):
+        line = await sweeps.pause(name, requester, seconds=seconds, why=reason)
+        until = format_utc(line.pause.until)
+        terminal.stdout().print(Text(f"{name} is paused until {until}; `netdiag sweep {name} --resume` ends the pause"))
+    return 0
+
+
+async def _resume_sweep(settings: Settings, name: str) -> int:
+    async with _open_sweeps(settings, name, create=False) as (_, sweeps, requester):
+        line = await sweeps.resume(name, requester)
+        next_note = f"; next run at {format_utc(line.next_due)}" if line.next_due else ""
+        terminal.stdout().print(Text(f"{name} has resumed{next_note}"))
+    return 0
+
+
+async def _run_once(settings: Settings, name: str, output: Format) -> int:
+    from bot.engine.sweep.claimed_run import execute_claimed_run  # noqa: PLC0415
+
+    async with _open_sweeps(settings, name) as (app, sweeps, requester):
+        context = replace(sweeps.context, sweep_config=_SweepsWithoutChannels(sweeps.context.sweep_config))
+        requested, sweep_run = await replace(sweeps, context=context).claim_run(name, requester)
+        with show_progress() as on_progress:
+            done = await execute_claimed_run(context, requested, sweep_run, on_progress)
+        if done is None or done.digest is None:
+            reason = (
+                done.why if done is not None else "the store is not available; the next process will finish the run"
+            )
+            terminal.print_error(f"{name}: {sanitize_text(reason, 600)}")
+            return EXIT_NOT_DONE
+        _print_digest(requested, done.digest, output, full=True)
+        if output is Format.TEXT:
+            for record in await app.store.list(states=(ChangeState.PENDING,)):
+                if record.run == done.digest.run:
+                    text = f"{format_title(record)} on {record.change.host}"
+                    line = Text.assemble("proposed: ", (sanitize_text(text, 200), "bold"))
+                    terminal.stdout().print(line.append(f"  netdiag approve {record.change.id}", style="dim"))
+        return digest_exit_status(done.digest)
+
+
+async def _run_on_schedule(settings: Settings, name: str, output: Format) -> int:
+    from bot.engine.change.worker import is_other_worker_alive  # noqa: PLC0415
+    from bot.engine.sweep.scheduler import Scheduler  # noqa: PLC0415
+
+    stop = asyncio.Event()
+    for number in (signal.SIGINT, signal.SIGTERM):
+        asyncio.get_running_loop().add_signal_handler(number, stop.set)
+    async with _open_sweeps(settings, name) as (app, sweeps, _):
+        if await is_other_worker_alive(app.change_service):
+            raise RequestError(f"a bot is already running {name}; to run it here: netdiag sweep {name} --once")
+        context = replace(sweeps.context, sweep_config=_SweepsWithoutChannels(sweeps.context.sweep_config))
+
+        def on_finished(sweep: Sweep, sweep_run: SweepRun) -> None:
+            if sweep_run.digest is not None:
+                _print_digest(sweep, sweep_run.digest, output)
+            else:
+                terminal.print_error(f"{sweep_run.sweep} {sweep_run.phase}: {sanitize_text(sweep_run.why, 600)}")
+
+        await _print_schedule(sweeps, name)
+        async with asyncio.TaskGroup() as tasks:
+            loops = [
+                tasks.create_task(Scheduler(context, only_sweep=name, on_finished=on_finished).run()),
+                tasks.create_task(_stop_when_served(app, name, stop)),
+                tasks.create_task(app.file_watcher.run(asyncio.Event())),
+            ]
+            await stop.wait()
+            for loop in loops:
+                loop.cancel()
+    return 0
+
+
+async def _stop_when_served(app: "App", name: str, stop: asyncio.Event) -> None:
+    """Stop when a bot starts on this store, because it can post the digests and this process cannot."""
+    from bot.engine.change.worker import HEARTBEAT_INTERVAL, is_other_worker_alive  # noqa: PLC0415
+
+    while True:
+        await asyncio.sleep(HEARTBEAT_INTERVAL)
+        with suppress(StoreUnavailable):  # the scheduler logs it
+            if await is_other_worker_alive(app.change_service):
+                terminal.print_error(f"stopping, because a bot has taken over {name}")
+                return stop.set()
+
+
+async def _print_schedule(sweeps: "SweepCommands", name: str) -> None:
+    (line,) = [line for line in (await sweeps.list()).sweeps if line.sweep.name == name]
+    if line.next_due is None:
+        raise RequestError(f"{name} is disabled: `enabled: false` in {line.sweep.place}; --once runs it anyway")
+    pause_note = (
+        f"; paused by {line.pause.by} until {format_utc(line.pause.until)}: {line.pause.why}" if line.pause else ""
+    )
+    text = f"{name}: {line.schedule}, next at {format_utc(line.next_due)}{pause_note}. Ctrl-C stops it."
+    terminal.stderr().print(Text(sanitize_text(text, 600), style="dim"))
+
+
+def _print_digest(sweep: Sweep, digest: Digest, output: Format, *, full: bool = False) -> None:
+    """Print a digest. `full` forces indented JSON or the full text, regardless of the sweep's `quiet` setting."""
+    if output is Format.JSON:
+        terminal.print_document(digest.document() if full else digest.model_dump_json(by_alias=True))
+    elif full or not digest.quiet or sweep.quiet is QuietMode.DIGEST:
+        terminal.stdout().print(digest_view.render_digest(digest, sweep))
+    elif sweep.quiet is QuietMode.LINE:
+        suppressed = format_count(sum(part.count for part in digest.held), "finding")
+        tail = f"; {suppressed} suppressed" if digest.held else ""
+        line = (
+            f"{digest.due:%H:%M} UTC  {sweep.name}: {describe_no_updates(digest)}; {format_host_counts(digest)}{tail}"
+        )
+        terminal.stdout().print(Text(line))
+
+
+def digest_exit_status(digest: Digest) -> int:
+    """Exit status: 0 healthy, 1 a warning or critical finding, 3 something unknown or unreachable; 1 wins over 3."""
+    if digest.hosts.get(Status.CRITICAL) or digest.hosts.get(Status.WARNING):
+        return 1
+    return 3 if digest.hosts.get(Status.UNKNOWN) else 0

@@ -1,0 +1,204 @@
+"""Renders an audit entry in full. Templates with missing values are skipped, so older entries render too."""
+
+import json
+import re
+import shlex
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from bot.core.audit.hash_chain import AuditEvent
+from bot.core.text import sanitize_text
+from bot.core.timestamps import format_stored_time
+
+MAX_LINE_LENGTH = 4_000
+MAX_SUMMARY_LENGTH = 400
+
+
+@dataclass(frozen=True, slots=True)
+class Statement:
+    """One labelled line of an entry. `brief` includes it in the one-line summary."""
+
+    label: str
+    template: str
+    brief: bool = False
+
+
+def _brief(label: str, template: str) -> Statement:
+    return Statement(label, template, brief=True)
+
+
+_VOTE = (
+    _brief("approved by", "{person}"),
+    _brief("reason", "{why:quote}"),
+    _brief("rule", "{approval}"),
+    Statement("rule in", "{rule}"),
+    Statement("approvals", "{votes} of {needed}"),
+    Statement("policy", "{policy}"),
+    Statement("cut", "{cut:cut}"),
+)
+_OUTCOME = (_brief("result", "{state}: {reason}"), Statement("read back", "{readback:fields}"))
+
+STATEMENTS: Mapping[str, tuple[Statement, ...]] = {
+    "ChangeProposed": (
+        Statement("requested by", "{change.requester}"),
+        _brief("reason", "{change.reason:quote}"),
+        _brief("observed", "{finding.summary:quote}"),
+        Statement("cause", "{finding.cause}"),
+        Statement("evidence", "{finding.evidence:fields}"),
+        Statement("cut", "{finding.cut:cut}"),
+        Statement("finding", "{change.finding} of playbook {change.playbook}"),
+        _brief("proposed", "{change.plan.summary:quote} on {host}"),
+        Statement("rolls back", "change {change.reverts}"),
+        Statement("approved with", "change {change.follows}"),
+        Statement("commands", "{change.plan.steps:commands}"),
+        Statement("once confirmed", "{change.plan.lasting:commands}"),
+        Statement("then", "{change.later:steps}"),
+        Statement("rollback", "{change.plan.inverse:commands}"),
+        Statement("risk", "{change.plan.risk}"),
+        Statement("impact", "{change.plan.impact}"),
+        _brief("needs", "{approval}"),
+        Statement("policy", "{change.policy_version}"),
+    ),
+    "ChangeAskedAgain": (_brief("requested again by run", "{run}"),),
+    "ChangeReplaced": (_brief("", "{reason}"),),
+    "ProposalRefused": (_brief("requested", "{summary:quote} on {host}"), _brief("refused", "{reason}")),
+    "VoteCast": _VOTE,
+    "ChangeApproved": _VOTE,
+    "ChangeDenied": (_brief("", "{reason}"), Statement("cut", "{cut:cut}")),
+    "IntentWritten": (
+        _brief("to run on {host}", "{steps:commands}"),
+        Statement("precondition", "{precondition:checks}"),
+        Statement("once confirmed", "{lasting:commands}"),
+        Statement("rollback", "{inverse:commands}"),
+        Statement("approved by", "{votes:votes}"),
+    ),
+    "ChangeSettled": _OUTCOME,
+    "OutcomeUnknown": _OUTCOME,
+    "OutcomeStillUnknown": _OUTCOME,
+    "EffectObserved": (
+        _brief("effect", "{effect}"),
+        _brief("measured", "{note}"),
+        _brief("next step", "change {follow_up}"),
+    ),
+    "RolloutStopped": (_brief("", "{summary}"), _brief("cause", "{stopped}")),
+    "PolicyText": (_brief("policy", "{version}"), Statement("text", "{text:lines}")),
+}
+"""The statements by kind of entry. Other kinds show their reason if they concern a change, or else their fields."""
+
+_DEFAULT_CHANGE_STATEMENTS = (_brief("", "{reason}"),)
+
+
+def describe_entry(event: AuditEvent) -> tuple[tuple[str, tuple[str, ...]], ...]:
+    return tuple((label, lines) for label, lines, _ in _fill_statements(event))
+
+
+def summarize_entry(event: AuditEvent) -> str:
+    statements = (f"{label} {', '.join(lines)}".strip() for label, lines, brief in _fill_statements(event) if brief)
+    return sanitize_text("; ".join(statements), MAX_SUMMARY_LENGTH)
+
+
+def _fill_statements(event: AuditEvent) -> list[tuple[str, tuple[str, ...], bool]]:
+    templates = STATEMENTS.get(event.kind, _DEFAULT_CHANGE_STATEMENTS if event.change else ())
+    statements = []
+    for statement in templates:
+        label, lines = fill_template(statement.label, event.data), fill_template(statement.template, event.data)
+        if label is not None and lines is not None:
+            statements.append((" ".join(label), lines, statement.brief))
+    return statements or [
+        (_clean_text(name), (_clean_text(value),), _is_short(value)) for name, value in event.data.items()
+    ]
+
+
+_FIELD = re.compile(r"\{([\w.]+)(?::(\w+))?\}")
+
+
+def fill_template(template: str, data: Mapping[str, Any]) -> tuple[str, ...] | None:
+    fields = _FIELD.findall(template)
+    values = [_find_value(data, path) for path, _ in fields]
+    if any(value in (None, "", [], {}) for value in values):
+        return None
+    formatted = [_FORMATS[form](value) for (_, form), value in zip(fields, values, strict=True)]
+    if len(formatted) == 1 and template.startswith("{") and template.endswith("}"):
+        return tuple(formatted[0])
+    texts = iter(formatted)
+    return (_FIELD.sub(lambda _: ", ".join(next(texts)), template),)
+
+
+def _find_value(data: Any, path: str) -> Any:
+    for name in path.split("."):
+        data = data.get(name) if isinstance(data, Mapping) else None
+    return data
+
+
+def _clean_text(value: Any) -> str:
+    text = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False, default=str)
+    return sanitize_text(text, MAX_LINE_LENGTH)
+
+
+def _is_short(value: Any) -> bool:
+    return isinstance(value, (str, int))
+
+
+def _quote_text(text: Any) -> str:
+    """Quote free text so that it cannot close the quotes and pose as the next statement."""
+    clean = _clean_text(text)
+    return "“" + clean.replace("”", '"') + "”" if '"' in clean else f'"{clean}"'
+
+
+def format_command(argv: Any) -> str:
+    """Format a command unambiguously: shell-quoted, or as JSON if it has non-ASCII or control characters."""
+    words = [str(word) for word in _list_items(argv)]
+    plain = all(" " <= char <= "~" for word in words for char in word)
+    return _clean_text(shlex.join(words) if plain else json.dumps(words))
+
+
+def _format_check(check: Any) -> str:
+    subject, compare, expect = (_find_value(check, name) for name in ("about", "compare", "expect"))
+    return f"{_clean_text(subject)} {_clean_text(compare)} {_quote_text(expect)}"
+
+
+def _format_step(step: Any) -> str:
+    commands = [format_command(argv) for argv in _list_items(_find_value(step, "plan.steps"))]
+    action, change = (_clean_text(_find_value(step, name)) for name in ("action", "change"))
+    return f"{action}, change {change}: {'; '.join(commands)}"
+
+
+def _format_vote(vote: Any) -> str:
+    person, actor, at, reason = (_find_value(vote, name) for name in ("person", "actor", "at", "why"))
+    return f"{_clean_text(person)} ({_clean_text(actor)}) at {_clean_text(at)}" + (
+        f": {_quote_text(reason)}" if reason else ""
+    )
+
+
+def _format_reading(pair: Any) -> str:
+    return ": ".join(_clean_text(part) for part in _list_items(pair))
+
+
+def _describe_truncation(item: Any) -> str:
+    name, original = item if isinstance(item, tuple) else ("", item)
+    size, digest = _find_value(original, "characters"), _find_value(original, "sha256")
+    return f"{_clean_text(name)}: the original has {_clean_text(size)} characters, SHA-256 {_clean_text(digest)}"
+
+
+def _list_items(value: Any) -> Sequence[Any]:
+    """The items of a list or mapping. Other values are wrapped, because a tampered entry may hold anything."""
+    if isinstance(value, Mapping):
+        return list(value.items())
+    return value if isinstance(value, (list, tuple)) else [value]
+
+
+_FORMATS: Mapping[str, Callable[[Any], Sequence[str]]] = {
+    "": lambda value: [_clean_text(value)],
+    "quote": lambda value: [_quote_text(value)],
+    "lines": lambda value: [_clean_text(line) for line in str(value).split("\n")],
+    "fields": lambda value: [_format_reading(pair) for pair in _list_items(value)],
+    "commands": lambda value: [format_command(argv) for argv in _list_items(value)],
+    "checks": lambda value: [_format_check(check) for check in _list_items(value)],
+    "steps": lambda value: [_format_step(step) for step in _list_items(value)],
+    "votes": lambda value: [_format_vote(vote) for vote in _list_items(value)],
+    "sentence": lambda value: [f"{_clean_text(value).rstrip('.')}."],
+    "short": lambda value: [_clean_text(value)[:12]],
+    "time": lambda value: [format_stored_time(_clean_text(value))],
+    "cut": lambda value: [_describe_truncation(item) for item in _list_items(value)],
+}

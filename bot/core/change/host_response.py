@@ -1,0 +1,253 @@
+"""Parses a host's framed answer to a change, a confirmation or an inquiry.
+
+A truncated, duplicated, malformed or unrelated answer becomes `NoResponse`: the outcome is unknown, never success.
+"""
+
+import re
+from dataclasses import dataclass, replace
+
+from bot.core.change.change import HostCheck, Plan
+from bot.core.change.host_program import collapse_blanks
+from bot.core.change.script_output import read_script_output
+from bot.core.text import sanitize_text
+
+
+@dataclass(frozen=True, slots=True)
+class CheckResult:
+    """The result of one check on the host. `output` is its output or error message, safe to display."""
+
+    subject: str
+    output: str
+    passed: bool
+    status: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Applied:
+    """Every step ran, every check passed, and the ledger records it. The automatic rollback is still armed."""
+
+    check_results: tuple[CheckResult, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Stale:
+    """The host is not in the state that the change was planned for. Nothing was done. `check_results` holds the readings."""
+
+    check_results: tuple[CheckResult, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class RefusedOnHost:
+    """The host refused to start (busy, clock, late, ledger, lock, tools, unarmed, unread). Nothing was done."""
+
+    code: str
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
+class FailedOnHost:
+    """A step or the verification failed. `restored`: the old state was read back afterwards."""
+
+    reason: str
+    step_output: str
+    restored: bool
+    check_results: tuple[CheckResult, ...]
+    output: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class InProgress:
+    """The steps had not finished after `seconds`. An irreversible one may still be running."""
+
+    seconds: int
+
+
+@dataclass(frozen=True, slots=True)
+class AlreadySeen:
+    """The host had already seen this change and did nothing now. `state` comes from its ledger."""
+
+    state: str
+
+
+@dataclass(frozen=True, slots=True)
+class Confirmed:
+    """The change is confirmed and its rollback cancelled. `persist_error` says why `Plan.lasting` failed to persist it."""
+
+    check_results: tuple[CheckResult, ...]
+    persist_error: str = ""
+    output: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Unverified:
+    """The verification failed at confirmation, so the change will be rolled back."""
+
+    check_results: tuple[CheckResult, ...]
+    output: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class InquiryResponse:
+    """The ledger's `state` ("absent": it never started and no longer can), and whether the rollback is `armed`.
+
+    `before`, `after` and `persistence_results` are the results of the plan's `precondition`, `verify` and `persistence_results`.
+    """
+
+    state: str
+    armed: bool
+    before: tuple[CheckResult, ...]
+    after: tuple[CheckResult, ...]
+    persistence_results: tuple[CheckResult, ...] = ()
+    output: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class NoResponse:
+    """The host sent no reliable response. What happened on the host is unknown."""
+
+    reason: str
+
+
+HostResponse = (
+    Applied
+    | Stale
+    | RefusedOnHost
+    | FailedOnHost
+    | InProgress
+    | AlreadySeen
+    | Confirmed
+    | Unverified
+    | InquiryResponse
+    | NoResponse
+)
+
+WithOutput = Confirmed | FailedOnHost | Unverified | InquiryResponse
+"""The answers that can end a change, and so carry the output of a declared script."""
+
+_EXIT_STATUS = {
+    "applied": 0,
+    "confirmed": 0,
+    "told": 0,
+    "stale": 10,
+    "refused": 11,
+    "seen": 12,
+    "failed": 13,
+    "unverified": 14,
+    "underway": 15,
+}
+_FAILURE_REASONS = {
+    "step": "a step failed",
+    "verify": "the steps ran, but the verification failed",
+    "ledger": "the ledger cannot be written",
+}
+_LEDGER_STATES = frozenset(
+    "none intent begun underway applied confirmed reverted failed unrestored stale void absent".split()  # noqa: SIM905
+)
+_HEX = re.compile(r"-|(?:[0-9a-f]{2})+")
+
+
+def parse_response(stdout: bytes, status: int | None, nonce: str, plan: Plan) -> HostResponse:
+    """Parse the answer to one request. `status` is the exit status, or None if the program's end was not seen."""
+    if status is None:
+        return NoResponse("the connection ended before the program did")
+    lines = _split_frame(stdout, nonce)
+    if isinstance(lines, NoResponse):
+        return lines
+    try:
+        response = _interpret_lines(lines, status, plan)
+        return replace(response, output=read_script_output(lines)) if isinstance(response, WithOutput) else response
+    except (ValueError, IndexError, KeyError) as error:
+        return NoResponse(f"the host's response is unreadable: {sanitize_text(str(error), 80)}")
+
+
+def _split_frame(stdout: bytes, nonce: str) -> list[list[str]] | NoResponse:
+    nonce_pattern = re.escape(nonce.encode())
+    headers = list(re.finditer(rb"^netdiag-answer " + nonce_pattern + rb" ([0-9]{1,7})\n", stdout, re.MULTILINE))
+    if len(headers) != 1:
+        return NoResponse("the host sent no response" if not headers else "the host sent more than one response")
+    start, size = headers[0].end(), int(headers[0][1])
+    if stdout[start + size :][: 13 + len(nonce)] != b"netdiag-end " + nonce.encode() + b"\n":
+        return NoResponse("the host's response was truncated")
+    return [line.split(" ") for line in stdout[start : start + size].decode("ascii", "replace").splitlines()]
+
+
+def _interpret_lines(lines: list[list[str]], status: int, plan: Plan) -> HostResponse:  # noqa: PLR0911 - one return per word
+    *details, (label, word, *rest) = lines
+    if label != "result" or _EXIT_STATUS.get(word) != status:
+        return NoResponse(f"the exit status {status} does not match the host's response")
+    before, after = _check_results(details, "pre", plan.precondition), _check_results(details, "post", plan.verify)
+    match word:
+        case "applied":
+            return Applied(_require_all_passed(after, plan.verify))
+        case "confirmed":
+            persistence_results = _check_results(details, "last", plan.lasts)
+            return Confirmed(
+                (*_require_all_passed(after, plan.verify), *persistence_results),
+                _explain_not_persistent(details, persistence_results, plan),
+            )
+        case "stale":
+            return Stale(before)
+        case "refused":
+            # Without od the host can say that something is missing, but not what.
+            return RefusedOnHost(rest[0], _decode_hex(rest[1]) or "this host has no od command")
+        case "seen":
+            return AlreadySeen(_parse_ledger_state(rest[0]))
+        case "failed":
+            return FailedOnHost(
+                _FAILURE_REASONS[rest[0]], _failed_step_output(details), rest[1] == "restored", before or after
+            )
+        case "unverified":
+            return Unverified(after)
+        case "underway":
+            return InProgress(int(rest[0]))
+    persistence_results = _check_results(details, "last", plan.lasts)
+    return InquiryResponse(
+        _parse_ledger_state(rest[0]), ["armed", "yes"] in details, before, after, persistence_results
+    )
+
+
+def _check_results(lines: list[list[str]], kind: str, checks: tuple[HostCheck, ...]) -> tuple[CheckResult, ...]:
+    """The last result of each check. A check that runs again after an undo has a line for each run."""
+    results = {}
+    for line in lines:
+        if line[:2] == ["look", kind]:
+            _, _, index, passed, status, out, err = line
+            check = checks[int(index)]
+            stdout = sanitize_text(collapse_blanks(check.expect), 500) if out == "=" else _decode_hex(out)
+            output = stdout or (f"({_decode_hex(err) or 'nothing'}, exit {int(status)})" if status != "0" else "")
+            results[int(index)] = CheckResult(check.about, output, passed == "1", int(status))
+    return tuple(results[index] for index in sorted(results))
+
+
+def _require_all_passed(
+    check_results: tuple[CheckResult, ...], checks: tuple[HostCheck, ...]
+) -> tuple[CheckResult, ...]:
+    if len(check_results) != len(checks) or not all(result.passed for result in check_results):
+        raise ValueError("success was reported, but a check failed")
+    return check_results
+
+
+def _explain_not_persistent(lines: list[list[str]], persistence_results: tuple[CheckResult, ...], plan: Plan) -> str:
+    steps_run = sum(line[0] == "lasting" for line in lines)
+    failures = [f"{result.subject} is {result.output!r}" for result in persistence_results if not result.passed]
+    complete = steps_run == len(plan.lasting) and len(persistence_results) == len(plan.lasts if plan.lasting else ())
+    return _failed_step_output(lines, "lasting") or "; ".join(failures) or ("" if complete else "it was not checked")
+
+
+def _failed_step_output(lines: list[list[str]], kind: str = "step") -> str:
+    for _, _, status, step_output in (line for line in lines if line[0] == kind and len(line) == 4):  # noqa: PLR2004
+        if status != "0":
+            return f"exit {int(status)}: {_decode_hex(step_output)}"
+    return ""
+
+
+def _parse_ledger_state(word: str) -> str:
+    if word not in _LEDGER_STATES:
+        raise ValueError(f"unknown ledger state: {word[:20]!r}")
+    return word
+
+
+def _decode_hex(word: str) -> str:
+    if not _HEX.fullmatch(word):
+        raise ValueError(f"not hex: {word[:20]!r}")
+    return "" if word == "-" else sanitize_text(bytes.fromhex(word).decode("utf-8", "replace").strip(), 500)

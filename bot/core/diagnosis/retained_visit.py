@@ -1,0 +1,173 @@
+"""Keeps the facts that cross-host checks need until every host of the run has been read."""
+
+import zlib
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+from typing import Any
+
+from pydantic_core import from_json, to_json
+
+from bot.core.cel.expression import Expression
+from bot.core.cel.functions import HOST_NETNS
+from bot.core.diagnosis.checks import PlainFacts
+from bot.core.hosts.host import Host, HostFailure
+from bot.core.lean_model import intern_value
+from bot.core.playbook.playbook import FindingCheck, Playbook
+from bot.core.visit.probe import Unknown
+from bot.core.visit.snapshot import VisitResult
+
+_IMPLICIT_GROUPS = frozenset({"all", "ungrouped"})
+
+
+_MIN_COMPRESSED_BYTES = 500
+"""Values below this many bytes are not worth compressing."""
+
+
+def _pack_facts(facts: tuple[Any, ...]) -> bytes:
+    encoded = to_json(facts, inf_nan_mode="constants")
+    return intern_value(encoded) if len(encoded) < _MIN_COMPRESSED_BYTES else zlib.compress(encoded, 1)
+
+
+def unpack_facts(packed: bytes) -> tuple[Any, ...]:
+    return tuple(from_json(packed if packed.startswith(b"[") else zlib.decompress(packed)))
+
+
+class _PackedFacts(Mapping[str, tuple[Any, ...] | Unknown]):
+    """Facts by probe, compressed to about a tenth of their size and unpacked on access."""
+
+    __slots__ = ("_kept", "_unpack")
+
+    def __init__(
+        self, plain: Mapping[str, tuple[Any, ...] | Unknown], unpack: Callable[[bytes], tuple[Any, ...]]
+    ) -> None:
+        self._unpack = unpack
+        self._kept = {
+            probe: facts if isinstance(facts, Unknown) else _pack_facts(facts) for probe, facts in plain.items()
+        }
+
+    def __getitem__(self, probe: str) -> tuple[Any, ...] | Unknown:
+        packed = self._kept[probe]
+        return self._unpack(packed) if isinstance(packed, bytes) else packed
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._kept)
+
+    def __len__(self) -> int:
+        return len(self._kept)
+
+
+@dataclass(frozen=True, slots=True)
+class RetainedVisit:
+    """What is kept of one host's visit until every host of the run has been read."""
+
+    host: str
+    groups: frozenset[str]
+    started: datetime
+    ended: datetime
+    facts: PlainFacts | Unknown
+    labels: Mapping[str, str] = field(default_factory=dict)
+    member_of: tuple[str, ...] = ()
+
+    def pack(self, unpack: Callable[[bytes], tuple[Any, ...]]) -> "RetainedVisit":
+        """Compress the visit, since a run keeps one per host. `unpack` is `unpack_facts`, optionally cached."""
+        if isinstance(self.facts, Unknown):
+            return self
+        return replace(self, facts=replace(self.facts, by_probe=_PackedFacts(self.facts.by_probe, unpack)))
+
+    def select(self, probes: Set[str]) -> "RetainedVisit":
+        if isinstance(self.facts, Unknown):
+            return self
+        plain = {probe: facts for probe, facts in self.facts.by_probe.items() if probe in probes}
+        return replace(self, facts=replace(self.facts, by_probe=plain))
+
+    def unpack(self) -> "RetainedVisit":
+        if isinstance(self.facts, Unknown):
+            return self
+        return replace(self, facts=replace(self.facts, by_probe={**self.facts.by_probe}))
+
+    def is_comparable(self, other: "RetainedVisit") -> bool:
+        """Whether the hosts are comparable: they share a group, or this host is in no group."""
+        return not self.groups or not self.groups.isdisjoint(other.groups)
+
+    def with_expectations(self, playbook: Playbook) -> "RetainedVisit":
+        facts = self.facts if isinstance(self.facts, Unknown) else self.facts.with_expectations(playbook)
+        return self if facts is self.facts else replace(self, facts=facts)
+
+    def list_values(self, expression: Expression, params: Mapping[str, Any]) -> Sequence[Any] | Unknown:
+        if isinstance(self.facts, Unknown):
+            return self.facts
+        value = expression.value(self.facts.variables(params))
+        return value if isinstance(value, Unknown) else list(dict.fromkeys(_flatten(value)))
+
+    def merge_newer(self, newer: "RetainedVisit") -> "RetainedVisit":
+        """Merge in a later visit that re-read some of the probes."""
+        if isinstance(self.facts, Unknown) or isinstance(newer.facts, Unknown):
+            return self
+        before = {
+            probe: reason for probe, reason in self.facts.unread_parts.items() if probe not in newer.facts.by_probe
+        }
+        facts = replace(
+            self.facts,
+            by_probe={**self.facts.by_probe, **newer.facts.by_probe},
+            unread_parts={**before, **newer.facts.unread_parts},
+        )
+        return replace(newer, facts=facts)
+
+    def overlaps(self, other: "RetainedVisit") -> bool:
+        """Whether both hosts were read at the same time. Otherwise an address that moved would be seen on both."""
+        return self.started <= other.ended and other.started <= self.ended
+
+
+def _flatten(value: Any) -> Iterator[Any]:
+    if isinstance(value, list):
+        for item in value:
+            yield from _flatten(item)
+    elif not isinstance(value, dict) and value not in {None, ""}:
+        yield value
+
+
+def probes_to_keep(playbooks: Iterable[Playbook]) -> frozenset[str]:
+    return frozenset(
+        name
+        for playbook in playbooks
+        for check in playbook.checks
+        if check.across
+        for name in list_referenced_names(check)
+    )
+
+
+def list_referenced_names(check: FindingCheck) -> Iterable[str]:
+    conditions = [check.applies, check.where, check.when, *(condition for _, condition in check.severity_rules)]
+    conditions += [rule.when for rule in check.inspect]
+    templates = (check.message, check.cause, *check.messages.templates, *(rule.run for rule in check.inspect))
+    namespaces = [rule.netns for rule in check.inspect if rule.netns]
+    expressions = [
+        check.each,
+        check.age,
+        *(check.match or ()),
+        *(condition.expression for condition in conditions if condition),
+        *check.lets.values(), *check.scope.values(), *check.evidence.values(),
+        *(part for template in templates for part in template.expressions),
+        *namespaces,
+    ]  # fmt: skip
+    for expression in expressions:
+        if expression:
+            yield from expression.names
+            yield from expression.reads
+            if expression.reads and HOST_NETNS in expression.source:
+                yield "netns"  # resolves "host" to a namespace id
+    if namespaces:
+        yield "netns"
+    yield from check.across
+
+
+def retain_visit(host: Host, visit: VisitResult, probes: frozenset[str], now: datetime) -> RetainedVisit:
+    groups = frozenset(host.groups) - _IMPLICIT_GROUPS
+    if isinstance(visit, HostFailure):
+        reason = Unknown(f"{host.name} could not be read: {visit.reason}")
+        return RetainedVisit(host.name, groups, now, now, reason, host.labels, host.groups)
+    ended = visit.taken + timedelta(seconds=visit.seconds)
+    return RetainedVisit(
+        host.name, groups, visit.taken, ended, PlainFacts.from_snapshot(visit, probes), host.labels, host.groups
+    )

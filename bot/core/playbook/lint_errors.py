@@ -1,0 +1,125 @@
+"""Compiles the expressions of a playbook and collects every error with its place in the file."""
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, field
+from typing import Any, TypeVar
+
+from bot.core.cel.errors import ExpressionError, InvalidExpression
+from bot.core.cel.expression import Condition, Expression, VariableTypes
+from bot.core.change.action import Action
+from bot.core.playbook.file_format import ExpectSpec, ParamSpec
+from bot.core.playbook.lint_spelling import check_spelling
+from bot.core.playbook.lint_text import check_template_text
+from bot.core.playbook.template import Template
+from bot.core.visit.probe import Probe
+
+PlaybookPath = tuple[str | int, ...]
+Compiled = TypeVar("Compiled")
+
+
+@dataclass(frozen=True, slots=True)
+class PlaybookError:
+    """An error at a path in a playbook. `related` is a related location: a playbook's index and a path in it."""
+
+    path: PlaybookPath
+    message: str
+    line: int = 1
+    column: int = 0
+    still_loads: bool = False
+    """Whether the playbook still loads. netdiag 0.1 accepted these errors, so only the lint rejects them."""
+    related: tuple[int, PlaybookPath] | None = None
+
+
+@dataclass(slots=True)
+class PlaybookChecker:
+    """Collects the errors of one playbook while its parts are compiled."""
+
+    probes: Mapping[str, Probe[Any]]
+    actions: Mapping[str, Action[Any]]
+    listed_probes: tuple[str, ...] = ()
+    errors: list[PlaybookError] = field(default_factory=list)
+    notes: list[PlaybookError] = field(default_factory=list)
+    """Warnings, and errors that do not prevent loading."""
+
+    def add_error(self, path: PlaybookPath, message: str) -> None:
+        self.errors.append(PlaybookError(path, message))
+
+    def add_nonfatal_error(self, path: PlaybookPath, message: str, line: int = 1, column: int = 0) -> None:
+        self.notes.append(PlaybookError(path, message, line, column, still_loads=True))
+
+    def try_compile(self, path: PlaybookPath, make: Callable[[], Compiled]) -> Compiled | None:
+        """Return the result of `make`, or record its errors at `path` and return None."""
+        try:
+            return make()
+        except InvalidExpression as error:
+            # An error in `each` leaves its variables undefined; do not report each use of them.
+            each_failed = any(problem.path == (*path[:2], "each") for problem in self.errors)
+            problems = [problem for problem in error.errors if not (each_failed and problem.name)]
+            self.errors.extend(
+                PlaybookError(path, self._explain(problem), problem.line, problem.column) for problem in problems
+            )
+            return None
+
+    def _explain(self, problem: ExpressionError) -> str:
+        if problem.name in self.probes and problem.name not in self.listed_probes:
+            return f'the probe {problem.name} is not listed: add "{problem.name}" to probes'
+        if problem.name == "others":
+            return "others is available only with across: add `across: [PROBE]`"
+        return problem.message
+
+    def require_probes(self, path: PlaybookPath, expressions: Iterable[Expression | None]) -> None:
+        """Add an error for each function whose probe is not listed under `probes`."""
+        for expression in expressions:
+            for probe in sorted(expression.reads if expression else ()):
+                if probe not in self.listed_probes:
+                    called = sorted(expression.calls) if expression else []
+                    self.add_error(path, f'{", ".join(called)} reads {probe}: add "{probe}" to probes')
+
+    def require_unique(self, kind: str, ids: list[str]) -> None:
+        for index, name in enumerate(ids):
+            if name in ids[:index]:
+                message = f'there is already a {kind} "{name}" in this playbook: use another id'
+                self.add_error((f"{kind}s", index, "id"), message)
+
+    def check_limits(self, path: PlaybookPath, spec: ParamSpec | ExpectSpec, kind: str) -> bool:
+        """Report `choices`, `min` and `max` on a type that cannot have them. Returns whether the bounds are usable."""
+        if spec.choices and kind != "string":
+            self.add_error((*path, "choices"), f"choices applies only to strings, not to type {kind}")
+        if (spec.min is not None or spec.max is not None) and kind in ("string", "boolean"):
+            self.add_error(path, f"min and max apply only to numbers and durations, not to type {kind}")
+            return False
+        return True
+
+    def require_text(self, path: PlaybookPath, expressions: Iterable[Expression | None]) -> None:
+        """Add an error if a displayed value is the whole `host` object."""
+        if any(expression and expression.kind.name() == "facts.Host" for expression in expressions):
+            self.add_error(path, "host is an object: use host.name, host.labels or host.groups")
+
+    def expression(self, path: PlaybookPath, source: str, names: VariableTypes, expect: str = "") -> Expression | None:
+        compiled = self.try_compile(path, lambda: Expression.compile(source, names, expect=expect))
+        if names.schema.check_types:
+            self.require_probes(path, [compiled])
+            self._check_spelling(path, source, [compiled] if compiled else [])
+        return compiled
+
+    def condition(self, path: PlaybookPath, source: str | None, names: VariableTypes) -> Condition | None:
+        compiled = None if source is None else self.expression(path, source, names, "BOOL")
+        return Condition(compiled) if compiled else None
+
+    def template(self, path: PlaybookPath, source: str, names: VariableTypes) -> Template:
+        compiled = self.try_compile(path, lambda: Template.compile(source, names)) or Template("", ())
+        if names.schema.check_types:
+            self.require_probes(path, compiled.expressions)
+            self.require_text(path, compiled.expressions)
+            self._check_spelling(path, source, compiled.expressions)
+            self.notes.extend(PlaybookError(path, message) for message in check_template_text(compiled, names))
+        return compiled
+
+    def _check_spelling(self, path: PlaybookPath, source: str, expressions: Iterable[Expression]) -> None:
+        for expression in (
+            expression for expression in expressions if expression.reads or "expect" in expression.names
+        ):
+            for offset, warning in check_spelling(expression.source, self.probes):
+                before = source[: source.find(expression.source) + offset]
+                line, column = before.count("\n") + 1, len(before) - before.rfind("\n")
+                self.notes.append(PlaybookError(path, warning.message, line, column, still_loads=warning.is_certain))

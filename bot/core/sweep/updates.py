@@ -1,0 +1,274 @@
+"""Decides which faults to report to a channel. `bot.core.sweep.suppression` decides which updates must wait."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+
+from bot.core.faults.equivalence import has_own_subject, is_same_problem
+from bot.core.faults.fault import ENDED_STAGES, HOST_UNREAD, NETDIAG_PLAYBOOK, Fault, FaultStage, Notified
+from bot.core.faults.lifecycle import PRESENT_STAGES, FaultTuning
+from bot.core.report.report import SEVERITY_RANK, Severity
+from bot.core.sweep.digest import UpdateKind
+from bot.core.sweep.digest_input import DigestInput
+from bot.core.sweep.suppression import suppression_reason
+from bot.core.trends.finding_kinds import CHANGED, LIMIT_FORECAST
+
+FaultKey = tuple[str, str]
+
+PROBLEM_UPDATES = frozenset(
+    {UpdateKind.NEW, UpdateKind.REOPENED, UpdateKind.WORSE, UpdateKind.FORECAST, UpdateKind.EVENT}
+)
+"""Updates that report a problem, with its symptoms."""
+MAX_EVENT_AGE = timedelta(days=7)
+"""An event that could not be posted for this long is dropped, so that a new channel does not get old ones."""
+
+
+@dataclass(frozen=True, slots=True)
+class FaultUpdate:
+    """An update about a fault, and why it is suppressed ("" if it is not).
+
+    A `silent` update is recorded as notified but not shown. A `folded` one is shown under the update about its cause.
+    """
+
+    fault: Fault
+    kind: UpdateKind
+    suppressed_by: str = ""
+    silent: bool = False
+    folded: bool = False
+
+    @property
+    def is_item(self) -> bool:
+        """Whether it becomes an item of the digest. Unreadable hosts and checks are listed as unknown instead."""
+        host_removed = self.kind is UpdateKind.REMOVED and self.fault.id == HOST_UNREAD
+        return not self.silent and (
+            self.fault.playbook != NETDIAG_PLAYBOOK or host_removed or self.kind is UpdateKind.FLAPPING
+        )
+
+
+def fault_key(fault: Fault) -> FaultKey:
+    return (fault.host, fault.fingerprint)
+
+
+def cause_key(fault: Fault) -> FaultKey:
+    return (fault.cause_host or fault.host, fault.under)
+
+
+def collect_updates(context: DigestInput, known_faults: Mapping[FaultKey, Fault]) -> Iterable[FaultUpdate]:
+    channel = context.sweep.channel
+    by_host: dict[str, list[Fault]] = {}
+    for fault in context.faults:
+        if fault.stage is not FaultStage.RESOLVED or is_reported(fault, channel):
+            by_host.setdefault(fault.host, []).append(fault)
+    updates = {
+        fault_key(fault): update for fault in context.faults if (update := _find_update(context, fault, known_faults))
+    }
+    for update in updates.values():
+        cause = known_faults.get(cause_key(update.fault))
+        decided = _decide_symptom(update, cause, updates.get(fault_key(cause)), channel) if cause else update
+        if decided and (decided := _decide_repeat(decided, by_host.get(update.fault.host, ()), channel)):
+            yield decided
+    unchanged = [
+        fault
+        for fault in context.faults
+        if fault_key(fault) not in updates and not is_covered_by_cause(fault, known_faults)
+    ]
+    yield from (FaultUpdate(fault, UpdateKind.REMIND) for fault in _due_reminders(context, unchanged))
+
+
+def is_reported(fault: Fault, channel: str) -> bool:
+    """Whether the channel takes a fault to be open."""
+    notified = fault.told.get(channel)
+    return notified is not None and notified.stage not in ENDED_STAGES
+
+
+def _find_update(context: DigestInput, fault: Fault, known_faults: Mapping[FaultKey, Fault]) -> FaultUpdate | None:
+    """The update about a fault, regardless of the other faults of its host."""
+    notified = fault.told.get(context.sweep.channel)
+    if notified is not None and notified.folded and not is_covered_by_cause(fault, known_faults):
+        if fault.stage in ENDED_STAGES:
+            return FaultUpdate(fault, UpdateKind.RESOLVED, silent=True)
+        notified = None  # it has outlasted its cause, and was never reported as a problem of its own
+    if fault.id == CHANGED and fault.stage in ENDED_STAGES:  # its report merely expired
+        expired = is_reported(fault, context.sweep.channel) and not fault.flapping
+        return FaultUpdate(fault, UpdateKind.RESOLVED, silent=True) if expired else None
+    kind = classify_update(fault, notified, context.sweep.tuning)
+    if kind is None:
+        return _find_event(context, fault, notified)
+    if kind is UpdateKind.NEW and notified is not None and notified.event and _adds_nothing(fault, notified):
+        return FaultUpdate(fault, kind, silent=True)  # the message about its first event becomes that of the problem
+    return FaultUpdate(fault, kind, suppression_reason(context, fault, kind))
+
+
+def _adds_nothing(fault: Fault, notified: Notified) -> bool:
+    return (
+        fault.recurring and not _is_later(fault.revised, notified) and not _is_worse(fault.severity, notified.severity)
+    )
+
+
+def _find_event(context: DigestInput, fault: Fault, notified: Notified | None) -> FaultUpdate | None:
+    """The event that the channel has not heard of yet, whichever run found it."""
+    event = fault.event
+    if event is None or fault.stage is FaultStage.UNTRACKED or not _is_later(event.revised, notified):
+        return None
+    if notified is not None and (notified.stage not in ENDED_STAGES or (event.outage and notified.at >= event.outage)):
+        return None
+    if _is_worse(Severity(context.sweep.tuning.least), event.severity):
+        return None
+    if context.now - event.occurrences[-1].end > MAX_EVENT_AGE:
+        return None
+    texts = event.model_dump(include={"severity", "summary", "harm", "short"})
+    past = fault.model_copy(update={**texts, "stage": FaultStage.RESOLVED, "flapping": False})
+    # Quiet hours and the rate cap delay an event. What happens under a silence is never posted.
+    silenced = suppression_reason(replace(context, quiet_reason="", rate_cap_reason=""), past, UpdateKind.EVENT)
+    return FaultUpdate(
+        past, UpdateKind.EVENT, suppression_reason(context, past, UpdateKind.EVENT), silent=bool(silenced)
+    )
+
+
+def _decide_symptom(
+    update: FaultUpdate, cause: Fault, cause_update: FaultUpdate | None, channel: str
+) -> FaultUpdate | None:
+    """The update about a symptom. Its cause covers it only if they are reported together."""
+    symptom = update.fault
+    if update.silent:
+        return update
+    is_new = update.kind in PROBLEM_UPDATES or not is_reported(symptom, channel)
+    own_subject = has_own_subject(symptom, cause)
+    if not is_new:
+        if cause.stage in ENDED_STAGES:
+            return replace(update, suppressed_by="", silent=True) if symptom.stage in ENDED_STAGES else update
+        # A counter that comes and goes under an open cause stays reported until the cause ends.
+        return update if own_subject else None
+    if (
+        cause_update
+        and cause_update.kind in PROBLEM_UPDATES
+        and not (cause_update.suppressed_by or cause_update.silent)
+    ):
+        return (
+            replace(update, folded=True) if own_subject else replace(update, suppressed_by="", silent=True, folded=True)
+        )
+    if own_subject or (cause.stage in ENDED_STAGES and update.kind is not UpdateKind.EVENT):
+        return update
+    return _decide_plain_symptom(update, cause, cause_update, channel)
+
+
+def _decide_plain_symptom(
+    update: FaultUpdate, cause: Fault, cause_update: FaultUpdate | None, channel: str
+) -> FaultUpdate | None:
+    """The update about a symptom that names nothing new, while there is no update about its cause to show it."""
+    symptom, notified = update.fault, cause.told.get(channel)
+    if update.kind is UpdateKind.EVENT:
+        if cause_update and cause_update.kind in PROBLEM_UPDATES:  # it waits, or is dropped, with its cause
+            return replace(update, suppressed_by="", silent=True) if cause_update.silent else None
+        came_with_cause = notified is not None and symptom.revised is not None and symptom.revised <= notified.at
+    elif update.kind is UpdateKind.WORSE:
+        return update
+    elif is_reported(cause, channel):
+        came_with_cause = notified is not None and symptom.since <= notified.at
+    elif cause.stage is FaultStage.UNCONFIRMED or symptom.since <= max(cause.changes, default=cause.since):
+        return None  # it waits for the first update about its cause
+    else:
+        came_with_cause = False
+    return replace(update, suppressed_by="", silent=True, folded=True) if came_with_cause else update
+
+
+def _decide_repeat(update: FaultUpdate, host_faults: Sequence[Fault], channel: str) -> FaultUpdate | None:
+    """Hide the start and the end of a fault if the same problem continues under another fingerprint."""
+    fault = update.fault
+    if update.silent or fault.playbook == NETDIAG_PLAYBOOK:
+        return update
+    duplicates = [
+        other for other in host_faults if other.fingerprint != fault.fingerprint and is_same_problem(fault, other)
+    ]
+    if update.kind is UpdateKind.RESOLVED:
+        continued = [
+            other for other in duplicates if other.stage not in ENDED_STAGES and other.severity is not Severity.INFO
+        ]
+        if any(is_reported(other, channel) and other.stage in PRESENT_STAGES for other in continued):
+            return replace(update, suppressed_by="", silent=True)
+        return None if continued else update
+    if update.kind in PROBLEM_UPDATES and not is_reported(fault, channel):
+        reported = [other.told[channel] for other in duplicates if is_reported(other, channel)]
+        if any(not _is_worse(fault.severity, notified.severity) for notified in reported):
+            return replace(update, suppressed_by="", silent=True)
+    return update
+
+
+def classify_update(fault: Fault, notified: Notified | None, tuning: FaultTuning) -> UpdateKind | None:
+    """The kind of update for a channel whose last notification was `notified`, or None.
+
+    Reminders and events are separate.
+    """
+    is_present = fault.stage in PRESENT_STAGES
+    meets_threshold = not _is_worse(Severity(tuning.least), fault.severity)
+    if notified is None or notified.stage in ENDED_STAGES:
+        was_resolved = notified is not None and notified.stage is FaultStage.RESOLVED and not notified.event
+        rules: tuple[tuple[bool, UpdateKind | None], ...] = (
+            (not meets_threshold, None),
+            (fault.flapping, UpdateKind.FLAPPING),
+            (not is_present, None),
+            (fault.id == LIMIT_FORECAST, UpdateKind.FORECAST),
+            (was_resolved and fault.id != CHANGED, UpdateKind.REOPENED),
+            (True, UpdateKind.NEW),
+        )
+        return _first_match(rules)
+    return _first_match(
+        (
+            (fault.stage in ENDED_STAGES and fault.id == CHANGED, None),  # its report merely expired
+            (fault.stage is FaultStage.UNTRACKED, UpdateKind.REMOVED),
+            (meets_threshold and is_present and _has_spread(fault, notified), UpdateKind.NEW),
+            (fault.flapping and not notified.flapping, UpdateKind.FLAPPING),
+            (
+                meets_threshold and (is_present or fault.flapping) and _is_worse(fault.severity, notified.severity),
+                UpdateKind.WORSE,
+            ),
+            (fault.flapping, None),
+            (fault.stage is FaultStage.RESOLVED, UpdateKind.RESOLVED),
+            (not is_present, None),
+            (notified.flapping, UpdateKind.SETTLED),
+            (_is_worse(notified.severity, fault.severity), UpdateKind.BETTER),
+        )
+    )
+
+
+def _has_spread(fault: Fault, notified: Notified) -> bool:
+    """Whether a reported fault has since reached another process or destination, or has become continuous."""
+    opening_or_event = (*fault.changes[-1:], fault.event.revised if fault.event else None)
+    return _is_later(fault.revised, notified) and fault.revised not in opening_or_event
+
+
+def _is_later(revised: datetime | None, notified: Notified | None) -> bool:
+    return revised is not None and (notified is None or notified.revised is None or notified.revised < revised)
+
+
+def _is_worse(severity: Severity, than: Severity) -> bool:
+    return SEVERITY_RANK[severity] < SEVERITY_RANK[than]
+
+
+def _first_match(rules: Iterable[tuple[bool, UpdateKind | None]]) -> UpdateKind | None:
+    return next((kind for applies, kind in rules if applies), None)
+
+
+def is_covered_by_cause(fault: Fault, known_faults: Mapping[FaultKey, Fault]) -> bool:
+    """Whether a fault is listed under its cause. That ends if the fault outlasts its cause."""
+    cause = known_faults.get(cause_key(fault)) if fault.under else None
+    return cause is not None and (fault.stage in ENDED_STAGES or cause.stage not in ENDED_STAGES)
+
+
+def _due_reminders(inputs: DigestInput, unchanged: Iterable[Fault]) -> Iterable[Fault]:
+    """Once one reminder is due, faults past half the interval join it, which gives one message instead of many."""
+    tuning, channel = inputs.sweep.tuning, inputs.sweep.channel
+    ages = [
+        (inputs.now - notified.at, fault)
+        for fault in unchanged
+        if (notified := fault.told.get(channel)) is not None
+        and notified.stage not in ENDED_STAGES
+        and (fault.stage is FaultStage.OPEN or (fault.stage is FaultStage.RESOLVING and not fault.hold))
+        and fault.id != CHANGED  # a single event: no reminder
+        and SEVERITY_RANK[fault.severity] <= SEVERITY_RANK[Severity(tuning.least)]
+        and not suppression_reason(inputs, fault, UpdateKind.REMIND)
+    ]
+    interval = timedelta(seconds=tuning.remind_after)
+    if not any(age >= interval for age, _ in ages):
+        return ()
+    return [fault for age, fault in ages if 2 * age >= interval]

@@ -1,0 +1,282 @@
+"""Replaces addresses with pseudonyms that preserve subnet relationships, so that the diagnosis stays the same.
+
+Addresses in one network stay in one network. The last byte of an IPv4 address and small IPv6 interface identifiers are
+kept, and the preceding bits are scrambled with a secret. Addresses that identify nothing are kept: loopback, wildcard,
+link-local, multicast, netmasks, and existing pseudonyms.
+"""
+
+import hashlib
+import ipaddress
+import re
+from collections.abc import Callable, Collection, Iterable
+from contextlib import suppress
+from functools import partial
+from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
+
+_IPV4, _IPV6, _BYTE = 32, 128, 8
+_DOCUMENTATION = [IPv4Network(net) for net in ("192.0.2.0/24", "198.51.100.0/24", "203.0.113.0/24")]
+_BENCHMARKS = IPv4Network("198.18.0.0/15")
+_ADDRESS_POOLS = (*_DOCUMENTATION, IPv4Network("198.19.0.0/16"), IPv4Network("240.0.0.0/5"))
+"""Replacement ranges for individual public addresses. They are not routed on the Internet."""
+_NON_IDENTIFYING = [IPv4Network(net) for net in ("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/3")]
+_PRESERVED4 = tuple((int(net[0]), int(net[-1])) for net in (*_NON_IDENTIFYING, *_DOCUMENTATION, _BENCHMARKS))
+_PRIVATE4 = tuple(
+    (int(net[0]), int(net[-1]), net.prefixlen)
+    for net in map(IPv4Network, ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10"))
+)
+"""The first and last address of each range, and its prefix length."""
+_PRESERVED6 = tuple(map(IPv6Network, ("::/127", "ff00::/8", "2001:db8::/32")))
+_LOCAL6, _PRIVATE6 = IPv6Network("fe80::/10"), IPv6Network("fc00::/7")
+_WITH_IPV4 = tuple(map(IPv6Network, ("::/96", "::ffff:0:0/96", "64:ff9b::/96")))
+_DOCUMENTATION_PREFIX6 = 0x20010DB8
+_EUI64_MARKER = 0xFFFE
+"""The middle bytes of an EUI-64 interface identifier, which is derived from a MAC address."""
+_MAX_ATTEMPTS, _MAX_BLOCKS_TO_RETRY = 32, 1_000
+"""How many secrets to try if a pseudonym collides with an address in the text; one if there are many networks."""
+_MAX_MANUAL_INTERFACE_ID = 1 << 16
+"""Interface identifiers below this were assigned manually and identify nothing."""
+_PRESERVED_MACS = re.compile(r"(00:){5}00|.[13579bdf]:|00:00:5e:|00:07:b4:|00:00:0c:07:ac:")
+"""The null address, multicast addresses, and virtual router addresses (VRRP, GLBP, HSRP)."""
+
+
+class AddressPseudonyms:
+    """A deterministic mapping from addresses to pseudonyms."""
+
+    def __init__(self, secret: bytes, networks: Iterable[IPv4Network] = (), taken: Collection[int] = ()) -> None:
+        """The host's `networks` stay together even if they are public. No pseudonym is in `taken`."""
+        self._secret = secret
+        self._mapping: dict[int, int] = {}
+        self._texts: dict[str, str] = {}
+        self._next = (
+            value for pool in _ADDRESS_POOLS for address in pool.hosts() if (value := int(address)) not in taken
+        )
+        self._relocated = _allocate_networks(networks, taken)
+
+    @staticmethod
+    def from_text(text: str, secret: bytes) -> "AddressPseudonyms":
+        """Pseudonyms for the addresses in a text, avoiding collisions with its other addresses where possible."""
+        networks, taken = _list_networks(text), _list_addresses(text)
+        blocks = {value >> _BYTE for value in taken if _private_prefix_length(value)}
+        for number in range(_MAX_ATTEMPTS if len(blocks) < _MAX_BLOCKS_TO_RETRY else 1):
+            pseudonyms = AddressPseudonyms(secret + bytes([number]), networks, taken)
+            if not any(pseudonyms.replace4(block << _BYTE) >> _BYTE in blocks for block in blocks):
+                break
+        return pseudonyms
+
+    def replace4(self, value: int) -> int:
+        if any(first <= value <= last for first, last in _PRESERVED4):
+            return value
+        if bits := _private_prefix_length(value):
+            block = value >> _BYTE << _BYTE
+            if block not in self._mapping:
+                self._mapping[block] = self._scramble(block, _IPV4, bits, _IPV4 - _BYTE)
+            return self._mapping[block] | value - block
+        for first, last, base in self._relocated:
+            if first <= value <= last:
+                return base + value - first
+        if value not in self._mapping:
+            self._mapping[value] = next(self._next)
+        return self._mapping[value]
+
+    def replace6(self, value: int) -> int:
+        address = IPv6Address(value)
+        if any(address in net for net in _PRESERVED6):
+            return value
+        if any(address in net for net in _WITH_IPV4):
+            return value >> _IPV4 << _IPV4 | self.replace4(value & 0xFFFF_FFFF)
+        network, interface = value >> 64 << 64, value & (1 << 64) - 1
+        if address in _PRIVATE6:
+            network = self._scramble(network, _IPV6, _BYTE, 64)
+        elif address not in _LOCAL6:
+            network = self._scramble(network, _IPV6, 32, 64) & ~(0xFFFF_FFFF << 96) | _DOCUMENTATION_PREFIX6 << 96
+        return network | self._replace_interface(interface)
+
+    def _replace_interface(self, interface: int) -> int:
+        """The lower 64 bits of an IPv6 address, which may be derived from the MAC address."""
+        if interface < _MAX_MANUAL_INTERFACE_ID:
+            return interface
+        if interface >> 24 & 0xFFFF == _EUI64_MARKER:
+            mac = (interface >> 40 ^ 0x020000) << 24 | interface & 0xFFFFFF
+            mac = int(self.replace_mac(":".join(re.findall("..", f"{mac:012x}"))).replace(":", ""), 16)
+            return (mac >> 24 ^ 0x020000) << 40 | _EUI64_MARKER << 24 | mac & 0xFFFFFF
+        return self._hash(f"interface {interface >> 16}", 6) << 16 | interface & 0xFFFF
+
+    def replace_mac(self, text: str) -> str:
+        plain = text.lower()
+        if _PRESERVED_MACS.match(plain) or re.fullmatch(r"02:00:00:00:..:..", plain):
+            return text
+        pseudonym = ":".join(re.findall("..", f"02{self._hash(plain, 5):010x}"))
+        return pseudonym if plain == text else pseudonym.upper()
+
+    def replace_network(self, text: str) -> str:
+        if text not in self._texts:
+            self._texts[text] = self._replace_text(text)
+        return self._texts[text]
+
+    def _replace_text(self, text: str) -> str:
+        plain, slash, length = text.partition("/")
+        try:
+            address = ipaddress.ip_address(plain)
+        except ValueError:
+            return text
+        size = address.max_prefixlen
+        pseudonym = (self.replace4 if size == _IPV4 else self.replace6)(int(address))
+        if slash and int(length) <= size:
+            host_mask = (1 << size - int(length)) - 1
+            if not int(address) & host_mask:
+                pseudonym &= ~host_mask
+            elif size == _IPV4 and not ~int(address) & host_mask:
+                pseudonym |= host_mask  # the broadcast address
+        replacement = type(address)(pseudonym)
+        is_exploded = size == _IPV6 and len(plain) == len(address.exploded)
+        return (
+            text
+            if pseudonym == int(address)
+            else f"{replacement.exploded if is_exploded else replacement}{slash}{length}"
+        )
+
+    def replace_hexadecimal(self, text: str, *, little_endian: bool) -> str:
+        """The pseudonym of an address in the kernel's 8 or 32 hex digits. `little_endian`: its words are little-endian."""
+        data = bytes.fromhex(text)
+        words = [data[at : at + 4] for at in range(0, len(data), 4)]
+        value = int.from_bytes(b"".join(word[::-1] for word in words) if little_endian else data)
+        pseudonym = (self.replace4 if len(words) == 1 else self.replace6)(value).to_bytes(len(data))
+        if little_endian:
+            pseudonym = b"".join(pseudonym[at : at + 4][::-1] for at in range(0, len(data), 4))
+        return pseudonym.hex() if text == text.lower() and not text.isdecimal() else pseudonym.hex().upper()
+
+    def _scramble(self, value: int, size: int, begin: int, end: int) -> int:
+        """Scramble a prefix. Each bit depends only on the preceding ones, so subnets stay inside their networks."""
+        scrambled = value
+        for depth in range(begin, end):
+            # Always flip the first bit, so that no address maps to itself.
+            if depth == begin or self._hash(f"{size} {depth} {value >> size - depth}", 1) & 1:
+                scrambled ^= 1 << size - 1 - depth
+        return scrambled
+
+    def _hash(self, text: str, size: int) -> int:
+        return int.from_bytes(hashlib.blake2b(text.encode(), digest_size=size, key=self._secret).digest())
+
+
+def _private_prefix_length(value: int) -> int:
+    """The bits that a private address has in common with its range, or 0."""
+    return next((bits for first, last, bits in _PRIVATE4 if first <= value <= last), 0)
+
+
+def _allocate_networks(networks: Iterable[IPv4Network], taken: Collection[int]) -> list[tuple[int, int, int]]:
+    """Map each public network to a free range, largest first for alignment: (first, last, start of the range)."""
+    allocations = []
+    free, end = int(_BENCHMARKS[0]), int(_ADDRESS_POOLS[-2][0])
+    used = [value for value in taken if free <= value < end]
+    for net in sorted(ipaddress.collapse_addresses(set(networks)), key=lambda net: (net.prefixlen, net)):
+        first, last, size = int(net[0]), int(net[-1]), net.num_addresses
+        if size == 1 or _private_prefix_length(first) or any(low <= first <= high for low, high in _PRESERVED4):
+            continue
+        while any(free <= value < free + size for value in used):
+            free += size
+        if free + size <= end:
+            allocations.append((first, last, free))
+            free += size
+    return allocations
+
+
+_TEXT4 = re.compile(r"(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?:/\d{1,2})?(?![\w.]*\.\d)(?!\w)")
+_TEXT6 = re.compile(r"(?<![\w:.])[0-9A-Fa-f]{0,4}(?::[0-9A-Fa-f]{0,4}){2,7}(?:/\d{1,3})?(?![\w:]|\.\d)")
+_TEXT_MAC = re.compile(r"(?<![\w:])(?:[0-9A-Fa-f]{2}:){5}[0-9A-Fa-f]{2}(?![\w:])")
+_DASHED = re.compile(r"(?<=\bip-)\d{1,3}(?:-\d{1,3}){3}(?!\w)")
+"""An address inside a cloud host name: `ip-10-0-0-7`."""
+_HEX_ADDRESS_PATTERNS = (
+    (
+        re.compile(r"/net/(?:tcp|udp|raw)6?:|^(?:listens|peer \d+) [0-9A-F]{8}"),
+        re.compile(r"\b(?:[0-9A-F]{32}|[0-9A-F]{8})(?=:[0-9A-F]{4}\b)"),
+        True,
+    ),
+    (re.compile(r"^(?:group|source) \d"), re.compile(r"\b(?:[0-9A-F]{32}|[0-9A-F]{8})\b"), True),
+    (re.compile(r"^via \S+ [0-9A-F]{8}\b"), re.compile(r"(?<= )[0-9A-F]{8}(?![\w:])"), True),
+    (re.compile(r"/net/(?:if_inet6|ipv6_route|igmp6):"), re.compile(r"\b[0-9a-f]{32}\b"), False),
+    (
+        re.compile(r"/net/ip_vs:|^(?:conn|connect|lasts|balanced|server|service) "),
+        re.compile(r"\b[0-9A-F]{8}(?=[: ][0-9A-F]{4}\b)"),
+        False,
+    ),
+)
+"""Patterns for lines with hex addresses and for the addresses in them, and whether those are in host byte order."""
+_ROUTE = re.compile(r"(?<=/net/route:)(\S+) ([0-9A-F]{8}) ([0-9A-F]{8}) (\S+ \S+) ([0-9A-F]{8})(?= )")
+_DNS_RESPONSE = re.compile(r"^(response \S+ )([0-9a-f]+)$")
+_DNS_ADDRESS = re.compile(r"(?<=00010001.{8}0004)[0-9a-f]{8}|(?<=001c0001.{8}0010)[0-9a-f]{32}")
+"""The data of an A or AAAA record, after its type, class, TTL and length."""
+_PACKET = re.compile(r"^(packet (?:\d+ ){5})(\S+) ([0-9a-f]{40,}) ")
+
+
+def _list_networks(text: str) -> set[IPv4Network]:
+    """The IPv4 networks in a text, including those of interfaces. Very large ones just stand for the Internet."""
+    found = set()
+    for literal in {found[0] for found in _TEXT4.finditer(text) if "/" in found[0]}:
+        with suppress(ValueError):
+            found.add(IPv4Network(literal, strict=False))
+    return {net for net in found if net.prefixlen > _BYTE}
+
+
+def _list_addresses(text: str) -> set[int]:
+    found = set()
+    for literal in {found[0].partition("/")[0] for found in _TEXT4.finditer(text)}:
+        with suppress(ValueError):
+            found.add(int(IPv4Address(literal)))
+    return found
+
+
+def replace_addresses(line: str, pseudonyms: AddressPseudonyms) -> str:
+    """A line of a probe's output with every address replaced, however the host printed it."""
+    for line_pattern, address, little_endian in _HEX_ADDRESS_PATTERNS:
+        if line_pattern.search(line):
+            line = address.sub(
+                lambda match: pseudonyms.replace_hexadecimal(match[0], little_endian=little_endian), line
+            )  # noqa: B023
+            break
+    line = _ROUTE.sub(partial(_replace_route, pseudonyms), line)
+    line = _PACKET.sub(partial(_replace_capture, pseudonyms), line)
+    line = _DNS_RESPONSE.sub(partial(_replace_dns_response, pseudonyms), line)
+    line = _TEXT_MAC.sub(lambda match: pseudonyms.replace_mac(match[0]), line)
+    line = _TEXT6.sub(lambda match: pseudonyms.replace_network(match[0]), line)
+    line = _DASHED.sub(lambda match: pseudonyms.replace_network(match[0].replace("-", ".")).replace(".", "-"), line)
+    return _TEXT4.sub(lambda match: pseudonyms.replace_network(match[0]), line)
+
+
+def _replace_route(pseudonyms: AddressPseudonyms, match: re.Match[str]) -> str:
+    """A row of /proc/net/route: destination, gateway and mask."""
+    mask = int.from_bytes(bytes.fromhex(match[5]), "little")
+    network = IPv4Address(bytes.fromhex(match[2])[::-1])
+    target = pseudonyms.replace_network(f"{network}/{mask.bit_count()}").partition("/")[0]
+    gateway = pseudonyms.replace_hexadecimal(match[3], little_endian=True)
+    return f"{match[1]} {IPv4Address(target).packed[::-1].hex().upper()} {gateway} {match[4]} {match[5]}"
+
+
+def _replace_dns_response(pseudonyms: AddressPseudonyms, match: re.Match[str]) -> str:
+    """A DNS message in hex. The host removed its trailing zeros, which may be part of the last address."""
+    padded = match[2] + "0" * 32
+    replaced = _DNS_ADDRESS.sub(
+        lambda address: pseudonyms.replace_hexadecimal(address[0], little_endian=False).lower(), padded
+    )
+    return match[1] + replaced.rstrip("0")
+
+
+def _replace_bare_mac(pseudonyms: AddressPseudonyms, text: str) -> str:
+    if len(text) != 12:  # noqa: PLR2004 - six bytes
+        return text
+    return pseudonyms.replace_mac(":".join(re.findall("..", text))).replace(":", "")
+
+
+def _replace_capture(pseudonyms: AddressPseudonyms, match: re.Match[str]) -> str:
+    return f"{match[1]}{_replace_bare_mac(pseudonyms, match[2])} {_replace_packet(pseudonyms, match[3])} "
+
+
+def _replace_packet(pseudonyms: AddressPseudonyms, text: str) -> str:
+    """A packet's captured headers in hex. The source and destination addresses are adjacent."""
+    begin, size = (24, 8) if text[0] == "4" else (16, 32)
+    addresses = (text[begin : begin + size], text[begin + size : begin + 2 * size])
+    if any(len(address) < size for address in addresses):
+        return text
+    replaced: Callable[[str], str] = lambda address: pseudonyms.replace_hexadecimal(
+        address, little_endian=False
+    ).lower()  # noqa: E731
+    return text[:begin] + "".join(map(replaced, addresses)) + text[begin + 2 * size :]

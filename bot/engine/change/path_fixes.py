@@ -1,0 +1,145 @@
+"""Proposes fixes for a broken path, and verifies them by retesting the path."""
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from bot.core.change.approval import ChangeRecord, Effect
+from bot.core.change.change import Change
+from bot.core.change.sequence import follow_chain
+from bot.core.errors import RequestError
+from bot.core.hosts.host import HostFailure
+from bot.core.path.answer import PathHop, PathReport, PathStatus, describe_path_after_change, locate_cause
+from bot.core.path.observed import find_proven_cause
+from bot.core.path.question import PathQuestion, Protocol, parse_question
+from bot.core.path.ranking import PLAYBOOK
+from bot.core.people import Actor, actor_of_key
+from bot.core.report.order import proposals_for, root_causes
+from bot.core.report.report import HostReport, Offer, Proposal, Severity
+from bot.core.visit.snapshot import Snapshot
+from bot.engine.change.context import ChangeContext
+from bot.engine.change.propose import ProposalRequest, propose_change, refused_proposal
+from bot.engine.path.follow import FollowedFlows
+from bot.engine.ports import value_kinds
+from bot.engine.ports.store import StoreUnavailable
+from bot.probes.netns import NetnsFacts
+
+
+async def add_proposals(
+    context: ChangeContext, question: PathQuestion, path_report: PathReport, actor: Actor
+) -> PathReport:
+    proposals = await _propose_fixes(context, path_report, actor, path_report.run)
+    await _store_question(context, path_report.run, question, proposals)
+    return path_report.model_copy(update={"proposals": proposals})
+
+
+async def add_flow_proposals(
+    context: ChangeContext, report: HostReport, followed: FollowedFlows, actor: Actor, run: str
+) -> HostReport:
+    """Propose the fixes for a host's failing connections that belong on other hosts.
+
+    These fixes and the host's own are verified with a new connection, because existing sockets may still be backing
+    off.
+    """
+    proposals = list(report.proposals)
+    for finding in root_causes(report):
+        question, path_report = followed.get(finding.fingerprint) or (None, None)
+        if question is None or path_report is None or not question.attempts:
+            continue
+        if question.observed is None or question.observed.direction != "outbound":
+            continue
+        fixes = proposals_for(report, finding)
+        if (
+            path_report.broken_at != report.host
+            and finding.severity is not Severity.INFO
+            and find_proven_cause(path_report)
+        ):
+            remote = await _propose_fixes(context, path_report, actor, run)
+            for fix in remote:
+                title = f"{fix.title} on {path_report.broken_at}"
+                proposals.append(fix.model_copy(update={"fingerprint": finding.fingerprint, "title": title}))
+            fixes += remote
+        for fix in fixes:
+            await _store_question(context, f"{run}/{fix.fingerprint}", replace(question, attempts=2), [fix])
+    return report.model_copy(update={"proposals": tuple(proposals)})
+
+
+async def _store_question(context: ChangeContext, key: str, question: PathQuestion, fixes: Sequence[Proposal]) -> None:
+    if any(fix.refused is None for fix in fixes):
+        request = {"from": question.source, "to": question.storable_target, "protocol": question.protocol}
+        with suppress(StoreUnavailable):  # the effect will be reported as unknown
+            await context.store.put_value(value_kinds.RUN, key, {"path": {**request, "attempts": question.attempts}})
+
+
+async def read_run_data(context: ChangeContext, record: ChangeRecord) -> Mapping[str, Any]:
+    """The data stored for verifying a change: for its own finding if there is any, or else for its run."""
+    finding_data = await context.store.get_value(value_kinds.RUN, f"{record.run}/{record.change.fingerprint}")
+    return finding_data or await context.store.get_value(value_kinds.RUN, record.run) or {}
+
+
+def read_question(change: Change, run: Mapping[str, Any]) -> PathQuestion | None:
+    """The question that led to a change, from its stored run. None after a diagnosis. Raises RequestError."""
+    request = run.get("path")
+    if request is None and change.playbook == PLAYBOOK:
+        raise RequestError("the original path request is no longer stored")
+    if request is None:
+        return None
+    udp = request["protocol"] == Protocol.UDP
+    return parse_question(request["from"], request["to"], udp=udp, attempts=request["attempts"])
+
+
+async def verify_by_path(
+    context: ChangeContext, record: ChangeRecord, question: PathQuestion
+) -> tuple[Effect, str, str | None]:
+    """Retest the path. Returns the effect, a note, and the next change if something else is also blocking it."""
+    if context.paths is None:
+        return Effect.UNKNOWN, "the path was not retested", None
+    actor = actor_of_key(record.asker)
+    # The actor's permission to test these connections was checked with the original request.
+    path_report = await context.paths.trace(question, actor, lambda _: None, may_leave=lambda: True)
+    note, cause = describe_path_after_change(path_report), locate_cause(path_report)
+    if path_report.status in (PathStatus.OK, PathStatus.UNKNOWN):
+        return Effect.RESOLVED if path_report.status is PathStatus.OK else Effect.UNKNOWN, note, None
+    if cause is None or cause[1].fingerprint == record.change.fingerprint:
+        return Effect.PERSISTS, note, None
+    proposals = await _propose_fixes(context, path_report, actor, record.run)
+    for proposal in proposals:
+        await _store_question(context, f"{record.run}/{proposal.fingerprint}", question, [proposal])
+    next_change = next((proposal.change for proposal in proposals if proposal.refused is None), None)
+    return Effect.NEEDS_FOLLOW_UP if next_change else Effect.PERSISTS, note, next_change
+
+
+async def _propose_fixes(
+    context: ChangeContext, path_report: PathReport, actor: Actor, run: str
+) -> tuple[Proposal, ...]:
+    """Propose the cause's offers. The facts that they need are read now, because the trace did not need them."""
+    hop, cause = locate_cause(path_report) or (None, None)
+    playbook = context.playbooks.get(cause.playbook) if cause else None
+    if hop is None or cause is None or playbook is None or not cause.offers:
+        return ()
+    if hop.host not in context.inventory.hosts:
+        return ()  # an ad hoc host can be read, but never changed
+    host, revision = context.host(hop.host), playbook.revision
+    actions = [context.actions[step.action] for offer in cause.offers for step in follow_chain(offer)]
+    probes = dict.fromkeys(name for action in actions for name in (*action.reads, *action.may_read))
+    visit = await context.observer.quick_visit(host, list(probes))
+    snapshot = Snapshot(host.name, context.clock.now(), 0.0, "", {}) if isinstance(visit, HostFailure) else visit
+    offers = [retarget_offer(offer, hop, snapshot) if cause.playbook == PLAYBOOK else offer for offer in cause.offers]
+    requests = [ProposalRequest(cause, offer, snapshot, host, actor, run, revision) for offer in offers]
+    if isinstance(visit, HostFailure):
+        return tuple(
+            refused_proposal(request, f"{host.name} could not be read: {visit.reason}") for request in requests
+        )
+    return tuple([await propose_change(context, request) for request in requests])
+
+
+def retarget_offer(offer: Offer, hop: PathHop, snapshot: Snapshot) -> Offer:
+    """Retarget the offer at the pod or container that the connection passes through."""
+    if hop.namespace == "host" or "netns" not in offer.params:
+        return offer
+    facts = snapshot.facts("netns")
+    namespaces = facts.namespaces if isinstance(facts, NetnsFacts) else {}
+    matches = [netns for netns, namespace in namespaces.items() if namespace.label == hop.namespace]
+    netns = matches[0] if len(matches) == 1 else hop.namespace  # a label is never an id, so the change is refused
+    return offer.model_copy(update={"params": {**offer.params, "netns": netns}})

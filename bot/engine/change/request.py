@@ -1,0 +1,191 @@
+"""Proposes a directly requested change. If a finding of the host offers the same, its evidence verifies it."""
+
+import asyncio
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from bot.core.audit import AuditEvent
+from bot.core.change.action import Action, Params
+from bot.core.change.approval import ChangeRecord
+from bot.core.change.change_request import (
+    DirectChangeRequest,
+    InvalidParameter,
+    NotProposed,
+    check_parameters,
+    parse_change_request,
+    parse_reason,
+)
+from bot.core.change.guide import Target
+from bot.core.change.policy import explain_request_denial
+from bot.core.change.sequence import follow_chain
+from bot.core.diagnosis.diagnosis import diagnose_snapshot
+from bot.core.errors import RequestError
+from bot.core.hosts.host import Host
+from bot.core.hosts.selector import select_hosts
+from bot.core.people import AccountStatus, Actor
+from bot.core.playbook.playbook import OfferRule, Playbook, required_by_playbooks
+from bot.core.playbook.template import Template
+from bot.core.report.report import SEVERITY_RANK, Finding, Offer
+from bot.core.text import sanitize_text
+from bot.core.timestamps import format_timestamp
+from bot.core.visit.snapshot import Snapshot
+from bot.engine.change.context import ChangeContext
+from bot.engine.change.propose import NO_FINDING, ProposalRequest, propose_change
+from bot.engine.change.rollout import MAX_HOSTS, propose_rollout
+from bot.engine.diagnosis.run import IDENTITY_FAILURES
+from bot.probes.netns import NetnsFacts
+
+MAX_TARGETS = 100
+
+
+async def request_direct_change(
+    context: ChangeContext, change_request: DirectChangeRequest, account: AccountStatus, run: str
+) -> ChangeRecord:
+    """Propose a change or return an equivalent open one. Raises RequestError, NotProposed, ConfigError, StoreUnavailable."""
+    action, raw_params = parse_change_request(context.actions, change_request)
+    hosts, reason = find_hosts(context, change_request.target), parse_reason(change_request.reason)
+    policy = (await context.read_conditions(hosts[0])).policy
+    if refusal := explain_request_denial(policy, account):
+        summary = " ".join(
+            (change_request.action, *(f"{name}={value}" for name, value in change_request.params.items()))
+        )
+        data = {"host": change_request.target, "action": action.name, "summary": summary, "reason": refusal}
+        event = AuditEvent("ProposalRefused", account.actor.key, format_timestamp(context.clock.now()), None, data)
+        await context.store.append([event])
+        raise NotProposed(refusal)
+    playbooks = [playbook for playbook in context.playbooks.values() if _may_offer(playbook, action, raw_params)]
+
+    async def plan(host: Host) -> ProposalRequest:
+        snapshot = await _read_host(context, host, action, playbooks, (account.actor, run))
+        requested = Offer(action=action.name, params=_complete_parameters(action, raw_params, snapshot))
+        finding, offer = _find_symptom(playbooks, action, requested, snapshot)
+        revision = context.playbooks[finding.playbook].revision if finding is not NO_FINDING else ""
+        return ProposalRequest(finding, offer, snapshot, host, account.actor, run, revision, reason=reason)
+
+    planned = await asyncio.gather(*map(plan, hosts), return_exceptions=True)
+    for result in planned:
+        if isinstance(result, BaseException):
+            raise result
+    requests = [item for item in planned if isinstance(item, ProposalRequest)]
+    proposal = await (propose_rollout(context, requests) if len(hosts) > 1 else propose_change(context, requests[0]))
+    record = await context.store.get(proposal.change) if proposal.refused is None else None
+    if record is None:
+        raise NotProposed(proposal.refused or f"change {proposal.change} no longer exists; request it again")
+    if (record.change.host, *(item.host for item in record.change.others)) != tuple(host.name for host in hosts):
+        raise NotProposed(f"change {record.change.id} already covers this for other hosts; approve or deny it first")
+    return record
+
+
+async def list_targets(context: ChangeContext, target: str, name: str) -> Sequence[Target]:
+    """What an action can change on a host, with the current values. Raises RequestError."""
+    action, host = context.actions.get(name), find_hosts(context, target)[0]
+    if action is None or action.guide is None:
+        return ()
+    return action.guide.list_targets(await _read_host(context, host, action, ()))[:MAX_TARGETS]
+
+
+def find_hosts(context: ChangeContext, target: str) -> Sequence[Host]:
+    """The hosts of a target, starting with the canary. Raises RequestError for none and for too many."""
+    hosts = select_hosts(context.inventory, target)
+    if len(hosts) > MAX_HOSTS:
+        raise RequestError(f"the target has {len(hosts)} hosts, but a change may cover at most {MAX_HOSTS}")
+    return hosts
+
+
+async def _read_host(
+    context: ChangeContext,
+    host: Host,
+    action: Action[Any],
+    playbooks: Sequence[Playbook],
+    actor_and_run: tuple[Actor, str] | None = None,
+) -> Snapshot:
+    probes = dict.fromkeys((*required_by_playbooks(playbooks), *action.reads, *action.may_read))
+    visit = await context.observer.visit(host, list(probes))
+    if isinstance(visit, Snapshot):
+        return visit
+    if actor_and_run and visit.cause in IDENTITY_FAILURES:
+        data = {"run": actor_and_run[1], "hosts": {host.name: sanitize_text(visit.reason, 300)}}
+        now = format_timestamp(context.clock.now())
+        await context.store.append([AuditEvent("HostKeyRefused", actor_and_run[0].key, now, None, data)])
+    raise NotProposed(f"{host.name} could not be read: {visit.reason}. {visit.remedy}".rstrip(". "))
+
+
+def _complete_parameters(action: Action[Any], raw_params: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
+    """Complete the parameters from the host's facts, in the form that an offer has. Raises RequestError."""
+    guide = action.guide
+    if guide is not None:
+        raw_params = guide.complete(raw_params, snapshot)
+    if "netns" in raw_params:
+        raw_params = {**raw_params, "netns": _find_namespace(str(raw_params["netns"]), snapshot)}
+    try:
+        check_parameters(action, raw_params)
+    except InvalidParameter as error:
+        if guide is None or error.name not in guide.discovered_params:
+            raise
+        description = ", ".join(f"{name}={value}" for name, value in raw_params.items())
+        raise NotProposed(f"{snapshot.host} has nothing with {description} that {action.name} can change") from None
+    params: Params = action.params.model_validate(dict(raw_params))
+    return params.model_dump(mode="json", exclude_defaults=True)
+
+
+def _find_namespace(name: str, snapshot: Snapshot) -> str:
+    """Resolve a namespace id, label or owner name to its id. Unknown or ambiguous input is returned unchanged."""
+    facts = snapshot.facts("netns")
+    namespaces = facts.namespaces.values() if isinstance(facts, NetnsFacts) else ()
+    exact = [
+        namespace.id
+        for namespace in namespaces
+        if name in (namespace.id, namespace.label) or (namespace.host and name == "host")
+    ]
+    by_owner = [
+        namespace.id
+        for namespace in namespaces
+        if name in (namespace.pod.rpartition("/")[2], namespace.container, namespace.container_id, namespace.process)
+    ]
+    return next((matches[0] for matches in (exact, by_owner) if len(matches) == 1), name)
+
+
+def _may_offer(playbook: Playbook, action: Action[Any], raw_params: Mapping[str, Any]) -> bool:
+    """Whether this playbook might offer the same change, in which case the visit includes its probes."""
+    if playbook.on_request or action.name not in playbook.actions:
+        return False
+    rules = (step for check in playbook.checks for offer in check.offers for step in follow_chain(offer))
+    return any(rule.action == action.name and _may_match(rule, action, raw_params) for rule in rules)
+
+
+def _may_match(rule: OfferRule, action: Action[Any], raw_params: Mapping[str, Any]) -> bool:
+    value_params = action.guide.value_params if action.guide else frozenset()
+    constants = {
+        name: value.source if isinstance(value, Template) else value
+        for name, value in rule.params.items()
+        if name not in value_params and name != "netns" and not (isinstance(value, Template) and value.expressions)
+    }
+    return all(str(raw_params.get(name, value)) == str(value) for name, value in constants.items())
+
+
+def _find_symptom(
+    playbooks: Sequence[Playbook], action: Action[Any], requested: Offer, snapshot: Snapshot
+) -> tuple[Finding, Offer]:
+    """The most severe finding that offers the same change (root causes first), and the offer with its follow-up."""
+    findings = diagnose_snapshot(playbooks, snapshot, {}).findings if playbooks else ()
+    for finding in sorted(findings, key=lambda item: (item.explained_by is not None, SEVERITY_RANK[item.severity])):
+        for step in (step for offer in finding.offers for step in follow_chain(offer)):
+            if step.action == action.name and _is_same_change(action, step, requested, snapshot):
+                # Only the requested step is proposed now. Its follow-up gets a separate approval.
+                follow_up = step.then and step.then.model_copy(update={"together": False})
+                return finding, requested.model_copy(update={"then": follow_up})
+    return NO_FINDING, requested
+
+
+def _is_same_change(action: Action[Any], offered: Offer, requested: Offer, snapshot: Snapshot) -> bool:
+    """Whether both change the same target. The value may differ: verification shows whether it is enough."""
+    try:
+        offered_params = _complete_parameters(action, offered.params, snapshot)
+    except RequestError:
+        return False
+    value_params = action.guide.value_params if action.guide else frozenset()
+    offered_target, requested_target = (
+        {name: params[name] for name in params if name not in value_params}
+        for params in (offered_params, requested.params)
+    )
+    return offered_target == requested_target and offered_params.keys() & value_params <= requested.params.keys()

@@ -1,0 +1,112 @@
+"""Judges failing connections by what worked at earlier visits, with a second look where counters ask for one."""
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any, Protocol, runtime_checkable
+
+import structlog
+
+from bot.core.hosts.host import Host, HostFailure, Transport
+from bot.core.visit.probe import Facts, Probe, Unknown
+from bot.core.visit.snapshot import Snapshot, VisitResult
+from bot.core.visit.totals import Comparison
+from bot.probes.failing_flows import PROBE
+from bot.probes.failing_flows.facts import FailingFlowsFacts
+from bot.probes.failing_flows.follow_up import IDLE_LOGS, RARE_FAILURES, RareFailures
+from bot.probes.failing_flows.logs import LOG_FIELDS
+from bot.probes.failing_flows.memory import TrafficMemory, TrafficVisit
+from bot.probes.failing_flows.outages import format_destination
+from bot.probes.identity import IdentityFacts
+from bot.probes.listen_queues import ListenFacts
+from bot.probes.netns import NetnsFacts
+from bot.probes.packet_filter import PacketFilterFacts
+from bot.probes.tcp_ext import TcpExtFacts
+
+log = structlog.get_logger()
+
+
+@runtime_checkable
+class VariantReader(Protocol):
+    """A reader that reaches the host itself."""
+
+    async def run_probe(self, host: Host, variant: Probe[Any]) -> VisitResult:
+        """Run a variant of a probe in a visit of its own."""
+        ...
+
+
+async def compare_traffic(reader: object, host: Host, snapshot: Snapshot, comparison: Comparison) -> Snapshot:
+    """Return the snapshot with its comparison, which then holds the memory to store."""
+    facts, identity = snapshot.facts(PROBE.name), snapshot.facts("identity")
+    stored = [totals for totals in comparison.stored if PROBE.name in totals.memory]
+    boot_id = identity.boot_id if isinstance(identity, IdentityFacts) else ""
+    latest = max(
+        stored,
+        key=lambda totals: (
+            totals.boot == boot_id,
+            totals.uptime if totals.boot == boot_id else totals.taken.timestamp(),
+        ),
+        default=None,
+    )
+    memory = TrafficMemory.model_validate(latest.memory[PROBE.name]) if latest else TrafficMemory()
+    if not isinstance(facts, FailingFlowsFacts) or not isinstance(identity, IdentityFacts):
+        # The counters would be compared over the wrong period, but what worked must outlive this visit.
+        return _attach(snapshot, comparison, memory.model_copy(update={"totals": {}}) if latest else None)
+    seconds = (
+        identity.uptime - latest.uptime
+        if latest and latest.boot == boot_id and latest.uptime < identity.uptime
+        else None
+    )
+    visit = TrafficVisit(
+        facts, _list_listeners(snapshot), _read_totals(snapshot), snapshot.taken.timestamp(), memory, seconds
+    )
+    rare_failures = logs = None
+    if isinstance(reader, VariantReader) and host.transport is not Transport.REPLAY:
+        rare_failures = await _run_variant(reader, host, RARE_FAILURES) if visit.needs_follow_up() else None
+        logs = await _run_variant(reader, host, IDLE_LOGS) if visit.has_missed_logs() else None
+    facts, memory = visit.conclude(rare_failures if isinstance(rare_failures, RareFailures) else None)
+    if logs:
+        facts = facts.model_copy(update={name: getattr(logs, name) for name in LOG_FIELDS})
+    return _attach(replace(snapshot, outcomes={**snapshot.outcomes, PROBE.name: (facts,)}), comparison, memory)
+
+
+def _attach(snapshot: Snapshot, comparison: Comparison, memory: TrafficMemory | None) -> Snapshot:
+    stored = {PROBE.name: memory.model_dump(mode="json")} if memory else {}
+    return replace(snapshot, comparison=replace(comparison, memory=stored))
+
+
+async def _run_variant(reader: VariantReader, host: Host, variant: Probe[Any]) -> Facts | None:
+    """None if it fails: the first visit's findings stand, and a host without python3 is not unknown for that."""
+    visit = await reader.run_probe(host, variant)
+    facts = Unknown(visit.reason) if isinstance(visit, HostFailure) else visit.facts(variant.name)
+    if isinstance(facts, Unknown):
+        log.info("second.look.failed", host=host.name, why=facts.reason)
+        return None
+    return facts
+
+
+def _list_listeners(snapshot: Snapshot) -> list[str]:
+    sockets = snapshot.facts("listen_queues")
+    listeners = sockets.listeners if isinstance(sockets, ListenFacts) else []
+    return [
+        format_destination(listener.address, listener.port) for listener in listeners if listener.netns_label == "host"
+    ]
+
+
+def _read_totals(snapshot: Snapshot) -> Mapping[str, int]:
+    counters, netns_facts, firewall = map(snapshot.facts, ("tcp_ext", "netns", "packet_filter"))
+    totals: dict[str, int] = {}
+    if isinstance(counters, TcpExtFacts) and isinstance(netns_facts, NetnsFacts):
+        totals["accepted"] = sum(namespace.value.get("PassiveOpens", 0) for namespace in counters.namespaces.values())
+        for netns in (
+            key for key, namespace in netns_facts.namespaces.items() if namespace.host and key in counters.namespaces
+        ):
+            host_counters = Counter(counters.namespaces[netns].value)
+            totals["outbound"] = host_counters["AttemptFails"] + host_counters["TCPSynRetrans"]
+            # resets that a program caused by closing its own socket are routine
+            totals["refused"] = (
+                host_counters["OutRsts"] - host_counters["TCPAbortOnData"] - host_counters["TCPAbortOnClose"]
+            )
+    if isinstance(firewall, PacketFilterFacts) and firewall.lost_ever is not None:
+        totals["dropped"] = firewall.lost_ever
+    return totals

@@ -1,0 +1,334 @@
+"""The operations that all front ends share: diagnose, approve, deny, revert, halt and resume."""
+
+import asyncio
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from functools import partial
+from typing import Any, TypeVar
+
+from bot.core.assistant import USE_PROPOSE_MESSAGE
+from bot.core.audit import AuditEvent
+from bot.core.change.approval import ChangeRecord, ChangeState, Decision
+from bot.core.change.change_request import DirectChangeRequest
+from bot.core.change.guide import Target
+from bot.core.change.kill_switch import HaltStatus, KillSwitchDecision
+from bot.core.change.policy import find_person
+from bot.core.errors import ConfigError, RequestError
+from bot.core.faults.silence import Silence, omit_silenced_subjects
+from bot.core.hosts.host import Host, Inventory
+from bot.core.hosts.selector import select_hosts
+from bot.core.path.answer import PathReport
+from bot.core.path.question import PathQuestion
+from bot.core.people import AccountStatus, Actor
+from bot.core.playbook.playbook import Playbook
+from bot.core.report.counts import MATCH, CountedThing, CountsReport, HostCounts
+from bot.core.report.pods import PodsReport
+from bot.core.report.pods_text import summarize_pods
+from bot.core.report.quoted_lines import add_quoted_lines
+from bot.core.report.report import HostReport, Report
+from bot.core.report.request import RunProgress, RunRequest
+from bot.core.report.watch import MAX_WATCHED_HOSTS
+from bot.core.text import sanitize_text
+from bot.core.timestamps import format_timestamp
+from bot.core.visit.packed_snapshot import pack_snapshot
+from bot.core.visit.quotes import QuotedLine
+from bot.core.visit.snapshot import Snapshot, VisitResult
+from bot.engine.change import kill_switch as halt
+from bot.engine.change.offers import list_planning_probes, propose_offers
+from bot.engine.change.path_fixes import add_flow_proposals, add_proposals
+from bot.engine.change.request import list_targets
+from bot.engine.change.service import ChangeService
+from bot.engine.diagnosis.compare import add_stored_events
+from bot.engine.diagnosis.counts import TABLE_SPECS, count_host
+from bot.engine.diagnosis.observe import QUICK_WINDOW_SECONDS, Observer, visit_hosts
+from bot.engine.diagnosis.pods import PODS_PROBES, build_pods_table
+from bot.engine.diagnosis.run import (
+    build_report,
+    host_key_events,
+    new_run_id,
+    plan_run,
+    read_hosts,
+    record_path,
+    record_run,
+    shorten_names,
+)
+from bot.engine.diagnosis.watch import watch_hosts
+from bot.engine.faults.history import FaultHistory, checked_scope, exclude_expected_findings
+from bot.engine.path.addresses import AddressCache
+from bot.engine.path.expected import ExpectedPaths
+from bot.engine.path.service import PathService
+from bot.engine.pinned import pin_files
+from bot.engine.ports.clock import Clock
+from bot.engine.ports.operations import HoldReason
+from bot.engine.ports.store import StorePort, StoreUnavailable
+from bot.engine.status import read_still_open
+from bot.engine.trends.config_history import ConfigHistory, RecentChanges
+from bot.probes.listen_queues import EVERY_LISTENER
+from bot.probes.sysctl_net import widen_probe
+
+T = TypeVar("T")
+
+AUTOMATIC_ACTORS = frozenset({"alert"})
+"""Kinds of actor that are not people. They get no new proposal for a finding that is silenced."""
+
+
+@dataclass(frozen=True, slots=True)
+class OperationsService:
+    """Implements `ports.Operations`. Results are recorded in `fault_history`, so that sweeps do not report them again."""
+
+    inventory: Inventory
+    playbooks: Mapping[str, Playbook]
+    observer: Observer
+    store: StorePort
+    change_service: ChangeService
+    clock: Clock
+    concurrency: int = 64
+    fault_history: FaultHistory | None = None
+    addresses: AddressCache = field(default_factory=AddressCache)
+
+    async def diagnose(self, request: RunRequest, on_progress: Callable[[RunProgress], None]) -> Report:
+        run = request.run or new_run_id(self.clock)
+        if request.watch_seconds:
+            return await self._watch(replace(request, run=run), on_progress)
+        pinned = pin_files(self)
+        node_request = replace(request, target=await self._resolve_target(request.target))
+        plan = replace(
+            plan_run(pinned.inventory, pinned.playbooks, node_request, run, request.started or self.clock.now()),
+            request=request,
+        )
+        hold_reason = await self._hold_reason(plan.hosts, request.actor)
+        now = self.clock.now()
+        silences = await self._read_silences(now)
+
+        history = self.fault_history.history if self.fault_history else None
+        paths = ExpectedPaths.of(pinned._path_service, self.store, history, plan)
+        quotes: dict[str, Sequence[QuotedLine]] = {}
+        visits: dict[str, Snapshot] = {}
+        planning_probes = list_planning_probes(self.change_service)
+        semaphore = asyncio.Semaphore(self.concurrency)
+
+        async def on_visit(host: Host, visit: VisitResult, report: HostReport) -> HostReport:
+            if not isinstance(visit, Snapshot):
+                return report
+            quotes[host.name] = visit.quotes
+            report = await paths.find_causes(host, report)
+            if history is not None:
+                report = await ConfigHistory(self.observer, history, self.store).add_evidence(host, report)
+            if report.findings:
+                visits[host.name] = pack_snapshot(visit, planning_probes)
+            return report
+
+        async def propose(host: Host, report: HostReport) -> HostReport:
+            if host.name not in visits:
+                return report
+            automatic = request.actor.kind in AUTOMATIC_ACTORS
+            findings = omit_silenced_subjects(report.findings, host, silences, now) if automatic else report.findings
+            async with semaphore:
+                proposals = await propose_offers(
+                    self.change_service,
+                    pinned.playbooks,
+                    host,
+                    visits[host.name],
+                    findings,
+                    request.actor,
+                    plan.run,
+                    hold_reason=hold_reason,
+                )
+                report = report.model_copy(update={"proposals": proposals})
+                if hold_reason is None and paths.follower:
+                    return await add_flow_proposals(
+                        self.change_service, report, paths.follower.traces_by_finding, request.actor, plan.run
+                    )
+            return report
+
+        hosts = await read_hosts(
+            paths, plan, on_progress, concurrency=self.concurrency, on_report=on_visit, history=history
+        )
+        # Fixes are proposed last, because a finding may turn out to be the symptom of a cause on another host.
+        hosts = exclude_expected_findings(plan, paths.link_causes(hosts), silences, now)
+        hosts = await asyncio.gather(*map(propose, plan.hosts, hosts))
+        report = build_report(plan, hosts, self.clock.now())
+        await record_run(self.store, request, report)
+        if self.fault_history is not None:
+            await self.fault_history.record_result(plan, report)
+            with suppress(StoreUnavailable):
+                still_open = await read_still_open(self.fault_history.history, self.store, hosts, checked_scope(plan))
+                with_events = await add_stored_events(self.fault_history.history, hosts, self.clock.now())
+                with_events = tuple(exclude_expected_findings(plan, with_events, silences, now))
+                report = build_report(plan, with_events, self.clock.now()).model_copy(update={"still_open": still_open})
+        # Quoted lines are added last, so that nothing that is stored or posted has them.
+        return add_quoted_lines(report, quotes) if request.quote_logs else report
+
+    async def _watch(self, request: RunRequest, on_progress: Callable[[RunProgress], None]) -> Report:
+        hosts = select_hosts(self.inventory, await self._resolve_target(request.target))
+        if len(hosts) > MAX_WATCHED_HOSTS:
+            raise RequestError(f"a watch is limited to {MAX_WATCHED_HOSTS} hosts, and this target has {len(hosts)}")
+        report = await watch_hosts(self.diagnose, request, on_progress)
+        if request.channel and self.fault_history is not None:
+            with suppress(StoreUnavailable):  # at worst, a sweep reports the same findings again
+                await self.fault_history.mark_posted(report, request.channel)
+        return report
+
+    async def _read_silences(self, now: datetime) -> Sequence[Silence]:
+        """Without the store, a diagnosis still runs, and reports the expected findings like any other."""
+        with suppress(StoreUnavailable):
+            return await self.fault_history.history.silences(now=now) if self.fault_history else ()
+        return ()
+
+    async def _resolve_target(self, target: str) -> str:
+        return await self.observer.kubernetes.resolve_target(target) if self.observer.kubernetes else target
+
+    async def _hold_reason(self, hosts: Sequence[Host], actor: Actor) -> HoldReason | None:
+        if actor.kind == "assistant":
+            return lambda _host, _finding: USE_PROPOSE_MESSAGE
+        if actor.kind not in AUTOMATIC_ACTORS or self.fault_history is None:
+            return None
+        return await self.fault_history.read_hold_reason(hosts, self.clock.now())
+
+    async def read_pods(self, request: RunRequest, on_progress: Callable[[RunProgress], None]) -> PodsReport:
+        full_observer = replace(self.observer, probes={**self.observer.probes, EVERY_LISTENER.name: EVERY_LISTENER})
+        fields, hosts = await self._tabulate(
+            request, on_progress, full_observer, PODS_PROBES, build_pods_table, summarize_pods
+        )
+        report = PodsReport(**fields, hosts=hosts)
+        await self._log_view(request.actor, report, "pods")
+        return report
+
+    async def count(
+        self, kind: CountedThing, request: RunRequest, on_progress: Callable[[RunProgress], None]
+    ) -> CountsReport:
+
+        def summarize(counts: HostCounts) -> str:
+            return "counted" if counts.failure is None else f"could not be read: {counts.failure.reason}"
+
+        quick_observer, match = replace(self.observer, window=QUICK_WINDOW_SECONDS), request.params.get(MATCH, "")
+        if kind is CountedThing.SYSCTL:
+            quick_observer = replace(quick_observer, probes={**quick_observer.probes, "sysctl_net": widen_probe(match)})
+        build = partial(count_host, kind, match=match)
+        fields, hosts = await self._tabulate(
+            request, on_progress, quick_observer, TABLE_SPECS[kind].probes, build, summarize
+        )
+        report = CountsReport(**fields, schema_=f"netdiag.{kind}/1", thing=kind, hosts=hosts)
+        await self._log_view(request.actor, report, kind)
+        return report
+
+    async def _tabulate(  # noqa: PLR0917
+        self,
+        request: RunRequest,
+        on_progress: Callable[[RunProgress], None],
+        observer: Observer,
+        probes: Sequence[str],
+        build: Callable[[Host, VisitResult], T],
+        summarize: Callable[[T], str],
+    ) -> tuple[dict[str, Any], tuple[T, ...]]:
+        hosts = select_hosts(self.inventory, await self._resolve_target(request.target))
+        run, started = new_run_id(self.clock), self.clock.now()
+        results: dict[str, T] = {}
+        on_progress(RunProgress(run, 0, len(hosts), "reading " + shorten_names([host.name for host in hosts])))
+
+        async def on_visit(host: Host, visit: VisitResult) -> None:
+            results[host.name] = build(host, visit)
+            on_progress(RunProgress(run, len(results), len(hosts), f"{host.name}: {summarize(results[host.name])}"))
+
+        await visit_hosts(observer, hosts, probes, concurrency=self.concurrency, on_visit=on_visit)
+        seconds = round((self.clock.now() - started).total_seconds(), 3)
+        fields = {"run": run, "started": format_timestamp(started), "seconds": seconds}
+        tables = tuple(results[host.name] for host in hosts)
+        return {**fields, "asker": request.actor.key, "target": request.target}, tables
+
+    async def _log_view(self, actor: Actor, report: PodsReport | CountsReport, view: str) -> None:
+        """Log the read. A store outage is ignored: only changes require the audit log."""
+        data = {"run": report.run, "target": report.target, "view": view, "hosts": [host.host for host in report.hosts]}
+        event = AuditEvent("HostsRead", actor.key, report.started, None, data)
+        with suppress(StoreUnavailable):
+            await self.store.append([event, *host_key_events(actor, report)])
+
+    async def trace_path(
+        self, question: PathQuestion, actor: Actor, on_progress: Callable[[RunProgress], None]
+    ) -> PathReport:
+        if question.url and not question.url.is_root:
+            self._authorize_url_path(actor)
+        if question.capture:
+            await self._authorize_capture(question, actor)
+        report = await pin_files(self)._path_service.trace(
+            question, actor, on_progress, may_leave=lambda: self._is_policy_user(actor)
+        )
+        await record_path(self.store, actor, report)
+        return (
+            report if actor.kind == "assistant" else await add_proposals(self.change_service, question, report, actor)
+        )
+
+    def _authorize_url_path(self, actor: Actor) -> None:
+        """Raises RequestError unless the actor may request more of a server than `/`."""
+        reason = "because a request for another path can have effects"
+        if actor.kind == "assistant":
+            rules = self.change_service.policy.policy().assistants
+            if rules is None or not rules.url_paths:
+                raise RequestError(f"assistants may request only / of a URL, {reason}: see `assistants.url_paths`")
+        elif actor.kind != "terminal" and not self._is_policy_user(actor):  # a terminal's user holds the SSH key anyway
+            raise RequestError(f"only users in policy.yaml may request more than / of a URL, {reason}")
+
+    async def _authorize_capture(self, question: PathQuestion, actor: Actor) -> None:
+        """Log a capture before it starts. Raises RequestError unless the actor is in the policy."""
+        is_allowed, now = self._is_policy_user(actor), format_timestamp(self.clock.now())
+        data = {"target": f"{question.source} {question.target}"}
+        event = AuditEvent("CaptureAsked" if is_allowed else "CaptureRefused", actor.key, now, None, data)
+        try:
+            await self.store.append([event])
+        except StoreUnavailable as error:
+            raise RequestError(f"a capture requires an audit log entry, which could not be written: {error}") from error
+        if not is_allowed:
+            raise RequestError("only users in policy.yaml may capture headers, because they reveal who talks to whom")
+
+    @property
+    def _path_service(self) -> PathService:
+        changes = (
+            RecentChanges(ConfigHistory(self.observer, self.fault_history.history, self.store))
+            if self.fault_history
+            else None
+        )
+        return PathService(
+            self.inventory, self.playbooks, self.observer, self.clock, self.concurrency, self.addresses, changes
+        )
+
+    def _is_policy_user(self, actor: Actor) -> bool:
+        """Whether the policy knows the actor. Raises RequestError if the policy is invalid."""
+        try:
+            return find_person(self.change_service.policy.policy(), actor) is not None
+        except ConfigError as error:
+            raise RequestError(str(error)) from error
+
+    async def request_change(
+        self, change_request: DirectChangeRequest, account: AccountStatus, on_progress: Callable[[RunProgress], None]
+    ) -> ChangeRecord:
+        run = new_run_id(self.clock)
+        on_progress(RunProgress(run, 0, 1, f"reading {sanitize_text(change_request.target)}"))
+        return await self.change_service.request_change(change_request, account, run)
+
+    async def list_targets(self, target: str, action: str) -> Sequence[Target]:
+        return await list_targets(self.change_service, target, action)
+
+    async def approve(self, change: str, account: AccountStatus, reason: str = "") -> Decision:
+        return await self.change_service.approve(change, account, reason)
+
+    async def deny(self, change: str, account: AccountStatus, reason: str) -> Decision:
+        return await self.change_service.deny(change, account, reason)
+
+    async def revert(self, change: str, account: AccountStatus) -> ChangeRecord:
+        return await self.change_service.revert(change, account)
+
+    async def settle(self, change: str, account: AccountStatus, outcome: ChangeState, reason: str) -> Decision:
+        return await self.change_service.settle(change, account, outcome, reason)
+
+    async def halt(self, account: AccountStatus, reason: str) -> KillSwitchDecision:
+        return await halt.set_kill_switch(self.store, self.change_service.policy, self.clock, account, reason)
+
+    async def resume(self, account: AccountStatus) -> KillSwitchDecision:
+        decision = await halt.clear_kill_switch(self.store, self.change_service.policy, self.clock, account)
+        self.change_service.wake.set()
+        return decision
+
+    async def halt_status(self) -> HaltStatus:
+        return await halt.read_halt_status(self.store, self.change_service.policy, self.clock)

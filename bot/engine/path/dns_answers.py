@@ -1,0 +1,223 @@
+"""Compares what a client's DNS server answers with the answers that other hosts get, and with other sources."""
+
+import asyncio
+from collections.abc import AsyncIterator, Callable, Sequence
+from dataclasses import replace
+
+from bot.core.path.flow import Flow
+from bot.core.path.question import is_address
+from bot.core.text import format_first_names
+from bot.engine.path.addresses import OwnerSearch
+from bot.engine.path.compare import can_connect
+from bot.engine.path.hops import InspectedHop
+from bot.engine.path.inspector import DNS_PORT, HopInspector
+from bot.engine.path.layout import parse_address
+from bot.engine.path.link_defects import LocatedDefect, list_names
+from bot.engine.path.network_path import NetworkPath, RouteStep, find_path
+from bot.engine.path.owners import NamespaceRef
+from bot.probes.flow_dns import WAIT_SECONDS, DnsAnswer, FlowDnsFacts
+from bot.probes.flow_route import Defect, FlowRouteFacts
+
+MAX_PEERS = 3
+UNUSED_NAME = "netdiag.invalid"
+_FINAL_CODES = ("NOERROR", "NXDOMAIN")
+"""After any other response, the C library asks the next server."""
+_FAILURES = {
+    "silent": f"does not answer within {WAIT_SECONDS} s",
+    "refused": "refuses the query (port unreachable)",
+    "unreachable": "is unreachable",
+    "forbidden": "may not be asked (EPERM)",
+}
+
+
+def pick_answer(dns: FlowDnsFacts) -> DnsAnswer | None:
+    """The answer that decides the lookup."""
+    return next((answer for answer in dns.answers if answer.rcode in _FINAL_CODES), next(iter(dns.answers), None))
+
+
+def find_addresses(dns: FlowDnsFacts) -> Sequence[str]:
+    """What programs get for the name, if necessary after waiting for a silent server."""
+    if dns.addresses or all(answer.outcome != "silent" for answer in (*dns.answers, *dns.upstreams)):
+        return dns.addresses
+    answer = pick_answer(dns)
+    return list(filter(is_address, dns.hosts_entries)) or (answer.addresses if answer else ())
+
+
+def describe_answer(answer: DnsAnswer, name: str) -> str:
+    return f"DNS server {answer.server} {_describe_result(answer, name)}"
+
+
+def _describe_result(answer: DnsAnswer, name: str) -> str:
+    names = format_first_names(answer.names, 3) or name
+    if answer.addresses:
+        return f"returns {format_first_names(answer.addresses, 3)} for {names}"
+    if answer.rcode == "NOERROR":
+        return f"has no record with an address for {names}"
+    return f"answers {answer.rcode} for {names}" if answer.rcode else _FAILURES[answer.outcome]
+
+
+def find_dns_host(path: NetworkPath) -> RouteStep | None:
+    """The end of a query's path, if that is in the inventory."""
+    last = path.steps[-1]
+    return last if isinstance(last.route, FlowRouteFacts) and last.route.forth.outcome == "local" else None
+
+
+async def compare_resolvers(
+    inspector: HopInspector, search: OwnerSearch, client: NamespaceRef, dns: FlowDnsFacts, answer: DnsAnswer
+) -> Sequence[LocatedDefect]:
+    """The line of resolv.conf in which a client differs from all of its peers, if the name resolves for them."""
+    result = _describe_result(answer, dns.name)
+    peers = await _query_peers(inspector, search, client, dns, only_different=answer.outcome != "answered")
+    working = {peer: facts for peer, facts in peers.items() if (picked := pick_answer(facts)) and picked.addresses}
+    if not dns.listed_servers and answer.outcome == "refused":
+        servers = [server for facts in working.values() for server in facts.listed_servers]
+        expected = next(iter(servers), "")
+        return [(client, Defect(kind="nameserver", target=dns.name, expected=expected, witnesses=list_names(working)))]
+    if not working or len(working) < len(peers):
+        return []
+    peer_dns = next(iter(working.values()))
+    peer_answer = pick_answer(peer_dns)
+    assert peer_answer is not None
+    defect = Defect(kind="nameserver", target=dns.name, witnesses=list_names(working))
+    domain = peer_answer.names[0].removeprefix(f"{dns.name.lower()}.")
+    if answer.rcode and domain in peer_dns.search and domain not in dns.search:
+        return [
+            (
+                client,
+                defect.model_copy(update={"kind": "search", "expected": domain, "detail": peer_answer.addresses[0]}),
+            )
+        ]
+    client_servers = _list_effective_servers(dns)
+    if any(set(client_servers) & set(_list_effective_servers(facts)) for facts in working.values()):
+        return []
+    actual = answer.server if is_remote(answer.server) else client_servers[0]
+    expected = peer_answer.server if is_remote(peer_answer.server) else _list_effective_servers(peer_dns)[0]
+    return [(client, defect.model_copy(update={"actual": actual, "expected": expected, "detail": result}))]
+
+
+async def compare_servers(
+    inspector: HopInspector, search: OwnerSearch, client: NamespaceRef, server: str
+) -> Sequence[LocatedDefect]:
+    """Like `compare_resolvers` if the failing name is unknown: whether all peers use other servers, which respond."""
+    dns = await inspector.look_up_name(client, UNUSED_NAME)
+    answer = next((answer for answer in dns.answers if answer.server == server), None) if dns else None
+    if dns is None or answer is None or any(answer.outcome == "answered" for answer in dns.answers):
+        return []
+    if not dns.listed_servers:
+        return [(client, Defect(kind="nameserver"))] if answer.outcome == "refused" else []
+    peers = await _query_peers(inspector, search, client, dns, only_different=True)
+    answers = [pick_answer(peer) for peer in peers.values()]
+    working = [
+        answer.server for answer in answers if answer and answer.rcode in _FINAL_CODES and is_remote(answer.server)
+    ]
+    # Of two hosts that differ, either may have the intended server.
+    if len(working) < max(2, len(peers)) or len(set(working)) > 1:
+        return []
+    defect = Defect(kind="nameserver", actual=server, expected=working[0], witnesses=list_names(peers))
+    return [(client, defect.model_copy(update={"detail": _FAILURES[answer.outcome]}))]
+
+
+def is_remote(server: str) -> bool:
+    return not parse_address(server).is_loopback
+
+
+def _list_effective_servers(dns: FlowDnsFacts) -> Sequence[str]:
+    """The servers that answer in the end: the upstream servers of a local stub count instead of it."""
+    return [answer.server for answer in dns.upstreams or dns.answers]
+
+
+async def _query_peers(
+    inspector: HopInspector, search: OwnerSearch, client: NamespaceRef, dns: FlowDnsFacts, *, only_different: bool
+) -> dict[NamespaceRef, FlowDnsFacts]:
+    """Look up the name on similar hosts. With `only_different`, on none if one shares the client's silent server."""
+    host = search.hosts[client.host]
+    nearest = search.list_nearest(host.address) if is_address(host.address) else list(search.hosts.values())
+    others = (other.name for other in nearest if other.name != host.name and other.name not in search.failures)
+    peers = [NamespaceRef(name) for name in others][:MAX_PEERS]
+    if client.pid:
+        host_config = await inspector.read_config(NamespaceRef(host.name), dns.name)
+        if (
+            host_config is None or host_config.dns_servers != dns.listed_servers
+        ):  # the container engine chose its servers
+            peers = [ref for ref in search.owners.list_on_host(host.name) if ref.pid and ref != client][:MAX_PEERS]
+    configs = await asyncio.gather(*(inspector.read_config(peer, dns.name) for peer in peers))
+    servers = {peer: config.dns_servers for peer, config in zip(peers, configs, strict=True) if config}
+    peers = [peer for peer, configured in servers.items() if configured]
+    shared = {server for peer in peers for server in servers[peer] or ()} & set(dns.listed_servers)
+    if only_different and shared:
+        return {}
+    results = await asyncio.gather(*(inspector.look_up_name(peer, dns.name) for peer in peers))
+    return {peer: facts for peer, facts in zip(peers, results, strict=True) if facts}
+
+
+async def compare_answers(
+    inspector: HopInspector, search: OwnerSearch, client: InspectedHop, allow_external: Callable[[], bool]
+) -> Sequence[LocatedDefect]:
+    """Whether another source has a different address for the name, at which the connection works."""
+    route = client.facts("flow_route", FlowRouteFacts)
+    dns = await inspector.look_up_name(client.namespace, route.name) if route and route.name else None
+    if route is None or dns is None:
+        return []
+    answer = pick_answer(dns)
+    culprit, source, server = client.namespace, "/etc/hosts", None
+    if route.to not in dns.hosts_entries:
+        if answer is None or route.to not in answer.addresses:
+            return []
+        query = Flow(answer.server, DNS_PORT, "udp", pid=client.namespace.pid)
+        server = find_dns_host(await find_path(inspector.look_up_route_cached, search.find, client.namespace, query))
+        source = f"DNS server {answer.server}"
+    name = answer.names[0] if answer and route.to in answer.addresses else dns.name
+    async for source_label, addresses, is_peer in _list_other_answers(
+        inspector, search, client.namespace, route, dns=dns, server=server
+    ):
+        other_address = next((address for address in addresses if (":" in address) == (":" in route.to)), "")
+        if not other_address or route.to in addresses:
+            continue
+        is_allowed = await search.find(other_address, "", client.namespace) is not None or allow_external()
+        if is_allowed and await can_connect(inspector, client.namespace, replace(client.step.flow, to=other_address)):
+            culprit = server.namespace if server and not is_peer else culprit
+            defect = Defect(
+                kind="answer", target=name, actual=route.to, expected=other_address, witnesses=[source_label]
+            )
+            return [(culprit, defect.model_copy(update={"detail": "" if culprit != client.namespace else source}))]
+        break  # each further attempt could take seconds
+    return []
+
+
+async def _list_other_answers(
+    inspector: HopInspector,
+    search: OwnerSearch,
+    client: NamespaceRef,
+    route: FlowRouteFacts,
+    *,
+    dns: FlowDnsFacts,
+    server: RouteStep | None,
+) -> AsyncIterator[tuple[str, Sequence[str], bool]]:
+    """Each source in words, its addresses for the name, and whether it is a host that uses another DNS server."""
+    answer = pick_answer(dns)
+    if route.to in dns.hosts_entries and answer:
+        yield f"DNS server {answer.server} returns", answer.addresses, False
+    if (host := dns.name.partition(".")[0]) in search.hosts:
+        yield f"the inventory host {host} has", await _list_own_addresses(search, NamespaceRef(host)), False
+    for address in find_addresses(dns):
+        is_other_family = (":" in address) != (":" in route.to)
+        if is_other_family and (owner := await search.find(address, "", client)):
+            source_label = f"{owner[0].name}, which owns the name's other address {address}, has"
+            yield source_label, await _list_own_addresses(search, owner[0]), False
+    upstreams = dns.upstreams
+    if server and server.namespace != client and answer:
+        server_dns = await inspector.look_up_name(server.namespace, answer.names[0], client=server.source)
+        upstreams = server_dns.upstreams if server_dns else []
+    for upstream in upstreams:
+        yield f"the upstream server {upstream.server} returns", upstream.addresses, False
+    for peer, other in (await _query_peers(inspector, search, client, dns, only_different=False)).items():
+        yield f"{peer.name} gets", [item for item in find_addresses(other) if is_remote(item)], True
+
+
+async def _list_own_addresses(search: OwnerSearch, namespace: NamespaceRef) -> Sequence[str]:
+    """A namespace's addresses, with the one from the inventory first."""
+    host = search.hosts[namespace.host]
+    await search.query_hosts([host])
+    reported = [address for address, owners in search.owners.by_address.items() if namespace in owners]
+    configured = [host.address] if is_address(host.address) and not namespace.pid else []
+    return [*configured, *reported]

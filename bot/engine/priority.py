@@ -1,0 +1,122 @@
+"""Gives interactive requests priority over CPU-bound work.
+
+A sweep evaluates hundreds of hosts in the event loop that also serves Slack. Each host takes one loop iteration, and a
+reply takes many: without this, another host would be evaluated in each of them.
+"""
+
+import asyncio
+import time
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager, contextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass
+
+MAX_PRIORITY_SECONDS = 2.0
+"""The longest that one request keeps its priority, in seconds. It may itself be waiting for Slack."""
+MAX_BACKGROUND_WAIT_SECONDS = 0.1
+"""The longest that one computation waits for a request that no user is watching, in seconds."""
+WAIT_BUDGET_SECONDS = 4.0
+"""The longest that computations wait in a row for watched requests, in seconds. In the long run they wait at most half
+of the time, so a sweep finishes under any load."""
+YIELD_ITERATIONS = 5
+"""Loop iterations to yield before a computation. A new request needs a few before it claims priority."""
+
+YIELD_INTERVAL_SECONDS = 0.005
+"""Seconds during which short computations skip those iterations, which cost more than evaluating a healthy host."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Priority:
+    """When a priority expires, and whether a user is watching for the result."""
+
+    expires: float
+    interactive: bool
+
+
+_priorities: dict[object, _Priority] = {}
+_waiters: set["asyncio.Future[None]"] = set()
+"""Futures that wake the waiting computations when a request finishes."""
+_current_request: ContextVar[object] = ContextVar("mine", default=None)
+"""The request that this task belongs to. Its own computations do not wait for it."""
+
+
+@contextmanager
+def prioritized(*, interactive: bool = False) -> Iterator[None]:
+    """Make computations wait for this block, up to a limit, and for longer if a user is waiting for it (`interactive`)."""
+    request = object()
+    _priorities[request], token = (
+        _Priority(time.monotonic() + MAX_PRIORITY_SECONDS, interactive),
+        _current_request.set(request),
+    )
+    try:
+        yield
+    finally:
+        _current_request.reset(token)
+        del _priorities[request]
+        for waiter in _waiters:
+            if not waiter.done():
+                waiter.set_result(None)
+
+
+def has_priority() -> bool:
+    return _current_request.get() in _priorities
+
+
+async def yield_to_requests(max_seconds: float = MAX_BACKGROUND_WAIT_SECONDS) -> float:
+    """Wait up to about `max_seconds` seconds for a computation's turn. Returns the time spent yielding to watched requests."""
+    for _ in range(YIELD_ITERATIONS):
+        await asyncio.sleep(0)
+    started, own_request, waited = time.monotonic(), _current_request.get(), 0.0
+    while (remaining := _remaining_wait(started, max_seconds, own_request)) > 0:
+        since, is_interactive = (
+            time.monotonic(),
+            any(priority.interactive for request, priority in _priorities.items() if request is not own_request),
+        )
+        waiter = asyncio.get_running_loop().create_future()
+        _waiters.add(waiter)
+        try:
+            await asyncio.wait({waiter}, timeout=remaining)
+        finally:
+            _waiters.discard(waiter)
+        waited += is_interactive * (time.monotonic() - since)
+    return waited
+
+
+def _remaining_wait(started: float, max_seconds: float, own_request: object) -> float:
+    limits = (
+        min(
+            priority.expires,
+            started + (max_seconds if priority.interactive else min(max_seconds, MAX_BACKGROUND_WAIT_SECONDS)),
+        )
+        for request, priority in _priorities.items()
+        if request is not own_request
+    )
+    return max(limits, default=0.0) - time.monotonic()
+
+
+class CpuWorkLock:
+    """`async with turn.take():` starts one computation at a time, after any short requests.
+
+    Interactive computations have their own queue, separate from sweeps. A manually started sweep counts as a sweep,
+    because nobody waits for it once the command is acknowledged.
+    """
+
+    def __init__(self) -> None:
+        self._locks = {True: asyncio.Lock(), False: asyncio.Lock()}
+        self._wait_budget, self._budget_updated = WAIT_BUDGET_SECONDS, time.monotonic()
+        self._next_yield = 0.0
+
+    @asynccontextmanager
+    async def acquire(self) -> AsyncIterator[None]:
+        async with self._locks[not has_priority()]:
+            now = time.monotonic()
+            self._wait_budget, self._budget_updated = (
+                min(WAIT_BUDGET_SECONDS, self._wait_budget + now - self._budget_updated),
+                now,
+            )
+            if now >= self._next_yield or _priorities.keys() - {_current_request.get()}:
+                waited = await yield_to_requests(self._wait_budget)
+                now = time.monotonic()
+                self._wait_budget, self._budget_updated = max(self._wait_budget - waited, 0), now
+                self._next_yield = now + YIELD_INTERVAL_SECONDS
+            yield

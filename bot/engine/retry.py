@@ -1,0 +1,56 @@
+"""Defines exponential backoff, and waits with it for an unavailable server, disk or address."""
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass, field
+from typing import TypeVar
+
+import structlog
+
+from bot.core.errors import Unavailable
+
+T = TypeVar("T")
+log = structlog.get_logger()
+
+
+@dataclass(frozen=True, slots=True)
+class Backoff:
+    """Exponential backoff: `initial_seconds` seconds, doubling up to `max_seconds`."""
+
+    initial_seconds: float = 1.0
+    max_seconds: float = 60.0
+
+    def delay(self, retries: int) -> float:
+        return min(
+            self.initial_seconds * 2.0 ** min(retries, 64), self.max_seconds
+        )  # an unbounded exponent would overflow
+
+
+@dataclass
+class RetryUntilAvailable:
+    """Retries until a part of the bot is available. `last_error` is the last error, or ""."""
+
+    component: str
+    backoff: Backoff = field(default_factory=Backoff)
+    last_error: str = ""
+    attempted: asyncio.Event = field(default_factory=asyncio.Event)
+    """Set after the first attempt, whatever its result."""
+
+    async def wait_for(self, attempt: Callable[[], Awaitable[T]]) -> T:
+        retries = 0
+        while True:
+            try:
+                result = await attempt()
+                self.attempted.set()
+            except Unavailable as error:
+                if self.last_error != str(error):
+                    log.warning("bot.waits", part=self.component, why=str(error))
+                self.last_error = str(error)
+                self.attempted.set()
+                await asyncio.sleep(self.backoff.delay(retries))
+                retries += 1
+            else:
+                if self.last_error:
+                    log.info("bot.resumes", part=self.component)
+                self.last_error = ""
+                return result

@@ -1,0 +1,51 @@
+"""Loads a host's history from the store and draws it as a picture."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+
+from bot.core.report.events import drop_repeats
+from bot.core.trends.history import HostHistory, MeasureCurve, format_key_scope
+from bot.engine.ports.chat import ChartRenderer, Picture
+from bot.engine.ports.clock import Clock
+from bot.engine.ports.store import FleetHistory
+
+HISTORY_WINDOW = timedelta(days=14)
+
+
+MIN_CHART_PERIOD = timedelta(minutes=15)
+
+
+async def load_host_history(
+    history: FleetHistory, host: str, since: datetime, until: datetime, titles: Mapping[str, tuple[str, str]]
+) -> HostHistory:
+    """The history from `since` or the first value. `titles` maps measure ids to (title, unit). Raises StoreUnavailable."""
+    series = await history.series_for_hosts([host], since=since)
+    curves = []
+    for (_, key), points in sorted(series.items(), key=lambda item: item[0]):
+        measure_id = key.partition(" ")[0]
+        title, unit = titles.get(measure_id, (measure_id, ""))
+        curves.append(MeasureCurve(key, title or measure_id, unit, tuple(points), format_key_scope(key)))
+    faults = tuple(await history.faults(hosts=[host], since=since))
+    events = drop_repeats((await history.events([host], since=since)).get(host, ()))
+    start_times = [curve.points[0].at for curve in curves if curve.points] + [fault.first for fault in faults]
+    first = min(start_times, default=since)
+    return HostHistory(host, max(since, min(first, until - MIN_CHART_PERIOD)), until, tuple(curves), faults, events)
+
+
+@dataclass(frozen=True, slots=True)
+class HistoryRenderer:
+    """Draws a host's history. `titles` gives title and unit of each measure id, `zone` is the picture's time zone."""
+
+    history: FleetHistory
+    chart_renderer: ChartRenderer
+    clock: Clock
+    titles: Mapping[str, tuple[str, str]] = field(default_factory=dict)
+    zone: str = "UTC"
+
+    async def render(self, host: str) -> Picture | None:
+        """Draw the last 14 days of a host; None if nothing is known about it. Raises StoreUnavailable."""
+        now = self.clock.now()
+        return await self.chart_renderer.draw_history(
+            await load_host_history(self.history, host, now - HISTORY_WINDOW, now, self.titles), zone=self.zone
+        )

@@ -1,0 +1,111 @@
+"""Defines two variants of `failing_flows`, for a second visit when counters show that the first one missed something.
+
+`RARE_FAILURES` watches the host's own namespace for long enough to see a client that seldom retries. `IDLE_LOGS`
+searches the logs of a host that has had traffic since the previous visit, but has none now.
+"""
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.core.path.internal import is_internal
+from bot.core.visit.probe import JoinedFacts, NoEvidence, Reading, Sampling
+from bot.core.visit.scripts import read_script
+from bot.core.visit.unprivileged import UNPRIVILEGED
+from bot.probes._sockets import parse_ip
+from bot.probes._text import require_evidence
+from bot.probes.failing_flows import PROBE
+from bot.probes.failing_flows.facts import FailingFlow, FailingFlowsFacts
+from bot.probes.failing_flows.logs import split_logs
+from bot.probes.failing_flows.outages import format_destination, list_closed_ports, list_working, mark_total_failure
+from bot.probes.failing_flows.place import NamespaceScope
+from bot.probes.failing_flows.rows import NamespaceRows, parse_rows
+from bot.probes.failing_flows.script import FLOW_FUNCTIONS, READ_LOGS
+from bot.probes.netns import get_namespaces
+
+WATCH_SECONDS = 15
+_SUCCEEDED = re.compile(r"^succeeded (\S{2,45}) ([0-9]{1,9})\n", re.MULTILINE)
+_OUTBOUND = {"refused": "refused", "rejected": "rejected", "silent": "unanswered"}
+
+
+class RareFailures(FailingFlowsFacts):
+    """`flows` has only the destinations at which every attempt failed."""
+
+    listening: list[str]
+    """The host's listeners at the end."""
+    last_success: dict[str, int]
+    """By address, the seconds since a connection with it was closed normally, from the kernel's TCP metrics."""
+
+
+def _parse_rare_failures(readings: Sequence[Reading], other_facts: JoinedFacts) -> RareFailures:
+    require_evidence(other_facts, "netns")
+    text = readings[-1].text + "\n"
+    namespaces, _ = parse_rows(_SUCCEEDED.sub("", text).splitlines())
+    host = next((namespace for namespace in get_namespaces(other_facts).values() if namespace.host), None)
+    if host is None or host.id not in namespaces or namespaces[host.id].skipped:
+        raise NoEvidence("the host's packets could not be watched")
+    scope, rows = NamespaceScope(host.id, host.label, 0), namespaces[host.id]
+    outbound = [mark_total_failure(flow, rows, other_facts) for flow in _list_outbound(scope, rows)]
+    closed = list(list_closed_ports(scope, rows, other_facts, rare=True))
+    ignored = [
+        scope.build_flow(
+            "unanswered", "inbound", (item.peer, item.local, item.port), item.packets, confirmed=True, total=True
+        )
+        for item in rows.observed
+        if item.kind == "ignored" and is_internal(item.peer)
+    ]
+    return RareFailures(
+        flows=[flow for flow in (*outbound, *closed, *ignored) if flow.total],
+        listeners=[],
+        transfers=[],
+        working=[format_destination(*item) for item in sorted(list_working(rows))],
+        listening=[format_destination(*item) for item in sorted(rows.listeners)],
+        last_success={parse_ip(address): int(age) for address, age in _SUCCEEDED.findall(text)},
+    )
+
+
+def _list_outbound(scope: NamespaceScope, rows: NamespaceRows) -> Sequence[FailingFlow]:
+    """One flow for each destination. Sockets take precedence over packets, because they name the process."""
+    flows = [
+        scope.build_flow(
+            _OUTBOUND[item.kind],
+            "outbound",
+            (item.local, item.peer, item.port),
+            item.packets,
+            protocol=item.protocol,
+            rejected_by=item.sender,
+        )
+        for item in rows.observed
+        if item.kind in _OUTBOUND
+    ]
+    flows += (
+        scope.build_flow(
+            group.kind,
+            "outbound",
+            (group.local, group.peer, group.port),
+            group.size,
+            seconds=group.seconds,
+            process=rows.process_name(group.pid),
+        )
+        for group in rows.groups.values()
+        if group.kind == "unanswered"
+    )
+    return list({(flow.to, flow.port): flow for flow in flows}.values())
+
+
+def _parse_logs(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FailingFlowsFacts:
+    return FailingFlowsFacts(flows=[], listeners=[], transfers=[], **split_logs(readings[-1].text)[1])
+
+
+_BASE_VARIANT = replace(PROBE, gather=None, sampling=Sampling.ONCE, after=(), labels=(), optional_after=())
+RARE_FAILURES = replace(
+    _BASE_VARIANT,
+    script=UNPRIVILEGED
+    + FLOW_FUNCTIONS
+    + read_script(__name__, "watch_rare_failures.sh", LISTENING_SECONDS=WATCH_SECONDS),
+    parse=_parse_rare_failures,
+    facts=RareFailures,
+    timeout=2.0 * WATCH_SECONDS,
+    after=("netns",),
+)
+IDLE_LOGS = replace(_BASE_VARIANT, script=READ_LOGS + "read_logs </dev/null\n", parse=_parse_logs)

@@ -1,0 +1,124 @@
+"""Reduces the output of ip, ethtool and the firewall tools to entries that differ only if the configuration does."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+
+from bot.core.firewall.nftables import strip_comment
+from bot.core.hosts.routing import format_route_key, is_default_route
+from bot.core.text import sanitize_text
+
+Entries = dict[str, str]
+
+MAX_ROUTES = 3_000
+OFFLOADS = {
+    "rx-checksumming": "rx", "tx-checksumming": "tx", "tcp-segmentation-offload": "tso",
+    "generic-segmentation-offload": "gso", "generic-receive-offload": "gro", "large-receive-offload": "lro",
+}  # fmt: skip
+"""The names that `ethtool -k` prints, and those that `ethtool -K` takes."""
+
+_LINK = re.compile(r"\d+: ([^\s:@]+)(?:@(\S+))?: <(\S*)> (.*?)(?:\\ +alias .*)?")
+_LINK_ATTRIBUTE = re.compile(
+    r" (mtu|master|hairpin|learning|flood|isolated|stp_state|vlan_filtering|nf_call_iptables|id|dstport|remote|local"
+    r"|(?<=bond )mode) (\S+)"
+)
+_LINK_TYPE = re.compile(r"\\ {4}(?!link/|altname|\w+_slave)(\w+)")
+_ADDRESS = re.compile(r"\d+: (\S+) +inet6? (\S+)( peer \S+)?(.*)")
+_RULE = re.compile(r"(\d+):\s+((?:not )?from .*?)(?: proto (?:kernel|unspec))?\s*")
+_ROUTE = re.compile(r"(unicast|blackhole|unreachable|prohibit|throw|local) (\S+) (.*)")
+_ROUTE_KEY = re.compile(r" (table|metric) (\S+)")
+_ROUTE_NOISE = re.compile(
+    r" (proto boot|scope global|pref medium|expires \S+|error \S+|linkdown|dead|(rt_)?(offload|trap)\w*|\\)(?= |$)"
+)
+_COUNTERS = re.compile(r" \[\d+:\d+\]$| counter\b")
+_GENERATED = re.compile(
+    r"KUBE-(SVC|SEP|EXT|SVL|FW|XLB)-|cali-(fw|tw|pri|pro)-|(service|endpoint|external)-[A-Z0-9]{8}|f2b-"
+)
+"""Chains that kube-proxy, Calico and fail2ban rewrite all the time."""
+
+
+def join_entries(pairs: Iterable[tuple[str, str]]) -> Entries:
+    """Collect entries. The values of one key, such as the rules of a chain, become its lines."""
+    lines: dict[str, list[str]] = {}
+    for key, value in pairs:
+        lines.setdefault(sanitize_text(key), []).append(sanitize_text(" ".join(value.split()), 500))
+    return {key: "\n".join(values) for key, values in lines.items()}
+
+
+def parse_ip(family: str, lines: Sequence[str]) -> Iterator[tuple[str, Entries]]:
+    """Return the parts that `ip -batch` printed completely. Its order is links, addresses, rules, routes."""
+    rules = [(matched[1], matched[2]) for line in lines if (matched := _RULE.fullmatch(line))]
+    if not rules:
+        return
+    if family == "ipv4":
+        yield "link", join_entries(_list_links(lines))
+    yield f"{family} address", join_entries(_list_addresses(lines))
+    if "complete" in lines:
+        yield f"{family} rule", join_entries(rules)
+        routes = join_entries(_list_routes(lines, family))
+        yield f"{family} route defaults", {key: value for key, value in routes.items() if is_default_route(key)}
+        if len(routes) <= MAX_ROUTES:
+            yield f"{family} route", routes
+
+
+def _list_links(lines: Sequence[str]) -> Iterator[tuple[str, str]]:
+    for name, parent, flags, rest in (matched.groups() for matched in map(_LINK.fullmatch, lines) if matched):
+        kind = _LINK_TYPE.search(rest)
+        yield name, kind[1] if kind else "device"
+        if parent and kind and kind[1] != "veth":
+            yield f"{name} parent", parent
+        yield f"{name} state", "up" if "UP" in flags.split(",") else "down"
+        yield f"{name} arp", "off" if "NOARP" in flags.split(",") else "on"
+        yield from ((f"{name} {attribute}", value) for attribute, value in _LINK_ATTRIBUTE.findall(f" {rest}"))
+
+
+def _list_addresses(lines: Sequence[str]) -> Iterator[tuple[str, str]]:
+    for name, address, peer, rest in (matched.groups() for matched in map(_ADDRESS.fullmatch, lines) if matched):
+        # kube-proxy puts the address of every Service on kube-ipvs0.
+        if name != "kube-ipvs0" and not address.startswith("fe80:") and " temporary" not in rest:
+            yield f"{address}{peer or ''}", f"dev {name}"
+
+
+def _list_routes(lines: Sequence[str], family: str) -> Iterator[tuple[str, str]]:
+    for kind, destination, rest in (matched.groups() for matched in map(_ROUTE.fullmatch, lines) if matched):
+        key = dict(_ROUTE_KEY.findall(f" {rest}"))
+        if key.get("table") == "local" or destination in ("fe80::/64", "ff00::/8"):
+            continue
+        value = _ROUTE_NOISE.sub("", _ROUTE_KEY.sub("", f" {rest}"))
+        network = destination if destination != "default" else "0.0.0.0/0" if family == "ipv4" else "::/0"
+        yield (
+            format_route_key(network, key.get("table", "main"), key.get("metric", "0")),
+            value if kind == "unicast" else kind + (value if kind == "local" else value.replace(" dev lo", "")),
+        )
+
+
+def list_firewall_rules(lines: Sequence[str]) -> Iterator[tuple[str, str]]:
+    """(table and chain, rule) from iptables-save or `nft list ruleset`. A chain's policy counts as a rule."""
+    table = chain = ""
+    for raw_line in lines:
+        line = raw_line if raw_line.startswith("-A ") else strip_comment(raw_line)
+        match _COUNTERS.sub("", line).split():
+            case ["table", *names, "{"]:
+                table, chain = " ".join(names), ""
+            case [name] if name.startswith("*"):
+                table = name[1:]
+            case [kind, name, "{"] if not line.startswith("\t\t"):
+                chain = name if kind == "chain" else ""
+            case [name, policy] if name.startswith(":") and policy not in ("-", "ACCEPT"):
+                yield f"{table} {name[1:]}", f"policy {policy}"
+            case ["-A", name, *rule] if not _GENERATED.search(line):
+                yield f"{table} {name}", " ".join(rule)
+            case ["type", *_, "policy", "accept;"]:
+                pass  # iptables-nft creates a built-in chain with its first rule
+            case rule if rule and chain and line.startswith("\t\t") and not _GENERATED.search(chain + line):
+                yield f"{table} {chain}", " ".join(rule)
+
+
+def list_offloads(lines: Sequence[str]) -> Iterator[tuple[str, str]]:
+    """("eth0 tso", "on") from `ethtool -k`, without the features that the driver does not let anyone change."""
+    link = ""
+    for line in lines:
+        match line.split():
+            case ["Features", "for", name]:
+                link = name.removesuffix(":")
+            case [name, value, *note] if name[:-1] in OFFLOADS and note != ["[fixed]"]:
+                yield f"{link} {OFFLOADS[name[:-1]]}", value

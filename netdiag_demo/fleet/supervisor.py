@@ -1,0 +1,80 @@
+"""Runs a fleet in a separate process that stops it even if the fleet's owner crashes.
+
+The guardian has its own mount namespace. It reads orders as lines of JSON from standard input and answers each with a
+line on standard output. It stops the fleet on the order `down`, when the pipe closes, or when the owner has ended. If
+the guardian itself is killed, parent death signals end the hosts, and the next fleet to start removes the rest.
+"""
+
+import contextlib
+import json
+import os
+import select
+import signal
+import sys
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+
+from netdiag_demo.fleet.instance_number import claim_instance, lock_directory
+from netdiag_demo.fleet.machine import FleetError
+from netdiag_demo.fleet.runtime import COMMANDS, FleetRuntime
+
+LOCK_TIMEOUT = 5.0  # seconds to wait for the directory while the fleet of a killed owner is still stopping
+
+
+def read_commands(owner: int, wait: Callable[[], float | None]) -> Iterator[dict[str, Any]]:
+    """Yield the owner's orders until the pipe closes or the owner ends.
+
+    `wait` is called before each wait for input. It returns the seconds until it must be called again, or None.
+    """
+    poll, buffer, owner_pidfd = select.poll(), b"", os.pidfd_open(owner)
+    poll.register(0, select.POLLIN)
+    poll.register(owner_pidfd, select.POLLIN)
+    while True:
+        seconds = wait()
+        ready = dict(poll.poll(None if seconds is None else max(0.0, seconds) * 1000))
+        if 0 in ready:
+            chunk = os.read(0, 65536)
+            if not chunk:
+                return
+            *lines, buffer = (buffer + chunk).split(b"\n")
+            yield from (json.loads(line) for line in lines)
+        elif owner_pidfd in ready:
+            return
+
+
+def send_answer(answer: dict[str, Any]) -> None:
+    """Send an answer to the owner, which may have ended."""
+    with contextlib.suppress(OSError):
+        os.write(1, json.dumps(answer).encode() + b"\n")
+
+
+def main() -> None:
+    """Serve one owner. Its first order is `up`."""
+    signal.signal(signal.SIGINT, signal.SIG_IGN)  # the owner handles Ctrl-C
+    signal.signal(signal.SIGHUP, signal.SIG_IGN)
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
+    os.umask(0o022)  # sshd refuses directories that are writable by a group
+    owner, directory, hosts, parts = int(sys.argv[1]), sys.argv[2], int(sys.argv[3]), sys.argv[4].split()
+    mode = sys.argv[5]
+    try:
+        lock_fd = lock_directory(Path(directory), timeout=LOCK_TIMEOUT)
+        runtime = FleetRuntime(claim_instance(), hosts, parts, mode)
+    except (FleetError, OSError, ValueError) as error:
+        send_answer({"error": str(error)})
+        return
+    try:
+        for command in read_commands(owner, runtime.end_faults):
+            if command["do"] == "down":
+                break
+            try:
+                send_answer(COMMANDS[command.pop("do")](runtime, **command))
+            except (FleetError, OSError) as error:
+                send_answer({"error": str(error)})
+    finally:
+        runtime.down()
+        os.close(lock_fd)
+
+
+if __name__ == "__main__":
+    main()

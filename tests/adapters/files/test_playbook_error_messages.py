@@ -1,0 +1,62 @@
+"""What beginners write wrong gets a message that names the place, the cause and the remedy."""
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from bot import actions, probes
+from bot.adapters.files.playbooks.cases import run_case
+from bot.adapters.files.playbooks.load import lint_playbooks, list_all_notes, load_playbooks
+from tests import snapshots
+
+FILE = Path(__file__).with_name("mistakes.yaml")
+MISTAKES: Mapping[str, Any] = yaml.safe_load(FILE.read_text("utf-8"))
+PROBES, ACTIONS = probes.catalog(), actions.catalog()
+
+
+def lint(directory: Path, text: str) -> Sequence[str]:
+    """What an author is told about a playbook: its errors and the notes."""
+    (directory / "slow-server.yaml").write_text(text)
+    notes = [f"note: {note}" for note in list_all_notes(directory, PROBES, ACTIONS)]
+    problems = [*lint_playbooks(directory, PROBES, ACTIONS), *notes]
+    return [line.replace(f"{directory}/", "") for line in problems]
+
+
+def run_test_case(directory: Path, text: str) -> Sequence[str]:
+    """What an author is told about a test case of the sound playbook."""
+    (directory / "slow-server.yaml").write_text(MISTAKES["playbook"])
+    file = directory / "cases" / "case.yaml"
+    file.parent.mkdir()
+    file.write_text(text)
+    playbook = load_playbooks(directory, PROBES, ACTIONS)["slow-server"]
+    return [line.replace(f"{file.parent}/", "") for line in run_case(file, playbook, PROBES)]
+
+
+WAYS = {"in playbooks": ("playbook", lint), "in cases": ("case", run_test_case)}
+
+
+@pytest.mark.parametrize(("base", "ask"), WAYS.values(), ids=WAYS)
+def test_valid_input_produces_no_message(tmp_path: Path, base: str, ask: Any) -> None:
+    assert ask(tmp_path, MISTAKES[base]) == []
+
+
+@pytest.mark.parametrize(("part", "mistake"), [(part, name) for part in WAYS for name in MISTAKES[part]])
+def test_mistake_is_reported_with_location_cause_and_advice(tmp_path: Path, part: str, mistake: str) -> None:
+    base, ask = WAYS[part]
+    row = MISTAKES[part][mistake]
+    old, new = row["write"]
+    assert old in MISTAKES[base]
+    problems = list(ask(tmp_path, MISTAKES[base].replace(old, new, 1)))
+    assert problems, "updating the snapshot must not accept a mistake that is no longer reported"
+    snapshots.check_entry(
+        FILE, [part, mistake, "told"], row.get("told", ""), problems[0] if len(problems) == 1 else problems
+    )
+
+
+def test_a_playbook_with_a_misspelt_counter_loads_as_in_earlier_versions(tmp_path: Path) -> None:
+    problems = lint(tmp_path, MISTAKES["playbook"].replace("ListenDrops", "ListnDrops"))
+    assert any("ListenDrops" in line for line in problems if not line.startswith("note"))
+    assert load_playbooks(tmp_path, PROBES, ACTIONS)

@@ -1,0 +1,411 @@
+"""Errors of Slack or the network: no decision is lost, no message is posted twice, other work goes on."""
+
+import asyncio
+import json
+from collections.abc import AsyncIterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from bot.adapters.slack import SlackFront, create_slack_clients
+from bot.adapters.slack.inbound.inbox import STORE_DOWN_TEXT, Inbox
+from bot.adapters.slack.outbound.api import SlackApi
+from bot.adapters.slack.preflight import check_workspace
+from bot.adapters.slack.session import clean_environment, is_loopback
+from bot.core.audit import ChainHead, find_anchors
+from bot.core.change.approval import ChangeState
+from bot.core.errors import ConfigError
+from bot.core.people import AccountStatus, Actor
+from bot.core.report.report import Status
+from bot.core.sweep.next_run import LEASE_SECONDS
+from bot.engine.ports import value_kinds
+from bot.engine.ports.store import StoreUnavailable, UpdateValues, ValueKey, Values
+from netdiag_demo.slack import DeliveryTiming, LocalSlack, StoredMessage, UserGroup
+from tests import phrases
+from tests.adapters.slack.fake_slack import FakeOperations, host, make_finding
+from tests.adapters.slack.test_live import (
+    CATALOG,
+    MANIFEST,
+    OPEN,
+    Bot,
+    actions,
+    blocks_json,
+    deny_with_reason,
+    make_bot,
+    make_fast_queue,
+    request_diagnosis,
+)
+from tests.adapters.ssh.servers import closed_port
+from tests.fakes.clock import FakeClock
+from tests.fakes.store import MemoryStore
+
+GROUPS = (UserGroup("S0NET", "net-oncall", "Network on call", ("U0BOB",)),)
+
+
+@pytest.fixture
+async def slack() -> AsyncIterator[LocalSlack]:
+    async with await LocalSlack.start(rates=False, app_manifest=MANIFEST, usergroups=GROUPS) as local:
+        yield local
+        assert local.failures == ()
+
+
+@pytest.fixture
+async def bot(slack: LocalSlack) -> AsyncIterator[Bot]:
+    clock = FakeClock()
+    made = make_bot(slack, MemoryStore(clock), clock)
+    await made.start()
+    yield made
+    await made.end()
+
+
+async def test_failed_edit_is_retried(bot: Bot) -> None:
+    _, card = await request_diagnosis(bot)
+    bot.slack.faults.arm("error", "chat.update", error="internal_error", times=2)
+    await bot.slack.click("bob", "#netops", card.ts, "change.approve")
+    await bot.approved_card("c10aaaa")
+
+
+async def test_calls_are_retried_during_a_slack_outage(bot: Bot) -> None:
+    _, card = await request_diagnosis(bot)
+    bot.slack.faults.arm("status", "chat.update", status=503, times=2)
+    await bot.slack.click("bob", "#netops", card.ts, "change.approve")
+    await bot.approved_card("c10aaaa")
+    bot.slack.faults.arm("status", "users.info", status=503)
+    bot.slack.faults.arm("status", "conversations.info", status=503)
+    await deny_with_reason(bot, "carol", card.ts)
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("carol"))
+    assert "could not be looked up" not in bot.slack.ephemerals("carol")[-1].text
+
+
+async def test_a_rate_limit_is_waited_out(bot: Bot) -> None:
+    bot.slack.faults.arm("rate_limit", "chat.postMessage", retry_after=1, times=2)
+    parent, _ = await request_diagnosis(bot)
+    assert "nginx is dropping" in bot.slack.message("#netops", parent.ts).text
+
+
+async def test_rate_limited_request_gets_a_delay_notice_and_a_later_answer(
+    slack: LocalSlack, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("bot.adapters.slack.outbound.reply_to.SLOW_SECONDS", 0.01)
+    clock = FakeClock()
+    bot = make_bot(slack, MemoryStore(clock), clock, make_fast_queue(2_000))
+    await bot.start()
+    bot.slack.faults.arm("rate_limit", "conversations.info", retry_after=60, times=8)  # longer than an outage may last
+    parent, card = await request_diagnosis(bot)
+    assert "nginx is dropping" in bot.slack.message("#netops", parent.ts).text
+    assert "One moment." in bot.slack.ephemerals("alice")[0].text
+    bot.slack.faults.arm("rate_limit", "conversations.info", retry_after=60)
+    bot.slack.faults.arm("rate_limit", "users.info", retry_after=60, times=8)
+    await bot.slack.click("bob", "#netops", card.ts, "change.approve")
+    await bot.approved_card("c10aaaa")
+    await bot.end()
+
+
+async def test_busy_store_still_acks_requests_and_reports_the_outcome_later(
+    bot: Bot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("bot.adapters.slack.inbound.accept.STORE_WAIT_SECONDS", 0.01)
+    free, amend = asyncio.Event(), bot.store.update_values
+
+    async def amend_later(places: Sequence[ValueKey], to: UpdateValues) -> Values:
+        await free.wait()
+        return await amend(places, to)
+
+    monkeypatch.setattr(bot.store, "update_values", amend_later)
+    assert (await bot.slack.command("alice", "#netops", "/netdiag node-3")).ok
+    assert not bot.slack.messages("#netops")
+    free.set()
+    card = await bot.card("c10aaaa")
+    free.clear()
+    assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
+    bot.store.down = "disk full"
+    free.set()
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("bob"))
+    assert STORE_DOWN_TEXT in bot.slack.ephemerals("bob")[-1].text
+    bot.store.down = ""
+
+
+async def test_a_mention_is_stored_before_it_is_acknowledged_and_counts_once_if_that_takes_long(
+    bot: Bot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(bot.slack.state.socket_mode, "timing", DeliveryTiming(ack=0.1, retries=(0.01, 0.01)))
+    amend, before = bot.store.update_values, list[str]()
+
+    def fates() -> list[str]:
+        return [envelope.status for envelope in bot.slack.sent if envelope.envelope["type"] == "events_api"]
+
+    async def amend_late(places: Sequence[ValueKey], to: UpdateValues) -> Values:
+        if any(key.startswith("mention:") for _, key in places):
+            await bot.slack.wait_until(fates)
+            before.extend(fates())
+        return await amend(places, to)
+
+    monkeypatch.setattr(bot.store, "update_values", amend_late)
+    await bot.slack.post_as("alice", "#netops", "@netdiag node-3")
+    await bot.card("c10aaaa")
+    await bot.slack.wait_until(lambda: "acked" in fates() or len(fates()) == 3)
+    assert set(before) == {"timeout"}
+    assert len(bot.operations.requests) == 1
+
+
+async def test_click_lost_to_a_store_outage_is_reported_as_not_recorded(
+    bot: Bot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    _, card = await request_diagnosis(bot)
+    recall = bot.store.get_value
+
+    async def lose_tokens(kind: str, key: str) -> Mapping[str, Any] | None:
+        if kind == value_kinds.SLACK_TOKEN:
+            raise StoreUnavailable("the server is gone")
+        return await recall(kind, key)
+
+    monkeypatch.setattr(bot.store, "get_value", lose_tokens)
+    assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("bob"))
+    assert "Not recorded" in bot.slack.ephemerals("bob")[-1].text
+
+
+async def test_a_lost_reply_while_posting_a_card_leaves_one_card(bot: Bot) -> None:
+    async def break_the_next_reply() -> None:
+        await bot.slack.wait_until(lambda: bot.slack.messages("#netops"))
+
+    bot.operations.during_run = break_the_next_reply
+    bot.operations.hosts = ()
+    bot.slack.faults.arm("lost_reply", "chat.postMessage", times=5)
+    _, card = await request_diagnosis(bot)
+    [parent] = bot.slack.messages("#netops")
+    assert [m.ts for m in bot.slack.thread("#netops", parent.ts) if actions(m)] == [card.ts]
+
+
+async def test_stale_update_does_not_revert_a_card(bot: Bot) -> None:
+    _, card = await request_diagnosis(bot)
+    before = bot.store.records["c10aaaa"]
+    await bot.slack.click("bob", "#netops", card.ts, "change.approve")
+    await bot.approved_card("c10aaaa")
+    await bot.front._cards.show(before)
+    assert "change.approve" not in actions(bot.slack.message("#netops", card.ts))
+
+
+async def test_click_is_accepted_before_the_card_location_is_stored(bot: Bot, monkeypatch: pytest.MonkeyPatch) -> None:
+    replace_, recall, looked_up = bot.store.put_value, bot.store.get_value, asyncio.Event()
+
+    def cards() -> list[StoredMessage]:
+        return [
+            message for parent in bot.slack.messages("#netops") for message in bot.slack.thread("#netops", parent.ts)
+        ]
+
+    async def replace_later(kind: str, key: str, value: Mapping[str, Any]) -> None:
+        if kind == value_kinds.CARD and value["ts"]:
+            await looked_up.wait()
+        await replace_(kind, key, value)
+
+    async def look_up(kind: str, key: str) -> Mapping[str, Any] | None:
+        found = await recall(kind, key)
+        if kind == value_kinds.CARD and cards():
+            looked_up.set()
+        return found
+
+    monkeypatch.setattr(bot.store, "put_value", replace_later)
+    monkeypatch.setattr(bot.store, "get_value", look_up)
+    await bot.slack.command("alice", "#netops", "/netdiag node-3")
+    await bot.slack.wait_until(cards)
+    assert await bot.slack.click("bob", "#netops", cards()[0].ts, "change.approve")
+    await bot.slack.wait_until(lambda: "change.approve" not in actions(cards()[0]))
+    assert bot.store.records["c10aaaa"].state is ChangeState.APPROVED
+
+
+async def test_deleted_card_does_not_block_later_cards(bot: Bot) -> None:
+    _, card = await request_diagnosis(bot)
+    await bot.front._api.client.chat_delete(channel="C0NETOPS", ts=card.ts)
+    await bot.operations.approve("c10aaaa", AccountStatus(_actor("U0BOB")))
+    await bot.slack.command("bob", "#netops", "/netdiag node-1")
+    assert actions(await bot.card("c20aaaa")) == OPEN
+
+
+async def test_internal_error_of_a_run_is_shown_in_its_parent_message(bot: Bot) -> None:
+    async def break_() -> None:
+        raise RuntimeError("a bug")
+
+    bot.operations.during_run = break_
+    await bot.slack.command("alice", "#netops", "/netdiag node-3")
+    await bot.slack.wait_until(lambda: any("did not finish" in m.text for m in bot.slack.messages("#netops")))
+    bot.operations.during_run = None
+    await bot.slack.command("alice", "#netops", "/netdiag node-3")
+    await bot.card("c20aaaa")
+
+
+async def test_a_lookup_that_fails_refuses_the_click(bot: Bot) -> None:
+    _, card = await request_diagnosis(bot)
+    bot.slack.faults.arm("error", "users.info", error="fatal_error")
+    await bot.slack.click("bob", "#netops", card.ts, "change.approve")
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("bob"))
+    assert "could not be looked up: fatal_error" in bot.slack.ephemerals("bob")[-1].text
+    assert bot.store.records["c10aaaa"].state is ChangeState.PENDING
+    assert await bot.slack.click("bob", "#netops", card.ts, "change.approve")
+    await bot.approved_card("c10aaaa")
+
+
+async def test_click_is_refused_if_the_channel_lookup_fails(bot: Bot) -> None:
+    _, card = await request_diagnosis(bot)
+    bot.slack.faults.arm("error", "conversations.info", error="fatal_error")
+    await bot.slack.click("bob", "#netops", card.ts, "change.approve")
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("bob"))
+    assert "channel could not be looked up" in bot.slack.ephemerals("bob")[-1].text
+
+
+async def test_exhausted_response_url_falls_back_to_an_ephemeral_message(bot: Bot) -> None:
+    _, card = await request_diagnosis(bot)
+    bot.slack.faults.arm("delay", "interactive", seconds=0.3)
+    pressing = asyncio.get_running_loop().create_task(bot.slack.click("alice", "#netops", card.ts, "change.approve"))
+    await asyncio.sleep(0.1)
+    bot.slack.exhaust_response_urls()
+    await pressing
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
+    assert phrases.OWN_CHANGE in bot.slack.ephemerals("alice")[-1].text
+
+
+async def test_a_form_whose_trigger_expired_says_what_to_type_instead_and_breaks_nothing(bot: Bot) -> None:
+    bot.slack.faults.arm("error", "views.open", error="expired_trigger_id")
+    await bot.slack.command("alice", "#netops", "/netdiag")
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
+    assert "/netdiag diagnose TARGET" in blocks_json(bot.slack.ephemerals("alice")[-1])
+    await request_diagnosis(bot)
+
+
+async def test_a_run_that_was_cut_off_by_a_restart_says_so_and_keeps_its_proposals(slack: LocalSlack) -> None:
+    clock = FakeClock()
+    store = MemoryStore(clock)
+    first = make_bot(slack, store, clock)
+
+    async def hang() -> None:
+        await first.operations.propose("slack:T0LOCAL:U0ALICE", "r1", id="c10aaaa")
+        await slack.wait_until(lambda: store.memory.get(("thread", "r1")))
+        first.stop.set()
+        await asyncio.sleep(60)
+
+    first.operations.during_run = hang
+    await first.start()
+    await slack.command("alice", "#netops", "/netdiag node-3")
+    await first.end()
+    second = make_bot(slack, store, clock)
+    await second.start()
+    await slack.wait_until(lambda: "restarted" in blocks_json(slack.messages("#netops")[-1]))
+    assert actions(await second.card("c10aaaa")) == OPEN
+    await second.end()
+
+
+async def test_stalled_bot_abandons_a_run_that_another_bot_took_over(bot: Bot) -> None:
+    async def sleep_long() -> None:
+        await bot.slack.wait_until(lambda: bot.store.memory.get(("thread", "r1")))
+        bot.clock.tick(LEASE_SECONDS + 1)
+        await Inbox(bot.store, {}, frozenset(), clock=bot.clock, bot="another").recover()
+
+    bot.operations.during_run = sleep_long
+    await bot.slack.command("alice", "#netops", "/netdiag node-3")
+    await bot.slack.wait_until(lambda: bot.operations.requests and not bot.front.waiting)
+    [parent] = bot.slack.messages("#netops")
+    assert "nginx is dropping" not in blocks_json(parent)
+    assert not bot.slack.ephemerals("alice")
+
+
+async def test_full_report_file_contains_untruncated_evidence(bot: Bot) -> None:
+    evidence = {f"socket {n}": "x" * 300 for n in range(400)}
+    bot.operations.hosts = (host("node-3", Status.CRITICAL, findings=(make_finding(evidence=evidence),)),)
+    parent, _ = await request_diagnosis(bot)
+    await bot.slack.click("alice", "#netops", parent.ts, "run.evidence")
+    await bot.slack.wait_until(lambda: bot.slack.views("alice"))
+    await bot.slack.click_view("alice", "run.file")
+    await bot.slack.wait_until(lambda: any(m.files for m in bot.slack.thread("#netops", parent.ts)))
+    [shared] = [m for m in bot.slack.thread("#netops", parent.ts) if m.files]
+    assert bot.slack.file(shared.files[0]).count(b"x" * 300) == 400
+
+
+async def test_signed_checkpoint_is_posted_after_a_change_and_can_be_parsed(slack: LocalSlack) -> None:
+    clock = FakeClock()
+    store = MemoryStore(clock)
+    head = ChainHead("00000000-0000-4000-8000-000000000000", 7, "a" * 64, "b" * 128)
+
+    async def signed() -> ChainHead:
+        return head
+
+    api, directory = create_slack_clients(slack.bot_token, slack.app_token, slack.api_url)
+    front = SlackFront(
+        api,
+        operations=FakeOperations(store, clock),
+        store=store,
+        clock=clock,
+        catalog=CATALOG,
+        directory=directory,
+        read_checkpoint=signed,
+    )
+    front._anchor.channel = "C0AUDIT"
+    with clean_environment(slack.api_url):
+        await api.open()
+        assert await front._anchor.post()
+        assert await front._anchor.post()
+        await api.close()
+    [posted] = slack.messages("#netdiag-audit")
+    assert find_anchors(json.dumps(posted.blocks)) == (head,)
+
+
+async def read_account_status(slack: LocalSlack, key: str, groups: tuple[str, ...] = ()) -> AccountStatus:
+    with clean_environment(slack.api_url):
+        api, directory = create_slack_clients(slack.bot_token, slack.app_token, slack.api_url, lambda: groups)
+        await api.open()
+        try:
+            return await directory.get_account(key)
+        finally:
+            await api.close()
+
+
+async def test_account_status_includes_the_user_groups_in_the_policy(slack: LocalSlack) -> None:
+    bob = await read_account_status(slack, "slack:T0LOCAL:U0BOB", ("S0NET",))
+    assert (bob.ineligible_reason, bob.usergroups, bob.actor.display) == ("", frozenset({"S0NET"}), "bob")
+    assert (await read_account_status(slack, "slack:T0LOCAL:U0CAROL", ("S0NET",))).usergroups == frozenset()
+
+
+async def test_failed_user_group_lookup_makes_the_account_ineligible(slack: LocalSlack) -> None:
+    assert (await read_account_status(slack, "slack:T0LOCAL:U0BOB", ("S0NOPE",))).ineligible_reason
+
+
+@pytest.mark.parametrize("key", ["slack:T0LOCAL:U0DAVE", "slack:T0LOCAL:U0NOBODY", "slack:T0OTHER:U0BOB"])
+async def test_guests_external_users_and_unknown_users_are_ineligible(slack: LocalSlack, key: str) -> None:
+    assert (await read_account_status(slack, key)).ineligible_reason
+
+
+async def test_workspace_check_reports_problems_with_advice(slack: LocalSlack) -> None:
+    async def rows(*arguments: str) -> list[tuple[str, bool, str, str]]:
+        return [row async for row in check_workspace(*arguments)]
+
+    good = await rows(slack.bot_token, slack.app_token, slack.api_url, "C0AUDIT")
+    assert [fault for _, fault, _, _ in good] == [False, False]
+    outside = await rows(slack.bot_token, slack.app_token, slack.api_url, "C0GENERAL")
+    assert outside[-1][1]
+    assert "/invite" in outside[-1][3]
+    slack.change_channel("#netops", archived=True)
+    sweeps = {"channel of sweep nightly": "C0NETOPS"}
+    *_, gone = [row async for row in check_workspace(slack.bot_token, slack.app_token, slack.api_url, "", sweeps)]
+    assert gone[:3] == ("channel of sweep nightly", True, "#netops is archived")
+    assert (await rows("xoxb-wrong", slack.app_token, slack.api_url, ""))[0][1]
+    with closed_port() as port:
+        nowhere = await rows("xoxb-x", "xapp-x", f"http://127.0.0.1:{port}/api/", "")
+    assert "not reachable" in nowhere[0][2]
+
+
+async def test_missing_scope_is_reported_at_startup(slack: LocalSlack) -> None:
+    slack.state.manifest = replace(slack.state.manifest, scopes=slack.state.manifest.scopes - {"files:write"})
+    api = SlackApi(slack.bot_token, slack.app_token, slack.api_url)
+    with clean_environment(slack.api_url), pytest.raises(ConfigError, match="files:write"):
+        await api.open()
+
+
+def test_is_loopback_matches_only_local_urls() -> None:
+    assert is_loopback("http://127.0.0.1:1/api/")
+    assert is_loopback("http://localhost/api/")
+    assert not is_loopback("https://slack.com/api/")
+    assert not is_loopback("https://127.0.0.1.example.com/api/")
+
+
+def _actor(user: str) -> Actor:
+    return Actor("slack", f"T0LOCAL:{user}")

@@ -1,0 +1,96 @@
+"""What does a finding tell people first?"""
+
+import pytest
+
+from bot.core.diagnosis.diagnosis import diagnose_snapshot
+from bot.core.errors import ConfigError
+from bot.core.numbers import format_approximate
+from bot.core.report.report import EvidenceUnit, ManualStep
+from tests.fakes.playbooks import HEAD, Queue, make_playbook, make_queue_samples, make_snapshot
+
+FULL = """
+- id: full
+  each: queues.rows
+  as: q
+  when: q.recv_q > q.send_q
+  severity: critical
+  evidence: {waiting: q.recv_q, limit: q.send_q}
+  say: "{q.process} is full"
+  harm: "{q.process} keeps {about(q.recv_q)} clients waiting"
+  relief: "{q.process} accepts every connection"
+  short: The queue is full.
+  units: {waiting: {label: Waiting, unit: clients, proves: true}, limit: {label: Limit}}
+  by_hand:
+    - {say: "Look at {q.process}", run: "pgrep -a {q.process}"}
+    - {say: Ask its owner, on: gw-1}
+"""
+
+
+def test_impact_recovery_and_steps_are_rendered_with_quoted_commands() -> None:
+    visit = make_snapshot(
+        queues=make_queue_samples([Queue(netns="1", port=80, recv_q=496, send_q=128, process="web; reboot")])
+    )
+    (found,) = diagnose_snapshot([make_playbook(FULL, head=HEAD)], visit, {}).findings
+    assert found.harm == "web; reboot keeps about 500 clients waiting"
+    assert (found.relief, found.short) == ("web; reboot accepts every connection", "The queue is full.")
+    assert found.units["waiting"] == EvidenceUnit(label="Waiting", unit="clients", proves=True)
+    assert found.by_hand == (
+        ManualStep(say="Look at web; reboot", run="pgrep -a 'web; reboot'"),
+        ManualStep(say="Ask its owner", on="gw-1"),
+    )
+
+
+def test_a_step_is_left_out_if_it_does_not_apply_or_rests_on_missing_evidence() -> None:
+    steps = """
+    - {say: '{q.port == 80 ? "Ask its owner" : ""}'}
+    - {say: '{q.port == 80 ? "" : "Close the port"}'}
+    - {say: '{unknown("not read") ? "Raise the limit" : "Restart it"}'}
+    - {say: Look at its log, run: "journalctl -u {unknown(\\"no unit\\") ? q.process : q.process}"}
+"""
+    text = FULL.partition("  by_hand:")[0] + f"  by_hand:{steps}"
+    visit = make_snapshot(queues=make_queue_samples([Queue(netns="1", port=80, recv_q=496, send_q=128, process="web")]))
+    (found,) = diagnose_snapshot([make_playbook(text, head=HEAD)], visit, {}).findings
+    assert found.by_hand == (ManualStep(say="Ask its owner"), ManualStep(say="Look at its log"))
+
+
+@pytest.mark.parametrize(
+    ("wrong", "right", "expected"),
+    [
+        (
+            "limit: {label: Limit}",
+            "limits: {label: Limit}",
+            'units.limits: "limits" is not an evidence key; did you mean "limit"?',
+        ),
+        ("clients waiting", "clients waiting " + "and waiting " * 4, "characters is too long"),
+        ("label: Limit", "name: Limit", 'unknown key "name"'),
+    ],
+)
+def test_text_unsuitable_for_a_phone_notification_is_rejected(wrong: str, right: str, expected: str) -> None:
+    with pytest.raises(ConfigError) as refused:
+        make_playbook(FULL.replace(wrong, right), head=HEAD)
+    assert expected in str(refused.value)
+
+
+SPOKEN = {
+    0: "0",
+    3: "3",
+    19: "19",
+    0.4: "less than 1",
+    7.3: "about 7",
+    43: "about 40",
+    128: "about 120",
+    496: "about 500",
+    500: "500",
+    750: "about 700",
+    12_345: "about 12,000",
+    65_334: "about 65,000",
+    96: "about 100",
+    999: "about 1,000",
+    2_000_000: "2,000,000",
+    -43.0: "about -40",
+}
+
+
+@pytest.mark.parametrize(("number", "spoken"), SPOKEN.items())
+def test_numbers_are_rounded_for_readability(number: float, spoken: str) -> None:
+    assert format_approximate(number) == spoken

@@ -1,0 +1,102 @@
+"""What do the tests of promises share? A demo fleet in this process, and an application over it.
+
+What the hosts say is asked outside of SSH (`Fleet.exec`), so the truth does not come through what is under test.
+"""
+
+import asyncio
+import shutil
+from collections.abc import AsyncIterator, Callable, Coroutine
+from contextlib import asynccontextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from bot.app import App, open_app
+from bot.core.change.approval import ChangeRecord, Declined, Transitioned
+from bot.core.people import Actor
+from bot.core.report.report import HostReport, Proposal
+from bot.core.report.request import RunRequest
+from bot.settings import Settings
+from netdiag_demo import Fleet
+from netdiag_demo.fleet.disk import find_python
+
+PLAYBOOKS = Path(__file__).parents[2] / "playbooks"
+PEOPLE = {"alice": {"terminal": "root"}, "bob": {"terminal": "daemon"}, "carol": {"terminal": "nobody"}}
+ALICE = Actor("terminal", "root", "root")
+SOMAXCONN = ["cat", "/proc/sys/net/core/somaxconn"]
+
+RESTORE = """
+inside() { nsenter -t "$(cat /run/nginx.pid)" -n "$@"; }
+inside sysctl -qw net.core.somaxconn=128
+inside ss -Hltn "sport = :80" | grep -q " 128 " || service nginx restart
+until inside ss -Hltn "sport = :80" | grep -q " 129 "; do sleep 0.1; done
+rm -rf /var/lib/netdiag
+"""
+"""Undoes what a change did to node-3, and waits until its clients queue again."""
+
+
+@dataclass
+class Deployment:
+    """A fleet, and an application over it."""
+
+    fleet: Fleet
+    app: App
+    settings: Settings
+
+    async def diagnose(self, target: str, *playbooks: str) -> dict[str, HostReport]:
+        """What `netdiag run` would find."""
+        report = await self.app.operations.diagnose(RunRequest(ALICE, target, playbooks), lambda _progress: None)
+        return {host.host: host for host in report.hosts}
+
+    async def proposal(self) -> Proposal:
+        """The change that is proposed for node-3's container."""
+        found = (await self.diagnose("node-3", "listen-queue"))["node-3"]
+        assert [p.refused for p in found.proposals] == [None], found
+        return found.proposals[0]
+
+    async def approve(self, change: str, user: str) -> Transitioned | Declined:
+        """As an operating-system user."""
+        return await self.app.operations.approve(change, await self.app.directory.get_account(f"terminal:{user}"))
+
+    async def record(self, change: str) -> ChangeRecord:
+        """The journal's word."""
+        found = await self.app.store.get(change)
+        assert found is not None
+        return found
+
+    async def read_somaxconn(self) -> int:
+        """The container's somaxconn, from its kernel."""
+        return int((await self.fleet.exec_in_container("node-3", "nginx", SOMAXCONN)).stdout)
+
+    async def wait_for_somaxconn(self, value: int) -> None:
+        """Wait until the container's somaxconn has this value, and hear of it within milliseconds."""
+        wait = f"import time\nwhile int(open('{SOMAXCONN[1]}').read()) != {value}: time.sleep(0.002)"
+        result = await self.fleet.exec_in_container(
+            "node-3", "nginx", [find_python(), "-I", "-S", "-c", wait], within=60.0
+        )
+        assert result.returncode == 0, result.stderr
+
+    async def events(self, change: str) -> list[str]:
+        """What the log says of a change, in order."""
+        entries = [entry async for entry in self.app.store.entries()]
+        return [event.kind for entry in entries if (event := entry.event()).change == change]
+
+
+async def wait_until(
+    condition: Callable[[], Coroutine[Any, Any, bool]], seconds: float = 60.0, every: float = 0.05
+) -> None:
+    async with asyncio.timeout(seconds):
+        while not await condition():
+            await asyncio.sleep(every)
+
+
+@asynccontextmanager
+async def open_deployment(fleet: Fleet, directory: Path) -> AsyncIterator[Deployment]:
+    """A new application with an inventory of its own, over hosts as they were at the start."""
+    await fleet.sh("node-3", RESTORE)
+    shutil.copytree(fleet.inventory_dir, directory / "inventory")
+    settings = Settings(
+        state=directory / "state", inventory=directory / "inventory", playbooks=PLAYBOOKS, window=1.5, concurrency=8
+    )
+    async with open_app(settings) as app:
+        yield Deployment(fleet, app, settings)

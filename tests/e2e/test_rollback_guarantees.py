@@ -1,0 +1,98 @@
+"""What is promised when a host or the bot is gone in mid-change: undone by the host itself, sent at most once."""
+
+import asyncio
+import os
+import signal
+import subprocess
+import sys
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from bot.core.change.approval import ChangeState
+from tests.e2e.deployment import Deployment, wait_until
+
+pytestmark = pytest.mark.asyncio(loop_scope="module")
+
+
+async def test_host_cut_off_after_the_write_rolls_back_automatically(
+    deployment: Deployment, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    proposal = await deployment.proposal()
+    await deployment.approve(proposal.change, "daemon")
+    driving = asyncio.ensure_future(deployment.app.change_service.apply_one(proposal.change))  # noqa: TID251 - awaited below
+    await deployment.wait_for_somaxconn(4096)
+    await deployment.fleet.disconnect("node-3")
+    await deployment.wait_for_somaxconn(128)  # nobody could reach it: it did that itself
+    await deployment.fleet.reconnect("node-3")
+    await driving
+    _advance_past_leases(deployment, monkeypatch)
+    await wait_until(lambda: _settled(deployment, proposal.change), every=0.5)
+    record = await deployment.record(proposal.change)
+    assert record.state is ChangeState.REVERTED, (record.state, record.reason)
+    assert (await deployment.events(proposal.change)).count("IntentWritten") == 1
+
+
+async def test_change_of_a_killed_bot_is_settled_from_the_host_and_not_resent(
+    deployment: Deployment, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    proposal = await deployment.proposal()
+    await deployment.approve(proposal.change, "daemon")
+    environment = {
+        **os.environ,
+        "NETDIAG_STATE": str(deployment.settings.state),
+        "NETDIAG_INVENTORY": str(deployment.settings.inventory),
+    }
+    code = (
+        "import asyncio, sys; from bot.app import opened; from bot.settings import load\n"
+        "async def main():\n"
+        "    async with opened(load()) as app: await app.remedy.drive_one(sys.argv[1])\n"
+        "asyncio.run(main())"
+    )
+    ours = await _list_logins(deployment)
+    bot = await asyncio.create_subprocess_exec(
+        sys.executable, "-c", code, proposal.change, env=environment, stdout=subprocess.DEVNULL
+    )
+    await wait_until(lambda: _state(deployment, proposal.change, ChangeState.INTENT), every=0.01)
+    bot.send_signal(signal.SIGKILL)
+    await bot.wait()
+    await wait_until(lambda: _has_no_other_logins(deployment, ours), every=0.1)
+    # The next bot: it finds the intent, waits until the host itself would refuse, and asks the host what happened.
+    _advance_past_leases(deployment, monkeypatch)
+    await wait_until(lambda: _settled(deployment, proposal.change), every=0.5)
+    record = await deployment.record(proposal.change)
+    truth = await deployment.read_somaxconn()
+    assert record.state in {ChangeState.DONE, ChangeState.FAILED, ChangeState.REVERTED}, (record.state, record.reason)
+    assert truth == (4096 if record.state is ChangeState.DONE else 128), record.reason
+    events = await deployment.events(proposal.change)
+    assert events.count("IntentWritten") == 1, events
+    ledger = await deployment.fleet.exec("node-3", ["sh", "-c", "ls /var/lib/netdiag/changes"])
+    assert len(ledger.stdout.split()) <= 1, ledger.stdout
+
+
+async def _list_logins(context: Deployment) -> set[str]:
+    """The processes on node-3 through which bots are at work."""
+    return set((await context.fleet.sh("node-3", "pgrep -u netdiag; pgrep -x sudo; :")).split())
+
+
+async def _has_no_other_logins(context: Deployment, ours: set[str]) -> bool:
+    return await _list_logins(context) <= ours
+
+
+def _advance_past_leases(context: Deployment, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let so much time pass for the bot that no other one can be at work, and the host start nothing of it any more."""
+    monkeypatch.setattr(context.app.clock, "now", lambda: datetime.now(UTC) + timedelta(minutes=3))
+
+
+async def _state(context: Deployment, change: str, state: ChangeState) -> bool:
+    return (await context.record(change)).state is state
+
+
+async def _settled(context: Deployment, change: str) -> bool:
+    await context.app.change_service.reconcile()
+    return (await context.record(change)).state in {
+        ChangeState.DONE,
+        ChangeState.FAILED,
+        ChangeState.STALE,
+        ChangeState.REVERTED,
+    }

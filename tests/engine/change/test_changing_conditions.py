@@ -1,0 +1,259 @@
+"""Tests what may change between an approval and its proof: policy, people, freeze windows, kill switch, clocks."""
+
+import asyncio
+import sys
+from collections.abc import Awaitable, Callable
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from bot.adapters.store import Store
+from bot.core.change.approval import ChangeState, claim_change
+from bot.core.change.kill_switch import KILL_SWITCH_KEY
+from bot.core.change.policy import ApproverGroup, PolicyRule, RuleApproval
+from bot.core.errors import ConfigError
+from bot.core.hosts.window import TimeWindow
+from bot.core.people import AccountStatus, Actor
+from bot.core.report.report import Risk
+from bot.engine.change.apply import Postponed
+from bot.engine.change.service import ChangeService
+from bot.engine.change.worker import is_other_worker_alive, write_heartbeat
+from tests.fakes.approval import POLICY
+from tests.fakes.changes import NODE, ChangeHarness
+from tests.fakes.host import wait_until
+
+ALICE = AccountStatus(Actor("slack", "T0TEAM:U0ALICE"))
+EVERY_RISK = frozenset(Risk)
+HALTED = {"by": "alice", "at": "2030-05-13T09:00:00Z", "why": "bad rollout"}
+Happening = Callable[[], Awaitable[object] | None]
+
+
+@pytest.fixture
+def world(tmp_path: Path) -> ChangeHarness:
+    return ChangeHarness(tmp_path)
+
+
+def run_after_program(bot: ChangeService, what: str, callback: Happening) -> None:
+    """Let something happen right after the host has answered this kind of program."""
+    shell = bot.shell
+
+    class Meanwhile:
+        async def run(self, *args: Any, **kwargs: Any) -> Any:
+            output = await shell.run(*args, **kwargs)
+            if shell.sent[-1] == what:  # type: ignore[attr-defined]  # the shell of a test
+                done = callback()
+                if done is not None:
+                    await done
+            return output
+
+    bot.shell = Meanwhile()  # type: ignore[assignment]  # `close` is not asked for
+
+
+def change_rules(world: ChangeHarness, **fields: Any) -> Callable[[], None]:
+    def callback() -> None:
+        world.policy.current = replace(POLICY, version="2" * 64, **fields)
+
+    return callback
+
+
+def deactivate(world: ChangeHarness) -> None:
+    world.directory.ineligible[ALICE.actor.key] = "deactivated"
+
+
+def halt(world: ChangeHarness) -> Awaitable[None]:
+    return world.store.put_value(*KILL_SWITCH_KEY, HALTED)
+
+
+MEANWHILE: dict[str, tuple[Callable[[ChangeHarness], Happening], ChangeState, str]] = {
+    "a rule becomes never": (
+        lambda world: change_rules(world, rules=(PolicyRule("all", EVERY_RISK, None),)),
+        ChangeState.APPROVED,
+        "never allows",
+    ),
+    "the rule is deleted": (lambda world: change_rules(world, rules=()), ChangeState.APPROVED, "no access policy"),
+    "the policy gets an error": (
+        lambda world: lambda: setattr(world.policy, "current", ConfigError("policy.yaml:1: no such key")),
+        ChangeState.APPROVED,
+        "no such key",
+    ),
+    "a freeze window begins": (
+        lambda world: change_rules(world, freezes=(TimeWindow("incident"),)),
+        ChangeState.APPROVED,
+        "frozen on node-3: incident",
+    ),
+    "the kill switch is set": (lambda world: lambda: halt(world), ChangeState.APPROVED, "kill switch: bad rollout"),
+    "the only approver leaves the group": (
+        lambda world: change_rules(world, groups={"net-oncall": ApproverGroup(("bob",))}),
+        ChangeState.PENDING,
+        "alice is not in net-oncall",
+    ),
+    "the only approver is deactivated": (lambda world: lambda: deactivate(world), ChangeState.PENDING, "deactivated"),
+    "two people are needed now": (
+        lambda world: change_rules(
+            world, rules=(PolicyRule("all", EVERY_RISK, RuleApproval(2, ("net-oncall",), 1800)),)
+        ),
+        ChangeState.PENDING,
+        "requires 2 approvals",
+    ),
+    "its time is over": (
+        lambda world: lambda: setattr(world.clock, "ahead", 1801.0),
+        ChangeState.APPROVED,
+        "the lease expired",
+    ),
+}
+
+
+@pytest.mark.parametrize("what", MEANWHILE)
+async def test_change_forbidden_during_the_handshake_is_not_applied(world: ChangeHarness, what: str) -> None:
+    make, state, words = MEANWHILE[what]
+    bot = world.bot()
+    change = await world.propose_and_approve(bot)
+    run_after_program(bot, "hello", make(world))
+    done = await bot.apply_one(change)
+    assert world.shell.sent == ["hello"], "nothing but the greeting was sent"
+    assert (world.host.current_value, world.host.write_count) == ("old", 0)
+    assert "IntentWritten" not in world.event_kinds()
+    assert words in (done.reason if isinstance(done, Postponed) else done.reason)
+    record = await world.record(change)
+    assert record.state is state
+    assert words in record.reason
+    assert any(words in str(event.data.get("reason")) for event in world.store.events), "the log says why"
+
+
+async def test_denial_during_the_handshake_stops_the_change(world: ChangeHarness) -> None:
+    bot = world.bot()
+    change = await world.propose_and_approve(bot)
+    run_after_program(bot, "hello", lambda: bot.deny(change, ALICE, "not now"))
+    held = await bot.apply_one(change)
+    assert isinstance(held, Postponed)
+    assert "already denied by alice" in held.reason
+    assert (world.shell.sent, (await world.record(change)).state) == (["hello"], ChangeState.DENIED)
+
+
+async def test_kill_switch_is_rechecked_between_intent_and_send(world: ChangeHarness) -> None:
+    bot = world.bot()
+    change = await world.propose_and_approve(bot)
+    store = world.store
+
+    class HaltedAfterTheIntent:
+        def __getattr__(self, name: str) -> Any:
+            return getattr(store, name)
+
+        async def transact(self, *args: Any) -> Any:
+            decision = await store.transact(*args)
+            if decision.record.state is ChangeState.INTENT:
+                await halt(world)
+            return decision
+
+    bot.store = HaltedAfterTheIntent()  # type: ignore[assignment]
+    done = await bot.apply_one(change)
+    assert not isinstance(done, Postponed)
+    assert (done.state, world.shell.sent) == (ChangeState.FAILED, ["hello"])
+    assert done.reason.startswith("nothing was sent: stopped by the kill switch: bad rollout")
+
+
+# --- clocks ----------------------------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("moved", [-7200.0, 7200.0])
+async def test_heartbeat_with_a_skewed_timestamp_is_not_treated_as_alive(world: ChangeHarness, moved: float) -> None:
+    bot, terminal = world.bot(), world.bot()
+    world.clock.ahead = moved
+    await write_heartbeat(bot)
+    world.clock.ahead = 0.0
+    assert not await is_other_worker_alive(terminal)
+    await write_heartbeat(bot)
+    assert await is_other_worker_alive(terminal)
+
+
+async def test_a_lost_outcome_is_settled_though_the_clock_went_back(world: ChangeHarness) -> None:
+    """The stored deadline is hours ahead then. The host is asked a minute later all the same."""
+    bot = world.bot()
+    change = await world.propose_and_approve(bot)
+    world.clock.ahead = 20.0  # within what the host accepts
+    world.shell.cut["apply"] = "before"
+    await bot.apply_one(change)
+    world.shell.cut.clear()
+    world.clock.ahead = -7200.0
+    await bot.settle_abandoned()
+    record = await world.record(change)
+    assert (record.state, "was set back" in record.reason) == (ChangeState.UNKNOWN, True)
+    assert "inquire" not in world.shell.sent
+    world.clock.ahead += 61.0
+    await bot.settle_abandoned()
+    assert (await world.record(change)).state is ChangeState.FAILED
+
+
+# --- an owner that is killed -----------------------------------------------------------------------------------------
+
+APPROVER = """
+import asyncio, sys
+from pathlib import Path
+from bot.adapters.store import Store
+from bot.core.people import Actor, Standing
+from tests.engine.change.test_changing_conditions import ALICE, slow_world
+
+async def approve():
+    world = slow_world(Path(sys.argv[1]))
+    world.journal = await Store.open(Path(sys.argv[1]) / "state", world.clock)
+    terminal = world.bot()
+    await terminal.approve(sys.argv[2], ALICE)
+    await terminal.finish(sys.argv[2])
+
+asyncio.run(approve())
+"""
+"""What `netdiag approve` does where no bot runs."""
+
+
+def slow_world(root: Path) -> ChangeHarness:
+    """A host on which the step takes a while: long enough to kill who waits for it."""
+    world = ChangeHarness(root)
+    write = world.host.write
+    world.host.write = lambda value: ("sh", "-c", 'sleep 1; exec "$@"', "sh", *write(value))  # type: ignore[method-assign]
+    return world
+
+
+async def test_the_terminal_waits_until_the_claim_of_a_dead_process_ends(world: ChangeHarness) -> None:
+    """And then applies its own change to that host."""
+    terminal = world.bot()
+    first, second = await world.propose_and_approve(terminal), await world.propose_and_approve(terminal, "2")
+    record, at = await world.record(first), await terminal.read_conditions(NODE)
+    accounts = await terminal.read_voter_accounts(record)
+    await world.store.transact(first, lambda record: claim_change(record, accounts, at, owner="bot-dead", lease=1))
+    done = await terminal.wait_until_settled(second)
+    assert (done.state, world.host.current_value) == (ChangeState.DONE, "new")
+    left = await world.record(first)
+    assert (left.state, left.reason) == (ChangeState.APPROVED, "the bot stopped before anything was sent")
+
+
+async def test_a_killed_approver_does_not_block_the_host(tmp_path: Path) -> None:
+    """With no bot running, the next command settles what it left, from the host's own ledger."""
+    world = slow_world(tmp_path)
+    store = await Store.open(tmp_path / "state", world.clock)
+    world.store = store  # type: ignore[assignment]
+    bot = world.bot()
+    first = (await world.propose(world.bot(confirm_within=1))).change
+    second = (await world.propose(bot, "2")).change
+    record = await world.record(first)
+    approver = await asyncio.create_subprocess_exec(sys.executable, "-c", APPROVER, str(tmp_path), first)
+    async with asyncio.timeout(60):
+        while world.host.state(record.change) != "begun":
+            await asyncio.sleep(0.02)
+    approver.kill()
+    await approver.wait()
+    assert (await world.record(first)).state is ChangeState.INTENT
+    await world.vote(second, "T0TEAM:U0ALICE", bot)
+    held = await bot.apply_one(second)
+    assert isinstance(held, Postponed)
+    assert first in held.reason, "it names the change that holds the host"
+    assert "node-3" in held.reason
+    await asyncio.to_thread(wait_until, lambda: world.host.state(record.change) == "reverted", "the automatic revert")
+    world.clock.ahead = 130.0
+    assert await bot.settle_abandoned() == ""
+    assert (await world.record(first)).state is ChangeState.REVERTED
+    world.clock.ahead = 0.0
+    done = await bot.wait_until_settled(second)
+    assert (done.state, world.host.current_value) == (ChangeState.DONE, "new")
+    await store.close()

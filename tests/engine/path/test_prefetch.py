@@ -1,0 +1,54 @@
+"""While test connections wait for a reply, a trace reads what it would otherwise read afterwards."""
+
+import asyncio
+import os
+from collections.abc import Sequence
+from typing import Any
+
+import pytest
+
+from bot.core.hosts.host import Host
+from bot.engine.diagnosis.observe import Observer
+from bot.engine.path import prefetch
+from bot.engine.path.inspector import FULL_WINDOW_SECONDS, HopInspector
+from bot.probes.flow_attempts import Attempt, FlowAttemptsFacts
+from tests.engine.path.network import network
+
+pytestmark = [pytest.mark.slow, pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")]
+
+NAT = """
+iptables-legacy -t nat -A PREROUTING -d 10.66.9.9 -p tcp -j DNAT --to-destination 10.66.3.2:8080
+ip route add 10.66.9.9 dev wan
+"""
+
+
+async def test_hosts_behind_nat_are_read_and_sampled_during_the_attempts(monkeypatch: pytest.MonkeyPatch) -> None:
+    visits: list[tuple[str, Sequence[str], float]] = []
+    during: list[tuple[str, Sequence[str], float]] = []
+    sampling, original_visit = asyncio.Event(), Observer.visit
+
+    async def record(observer: Observer, host: Host, names: Sequence[str]) -> Any:
+        visits.append((host.name, tuple(names), observer.window))
+        if observer.window == FULL_WINDOW_SECONDS:
+            sampling.set()
+        return await original_visit(observer, host, names)
+
+    async def stay_silent(*_: Any, **__: Any) -> FlowAttemptsFacts:
+        await sampling.wait()
+        if not during:
+            during.extend(visits)
+            visits.clear()
+        silent = Attempt(outcome="silent", milliseconds=3400, sender="", source_port=0)
+        return FlowAttemptsFacts(attempts=[silent], largest=0, large="")
+
+    monkeypatch.setattr(prefetch, "PREFETCH_DELAY_SECONDS", 0)
+    monkeypatch.setattr(Observer, "visit", record)
+    monkeypatch.setattr(HopInspector, "try_connections", stay_silent)
+    async with network() as net:
+        net.run("router", NAT)
+        report = await net.trace("10.66.9.9:8080")
+    assert [hop.host for hop in report.hops] == ["client", "router", "node", "server"]
+    assert {host for host, names, _ in during if "flow_filter" in names} == {"client", "router", "node", "server"}
+    assert {host for host, _, window in during if window == FULL_WINDOW_SECONDS} == {"server"}
+    assert [host for host, names, window in visits if "flow_filter" in names or window == FULL_WINDOW_SECONDS] == []
+    assert any(host == "client" and "ports" in names for host, names, _ in visits)

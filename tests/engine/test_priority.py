@@ -1,0 +1,90 @@
+"""Long computations wait for what people wait for, but not for ever."""
+
+import asyncio
+from contextvars import copy_context
+from types import SimpleNamespace
+
+import pytest
+
+from bot.engine import priority
+from bot.engine.priority import CpuWorkLock, prioritized
+
+
+async def test_interactive_work_runs_before_sweep_computation(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(priority, "MAX_BACKGROUND_WAIT_SECONDS", 60)
+    turn, computed = CpuWorkLock(), list[str]()
+
+    async def compute(who: str) -> None:
+        async with turn.acquire():
+            computed.append(who)
+
+    async with asyncio.TaskGroup() as tasks:
+        tasks.create_task(compute("sweep"))
+        with prioritized():
+            own = tasks.create_task(compute("the asker's run"))
+            await own
+            assert computed == ["the asker's run"]
+    assert computed == ["the asker's run", "sweep"]
+
+
+async def test_sweep_delay_is_capped_at_half_of_the_time(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    now = 0.0
+    monkeypatch.setattr(priority, "time", SimpleNamespace(monotonic=lambda: now))
+    turn, sweep = CpuWorkLock(), copy_context()
+
+    async def compute() -> None:
+        async with turn.acquire():
+            pass
+
+    async def waits(seconds: float) -> bool:
+        """Whether the sweep waits for somebody who watches for so long."""
+        nonlocal now
+        async with asyncio.timeout(30), asyncio.TaskGroup() as tasks:
+            with prioritized(interactive=True):
+                computing = tasks.create_task(compute(), context=sweep)
+                for _ in range(20):
+                    await asyncio.sleep(0)
+                waited = not computing.done()
+                now += seconds
+        return waited
+
+    monkeypatch.setattr(priority, "MAX_PRIORITY_SECONDS", 60)
+    assert [await waits(seconds) for seconds in (2, 2, 1, 1)] == [True, True, False, True]
+    now += 2 * priority.WAIT_BUDGET_SECONDS
+    assert await waits(2)
+
+
+@pytest.mark.parametrize("limit", ["MOST", "LONGEST"])
+async def test_sweep_proceeds_after_the_priority_time_limit(monkeypatch: pytest.MonkeyPatch, limit: str) -> None:
+    monkeypatch.setattr(priority, "MAX_BACKGROUND_WAIT_SECONDS", 60)
+    monkeypatch.setattr(priority, limit, 0)
+
+    async def compute() -> None:
+        async with CpuWorkLock().acquire():
+            pass
+
+    async with asyncio.timeout(30), asyncio.TaskGroup() as tasks:
+        computing = tasks.create_task(compute())
+        with prioritized():
+            await asyncio.wait({computing})
+
+
+async def test_manually_started_sweep_does_not_block_later_interactive_work() -> None:
+    turn, computing, over = CpuWorkLock(), asyncio.Event(), asyncio.Event()
+
+    async def sweep() -> None:
+        async with turn.acquire():
+            computing.set()
+            await over.wait()
+
+    async with asyncio.timeout(30), asyncio.TaskGroup() as tasks:
+        with prioritized():
+            tasks.create_task(sweep())
+        await computing.wait()
+        with prioritized():
+            async with turn.acquire():
+                over.set()

@@ -1,0 +1,350 @@
+"""A small world to fix: one host with one value, a playbook that checks it, and a network that can fail."""
+
+import asyncio
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any
+
+from bot.adapters.files.playbooks.load import read_playbook
+from bot.core.change.action import Action, Params, Refused
+from bot.core.change.approval import ChangeRecord
+from bot.core.change.change import HostCheck, Plan
+from bot.core.change.policy import Policy
+from bot.core.diagnosis.diagnosis import diagnose_snapshot
+from bot.core.hosts.host import FailureCause, Host, HostFailure, Inventory
+from bot.core.people import AccountStatus, Actor
+from bot.core.playbook.playbook import Playbook
+from bot.core.report.report import Finding, Proposal, Risk
+from bot.core.visit.probe import Facts, Probe, Unknown
+from bot.core.visit.snapshot import Snapshot, VisitResult
+from bot.engine.change.service import ChangeService
+from bot.engine.ports.hosts import ProgramOutput
+from tests.fakes.approval import DAVE, POLICY
+from tests.fakes.host import WRITE, FileHost
+from tests.fakes.store import MemoryStore
+
+HOST_KEY = "SHA256:abc"
+NODE = Host(name="node-3", address="192.0.2.13")
+INVENTORY = Inventory(hosts={"node-3": NODE})
+REQUESTER = Actor("slack", DAVE)
+
+
+class Killed(BaseException):
+    """The process dies here: none of its code runs after this."""
+
+
+class OffsetClock:
+    """Real time, plus `ahead` seconds for the bot alone. The host has its own clock."""
+
+    def __init__(self) -> None:
+        self.ahead = 0.0
+        self.tokens = 0
+
+    def now(self) -> datetime:
+        return datetime.now(UTC) + timedelta(seconds=self.ahead)
+
+    def token(self, bits: int = 128) -> str:
+        self.tokens += 1
+        return f"{self.tokens:x}".rjust(bits // 4, "0")
+
+
+class FakeDirectory:
+    """Everybody is in good standing except those in `ineligible`."""
+
+    def __init__(self) -> None:
+        self.ineligible: dict[str, str] = {}
+
+    async def get_account(self, key: str) -> AccountStatus:
+        kind, _, user_id = key.partition(":")
+        return AccountStatus(Actor(kind, user_id), self.ineligible.get(key, ""))  # type: ignore[arg-type]
+
+
+class FakePolicySource:
+    def __init__(self) -> None:
+        self.current: Policy | Exception = POLICY
+
+    def policy(self) -> Policy:
+        if isinstance(self.current, Exception):
+            raise self.current
+        return self.current
+
+
+CONNECTION_FAILURE = HostFailure(cause=FailureCause.UNREACHABLE, reason="connection refused", remedy="start it")
+
+
+def kind(program: str) -> str:
+    """The purpose of a program: "preflight", "hello", "apply", "confirm" or "inquire"."""
+    marks = {"BOT_NOW=": "apply", "answer 0 confirmed": "confirm", "answer 0 told": "inquire"}
+    marks |= {"netdiag-preflight-end": "preflight"}
+    return next((name for mark, name in marks.items() if mark in program), "hello")
+
+
+@dataclass
+class LocalShell:
+    """`ports.Shell` onto this machine's sh. `cut` maps a kind of program to what happens to its connection:
+
+    "before": the program never arrives. "during": the connection is lost while the program continues. "after": the
+    answer is lost.
+    """
+
+    host: FileHost
+    cut: dict[str, str] = field(default_factory=dict)
+    host_key: str = HOST_KEY
+    sent: list[str] = field(default_factory=list)
+    fresh: list[bool] = field(default_factory=list)
+    orphans: list[asyncio.subprocess.Process] = field(default_factory=list)
+
+    async def run(
+        self, host: Host, program: str, *, deadline: float, max_bytes: int, fresh: bool = False, silence: float = 0
+    ) -> ProgramOutput | HostFailure:
+        purpose = kind(program)
+        if purpose != "preflight":  # `sent` is about what happens after a proposal
+            self.sent.append(purpose)
+            self.fresh.append(fresh)
+        cut_point = self.cut.get(purpose, "")
+        if cut_point == "before":
+            return CONNECTION_FAILURE
+        running = await asyncio.create_subprocess_exec(
+            *self.host.shell,
+            stdin=asyncio.subprocess.PIPE,
+            stdout=asyncio.subprocess.PIPE,
+            stderr=asyncio.subprocess.DEVNULL,
+            start_new_session=True,
+        )
+        if cut_point == "during":
+            assert running.stdin is not None
+            running.stdin.write(program.encode())
+            running.stdin.close()
+            self.orphans.append(running)
+            return self._output(b"", None)
+        out, _ = await running.communicate(program.encode())
+        if cut_point == "after":
+            return self._output(out[: len(out) // 2], None)
+        return self._output(out, running.returncode)
+
+    def _output(self, out: bytes, status: int | None) -> ProgramOutput:
+        return ProgramOutput(stdout=out, status=status, root=True, root_reason="", host_key=self.host_key)
+
+    async def close(self) -> None:
+        for running in self.orphans:
+            await running.wait()
+
+
+# --- the playbook and the action -----------------------------------------------------------------------------------
+
+
+class Row(Facts):
+    name: str
+    value: str
+    served: str
+
+
+class ValueFacts(Facts):
+    rows: list[Row]
+
+
+class ToValue(Params):
+    value: str
+    mark: str = ""
+    """Makes another fix of it, for tests that need two."""
+
+
+class Nothing(Params):
+    pass
+
+
+PLAYBOOK = """
+name: values
+title: Values
+about: Is the value right?
+probes: [values]
+findings:
+  - id: value-wrong
+    each: values.rows
+    as: v
+    when: v.served != "new"
+    severity: critical
+    scope: {name: v.name}
+    evidence: {value: v.value, served: v.served}
+    say: "{v.name} serves {v.served}"
+    because: "it is wrong"
+    harm: "{v.name} serves an old value"
+    offer:
+      - action: value.set
+        with: {value: new}
+        then:
+          action: value.serve
+          with: {}
+          expected: true
+          say: "still serves {v.served}: tell it"
+"""
+
+
+VALUES: Probe[Any] = Probe(
+    name="values", question="?", script="true", parse=lambda *_: ValueFacts(rows=[]), facts=ValueFacts
+)
+_PLAYBOOK_CACHE: dict[str, Playbook] = {}
+
+
+def read_values(text: str, actions: Mapping[str, Action[Any]]) -> Playbook:
+    """A playbook about values, checked once: that takes longer than most tests. It has the actions' names alone."""
+    if text not in _PLAYBOOK_CACHE:
+        _PLAYBOOK_CACHE[text] = read_playbook(text, "values.yaml", {"values": VALUES}, actions)
+    return _PLAYBOOK_CACHE[text]
+
+
+class ChangeHarness:
+    """The host, its network, the journal, and as many bots as a test starts."""
+
+    def __init__(self, root: Path, confirm_within: int = 30) -> None:
+        """Give `confirm_within=1` where the host has to revert a change. A busy machine may confirm later than that."""
+        root.mkdir(exist_ok=True)
+        self.confirm_within = confirm_within
+        self.host = FileHost(root)
+        self.served = root / "served"
+        self.served.write_text("old\n")
+        self.follows = True
+        """Whether the effective value follows the configured one without a further step."""
+        self.cooldown_seconds = 0
+        """Seconds that the value must have lasted before it is set."""
+        self.clock = OffsetClock()
+        self.store = MemoryStore(self.clock)
+        self.directory = FakeDirectory()
+        self.policy = FakePolicySource()
+        self.shell = LocalShell(self.host)
+        self.visit_result: Callable[[], VisitResult] = self.snapshot
+        self.actions = self._actions()
+        self.playbook = read_values(PLAYBOOK, self.actions)
+
+    def bot(self, **ports: Any) -> ChangeService:
+        """A bot process. It shares only the journal and the host with the others."""
+        defaults: dict[str, Any] = {
+            "store": self.store,
+            "policy": self.policy,
+            "directory": self.directory,
+            "shell": self.shell,
+            "clock": self.clock,
+            "inventory": INVENTORY,
+            "actions": self.actions,
+            "playbooks": {"values": self.playbook},
+            "observer": self,
+            "layout": self.host.layout,
+            "poll_interval": 0.05,
+            "confirm_within": self.confirm_within,
+        }
+        return ChangeService(**(defaults | ports))
+
+    async def observe(self, host: Host, playbooks: Sequence[Playbook]) -> VisitResult:
+        return self.visit_result()
+
+    async def visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:
+        return self.visit_result()
+
+    def snapshot(self) -> Snapshot:
+        served = self.host.current_value if self.follows else self.served.read_text().strip()
+        rows = [Row(name="it", value=self.host.current_value, served=served)]
+        outcomes: Mapping[str, Any] = {"values": (ValueFacts(rows=rows),)}
+        return Snapshot("node-3", self.clock.now(), 0.1, HOST_KEY, outcomes)
+
+    def unreadable_snapshot(self) -> Snapshot:
+        return replace(self.snapshot(), outcomes={"values": Unknown("permission denied")})
+
+    @property
+    def finding(self) -> Finding:
+        return diagnose_snapshot([self.playbook], self.snapshot(), {}).findings[0]
+
+    async def propose(self, bot: ChangeService | None = None, mark: str = "", run: str = "r1") -> Proposal:
+        """The finding's offer as a pending change."""
+        finding = self.finding
+        offer = finding.offers[0]
+        if mark:
+            offer = offer.model_copy(update={"params": {**offer.params, "mark": mark}})
+        return await (bot or self.bot()).propose(
+            finding, offer, self.snapshot(), NODE, REQUESTER, run, self.playbook.revision
+        )
+
+    async def propose_and_approve(self, bot: ChangeService | None = None, mark: str = "") -> str:
+        """A change that alice has approved. Returns its ID."""
+        proposal = await self.propose(bot, mark)
+        assert proposal.refused is None, proposal.refused
+        await self.vote(proposal.change, "T0TEAM:U0ALICE", bot)
+        return proposal.change
+
+    async def vote(self, change: str, user_id: str, bot: ChangeService | None = None) -> None:
+        await (bot or self.bot()).approve(change, AccountStatus(Actor("slack", user_id)))
+
+    async def record(self, change: str) -> ChangeRecord:
+        record = await self.store.get(change)
+        assert record is not None
+        return record
+
+    def event_kinds(self) -> list[str]:
+        """The events in the log, in order, without those that do not matter here."""
+        return [event.kind for event in self.store.events if event.kind != "PolicyChanged"]
+
+    def _actions(self) -> Mapping[str, Action[Any]]:
+        def set_value(params: ToValue, visit_result: Snapshot) -> Plan | Refused:
+            if self.host.current_value == params.value:
+                return Refused(f"nothing to do: it is {params.value} already")
+            return self.host.plan(
+                params.value, precondition=(self.host.make_check(self.host.current_value),), rests=self.cooldown_seconds
+            )
+
+        def serve(_params: Nothing, visit_result: Snapshot) -> Plan | Refused:
+            read = HostCheck(about="what is served", argv=("cat", str(self.served)), expect="old")
+            return Plan(
+                steps=(("sh", "-c", WRITE, "sh", "new", str(self.served)),),
+                precondition=(read,),
+                verify=(read.model_copy(update={"expect": "new"}),),
+                risk=Risk.LOW,
+                summary="serve the value",
+                title="serve the value",
+                impact="none",
+            )
+
+        return {
+            "value.set": Action("value.set", "Set the value", ToValue, ("values",), set_value),
+            "value.serve": Action("value.serve", "Serve it", Nothing, ("values",), serve),
+        }
+
+
+class CrashingPort:
+    """Any port, but the process dies at the n-th awaited call of any of them: before it, or after it took effect."""
+
+    def __init__(self, port: Any, count: "CrashCounter") -> None:
+        self._port, self._count = port, count
+
+    def __getattr__(self, name: str) -> Any:
+        method = getattr(self._port, name)
+        if not asyncio.iscoroutinefunction(method):
+            return method
+
+        async def call(*args: Any, **kwargs: Any) -> Any:
+            self._count.record_call(f"before {name}")
+            result = await method(*args, **kwargs)
+            self._count.record_call(f"after {name}")
+            return result
+
+        return call
+
+
+READ_ONLY_CALLS = {"get", "list", "recall", "recent", "halted", "standing"}
+"""Calls that leave everything as it was: to die before one of them is no different from dying before the next."""
+
+
+class CrashCounter:
+    """Counts calls of all ports. Without `after`, a process dies only before one that may change something."""
+
+    def __init__(self, at: int, *, after: bool = True) -> None:
+        self.at, self.n, self.crash_point, self.after = at, 0, "", after
+
+    def record_call(self, crash_point: str) -> None:
+        when, _, name = crash_point.partition(" ")
+        if not self.after and (when == "after" or name in READ_ONLY_CALLS):
+            return
+        self.n += 1
+        if self.n == self.at:
+            self.crash_point = crash_point
+            raise Killed(crash_point)

@@ -1,0 +1,72 @@
+"""Runs netdiag on a fleet as its user interfaces do: diagnose, approve as another person, check the result."""
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+from bot.app import App, open_app
+from bot.core.change.approval import ChangeRecord
+from bot.core.people import AccountStatus, Actor
+from bot.core.report.report import Finding, HostReport, Proposal, Risk, Status
+from bot.core.report.request import RunRequest
+from bot.settings import Settings
+from netdiag_demo import Fleet
+from tests.lab.playbooks import PLAYBOOKS
+
+ALICE, BOB, CAROL = (Actor("terminal", name) for name in ("alice", "bob", "carol"))
+
+
+class FakeDirectory:
+    """Return fixed identities, so that alice and bob need no accounts on the machine that runs the tests."""
+
+    async def get_account(self, key: str) -> AccountStatus:
+        kind, _, name = key.partition(":")
+        assert kind == "terminal"
+        return AccountStatus(Actor("terminal", name))
+
+
+@dataclass(frozen=True, slots=True)
+class LabSession:
+    app: App
+
+    async def diagnose(self, host: str, *playbooks: str, **params: str) -> HostReport:
+        """Diagnose a host as alice. Repeats the run if something is unknown, which happens on busy machines."""
+        for _ in range(4):
+            report = await self.app.operations.diagnose(RunRequest(ALICE, host, playbooks, params), lambda _: None)
+            if report.hosts[0].status is not Status.UNKNOWN:
+                break
+        return report.hosts[0]
+
+    async def apply_fix(self, report: HostReport, finding: str) -> ChangeRecord:
+        """Approve the proposal for a finding as bob, and as carol if its risk is high, and apply it."""
+        proposed = get_proposal(report, finding)
+        change = proposed.change
+        await self.app.operations.approve(change, AccountStatus(BOB))
+        if proposed.risk is Risk.HIGH:
+            await self.app.operations.approve(change, AccountStatus(CAROL))
+        return await self.app.change_service.wait_until_settled(change)
+
+
+def get_proposal(report: HostReport, finding: str) -> Proposal:
+    """Return the proposal for a finding. It must be possible to approve it."""
+    match = next(proposal for proposal in report.proposals if proposal.for_ == finding)
+    assert match.refused is None, match.refused
+    return match
+
+
+def get_finding(report: HostReport, name: str) -> Finding:
+    """Return the only finding with this id."""
+    finding, *more = [finding for finding in report.findings if finding.id == name]
+    assert not more
+    return finding
+
+
+@asynccontextmanager
+async def open_session(fleet: Fleet, state: Path) -> AsyncIterator[LabSession]:
+    """Start netdiag on a fleet with an empty store."""
+    settings = Settings(state=state, inventory=Path(fleet.inventory_dir), playbooks=PLAYBOOKS)
+    async with open_app(settings) as app:
+        app.directory.directories["terminal"] = FakeDirectory()
+        app.change_service.confirm_within = 80  # a login to a guest takes seconds, and longer on a busy machine
+        yield LabSession(app)

@@ -1,0 +1,106 @@
+"""Provides a VRRP pair with two real keepalived, and the findings of `netdiag run` on it."""
+
+import asyncio
+import contextlib
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
+from pathlib import Path
+from typing import Any
+
+from bot.core.hosts.host import HostFailure
+from bot.core.report.request import RunRequest
+from bot.probes.keepalived_log.events import QUIET_SECONDS
+from netdiag_demo import Fleet
+from netdiag_demo.fleet import faults
+from tests.lab.app import PEOPLE, REQUESTER, LabApp, open_lab_app
+
+Hosts = Mapping[str, Mapping[str, Any]]
+
+
+@contextlib.asynccontextmanager
+async def open_pair(directory: Path) -> AsyncIterator[LabApp]:
+    """Start the application on a pair of hosts."""
+    up = Fleet.up(directory / "fleet", hosts=0, parts=["vrrp"], people=PEOPLE)
+    async with up as fleet, open_lab_app(fleet, directory / "state", window=3.0) as lab:
+        yield lab
+
+
+@contextlib.asynccontextmanager
+async def restarted(lab: LabApp) -> AsyncIterator[LabApp]:
+    """Start both keepalived anew with gw-1 as master, and with empty logs: old takeovers would count.
+
+    It is done over SSH, so that the daemons belong to their hosts' control groups, and freeze with them.
+    """
+    restart = "service keepalived stop; ip address del {}/24 dev eth0; : >/var/log/syslog; service keepalived start\n"
+    restart, change_service = restart.format(lab.fleet.fill("@NET@.230")), lab.app.change_service
+    shell = change_service.observer.shell
+    runs = [shell.run(change_service.host(name), restart, deadline=30, max_bytes=4096) for name in ("gw-1", "gw-2")]
+    assert not [failure for failure in await asyncio.gather(*runs) if isinstance(failure, HostFailure)]
+
+    async def settled() -> bool:
+        return await masters(lab.fleet) == {"gw-1"}
+
+    assert await wait_until(settled)
+    yield lab
+    await faults.heal_all_faults(lab.fleet)
+
+
+async def masters(fleet: Fleet) -> set[str]:
+    """Return the hosts that have the shared address."""
+    vip = fleet.fill("@NET@.230/")
+    return {host for host in ("gw-1", "gw-2") if vip in await fleet.sh(host, "ip address show dev eth0")}
+
+
+async def wait_until(condition: Callable[[], Awaitable[Any]], seconds: float = 90.0, every: float = 0.5) -> Any:
+    """Return the first answer that is not empty, or the last one after the timeout."""
+    loop = asyncio.get_running_loop()
+    deadline = loop.time() + seconds
+    while not (answer := await condition()) and loop.time() < deadline:
+        await asyncio.sleep(every)
+    return answer
+
+
+async def run(lab: LabApp, target: str = "gw-*") -> Hosts:
+    """Return the findings of `netdiag run TARGET vrrp`. Runs in this process, because starting another one is slow."""
+    report = await lab.app.operations.diagnose(RunRequest(REQUESTER, target, ("vrrp",)), lambda _progress: None)
+    return {host.host: host.model_dump(mode="json") for host in report.hosts}
+
+
+def finding(hosts: Hosts, host: str, name: str) -> Mapping[str, Any] | None:
+    return next((candidate for candidate in hosts[host]["findings"] if candidate["id"] == name), None)
+
+
+def list_findings(hosts: Hosts) -> set[tuple[str, str]]:
+    return {(name, item["id"]) for name, host in hosts.items() for item in host["findings"]}
+
+
+async def count_transitions(fleet: Fleet, host: str) -> int:
+    """Return how often keepalived on this host has changed its state, according to its log."""
+    return int(await fleet.sh(host, "grep -cE 'Entering [A-Z]+ STATE$' /var/log/syslog || :"))
+
+
+async def wait_for_findings(lab: LabApp, *wanted: tuple[str, str]) -> Hosts:
+    """Repeat runs until all of these findings are present. What takes several moves is not looked for before them."""
+
+    async def moved() -> bool:
+        return await count_transitions(lab.fleet, "gw-2") >= 3
+
+    async def poll() -> Hosts | None:
+        hosts = await run(lab)
+        return hosts if list_findings(hosts) >= set(wanted) else None
+
+    if {name for _, name in wanted} & {"vrrp-flapping", "vrrp-adverts-late"}:
+        assert await wait_until(moved)
+    hosts = await wait_until(poll)
+    assert hosts, f"never seen together: {wanted}"
+    return hosts  # type: ignore[no-any-return]
+
+
+async def is_healthy(lab: LabApp) -> bool:
+    hosts = await run(lab)
+    return {host["status"] for host in hosts.values()} == {"ok"}
+
+
+async def becomes_healthy(lab: LabApp) -> bool:
+    """Return whether both hosts become healthy after several moves. These are over when none has come for a while."""
+    await asyncio.sleep(QUIET_SECONDS)
+    return bool(await wait_until(lambda: is_healthy(lab)))

@@ -1,0 +1,68 @@
+"""What a probe reads serves somebody: a playbook judges it, or an action, a view or another probe uses it."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+from bot.probes import catalog
+from bot.probes.kernel_log import KINDS
+from bot.probes.links import COUNTERS
+from bot.probes.tcp_ext import IPV6_COUNTERS
+
+ROOT = Path(__file__).parents[2]
+PROBES = catalog()
+PLAYBOOKS = "\n".join(path.read_text() for path in sorted((ROOT / "playbooks").glob("*.yaml")))
+CODE = "\n".join(path.read_text() for path in sorted((ROOT / "bot").rglob("*.py")))
+USED = frozenset(re.findall(r"\.([a-z_][a-z_0-9]*)\b", PLAYBOOKS + CODE))
+
+DESCRIBED = {
+    "IdentityFacts": {"os_id", "os_name", "os_version"},
+    "Container": {"restart_policy", "shares_network_of"},
+    "Namespace": {"container_runtime"},
+    "QdiscFacts": {"entered"},
+    "FlowSeenFacts": {"why_untracked"},
+    "Service": {"persistent"},
+}
+"""Fields that say what something is, for readers of `netdiag run --format json`. There is nothing to judge in them."""
+
+RELEASED = {
+    "MemoryHolder": {"unsent"},
+    "ProcessSockets": {"close_wait_port"},
+    "Retransmitting": {"mss", "pmtu"},
+    "SockstatFacts": {"holders_known", "tcp_alloc_grown"},
+    "VrrpHistory": {"last_stall", "link_changes"},
+}
+"""Fields of 0.1.0 that come with numbers that are judged, and that playbooks of others may use."""
+
+
+TOTALS = {
+    "Ip6InReceives", "Ip6OutRequests", "Ip6OutDiscards", "Icmp6InPktTooBigs",
+    "Udp6InDatagrams", "Udp6NoPorts", "Udp6InErrors", "Udp6SndbufErrors",
+}  # fmt: skip
+"""Counters of 0.1.0 that only say how much there was, or whose IPv4 counterpart is no fault either."""
+
+
+@pytest.mark.parametrize("probe", PROBES)
+def test_every_field_of_the_facts_is_used(probe: str) -> None:
+    schema = PROBES[probe].facts.model_json_schema()
+    models = {model["title"]: set(model["properties"]) for model in (schema, *schema.get("$defs", {}).values())}
+    for model, fields in models.items():
+        unused = fields - USED - DESCRIBED.get(model, set()) - RELEASED.get(model, set())
+        assert not unused, f"{model}: judge it in a playbook, or do not read it"
+
+
+@pytest.mark.parametrize("kind", [kind for kind in KINDS if kind != "link-up"])  # of 0.1.0, for playbooks of others
+def test_every_kernel_log_event_kind_is_used_by_a_playbook(kind: str) -> None:
+    assert f'"{kind}"' in PLAYBOOKS
+
+
+@pytest.mark.parametrize("counter", [path.rpartition("/")[2] for path in COUNTERS])
+def test_every_nic_counter_is_used_by_a_playbook(counter: str) -> None:
+    assert f'"{counter}"' in PLAYBOOKS
+
+
+# packet_filter uses the two that are left out.
+@pytest.mark.parametrize("counter", sorted(set(IPV6_COUNTERS) - TOTALS - {"Icmp6InDestUnreachs", "Udp6OutDatagrams"}))
+def test_every_ipv6_counter_is_used_by_a_playbook(counter: str) -> None:
+    assert f'"{counter}"' in PLAYBOOKS

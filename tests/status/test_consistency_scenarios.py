@@ -1,0 +1,320 @@
+"""What Slack, the host list and the API say after the events that used to make them contradict each other."""
+
+import asyncio
+import shutil
+from collections.abc import AsyncIterator, Iterator
+from contextlib import nullcontext
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any
+
+import aiohttp
+import pytest
+import yaml
+
+from bot.adapters.slack.outbound.api import SlackApi
+from bot.adapters.slack.outbound.approver_notices import ApproverNotices
+from bot.adapters.slack.outbound.change_cards import ChangeCards
+from bot.adapters.slack.outbound.message_locks import MessageLocks
+from bot.app.doctor_running import check_bot
+from bot.core.assistant.answers import answer_change
+from bot.core.people import Actor
+from bot.core.report.report import Status
+from bot.core.report.request import RunRequest
+from bot.engine.change.offers import propose_offers
+from bot.engine.status import read_related
+from tests.adapters.slack.test_live import actions
+from tests.adapters.store.databases import KINDS, cluster, missing
+from tests.status.team import HOSTS, IMPACT, RELIEF, TOKEN, TTL, Team, open_team, read
+from tests.status.test_property import settle
+
+ALERTMANAGER = shutil.which("prometheus-alertmanager")
+
+
+@pytest.fixture
+async def team(tmp_path: Path, unused_tcp_port: int) -> AsyncIterator[Team]:
+    async with open_team(tmp_path, port=unused_tcp_port) as opened:
+        yield opened
+
+
+async def test_partial_run_reports_only_on_its_own_checks(team: Team) -> None:
+    await team.type("node-3")
+    await team.pending()
+    await team.wait_for_message(IMPACT)
+    await team.type("node-3,node-2 dns")
+    await team.wait_for_message("2 hosts: DNS is fine")
+    await team.type("node-3 dns")
+    partial = await team.wait_for_message("node-3: DNS is fine", "Still open", IMPACT)
+    assert [await team.status(host) for host in HOSTS] == [None, Status.UNKNOWN, Status.CRITICAL]
+    runs = [event for event in [entry.event() async for entry in team.app.store.entries()] if event.kind == "HostsRead"]
+    assert [event.data.get("only") for event in runs] == [None, ["dns"], ["dns"]]
+    await team.approve()
+    await team.slack.wait_until(lambda: IMPACT not in read(team.slack.message("#netops", partial.ts)))
+    assert await team.status("node-3") is Status.OK, "a verified fix counts before the next reading"
+
+
+async def test_rollback_removes_the_fixed_status_from_every_message(team: Team) -> None:
+    await team.type("node-3")
+    fix = await team.approve()
+    await team.wait_for_message(RELIEF)
+    await team.type("node-3")
+    await team.wait_for_message("node-3 is healthy")
+    await team.press("alice", fix, "change.revert")
+    await team.approve()
+    await team.wait_for_message("Rolled back by alice", IMPACT)
+    await settle(team, [])
+    assert await team.status("node-3") is Status.UNKNOWN
+    await team.slack.wait_until(lambda: "rolled back" in read(team.slack.messages(team.slack.dm("bob"))[0]))
+
+
+async def test_notices_keep_updating_if_their_card_is_rendered_during_a_poll(team: Team) -> None:
+    await team.type("node-3")
+    fix = await team.approve()
+    await team.wait_for_message(RELIEF)
+    store, polls = team.app.store, []
+
+    class Interrupted(ApproverNotices):
+        async def _show_notices(self, record, card, waiting) -> bool:
+            polls.append(record.change.id)
+            if len(polls) == 1:
+                await self(record)
+            return True
+
+    notices = Interrupted(api=None, store=store, clock=team.clock, service=None)
+    await notices(await store.get(fix.change.id))
+    for _ in range(3):
+        await notices.visit()
+    assert polls == [fix.change.id] * 2
+
+
+async def test_message_is_updated_by_diagnoses_made_outside_slack(team: Team) -> None:
+    await team.type("node-3")
+    first = await team.wait_for_message(IMPACT)
+    for value, words in (("new", RELIEF), ("old", IMPACT)):
+        team.hosts.write("node-3", value)
+        team.clock.offset_seconds += 2
+        await team.app.operations.diagnose(RunRequest(Actor("assistant", "alice/x"), "node-3"), lambda _progress: None)
+        await team.slack.wait_until(lambda words=words: words in team.slack.message("#netops", first.ts).text)  # type: ignore[misc]
+
+
+async def test_finding_is_updated_by_a_change_that_replaced_its_fix(team: Team) -> None:
+    await team.type("node-3")
+    first = await team.wait_for_message(IMPACT)
+    await team.pending()
+    await team.type("propose node-3 value.set value=new because INC-1")
+    await team.wait_until(lambda: team.changes("replaced"))
+    await team.approve()
+    await team.slack.wait_until(lambda: RELIEF in team.slack.message("#netops", first.ts).text)
+
+
+async def test_a_digest_names_the_approvers_from_its_first_version(team: Team) -> None:
+    team.hosts.write("node-1", "new")
+    team.hosts.write("node-2", "new")
+    await team.type("sweep fleet now")
+    await team.wait_for_message(IMPACT, "bob")
+    await settle(team, [])
+    digests = [str(call.args) for call in team.slack.calls if "run.evidence" in str(call.args)]
+    assert digests
+    assert not [digest for digest in digests if "net-oncall" in digest]
+
+
+async def test_a_cancelled_run_withdraws_its_proposals_and_posts_no_card(
+    team: Team, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def propose_slowly(advice, playbooks, host, *rest, **options):
+        if host.name == "node-2":
+            await asyncio.Event().wait()
+        return await propose_offers(advice, playbooks, host, *rest, **options)
+
+    monkeypatch.setattr("bot.engine.operations.propose_offers", propose_slowly)
+    await team.type("node-1,node-2")
+    await team.pending()
+    await team.slack.wait_until(team.messages)
+    [progress] = team.messages()
+    await team.slack.click("alice", "#netops", progress.ts, "run.cancel")
+    await team.wait_for_message("cancelled")
+    await settle(team, [])
+    assert ([record.state for record in await team.changes()], len(team.messages())) == (["denied"], 1)
+
+
+@pytest.mark.parametrize(("cause", "changed"), [("policy", 2), ("expired", 1), ("the host had changed", 2)])
+async def test_stopped_rollout_is_shown_as_incomplete_everywhere(team: Team, cause: str, changed: int) -> None:
+    await team.type("propose all value.set value=new because INC-1")
+    await team.pending()
+    if cause == "policy":
+        team.write_policy(never="node-3")
+        await team.slack.wait_until(lambda: len(team.app.policy.policy().rules) == 2)
+    elif cause == "expired":
+        team.clock.offset_seconds += TTL - 30
+        team.hosts.before_change = lambda _host: setattr(team.clock, "offset_seconds", team.clock.offset_seconds + 31)
+    else:
+        team.hosts.write("node-3", "other")
+    first = (await team.approve()).change.id
+    count = f"{changed} of 3 hosts changed"
+
+    def list_notifications() -> list[Any]:
+        posted = team.channel_messages()
+        return [
+            message for message in posted if count in read(message) and cause in read(message).partition("Cause")[2]
+        ]
+
+    await team.slack.wait_until(lambda: len(list_notifications()) == 2)
+    assert [team.hosts.value(host) for host in HOSTS].count("new") == changed
+    assert team.slack.people["alice"] in str(list_notifications()[1].blocks), (
+        "the card, and a reply that mentions the requester"
+    )
+    [entry] = [event async for entry in team.app.store.entries() if (event := entry.event()).kind == "RolloutStopped"]
+    assert (entry.change, count in entry.data["summary"], cause in entry.data["stopped"]) == (first, True, True)
+    record = await team.app.change_service.get_record(first)
+    answer = answer_change(record, await read_related(team.app.store, [record]), team.clock.now())
+    assert (answer.status, tuple(answer.hosts)) == (f"incomplete, {count}", HOSTS)
+
+
+async def test_an_html_error_page_is_an_outage_and_loses_neither_verdict_nor_approval(team: Team) -> None:
+    async def readiness(status: int) -> bool:
+        async with aiohttp.ClientSession() as session:
+            return (await session.get(f"http://{team.app.settings.http_listen}/readyz")).status == status
+
+    await team.type("node-3")
+    record = await team.pending()
+    await team.wait_until(lambda: team.card(record))
+    team.slack.faults.arm("status", times=10**6, status=500)
+    await team.press("bob", record, "change.approve")
+    await team.type("node-2")
+    await team.slack.wait_until(lambda: len(team.slack.faults.triggered) >= 30)
+    await team.wait_until(lambda: readiness(503))
+    team.slack.faults.disarm()
+    await team.wait_for_message("node-3", RELIEF)
+    await team.wait_for_message("node-2", IMPACT)
+    await team.wait_until(lambda: readiness(200))
+
+
+@pytest.fixture(params=KINDS)
+def store(request: pytest.FixtureRequest) -> Iterator[str | None]:
+    if request.param == "postgresql" and (reason := missing()):
+        pytest.skip(reason)
+    with cluster() if request.param == "postgresql" else nullcontext() as url:
+        yield url
+
+
+async def test_two_bots_on_one_store_post_each_card_once(tmp_path: Path, store: str | None) -> None:
+    async with open_team(tmp_path, store, bots=2) as team:
+        for number in range(6):
+            await team.type(f"propose {HOSTS[number % 3]} value.set value=v{number} because INC-{number}")
+        await team.type("all")
+        await team.wait_for_message("3 hosts", IMPACT)
+        await settle(team, [])
+        await team.approve()
+        await settle(team, [])
+        assert sum("change.details" in actions(message) for message in team.channel_messages()) == 9
+
+
+async def test_a_bot_that_starts_while_a_card_is_being_posted_does_not_post_it_again(team: Team, monkeypatch) -> None:
+    post, claim, original_poll = SlackApi.post, MessageLocks._claim, ChangeCards.poll_once
+    posting, tried, cards = asyncio.Event(), asyncio.Event(), []
+
+    async def slow_post(api: SlackApi, *args: Any, key: str = "", **named: Any) -> Any:
+        if key.startswith("card:"):
+            cards.append(key)
+            if len(cards) > 1:
+                tried.set()
+            posting.set()
+            await tried.wait()
+        return await post(api, *args, key=key, **named)
+
+    async def watched_claim(turns: MessageLocks, key: str, *args: Any) -> Any:
+        holders = await claim(turns, key, *args)
+        if holders and key in cards:
+            tried.set()
+        return holders
+
+    async def poll_cards(follower: ChangeCards) -> None:  # the first bot may have marked the change as seen
+        await follower.show(record)
+        await original_poll(follower)
+
+    monkeypatch.setattr(SlackApi, "post", slow_post)
+    await team.type("propose node-1 value.set value=v1 because INC-1")
+    await posting.wait()
+    record = await team.pending()
+    monkeypatch.setattr(MessageLocks, "_claim", watched_claim)
+    monkeypatch.setattr(ChangeCards, "poll_once", poll_cards)
+    await team.start_bot()
+    await tried.wait()
+    await settle(team, [])
+    assert len(cards) == 1
+
+
+async def test_doctor_compares_each_of_two_bots_with_its_own_settings(team: Team, unused_tcp_port_factory: Any) -> None:
+    await team.start_bot(unused_tcp_port_factory())
+
+    async def agrees() -> bool:
+        found = [finding for bot in team.bots async for finding in check_bot(bot.app.settings, compare=True)]
+        ready = [finding.state for finding in found if finding.about == "ready"]
+        return ready == ["ok", "ok"] and not [finding for finding in found if "http_listen" in finding.detail]
+
+    await team.wait_until(agrees)
+
+
+@pytest.mark.skipif(not ALERTMANAGER, reason="needs Debian's prometheus-alertmanager")
+async def test_the_message_follows_a_real_alertmanager(team: Team, unused_tcp_port_factory: Any) -> None:
+    hook = {"url": f"http://{team.app.settings.http_listen}/alerts", "send_resolved": True}
+    route = {"receiver": "netdiag", "group_by": ["alertname"], "group_wait": "0s", "group_interval": "1s"}
+    receiver = {
+        "name": "netdiag",
+        "webhook_configs": [hook | {"http_config": {"authorization": {"credentials": TOKEN}}}],
+    }
+    (team.root / "am.yml").write_text(
+        yaml.safe_dump({"route": route | {"repeat_interval": "1s"}, "receivers": [receiver]})
+    )
+    address = f"127.0.0.1:{unused_tcp_port_factory()}"
+    server = await asyncio.create_subprocess_exec(
+        str(ALERTMANAGER), f"--config.file={team.root}/am.yml", f"--storage.path={team.root}/am",
+        f"--web.listen-address={address}", "--cluster.listen-address=", "--log.level=error",
+    )  # fmt: skip
+
+    async def send(path: str, body: object) -> bool:
+        try:
+            async with aiohttp.ClientSession() as session:
+                return (await session.post(f"http://{address}/api/v2/{path}", json=body)).ok
+        except aiohttp.ClientConnectionError:
+            return False
+
+    def fired(host: str, starts: datetime, ends: datetime | None = None) -> dict[str, Any]:
+        times = {"startsAt": starts.isoformat(), "endsAt": (ends or starts + timedelta(hours=1)).isoformat()}
+        return {"labels": {"alertname": "Down", "instance": host}, **times}
+
+    async def titles(*expected: str) -> None:
+        async def agree() -> bool:
+            return tuple(message.text for message in team.slack.messages("#netops")) == expected
+
+        await team.wait_until(agree)
+
+    async def silence(host: str) -> None:
+        matchers = [{"name": "instance", "value": host, "isRegex": False}]
+        assert await send("silences", fired(host, started) | {"matchers": matchers, "createdBy": "t", "comment": "t"})
+
+    for host in HOSTS:
+        team.hosts.write(host, "new")
+    started, firing = datetime.now(UTC) - timedelta(minutes=1), "▲ 1 alert firing: Down"
+    try:
+        await team.wait_until(lambda: send("alerts", [fired("node-1", started)]))
+        await titles(firing)
+        now, second = datetime.now(UTC), timedelta(seconds=1)
+        flapped = [fired("node-1", started, now - 3 * second), fired("node-1", now - 2 * second, now - second)]
+        assert await send("alerts", flapped)
+        await titles("✔ resolved: Down")
+        assert await send("alerts", [fired("node-2", started)])
+        await titles("✔ resolved: Down", firing)
+        assert await send("alerts", [fired("node-3", started)])
+        await titles("✔ resolved: Down", "▲ 2 alerts firing: Down")
+        await silence("node-2")
+        await titles("✔ resolved: Down", "▲ 1 alert firing, 1 silenced or ended: Down")
+        await silence("node-3")
+        await asyncio.sleep(1.5)  # a delivery may be on its way
+        team.clock.offset_seconds += 181
+        await titles("✔ resolved: Down", "? silenced or ended: Down")
+        assert await send("alerts", [fired("node-1", datetime.now(UTC))])
+        await titles("✔ resolved: Down", "? silenced or ended: Down", firing)
+    finally:
+        server.terminate()
+        await server.wait()

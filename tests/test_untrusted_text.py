@@ -1,0 +1,528 @@
+"""What a host, a file or a person wrote stays text: each name goes through every way in and every way out.
+
+A new probe with names belongs into `READ`, a new command into `COMMANDS`.
+"""
+
+import asyncio
+import json
+import os
+import re
+import subprocess
+import sys
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+from pathlib import Path
+from shutil import which
+from subprocess import PIPE, Popen
+from typing import Any
+
+import pytest
+import structlog
+import yaml
+from markdown_it import MarkdownIt
+from prometheus_client import generate_latest
+from prometheus_client.parser import text_string_to_metric_families
+from typer.main import get_command
+from typer.testing import CliRunner
+
+from bot.actions._common import check_same_process
+from bot.actions.process_terminate import READ_STATE
+from bot.adapters.files.inventory import load_inventory
+from bot.adapters.http import Metrics
+from bot.adapters.slack.views.evidence import EvidenceOrigin, full_report_text, host_messages
+from bot.adapters.slack.views.expected import build_expected_lines, format_expected
+from bot.adapters.slack.views.forms.expected import build_expected_form
+from bot.adapters.slack.views.script_output import build_output_message
+from bot.adapters.slack.views.watch import build_watch_summary
+from bot.app import open_app, terminal_actor
+from bot.cli import cli, commands, terminal
+from bot.cli.logs import configure_logging
+from bot.core.alert.alert import Delivery
+from bot.core.change.approval import ChangeRecord, Transitioned, create_proposal
+from bot.core.change.host_program import collapse_blanks
+from bot.core.change.pid_files import LIST_PID_FILES, READ_MAIN_PROCESS
+from bot.core.change.script_output import read_script_output
+from bot.core.docs.markdown import format_prose
+from bot.core.faults.expected import list_candidates, separate_expected
+from bot.core.faults.fault import Fault, FaultStage
+from bot.core.faults.finding_selector import join_words
+from bot.core.faults.silence import FOREVER, Silence, SilenceRequest
+from bot.core.hosts.host import Host
+from bot.core.report.measure import Measure
+from bot.core.report.report import HostReport, Report, Severity, Status
+from bot.core.report.verdict import build_verdict
+from bot.core.report.watch import merge_visits
+from bot.core.text import escape_false_breaks, sanitize_text
+from bot.core.visit.output import VisitOutput, parse_output, parse_readings
+from bot.core.visit.probe import Reading, Unknown
+from bot.core.visit.program import compose_program, sample_numbers
+from bot.core.visit.recording import dump_recording, load_recording
+from bot.engine.ports.store import VisitResults
+from bot.probes import catalog, units
+from bot.settings import load_settings
+from netdiag_demo.fleet.replay import RECORDINGS
+from tests.adapters.slack import fake_slack
+from tests.adapters.slack.rendered import report_message
+from tests.fakes.alerts import make_body
+from tests.fakes.approval import build_change, make_conditions, make_plan
+from tests.fakes.gate import make_change
+from tests.fakes.hostile_text import NAMES, find_control_characters, find_unescaped_markup, join_runs, texts
+
+ROOT = Path(__file__).parents[1]
+CASES = Path(__file__).parent / "probes" / "cases"
+PROBES = catalog()
+assert commands.__all__, "importing them registers them"
+
+
+def squeeze(text: str) -> str:
+    return "".join(text.split())
+
+
+def shown(name: str) -> str:
+    """How a name reads wherever netdiag shows it, apart from blanks."""
+    return squeeze(sanitize_text(name))
+
+
+def flat(text: str) -> str:
+    return " ".join(text.split())
+
+
+# --- the ways in: hosts -----------------------------------------------------------------------------------------------
+
+READ: Mapping[str, tuple[str, str, str]] = {
+    "acceptors": ("process", "blocked", "nginx"),
+    "failing_flows": ("process", "failing-sockets", "backend"),
+    "netns": ("process", "containers", "pause"),
+    "programs": ("program", "services", "sshd"),
+    "socket_fds": ("process", "leaks", "java"),
+    "sockstat": ("process", "memory-and-its-holders", "legacy-api"),
+    "udp_sockets": ("process", "slow-reader", "slow-reader"),
+    "addresses": ("interface", "one-failed", "eth0"),
+    "bonding": ("interface", "leg-fails-meanwhile", "eth1"),
+    "flow_capture": ("interface", "a-connection", "eth0"),
+    "flow_route": ("interface", "a_director", "eth0"),
+    "forwarding": ("interface", "pods-behind-a-closed-bridge", "eth1"),
+    "next_hops": ("interface", "three-that-are-silent", "eth0"),
+    "nics": ("interface", "ring-and-slow-link", "eth2"),
+    "host_addresses": ("interface", "a_pod_beside_the_host", "eth0"),
+    "keepalived": ("setting", "pair-in-namespaces", "eth0"),
+    "links": ("interface", "virtual-machine", "veth1"),
+    "qdisc": ("interface", "stuck", "eth1"),
+    "routes": ("interface", "host-and-pod", "cni0"),
+    "rp_filter": ("interface", "larger-of-all-and-own", "docker0"),
+    "unix_queues": ("program", "an-unknown-server", "worker"),
+    "veths": ("interface", "left-behind", "veth3c"),
+    "net_config": ("interface", "bridge-host", "veth3c"),
+    "net_config_full": ("interface", "offloads", "eth7"),
+    "flow_config": ("interface", "a_router_with_a_tunnel", "eth7"),
+    "vhost": ("machine", "three-machines", "web-1"),
+}
+"""For each probe that reads names: what has the name, a case, and the name in it."""
+NO_NAMES = frozenset({
+    "clock", "endpoints", "identity", "ipvs", "kernel_tables", "left_open", "listen_queues", "ports", "resolver",
+    "silent_peers", "sysctl_net", "sysctl_keys", "tcp_ext", "tcp_retransmits",  # numbers, addresses, settings
+    "kernel_log", "keepalived_log",  # free text: tests/probes/cases/kernel_log/hostile-name.yaml
+    "container_runtime", "kube_proxy",  # fixed paths, numbers, and names that Kubernetes restricts to DNS labels
+    "container_engine", "container_network",  # names are matched against letters, digits and a few signs
+    "flow_counters",  # only the plain names that `with_interfaces` lets through
+    "flow_request", "http",  # numbers and fixed words
+    "kernel_modules",  # a fixed list of modules and states
+    "tracked_flows", "flow_seen", "flow_attempts", "expected_paths",  # addresses, and what the inventory calls them
+    "certificates", "packet_filter", "flow_filter", "route_rules", "sysctl_boot",  # words of the host's administrator
+    "logins",  # addresses, and the interfaces that the host's administrator named
+    "checks", "scripts",  # free text: test_checks_and_scripts_print_text
+    "flow_arp",  # MAC addresses
+    "flow_routing",  # addresses, and words of a routing daemon
+    "flow_dns",  # addresses, and names that are checked against the question
+    "units", "unit_details",  # systemd and init take letters, digits and a few signs alone
+})  # fmt: skip
+_FILE = re.compile(r"/proc/\d+/(?:task/\d+/)?(?:stat|comm):")
+
+
+FORBIDDEN = {"program": "\n", "interface": "\t\n\v\f\r /:", "setting": "\t\n\v\f\r /:{}", "machine": "\n/"}
+"""Characters that the kernel does not take in such a name, nor keepalived or libvirt in theirs. The probe itself writes
+the name of a program in one line.
+"""
+
+
+def can_have(kind: str, name: str) -> bool:
+    return not any(char in FORBIDDEN.get(kind, "") for char in name)
+
+
+def rename(text: str, old: str, new: str) -> str:
+    """What the host would print. `grep -H` begins each line with the file, also within a name."""
+    lines = []
+    for line in text.split("\n"):
+        file = _FILE.match(line)
+        lines.append(line.replace(old, new.replace("\n", f"\n{file[0]}") if file else new))
+    return "\n".join(lines)
+
+
+def read(probe: str, case: str, old: str, new: str) -> Any:
+    """The facts that a visit finds in recorded output, in which something has another name."""
+    given = yaml.load((CASES / probe / f"{case}.yaml").read_text(), yaml.CSafeLoader)
+    rows = given.get("readings") or [{key: given[key] for key in ("text", "uptime") if key in given}]
+    found = [Reading(**row | {"text": rename(row["text"], old, new)}) for row in rows]
+    samples = dict(zip(sample_numbers(PROBES[probe]), [*found, *found[-1:] * 3], strict=False))
+    (outcome,) = parse_readings(VisitOutput({probe: samples}, ended=True), [PROBES[probe]], root=True).values()
+    assert not isinstance(outcome, Unknown), outcome.reason
+    return [facts.model_dump(mode="json") for facts in outcome]
+
+
+def test_every_probe_is_classified_as_reading_names_or_not() -> None:
+    assert set(READ) | NO_NAMES == set(PROBES)
+
+
+@pytest.mark.parametrize("probe", READ)
+def test_a_host_is_read_whatever_its_processes_and_interfaces_are_named(probe: str) -> None:
+    kind, case, old = READ[probe]
+    expected = json.dumps(read(probe, case, old, "NAME"))
+    assert "NAME" in expected
+    for name in NAMES:
+        if can_have(kind, name):
+            found = json.dumps(read(probe, case, old, name))
+            wanted = expected.replace("NAME", json.dumps(sanitize_text(escape_false_breaks(name)))[1:-1])
+            assert sorted(flat(found)) == sorted(flat(wanted)), f"{name!a}: the same facts, perhaps in another order"
+
+
+NAMED = """
+import ctypes, json, subprocess, sys
+for line in sys.stdin:
+    ctypes.CDLL(None).prctl(15, bytes.fromhex(line), 0, 0, 0)
+    began = open("/proc/self/stat").read().rpartition(") ")[2].split()[19]
+    said = subprocess.run(sys.argv[1:], capture_output=True).stdout.decode() if sys.argv[1:] else ""
+    print(json.dumps([began, said]), flush=True)
+"""
+"""A process that takes each name it is told, runs a command, and says when it began itself and what that printed."""
+SHELLS = {name: argv for name, *argv in (["dash"] * 2, ["bash"] * 2, ["busybox", "busybox", "sh"]) if which(name)}
+
+
+@contextmanager
+def named_process(*command: str) -> Iterator[tuple[Popen[str], Callable[[str], tuple[str, str]]]]:
+    """The process, and the function that gives it a name. That returns the start time and what the command printed."""
+    came = {**os.environ, "SSH_CONNECTION": "127.0.0.1 50000 127.0.0.1 22"}
+    with Popen([sys.executable, "-c", NAMED, *command], stdin=PIPE, stdout=PIPE, text=True, env=came) as process:
+        assert process.stdin is not None
+        assert process.stdout is not None
+
+        def take(name: str) -> tuple[str, str]:
+            print(name.encode().hex(), file=process.stdin, flush=True)
+            began, output = json.loads(process.stdout.readline())  # type: ignore[union-attr]
+            return began, output
+
+        yield process, take
+        process.stdin.close()
+
+
+@pytest.mark.parametrize("shell", SHELLS)
+def test_visit_finds_its_ssh_connection_despite_odd_ancestor_names(shell: str) -> None:
+    nonce = "0" * 32
+    program = compose_program([units.PROBE], nonce=nonce, window=0.2)
+    # as below sudo, which takes the variable away
+    with named_process("env", "-u", "SSH_CONNECTION", *SHELLS[shell], "-c", program) as (process, take):
+        for name in list(NAMES)[list(SHELLS).index(shell) :: len(SHELLS)]:  # each shell has its share of the names
+            began, output = take(name)
+            outcome = parse_output(output.encode(), [units.PROBE], nonce=nonce, root=True)["units"]
+            assert isinstance(outcome, tuple), outcome
+            way = outcome[-1].way_in
+            (found,) = (other for other in way.processes if other.pid == process.pid)
+            assert (found.start_time, squeeze(found.name)) == (int(began), shown(escape_false_breaks(name)))
+            assert way.processes[-1].pid == 1
+            assert (way.peer, way.port, way.device) == ("127.0.0.1", 22, "lo")
+
+
+@pytest.mark.parametrize("shell", SHELLS)
+def test_a_change_finds_its_process_whatever_its_name(shell: str) -> None:
+    # tests/probes/test_pid_files.py covers the search for the pid.
+    find_service = READ_MAIN_PROCESS.replace(LIST_PID_FILES, 'list_pid_files() { echo "web $1"; }\n')
+
+    def ask(*command: str) -> str:
+        return collapse_blanks(subprocess.run(command, capture_output=True, text=True, check=True).stdout)
+
+    with named_process() as (process, take):
+        for name in NAMES:
+            began, _ = take(name)
+            same = check_same_process(process.pid, int(began))
+            still = (*SHELLS[shell], "-c", READ_STATE, "sh", str(process.pid), began)
+            assert ask(*same.argv) == same.expect, name
+            assert ask(*still) == "runs", name
+            assert ask(*SHELLS[shell], "-c", find_service, "sh", str(process.pid)) == f"{process.pid}:{began}", name
+        process.terminate()
+        process.wait()
+        assert ask(*still) == "ended"
+
+
+# --- the ways in: files and alerts ------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("sign", ["\u2028", "\x85", "\x0c"], ids=ascii)
+@pytest.mark.parametrize("file", ["hosts.ini", "hosts"])
+def test_a_comment_in_an_inventory_ends_where_its_line_does(tmp_path: Path, file: str, sign: str) -> None:
+    (tmp_path / file).write_text(f"# pasted{sign}evil\n[web]\nweb1\n")
+    assert list(load_inventory(tmp_path).hosts) == ["web1"]
+
+
+def test_alert_names_and_summaries_are_sanitized() -> None:
+    sent = ({"labels": {"alertname": name}, "annotations": {"summary": name}} for name in NAMES)
+    found = Delivery.parse(make_body(*sent))
+    assert [(alert.name, alert.summary) for alert in found.alerts] == [(sanitize_text(name),) * 2 for name in NAMES]
+
+
+# --- the ways out: commands -------------------------------------------------------------------------------------------
+
+REASONS = [name for name in NAMES if name.strip()]
+"""People must give a reason that can be seen."""
+COMMANDS: Sequence[tuple[str, Sequence[str], str]] = (
+    ("inventory list", NAMES, "json"),
+    ("inventory check host-0", (), "json"),
+    ("inventory show", (), "json"),
+    ("run all socket-fds", NAMES, "json"),
+    ("pods all", NAMES, "json"),
+    ("sockets all", NAMES, "json"),
+    ("queues all", (), "json"),
+    ("sysctl all", (), "json"),
+    ("ipvs-table all", (), "json"),
+    ("history all", NAMES, "json"),
+    ("timeline all", REASONS, "json"),
+    ("diff host-0", (), "json"),
+    ("learn", (), "json"),
+    ("changes list", NAMES, "json"),
+    ("changes show c0000003", NAMES[3:4], "json"),
+    ("deny c0000004 --reason [/]", ["[/]"], ""),
+    ("silence list", REASONS, "json"),
+    ("silence add all --for 2h --reason [/]", ["[/]"], "json"),
+    ("silence add all interface-down interface=[/] --for 2h --reason why", ["interface=[/]"], "json"),
+    ("expected list", REASONS, "json"),
+    ("expected add host-0 interface-down interface=[/] --reason [b]", ["interface=[/]", "[b]"], "json"),
+    ("sweep", NAMES, "json"),
+    ("sweep s-0 --once", NAMES[:1], ""),
+    ("halt --reason [/]", ["[/]"], "json"),
+    ("resume", (), "json"),
+    ("audit list --last 500", REASONS, "json"),
+    ("audit show c0000003", NAMES[3:4], "json"),
+    ("audit verify", (), "json"),
+    ("doctor none", (), "json"),
+    ("people list", (), "json"),
+    ("init --yes", (), ""),
+    ("playbooks list", NAMES, "json"),
+    ("playbooks lint", (), ""),
+    ("playbooks test", (), ""),
+    ("playbooks show odd-0", (), ""),
+    ("record host-2 socket-fds", NAMES[2:3], ""),
+)
+"""Each command, the names that it must show, and its other format."""
+NO_COMMANDS = frozenset({
+    "approve", "propose", "revert", "changes settle", "silence end", "expected remove",  # print as `deny` and `add` do
+    "diagnose", "hosts", "rollback",  # the same functions as `run`, `inventory list` and `revert`
+    "runbooks",  # needs a host with declarations; it prints `Text` from `sanitize_text`
+    "path",  # needs hosts that answer
+    "audit export", "gate script",  # print a file, exact when piped: `terminal.print_file`
+    "people add", "people remove",  # print a patch: `terminal.print_file`
+    "backup", "restore", "migrate", "settings", "serve", "worker", "demo", "manual", "mcp",  # print no names
+    "playbooks docs", "playbooks facts", "playbooks fetch", "playbooks schema", "actions list", "actions show",
+})  # fmt: skip
+
+
+def list_commands(group: Any, above: str = "") -> Iterator[str]:
+    for name, command in group.commands.items():
+        yield from list_commands(command, f"{name} ") if hasattr(command, "commands") else (f"{above}{name}",)
+
+
+def test_every_command_is_classified_as_printing_names_or_not() -> None:
+    known = {
+        name for name in list_commands(get_command(cli)) for words, *_ in COMMANDS if f"{words} ".startswith(f"{name} ")
+    }
+    assert known | NO_COMMANDS == set(list_commands(get_command(cli)))
+
+
+@pytest.fixture(scope="module")
+def installation(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """An installation in which everything that somebody can name has each of the names once."""
+    installation = tmp_path_factory.mktemp("named")
+    (installation / "playbooks").mkdir()
+    (installation / "inventory").mkdir()
+    hosts, sweeps = {}, {}
+    tape = load_recording((RECORDINGS / "node-4.yaml").read_text(), "node-4.yaml")
+    for number, name in enumerate(NAMES):
+        probes = {
+            probe: tuple(
+                replace(reading, text=rename(reading.text, "(legacy-api)", f"({name})")) for reading in readings
+            )
+            for probe, readings in tape.probes.items()
+        }
+        (installation / "inventory" / f"{number}.yaml").write_text(
+            dump_recording(tape.model_copy(update={"probes": probes}))
+        )
+        hosts[f"host-{number}"] = {"transport": "replay", "recording": f"{number}.yaml", "labels": {"by": name}}
+        sweeps[f"s-{number}"] = {"every": "1h", "target": f"host-{number}", "title": name, "playbooks": ["socket-fds"]}
+        finding = {"id": f"odd-{number}", "title": name, "when": "false", "severity": "info", "say": "x"}
+        book = {"name": f"odd-{number}", "title": name, "about": name, "probes": ["clock"], "findings": [finding]}
+        (installation / "playbooks" / f"odd-{number}.yaml").write_text(yaml.safe_dump(book))
+    for book in ("socket-fds", "acceptors", "listen-queue", "retransmits", "syn-flood", "tcp-memory"):
+        (installation / "playbooks" / f"{book}.yaml").write_text((ROOT / "playbooks" / f"{book}.yaml").read_text())
+    (installation / "inventory" / "hosts.yaml").write_text(yaml.safe_dump({"hosts": hosts}))
+    (installation / "inventory" / "sweeps.yaml").write_text(yaml.safe_dump({"sweeps": sweeps}))
+    (installation / "inventory" / "policy.yaml").write_text(POLICY.replace("ME", terminal_actor().id))
+    asyncio.run(_fill_store(installation))
+    return installation
+
+
+POLICY = """\
+people: {me: {terminal: ME}}
+groups: {net-oncall: [me]}
+rules: [{hosts: all, risk: [low, medium, high], approve: {people: 1, from: [net-oncall], ttl: 30m}}]
+halt: {people: 1}
+"""
+
+
+async def _fill_store(installation: Path) -> None:
+    chosen = load_settings({"state": installation / "state", "inventory": installation / "inventory"}, environ={})
+    async with open_app(chosen) as app:
+        me, now = await app.directory.get_account(terminal_actor().key), app.clock.now()
+        for name in REASONS:
+            await app.operations.halt(me, name)
+            await app.silence_service().add(SilenceRequest("all", "*", 3600, name), me)
+            unused = join_words(["interface-down", f"interface={sanitize_text(name)}"])
+            await app.silence_service().add(SilenceRequest("host-0", unused, None, name), me)
+        await app.operations.resume(me)
+        for number, name in enumerate(NAMES):
+            made = build_change(
+                id=f"c{number:07}",
+                host=f"host-{number}",
+                plan=make_plan().model_copy(update={"summary": name}),
+                now=now,
+            )
+            asked = create_proposal(
+                made, make_conditions(now, host=app.inventory.hosts[made.host]), requester=me.actor.key
+            )
+            assert isinstance(asked, Transitioned)
+            await app.store.create(asked.record, asked.events)
+            used = Measure(id="process-descriptors", playbook="socket-fds", scope={"process": name}, value=3)
+            fault = Fault(
+                host=made.host, fingerprint="f", id="close-wait-leak", playbook="socket-fds", severity=Severity.WARNING,
+                summary=name, stage=FaultStage.OPEN, first=now, since=now, last=now,
+            )  # fmt: skip
+            seen = HostReport(host=made.host, status=Status.OK, measures=(used,))
+            await app.store.history.save_results(VisitResults(now, f"r{number}", [seen], [fault]))
+
+
+@pytest.fixture
+def netdiag(installation: Path, monkeypatch: pytest.MonkeyPatch, restored_logs: None) -> Callable[[str], Any]:
+    """Run a command there. Its lines are not wrapped."""
+    for name, value in {"STATE": "state", "INVENTORY": "inventory", "PLAYBOOKS": "playbooks"}.items():
+        monkeypatch.setenv(f"NETDIAG_{name}", str(installation / value))
+    monkeypatch.setattr(terminal, "WIDTH_WHEN_PIPED", 2_000)
+    return lambda words: CliRunner().invoke(cli, words.split(" "))
+
+
+@pytest.mark.parametrize(("words", "names", "other"), COMMANDS, ids=[words for words, _, _ in COMMANDS])
+def test_a_command_shows_every_name_as_text(
+    netdiag: Callable[[str], Any], words: str, names: Sequence[str], other: str
+) -> None:
+    done = netdiag(words)
+    assert done.exception is None or isinstance(done.exception, SystemExit), done.exception
+    assert find_control_characters(done.output) == []
+    assert [name for name in names if shown(name) not in squeeze(done.stdout)] == []
+    if other:
+        again = netdiag(f"{words} --format {other}")
+        assert find_control_characters(again.output) == []
+        output = squeeze(" ".join(texts(json.loads(again.stdout))))
+        assert [name for name in names if squeeze(name) not in output and shown(name) not in output] == []
+
+
+def test_errors_and_files_are_printed_without_terminal_control_sequences(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    text = "\n".join(NAMES)
+    terminal.print_file(text)
+    assert capsys.readouterr().out == text, "exact when piped"
+    monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
+    for say in (terminal.print_file, terminal.print_line, terminal.print_error, terminal.print_note):
+        say(text)
+        printed = capsys.readouterr()
+        assert find_control_characters(printed.out + printed.err) == []
+        assert [name for name in NAMES if shown(name) not in squeeze(printed.out + printed.err)] == []
+
+
+# --- the other ways out -----------------------------------------------------------------------------------------------
+
+
+def test_slack_gets_every_name_as_text(netdiag: Callable[[str], Any]) -> None:
+    report = Report.model_validate_json(netdiag("run all socket-fds --format json").stdout)
+    evidence = [message for host in report.hosts for message in host_messages(host, report)]
+    for message in (report_message(report), *evidence):
+        assert find_unescaped_markup(message.text, message.blocks, frozenset({report.asker})) == []
+    output = squeeze(" ".join([*texts([join_runs(message.blocks) for message in evidence]), full_report_text(report)]))
+    assert [name for name in NAMES if shown(name) not in output] == []
+
+
+def test_check_and_script_output_is_sanitized() -> None:
+    change = make_change("script.run", make_plan().model_copy(update={"runs": ("/opt/fix",)}))
+    for name in REASONS:
+        line = escape_false_breaks(name.replace("\n", " "))
+        facts = PROBES["checks"].parse([Reading(text=f"check a 2 {line}|'{line}'=1\ncheck b 3 {line}|\n")], {})
+        assert all(text.isprintable() for text in (facts.results["a"].output, *facts.results["a"].metrics))
+        assert facts.unknown["b"].isprintable()
+        output = read_script_output([["output", "run", "1", name.encode(errors="replace").hex()]])
+        assert output.replace("\n", "").isprintable()
+        message = build_output_message(ChangeRecord(change=change, digest="", output=output))
+        assert find_unescaped_markup(message.text, message.blocks) == []
+
+
+@pytest.mark.parametrize("name", REASONS, ids=ascii)
+def test_slack_gets_an_expected_finding_and_a_watch_as_text(name: str) -> None:
+    found = fake_slack.make_finding(title=name, harm=name, scope={"rule": name})
+    sick = fake_slack.host(status=Status.CRITICAL, findings=(found,))
+    (candidate,) = list_candidates([sick])
+    entry = Silence("s1", sick.host, candidate.findings, "terminal:me", name, fake_slack.NOW, FOREVER)
+    accepted = separate_expected(sick, Host(name=sick.host, address="192.0.2.1"), [entry], (), fake_slack.NOW)
+    assert accepted.expected
+    parts = [
+        build_expected_form([candidate], candidate, EvidenceOrigin("r1", "C1", "1.1"))["blocks"],
+        format_expected([entry], "/netdiag").blocks,
+        list(build_expected_lines(build_verdict(fake_slack.make_report(accepted)))),
+        build_watch_summary(merge_visits([fake_slack.make_report(sick)])),
+    ]
+    for blocks in parts:
+        assert blocks
+        assert find_unescaped_markup("", blocks) == []
+
+
+@pytest.mark.parametrize("name", NAMES, ids=ascii)
+def test_a_generated_page_shows_a_name_as_text(name: str) -> None:
+    parsed = MarkdownIt().enable(["table", "strikethrough"]).parse(f"- {format_prose(f'a {name} b')}")
+    parts = [part for token in parsed for part in token.children or ()]
+    assert {part.type for part in parts} <= {"text", "code_inline"}, "code between backticks stays code"
+    assert squeeze("".join(part.content for part in parts)) == squeeze(f"a{sanitize_text(name)}b").replace("`", "")
+
+
+@pytest.mark.parametrize("name", NAMES, ids=ascii)
+def test_prometheus_reads_a_name_as_one_label(name: str) -> None:
+    metrics = Metrics()
+    metrics.set("sweep_missed", 3, sweep=name)
+    families = text_string_to_metric_families(generate_latest(metrics.registry).decode())
+    samples = [sample for family in families for sample in family.samples if sample.name == "netdiag_sweep_missed"]
+    assert [(sample.labels, sample.value) for sample in samples] == [({"sweep": name}, 3)]
+
+
+@pytest.mark.usefixtures("netdiag")
+@pytest.mark.parametrize("form", ["console", "json"])
+@pytest.mark.parametrize("name", NAMES, ids=ascii)
+def test_name_cannot_forge_a_log_entry(name: str, form: str, capsys: pytest.CaptureFixture[str]) -> None:
+    configure_logging(load_settings({"log_format": form}, environ={}))
+    structlog.get_logger().warning("odd", said=name, several=[name])
+    structlog.get_logger().error("failed", exc_info=ValueError(name))
+    printed = capsys.readouterr().err
+    assert find_control_characters(printed) == []
+    assert len(re.findall(r"(?m)^\S", printed)) == 2, "what belongs to an entry is indented"
+
+
+def test_chart_draws_unusual_names_without_errors() -> None:
+    from bot.adapters.chart.canvas import Canvas  # takes a second, which every test process would spend
+
+    canvas = Canvas(1)
+    blank = canvas.png()
+    for number, name in enumerate(REASONS):
+        canvas.write(0.5, number / len(REASONS), name)
+    assert canvas.png() != blank
