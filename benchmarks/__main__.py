@@ -45,7 +45,8 @@ def main(argv: Sequence[str] | None = None) -> int:
             print(f"no benchmark {name!r}{suggest_name(name, list_benchmarks())}; `--list` shows all", file=sys.stderr)
         return 2
     signal.signal(signal.SIGTERM, _exit_normally)
-    machine, started = describe_machine(), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    machine = describe_machine()
+    started = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
     show: Callable[[Outcome], str] = _outcome_as_markdown if args.markdown else _outcome_as_text
     print(_format_machine(machine, as_markdown=args.markdown), flush=True)
     outcomes = []

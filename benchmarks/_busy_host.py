@@ -80,9 +80,10 @@ def _fill_namespace(
         bring_up_loopback()
     server = socket.create_server(("127.0.0.1", 80), backlog=100)
     for number in range(process_count):
-        descriptors = (
-            _open_leaked_sockets(leaked, server) if number < leaks else _open_descriptors(sockets_per_process, server)
-        )
+        if number < leaks:
+            descriptors = _open_leaked_sockets(leaked, server)
+        else:
+            descriptors = _open_descriptors(sockets_per_process, server)
         subprocess.Popen(_SLEEP, pass_fds=descriptors, stdin=subprocess.DEVNULL)
         for descriptor in descriptors:
             os.close(descriptor)

@@ -94,7 +94,8 @@ def replace_tables(page: str, name: str, tables: Iterable[Table], origin: str) -
 
     Raises ValueError if the page has no such marks.
     """
-    begin, end = f"<!-- figures: {name} -->", "<!-- /figures -->"
+    begin = f"<!-- figures: {name} -->"
+    end = "<!-- /figures -->"
     before, found, rest = page.partition(begin)
     _, closed, after = rest.partition(end)
     if not found or not closed:

@@ -29,7 +29,9 @@ def missing_requirement(tools: Mapping[str, str] | None = None) -> str | None:
     if missing:
         return f"{', '.join(missing)} missing; install: {' '.join(sorted(set(missing.values())))}"
     result = subprocess.run([*_UNSHARE, "true"], capture_output=True, text=True, timeout=30, check=False)
-    return f"this machine does not allow new namespaces: {result.stderr.strip()[-200:]}" if result.returncode else None
+    if result.returncode:
+        return f"this machine does not allow new namespaces: {result.stderr.strip()[-200:]}"
+    return None
 
 
 @contextmanager

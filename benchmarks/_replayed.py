@@ -42,11 +42,15 @@ from bot.engine.sweep.sweeper import Sweeper
 from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
 from netdiag_demo.fleet.replay import RECORDINGS
 
-LOAD, EVALUATE, COMPARE = "load the inventory", "parse and judge", "compare hosts"
-FIRST, SECOND = "store the first run", "store the second run, with its digest"
+LOAD = "load the inventory"
+EVALUATE = "parse and judge"
+COMPARE = "compare hosts"
+FIRST = "store the first run"
+SECOND = "store the second run, with its digest"
 STATES = {"healthy": ("node-1", "node-2"), "faulty": ("node-3", "node-4")}
 """The recordings that the hosts replay in turn."""
-HOSTS_PER_NETWORK, HOSTS_PER_GROUP = 200, 40
+HOSTS_PER_NETWORK = 200
+HOSTS_PER_GROUP = 40
 SHARED_FIELDS = frozenset({"coverage", "settings", "id", "playbook", "title", "unit", "limit", "notable", "at_limit"})
 """The fields of a report, a finding and a measure that do not depend on the host."""
 LONG_NUMBER = re.compile(r"\b\d{3,}\b")
@@ -100,9 +104,9 @@ class ReaddressingShell:
         del fresh, silence  # a recording has no connection
         with self.meter.pause():
             result = await self.inner.run(host, program, deadline=deadline, max_bytes=max_bytes)
-            return (
-                result if isinstance(result, HostFailure) else replace(result, stdout=_readdress(result.stdout, host))
-            )
+            if isinstance(result, HostFailure):
+                return result
+            return replace(result, stdout=_readdress(result.stdout, host))
 
     async def close(self) -> None:
         await self.inner.close()

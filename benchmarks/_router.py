@@ -35,7 +35,8 @@ def start_routing(entries: int) -> None:
     subprocess.run(["sh", "-ec", _SETUP, "sh", sys.executable, _SYSLOG], check=True, stdout=subprocess.DEVNULL)
     with socket.create_server(("0.0.0.0", 81)) as server:
         for number in range(entries):
-            address, port = f"127.0.1.{1 + number // _PER_ADDRESS}", 10_000 + number % _PER_ADDRESS
+            address = f"127.0.1.{1 + number // _PER_ADDRESS}"
+            port = 10_000 + number % _PER_ADDRESS
             unreplied = number % UNREPLIED_EVERY == 0
             with socket.socket(type=socket.SOCK_DGRAM if unreplied else socket.SOCK_STREAM) as client:
                 client.bind((address, port))

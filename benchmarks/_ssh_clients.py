@@ -100,7 +100,8 @@ def _start_ssh(directory: Path, addresses: Sequence[str], *, master: bool) -> tu
     argv += ["-o", f"UserKnownHostsFile={directory}/known_hosts", "-o", "GlobalKnownHostsFile=/dev/null"]
     if master:
         argv += ["-o", f"ControlPath={directory}/c-%h", "-o", "ControlMaster=auto", "-o", "ControlPersist=300"]
-    out, names = directory / "out", "\n".join(addresses).encode()
+    out = directory / "out"
+    names = "\n".join(addresses).encode()
 
     def visit(program: str) -> int:
         (directory / "program").write_text(program)
@@ -160,14 +161,17 @@ def main() -> None:
     """Run rounds on request. A request is a line of JSON with `mode` (warm or cold) and `program`; the answer is one
     with `wall`, `cpu` and `good` (complete answers).
     """
-    peer, directory, count = sys.argv[1], Path(sys.argv[2]), int(sys.argv[3])
+    peer = sys.argv[1]
+    directory = Path(sys.argv[2])
+    count = int(sys.argv[3])
     addresses = [host_address(number) for number in range(count)]
     warm = None
     for line in sys.stdin:
         request = json.loads(line)
         if request["mode"] == "warm" and warm is None:
             warm = CLIENTS[peer](directory, addresses)
-        cpu, started = _cpu_seconds(directory), time.perf_counter()
+        cpu = _cpu_seconds(directory)
+        started = time.perf_counter()
         run, close = warm or CLIENTS[peer](directory, addresses)
         completed = run(request["program"])
         sample = {"wall": time.perf_counter() - started, "cpu": _cpu_seconds(directory) - cpu, "good": completed}

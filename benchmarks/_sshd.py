@@ -76,7 +76,10 @@ class SshdFleet:
         )
         if "PerSourcePenalties" in result.stderr:  # sshd before 9.8 does not know this option
             (self.directory / "config").write_text(config.replace("PerSourcePenalties no\n", ""))
-        join = f'echo $$ >{self._group}/cgroup.procs; exec "$@"' if self._group else 'exec "$@"'
+        if self._group:
+            join = f'echo $$ >{self._group}/cgroup.procs; exec "$@"'
+        else:
+            join = 'exec "$@"'
         log = (self.directory / "log").open("wb")
         server = subprocess.Popen(
             ["sh", "-c", join, "sh", SSHD, "-D", "-e", "-f", self.directory / "config"],

@@ -58,7 +58,8 @@ async def run_role(role: str, directory: Path, url: str) -> None:
             app.operations.observer, shell=DelayedShell(ReaddressingShell(app.shell, Meter()), directory / "visits")
         )
         if role == "work":
-            store, concurrency = app.store, app.settings.concurrency
+            store = app.store
+            concurrency = app.settings.concurrency
             reader = BatchReader(app.inventory, app.operations.playbooks, observer, store, store.history, concurrency)
             await work(url, reader, "bench")
         print(json.dumps(await _lead(app, observer)))
@@ -70,7 +71,8 @@ async def _lead(app: App, observer: Any) -> dict[str, Any]:
     assert isinstance(sweeper, Sweeper)
     sweeper.observer = observer
     sweep_run = await claim_manual_run(context, SWEEP)
-    started, cpu_before = time.monotonic(), time.process_time()
+    started = time.monotonic()
+    cpu_before = time.process_time()
     finished_run = await sweeper.run(SWEEP, sweep_run)
     assert finished_run.digest is not None
     return {

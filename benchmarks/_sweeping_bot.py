@@ -92,7 +92,8 @@ async def serve(directory: Path) -> None:
     async with open_app(load_settings(overrides, os.environ), is_service=True) as app:
         shell = RecordedHosts(ReaddressingShell(app.shell, Meter()))
         observer = replace(app.operations.observer, shell=shell)
-        app.change_service.shell, app.change_service.observer = shell, observer
+        app.change_service.shell = shell
+        app.change_service.observer = observer
         app.file_watcher.start()
         await run_bot(
             replace(app, operations=replace(app.operations, observer=observer)), stop=stop, ready=asyncio.Event()

@@ -21,13 +21,15 @@ def time_run(place: Path, window: float, *, bare: bool) -> dict[str, float]:
     command = [sys.executable, "-m", "bot", "run", "web-1", f"--window={window}", "--state=state", "-i", "hosts.yaml"]
     if bare:
         command = [sys.executable, "-m", "benchmarks._bare_run", host_address(0), str(PORT), str(window)]
-    before, started = resource.getrusage(resource.RUSAGE_CHILDREN), time.monotonic()
+    before = resource.getrusage(resource.RUSAGE_CHILDREN)
+    started = time.monotonic()
     with subprocess.Popen(command, cwd=place, env=environment, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None
         report = process.stdout.read(1)
         printed = time.monotonic() - started
         report += process.stdout.read()
-    exited, after = time.monotonic() - started, resource.getrusage(resource.RUSAGE_CHILDREN)
+    exited = time.monotonic() - started
+    after = resource.getrusage(resource.RUSAGE_CHILDREN)
     if "checks" not in report:
         raise RuntimeError(f"the host was not diagnosed: {report}")
     cpu = after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime

@@ -24,9 +24,13 @@ from netdiag_demo.slack import LocalSlack, StoredMessage
 from netdiag_demo.slack.outcome import Outcome
 
 TITLE = "Slack response time during a sweep, on an overloaded machine"
-SIZE, QUICK_SIZE = 1_000, 100
+SIZE = 1_000
+QUICK_SIZE = 100
 ROUNDS = 15
-REQUESTER, APPROVER, CHANNEL, SWEEP_CHANNEL = "alice", "bob", "#netops", "#netdiag-audit"
+REQUESTER = "alice"
+APPROVER = "bob"
+CHANNEL = "#netops"
+SWEEP_CHANNEL = "#netdiag-audit"
 LOAD = 9
 """Processes that compete for the processors, at least."""
 TIMEOUT = 300.0
@@ -59,7 +63,8 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
 
 
 async def _measure_waits(effort: Effort, on_progress: ProgressPrinter) -> Result:
-    rounds, size = effort.rounds(ROUNDS), QUICK_SIZE if effort.quick else SIZE
+    rounds = effort.rounds(ROUNDS)
+    size = QUICK_SIZE if effort.quick else SIZE
     samples: dict[str, list[Latency]] = {"`/netdiag db-1`": [], "*Approve*": []}
     loads = []
     with tempfile.TemporaryDirectory(prefix="netdiag-answers-") as directory:
@@ -82,7 +87,8 @@ async def _measure_waits(effort: Effort, on_progress: ProgressPrinter) -> Result
 
 
 def _result_row(action: str, waits: Sequence[Latency]) -> tuple[str, ...]:
-    acknowledged, first = [wait.acknowledged for wait in waits], [wait.first for wait in waits]
+    acknowledged = [wait.acknowledged for wait in waits]
+    first = [wait.first for wait in waits]
     failed = sum(not wait.taken for wait in waits)
     return action, format_spread(acknowledged, 2), format_spread(first, 2), str(failed)
 

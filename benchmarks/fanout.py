@@ -84,7 +84,10 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Measure every scene, with the clients in turns."""
     comparisons = QUICK_COMPARISONS if effort.quick else COMPARISONS
     programs = {"short command": f"{SHORT}\necho {END_MARK.decode()}\n", "visit": _compose_visit()}
-    skipped = [] if find_spec("pssh") else ["parallel-ssh: not installed here (pip install parallel-ssh)"]
+    if find_spec("pssh"):
+        skipped = []
+    else:
+        skipped = ["parallel-ssh: not installed here (pip install parallel-ssh)"]
     rows: list[tuple[str, ...]] = []
     samples: dict[str, Any] = {}
     max_hosts = str(max(comparison.hosts for comparison in comparisons))
@@ -130,7 +133,8 @@ def _run_rounds(
         if round_number:
             walls = ", ".join(f"{peer} {measured[-1]['wall']:.2f} s" for peer, measured in by_client.items())
             on_progress(
-                f"{comparison.program}, {comparison.mode}, {comparison.hosts} hosts, round {round_number} of {rounds}: {walls}"
+                f"{comparison.program}, {comparison.mode}, {comparison.hosts} hosts, "
+                f"round {round_number} of {rounds}: {walls}"
             )
     fleet.request(do="stop")
     return by_client
@@ -142,7 +146,10 @@ def _result_rows(
     ours = by_client["netdiag"]
     for peer, theirs in by_client.items():
         answered = min(sample["good"] for sample in [*theirs, *ours])
-        ratio = "1" if peer == "netdiag" else format_ratios([r["wall"] for r in theirs], [r["wall"] for r in ours])
+        if peer == "netdiag":
+            ratio = "1"
+        else:
+            ratio = format_ratios([r["wall"] for r in theirs], [r["wall"] for r in ours])
         yield (
             f"{comparison.program}, {comparison.hosts} hosts, {comparison.mode}",
             peer,

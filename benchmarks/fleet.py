@@ -15,7 +15,8 @@ from benchmarks._figures import Result, Table, format_number
 
 TITLE = "CPU and memory of a sweep, by the size of the fleet"
 STATES = ("healthy", "faulty")
-SIZES, QUICK = (100, 1_000), (10, 100)
+SIZES = (100, 1_000)
+QUICK = (10, 100)
 ROUNDS = 1
 ROOT = Path(__file__).parents[1]
 
@@ -25,7 +26,9 @@ Figures = Mapping[str, Mapping[str, float]]
 
 def missing() -> str | None:
     """Why this benchmark cannot run here, or None."""
-    return None if Path("/proc/self/clear_refs").exists() else "peak memory needs Linux's /proc"
+    if Path("/proc/self/clear_refs").exists():
+        return None
+    return "peak memory needs Linux's /proc"
 
 
 def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:

@@ -29,7 +29,8 @@ SIZES = (
     HostSize(300, 20_000, 200, traffic=True),
     HostSize(3_000, 50_000, 200),
 )
-ROUNDS, ROUNDS_BIG = 9, 1
+ROUNDS = 9
+ROUNDS_BIG = 1
 BIG = 1_000  # processes
 SHELLS = ("sh", "bash", "busybox sh")
 """The shells that are `sh` on Debian, Red Hat and Alpine. They are compared on the typical host."""

@@ -108,7 +108,8 @@ async def _measure(rounds: int, on_progress: ProgressPrinter) -> Result:
 
 
 async def _trace(service: PathService, destination: str) -> dict[str, Any]:
-    before, started = resource.getrusage(resource.RUSAGE_CHILDREN), time.monotonic()
+    before = resource.getrusage(resource.RUSAGE_CHILDREN)
+    started = time.monotonic()
     shown: dict[int, float] = {}
 
     def on_progress(step: RunProgress) -> None:

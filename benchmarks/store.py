@@ -19,13 +19,17 @@ from bot.engine.ports.store import VisitResults
 
 TITLE = "size of the store, with pod churn"
 FLEET = 500
-START, INTERVAL, SWEEPS_PER_DAY = datetime(2026, 1, 1, tzinfo=UTC), timedelta(minutes=15), 96
-DAYS, QUICK_DAYS = 365, 3
+START = datetime(2026, 1, 1, tzinfo=UTC)
+INTERVAL = timedelta(minutes=15)
+SWEEPS_PER_DAY = 96
+DAYS = 365
+QUICK_DAYS = 3
 DETAILED_DAYS = 95
 """Anything older is one point per series and day however often it was measured, so earlier days get one sweep each."""
 POD_LIFETIMES = (7 * SWEEPS_PER_DAY,) * 20 + (4,) * 10
 """For each pod of the node, the number of sweeps after which a pod with a new name replaces it."""
-PROCESSES, LISTENERS = 20, 8
+PROCESSES = 20
+LISTENERS = 8
 HOST_MEASURES = (
     *("open-files", "softnet-drops", "tcp-sockets-allocated", "tcp-orphans", "tcp-memory-pages", "udp-memory-pages"),
     *("neighbour-entries", "conntrack-entries", "retransmitted-share"),
@@ -51,10 +55,12 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
 async def _simulate(state: Path, days: int, on_progress: ProgressPrinter) -> int:
     """The growth of the database in bytes."""
     store = await Store.open(state, SystemClock())
-    empty, rng = _read_size(state), random.Random(1)
+    empty = _read_size(state)
+    rng = random.Random(1)
     try:
         for day in range(days):
-            first, count = day * SWEEPS_PER_DAY, SWEEPS_PER_DAY if day >= days - DETAILED_DAYS else 1
+            first = day * SWEEPS_PER_DAY
+            count = SWEEPS_PER_DAY if day >= days - DETAILED_DAYS else 1
             for sweep in range(first, first + count):
                 report = HostReport(host="node-123", status=Status.OK, measures=tuple(_list_measures(sweep, rng)))
                 run = f"r{rng.getrandbits(40):010x}"

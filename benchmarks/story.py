@@ -33,7 +33,8 @@ from netdiag_demo.slack import LocalSlack
 from netdiag_demo.slack.model import Json
 
 TITLE = "response time in Slack"
-CHANNEL, REQUESTER = "#netops", "alice"
+CHANNEL = "#netops"
+REQUESTER = "alice"
 ROUNDS = 7
 TIMEOUT = 60.0
 # The command, its hosts, and whether a proposal must follow.
@@ -92,7 +93,8 @@ async def _measure_commands(effort: Effort, on_progress: ProgressPrinter) -> Res
                     times = await _run_command(page, relays, command)
                     by_command.setdefault((command[0], connection), []).append(times)
                     on_progress(
-                        f"round {round_number + 1}: {command[0]}, {connection}: verdict after {times.verdict:.2f} s, {times.trips} trips"
+                        f"round {round_number + 1}: {command[0]}, {connection}: "
+                        f"verdict after {times.verdict:.2f} s, {times.trips} trips"
                     )
     rows = tuple(_result_row(command, connection, times) for (command, connection), times in by_command.items())
     head = ("Command", "Connection", "First reply (s)", "Result (s)", "Round trips", "kB sent / received")
@@ -115,7 +117,9 @@ def _result_row(command: str, connection: str, times: Sequence[CommandTimes]) ->
 
 
 def _format_range(counts: Sequence[int]) -> str:
-    return f"{min(counts)}" if min(counts) == max(counts) else f"{min(counts)}-{max(counts)}"
+    if min(counts) == max(counts):
+        return f"{min(counts)}"
+    return f"{min(counts)}-{max(counts)}"
 
 
 class _RequesterPage:
@@ -165,7 +169,8 @@ async def _run_slack_and_bot() -> AsyncIterator[tuple[_RequesterPage, Mapping[st
             slack_api_url=slack.api_url,
         )
         app = await stack.enter_async_context(open_app(settings))
-        stop, ready = asyncio.Event(), asyncio.Event()
+        stop = asyncio.Event()
+        ready = asyncio.Event()
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(run_bot(app, stop=stop, ready=ready))
             page = _RequesterPage(slack)
@@ -192,7 +197,8 @@ async def _run_command(
 ) -> CommandTimes:
     """Type a command as a person does, and wait until the bot has posted everything."""
     typed, hosts, proposes = command
-    slack, start = page.slack, len(page.received)
+    slack = page.slack
+    start = len(page.received)
     before = {name: relays[name].counts for name in hosts}
     started = slack.state.ids.now()
     outcome = await slack.command(REQUESTER, CHANNEL, typed)
@@ -207,11 +213,10 @@ async def _run_command(
     used = [relays[name].counts.since(before[name]) for name in hosts]
     if "no answer" in answer["text"]:
         raise RuntimeError(f"{typed}: {answer['text']}")
-    card = (
-        (await page.wait_for_message(start, lambda message: _is_proposal_card(message, answer["ts"])))[0]
-        if proposes
-        else None
-    )
+    if proposes:
+        card = (await page.wait_for_message(start, lambda message: _is_proposal_card(message, answer["ts"])))[0]
+    else:
+        card = None
     await _wait_until_quiet(slack)
     busiest = max(used, key=lambda tally: tally.round_trips, default=TrafficCount())
     return CommandTimes(

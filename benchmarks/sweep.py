@@ -18,7 +18,9 @@ from benchmarks.answers import diagnose_and_approve, run_bot
 from netdiag_demo.slack import LocalSlack
 
 TITLE = "a sweep of 10,000 hosts by one bot"
-HOSTS, QUICK_HOSTS, BASELINE_HOSTS = 10_000, 1_000, 512
+HOSTS = 10_000
+QUICK_HOSTS = 1_000
+BASELINE_HOSTS = 512
 MAX_DIAGNOSES, PAUSE = 15, 5.0
 """The most diagnoses that are requested during a sweep, and the seconds between them."""
 TIMEOUT = 1_200
@@ -38,7 +40,9 @@ class _Sweep:
 
 def missing() -> str | None:
     """Why this benchmark cannot run here, or None."""
-    return None if Path("/proc/self/status").exists() else "peak memory needs Linux's /proc"
+    if Path("/proc/self/status").exists():
+        return None
+    return "peak memory needs Linux's /proc"
 
 
 def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:

@@ -21,7 +21,8 @@ databases: Any = import_module("tests.adapters.store.databases")
 """Starts the PostgreSQL of Debian's package."""
 TITLE = "A sweep by several workers"
 ROOT = Path(__file__).parents[1]
-HOSTS, QUICK = 2_000, 600
+HOSTS = 2_000
+QUICK = 600
 RUNS = ((4, 1.0, True), (1, 0.5, False))
 """How many workers read which part of the hosts, and whether one of them is killed when half are read."""
 

@@ -141,7 +141,9 @@ class Settings(BaseModel):
         return self._denied
 
     def set_origins(self, origins: Mapping[str, str], unread: Mapping[str, str], denied: Sequence[str] = ()) -> Self:
-        self._origins, self._unread, self._denied = origins, unread, denied
+        self._origins = origins
+        self._unread = unread
+        self._denied = denied
         return self
 
     @field_validator(
@@ -193,7 +195,10 @@ class Settings(BaseModel):
 
     @property
     def own_files(self) -> Path:
-        first = self.inventory if self.inventory.exists() else Path(str(self.inventory).partition(",")[0].strip())
+        if self.inventory.exists():
+            first = self.inventory
+        else:
+            first = Path(str(self.inventory).partition(",")[0].strip())
         return self.config or (first.parent if first.is_file() else first)
 
     @property
@@ -252,7 +257,9 @@ def load_settings(
     }
     if explicit and os.path.isdir(explicit.value):
         sourced["config"] = SourcedValue(Path(explicit.value), explicit.origin)
-    values, unread, denied = _default_values(env, file), {}, []
+    values = _default_values(env, file)
+    unread = {}
+    denied = []
     for key, (value, origin) in sourced.items():
         try:
             values[key] = _expand_paths(key, _resolve_value(value), origin) if key in _PATHS else _resolve_value(value)
@@ -324,13 +331,12 @@ def _default_values(env: Mapping[str, str], file: Path | None) -> dict[str, Any]
 def _find_playbooks(configured: Any, state: Path, *, without_builtin: bool) -> PlaybookDirectories:
     """Layer the configured directories on top of the built-in playbooks. `without_builtin` omits the built-in ones."""
     packaged = find_packaged_playbooks()
-    parts = (
-        configured
-        if isinstance(configured, list | tuple)
-        else [configured]
-        if Path(configured).exists()
-        else str(configured).split(",")
-    )
+    if isinstance(configured, list | tuple):
+        parts = configured
+    elif Path(configured).exists():
+        parts = [configured]
+    else:
+        parts = str(configured).split(",")
     directories = [Path(str(part).strip()) for part in parts]
     custom = [packaged if is_same_directory(directory, packaged) else directory for directory in directories]
     builtin = [] if without_builtin else [packaged]

@@ -143,8 +143,10 @@ CHROMIUM = [
 @pytest.fixture
 def restored_logs() -> Iterator[None]:
     """Restore logging after the test: it was redirected to a stream that is closed then."""
-    root, before = logging.getLogger(), structlog.get_config()
-    handlers, level = root.handlers, root.level
+    root = logging.getLogger()
+    before = structlog.get_config()
+    handlers = root.handlers
+    level = root.level
     yield
     root.handlers = handlers
     root.setLevel(level)

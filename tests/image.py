@@ -130,7 +130,8 @@ async def serve(root: Path, config: Mapping[str, Any]) -> list[str]:
 
 async def watch(bot: asyncio.subprocess.Process, check: list[str], env: Mapping[str, str]) -> list[str]:
     """Ask the health check until it is content, then stop the bot."""
-    started, healthy = time.monotonic(), False
+    started = time.monotonic()
+    healthy = False
     while not healthy and bot.returncode is None and time.monotonic() - started < HEALTH_TIMEOUT:
         process = await asyncio.create_subprocess_exec(*check, env=env, stderr=subprocess.DEVNULL)
         healthy = await process.wait() == 0

@@ -26,7 +26,8 @@ from bot.settings import Settings
 assert commands.__all__, "importing the commands registers them"
 
 DOCS = Path(__file__).parents[1] / "docs"
-BEGIN, END = "<!-- generated -->", "<!-- /generated -->"
+BEGIN = "<!-- generated -->"
+END = "<!-- /generated -->"
 SHARED_OPTIONS = ("--inventory", "--config", "--state")
 TOML_TABLE = re.compile(r"^(slack|pagerduty|http|alerts|metrics|api|retention)_")
 
@@ -92,12 +93,15 @@ def describe_options(params: Iterable[Any]) -> Iterator[str]:
 def write_paragraphs(text: str) -> Iterator[str]:
     for paragraph in filter(str.strip, inspect.cleandoc(text).split("\n\n")):
         items = re.split(r"(?:^|\n)- ", paragraph)
-        yield from (format_prose(items[0]), "") if items[0] else ()
-        yield from (*(f"- {format_prose(item)}" for item in items[1:]), "") if items[1:] else ()
+        if items[0]:
+            yield from (format_prose(items[0]), "")
+        if items[1:]:
+            yield from (*(f"- {format_prose(item)}" for item in items[1:]), "")
 
 
 def describe_settings() -> Iterator[str]:
-    texts, rows = read_field_texts(Settings), []
+    texts = read_field_texts(Settings)
+    rows = []
     for key, field in Settings.model_fields.items():
         bounds = {kind: getattr(rule, kind) for rule in field.metadata for kind in ("ge", "le") if hasattr(rule, kind)}
         notes = [format_prose(texts[key])]

@@ -50,7 +50,8 @@ def _replace_entry(document: str, keys: Sequence[str], value: str | list[str]) -
     assert not mapping.flow_style, f"{keys}: write this mapping in block style"
     marks = {key.value: key.start_mark for key, _ in mapping.value}
     mark = marks.get(keys[-1]) or list(marks.values())[-1]
-    indent, lines = " " * mark.column, document.split("\n")
+    indent = " " * mark.column
+    lines = document.split("\n")
     end = mark.line + 1
     for number in range(end, len(lines)):
         if lines[number].startswith((f"{indent} ", f"{indent}- ")):

@@ -173,7 +173,8 @@ def test_compose_drops_privileges_and_is_read_only() -> None:
 
 
 def test_compose_gives_secrets_by_file_alone(tmp_path: Path) -> None:
-    bot, whole = service(), yaml.safe_load((ROOT / "compose.yaml").read_text())
+    bot = service()
+    whole = yaml.safe_load((ROOT / "compose.yaml").read_text())
     given = bot["environment"]
     assert set(given) <= SETTINGS
     assert set(given) >= GIVEN
@@ -235,7 +236,8 @@ def test_installer_switches_versions_only_after_a_successful_install(tmp_path: P
 
 
 def test_a_bot_that_was_not_restarted_after_an_upgrade_is_found(tmp_path: Path) -> None:
-    place, package = tmp_path / "netdiag", Path("lib/bot/__init__.py")
+    place = tmp_path / "netdiag"
+    package = Path("lib/bot/__init__.py")
     for version in (__version__, "9.9.0"):
         (tmp_path / version / "lib" / "bot").mkdir(parents=True)
         (tmp_path / version / package).write_text(f'__version__ = "{version}"\n')

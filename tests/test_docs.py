@@ -75,7 +75,8 @@ def parse(command: str) -> None:
             assert set(arguments) <= options, f"{command}: no such option"
             return
         assert arguments[0] in at.commands, f"{command}: no command {arguments[0]!r}"
-        at, arguments = at.commands[arguments[0]], arguments[1:]
+        at = at.commands[arguments[0]]
+        arguments = arguments[1:]
     needed = [part for part in at.params if part.param_type_name == "argument" and part.required]
     if arguments and any(arguments[-1] in part.opts for part in at.params):
         arguments.pop()  # `netdiag run --inventory` names the option

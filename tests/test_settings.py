@@ -110,7 +110,8 @@ def test_machine_wide_settings_file_is_the_fallback(tmp_path: Path, monkeypatch:
 def test_settings_load_from_an_inaccessible_working_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """`sudo -u netdiag netdiag doctor` is typed in root's own folder."""
     make_world_readable(tmp_path)
-    closed, machine = tmp_path / "root", tmp_path / "etc" / "netdiag.toml"
+    closed = tmp_path / "root"
+    machine = tmp_path / "etc" / "netdiag.toml"
     closed.mkdir(0o700)
     machine.parent.mkdir()
     machine.write_text("window = 5\n")
@@ -129,7 +130,8 @@ def test_settings_load_from_an_inaccessible_working_directory(tmp_path: Path, mo
 def test_unreadable_slack_secret_is_tolerated_but_an_unreadable_store_url_is_not(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    file, url = tmp_path / "netdiag.toml", tmp_path / "url"
+    file = tmp_path / "netdiag.toml"
+    url = tmp_path / "url"
     url.write_text("postgresql+asyncpg://netdiag:hunter2@db/netdiag\n")
     file.write_text(f'store = "file:{url}"\n[slack]\napp_token = "x"\nbot_token = "file:{tmp_path}/none"\n')
     found = load_settings(environ={"NETDIAG_CONFIG": str(file)})

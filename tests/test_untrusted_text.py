@@ -342,7 +342,8 @@ def installation(tmp_path_factory: pytest.TempPathFactory) -> Path:
     installation = tmp_path_factory.mktemp("named")
     (installation / "playbooks").mkdir()
     (installation / "inventory").mkdir()
-    hosts, sweeps = {}, {}
+    hosts = {}
+    sweeps = {}
     tape = load_recording((RECORDINGS / "node-4.yaml").read_text(), "node-4.yaml")
     for number, name in enumerate(NAMES):
         probes = {
@@ -379,7 +380,8 @@ halt: {people: 1}
 async def _fill_store(installation: Path) -> None:
     chosen = load_settings({"state": installation / "state", "inventory": installation / "inventory"}, environ={})
     async with open_app(chosen) as app:
-        me, now = await app.directory.get_account(terminal_actor().key), app.clock.now()
+        me = await app.directory.get_account(terminal_actor().key)
+        now = app.clock.now()
         for name in REASONS:
             await app.operations.halt(me, name)
             await app.silence_service().add(SilenceRequest("all", "*", 3600, name), me)

@@ -76,18 +76,23 @@ def find_namespace(facts: NetnsFacts, netns: str) -> Namespace | None:
 def require_facts_of_namespace(
     snapshot: Snapshot, netns: str, probe: str, kind: type[F]
 ) -> tuple[Namespace, F] | Refused:
-    netns_facts, facts = require_facts(snapshot, "netns", NetnsFacts), require_facts(snapshot, probe, kind)
+    netns_facts = require_facts(snapshot, "netns", NetnsFacts)
+    facts = require_facts(snapshot, probe, kind)
     if isinstance(netns_facts, Refused):
         return netns_facts
     if isinstance(facts, Refused):
         return facts
     namespace = find_namespace(netns_facts, netns)
-    return (namespace, facts) if namespace else Refused(f"there is no network namespace {netns} on this host")
+    if namespace:
+        return (namespace, facts)
+    return Refused(f"there is no network namespace {netns} on this host")
 
 
 def describe_namespace(label: str, netns: str = "") -> str:
     """Where something is, for a sentence: "on the host", or "in shop (net:[4026532414])"."""
-    return "on the host" if label == "host" else f"in {label}" + (f" (net:[{netns}])" if netns else "")
+    if label == "host":
+        return "on the host"
+    return f"in {label}" + (f" (net:[{netns}])" if netns else "")
 
 
 def format_owner(namespace: Namespace, snapshot: Snapshot) -> str:

@@ -89,7 +89,10 @@ def find_container(name_or_id: str, facts: ContainerEngineFacts) -> Container | 
         for container in facts.containers
         if name_or_id in (container.name, container.service) or container.id.startswith(name_or_id)
     ]
-    hint = f"did you mean {' or '.join(similar[:3])}?" if similar else "; ".join(facts.unseen[:3])
+    if similar:
+        hint = f"did you mean {' or '.join(similar[:3])}?"
+    else:
+        hint = "; ".join(facts.unseen[:3])
     return Refused(f"this host has no Docker or Podman container {name_or_id}" + (hint and f": {hint}"))
 
 
@@ -123,7 +126,8 @@ def _reason_to_refuse(container: Container, facts: ContainerEngineFacts, snapsho
         return f"{container.label} is managed by {orchestrator}, so it must be restarted there"
     if container.user and not re.fullmatch(_TYPES["user"], container.user):
         return f"the owner of {container.label} has no user name"
-    ssh_connection, sockets = read_ssh_connection(snapshot), snapshot.facts("socket_fds")
+    ssh_connection = read_ssh_connection(snapshot)
+    sockets = snapshot.facts("socket_fds")
     processes = sockets.processes if isinstance(sockets, SocketFdsFacts) else ()
     reasons = [
         reason_to_keep_process(process.pid, process.process, ssh_connection)
@@ -168,8 +172,14 @@ def _check_state(container: Container, state: str) -> HostCheck:
 
 def _describe_step(container: Container, first: Container) -> str:
     owner = f" as {container.user}" if container.user else ""
-    unit = ", or restarts its systemd unit if it has one" if container.engine == "podman" else ""
-    reason = "" if container is first else f" It uses the network namespace of {first.label}."
+    if container.engine == "podman":
+        unit = ", or restarts its systemd unit if it has one"
+    else:
+        unit = ""
+    if container is first:
+        reason = ""
+    else:
+        reason = f" It uses the network namespace of {first.label}."
     return f"Runs `{container.engine} restart {container.name}`{owner}{unit}.{reason}"
 
 

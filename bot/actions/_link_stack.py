@@ -89,13 +89,19 @@ def _find_in_other_netns(netns_config: NamespaceConfig, uppers: list[str], new_m
         or not isinstance(netns_facts, NetnsFacts)
     ):
         return ""
-    indexes = {f"if{link.index}": link.name for link in host.links} if isinstance(host, LinksFacts) else {}
+    if isinstance(host, LinksFacts):
+        indexes = {f"if{link.index}": link.name for link in host.links}
+    else:
+        indexes = {}
     for netns, parts in config.namespaces.items():
         links = parts.get("link", {}) if netns != netns_config.namespace.id else {}
         for name in links:
             parent = links.get(f"{name} parent")
             is_foreign = parent is not None and parent not in links
             if is_foreign and indexes.get(str(parent), uppers[0]) in uppers and _is_lowered(links, name, new_mtu):
-                label = netns_facts.namespaces[netns].label if netns in netns_facts.namespaces else netns
+                if netns in netns_facts.namespaces:
+                    label = netns_facts.namespaces[netns].label
+                else:
+                    label = netns
                 return f"{name} {describe_namespace(label)}"
     return ""

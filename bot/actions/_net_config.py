@@ -25,7 +25,8 @@ from bot.probes.logins import LoginsFacts
 from bot.probes.net_config import NetConfigFacts
 from bot.probes.netns import Namespace
 
-READS, READS_LATE = ("netns", "units"), ("net_config_full", "netns", "units", "logins")
+READS = ("netns", "units")
+READS_LATE = ("net_config_full", "netns", "units", "logins")
 Name = Annotated[str, Field(max_length=32, pattern=r"^([A-Za-z0-9_][A-Za-z0-9_.-]*)?$")]
 """An interface, table or protocol name. It cannot start with a dash."""
 WATCH_TRAFFIC = Command("read", f"{TRAFFIC_COMMAND} <verb>", netns=True, types={"verb": "note|check|check-logins"})
@@ -61,11 +62,10 @@ class SshSession:
 
     def refuse_cutting(self, operation: str) -> Refused:
         is_netdiag_session = self.via is None
-        victim = (
-            "netdiag's own connection to this host"
-            if is_netdiag_session
-            else f"an administrator's SSH session from {self.peer}"
-        )
+        if is_netdiag_session:
+            victim = "netdiag's own connection to this host"
+        else:
+            victim = f"an administrator's SSH session from {self.peer}"
         return Refused(f"{operation} could cut {victim}. Make the change from the console")
 
 
@@ -85,8 +85,10 @@ class NamespaceConfig:
         check = HostCheck(
             about=f"{subject} in {label}", argv=(*nsenter, *read_argv), expect=rollback.expected_output, namespace=label
         )
-        where, owner = describe_namespace(label, self.namespace.id), f" in {self.owner}" * bool(self.owner)
-        step, watch = (*nsenter, *forward.argv), (*nsenter, TRAFFIC_COMMAND)
+        where = describe_namespace(label, self.namespace.id)
+        owner = f" in {self.owner}" * bool(self.owner)
+        step = (*nsenter, *forward.argv)
+        watch = (*nsenter, TRAFFIC_COMMAND)
         watched = "SSH sessions" if forward.drops_traffic else "connections"
         return Plan(
             steps=((*watch, "note"), step, (*watch, "check-logins" if forward.drops_traffic else "check")),
@@ -119,24 +121,21 @@ class NamespaceConfig:
 
 
 def find_namespace_config(snapshot: Snapshot, netns: str, *required_parts: str) -> NamespaceConfig | Refused:
-    result, ssh_connection = (
-        require_facts_of_namespace(snapshot, netns, READS_LATE[0], NetConfigFacts),
-        read_ssh_connection(snapshot),
-    )
+    result = require_facts_of_namespace(snapshot, netns, READS_LATE[0], NetConfigFacts)
+    ssh_connection = read_ssh_connection(snapshot)
     if isinstance(result, Refused):
         return result
     if isinstance(ssh_connection, Refused):
         return ssh_connection
-    namespace, parts = result[0], result[1].namespaces.get(result[0].id, {})
+    namespace = result[0]
+    parts = result[1].namespaces.get(result[0].id, {})
     if missing := next((part for part in required_parts if part not in parts), ""):
         return Refused(f"the {missing}s {describe_namespace(namespace.label)} could not be read, or there are too many")
     is_ssh_netns = ssh_connection.netns == namespace.id or (not ssh_connection.netns and namespace.host)
     sessions = _list_sessions(ssh_connection, snapshot) if is_ssh_netns else ()
-    return (
-        sessions
-        if isinstance(sessions, Refused)
-        else NamespaceConfig(namespace, format_owner(namespace, snapshot), parts, sessions)
-    )
+    if isinstance(sessions, Refused):
+        return sessions
+    return NamespaceConfig(namespace, format_owner(namespace, snapshot), parts, sessions)
 
 
 def _list_sessions(ssh_connection: SshConnection, snapshot: Snapshot) -> tuple[SshSession, ...] | Refused:
@@ -145,7 +144,10 @@ def _list_sessions(ssh_connection: SshConnection, snapshot: Snapshot) -> tuple[S
     facts = require_facts(snapshot, "logins", LoginsFacts)
     if isinstance(facts, Refused):
         return facts
-    netdiag_sessions = [SshSession(ssh_connection.peer, ssh_connection.device)] if ssh_connection.port != 0 else []
+    if ssh_connection.port != 0:
+        netdiag_sessions = [SshSession(ssh_connection.peer, ssh_connection.device)]
+    else:
+        netdiag_sessions = []
     others = [
         login for login in facts.logins if (login.peer, login.device) != (ssh_connection.peer, ssh_connection.device)
     ]

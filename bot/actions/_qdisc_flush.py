@@ -70,7 +70,8 @@ def plan_flushes(device: str, queues: Sequence[Qdisc], default_kind: str) -> lis
 
 def _replace_defaults(device: str, queues: Sequence[Qdisc], default_kind: str) -> Flush:
     """Replace the kernel's own root qdisc, or its mq with all children, which `tc` cannot address one by one."""
-    kind, root = queues[0].kind, f"dev {device} root"
+    kind = queues[0].kind
+    root = f"dev {device} root"
     before = tuple(_format_show_prefix(queue) for queue in queues)
     if kind == default_kind:
         return Flush((f"qdisc replace {root} pfifo", f"qdisc del {root}"), before, before)
@@ -84,7 +85,8 @@ def _replace_defaults(device: str, queues: Sequence[Qdisc], default_kind: str) -
 
 
 def _flush_leaf(device: str, queue: Qdisc) -> Flush | None:
-    selector, show_prefix = f"dev {device} {_position(queue)}", _format_show_prefix(queue)
+    selector = f"dev {device} {_position(queue)}"
+    show_prefix = _format_show_prefix(queue)
     if queue.handle == DEFAULT_HANDLE:
         after = (f"qdisc {queue.kind} ",)
         return Flush(

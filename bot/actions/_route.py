@@ -92,14 +92,22 @@ class Route(RouteKey):
         key = (self.to, "table", self.table, "metric", self.priority)
         argv = ("ip", f"-{self.family[-1]}", "route", verb, self.type, *key, *arguments)
         risk = Risk.HIGH if self.to.endswith("/0") else Risk.MEDIUM
-        name = f"route {self.key}: {old_target} → {self.target}" if old_target else f"route {self.key} {self.target}"
+        if old_target:
+            name = f"route {self.key}: {old_target} → {self.target}"
+        else:
+            name = f"route {self.key} {self.target}"
         done_title = name + {"add": " added", "delete": " deleted"}.get(verb, "")
         state = " ".join(filter(None, (self.type, self.via, self.dev, self.src, str(self.mtu or ""))))
-        effect, impact = f"goes {self.target}", f"open connections also go {self.target}"
+        effect = f"goes {self.target}"
+        impact = f"open connections also go {self.target}"
         if verb == "delete":
-            state, effect, impact = "absent", "uses a less specific route", "without one, that traffic fails"
+            state = "absent"
+            effect = "uses a less specific route"
+            impact = "without one, that traffic fails"
         elif self.type != "unicast":
-            effect, impact, risk = "is dropped", f"open connections to {self.to} fail too", Risk.HIGH
+            effect = "is dropped"
+            impact = f"open connections to {self.to} fail too"
+            risk = Risk.HIGH
         drops = verb != "delete" and self.type != "unicast"
         return ConfigStep(
             argv, state, f"{verb} {name}", done_title, f"Traffic to {self.to} {effect}.", impact, risk, drops
@@ -107,7 +115,9 @@ class Route(RouteKey):
 
     @property
     def target(self) -> str:
-        return " ".join(self.list_arguments("via", "dev", "src", "mtu")) if self.type == "unicast" else f"({self.type})"
+        if self.type == "unicast":
+            return " ".join(self.list_arguments("via", "dev", "src", "mtu"))
+        return f"({self.type})"
 
 
 def plan_route(key: RouteKey, new: Route | None, snapshot: Snapshot, *, exists: bool) -> Plan | Refused:
@@ -191,7 +201,10 @@ def selects_session(netns_config: NamespaceConfig, session: SshSession, rule: Ma
     if rule.get("iif", "lo") != "lo" or rule.get("oif"):
         return False
     addresses = netns_config.parts.get("ipv6 address" if ":" in session.peer else "ipv4 address", {})
-    sources = [session.source] if session.source else [address.partition("/")[0].split()[0] for address in addresses]
+    if session.source:
+        sources = [session.source]
+    else:
+        sources = [address.partition("/")[0].split()[0] for address in addresses]
     return ("to" not in rule or match_prefix(rule["to"], session.peer) >= 0) and (
         "src" not in rule or any(match_prefix(rule["src"], source) >= 0 for source in sources)
     )

@@ -66,7 +66,8 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
         + [rule.type] * bool(rule.type)
         + words[type_index:]
     )
-    text, existing = " ".join(words), netns_config.parts[f"ipv{family} rule"].get(str(rule.priority), "").splitlines()
+    text = " ".join(words)
+    existing = netns_config.parts[f"ipv{family} rule"].get(str(rule.priority), "").splitlines()
     name = f"{'IPv6 ' * (family == '6')}rule {rule.priority}: {text}"
     if (text in existing) == add:
         existing_note = f". Priority {rule.priority} has: {'; '.join(existing)}" if existing else ""
@@ -77,13 +78,13 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
         if _affects_session(netns_config, session, parse_rule("", text) or {}, family, add=add):
             return session.refuse_cutting(f"changing {name}")
     risk = Risk.MEDIUM if selectors.keys() - {"table", "proto"} else Risk.HIGH
-    ip, spec = ("ip", f"-{family}", "rule"), ("priority", str(rule.priority), *words)
+    ip = ("ip", f"-{family}", "rule")
+    spec = ("priority", str(rule.priority), *words)
     add_effect = f"Matching packets are {f'routed by table {rule.table}' if rule.table else 'dropped'}."
-    delete_effect, impact = (
-        "Matching packets are routed by the later rules.",
-        "open connections that match are rerouted too",
-    )
-    add_risk, delete_impact = Risk.HIGH if rule.type else risk, "without a later route, their connections fail"
+    delete_effect = "Matching packets are routed by the later rules."
+    impact = "open connections that match are rerouted too"
+    add_risk = Risk.HIGH if rule.type else risk
+    delete_impact = "without a later route, their connections fail"
     add_step = ConfigStep(
         (*ip, "add", *spec), "1", f"add {name}", f"{name} added", add_effect, impact, add_risk, bool(rule.type)
     )
@@ -104,7 +105,10 @@ def _affects_session(
         return False
     if "fwmark" in rule:  # SSH packets are rarely marked; if they are, the automatic rollback applies
         return False
-    route = find_route_to_peer(netns_config, session.peer, rule["table"])[1] if "table" in rule else rule["type"]
+    if "table" in rule:
+        route = find_route_to_peer(netns_config, session.peer, rule["table"])[1]
+    else:
+        route = rule["type"]
     next_hops = re.findall(r"(?:\bvia (\S+) )?dev (\S+)", route)
     return bool(route) and any(session.is_served_by(device, via) for via, device in next_hops) != add
 

@@ -48,8 +48,11 @@ def build_services_probe(changes: Sequence[ServiceParams]) -> Probe[UnitDetailsF
 
 
 def complete_unit(raw_params: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
-    facts, unit = snapshot.facts("units"), f"{raw_params['unit']}.service"
-    return {**raw_params, "unit": unit} if isinstance(facts, UnitsFacts) and unit in facts.units else raw_params
+    facts = snapshot.facts("units")
+    unit = f"{raw_params['unit']}.service"
+    if isinstance(facts, UnitsFacts) and unit in facts.units:
+        return {**raw_params, "unit": unit}
+    return raw_params
 
 
 def list_services(snapshot: Snapshot) -> Sequence[Target]:

@@ -26,7 +26,8 @@ def find_details(name: str, snapshot: Snapshot) -> UnitDetails | None:
 
 def add_config_test(plan: Plan, name: str, snapshot: Snapshot) -> Plan:
     """Begin with the server's own test, or say that there is none. A stopped service has nothing to lose."""
-    facts, details = snapshot.facts("unit_details"), find_details(name, snapshot)
+    facts = snapshot.facts("unit_details")
+    details = find_details(name, snapshot)
     if isinstance(facts, Unknown) and "unit_details" in snapshot.outcomes:
         return _add_note(plan, f"its configuration and dependent units were not checked ({facts.reason})")
     if details is None or details.software not in CONFIG_TESTS:
@@ -66,10 +67,13 @@ def add_affected_units(
     for unit in units:
         if reason := reason_to_keep_service(unit.removesuffix(".socket"), facts, read_ssh_connection(snapshot)):
             return Refused(f"systemd would also stop {unit}, and {reason}", final=True)
-    more = f" and {len(units) - MAX_LISTED_UNITS} more" if len(units) > MAX_LISTED_UNITS else ""
-    return (
-        _prepend_warning(plan, f"systemd also {effect} {', '.join(units[:MAX_LISTED_UNITS])}{more}") if units else plan
-    )
+    if len(units) > MAX_LISTED_UNITS:
+        more = f" and {len(units) - MAX_LISTED_UNITS} more"
+    else:
+        more = ""
+    if units:
+        return _prepend_warning(plan, f"systemd also {effect} {', '.join(units[:MAX_LISTED_UNITS])}{more}")
+    return plan
 
 
 def _add_note(plan: Plan, text: str) -> Plan:

@@ -62,5 +62,6 @@ def _find_last(files: Sequence[SysctlFile | None], key: str) -> Source | None:
 
 
 def _matches(path: str, glob: str) -> bool:
-    parts, patterns = path.split("/"), glob.split("/")
+    parts = path.split("/")
+    patterns = glob.split("/")
     return len(parts) == len(patterns) and all(map(fnmatchcase, parts, patterns))

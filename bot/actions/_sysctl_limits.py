@@ -54,7 +54,10 @@ RISKS: tuple[tuple[str, Risk, str], ...] = (
 
 @dataclass(frozen=True, slots=True)
 class SafeRange:
-    """The safe range of one number. `impact_if_lower` and `impact_if_higher` describe the effect of a lower or a much higher value."""
+    """The safe range of one number.
+
+    `impact_if_lower` and `impact_if_higher` describe the effect of a lower or a much higher value.
+    """
 
     key: str
     minimum: int
@@ -153,7 +156,8 @@ SAFE_RANGES: tuple[SafeRange, ...] = (
 )  # fmt: skip
 
 STRICT_RP_FILTER = ("net.ipv4.conf.*.rp_filter", "1")
-MIN_PORTS, FIRST_EPHEMERAL_PORT = 10_000, 32_768
+MIN_PORTS = 10_000
+FIRST_EPHEMERAL_PORT = 32_768
 MIN_BUFFERS = (4_096, 16_384, 262_144)
 """The lowest values of tcp_rmem and tcp_wmem in bytes. The last limits throughput to 42 Mbit/s at an RTT of 50 ms."""
 MAX_BUFFERS = (1_048_576, 16_777_216, 536_870_912)

@@ -56,13 +56,17 @@ def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
     boot = require_facts(snapshot, "sysctl_boot", SysctlBootFacts)
     if isinstance(boot, Refused):
         return boot
-    path, line = DROP_IN.format(key), f"{key} = {value}"
+    path = DROP_IN.format(key)
+    line = f"{key} = {value}"
     if obstacle := _find_obstacle(boot, path, key, value):
         return Refused(f"{key} cannot be made persistent: {obstacle}")
     old = next((f"{key} = {file.assignments[0].value}" for file in boot.drop_ins if file.path == path), "")
     check = HostCheck(about=path, argv=("sh", "-c", READ_FILE, "sh", path), expect=old or "absent")
     reload = find_reload_source(boot, key)
-    caveat = f"{reload} if someone runs `sysctl -p` or `sysctl --system`" if reload and reload.value != value else ""
+    if reload and reload.value != value:
+        caveat = f"{reload} if someone runs `sysctl -p` or `sysctl --system`"
+    else:
+        caveat = ""
     return DropIn(
         path=path,
         write=("sh", "-c", REPLACE_FILE, "sh", path, line, old) if old else ("sh", "-c", WRITE_FILE, "sh", path, line),
@@ -135,7 +139,10 @@ def _describe_boot(key: str, value: str, snapshot: Snapshot) -> str:
 
 
 def _advise_pod(key: str, value: str) -> str:
-    kubelet = "" if _SAFE_IN_PODS.fullmatch(key) else " and list it in the kubelet's allowedUnsafeSysctls"
+    if _SAFE_IN_PODS.fullmatch(key):
+        kubelet = ""
+    else:
+        kubelet = " and list it in the kubelet's allowedUnsafeSysctls"
     return f"It is lost if the pod is recreated. Set {key}={value} in securityContext.sysctls{kubelet}."
 
 

@@ -217,11 +217,15 @@ class SysctlChange:
 
 def describe_setting(setting: SysctlChange) -> tuple[str, str, str]:
     """The verb of the title, the rest of it ("somaxconn 128 → 4096 in the shop pod"), and the effect in a sentence."""
-    key, (old, new) = setting.key, setting.numbers
+    key = setting.key
+    (old, new) = setting.numbers
     is_limit = (
         bool(old) and len(old) == len(new) and old[-1] != new[-1] and key != PORT_RANGE and not find_value_texts(key)
     )
-    verb = ("raise" if new[-1] > old[-1] else "lower") if is_limit else "set"
+    if is_limit:
+        verb = "raise" if new[-1] > old[-1] else "lower"
+    else:
+        verb = "set"
     words = (
         f"{key.rpartition('.')[2]} {setting.old} → {setting.new}",
         "for IPv6" if key.startswith("net.ipv6.") else "",
@@ -234,7 +238,8 @@ def describe_setting(setting: SysctlChange) -> tuple[str, str, str]:
 
 
 def _describe_numbers(setting: SysctlChange) -> str:
-    key, (old, new) = setting.key, setting.numbers
+    key = setting.key
+    (old, new) = setting.numbers
     if not old or len(old) != len(new):
         return ""
     if key == SOMAXCONN and new[0] < old[0]:
@@ -276,4 +281,6 @@ def interface_of_key(key: str) -> str:
 
 
 def format_size(size: int) -> str:
-    return f"{size / 1000 / _MB:.1f} GB" if size >= 1000 * _MB else f"{max(1, size // _MB)} MB"
+    if size >= 1000 * _MB:
+        return f"{size / 1000 / _MB:.1f} GB"
+    return f"{max(1, size // _MB)} MB"

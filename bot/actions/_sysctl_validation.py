@@ -21,7 +21,8 @@ _ALL_PORTS = "1024 65535"
 
 
 def validate_setting(params: Mapping[str, Any]) -> Mapping[str, str]:
-    key, value = params.get("key"), params.get("value")
+    key = params.get("key")
+    value = params.get("value")
     if not isinstance(key, str):
         return {}
     if not has_safe_range(key):
@@ -38,7 +39,8 @@ def validate_setting(params: Mapping[str, Any]) -> Mapping[str, str]:
 
 def validate_offered_setting(params: Mapping[str, Any]) -> Mapping[str, str]:
     """The same for a playbook's fix. It applies to many hosts, so the value must not be too low for a typical one."""
-    key, value = params.get("key"), params.get("value")
+    key = params.get("key")
+    value = params.get("value")
     problems = validate_setting(params)
     if problems or not isinstance(key, str) or not isinstance(value, str) or key in MEMORY_LIMITS:
         return problems
@@ -62,5 +64,7 @@ def _validate_value(key: str, value: str) -> str:
     if max(numbers) > maximum:
         return f"{key} can be at most {maximum}: the kernel rejects larger values"
     if key in MEMORY_LIMITS:  # the rest depends on the memory of the host
-        return "" if numbers == sorted(numbers) else f"the numbers of {key} must not decrease: low, pressure, high"
+        if numbers == sorted(numbers):
+            return ""
+        return f"the numbers of {key} must not decrease: low, pressure, high"
     return check_value(key, value, value, None)

@@ -66,7 +66,8 @@ def check_value(key: str, old: str, new: str, sockstat: SockstatFacts | None) ->
     """Why this value is unsafe on this machine; empty if it may be set."""
     if choices := find_value_texts(key):
         return _check_choice(key, new, choices)
-    numbers, old_numbers = parse_numbers(new), parse_numbers(old)
+    numbers = parse_numbers(new)
+    old_numbers = parse_numbers(old)
     if not _is_numeric(key):
         return ""
     if not numbers or len(numbers) != len(old_numbers):
@@ -101,7 +102,8 @@ def describe_effect(key: str, old: str, new: str, sockstat: SockstatFacts | None
     risk, impact = next(((risk, reason) for pattern, risk, reason in RISKS if fnmatchcase(key, pattern)), _NO_EFFECT)
     if choice := find_value_texts(key).get(new):
         return risk, describe_choice(key, choice.impact)
-    numbers, old_numbers = parse_numbers(new), parse_numbers(old)
+    numbers = parse_numbers(new)
+    old_numbers = parse_numbers(old)
     if not _is_numeric(key) or not numbers or len(numbers) != len(old_numbers):
         return risk, impact
     return _describe_numbers(key, old_numbers, numbers, sockstat)
@@ -124,7 +126,9 @@ def _describe_numbers(
         return _describe_range(safe_range, old[0], new[0], sockstat)
     if key in MEMORY_LIMITS:
         return _describe_memory(key, old, new, sockstat)
-    return _describe_buffers(old, new) if key in BUFFER_SIZES else _describe_ports(old, new)
+    if key in BUFFER_SIZES:
+        return _describe_buffers(old, new)
+    return _describe_ports(old, new)
 
 
 def _check_choice(key: str, new: str, choices: Mapping[str, ValueText]) -> str:
@@ -144,8 +148,10 @@ def _check_range(key: str, safe_range: SafeRange, old: int, new: int, sockstat: 
     memory = sockstat.limits.memory if sockstat and sockstat.limits else 0
     if memory and new > old and new * safe_range.bytes_per_unit > memory:
         return (
-            f"{new:,} {safe_range.unit} can take {format_size(new * safe_range.bytes_per_unit)}, more than this host has"
-            f" ({format_size(memory)}). Up to {memory // MAX_MEMORY_DIVISOR // safe_range.bytes_per_unit} would use at most a quarter of it"
+            f"{new:,} {safe_range.unit} can take {format_size(new * safe_range.bytes_per_unit)}, "
+            "more than this host has"
+            f" ({format_size(memory)}). "
+            f"Up to {memory // MAX_MEMORY_DIVISOR // safe_range.bytes_per_unit} would use at most a quarter of it"
         )
     return ""
 
@@ -156,11 +162,10 @@ def _describe_range(safe_range: SafeRange, old: int, new: int, sockstat: Socksta
     memory = sockstat.limits.memory if sockstat and sockstat.limits else 0
     needed_bytes = new * safe_range.bytes_per_unit
     memory_suffix = f" of this host's {format_size(memory)}" if memory else " of memory"
-    memory_note = (
-        f"; {new:,} {safe_range.unit} use up to {format_size(needed_bytes)}{memory_suffix}"
-        if safe_range.bytes_per_unit
-        else ""
-    )
+    if safe_range.bytes_per_unit:
+        memory_note = f"; {new:,} {safe_range.unit} use up to {format_size(needed_bytes)}{memory_suffix}"
+    else:
+        memory_note = ""
     if new > safe_range.maximum or (memory and needed_bytes * MAX_MEMORY_DIVISOR > memory):
         return Risk.HIGH, _format_impact(safe_range.impact_if_higher, new) + memory_note
     return Risk.LOW, f"no traffic is interrupted{memory_note}"
@@ -177,7 +182,8 @@ def _check_memory(key: str, old: Sequence[int], new: Sequence[int], sockstat: So
     limits = sockstat.limits if sockstat else None
     if not limits or not sockstat:
         return f"{key} can only be set in the host's own namespace"
-    page, memory = limits.page_size, limits.memory
+    page = limits.page_size
+    memory = limits.memory
     used = sockstat.tcp_mem_pages if key == MEMORY_LIMITS[0] else sockstat.udp_mem_pages
     floor = memory // page // MIN_MEMORY_DIVISOR
     lowered = [new_value for new_value, old_value in zip(new, old, strict=True) if new_value < old_value]
@@ -190,7 +196,10 @@ def _check_memory(key: str, old: Sequence[int], new: Sequence[int], sockstat: So
         ),
         (
             maximum <= old[2] or maximum * page * MAX_MEMORY_DIVISOR <= memory,
-            f"{maximum} pages are more than a quarter of the memory: at most {memory // page // MAX_MEMORY_DIVISOR} are allowed",
+            (
+                f"{maximum} pages are more than a quarter of the memory: "
+                f"at most {memory // page // MAX_MEMORY_DIVISOR} are allowed"
+            ),
         ),
         (
             all(pages >= floor for pages in lowered),
@@ -208,7 +217,8 @@ def _describe_memory(
     key: str, old: Sequence[int], new: Sequence[int], sockstat: SockstatFacts | None
 ) -> tuple[Risk, str]:
     page = sockstat.limits.page_size if sockstat and sockstat.limits else 4_096
-    limit, old_limit = find_memory_limit(key, new), find_memory_limit(key, old)
+    limit = find_memory_limit(key, new)
+    old_limit = find_memory_limit(key, old)
     if key == MEMORY_LIMITS[1] and limit < old_limit * SIGNIFICANT_DECREASE_RATIO:
         return Risk.HIGH, f"UDP drops datagrams once {format_size(limit * page)} are queued"
     if key == MEMORY_LIMITS[0] and any(
@@ -219,7 +229,10 @@ def _describe_memory(
         return Risk.HIGH, f"TCP comes under memory pressure at {pressure}, and drops packets at {maximum}"
     if limit <= old_limit:
         return Risk.MEDIUM, "no traffic is interrupted"
-    memory_note = f": this host has {format_size(sockstat.limits.memory)}" if sockstat and sockstat.limits else ""
+    if sockstat and sockstat.limits:
+        memory_note = f": this host has {format_size(sockstat.limits.memory)}"
+    else:
+        memory_note = ""
     return Risk.MEDIUM, f"less memory is left for applications{memory_note}"
 
 
@@ -229,7 +242,10 @@ def _check_buffers(key: str, old: Sequence[int], new: Sequence[int]) -> str:
     too_small = next((pair for pair in zip(new, old, MIN_BUFFERS, strict=True) if pair[0] < min(pair[1:])), None)
     if too_small is None:
         return ""
-    return f"netdiag never sets a buffer of {key} below {too_small[2]} bytes: with {too_small[0]}, connections would be very slow"
+    return (
+        f"netdiag never sets a buffer of {key} below {too_small[2]} bytes: "
+        f"with {too_small[0]}, connections would be very slow"
+    )
 
 
 def _describe_buffers(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:

@@ -90,7 +90,10 @@ def _plan_in_pod(params: ContainerRestart, snapshot: Snapshot) -> Plan | Refused
     if isinstance(runtime, Refused):
         return runtime
     if not runtime.socket or not runtime.client:
-        missing = "neither crictl nor a curl with HTTP/2" if runtime.socket else "no CRI socket in a usual place"
+        if runtime.socket:
+            missing = "neither crictl nor a curl with HTTP/2"
+        else:
+            missing = "no CRI socket in a usual place"
         return Refused(f"the container cannot be restarted: this node has {missing}")
     return _build_plan(min(processes, key=lambda process: (process.start_time, process.pid)), runtime)
 
@@ -100,11 +103,10 @@ def _build_plan(process: ProcessSockets, runtime: ContainerRuntimeFacts) -> Plan
     names = f"{pod}_{namespace}_{process.container}", process.container_id
     ignores_sigterm = process.pid in runtime.ignoring_sigterm
     grace = 1 if ignores_sigterm else GRACE_SECONDS
-    signals = (
-        f"{process.process} is PID 1 and ignores SIGTERM, so it is killed"
-        if ignores_sigterm
-        else f"SIGKILL after {grace} s"
-    )
+    if ignores_sigterm:
+        signals = f"{process.process} is PID 1 and ignores SIGTERM, so it is killed"
+    else:
+        signals = f"SIGKILL after {grace} s"
     check = HostCheck(
         about=f"container {process.container}", argv=("sh", "-c", READ_STATE, "sh", *names), expect="restarted"
     )
@@ -164,7 +166,9 @@ def complete_container(raw_params: Mapping[str, Any], snapshot: Snapshot) -> Map
     if raw_params.get("pod") or not isinstance(engines, ContainerEngineFacts):
         return raw_params
     container = _engine_restart.find_container(str(raw_params["container"]), engines)
-    return raw_params if isinstance(container, Refused) else {**raw_params, "container": container.label}
+    if isinstance(container, Refused):
+        return raw_params
+    return {**raw_params, "container": container.label}
 
 
 _TYPES = {

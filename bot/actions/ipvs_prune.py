@@ -125,7 +125,8 @@ def complete_service(raw_params: Mapping[str, Any], snapshot: Snapshot) -> Mappi
 
 
 def list_real_servers(snapshot: Snapshot) -> Sequence[Target]:
-    facts, netns_facts = snapshot.facts("ipvs"), snapshot.facts("netns")
+    facts = snapshot.facts("ipvs")
+    netns_facts = snapshot.facts("netns")
     if not isinstance(facts, IpvsFacts) or not isinstance(netns_facts, NetnsFacts):
         return ()
     host_netns_ids = {namespace.id for namespace in netns_facts.namespaces.values() if namespace.host}
@@ -169,12 +170,15 @@ def _describe_comparison(server: RealServer, snapshot: Snapshot) -> str:
         reason = f" ({kubernetes.why})" if isinstance(kubernetes, EndpointsFacts) and kubernetes.why else ""
         return f"Kubernetes was not consulted{reason}, so it may be a current endpoint."
     name = kubernetes.names.get(server.service)
-    return f"It is not in the EndpointSlices of Service {name}." if name else "Kubernetes has no such Service."
+    if name:
+        return f"It is not in the EndpointSlices of Service {name}."
+    return "Kubernetes has no such Service."
 
 
 def evaluate_watch(params: IpvsPrune, snapshot: Snapshot) -> str:
     """Say whether kube-proxy has synced since the removal. Otherwise the watch has proved nothing."""
-    result, proxy = require_facts_of_namespace(snapshot, params.netns, "ipvs", IpvsFacts), snapshot.facts("kube_proxy")
+    result = require_facts_of_namespace(snapshot, params.netns, "ipvs", IpvsFacts)
+    proxy = snapshot.facts("kube_proxy")
     if isinstance(result, Refused):
         return f"It is unknown whether the removal holds: {result.reason}"
     namespace, facts = result
@@ -197,7 +201,8 @@ def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str:
         expected = normalize_ipvs(snapshot.expect.get("ipvs", {})).get(server.service, ())
     except ValueError as error:
         return f"the value of expect in the inventory is not valid: {error}"
-    address, service = server.address, server.service
+    address = server.address
+    service = server.service
     kubernetes = snapshot.facts("endpoints")
     endpoints = kubernetes.services.get(service, []) if isinstance(kubernetes, EndpointsFacts) else []
     reasons = (
@@ -214,7 +219,10 @@ def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str:
         (server.appeared, f"{address} was added during the visit: another program is updating the table"),
         (
             server.weight == 0 and server.established > 0,
-            f"{address} gets no new connections (weight 0), but has {server.established} open ones: wait until they end",
+            (
+                f"{address} gets no new connections (weight 0), "
+                f"but has {server.established} open ones: wait until they end"
+            ),
         ),
         (not server.others_weighted, f"{address} is the last real server of {service} with a weight above 0"),
         (server.accepted > 0, f"{address} accepted a connection from the director: it is not stale"),
@@ -229,7 +237,8 @@ def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str:
 def _build_plan(server: RealServer, namespace: Namespace, table: Table) -> Plan:
     nsenter, identity_checks = enter_namespace(namespace)
     vip, _, protocol = server.service.rpartition("/")
-    kind, flag = PROTOCOL_FLAGS[protocol], FORWARD_FLAGS[server.forward]
+    kind = PROTOCOL_FLAGS[protocol]
+    flag = FORWARD_FLAGS[server.forward]
 
     def ipvsadm(verb: str, *weight: str) -> Argv:
         return (*nsenter, "ipvsadm", verb, kind, vip, "-r", server.address, *weight)
@@ -243,8 +252,10 @@ def _build_plan(server: RealServer, namespace: Namespace, table: Table) -> Plan:
         argv=script(READ_SERVER),
         expect=f"{flag} -w {weight} 0 0, others yes",
     )
-    drain, undrain = ipvsadm("-e", flag, "-w", "0"), ipvsadm("-e", flag, "-w", weight)
-    remove, add = ipvsadm("-d"), ipvsadm("-a", flag, "-w", weight)
+    drain = ipvsadm("-e", flag, "-w", "0")
+    undrain = ipvsadm("-e", flag, "-w", weight)
+    remove = ipvsadm("-d")
+    add = ipvsadm("-a", flag, "-w", weight)
     # With inhibit_on_failure, keepalived adds a deleted server again with weight 0 as soon as its check fails.
     only_drain = server.established > 0 or (server.inhibit_on_failure and server.weight > 0)
     watcher, periods = _choose_watch(server, table.owner, only_drain=only_drain)
@@ -330,12 +341,16 @@ def _describe_change(server: RealServer, namespace: Namespace, *, only_drain: bo
 
 def _describe_undo(server: RealServer, namespace: Namespace, *, only_drain: bool) -> Undo:
     outcome = "gets new connections again" if only_drain else "is put back and gets new connections again"
-    effect, impact = "New clients are sent there as before.", "they cannot connect if it is still down"
+    effect = "New clients are sent there as before."
+    impact = "they cannot connect if it is still down"
     if server.weight == 0:
         outcome = "is put back, and gets no new connections"
-        effect, impact = "It gets no clients until its weight is raised.", "no traffic is interrupted"
+        effect = "It gets no clients until its weight is raised."
+        impact = "no traffic is interrupted"
     return Undo(
-        summary=f"{server.address} of {server.service}{_namespace_suffix(namespace)} {outcome} (weight {server.weight})",
+        summary=(
+            f"{server.address} of {server.service}{_namespace_suffix(namespace)} {outcome} (weight {server.weight})"
+        ),
         title=(
             f"undrain {server.address} (weight 0 → {server.weight})"
             if only_drain
@@ -350,7 +365,9 @@ def _describe_undo(server: RealServer, namespace: Namespace, *, only_drain: bool
 
 
 def _namespace_suffix(namespace: Namespace) -> str:
-    return "" if namespace.host else f" {describe_namespace(namespace.label, namespace.id)}"
+    if namespace.host:
+        return ""
+    return f" {describe_namespace(namespace.label, namespace.id)}"
 
 
 def _service_label(server: RealServer) -> str:
@@ -360,7 +377,8 @@ def _service_label(server: RealServer) -> str:
 _TYPES = {"kind": "|".join(PROTOCOL_FLAGS.values()), "forward": "|".join(FORWARD_FLAGS.values())}
 _TYPES |= dict.fromkeys(("service", "server"), r"([0-9.]+|\[[0-9a-f:.]+\]):[0-9]+")
 _command = partial(Command, netns=True, types=_TYPES)
-_TARGET, _SERVER = "<service> <server>", "<kind> <service> -r <server>"
+_TARGET = "<service> <server>"
+_SERVER = "<kind> <service> -r <server>"
 _PROOF = write_script_call(READ_SERVER, f"<kind> {_TARGET}"), "<forward> -w <weight> 0 0, others yes"
 COMMANDS = (
     _command("read", _PROOF[0]),

@@ -44,7 +44,8 @@ IMPACT_IF_SHORTER = {
 
 
 def list_tables(snapshot: Snapshot) -> Sequence[Target]:
-    netns_facts, facts = snapshot.facts("netns"), snapshot.facts("ipvs")
+    netns_facts = snapshot.facts("netns")
+    facts = snapshot.facts("ipvs")
     if not isinstance(netns_facts, NetnsFacts) or not isinstance(facts, IpvsFacts):
         return ()
     tables = [
@@ -181,7 +182,9 @@ def evaluate_undo(_params: IpvsTimeouts, applied_plan: Plan) -> Refused | None:
     too_short = [
         name for (name, minimum), old_value in zip(MIN_SECONDS.items(), old, strict=True) if int(old_value) < minimum
     ]
-    return Refused(f"the old timeouts were too short: {_describe_minimum(too_short)}") if too_short else None
+    if too_short:
+        return Refused(f"the old timeouts were too short: {_describe_minimum(too_short)}")
+    return None
 
 
 def _describe_minimum(names: Sequence[str]) -> str:

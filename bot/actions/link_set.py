@@ -59,7 +59,9 @@ class LinkSet(NamespaceParams):
 
 
 def plan(params: LinkSet, snapshot: Snapshot) -> Plan | Refused:
-    dev, attribute, new = params.dev, params.attribute, params.value
+    dev = params.dev
+    attribute = params.attribute
+    new = params.value
     feature = next((long for long, short in OFFLOADS.items() if short == attribute), "")
     netns_config = find_namespace_config(snapshot, params.netns, "link", *["offload"] * bool(feature))
     if isinstance(netns_config, Refused):
@@ -73,25 +75,26 @@ def plan(params: LinkSet, snapshot: Snapshot) -> Plan | Refused:
         return Refused(f"nothing to do: {attribute} of {dev} is already {new}")
     if refused := _check_value(attribute, old, new) or _check_safety(netns_config, params):
         return refused
-    read_command = (
-        ("sh", "-c", READ_OFFLOAD, "sh", dev, feature) if feature else ("sh", "-c", READ_LINK, "sh", dev, attribute)
-    )
+    if feature:
+        read_command = ("sh", "-c", READ_OFFLOAD, "sh", dev, feature)
+    else:
+        read_command = ("sh", "-c", READ_LINK, "sh", dev, attribute)
     forward, rollback = (_build_step(netns_config, params, *values) for values in ((old, new), (new, old)))
     change = netns_config.plan(f"{attribute} of {dev}", read_command, forward, rollback)
-    return (
-        restore_stacked(change, netns_config, (dev, int(new)), read_command[:-2], snapshot)
-        if attribute == "mtu"
-        else change
-    )
+    if attribute == "mtu":
+        return restore_stacked(change, netns_config, (dev, int(new)), read_command[:-2], snapshot)
+    return change
 
 
 def _check_value(attribute: str, old: str, new: str) -> Refused | None:
     if attribute == "mtu":
         minimum = min(MIN_MTU, int(old)) if old.isdecimal() else MIN_MTU
-        valid, allowed = new.isdecimal() and minimum <= int(new) <= MAX_MTU, f"{minimum} to {MAX_MTU}"
+        valid = new.isdecimal() and minimum <= int(new) <= MAX_MTU
+        allowed = f"{minimum} to {MAX_MTU}"
     else:
         choices = ("up", "down") if attribute == "state" else ("on", "off")
-        valid, allowed = new in choices, " or ".join(choices)
+        valid = new in choices
+        allowed = " or ".join(choices)
     return None if valid else Refused(f"{attribute} can be {allowed}, not {new}")
 
 
@@ -121,20 +124,28 @@ def _check_safety(netns_config: NamespaceConfig, params: LinkSet) -> Refused | N
 
 
 def _build_step(netns_config: NamespaceConfig, params: LinkSet, old: str, new: str) -> ConfigStep:
-    dev, attribute = params.dev, params.attribute
+    dev = params.dev
+    attribute = params.attribute
     argv: Argv = ("ip", "link", "set", "dev", dev)
     impact = f"some NICs reset their link for a few seconds when {attribute} changes to {new}"
     if attribute == "state":
-        argv, effect = (*argv, new), f"Brings {dev} {new}."
-        impact = "all its traffic stops" if new == "down" else "its addresses and connected routes become active"
+        argv = (*argv, new)
+        effect = f"Brings {dev} {new}."
+        if new == "down":
+            impact = "all its traffic stops"
+        else:
+            impact = "its addresses and connected routes become active"
     elif attribute == "mtu":
-        argv, effect = (*argv, "mtu", new), f"Allows packets of up to {new} bytes on {dev}."
+        argv = (*argv, "mtu", new)
+        effect = f"Allows packets of up to {new} bytes on {dev}."
         impact = f"large packets are lost if its neighbours use another MTU; {impact}"
     elif attribute in PORT_FLAGS:
-        argv, effect = (*argv, "type", "bridge_slave", attribute, new), f"Changes how the bridge forwards for {dev}."
+        argv = (*argv, "type", "bridge_slave", attribute, new)
+        effect = f"Changes how the bridge forwards for {dev}."
         impact = PORT_FLAGS[attribute][new == "off"]
     else:
-        argv, effect = ("ethtool", "-K", dev, attribute, new), f"Turns the offload {new}, with those that depend on it."
+        argv = ("ethtool", "-K", dev, attribute, new)
+        effect = f"Turns the offload {new}, with those that depend on it."
     risk = Risk.HIGH if new == "down" or _find_session(netns_config, dev) else Risk.MEDIUM
     done_title = f"{dev} {attribute} {old} → {new}"
     return ConfigStep(argv, new, f"set {done_title}", done_title, effect, impact, risk)

@@ -130,7 +130,8 @@ def plan(params: ModuleLoad, snapshot: Snapshot) -> Plan | Refused:
     )
 
 
-_TYPES, _READ = {"module": "|".join(EFFECTS)}, partial(write_script_call, READ_MODULE_STATE)
+_TYPES = {"module": "|".join(EFFECTS)}
+_READ = partial(write_script_call, READ_MODULE_STATE)
 COMMANDS = (
     Command("read", _READ("<module>"), types=_TYPES),
     Command("change", "modprobe <module>", "<module>", types=_TYPES),

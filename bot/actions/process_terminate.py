@@ -64,7 +64,8 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
         return Refused(f"process {params.pid} has exited, or its pid has been reused")
     if reason := _reason_to_refuse(process, units, snapshot):
         return Refused(reason)
-    pid, start_time = str(process.pid), str(process.start_time)
+    pid = str(process.pid)
+    start_time = str(process.start_time)
     subject = f"whether {process.process}[{pid}] runs"
     where = describe_namespace(process.pod or process.container or process.netns_label)
     kill_after = params.kill_after if isinstance(params, ProcessTerminate) else None
@@ -72,16 +73,16 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
     if not kill_after and isinstance(runtime, ContainerRuntimeFacts) and process.pid in runtime.ignoring_sigterm:
         pod = f"pod={process.pod} " if process.container_id else ""
         alternative = f"container.restart {pod}container={process.container}"
-        advice = (
-            f"request {alternative}" if process.container_id or process.engine else "add kill_after=1 to send SIGKILL"
-        )
+        if process.container_id or process.engine:
+            advice = f"request {alternative}"
+        else:
+            advice = "add kill_after=1 to send SIGKILL"
         return Refused(f"{process.process} is PID 1 of its container and ignores SIGTERM: {advice}")
     wait_seconds = kill_after or WAIT_SECONDS
-    wait_note = (
-        f"SIGKILL if it is still running after {wait_seconds} s"
-        if kill_after
-        else f"waits up to {wait_seconds} s for it to exit"
-    )
+    if kill_after:
+        wait_note = f"SIGKILL if it is still running after {wait_seconds} s"
+    else:
+        wait_note = f"waits up to {wait_seconds} s for it to exit"
     return Plan(
         steps=(("sh", "-c", TERMINATE_OR_KILL if kill_after else TERMINATE, "sh", pid, start_time, str(wait_seconds)),),
         takes=wait_seconds,

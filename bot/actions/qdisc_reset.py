@@ -154,20 +154,28 @@ def _plan_flush(
         done=f"transmit queues of {device} flushed",
         does="Frees the sockets that the queued packets are holding.",
         told=tuple(steps.values()),
-        impact=f"{_describe_loss(queued_packets)}; {device} stays up{caveats}{_describe_pause(device, carries_ssh=carries_ssh)}",
+        impact=(
+            f"{_describe_loss(queued_packets)}; "
+            f"{device} stays up{caveats}{_describe_pause(device, carries_ssh=carries_ssh)}"
+        ),
         not_fixed="the cause of the stall: packets may pile up again until the driver is reset",
     )
 
 
 def _keeps_backlog(snapshot: Snapshot) -> bool:
     identity = snapshot.facts("identity")
-    release = re.match(r"(\d+)\.(\d+)", identity.kernel) if isinstance(identity, IdentityFacts) else None
+    if isinstance(identity, IdentityFacts):
+        release = re.match(r"(\d+)\.(\d+)", identity.kernel)
+    else:
+        release = None
     return release is not None and (int(release[1]), int(release[2])) >= KEEPS_BACKLOG_SINCE
 
 
 def _check_qdiscs(device: str, expected_texts: list[str]) -> tuple[HostCheck, ...]:
     argv = ("sh", "-c", FIND_QDISCS, "sh", device, *expected_texts)
-    return (HostCheck(about=f"qdiscs of {device}", argv=argv, expect="unchanged"),) if expected_texts else ()
+    if expected_texts:
+        return (HostCheck(about=f"qdiscs of {device}", argv=argv, expect="unchanged"),)
+    return ()
 
 
 def _describe_loss(queued_packets: int) -> str:
@@ -175,7 +183,9 @@ def _describe_loss(queued_packets: int) -> str:
 
 
 def _describe_pause(device: str, *, carries_ssh: bool) -> str:
-    return f"; connections over {device} may stall briefly, including netdiag's own" if carries_ssh else ""
+    if carries_ssh:
+        return f"; connections over {device} may stall briefly, including netdiag's own"
+    return ""
 
 
 def _plan_default(
@@ -187,7 +197,8 @@ def _plan_default(
     if root.kind not in RESTORABLE_SHAPERS or root.handle == "0:" or not QDISC_OPTIONS.fullmatch(root.spec):
         return Refused(f"the qdisc of {device} ({root.kind}) is not a shaper that a rollback could restore")
     nsenter, identity_checks = enter_namespace(namespace)
-    where, owner_suffix = describe_namespace(namespace.label, namespace.id), f" in {owner}" if owner else ""
+    where = describe_namespace(namespace.label, namespace.id)
+    owner_suffix = f" in {owner}" if owner else ""
     current_qdisc = f"qdisc {root.kind} {root.handle} root {root.spec}"
     shaper = HostCheck(
         about=f"queue discipline of {device}",
@@ -224,12 +235,14 @@ def _plan_default(
     )
 
 
-_HANDLE, _OPTIONS = "[0-9a-f]*:[0-9a-f]*", "[A-Za-z0-9_.+ -]*"
+_HANDLE = "[0-9a-f]*:[0-9a-f]*"
+_OPTIONS = "[A-Za-z0-9_.+ -]*"
 _KIND = f"[a-z_]+|({'|'.join(sorted(TRIMMED_KINDS | RECREATED_KINDS))}|tbf) {_OPTIONS}"
 _TC = f"qdisc (replace|change|del) dev <dev> (root|parent {_HANDLE})( handle {_HANDLE})?( ({_KIND}))?"
 _TYPES = {"dev": NAME, "file": "ifindex|tx_queue_len", "handle": _HANDLE, "commands...": f"({_TC}(;{_TC})*)?"}
 _TYPES |= {"text": "[A-Za-z0-9_.+: -]+", "texts...": "[A-Za-z0-9_.+:; -]+", "options...": "[A-Za-z0-9_.+;-]+"}
-_command, _SHAPER = partial(Command, types=_TYPES), "qdisc tbf <handle> root <options...>"
+_command = partial(Command, types=_TYPES)
+_SHAPER = "qdisc tbf <handle> root <options...>"
 COMMANDS = (
     _command("read", "cat /sys/class/net/<dev>/<file>"),
     _command("read", write_script_call(READ_BACKLOG, "<dev> <backlog>")),

@@ -46,14 +46,16 @@ class ScriptRun(Params):
 
 
 def plan(params: ScriptRun, snapshot: Snapshot) -> Plan | Refused:
-    name, arguments = params.script, params.model_extra or {}
+    name = params.script
+    arguments = params.model_extra or {}
     script = _find_script(name, snapshot)
     if isinstance(script, Refused):
         return script
     if problem := _explain_arguments(name, script.parameters, arguments):
         return Refused(problem, final=True)
     call = (name, *(f"{key}={arguments[key]}" for key in script.parameters))
-    command, label = fill_command(script.command, arguments), " ".join(call)
+    command = fill_command(script.command, arguments)
+    label = " ".join(call)
     state = HostCheck(about=f"state of script {name}", argv=(SCRIPT_COMMAND, "state", *call), expect="not-applied")
     digest_checks = _check_digests(name, script)
     return Plan(
@@ -79,7 +81,10 @@ def _find_script(name: str, snapshot: Snapshot) -> Script | Refused:
         reason = facts.reason if isinstance(facts, Unknown) else "unexpected facts"
         return Refused(f"no script can run on {snapshot.host}: {reason}", final=True)
     if (script := facts.declared.get(name)) is None:
-        declared_hint = f"; it declares {format_first_names(list(facts.declared))}" if facts.declared else ""
+        if facts.declared:
+            declared_hint = f"; it declares {format_first_names(list(facts.declared))}"
+        else:
+            declared_hint = ""
         hint = suggest_name(name, facts.declared) or declared_hint
         return Refused(
             f'{RUNBOOKS} on {snapshot.host} declares no script "{sanitize_text(name, 60)}"{hint}', final=True

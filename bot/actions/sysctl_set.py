@@ -114,7 +114,8 @@ def parse_raw_params(raw_params: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def list_settings(snapshot: Snapshot) -> Sequence[Target]:
-    netns_facts, values = snapshot.facts("netns"), snapshot.facts("sysctl_net")
+    netns_facts = snapshot.facts("netns")
+    values = snapshot.facts("sysctl_net")
     if not isinstance(netns_facts, NetnsFacts) or not isinstance(values, SysctlFacts):
         return ()
     namespaces = [namespace for namespace in netns_facts.namespaces.values() if namespace.id in values.namespaces]
@@ -153,7 +154,9 @@ def plan(params: SysctlSet, snapshot: Snapshot) -> Plan | Refused:
         or check_forbidden(params.key, old, value)
         or check_value(params.key, old, value, sockstat)
     )
-    return Refused(problem) if problem else _build_plan(params, namespace, (old, value), sockstat, snapshot)
+    if problem:
+        return Refused(problem)
+    return _build_plan(params, namespace, (old, value), sockstat, snapshot)
 
 
 def _check_syntax(key: str, value: str) -> str:
@@ -211,7 +214,9 @@ def _read_known_key(key: str, namespace: Namespace, values: SysctlFacts, snapsho
 
 
 def _write_command(key: str, value: str) -> Argv:
-    return ("sysctl", "-w", f"{key}={value}") if value else ("sh", "-c", CLEAR_VALUE, "sh", key)
+    if value:
+        return ("sysctl", "-w", f"{key}={value}")
+    return ("sh", "-c", CLEAR_VALUE, "sh", key)
 
 
 def _current_value(values: SysctlFacts, snapshot: Snapshot, netns: str, key: str) -> str | None:
@@ -226,21 +231,33 @@ def _current_value(values: SysctlFacts, snapshot: Snapshot, netns: str, key: str
     if match := RP_FILTER_KEY.fullmatch(key):
         filters = snapshot.facts("rp_filter")
         netns_filters = filters.namespaces.get(netns) if isinstance(filters, RpFilterFacts) else None
-        return (
-            str(netns_filters.interfaces[match[1]]) if netns_filters and match[1] in netns_filters.interfaces else None
-        )
+        if netns_filters and match[1] in netns_filters.interfaces:
+            return str(netns_filters.interfaces[match[1]])
+        return None
     if match := FORWARDING_KEY.fullmatch(key):
         forwarding = snapshot.facts("forwarding")
-        router = forwarding.routers.get(netns) if isinstance(forwarding, ForwardingFacts) else None
+        if isinstance(forwarding, ForwardingFacts):
+            router = forwarding.routers.get(netns)
+        else:
+            router = None
         if router is not None:
-            return str(int(router.forwards4)) if match[1] is None else "0" if match[1] in router.closed else None
+            if match[1] is None:
+                return str(int(router.forwards4))
+            if match[1] in router.closed:
+                return "0"
+            return None
     return None
 
 
 def _build_plan(
     params: SysctlSet, namespace: Namespace, values: tuple[str, str], sockets: SockstatFacts | None, snapshot: Snapshot
 ) -> Plan | Refused:
-    kind = "pod" if namespace.pod else "container" if namespace.container else "namespace"
+    if namespace.pod:
+        kind = "pod"
+    elif namespace.container:
+        kind = "container"
+    else:
+        kind = "namespace"
     key, (old, value), owner = (
         params.key,
         values,
@@ -273,7 +290,9 @@ def _build_plan(
     file = plan_drop_in(key, value, snapshot)
     if isinstance(file, Refused):
         return file
-    return _persist_only(runtime_plan, file, key, value) if old == value else _add_file(runtime_plan, file)
+    if old == value:
+        return _persist_only(runtime_plan, file, key, value)
+    return _add_file(runtime_plan, file)
 
 
 def _add_file(runtime_plan: Plan, file: DropIn) -> Plan:
@@ -363,7 +382,9 @@ _TYPES = dict.fromkeys(("value", "old"), "[A-Za-z0-9_+.,:-]+( [A-Za-z0-9_+.,:-]+
 # Given a directory, sysctl prints every key below it, so the directories that contain a secret are rejected too.
 _NET_KEY = f"net([.][A-Za-z0-9_-]+)+!{SECRET_SYSCTL_PATTERN}|^net[.](core|ipv4|ipv6([.]conf([.][^.]+)?)?)$"
 _PATH = DROP_IN.format("<key>")
-_READ, _READ_FILE, _LINE = "sysctl -n <key>", write_script_call(READ_FILE, _PATH), "<key> = <value>"
+_READ = "sysctl -n <key>"
+_READ_FILE = write_script_call(READ_FILE, _PATH)
+_LINE = "<key> = <value>"
 
 
 def _declare_commands(key_type: str) -> tuple[Command, ...]:

@@ -76,7 +76,10 @@ async def _read_pages(api: Any, path: str) -> Sequence[Mapping[str, Any]] | Unkn
         )
         async with response:
             if response.status != HTTPStatus.OK:
-                advice = "; apply deploy/kubernetes-rbac.yaml" if response.status == HTTPStatus.FORBIDDEN else ""
+                if response.status == HTTPStatus.FORBIDDEN:
+                    advice = "; apply deploy/kubernetes-rbac.yaml"
+                else:
+                    advice = ""
                 return Unknown(f"the Kubernetes API answered HTTP {response.status} for {path}{advice}")
             page = await response.json()
         items += page["items"]

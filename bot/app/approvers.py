@@ -43,7 +43,10 @@ async def check_people(api: SlackApi, policy: Policy) -> AsyncIterator[Preflight
             if isinstance(member_keys, OnCallUnknown):
                 missing = member_keys.code == GROUP_NOT_FOUND_ERROR
                 problem = "there is no such user group" if missing else member_keys.reason
-                advice = f"fix the slack_usergroup of {name} in policy.yaml" if missing else "try again later"
+                if missing:
+                    advice = f"fix the slack_usergroup of {name} in policy.yaml"
+                else:
+                    advice = "try again later"
                 yield SUBJECT, missing or None, f"{name}: {group.slack_usergroup}: {problem}", advice
                 lookup_failed |= not missing
                 member_keys = ()
@@ -82,7 +85,8 @@ def _find_unsatisfiable_rules(
             continue
         approvers = sorted({person for name in rule.approve.groups for person in members[name]} & set(eligible))
         if len(approvers) < rule.approve.quorum:
-            groups, names = " or ".join(rule.approve.groups), ", ".join(approvers) or "nobody"
+            groups = " or ".join(rule.approve.groups)
+            names = ", ".join(approvers) or "nobody"
             problem = f"{rule.location}: {rule.approve.quorum} of {groups} must approve, but only {names} can"
             advice = "add an approver with `netdiag people add`; until then, these changes cannot be approved"
             yield SUBJECT, True, problem, advice

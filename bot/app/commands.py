@@ -33,7 +33,8 @@ async def set_or_clear_kill_switch(settings: Settings, reason: str | None = None
 
     Also returns the reason changes are now stopped, or "". Raises ConfigError or StoreUnavailable.
     """
-    clock, policy = SystemClock(), FilePolicy(settings.own_files)
+    clock = SystemClock()
+    policy = FilePolicy(settings.own_files)
     account = await AccountDirectory().get_account(terminal_actor().key)
     async with await open_existing_store(settings) as store:
         if reason is None:

@@ -55,8 +55,16 @@ def check_change_support(name: str, access: HostAccess, summary: str) -> Iterato
     if access.at_logout is LogoutBehavior.KILLED:
         yield DoctorFinding(name, "fault", KILLED_AT_LOGOUT, EXCLUDE_USER_ADVICE.format(user=access.killed_user))
     elif not access.missing_tools:
-        allowed = dict.fromkeys(rule.split()[0] for rule in access.gate.rules if rule != "read") if access.gate else {}
-        mode = "gate" if allowed else "gate, read-only" if access.gate else "this key is root"
+        if access.gate:
+            allowed = dict.fromkeys(rule.split()[0] for rule in access.gate.rules if rule != "read")
+        else:
+            allowed = {}
+        if allowed:
+            mode = "gate"
+        elif access.gate:
+            mode = "gate, read-only"
+        else:
+            mode = "this key is root"
         mode = mode if access.gate or access.host_key not in ("local", "replay") else "no SSH key"
         detail = f"{mode}{f' (allows {format_first_names(list(allowed), 8)})' * bool(allowed)}; {summary}"
         yield DoctorFinding(name, "ok", f"{detail}\n{'; '.join(_list_notes(access))}", mode=mode)

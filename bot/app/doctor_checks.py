@@ -70,7 +70,9 @@ class Installation:
     """What is checked. Each file is read once, for all checks that need it. Reading one raises ConfigError."""
 
     def __init__(self, settings: Settings, target: str = "none", *, compare_running: bool = False) -> None:
-        self.settings, self.target, self.compare_running = settings, target, compare_running
+        self.settings = settings
+        self.target = target
+        self.compare_running = compare_running
 
     @cached_property
     def inventory(self) -> Inventory:
@@ -99,7 +101,10 @@ DoctorCheck = Callable[[Installation], AsyncIterator[DoctorFinding]]
 
 
 async def run_checks(settings: Settings, target: str, *, compare_running: bool = False) -> list[DoctorFinding]:
-    """Run all checks; one that fails becomes a finding. `compare_running` also compares the files with the running bot's."""
+    """Run all checks; one that fails becomes a finding.
+
+    `compare_running` also compares the files with the running bot's.
+    """
     installation = Installation(settings, target, compare_running=compare_running)
     findings: list[DoctorFinding] = []
     for name, check in CHECKS.items():
@@ -114,7 +119,10 @@ async def run_checks(settings: Settings, target: str, *, compare_running: bool =
 def _describe_failure(
     name: str, error: Exception, earlier_findings: Sequence[DoctorFinding], settings: Settings
 ) -> DoctorFinding:
-    message = f"{error.filename}: {error.strerror}" if isinstance(error, OSError) and error.filename else str(error)
+    if isinstance(error, OSError) and error.filename:
+        message = f"{error.filename}: {error.strerror}"
+    else:
+        message = str(error)
     problem = error.parts[0] if isinstance(error, NetdiagError) and error.parts else message
     if duplicate := next((finding for finding in earlier_findings if finding.detail in (message, problem)), None):
         return DoctorFinding(name, "unknown", f"not checked because of the error in {duplicate.about}")
@@ -138,7 +146,8 @@ async def _check_settings(installation: Installation) -> AsyncIterator[DoctorFin
 
 
 async def _check_inventory(installation: Installation) -> AsyncIterator[DoctorFinding]:
-    settings, inventory = installation.settings, installation.inventory
+    settings = installation.settings
+    inventory = installation.inventory
     paths = sum(map(len, read_expected_paths(inventory).values()))
     expected = f", {format_count(paths, 'expected path')}" if inventory.expect else ""
     yield DoctorFinding(
@@ -161,7 +170,8 @@ async def _check_playbooks(installation: Installation) -> AsyncIterator[DoctorFi
         yield DoctorFinding("packages", "fault", error, "correct or remove the package; the rest of netdiag works")
     for note in (*probes.list_shadowed(), *actions.list_shadowed()):
         yield DoctorFinding("packages", "skipped", note, "rename it in the package to use both")
-    directories, playbooks = PlaybookDirectories.of(installation.settings.playbooks), installation.playbooks.values()
+    directories = PlaybookDirectories.of(installation.settings.playbooks)
+    playbooks = installation.playbooks.values()
     origins = Counter(describe_origin(Path(playbook.file), directories) for playbook in playbooks)
     details = [", ".join(f"{count} of {origin}" for origin, count in origins.items())]
     shadowed = {name for playbook in playbooks for name in playbook.shadowed}
@@ -193,7 +203,8 @@ async def _check_policy(installation: Installation) -> AsyncIterator[DoctorFindi
 
 
 async def _check_on_call(installation: Installation) -> AsyncIterator[DoctorFinding]:
-    settings, policy = installation.settings, installation.policy
+    settings = installation.settings
+    policy = installation.policy
     rules = FileOnCall(settings.own_files, policy.policy).load()
     if not rules.on_call:
         detail = "not configured: the first three members of a rule's group are asked to approve, then the next three"
@@ -217,9 +228,10 @@ async def _check_sweeps(installation: Installation) -> AsyncIterator[DoctorFindi
         yield DoctorFinding("sweeps", "skipped", "none configured", advice)
         return
     without_channel = [name for name, sweep in config.sweeps.items() if not sweep.channel]
-    channel_note = (
-        f", {len(without_channel)} of them without a channel ({', '.join(without_channel)})" if without_channel else ""
-    )
+    if without_channel:
+        channel_note = f", {len(without_channel)} of them without a channel ({', '.join(without_channel)})"
+    else:
+        channel_note = ""
     yield DoctorFinding("sweeps", "ok", f"{len(config.sweeps)} in {installation.settings.own_files}{channel_note}")
 
 
@@ -239,7 +251,10 @@ async def _check_hosts(installation: Installation) -> AsyncIterator[DoctorFindin
             yield DoctorFinding(name, "fault", f"clock is off by {result.clock_skew:+.1f} s", advice)
         else:
             summary = f"round trip {result.warm * 1000:.0f} ms, clock offset {result.clock_skew:+.2f} s"
-            problems = list(check_gate(name, result.gate, installation.gate_files)) if result.gate else []
+            if result.gate:
+                problems = list(check_gate(name, result.gate, installation.gate_files))
+            else:
+                problems = []
             is_broken = any(finding.state == "fault" for finding in problems)
             for finding in (*problems, *(() if is_broken else check_change_support(name, result, summary))):
                 yield finding
@@ -300,7 +315,10 @@ async def _check_http(installation: Installation) -> AsyncIterator[DoctorFinding
         return
     host, port = parse_address(settings.http_listen)
     is_public = host not in ("127.0.0.1", "::1", "localhost") and settings.metrics_token is None
-    note = "; anyone who can connect can read the metrics (metrics_token is not set)" if is_public else ""
+    if is_public:
+        note = "; anyone who can connect can read the metrics (metrics_token is not set)"
+    else:
+        note = ""
     yield DoctorFinding("http", "ok", f"{host} port {port}{note}")
 
 

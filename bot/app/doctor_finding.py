@@ -41,7 +41,8 @@ def is_permission_error(error: BaseException | None) -> bool:
 
 
 def describe_permission_error(subject: str, problem: str, settings: Settings) -> DoctorFinding:
-    current_user, bot_user = get_username(os.geteuid()), find_bot_user(settings)
+    current_user = get_username(os.geteuid())
+    bot_user = find_bot_user(settings)
     if current_user == bot_user:
         return DoctorFinding(
             subject, "fault", problem, f"netdiag runs as {bot_user}: let {bot_user} read it (chown, chmod)"

@@ -31,11 +31,9 @@ from bot.engine.ports import value_kinds
 from bot.engine.ports.store import StoreUnavailable
 from bot.settings import Settings
 
-RESTART_COMMAND, RELOAD_COMMAND, START_COMMAND = (
-    "systemctl restart netdiag",
-    "systemctl reload netdiag",
-    "systemctl start netdiag",
-)
+RESTART_COMMAND = "systemctl restart netdiag"
+RELOAD_COMMAND = "systemctl reload netdiag"
+START_COMMAND = "systemctl start netdiag"
 MAX_RELOAD_DELAY = timedelta(seconds=10)
 """A running bot has noticed a changed file after this time."""
 VERSION_DEPENDENT_FILES = ("inventory", "playbooks")
@@ -48,7 +46,9 @@ async def check_bot(settings: Settings, *, compare: bool = False) -> AsyncIterat
     try:
         bot, heartbeat_at, is_shared = await _read_bot(settings)
     except NoStore:  # its own check tells it
-        bot, heartbeat_at, is_shared = None, "", False
+        bot = None
+        heartbeat_at = ""
+        is_shared = False
     except (Unavailable, StoreUnavailable):
         if not compare or settings.http_listen is None:
             raise
@@ -125,7 +125,8 @@ def find_differing_paths(bot: RunningBot, settings: Settings) -> list[str]:
 async def _read_bot(settings: Settings) -> tuple[RunningBot | None, str, bool]:
     """The report of the bot with these settings, the last heartbeat or "", and whether another bot gave that."""
     async with await Store.open_read_only(settings.state, SystemClock(), url=settings.store) as store:
-        latest, heartbeat = await store.get_value(*RUNNING_KEY), await store.get_value(*HEARTBEAT_KEY) or {}
+        latest = await store.get_value(*RUNNING_KEY)
+        heartbeat = await store.get_value(*HEARTBEAT_KEY) or {}
         recent_reports = await store.list_recent_values(
             value_kinds.RUNNING_BOTS, since=SystemClock().now() - timedelta(seconds=LEASE_SECONDS)
         )
@@ -166,7 +167,10 @@ def _describe_liveness(bot: RunningBot, heartbeat_at: str, now: datetime, *, is_
         )
     if _is_fresh(heartbeat_at, now):
         return DoctorFinding("bot", "ok", f"{bot_label} has been running since {bot.started}")
-    detail = f"{bot_label} has sent no heartbeat since {heartbeat_at or bot.started}: it was killed or cannot write to the store"
+    detail = (
+        f"{bot_label} has sent no heartbeat since {heartbeat_at or bot.started}: "
+        "it was killed or cannot write to the store"
+    )
     return DoctorFinding(
         "bot", "fault", detail, "read its log (`journalctl -u netdiag -n 50`), and start it", RESTART_COMMAND
     )
@@ -230,11 +234,10 @@ def compare_files(bot: RunningBot, sources: Sequence[FileSource[Any]], now: date
             already_reported = (
                 isinstance(loaded, ConfigError) and str(loaded) == active.error
             )  # its own check reports it
-            detail = (
-                active.consequence + ("" if already_reported else f" ({active.error})")
-                if active.error
-                else active.refused
-            )
+            if active.error:
+                detail = active.consequence + ("" if already_reported else f" ({active.error})")
+            else:
+                detail = active.refused
             yield DoctorFinding(subject, "fault", detail, "the bot reloads the corrected file automatically")
         elif isinstance(loaded, ConfigError) or source.version() != active.version:
             is_overdue = now - find_last_modified(source) > MAX_RELOAD_DELAY
@@ -263,7 +266,8 @@ def find_last_modified(source: FileSource[Any]) -> datetime:
 
 
 def compare_settings(bot: RunningBot, settings: Settings) -> Iterator[DoctorFinding]:
-    hashes, local_origins = hash_settings(settings, bot.owner), set(get_setting_origins(settings, ()).values())
+    hashes = hash_settings(settings, bot.owner)
+    local_origins = set(get_setting_origins(settings, ()).values())
     missing = [name for name in bot.settings if name not in hashes and name not in settings.unread]
     # in the bot's environment, this command sees the other variables of the bot, too
     removed = [name for name in missing if local_origins & _list_related_origins(bot, name)]
@@ -281,7 +285,9 @@ def compare_settings(bot: RunningBot, settings: Settings) -> Iterator[DoctorFind
 def _list_related_origins(bot: RunningBot, name: str) -> set[str]:
     """Where a command finds a setting of the bot, if it is still there: its file, or the variables beside its own."""
     origin = bot.origins.get(name, "")
-    return {origin} if "/" in origin else {other for other in bot.origins.values() if "/" not in other}
+    if "/" in origin:
+        return {origin}
+    return {other for other in bot.origins.values() if "/" not in other}
 
 
 def open_sources(settings: Settings) -> list[FileSource[Any]]:

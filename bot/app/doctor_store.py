@@ -25,7 +25,8 @@ from bot.engine.change.notices import DM_REFUSED_KEY
 from bot.engine.maintenance import read_due_tasks
 from bot.settings import Settings
 
-MEGA, GIGA = 1e6, 1e9
+MEGA = 1e6
+GIGA = 1e9
 MIN_FREE_BYTES = 0.2 * GIGA
 BOT_DETECTED_KINDS = frozenset({MaintenanceKind.SWEEP, MaintenanceKind.CERTIFICATE, MaintenanceKind.RESTART})
 """Problems that only a running bot can detect. Other checks cover the rest of its warnings."""
@@ -38,9 +39,10 @@ AUDIT_STATES: Mapping[LogState, DoctorState] = {
 
 async def check_store(settings: Settings, _target: str = "") -> AsyncIterator[DoctorFinding]:
     """Check all that the store says. Raises ConfigError, StoreUnavailable and OSError."""
-    halt_reason = (
-        find_state_dir(settings.state).halt_reason if os.access(settings.state, os.X_OK, effective_ids=True) else ""
-    )
+    if os.access(settings.state, os.X_OK, effective_ids=True):
+        halt_reason = find_state_dir(settings.state).halt_reason
+    else:
+        halt_reason = ""
     if halt_reason:
         advice = "delete the file to resume changes"
         command = f"rm {shlex.quote(str(settings.state / HALT))}"
@@ -142,7 +144,8 @@ async def _check_database(settings: Settings, store: Store) -> list[DoctorFindin
     if free < MIN_FREE_BYTES:
         advice = "free disk space: an upgrade copies the store, and a full disk stops every change"
         store_finding = replace(store_finding, state="fault", remedy=advice)
-    last_backup, now = await store.get_value(*LAST_BACKUP_KEY), SystemClock().now()
+    last_backup = await store.get_value(*LAST_BACKUP_KEY)
+    now = SystemClock().now()
     if not last_backup:
         description = "none recorded; `netdiag backup FILE` creates one without stopping the bot"
         return [store_finding, DoctorFinding("backup", "skipped", description)]

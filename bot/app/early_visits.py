@@ -45,7 +45,8 @@ class EarlyVisits:
 @asynccontextmanager
 async def start_visits(settings: Settings, request: RunRequest) -> AsyncIterator[EarlyVisits]:
     """Log in and start the visits if all hosts can be read at once. Raises ConfigError."""
-    clock, base_inventory = SystemClock(), load_hosts(settings, request.target)
+    clock = SystemClock()
+    base_inventory = load_hosts(settings, request.target)
     inventory = add_hosts_of_target(base_inventory, settings, request.target)
     hosts: Sequence[Host] = ()
     with suppress(NetdiagError):  # the run itself reports the error, or resolves a target that is a pod
@@ -120,6 +121,7 @@ def _list_probes(directories: PlaybookDirectories, inventory: Inventory, request
     from bot.core.playbook.playbook import list_visit_probes  # noqa: PLC0415
     from bot.engine.diagnosis.run import plan_run  # noqa: PLC0415
 
-    catalog, action_catalog = probes.catalog(), actions.catalog()
+    catalog = probes.catalog()
+    action_catalog = actions.catalog()
     playbooks = {spec.name: outline_playbook(spec, catalog, action_catalog) for spec in read_specs(directories)}
     return list_visit_probes(plan_run(inventory, playbooks, request, "", SystemClock().now()).playbooks)

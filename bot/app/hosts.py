@@ -50,5 +50,6 @@ def _needs_inventory(settings: Settings, target: str) -> bool:
 def _add_ad_hoc_hosts(inventory: Inventory, settings: Settings, target: str) -> Inventory:
     from bot.adapters.ssh.aliases import list_aliases  # noqa: PLC0415 - only typed hosts need it
 
-    aliases, allow_any_name = list_aliases(settings.ssh_config), not has_inventory(settings.inventory)
+    aliases = list_aliases(settings.ssh_config)
+    allow_any_name = not has_inventory(settings.inventory)
     return add_ad_hoc_hosts(inventory, target, terminal_actor().id, aliases, allow_bare_names=allow_any_name)

@@ -56,7 +56,8 @@ async def _serve_routes(
 ) -> None:
     from bot.adapters import http  # noqa: PLC0415 - loaded only if used
 
-    settings, meter = app.settings, app.meter
+    settings = app.settings
+    meter = app.meter
     if settings.http_listen is None or not isinstance(meter, http.Metrics):
         retry.attempted.set()
         return
@@ -89,7 +90,8 @@ async def _serve_routes(
     }
     with suppress(StoreUnavailable):  # `/readyz` reports it, and counters start from the first readable values
         await gauges.start()
-    server, listen = AsyncExitStack(), settings.http_listen
+    server = AsyncExitStack()
+    listen = settings.http_listen
     async with server:
         port = await retry.wait_for(lambda: server.enter_async_context(http.serve_http(listen, routes, meter)))
         log.info("http.listening", listen=listen, port=port)

@@ -67,7 +67,12 @@ def find_setup(settings: Settings, config: Path | None, inventory_path: Path | N
     if config is not None and not path.exists() and settings.inventory == DEFAULT_DIRECTORY:
         path = config
     existing = _load_existing(path, config or settings.own_files)
-    file = _find_native_inventory(existing) if existing.hosts else path if path.suffix in SUFFIXES else path / FILES[0]
+    if existing.hosts:
+        file = _find_native_inventory(existing)
+    elif path.suffix in SUFFIXES:
+        file = path
+    else:
+        file = path / FILES[0]
     inventory_dir = _get_directory(path)
     has_config_files = any(find_file(inventory_dir, name).exists() for name in (policy.FILE, sweeps.FILE))
     default_dir = DEFAULT_CONFIG_DIR if file is None and not has_config_files else inventory_dir
@@ -115,7 +120,8 @@ def plan_hosts(
         return setup.existing, []
     key = choose_gate_key(setup.existing) if gate else ""
     if setup.existing.hosts:
-        before, extra = file.read_bytes(), {"user": user, "gate": True, "key": key} if gate else {}
+        before = file.read_bytes()
+        extra = {"user": user, "gate": True, "key": key} if gate else {}
         text = YamlText.read(before, str(file), MAX_BYTES)
         text = text.extend(("hosts",), {name: {**fields, **extra} for name, fields in hosts.items()})
         change = FileChange(file, before, text.content)
@@ -143,7 +149,9 @@ def choose_gate_key(existing: Inventory) -> str:
 def ensure_gate_key(inventory: Inventory, *, requested: bool) -> Path | None:
     """Create the key if a host uses it, or will once its owner has edited the inventory. Raises ConfigError."""
     used = any(_is_gate_key(host.key) for host in inventory.hosts.values())
-    return create_gate_key() if used or (requested and choose_gate_key(inventory) == GATE_KEY) else None
+    if used or (requested and choose_gate_key(inventory) == GATE_KEY):
+        return create_gate_key()
+    return None
 
 
 KEY_PLACEHOLDER = "PUBLIC-KEY"
@@ -154,7 +162,10 @@ def find_public_key(plan: LoginPlan) -> str:
     """The public key that netdiag logs in with, as `authorized_keys` takes it, or ""."""
     for key in plan.keys:
         file = Path(key if key.endswith(".pub") else f"{key}.pub")
-        words = file.read_text(encoding="utf-8", errors="replace").split() if file.is_file() else []
+        if file.is_file():
+            words = file.read_text(encoding="utf-8", errors="replace").split()
+        else:
+            words = []
         if len(words) > 1 and re.fullmatch(r"[a-z0-9@.-]+", words[0]) and re.fullmatch(r"[A-Za-z0-9+/=]+", words[1]):
             return f"{words[0]} {words[1]} netdiag"
     return ""
@@ -221,7 +232,9 @@ def plan_known_hosts(setup: Setup, keys: Sequence[PresentedKey]) -> list[FileCha
     lines = dict.fromkeys(line for key in keys for line in key.lines)
     text = "".join(f"{line}\n" for line in lines)
     separator = b"\n" if before and not before.endswith(b"\n") else b""
-    return [FileChange(file, before, (before or b"") + separator + text.encode())] if text else []
+    if text:
+        return [FileChange(file, before, (before or b"") + separator + text.encode())]
+    return []
 
 
 def plan_policy(setup: Setup, people: Sequence[InitialUser]) -> list[FileChange]:
@@ -238,7 +251,8 @@ def plan_sweeps(setup: Setup, owner: str, channel: str) -> list[FileChange]:
 
 def plan_settings(setup: Setup, config: Path | None) -> list[FileChange]:
     """netdiag.toml, if later commands would not find the files without it."""
-    inventory_path, values = setup.settings.inventory, {}
+    inventory_path = setup.settings.inventory
+    values = {}
     if setup.inventory not in (inventory_path, locate_inventory(inventory_path)):
         inventory_path = setup.inventory
         values["inventory"] = inventory_path.absolute() if config else inventory_path
@@ -267,7 +281,10 @@ def format_host_setup(plans: Sequence[LoginPlan], *, ansible: bool) -> str:
             groups.setdefault((plan.host.user, plan.host.gate), []).append(plan)
     texts = []
     for (user, gate), group_plans in groups.items():
-        hosts = ",".join(plan.host.name for plan in group_plans) if len(group_plans) < len(plans) else "all"
+        if len(group_plans) < len(plans):
+            hosts = ",".join(plan.host.name for plan in group_plans)
+        else:
+            hosts = "all"
         key = find_public_key(group_plans[0])
         texts.append(
             _format_gate_setup(user, group_plans[0].host, hosts, ansible=ansible)
@@ -286,7 +303,8 @@ def _format_gate_setup(user: str, example: Host, hosts: str, *, ansible: bool) -
 
 
 def _format_user_setup(user: str, key: str, hosts: str, *, ansible: bool) -> str:
-    rule, key = (f"{user} {SUDO_RULE}", key or KEY_PLACEHOLDER)
+    rule = f"{user} {SUDO_RULE}"
+    key = key or KEY_PLACEHOLDER
     if ansible:
         return f"""\
 - hosts: {hosts}

@@ -26,7 +26,9 @@ OPEN_STATES = (ChangeState.PENDING, ChangeState.APPROVED, ChangeState.CLAIMED)
 def read_policy_after(files: PeopleFiles, changes: Sequence[FileChange]) -> Policy:
     path = files.paths[policy_file.FILE]
     new_content = next((change.after for change in changes if change.path == path), None)
-    return load_policy(path.parent) if new_content is None else read_policy(new_content, str(path), "")
+    if new_content is None:
+        return load_policy(path.parent)
+    return read_policy(new_content, str(path), "")
 
 
 def list_approval_gaps(policy: Policy) -> Iterator[str]:
@@ -85,14 +87,20 @@ async def list_open_items(settings: Settings, policy: Policy, person: str) -> li
         return [f"could not read open changes and silences: {error}"]
     lines = [line for record in changes for line in _describe_change(record, person)]
     lines += [
-        f"their silence {silence.id} on {silence.hosts} lasts until {format_utc(silence.until)}: netdiag silence end {silence.id}"
+        (
+            f"their silence {silence.id} on {silence.hosts} lasts until {format_utc(silence.until)}: "
+            f"netdiag silence end {silence.id}"
+        )
         if not silence.is_expected
         else f"their expected finding {silence.id} on {silence.hosts} has no end: netdiag expected remove {silence.id}"
         for silence in silences
         if find_person(policy, silence.owner) == person
     ]
     return lines + [
-        f"their pause of sweep {pause.sweep} lasts until {format_utc(pause.until)}: netdiag sweep {pause.sweep} --resume"
+        (
+            f"their pause of sweep {pause.sweep} lasts until {format_utc(pause.until)}: "
+            f"netdiag sweep {pause.sweep} --resume"
+        )
         for pause in pauses
         if find_person(policy, pause.by) == person
     ]

@@ -98,7 +98,8 @@ def describe_source(source: FileSource[Any]) -> ActiveFile:
 async def publish_bot_state(app: App, checks: Mapping[str, ReadinessCheck]) -> None:
     """Publish the bot's state until cancelled. The store's check is skipped: a successful write implies it."""
     other_checks = {name: check for name, check in checks.items() if name != "store"}
-    settings, owner = app.settings, app.change_service.owner
+    settings = app.settings
+    owner = app.change_service.owner
     bot = RunningBot(
         owner=owner,
         started=format_timestamp(app.clock.now()),
@@ -110,7 +111,9 @@ async def publish_bot_state(app: App, checks: Mapping[str, ReadinessCheck]) -> N
         settings=hash_settings(settings, owner),
         origins=get_setting_origins(settings),
     )
-    stored, checked_at, renewed_at = None, -CHECK_INTERVAL_SECONDS, 0.0
+    stored = None
+    checked_at = -CHECK_INTERVAL_SECONDS
+    renewed_at = 0.0
     try:
         while True:
             if time.monotonic() - checked_at >= CHECK_INTERVAL_SECONDS:

@@ -76,7 +76,8 @@ async def _run_components(  # noqa: PLR0917 - as for `run_bot`
     assert settings.slack_bot_token is not None
     assert settings.slack_app_token is not None
     policy = app.policy
-    store_retry, http_retry = RetryUntilAvailable("store", backoff), RetryUntilAvailable("http", backoff)
+    store_retry = RetryUntilAvailable("store", backoff)
+    http_retry = RetryUntilAvailable("http", backoff)
     app.file_watcher.start()
     api, directory = create_slack_clients(
         settings.slack_bot_token.get_secret_value(),
@@ -206,7 +207,8 @@ def check_command(app: App, command: Command) -> None:
 
 async def read_timeline(app: App, target: str, since: str, actor: Actor) -> Timeline:
     """The timeline of hosts since a user-entered time. Raises RequestError, ConfigError or StoreUnavailable."""
-    hosts, start = select_hosts(app.inventory, target), parse_moment(since, app.clock.now())
+    hosts = select_hosts(app.inventory, target)
+    start = parse_moment(since, app.clock.now())
     timeline = await app.timeline_reader().read(hosts, start)
     await app.log_read(actor, f"the timeline of {target}")
     return timeline
@@ -237,7 +239,10 @@ async def find_signing_error(app: App) -> str:
 
 
 async def find_alert_error(app: App, alert_worker: AlertWorker) -> str:
-    paused = "alert processing is paused: see the log (alerts.paused)" if alert_worker.last_error else ""
+    if alert_worker.last_error:
+        paused = "alert processing is paused: see the log (alerts.paused)"
+    else:
+        paused = ""
     return describe_file_error(app.alerts) or paused
 
 

@@ -11,7 +11,8 @@ WATCHDOG_PING = b"WATCHDOG=1"
 
 async def ping_watchdog(environ: Mapping[str, str] = os.environ) -> None:
     """Ping until cancelled, if systemd requests it (sd_notify(3)). The pings stop if the event loop hangs."""
-    address, timeout_usec = environ.get("NOTIFY_SOCKET", ""), environ.get("WATCHDOG_USEC", "")
+    address = environ.get("NOTIFY_SOCKET", "")
+    timeout_usec = environ.get("WATCHDOG_USEC", "")
     if not address or not timeout_usec.isdecimal() or environ.get("WATCHDOG_PID", str(os.getpid())) != str(os.getpid()):
         return
     socket_path = f"\0{address[1:]}" if address.startswith("@") else address

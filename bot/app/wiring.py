@@ -176,7 +176,10 @@ def describe_files(sources: Sequence[FileSource[Any]]) -> str:
 
 
 async def _open_store(settings: Settings, clock: SystemClock, *, allow_unavailable: bool, create: bool = True) -> Store:
-    """Open the store. One that is away is returned all the same if the caller is `allow_unavailable`; `reconnect_store` opens it."""
+    """Open the store.
+
+    One that is away is returned all the same if the caller is `allow_unavailable`; `reconnect_store` opens it.
+    """
     options: dict[str, Any] = {"url": settings.store, "retention": settings.retention}
     try:
         return await Store.open(settings.state, clock, create=create, **options)
@@ -257,8 +260,8 @@ async def open_app(
     `target` is the target of a command at the terminal, which may name hosts outside the inventory. They can be read,
     and not changed. It also works while the store is away: the network may be why.
 
-    A `is_service` does not run the commands that an inventory names to connect with: others may have written it. It also
-    opens with errors in files, and while the store is away: these stop only what depends on them.
+    A `is_service` does not run the commands that an inventory names to connect with: others may have written it. It
+    also opens with errors in files, and while the store is away: these stop only what depends on them.
 
     Without `create`, it raises NoStore if there is no store yet: who looks into an empty one learns nothing.
 
@@ -269,19 +272,27 @@ async def open_app(
     clock = SystemClock()
     if not create:
         reject_stray_store(settings)
-    catalog, action_catalog = LazyMapping(probes.catalog), LazyMapping(actions.catalog)
+    catalog = LazyMapping(probes.catalog)
+    action_catalog = LazyMapping(actions.catalog)
     inventory_source, playbook_source = open_fleet_files(
         settings, catalog, action_catalog, is_service=is_service, target=target
     )
     policy = FilePolicy(settings.own_files)
     if is_service:
         inventory_source.start()
-    base_inventory, playbooks = early.base_inventory if early else inventory_source.live(), playbook_source.live()
-    inventory = add_hosts_of_target(base_inventory, settings, target) if target else base_inventory
+    base_inventory = early.base_inventory if early else inventory_source.live()
+    playbooks = playbook_source.live()
+    if target:
+        inventory = add_hosts_of_target(base_inventory, settings, target)
+    else:
+        inventory = base_inventory
     if not (is_service or read_only):
         policy.policy()  # reports an error in policy.yaml now, and not when somebody first approves a change
     store = await _open_store(settings, clock, allow_unavailable=is_service or bool(target), create=create)
-    shell = early.shell if early else HostShell(inventory, settings.ssh_config, trusts_inventory=not is_service)
+    if early:
+        shell = early.shell
+    else:
+        shell = HostShell(inventory, settings.ssh_config, trusts_inventory=not is_service)
     meter = create_meter(settings)
     directory = AccountDirectory()
     visit_shell = CountingShell(shell, meter, "visit")
@@ -316,7 +327,8 @@ async def open_app(
     operations = OperationsService(
         inventory, playbooks, observer, store, change_service, clock, settings.concurrency, fault_history
     )
-    alerts, on_call = FileAlerts(settings.own_files), FileOnCall(settings.own_files, policy.policy)
+    alerts = FileAlerts(settings.own_files)
+    on_call = FileOnCall(settings.own_files, policy.policy)
     try:
         yield App(
             settings,

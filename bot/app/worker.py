@@ -40,13 +40,15 @@ async def run_worker(settings: Settings, stop: asyncio.Event, reload: asyncio.Ev
         advice = f"pip install {QUEUE_LIBRARY} 'psycopg[binary]'"
         raise ConfigError(f"the worker queue library is not installed ({error}): {advice}") from None
     store_url = settings.store or ""
-    clock, catalog = SystemClock(), LazyMapping(probes.catalog)
+    clock = SystemClock()
+    catalog = LazyMapping(probes.catalog)
     inventory_source, playbook_source = open_fleet_files(
         settings, catalog, LazyMapping(actions.catalog), is_service=True
     )
     files = FileWatcher([inventory_source, playbook_source])
     files.start()
-    inventory, playbooks = inventory_source.live(), playbook_source.live()
+    inventory = inventory_source.live()
+    playbooks = playbook_source.live()
     shell = HostShell(inventory, settings.ssh_config, trusts_inventory=False)
     clusters = Kubernetes(inventory, KubernetesClient(allow_exec_login=False), clock)
     observer = Observer(
@@ -59,7 +61,8 @@ async def run_worker(settings: Settings, stop: asyncio.Event, reload: asyncio.Ev
             await work(store_url, reader, socket.gethostname())
 
     async def run_with_retries() -> None:
-        last_error, monotonic = "", asyncio.get_running_loop().time
+        last_error = ""
+        monotonic = asyncio.get_running_loop().time
         while True:
             started = monotonic()
             try:

@@ -60,8 +60,12 @@ class _Commands(TyperGroup):
         words = [*SLACK_ALIASES.get(words[0], words[:1]), *words[1:]]
         if words[0] not in self.commands and not context.resilient_parsing and not words[0].startswith("-"):
             close = get_close_matches(words[0], self.commands, n=1, cutoff=0.75)
-            suggestion, run = shlex.join([*close, *words[1:]]), shlex.join(["diagnose", *words])
-            hint = f"Did you mean: netdiag {suggestion}" if close else f"To diagnose a host: netdiag {run}"
+            suggestion = shlex.join([*close, *words[1:]])
+            run = shlex.join(["diagnose", *words])
+            if close:
+                hint = f"Did you mean: netdiag {suggestion}"
+            else:
+                hint = f"To diagnose a host: netdiag {run}"
             raise RequestError(f'no such command "{words[0]}". {hint}')
         return super().resolve_command(context, words)
 

@@ -31,7 +31,10 @@ def confirm_host_keys(
     from bot.app import init_plan  # noqa: PLC0415
     from bot.cli.progress import show_hosts_done  # noqa: PLC0415
 
-    expected = read_fingerprints(fingerprints) if fingerprints else ConsoleFingerprints(frozenset(), frozenset())
+    if fingerprints:
+        expected = read_fingerprints(fingerprints)
+    else:
+        expected = ConsoleFingerprints(frozenset(), frozenset())
     confirmed: dict[str, PresentedKey] = {}
     refused: set[str] = set()
     failed: dict[str, HostFailure] = {}
@@ -62,9 +65,10 @@ def confirm_host_keys(
         confirmed |= newly_confirmed
         refused |= new_keys.keys() - accepted
         # a host behind a jump host can be read once the key of that is confirmed
-        behind_jump = (
-            [name for name, result in failed.items() if result.cause == "host-key-unknown"] if newly_confirmed else []
-        )
+        if newly_confirmed:
+            behind_jump = [name for name, result in failed.items() if result.cause == "host-key-unknown"]
+        else:
+            behind_jump = []
         todo = [inventory.hosts[name] for name in behind_jump]
         for name in behind_jump:
             del failed[name]

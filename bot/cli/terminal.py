@@ -111,8 +111,8 @@ Cell = RenderableType | list[str] | tuple[str, ...] | None
 class Table(RichTable):
     """A table with sanitized cells, in which only the last column wraps so that no name or id is broken.
 
-    If the terminal is too narrow, the first `key_columns` columns move to their own line. If that is still not enough, each
-    row becomes a paragraph of labelled values.
+    If the terminal is too narrow, the first `key_columns` columns move to their own line. If that is still not enough,
+    each row becomes a paragraph of labelled values.
     """
 
     key_columns = 1

@@ -65,7 +65,8 @@ class _RemovedModule(ModuleType):
             current = import_module(str(_find_successor(self.__name__)))
             renamed = [key.partition(":")[2] for key in MOVED if key.startswith(f"{self.__name__}:")]
             return [item for item in (*getattr(current, name, vars(current)), *renamed) if not item.startswith("_")]
-        is_renamed, submodule = f"{self.__name__}:{name}" in MOVED, f"{self.__name__}.{name}"
+        is_renamed = f"{self.__name__}:{name}" in MOVED
+        submodule = f"{self.__name__}.{name}"
         if name.startswith("__") or (not is_renamed and _find_successor(submodule)):  # the import system loads it
             raise AttributeError(f"module {self.__name__!r} has no attribute {name!r}")
         return _load_moved(self.__name__, name)

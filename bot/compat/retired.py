@@ -262,7 +262,8 @@ def send_no_empty_packets(connection: asyncssh.SSHClientConnection) -> None:
 
 # SQLite
 
-READ, WRITE = "BEGIN", "BEGIN IMMEDIATE"
+READ = "BEGIN"
+WRITE = "BEGIN IMMEDIATE"
 ROWS_AT_ONCE = 200
 
 
@@ -344,7 +345,8 @@ class StatementCursor:
         self._rows = done.rows
 
     async def fetchmany(self, size: int = 1) -> Sequence[Any]:
-        some, self._rows = self._rows[:size], self._rows[size:]
+        some = self._rows[:size]
+        self._rows = self._rows[size:]
         return some
 
     async def fetchall(self) -> Sequence[Any]:
@@ -490,7 +492,10 @@ STATE_WORDS = {state: (_PHASES.get(state) or Phase(state)).label for state in Ch
 
 def state_headline(record: ChangeRecord, now: datetime) -> tuple[str, str]:
     symbols = {"pending": "◇", "failed": "✖", "denied": "✖", "unknown": "?", "reverted": "↩"}
-    symbol = EFFECT_HEADLINES[record.effect][0] if record.state is ChangeState.DONE else symbols.get(record.state, "▲")
+    if record.state is ChangeState.DONE:
+        symbol = EFFECT_HEADLINES[record.effect][0]
+    else:
+        symbol = symbols.get(record.state, "▲")
     return symbol, find_phase(record, now).label
 
 
@@ -500,7 +505,10 @@ def may_still_change(record: ChangeRecord, now: datetime) -> bool:
 
 def rollout_lines(change: Change, others: Mapping[str, ChangeRecord]) -> Iterator[Text]:
     for other in change.others:
-        said = f"{record.state}: {record.reason}" if (record := others.get(other.change)) else "not started"
+        if record := others.get(other.change):
+            said = f"{record.state}: {record.reason}"
+        else:
+            said = "not started"
         yield Text(f"  {sanitize_text(f'{other.host} {said}', 400)}")
 
 

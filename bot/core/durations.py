@@ -6,7 +6,10 @@ from collections.abc import Sequence
 from bot.core.errors import RequestError
 from bot.core.text import sanitize_text
 
-MINUTE, HOUR, DAY, WEEK = 60, 3_600, 86_400, 604_800
+MINUTE = 60
+HOUR = 3_600
+DAY = 86_400
+WEEK = 604_800
 MAX_DURATION_SECONDS = 36_500 * DAY
 """The longest accepted duration in seconds. Much longer ones would overflow a date."""
 
@@ -28,7 +31,8 @@ _ROUNDED_FROM = 5
 
 def parse_duration(text: str) -> float:
     """Parse `90s`, `5m`, `1h30m`, `2d`, `90 min`, `3 days` or `500ms` as seconds. Raises RequestError."""
-    seconds, offset = 0.0, 0
+    seconds = 0.0
+    offset = 0
     while (part := _PART.match(text, offset)) is not None:
         unit = next(unit for unit in part.groups()[1:] if unit).lower()
         seconds += float(part[1]) * _SECONDS[unit]
@@ -64,7 +68,8 @@ def format_duration_range(soonest: float, latest: float | None) -> str:
     """A forecast range: `25 to 40 min`, `50 min to 3 h`, `about 2 h`, `2 h or more`."""
     if latest is None:
         return f"{format_duration(soonest)} or more"
-    first, last = format_duration(soonest), format_duration(latest)
+    first = format_duration(soonest)
+    last = format_duration(latest)
     if first == last:
         return f"about {last}"
     same_unit = first.rpartition(" ")[2] == last.rpartition(" ")[2]

@@ -4,7 +4,8 @@ from collections.abc import Callable, Iterable
 
 
 def find_reachable(starts: Iterable[str], successors: Callable[[str], Iterable[str]]) -> set[str]:
-    reached, todo = set[str](), list(starts)
+    reached = set[str]()
+    todo = list(starts)
     while todo:
         if (node := todo.pop()) not in reached:
             reached.add(node)

@@ -84,22 +84,23 @@ def check_sweep(
 ) -> MaintenanceTask | None:
     """A sweep whose results reach nobody.
 
-    `silence` covers everything that it could find. `channel` is the problem with its channel, and the remedy. `unhealthy_hosts`
-    is the number of hosts with findings: a missing channel matters only if there are any.
+    `silence` covers everything that it could find. `channel` is the problem with its channel, and the remedy.
+    `unhealthy_hosts` is the number of hosts with findings: a missing channel matters only if there are any.
     """
     if not sweep.enabled:
         return None
     if pause is not None:
-        reason, advice = f"it is paused: {pause.why} ({pause.by})", f"Run /netdiag sweep {sweep.name} resume"
+        reason = f"it is paused: {pause.why} ({pause.by})"
+        advice = f"Run /netdiag sweep {sweep.name} resume"
     elif not sweep.channel and unhealthy_hosts:
-        reason, advice = (
-            f"it has findings on {format_count(unhealthy_hosts, 'host')}, but no channel",
-            "Set one in sweeps.yaml",
-        )
+        reason = f"it has findings on {format_count(unhealthy_hosts, 'host')}, but no channel"
+        advice = "Set one in sweeps.yaml"
     elif channel[0]:
-        reason, advice = f"its channel {channel[0]}", channel[1].rstrip(".")
+        reason = f"its channel {channel[0]}"
+        advice = channel[1].rstrip(".")
     elif silence is not None:
-        reason, advice = f"all its findings are silenced: {silence.why}", f"Run netdiag silence end {silence.id}"
+        reason = f"all its findings are silenced: {silence.why}"
+        advice = f"Run netdiag silence end {silence.id}"
     else:
         return None
     return MaintenanceTask(
@@ -115,7 +116,10 @@ def check_backup(last: datetime | None, started: datetime, now: datetime) -> Mai
     """An overdue backup. `started` is when the store was created."""
     if now - (last or started) < MAX_BACKUP_AGE:
         return None
-    message = f"netdiag's store was last backed up on {last:%b %d}." if last else "netdiag's store has no backup."
+    if last:
+        message = f"netdiag's store was last backed up on {last:%b %d}."
+    else:
+        message = "netdiag's store has no backup."
     return MaintenanceTask(
         MaintenanceKind.BACKUP,
         "",

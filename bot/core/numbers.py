@@ -8,7 +8,9 @@ _MIN_ROUNDED = 10
 
 def format_number(value: float) -> str:
     """A number: `48210`, `3.4`, `0.02`. Whole numbers are plain, small ones have two significant digits."""
-    return str(round(value)) if abs(value) >= _MIN_ROUNDED or value == int(value) else f"{value:.2g}"
+    if abs(value) >= _MIN_ROUNDED or value == int(value):
+        return str(round(value))
+    return f"{value:.2g}"
 
 
 def format_rate(rate: float) -> str:
@@ -18,7 +20,8 @@ def format_rate(rate: float) -> str:
 
 
 _ROUND_STEPS = (1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 7, 8, 9, 10)
-_MAX_EXACT, _THOUSAND = 20, 1_000
+_MAX_EXACT = 20
+_THOUSAND = 1_000
 
 
 def format_approximate(number: float) -> str:

@@ -30,8 +30,8 @@ class Actor:
 class AccountStatus:
     """The current status of an actor (Slack: users.info; terminal: the operating system), never cached.
 
-    `ineligible_reason` is empty for an active full member. Otherwise it says why the actor may not vote (deactivated, guest, other
-    workspace, bot, lookup failed). `usergroups` holds the actor's Slack user groups that the policy uses.
+    `ineligible_reason` is empty for an active full member. Otherwise it says why the actor may not vote (deactivated,
+    guest, other workspace, bot, lookup failed). `usergroups` holds the actor's Slack user groups that the policy uses.
     """
 
     actor: Actor
@@ -65,4 +65,6 @@ def format_actor(key: str) -> str:
     if kind == "assistant":
         person, _, program = ident.partition("/")
         return f"{program}, an assistant of {person}"
-    return f"{_KINDS[kind]}{ident.rpartition(':')[2]}" if kind in _KINDS else key or "nobody"
+    if kind in _KINDS:
+        return f"{_KINDS[kind]}{ident.rpartition(':')[2]}"
+    return key or "nobody"

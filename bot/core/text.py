@@ -95,7 +95,9 @@ def format_first_names(names: Sequence[str], limit: int = 6) -> str:
 
 def format_first_reasons(reasons: Sequence[str], limit: int) -> str:
     listed = "; ".join(reasons[:limit])
-    return listed if len(reasons) <= limit else f"{listed}; and {len(reasons) - limit} more"
+    if len(reasons) <= limit:
+        return listed
+    return f"{listed}; and {len(reasons) - limit} more"
 
 
 def format_count(number: int, word: str) -> str:

@@ -26,7 +26,8 @@ T = TypeVar("T")
 Objects = Sequence[Mapping[str, Any]]
 
 NOT_CONFIGURED = "the inventory has no `kubernetes` section for this host"
-SERVICES_PATH, ENDPOINT_SLICES_PATH = "/api/v1/services", "/apis/discovery.k8s.io/v1/endpointslices"
+SERVICES_PATH = "/api/v1/services"
+ENDPOINT_SLICES_PATH = "/apis/discovery.k8s.io/v1/endpointslices"
 
 
 class _Pod(NamedTuple):
@@ -47,11 +48,15 @@ class Kubernetes:
 
     async def add_endpoints(self, host: Host, snapshot: Snapshot, *, always: bool = False) -> Snapshot:
         """Replace the `endpoints` facts with the API's, if the visit found something to compare or to name."""
-        ipvs, host_facts = snapshot.facts("ipvs"), snapshot.facts("endpoints")
+        ipvs = snapshot.facts("ipvs")
+        host_facts = snapshot.facts("endpoints")
         if not isinstance(ipvs, IpvsFacts) or not ipvs.tables or not (always or _has_suspects(ipvs, snapshot)):
             return snapshot
         cluster = self._find_cluster(host)
-        result = await self._list_endpoints(cluster, snapshot.taken) if cluster else _not_queried(NOT_CONFIGURED)
+        if cluster:
+            result = await self._list_endpoints(cluster, snapshot.taken)
+        else:
+            result = _not_queried(NOT_CONFIGURED)
         if (
             not result.asked
             and isinstance(host_facts, EndpointsFacts)
@@ -115,7 +120,10 @@ class Kubernetes:
         namespace, _, name = question.destination.partition("/")
         cluster = self._find_cluster(self.inventory.hosts[question.host])
         path = f"/api/v1/namespaces/{namespace}/services"
-        result = await self._read(cluster, _list_cluster_ips, path) if cluster else Unknown(NOT_CONFIGURED)
+        if cluster:
+            result = await self._read(cluster, _list_cluster_ips, path)
+        else:
+            result = Unknown(NOT_CONFIGURED)
         if isinstance(result, Unknown):
             raise RequestError(
                 f"cannot look up Service {question.destination}: {result.reason}. Use its ClusterIP instead"
@@ -130,7 +138,8 @@ class Kubernetes:
 
     async def _find_pods(self, pod_ref: str) -> Sequence[tuple[str, Host]]:
         namespace, _, name = pod_ref.partition("/")
-        reasons, names = [], list[str]()
+        reasons = []
+        names = list[str]()
         for selector, cluster in self.inventory.kubernetes.items():
             pods = await self._read(cluster, _list_running, f"/api/v1/namespaces/{namespace}/pods")
             if isinstance(pods, Unknown):

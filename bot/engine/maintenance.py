@@ -40,9 +40,9 @@ log = structlog.get_logger()
 class MaintenanceService:
     """Checks for chores, and sends reminders.
 
-    `find_extra_tasks` finds the chores that only the application knows. `check_channel` returns a channel's problem and the remedy.
-    `can_notify` says whether the chat works at all. `notify` sends chores to a Slack id, and returns whether they were
-    delivered. `zone` is the team's time zone. `policy` returns the last valid policy.
+    `find_extra_tasks` finds the chores that only the application knows. `check_channel` returns a channel's problem and
+    the remedy. `can_notify` says whether the chat works at all. `notify` sends chores to a Slack id, and returns
+    whether they were delivered. `zone` is the team's time zone. `policy` returns the last valid policy.
     """
 
     store: StorePort
@@ -72,7 +72,8 @@ class MaintenanceService:
 
     async def poll(self) -> dict[str, datetime]:
         """Update `due`, and return when each chore was first seen. Raises StoreUnavailable, ConfigError."""
-        now, tasks = self.clock.now(), [*await self._check_store(), *await self.find_extra_tasks()]
+        now = self.clock.now()
+        tasks = [*await self._check_store(), *await self.find_extra_tasks()]
         stored = await self.store.get_value(*FIRST_SEEN_KEY) or {}
         first_seen = {task.key: parse_timestamp(stored.get(task.key) or format_timestamp(now)) for task in tasks}
         if first_seen.keys() != stored.keys():
@@ -85,7 +86,8 @@ class MaintenanceService:
 
     async def remind(self, first_seen: dict[str, datetime]) -> None:
         """Notify the next person for each due chore, with one message per person. Raises as `poll` does."""
-        policy, tasks_by_user = self.policy(), dict[str, list[MaintenanceTask]]()
+        policy = self.policy()
+        tasks_by_user = dict[str, list[MaintenanceTask]]()
         for task in self.due:
             delivered = 0
             for person, user_id in maintenance.list_recipients(policy, task):

@@ -76,7 +76,10 @@ AUTOMATIC_ACTORS = frozenset({"alert"})
 
 @dataclass(frozen=True, slots=True)
 class OperationsService:
-    """Implements `ports.Operations`. Results are recorded in `fault_history`, so that sweeps do not report them again."""
+    """Implements `ports.Operations`.
+
+    Results are recorded in `fault_history`, so that sweeps do not report them again.
+    """
 
     inventory: Inventory
     playbooks: Mapping[str, Playbook]
@@ -178,7 +181,9 @@ class OperationsService:
         return ()
 
     async def _resolve_target(self, target: str) -> str:
-        return await self.observer.kubernetes.resolve_target(target) if self.observer.kubernetes else target
+        if self.observer.kubernetes:
+            return await self.observer.kubernetes.resolve_target(target)
+        return target
 
     async def _hold_reason(self, hosts: Sequence[Host], actor: Actor) -> HoldReason | None:
         if actor.kind == "assistant":
@@ -201,9 +206,12 @@ class OperationsService:
     ) -> CountsReport:
 
         def summarize(counts: HostCounts) -> str:
-            return "counted" if counts.failure is None else f"could not be read: {counts.failure.reason}"
+            if counts.failure is None:
+                return "counted"
+            return f"could not be read: {counts.failure.reason}"
 
-        quick_observer, match = replace(self.observer, window=QUICK_WINDOW_SECONDS), request.params.get(MATCH, "")
+        quick_observer = replace(self.observer, window=QUICK_WINDOW_SECONDS)
+        match = request.params.get(MATCH, "")
         if kind is CountedThing.SYSCTL:
             quick_observer = replace(quick_observer, probes={**quick_observer.probes, "sysctl_net": widen_probe(match)})
         build = partial(count_host, kind, match=match)
@@ -224,7 +232,8 @@ class OperationsService:
         summarize: Callable[[T], str],
     ) -> tuple[dict[str, Any], tuple[T, ...]]:
         hosts = select_hosts(self.inventory, await self._resolve_target(request.target))
-        run, started = new_run_id(self.clock), self.clock.now()
+        run = new_run_id(self.clock)
+        started = self.clock.now()
         results: dict[str, T] = {}
         on_progress(RunProgress(run, 0, len(hosts), "reading " + shorten_names([host.name for host in hosts])))
 
@@ -256,9 +265,9 @@ class OperationsService:
             question, actor, on_progress, may_leave=lambda: self._is_policy_user(actor)
         )
         await record_path(self.store, actor, report)
-        return (
-            report if actor.kind == "assistant" else await add_proposals(self.change_service, question, report, actor)
-        )
+        if actor.kind == "assistant":
+            return report
+        return await add_proposals(self.change_service, question, report, actor)
 
     def _authorize_url_path(self, actor: Actor) -> None:
         """Raises RequestError unless the actor may request more of a server than `/`."""
@@ -272,7 +281,8 @@ class OperationsService:
 
     async def _authorize_capture(self, question: PathQuestion, actor: Actor) -> None:
         """Log a capture before it starts. Raises RequestError unless the actor is in the policy."""
-        is_allowed, now = self._is_policy_user(actor), format_timestamp(self.clock.now())
+        is_allowed = self._is_policy_user(actor)
+        now = format_timestamp(self.clock.now())
         data = {"target": f"{question.source} {question.target}"}
         event = AuditEvent("CaptureAsked" if is_allowed else "CaptureRefused", actor.key, now, None, data)
         try:

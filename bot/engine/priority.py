@@ -63,14 +63,19 @@ def has_priority() -> bool:
 
 
 async def yield_to_requests(max_seconds: float = MAX_BACKGROUND_WAIT_SECONDS) -> float:
-    """Wait up to about `max_seconds` seconds for a computation's turn. Returns the time spent yielding to watched requests."""
+    """Wait up to about `max_seconds` seconds for a computation's turn.
+
+    Returns the time spent yielding to watched requests.
+    """
     for _ in range(YIELD_ITERATIONS):
         await asyncio.sleep(0)
-    started, own_request, waited = time.monotonic(), _current_request.get(), 0.0
+    started = time.monotonic()
+    own_request = _current_request.get()
+    waited = 0.0
     while (remaining := _remaining_wait(started, max_seconds, own_request)) > 0:
-        since, is_interactive = (
-            time.monotonic(),
-            any(priority.interactive for request, priority in _priorities.items() if request is not own_request),
+        since = time.monotonic()
+        is_interactive = any(
+            priority.interactive for request, priority in _priorities.items() if request is not own_request
         )
         waiter = asyncio.get_running_loop().create_future()
         _waiters.add(waiter)
@@ -103,20 +108,20 @@ class CpuWorkLock:
 
     def __init__(self) -> None:
         self._locks = {True: asyncio.Lock(), False: asyncio.Lock()}
-        self._wait_budget, self._budget_updated = WAIT_BUDGET_SECONDS, time.monotonic()
+        self._wait_budget = WAIT_BUDGET_SECONDS
+        self._budget_updated = time.monotonic()
         self._next_yield = 0.0
 
     @asynccontextmanager
     async def acquire(self) -> AsyncIterator[None]:
         async with self._locks[not has_priority()]:
             now = time.monotonic()
-            self._wait_budget, self._budget_updated = (
-                min(WAIT_BUDGET_SECONDS, self._wait_budget + now - self._budget_updated),
-                now,
-            )
+            self._wait_budget = min(WAIT_BUDGET_SECONDS, self._wait_budget + now - self._budget_updated)
+            self._budget_updated = now
             if now >= self._next_yield or _priorities.keys() - {_current_request.get()}:
                 waited = await yield_to_requests(self._wait_budget)
                 now = time.monotonic()
-                self._wait_budget, self._budget_updated = max(self._wait_budget - waited, 0), now
+                self._wait_budget = max(self._wait_budget - waited, 0)
+                self._budget_updated = now
                 self._next_yield = now + YIELD_INTERVAL_SECONDS
             yield

@@ -9,7 +9,10 @@ OVERFLOW_FACTOR = 4
 
 
 class Slots:
-    """`concurrency` slots. After `slow_after` seconds, a task gives up its slot and continues, as far as `OVERFLOW_FACTOR` allows."""
+    """`concurrency` slots.
+
+    After `slow_after` seconds, a task gives up its slot and continues, as far as `OVERFLOW_FACTOR` allows.
+    """
 
     def __init__(self, concurrency: int, slow_after: float) -> None:
         self._semaphore = asyncio.Semaphore(concurrency)

@@ -42,14 +42,18 @@ async def read_findings(
         host = hosts[0] if hosts and len(hosts) == 1 else None
         applied = await store.list(states=(ChangeState.DONE, ChangeState.REVERTED), host=host, limit=MAX_CHANGES)
     # applied changes no longer expire, so the time does not matter
-    fixes = follow_fixes({record.change.id: record for record in reversed(applied)}, faults[0].last) if faults else {}
+    if faults:
+        fixes = follow_fixes({record.change.id: record for record in reversed(applied)}, faults[0].last)
+    else:
+        fixes = {}
     return [finding_status(fault, fixes.get((fault.host, fault.fingerprint), ())) for fault in faults]
 
 
 async def read_still_open(
     history: FleetHistory, store: StorePort, hosts: Sequence[HostReport], scope: CheckedScope
 ) -> tuple[OpenFinding, ...]:
-    reports, still_open = {host.host: host for host in hosts}, []
+    reports = {host.host: host for host in hosts}
+    still_open = []
     for status in await read_findings(history, store, list(reports)):
         if (fault := status.fault) and status.state in PRESENT_STATES and is_cause(fault):
             observation = observe_faults(reports[fault.host], scope, [fault])

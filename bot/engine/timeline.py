@@ -54,7 +54,8 @@ class TimelineReader:
     async def read(self, hosts: Sequence[Host], since: datetime, until: datetime | None = None) -> Timeline:
         """Raises StoreUnavailable."""
         now = self.clock.now()
-        end, hosts_by_name = min(until or now, now), {host.name: host for host in hosts}
+        end = min(until or now, now)
+        hosts_by_name = {host.name: host for host in hosts}
         findings = await read_findings(self.history, self.store, list(hosts_by_name), since)
         faults = [status.fault for status in findings if status.fault]
         logged, log_start = await self._read_log(since, end)
@@ -102,11 +103,10 @@ class TimelineReader:
             event for event in timeline_events.list_open_faults(fault_events) if (event.hosts, event.key) not in fixed
         ]
         still_open = timeline_events.merge_events(unfixed, hosts_by_name)
-        current_state = (
-            [line async for line in self._describe_current_state(hosts_by_name, policy, names, now)]
-            if end == now
-            else []
-        )
+        if end == now:
+            current_state = [line async for line in self._describe_current_state(hosts_by_name, policy, names, now)]
+        else:
+            current_state = []
         return Timeline(
             tuple(hosts_by_name),
             since,
@@ -130,7 +130,8 @@ class TimelineReader:
         if reason := await self.store.read_halt_reason():
             yield f"all changes are stopped: {humanize_timestamps(reason, now)}"
         for record in await self.store.list(states=WAITING_STATES):
-            change, expires = record.change, parse_timestamp(record.change.expires)
+            change = record.change
+            expires = parse_timestamp(record.change.expires)
             if change.host in hosts and (phase := find_phase(record, now)) in NOT_STARTED:
                 name = format_change_name(label_steps(change), change.host)
                 yield f"{name} is {phase.label}; it expires at {format_utc(expires, now)} (change {change.id})"
@@ -138,9 +139,10 @@ class TimelineReader:
             if any(selector_includes(silence.hosts, host) for host in hosts.values()):
                 owner = _name_person(policy, silence.owner)
                 subject = f"{describe_finding_pattern(silence.findings, names)} on {silence.hosts}"
-                state = (
-                    "marked as expected" if silence.is_expected else f"silenced until {format_utc(silence.until, now)}"
-                )
+                if silence.is_expected:
+                    state = "marked as expected"
+                else:
+                    state = f"silenced until {format_utc(silence.until, now)}"
                 description = f"{subject} is {state}"
                 yield f"{description} by {owner}: {silence.why}"
         for pause in await self.history.pauses(now=now):
@@ -166,9 +168,11 @@ class TimelineReader:
 
     async def _find_entry(self, since: datetime) -> int:
         """Binary search for the first entry logged at or after this time."""
-        low, high = 1, 2
+        low = 1
+        high = 2
         while (at := await self._time_of(high)) is not None and at < since:
-            low, high = high, high * 2
+            low = high
+            high = high * 2
         while low < high:
             middle = (low + high) // 2
             at = await self._time_of(middle)

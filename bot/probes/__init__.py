@@ -41,7 +41,9 @@ def catalog() -> "MappingProxyType[str, Probe[Any]]":
 
 def load_default_visit() -> Mapping[str, Probe[Any]]:
     """The probes of a default run's first visit, without importing the others. Empty if a package brings probes."""
-    return {} if has_plugins(PROBES_GROUP) else _load_builtin(skipped=ON_DEMAND | {"expected_paths"})
+    if has_plugins(PROBES_GROUP):
+        return {}
+    return _load_builtin(skipped=ON_DEMAND | {"expected_paths"})
 
 
 def list_shadowed() -> Sequence[str]:

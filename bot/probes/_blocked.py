@@ -92,10 +92,11 @@ def find_blocked_listeners(
 ) -> list[BlockedListener]:
     """Find denials that were not meant for closed ports.
 
-    `counter_deltas` has the rules whose counter rose or that have none, `interfaces` the interface of each local address, and
-    `recent_hits` the hits of each client that a rate limit has just seen.
+    `counter_deltas` has the rules whose counter rose or that have none, `interfaces` the interface of each local
+    address, and `recent_hits` the hits of each client that a rate limit has just seen.
     """
-    sockets, netns_facts = get_known_facts(other_facts, "listen_queues"), get_known_facts(other_facts, "netns")
+    sockets = get_known_facts(other_facts, "listen_queues")
+    netns_facts = get_known_facts(other_facts, "netns")
     if not counter_deltas or not isinstance(sockets, ListenFacts) or not isinstance(netns_facts, NetnsFacts):
         return []
     host_netns = {name for name, namespace in netns_facts.namespaces.items() if namespace.host}

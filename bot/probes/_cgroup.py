@@ -73,7 +73,8 @@ def parse_mountinfo(lines: Iterable[str]) -> Membership:
     container = runtime = pod = ""
     for line in lines:
         if match := _ETC_MOUNT.search(line[:1000]):
-            container, pod = container or match[2] or "", pod or match[3] or ""
+            container = container or match[2] or ""
+            pod = pod or match[3] or ""
             runtime = runtime or next((name for part, name in _RUNTIME_BY_MOUNT if match[2] and part in match[1]), "")
     # CRI-O and podman share their storage; a pod of the kubelet is CRI-O's
     return Membership(container[:SHORT_ID_LENGTH], "cri-o" if pod and runtime == "podman" else runtime, pod)

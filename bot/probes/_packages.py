@@ -38,7 +38,10 @@ def load_plugins(
     errors = []
     for entry in _find_entry_points(tuple(sys.path))[group]:
         problem = ""
-        package = f"{entry.dist.name} {entry.dist.version}" if entry.dist else "a package without a name"
+        if entry.dist:
+            package = f"{entry.dist.name} {entry.dist.version}"
+        else:
+            package = "a package without a name"
         try:
             plugin = entry.load()
             if not isinstance(plugin, kind):

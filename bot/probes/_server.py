@@ -141,13 +141,18 @@ def describe_server(
     owner: Mapping[str, Any], local: str, namespace: Namespace | None, configs: ServerConfigs, other_facts: JoinedFacts
 ) -> dict[str, Any]:
     """Add `server` to a listener's owner. If only systemd holds the socket, the activated service is the owner."""
-    units, pid = get_known_facts(other_facts, "units"), owner.get("pid", 0)
+    units = get_known_facts(other_facts, "units")
+    pid = owner.get("pid", 0)
     on_host = namespace is not None and namespace.host
-    socket = find_socket_unit(units, local) if on_host and isinstance(units, UnitsFacts) else None
+    if on_host and isinstance(units, UnitsFacts):
+        socket = find_socket_unit(units, local)
+    else:
+        socket = None
     fields = dict(owner)
     if socket is not None and pid <= 1:
         fields |= {"pid": 0, "process": (socket.service or socket.name).rpartition(".")[0], "unit": socket.service}
-    process, unit = fields.get("process", ""), fields.get("unit", "")
+    process = fields.get("process", "")
+    unit = fields.get("unit", "")
     software = next((software for software in _SOFTWARE if re.fullmatch(software.process, process)), _UNKNOWN_SOFTWARE)
     if socket is not None and not software.listens_again:
         return fields | {"server": _describe_socket_unit(socket)}
@@ -209,7 +214,9 @@ def _find_backlog(software: _Software, statements: Sequence[Statement], local: s
             if match := re.match(pattern, statement.text):
                 value = int(match[1])
                 return value if 0 <= value < UNLIMITED else UNLIMITED, f"{statement.file}:{statement.line}"
-    return (software.default, "its default") if relevant and software.default else (None, "")
+    if relevant and software.default:
+        return (software.default, "its default")
+    return (None, "")
 
 
 def _split_sections(software: _Software, statements: Sequence[Statement]) -> Iterator[Sequence[Statement]]:

@@ -113,9 +113,10 @@ def find_blocked_forwards(
     translations: dict[Target, Outcome] = {}
     try:
         for packet in _list_packets(ruleset, networks, guest_networks, _list_ports(ruleset, listening)):
-            return_route = (
-                {packet.source: Route("unicast", packet.iif or "", packet.destination)} if packet.source else {}
-            )
+            if packet.source:
+                return_route = {packet.source: Route("unicast", packet.iif or "", packet.destination)}
+            else:
+                return_route = {}
             walk = PacketTraversal(ruleset, return_route | routes)
             for outcome in walk.send(packet):
                 if target := _find_target(outcome, listening):
@@ -165,13 +166,18 @@ def add_container(forward: BlockedForward, engines: ContainerEngineFacts) -> Blo
 def _find_owner(denial: Rule, nat: Rule) -> str:
     """Docker accepts what it translates ahead of the policy, so if the policy applies, Docker's own rules are gone."""
     is_policy = denial.text.startswith("policy") and denial.chain == "FORWARD"
-    return "Docker" if is_policy and (nat.owner, nat.tool) == ("Docker", denial.tool) else denial.owner
+    if is_policy and (nat.owner, nat.tool) == ("Docker", denial.tool):
+        return "Docker"
+    return denial.owner
 
 
 def _find_target(outcome: Outcome, listening: Collection[Target]) -> Target | None:
-    address, port = outcome.packet.destination, outcome.packet.port
+    address = outcome.packet.destination
+    port = outcome.packet.port
     is_known = outcome.packet.dnat and address is not None and isinstance(port, int)
-    return next((target for target in listening if target == (address, port)), None) if is_known else None
+    if is_known:
+        return next((target for target in listening if target == (address, port)), None)
+    return None
 
 
 def _list_ports(ruleset: Ruleset, listening: Collection[Target]) -> Sequence[int | None]:

@@ -21,7 +21,12 @@ class InWorkload(InNamespace):
 def describe_workload(netns: str, membership: Membership, unit: str, other_facts: JoinedFacts) -> dict[str, str]:
     """Return the fields of `InWorkload`. The namespace's names are preferred, because a cgroup has only ids."""
     namespace = get_namespaces(other_facts).get(netns)
-    container, pod = (namespace.container, namespace.pod) if namespace is not None and not namespace.host else ("", "")
+    if namespace is not None and not namespace.host:
+        container = namespace.container
+        pod = namespace.pod
+    else:
+        container = ""
+        pod = ""
     own_container = label_container(membership, other_facts)
     # Containers can share a namespace, which is named after only one of them.
     if not container or (not pod and own_container != membership.container[:SHORT_ID_LENGTH]):

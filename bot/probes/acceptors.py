@@ -129,7 +129,10 @@ def _explain_unowned(inodes: Sequence[str], other_facts: JoinedFacts) -> list[st
     if not inodes:
         return []
     queues = other_facts.get("listen_queues")
-    addresses = {str(q.inode): q.local for q in queues.listeners} if isinstance(queues, ListenFacts) else {}
+    if isinstance(queues, ListenFacts):
+        addresses = {str(q.inode): q.local for q in queues.listeners}
+    else:
+        addresses = {}
     names = format_first_names([addresses.get(inode, f"socket {inode}") for inode in sorted(inodes)], 3)
     return [f"the process listening on {names} is not visible: {DENIED}"]
 

@@ -89,7 +89,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> AddressesFac
         if match is None or pid not in pids:
             raise ParseError(f"expected a row of if_inet6, got {line[:60]!r}")
         if int(match[2], 16) & _DAD_FAILED:
-            inode, address = pids[pid], str(ipaddress.IPv6Address(int(match[1], 16)))
+            inode = pids[pid]
+            address = str(ipaddress.IPv6Address(int(match[1], 16)))
             interface = sanitize_text(match[3], 40)
             failed.append(FailedAddress(netns=inode, netns_label=labels[inode], interface=interface, address=address))
     head, _, rest = rest.partition("\n")

@@ -94,7 +94,8 @@ def _compare_bond(bond: Bond, before: Mapping[tuple[str, str, str], BondLeg]) ->
     members = []
     for member in bond.legs:
         previous = before.get((bond.netns, bond.name, member.name), member)
-        failures, stuck = max(0, member.failures - previous.failures), member.out_of_step and previous.out_of_step
+        failures = max(0, member.failures - previous.failures)
+        stuck = member.out_of_step and previous.out_of_step
         members.append(member.model_copy(update={"failed_now": failures, "out_of_step": stuck}))
     out_of_sync = [
         member.name for member in members if member.up and member.out_of_step and member.name not in bond.apart

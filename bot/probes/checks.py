@@ -71,7 +71,8 @@ class ChecksFacts(Facts):
 
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ChecksFacts:
     """Parse one line for each check. Raises ParseError, or NoEvidence if the declarations cannot be used."""
-    results, unknown = {}, {}
+    results = {}
+    unknown = {}
     for line in readings[-1].text.splitlines():
         if line.startswith("error "):
             raise NoEvidence(sanitize_text(line.removeprefix("error "), 400))

@@ -76,7 +76,8 @@ def _compare_clocks(reading: Reading) -> tuple[str, float | None, float | None]:
     host_time = parse_number(now.removeprefix("now "))
     if reading.asked is None:
         return rest, None, None
-    min_offset, max_offset = host_time - reading.asked[1], host_time + 1 - reading.asked[0]
+    min_offset = host_time - reading.asked[1]
+    max_offset = host_time + 1 - reading.asked[0]
     return rest, round((min_offset + max_offset) / 2, 2), round((max_offset - min_offset) / 2, 2)
 
 

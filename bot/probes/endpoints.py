@@ -57,7 +57,10 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> EndpointsFa
     except MALFORMED as error:
         raise ParseError(f"expected services and endpoint slices: {error}"[:200]) from None
     ipvs = _other_facts.get("ipvs")
-    local_services = [service.service for service in ipvs.services] if isinstance(ipvs, IpvsFacts) else []
+    if isinstance(ipvs, IpvsFacts):
+        local_services = [service.service for service in ipvs.services]
+    else:
+        local_services = []
     keys = [*local_services, *(key for key in cluster.services if not key.startswith(":"))]
     return select_services(cluster, keys).model_copy(update={"source": sanitize_text(head.removeprefix("asked "), 120)})
 
@@ -76,7 +79,10 @@ def _parse_items(text: str, kind: str) -> list[Mapping[str, Any]]:
     try:
         document = json.loads(text)
     except (ValueError, RecursionError) as error:
-        truncation_note = f" (cut off after {MAX_LIST_BYTES} bytes)" if len(text) >= MAX_LIST_BYTES else ""
+        if len(text) >= MAX_LIST_BYTES:
+            truncation_note = f" (cut off after {MAX_LIST_BYTES} bytes)"
+        else:
+            truncation_note = ""
         raise ParseError(f"expected a {kind}{truncation_note}: {error}"[:200]) from None
     if not isinstance(document, dict) or document.get("kind") != kind or not isinstance(document.get("items"), list):
         raise ParseError(f"expected a {kind}, got {text[:60]!r}")
@@ -108,7 +114,8 @@ def match_endpoints(services: Iterable[Mapping[str, Any]], slices: Iterable[Mapp
     names: dict[str, str] = {}
     service_budget = MAX_ENDPOINTS
     for service in services:
-        metadata, spec = service["metadata"], service["spec"]
+        metadata = service["metadata"]
+        spec = service["spec"]
         for host in (*_list_service_hosts(spec, service.get("status") or {}), ""):
             for port in spec.get("ports") or ():
                 if not host and not port.get("nodePort"):

@@ -123,7 +123,8 @@ def _parse_links(text: str) -> Iterator[LinkCounters]:
     _, *parts = _LINK.split(text)
     for name, numbers, details in zip(parts[::3], parts[1::3], parts[2::3], strict=True):
         counters = [int(number) for number in numbers.split()]
-        received, sent = counters[:8], counters[8:]
+        received = counters[:8]
+        sent = counters[8:]
         yield LinkCounters(
             name=sanitize_text(name, 40),
             rx_bytes=received[0],

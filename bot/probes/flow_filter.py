@@ -1,7 +1,7 @@
 """Works out what the firewall does to one connection and its replies, without sending a packet.
 
-If the rules are ambiguous, :func:`subtract_counters` shows which counter rose while test packets were sent. The connection
-is passed in the shell variables that `bot.core.path.flow.ask_about` sets.
+If the rules are ambiguous, :func:`subtract_counters` shows which counter rose while test packets were sent. The
+connection is passed in the shell variables that `bot.core.path.flow.ask_about` sets.
 """
 
 import re
@@ -205,7 +205,8 @@ def _parse_routes(lines: Sequence[str]) -> dict[Address, Route]:
     """Parse the output of `ip route get`. A later result for an address refines the earlier one."""
     routes = {ip_address(loopback): Route("local", "lo") for loopback in ("127.0.0.1", "::1")}
     for _, text, *words in (line.split() for line in lines if line.startswith("route ")):
-        address, attributes = ip_address(text), dict(pairwise(words))
+        address = ip_address(text)
+        attributes = dict(pairwise(words))
         earlier = routes.setdefault(address, Route("unreachable"))
         if words:
             kind = words[0] if words[0] in ("local", "broadcast", "multicast") else "unicast"
@@ -273,7 +274,8 @@ def _build_facts(decision: Decision, lost: int) -> FlowFilterFacts:
 def _describe(outcome: Outcome, rule: Rule | None = None, counter_rule: Rule | None = None) -> FlowDenial:
     rule = rule or outcome.rule
     assert rule is not None  # only "accept" comes without a rule
-    packets, packet = (counter_rule or rule).packets, outcome.packet
+    packets = (counter_rule or rule).packets
+    packet = outcome.packet
     port = packet.source_port if packet.reply else packet.port
     zone = re.fullmatch(r"(?:filter_)?(?:IN|FWD)_(?!policy_)([\w-]{1,40}?)(?:_pre|_deny|_post)?", rule.chain)
     return FlowDenial(

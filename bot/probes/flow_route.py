@@ -274,7 +274,8 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouteFa
 
 
 def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
-    link, neighbor = lines.get("link", ""), lines.get("neighbour", "")
+    link = lines.get("link", "")
+    neighbor = lines.get("neighbour", "")
     status, _, output = lines["answer"].partition(" ")
     if status != "0":
         if (
@@ -284,13 +285,16 @@ def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
         reason = output.rpartition("answers: ")[2].strip() or "no reason"
         blackhole = require_address(lines["blackhole"]) if "blackhole" in lines else ""
         return RouteAnswer(outcome="refused", reason=sanitize_text(reason, 120), blackhole=blackhole)
-    words, neighbor_words = output.split(), neighbor.split()
+    words = output.split()
+    neighbor_words = neighbor.split()
     route_attributes = dict(pairwise(words))
     local = words[:1] == ["local"]
     next_hop = route_attributes.get("inet6") or route_attributes.get("via") or next(filter(is_address, words), "")
     attributes = dict(reversed(list(pairwise(link.split()))))
-    mtu, kind = route_attributes.get("mtu") or attributes.get("mtu", ""), LINK_KIND.search(link)
-    remote, tunnel_port = lines.get("remote") or attributes.get("remote", ""), attributes.get("dstport", "")
+    mtu = route_attributes.get("mtu") or attributes.get("mtu", "")
+    kind = LINK_KIND.search(link)
+    remote = lines.get("remote") or attributes.get("remote", "")
+    tunnel_port = attributes.get("dstport", "")
     header = LINK_HEADER.match(link)
     return RouteAnswer(
         outcome="local" if local else "sent",

@@ -237,7 +237,8 @@ def _parse_conntrack_entry(line: str, timeout: int) -> TrackedFlow:
     """`timeout` is the conntrack timeout of an unreplied UDP flow."""
     match _TUPLES.findall(line):
         case [(source, _, source_port), (server, client, port)]:
-            state, ttl = _STATE.search(line.partition("src=")[0]), _UDP_TTL.search(line)
+            state = _STATE.search(line.partition("src=")[0])
+            ttl = _UDP_TTL.search(line)
             answered = "[UNREPLIED]" not in line
             return TrackedFlow(
                 source=parse_ip(source),

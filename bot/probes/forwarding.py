@@ -96,7 +96,9 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ForwardingFa
 
 def _build_router(inode: str, lines: str, labels: Mapping[str, str], other_facts: JoinedFacts) -> Router:
     interfaces, forwards = _parse_namespace(inode, lines)
-    label, routes, links = labels[inode], other_facts.get("routes"), other_facts.get("links")
+    label = labels[inode]
+    routes = other_facts.get("routes")
+    links = other_facts.get("links")
     tables = routes.namespaces if isinstance(routes, RoutesFacts) else {}
     others = {labels[other]: table for other, table in tables.items() if other != inode}
     others.pop("host", None)  # the host is never a guest, even if a namespace has its gateway's address

@@ -47,7 +47,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> HostAddresse
     rows, separator, interfaces = body.partition("\n\n") if not body.startswith("\n") else ("", "\n", body[1:])
     if not separator:
         raise ParseError(f"expected addresses and interfaces, got {body[:60]!r}")
-    namespaces, labels = get_namespaces(other_facts), label_namespaces(other_facts)
+    namespaces = get_namespaces(other_facts)
+    labels = label_namespaces(other_facts)
     addresses: dict[str, dict[str, None]] = {inode: {} for inode in pids.values()}
     for pid, _, line in parse_process_lines(row for row in rows.splitlines() if row):
         addresses[get_namespace_id(pids, pid)][_parse_address(line.strip())] = None

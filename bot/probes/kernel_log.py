@@ -165,7 +165,8 @@ def _build_event(kind: str, parts: Mapping[str, str | None], text: str) -> Kerne
     )
     driver = parts.get("driver") or ((bus := _DRIVER.match(text)) and bus["driver"]) or ""
     table = parts.get("table") or ("arp_cache" if kind == "neighbour-overflow" else "")
-    netns, queue = parts.get("netns"), parts.get("queue")
+    netns = parts.get("netns")
+    queue = parts.get("queue")
     return KernelEvent(
         kind=kind,
         device=sanitize_text(device, 32),
@@ -187,7 +188,10 @@ def _rank_by_age(event: KernelEvent) -> tuple[bool, float]:
 
 def _merge_events(event: KernelEvent, other: KernelEvent) -> KernelEvent:
     first_ages = [age for age in (event.first_seconds_ago, other.first_seconds_ago) if age is not None]
-    newest = min(other, event, key=_rank_by_age) if other.last_seconds_ago is not None else event
+    if other.last_seconds_ago is not None:
+        newest = min(other, event, key=_rank_by_age)
+    else:
+        newest = event
     return newest.model_copy(
         update={"count": event.count + other.count, "first_seconds_ago": max(first_ages, default=None)}
     )

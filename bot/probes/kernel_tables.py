@@ -116,7 +116,8 @@ GATHER = Gather(
     awk=read_script(__name__, "kernel_tables.gather.awk"),
 )  # fmt: skip
 
-_COUNT_SYSCTL, _LIMIT_SYSCTL = "net.netfilter.nf_conntrack_count", "net.netfilter.nf_conntrack_max"
+_COUNT_SYSCTL = "net.netfilter.nf_conntrack_count"
+_LIMIT_SYSCTL = "net.netfilter.nf_conntrack_max"
 _FILE_NR = "/proc/sys/fs/file-nr"
 _TABLE = re.compile(r"/proc/(?:(\d{1,10})/)?net/(softnet_stat|stat/[a-z_]{1,30})")
 _BACKLOG_COLUMNS = ("processed", "dropped", "squeezed")
@@ -127,10 +128,12 @@ _COUNTER_MODULUS = 1 << 32
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KernelTablesFacts:
     """Compare the last reading with the first. Raises ParseError."""
     require_evidence(other_facts, "netns")
-    first, last = readings[0], readings[-1]
+    first = readings[0]
+    last = readings[-1]
     seconds = elapsed_seconds(readings)
     text, idle = split_idle(last.text)
-    before, after = _parse_reading(first.text), _parse_reading(text)
+    before = _parse_reading(first.text)
+    after = _parse_reading(text)
     conntrack = {inode: f"{pid}/stat/nf_conntrack" for pid, inode in after.pids.items()}
     after.rows |= {path: before.rows[path] for path in map(conntrack.get, idle) if path and path in before.rows}
     tables = {
@@ -198,7 +201,8 @@ def parse_table(lines: Iterable[str]) -> dict[str, int]:
     names = header.split()
     if names[:1] != ["entries"] or not rows:
         raise ParseError(f"expected entries and counters, got {' '.join(names)[:60]!r}")
-    numbers, size = _parse_hexadecimals(rows, len(names)), len(names)
+    numbers = _parse_hexadecimals(rows, len(names))
+    size = len(names)
     total = {name: sum(numbers[column::size]) for column, name in enumerate(names)}
     total["entries"] = numbers[-size]
     return total
@@ -225,7 +229,8 @@ def count_tracked_connections(other_facts: JoinedFacts) -> dict[str, Table]:
 
 def compare_backlogs(before: Sequence[str], after: Sequence[str]) -> list[Backlog]:
     """Compare two samples of softnet_stat for each CPU. The counters are 32-bit and can wrap around."""
-    old, new = _parse_cpus(before), _parse_cpus(after)
+    old = _parse_cpus(before)
+    new = _parse_cpus(after)
     backlogs = []
     for cpu, row in new.items():
         if cpu not in old:

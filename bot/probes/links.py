@@ -17,7 +17,8 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes, Megabits, PerSecond, Seconds
 from bot.probes._text import FIND_RULE_SAVERS, elapsed_seconds, parse_hexadecimal, parse_number, parse_numbers
 
-_IFF_UP, _IFF_PROMISC = 0x1, 0x100
+_IFF_UP = 0x1
+_IFF_PROMISC = 0x100
 
 
 class Link(Facts):
@@ -123,7 +124,8 @@ GATHER = Gather(
         *COUNTERS, f"{_SYSFS_NET}*/device/net/*/queues/tx-*/tx_timeout", f"{_SYSFS_NET}*/master/uevent",
     ),
     first_sample_files=(
-        f"{_SYSFS_NET}*/uevent", f"{_SYSFS_NET}*/operstate", f"{_SYSFS_NET}*/carrier", f"{_SYSFS_NET}*/mtu", f"{_SYSFS_NET}*/flags",
+        f"{_SYSFS_NET}*/uevent", f"{_SYSFS_NET}*/operstate", f"{_SYSFS_NET}*/carrier",
+        f"{_SYSFS_NET}*/mtu", f"{_SYSFS_NET}*/flags",
         f"{_SYSFS_NET}*/tx_queue_len", f"{_SYSFS_NET}*/device/net/*/speed", f"{_SYSFS_NET}*/device/net/*/duplex",
         f"{_SYSFS_NET}*/device/net/*/upper_*/uevent",
     ),
@@ -152,7 +154,8 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> LinksFacts:
     seconds = elapsed_seconds(readings)
     before, files = _split_counters(readings[0].text)
     after, last_files = _split_counters(readings[-1].text)
-    first, last = _parse_files(files), _parse_files(last_files)
+    first = _parse_files(files)
+    last = _parse_files(last_files)
     # An interface that was deleted during the visit is reported as it was in the first sample.
     links = [
         _build_link(
@@ -215,11 +218,13 @@ def _parse_files(text: str) -> defaultdict[str, _Files]:
 
 
 def _build_link(name: str, first: _Files, last: _Files, rows: Sequence[Mapping[str, int]], seconds: float) -> Link:
-    files, last_files = first.files, last.files
+    files = first.files
+    last_files = last.files
     flags = parse_hexadecimal(files["flags"])
     merged = {**last_files, **files}  # recordings of 0.1.0 have driver and master in the last reading
     queues = [path for path in files if path.startswith("queues/tx-")]
-    timeouts, previous_timeouts = _sum_timeouts(last_files), _sum_timeouts(files)
+    timeouts = _sum_timeouts(last_files)
+    previous_timeouts = _sum_timeouts(files)
     changes = _parse_if_present(last_files, "carrier_changes")
     flaps = (changes or 0) - (_parse_if_present(files, "carrier_changes") or 0)
     speed = _parse_if_present(files, "speed")

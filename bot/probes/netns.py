@@ -135,7 +135,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetnsFacts:
     units = get_known_facts(other_facts, "units")
     unit_by_pid = units.of_pid if isinstance(units, UnitsFacts) else {}
     engines = get_engines(other_facts)
-    labels, rootless = _index_labels(engines), _index_rootless(engines)
+    labels = _index_labels(engines)
+    rootless = _index_rootless(engines)
     standalone = [
         container
         for container in engines.containers
@@ -154,7 +155,10 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetnsFacts:
         pod, container = containers.get(
             membership.container, (pods.get(membership.pod, membership.pod), _label(membership, labels))
         )
-        unit = "" if membership.container else sanitize_text(unit_by_pid.get(str(pid), membership.unit), 128)
+        if membership.container:
+            unit = ""
+        else:
+            unit = sanitize_text(unit_by_pid.get(str(pid), membership.unit), 128)
         creator = None if host else _find_creator(inode, container, standalone)
         namespaces[inode] = Namespace(
             id=inode,
@@ -234,7 +238,10 @@ def label_container(membership: Membership, other_facts: JoinedFacts) -> str:
 
 def _label(membership: Membership, labels: Mapping[str, str]) -> str:
     """Users name their own cgroups, so a process in a user's slice can only get a name from that user's engine."""
-    key = f"{membership.uid}/{membership.container}" if membership.uid else membership.container
+    if membership.uid:
+        key = f"{membership.uid}/{membership.container}"
+    else:
+        key = membership.container
     return labels.get(key, membership.container[:SHORT_ID_LENGTH])
 
 
@@ -267,7 +274,8 @@ def _find_creator(inode: str, label: str, containers: Iterable[Container]) -> Co
 
 def _is_exiting(fields: Sequence[str]) -> bool:
     """Whether a process is exiting or a zombie. It has left its namespace, so its unreadable link hides nothing."""
-    state, flags = fields[0], parse_number(fields[6])
+    state = fields[0]
+    flags = parse_number(fields[6])
     return state in {"Z", "X"} or bool(flags & _PF_EXITING)
 
 

@@ -298,7 +298,8 @@ def _mark_unfamiliar(denials: Sequence[Denial], ruleset: Ruleset) -> list[Denial
 
 def _split_totals(lines: Sequence[str]) -> tuple[int | None, list[RuleTotal], list[str]]:
     """Return the packets lost since boot, the totals of the rules, and the other lines. Equal rules are summed."""
-    lost_ever, rest = None, []
+    lost_ever = None
+    rest = []
     totals: dict[str, RuleTotal] = {}
     for line in lines:
         if ever := re.fullmatch(r"ever (\d{1,20})", line):
@@ -361,12 +362,17 @@ def _parse_rules(lines: Sequence[str]) -> _Rules:
 
 def _find_family(tool_and_table: str) -> str:
     name = tool_and_table.removeprefix("nft ")
-    return "ipv6" if name.startswith("ip6") else "ipv4" if name.startswith("ip") else ""
+    if name.startswith("ip6"):
+        return "ipv6"
+    if name.startswith("ip"):
+        return "ipv4"
+    return ""
 
 
 def _find_guests(other_facts: JoinedFacts, addresses: Collection[str]) -> dict[str, str]:
     """Return the names of the namespaces that use this host as their gateway, by id."""
-    routes, netns_facts = other_facts.get("routes"), other_facts.get("netns")
+    routes = other_facts.get("routes")
+    netns_facts = other_facts.get("netns")
     if not addresses or not isinstance(routes, RoutesFacts) or not isinstance(netns_facts, NetnsFacts):
         return {}
     return {
@@ -382,7 +388,8 @@ def _find_affected_guests(
     other_facts: JoinedFacts, parsed: _Rules, guests: Mapping[str, str]
 ) -> tuple[set[str], set[str]]:
     """Return the names of the guests that get no reply, and of those that get ICMP unreachable errors."""
-    unanswered, turned_away = set[str](), set[str]()
+    unanswered = set[str]()
+    turned_away = set[str]()
     counters = other_facts.get("tcp_ext")
     if not isinstance(counters, TcpExtFacts):
         return unanswered, turned_away
@@ -403,7 +410,8 @@ def _find_affected_guests(
 def _build_denial(match: "re.Match[str]") -> Denial:
     count, tool, table, chain, hooks, rule = match.groups()
     unquoted = _QUOTED.sub("", rule)
-    owner, source = find_owner(table, chain, unquoted), _SINGLE_SOURCE.search(unquoted)
+    owner = find_owner(table, chain, unquoted)
+    source = _SINGLE_SOURCE.search(unquoted)
     return Denial(
         tool=tool,
         table=sanitize_text(table, 80),

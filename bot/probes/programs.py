@@ -116,7 +116,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ProgramsFact
 
 
 def _find_owner(row: "re.Match[str]", links: Mapping[tuple[str, str], str], other_facts: JoinedFacts) -> dict[str, str]:
-    membership, units = parse_cgroup([row[7]]), get_known_facts(other_facts, "units")
+    membership = parse_cgroup([row[7]])
+    units = get_known_facts(other_facts, "units")
     if not membership.container and not membership.pod:
         unit = units.of_pid.get(row[2], "") if isinstance(units, UnitsFacts) else ""
         return {"unit": sanitize_text(unit or membership.unit, 128), "container": "", "pod": ""}

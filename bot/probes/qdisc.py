@@ -124,11 +124,16 @@ _NOISE = re.compile(r"^(?: refcnt \d{1,10})?(?: bands \d.*)?")
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> QdiscFacts:
     """Compare the last reading with the first. Raises ParseError."""
     require_evidence(other_facts, "netns")
-    first, last = readings[0], readings[-1]
+    first = readings[0]
+    last = readings[-1]
     seconds = elapsed_seconds(readings)
-    before, after = parse_qdiscs(first.text), parse_qdiscs(last.text)
+    before = parse_qdiscs(first.text)
+    after = parse_qdiscs(last.text)
     links = get_known_facts(other_facts, "links")
-    by_name = {link.name: link for link in links.links} if isinstance(links, LinksFacts) else {}
+    if isinstance(links, LinksFacts):
+        by_name = {link.name: link for link in links.links}
+    else:
+        by_name = {}
     qdiscs = []
     for netns, leaves in after.items():
         namespace = get_namespaces(other_facts).get(netns)

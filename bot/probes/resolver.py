@@ -103,7 +103,8 @@ _SERVER = re.compile(r"[0-9A-Fa-f:.]{2,50}(?:%[A-Za-z0-9_.-]{1,32})?")
 _QUERY_LINE = re.compile(r"asked (\S{2,90}) (silent|refused|unreachable|answered (\d{1,6}) ([1-3]) ([0-9a-f]{2}|-))")
 _EXTRA_QUERY_LINE = re.compile(r"(cached|own) (\S{2,90}) ([0-9a-f]{2})")
 _UPSTREAM_LINE = re.compile(r"behind (\S{2,90}) (answered|silent)")
-_RCODE_MASK, _RESOLVED_RCODES = 0x0F, (0, 3)
+_RCODE_MASK = 0x0F
+_RESOLVED_RCODES = (0, 3)
 _MAX_WORDS = 32
 
 

@@ -72,7 +72,10 @@ def _parse_rules(text: str, family: str) -> Iterator[RouteRule]:
         if (match := _RULE.fullmatch(line)) is None:
             raise ParseError(f"expected a routing rule, got {line[:60]!r}")
         selector = _NOT_A_SELECTOR.sub("", match[2])
-        table = lookup[1] if (lookup := _LOOKUP.search(match[2])) else ""
+        if lookup := _LOOKUP.search(match[2]):
+            table = lookup[1]
+        else:
+            table = ""
         if selector != "from all" or table not in BUILT_IN_TABLES:
             yield RouteRule(
                 priority=parse_number(match[1]),

@@ -70,15 +70,18 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> RoutesFacts:
     """Parse the routes of both address families. Raises ParseError."""
     require_evidence(other_facts, "netns")
     pids, body = split_netns(readings[-1].text)
-    default4, default6 = defaultdict[str, list[Route]](list), defaultdict[str, list[Route]](list)
+    default4 = defaultdict[str, list[Route]](list)
+    default6 = defaultdict[str, list[Route]](list)
     refused, interfaces, interfaces6 = (defaultdict[str, list[str]](list) for _ in range(3))
     for pid, file, line in map(parse_process_line, body.splitlines()):
-        inode, words = get_namespace_id(pids, pid), line.split()
+        inode = get_namespace_id(pids, pid)
+        words = line.split()
         ipv6 = file.endswith("ipv6_route")
         if len(words) not in (1, _IPV6_COLUMNS if ipv6 else _IPV4_COLUMNS):
             raise ParseError(f"expected a route, got {line[:60]!r}")
         has_interface = words[0] not in ("Iface", "lo", "*")
-        (interfaces6 if ipv6 else interfaces)[inode] += [sanitize_text(words[0], 32)] if has_interface else []
+        if has_interface:
+            (interfaces6 if ipv6 else interfaces)[inode].append(sanitize_text(words[0], 32))
         if len(words) == 1:
             continue
         # A blackhole route has no interface, or loopback if it uses a nexthop object.
@@ -106,7 +109,9 @@ def _parse_address(word: str) -> IPv4Address | IPv6Address:
     """Parse a hexadecimal address. IPv4 is in the host's byte order, which is assumed to be little-endian."""
     if not re.fullmatch(r"[0-9a-fA-F]{8}|[0-9a-f]{32}", word):
         raise ParseError(f"expected an address in hexadecimal, got {word[:40]!r}")
-    return IPv4Address(bytes.fromhex(word)[::-1]) if len(word) == len("00000000") else IPv6Address(int(word, 16))
+    if len(word) == len("00000000"):
+        return IPv4Address(bytes.fromhex(word)[::-1])
+    return IPv6Address(int(word, 16))
 
 
 def _parse_route(words: Sequence[str], *, ipv6: bool) -> Route:

@@ -97,7 +97,8 @@ def _build_script(paths: Sequence[str]) -> str:
     return require_tools("grep") + read_script(__name__, "sysctl_net.read_namespaces.sh", SYSCTL_PATHS=" ".join(paths))
 
 
-GATHER, SCRIPT = _build_gather(_PATHS, BUSY_SOCKET_COUNT), _build_script(_PATHS)
+GATHER = _build_gather(_PATHS, BUSY_SOCKET_COUNT)
+SCRIPT = _build_script(_PATHS)
 
 
 EXPECTED_FORMAT = "/proc/sys/KEY:VALUE in a namespace"

@@ -77,11 +77,13 @@ GATHER = Gather((), awk=read_script(__name__, "tcp_ext.gather.awk", TCP_EXT_IPV6
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> TcpExtFacts:
     """Compare the last reading with the first. Raises ParseError."""
     require_evidence(other_facts, "netns")
-    first, last = readings[0], readings[-1]
+    first = readings[0]
+    last = readings[-1]
     seconds = elapsed_seconds(readings)
     headers: dict[str, tuple[str, ...]] = {}
     text, idle = split_idle(last.text)
-    before, after = _parse_rows(first.text, headers), _parse_rows(text, headers)
+    before = _parse_rows(first.text, headers)
+    after = _parse_rows(text, headers)
     after |= {inode: before[inode] for inode in idle if inode in before}
     return TcpExtFacts(
         seconds=round(seconds, 2),

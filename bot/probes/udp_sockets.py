@@ -75,7 +75,8 @@ _PORT = re.compile(r"([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})")
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UdpSocketsFacts:
     """Compare the sockets of the last reading with the first. Raises ParseError."""
     require_evidence(other_facts, "netns")
-    first, last = readings[0], readings[-1]
+    first = readings[0]
+    last = readings[-1]
     seconds = elapsed_seconds(readings)
     before, _ = _parse_sockets(first.text)
     after, rest = _parse_sockets(last.text)

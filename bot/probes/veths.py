@@ -105,7 +105,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> VethsFacts:
     netns_facts = other_facts.get("netns")
     unseen = []
     if orphans and isinstance(netns_facts, NetnsFacts) and netns_facts.nameless:
-        orphans, unseen = [], [f"cannot check the named network namespaces for processes: {DENIED}"]
+        orphans = []
+        unseen = [f"cannot check the named network namespaces for processes: {DENIED}"]
     return VethsFacts(
         total=len(rows),
         deserted=len(orphans),

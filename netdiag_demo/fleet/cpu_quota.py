@@ -90,7 +90,8 @@ def create_quota_group(instance: int, host: str, pid: int, host_group: Path | No
             (host_group / "cgroup.subtree_control").write_text("+cpu")
             (host_group / QUOTA_GROUP).mkdir(exist_ok=True)
             (host_group / QUOTA_GROUP / "cpu.max").write_text(f"{QUOTA} {PERIOD}")
-            mount_script, group_path = ":", f"/sys/fs/cgroup/{QUOTA_GROUP}"
+            mount_script = ":"
+            group_path = f"/sys/fs/cgroup/{QUOTA_GROUP}"
         else:
             raise FleetError("cannot set a CPU quota: control groups are not writable on this machine")
     except OSError as error:
@@ -106,7 +107,8 @@ def remove_quota_group(instance: int, host: str, host_group: Path | None) -> Non
 
     Raises FleetError if it cannot be removed.
     """
-    hierarchy, removed = find_cpu_hierarchy(), True
+    hierarchy = find_cpu_hierarchy()
+    removed = True
     if hierarchy is not None:
         removed = _empty_and_remove(hierarchy[1] / _group_name(instance, host), hierarchy[1])
     elif host_group is not None and (host_group / QUOTA_GROUP).is_dir():

@@ -141,7 +141,8 @@ def add_gate(upper: Path, files: Mapping[str, str], key: str, admin_key: str) ->
 def add_login(upper: Path) -> None:
     """Add the bot's login user to copies of the machine's user and group lists."""
     etc = upper / "etc"
-    users, groups = Path("/etc/passwd").read_text(), Path("/etc/group").read_text()
+    users = Path("/etc/passwd").read_text()
+    groups = Path("/etc/group").read_text()
     used_ids = {
         int(line.split(":")[2]) for text in (users, groups) for line in text.splitlines() if line.count(":") > 1
     }
@@ -172,7 +173,9 @@ def _penalty_option() -> str:
         [find_tool("sshd"), "-T", "-f", "/dev/null", "-o", line.strip().replace(" ", "=")],
         capture_output=True, check=False, env=CLEAN_ENVIRONMENT,
     )  # fmt: skip
-    return "" if b"Bad configuration option" in result.stderr or b"unsupported" in result.stderr.lower() else line
+    if b"Bad configuration option" in result.stderr or b"unsupported" in result.stderr.lower():
+        return ""
+    return line
 
 
 def create_key_pair(directory: Path, name: str) -> dict[str, str]:

@@ -135,7 +135,8 @@ class Fleet:
             raise
         nodes = {node.name: node for node in fleet.nodes}
         serials = {name: SerialLine(Path(reply["room"]), name) for name, node in nodes.items() if node.is_guest}
-        limitations, pids = tuple(reply["weak"]), dict(reply["pids"])
+        limitations = tuple(reply["weak"])
+        pids = dict(reply["pids"])
         return cls(inventory_dir, nodes, fleet.instance, limitations, pids, supervisor, serials, reply["switch"])
 
     async def down(self) -> None:

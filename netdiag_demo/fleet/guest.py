@@ -84,9 +84,10 @@ class Guest:
 
     def kill(self, seconds: float = 10.0) -> None:
         """Kill the guest's kernel and all its processes."""
-        start_times = (
-            {pid: start_time(pid) for pid in list_process_tree(self.process.pid)} if self.process.poll() is None else {}
-        )
+        if self.process.poll() is None:
+            start_times = {pid: start_time(pid) for pid in list_process_tree(self.process.pid)}
+        else:
+            start_times = {}
         self.process.kill()
         self.process.wait()
         deadline = time.monotonic() + seconds

@@ -127,7 +127,8 @@ def lock_directory(directory: Path, *, timeout: float) -> int:
     Waits up to `timeout` seconds for a fleet that is stopping, then raises FleetError.
     """
     directory.mkdir(parents=True, exist_ok=True)
-    lock_fd, deadline = os.open(directory, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC), time.monotonic() + timeout
+    lock_fd = os.open(directory, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
+    deadline = time.monotonic() + timeout
     while True:
         try:
             fcntl.flock(lock_fd, fcntl.LOCK_EX | fcntl.LOCK_NB)

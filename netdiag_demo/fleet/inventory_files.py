@@ -91,7 +91,10 @@ def write_sweeps(directory: Path, owner: str, channel: str, *, first: datetime |
 
     It runs every 15 minutes, aligned to the minute of `first`. Without `first`, it runs once on each weekday.
     """
-    cron = f"{first.astimezone(UTC).minute % 15}-59/15 * * * *" if first else "0 7 * * mon-fri"
+    if first:
+        cron = f"{first.astimezone(UTC).minute % 15}-59/15 * * * *"
+    else:
+        cron = "0 7 * * mon-fri"
     sweep = {"title": "Scheduled sweep", "cron": cron, "target": "all", "quiet": "digest"}
     write_yaml(directory / "sweeps.yaml", {"sweeps": {"fleet": {**sweep, "owner": owner, "channel": channel}}})
 

@@ -63,7 +63,8 @@ async def record_hosts(
 
     Raises FleetError if a host could not be read.
     """
-    all_probes, recordings = visit_program.with_dependencies(probes, probes), {}
+    all_probes = visit_program.with_dependencies(probes, probes)
+    recordings = {}
     deadline, max_bytes = visit_program.program_limits(all_probes, window)
     for host in inventory.hosts.values():
         nonce = clock.token()

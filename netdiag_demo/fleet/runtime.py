@@ -127,7 +127,8 @@ class FleetRuntime:
     def start(self, node: FleetHost) -> RunningHost | Guest:
         """Start a host from its disk."""
         group = self.ensure_cgroup(node.name)
-        disk, python = self.claim.directory / "disk" / node.name, find_python()
+        disk = self.claim.directory / "disk" / node.name
+        python = find_python()
         if node.is_guest:
             assert self.switch is not None
             links = [word for link in node.legs for word in (link.port, link.mac)]
@@ -222,7 +223,8 @@ class FleetRuntime:
     def reboot(self, host: str, owner: int, directory: str) -> dict[str, Any]:
         """End a host's processes and namespaces and start it again from its disk. Returns its new PID."""
         assert self.switch is not None
-        deadline, node = time.monotonic() + START_TIMEOUT, self.nodes[host]
+        deadline = time.monotonic() + START_TIMEOUT
+        node = self.nodes[host]
         if self.group is not None:
             cgroups.kill_group(self.group / host)
         self.running[host].kill()
@@ -298,7 +300,8 @@ class FleetRuntime:
     def set_carrier(self, host: str, lost: bool) -> None:
         """Take down or bring up the carrier of a host's last link."""
         assert self.switch is not None
-        port, state = self.nodes[host].legs[-1].port, "down" if lost else "up"
+        port = self.nodes[host].legs[-1].port
+        state = "down" if lost else "up"
         run_command(["nsenter", "-t", str(self.switch.pid), "-n", "ip", "link", "set", port, state])
 
     def read_console(self, host: str) -> dict[str, Any]:

@@ -39,7 +39,9 @@ class SerialLine:
         for descriptor in (self._input_fd, self._output_fd):
             if descriptor >= 0:
                 os.close(descriptor)
-        self._loop, self._input_fd, self._output_fd = None, -1, -1
+        self._loop = None
+        self._input_fd = -1
+        self._output_fd = -1
 
     def _read_answers(self) -> None:
         with contextlib.suppress(BlockingIOError):
@@ -78,7 +80,8 @@ class SerialLine:
         if self._loop is not loop:
             loop.add_reader(self._output_fd, self._read_answers)
             self._loop = loop
-        request_id, waiting = next(self._request_ids), loop.create_future()
+        request_id = next(self._request_ids)
+        waiting = loop.create_future()
         self._pending_answers[request_id] = waiting
         try:
             async with asyncio.timeout(within + GRACE):

@@ -27,7 +27,9 @@ def read_commands(owner: int, wait: Callable[[], float | None]) -> Iterator[dict
 
     `wait` is called before each wait for input. It returns the seconds until it must be called again, or None.
     """
-    poll, buffer, owner_pidfd = select.poll(), b"", os.pidfd_open(owner)
+    poll = select.poll()
+    buffer = b""
+    owner_pidfd = os.pidfd_open(owner)
     poll.register(0, select.POLLIN)
     poll.register(owner_pidfd, select.POLLIN)
     while True:
@@ -55,7 +57,10 @@ def main() -> None:
     signal.signal(signal.SIGHUP, signal.SIG_IGN)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     os.umask(0o022)  # sshd refuses directories that are writable by a group
-    owner, directory, hosts, parts = int(sys.argv[1]), sys.argv[2], int(sys.argv[3]), sys.argv[4].split()
+    owner = int(sys.argv[1])
+    directory = sys.argv[2]
+    hosts = int(sys.argv[3])
+    parts = sys.argv[4].split()
     mode = sys.argv[5]
     try:
         lock_fd = lock_directory(Path(directory), timeout=LOCK_TIMEOUT)

@@ -175,7 +175,8 @@ def find_input_errors(blocks: Sequence[Json], values: Mapping[str, Mapping[str, 
             if not block.get("optional"):
                 errors[block["block_id"]] = "Please complete this required field."
         elif element["type"] == "plain_text_input":
-            shortest, longest = element.get("min_length", 0), element.get("max_length", 3000)
+            shortest = element.get("min_length", 0)
+            longest = element.get("max_length", 3000)
             if len(value) < shortest:
                 errors[block["block_id"]] = f"Must be at least {shortest} characters."
             elif len(value) > longest:

@@ -24,7 +24,8 @@ STOPPING = web.AppKey("stopping", asyncio.Event)
 
 def build_snapshot(state: WorkspaceState, person: Person) -> Json:
     """Return all data that the page shows to one person. Ephemeral messages are left out: a reload removes them."""
-    workspace, app = state.workspace, state.app
+    workspace = state.workspace
+    app = state.app
     channels = workspace.visible_channels(person.id)
     modals = workspace.modals.get(person.id, ())
     home = workspace.homes.get(person.id)
@@ -111,7 +112,8 @@ def find_surface(state: WorkspaceState, person: Person, body: Json) -> StoredMes
         if view is None or view.user != person.id:
             raise LookupError("This view no longer exists.")
         return view
-    channel, ts = str(body.get("channel")), str(body.get("ts"))
+    channel = str(body.get("channel"))
+    ts = str(body.get("ts"))
     ephemerals = (
         ephemeral
         for ephemeral in state.workspace.ephemerals.get(person.id, ())

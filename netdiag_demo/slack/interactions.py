@@ -50,11 +50,10 @@ async def click_element(
 
 
 def _collect_blocks(surface: StoredMessage | View) -> list[Json]:
-    nested = (
-        []
-        if isinstance(surface, View)
-        else [b for attachment in surface.attachments for b in attachment.get("blocks", ())]
-    )
+    if isinstance(surface, View):
+        nested = []
+    else:
+        nested = [b for attachment in surface.attachments for b in attachment.get("blocks", ())]
     return [*surface.blocks, *nested]
 
 
@@ -176,7 +175,8 @@ async def run_shortcut(
     workspace_state: WorkspaceState, person: Person, callback_id: str, message: StoredMessage | None = None
 ) -> Outcome:
     """Run a global shortcut, or a message shortcut if a message is given."""
-    ts, trigger = workspace_state.ids.ts(), workspace_state.create_trigger_id(person.id)
+    ts = workspace_state.ids.ts()
+    trigger = workspace_state.create_trigger_id(person.id)
     if message is None:
         payload = payloads.global_shortcut(workspace_state.action_context(person), callback_id, trigger=trigger, ts=ts)
     else:

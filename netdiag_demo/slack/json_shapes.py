@@ -156,7 +156,10 @@ def _thread_fields(message: StoredMessage, workspace: Workspace) -> Json:
         if message.broadcast:
             out["subtype"] = "thread_broadcast"
         return out
-    replies = workspace.replies(message.channel, message.ts) if message.recipient is None else ()
+    if message.recipient is None:
+        replies = workspace.replies(message.channel, message.ts)
+    else:
+        replies = ()
     if not replies:
         return {}
     users = list(dict.fromkeys(reply.user for reply in replies))

@@ -68,11 +68,10 @@ class LocalSlack:
         now: Callable[[], float] = time.time,
     ) -> Self:
         """Listen on 127.0.0.1 (port 0: any free port). Without `app_manifest`, netdiag's own manifest is used."""
-        resolved_manifest = (
-            manifest.load_manifest(app_manifest)
-            if isinstance(app_manifest, Path)
-            else app_manifest or manifest.load_own_manifest()
-        )
+        if isinstance(app_manifest, Path):
+            resolved_manifest = manifest.load_manifest(app_manifest)
+        else:
+            resolved_manifest = app_manifest or manifest.load_own_manifest()
         if commands is not None:
             resolved_manifest = replace(resolved_manifest, commands=tuple(commands))
         timing = timing or DEFAULT_TIMING
@@ -83,7 +82,9 @@ class LocalSlack:
         for routes in (slack_server.ROUTES, admin.ROUTES, browser.ROUTES, page.ROUTES):
             server.add_routes(routes)
         server.on_response_prepare.append(page.add_security_headers)
-        ids, faults, background = IdGenerator(now), FaultInjector(), BackgroundTasks()
+        ids = IdGenerator(now)
+        faults = FaultInjector()
+        background = BackgroundTasks()
         app = AppIdentity(APP_ID, BOT_ID, BOT_USER, resolved_manifest.name, "")
         tokens = WorkspaceTokens(
             bot=f"xoxb-local-{ids.secret()}",
@@ -181,7 +182,10 @@ class LocalSlack:
 
     @property
     def faults(self) -> FaultInjector:
-        """Arms faults that strike later. Immediate ones are methods below: `disconnect`, `abort_connections`, `expire_triggers`, …"""
+        """Arms faults that strike later.
+
+        Immediate ones are methods below: `disconnect`, `abort_connections`, `expire_triggers`, …
+        """
         return self.state.faults
 
     # -- actions of people ------------------------------------------------------------------------------------

@@ -14,8 +14,9 @@ from netdiag_demo.slack.model import Json
 class Organization:
     """The organisation of the workspace. `org_wide_install` means that the app is installed for all of its workspaces.
 
-    `teams` has the team that Slack names for a person: another workspace of theirs, or the organisation. `other_workspace_users`
-    lists people of the organisation who are not in this workspace, and `external_users` people of other organisations.
+    `teams` has the team that Slack names for a person: another workspace of theirs, or the organisation.
+    `other_workspace_users` lists people of the organisation who are not in this workspace, and `external_users` people
+    of other organisations.
     """
 
     id: str = "E0ACME"
@@ -35,7 +36,8 @@ class Organization:
         return reply
 
     def _shape_person(self, person: Json) -> Json:
-        user, home = person["id"], person["team_id"]
+        user = person["id"]
+        home = person["team_id"]
         team = self.teams.get(user, home)
         if user in self.external_users:
             return person | {"team_id": team, "is_stranger": False}

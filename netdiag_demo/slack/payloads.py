@@ -235,4 +235,6 @@ def home_opened_event(context: ActionContext, channel: str, tab: str, ts: str) -
     """Return the event of a person opening the app's Home or Messages tab."""
     out: Json = {"type": "app_home_opened", "user": context.user.id, "channel": channel, "tab": tab, "event_ts": ts}
     home = context.workspace.homes.get(context.user.id)
-    return out | {"view": json_shapes.view_json(home, context.workspace, context.app)} if home is not None else out
+    if home is not None:
+        return out | {"view": json_shapes.view_json(home, context.workspace, context.app)}
+    return out

@@ -101,7 +101,9 @@ def _explain_refusal(state: WorkspaceState, command: str, thread_ts: str | None)
             "interpreted as commands.\nIf you are trying to send a message and not run a command, try preceding "
             "the `/` with an empty space."
         )
-    return f"{command} is not supported in threads. Sorry!" if thread_ts is not None else ""
+    if thread_ts is not None:
+        return f"{command} is not supported in threads. Sorry!"
+    return ""
 
 
 def invite_person(state: WorkspaceState, person: Person, conversation: Conversation, name: str) -> Outcome:

@@ -6,7 +6,9 @@ from netdiag_demo.slack.json_shapes import AppIdentity
 from netdiag_demo.slack.model import Conversation, Person, UserGroup, Workspace
 
 TEAM = "T0LOCAL"
-APP_ID, BOT_ID, BOT_USER = "A0NETDIAG", "B0NETDIAG", "U0NETDIAG"
+APP_ID = "A0NETDIAG"
+BOT_ID = "B0NETDIAG"
+BOT_USER = "U0NETDIAG"
 
 PEOPLE = (
     Person("U0ALICE", "alice", "Alice Moreau", is_admin=True),

@@ -66,7 +66,10 @@ def run_call(state: WorkspaceState, name: str, token: str, call: ApiCall) -> tup
         check_scopes(state, method, call)
         _raise_armed_error(state, name)
         # Slack lists the scopes of the token in each reply.
-        headers = {"X-OAuth-Scopes": ",".join(sorted(state.manifest.scopes))} if token == state.tokens.bot else {}
+        if token == state.tokens.bot:
+            headers = {"X-OAuth-Scopes": ",".join(sorted(state.manifest.scopes))}
+        else:
+            headers = {}
         return 200, {"ok": True, **_run_method(state, method, call)}, headers
     except ApiError as error:
         return 200, {"ok": False, "error": error.error, **error.extra}, {}
@@ -74,7 +77,9 @@ def run_call(state: WorkspaceState, name: str, token: str, call: ApiCall) -> tup
 
 def _run_method(state: WorkspaceState, method: ApiMethod, call: ApiCall) -> Json:
     reply = method.handler(state, call)
-    return reply if state.organization is None else state.organization.shape_reply(method.name, reply)
+    if state.organization is None:
+        return reply
+    return state.organization.shape_reply(method.name, reply)
 
 
 def _find_method(name: str) -> ApiMethod:

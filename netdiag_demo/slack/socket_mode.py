@@ -58,7 +58,9 @@ class SocketModeServer:
         self.transform_payload: Callable[[str, Json], Json] = lambda _kind, payload: payload
         """Called with each payload before it is sent. Returns what the app gets."""
         self.sent: deque[SentEnvelope] = deque(maxlen=1_000)
-        self._ids, self._faults, self._app_id = ids, faults, app_id
+        self._ids = ids
+        self._faults = faults
+        self._app_id = app_id
         self._tickets: dict[str, bool] = {}
         self._sockets: dict[web.WebSocketResponse, web.Request] = {}
         self._waiting: dict[str, asyncio.Future[Json]] = {}
@@ -116,7 +118,10 @@ class SocketModeServer:
             frame = json.loads(text)
         except ValueError:
             return
-        waiting = self._waiting.get(frame.get("envelope_id", "")) if isinstance(frame, dict) else None
+        if isinstance(frame, dict):
+            waiting = self._waiting.get(frame.get("envelope_id", ""))
+        else:
+            waiting = None
         if waiting is not None and not waiting.done():
             waiting.set_result(frame.get("payload") or {})
 
@@ -162,7 +167,8 @@ class SocketModeServer:
             live = [socket for socket in self._sockets if not socket.closed]
             if not live:
                 return False
-            index, self._next_socket = self._next_socket, self._next_socket + 1
+            index = self._next_socket
+            self._next_socket = self._next_socket + 1
             try:
                 await live[index % len(live)].send_json(envelope)
             except ConnectionError:

@@ -173,7 +173,10 @@ class WorkspaceState:
         self._refresh_parent(message)
 
     def _refresh_parent(self, message: StoredMessage) -> None:
-        parent = self.workspace.message(message.channel, message.thread_ts or "") if message.is_reply else None
+        if message.is_reply:
+            parent = self.workspace.message(message.channel, message.thread_ts or "")
+        else:
+            parent = None
         if parent is not None and message.recipient is None:
             self.commit(self.workspace, self._create_update("message", parent, self.workspace))
 

@@ -148,7 +148,9 @@ def _list_objects(value: object, pointer: str) -> Iterator[tuple[Json, str]]:
 def _parse_element(value: Json) -> JsonObject | None:
     if value["type"] in TABLE_CELLS:
         return TABLE_CELLS[value["type"]](**{key: field for key, field in value.items() if key != "type"})
-    return Block.parse(value) if value["type"] == "rich_text" else BlockElement.parse(value)
+    if value["type"] == "rich_text":
+        return Block.parse(value)
+    return BlockElement.parse(value)
 
 
 def _check_model(build: Callable[[], JsonObject | None], value: Json, pointer: str) -> Iterator[Problem]:

@@ -38,7 +38,9 @@ class Engineer:
 
     @classmethod
     def install(cls, site: Site, name: str) -> "Engineer":
-        home, keys, hosts = site.directory / f"engineer-{name}", site.keys, site.description.inventory
+        home = site.directory / f"engineer-{name}"
+        keys = site.keys
+        hosts = site.description.inventory
         inventory = home / "inventory"
         write_file(inventory / "key", keys["client"], 0o600)
         write_file(inventory / "known_hosts", f"* {keys['host.pub']}")
@@ -51,7 +53,10 @@ class Engineer:
             },
         )
         consoles = (
-            f"Host {host.address}\n  ProxyCommand {shlex.join([*site.enter(Namespace(name)), find_tool('sshd'), '-i'])}\n"
+            (
+                f"Host {host.address}\n  ProxyCommand "
+                f"{shlex.join([*site.enter(Namespace(name)), find_tool('sshd'), '-i'])}\n"
+            )
             for name, host in hosts.items()
         )
         write_file(home / "ssh_config", "".join(consoles))

@@ -68,7 +68,8 @@ def _find_unused(address: str) -> str:
 def _links(site: Site, place: Namespace) -> Iterator[Fault]:
     host = site.description.hosts[place.host]
     for link in _query_ip(site, place, "link show up"):
-        name, details = link["ifname"], link.get("linkinfo", {})
+        name = link["ifname"]
+        details = link.get("linkinfo", {})
         changes = {"down": f"ip link set {name} down"}
         if name != "lo":
             changes["mtu"] = f"ip link set {name} mtu {SMALL_MTU}"
@@ -97,7 +98,8 @@ def _list_addresses(
 
 def _addresses(site: Site, place: Namespace) -> Iterator[Fault]:
     for interface, address in _list_addresses(site, place):
-        ip, length = str(address.ip), address.network.prefixlen
+        ip = str(address.ip)
+        length = address.network.prefixlen
         terms = {"interface": interface, "address": ip, "wrong": _find_unused(ip)}
         delete = f"ip address delete {address} dev {interface}"
         yield Fault(place, "address", ip, "delete", delete, terms)
@@ -118,7 +120,8 @@ def _addresses(site: Site, place: Namespace) -> Iterator[Fault]:
 def _routes(site: Site, place: Namespace) -> Iterator[Fault]:
     for version, default in ((4, "0.0.0.0/0"), (6, "::/0")):
         for route in _query_ip(site, place, f"-{version} route show table all"):
-            network, table = default if route["dst"] == "default" else route["dst"], route.get("table", "main")
+            network = default if route["dst"] == "default" else route["dst"]
+            table = route.get("table", "main")
             if table == "local" or ipaddress.ip_network(network).is_link_local:
                 continue
             selector = f"{network} table {table} metric {route.get('metric', 0)}"
@@ -135,7 +138,8 @@ def _routes(site: Site, place: Namespace) -> Iterator[Fault]:
 
 def _neighbors(site: Site, place: Namespace) -> Iterator[Fault]:
     for neighbor in _query_ip(site, place, "neighbor show"):
-        address, interface = neighbor["dst"], neighbor["dev"]
+        address = neighbor["dst"]
+        interface = neighbor["dev"]
         if "lladdr" not in neighbor or ipaddress.ip_address(address).is_link_local:
             continue
         terms = {"address": address, "wrong": WRONG_MAC}
@@ -162,13 +166,15 @@ def _firewall(site: Site, place: Namespace) -> Iterator[Fault]:
         if match := re.match(r"table (\S+ \S+) \{", line):
             table = match[1]
         elif match := re.match(r"chain (\S+) \{", line):
-            chain, position = match[1], 0
+            chain = match[1]
+            position = 0
         elif re.match(r"type filter .* policy accept;", line):
             script = f"nft 'chain {table} {chain} {{ policy drop; }}'"
             yield Fault(place, "firewall", f"{table} {chain}".replace(" ", "."), "policy", script, {"chain": chain})
         elif match := re.fullmatch(r"(.*[^{]) # handle (\d+)", line):
             position += 1
-            rule, selector = match[1], f"{table} {chain} handle {match[2]}"
+            rule = match[1]
+            selector = f"{table} {chain} handle {match[2]}"
             item = f"{table} {chain} {position}".replace(" ", ".")
             nat = re.search(r"\b(dnat|redirect)\b|\b(snat|masquerade)\b", rule)
             kind = "firewall" if not nat else "dnat" if nat[1] else "snat"

@@ -64,7 +64,8 @@ def list_claims(document: Document) -> list[Claim]:
 
 def _read_path(path: Document) -> Iterator[Claim]:
     for hop in path["hops"]:
-        host, container = hop["host"], _name_container(hop["namespace"])
+        host = hop["host"]
+        container = _name_container(hop["namespace"])
         if host == path["broken_at"] and path["cause"]["id"] in hop["findings"]:
             # The headline repeats the question, whose names must not count as part of the answer.
             yield Claim(path["cause"]["id"], host, container, path["summary"].partition(": ")[2])
@@ -82,7 +83,8 @@ def _read_report(report: Document) -> Iterator[Claim]:
                 or finding["severity"] == "info"
             ):
                 continue
-            evidence, text = finding["evidence"], finding["summary"]
+            evidence = finding["evidence"]
+            text = finding["summary"]
             if location := evidence.get("broken_at"):
                 host, _, namespace = location.partition("/")
                 # The text describes the failing traffic, and then the result of tracing it, beginning with the place.

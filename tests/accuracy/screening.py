@@ -55,7 +55,8 @@ def _group_key(fault: Fault) -> tuple[str, str]:
 
 def _try_together(site: Site, group: Sequence[Fault]) -> tuple[bool, bool]:
     """Whether a client fails with all of these faults, and whether all clients work again afterwards."""
-    place, clients = group[0].place, site.description.clients
+    place = group[0].place
+    clients = site.description.clients
     # The kernel rejects values that are out of range.
     site.run(place, "".join(f"{fault.script} || :\n" for fault in group))
     site.expire_caches()

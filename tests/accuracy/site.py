@@ -231,7 +231,8 @@ def _write_disk(site: Site, name: str, host: Host) -> None:
             "SYSCTLS": "net.ipv4.ip_forward=0 net.ipv4.conf.all.rp_filter=2",
         }
         services.append(HostService(container, (spec.command,), settings))
-    disk, keys = site.directory / name, site.keys
+    disk = site.directory / name
+    keys = site.keys
     create_disk(disk, FleetHost(name, HostRole({}, tuple(services)), ()), FleetLayout(0, ()), keys)
     add_gate(disk / "upper", _list_gate_files(), keys["client.pub"], admin_key="")
     files = {

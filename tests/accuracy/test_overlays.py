@@ -115,7 +115,8 @@ def answers() -> dict[str, Document]:
 @pytest.mark.timeout(600)  # the first case builds the site and asks all questions
 @pytest.mark.parametrize("name", FAULTS)
 def test_the_node_that_differs_is_named(name: str, answers: dict[str, Document]) -> None:
-    answer, fault = answers[name], FAULTS[name]
+    answer = answers[name]
+    fault = FAULTS[name]
     assert fault.summary in answer["summary"]
     assert answer["cause"]["id"] == "path-overlay-differs"
     assert [hop["host"] for hop in answer["hops"] if hop["state"] == "bad"] == [f"node-{fault.node}"]

@@ -226,14 +226,16 @@ def answers() -> dict[str, Document]:
     if reason := unavailable_reason() or (not shutil.which("vtysh") and "install frr"):
         pytest.skip(reason)
     with ThreadPoolExecutor() as pool:
-        bgp, ospf = pool.submit(diagnose_bgp_faults), pool.submit(diagnose_ospf_faults)
+        bgp = pool.submit(diagnose_bgp_faults)
+        ospf = pool.submit(diagnose_ospf_faults)
         return bgp.result() | ospf.result()
 
 
 @pytest.mark.timeout(600)  # the first case builds the sites and asks all questions
 @pytest.mark.parametrize("name", FAULTS)
 def test_a_routing_peer_is_blamed_only_with_evidence(name: str, answers: dict[str, Document]) -> None:
-    answer, fault = answers[name], FAULTS[name]
+    answer = answers[name]
+    fault = FAULTS[name]
     assert fault.summary in answer["summary"]
     assert (answer["broken_at"], answer["cause"]["id"]) == (fault.reported_at or fault.host, fault.cause)
     assert [hop["host"] for hop in answer["hops"] if hop["state"] == "bad"] == [answer["broken_at"]]

@@ -10,7 +10,8 @@ from tests.accuracy.site import unavailable_reason
 from tests.accuracy.trial import PATH, WITH_HISTORY, WITHOUT_HISTORY, Plan, Trial
 
 pytestmark = pytest.mark.timeout(900)  # it is mostly computation, so a busy machine stretches it
-SEED, COUNT = 1, 2
+SEED = 1
+COUNT = 2
 NAMED = (
     "web-1:daemon:nginx:stop",
     "web-1:firewall:ip.filter.INPUT.5:delete",

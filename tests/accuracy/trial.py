@@ -12,8 +12,10 @@ from tests.accuracy.engineer import Document, Engineer
 from tests.accuracy.faults import Fault
 from tests.accuracy.site import Namespace, Site, build_site
 
-WITHOUT_HISTORY, WITH_HISTORY = "without history", "with history"
-PATH, RUN_ALL = "path", "run all"
+WITHOUT_HISTORY = "without history"
+WITH_HISTORY = "with history"
+PATH = "path"
+RUN_ALL = "run all"
 IMPACT_SECONDS = 4
 """A client that fails for this long is affected. BGP sessions of a site must come up faster."""
 RECOVERY_SECONDS = 8
@@ -52,7 +54,8 @@ class Trial:
         saved = json.loads(line)
         fields = saved["fault"]
         fault = Fault(**fields | {"place": Namespace(**fields["place"]), "shared_with": tuple(fields["shared_with"])})
-        answers, fixes = [Answer(**item) for item in saved["answers"]], [Fix(**item) for item in saved["fixes"]]
+        answers = [Answer(**item) for item in saved["answers"]]
+        fixes = [Fix(**item) for item in saved["fixes"]]
         return cls(fault, saved["skipped"], saved["client"], answers, fixes)
 
 

@@ -43,7 +43,8 @@ from bot.probes.units import Unit, UnitsFacts
 from tests import snapshots
 from tests.fakes.host import SHELLS
 
-CATALOG, PROBES = actions.catalog(), probes.catalog()
+CATALOG = actions.catalog()
+PROBES = probes.catalog()
 FILES = sorted((Path(__file__).parent / "cases").glob("*/*.yaml"))
 
 
@@ -117,13 +118,18 @@ QUEUES = QdiscFacts(
     seconds=3.0,
     entered=["4026531840"],
     queues=[
-        make_blank_facts(Qdisc, netns="4026531840", host=True, device="eth0", kind="pfifo_fast", handle="0:", parent=":1", qlen=7),
-        make_blank_facts(Qdisc, netns="4026531840", host=True, device="eth0", kind="pfifo_fast", handle="0:", parent=":2",
+        make_blank_facts(Qdisc, netns="4026531840", host=True, device="eth0", kind="pfifo_fast",
+            handle="0:", parent=":1", qlen=7),
+        make_blank_facts(Qdisc, netns="4026531840", host=True, device="eth0", kind="pfifo_fast",
+            handle="0:", parent=":2",
               qlen=993),
-        make_blank_facts(Qdisc, netns="4026531840", host=True, device="eth1", kind="tbf", handle="8003:", parent="root", qlen=588,
+        make_blank_facts(Qdisc, netns="4026531840", host=True, device="eth1", kind="tbf",
+            handle="8003:", parent="root", qlen=588,
               spec="rate 8bit burst 225b lat 3.94e+03s"),
-        make_blank_facts(Qdisc, netns="4026531840", host=True, device="eth2", kind="fq_codel", handle="110:", parent="1:11"),
-        make_blank_facts(Qdisc, netns="4026532414", device="eth0", kind="tbf", handle="8001:", parent="root", spec="rate 8bit"),
+        make_blank_facts(Qdisc, netns="4026531840", host=True, device="eth2", kind="fq_codel",
+            handle="110:", parent="1:11"),
+        make_blank_facts(Qdisc, netns="4026532414", device="eth0", kind="tbf", handle="8001:",
+            parent="root", spec="rate 8bit"),
     ],
 )  # fmt: skip
 LINKS = LinksFacts(seconds=3.0, links=[make_blank_facts(Link, name="eth0", index=2, tx_queue_len=1000)])
@@ -641,7 +647,8 @@ def test_action_on_a_service_that_could_cut_ssh_access_is_refused(name: str, uni
     ids=["no tunnel", "tailscale", "wireguard", "a name of its own", "unknown"],
 )
 def test_restart_of_the_tunnel_that_netdiag_connects_through_is_refused(device: str, kept: set[str]) -> None:
-    action, snapshot = CATALOG["service.restart"], make_snapshot({"way_in": {"device": device}})
+    action = CATALOG["service.restart"]
+    snapshot = make_snapshot({"way_in": {"device": device}})
     tunnels = ("tailscaled", "wg-quick@wg0", "wg-quick@office")
     plans = {name: action.plan(action.params.model_validate({"unit": f"{name}.service"}), snapshot) for name in tunnels}
     assert {name for name, plan in plans.items() if isinstance(plan, Refused)} == kept

@@ -56,7 +56,8 @@ def plan_restart(host: Host) -> Plan:
 def test_config_error_aborts_the_restart_and_leaves_the_server_running(
     host: Host, apply: Callable[[Plan], HostResponse]
 ) -> None:
-    plan, before = plan_restart(host), host.run(f"echo 'unfinished;' >{SITE}; cat /run/shop.pid")
+    plan = plan_restart(host)
+    before = host.run(f"echo 'unfinished;' >{SITE}; cat /run/shop.pid")
     failed = apply(plan)
     assert isinstance(failed, FailedOnHost)
     assert "the configuration test found an error" in failed.step_output
@@ -65,7 +66,8 @@ def test_config_error_aborts_the_restart_and_leaves_the_server_running(
 
 
 def test_a_valid_configuration_is_restarted(host: Host, apply: Callable[[Plan], HostResponse]) -> None:
-    plan, before = plan_restart(host), host.run("cat /run/shop.pid")
+    plan = plan_restart(host)
+    before = host.run("cat /run/shop.pid")
     assert plan.steps[0] == (TEST_CONFIG_COMMAND, "shop")
     assert isinstance(apply(plan), Applied)
     assert host.run("cat /run/shop.pid") != before

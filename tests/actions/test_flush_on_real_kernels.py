@@ -183,7 +183,8 @@ def test_a_flush_frees_the_sockets_and_keeps_the_settings(
     if "8bit" not in setup and not tap.driver_stops:
         pytest.skip("the tap driver of this kernel never stops its queue")
     tap.fill(setup)
-    before, held = tap.settings(), tap.sockets()
+    before = tap.settings()
+    held = tap.sockets()
     assert held > 150
     answer = tap.apply(tap.plan(default_kind), tmp_path)
     assert isinstance(answer, Applied), answer

@@ -27,7 +27,8 @@ def run(shell: str, script: str, *arguments: str) -> str:
 def test_a_cgroup_that_a_user_or_container_named_is_not_a_container(
     tmp_path: Path, shell: str, parent: str, state: str
 ) -> None:
-    earlier, stopped = "a" * 64, "b" * 64
+    earlier = "a" * 64
+    stopped = "b" * 64
     (tmp_path / f"web-{earlier}.log").touch()
     (tmp_path / "7").mkdir()
     (tmp_path / "7/cgroup").write_text(f"0::/{parent}/cri-containerd-{earlier}.scope\n")

@@ -89,7 +89,8 @@ def value(space: Namespace) -> str:
 
 def test_confirmed_sysctl_change_applies_only_to_its_namespace(tmp_path: Path, space: Namespace) -> None:
     host = FileHost(tmp_path)
-    mine, old = Path("/proc/sys/net/core/somaxconn").read_text(), value(space)
+    mine = Path("/proc/sys/net/core/somaxconn").read_text()
+    old = value(space)
     change = host.change(plan_sysctl_increase(space, old), confirm_within=20)
     applied = host.apply(change)
     assert isinstance(applied, Applied)
@@ -309,7 +310,8 @@ needs_realtime = pytest.mark.skipif(not may_be_realtime(), reason="nothing may b
 
 @needs_realtime
 def test_realtime_scheduling_is_applied_and_rolled_back(tmp_path: Path, daemon: subprocess.Popen[bytes]) -> None:
-    host, pid = FileHost(tmp_path), daemon.pid
+    host = FileHost(tmp_path)
+    pid = daemon.pid
     nice = os.getpriority(os.PRIO_PROCESS, pid)
     assert read_scheduling(pid) == ["0", "0"]
     change = host.change(plan_realtime(pid, start_time(pid)), confirm_within=5)
@@ -325,7 +327,8 @@ def test_realtime_scheduling_is_applied_and_rolled_back(tmp_path: Path, daemon: 
 
 @needs_realtime
 def test_a_process_that_somebody_else_made_real_time_is_stale(tmp_path: Path, daemon: subprocess.Popen[bytes]) -> None:
-    host, pid = FileHost(tmp_path), daemon.pid
+    host = FileHost(tmp_path)
+    pid = daemon.pid
     change = host.change(plan_realtime(pid, start_time(pid)))
     subprocess.run(["chrt", "--fifo", "--pid", "7", str(pid)], check=True)
     assert isinstance(host.apply(change), Stale)
@@ -333,7 +336,8 @@ def test_a_process_that_somebody_else_made_real_time_is_stale(tmp_path: Path, da
 
 
 def test_realtime_change_is_stale_if_the_pid_was_reused(tmp_path: Path, daemon: subprocess.Popen[bytes]) -> None:
-    host, pid = FileHost(tmp_path), daemon.pid
+    host = FileHost(tmp_path)
+    pid = daemon.pid
     assert isinstance(host.apply(host.change(plan_realtime(pid, start_time(pid) + 1))), Stale)
     assert read_scheduling(pid) == ["0", "0"]
 
@@ -342,7 +346,8 @@ def test_realtime_change_denied_by_the_kernel_fails_without_effect(
     tmp_path: Path, daemon: subprocess.Popen[bytes], cgroup_without_rt: Path
 ) -> None:
     (cgroup_without_rt / "cgroup.procs").write_text(str(daemon.pid))
-    host, pid = FileHost(tmp_path), daemon.pid
+    host = FileHost(tmp_path)
+    pid = daemon.pid
     failed = host.apply(host.change(plan_realtime(pid, start_time(pid))))
     assert isinstance(failed, FailedOnHost), failed
     assert "Operation not permitted" in failed.step_output
@@ -396,7 +401,8 @@ esac
 @pytest.fixture
 def sysv_host(tmp_path: Path) -> Iterator[FileHost]:
     """A host with one running sysv service."""
-    script, pidfile = Path("/etc/init.d/netdiag-test-shop"), Path("/run/netdiag-test-shop.pid")
+    script = Path("/etc/init.d/netdiag-test-shop")
+    pidfile = Path("/run/netdiag-test-shop.pid")
     if not shutil.which("service") or not script.parent.is_dir():
         pytest.skip("this machine has no init scripts")
     host = FileHost(tmp_path)

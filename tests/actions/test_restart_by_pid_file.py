@@ -80,7 +80,8 @@ def apply(request: pytest.FixtureRequest, host: Host, tmp_path: Path) -> Iterato
 
 
 def test_the_restart_is_verified(host: Host, apply: Callable[[Plan], HostResponse]) -> None:
-    before, plan = host.run("cat /run/daemon"), host.plan_restart()
+    before = host.run("cat /run/daemon")
+    plan = host.plan_restart()
     assert [check.argv for check in plan.verify] == [("netdiag-main-process", "shop")]
     assert isinstance(apply(plan), Applied)
     assert host.run("cat /run/daemon") != before

@@ -56,7 +56,8 @@ def run_in_netns(space: Namespace, *argv: str, **options: Any) -> str:
 
 
 def read(space: Namespace) -> NetConfigFacts:
-    probe, env = net_config_full.PROBE, {**os.environ, "NETNS_SELF": space.id, "NETNS": ""}
+    probe = net_config_full.PROBE
+    env = {**os.environ, "NETNS_SELF": space.id, "NETNS": ""}
     return probe.parse([Reading(run_in_netns(space, "sh", "-c", probe.script, env=env))], {})
 
 
@@ -111,7 +112,8 @@ def test_the_inverse_restores_the_whole_configuration(network: Namespace, line: 
     def run(argv: tuple[str, ...]) -> str:
         return " ".join(subprocess.run(argv, check=True, capture_output=True, text=True).stdout.split())
 
-    before, planned = read(network), plan(network, line)
+    before = read(network)
+    planned = plan(network, line)
     assert isinstance(planned, Plan), planned
     steps = [argv for argv in planned.steps if TRAFFIC_COMMAND not in argv]
     for (command,), checks in ((steps, planned.verify), (planned.inverse, planned.precondition)):
@@ -122,7 +124,9 @@ def test_the_inverse_restores_the_whole_configuration(network: Namespace, line: 
 
 
 def test_an_unconfirmed_change_is_rolled_back_by_the_host(tmp_path: Path, network: Namespace) -> None:
-    host, before, planned = FileHost(tmp_path), read(network), plan(network, "route.delete to=default")
+    host = FileHost(tmp_path)
+    before = read(network)
+    planned = plan(network, "route.delete to=default")
     assert isinstance(planned, Plan)
     change = host.change(planned)
     assert isinstance(host.apply(change), Applied)
@@ -131,7 +135,8 @@ def test_an_unconfirmed_change_is_rolled_back_by_the_host(tmp_path: Path, networ
 
 
 def test_a_route_that_the_kernel_rejects_leaves_the_old_state(tmp_path: Path, network: Namespace) -> None:
-    host, planned = FileHost(tmp_path), plan(network, "route.add to=10.7.0.0/24 via=10.99.0.1 dev=vb")
+    host = FileHost(tmp_path)
+    planned = plan(network, "route.add to=10.7.0.0/24 via=10.99.0.1 dev=vb")
     assert isinstance(planned, Plan)
     failed = host.apply(host.change(planned))
     assert isinstance(failed, FailedOnHost)
@@ -140,7 +145,8 @@ def test_a_route_that_the_kernel_rejects_leaves_the_old_state(tmp_path: Path, ne
 
 
 def test_a_route_that_changed_since_the_approval_is_left_alone(tmp_path: Path, network: Namespace) -> None:
-    host, planned = FileHost(tmp_path), plan(network, "route.delete to=default")
+    host = FileHost(tmp_path)
+    planned = plan(network, "route.delete to=default")
     assert isinstance(planned, Plan)
     run_in_netns(network, "ip", "route", "replace", "default", "via", "10.1.0.9")
     assert isinstance(host.apply(host.change(planned)), Stale)
@@ -148,10 +154,8 @@ def test_a_route_that_changed_since_the_approval_is_left_alone(tmp_path: Path, n
 
 def test_changes_are_refused_only_if_unsafe(network: Namespace) -> None:
     """netdiag connects from 10.200.0.9, through the default route on vb."""
-    access_path, cut = (
-        SshConnection(processes=[], netns=network.id, port=22, peer="10.200.0.9", device="vb"),
-        "own connection",
-    )
+    access_path = SshConnection(processes=[], netns=network.id, port=22, peer="10.200.0.9", device="vb")
+    cut = "own connection"
     for line, reason in {
         "route.delete to=default": cut,
         "route.delete to=default table=101": cut,

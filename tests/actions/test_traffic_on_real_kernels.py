@@ -77,7 +77,8 @@ def sending_namespace(space: Namespace, peer: Namespace, start: Start) -> Namesp
 
 
 def apply_and_wait_for_rollback(host: FileHost, space: Namespace, line: str) -> HostResponse:
-    before, planned = read(space), plan(space, line)
+    before = read(space)
+    planned = plan(space, line)
     assert isinstance(planned, Plan), planned
     change = host.change(planned)
     answer = host.apply(change)

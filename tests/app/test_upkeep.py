@@ -23,7 +23,8 @@ class FakeFrontEnd:
     """The front end, as far as it is asked. `trouble` is why Slack refuses a token."""
 
     def __init__(self) -> None:
-        self.trouble, self.sent = "", list[tuple[str, str]]()
+        self.trouble = ""
+        self.sent = list[tuple[str, str]]()
         self.notifier = SimpleNamespace(silent=SimpleNamespace(look=self.poll))
 
     async def poll(self, _channel: str) -> tuple[str, str]:

@@ -56,7 +56,10 @@ async def run(directory: Path, seed: int, points: Sequence[Point], hosts: int) -
             results.append(result)
             violation = f"  {result.violations[0][0]}: {result.violations[0][1]}" if result.violations else ""
             print(
-                f"{len(results)}/{len(points)} {result.point.name}: {result.final_state} {result.seconds:.0f} s{violation}",
+                (
+                    f"{len(results)}/{len(points)} {result.point.name}: "
+                    f"{result.final_state} {result.seconds:.0f} s{violation}"
+                ),
                 flush=True,
             )
     return results

@@ -55,7 +55,8 @@ class Bot:
     def __init__(
         self, store: Store, clock: Clock, policy: FilePolicy, inventory: Inventory, listener: StageListener
     ) -> None:
-        self.store, self.listener = store, listener
+        self.store = store
+        self.listener = listener
         self.shell = HostShell(inventory)
         self.killed = False
         self.latest: tuple[Stage, ChangeRecord] | None = None
@@ -180,7 +181,8 @@ class TappedShell:
     async def _run_to_gate(
         self, call: Coroutine[Any, Any, ProgramOutput | HostFailure], gate: Stage, record: ChangeRecord
     ) -> ProgramOutput | HostFailure:
-        listener, arrived = self._bot.listener, asyncio.Event()
+        listener = self._bot.listener
+        arrived = asyncio.Event()
         await listener.close_gate(gate)
         async with asyncio.TaskGroup() as tasks:
             stop = tasks.create_task(listener.stop_at_gate(gate, record, arrived.set))

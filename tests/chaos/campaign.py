@@ -118,7 +118,8 @@ class Campaign:
 
     async def try_point(self, point: Point, host: ChaosHost) -> Result:
         """Try one point. What breaks the trial itself is a result too."""
-        result, began = Result(point), time.monotonic()
+        result = Result(point)
+        began = time.monotonic()
         directory = self.directory / point.name.replace("/", "-")
         directory.mkdir()
         try:
@@ -127,7 +128,8 @@ class Campaign:
             async with asyncio.TaskGroup() as tasks:
                 values = choose_values(f"{self.seed}/{point.name}")
                 trial = Trial(
-                    moment=point.moment, act=point.disturbance.inject, host=host, entry=entry, room=directory, tasks=tasks,
+                    moment=point.moment, act=point.disturbance.inject, host=host, entry=entry,
+                    room=directory, tasks=tasks,
                     **values,
                 )  # fmt: skip
                 try:
@@ -218,8 +220,10 @@ async def _evaluate_undo(trial: Trial, result: Result) -> None:
 
 
 async def _evaluate(trial: Trial, point: Point, result: Result) -> None:
-    record, records = trial.record, [*trial.records.values()]
-    runs, value = await trial.host.runs(trial.mark), await trial.host.value()
+    record = trial.record
+    records = [*trial.records.values()]
+    runs = await trial.host.runs(trial.mark)
+    value = await trial.host.value()
     result.final_state = str(record.state)
 
     # A change runs its steps once; its undo may need several attempts.
@@ -258,7 +262,8 @@ async def _evaluate_next_change(trial: Trial, result: Result) -> None:
     trial.change = await trial.propose(trial.new + 1)
     await trial.approve(trial.change)
     await trial.wait_until_closed(60, only=trial.change)
-    record, value = trial.record, await trial.host.value()
+    record = trial.record
+    value = await trial.host.value()
     if not is_closed(record) or record.state is not ChangeState.DONE or value != trial.new + 1:
         result.violations.append(
             (VIOLATIONS[5], f"the next change is {record.state}: {record.reason}; the value is {value}")

@@ -129,7 +129,8 @@ class Trial:
 
     async def approve(self, change: str, person: str = "bob") -> None:
         """Approve it, through the bot that runs."""
-        bot, user = self.bot, await self.account(person)
+        bot = self.bot
+        user = await self.account(person)
 
         async def vote() -> None:
             self.answers.append(await bot.advice.approve(change, user))

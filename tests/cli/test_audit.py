@@ -235,7 +235,8 @@ def test_a_post_in_the_audit_channel_reveals_a_truncated_log(
     netdiag: Netdiag, state: Path, post: str, part: str, slash: str
 ) -> None:
     head = find_anchors((state / "heads.log").read_text())[-1]
-    channel, log = state.with_name("channel.json"), state.with_name("log.jsonl")
+    channel = state.with_name("channel.json")
+    log = state.with_name("log.jsonl")
     channel.write_text(json.dumps([{part: POSTS[post](head).body()[part]}]).replace("/", slash))
     netdiag("audit", "export", "--to", log)
     intact = netdiag("audit", "verify", "--file", log, "--anchors", channel, "--format", "json")

@@ -95,7 +95,8 @@ def test_setting_removed_since_startup_is_reported(tmp_path: Path, what: str) ->
         return load_settings(environ={**environ, "HOME": str(tmp_path), "NETDIAG_CONFIG": str(tmp_path)})
 
     then = load(ENVIRONMENT, FILE)
-    marks, origins = hash_settings(then, "bot-1"), get_setting_origins(then)
+    marks = hash_settings(then, "bot-1")
+    origins = get_setting_origins(then)
     bot = RunningBot(owner="bot-1", started="2030-05-13T09:00:00Z", settings=marks, origins=origins)
     environ, file, expected = REMOVED[what]
     found = [f"{item.state} {item.detail.partition(':')[0]}" for item in compare_settings(bot, load(environ, file))]
@@ -124,7 +125,8 @@ async def test_bot_is_queried_over_http_if_the_store_is_unavailable() -> None:
         return "the database refuses the password"
 
     def make_settings(port: int) -> Settings:
-        store, listen = "postgresql+asyncpg://netdiag@127.0.0.1:1/netdiag", f"127.0.0.1:{port}"
+        store = "postgresql+asyncpg://netdiag@127.0.0.1:1/netdiag"
+        listen = f"127.0.0.1:{port}"
         return load_settings({"store": store, "http_listen": listen}, environ={"HOME": "/"})
 
     _, ready = health_handlers({"store": find_trouble})
@@ -163,7 +165,8 @@ async def test_bot_records_its_shutdown_unless_a_successor_has_started(tmp_path:
 
 async def test_several_bots_may_share_a_store(tmp_path: Path) -> None:
     """The one that started first gives the last sign of life: nothing is wrong."""
-    settings, clock = load_settings({"state": tmp_path / "state"}, environ={"HOME": str(tmp_path)}), SystemClock()
+    settings = load_settings({"state": tmp_path / "state"}, environ={"HOME": str(tmp_path)})
+    clock = SystemClock()
     store = await Store.open(settings.state, clock)
     started = format_timestamp(clock.now() - timedelta(hours=1))
     await store.put_value(*HEARTBEAT_KEY, {"owner": "bot-1", "at": format_timestamp(clock.now())})

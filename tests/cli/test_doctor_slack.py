@@ -110,7 +110,8 @@ async def test_departed_users_and_a_replaced_audit_log_are_reported(tmp_path: Pa
 
 
 SECRET = "1234-abcdEFGH"
-BOT, APP = f"xoxb-{SECRET}", f"xapp-{SECRET}"
+BOT = f"xoxb-{SECRET}"
+APP = f"xapp-{SECRET}"
 WRONG: dict[str, tuple[str, str, str]] = {
     "swapped": (APP, BOT, phrases.TOKENS_SWAPPED),
     "swapped, in quotes": (f'"{APP}"', f"'{BOT}'", phrases.TOKENS_SWAPPED),

@@ -29,7 +29,8 @@ HOSTS = "hosts: {here: {address: localhost, transport: local}}\n"
 def test_each_authoring_command_suggests_the_next_step(
     netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    books, hosts = tmp_path / "books", tmp_path / "inventory" / "hosts.yaml"
+    books = tmp_path / "books"
+    hosts = tmp_path / "inventory" / "hosts.yaml"
     cases = books / "cases" / "settings"
     books.mkdir()
     monkeypatch.setenv("NETDIAG_PLAYBOOKS", str(books))

@@ -128,7 +128,8 @@ def test_init_sets_up_only_hosts_with_a_confirmed_host_key(
     assert read["host_key"] == fingerprint(new.host_key)
 
 
-A, B = f"SHA256:{'a' * 43}", f"SHA256:{'b' * 43}"
+A = f"SHA256:{'a' * 43}"
+B = f"SHA256:{'b' * 43}"
 
 
 @pytest.mark.parametrize(

@@ -31,7 +31,8 @@ def test_command_that_needs_a_store_does_not_create_one(netdiag: Netdiag, tmp_pa
 def test_halt_creates_a_store_only_where_asked_and_if_there_is_no_other(
     netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    new, typo = tmp_path / "new", tmp_path / "typo"
+    new = tmp_path / "new"
+    typo = tmp_path / "typo"
     monkeypatch.setattr(find, "PROCESSES", tmp_path)
     monkeypatch.setattr(find, "DEFAULT_STATE_DIRS", (new,))
     assert "NOT halted" in netdiag("halt", "--reason", "before the first start", "--state", str(new)).stderr
@@ -67,7 +68,8 @@ def test_unused_default_store_is_rejected_if_another_store_exists(
     netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """An earlier netdiag left one in the home directory of whoever looked for changes there."""
-    home, usual = tmp_path / "home" / "netdiag", tmp_path / "usual"
+    home = tmp_path / "home" / "netdiag"
+    usual = tmp_path / "usual"
     home.parent.mkdir()
     (tmp_path / "state").rename(home)
     monkeypatch.setenv("XDG_STATE_HOME", str(home.parent))

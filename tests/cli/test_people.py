@@ -37,7 +37,8 @@ def test_remove_lists_what_the_user_leaves_behind_and_needs_confirmation(
     async def work() -> tuple[str, str]:
         chosen = load_settings({"state": tmp_path / "state", "inventory": policy.parent}, environ={})
         async with open_app(chosen) as app:
-            me, now = await app.directory.get_account(terminal_actor().key), app.clock.now()
+            me = await app.directory.get_account(terminal_actor().key)
+            now = app.clock.now()
             silence = await app.silence_service().add(SilenceRequest("all", "*", 3600, "moving"), me)
             made = build_change(host="here", requester="me", now=now)
             asked = create_proposal(

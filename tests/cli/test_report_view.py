@@ -147,7 +147,8 @@ def test_fix_shows_its_risk_and_limitations_before_its_command() -> None:
 
 def test_fix_shared_by_two_findings_is_referenced_by_the_second() -> None:
     offer = Offer(action="service.restart", params={"unit": "shop"})
-    first, second = make_finding("a", offers=(offer,)), make_finding("b", fingerprint="b", offers=(offer,))
+    first = make_finding("a", offers=(offer,))
+    second = make_finding("b", fingerprint="b", offers=(offer,))
     output = render_text(
         make_report(host(status=Status.CRITICAL, findings=(first, second), proposals=(make_proposal(first),)))
     )

@@ -113,7 +113,8 @@ def render_unhealthy_host() -> RenderableType:
 
 def render_handover() -> RenderableType:
     """What the next shift reads."""
-    node, other = ("node-3",), ("node-4",)
+    node = ("node-3",)
+    other = ("node-4",)
     queue = {"severity": Severity.CRITICAL, "finding": "accept-queue-overflow"}
     leak = TimelineEvent(START - timedelta(hours=20), EventKind.FAULT, "opened", "legacy-api leaks", other)
     leak = replace(leak, severity=Severity.WARNING, finding="close-wait-leak")

@@ -89,7 +89,8 @@ async def wait_for_refusal(url: str) -> str:
 
 
 async def test_a_running_bot_hides_the_password(tmp_path: Path, proxy: Proxy, unused_tcp_port: int) -> None:
-    login, listen = f"user:p%40ss{SECRET}", f"127.0.0.1:{unused_tcp_port}"
+    login = f"user:p%40ss{SECRET}"
+    listen = f"127.0.0.1:{unused_tcp_port}"
     bot = await start_netdiag(tmp_path, f"http://{login}@{proxy.address}", "serve", http_listen=listen)
     try:
         readiness = await wait_for_refusal(f"http://{listen}/readyz")

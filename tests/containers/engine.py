@@ -45,7 +45,8 @@ class Engine:
     """Creating it starts the engine and imports the image `app`."""
 
     def __init__(self, machine: EngineMachine, kind: str) -> None:
-        self.machine, self.kind = machine, kind
+        self.machine = machine
+        self.kind = kind
         self.program = "docker" if kind == "docker" else "podman"
         self.user = ROOTLESS_USER if kind == "rootless" else "root"
         machine.write("/srv/workload.py", Path(__file__).with_name("workload.py").read_text())

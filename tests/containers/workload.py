@@ -42,7 +42,8 @@ def stall(port: str) -> None:
 
 def leak(port: str) -> None:
     """Answers, but never closes a connection."""
-    server, leaked = listen(port), []
+    server = listen(port)
+    leaked = []
     while True:
         leaked.append(server.accept()[0])
         answer(leaked[-1])

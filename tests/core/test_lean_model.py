@@ -30,6 +30,7 @@ def test_equal_values_of_different_types_are_not_shared() -> None:
 
 
 def test_value_containing_a_list_is_not_shared() -> None:
-    one, other = intern_value({"hosts": ["node-1"]}), intern_value({"hosts": ["node-1"]})
+    one = intern_value({"hosts": ["node-1"]})
+    other = intern_value({"hosts": ["node-1"]})
     assert one == other
     assert one is not other

@@ -44,10 +44,8 @@ def test_the_newest_evidence_wins(story: str, state: FindingState, status: Statu
                 if event == "seen"
                 else {"cleared": at, "stage": FaultStage.RESOLVING}
             )
-            fault, visit = (
-                fault.model_copy(update=read),
-                HostState(Status.CRITICAL if event == "seen" else Status.OK, at),
-            )
+            fault = fault.model_copy(update=read)
+            visit = HostState(Status.CRITICAL if event == "seen" else Status.OK, at)
             continue
         made = build_change(id=event, host="h", fingerprint="f", reverts="fix" if records else None)
         done = {"state": ChangeState.DONE, "effect": Effect.RESOLVED, "measured_at": format_timestamp(at)}

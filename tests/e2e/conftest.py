@@ -46,7 +46,8 @@ class Demo:
         """What a command prints on a host, over OpenSSH's own client: not through anything that is under test."""
         inventory = Path(self.info["inventory"])
         hosts = yaml.safe_load((inventory / "hosts.yaml").read_text())
-        defaults, entry = hosts["defaults"], hosts["hosts"][host]
+        defaults = hosts["defaults"]
+        entry = hosts["hosts"][host]
         options = [
             f"UserKnownHostsFile={inventory / defaults['known_hosts']}",
             "StrictHostKeyChecking=yes",

@@ -114,7 +114,8 @@ def running_bot(netdiag: Sequence[str]) -> Iterator[None]:
 
 def await_readiness(component: str = "", reason: str = "") -> None:
     """Wait until GET /readyz says this of a part of the bot, or without one that nothing is wrong."""
-    deadline, problems = time.monotonic() + TIMEOUT, {"http": "not asked"}
+    deadline = time.monotonic() + TIMEOUT
+    problems = {"http": "not asked"}
     while reason not in problems[component] if component in problems else component or problems:
         assert time.monotonic() < deadline, f"GET /readyz: {problems}\n{Path('bot.log').read_text()}"
         time.sleep(0.1)

@@ -77,7 +77,9 @@ def sandbox(python: Path, place: Path) -> dict[str, str]:
     """The environment of a process that may write to two directories; skipped where that cannot be had."""
     if os.geteuid() != 0 or not all(map(shutil.which, ("unshare", "setpriv", "mount"))):
         pytest.skip("needs root, unshare, setpriv and mount")
-    state, scratch, inventory = place / "state", place / "scratch", place / "inventory"
+    state = place / "state"
+    scratch = place / "scratch"
+    inventory = place / "inventory"
     for path in (state, scratch, inventory):
         shutil.rmtree(path, ignore_errors=True)
         path.mkdir()

@@ -59,7 +59,8 @@ def shoot_thread(page: Page, last: Locator, path: Path) -> None:
     """Take a picture of the thread, from its first message to the end of `last`."""
     page.set_viewport_size({"width": 620, "height": 1300})  # so narrow that the thread fills the page
     page.mouse.move(0, 0)
-    top, bottom = thread(page).locator("[data-ts]").first.bounding_box(), last.bounding_box()
+    top = thread(page).locator("[data-ts]").first.bounding_box()
+    bottom = last.bounding_box()
     assert top is not None
     assert bottom is not None
     page.screenshot(path=path, clip={**top, "height": bottom["y"] + bottom["height"] - top["y"] + 4})

@@ -48,10 +48,13 @@ class Year:
     """What happens to netdiag, in this order."""
 
     def __init__(self, directory: Path, netdiag: Sequence[str]) -> None:
-        self.directory, self.netdiag, self.follow = directory, netdiag, Operator(netdiag).follow
+        self.directory = directory
+        self.netdiag = netdiag
+        self.follow = Operator(netdiag).follow
         self.hosts = {name: install_host(directory, name) for name in HOSTS}
         self.chat = Chat(PEOPLE)
-        self.secrets, self.settings = directory / "secrets", Path("netdiag.toml")
+        self.secrets = directory / "secrets"
+        self.settings = Path("netdiag.toml")
         self.state = Path.home() / ".local/state/netdiag"
 
     def first_day(self) -> None:
@@ -114,7 +117,8 @@ class Year:
         if reason := databases.missing():
             print(f"left out: {reason}")
             return
-        before, socket = self.settings.read_text(), self.directory / "postgresql"
+        before = self.settings.read_text()
+        socket = self.directory / "postgresql"
         with databases.cluster() as url:
             server = url.rpartition("=")[2]
             socket.symlink_to(server)

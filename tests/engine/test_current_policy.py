@@ -26,7 +26,8 @@ def logged_versions(store: MemoryStore) -> list[tuple[str, str]]:
 
 async def test_text_of_each_policy_version_is_logged_once() -> None:
     clock = FakeClock()
-    store, source = MemoryStore(clock), Source(FIRST)
+    store = MemoryStore(clock)
+    source = Source(FIRST)
     for source.now in (FIRST, FIRST, SECOND, FIRST):
         assert await current_policy(source, store, clock) == source.now
     assert logged_versions(store) == [

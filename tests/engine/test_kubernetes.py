@@ -65,7 +65,8 @@ LISTS = {
 
 class Api:
     def __init__(self, failure: str = "") -> None:
-        self.failure, self.asked = failure, []
+        self.failure = failure
+        self.asked = []
 
     async def list_objects(self, cluster: Cluster, path: str) -> Any:
         self.asked.append(path)
@@ -232,7 +233,8 @@ async def test_token_file_may_end_in_a_line_break(served: Cluster, tmp_path: Pat
 
 def test_retransmissions_of_a_client_pod_are_symptoms_of_the_overflow() -> None:
     recording = load_recording((Path(__file__).parents[2] / OVERFLOW).read_text())
-    probes, nonce = [PROBES[name] for name in recording.probes], "0" * 20
+    probes = [PROBES[name] for name in recording.probes]
+    nonce = "0" * 20
     printed = replay_recording(recording, compose_program(probes, nonce=nonce))
     visit = Snapshot("node-1", NOW, 3, "", parse_output(printed, probes, nonce=nonce, root=True))
     findings = diagnose_snapshot([load_shipped()[name] for name in ("listen-queue", "retransmits")], visit, {}).findings

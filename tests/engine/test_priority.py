@@ -14,7 +14,8 @@ async def test_interactive_work_runs_before_sweep_computation(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(priority, "MAX_BACKGROUND_WAIT_SECONDS", 60)
-    turn, computed = CpuWorkLock(), list[str]()
+    turn = CpuWorkLock()
+    computed = list[str]()
 
     async def compute(who: str) -> None:
         async with turn.acquire():
@@ -74,7 +75,9 @@ async def test_sweep_proceeds_after_the_priority_time_limit(monkeypatch: pytest.
 
 
 async def test_manually_started_sweep_does_not_block_later_interactive_work() -> None:
-    turn, computing, over = CpuWorkLock(), asyncio.Event(), asyncio.Event()
+    turn = CpuWorkLock()
+    computing = asyncio.Event()
+    over = asyncio.Event()
 
     async def sweep() -> None:
         async with turn.acquire():

@@ -6,7 +6,8 @@ from bot.engine.slots import OVERFLOW_FACTOR, Slots
 
 
 async def test_hanging_tasks_release_their_slots_up_to_a_limit() -> None:
-    slots, end = Slots(2, slow_after=0.01), asyncio.Event()
+    slots = Slots(2, slow_after=0.01)
+    end = asyncio.Event()
     started: list[str] = []
 
     async def work(name: str, until: asyncio.Event | None = None) -> None:

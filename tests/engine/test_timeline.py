@@ -25,10 +25,12 @@ HOUR = timedelta(hours=1)
 
 async def test_a_timeline_is_put_together_from_log_faults_alerts_and_sweeps() -> None:
     clock = FakeClock()
-    store, history = MemoryStore(clock), MemoryHistory()
+    store = MemoryStore(clock)
+    history = MemoryHistory()
     old = [AuditEvent("LogRead", "terminal:x", format_timestamp(START - (40 - n) * HOUR)) for n in range(38)]
     await store.append(old)
-    alice, sweep = "slack:T0TEAM:U0ALICE", "schedule:fleet"
+    alice = "slack:T0TEAM:U0ALICE"
+    sweep = "schedule:fleet"
     await store.append([_read(alice, "node-3", 30), _read(alice, "node-4", 29), _read(sweep, "node-3", 20)])
     record = make_pending_record(
         build_change(now=START - timedelta(minutes=28)), conditions=make_conditions(START - timedelta(minutes=28))

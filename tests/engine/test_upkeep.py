@@ -20,9 +20,12 @@ class World:
     """A team of four, whose alice has left. `sent` is what each was told."""
 
     def __init__(self) -> None:
-        self.clock, self.sent, self.more = FakeClock(), list[tuple[str, list[str]]](), list[MaintenanceTask]()
+        self.clock = FakeClock()
+        self.sent = list[tuple[str, list[str]]]()
+        self.more = list[MaintenanceTask]()
         self.trouble = {"C0NETOPS": ("is archived", "Unarchive it.")}
-        self.store, self.history = MemoryStore(self.clock), MemoryHistory()
+        self.store = MemoryStore(self.clock)
+        self.history = MemoryHistory()
         sweeps = {"fleet": Sweep("fleet", IntervalSchedule(900), "all", channel="C0NETOPS", owner="dave")}
         self.upkeep = self.start(SweepConfig(sweeps))
 

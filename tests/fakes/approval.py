@@ -13,7 +13,10 @@ from bot.core.timestamps import format_timestamp
 from tests.fakes.clock import START
 
 HOST = Host(name="node-3", address="192.0.2.13", labels={"role": "ingress"}, groups=("ingress",))
-ALICE, BOB, CAROL, DAVE = ("T0TEAM:U0ALICE", "T0TEAM:U0BOB", "T0TEAM:U0CAROL", "T0TEAM:U0DAVE")
+ALICE = "T0TEAM:U0ALICE"
+BOB = "T0TEAM:U0BOB"
+CAROL = "T0TEAM:U0CAROL"
+DAVE = "T0TEAM:U0DAVE"
 
 POLICY = Policy(
     version="1" * 64,

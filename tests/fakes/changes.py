@@ -314,7 +314,8 @@ class CrashingPort:
     """Any port, but the process dies at the n-th awaited call of any of them: before it, or after it took effect."""
 
     def __init__(self, port: Any, count: "CrashCounter") -> None:
-        self._port, self._count = port, count
+        self._port = port
+        self._count = count
 
     def __getattr__(self, name: str) -> Any:
         method = getattr(self._port, name)
@@ -338,7 +339,10 @@ class CrashCounter:
     """Counts calls of all ports. Without `after`, a process dies only before one that may change something."""
 
     def __init__(self, at: int, *, after: bool = True) -> None:
-        self.at, self.n, self.crash_point, self.after = at, 0, "", after
+        self.at = at
+        self.n = 0
+        self.crash_point = ""
+        self.after = after
 
     def record_call(self, crash_point: str) -> None:
         when, _, name = crash_point.partition(" ")

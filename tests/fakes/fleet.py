@@ -117,7 +117,8 @@ class FakeFleet:
         """A bot that sweeps: everything it has in common with others is in the stores."""
         defaults: dict[str, Any] = {
             "inventory": self.inventory, "playbooks": self.playbooks, "observer": self.observer, "store": self.store,
-            "clock": self.clock, "fault_history": self.fault_history(), "change_service": self.make_change_service(), "notifier": self.notifier,
+            "clock": self.clock, "fault_history": self.fault_history(),
+            "change_service": self.make_change_service(), "notifier": self.notifier,
         }  # fmt: skip
         return Sweeper(**(defaults | ports))
 

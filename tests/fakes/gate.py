@@ -44,7 +44,9 @@ class GateHost:
     def __init__(
         self, root: Path, system: str = "dash", replaced: Mapping[str, str] | None = None, turn_seconds: int = 20
     ) -> None:
-        self.root, self.limits, self.syslog = root, root / "limits", root / "syslog"
+        self.root = root
+        self.limits = root / "limits"
+        self.syslog = root / "syslog"
         tools = root / "bin"
         tools.mkdir(parents=True)
         root.chmod(0o755)
@@ -78,7 +80,8 @@ class GateHost:
             yield self
 
     def send(self, request: str, protocol: int = PROTOCOL) -> GateResponse:
-        stdin, stdout = self.process.stdin, self.process.stdout
+        stdin = self.process.stdin
+        stdout = self.process.stdout
         assert stdin
         assert stdout
         stdin.write(frame(request, protocol))

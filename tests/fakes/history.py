@@ -183,7 +183,8 @@ class MemoryHistory:
         self, hosts: Sequence[HostReport], at: datetime, delay: timedelta = timedelta(), since: datetime | None = None
     ) -> None:
         for host in hosts:
-            name, taken = host.host, find_reading_time(host, at)
+            name = host.host
+            taken = find_reading_time(host, at)
             if (host.settings or host.config) and not is_superseded(taken, self.last_read.get(name, taken), at + delay):
                 self.last_read[name], reading = taken, {**host.config, **host.settings}
                 self.stored_settings[name], changes = merge_reading(
@@ -355,7 +356,8 @@ class MemoryHistory:
     async def prune(self, now: datetime) -> Mapping[str, int]:
         self._require_up()
         retention = self.retention
-        year, deleted = now - _seconds(retention.fires), {"measures": self._thin_points(now)}
+        year = now - _seconds(retention.fires)
+        deleted = {"measures": self._thin_points(now)}
 
         def drop(name: str, table: dict[Any, Any], old: Callable[[Any, Any], bool]) -> None:
             deleted[name] = _drop(table, [key for key, value in table.items() if old(key, value)])
@@ -388,7 +390,8 @@ class MemoryHistory:
         return {**deleted, "digests": len(old), "memory": self.store.expire_values(year) if self.store else 0}
 
     def _thin_points(self, now: datetime) -> int:
-        retention, deleted = self.retention, 0
+        retention = self.retention
+        deleted = 0
         for key, points in list(self.points.items()):
             for fine, coarse, age in retention.list_stages(workload=is_workload(key[1])):
                 cutoff = floor_to_step(now - _seconds(age), DAY)

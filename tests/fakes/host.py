@@ -42,7 +42,8 @@ WRITE = 'printf "%s\\n" "$1" >"$2" && printf "%s\\n" "$1" >>"$2.log"'
 
 def wait_until(condition: Callable[[], object], description: str, seconds: float = 30.0) -> None:
     """Wait for something that must happen. The test fails if it does not happen in a long time."""
-    deadline, pause = time.monotonic() + seconds, 0.01
+    deadline = time.monotonic() + seconds
+    pause = 0.01
     while not condition():
         assert time.monotonic() < deadline, f"never came: {description}"
         time.sleep(pause)

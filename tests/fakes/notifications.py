@@ -16,8 +16,10 @@ def notification_problems(message: Message) -> list[str]:
     """Why the `text` of a message is no notification: it is long, empty, or has markup or clock times."""
     text = unescape(message.text)
     problems = [f"{len(text)} characters"] if len(text) > MAX_LENGTH else []
-    problems += ["empty"] if not text.strip() else []
-    problems += ["markup"] if re.search(r"[<>]", message.text) else []
+    if not text.strip():
+        problems.append("empty")
+    if re.search(r"[<>]", message.text):
+        problems.append("markup")
     return problems + ([f"a clock time: {text}"] if _CLOCK_TIME.search(text) else [])
 
 

@@ -16,7 +16,8 @@ from bot.probes import catalog
 from tests.fakes.clock import FakeClock
 
 ROOT = Path(__file__).parents[2]
-DEMO, CASES = ROOT / "netdiag_demo/fleet/recordings", ROOT / "playbooks/cases"
+DEMO = ROOT / "netdiag_demo/fleet/recordings"
+CASES = ROOT / "playbooks/cases"
 SETTINGS = {"host net.core.somaxconn": "4096"}
 UNREACHABLE = HostFailure(cause=FailureCause.UNREACHABLE, reason="no route to host", remedy="see to its network")
 
@@ -93,7 +94,8 @@ class ReplayObserver:
     """An observer of scripted hosts. A recording is replayed and parsed once for each question."""
 
     def __init__(self, clock: FakeClock, script: Script) -> None:
-        self.clock, self.script = clock, script
+        self.clock = clock
+        self.script = script
         self.states = states()
         self.visits = 0
         self._shell = ReplayShell()

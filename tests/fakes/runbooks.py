@@ -23,7 +23,8 @@ from bot.core.visit.program import compose_program
 from bot.core.visit.snapshot import Snapshot
 from tests.fakes.gate import GateHost, GateResponse, make_change
 
-ACTIONS, PROBES = actions.catalog(), probes.catalog()
+ACTIONS = actions.catalog()
+PROBES = probes.catalog()
 NONCE = "n" * 32
 IDS = (f"c{number}" for number in count())
 
@@ -38,8 +39,10 @@ def trusted_directory() -> Iterator[Path]:
 
 class RunbookHost:
     def __init__(self, gate: GateHost, *, gated: bool) -> None:
-        self.gate, self.gated = gate, gated
-        self.root, self.file = gate.root, gate.root / "runbooks"
+        self.gate = gate
+        self.gated = gated
+        self.root = gate.root
+        self.file = gate.root / "runbooks"
         self.log = gate.root / "log"
 
     def declare(self, text: str) -> None:
@@ -78,7 +81,8 @@ class RunbookHost:
         return make_change("script.run", plan, next(IDS)).model_copy(update={"confirm_within": 60})
 
     def send(self, verb: Literal["apply", "confirm", "inquire"], change: Change) -> host_response.HostResponse:
-        now, layout = int(time.time()), self.gate.layout
+        now = int(time.time())
+        layout = self.gate.layout
         if self.gated:
             program = format_change_request(verb, change, ACTIONS, NONCE, now)
         elif verb == "apply":

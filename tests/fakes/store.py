@@ -25,7 +25,10 @@ EPOCH = "00000000-0000-4000-8000-000000000000"
 
 
 class MemoryStore:
-    """`ports.StorePort` in memory. If `down` is set to a reason, every write raises StoreUnavailable; reading still works."""
+    """`ports.StorePort` in memory.
+
+    If `down` is set to a reason, every write raises StoreUnavailable; reading still works.
+    """
 
     def __init__(self, clock: Clock) -> None:
         self.clock = clock

@@ -86,7 +86,8 @@ DIGEST = Digest(
     items=(
         _item(UpdateKind.NEW, "conntrack-full", "Conntrack table is nearly full", Severity.WARNING,
               {"node-42": TABLE, "node-43": TABLE}),
-        _item(UpdateKind.WORSE, "accept-queue-overflow", "Accept queue overflows", Severity.CRITICAL, {"node-3": QUEUE}),
+        _item(UpdateKind.WORSE, "accept-queue-overflow", "Accept queue overflows",
+            Severity.CRITICAL, {"node-3": QUEUE}),
         _item(UpdateKind.FLAPPING, "vrrp-flapping", "VRRP address is flapping", Severity.CRITICAL,
               {"node-117": "VI_1 changed 6 times in 24 h"}),
         _item(UpdateKind.FORECAST, "limit-forecast", "Approaching a limit", Severity.WARNING,

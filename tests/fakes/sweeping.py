@@ -108,7 +108,10 @@ class CrashingStore:
     )
 
     def __init__(self, real: Any, count: list[int], at: int, *, after: bool) -> None:
-        self._real, self._count, self._at, self._after = real, count, at, after
+        self._real = real
+        self._count = count
+        self._at = at
+        self._after = after
 
     def __getattr__(self, name: str) -> Any:
         real = getattr(self._real, name)
@@ -159,7 +162,8 @@ def make_scheduler(
 ) -> SchedulerHarness:
     """Make a process with its parts. With the journal of another process it continues after that one."""
     store = store or MemoryStore(clock)
-    plans, messages = FakePlans(sweeps), notifier or FakeNotifier()
+    plans = FakePlans(sweeps)
+    messages = notifier or FakeNotifier()
     runner = runs or FakeSweepRunner(history, clock)
     context = SweepContext(plans, history, runner, store, plans, clock, f"bot-{next(OWNERS)}", messages)
     return SchedulerHarness(history, store, clock, plans, runner, context, Scheduler(context), messages)  # type: ignore[arg-type]

@@ -57,7 +57,8 @@ class Cluster:
     """The control plane, its nodes, and a netdiag installation in `directory`."""
 
     def __init__(self, directory: Path, holder: int, cgroup: Path) -> None:
-        self.directory, self.cgroup = directory, cgroup
+        self.directory = directory
+        self.cgroup = cgroup
         namespaces = f"/proc/{holder}/ns"
         self.enter = [
             "nsenter",

@@ -18,7 +18,8 @@ def test_pods_and_services_are_found_by_name(cluster: Cluster, shop: Shop) -> No
 
 
 def test_in_cluster_login_uses_the_service_account(cluster: Cluster, shop: Shop) -> None:
-    token, secrets = connect_to_api(cluster, "node-1"), "/var/run/secrets/kubernetes.io/serviceaccount"
+    token = connect_to_api(cluster, "node-1")
+    secrets = "/var/run/secrets/kubernetes.io/serviceaccount"
     cluster.run("sh", "-ec", f"mkdir -p {secrets}; cp pki/ca.crt {secrets}; cat >{secrets}/token", stdin=token)
     cluster.write_inventory("node-1", kubernetes={"in_cluster": True})
     in_pod = ("env", f"KUBERNETES_SERVICE_HOST={GATEWAY}", "KUBERNETES_SERVICE_PORT=6443")

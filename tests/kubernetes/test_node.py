@@ -34,7 +34,8 @@ def test_run_names_three_broken_services(cluster: Cluster, shop: Shop, mode: str
 
 def test_path_follows_cluster_ips_node_ports_and_host_ports(cluster: Cluster, shop: Shop) -> None:
     shop.apply(*workloads.BROKEN_SERVICES)
-    node, ports = ADDRESSES["node-1"], workloads.NODE_PORTS
+    node = ADDRESSES["node-1"]
+    ports = workloads.NODE_PORTS
     expected = {
         f"{node}:{ports['web']}": "reaches",
         f"{workloads.NO_ENDPOINTS}:6379": "Service shop/redis has no endpoints",
@@ -53,7 +54,8 @@ def test_overflow_is_one_cause_and_its_fix_serves_every_client(cluster: Cluster,
     shop.apply(*workloads.OVERFLOW, workloads.client("visitors", workloads.IMAGES, per_second=60))
     assert shop.watch_client("visitors")[1] > 0
     record(cluster, "overflow", playbooks=("kubernetes", "listen-queue", "retransmits"))
-    host, (before,) = diagnose(cluster), shop.pods("images")
+    host = diagnose(cluster)
+    (before,) = shop.pods("images")
     assert [cause["harm"] for cause in list_causes(host)] == [
         f"{shop.pod_name('images')} (nginx) is dropping connections"
     ]

@@ -9,7 +9,8 @@ from tests.kubernetes.cluster import HERE, Cluster
 from tests.kubernetes.roots import programs
 from tests.machines.network import wait_for
 
-SERVICES, MAX_SECONDS = 5_000, 6.0
+SERVICES = 5_000
+MAX_SECONDS = 6.0
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -45,7 +46,8 @@ def test_visit_takes_under_six_seconds_with_ipvs(cluster: Cluster) -> None:
         pytest.skip("test_ipvs.py has not started the guest")
     cluster.stop_proxy("node-1")
     suffixes = [(high, 1 + low) for high, low in (divmod(number, 250) for number in range(SERVICES))]
-    table, addresses = [], []
+    table = []
+    addresses = []
     for high, low in suffixes:
         address = f"10.96.{10 + high}.{low}"
         addresses.append(f"address add {address}/32 dev kube-ipvs0\n")

@@ -56,7 +56,8 @@ def client(address: str, port: str, per_second: str) -> None:
 def leaky(port: str) -> None:
     """Answer requests, but never close a connection whose client left without one. It has no handler for SIGTERM."""
     resource.setrlimit(resource.RLIMIT_NOFILE, (300, 300))
-    listener, leaked = socket.create_server(("", int(port)), backlog=4096), []
+    listener = socket.create_server(("", int(port)), backlog=4096)
+    leaked = []
     while True:
         try:
             connection, _ = listener.accept()
@@ -88,7 +89,8 @@ def create_services(count: str) -> None:
     """Create Services with two endpoints each in the namespace `many`, through kubectl proxy."""
     api = http.client.HTTPConnection("127.0.0.1", 8001)
     for number in range(int(count)):
-        name, (high, low) = f"s{number}", divmod(number, 250)
+        name = f"s{number}"
+        (high, low) = divmod(number, 250)
         service = {
             "metadata": {"name": name},
             "spec": {"clusterIP": f"10.96.{10 + high}.{1 + low}", "ports": [{"port": 80}]},

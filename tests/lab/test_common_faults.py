@@ -39,7 +39,8 @@ class LabHost:
 
     async def diagnose(self, *names: str) -> tuple[HostReport, Snapshot]:
         """Visit the host once with these playbooks."""
-        chosen, host = tuple(load_shipped()[name] for name in names), self.inventory.hosts[self.host]
+        chosen = tuple(load_shipped()[name] for name in names)
+        host = self.inventory.hosts[self.host]
         visit = await Observer(self.shell, SystemClock(), CATALOG).observe(host, chosen)
         assert isinstance(visit, Snapshot), visit
         report = diagnose_host(host, visit, chosen, {})

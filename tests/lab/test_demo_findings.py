@@ -37,7 +37,8 @@ class RealClock:
 
 async def reports(inventory: Inventory) -> Mapping[str, HostReport]:
     """Diagnose the hosts one after the other with all shipped playbooks."""
-    shell, playbooks = HostShell(inventory), select_playbooks(load_shipped(), ())
+    shell = HostShell(inventory)
+    playbooks = select_playbooks(load_shipped(), ())
     try:
         observer = Observer(shell, RealClock(), CATALOG)
         return {

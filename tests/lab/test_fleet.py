@@ -170,7 +170,8 @@ async def test_the_queue_of_the_shop_is_capped_by_its_namespace_and_not_by_the_n
 
 
 async def test_the_shop_drops_clients_in_its_own_namespace_only(fleet: Fleet) -> None:
-    inside, node = await shop_overflows(fleet), await overflows(fleet, "node-3")
+    inside = await shop_overflows(fleet)
+    node = await overflows(fleet, "node-3")
     await asyncio.sleep(3)
     assert await shop_overflows(fleet) > inside + 50
     assert await overflows(fleet, "node-3") == node == 0
@@ -216,7 +217,8 @@ async def test_clients_of_nginx_recover_after_a_higher_limit_and_a_restart_but_n
     assert (await shop_queue(fleet))[1] == 128
     await clients_fail(fleet.instance)
 
-    container, counted = await run_script(fleet, "node-3", "ls /var/log/containers"), await shop_overflows(fleet)
+    container = await run_script(fleet, "node-3", "ls /var/log/containers")
+    counted = await shop_overflows(fleet)
     assert (await ssh(fleet, "node-3", "sudo -n service nginx restart")).returncode == 0
     assert await run_script(fleet, "node-3", "ls /var/log/containers") != container
     assert await shop_overflows(fleet) >= counted > 0, "the pod keeps its network namespace"
@@ -355,11 +357,15 @@ class Footprint:
 
     def left_with_its_number(self) -> Iterator[str]:
         """Return what the next fleet with this number would have, too."""
-        fleet, group = plan_fleet(self.instance, 1), get_fleet_group(self.instance)
+        fleet = plan_fleet(self.instance, 1)
+        group = get_fleet_group(self.instance)
         found = ["link"] if Path(f"/sys/class/net/{fleet.machine_interface}").exists() else []
-        found += ["route"] if output("ip", "route", "show", "root", fleet.cidr) else []
-        found += ["neighbour"] if fleet.machine_address.removesuffix(".1") + "." in output("ip", "neighbour") else []
-        found += ["control group"] if group is not None and group.exists() else []
+        if output("ip", "route", "show", "root", fleet.cidr):
+            found.append("route")
+        if fleet.machine_address.removesuffix(".1") + "." in output("ip", "neighbour"):
+            found.append("neighbour")
+        if group is not None and group.exists():
+            found.append("control group")
         found += [line for line in Path("/proc/self/mountinfo").read_text().splitlines() if "netdiag-demo" in line]
         yield from (*found, *(str(path) for path in REGISTRY.glob("*") if path.stem == str(self.instance)))
 

@@ -270,7 +270,8 @@ until [ "$(ss -Htln | grep -c ':[789]443 ')" = 3 ]; do sleep 0.1; done
 
 def make_certificate(name: str, days: int) -> str:
     """Return a key and a certificate that ends in so many days, 90 after it began."""
-    key, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC)
+    key = ec.generate_private_key(ec.SECP256R1())
+    now = datetime.now(UTC)
     subject, issuer = (x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, text)]) for text in (name, "Example CA"))
     made = x509.CertificateBuilder(issuer, subject, key.public_key(), x509.random_serial_number())
     made = made.not_valid_before(now + timedelta(days=days - 90)).not_valid_after(now + timedelta(days=days, hours=1))

@@ -17,7 +17,8 @@ from netdiag_demo import Fleet, fleet_unavailable_reason
 from tests.lab.app import PEOPLE, LabApp, open_lab_app
 
 pytestmark = [pytest.mark.slow, pytest.mark.asyncio(loop_scope="module")]
-LIMIT, PER_SECOND = 120, 4
+LIMIT = 120
+PER_SECOND = 4
 PAUSE = 0.3
 """Seconds between two visits. Some visits must be between two steps of the leak."""
 HORIZON = 3_600
@@ -59,7 +60,8 @@ async def sweep_host(lab: LabApp) -> HostReport:
     (host,) = app.inventory.hosts.values()
     books = [app.operations.playbooks["socket-fds"]]
     report = diagnose_host(host, await app.operations.observer.observe(host, books), books, {})
-    now, history = app.clock.now(), app.fault_history.history
+    now = app.clock.now()
+    history = app.fault_history.history
     past = await load_trend_history(history, [report], {}, now)
     (report,) = add_trend_findings([report], past, {}, now, HORIZON)
     await history.save_results(VisitResults(now, f"r{now.timestamp()}", [report]))
@@ -78,9 +80,11 @@ async def test_leak_is_forecast_before_it_reaches_its_limit(here: LabApp) -> Non
     async with asyncio.timeout(180):
         while not forecasts or not forecasts[-1].summary.endswith(REACHED):
             finding = find_forecast(await sweep_host(here))
-            forecasts += [finding] if finding is not None else []
+            if finding is not None:
+                forecasts.append(finding)
             await asyncio.sleep(PAUSE)
-    first, last = forecasts[0], forecasts[-1]
+    first = forecasts[0]
+    last = forecasts[-1]
 
     assert first.evidence["value"] < LIMIT
     assert first.scope["process"] == "legacy-api"

@@ -171,7 +171,8 @@ async def test_somaxconn_is_rolled_back_if_the_restart_fails(here: LabApp) -> No
 
 async def test_longer_queue_does_not_fix_a_slow_server(here: LabApp) -> None:
     """It turns nobody away any more, and everybody waits more than a minute."""
-    settings, change_service = "/etc/default/nginx", here.app.change_service
+    settings = "/etc/default/nginx"
+    change_service = here.app.change_service
     slow_server = f"COMMAND='{find_python()} -I -S /etc/netdiag-demo/shop.py 80 6'"
     await here.fleet.sh("node-3", f'cp {settings} /run/nginx.usual; echo "$1" >>{settings}', slow_server)
     try:

@@ -110,7 +110,8 @@ async def test_connections_are_balanced_across_two_real_servers(ipvs_lab: Fleet)
 
 @pytest.mark.incident
 async def test_stale_real_server_is_removed_without_breaking_connections(ipvs_lab: Fleet, netdiag: LabSession) -> None:
-    stale, service = ipvs_lab.fill("@BACK@.223:8000"), ipvs_lab.fill("@NET@.220:6379/tcp")
+    stale = ipvs_lab.fill("@BACK@.223:8000")
+    service = ipvs_lab.fill("@NET@.220:6379/tcp")
     before = await read_real_servers(ipvs_lab, 6379)
     async with held_open(ipvs_lab, 6379) as held:
         await faults.inject_fault(ipvs_lab, "stale-real-server")
@@ -328,11 +329,9 @@ for number in range(3000):
 async def test_oversized_connection_table_is_sampled(ipvs_lab: Fleet, netdiag: LabSession) -> None:
     """The limit is lower here than in a release, so that the table need not be as large."""
     service, server = (ipvs_lab.fill(text) for text in ("@NET@.220:5300", "@BACK@.222:5300"))
-    observer, book, host = (
-        netdiag.app.change_service.observer,
-        load_shipped()["ipvs"],
-        netdiag.app.change_service.host("lb-1"),
-    )
+    observer = netdiag.app.change_service.observer
+    book = load_shipped()["ipvs"]
+    host = netdiag.app.change_service.host("lb-1")
     # The gate would not run a modified probe.
     host = host.model_copy(update={"gate": False, "user": "root", "key": str(ipvs_lab.inventory_dir / ADMIN_KEY)})
     brief = replace(observer.probes["ipvs"], script=build_script(connections=1000))
@@ -418,7 +417,8 @@ entry && sysctl -qw net.ipv4.vs.expire_nodest_conn=1 && becomes '! entry'
 
 
 async def test_requested_sysctl_is_applied_to_two_hosts_and_rolled_back(ipvs_lab: Fleet, netdiag: LabSession) -> None:
-    hosts, read = ("client-1", "web-3"), "sysctl -n net.ipv4.tcp_fin_timeout"
+    hosts = ("client-1", "web-3")
+    read = "sysctl -n net.ipv4.tcp_fin_timeout"
     before = [await ipvs_lab.sh(host, read) for host in hosts]
     change_request = DirectChangeRequest(",".join(hosts), "sysctl.set", {"net.ipv4.tcp_fin_timeout": "30"}, "INC-4711")
     asked = (

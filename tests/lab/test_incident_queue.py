@@ -60,7 +60,8 @@ async def test_stuck_queue_is_detected_reset_and_verified(here: LabApp) -> None:
         assert report.status is Status.CRITICAL
         found = {finding.id: finding for finding in report.findings}
         assert set(found) == {"tx-queue-stuck", "sockets-held-by-kernel"}
-        stuck, held = found["tx-queue-stuck"], found["sockets-held-by-kernel"]
+        stuck = found["tx-queue-stuck"]
+        held = found["sockets-held-by-kernel"]
         assert (stuck.scope["device"], stuck.scope["queue"]) == ("eth1", "root")
         assert stuck.evidence["packets_sent"] == 0
         assert stuck.evidence["packets_waiting"] > 2000

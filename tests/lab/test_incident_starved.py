@@ -81,7 +81,8 @@ async def test_cpu_starved_master_is_detected_made_realtime_and_verified(here: L
     hosts = await wait_for_findings(
         here, ("gw-1", "vrrp-starved"), ("gw-1", "vrrp-flapping"), ("gw-2", "vrrp-flapping")
     )
-    named, moving = finding(hosts, "gw-1", "vrrp-starved"), finding(hosts, "gw-1", "vrrp-flapping")
+    named = finding(hosts, "gw-1", "vrrp-starved")
+    moving = finding(hosts, "gw-1", "vrrp-flapping")
     assert named
     assert moving
     assert moving["explained_by"] == named["fingerprint"]
@@ -105,7 +106,9 @@ async def test_cpu_starved_master_is_detected_made_realtime_and_verified(here: L
     assert policy.endswith("priority: 50")
 
     # the fault lasts for three more bursts, but does not affect keepalived any more
-    before, delay, written = await throttled(fleet), await run_delay(fleet, pid), await list_failovers(fleet)
+    before = await throttled(fleet)
+    delay = await run_delay(fleet, pid)
+    written = await list_failovers(fleet)
 
     async def three_bursts() -> bool:
         assert await masters(fleet) == {"gw-1"}
@@ -188,7 +191,8 @@ async def test_healing_removes_the_cpu_quota(here: LabApp) -> None:
 
 def groups(instance: int) -> list[Path]:
     """Return the control groups with a quota that this fleet has created."""
-    found, home = cpu_quota.find_cpu_hierarchy(), cgroups.get_fleet_group(instance)
+    found = cpu_quota.find_cpu_hierarchy()
+    home = cgroups.get_fleet_group(instance)
     if found is not None:
         return list(found[1].glob(f"netdiag-demo-{instance}-*"))
     return [] if home is None else list(home.glob(f"*/{cpu_quota.QUOTA_GROUP}"))

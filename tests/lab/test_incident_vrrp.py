@@ -48,7 +48,8 @@ async def test_repeatedly_stalling_master_is_blamed_instead_of_the_network(here:
     hosts = await wait_for_findings(
         here, ("gw-1", "vrrp-flapping"), ("gw-2", "vrrp-flapping"), ("gw-2", "vrrp-adverts-late")
     )
-    master, backup = finding(hosts, "gw-1", "vrrp-flapping"), finding(hosts, "gw-2", "vrrp-adverts-late")
+    master = finding(hosts, "gw-1", "vrrp-flapping")
+    backup = finding(hosts, "gw-2", "vrrp-adverts-late")
     assert master
     assert backup
     assert "keepalived on this host stalled" in master["cause"]
@@ -67,7 +68,8 @@ async def test_repeatedly_stalling_master_is_blamed_instead_of_the_network(here:
 async def test_single_pause_is_reported_afterwards(here: LabApp) -> None:
     await here.fleet.freeze("gw-1", seconds=5)
     hosts = await wait_for_findings(here, ("gw-1", "vrrp-moved"), ("gw-2", "vrrp-moved"))
-    mine, theirs = finding(hosts, "gw-1", "vrrp-moved"), finding(hosts, "gw-2", "vrrp-moved")
+    mine = finding(hosts, "gw-1", "vrrp-moved")
+    theirs = finding(hosts, "gw-2", "vrrp-moved")
     assert mine
     assert theirs
     assert mine["severity"] == "info"
@@ -111,7 +113,8 @@ async def test_split_brain_is_reported_on_both_masters(here: LabApp) -> None:
 async def test_flapping_track_script_is_identified_as_the_cause(here: LabApp) -> None:
     await faults.inject_fault(here.fleet, "vrrp-tracked-flaps")
     hosts = await wait_for_findings(here, ("gw-1", "vrrp-flapping"), ("gw-2", "vrrp-flapping"))
-    own, other = finding(hosts, "gw-1", "vrrp-flapping"), finding(hosts, "gw-2", "vrrp-flapping")
+    own = finding(hosts, "gw-1", "vrrp-flapping")
+    other = finding(hosts, "gw-2", "vrrp-flapping")
     assert own
     assert other
     assert (own["evidence"]["cause"], own["evidence"]["checks_changed"]) == ("check", ["tracked"])
@@ -158,7 +161,8 @@ async def test_single_failover_and_failback_is_not_flapping(here: LabApp) -> Non
 async def test_dead_daemon_that_left_its_address_explains_the_split_brain(here: LabApp) -> None:
     await here.fleet.sh("gw-1", f"service keepalived stop; ip address add {here.fleet.fill('@NET@.230/24')} dev eth0")
     hosts = await wait_for_findings(here, ("gw-1", "vrrp-daemon-gone"), ("gw-2", "vrrp-split-brain"))
-    gone, twice = finding(hosts, "gw-1", "vrrp-daemon-gone"), finding(hosts, "gw-1", "vrrp-split-brain")
+    gone = finding(hosts, "gw-1", "vrrp-daemon-gone")
+    twice = finding(hosts, "gw-1", "vrrp-split-brain")
     assert gone
     assert twice
     assert gone["severity"] == "critical"

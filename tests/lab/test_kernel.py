@@ -65,7 +65,8 @@ async def read_counter(fleet: Fleet, host: str, counter: str | tuple[str, int, i
 
 async def rises(fleet: Fleet, fault: str, seconds: float = 20.0) -> bool:
     """Return whether the fault's counter rises in time."""
-    host, counter = FAULTS[fault].host, RISING[fault]
+    host = FAULTS[fault].host
+    counter = RISING[fault]
     before = await read_counter(fleet, host, counter)
     for _ in range(int(seconds * 2)):
         if await read_counter(fleet, host, counter) > before:
@@ -99,7 +100,8 @@ async def logged(fleet: Fleet, fault: str) -> str:
 
 async def stops_rising(fleet: Fleet, fault: str) -> bool:
     """Return whether the counter stops rising for two seconds. Packets in transit may still arrive at first."""
-    host, counter = FAULTS[fault].host, RISING[fault]
+    host = FAULTS[fault].host
+    counter = RISING[fault]
     for _ in range(5):
         before = await read_counter(fleet, host, counter)
         await asyncio.sleep(2)

@@ -55,7 +55,8 @@ async def test_overflowing_pod_is_listed_first_with_its_own_counters(fleet: Flee
     found = await read_pods(fleet, "node-3")
     assert found.known
     assert not found.unread
-    shop, host = found.rows[0], find_row(found, "host")
+    shop = found.rows[0]
+    host = find_row(found, "host")
     assert shop.pod.startswith("web/shop-")
     assert shop.holders[0].process == "nginx"
     assert (shop.values["queue"], shop.values["queue_limit"], shop.values["full_queues"]) == (129, 128, 1)

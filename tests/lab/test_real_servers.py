@@ -101,7 +101,8 @@ async def count_failures(fleet: Fleet) -> int:
 @pytest.mark.incident
 @pytest.mark.parametrize("name", ["redis", "php-fpm"])
 async def test_one_approval_ends_the_overflow(here: LabApp, name: str) -> None:
-    server, fleet = describe(name), here.fleet
+    server = describe(name)
+    fleet = here.fleet
     await fleet.sh(HOST, copy_init_script(server.service))
     await fleet.sh(HOST, f"{server.set_up}; sysctl -qw net.core.somaxconn=128; service {server.service} start")
     clients = shlex.join([find_python(), "-c", BURSTS, server.target])

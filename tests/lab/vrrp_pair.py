@@ -31,7 +31,8 @@ async def restarted(lab: LabApp) -> AsyncIterator[LabApp]:
     It is done over SSH, so that the daemons belong to their hosts' control groups, and freeze with them.
     """
     restart = "service keepalived stop; ip address del {}/24 dev eth0; : >/var/log/syslog; service keepalived start\n"
-    restart, change_service = restart.format(lab.fleet.fill("@NET@.230")), lab.app.change_service
+    restart = restart.format(lab.fleet.fill("@NET@.230"))
+    change_service = lab.app.change_service
     shell = change_service.observer.shell
     runs = [shell.run(change_service.host(name), restart, deadline=30, max_bytes=4096) for name in ("gw-1", "gw-2")]
     assert not [failure for failure in await asyncio.gather(*runs) if isinstance(failure, HostFailure)]

@@ -73,7 +73,8 @@ class Netdiag:
     """One installation on the controller: the files that `netdiag init` writes, and a store that the team shares."""
 
     def __init__(self, controller: Machine, people: Sequence[str] = PEOPLE) -> None:
-        self.controller, self.people = controller, people
+        self.controller = controller
+        self.people = people
         self.program = "netdiag"
         self.directory = controller.sh("mktemp -d /srv/netdiag-XXXXXX")
         controller.sh(f"install -d -m 2770 -g ops {self.directory} {self.directory}/state")

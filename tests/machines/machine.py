@@ -60,7 +60,9 @@ class Machine:
     def __init__(
         self, network: Network, name: str, release: str, *, address: str = "", options: Sequence[str] = ()
     ) -> None:
-        self.network, self.name, self.release = network, name, release
+        self.network = network
+        self.name = name
+        self.release = release
         self.address = address or network.next_address()
         self._options = options
         self._directory = f"/run/machines/{name}"
@@ -121,7 +123,8 @@ class Machine:
         # With --keep-unit, nspawn needs no systemd outside, and creates its cgroups below the one that it starts in.
         join = "".join(f"echo 0 >{group}/cgroup.procs; " for group in groups)
         nspawn = [
-            "systemd-nspawn", "--boot", f"--directory={self._directory}/root", f"--machine={self.name}", "--register=no",
+            "systemd-nspawn", "--boot", f"--directory={self._directory}/root",
+            f"--machine={self.name}", "--register=no",
             "--keep-unit", "--network-bridge=br0", "--resolv-conf=off", "--link-journal=no", "--console=read-only",
             *self._options,
         ]  # fmt: skip

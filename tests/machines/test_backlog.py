@@ -147,7 +147,8 @@ def test_one_approval_ends_the_overflow(machine: Machine, netdiag: Netdiag, name
         assert load.measure(4).failed
         report = netdiag.diagnose(machine, "listen-queue", "unix-queue")
         assert report["proposals"], report
-        cause, (fix,) = find_cause(report), report["proposals"]
+        cause = find_cause(report)
+        (fix,) = report["proposals"]
         assert cause["scope"]["process"].startswith(server.process)
         assert cause["evidence"]["unit"] == unit
         assert fix["summary"].partition(", then ")[2].startswith(f"restart {server.restarts or unit}")

@@ -129,7 +129,8 @@ ip link del v0 2>/dev/null || :; while ip rule del priority 100 2>/dev/null; do 
 ip link add v0 type veth peer name v1; ip link set v0 up; ip link set v1 up; ip address add 198.18.0.1/24 dev v0
 sysctl -qw net.core.somaxconn=128
 """
-ROUTE, RULE = "ip route add 198.51.100.0/24 via 198.18.0.2", "priority=100 src=198.18.0.0/24 table=100"
+ROUTE = "ip route add 198.51.100.0/24 via 198.18.0.2"
+RULE = "priority=100 src=198.18.0.0/24 table=100"
 STUCK = """
 tc qdisc add dev v0 root handle 1: tbf rate 8bit burst 1600 limit 100000
 ip neigh add 198.18.0.2 lladdr 02:00:00:00:00:02 dev v0

@@ -13,7 +13,8 @@ from tests.machines.network import DNS_SERVER, SUBNET
 from tests.machines.test_gate import LIMITS, LINK, STUCK, roll_back
 from tests.machines.test_leak_fixes import request
 
-VIP, GONE = f"{SUBNET}.200", f"{SUBNET}.250"
+VIP = f"{SUBNET}.200"
+GONE = f"{SUBNET}.250"
 RULES = f"""
 allow read
 allow ipvs.prune host {VIP}:80

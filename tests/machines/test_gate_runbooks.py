@@ -71,7 +71,8 @@ def netdiag(controller: Machine, machine: Machine) -> Netdiag:
 
 class Slack:
     def __init__(self, controller: Machine, directory: str) -> None:
-        self.controller, self.directory = controller, directory
+        self.controller = controller
+        self.directory = directory
 
     def type(self, line: str) -> None:
         self.controller.sh(f"cat >{self.directory}/typed", stdin=f"{line}\n")

@@ -73,7 +73,8 @@ def test_a_new_user_sets_up_two_hosts_and_applies_the_tutorials_fix(
 def test_the_ansible_task_reports_a_change_only_once(controller: Machine, machine: Machine) -> None:
     python = "{}.{}".format(*sys.version_info)
     place = cached("ansible", ANSIBLE + python, lambda target: pip("install", python, "--target", target, ANSIBLE))
-    netdiag, network = Netdiag(controller), controller.network
+    netdiag = Netdiag(controller)
+    network = controller.network
     key = network.sh(
         "rm -rf /run/play; mkdir /run/play; cd /run/play; ssh-keygen -q -t ed25519 -N '' -f key; cat key.pub"
     )
@@ -105,10 +106,12 @@ def test_two_releases_work_side_by_side_until_the_old_one_is_pruned(controller: 
         assert len(report["healthy"]) > 10, report
         return {item["playbook"] for item in report["undecided"] if "netdiag gate script" in item["reason"]}
 
-    old, new = Netdiag(controller), Netdiag(controller)
+    old = Netdiag(controller)
+    new = Netdiag(controller)
     old.add(machine, gate=True)
     controller.sh(NEXT_RELEASE)
-    new.directory, new.program = old.directory, "PYTHONPATH=/opt/next:/opt/libraries python3 -m bot"
+    new.directory = old.directory
+    new.program = "PYTHONPATH=/opt/next:/opt/libraries python3 -m bot"
     controller.sh("python3 -m compileall -q /opt/next/bot")
     assert "99.0.0" in new.cli("--version").text
 

@@ -22,7 +22,8 @@ from tests.lab.session import LabSession, get_finding, get_proposal, open_sessio
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 
-MAIN, INCLUDED = "/etc/keepalived/keepalived.conf", "/etc/keepalived/conf.d/cache.conf"
+MAIN = "/etc/keepalived/keepalived.conf"
+INCLUDED = "/etc/keepalived/conf.d/cache.conf"
 GLOBALS = "global_defs {\n    script_user root\n%s\n}\ninclude conf.d/*.conf\n"
 SERVICE = """\
 # The block of the stale server starts on line 9.

@@ -54,7 +54,9 @@ class Pair:
     """`web` is the master, and `standby` the backup."""
 
     def __init__(self, master: Machine, backup: Machine, netdiag: Netdiag) -> None:
-        self.master, self.backup, self.netdiag = master, backup, netdiag
+        self.master = master
+        self.backup = backup
+        self.netdiag = netdiag
 
     def holders(self) -> list[Machine]:
         return [router for router in (self.master, self.backup) if router.run(HOLDS).status == 0]

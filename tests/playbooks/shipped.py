@@ -15,7 +15,8 @@ from bot.core.playbook.playbook import Playbook
 from bot.probes import catalog as probe_catalog
 
 DIRECTORY = Path(__file__).parents[2] / "playbooks"
-PROBES, ACTIONS = probe_catalog(), action_catalog()
+PROBES = probe_catalog()
+ACTIONS = action_catalog()
 
 
 def cache_by_case(function: Callable[..., Any]) -> Callable[..., Any]:

@@ -43,7 +43,8 @@ def list_comparisons() -> Sequence[Path]:
 
 def read_fleet(file: Path) -> tuple[PlaybookCase, Playbook, Sequence[tuple[Host, VisitResult]]]:
     """A case with its playbook, and its hosts with their visits, its own first."""
-    case, playbook = read_case(file), load_shipped()[file.parent.name]
+    case = read_case(file)
+    playbook = load_shipped()[file.parent.name]
     here = replay_visit(case, file, playbook, PROBES)
     visits: list[tuple[Any, str, VisitResult]] = [(case, here.host, here)]
     visits += [(other, other.host, build_other_visit(other, file, PROBES)) for other in case.others]
@@ -55,7 +56,9 @@ class SlowReader:
     """Reads the hosts of a case. What is not read together is ten seconds apart."""
 
     def __init__(self, visits: Mapping[str, VisitResult]) -> None:
-        self.visits, self.clock, self.reading = visits, FakeClock(), 0
+        self.visits = visits
+        self.clock = FakeClock()
+        self.reading = 0
 
     async def visit(self, host: Host, _names: Sequence[str]) -> VisitResult:
         """The visit of the case, as if it were made now."""
@@ -114,7 +117,8 @@ def make_crowd(playbook: str) -> Sequence[RetainedVisit]:
 @pytest.mark.parametrize("file", list_comparisons(), ids=lambda file: f"{file.parent.name}-{file.stem}")
 def test_adding_many_healthy_hosts_does_not_change_findings(file: Path) -> None:
     case, playbook, fleet = read_fleet(file)
-    keep, now = probes_to_keep([playbook]), FakeClock().now()
+    keep = probes_to_keep([playbook])
+    now = FakeClock().now()
     visits = [
         retain_visit(host, replace(visit, taken=now) if isinstance(visit, Snapshot) else visit, keep, now)
         for host, visit in fleet

@@ -50,7 +50,8 @@ def test_finding_text_is_well_formed_in_every_case(playbook: str) -> None:
     assert found
     incomplete = {file.stem for file, case in read_cases(playbook).items() if case.expect.unknown}
     for case, finding in found:
-        impact, where = finding.harm, f"{case}: {finding.id}"
+        impact = finding.harm
+        where = f"{case}: {finding.id}"
         assert 0 < len(impact) <= MAX_IMPACT_LENGTH, f"{where}: {len(impact)} characters: {impact}"
         texts = (impact, finding.relief, finding.short, *(step.say for step in finding.by_hand))
         # A cause may say that a part of it is unknown, if the probe for that part failed.

@@ -161,7 +161,8 @@ NFT_DNAT = (
     ids=["ip6tables, small table", "nft, large table"],
 )
 def test_a_stale_ipv6_conntrack_entry_is_found_and_deleted(lab: Lab, rule: str, other_flows: int) -> None:
-    client, server = open_udp(lab, "client"), open_udp(lab, "server")
+    client = open_udp(lab, "client")
+    server = open_udp(lab, "server")
     server.bind((SERVER, 53))
     server.settimeout(5)
 

@@ -88,7 +88,8 @@ def test_kernel_without_the_counters_skips_the_between_visits_check() -> None:
 
 
 def test_a_counter_is_missing_evidence_only_if_this_visit_lacks_it() -> None:
-    some, every = ("drop", "early_drop"), ("drop", "early_drop", "insert_failed")
+    some = ("drop", "early_drop")
+    every = ("drop", "early_drop", "insert_failed")
     assert diagnose_conntrack(now=every, before=some).undecided == ()
     report = diagnose_conntrack(now=some, before=every)
     assert (report.status, [part.id for part in report.undecided]) == (Status.UNKNOWN, ["conntrack-full"])

@@ -35,7 +35,8 @@ def summarize(report: HostReport) -> object:
 
 @pytest.mark.parametrize("file", RECORDED, ids=lambda file: f"{file.parent.name}-{file.stem}")
 def test_a_redacted_recording_is_diagnosed_alike(file: Path) -> None:
-    playbook, case = load_shipped()[file.parent.name], read_cases(file.parent.name)[file]
+    playbook = load_shipped()[file.parent.name]
+    case = read_cases(file.parent.name)[file]
     kept = load_recording((file.parent / str(case.recording)).read_text())
     clean = redact_recording(kept, name="shared")
     assert clean.host == "shared"

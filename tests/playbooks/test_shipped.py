@@ -96,6 +96,7 @@ def forget_types(value: Any) -> Any:
 def test_shipped_playbooks_load_identically_without_type_checking() -> None:
     """To check their expressions takes three quarters of the time to load them."""
     for spec in SPECS.values():
-        known, checked = load_shipped()[spec.name], compile_playbook(spec, "1", PROBES, ACTIONS, prevalidated=False)[0]
+        known = load_shipped()[spec.name]
+        checked = compile_playbook(spec, "1", PROBES, ACTIONS, prevalidated=False)[0]
         of_directory = {"file": known.file, "revision": known.revision, "expect_keys": known.expect_keys, "notes": ()}
         assert forget_types(known) == forget_types(replace(checked, **of_directory))

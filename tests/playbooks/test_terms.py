@@ -28,7 +28,8 @@ TABLES = yaml.load(PATH.read_text(), yaml.CSafeLoader)
 @cache
 def load_facts(name: str, case_name: str) -> tuple[PlainFacts, Mapping[str, Any]]:
     """Return the facts and the parameters of a playbook's case."""
-    file, playbook = DIRECTORY / "cases" / name / f"{case_name}.yaml", load_shipped()[name]
+    file = DIRECTORY / "cases" / name / f"{case_name}.yaml"
+    playbook = load_shipped()[name]
     case = cases.read_case(file)
     facts = PlainFacts.from_snapshot(cases.replay_visit(case, file, playbook, PROBES)).with_expectations(playbook)
     return facts, bind_parameters(playbook, case.params)
@@ -53,7 +54,8 @@ def describe_result(check: FindingCheck, case: str, changes: Mapping[str, Any]) 
         plain = with_value(plain, path.split("|"), value)
     outcome = evaluate_check(check, replace(facts, by_probe=plain), params)
     results = [", ".join(describe_finding(row)) for row in outcome.matches.values()]
-    results += ["undecided"] if outcome.unknown else []
+    if outcome.unknown:
+        results.append("undecided")
     return "; ".join(results) or ("not applicable" if outcome.inapplicable else "healthy")
 
 

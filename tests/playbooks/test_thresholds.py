@@ -158,7 +158,8 @@ def move_thresholds(
         for found in NUMBER.finditer(source):
             number = yaml.safe_load(found["number"] or "0")
             if number and not any(found.start() in span for span in spans):
-                before, after = source[: found.start()], source[found.end() :]
+                before = source[: found.start()]
+                after = source[found.end() :]
                 for moved in list_neighbors(number):
                     label = f"{before[-40:]}[{number} → {moved:g}]{after[:20]}"
                     yield label, replace_source(check, expression, f"{before}{moved}{after}"), params

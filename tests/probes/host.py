@@ -21,12 +21,17 @@ CLOSE_WAIT, RESET, WAITING, FOREIGN_SOCKETS = (
     6,
     80,
 )  # more than a hundred sockets in one process: the states of fewer are not read
-QUEUED, BUSY, HANGING = 13, 20, 3
+QUEUED = 13
+BUSY = 20
+HANGING = 3
 DEAD_SERVER = "198.51.100.9"
 
 # A process may have nearly any name of 15 bytes: here with line breaks, markup, escape codes, and what looks like the
 # end of the name in /proc/PID/stat.
-ACCEPTOR, LEAKER, FOREIGN_NAME, CALM = "python\n[/]x", "[/]x\n) S 1 1 1 ", "a\u2028b\r\x1b[31m", "x) S 1 1 \n\ny"
+ACCEPTOR = "python\n[/]x"
+LEAKER = "[/]x\n) S 1 1 1 "
+FOREIGN_NAME = "a\u2028b\r\x1b[31m"
+CALM = "x) S 1 1 \n\ny"
 
 
 def rename(name: str) -> None:

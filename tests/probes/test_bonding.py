@@ -8,7 +8,8 @@ from bot.probes.bonding import Bond, parse
 LACP = "Bonding Mode: IEEE 802.3ad Dynamic link aggregation\nMII Status: up\n"
 ACTIVE = f"{LACP}Active Aggregator Info:\n\tAggregator ID: 1\n"
 BACKUP = "Bonding Mode: fault-tolerance (active-backup)\nMII Status: up\n"
-IN_SYNC, OUT_OF_SYNC = 63, 7
+IN_SYNC = 63
+OUT_OF_SYNC = 7
 
 
 def member(link: str = "up", aggregator: int = 1, actor: int = IN_SYNC, partner: int = IN_SYNC) -> str:

@@ -22,7 +22,8 @@ from bot.probes.sysctl_net import SysctlFacts
 from bot.probes.tcp_ext import measure_growth
 from bot.probes.tracked_flows.rules import _parse_ports
 
-WORD, NEAR = 1 << 32, 1 << 28
+WORD = 1 << 32
+NEAR = 1 << 28
 
 
 def read(text: str) -> list[Reading]:

@@ -10,11 +10,13 @@ from cryptography.hazmat.primitives.serialization import Encoding
 from bot.core.visit.document_pseudonyms import replace_documents
 from bot.probes.certificates import read_certificate
 
-VERSION_3, NO_SUCH_VERSION = bytes.fromhex("a003020102"), bytes.fromhex("a003020103")
+VERSION_3 = bytes.fromhex("a003020102")
+NO_SUCH_VERSION = bytes.fromhex("a003020103")
 
 
 def make_certificate() -> bytes:
-    key, name = Ed25519PrivateKey.generate(), x509.Name.from_rfc4514_string("CN=shop")
+    key = Ed25519PrivateKey.generate()
+    name = x509.Name.from_rfc4514_string("CN=shop")
     dates = datetime(2030, 1, 1, tzinfo=UTC), datetime(2031, 1, 1, tzinfo=UTC)
     return x509.CertificateBuilder(name, name, key.public_key(), 1, *dates).sign(key, None).public_bytes(Encoding.DER)
 

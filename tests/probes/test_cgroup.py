@@ -28,7 +28,8 @@ def test_very_long_paths_are_parsed_quickly() -> None:
     parse_cgroup(["0::/" + "a.slice/" * 20_000, "0::" + "/docker-" + "f" * 100_000, "0::/" + "pod" * 50_000])
 
 
-ID, POD = "6548c686" * 8, "121157b5-c67d-4c3e-9052-cb27bbb711fb"
+ID = "6548c686" * 8
+POD = "121157b5-c67d-4c3e-9052-cb27bbb711fb"
 MOUNTS = {
     "docker": (f"/var/lib/docker/containers/{ID}/hostname /etc/hostname", Membership(ID[:12], "docker")),
     "podman": (f"/containers/overlay-containers/{ID}/userdata/hosts /etc/hosts", Membership(ID[:12], "podman")),

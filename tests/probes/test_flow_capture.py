@@ -18,7 +18,8 @@ from bot.probes.flow_capture import CAPTURE, FlowCaptureFacts, parse
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
 
 MARKER = "secret of the application"
-PORT, OTHER_PORT = 7001, 7002
+PORT = 7001
+OTHER_PORT = 7002
 CASES = [(protocol, address) for protocol in Protocol for address in ("127.0.0.1", "::1")]
 # Starts the captures, talks to the port and to another one, and prints what they found. The last one has no reader.
 TRAFFIC = r"""
@@ -68,7 +69,8 @@ def test_headers_are_captured_and_no_payload(
     case: tuple[Protocol, str], captured: Mapping[tuple[str, str], FlowCaptureFacts]
 ) -> None:
     protocol, address = case
-    legs, found = [Leg(address, address, PORT)], set()
+    legs = [Leg(address, address, PORT)]
+    found = set()
     for captured_headers in captured[case].packets:
         headers: Any = bytes.fromhex(captured_headers.headers)
         assert MARKER.encode()[:4] not in headers

@@ -189,7 +189,8 @@ def test_a_listener_with_many_descriptors_does_not_hide_the_services(cgroup: Pat
     assert re.findall("no-reload (.*)", output) == ["web.service"]
 
 
-VICTIM, OWN = "ab" * 32, "cd" * 32
+VICTIM = "ab" * 32
+OWN = "cd" * 32
 POD = "kubepods.slice/kubepods-pod121157b5_c67d_4c3e_9052_cb27bbb711fb.slice"
 IMITATED_POD = f"""
 run("mount", "-t", "tmpfs", "none", "/var/log")

@@ -4,7 +4,8 @@ import pytest
 
 from bot.probes.keepalived_log.events import LogEvent, RouterHistory, build_history, is_ongoing, parse_log_line
 
-NOW, STEP = 1000.0, 0.125
+NOW = 1000.0
+STEP = 0.125
 
 
 def history(*events: tuple[float, str], interval: float = 1.0) -> RouterHistory:

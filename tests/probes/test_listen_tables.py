@@ -14,7 +14,8 @@ SHELLS = {name: argv for name, argv in SHELLS.items() if shutil.which(argv[0])}
 TITLE = (
     "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode".ljust(149) + "\n"
 )
-ESTABLISHED, HALF_OPEN = "01", "03"
+ESTABLISHED = "01"
+HALF_OPEN = "03"
 
 
 ADDRESSES = {4: ("0100007F", "00000000"), 6: ("00000000000000000000000001000000", "0" * 32)}
@@ -97,7 +98,8 @@ def test_missing_table_counts_as_no_queue(shell: Sequence[str], tmp_path: Path) 
 @pytest.mark.parametrize("last", [2, ESTABLISHED], ids=["a queue", "no queue"])
 @pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
 def test_result_is_independent_of_where_the_table_is_truncated(shell, last: int | str, tmp_path: Path) -> None:
-    whole, paths = table([0, 1, 0, HALF_OPEN, 0, 1, 0, 0, last, ESTABLISHED]), []
+    whole = table([0, 1, 0, HALF_OPEN, 0, 1, 0, 0, last, ESTABLISHED])
+    paths = []
     assert len(whole) > HEAD_BYTES + len(TITLE)
     for longer in range(0, len(TITLE), 7):  # a longer title moves the position of the cut
         paths.append(tmp_path / str(longer))

@@ -107,7 +107,8 @@ def test_namespace_without_queued_connections_is_not_entered(shell) -> None:
 def test_overflows_are_counted_within_the_window_only(shell) -> None:
     made, outcomes = run_visit(shell)
     (facts,) = outcomes["tcp_ext"]
-    here, inside = facts.namespaces[str(made["netns"])], facts.namespaces[str(made["inside"]["netns"])]
+    here = facts.namespaces[str(made["netns"])]
+    inside = facts.namespaces[str(made["inside"]["netns"])]
     assert 0 < here.delta["ListenOverflows"] < here.value["ListenOverflows"] <= made["overflows"]
     assert here.rate["ListenOverflows"] == pytest.approx(here.delta["ListenOverflows"] / facts.seconds, rel=0.05)
     assert inside.delta["ListenOverflows"] == 0
@@ -147,7 +148,8 @@ def test_sockets_of_another_namespace_are_not_taken_for_detached(shell) -> None:
 def test_sysctls_are_read_per_namespace(shell) -> None:
     made, outcomes = run_visit(shell)
     (spaces,), (parameters,) = outcomes["netns"], outcomes["sysctl_net"]
-    outer, inner = str(made["netns"]), str(made["inside"]["netns"])
+    outer = str(made["netns"])
+    inner = str(made["inside"]["netns"])
     assert set(spaces.namespaces) == {outer, inner, *(str(made[name]) for name in ("calm", "busy", "hanging"))}
     assert spaces.namespaces[outer].host
     assert (spaces.namespaces[inner].pid, spaces.namespaces[inner].processes) == (made["inside"]["pid"], 1)

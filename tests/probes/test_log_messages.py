@@ -103,7 +103,8 @@ def add_secrets(lines: Iterable[str], seed: int, *, inside: bool) -> Iterator[tu
     forms = ("{}", "key={}", "Bearer {}", "https://u:{}@db/", "https://db/{}/x", "u:{}@tcp(db)", '"{}"', "[{}]:80")
     for line in lines:
         alphabet = chance.choice((string.ascii_letters + string.digits, "0123456789abcdef", string.digits))
-        secret, words = "".join(chance.choices(alphabet, k=chance.randint(10, 40))), line.split(" ")
+        secret = "".join(chance.choices(alphabet, k=chance.randint(10, 40)))
+        words = line.split(" ")
         words.insert(chance.randint(0, len(words)) if inside else len(words), chance.choice(forms).format(secret))
         yield " ".join(words), secret
 
@@ -254,7 +255,8 @@ def test_the_name_of_a_process_cannot_pose_as_a_kernel_message(awk: str) -> None
     ],
 )
 def test_a_reduced_keepalived_log_has_the_events_of_the_whole_log(awk: str, stamp: str) -> None:
-    lines, now = [stamp + line for line in KEEPALIVED_LINES], test_keepalived_log.NOW
+    lines = [stamp + line for line in KEEPALIVED_LINES]
+    now = test_keepalived_log.NOW
     events = parse_events(run_awk(awk, REDUCE, lines, kind="shared").splitlines(), now, 0)
     assert len(events) > 40
     assert events == parse_events(lines, now, 0)

@@ -32,7 +32,8 @@ def select_awk(awk: str) -> str:
 
 
 def visit_during_connections(awk: str, rules: str, to: str) -> tuple[PacketFilterFacts, int]:
-    probes, shell = with_dependencies(["packet_filter"], catalog()), select_awk(awk)
+    probes = with_dependencies(["packet_filter"], catalog())
+    shell = select_awk(awk)
     with build_lab() as lab, ThreadPoolExecutor(1) as thread:
         lab.run("firewall", rules)
         visit = thread.submit(lab.run, "firewall", shell, compose_program(probes, nonce=NONCE, window=0.5))

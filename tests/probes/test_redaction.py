@@ -96,7 +96,8 @@ def test_the_facts_of_a_redacted_recording_are_the_same_but_for_the_names(name: 
         kept = Recording(host="node-3", taken="", root=True, probes={name: given, "joined": (joined,)})
         clean = redact_recording(kept).probes
         now = clean[name]
-        before, after = ask(given, seen), ask(now, yaml.safe_load(clean["joined"][0].text))
+        before = ask(given, seen)
+        after = ask(now, yaml.safe_load(clean["joined"][0].text))
         assert list_addresses("\n".join(reading.text for reading in given)).isdisjoint(
             list_addresses("\n".join(reading.text for reading in now))
         ), case

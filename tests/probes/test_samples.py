@@ -71,7 +71,8 @@ NETSTAT = {
 def test_netstat_counters_are_parsed_by_header_name(name: str) -> None:
     rows = [line for line in lines(name) if line.strip()]
     groups = parse_header_value_pairs(rows)
-    header, values = rows[0].split()[1:], rows[1].split()[1:]
+    header = rows[0].split()[1:]
+    values = rows[1].split()[1:]
     for counter in NETSTAT[name]:
         assert groups["TcpExt"][counter] == int(values[header.index(counter)])
 

@@ -12,7 +12,8 @@ from bot.probes.silent_peers import GATHER
 AWKS = {name: argv for name, *argv in (["mawk"] * 2, ["gawk"] * 2, ["busybox", "busybox", "awk"]) if shutil.which(name)}
 TITLE = "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode"
 ROW = "   7: {ours}:{port} {theirs}:0801 {state} {waits}:00000000 {timer} 0 {asked} 7 2 0 {wait} 0 0 1 -1"
-IPV6_HEX, IPV6_TEXT = "B80D0120000000000000000009000000", "2001:0DB8:0000:0000:0000:0000:0000:0009"
+IPV6_HEX = "B80D0120000000000000000009000000"
+IPV6_TEXT = "2001:0DB8:0000:0000:0000:0000:0000:0009"
 USUAL = {
     "ours": "010200C0",
     "theirs": "090200C0",
@@ -22,11 +23,10 @@ USUAL = {
     "asked": "0",
     "wait": "40",
 }
-HANGS, OPENS = (
-    "peer 7 192.0.2.9 2049 0 1 0 1000 {} {} 192.0.2.1 700",
-    "peer 7 192.0.2.9 2049 0 0 1 0 2 684 192.0.2.1 700",
-)
-CLIENT, ASKS = "peer 7 192.0.2.9 443 1 1 0 1000 1 44 192.0.2.1 443", {"asked": "3", "wait": "20"}
+HANGS = "peer 7 192.0.2.9 2049 0 1 0 1000 {} {} 192.0.2.1 700"
+OPENS = "peer 7 192.0.2.9 2049 0 0 1 0 2 684 192.0.2.1 700"
+CLIENT = "peer 7 192.0.2.9 443 1 1 0 1000 1 44 192.0.2.1 443"
+ASKS = {"asked": "3", "wait": "20"}
 ONCE = {"timer": "01:00000010 00000001"}
 LISTENS = {"port": "01BB", "state": "0A", "waits": "00000000", "timer": "00:00000000 00000000"}
 ROWS = {

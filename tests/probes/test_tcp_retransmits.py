@@ -31,8 +31,10 @@ def test_full_packet_size_is_derived_from_ss_output(peer: str, more: str, size: 
 AWKS = {name: argv for name, *argv in (["mawk"] * 2, ["gawk"] * 2, ["busybox", "busybox", "awk"]) if shutil.which(name)}
 TITLE = "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode"
 HERE = "0: 070200C0:01BB 090200C0:C350"
-CALM, HANGS = f"{HERE} 01 00000000:00000000 00:00000000 00000000", f"{HERE} 01 00000100:00000000 01:00000C80 00000005"
-TWICE, CLOSES = f"{HERE} 01 00000100:00000000 01:00000C80 00000002", f"{HERE} 04 00000001:00000000 01:00000C80 00000005"
+CALM = f"{HERE} 01 00000000:00000000 00:00000000 00000000"
+HANGS = f"{HERE} 01 00000100:00000000 01:00000C80 00000005"
+TWICE = f"{HERE} 01 00000100:00000000 01:00000C80 00000002"
+CLOSES = f"{HERE} 04 00000001:00000000 01:00000C80 00000005"
 TABLES = {
     "all calm": (([CALM, TWICE, CLOSES], [CALM]), 3, "0"),
     "one hangs": (([CALM, HANGS], []), 2, "1"),

@@ -27,7 +27,10 @@ class Visits:
     """Successive visits to one host."""
 
     def __init__(self, working: Sequence[str] = (), listening: Sequence[str] = ()) -> None:
-        self.memory, self.now, self.failed, self.inspections = TrafficMemory(), 0.0, 0, 0
+        self.memory = TrafficMemory()
+        self.now = 0.0
+        self.failed = 0
+        self.inspections = 0
         facts = FailingFlowsFacts(flows=[], listeners=[], transfers=[], working=list(working))
         self.memory = TrafficVisit(facts, listening, {"outbound": 0}, 0.0, self.memory, None).conclude(None)[1]
 

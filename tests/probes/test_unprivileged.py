@@ -26,7 +26,8 @@ from bot.core.visit.unprivileged import (
 from tests.probes.container import SYSTEM_PATH, install_busybox, needs_container
 
 pytestmark = needs_container
-USER, OTHER = 4242, 4343
+USER = 4242
+OTHER = 4343
 AS_USER = ["setpriv", "--reuid", str(USER), "--regid", str(OTHER), "--clear-groups"]
 # Hides util-linux's setpriv in a private mount namespace, so that the nsenter of busybox is used.
 WITHOUT_SETPRIV = ["unshare", "--mount", "sh", "-c", 'mount --bind /dev/null /usr/bin/setpriv && exec "$@"', "sh"]
@@ -36,7 +37,8 @@ Run = Callable[..., "subprocess.CompletedProcess[str]"]
 
 @pytest.fixture(params=["dash", "bash", "busybox"])
 def run(request: pytest.FixtureRequest, public_path: Path) -> Run:
-    path, shell = SYSTEM_PATH, [f"/bin/{request.param}"]
+    path = SYSTEM_PATH
+    shell = [f"/bin/{request.param}"]
     if request.param == "busybox":
         path = install_busybox(public_path / "bin")
         shell = [*WITHOUT_SETPRIV, "env", f"PATH={path}", f"{path}/sh"]

@@ -12,10 +12,17 @@ from pathlib import Path
 from tests.safety.names import MARKER
 
 LIBC = ctypes.CDLL(None, use_errno=True)
-CLONE_NEWNS, CLONE_NEWCGROUP, CLONE_NEWNET = 0x20000, 0x2000000, 0x40000000
-MS_BIND, MS_REC, MNT_DETACH = 0x1000, 0x4000, 0x2
-IN_ACCESS, IN_OPEN, IN_Q_OVERFLOW = 0x1, 0x20, 0x4000
-ZERO, NULL = os.makedev(1, 5), os.makedev(1, 3)
+CLONE_NEWNS = 0x20000
+CLONE_NEWCGROUP = 0x2000000
+CLONE_NEWNET = 0x40000000
+MS_BIND = 0x1000
+MS_REC = 0x4000
+MNT_DETACH = 0x2
+IN_ACCESS = 0x1
+IN_OPEN = 0x20
+IN_Q_OVERFLOW = 0x4000
+ZERO = os.makedev(1, 5)
+NULL = os.makedev(1, 3)
 
 USER = 4242
 SECRET = Path("/srv/secrets/root-only")

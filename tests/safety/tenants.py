@@ -208,7 +208,8 @@ class Tenants:
                 descriptors.append(listener.accept()[0].detach())
                 client.shutdown(socket.SHUT_WR)
                 self._keep_alive.append(client)
-        receiver, sender = socket.socket(type=socket.SOCK_DGRAM), socket.socket(type=socket.SOCK_DGRAM)
+        receiver = socket.socket(type=socket.SOCK_DGRAM)
+        sender = socket.socket(type=socket.SOCK_DGRAM)
         receiver.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1)
         receiver.bind(("127.0.0.1", 8006))
         self.names.subjects["socket"] = os.fstat(receiver.fileno()).st_ino
@@ -221,7 +222,8 @@ class Tenants:
 
     def _start_keepalived(self, role: str, sandbox: Sandbox, number: int) -> None:
         directory = self._make_directory(sandbox)
-        outside, name = sandbox.outside(directory), self.names.file()
+        outside = sandbox.outside(directory)
+        name = self.names.file()
         write(outside / name, "include conf.d/*.conf\n")
         included = outside / "conf.d" / f"{self.names.file()}.conf"
         self.witnesses[write(included, VRRP.format(name="web", number=number))] = f"an include of {role}"

@@ -47,7 +47,8 @@ def hosts(request: pytest.FixtureRequest) -> tuple[VisitedHost, VisitedHost]:
     shell, seed = request.param
     print(f"to repeat: SAFETY_SEED={SEED} SAFETY_ROUNDS={ROUNDS} pytest {__file__} -k {shell}-seed-{seed}")
     with ThreadPoolExecutor() as pool:
-        plain, awkward = pool.submit(visit_once, shell, None), pool.submit(visit_once, shell, seed)
+        plain = pool.submit(visit_once, shell, None)
+        awkward = pool.submit(visit_once, shell, seed)
     return plain.result(), awkward.result()
 
 

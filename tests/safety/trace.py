@@ -98,7 +98,8 @@ class Trace:
     ) -> Iterator[tuple[int, Credentials, str]]:
         """Record the calls of one process, and yield its children with what they inherit."""
         for call in filter(None, map(_CALL.match, file.read_text().splitlines())):
-            name, arguments = call["name"], call["arguments"]
+            name = call["name"]
+            arguments = call["arguments"]
             strings = [_decode(text) for text in _STRING.findall(arguments)]
             if name in ("open", "openat", "openat2", "creat"):
                 directory = _DIRECTORY.match(arguments)

@@ -29,7 +29,9 @@ TIME_LIMIT = re.compile(r"(\b(?:BATCH|MAX|MAX_READING|MAX_LISTING)_SECONDS=|cent
 PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 UNSHARE = ("unshare", "--net", "--pid", "--mount", "--uts", "--fork", "--kill-child", "--mount-proc")
 TOOLS = ("unshare", "nsenter", "setpriv", "ip", "ss", "nft", "dash", "bash", "mawk", "gawk", "busybox", "strace")
-RUN, CONTAINER_PATH, HOST_PATH = "run", "path from the container", "path from the host"
+RUN = "run"
+CONTAINER_PATH = "path from the container"
+HOST_PATH = "path from the host"
 
 
 @dataclass(frozen=True)

@@ -4,7 +4,8 @@ import pytest
 
 from netdiag_demo import Fleet
 
-NET, BACK = "fd08::", "fd09::"
+NET = "fd08::"
+BACK = "fd09::"
 
 
 def fill(_fleet: Fleet, text: str) -> str:

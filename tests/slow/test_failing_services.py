@@ -115,8 +115,10 @@ async def prepare(net: Network, *steps: str) -> None:
 
 
 async def diagnose(net: Network, name: str) -> HostReport:
-    service, shipped = net.service(), load_playbooks(CHECKED_OUT_PLAYBOOKS, probes.catalog(), actions.catalog())
-    host, books = service.inventory.hosts[name], [shipped[book] for book in BOOKS]
+    service = net.service()
+    shipped = load_playbooks(CHECKED_OUT_PLAYBOOKS, probes.catalog(), actions.catalog())
+    host = service.inventory.hosts[name]
+    books = [shipped[book] for book in BOOKS]
     return diagnose_host(host, await service.observer.observe(host, books), books, {})
 
 
@@ -180,7 +182,8 @@ async def test_forwarded_flows_are_not_checked_if_conntrack_cannot_be_read() -> 
         restricted_probe = replace(probe, script=probe.script.replace("=/proc/net/nf_conntrack;", "=/proc/net/absent;"))
         observer = replace(service.observer, probes={**service.observer.probes, probe.name: restricted_probe})
         await perform(net, 'router! ! command -v conntrack || mount --bind /bin/false "$(command -v conntrack)"')
-        host, books = service.inventory.hosts["router"], [playbooks()["traffic"]]
+        host = service.inventory.hosts["router"]
+        books = [playbooks()["traffic"]]
         report = diagnose_host(host, await observer.observe(host, books), books, {})
     assert report.status == "unknown"
     assert any("conntrack" in finding.reason for finding in report.undecided), report.undecided

@@ -14,7 +14,8 @@ from tests.lab.app import PEOPLE, REQUESTER, LabApp, open_lab_app
 from tests.lab.conftest import skip_unless_available
 from tests.slow.ipv6 import BACK, NET, use_ipv6
 
-HOST, CLIENT = "queue-1", "node-1"
+HOST = "queue-1"
+CLIENT = "node-1"
 ADDRESS = f"{NET}235"
 IPV6_ONLY = f"ip -4 route del default; ip -6 route add default via {NET}2"
 SECOND_NETWORK = "ip link add v0 up type veth; ip link set veth0 up; ip route add fd0b::/64 dev v0"

@@ -17,7 +17,8 @@ from tests.slow.capped import needs_root, run_netdiag, write
 pytestmark = [needs_root, pytest.mark.timeout(900)]
 
 Files = dict[str, str]
-KIB, MB = 1024, 1_000_000
+KIB = 1024
+MB = 1_000_000
 HOSTS = {"inventory/hosts.yaml": "hosts: {a: {transport: local}}\n"}
 POLICY = "people: {alice: {terminal: root}}\nrules: [{hosts: all, risk: [low], approve: never}]\n"
 CLOCK = (PLAYBOOKS / "clock.yaml").read_text()
@@ -89,13 +90,12 @@ def configuration_limits(name: str, file: str, text: str, command: str) -> Itera
     yield Limit(f"{name}: levels", lambda n: {**OWN, file: key + nest(n)}, None, 30_000, "20 levels", command)
 
 
-TOO_MANY, DOCTOR, LINT, TEST = (
-    "more than 100000 hosts",
-    "doctor none --config inventory",
-    "playbooks lint",
-    "playbooks test",
-)
-BOOK, CASE_FILE = "playbooks/clock.yaml", "playbooks/cases/clock/a.yaml"
+TOO_MANY = "more than 100000 hosts"
+DOCTOR = "doctor none --config inventory"
+LINT = "playbooks lint"
+TEST = "playbooks test"
+BOOK = "playbooks/clock.yaml"
+CASE_FILE = "playbooks/cases/clock/a.yaml"
 LIMITS = [
     Limit("hosts: INI", lambda n: {"inventory": "a\n" + repeat("web-@\n", n)}, 100_000, 3 * MB, TOO_MANY),
     Limit("hosts: ranges", lambda n: {"inventory": "a\n" + repeat("w@-[1:9999]\n", n)}, 11, 1000, TOO_MANY),

@@ -224,7 +224,8 @@ async def test_requests_per_hour_count_across_bots(bot: Bot, tmp_path: Path) -> 
 
 
 async def test_mcp_line_length_is_limited(tmp_path: Path, slack: LocalSlack) -> None:
-    pipe, environment = asyncio.subprocess.PIPE, build_environment(tmp_path)
+    pipe = asyncio.subprocess.PIPE
+    environment = build_environment(tmp_path)
     server = await asyncio.create_subprocess_exec(
         *NETDIAG, "mcp", cwd=tmp_path, env=environment, stdin=pipe, stdout=pipe
     )

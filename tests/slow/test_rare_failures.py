@@ -30,11 +30,10 @@ class Visitor:
     kept: list[VisitTotals] = field(default_factory=list)
 
     async def diagnose(self) -> HostReport:
-        service, shipped = (
-            self.net.service(),
-            load_playbooks(CHECKED_OUT_PLAYBOOKS, probes.catalog(), actions.catalog()),
-        )
-        host, books = service.inventory.hosts[self.name], [shipped["traffic"], shipped["packet-filter"]]
+        service = self.net.service()
+        shipped = load_playbooks(CHECKED_OUT_PLAYBOOKS, probes.catalog(), actions.catalog())
+        host = service.inventory.hosts[self.name]
+        books = [shipped["traffic"], shipped["packet-filter"]]
         visit = await service.observer.visit(host, list_visit_probes(books))
         assert isinstance(visit, Snapshot)
         report = diagnose_host(

@@ -16,7 +16,8 @@ async def team(tmp_path: Path) -> AsyncIterator[Team]:
 
 async def test_an_unknown_outcome_is_replaced_in_every_message_once_it_is_known(team: Team) -> None:
     await team.type("node-3")
-    record, shell = await team.pending(), team.hosts.harnesses["node-3"].shell
+    record = await team.pending()
+    shell = team.hosts.harnesses["node-3"].shell
     shell.cut["apply"] = "before"
     await team.press("bob", record, "change.approve")
     await team.wait_for_message(IMPACT, "Outcome unknown")

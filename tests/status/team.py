@@ -32,7 +32,8 @@ from tests.chaos.bot import Clock
 from tests.fakes.changes import VALUES, ChangeHarness, read_values
 
 HOSTS = ("node-1", "node-2", "node-3")
-IMPACT, RELIEF = "shop is serving an old value", "shop is serving the new value"
+IMPACT = "shop is serving an old value"
+RELIEF = "shop is serving the new value"
 TOKEN = "s3cret-of-alertmanager"
 TTL = 120
 PLAYBOOKS = {
@@ -87,7 +88,8 @@ class Hosts:
     kubernetes = None
 
     def __init__(self, root: Path, clock: Clock) -> None:
-        self.clock, self.probes = clock, {"values": VALUES}
+        self.clock = clock
+        self.probes = {"values": VALUES}
         self.harnesses = {name: ChangeHarness(root / name) for name in HOSTS}
         self.layout = self.harnesses[HOSTS[0]].host.layout
         self.before_change: Callable[[str], object] = lambda _host: None
@@ -101,7 +103,8 @@ class Hosts:
         return self.harnesses[snapshot.host].actions["value.set"].plan(params, snapshot)
 
     async def run(self, host: Host, program: str, **options: Any) -> Any:
-        harness, now = self.harnesses[host.name], int(time.time())
+        harness = self.harnesses[host.name]
+        now = int(time.time())
         layout = harness.host.layout
         program = program.replace(self.layout.ledger, layout.ledger).replace(self.layout.lock, layout.lock)
         # the bot's clock may be ahead, and the host refuses a skewed one
@@ -170,12 +173,15 @@ class Team:
         self.write("policy.yaml", {"people": people, "groups": {"net-oncall": ["bob"]}, "rules": [*rules, rule]})
 
     async def start_bot(self, port: int = 0) -> None:
-        stop, ready, opened = asyncio.Event(), asyncio.Event(), list[App]()
+        stop = asyncio.Event()
+        ready = asyncio.Event()
+        opened = list[App]()
 
         async def run() -> None:
             try:
                 async with open_app(self.settings(port), is_service=True) as app:
-                    app.change_service.layout, app.change_service.poll_interval = self.hosts.layout, 0.3
+                    app.change_service.layout = self.hosts.layout
+                    app.change_service.poll_interval = 0.3
                     opened.append(app)
                     await run_bot(app, stop=stop, ready=ready, backoff=Backoff(0.05, 0.2))
             finally:
@@ -291,7 +297,8 @@ async def open_team(root: Path, store: str | None = None, bots: int = 1, port: i
             patch.setattr(wiring, name, lambda *_args, fake=fake, **_named: fake)
         patch.setattr("bot.actions.catalog", lambda: catalog)
         async with await LocalSlack.start(rates=False) as slack:
-            team, channel = Team(root, slack, hosts, clock, store), slack.channels["netops"]
+            team = Team(root, slack, hosts, clock, store)
+            channel = slack.channels["netops"]
             (root / "inventory").mkdir()
             team.write("hosts.yaml", {"hosts": {name: {"address": "127.0.0.1"} for name in HOSTS}})
             team.write("alerts.yaml", {"channel": channel, "owner": "alice", "repeat_interval": "1m", "default": {}})

@@ -71,7 +71,8 @@ async def test_notices_keep_updating_if_their_card_is_rendered_during_a_poll(tea
     await team.type("node-3")
     fix = await team.approve()
     await team.wait_for_message(RELIEF)
-    store, polls = team.app.store, []
+    store = team.app.store
+    polls = []
 
     class Interrupted(ApproverNotices):
         async def _show_notices(self, record, card, waiting) -> bool:
@@ -210,8 +211,12 @@ async def test_two_bots_on_one_store_post_each_card_once(tmp_path: Path, store: 
 
 
 async def test_a_bot_that_starts_while_a_card_is_being_posted_does_not_post_it_again(team: Team, monkeypatch) -> None:
-    post, claim, original_poll = SlackApi.post, MessageLocks._claim, ChangeCards.poll_once
-    posting, tried, cards = asyncio.Event(), asyncio.Event(), []
+    post = SlackApi.post
+    claim = MessageLocks._claim
+    original_poll = ChangeCards.poll_once
+    posting = asyncio.Event()
+    tried = asyncio.Event()
+    cards = []
 
     async def slow_post(api: SlackApi, *args: Any, key: str = "", **named: Any) -> Any:
         if key.startswith("card:"):
@@ -295,7 +300,8 @@ async def test_the_message_follows_a_real_alertmanager(team: Team, unused_tcp_po
 
     for host in HOSTS:
         team.hosts.write(host, "new")
-    started, firing = datetime.now(UTC) - timedelta(minutes=1), "▲ 1 alert firing: Down"
+    started = datetime.now(UTC) - timedelta(minutes=1)
+    firing = "▲ 1 alert firing: Down"
     try:
         await team.wait_until(lambda: send("alerts", [fired("node-1", started)]))
         await titles(firing)

@@ -27,7 +27,8 @@ from tests.fakes.alerts import make_alert, make_delivery
 from tests.status.team import HOSTS, IMPACT, RELIEF, TTL, Team, open_team, read
 
 FIRST = int(os.environ.get("STATUS_SEED") or 1)
-RUNS, STEPS = int(os.environ.get("STATUS_RUNS") or 2), int(os.environ.get("STATUS_STEPS") or 12)
+RUNS = int(os.environ.get("STATUS_RUNS") or 2)
+STEPS = int(os.environ.get("STATUS_STEPS") or 12)
 WEIGHTS = {
     "run": 4,
     "approve": 6,
@@ -81,7 +82,8 @@ async def check_cards(team: Team) -> AsyncIterator[str]:
     for record in records:
         finding = await team.app.store.get_value(value_kinds.FINDING, record.change.id)
         around = CardContext(team.clock.now(), finding=Finding(**finding) if finding else None, related=related)
-        card, name = await team.card(record), f"{record.change.id} is {record.state}"
+        card = await team.card(record)
+        name = f"{record.change.id} is {record.state}"
         if record not in waiting and not is_finished(record):
             yield f"{name}, and has not settled"
         elif card is None:
@@ -97,7 +99,8 @@ async def check_cards(team: Team) -> AsyncIterator[str]:
 
 async def check_messages(team: Team) -> AsyncIterator[str]:
     """What messages and the host list show that the store or the hosts contradict. Only netdiag changes the hosts."""
-    messages, waiting = team.messages(), await team.changes("pending")
+    messages = team.messages()
+    waiting = await team.changes("pending")
     keys = Counter(str(message.metadata) for message in messages if message.metadata)
     for key in [key for key, count in keys.items() if count > 1]:
         yield f"posted twice: {key}"
@@ -107,7 +110,8 @@ async def check_messages(team: Team) -> AsyncIterator[str]:
         if not waiting and {"change.take", "change.approve"} & {*actions(message)}:
             yield f"nothing is waiting: {message.text}"
     for host in HOSTS:
-        fixed, status = team.hosts.value(host) == "new", await team.status(host)
+        fixed = team.hosts.value(host) == "new"
+        status = await team.status(host)
         if status is (Status.CRITICAL if fixed else Status.OK):
             yield f"{host} is listed as {status}, and its value is {team.hosts.value(host)}"
         for message in [message for message in messages if message.text.startswith((f"{host}:", f"{host} fixed"))]:

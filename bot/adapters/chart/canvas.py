@@ -32,8 +32,15 @@ DPI = 200
 BOX = "\u25a1"
 """Unused. Release 0.1.0 drew this in place of a character that no font had."""
 
-BACKGROUND, BORDER, INK, MUTED, RULE = "#FBFBFD", "#D5D9E2", "#1B2130", "#5D6678", "#E4E7EE"
-LINE, BAND, LIMIT, FORECAST = "#2B5FA8", "#2B5FA8", "#B3261E", "#8A5CB8"
+BACKGROUND = "#FBFBFD"
+BORDER = "#D5D9E2"
+INK = "#1B2130"
+MUTED = "#5D6678"
+RULE = "#E4E7EE"
+LINE = "#2B5FA8"
+BAND = "#2B5FA8"
+LIMIT = "#B3261E"
+FORECAST = "#8A5CB8"
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +52,8 @@ class StatusStyle:
     shape: str
 
 
-CRITICAL, WARNING = StatusStyle("#C2304A", "#FFFFFF", "\u2716"), StatusStyle("#F0A92E", "#4A2F00", "\u25b2")
+CRITICAL = StatusStyle("#C2304A", "#FFFFFF", "\u2716")
+WARNING = StatusStyle("#F0A92E", "#4A2F00", "\u25b2")
 STATUS: Mapping[Status, StatusStyle] = {
     Status.CRITICAL: CRITICAL,
     Status.WARNING: WARNING,
@@ -168,7 +176,8 @@ def label_time_axis(axes: Axes, zone: tzinfo, max_ticks: int = 6) -> None:
 def label_value_axis(axes: Axes, unit: str) -> None:
     """Label the value axis with a few round numbers. It covers what is drawn so far, and always zero."""
     low, high = axes.dataLim.intervaly
-    low, high = min(0.0, low), max(high, 0.0)
+    low = min(0.0, low)
+    high = max(high, 0.0)
     high = high if high > low else 1.0
     power = 1024.0 ** max(0, floor(log(high, 1024))) if is_bytes(unit) and high > 1 else 1.0
     ticks = [

@@ -34,7 +34,9 @@ def make_font(size: float, *, bold: bool = False, text: str = "") -> FontPropert
 def make_drawable(text: str, max_length: int = 120) -> str:
     """The text as one line, with the code of each character that no font has."""
     line = sanitize_text(text, max_length)
-    return line if line.isascii() else sanitize_text("".join(map(_draw_character, line)), max_length)
+    if line.isascii():
+        return line
+    return sanitize_text("".join(map(_draw_character, line)), max_length)
 
 
 def _draw_character(char: str) -> str:

@@ -29,7 +29,10 @@ def draw(fleet: HeatMap, digest: Digest, title: str, zone: tzinfo) -> bytes:
     rows_top = 0.98 if fleet.rows else 0.78
     rows_end = rows_top + ROW_HEIGHT * len(fleet.rows)
     packed_top = rows_end + (0.42 if fleet.rows else 0.1)
-    packed_end = packed_top + side * ceil(len(fleet.packed) / columns) if fleet.packed else rows_end
+    if fleet.packed:
+        packed_end = packed_top + side * ceil(len(fleet.packed) / columns)
+    else:
+        packed_end = rows_end
     canvas = Canvas(packed_end + 0.5)
     canvas.draw_heading(
         f"{title}: {format_host_count(fleet.total)}", add_zone_name(format_time(digest.due, zone), zone)
@@ -38,7 +41,10 @@ def draw(fleet: HeatMap, digest: Digest, title: str, zone: tzinfo) -> bytes:
         _draw_rows(canvas, fleet, rows_top)
     if fleet.packed:
         more = f", {fleet.omitted} more not drawn" if fleet.omitted else ""
-        caption = "one square for each of the other" if fleet.rows else "one square for each of the"
+        if fleet.rows:
+            caption = "one square for each of the other"
+        else:
+            caption = "one square for each of the"
         canvas.write(
             MARGIN, packed_top - 0.16, f"Now: {caption} {format_host_count(len(fleet.packed))}{more}", 8, color=MUTED
         )
@@ -77,7 +83,8 @@ def _draw_rows(canvas: Canvas, fleet: HeatMap, top: float) -> None:
 
 
 def _draw_legend(canvas: Canvas, fleet: HeatMap) -> None:
-    x, y = MARGIN, canvas.height - 0.24
+    x = MARGIN
+    y = canvas.height - 0.24
     for status in WORST_FIRST:
         label = f"{fleet.counts.get(status, 0):,} {status}"
         canvas.draw_squares([(x, y - 0.085, STATUS[status])], 0.17)

@@ -106,8 +106,10 @@ def _draw_curve(canvas: Canvas, curve: MeasureCurve, top: float) -> Axes:
     for number, text in enumerate(title):
         canvas.write(MARGIN, top + 0.04 + 0.16 * number, text, 8.5, bold=True)
     captions = [(format_quantity(last.mean, curve.unit), LINE)]
-    captions += [(f"limit {format_quantity(last.limit, curve.unit)}", LIMIT)] if last.limit is not None else []
-    captions += [(curve.scope, MUTED)] if curve.scope else []
+    if last.limit is not None:
+        captions.append((f"limit {format_quantity(last.limit, curve.unit)}", LIMIT))
+    if curve.scope:
+        captions.append((curve.scope, MUTED))
     for number, (text, color) in enumerate(captions, len(title)):
         canvas.write(MARGIN, top + 0.05 + 0.16 * number, shorten_to_width(text, TEXT_WIDTH, 7.5), 7.5, color=color)
     axes = canvas.axes(LEFT, top, WIDTH - LEFT - MARGIN, CHART_HEIGHT)

@@ -94,7 +94,12 @@ def choose_curves(curves: Sequence[MeasureCurve]) -> Sequence[MeasureCurve]:
         high = max(point.high for point in curve.points)
         low = min(point.low for point in curve.points)
         limit = curve.points[-1].limit
-        filled = high / limit if limit else DROPS_RANK if curve.unit == "1/s" and high else 0.0
+        if limit:
+            filled = high / limit
+        elif curve.unit == "1/s" and high:
+            filled = DROPS_RANK
+        else:
+            filled = 0.0
         return (-filled, -(high - low) / (abs(high) or 1.0))
 
     nonzero = [curve for curve in curves if any(point.low or point.high for point in curve.points)]

@@ -25,7 +25,8 @@ from bot.core.trends.history import format_key_scope
 from bot.core.trends.outlook import MovedMeasure
 
 MAX_PANELS = 6
-MARGIN, GAP = 0.22, 0.42
+MARGIN = 0.22
+GAP = 0.42
 PANEL_HEIGHT = 1.02
 """Height of a panel without its title, in inches."""
 STEP = PANEL_HEIGHT + 0.84
@@ -39,7 +40,10 @@ def draw(digest: Digest, title: str, zone: tzinfo) -> bytes:
     columns = 1 if len(shown) == 1 else 2
     canvas = Canvas(0.66 + STEP * ceil(len(shown) / columns))
     more = f"{len(shown)} of {format_count(len(drawn), 'measure')} that changed"
-    summary = more if len(drawn) > len(shown) else f"{format_count(len(shown), 'measure')} that changed"
+    if len(drawn) > len(shown):
+        summary = more
+    else:
+        summary = f"{format_count(len(shown), 'measure')} that changed"
     canvas.draw_heading(f"{title}: {summary}", add_zone_name(f"until {format_time(digest.due, zone)}", zone))
     width = (WIDTH - 2 * MARGIN - GAP * (columns - 1)) / columns
     for number, measure in enumerate(shown):
@@ -56,9 +60,10 @@ def _draw_panel(canvas: Canvas, measure: MovedMeasure, at: tuple[float, float, f
     canvas.write(left, top + 0.06, shorten_to_width(name, width, 8.5, bold=True), 8.5, bold=True)
     near = measure.limit is not None and _find_highest(measure) >= NEAR_LIMIT_RATIO * measure.limit
     forecast = format_outlook(measure, measure.points[-1][0])
-    limit_text = (
-        f"limit {format_quantity(measure.limit, measure.unit)}" if measure.limit is not None and not near else ""
-    )
+    if measure.limit is not None and not near:
+        limit_text = f"limit {format_quantity(measure.limit, measure.unit)}"
+    else:
+        limit_text = ""
     before = format_quantity(measure.before, measure.unit if is_bytes(measure.unit) else "")
     label = f"{before} → {format_quantity(measure.now, measure.unit)}"
     for part in (forecast, limit_text, scope):

@@ -37,7 +37,8 @@ class ChartPainter:
         self._lock = asyncio.Lock()
 
     async def draw_digest(self, digest: Digest, *, title: str, zone: str) -> Sequence[Picture]:
-        tz, pictures = _load_zone(zone), []
+        tz = _load_zone(zone)
+        pictures = []
         if digest.grid:
             fleet = layout.build_heat_map(digest)
             labels = f"fleet-{digest.run}.png", f"Fleet: {title}", chart_text.describe_heat_map(fleet, digest)

@@ -23,9 +23,11 @@ _MANY = 10_000
 def format_quantity(value: float, unit: str = "") -> str:
     """A value with its unit, to about three digits: `65,536 sockets`, `1.5 GiB`, `12.4 M packets`."""
     if is_bytes(unit):
-        power, text = 0, abs(value)
+        power = 0
+        text = abs(value)
         while text >= _BINARY and power < 5:  # noqa: PLR2004 - up to PiB
-            text, power = text / _BINARY, power + 1
+            text = text / _BINARY
+            power = power + 1
         names = ("B", "KiB", "MiB", "GiB", "TiB", "PiB")
         return f"{'-' if value < 0 else ''}{_format_digits(text)} {names[power]}{'/s' if unit.endswith('/s') else ''}"
     number = _format_number(value)
@@ -94,7 +96,8 @@ def choose_ticks(since: datetime, until: datetime, zone: tzinfo, max_ticks: int 
     if step >= timedelta(days=7):  # start on a Monday, so that the labels stay the same from day to day
         day -= timedelta(days=day.weekday())
     day_form = "%d %b" if span < timedelta(days=300) else "%b %Y"
-    ticks, wall = [], day
+    ticks = []
+    wall = day
     while (at := wall.replace(tzinfo=zone)).astimezone(UTC) <= until:
         if at.astimezone(UTC) >= since:
             ticks.append((at, wall.strftime(day_form if (wall.hour, wall.minute) == (0, 0) else "%H:%M")))
@@ -104,7 +107,8 @@ def choose_ticks(since: datetime, until: datetime, zone: tzinfo, max_ticks: int 
 
 def describe_heat_map(heat_map: HeatMap, digest: Digest) -> str:
     counts = ", ".join(f"{heat_map.counts[status]} {status}" for status in WORST_FIRST if heat_map.counts.get(status))
-    hosts, sweeps = format_count(heat_map.total, "host"), format_count(heat_map.sweeps, "sweep")
+    hosts = format_count(heat_map.total, "host")
+    sweeps = format_count(heat_map.sweeps, "sweep")
     sentences = [f"Heat map of {hosts} over the last {sweeps}: {counts}."]
     for status in (Status.CRITICAL, Status.WARNING, Status.UNKNOWN):
         named = [
@@ -125,7 +129,10 @@ def describe_heat_map(heat_map: HeatMap, digest: Digest) -> str:
 def describe_movers(measures: Sequence[MovedMeasure]) -> str:
     sentences = []
     for measure in measures[:8]:
-        limit = f", limit {format_quantity(measure.limit, measure.unit)}" if measure.limit is not None else ""
+        if measure.limit is not None:
+            limit = f", limit {format_quantity(measure.limit, measure.unit)}"
+        else:
+            limit = ""
         forecast = format_outlook(measure, measure.points[-1][0]) if measure.points else ""
         change = f"{format_quantity(measure.before, measure.unit)} to {format_quantity(measure.now, measure.unit)}"
         sentences.append(
@@ -151,11 +158,16 @@ def describe_history(history: HostHistory, zone: tzinfo) -> str:
 
 
 def _describe_curve(curve: MeasureCurve) -> str:
-    low, high = min(point.low for point in curve.points), max(point.high for point in curve.points)
+    low = min(point.low for point in curve.points)
+    high = max(point.high for point in curve.points)
     last: Point = curve.points[-1]
-    limit = f", limit {format_quantity(last.limit, curve.unit)}" if last.limit is not None else ""
+    if last.limit is not None:
+        limit = f", limit {format_quantity(last.limit, curve.unit)}"
+    else:
+        limit = ""
     where = f" ({curve.scope})" if curve.scope else ""
-    between = (
-        f", between {format_quantity(low, curve.unit)} and {format_quantity(high, curve.unit)}" if low != high else ""
-    )
+    if low != high:
+        between = f", between {format_quantity(low, curve.unit)} and {format_quantity(high, curve.unit)}"
+    else:
+        between = ""
     return f"{curve.title or curve.key}{where}: {format_quantity(last.mean, curve.unit)} now{between}{limit}."

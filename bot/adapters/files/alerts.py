@@ -91,7 +91,8 @@ def read_alerts(content: bytes, file: str, version: str) -> AlertRouting:
         return AlertRouting(version=version)
     parsed = validate_document(_AlertsFile, document)
     problems = [*_check_routes(document, parsed), *_check_route_names(document, parsed)]
-    again, repeat = read_duration(parsed.again), read_duration(parsed.repeat_interval) or None
+    again = read_duration(parsed.again)
+    repeat = read_duration(parsed.repeat_interval) or None
     for key, seconds in (("again", again), ("repeat_interval", repeat)):
         if seconds is None:
             problems.append(
@@ -121,7 +122,10 @@ def find_unknown_names(routing: AlertRouting, references: AlertReferences) -> It
             yield f"{route.location}: route {route.name}: {explain_unknown_person(route.owner)}"
         for name in route.playbooks:
             if name not in references.playbooks:
-                yield f'{route.location}: route {route.name}: no playbook "{name}"{suggest_name(name, references.playbooks)}'
+                yield (
+                    f"{route.location}: route {route.name}: "
+                    f'no playbook "{name}"{suggest_name(name, references.playbooks)}'
+                )
 
 
 def _check_routes(document: Document, parsed: _AlertsFile) -> Iterator[tuple[Location, str]]:

@@ -35,7 +35,8 @@ def read_fingerprints(file: Path) -> ConsoleFingerprints:
         lines = file.read_text(encoding="utf-8-sig", errors="replace").splitlines()
     except OSError as error:
         raise ConfigError(f"{file}: cannot be read ({error.strerror})") from None
-    labeled, unlabeled = set(), set[str]()
+    labeled = set()
+    unlabeled = set[str]()
     for line in lines:
         found = _FINGERPRINT.findall(line)
         if named := _LABELED_LINE.match(line):

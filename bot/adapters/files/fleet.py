@@ -28,7 +28,8 @@ class DirectorySource(FileSource[T]):
 
     def __init__(self, empty: T, read: Callable[[], T], read_valid: ReadValid[T] | None) -> None:
         super().__init__(empty)
-        self._load, self._load_valid = read, read_valid
+        self._load = read
+        self._load_valid = read_valid
 
     def _open(self) -> tuple[Hashable, Callable[[], T]]:
         return stat_files(self.files()), self._load_or_salvage

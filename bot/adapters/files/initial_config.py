@@ -37,11 +37,10 @@ def parse_hosts(text: str) -> dict[str, dict[str, Any]]:
     for word in filter(None, re.split(r"[\s,]+", text)):
         check_size("hosts", len(found))
         for destination in _parse_destinations(word):
-            name = (
-                destination.host
-                if destination.host not in found or not destination.port
-                else f"{destination.host}-{destination.port}"
-            )
+            if destination.host not in found or not destination.port:
+                name = destination.host
+            else:
+                name = f"{destination.host}-{destination.port}"
             if name in found or name in RESERVED or not NAME.fullmatch(name):
                 reason = "is listed twice" if name in found else "is not a valid host name"
                 raise RequestError(f'"{name}" {reason}; write hosts like web-[01:20], db-1, ops@gw-1:2222')
@@ -106,7 +105,8 @@ def check_channel(text: str) -> str:
 def write_hosts(hosts: Mapping[str, Mapping[str, Any]], user: str, *, gate: bool = False, key: str = "") -> str:
     comment = "" if user == "root" or gate else "an unprivileged user; netdiag uses `sudo -n`"
     defaults = [_comment(f"  user: {write_value(user)}", comment), *["  gate: true"] * gate]
-    defaults += [f"  key: {write_value(key)}"] if key else []
+    if key:
+        defaults.append(f"  key: {write_value(key)}")
     lines = [
         "# The hosts that netdiag may access. Add more with `netdiag init HOST`. See `netdiag manual hosts.yaml`.",
         "",
@@ -118,7 +118,8 @@ def write_hosts(hosts: Mapping[str, Mapping[str, Any]], user: str, *, gate: bool
 
 
 def write_policy(people: Sequence[InitialUser]) -> str:
-    alone, team = len(people) == 1, len(people) >= _MIN_TEAM_SIZE
+    alone = len(people) == 1
+    team = len(people) >= _MIN_TEAM_SIZE
     high = {"people": 2 if team else 1, "from": [GROUP], "ttl": "15m"}
     one = write_value({"people": 1, "from": [GROUP], "ttl": "30m"})
     named = []

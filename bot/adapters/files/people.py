@@ -31,7 +31,10 @@ class OnRemoval(Enum):
 
 @dataclass(frozen=True, slots=True)
 class _Pattern:
-    """A path at which a file may name a user. `trailing_keys` is how many trailing keys to drop to get the full entry."""
+    """A path at which a file may name a user.
+
+    `trailing_keys` is how many trailing keys to drop to get the full entry.
+    """
 
     path: tuple[str | None, ...]
     on_removal: OnRemoval
@@ -249,7 +252,8 @@ def _update_reference(text: YamlText, reference: UserReference, successor: str, 
         return text.remove(reference.path, is_about)
     if reference.on_removal is OnRemoval.OWNER:
         return text.replace(reference.path, successor)
-    value, path = text.document.value, reference.path
+    value = text.document.value
+    path = reference.path
     if successor and successor not in get_at(value, path[:-1]):
         return text.replace(path, successor)
     if reference.file == on_call.FILE and len(get_at(value, path[:-1])) == 1:
@@ -267,7 +271,8 @@ def _add_identities(text: YamlText, person: str, identities: Mapping[str, Sequen
     for kind, ids in identities.items():
         written = existing.get(kind, [])
         before = [written] if isinstance(written, str) else written
-        both, path = list(dict.fromkeys([*before, *ids])), ("people", person, kind)
+        both = list(dict.fromkeys([*before, *ids]))
+        path = ("people", person, kind)
         if both != before:
             text = text.replace(path, _shorten(both)) if kind in existing else text.add(path[:-1], _shorten(both), kind)
     return text

@@ -126,7 +126,8 @@ class FilePolicy(ConfigFile[Policy]):
 
 def read_policy(content: bytes, file: str, version: str) -> Policy:
     """Parse the content of `policy.yaml`. Raises ConfigError with one line per error."""
-    document, text = strict_yaml.load(content, file), content.decode(errors="replace")
+    document = strict_yaml.load(content, file)
+    text = content.decode(errors="replace")
     if not document.value:
         return Policy(version=version, empty_reason=f"{explain_missing_policy(file)} (it is empty)", text=text)
     parsed = validate_document(_PolicyFile, document)

@@ -24,7 +24,8 @@ class PartlyValid(ConfigError):
 
     def __init__(self, problems: str | ConfigError, usable: Any, consequence: str) -> None:
         super().__init__(*(problems.lines if isinstance(problems, ConfigError) else [problems]))
-        self.usable, self.consequence = usable, consequence
+        self.usable = usable
+        self.consequence = consequence
 
 
 class FileSource(ABC, Generic[T]):
@@ -59,12 +60,16 @@ class FileSource(ABC, Generic[T]):
 
     @property
     def consequence(self) -> str:
-        return f"{self._describe_fallback()} until the file is fixed" if self.load_error else ""
+        if self.load_error:
+            return f"{self._describe_fallback()} until the file is fixed"
+        return ""
 
     def _describe_fallback(self) -> str:
         if isinstance(self.load_error, PartlyValid):
             return self.load_error.consequence
-        return f"the version from {self.loaded_at:%H:%M} UTC stays active" if self.loaded_at else "nothing is loaded"
+        if self.loaded_at:
+            return f"the version from {self.loaded_at:%H:%M} UTC stays active"
+        return "nothing is loaded"
 
     @property
     def value(self) -> T:
@@ -133,7 +138,8 @@ class ConfigFile(FileSource[V]):
 
     def __init__(self, directory: Path, file: str, empty: V) -> None:
         super().__init__(empty)
-        self._directory, self._file = directory, file
+        self._directory = directory
+        self._file = file
 
     def files(self) -> Iterable[Path]:
         return list_names(self._directory, self._file)

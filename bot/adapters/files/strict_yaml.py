@@ -24,7 +24,8 @@ Event = Any
 CheckPartial = Callable[[str, Any], None]
 """Gets the file and the value so far every `CHECK_EVERY` elements, and raises to stop the parser."""
 
-MAX_BYTES, MAX_DEPTH = limited.MAX_BYTES, limited.MAX_DEPTH
+MAX_BYTES = limited.MAX_BYTES
+MAX_DEPTH = limited.MAX_DEPTH
 MAX_EVENTS = 50_000
 CHECK_EVERY = 100_000
 _INT64 = 1 << 63
@@ -263,7 +264,8 @@ class _Builder:
             key = len(level.items)
             level.items.append(value)
         else:
-            level.items[key], level.key = value, None
+            level.items[key] = value
+            level.key = None
         level.value_marks[key] = event.start_mark
         return (key,)
 

@@ -66,7 +66,8 @@ def convert_window(entry: WindowEntry) -> TimeWindow:
     tz = load_zone(entry.zone)
     if (entry.weekly is None) == (entry.from_ is None and entry.until is None):
         raise ValueError("set either `weekly`, or `from` and `until`")
-    start, end = _parse_time(entry.from_, tz), _parse_time(entry.until, tz)
+    start = _parse_time(entry.from_, tz)
+    end = _parse_time(entry.until, tz)
     if start is not None and end is not None and end <= start:
         raise ValueError(f'ends ("{entry.until}") before it starts ("{entry.from_}")')
     weekly = None if entry.weekly is None else _parse_weekly(entry.weekly)

@@ -56,7 +56,8 @@ class FileWatcher:
         """Poll once and reload stable changes, or everything if `force`. Returns the CPU time of the poll."""
         self._logged = self._logged or {source.name: _identify(source) for source in self.sources}
         signatures, cpu_seconds = await asyncio.to_thread(self._stat_sources)
-        is_stable, self._last = signatures == self._last, signatures
+        is_stable = signatures == self._last
+        self._last = signatures
         if force or (is_stable and signatures != self._loaded):
             for source in self.sources:
                 if force or source.has_references or signatures[source.name] != self._loaded.get(source.name):

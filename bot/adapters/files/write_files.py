@@ -52,13 +52,17 @@ def explain_unwritable(change: FileChange) -> str:
     directory = next(directory for directory in change.path.absolute().parents if directory.exists())
     if change.before is not None and not os.access(change.path, os.W_OK):
         return f"it {_describe_unwritable(change.path)}"
-    return "" if os.access(directory, os.W_OK) else f"{directory} {_describe_unwritable(directory)}"
+    if os.access(directory, os.W_OK):
+        return ""
+    return f"{directory} {_describe_unwritable(directory)}"
 
 
 def _describe_unwritable(path: Path) -> str:
     info = path.stat()
     has_other_owner = info.st_uid != os.geteuid() and info.st_mode & stat.S_IWUSR
-    return "belongs to another user: run this with `sudo`" if has_other_owner else "is read-only"
+    if has_other_owner:
+        return "belongs to another user: run this with `sudo`"
+    return "is read-only"
 
 
 def find_checkout(path: Path) -> Path | None:
@@ -82,7 +86,10 @@ def write_atomically(changes: Sequence[FileChange]) -> None:
             for before, target in reversed(done):
                 _roll_back(before, target)
             assert change is not None
-            reason = "it already exists" if isinstance(error, FileExistsError) else error.strerror or str(error)
+            if isinstance(error, FileExistsError):
+                reason = "it already exists"
+            else:
+                reason = error.strerror or str(error)
             raise ConfigError(f"{change.path}: cannot be written ({reason}); nothing was changed") from None
         finally:
             for _, _, temp_file in ready:

@@ -40,7 +40,9 @@ def explain_tag(tag: str, line: str) -> str:
 
 def _list_causes(error: yaml.MarkedYAMLError, lines: Sequence[str]) -> Iterator[tuple[int, str]]:
     """Candidate explanations, most certain first."""
-    mark, problem, context = error.problem_mark or error.context_mark, error.problem or "", error.context or ""
+    mark = error.problem_mark or error.context_mark
+    problem = error.problem or ""
+    context = error.context or ""
     if mark is None or not lines:
         return
     at = min(mark.line, len(lines) - 1)
@@ -84,7 +86,10 @@ def _explain_line(line: str) -> str:
 def _explain_quote(value: str) -> str:
     """Detect text after a closing quote. An unterminated string may legally continue on the next line."""
     match = _QUOTE.match(value)
-    rest = value[match.end() :].strip() if match and (match["double"] or match["single"]) else ""
+    if match and (match["double"] or match["single"]):
+        rest = value[match.end() :].strip()
+    else:
+        rest = ""
     if not rest or rest.startswith("#"):
         return ""
     return f"the value ends at its second quote, but the line continues: {_QUOTED_WHOLE}"
@@ -93,12 +98,16 @@ def _explain_quote(value: str) -> str:
 def _explain_indicator(value: str) -> str:
     if value.startswith("!"):
         return f'"!" starts a YAML tag: {_quote(value)}'
-    return f'an unquoted string cannot start with "{value[0]}": {_quote(value)}' if _INDICATOR.match(value) else ""
+    if _INDICATOR.match(value):
+        return f'an unquoted string cannot start with "{value[0]}": {_quote(value)}'
+    return ""
 
 
 def _explain_flow(value: str) -> str:
     rest = _after_flow(value) if value[:1] in {"{", "["} else None
-    return f'a string that starts with "{value[0]}" needs quotes: {_quote(value)}' if rest and rest.strip() else ""
+    if rest and rest.strip():
+        return f'a string that starts with "{value[0]}" needs quotes: {_quote(value)}'
+    return ""
 
 
 def _explain_item(value: str) -> str:
@@ -129,7 +138,9 @@ def _find_end_of_item(code: str, begin: int) -> int:
 
 def _explain_colon(value: str) -> str:
     second = value[:1] not in {"{", "[", '"', "'"} and re.search(r":(\s|$)", re.sub(r"\s#.*", "", value))
-    return f'": " in an unquoted string starts a new key: {_quote(value)}' if second else ""
+    if second:
+        return f'": " in an unquoted string starts a new key: {_quote(value)}'
+    return ""
 
 
 def _quote(value: str, key: str = "") -> str:
@@ -174,11 +185,14 @@ def _explain_indentation(lines: Sequence[str], at: int) -> str:
     if not item and not _KEY.match(lines[at].rstrip()):
         if re.match(r"[^\w\s#\"'-]", bare):
             return f'a line cannot start with "{bare[0]}"'
-        return 'expected "key: value", or "- " before a list item' if re.match(r"\w", bare) else ""
+        if re.match(r"\w", bare):
+            return 'expected "key: value", or "- " before a list item'
+        return ""
     before = [line for line in lines[:at] if line.strip().startswith("- " if item else "") and not _EMPTY.match(line)]
     indent = re.compile(r"[ ]*" if item else r"[ ]*(?:- +)*")
     column, other = (len((indent.match(line) or [""])[0]) for line in (lines[at], (before or [lines[at]])[-1]))
     if column == other:
         return ""
-    kind, side = "item" if item else "key", "right" if column > other else "left"
+    kind = "item" if item else "key"
+    side = "right" if column > other else "left"
     return f"this {kind} starts further {side} than the one above: sibling {kind}s must have the same indentation"

@@ -63,7 +63,8 @@ class YamlText:
 
     def remove(self, path: ValuePath, matches_comment: CommentFilter = lambda _comment: False) -> "YamlText":
         parts = _find_parts(self.text)
-        container, part = parts[path[:-1]], parts[path]
+        container = parts[path[:-1]]
+        part = parts[path]
         if len(container.parts) == 1:
             text = _empty(self.text, container, "{}" if isinstance(path[-1], str) else "[]", matches_comment)
         elif container.flow:
@@ -145,7 +146,8 @@ class YamlText:
 
 def _find_parts(text: str) -> Mapping[ValuePath, _Part]:
     events = (event for event in yaml.parse(text, Loader=yaml.CSafeLoader) if isinstance(event, _NODES))
-    first, parts = next(events, None), dict[ValuePath, _Part]()
+    first = next(events, None)
+    parts = dict[ValuePath, _Part]()
     if first is None:
         return {(): _Part(len(text), len(text), len(text))}
     _read_part(text, events, first, (), parts)
@@ -174,7 +176,8 @@ def _read_part(
             child.colon = text.index(":", key_end)
         else:
             child = _read_part(text, events, inner, (*path, number), parts)
-            begin, number = child.start, number + 1
+            begin = child.start
+            number = number + 1
             if not part.flow:
                 begin = _find_dash(text, part.parts[-1].end) if part.parts else part.start
         child.begin = begin

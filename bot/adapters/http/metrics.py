@@ -109,7 +109,10 @@ class Metrics:
 
 
 def metrics_handler(metrics: Metrics, token: str | None, refresh: Callable[[], Awaitable[None]]) -> Handler:
-    """Return the handler of `GET /metrics`. `refresh` updates the gauges, at most once every `CACHE_SECONDS` seconds."""
+    """Return the handler of `GET /metrics`.
+
+    `refresh` updates the gauges, at most once every `CACHE_SECONDS` seconds.
+    """
     lock = asyncio.Lock()
     last = -CACHE_SECONDS
 

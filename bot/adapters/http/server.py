@@ -62,7 +62,9 @@ def has_valid_token(request: web.BaseRequest, token: str) -> bool:
 def read_bearer_token(request: web.BaseRequest) -> bytes:
     """The request's token as raw bytes, which may not be valid UTF-8. Empty if there is none."""
     kind, _, token = request.headers.get(hdrs.AUTHORIZATION, "").partition(" ")
-    return token.strip().encode("utf-8", "surrogateescape") if kind.lower() == "bearer" else b""
+    if kind.lower() == "bearer":
+        return token.strip().encode("utf-8", "surrogateescape")
+    return b""
 
 
 async def read_at_most(body: StreamReader, max_bytes: int) -> bytes | None:
@@ -172,7 +174,8 @@ class _Request(web.BaseRequest):
 
 class _LimitedConnection(asyncio.Protocol):
     def __init__(self, inner: RequestHandler, connections: "set[_LimitedConnection]") -> None:
-        self._inner, self._connections = inner, connections
+        self._inner = inner
+        self._connections = connections
         self._transport: asyncio.Transport | None = None
         self._deadline: asyncio.TimerHandle | None = None
 

@@ -59,7 +59,9 @@ def make_server(call_operation: CallOperation) -> Server[Any]:
 
 def _write_refusal(error: Exception) -> str:
     refusal = answer_refusal(error)
-    return json.dumps(refusal, ensure_ascii=False) if "from_host" in refusal else str(refusal["error"])
+    if "from_host" in refusal:
+        return json.dumps(refusal, ensure_ascii=False)
+    return str(refusal["error"])
 
 
 def describe_tool(name: str, operation: Operation) -> types.Tool:

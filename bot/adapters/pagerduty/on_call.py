@@ -42,7 +42,9 @@ class PagerDutyOnCall:
         now = datetime.now(UTC)
         span = {"since": format_timestamp(now), "until": format_timestamp(now + timedelta(seconds=1))}
         body = await self._get(f"/schedules/{quote(source, safe='')}/users", span)
-        return _read_ids(body, lambda answer: answer["users"]) if isinstance(body, bytes) else body
+        if isinstance(body, bytes):
+            return _read_ids(body, lambda answer: answer["users"])
+        return body
 
     async def _get(self, path: str, query: Mapping[str, str]) -> bytes | OnCallUnknown:
         proxy = urlsplit(self._url).hostname not in ("127.0.0.1", "::1", "localhost")

@@ -101,8 +101,9 @@ class SlackServices:
 class SlackFront:
     """The Slack front end. Create one, then `await front.run(stop)`.
 
-    `read_checkpoint` returns the audit log's signed checkpoint, and `status` the application's lines for `/netdiag status`.
-    Without `notices`, approvers are not notified. `bot` must be unique on the store and stable across restarts.
+    `read_checkpoint` returns the audit log's signed checkpoint, and `status` the application's lines for `/netdiag
+    status`. Without `notices`, approvers are not notified. `bot` must be unique on the store and stable across
+    restarts.
     """
 
     def __init__(
@@ -121,8 +122,11 @@ class SlackFront:
         bot: str = "bot",
         parts: SlackServices | None = None,
     ) -> None:
-        self._api, self._tuning, self._status = api, tuning or SlackTuning(), status
-        name, parts = self._tuning.name, parts or SlackServices()
+        self._api = api
+        self._tuning = tuning or SlackTuning()
+        self._status = status
+        name = self._tuning.name
+        parts = parts or SlackServices()
         self._anchor = AuditAnchor(
             api,
             read_checkpoint,
@@ -335,7 +339,10 @@ class SlackFront:
                 await self._resume_jobs()
 
     async def _resume_jobs(self) -> None:
-        """Resume orphaned jobs. A diagnosis is reported as interrupted instead of being rerun. Raises StoreUnavailable."""
+        """Resume orphaned jobs.
+
+        A diagnosis is reported as interrupted instead of being rerun. Raises StoreUnavailable.
+        """
         for job in await self._inbox.recover():
             log.info("slack.recovered", kind=job.kind, key=job.key)
             self._inbox.enqueue(Job("interrupted", job.key, job.body) if job.kind in RUN_KINDS else job)

@@ -55,7 +55,10 @@ def error_code(error: BaseException) -> str:
     if not isinstance(error, SlackApiError):
         return type(error).__name__
     # For an HTML error page the SDK gives an empty dict, and for plain text a string.
-    code = error.response.data.get("error") if isinstance(error.response.data, dict) else None
+    if isinstance(error.response.data, dict):
+        code = error.response.data.get("error")
+    else:
+        code = None
     return str(code or f"http_{error.response.status_code}")
 
 

@@ -4,8 +4,8 @@ Text in a command's exact syntax is that command. Anything else is read as a sen
 best collects its arguments from it, and the result is parsed as if it had been typed.
 
 Inventory names take precedence over keywords, and the target is optional in a thread. A sentence runs a command that
-only reads. A command that changes state is offered instead (`AmbiguousCommand`), or opens a form. No word is dropped silently:
-an unknown one is an error, or is listed in `Command.ignored`.
+only reads. A command that changes state is offered instead (`AmbiguousCommand`), or opens a form. No word is dropped
+silently: an unknown one is an error, or is listed in `Command.ignored`.
 """
 
 import re

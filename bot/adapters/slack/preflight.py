@@ -30,7 +30,8 @@ async def check_workspace(
 ) -> AsyncIterator[PreflightRow]:
     """Check the workspace without changing anything. Yields each row as it is known, and stops at a bad token.
 
-    `other_channels` maps the purpose of more channels to their ids. `extra_checks` runs further checks over the same connection.
+    `other_channels` maps the purpose of more channels to their ids. `extra_checks` runs further checks over the same
+    connection.
     """
     if problems := find_token_problems(bot_token, app_token):
         for problem in problems:

@@ -25,7 +25,8 @@ from bot.core.url_credentials import normalize_proxy_url
 from bot.engine.lease import require_ownership
 from bot.engine.retry import Backoff
 
-BOT_TOKEN, APP_TOKEN = "bot token (xoxb-...)", "app-level token (xapp-..., scope connections:write)"
+BOT_TOKEN = "bot token (xoxb-...)"
+APP_TOKEN = "app-level token (xapp-..., scope connections:write)"
 TIMEOUT = 15
 """Seconds for one call."""
 PROXY_VARIABLES = ("HTTPS_PROXY", "https_proxy", "HTTP_PROXY", "http_proxy")
@@ -131,7 +132,8 @@ class RateLimitedClient(AsyncWebClient):
         payload = arguments.get("json") or arguments.get("params") or {}
         channel = str(payload.get("channel") or "")
         until = self.queue.now() + (MAX_WAIT_SECONDS.get(api_method, inf) if patience is None else patience)
-        attempt, outage_start = 0, inf
+        attempt = 0
+        outage_start = inf
         while True:
             await self.queue.acquire(api_method, channel, urgency, until - self.queue.now())
             await require_ownership()
@@ -155,15 +157,17 @@ class RateLimitedClient(AsyncWebClient):
         outcome = "cancelled"
         try:
             answer = await super().api_call(api_method, **arguments)
-            outcome, self.failing = "ok", False
+            outcome = "ok"
+            self.failing = False
         except CALL_ERRORS as error:
             outcome, self.failing = error_code(error), is_outage(error)
             raise
         finally:
             if api_method != "apps.connections.open":  # that call uses the app-level token
-                self.token_error_code = (
-                    outcome if outcome in TOKEN_REFUSED else "" if outcome == "ok" else self.token_error_code
-                )
+                if outcome in TOKEN_REFUSED:
+                    self.token_error_code = outcome
+                elif outcome == "ok":
+                    self.token_error_code = ""
             if self.on_call is not None:
                 self.on_call(api_method, outcome)
         return answer
@@ -282,7 +286,8 @@ class SlackSession:
     async def find_app_problem(self) -> str:
         """The error if Slack is rejecting the app-level token, or "". Checks at most every five minutes."""
         if self.queue.now() - self._app_checked >= APP_CHECK_INTERVAL:
-            self._app_checked, self._app_refused = self.queue.now(), ""
+            self._app_checked = self.queue.now()
+            self._app_refused = ""
             try:
                 await self.client.apps_connections_open(app_token=self.app_token)
             except CALL_ERRORS as error:
@@ -297,7 +302,8 @@ class SlackSession:
         return AsyncWebhookClient(url, timeout=TIMEOUT, session=self._session)
 
     async def close(self) -> None:
-        session, self._session = self._session, None
+        session = self._session
+        self._session = None
         if session is not None:
             await session.close()
 

@@ -38,7 +38,8 @@ class SocketConnection:
     ) -> None:
         self._handler = _Handler(app, app_token, ping_interval=PING_INTERVAL)
         self._handler.client.message_listeners.append(self._read_hello)
-        self._check_interval, self._on_hello = check_interval, on_hello
+        self._check_interval = check_interval
+        self._on_hello = on_hello
         self.ready = asyncio.Event()
         self.connections = 0
 

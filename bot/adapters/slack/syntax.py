@@ -48,7 +48,9 @@ def parse_thread_command(word: CommandWord, text: str, names: TypedNames) -> Com
 
 def parse_help(word: CommandWord, text: str, names: TypedNames) -> Command:
     topic = text.lower()
-    return Command(word, topic) if topic in ("all", *HELP_TOPICS) else parse_nothing(word, text, names)
+    if topic in ("all", *HELP_TOPICS):
+        return Command(word, topic)
+    return parse_nothing(word, text, names)
 
 
 def parse_id(word: CommandWord, text: str, names: TypedNames) -> Command:
@@ -117,7 +119,8 @@ def parse_diagnosis(_word: CommandWord, text: str, names: TypedNames) -> Command
     params: dict[str, str] = {}
     words = _split(watch["diagnosis"] if watch else text, names)
     for index, piece in enumerate(words):
-        target, playbook = names.find_target(piece), names.find_playbook(piece)
+        target = names.find_target(piece)
+        playbook = names.find_playbook(piece)
         if "=" in piece and index > 0 and not words[index - 1].endswith(","):
             _add_parameter(params, piece)
         elif playbook and (targets or not target):
@@ -219,7 +222,10 @@ def _check_sweep_action(name: str, action: str) -> str:
     verb, _, rest = action.partition(" ")
     verb = verb.lower()
     if verb not in ("now", "pause", "resume"):
-        message = f'unknown sweep action "{verb}"' if verb else f"no action given for sweep {name}"
+        if verb:
+            message = f'unknown sweep action "{verb}"'
+        else:
+            message = f"no action given for sweep {name}"
         raise UsageError(f"{message}")
     if verb != "pause":
         if rest.strip():

@@ -5,8 +5,10 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from itertools import chain
 
-BOT_PREFIX, APP_PREFIX = "xoxb-", "xapp-"
-BOT_TOKEN, APP_TOKEN = f"the bot token ({BOT_PREFIX}…)", f"the app-level token ({APP_PREFIX}…)"
+BOT_PREFIX = "xoxb-"
+APP_PREFIX = "xapp-"
+BOT_TOKEN = f"the bot token ({BOT_PREFIX}…)"
+APP_TOKEN = f"the app-level token ({APP_PREFIX}…)"
 COPY_ADVICE: Mapping[str, str] = {
     BOT_PREFIX: f"copy the Bot User OAuth Token ({BOT_PREFIX}…) from the app's OAuth & Permissions page",
     APP_PREFIX: f"copy an app-level token ({APP_PREFIX}…) with the scope connections:write from Basic Information",

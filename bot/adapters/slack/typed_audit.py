@@ -40,7 +40,8 @@ def read_audit_filters(words: Sequence[str], names: TypedNames, usage: str) -> t
             is_prose = last != "by" and not is_time and word.lower() in _RELATIVE_TIMES
             if last in filters or is_prose or (last == "format" and word.lower() != "csv"):
                 raise RequestError(f'unexpected "{sanitize_text(word, 60)}": {usage}')
-            filters[last], label = word.removeprefix("@"), ""
+            filters[last] = word.removeprefix("@")
+            label = ""
     if label:
         raise RequestError(f'"{label}" needs a value: {usage}')
     return ",".join(hosts) or names.thread.target, filters

@@ -82,7 +82,8 @@ def parse_typed_change(
     if place and located.isdisjoint(hosts):  # in "prune web-1 from lb-1", the host to change is lb-1
         raise RequestError(f'unexpected "{sanitize_text(place, 60)}": {syntax.usage}')
     params = {**dict(zip(positional, plain, strict=False)), **params}
-    action, explanation = syntax.action or params.pop("action", ""), " ".join("".join(reason).split())
+    action = syntax.action or params.pop("action", "")
+    explanation = " ".join("".join(reason).split())
     return TypedChange(",".join(hosts) or names.thread.host, action, tuple(params.items()), explanation)
 
 
@@ -94,7 +95,8 @@ def _take_hosts(words: Sequence[str], names: TypedNames, positional: int) -> tup
     last = first + 1
     remaining = sum("=" not in word for word in words) - 1
     while last < len(words) and remaining > positional and names.find_target(words[last]):
-        last, remaining = last + 1, remaining - 1
+        last = last + 1
+        remaining = remaining - 1
     return [names.find_target(word) for word in words[first:last]], [*words[:first], *words[last:]]
 
 

@@ -26,7 +26,8 @@ class AmbiguousCommand(RequestError):
 
     def __init__(self, message: str, names: Sequence[str], suggestions: Sequence[str]) -> None:
         super().__init__(message)
-        self.names, self.suggestions = tuple(names), tuple(suggestions)
+        self.names = tuple(names)
+        self.suggestions = tuple(suggestions)
 
 
 class UsageError(RequestError):
@@ -66,7 +67,9 @@ class TypedNames:
     ) -> None:
         self.keywords = keywords
         self.hosts = hosts
-        self.targets, self.playbooks, self.thread = dict.fromkeys(targets), playbooks, thread or ThreadSubject()
+        self.targets = dict.fromkeys(targets)
+        self.playbooks = playbooks
+        self.thread = thread or ThreadSubject()
         self._folded = {name.casefold(): name for name in targets}
         self._playbooks = {name.casefold(): name for name in playbooks}
         self._candidates: dict[bool, list[str]] = {}
@@ -74,7 +77,9 @@ class TypedNames:
 
     def find_name(self, typed: str) -> str:
         name = clean_word(typed).casefold()
-        return typed if typed in self.targets else self._folded.get(name) or self._folded.get(name.rstrip(":"), "")
+        if typed in self.targets:
+            return typed
+        return self._folded.get(name) or self._folded.get(name.rstrip(":"), "")
 
     def find_playbook(self, typed: str) -> str:
         return self._playbooks.get(clean_word(typed).casefold(), "")
@@ -120,7 +125,10 @@ class TypedNames:
         """Join a name that was typed or dictated as two words: "node 3"."""
         joined: list[str] = []
         for word in words:
-            full_name = self.find_name(f"{joined[-1]}-{word}") if joined and clean_word(word).isdigit() else ""
+            if joined and clean_word(word).isdigit():
+                full_name = self.find_name(f"{joined[-1]}-{word}")
+            else:
+                full_name = ""
             joined[len(joined) - bool(full_name) :] = [full_name or word]
         return joined
 
@@ -143,7 +151,8 @@ class TypedNames:
         unknown = self.find_unknown(words[number])
         _, close = self.find_close(unknown)
         if not close:
-            shown, hosts = sanitize_text(unknown, 60), ",".join(filter(None, map(self.find_target, words)))
+            shown = sanitize_text(unknown, 60)
+            hosts = ",".join(filter(None, map(self.find_target, words)))
             message = f'"{shown}" is not a command, host or playbook: "help", "hosts" and "playbooks" list them.'
             return AmbiguousCommand(message, (shown,), [hosts] if hosts else [])
         around = (words[:number], words[number + 1 :])

@@ -84,12 +84,15 @@ def split_words(text: str) -> tuple[str, ...] | None:
     """Split a value into words as ssh does, honouring quotes and comments. None if a quote is unterminated."""
     words: list[str] = []
     word: str | None = None
-    quote, escaped = "", False
+    quote = ""
+    escaped = False
     for char, after in zip(text, f"{text[1:]}\0", strict=False):
         if escaped:
-            word, escaped = f"{word}{char}", False
+            word = f"{word}{char}"
+            escaped = False
         elif char == "\\" and after in ("'\"\\" if quote else "'\"\\ "):
-            word, escaped = word or "", True
+            word = word or ""
+            escaped = True
         elif quote:
             word, quote = (word, "") if char == quote else (f"{word}{char}", quote)
         elif char in " \t":
@@ -98,7 +101,8 @@ def split_words(text: str) -> tuple[str, ...] | None:
         elif char == "#" and word is None:
             break
         elif char in "'\"":
-            word, quote = word or "", char
+            word = word or ""
+            quote = char
         else:
             word = f"{word or ''}{char}"
     words += [] if word is None else [word]
@@ -151,7 +155,9 @@ class ClientOptions:
 
     def _canonicalize(self) -> None:
         """Qualify a short host name with the first of the `CanonicalDomains` in which it resolves."""
-        host, domains, dots = self.hostname.lower(), self.get("canonicaldomains"), self.get_text("canonicalizemaxdots")
+        host = self.hostname.lower()
+        domains = self.get("canonicaldomains")
+        dots = self.get_text("canonicalizemaxdots")
         if domains is None or _ABSOLUTE.fullmatch(host) or host.count(".") > (int(dots) if dots.isdecimal() else 1):
             return
         names = [f"{host}.{domain}" for domain in domains.words if domain.lower() != "none"]
@@ -186,8 +192,10 @@ class ClientOptions:
         return self.machine.home + path[1:] if path == "~" or path.startswith("~/") else path
 
     def _tokens(self) -> dict[str, str]:
-        machine, host = self.machine, self.hostname
-        port, user = self.get_text("port") or "22", self.get_text("user") or machine.user
+        machine = self.machine
+        host = self.hostname
+        port = self.get_text("port") or "22"
+        user = self.get_text("user") or machine.user
         return {
             "C": sha1(f"{machine.name}{host}{port}{user}".encode(), usedforsecurity=False).hexdigest(),
             "d": machine.home,
@@ -245,7 +253,8 @@ class ClientOptions:
         matched = bool(words)
         while words:
             name, equals, pattern = words.pop(0).partition("=")
-            negated, name = name.startswith("!"), name.removeprefix("!").lower()
+            negated = name.startswith("!")
+            name = name.removeprefix("!").lower()
             if name in ("canonical", "final"):
                 self._wants_final |= name == "final"
                 hit = self._final

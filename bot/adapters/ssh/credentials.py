@@ -58,7 +58,8 @@ class Credentials:
         agent_keys = await self._list_agent_keys(plan)
         if isinstance(agent_keys, HostFailure):
             return agent_keys
-        offer, last = CredentialOffer(notes=self._check_certificates(plan)), CredentialOffer()
+        offer = CredentialOffer(notes=self._check_certificates(plan))
+        last = CredentialOffer()
         failure: HostFailure | None = None
         rest = list(agent_keys)
         for file in plan.keys:
@@ -105,7 +106,9 @@ class Credentials:
                 del self._agents[plan.agent]
                 reason = f"the SSH agent is not responding: {error}"
         advice = "start ssh-agent with SSH_AUTH_SOCK in netdiag's environment and ssh-add the key, or set key: FILE"
-        return _make_auth_failure(plan.host, reason, advice) if plan.host.agent and not plan.keys else []
+        if plan.host.agent and not plan.keys:
+            return _make_auth_failure(plan.host, reason, advice)
+        return []
 
     def _find_certificates(self, files: Sequence[str], public: bytes) -> list[Any]:
         found = []
@@ -151,7 +154,8 @@ class Credentials:
 
 def _read_validity(certificate: asyncssh.SSHCertificate) -> tuple[int, int]:
     """Read the validity period from an OpenSSH certificate (PROTOCOL.certkeys): asyncssh has no accessor for it."""
-    key, data = certificate.key.public_data, certificate.public_data
+    key = certificate.key.public_data
+    data = certificate.public_data
     key_fields = _skip_string(key)  # the algorithm
     data = _skip_string(_skip_string(data))  # the algorithm and the nonce
     data = data[len(key_fields) + struct.calcsize(">QI") :]  # the key, the serial number and the type
@@ -198,7 +202,10 @@ def _explain_unusable_key(plan: LoginPlan, file: str, identity: _Identity) -> tu
     reason = getattr(error, "strerror", None) or str(error)
     if reason.startswith("Passphrase"):
         reason = "it has a passphrase, and netdiag cannot prompt for it"
-    add = f"ssh-add {file}" if plan.agent else f"start ssh-agent, ssh-add {file}, and give netdiag its SSH_AUTH_SOCK"
+    if plan.agent:
+        add = f"ssh-add {file}"
+    else:
+        add = f"start ssh-agent, ssh-add {file}, and give netdiag its SSH_AUTH_SOCK"
     if identity.public:
         advice = add
     elif isinstance(error, FileNotFoundError) and file.startswith(_SYSTEMD_CREDENTIALS):

@@ -38,7 +38,10 @@ def _intern(text: str) -> str:
 
 
 class ShellDialogue:
-    """Runs one program at a time. The shell is unusable after unexpected output (`has_stray_output`) and at its end (`ended`)."""
+    """Runs one program at a time.
+
+    The shell is unusable after unexpected output (`has_stray_output`) and at its end (`ended`).
+    """
 
     def __init__(self, *, gate: bool = False) -> None:
         self._gate = gate
@@ -120,15 +123,16 @@ class ShellDialogue:
     ) -> OutputFrame:
         """Run a program. If the shell ends first, the frame is not `over`.
 
-        Raises TimeoutError at the time `until`, and if the program prints nothing for `idle_timeout` seconds. Then, and if
-        this call is cancelled, the dialogue is unusable: the program may still be running.
+        Raises TimeoutError at the time `until`, and if the program prints nothing for `idle_timeout` seconds. Then, and
+        if this call is cancelled, the dialogue is unusable: the program may still be running.
         """
         nonce = os.urandom(16).hex()
         self._frame = frame = OutputFrame(nonce, max_bytes, banner_bytes)
         self._stderr_bytes = 0
         self.sent = True
         split_at = program.find(CACHE_MARKER, 0, _MAX_PREFIX_LENGTH)
-        rest, name = program[split_at:] if split_at >= 0 else "", ""
+        rest = program[split_at:] if split_at >= 0 else ""
+        name = ""
         self.uploaded = False
         if rest:
             name = self._find_cached(rest) or self._upload(write, rest, nonce)
@@ -167,7 +171,8 @@ class ShellDialogue:
 
     async def _wait(self, until: float, quiet_until: float) -> None:
         """Wait for the end of the output or the next deadline check. Raises TimeoutError if it is already due."""
-        now, last = monotonic(), min(until, quiet_until)
+        now = monotonic()
+        last = min(until, quiet_until)
         if now >= last:
             self.hung = now < until
             raise TimeoutError

@@ -74,7 +74,10 @@ def _quote(text: str) -> str:
 
 
 class OutputFrame:
-    """Collects a program's output until it is `finished`. Up to `banner_bytes` bytes from login scripts may precede it."""
+    """Collects a program's output until it is `finished`.
+
+    Up to `banner_bytes` bytes from login scripts may precede it.
+    """
 
     finished = False
 
@@ -114,7 +117,9 @@ class OutputFrame:
     def partial_stdout(self) -> bytes:
         if self.finished:
             return self.stdout
-        return bytes(self._data[self._start : self._start + self._max]) if self._start >= 0 else b""
+        if self._start >= 0:
+            return bytes(self._data[self._start : self._start + self._max])
+        return b""
 
     def _find_start(self, before: int) -> bool:
         at = self._data.find(self._begin, max(0, before - len(self._begin)), self._banner_bytes + len(self._begin))
@@ -139,7 +144,8 @@ class OutputFrame:
         elif after:
             self._fail(FrameError.STRAY_AFTER)
         else:
-            self.status, self.finished = int(digits), True
+            self.status = int(digits)
+            self.finished = True
 
     def _fail(self, error: FrameError) -> None:
         if self.error is not None:
@@ -147,4 +153,6 @@ class OutputFrame:
         if not self.stdout and self._start >= 0:
             self.stdout = bytes(self._data[self._start : self._start + self._max])
         self.stdout = self.stdout[: self._max]
-        self.status, self.error, self.finished = None, error, True
+        self.status = None
+        self.error = error
+        self.finished = True

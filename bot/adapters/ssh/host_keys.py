@@ -57,7 +57,8 @@ class HostKeyReader(RemoteShell):
         recorder = LoginRecorder(key_scan_only=True)
         async with self._logins.acquire():
             failure = await log_in(plan.host, trust, [], tunnel, plan=plan, recorder=recorder)
-        key, name = recorder.key, plan.alias or format_known_hosts_name(plan.host)
+        key = recorder.key
+        name = plan.alias or format_known_hosts_name(plan.host)
         if key is None:
             assert isinstance(failure, HostFailure)
             return failure

@@ -67,7 +67,8 @@ def list_files(
     )
     scripts = {"hello": HELLO, "greet": 'echo "netdiag-hello $1"', "preflight": PREFLIGHT, **SCRIPTS}
     variants = (*probes.catalog().values(), EVERY_LISTENER, RARE_FAILURES, IDLE_LOGS, widen_probe(""))
-    library, targets = list_library_files(layout), read_script(requests.__name__, "targets.sh")
+    library = list_library_files(layout)
+    targets = read_script(requests.__name__, "targets.sh")
     return {
         "gate": f"#!/bin/sh\n{gate}",
         "gate.awk": WORD_FUNCTIONS + read_script(requests.__name__, "gate.awk"),

@@ -104,7 +104,8 @@ class LocalShell:
         if uid is None:
             process.kill()
             return _make_failure(FailureCause.PROTOCOL, f"{host.name}: sh is not responding on this machine")
-        frame, timed_out = None, False
+        frame = None
+        timed_out = False
         try:
             frame = await process.dialogue.run(
                 process.write, program, max_bytes=max_bytes, until=until, idle_timeout=silence

@@ -142,11 +142,13 @@ async def log_in(
     """Open a connection, directly or through `tunnel` or the plan's proxy. `offered` names the keys in errors."""
     recorder = recorder or LoginRecorder()
     options = _build_options(host, trust, pairs, recorder)
-    timeout_seconds, family = _CONNECT_TIMEOUT, socket.AF_UNSPEC
+    timeout_seconds = _CONNECT_TIMEOUT
+    family = socket.AF_UNSPEC
     try:
         if plan is not None:
             options |= _build_chosen_options(plan)
-            options["server_host_key_algs"] += _LEGACY_KEY_TYPES if _accepts_old_keys(plan.options) else ()
+            if _accepts_old_keys(plan.options):
+                options["server_host_key_algs"] += _LEGACY_KEY_TYPES
             timeout_seconds = _parse_seconds(plan.options.get_text("connecttimeout")) or timeout_seconds
             family = _FAMILIES.get(plan.options.get_text("addressfamily").lower(), family)
             if plan.command:
@@ -282,7 +284,8 @@ def _build_options(host: Host, trust: TrustedKeys, pairs: list[ClientKey], recor
 
 
 def _build_chosen_options(plan: LoginPlan) -> dict[str, Any]:
-    options, chosen = plan.options, dict[str, Any]()
+    options = plan.options
+    chosen = dict[str, Any]()
     for option, (argument, *_) in _ALGORITHMS.items():
         if (configured := options.get_text(option)) and (algorithms := _choose_algorithms(option, configured)):
             chosen[argument] = algorithms

@@ -20,7 +20,8 @@ class SlowLoginError(TimeoutError):
 
 def explain_login_error(error: BaseException, host: Host, trust: TrustedKeys, key_text: str = "") -> HostFailure:
     """The reason and remedy for a login error. `key_text` is the rejected host key, or the keys that were offered."""
-    host_label, detail = f"{host.name} ({format_known_hosts_name(host)})", sanitize_text(str(error))
+    host_label = f"{host.name} ({format_known_hosts_name(host)})"
+    detail = sanitize_text(str(error))
     disconnected = isinstance(error, asyncssh.ConnectionLost | ConnectionResetError)
     cause = FailureCause.UNREACHABLE
     # The first match counts, so special types come before general ones.
@@ -41,7 +42,8 @@ def explain_login_error(error: BaseException, host: Host, trust: TrustedKeys, ke
                 f"check what is delaying logins of {host.user}: PAM, LDAP, the home directory, DNS (UseDNS), or load"
             )
         case _ if isinstance(error, TimeoutError) or (disconnected and "timeout" in str(error).lower()):
-            cause, reason = FailureCause.TIMEOUT, f"{host_label} is not responding: connection timed out"
+            cause = FailureCause.TIMEOUT
+            reason = f"{host_label} is not responding: connection timed out"
             advice = "check that the host is up and that no firewall drops the port"
         case _ if disconnected:
             reason = f"{host_label} closed the connection during login: {detail}"

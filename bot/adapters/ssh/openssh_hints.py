@@ -25,13 +25,19 @@ def compare_with_ssh(
     offer: CredentialOffer | None = None,
     auth_method: str = "",
 ) -> HostFailure:
-    """Add what `ssh` would have done differently. `auth_method` is the method that the host offered after all keys failed."""
+    """Add what `ssh` would have done differently.
+
+    `auth_method` is the method that the host offered after all keys failed.
+    """
     suggestions: list[str] = []
     if failure.cause is FailureCause.HOST_KEY_UNKNOWN:
         suggestions += _find_known_key(plan, known_hosts)
     elif failure.cause is FailureCause.AUTH:
         suggestions += _find_other_login(plan, offer or CredentialOffer(), auth_method)
-    advice = f"{'; or '.join(suggestions)}. Otherwise {failure.remedy}" if suggestions else failure.remedy
+    if suggestions:
+        advice = f"{'; or '.join(suggestions)}. Otherwise {failure.remedy}"
+    else:
+        advice = failure.remedy
     notes = [*plan.ignored, *(_find_differences(plan, failure.cause, auth_method) if not suggestions else ())]
     if not suggestions and not notes:
         return failure
@@ -47,7 +53,8 @@ def _find_known_key(plan: LoginPlan, known_hosts: KnownHosts) -> Iterator[str]:
 
 
 def _find_other_login(plan: LoginPlan, offer: CredentialOffer, auth_method: str) -> Iterator[str]:
-    host, machine = plan.host, plan.options.machine
+    host = plan.host
+    machine = plan.options.machine
     yield from offer.notes
     if plan.sources.get("user") == DEFAULT and host.user != machine.user:
         yield f"`ssh` would log in as {machine.user}: if that is right, set user: {machine.user} in the inventory"
@@ -57,7 +64,8 @@ def _find_other_login(plan: LoginPlan, offer: CredentialOffer, auth_method: str)
 
 
 def _find_differences(plan: LoginPlan, cause: FailureCause, auth_method: str) -> Iterator[str]:
-    options, machine = plan.options, plan.options.machine
+    options = plan.options
+    machine = plan.options.machine
     if cause is FailureCause.HOST_KEY_UNKNOWN:
         checking = options.get("stricthostkeychecking")
         if checking is not None and checking.text.lower() in _AUTO_ACCEPT_MODES:

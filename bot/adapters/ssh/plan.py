@@ -201,7 +201,8 @@ class LoginPlanner:
 
         A project's configuration often names itself, as in `ProxyCommand ssh -F ssh.cfg -W %h:%p bastion`.
         """
-        host_config, config = _parse_arguments(host_arguments).config, _parse_arguments(arguments).config
+        host_config = _parse_arguments(host_arguments).config
+        config = _parse_arguments(arguments).config
         if host_config is None or config is None:
             return config or host_config
         sibling = os.path.join(os.path.dirname(host_config), config)
@@ -272,7 +273,10 @@ class LoginPlanner:
             ("globalknownhostsfile", _SYSTEM_KNOWN_HOSTS),
         ):
             value = options.get(option)
-            chosen = [options.expand_file(word) for word in value.words if word not in _NO_FILE] if value else []
+            if value:
+                chosen = [options.expand_file(word) for word in value.words if word not in _NO_FILE]
+            else:
+                chosen = []
             if value and chosen:
                 sources.setdefault("known_hosts", value.location)
             files += chosen or defaults
@@ -285,7 +289,12 @@ class LoginPlanner:
         value = options.get("proxycommand") or options.get("proxyjump")
         text = value.text if value and value.text.lower() != "none" else ""
         is_command = bool(text) and options.get("proxycommand") is not None
-        through = parse_jump_command(text) if is_command else JumpCommand(text, "") if text else None
+        if is_command:
+            through = parse_jump_command(text)
+        elif text:
+            through = JumpCommand(text, "")
+        else:
+            through = None
         if host.jump:
             sources["jump"] = INVENTORY
             return through if through and through.destination == host.jump else JumpCommand(host.jump, ""), ""

@@ -104,7 +104,9 @@ class _HostLink:
     def drop(self) -> None:
         if self.connection is not None:
             self.connection.abort()
-        self.connection, self.channel, self.aborted_channels = None, None, 0
+        self.connection = None
+        self.channel = None
+        self.aborted_channels = 0
 
 
 class RemoteShell:
@@ -233,7 +235,9 @@ class RemoteShell:
 
     def _resume_timers(self) -> None:
         """Watch all connections and programs again, closely where a program still runs."""
-        suspended, self._suspended, self._resume_at = self._suspended, {}, 0.0
+        suspended = self._suspended
+        self._suspended = {}
+        self._resume_at = 0.0
         for dialogue in suspended.values():
             dialogue.check()
         for link, dialogue in suspended.items():
@@ -264,7 +268,9 @@ class RemoteShell:
                 return HostFailure(
                     cause=FailureCause.TIMEOUT,
                     reason=f"{link.host.name} accepted the login, but no shell started within {_SHELL_TIMEOUT:.0f} s",
-                    remedy=f"look for hung processes: {FIND_HUNG_COMMAND}. LDAP or NFS may be blocking sudo or the login",
+                    remedy=(
+                        f"look for hung processes: {FIND_HUNG_COMMAND}. LDAP or NFS may be blocking sudo or the login"
+                    ),
                 )
             except (OSError, asyncssh.Error) as error:
                 failure = _explain_missing_session(
@@ -281,7 +287,10 @@ class RemoteShell:
     async def _open_connection(
         self, host: Host, dependents: tuple[LoginPlan, ...] = ()
     ) -> asyncssh.SSHClientConnection | HostFailure:
-        """Log in as the plan says. `dependents` are the logins that need this host as a jump host, the last one first."""
+        """Log in as the plan says.
+
+        `dependents` are the logins that need this host as a jump host, the last one first.
+        """
         target_plan = dependents[0] if dependents and host.name not in self.inventory.hosts else None
         if self._planner.may_block or "canonical" in host.ssh_args.lower():
             plan = await asyncio.to_thread(self._planner.plan, host, target_plan=target_plan)
@@ -331,7 +340,8 @@ class RemoteShell:
         self, plan: LoginPlan, dependents: tuple[LoginPlan, ...]
     ) -> asyncssh.SSHClientConnection | HostFailure:
         """The connection to the jump host. All hosts behind it share it, and no program runs on it."""
-        name, listed_hosts = plan.host.name, self._get_listed_hosts()
+        name = plan.host.name
+        listed_hosts = self._get_listed_hosts()
         try:
             jump = self._planner.plan_jump_host(plan, listed_hosts)
         except ValueError as error:
@@ -361,10 +371,12 @@ async def _run_program(
     link: _HostLink, program: str, *, until: float, max_bytes: int, idle_timeout: float, trips: int
 ) -> ProgramOutput:
     """Send the program and read its answer. From here on the program may have run, even if this fails."""
-    channel, connection = link.channel, link.connection
+    channel = link.channel
+    connection = link.connection
     assert channel is not None
     assert connection is not None
-    timed_out, frame = False, None
+    timed_out = False
+    frame = None
     try:
         frame = await channel.dialogue.run(
             channel.write, program, max_bytes=max_bytes, until=until, idle_timeout=idle_timeout

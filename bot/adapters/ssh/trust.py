@@ -18,7 +18,8 @@ from bot.core.hosts.host import FailureCause, Host, HostFailure
 
 SSH_PORT = 22
 _INLINE = ("ssh-", "ecdsa-sha2-", "sk-")
-_AUTHORITY, _REVOKED = "@cert-authority", "@revoked"
+_AUTHORITY = "@cert-authority"
+_REVOKED = "@revoked"
 
 HostKeys = tuple[asyncssh.SSHKey, ...]
 
@@ -115,14 +116,17 @@ class KnownHosts:
         """
         if revoked_keys:
             trust = self.find_trusted(host, sources, alias)
-            return _revoke_keys(trust, host, revoked_keys) if isinstance(trust, TrustedKeys) else trust
+            if isinstance(trust, TrustedKeys):
+                return _revoke_keys(trust, host, revoked_keys)
+            return trust
         if not sources:
             configured = host.known_hosts
             sources = (configured,) if isinstance(configured, str) else configured or ()
         inline = [source for source in sources if source.startswith(_INLINE)]
         if inline:
             return _trust_inline_keys(host, inline)
-        files, missing = [], []
+        files = []
+        missing = []
         for source in sources:
             try:
                 files.append(self._read_cached(source))
@@ -243,7 +247,10 @@ def format_known_hosts_name(host: Host) -> str:
 
 
 def describe_key_check(host: Host, file: str = "", alias: str = "") -> str:
-    configured = host.known_hosts if isinstance(host.known_hosts, str) else next(iter(host.known_hosts or ()), "")
+    if isinstance(host.known_hosts, str):
+        configured = host.known_hosts
+    else:
+        configured = next(iter(host.known_hosts or ()), "")
     file = file or ("" if configured.startswith(_INLINE) else configured) or "known_hosts"
     scan = f"ssh-keyscan -t ed25519 -p {host.port} {host.address}"
     renamed = f"{scan} | sed 's/^[^ ]*/{alias}/'" if alias else scan

@@ -26,7 +26,9 @@ class CheckpointLog:
     """Signs checkpoints and writes them to `heads.log`. Rejects a key that signed none of the `stored` ones."""
 
     def __init__(self, state: Path, keys: SigningKeys, epoch: str, stored: Sequence[ChainHead] = ()) -> None:
-        self._state, self._path, self._epoch = state, state / HEADS_FILE, epoch
+        self._state = state
+        self._path = state / HEADS_FILE
+        self._epoch = epoch
         self._unwritten: list[ChainHead] = []
         self._stored = tuple(stored)
         self.keys = keys
@@ -48,7 +50,9 @@ class CheckpointLog:
         return ConfigError.with_advice(f"{self._state / KEY}: not the key that signed this log", advice)
 
     def sign(self, seq: int, hash_: str) -> ChainHead | None:
-        return None if self.error_message else self.keys.sign(ChainHead(self._epoch, seq, hash_))
+        if self.error_message:
+            return None
+        return self.keys.sign(ChainHead(self._epoch, seq, hash_))
 
     def append(self, head: ChainHead) -> None:
         """Append a checkpoint to `heads.log`. Call this after its entry is committed."""
@@ -77,7 +81,9 @@ class CheckpointLog:
         return ""
 
     def all(self) -> list[ChainHead]:
-        return self._parse_heads(self._path.read_text(errors="replace")) if self._path.exists() else []
+        if self._path.exists():
+            return self._parse_heads(self._path.read_text(errors="replace"))
+        return []
 
     def _parse_heads(self, text: str) -> list[ChainHead]:
         return [head for head in find_anchors(text) if head.epoch == self._epoch]

@@ -63,7 +63,10 @@ async def open_store(state_dir: StateDir, url: str | None, *, create: bool = Tru
     except (SQLAlchemyError, ValueError) as error:
         await engine.dispose()
         sqlite_advice = "it is corrupt or not a netdiag store; restore a backup, or move it away to start a new store"
-        advice = "check NETDIAG_STORE and the permissions of its database user" if url else sqlite_advice
+        if url:
+            advice = "check NETDIAG_STORE and the permissions of its database user"
+        else:
+            advice = sqlite_advice
         kind = Unavailable if url and isinstance(error, DBAPIError) else ConfigError  # server errors may be temporary
         raise kind(f"{location}: the store cannot be used ({describe_database_error(error)}): {advice}") from error
     except ConfigError:
@@ -126,7 +129,9 @@ def read_meta(connection: Connection) -> dict[str, str]:
     if tables.meta.name not in names:
         return {"foreign": ""} if names else {}
     found = connection.execute(select(text("*")).select_from(tables.meta).limit(MAX_META_ROWS))
-    return dict(map(tuple, found)) if [*found.keys()] == ["key", "value"] else {"foreign": ""}
+    if [*found.keys()] == ["key", "value"]:
+        return dict(map(tuple, found))
+    return {"foreign": ""}
 
 
 def create_tables(connection: Connection) -> None:

@@ -24,7 +24,8 @@ from bot.adapters.store.state_dir import DATABASE, HEADS, open_or_create
 from bot.core.audit import ChainHead
 from bot.core.errors import ConfigError
 
-KEY, PUBLIC = "audit.key", "audit.pub"
+KEY = "audit.key"
+PUBLIC = "audit.pub"
 RESTORE_ADVICE = "restore it from a backup"
 NO_KEY = "it is empty or contains no key"
 
@@ -48,7 +49,8 @@ class SigningKeys:
 
 def load_keys(state: Path, *, create: bool = True) -> SigningKeys:
     """Read the key pair. `create` generates keys for a new log and restores a missing public key."""
-    private, public = state / KEY, state / PUBLIC
+    private = state / KEY
+    public = state / PUBLIC
     # Check for the log first: a process that is creating one right now has already written the keys. An empty database
     # file is what a full disk leaves after the first start.
     has_log = any((state / name).exists() and (state / name).stat().st_size for name in (DATABASE, HEADS))

@@ -16,7 +16,9 @@ from pathlib import Path
 from bot.core.errors import ConfigError, Unavailable
 from bot.core.text import sanitize_text
 
-DATABASE, HALT, HEADS = "netdiag.db", "halt", "heads.log"
+DATABASE = "netdiag.db"
+HALT = "halt"
+HEADS = "heads.log"
 SQLITE_SIDE_FILES = (f"{DATABASE}-wal", f"{DATABASE}-shm", f"{DATABASE}-journal")
 """SQLite's side files. A replacement database would mistake them for its own."""
 TRANSIENT_ERRNOS = frozenset(
@@ -38,7 +40,10 @@ class StateDir:
 
     @property
     def halt_reason(self) -> str | None:
-        """The first line of the `halt_reason` file, which stops all changes even without a database. None if it is absent."""
+        """The first line of the `halt_reason` file, which stops all changes even without a database.
+
+        None if it is absent.
+        """
         file = self.path / HALT
         try:
             content = file.read_text(errors="replace").strip()
@@ -124,7 +129,8 @@ def share_database_files(state_dir: StateDir) -> tuple[Sequence[str], str]:
     """Make a database group-writable if its directory was shared later. Returns the changed files and any error."""
     if not state_dir.file & stat.S_IWGRP:
         return (), ""
-    group, done = state_dir.path.stat().st_gid, []
+    group = state_dir.path.stat().st_gid
+    done = []
     for file in (state_dir.database, *(state_dir.path / name for name in SQLITE_SIDE_FILES)):
         try:
             if _share_file(file, group, state_dir.file):
@@ -144,7 +150,8 @@ def _share_file(file: Path, group: int, added: int) -> bool:
     """
     handle = os.open(file, os.O_PATH | os.O_NOFOLLOW)  # closing a regular descriptor would release SQLite's locks
     try:
-        info, opened = os.fstat(handle), f"/proc/self/fd/{handle}"
+        info = os.fstat(handle)
+        opened = f"/proc/self/fd/{handle}"
         mode = stat.S_IMODE(info.st_mode)
         if not stat.S_ISREG(info.st_mode) or info.st_uid != os.geteuid() != 0:
             return False

@@ -50,8 +50,11 @@ class Store:
     def __init__(
         self, opened: OpenedStore, state_dir: StateDir, keys: SigningKeys, clock: Clock, retention: Retention
     ) -> None:
-        self._state_dir, self._clock = state_dir, clock
-        self.epoch, self.schema, self._read_only = opened.epoch, opened.schema, opened.read_only
+        self._state_dir = state_dir
+        self._clock = clock
+        self.epoch = opened.epoch
+        self.schema = opened.schema
+        self._read_only = opened.read_only
         self._transactions = Transactions(opened.engine)
         self._checkpoints = CheckpointLog(state_dir.path, keys, opened.epoch, opened.checkpoints)
         self.history = HistoryStore(self._transactions, retention)
@@ -68,8 +71,9 @@ class Store:
     ) -> Self:
         """Open, create or upgrade the store: `netdiag.db` in the state directory, or the database at `url`.
 
-        If the disk is read-only or the upgrade fails, reads work and writes raise StoreUnavailable. If the signing key is
-        missing or wrong, only changes are blocked (`unsigned_reason`). Raises the errors of `open_store`, and StoreUnavailable.
+        If the disk is read-only or the upgrade fails, reads work and writes raise StoreUnavailable. If the signing key
+        is missing or wrong, only changes are blocked (`unsigned_reason`). Raises the errors of `open_store`, and
+        StoreUnavailable.
         """
         exists = url is None and has_store(state)
         if not (exists or create or url):
@@ -99,7 +103,8 @@ class Store:
     ) -> Self:
         """A placeholder that raises StoreUnavailable(`reason`) until `replace_with`. The `halt` file still applies."""
         engine = connect_database(url or sqlite_url(state / DATABASE))  # connects lazily
-        no_keys, state_dir = SigningKeys(b"", None), StateDir(state, 0o600)
+        no_keys = SigningKeys(b"", None)
+        state_dir = StateDir(state, 0o600)
         store = cls(OpenedStore(engine, "", tables.SCHEMA), state_dir, no_keys, clock, retention or Retention())
         store._transactions.unavailable_reason = reason
         return store
@@ -119,11 +124,10 @@ class Store:
     @property
     def reopen_reason(self) -> str:
         """The reason the store must be reopened before it can be written, or ""."""
-        frozen = (
-            f"{self._state_dir.path}: the disk could not be written when the store was opened"
-            if self._read_only
-            else ""
-        )
+        if self._read_only:
+            frozen = f"{self._state_dir.path}: the disk could not be written when the store was opened"
+        else:
+            frozen = ""
         return self._transactions.unavailable_reason or self._transactions.outdated_reason or frozen
 
     @classmethod
@@ -202,7 +206,10 @@ class Store:
             row = await rows.fetch_first(connection, exact)
             if row is not None:
                 return rows.parse_record(row)
-            found = await rows.fetch_all(connection, by_prefix) if len(change) >= ID_PREFIX_LENGTH else []
+            if len(change) >= ID_PREFIX_LENGTH:
+                found = await rows.fetch_all(connection, by_prefix)
+            else:
+                found = []
             return rows.parse_record(found[0]) if len(found) == 1 else None
 
     async def list(
@@ -298,7 +305,9 @@ class Store:
     async def head(self) -> ChainHead | None:
         async with self._transactions.read() as connection:
             row = await rows.fetch_first(connection, select(tables.heads).order_by(tables.heads.c.seq.desc()).limit(1))
-            return None if row is None else ChainHead(self.epoch, row["seq"], row["hash"], row["signature"])
+            if row is None:
+                return None
+            return ChainHead(self.epoch, row["seq"], row["hash"], row["signature"])
 
     async def verify(
         self, anchors: Sequence[ChainHead] = (), *, first: int = 1, key: bytes | None = None

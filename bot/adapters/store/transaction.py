@@ -23,7 +23,8 @@ SETTLED_STATES = FINAL_STATES | {ChangeState.UNKNOWN}
 _TAIL = select(tables.tail).where(tables.tail.c.id == 1).with_for_update()
 _MOVE_TAIL = update(tables.tail).where(tables.tail.c.id == 1)
 _HASH = select(tables.audit.c.hash).where(tables.audit.c.seq == bindparam("entry"))
-_ADD_ENTRIES, _ADD_HEAD = insert(tables.audit), insert(tables.heads)
+_ADD_ENTRIES = insert(tables.audit)
+_ADD_HEAD = insert(tables.heads)
 _RECORD = (
     select(tables.changes, tables.audit.c.body)
     .outerjoin_from(tables.changes, tables.audit, tables.audit.c.seq == tables.changes.c.entry)
@@ -57,12 +58,18 @@ class WriteTransaction:
         return self._tail
 
     async def record(self, change: str) -> ChangeRecord:
-        """The stored record. Raises KeyError if it is missing, StoreUnavailable if it differs from its hash in the log."""
+        """The stored record.
+
+        Raises KeyError if it is missing, StoreUnavailable if it differs from its hash in the log.
+        """
         await self.lock()
         row = await rows.fetch_first(self.connection, _RECORD, {"change": change})
         if row is None:
             raise KeyError(change)
-        logged = json.loads(row["body"])["data"].get("record") if row["body"] is not None else None
+        if row["body"] is not None:
+            logged = json.loads(row["body"])["data"].get("record")
+        else:
+            logged = None
         record = rows.parse_record(row)
         columns = (record.change.id, record.change.host, record.state)
         if logged != rows.hash_record(row["record"]) or columns != (row["id"], row["host"], row["state"]):
@@ -116,7 +123,8 @@ class WriteTransaction:
             for entry, event in zip(entries, events, strict=True)
         ]
         await self.connection.execute(_ADD_ENTRIES, values)
-        last, serial = entries[-1], end["serial"] + 1
+        last = entries[-1]
+        serial = end["serial"] + 1
         fields = {"seq": last.seq, "hash": last.hash, "serial": serial}
         await self.connection.execute(_MOVE_TAIL, fields)
         self._tail = {**end, **fields}

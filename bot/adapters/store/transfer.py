@@ -55,10 +55,14 @@ async def move_store(state: Path, url: str | None, target: str | None, on_progre
     use, the target is not empty, or the log fails verification.
     """
     state_dir = prepare_state_dir(state)
-    location = f"SQLite in {state}" if target is None else name_database(connect_database(target))
-    temp_file = (
-        None if target or has_active_store(state) else state_dir.database.with_name(f"{state_dir.database.name}.moving")
-    )
+    if target is None:
+        location = f"SQLite in {state}"
+    else:
+        location = name_database(connect_database(target))
+    if target or has_active_store(state):
+        temp_file = None
+    else:
+        temp_file = state_dir.database.with_name(f"{state_dir.database.name}.moving")
     if temp_file is not None:
         temp_file.unlink(missing_ok=True)
         os.close(open_or_create(temp_file, os.O_RDWR, state_dir.file))
@@ -181,7 +185,8 @@ async def _copy_rows(
     """Create the tables and copy every row. Raises ConfigError if the row counts differ afterwards."""
     row_counts = await _count_all(source)
     await copy.run_sync(create_tables)
-    done, total = 0, sum(row_counts.values())
+    done = 0
+    total = sum(row_counts.values())
     for part in row_counts:
         # Copy times as raw integers, which avoids converting them.
         plain = table(part.name, *(column(c.name, c.type.impl if isinstance(c.type, Time) else c.type) for c in part.c))

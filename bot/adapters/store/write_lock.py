@@ -33,7 +33,8 @@ class WriteLock:
     """Admits one writer at a time, preferring those that a user is waiting for."""
 
     def __init__(self) -> None:
-        self._locked, self._streak = False, 0
+        self._locked = False
+        self._streak = 0
         self._waiting: Mapping[bool, deque[asyncio.Future[None]]] = {True: deque(), False: deque()}
 
     @asynccontextmanager
@@ -95,11 +96,17 @@ def _keep_cancellation() -> Iterator[None]:
 
 
 class Transactions:
-    """Transactions on one engine. `outdated_reason`, `unavailable_reason` and `read_only` record why writes or reads are refused."""
+    """Transactions on one engine.
+
+    `outdated_reason`, `unavailable_reason` and `read_only` record why writes or reads are refused.
+    """
 
     def __init__(self, engine: AsyncEngine) -> None:
-        self.engine, self._reading = engine, engine.execution_options(**READ_OPTIONS)
-        self.outdated_reason, self.unavailable_reason, self.read_only = "", "", False
+        self.engine = engine
+        self._reading = engine.execution_options(**READ_OPTIONS)
+        self.outdated_reason = ""
+        self.unavailable_reason = ""
+        self.read_only = False
         self._lock = WriteLock()
 
     def replace_with(self, other: "Transactions") -> None:
@@ -118,7 +125,10 @@ class Transactions:
 
     @asynccontextmanager
     async def write(self, consequence: str = "") -> AsyncIterator[AsyncConnection]:
-        """A write transaction. It has priority over long computations, as it blocks all writers. Raises StoreUnavailable."""
+        """A write transaction.
+
+        It has priority over long computations, as it blocks all writers. Raises StoreUnavailable.
+        """
         self.check_writable(consequence)
         try:
             async with self._lock.hold():

@@ -151,7 +151,8 @@ async def _with_timeout() -> AsyncIterator[None]:
 @asynccontextmanager
 async def open_database(url: str, *, create: bool = False) -> AsyncIterator[WorkerDatabase | None]:
     """Connect, yielding None if no worker has ever run and `create` is false. Raises Unavailable on any outage."""
-    conninfo, redacted = _convert_url(parse_store_url(url)), redact_url(url)
+    conninfo = _convert_url(parse_store_url(url))
+    redacted = redact_url(url)
     try:
         async with await AsyncConnection.connect(conninfo) as connection:
             exists = await _find_or_create(connection, create=create)

@@ -101,8 +101,12 @@ class Workers:
 
 class _RunLeader:
     def __init__(self, workers: Workers, template: Batch, hosts: Mapping[str, Host], on_visit: OnVisit) -> None:
-        self._workers, self._template, self._hosts, self._on_visit = workers, template, hosts, on_visit
-        self._inventory, self._size = pin_inventory(workers.inventory), workers.batch
+        self._workers = workers
+        self._template = template
+        self._hosts = hosts
+        self._on_visit = on_visit
+        self._inventory = pin_inventory(workers.inventory)
+        self._size = workers.batch
         self._leader_id = secrets.token_hex(8)
         self.completed: set[str] = set()
         self.started = False
@@ -119,7 +123,8 @@ class _RunLeader:
         """
         await database.delete_stale()
         await self._take_results(database, tasks)  # left by a previous leader of this run
-        workers, hosts = await self._find_workers(database), self._hosts.keys() - self.completed
+        workers = await self._find_workers(database)
+        hosts = self._hosts.keys() - self.completed
         if not workers:
             if self.started:
                 raise Unavailable("no worker has reconnected yet")

@@ -51,7 +51,8 @@ def decode_result(
     except zlib.error as error:
         raise ValueError(str(error)) from None
     report = HostReport.model_validate_json(diagnosis)
-    decoded, lines = json.loads(visit), iter(facts)
+    decoded = json.loads(visit)
+    lines = iter(facts)
     outcomes: dict[str, ProbeOutcome] = {}
     for name, outcome in decoded["outcomes"].items():
         if name not in probes:

@@ -55,7 +55,8 @@ async def work(url: str, reader: BatchReader, machine: str) -> None:
 
 class _Session:
     def __init__(self, database: WorkerDatabase, reader: BatchReader) -> None:
-        self._database, self._reader = database, reader
+        self._database = database
+        self._reader = reader
         self._ready: dict[str, dict[str, bytes | None]] = defaultdict(dict)
         self._stored = asyncio.Event()
         """Set once the currently buffered results are stored."""
@@ -97,8 +98,10 @@ class _Session:
             await self.flush()
 
     async def flush(self) -> None:
-        ready, self._ready = self._ready, defaultdict(dict)
-        stored, self._stored = self._stored, asyncio.Event()
+        ready = self._ready
+        self._ready = defaultdict(dict)
+        stored = self._stored
+        self._stored = asyncio.Event()
         for run, answers in ready.items():
             await self._database.store_results(run, answers)
         stored.set()

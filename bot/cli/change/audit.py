@@ -64,7 +64,10 @@ def _read_rows(
     limit: int = 0,
 ) -> list[Row]:
     """The entries from `first` on, at most `limit` (0: all). `change_id` keeps those that may concern that change."""
-    needles = tuple(text.encode() for text in (change_id, "PolicyText")) if change_id else (b"",)
+    if change_id:
+        needles = tuple(text.encode() for text in (change_id, "PolicyText"))
+    else:
+        needles = (b"",)
 
     async def work() -> list[AuditEntry]:
         from bot.app import open_audit_log, terminal_actor  # noqa: PLC0415
@@ -73,7 +76,8 @@ def _read_rows(
             found = []
             async with aclosing(log.store.entries(first=first)) as entries:  # type: ignore[type-var]
                 async for entry in entries:
-                    found += [entry] if any(text in entry.body for text in needles) else []
+                    if any(text in entry.body for text in needles):
+                        found.append(entry)
                     if 0 < limit == len(found):
                         break
             terminal.warn_unlogged(await log.log_read(terminal_actor(), f"audit from {first}"))
@@ -192,7 +196,9 @@ def _read_body(entry: AuditEntry) -> dict[str, Any]:
         body = json.loads(entry.body)
     except ValueError:
         body = entry.body.decode(errors="replace")
-    return body if isinstance(body, dict) else {"kind": "(damaged)", "data": {"body": body}}
+    if isinstance(body, dict):
+        return body
+    return {"kind": "(damaged)", "data": {"body": body}}
 
 
 def _read_event(body: dict[str, Any]) -> AuditEvent:
@@ -256,7 +262,8 @@ def _find_change_rows(rows: Sequence[Row], change: str) -> list[Row]:
 
 def _print_entry(entry: AuditEntry, body: dict[str, Any]) -> None:
     """Print an entry in full. Its texts are indented, so that none can pass for the heading of another entry."""
-    out, event = terminal.stdout(), _read_event(body)
+    out = terminal.stdout()
+    event = _read_event(body)
     heading = f"{entry.seq}  {format_stored_time(event.at)}  {event.kind}  {event.actor}  {event.change or ''}"
     out.print(Text(sanitize_text(heading.rstrip(), 600), style="bold"))
     grid = terminal.Table.grid(padding=(0, 2))

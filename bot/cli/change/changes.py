@@ -223,7 +223,10 @@ def _confirm_approval(change: str, **paths: Any) -> str:
         return record.change.id
     _show_plan(record)
     remaining = decision.record.people - len(decision.record.votes)
-    when = f"It will run after {format_count(remaining, 'more approval')}." if remaining else "It will run immediately."
+    if remaining:
+        when = f"It will run after {format_count(remaining, 'more approval')}."
+    else:
+        when = "It will run immediately."
     if halted:
         when = f"It will be on hold, because all changes are stopped: {humanize_timestamps(halted, terminal.today())}."
     if not terminal.confirm(f"{when} Approve?"):
@@ -322,7 +325,8 @@ def _report_result(
 
 
 def _change_document(status: ChangeStatus) -> dict[str, object]:
-    record, change = status.record, status.record.change
+    record = status.record
+    change = status.record.change
     return {
         "change": change.id,
         "state": record.state,

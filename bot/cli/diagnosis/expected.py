@@ -98,6 +98,9 @@ def _print_expected(entries: Sequence[Silence], output: Format) -> None:
         return
     table = terminal.create_table("id", "hosts", "finding", "since", "owner", "reason")
     for entry in entries:
-        since = "removed" if entry.ended is not None else format_utc(entry.begun, terminal.today())
+        if entry.ended is not None:
+            since = "removed"
+        else:
+            since = format_utc(entry.begun, terminal.today())
         table.add_row(entry.id, entry.hosts, entry.findings, since, format_actor(entry.owner), entry.why)
     terminal.stdout().print(table if entries else "no expected findings")

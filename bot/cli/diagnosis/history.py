@@ -83,7 +83,8 @@ def history(
             hosts = select_hosts(app.inventory, target)
             if picture is not None and len(hosts) > 1:
                 raise RequestError(f"--picture takes one host, but {sanitize_text(target)} matches {len(hosts)}")
-            now, names = app.clock.now(), titles_by_measure(app.operations.playbooks.values())
+            now = app.clock.now()
+            names = titles_by_measure(app.operations.playbooks.values())
             found = [
                 await load_host_history(app.fault_history.history, host.name, now - lookback, now, names)
                 for host in hosts
@@ -148,7 +149,10 @@ def _fault_line(fault: Fault) -> Text:
     now = terminal.today()
     outcome = "no longer checked" if fault.stage is FaultStage.UNTRACKED else "resolved"
     ended_period = f"{format_utc(fault.since, now)} to {format_utc(fault.last, now)}, {outcome}"
-    period = ended_period if fault.stage in ENDED_STAGES else f"since {format_utc(fault.since, now)}"
+    if fault.stage in ENDED_STAGES:
+        period = ended_period
+    else:
+        period = f"since {format_utc(fault.since, now)}"
     repeats = f", {fault.times} times" if fault.times > 1 else ""
     text = sanitize_text(fault.harm or fault.summary, 300)
     return Text.assemble(format_status(fault.severity, text), (f"  {fault.id}", "dim"), f"  {period}{repeats}")

@@ -103,7 +103,10 @@ def check(
             line = Text.assemble((f"✖ {result.cause}", "red"), "  ", (name, "bold"), f": {result.reason}")
             failed += [line, terminal.indent_lines(Text(f"→ {result.remedy}"))]
             continue
-        root = Text("yes", style="green") if result.root else Text(sanitize_text(result.root_reason, 80), style="red")
+        if result.root:
+            root = Text("yes", style="green")
+        else:
+            root = Text(sanitize_text(result.root_reason, 80), style="red")
         table.add_row(
             name, Text("✔ ok", style="green"), result.host_key, root, " ".join(result.missing_tools) or "none",
             f"{result.clock_skew:+.2f} s", f"{result.cold * 1000:.0f} ms", f"{result.warm * 1000:.0f} ms",

@@ -49,7 +49,8 @@ def show_facts(
     """
     full_catalog = make_catalog(probes.catalog(), read_fact_examples())
     if not words:
-        selection, rendered = full_catalog, render_overview(full_catalog)
+        selection = full_catalog
+        rendered = render_overview(full_catalog)
     elif len(words) == 1 and words[0] in probes.catalog():
         selection = choose_probe(full_catalog, words[0])
         rendered = render_probe(selection)

@@ -138,7 +138,8 @@ def check_cases(
 
     Example: netdiag playbooks test ./playbooks
     """
-    out, directories = terminal.stdout(), _choose_directories(directory)
+    out = terminal.stdout()
+    directories = _choose_directories(directory)
     failures = 0
     results = run_cases(directories, probes.catalog(), actions.catalog())
     _print_notes(directories)

@@ -56,7 +56,8 @@ def runbooks(
     if isinstance(snapshot, HostFailure):
         terminal.print_error(f"{host}: {snapshot.reason}\n{snapshot.remedy}")
         raise typer.Exit(EXIT_UNUSABLE)
-    checks, scripts = snapshot.facts("checks"), snapshot.facts("scripts")
+    checks = snapshot.facts("checks")
+    scripts = snapshot.facts("scripts")
     if not isinstance(checks, ChecksFacts) or not isinstance(scripts, ScriptsFacts):
         reason = next(
             (item.reason for item in (checks, scripts) if isinstance(item, Unknown)), "a plugin hides its facts"

@@ -99,7 +99,10 @@ def _print_silences(silences: Sequence[Silence], output: Format) -> None:
         return
     table = terminal.create_table("id", "hosts", "findings", "until", "owner", "reason")
     for entry in silences:
-        until = "ended" if entry.ended is not None else format_utc(entry.until, terminal.today())
+        if entry.ended is not None:
+            until = "ended"
+        else:
+            until = format_utc(entry.until, terminal.today())
         table.add_row(entry.id, entry.hosts, entry.findings, until, format_actor(entry.owner), entry.why)
     terminal.stdout().print(table if silences else "no active silences")
 

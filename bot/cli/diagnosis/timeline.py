@@ -69,8 +69,10 @@ def timeline(
 
     async def work() -> Timeline:
         async with open_app(settings, create=False, read_only=True) as app:
-            hosts, now = select_hosts(app.inventory, target), app.clock.now()
-            begin, end = parse_moment(since, now), parse_moment(until, now) if until else None
+            hosts = select_hosts(app.inventory, target)
+            now = app.clock.now()
+            begin = parse_moment(since, now)
+            end = parse_moment(until, now) if until else None
             if begin >= (end or now):
                 raise RequestError("--since must be before --until")
             result = await app.timeline_reader().read(hosts, begin, end)
@@ -112,7 +114,8 @@ def _event_lines(event: TimelineEvent) -> Iterator[RenderableType]:
 
 
 def _marked_line(event: TimelineEvent, description: str, *before: str, finding: str = "") -> RenderableType:
-    line, mark = Table.grid(padding=(0, 1)), event_symbol(event)
+    line = Table.grid(padding=(0, 1))
+    mark = event_symbol(event)
     text = Text(description, style="bold" if mark else "")
     if finding:
         text.append(f"  {sanitize_text(finding)}", style="not bold dim")

@@ -30,9 +30,10 @@ def backup(
     settings = command_settings(state=state)
     result, unlogged = run_coroutine(lambda: back_up_and_log(settings, file.absolute(), include_key=with_key))
     summary = f"{result.size / MEGABYTE:.1f} MB, schema {result.store.schema}, {result.store.entries} log entries"
-    key = (
-        "includes the audit signing key: keep it secret" if result.key else "without audit.key: back that up separately"
-    )
+    if result.key:
+        key = "includes the audit signing key: keep it secret"
+    else:
+        key = "without audit.key: back that up separately"
     terminal.print_line(f"{result.file}: {summary}, {key}")
     terminal.warn_unlogged(unlogged)
 

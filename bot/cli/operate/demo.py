@@ -167,7 +167,8 @@ async def _run_demo(settings: Any, demo_info: dict[str, Any], directory: Path, *
     from bot.app import open_app  # noqa: PLC0415
     from bot.app.serve import run_bot  # noqa: PLC0415
 
-    stop, ready = asyncio.Event(), asyncio.Event()
+    stop = asyncio.Event()
+    ready = asyncio.Event()
     loop = asyncio.get_running_loop()
     for number in (signal.SIGINT, signal.SIGTERM):
         loop.add_signal_handler(number, stop.set)
@@ -213,14 +214,17 @@ def _demo_command(path: str) -> str:
     if os.geteuid() == 0 and os.environ.get("SUDO_USER", "root") != "root":
         return f"sudo {shlex.quote(path)}"
     home = f"{Path.home()}/"
-    return f"~/{shlex.quote(path.removeprefix(home))}" if path.startswith(home) else shlex.quote(path)
+    if path.startswith(home):
+        return f"~/{shlex.quote(path.removeprefix(home))}"
+    return shlex.quote(path)
 
 
 def _ready_message(demo_info: dict[str, Any]) -> RenderableType:
     """The next steps. Commands are outside the panel and unwrapped, so that they can be copied."""
     from netdiag_demo.fleet.replay import format_notice  # noqa: PLC0415
 
-    faulty_host, command = demo_info["sick"], _demo_command(demo_info["command"])
+    faulty_host = demo_info["sick"]
+    command = _demo_command(demo_info["command"])
     sweep = datetime.fromisoformat(demo_info["first_sweep"]).astimezone()
     fix = "Switch to Bob (bottom left), open the thread and approve the fix.\n   Nobody can approve their own request."
     if demo_info["replayed"]:

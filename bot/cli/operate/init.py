@@ -96,7 +96,8 @@ def init(
     from bot.app import init_plan  # noqa: PLC0415
     from bot.cli.file_changes import show_changes, write_changes  # noqa: PLC0415
 
-    config, dialogue = config_directory.get(), Dialogue(yes)
+    config = config_directory.get()
+    dialogue = Dialogue(yes)
     settings = _load_settings(inventory, state, config)
     setup, new = _ask_hosts(dialogue, settings, config, " ".join(hosts or []))
     login, gate = _ask_user(dialogue, setup, new, user, gate=gate)
@@ -166,7 +167,8 @@ def _ask_hosts(
             )
         return setup, new
     hints = ["web-[01:20], db-1, ops@gw-1:2222, or the path of an Ansible inventory"]
-    hints += [f"Enter: the hosts in {default_inventory}, the default Ansible inventory"] if default_inventory else []
+    if default_inventory:
+        hints.append(f"Enter: the hosts in {default_inventory}, the default Ansible inventory")
     return dialogue.answer(None, "Which hosts?", hints, "the hosts as arguments: netdiag init web-1 web-2", read)
 
 
@@ -256,7 +258,10 @@ def _finish(
 
     reachable = [name for name in wanted if name not in missing]
     settings = command_settings(**paths)
-    found = run_coroutine(lambda: check_hosts(settings, select(reachable), lambda *_: None)) if reachable else ()
+    if reachable:
+        found = run_coroutine(lambda: check_hosts(settings, select(reachable), lambda *_: None))
+    else:
+        found = ()
     # A host that rejects the login or does not grant root is not at fault: it has not been set up yet.
     pending = {
         name
@@ -295,7 +300,10 @@ def _write_host_setup(setup: "Setup", listed: Inventory, names: set[str]) -> Seq
     lines = []
     if not any(map(find_public_key, plans)):
         lines += [
-            f"There is no public SSH key here{f' for {KEY_PLACEHOLDER}' * (KEY_PLACEHOLDER in text)}. Create a key pair first:"
+            (
+                f"There is no public SSH key here{f' for {KEY_PLACEHOLDER}' * (KEY_PLACEHOLDER in text)}. "
+                "Create a key pair first:"
+            )
         ]
         lines += ["", "    ssh-keygen -t ed25519 -N ''", ""]
     if not all(plan.host.gate for plan in plans):

@@ -55,7 +55,9 @@ def _name_next_step(origin: str, *, to_sqlite: bool) -> str:
     """The settings change that the migration needs. `origin` is where `store` is currently set, or ""."""
     if origin.startswith("NETDIAG_"):
         return f"unset {origin}" if to_sqlite else f"set {origin} to it"
-    return f"remove `store` from {origin}" if to_sqlite else f"set `store` to it in {origin or SYSTEM_CONFIG_FILE}"
+    if to_sqlite:
+        return f"remove `store` from {origin}"
+    return f"set `store` to it in {origin or SYSTEM_CONFIG_FILE}"
 
 
 def _read_url(target: str | None) -> str | None:

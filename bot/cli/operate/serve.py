@@ -48,7 +48,9 @@ def serve(inventory: InventoryOption = None, playbooks: PlaybooksOption = None, 
     ready = asyncio.Event()
 
     async def work() -> None:
-        stop, reload, had_terminal = asyncio.Event(), asyncio.Event(), _has_terminal()
+        stop = asyncio.Event()
+        reload = asyncio.Event()
+        had_terminal = _has_terminal()
         loop = asyncio.get_running_loop()
         for number in (signal.SIGINT, signal.SIGTERM):
             loop.add_signal_handler(number, stop.set)

@@ -21,7 +21,8 @@ def worker(inventory: InventoryOption = None, playbooks: PlaybooksOption = None)
     settings = command_settings(inventory=inventory, playbooks=playbooks)
 
     async def work() -> None:
-        stop, reload = asyncio.Event(), asyncio.Event()
+        stop = asyncio.Event()
+        reload = asyncio.Event()
         for number, event in ((signal.SIGINT, stop), (signal.SIGTERM, stop), (signal.SIGHUP, reload)):
             asyncio.get_running_loop().add_signal_handler(number, event.set)
         async with asyncio.TaskGroup() as tasks:

@@ -98,17 +98,25 @@ def describe_approval(record: ChangeRecord, policy: Policy) -> str:
     remaining = record.people - len(record.votes)
     if remaining <= 1:
         return f"{name_approvers(record, policy)} can approve"
-    return f"needs {remaining} of {', '.join(approver.name for approver in list_missing_approvers(record, policy)) or 'nobody'}"
+    return (
+        f"needs {remaining} of "
+        f"{', '.join(approver.name for approver in list_missing_approvers(record, policy)) or 'nobody'}"
+    )
 
 
 def _name_requester(record: ChangeRecord) -> str:
-    requester = record.asker if record.asker.startswith("assistant:") else record.change.requester
+    if record.asker.startswith("assistant:"):
+        requester = record.asker
+    else:
+        requester = record.change.requester
     return sanitize_text(format_actor(requester) if ":" in requester else requester)
 
 
 def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
-    change, plan = record.change, record.change.plan
-    host, undo = sanitize_text(change.host), describe_undo(change)
+    change = record.change
+    plan = record.change.plan
+    host = sanitize_text(change.host)
+    undo = describe_undo(change)
     hosts = sanitize_text(describe_change_hosts(change))
     parts: list[RenderableType] = [Text.assemble((hosts, "bold"), (f": {format_title(record)}", "bold"))]
     parts += [indent_lines(Text(sanitize_text(text, 1_000))) for text in (describe_benefit(change), change.say) if text]
@@ -117,7 +125,8 @@ def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
         parts += _command_lines(f"then, {step.plan.risk} risk" if number else f"runs on {host}", step.plan.shown_steps)
         parts += _command_lines("once it is confirmed, to make it persistent", step.plan.lasting)
     for other in change.others:
-        parts += _command_lines(f"then on {other.host}", other.steps) if other.steps != plan.shown_steps else []
+        if other.steps != plan.shown_steps:
+            parts += _command_lines(f"then on {other.host}", other.steps)
     automatic = f"automatic if {host} is unreachable for {change.confirm_within} s"
     rows = (
         ("risk", f"{overall_risk(change)}: {describe_impact(change)}"),
@@ -143,16 +152,23 @@ def _describe_later(later: FollowUp) -> str:
 
 
 def render_details(record: ChangeRecord, now: datetime | None, status: ChangeStatus | None = None) -> RenderableType:
-    change, plan = record.change, record.change.plan
+    change = record.change
+    plan = record.change.plan
     reason = f": {humanize_timestamps(record.reason, now)}" if record.reason else ""
     votes = [
         f"{vote.person}, {format_utc(parse_timestamp(vote.at), now)}{f': {vote.why}' if vote.why else ''}"
         for vote in record.votes
     ]
     later = [line for step in list_steps(change)[1:] for line in _describe_later_step(step)]
-    next_step = f"{record.follow_up} (netdiag changes show {record.follow_up})" if record.follow_up else ""
+    if record.follow_up:
+        next_step = f"{record.follow_up} (netdiag changes show {record.follow_up})"
+    else:
+        next_step = ""
     undo = f"{plan.undo.risk or plan.risk} risk: {plan.undo.impact}" if plan.undo else ""
-    limits = f"does not fix: {plan.undo.not_fixed}" if plan.undo and plan.undo.not_fixed else ""
+    if plan.undo and plan.undo.not_fixed:
+        limits = f"does not fix: {plan.undo.not_fixed}"
+    else:
+        limits = ""
     has_effect = record.effect_note or (record.settled_at and record.state is ChangeState.DONE)
     rows: tuple[tuple[str, str | Sequence[str]], ...] = (
         ("change", change.id),

@@ -50,7 +50,9 @@ def render_digest(digest: Digest, sweep: Sweep) -> RenderableType:
 
 
 def _section(heading: str, lines: Sequence[Text]) -> list[RenderableType]:
-    return [Text(heading, style="bold"), *map(indent_lines, lines), Text("")] if lines else []
+    if lines:
+        return [Text(heading, style="bold"), *map(indent_lines, lines), Text("")]
+    return []
 
 
 def _header_lines(digest: Digest, sweep: Sweep) -> Iterator[RenderableType]:
@@ -91,9 +93,15 @@ def _item_lines(item: DigestItem, now: datetime) -> Iterator[Text]:
         return
     names = format_first_names(hosts, MAX_HOSTS)
     where = hosts[0] if len(hosts) == 1 else f"{format_count(len(hosts), 'host')}: {names}"
-    duration = f", for {format_age(since, now)}" if item.news not in (UpdateKind.NEW, UpdateKind.EVENT) else ""
+    if item.news not in (UpdateKind.NEW, UpdateKind.EVENT):
+        duration = f", for {format_age(since, now)}"
+    else:
+        duration = ""
     duration += _describe_timing(item, now)
-    explains = f", explains {format_count(len(item.explains), 'more finding')}" if item.explains else ""
+    if item.explains:
+        explains = f", explains {format_count(len(item.explains), 'more finding')}"
+    else:
+        explains = ""
     first = item.places[0] if item.places else None
     if first and first.harm:
         yield impact_line(
@@ -142,7 +150,10 @@ def _unknown_lines(unknown_groups: Sequence[UnknownHosts], readable_again: Seque
     mark, style = STATUS_STYLES[Status.UNKNOWN]
     lines = []
     for unknown in sorted(unknown_groups, key=lambda hosts: (not hosts.whole, not hosts.news, -len(hosts.hosts))):
-        label = f"{format_count(len(unknown.hosts), 'host')} not checked" if unknown.whole else "some checks incomplete"
+        if unknown.whole:
+            label = f"{format_count(len(unknown.hosts), 'host')} not checked"
+        else:
+            label = "some checks incomplete"
         hosts = format_first_names([sanitize_text(host, 80) for host in unknown.hosts], MAX_HOSTS)
         text = f"{label}  {hosts}: {sanitize_text(unknown.reason, 300)}"
         lines.append(Text.assemble((f"{mark} ", style), ("new: " if unknown.news else "", "bold"), text))

@@ -33,7 +33,10 @@ def render_findings(findings: Sequence[DoctorFinding], now: datetime | None = No
     lines: list[RenderableType] = []
     printed: set[str] = set()
     for item in shown:
-        deduplicated = replace(item, remedy="", command="") if item.command and item.command in printed else item
+        if item.command and item.command in printed:
+            deduplicated = replace(item, remedy="", command="")
+        else:
+            deduplicated = item
         lines += _render_finding(deduplicated, width, now)
         printed.add(item.command)
     return Group(*lines, Text(), _summarize(findings))

@@ -48,8 +48,8 @@ def render_report(
 ) -> RenderableType:
     """Render the report. `docs_url` is the base URL of the documentation of findings.
 
-    `approvers` describes each change's approvers by id. `requested` are the playbooks that were requested explicitly, so
-    that it is reported if one does not apply.
+    `approvers` describes each change's approvers by id. `requested` are the playbooks that were requested explicitly,
+    so that it is reported if one does not apply.
     """
     approvers_by_change = approvers or {}
     hosts = order.sort_worst_first(report.hosts)
@@ -85,7 +85,10 @@ def render_report(
 def _expected_lines(host: HostReport) -> Iterator[Text]:
     """One line for each entry that matched, even if it covers several findings."""
     for finding in {finding.silence: finding for finding in reversed(host.expected)}.values():
-        text = f"· {sanitize_text(host.host)}: expected: {sanitize_text(finding.harm, 300)} ({sanitize_text(finding.why, 300)})"
+        text = (
+            f"· {sanitize_text(host.host)}: expected: "
+            f"{sanitize_text(finding.harm, 300)} ({sanitize_text(finding.why, 300)})"
+        )
         yield Text(f"{text}  {finding.silence}", style="dim")
 
 
@@ -101,7 +104,10 @@ def _coverage_line(report: Report) -> Iterator[RenderableType]:
 
 def _still_open_line(finding: OpenFinding) -> Text:
     mark, style = STATUS_STYLES[finding.severity]
-    text = f": still open from {format_stored_time(finding.since)}, not checked in this run: {sanitize_text(finding.harm, 300)}  "
+    text = (
+        f": still open from {format_stored_time(finding.since)}, "
+        f"not checked in this run: {sanitize_text(finding.harm, 300)}  "
+    )
     return Text.assemble((f"{mark} ", style), (sanitize_text(finding.host), "bold"), text, (finding.id, "dim"))
 
 
@@ -120,7 +126,9 @@ def _fleet_summary(report: Report) -> Iterator[RenderableType]:
 def _cause_line(cause: RootCause) -> Text:
     where = _format_hosts(cause.hosts) + (f" ({cause.places} places)" if cause.places > len(cause.hosts) else "")
     line = impact_line(cause.severity, where, cause.harm or cause.summary, cause.id, single_host=len(cause.hosts) == 1)
-    return line.append(f"  (symptoms on {_format_hosts(cause.affects)})", style="dim") if cause.affects else line
+    if cause.affects:
+        return line.append(f"  (symptoms on {_format_hosts(cause.affects)})", style="dim")
+    return line
 
 
 def impact_line(severity: Severity, where: str, impact: str, note: str, *, single_host: bool) -> Text:
@@ -199,15 +207,21 @@ def _host_header(host: HostReport, roots: Sequence[Finding]) -> Text:
     fixes = sum(not proposal.refused for proposal in host.proposals)
     serious = len(order.group_same_findings([root for root in roots if root.severity is not Severity.INFO]))
     parts = [format_count(serious, "cause")] if serious > 1 else []
-    parts += [f"{format_count(symptoms, 'symptom')} explained"] if symptoms else []
-    parts += [f"{fixes} fix{'es' * (fixes != 1)} proposed"] if fixes else []
-    parts += [f"{host.seconds:.1f} s"] if host.seconds else []
+    if symptoms:
+        parts.append(f"{format_count(symptoms, 'symptom')} explained")
+    if fixes:
+        parts.append(f"{fixes} fix{'es' * (fixes != 1)} proposed")
+    if host.seconds:
+        parts.append(f"{host.seconds:.1f} s")
     return head.append(f"  {', '.join(parts)}", style="dim") if parts else head
 
 
 def _finding_line(group: Sequence[Finding]) -> Text:
     first = group[0]
-    more = f"  (and in {format_count(len(group) - 1, 'more place')})" if len(group) > 1 else ""
+    if len(group) > 1:
+        more = f"  (and in {format_count(len(group) - 1, 'more place')})"
+    else:
+        more = ""
     return _headline(first).append(more, style="dim")
 
 
@@ -261,7 +275,8 @@ def _cause_details(
 
 def _evidence_line(host: HostReport, finding: Finding, limit: int | None) -> Text:
     """The evidence in one paragraph: `Dropped: 496 connections a second · Waiting: 129 connections`."""
-    line, found = Text(), order.describe_evidence(finding, host.sample_seconds)
+    line = Text()
+    found = order.describe_evidence(finding, host.sample_seconds)
     for label, value in found[:limit]:
         line.append(" · " if line else "", style="dim")
         line.append(f"{sanitize_text(label)}: ", style="dim").append(sanitize_text(value, 400))
@@ -313,11 +328,14 @@ def proposal_lines(proposal: Proposal, approvers: str = "") -> Iterator[Renderab
 def _unknown_line(unknown: UnknownReason, where: str = "") -> Text:
     """`? 9 checks  needs root  (a, b, c and 6 more)`. Checks that found nothing in partial data are "incomplete"."""
     what = [format_count(len(unknown.checks), "check")] if unknown.checks else []
-    what += [f"probe {format_first_names(unknown.probes, 4)}"] if unknown.probes else []
+    if unknown.probes:
+        what.append(f"probe {format_first_names(unknown.probes, 4)}")
     text = " and ".join(what) or "unknown"
     line = Text.assemble(format_status(Status.UNKNOWN, f"{text} incomplete" if unknown.clear else text), f"  {where}")
     line.append(sanitize_text(unknown.reason, 400))
-    return line.append(f"  ({format_first_names(unknown.checks)})", style="dim") if unknown.checks else line
+    if unknown.checks:
+        return line.append(f"  ({format_first_names(unknown.checks)})", style="dim")
+    return line
 
 
 def _healthy_line(report: Report, host: HostReport, *, verbose: bool) -> Iterator[RenderableType]:

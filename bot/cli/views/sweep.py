@@ -79,7 +79,9 @@ def sweeps_document(listing: SweepList) -> str:
 
 
 def _sweep_document(line: SweepStatus) -> dict[str, Any]:
-    sweep, pause, last = line.sweep, line.pause, line.last_run
+    sweep = line.sweep
+    pause = line.pause
+    last = line.last_run
     return {
         "name": sweep.name,
         "title": sweep.title,
@@ -100,7 +102,10 @@ def _sweep_document(line: SweepStatus) -> dict[str, Any]:
 def _run_document(run: SweepRun) -> dict[str, Any]:
     fields = {"due": format_timestamp(run.due), "phase": str(run.phase), "run": run.run or None, "why": run.why}
     times = {"begun": _optional_timestamp(run.begun), "ended": _optional_timestamp(run.ended)}
-    hosts = {"hosts": {str(status): count for status, count in run.digest.hosts.items()}} if run.digest else {}
+    if run.digest:
+        hosts = {"hosts": {str(status): count for status, count in run.digest.hosts.items()}}
+    else:
+        hosts = {}
     return {**fields, **times, **hosts}
 
 

@@ -203,7 +203,9 @@ def _drop_old_diagnoses(diagnoses: tuple[AlertDiagnosis, ...]) -> tuple[AlertDia
         diagnosis.number for diagnosis in diagnoses if diagnosis.step in (DiagnosisStep.POSTED, DiagnosisStep.GIVEN_UP)
     ]
     dropped = set(done[: max(0, len(diagnoses) - MAX_ITEMS_PER_GROUP)])
-    return tuple(diagnosis for diagnosis in diagnoses if diagnosis.number not in dropped) if dropped else diagnoses
+    if dropped:
+        return tuple(diagnosis for diagnosis in diagnoses if diagnosis.number not in dropped)
+    return diagnoses
 
 
 def _first_episode(now: datetime) -> int:

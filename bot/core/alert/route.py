@@ -54,7 +54,10 @@ class AlertRoute:
     name: str
     match: tuple[LabelMatch, ...] = ()
     host: str = ANY_HOST
-    """A template with label names in braces. With `inventory_label`, the result is compared with that inventory label."""
+    """A template with label names in braces.
+
+    With `inventory_label`, the result is compared with that inventory label.
+    """
     inventory_label: str = ""
     playbooks: tuple[str, ...] = ()
     params: Mapping[str, str] = field(default_factory=dict)
@@ -69,8 +72,8 @@ class AlertRouting:
     """The contents of `alerts.yaml`. `version` is the SHA-256 of the file, or "none" if there is no file.
 
     New messages and diagnoses are limited per hour. Sweep messages in the same channel count too. Messages over the
-    limit wait and are summarised. `hosts_at_once` limits one diagnosis. Within `cooldown_seconds` seconds, a host of a group is
-    not read again by the same route.
+    limit wait and are summarised. `hosts_at_once` limits one diagnosis. Within `cooldown_seconds` seconds, a host of a
+    group is not read again by the same route.
     """
 
     routes: tuple[AlertRoute, ...] = ()
@@ -117,7 +120,10 @@ def hosts_of_alert(
         ):
             return matches
     first = references[0]
-    similar = index.short_names.get(first.host.lower().partition(".")[0], ()) if first.exact else ()
+    if first.exact:
+        similar = index.short_names.get(first.host.lower().partition(".")[0], ())
+    else:
+        similar = ()
     hint = "" if first.exact else suggest_name(first.host, inventory.hosts)
     if len(similar) == 1:
         hint = f"; if it is {similar[0].name}, set this name as that host's address"
@@ -155,7 +161,10 @@ def _find_labelled_hosts(route: AlertRoute, alert: Alert, inventory: Inventory) 
     values = {
         host.labels[route.inventory_label] for host in inventory.hosts.values() if route.inventory_label in host.labels
     }
-    problem = f'no host in the inventory has the label "{route.inventory_label}={sanitize_text(text, 80)}"{suggest_name(text, values)}'
+    problem = (
+        "no host in the inventory has the label "
+        f'"{route.inventory_label}={sanitize_text(text, 80)}"{suggest_name(text, values)}'
+    )
     return hosts or problem
 
 

@@ -23,17 +23,21 @@ _WORST_FIRST = (Status.CRITICAL, Status.WARNING, Status.UNKNOWN, Status.OK)
 def format_alert_message(group: AlertGroup) -> tuple[str, Sequence[str]]:
     alerts = sorted(group.alerts, key=lambda alert: (not alert.firing, alert.starts))
     names = list(dict.fromkeys(alert.name for alert in alerts))
-    firing, ended_count = group.firing, len(alerts) - group.firing
+    firing = group.firing
+    ended_count = len(alerts) - group.firing
     end_label = _describe_end(group)
-    count = (
-        f"▲ {format_count(firing, 'alert')} firing"
-        if firing
-        else f"{'?' if end_label == LAPSED else RESOLVED_MARK} {end_label}"
+    if firing:
+        count = f"▲ {format_count(firing, 'alert')} firing"
+    else:
+        count = f"{'?' if end_label == LAPSED else RESOLVED_MARK} {end_label}"
+    title = (
+        f"{count}{f', {ended_count} {end_label}' if firing and ended_count else ''}: "
+        f"{format_first_names(names, MAX_NAMES)}"
     )
-    title = f"{count}{f', {ended_count} {end_label}' if firing and ended_count else ''}: {format_first_names(names, MAX_NAMES)}"
     lines = [_alert_line(alert) for alert in alerts[:MAX_LINES]]
     omitted = max(0, len(alerts) - MAX_LINES) + group.more
-    lines += [f"and {omitted} more alerts"] if omitted else []
+    if omitted:
+        lines.append(f"and {omitted} more alerts")
     problems = Counter(alert.trouble for alert in alerts if alert.trouble)
     for problem, occurrences in problems.most_common(MAX_LINES):
         lines.append(f"not diagnosed: {problem}{f' ({occurrences} alerts)' if occurrences > 1 else ''}")
@@ -96,9 +100,17 @@ def _explain_no_findings(host: HostReport) -> str:
 
 def _alert_line(alert: AlertState) -> str:
     where = ", ".join(alert.hosts[:MAX_NAMES]) or alert.where
-    since = f"since {alert.starts:%Y-%m-%d %H:%M}" if alert.firing else f"from {alert.starts:%Y-%m-%d %H:%M}"
+    if alert.firing:
+        since = f"since {alert.starts:%Y-%m-%d %H:%M}"
+    else:
+        since = f"from {alert.starts:%Y-%m-%d %H:%M}"
     until = f" to {alert.ends:%Y-%m-%d %H:%M}" if alert.ends and not alert.lapsed else ""
-    state = "firing" if alert.firing else LAPSED if alert.lapsed else "resolved"
+    if alert.firing:
+        state = "firing"
+    elif alert.lapsed:
+        state = LAPSED
+    else:
+        state = "resolved"
     name = f"{state}: {alert.name}{f' on {where}' if where else ''}"
     return f"{name}, {since}{until} UTC{f': {alert.summary}' if alert.summary else ''}"
 

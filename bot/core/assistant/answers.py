@@ -238,7 +238,8 @@ def answer_changes(
 
 
 def answer_change(record: ChangeRecord, related: Records | None = None, now: datetime = EPOCH) -> values.KnownChange:
-    change, status = record.change, change_status(record, related or {}, now)
+    change = record.change
+    status = change_status(record, related or {}, now)
     return values.KnownChange(
         change=change.id,
         host=change.host,
@@ -266,11 +267,10 @@ def answer_change(record: ChangeRecord, related: Records | None = None, now: dat
 
 def answer_refusal(error: Exception) -> Mapping[str, Any]:
     safe_message = error.message_without_host_text if isinstance(error, RequestError) else ""
-    refusal = (
-        values.Refusal(error=safe_message, from_host=values.ReasonText(reason=_truncate(str(error))))
-        if safe_message
-        else values.Refusal(error=str(error))
-    )
+    if safe_message:
+        refusal = values.Refusal(error=safe_message, from_host=values.ReasonText(reason=_truncate(str(error))))
+    else:
+        refusal = values.Refusal(error=str(error))
     return refusal.model_dump(exclude_none=True)
 
 

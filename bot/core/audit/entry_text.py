@@ -102,7 +102,8 @@ def _fill_statements(event: AuditEvent) -> list[tuple[str, tuple[str, ...], bool
     templates = STATEMENTS.get(event.kind, _DEFAULT_CHANGE_STATEMENTS if event.change else ())
     statements = []
     for statement in templates:
-        label, lines = fill_template(statement.label, event.data), fill_template(statement.template, event.data)
+        label = fill_template(statement.label, event.data)
+        lines = fill_template(statement.template, event.data)
         if label is not None and lines is not None:
             statements.append((" ".join(label), lines, statement.brief))
     return statements or [
@@ -132,7 +133,10 @@ def _find_value(data: Any, path: str) -> Any:
 
 
 def _clean_text(value: Any) -> str:
-    text = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False, default=str)
+    if isinstance(value, str):
+        text = value
+    else:
+        text = json.dumps(value, ensure_ascii=False, default=str)
     return sanitize_text(text, MAX_LINE_LENGTH)
 
 
@@ -177,7 +181,8 @@ def _format_reading(pair: Any) -> str:
 
 def _describe_truncation(item: Any) -> str:
     name, original = item if isinstance(item, tuple) else ("", item)
-    size, digest = _find_value(original, "characters"), _find_value(original, "sha256")
+    size = _find_value(original, "characters")
+    digest = _find_value(original, "sha256")
     return f"{_clean_text(name)}: the original has {_clean_text(size)} characters, SHA-256 {_clean_text(digest)}"
 
 

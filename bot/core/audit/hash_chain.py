@@ -100,6 +100,7 @@ def link_events(prev: str, events: Iterable[AuditEvent], seq: int, epoch: str) -
     entries: list[AuditEntry] = []
     for event in events:
         entry = link_event(prev, event, seq + 1, epoch)
-        prev, seq = entry.hash, entry.seq
+        prev = entry.hash
+        seq = entry.seq
         entries.append(entry)
     return tuple(entries)

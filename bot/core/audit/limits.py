@@ -25,7 +25,10 @@ def limit_values(
     sanitized: dict[str, Any] = {}
     truncated: TruncatedValues = {}
     for name, value in values.items():
-        text = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False, default=str)
+        if isinstance(value, str):
+            text = value
+        else:
+            text = json.dumps(value, ensure_ascii=False, default=str)
         limit = min(max_each, max_total)
         safe = sanitize_text(text[: limit + 1], 10 * (limit + 1))  # an escaped character takes up to 10
         if len(safe) > limit:
@@ -42,7 +45,9 @@ def limit_values(
 def limit_reason(reason: str) -> dict[str, Any]:
     """The entry fields for a decision's reason: `why`, plus `cut` if it was truncated. Empty without a reason."""
     sanitized, truncated = limit_values({"why": reason.strip()}, MAX_REASON_LENGTH)
-    return {**sanitized, **({"cut": truncated} if truncated else {})} if sanitized["why"] else {}
+    if sanitized["why"]:
+        return {**sanitized, **({"cut": truncated} if truncated else {})}
+    return {}
 
 
 def _is_plain_json(value: Any) -> bool:

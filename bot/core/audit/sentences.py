@@ -183,7 +183,9 @@ def describe_finding_pattern(pattern: str, names: LogNames) -> str:
 
 
 def _format_finding(ident: str, names: LogNames) -> str:
-    return f"'{sanitize_text(names.findings[ident], 200)}'" if names.findings.get(ident) else ident
+    if names.findings.get(ident):
+        return f"'{sanitize_text(names.findings[ident], 200)}'"
+    return ident
 
 
 def _describe_health(hosts: Mapping[str, Any], names: LogNames) -> str:

@@ -61,8 +61,10 @@ class LogVerifier:
         anchored: Iterable[ChainHead] = (),
         first: int = 1,
     ) -> None:
-        self._checkpoints, self._anchors = _group_by_number(heads, first), _group_by_number(anchored, first)
-        self._key, self._first = public_key, first
+        self._checkpoints = _group_by_number(heads, first)
+        self._anchors = _group_by_number(anchored, first)
+        self._key = public_key
+        self._first = first
         self._last: AuditEntry | None = None
         self._count = 0
         self._failure = self._find_forged_head()

@@ -90,7 +90,9 @@ class CodeWriter:
                 return self._write_select(self.write(operand), self._bind_constant(field), test_only=test_only)
             case parser.Items(items, pairs):
                 parts = ", ".join(map(self.write, items))
-                return f"{self._bind_constant(operations.make_map)}({parts})" if pairs else f"[{parts}]"
+                if pairs:
+                    return f"{self._bind_constant(operations.make_map)}({parts})"
+                return f"[{parts}]"
             case parser.Loop():
                 return self._write_loop(node)
             case parser.Call(name, args):
@@ -117,20 +119,33 @@ class CodeWriter:
         if isinstance(node, parser.Call) and node.name in _BOOLEAN_OPERATORS:
             return code
         name = self._new_variable()
-        return f"(({name} := {code}) is True or ({name} is not False and {self._bind_constant(operations.require_bool)}({name})))"
+        return (
+            f"(({name} := {code}) is True or ({name} is not False and "
+            f"{self._bind_constant(operations.require_bool)}({name})))"
+        )
 
     def _write_select(self, operand: str, field: str, *, test_only: bool = False) -> str:
         if test_only or self._slow_path:
-            return f"{self._bind_constant(operations.has_field if test_only else operations.select_field)}({operand}, {field})"
+            return (
+                f"{self._bind_constant(operations.has_field if test_only else operations.select_field)}({operand}, "
+                f"{field})"
+            )
         return f"{operand}[{field}]"
 
     def _write_loop(self, loop: parser.Loop) -> str:
         items = f"{self._bind_constant(operations.charge_iterations)}({self.write(loop.iterable)}, world)"
-        name, outer = self._new_variable(), self._scope
+        name = self._new_variable()
+        outer = self._scope
         self._scope = {**outer, loop.name: name}
         if loop.where is not None:
-            items = f"{self._bind_constant(operations.filter_items)}({items}, lambda {name}: {self._write_condition(loop.where)})"
-        body = self.write(loop.body) if loop.kind == "map" else self._write_condition(loop.body)
+            items = (
+                f"{self._bind_constant(operations.filter_items)}({items}, "
+                f"lambda {name}: {self._write_condition(loop.where)})"
+            )
+        if loop.kind == "map":
+            body = self.write(loop.body)
+        else:
+            body = self._write_condition(loop.body)
         self._scope = outer
         if self._slow_path and loop.kind in _SHORT_CIRCUIT_OPERATORS:
             return self._write_short_circuit(loop.kind == "exists", f"lambda {name}: {body}", items)
@@ -187,14 +202,18 @@ class CodeWriter:
         if name in {"==", "!="} and isinstance(right, parser.Literal) and right.value is None:
             return f"({self.write(left)} {'is' if name == '==' else 'is not'} {self._bind_constant(None)})"
         likely_type = "str" if name in {"==", "!="} else "int"
-        left_var, right_var = self._new_variable(), self._new_variable()
+        left_var = self._new_variable()
+        right_var = self._new_variable()
         fast_condition = (
             f"type({left_var} := {self.write(left)}) is type({right_var} := {self.write(right)}) is {likely_type}"
         )
         if isinstance(right, parser.Literal) and type(right.value) in {int, float, str}:
             right_var = self._bind_constant(right.value)
             fast_condition = f"type({left_var} := {self.write(left)}) is {type(right.value).__name__}"
-        return f"({left_var} {name} {right_var} if {fast_condition} else {self._bind_constant(BINARY[name])}({left_var}, {right_var}))"
+        return (
+            f"({left_var} {name} {right_var} if {fast_condition} else "
+            f"{self._bind_constant(BINARY[name])}({left_var}, {right_var}))"
+        )
 
 
 def _flatten(name: str, args: Sequence[parser.Node]) -> Iterator[parser.Node]:

@@ -136,7 +136,10 @@ def _explain_syntax(message: str, source: str) -> str:
     for begin, end in ("()", "[]", "{}"):
         if code.count(begin) != code.count(end):
             unmatched = begin if code.count(begin) > code.count(end) else end
-            return f'"{unmatched}" has no {"closing" if unmatched == begin else "opening"} "{end if unmatched == begin else begin}"'
+            return (
+                f'"{unmatched}" has no {"closing" if unmatched == begin else "opening"} '
+                f'"{end if unmatched == begin else begin}"'
+            )
     if "expecting ':'" in message:
         return '"?" needs two values: condition ? this : that'
     if match := _UNEXPECTED.search(message):
@@ -182,7 +185,8 @@ def _explain_message(
 ) -> tuple[str, str]:
     """Return the undefined name, if any, and an explanation. `remaining_source` is the source from the error onward."""
     if match := _NO_FIELD.search(message):
-        field_names, owner = fields.get(match[2], ()), match[2].removeprefix("facts.")
+        field_names = fields.get(match[2], ())
+        owner = match[2].removeprefix("facts.")
         return "", f'{owner} has no field "{match[1]}"{suggest_name(match[1], field_names)}'
     if match := _NO_NAME.search(message):
         return _explain_name(match[1].partition(".")[0], names, remaining_source)

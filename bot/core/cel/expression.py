@@ -186,11 +186,9 @@ class Expression:
         if value is True or value is False:
             return value
         # A reference into the facts is not a copy, so the size limit does not apply.
-        return (
-            value
-            if not self._compiled.creates_value and isinstance(value, list | dict)
-            else check_plain_value(value, max_items)
-        )
+        if not self._compiled.creates_value and isinstance(value, list | dict):
+            return value
+        return check_plain_value(value, max_items)
 
     def evaluate_with_library(self, variables: VariableValues, *, max_items: int = MAX_VALUE_ITEMS) -> Any:
         """Like `value`, but evaluated by the CEL library, which is authoritative and about 30 times slower."""

@@ -13,7 +13,10 @@ from bot.core.hosts.destination import find_destinations, parse_destination, rea
 from bot.core.numbers import format_approximate
 from bot.core.visit.probe import NoEvidence, NotApplicable
 
-_INT, _DOUBLE, _STRING, _DYN = cel.Type.INT, cel.Type.DOUBLE, cel.Type.STRING, cel.Type.DYN
+_INT = cel.Type.INT
+_DOUBLE = cel.Type.DOUBLE
+_STRING = cel.Type.STRING
+_DYN = cel.Type.DYN
 _LIST = cel.Type.List(_DYN)
 _MAX_JOIN_LENGTH = 2_000
 HOST_NETNS = "host"
@@ -68,7 +71,8 @@ def _make_counter_function(part: str, convert: Callable[[Any], Any]) -> Callable
 
 
 def _read_sysctl(read: ReadProbe, netns: str, key: str) -> str:
-    netns_values, namespaces = _read_namespace(read, "sysctl_net", netns), read("sysctl_net")["namespaces"]
+    netns_values = _read_namespace(read, "sysctl_net", netns)
+    namespaces = read("sysctl_net")["namespaces"]
     # Kernel-wide keys such as tcp_mem are listed only under the host's namespace.
     value = next((namespace[key] for namespace in (netns_values, *namespaces.values()) if key in namespace), None)
     if value is None:
@@ -133,7 +137,9 @@ def _covers_destination(patterns: Sequence[Any], address: str, port: int = 0) ->
 
 def _compare_numbers(pick: Callable[[Any, Any], Any]) -> Callable[[Any, Any], Any]:
     def choose(a: Any, b: Any) -> Any:
-        return float(pick(a, b)) if isinstance(a, float) or isinstance(b, float) else pick(a, b)
+        if isinstance(a, float) or isinstance(b, float):
+            return float(pick(a, b))
+        return pick(a, b)
 
     return choose
 

@@ -1,7 +1,7 @@
 """Implements CEL's operators and functions on plain values.
 
-Doubtful cases (an unexpected type, an overflow, too many items) raise `NeedsLibrary`, and the library evaluates them. The
-results differ only for values that the library cannot represent: strings with a NUL, and sums beyond 64 bits.
+Doubtful cases (an unexpected type, an overflow, too many items) raise `NeedsLibrary`, and the library evaluates them.
+The results differ only for values that the library cannot represent: strings with a NUL, and sums beyond 64 bits.
 """
 
 import operator
@@ -174,7 +174,9 @@ def _contains(item: Any, container: Any) -> bool:
         return item in container
     if type(container) is not list:
         raise NeedsLibrary
-    return item in container if type(item) is str else any(_equals(item, element) for element in container)
+    if type(item) is str:
+        return item in container
+    return any(_equals(item, element) for element in container)
 
 
 def _index(container: Any, index: Any) -> Any:
@@ -246,7 +248,8 @@ def _search(text: str, pattern: str) -> bool:
 def _wrap_function(function: CelFunction) -> Callable[..., Any]:
     """Wrap one of netdiag's functions. Calls with unexpected argument types are left to the library."""
     signatures = frozenset(tuple(_KINDS[kind.name()] for kind in kinds) for kinds, _ in function.overloads)
-    apply, reads = function.apply, bool(function.reads)
+    apply = function.apply
+    reads = bool(function.reads)
 
     def call(variables: VariableValues, *args: Any) -> Any:
         if tuple(map(type, args)) not in signatures:

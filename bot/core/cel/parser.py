@@ -175,7 +175,8 @@ class _Parser:
         return Loop(kind, iterable, name, extra_args[0], where=body)
 
     def _parse_primary(self) -> Node:
-        kind, text = self._kind, self._advance()
+        kind = self._kind
+        text = self._advance()
         if kind in _READ_LITERAL and len(text) <= _MAX_LITERAL_LENGTH[kind]:
             return Literal(_READ_LITERAL[kind](text))
         if kind == "name":

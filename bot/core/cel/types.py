@@ -22,7 +22,9 @@ _SCALARS: tuple[tuple[type, int, str], ...] = (
     (float, _KIND.TYPE_DOUBLE, ".google.protobuf.DoubleValue"),
     (str, _KIND.TYPE_STRING, ".google.protobuf.StringValue"),
 )
-_ANY, _LIST, _STRUCT = ".google.protobuf.Value", ".google.protobuf.ListValue", ".google.protobuf.Struct"
+_ANY = ".google.protobuf.Value"
+_LIST = ".google.protobuf.ListValue"
+_STRUCT = ".google.protobuf.Struct"
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,7 +100,8 @@ class _DescriptorFile:
 
     def _add_field(self, message: descriptor_pb2.DescriptorProto, key: str, number: int, hint: Any) -> None:
         hint, nullable = unwrap_annotation(hint)
-        origin, args = get_origin(hint), get_args(hint)
+        origin = get_origin(hint)
+        args = get_args(hint)
         repeated = isinstance(origin, type) and issubclass(origin, Sequence | frozenset | set)
         if isinstance(origin, type) and issubclass(origin, Mapping):
             entry = message.nested_type.add(name="".join(part.title() for part in key.split("_")) + "Entry")

@@ -41,7 +41,8 @@ def check_plain_value(value: Any, max_items: int) -> Any:
     """Return a value that is already in JSON types, or Unknown if it is too large or not finite."""
     if type(value) is int or value is True or value is False:
         return value
-    remaining, pending = max_items, [value]
+    remaining = max_items
+    pending = [value]
     while pending and remaining >= 0:
         item = pending.pop()
         remaining -= 1
@@ -53,4 +54,6 @@ def check_plain_value(value: Any, max_items: int) -> Any:
             return Unknown(f"the string is too long (more than {MAX_TEXT_LENGTH} characters)")
         elif type(item) is float and not math.isfinite(item):
             return Unknown("not a finite number (division by zero?)")
-    return value if remaining >= 0 else Unknown(f"the value is too large (more than {max_items} items)")
+    if remaining >= 0:
+        return value
+    return Unknown(f"the value is too large (more than {max_items} items)")

@@ -14,7 +14,8 @@ class NoValue(Exception):
 
     def __init__(self, name: str = "", *, key: bool = False) -> None:
         super().__init__(name)
-        self.name, self.key = name, key
+        self.name = name
+        self.key = key
 
 
 class LetExpression(Protocol):
@@ -44,7 +45,10 @@ class VariableValues:
         lets: Mapping[str, LetExpression] | None = None,
     ) -> None:
         self.values: dict[str, Any] = dict(values or {})
-        self.missing, self.host, self.lets, self.left = missing or {}, host, lets or {}, MAX_ITEMS
+        self.missing = missing or {}
+        self.host = host
+        self.lets = lets or {}
+        self.left = MAX_ITEMS
 
     def bind(self, values: Mapping[str, Any], lets: Mapping[str, LetExpression] | None = None) -> "VariableValues":
         """Return a copy with more variables. An Unknown value marks its name as missing."""
@@ -67,14 +71,17 @@ class VariableValues:
     ) -> Iterator["VariableValues"]:
         """Yield the variables with each item bound in turn. The object is reused: call `bind` to keep a copy."""
         local_names = (*names, *lets)
-        scope, shadowed = self, self._find_shadowed(local_names)
+        scope = self
+        shadowed = self._find_shadowed(local_names)
         if shadowed:
             if not lets.keys().isdisjoint(names) or _needs_eager_evaluation(lets, shadowed):
                 yield from (self.bind(dict(zip(names, item, strict=True)), lets) for item in items)
                 return
             scope = self.bind({})
             scope._unbind(shadowed)
-        values, outer, missing = scope.values, scope.lets, scope.missing
+        values = scope.values
+        outer = scope.lets
+        missing = scope.missing
         size = len(values) + len(names)
         scope.lets = {**outer, **lets} if outer else lets
         try:
@@ -85,11 +92,13 @@ class VariableValues:
                     scope.missing = missing
                     scope._unbind(lets)
         finally:
-            scope.lets, scope.missing = outer, missing
+            scope.lets = outer
+            scope.missing = missing
             scope._unbind(local_names)
 
     def _find_shadowed(self, names: Iterable[str]) -> frozenset[str]:
-        values, missing = self.values, self.missing
+        values = self.values
+        missing = self.missing
         return frozenset([name for name in names if name in values or name in missing])
 
     def _unbind(self, names: Iterable[str]) -> None:

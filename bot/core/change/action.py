@@ -40,9 +40,9 @@ class Refused:
 class Action(Generic[P]):
     """One kind of change. `plan` is pure; it needs the probes in `reads`, and uses those in `may_read` if present.
 
-    An action that refuses to set certain states provides `evaluate_undo`, because a rollback could restore such a state.
-    It is called for every requested rollback with the change's parameters and plan: `precondition` describes the state
-    to be restored, and `inverse` has the commands. It returns why that state is refused, or None.
+    An action that refuses to set certain states provides `evaluate_undo`, because a rollback could restore such a
+    state. It is called for every requested rollback with the change's parameters and plan: `precondition` describes the
+    state to be restored, and `inverse` has the commands. It returns why that state is refused, or None.
     """
 
     name: str

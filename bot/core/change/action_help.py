@@ -61,8 +61,10 @@ def describe_action(action: Action[Any]) -> ActionHelp:
 
 
 def describe_parameters(action: Action[Any]) -> tuple[ParameterHelp, ...]:
-    schema, guide = action.params.model_json_schema(), action.guide
-    texts, required_names = read_field_texts(action.params), schema.get("required", ())
+    schema = action.params.model_json_schema()
+    guide = action.guide
+    texts = read_field_texts(action.params)
+    required_names = schema.get("required", ())
     parameters = []
     for name, field_schema in schema.get("properties", {}).items():
         is_netns = name == "netns"
@@ -86,7 +88,8 @@ def _describe_values(field_schema: Mapping[str, Any]) -> str:
     if "enum" in field_schema:
         *first, last = (str(item) for item in field_schema["enum"] if item != "")
         return f"{', '.join(first)} or {last}" if first else last
-    minimum, maximum = field_schema.get("minimum"), field_schema.get("maximum")
+    minimum = field_schema.get("minimum")
+    maximum = field_schema.get("maximum")
     if (exclusive_minimum := field_schema.get("exclusiveMinimum")) is not None:
         minimum = exclusive_minimum + 1
     if field_schema.get("type") == "integer":

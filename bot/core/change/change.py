@@ -219,11 +219,16 @@ class Change(FrozenModel):
 
 
 def list_expected_steps(follow_up: FollowUp | None) -> tuple[FollowUp, ...]:
-    return (follow_up, *list_expected_steps(follow_up.then)) if follow_up is not None and follow_up.expected else ()
+    if follow_up is not None and follow_up.expected:
+        return (follow_up, *list_expected_steps(follow_up.then))
+    return ()
 
 
 def number_steps(follow_up: FollowUp | None, previous: Change | None = None) -> tuple[int, int]:
-    """(step, steps) of the change between `previous` and `follow_up`, or (0, 0) if it is alone. Fallbacks are not counted."""
+    """(step, steps) of the change between `previous` and `follow_up`, or (0, 0) if it is alone.
+
+    Fallbacks are not counted.
+    """
     if previous is not None and previous.step and previous.then is not None and previous.then.expected:
         return previous.step + 1, max(previous.steps, previous.step + 1)
     remaining = len(list_expected_steps(follow_up))

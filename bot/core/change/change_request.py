@@ -93,7 +93,10 @@ def _explain_error(action: Action[Any], name: str, raw_params: Mapping[str, Any]
         (parameter_help for parameter_help in describe_parameters(action) if parameter_help.name == name), None
     )
     expected = f"expected {parameter.takes}" if parameter else message
-    example = f", for example {name}={parameter.example}" if parameter and parameter.example else ""
+    if parameter and parameter.example:
+        example = f", for example {name}={parameter.example}"
+    else:
+        example = ""
     if error_type == "missing":
         return f"{action.name} needs {name}: {expected}{example}"
     return f"{name} cannot be {sanitize_text(str(raw_params.get(name)), 60)!r}: {expected}{example}"

@@ -50,7 +50,8 @@ class Command:
         seen: set[str] = set()
 
         def capture(name: str) -> str:
-            group, repeated = f"h{placeholders.index(name)}", name in seen
+            group = f"h{placeholders.index(name)}"
+            repeated = name in seen
             seen.add(name)
             kind = ".+" if name.endswith("...") else self.types.get(name, NUMBER).partition("!")[0]
             return f"(?P={group})" if repeated else f"(?P<{group}>{kind})"
@@ -62,7 +63,9 @@ class Command:
             inner = "".join((f"{key}\0" if key else "") + capture(name) + re.escape(text) for key, name, text in parts)
             pattern += f"(?:{re.escape(first)}{inner}\0)" + "?" * bool(PLACEHOLDER.fullmatch(word))
         matched = re.fullmatch(pattern, "\0".join((*argv, "")))
-        return [(value or "").replace("\0", ";") for value in matched.groupdict().values()] if matched else None
+        if matched:
+            return [(value or "").replace("\0", ";") for value in matched.groupdict().values()]
+        return None
 
 
 def write_script_call(script: str, arguments: str = "") -> str:

@@ -25,9 +25,10 @@ MAX_BYTES = 262_144
 class HostLayout:
     """Where the host keeps its ledger and lock, the search path for tools, and time limits in seconds.
 
-    `lock_timeout` limits the wait for the lock, `check_timeout` one read, `step_seconds` one step (unless the plan says more), `settle_timeout` the
-    reads until a state is visible. A step that cannot be undone is not cut off half-way: it may `linger_seconds` longer.
-    A program must give way once it has held the lock, and a rollback has waited for it, for a `yield_after_seconds`.
+    `lock_timeout` limits the wait for the lock, `check_timeout` one read, `step_seconds` one step (unless the plan says
+    more), `settle_timeout` the reads until a state is visible. A step that cannot be undone is not cut off half-way: it
+    may `linger_seconds` longer. A program must give way once it has held the lock, and a rollback has waited for it,
+    for a `yield_after_seconds`.
     """
 
     ledger: str = "/var/lib/netdiag/changes"

@@ -31,7 +31,10 @@ class Applied:
 
 @dataclass(frozen=True, slots=True)
 class Stale:
-    """The host is not in the state that the change was planned for. Nothing was done. `check_results` holds the readings."""
+    """The host is not in the state that the change was planned for.
+
+    Nothing was done. `check_results` holds the readings.
+    """
 
     check_results: tuple[CheckResult, ...]
 
@@ -71,7 +74,10 @@ class AlreadySeen:
 
 @dataclass(frozen=True, slots=True)
 class Confirmed:
-    """The change is confirmed and its rollback cancelled. `persist_error` says why `Plan.lasting` failed to persist it."""
+    """The change is confirmed and its rollback cancelled.
+
+    `persist_error` says why `Plan.lasting` failed to persist it.
+    """
 
     check_results: tuple[CheckResult, ...]
     persist_error: str = ""
@@ -90,7 +96,8 @@ class Unverified:
 class InquiryResponse:
     """The ledger's `state` ("absent": it never started and no longer can), and whether the rollback is `armed`.
 
-    `before`, `after` and `persistence_results` are the results of the plan's `precondition`, `verify` and `persistence_results`.
+    `before`, `after` and `persistence_results` are the results of the plan's `precondition`, `verify` and
+    `persistence_results`.
     """
 
     state: str
@@ -155,7 +162,9 @@ def parse_response(stdout: bytes, status: int | None, nonce: str, plan: Plan) ->
         return lines
     try:
         response = _interpret_lines(lines, status, plan)
-        return replace(response, output=read_script_output(lines)) if isinstance(response, WithOutput) else response
+        if isinstance(response, WithOutput):
+            return replace(response, output=read_script_output(lines))
+        return response
     except (ValueError, IndexError, KeyError) as error:
         return NoResponse(f"the host's response is unreadable: {sanitize_text(str(error), 80)}")
 
@@ -165,7 +174,8 @@ def _split_frame(stdout: bytes, nonce: str) -> list[list[str]] | NoResponse:
     headers = list(re.finditer(rb"^netdiag-answer " + nonce_pattern + rb" ([0-9]{1,7})\n", stdout, re.MULTILINE))
     if len(headers) != 1:
         return NoResponse("the host sent no response" if not headers else "the host sent more than one response")
-    start, size = headers[0].end(), int(headers[0][1])
+    start = headers[0].end()
+    size = int(headers[0][1])
     if stdout[start + size :][: 13 + len(nonce)] != b"netdiag-end " + nonce.encode() + b"\n":
         return NoResponse("the host's response was truncated")
     return [line.split(" ") for line in stdout[start : start + size].decode("ascii", "replace").splitlines()]
@@ -175,7 +185,8 @@ def _interpret_lines(lines: list[list[str]], status: int, plan: Plan) -> HostRes
     *details, (label, word, *rest) = lines
     if label != "result" or _EXIT_STATUS.get(word) != status:
         return NoResponse(f"the exit status {status} does not match the host's response")
-    before, after = _check_results(details, "pre", plan.precondition), _check_results(details, "post", plan.verify)
+    before = _check_results(details, "pre", plan.precondition)
+    after = _check_results(details, "post", plan.verify)
     match word:
         case "applied":
             return Applied(_require_all_passed(after, plan.verify))
@@ -213,7 +224,10 @@ def _check_results(lines: list[list[str]], kind: str, checks: tuple[HostCheck, .
         if line[:2] == ["look", kind]:
             _, _, index, passed, status, out, err = line
             check = checks[int(index)]
-            stdout = sanitize_text(collapse_blanks(check.expect), 500) if out == "=" else _decode_hex(out)
+            if out == "=":
+                stdout = sanitize_text(collapse_blanks(check.expect), 500)
+            else:
+                stdout = _decode_hex(out)
             output = stdout or (f"({_decode_hex(err) or 'nothing'}, exit {int(status)})" if status != "0" else "")
             results[int(index)] = CheckResult(check.about, output, passed == "1", int(status))
     return tuple(results[index] for index in sorted(results))
@@ -250,4 +264,6 @@ def _parse_ledger_state(word: str) -> str:
 def _decode_hex(word: str) -> str:
     if not _HEX.fullmatch(word):
         raise ValueError(f"not hex: {word[:20]!r}")
-    return "" if word == "-" else sanitize_text(bytes.fromhex(word).decode("utf-8", "replace").strip(), 500)
+    if word == "-":
+        return ""
+    return sanitize_text(bytes.fromhex(word).decode("utf-8", "replace").strip(), 500)

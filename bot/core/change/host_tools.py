@@ -46,7 +46,8 @@ def list_needed_tools(plans: Iterable[Plan]) -> tuple[str, ...]:
     tools = list(PROGRAM_TOOLS)
     for plan in plans:
         checks = (check.argv for check in (*plan.precondition, *plan.verify, *plan.lasts))
-        tools += [ROLLBACK_TOOL] if plan.inverse else []
+        if plan.inverse:
+            tools.append(ROLLBACK_TOOL)
         tools += [tool for argv in (*plan.steps, *plan.lasting, *plan.inverse, *checks) for tool in _find_tools(argv)]
     return tuple(dict.fromkeys(tools))
 

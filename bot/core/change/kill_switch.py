@@ -109,11 +109,10 @@ def set_kill_switch(
     if isinstance(person, PolicyDenial):
         return _refuse_switch(current, account, now, person.reason)
     reason = reason.strip() or "no reason given"
-    switch = (
-        current.model_copy(update={"clearing": ()})
-        if current
-        else KillSwitch(by=person, at=format_timestamp(now), why=reason)
-    )
+    if current:
+        switch = current.model_copy(update={"clearing": ()})
+    else:
+        switch = KillSwitch(by=person, at=format_timestamp(now), why=reason)
     event = AuditEvent(
         "ChangesHalted", account.actor.key, format_timestamp(now), data={"person": person, "why": reason}
     )
@@ -134,10 +133,8 @@ def clear_kill_switch(
     data = {"person": person, "asked": len(clearing), "needed": policy.resume_quorum}
     if len(clearing) < policy.resume_quorum:
         event = AuditEvent("ResumeAsked", account.actor.key, format_timestamp(now), data=data)
-        remaining, names = (
-            policy.resume_quorum - len(clearing),
-            [approver.name for approver in _list_missing_approvers(policy, clearing)],
-        )
+        remaining = policy.resume_quorum - len(clearing)
+        names = [approver.name for approver in _list_missing_approvers(policy, clearing)]
         message = f"{len(clearing)} of {policy.resume_quorum} votes to clear the kill switch; "
         message += f"{remaining} more needed from {' or '.join(names) or 'another approver, but there is none'}"
         return KillSwitchDecision(current.model_copy(update={"clearing": clearing}), True, message, (event,))

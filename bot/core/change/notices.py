@@ -34,7 +34,9 @@ class OnCallSource:
 
     def __str__(self) -> str:
         names = {OnCallKind.SLACK: "Slack user group", OnCallKind.PAGERDUTY: "PagerDuty schedule"}
-        return f"{names[self.kind]} {self.id}" if self.kind in names else ", ".join(self.people)
+        if self.kind in names:
+            return f"{names[self.kind]} {self.id}"
+        return ", ".join(self.people)
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,7 +128,8 @@ def list_similar_pending(
 def find_due_step(record: ChangeRecord, state: NoticeState, rules: NoticeRules, now: datetime) -> NoticeStep | None:
     if not is_waiting(record, now) or is_acknowledged(record, state):
         return None
-    started, end = parse_timestamp(record.change.created), parse_timestamp(record.change.expires)
+    started = parse_timestamp(record.change.created)
+    end = parse_timestamp(record.change.expires)
     remind_at = max(end - timedelta(seconds=rules.remind_before), started + (end - started) / 2)
     reminded = any(notice.step is NoticeStep.REMIND for notice in state.notices)
     escalate_after = timedelta(seconds=rules.escalate_after)
@@ -154,7 +157,10 @@ def list_notified(
 
 def list_voters(record: ChangeRecord, policy: Policy, members: Mapping[str, Collection[str]]) -> tuple[str, ...]:
     """The people whose approval would still count. `members` maps policy groups to their Slack members."""
-    requesters = frozenset[str]() if may_requester_vote(record, policy) else names_of_requester(record, policy)
+    if may_requester_vote(record, policy):
+        requesters = frozenset[str]()
+    else:
+        requesters = names_of_requester(record, policy)
     excluded = {vote.person for vote in record.votes} | requesters
     groups = [(name, policy.groups[name]) for name in record.groups if name in policy.groups]
     candidates = (person for name, group in groups for person in (*group.people, *members.get(name, ())))

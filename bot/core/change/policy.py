@@ -81,7 +81,10 @@ class PolicyRule:
 
 @dataclass(frozen=True, slots=True)
 class AssistantRules:
-    """Limits for assistants. `requests_per_hour` is per user and hour; `tokens` maps a token's SHA-256 to (owner, name)."""
+    """Limits for assistants.
+
+    `requests_per_hour` is per user and hour; `tokens` maps a token's SHA-256 to (owner, name).
+    """
 
     hosts: str = "all"
     requests_per_hour: int = 60
@@ -96,10 +99,10 @@ class Policy:
     """The access policy from `policy.yaml`. `version` is the SHA-256 of the file, or "none" if there is no file.
 
     `people` maps a person to their identities (`slack:U0ALICE`, `slack:T0TEAM:U0ALICE`, `terminal:alice`). A Slack ID
-    without a team belongs to the home team, which `AccountStatus` has checked. `self_approval` is the highest risk at which
-    the requester's own vote counts, or None for never. `allow_unknown_requesters` allows approving changes requested by users
-    outside the policy. `resume_quorum` is the quorum for clearing the kill switch. `empty_reason` explains an empty policy in
-    refusals. `text` is the file itself, for the audit log.
+    without a team belongs to the home team, which `AccountStatus` has checked. `self_approval` is the highest risk at
+    which the requester's own vote counts, or None for never. `allow_unknown_requesters` allows approving changes
+    requested by users outside the policy. `resume_quorum` is the quorum for clearing the kill switch. `empty_reason`
+    explains an empty policy in refusals. `text` is the file itself, for the audit log.
     """
 
     version: str = "none"
@@ -130,7 +133,8 @@ def unmatched_terms(policy: Policy, inventory: Inventory) -> tuple[str, ...]:
     selectors = [(rule.location, rule.hosts) for rule in policy.rules] + [
         ("freeze", freeze.hosts) for freeze in policy.freezes
     ]
-    selectors += [("assistants", policy.assistants.hosts)] if policy.assistants else []
+    if policy.assistants:
+        selectors.append(("assistants", policy.assistants.hosts))
     hosts = tuple(inventory.hosts.values())
     return tuple(
         f"{f'{location}: ' if location else ''}no host matches {term!r}"
@@ -157,12 +161,13 @@ def find_requirement(
         covers_action = not rule.actions or any(fnmatchcase(action, pattern) for pattern in rule.actions)
         if selector_includes(rule.hosts, host) and rule_risk in rule.risks and covers_action:
             requirement = _requirement_of_rule(policy, rule, subject)
-            reason = f"is {risk} risk" if risk is rule_risk else "cannot be rolled back, so it counts as high risk"
-            return (
-                requirement
-                if isinstance(requirement, PolicyDenial)
-                else replace(requirement, reason=f"{action} {reason}")
-            )
+            if risk is rule_risk:
+                reason = f"is {risk} risk"
+            else:
+                reason = "cannot be rolled back, so it counts as high risk"
+            if isinstance(requirement, PolicyDenial):
+                return requirement
+            return replace(requirement, reason=f"{action} {reason}")
     return PolicyDenial(f"no policy rule allows {subject}: add one with risk [{rule_risk}] for this host")
 
 
@@ -177,10 +182,8 @@ def combine_requirements(
     policy: Policy, requirements: Sequence[ApprovalRequirement]
 ) -> ApprovalRequirement | PolicyDenial:
     """One requirement that satisfies all of these, or a denial if they need different approvers."""
-    strictest, ttl = (
-        max(requirements, key=lambda requirement: requirement.quorum),
-        min(requirement.ttl for requirement in requirements),
-    )
+    strictest = max(requirements, key=lambda requirement: requirement.quorum)
+    ttl = min(requirement.ttl for requirement in requirements)
     narrowest = next(
         (
             requirement
@@ -193,7 +196,8 @@ def combine_requirements(
         narrowest.groups != strictest.groups and _has_too_few_members(policy, narrowest.groups, strictest.quorum)
     ):
         return PolicyDenial(
-            f"its steps need different approvers: {' and '.join(dict.fromkeys(requirement.description for requirement in requirements))}"
+            "its steps need different approvers: "
+            f"{' and '.join(dict.fromkeys(requirement.description for requirement in requirements))}"
         )
     description = _describe_requirement(strictest.quorum, narrowest.groups, ttl)
     return ApprovalRequirement(
@@ -266,7 +270,9 @@ def explain_silence_denial(policy: Policy, account: AccountStatus) -> str:
         return account.ineligible_reason
     if policy.people:
         is_listed = find_person(policy, account.actor) is not None
-        return "" if is_listed else "that id is not in the access policy: add it to a person in policy.yaml"
+        if is_listed:
+            return ""
+        return "that id is not in the access policy: add it to a person in policy.yaml"
     if account.actor.kind == "terminal":
         return ""
     return "the access policy lists no users: create policy.yaml (`netdiag doctor` shows where)"

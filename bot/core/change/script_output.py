@@ -22,8 +22,11 @@ def read_script_output(lines: Sequence[Sequence[str]]) -> str:
         verb: _decode(int(size), hex_text)
         for _, verb, size, hex_text in (line for line in lines if line[0] == "output")
     }
-    run, rollback = parts.get("run", ""), parts.get("rollback", "")
-    return f"[script]\n{run}\n[rollback script]\n{rollback}" if run and rollback else run or rollback
+    run = parts.get("run", "")
+    rollback = parts.get("rollback", "")
+    if run and rollback:
+        return f"[script]\n{run}\n[rollback script]\n{rollback}"
+    return run or rollback
 
 
 def _decode(size: int, hex_text: str) -> str:

@@ -103,5 +103,6 @@ def invalidates(before: Plan, plan: Plan) -> bool:
 
 
 def _contradict(check: HostCheck, other: HostCheck) -> bool:
-    same, modes = check.expect.split() == other.expect.split(), {check.compare, other.compare}
+    same = check.expect.split() == other.expect.split()
+    modes = {check.compare, other.compare}
     return same if len(modes) > 1 else not same and modes == {CompareMode.EQUALS}

@@ -25,17 +25,26 @@ def describe_next_step(action: str, note: str) -> str:
 
 def describe_change_hosts(change: Change) -> str:
     """For example "node-1", or "node-1 and 4 more hosts"."""
-    return f"{change.host} and {format_count(len(change.others), 'more host')}" if change.others else change.host
+    if change.others:
+        return f"{change.host} and {format_count(len(change.others), 'more host')}"
+    return change.host
 
 
 def describe_other_hosts(change: Change) -> str:
     hosts = ", ".join(other.host for other in change.others)
-    return f"the same on {hosts}, stopping at the first host where it fails or does not help" if hosts else ""
+    if hosts:
+        return f"the same on {hosts}, stopping at the first host where it fails or does not help"
+    return ""
 
 
 def describe_verification(change: Change) -> str:
-    verification = "the script's exit status is checked" if change.plan.runs else "the new state is read back"
-    return "" if change.finding or change.reverts else f"{verification}, but its effect is not measured"
+    if change.plan.runs:
+        verification = "the script's exit status is checked"
+    else:
+        verification = "the new state is read back"
+    if change.finding or change.reverts:
+        return ""
+    return f"{verification}, but its effect is not measured"
 
 
 def describe_steps(change: Change) -> str:
@@ -83,18 +92,18 @@ def describe_undo(change: Change) -> str:
     """The rollback of all steps: "somaxconn 4096 → 128, then reload shop". "" if it is irreversible."""
     plans = [step.plan for step in reversed(list_steps(change)) if step.plan.inverse]
     undo_titles = [(plan.undo.title or plan.undo.summary) if plan.undo else "possible" for plan in plans]
-    return (
-        ", then ".join((*undo_titles, *(step.plan.title for step in list_repeated_steps(change))))
-        if undo_titles
-        else ""
-    )
+    if undo_titles:
+        return ", then ".join((*undo_titles, *(step.plan.title for step in list_repeated_steps(change))))
+    return ""
 
 
 def describe_reversibility(change: Change) -> str:
     """Completes a sentence whose subject is the change."""
     if is_reversible(change):
         return "can be rolled back"
-    return "can be partly rolled back" if describe_undo(change) else "cannot be rolled back"
+    if describe_undo(change):
+        return "can be partly rolled back"
+    return "cannot be rolled back"
 
 
 def format_step(change: Change) -> str:
@@ -102,7 +111,9 @@ def format_step(change: Change) -> str:
     last = change.step + len(change.later)
     if change.reverts or change.steps < 2 or (change.step, last) == (1, change.steps):  # noqa: PLR2004
         return ""
-    return f"steps {change.step} to {last} of {change.steps}" if change.later else format_step_name(change)
+    if change.later:
+        return f"steps {change.step} to {last} of {change.steps}"
+    return format_step_name(change)
 
 
 def format_step_name(change: Change) -> str:
@@ -130,7 +141,9 @@ def describe_measures(
 def format_measure(value: Any, unit: str = "") -> str:
     if isinstance(value, bool) or not isinstance(value, int | float):
         return str(value)
-    return f"{100 * value:.0f} %" if unit == "share" else f"{format_approximate(value)} {unit}".rstrip()
+    if unit == "share":
+        return f"{100 * value:.0f} %"
+    return f"{format_approximate(value)} {unit}".rstrip()
 
 
 def join_measures(measures: Iterable[tuple[str, str]]) -> str:
@@ -138,7 +151,8 @@ def join_measures(measures: Iterable[tuple[str, str]]) -> str:
 
 
 def _compare_measures(before: Any, after: Any, unit: EvidenceUnit) -> str:
-    old_text, new_text = format_measure(before, unit.unit), format_measure(after, unit.unit)
+    old_text = format_measure(before, unit.unit)
+    new_text = format_measure(after, unit.unit)
     if old_text == new_text:
         return f"still {new_text}" if unit.proves and after else new_text
     if unit.proves and not after:

@@ -63,7 +63,10 @@ class CheckedItem:
             if rule.when and rule.when.evaluate(self.variables) is not True:
                 continue
             command = rule.run.render_command(self.variables)
-            prefix = _enter_namespace(rule.netns.value(self.variables), self.variables) if rule.netns else ""
+            if rule.netns:
+                prefix = _enter_namespace(rule.netns.value(self.variables), self.variables)
+            else:
+                prefix = ""
             if command and prefix is not None:
                 commands.append(prefix + command)
         return tuple(commands)
@@ -76,15 +79,17 @@ def _enter_namespace(netns: object, variables: VariableValues) -> str | None:
     namespaces = variables.values.get("netns", {}).get("namespaces", {})
     if not isinstance(netns, str) or netns not in namespaces:
         return None
-    return "" if namespaces[netns]["host"] else f"nsenter -t {namespaces[netns]['pid']} -n "
+    if namespaces[netns]["host"]:
+        return ""
+    return f"nsenter -t {namespaces[netns]['pid']} -n "
 
 
 @dataclass(slots=True)
 class CheckOutcome:
     """The result of a check: the rows that are findings, by fingerprint, and the reasons why others are undecided.
 
-    `inapplicable` says why a row does not apply to this host. `readable_part_healthy` means that everything readable was healthy, and only
-    the unreadable part is undecided.
+    `inapplicable` says why a row does not apply to this host. `readable_part_healthy` means that everything readable
+    was healthy, and only the unreadable part is undecided.
     """
 
     matches: dict[str, CheckedItem] = field(default_factory=dict)
@@ -93,7 +98,12 @@ class CheckOutcome:
     readable_part_healthy: bool = False
 
     def add_undecided(self, reason: Unknown | str) -> None:
-        text, applies = (reason.reason, reason.applies) if isinstance(reason, Unknown) else (reason, True)
+        if isinstance(reason, Unknown):
+            text = reason.reason
+            applies = reason.applies
+        else:
+            text = reason
+            applies = True
         reasons = self.unknown if applies else self.inapplicable
         if text not in reasons:
             reasons.append(text)
@@ -165,7 +175,10 @@ class PlainFacts:
 
         All checks of a host share this object, so it holds the parameters of the most recent call.
         """
-        variables = self._variables_cache.get((momentary, sample)) if momentary else self.latest_variables
+        if momentary:
+            variables = self._variables_cache.get((momentary, sample))
+        else:
+            variables = self.latest_variables
         if variables is None:
             sampled = {
                 name: samples[sample] for name in momentary if isinstance(samples := self.by_probe.get(name), tuple)
@@ -329,7 +342,10 @@ def evaluate_items(
             yield unknown
         else:
             # copying is only needed for rows that are used later
-            retained = item_variables.bind({}) if truth is True or not only_matching else item_variables
+            if truth is True or not only_matching:
+                retained = item_variables.bind({})
+            else:
+                retained = item_variables
             yield CheckedItem(check, retained, truth, scope)
 
 
@@ -337,11 +353,10 @@ def bind_items(check: FindingCheck | MeasureRule, variables: VariableValues) -> 
     """Yield the values for each item, reusing one object. A check without `each` has a single unnamed item."""
     items: Iterable[Sequence[Any]] = ((),)
     if check.each is not None:
-        collection = (
-            check.each.look_up_path(variables)
-            if check.each.path
-            else check.each.value(variables, max_items=_MAX_EACH_ITEMS)
-        )
+        if check.each.path:
+            collection = check.each.look_up_path(variables)
+        else:
+            collection = check.each.value(variables, max_items=_MAX_EACH_ITEMS)
         if isinstance(collection, dict) and len(check.item_names) == 2:  # noqa: PLR2004 - key and value
             items = collection.items()
         elif isinstance(collection, list) and len(check.item_names) == 1:
@@ -349,7 +364,10 @@ def bind_items(check: FindingCheck | MeasureRule, variables: VariableValues) -> 
         elif collection in ([], {}):
             return  # the inventory may write an empty value in either form
         else:
-            problem = "was not read" if collection is None else "is not a list or map of the expected form"
+            if collection is None:
+                problem = "was not read"
+            else:
+                problem = "is not a list or map of the expected form"
             yield collection if isinstance(collection, Unknown) else Unknown(f"{check.each.source} {problem}")
             return
     yield from variables.bind_each(check.item_names, items, check.lets)

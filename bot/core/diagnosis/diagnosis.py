@@ -61,7 +61,8 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
     measures: list[Measure] = []
     omitted_counts: dict[str, int] = {}
     for playbook in selected:
-        playbook_facts, bound_params = plain_facts.with_expectations(playbook), bind_parameters(playbook, params)
+        playbook_facts = plain_facts.with_expectations(playbook)
+        bound_params = bind_parameters(playbook, params)
         for check in playbook.checks:
             if not check.across:
                 results.add(playbook, check, checks.evaluate_check(check, playbook_facts, bound_params))
@@ -187,22 +188,19 @@ def _find_idle_playbooks(playbooks: tuple[Playbook, ...], inapplicable: Mapping[
 
 
 def _read_kernel_settings(plain_facts: PlainFacts) -> Mapping[str, str]:
-    netns, sysctls = plain_facts.by_probe.get("netns"), plain_facts.by_probe.get("sysctl_net")
-    return (
-        comparable_settings(netns[-1], sysctls[-1]) if isinstance(netns, tuple) and isinstance(sysctls, tuple) else {}
-    )
+    netns = plain_facts.by_probe.get("netns")
+    sysctls = plain_facts.by_probe.get("sysctl_net")
+    if isinstance(netns, tuple) and isinstance(sysctls, tuple):
+        return comparable_settings(netns[-1], sysctls[-1])
+    return {}
 
 
 def _read_config(plain_facts: PlainFacts, snapshot: Snapshot) -> Mapping[str, str]:
-    netns, config = (
-        plain_facts.by_probe.get("netns"),
-        plain_facts.by_probe.get("net_config_full") or plain_facts.by_probe.get("net_config"),
-    )
-    return (
-        pack_config(netns[-1], config[-1], snapshot.taken)
-        if isinstance(netns, tuple) and isinstance(config, tuple)
-        else {}
-    )
+    netns = plain_facts.by_probe.get("netns")
+    config = plain_facts.by_probe.get("net_config_full") or plain_facts.by_probe.get("net_config")
+    if isinstance(netns, tuple) and isinstance(config, tuple):
+        return pack_config(netns[-1], config[-1], snapshot.taken)
+    return {}
 
 
 @dataclass(slots=True)
@@ -325,7 +323,10 @@ def _choose_severity(check: FindingCheck, row: CheckedItem, outcome: CheckOutcom
 
 def _make_offer(rule: OfferRule, row: CheckedItem, outcome: CheckOutcome) -> Offer | None:
     applies = rule.when.evaluate(row.variables) if rule.when else True
-    params = {key: _parameter_value(value, row) for key, value in rule.params.items()} if applies is True else {}
+    if applies is True:
+        params = {key: _parameter_value(value, row) for key, value in rule.params.items()}
+    else:
+        params = {}
     unknown = next((value for value in (applies, *params.values()) if isinstance(value, Unknown)), None)
     if unknown is not None:
         outcome.add_undecided(f"cannot tell whether {rule.action} would help: {unknown.reason}")
@@ -368,7 +369,10 @@ def _list_undecided(check: FindingCheck, playbook: Playbook, outcome: CheckOutco
 
 
 def _explain_coverage(probe: str, snapshot: Snapshot) -> ProbeCoverage:
-    outcome = snapshot.facts(probe) if snapshot.outcomes.get(probe) != () else Unknown("no sample was taken")
+    if snapshot.outcomes.get(probe) != ():
+        outcome = snapshot.facts(probe)
+    else:
+        outcome = Unknown("no sample was taken")
     reason = sanitize_text(outcome.reason, 300) if isinstance(outcome, Unknown) else None
     unseen = outcome.unseen[:MAX_REASONS] if isinstance(outcome, PartialFacts) else ()
     state = "unknown" if isinstance(outcome, Unknown) and outcome.applies else "ok"
@@ -394,11 +398,9 @@ def overall_status(
             return status
     failed_probes = {probe.probe for probe in coverage if probe.state != "ok"}
     has_undecided = any(part.severity is not Severity.INFO for part in undecided)
-    return (
-        Status.UNKNOWN
-        if has_undecided or (failed_probes and failed_probes - _info_only_probes(playbooks))
-        else Status.OK
-    )
+    if has_undecided or (failed_probes and failed_probes - _info_only_probes(playbooks)):
+        return Status.UNKNOWN
+    return Status.OK
 
 
 def _info_only_probes(playbooks: Iterable[Playbook]) -> frozenset[str]:

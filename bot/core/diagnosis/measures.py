@@ -42,7 +42,8 @@ def choose_values(rule: MeasureRule, rows: Iterable[Sequence[Any]]) -> tuple[tup
 
 
 def _make_measure(rule: MeasureRule, value: Any, limit: Any, *parts: Any) -> Measure | None:
-    number, limit_value = _finite_number(value), _finite_number(limit)
+    number = _finite_number(value)
+    limit_value = _finite_number(limit)
     scope = _build_scope(rule, *parts)
     if number is None or scope is None:
         return None

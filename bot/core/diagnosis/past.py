@@ -62,7 +62,9 @@ class HostPast:
 
     @property
     def previous(self) -> PreviousVisit | None:
-        return _make_previous_visit(self.current, self.full_period.earlier) if self.full_period.earlier else None
+        if self.full_period.earlier:
+            return _make_previous_visit(self.current, self.full_period.earlier)
+        return None
 
     def find_events(self, playbooks: Sequence[Playbook], params: Mapping[str, Any]) -> Iterator[Finding | PastGap]:
         """Yield events and gaps. A first visit has no gaps, because it claims nothing about the time before it."""
@@ -127,7 +129,8 @@ def compare_visits(
     """None if the visit is not to be compared, or if the host's boot id and uptime are unknown."""
     if snapshot.comparison is None:
         return None
-    stored_totals, names = snapshot.comparison.stored, [playbook.name for playbook in playbooks]
+    stored_totals = snapshot.comparison.stored
+    names = [playbook.name for playbook in playbooks]
     totals = read_totals(snapshot, totals_key(snapshot.comparison.sweep, names, params))
     if totals is None:
         return None
@@ -138,11 +141,10 @@ def compare_visits(
 
     def facts_since(earlier: VisitTotals | None) -> PastFacts:
         counters = PlainFacts.from_snapshot(rebase_snapshot(snapshot, current, earlier)).by_probe
-        start = (
-            _make_previous_visit(current, earlier).taken_at
-            if earlier
-            else current.taken - timedelta(seconds=current.uptime)
-        )
+        if earlier:
+            start = _make_previous_visit(current, earlier).taken_at
+        else:
+            start = current.taken - timedelta(seconds=current.uptime)
         return PastFacts(
             replace(facts, by_probe={**facts.by_probe, **counters}), Period(start=start, end=current.taken), earlier
         )
@@ -220,8 +222,12 @@ def _list_missing_counters(check: FindingCheck, rule: PastRule, present: Variabl
 
 
 def _make_event(row: CheckedItem, rule: PastRule, past: PastFacts) -> Finding:
-    check, seconds = row.check, (past.period.end - past.period.start).total_seconds()
-    when = describe_period(past.period) if past.earlier else f"since boot ({format_duration(seconds)} ago)"
+    check = row.check
+    seconds = (past.period.end - past.period.start).total_seconds()
+    if past.earlier:
+        when = describe_period(past.period)
+    else:
+        when = f"since boot ({format_duration(seconds)} ago)"
     message = rule.message.render(row.variables)
     # The finding's own figures describe the present, so only the names are kept.
     names = {key: value for key, value in collect_evidence(check, row.variables).items() if _is_name(value)}
@@ -253,4 +259,6 @@ def _is_name(value: Any) -> bool:
 
 
 def _choose_severity(rule: PastRule, variables: VariableValues) -> Severity:
-    return Severity.WARNING if rule.warning is None or rule.warning.evaluate(variables) is True else Severity.INFO
+    if rule.warning is None or rule.warning.evaluate(variables) is True:
+        return Severity.WARNING
+    return Severity.INFO

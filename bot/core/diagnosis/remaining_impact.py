@@ -20,7 +20,10 @@ def find_remaining_impact(
     evidence: Mapping[str, Any],
     current_findings: Iterable[Finding],
 ) -> str:
-    """The impact that remains in a finding's scope, or "". `evidence` and `current_findings` come from the visit after the fix."""
+    """The impact that remains in a finding's scope, or "".
+
+    `evidence` and `current_findings` come from the visit after the fix.
+    """
     if measure := find_remaining_measure(playbook, finding, evidence):
         unit, remaining = measure
         return f"{unit.label}: still {format_measure(remaining, unit.unit)}"

@@ -26,7 +26,9 @@ _MIN_COMPRESSED_BYTES = 500
 
 def _pack_facts(facts: tuple[Any, ...]) -> bytes:
     encoded = to_json(facts, inf_nan_mode="constants")
-    return intern_value(encoded) if len(encoded) < _MIN_COMPRESSED_BYTES else zlib.compress(encoded, 1)
+    if len(encoded) < _MIN_COMPRESSED_BYTES:
+        return intern_value(encoded)
+    return zlib.compress(encoded, 1)
 
 
 def unpack_facts(packed: bytes) -> tuple[Any, ...]:

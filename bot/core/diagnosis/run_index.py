@@ -37,14 +37,18 @@ class _Matches:
     """The number of hosts with known values in each group."""
 
     def add(self, visit: RetainedVisit) -> None:
-        host, groups = visit.host, (*visit.groups, _ALL_HOSTS)
+        host = visit.host
+        groups = (*visit.groups, _ALL_HOSTS)
         if host in self.values:
             self.read_counts.subtract(groups)
             for value in self.values.pop(host):
                 self.hosts[value].remove(host)
         self.unread.pop(host, None)
         bound_visit = visit.with_expectations(self.playbook)
-        match_values = None if self.check.match is None else bound_visit.list_values(self.check.match[1], self.params)
+        if self.check.match is None:
+            match_values = None
+        else:
+            match_values = bound_visit.list_values(self.check.match[1], self.params)
         if isinstance(match_values, Unknown):
             self.unread |= {host: None} if match_values.applies else {}
             return
@@ -121,7 +125,10 @@ class RunIndex:
             shared = {tuple(hosts) for hosts in matches.hosts.values() if len(hosts) > 1}
             for hosts in shared if matches.check.same_moment else ():
                 for names in self._split_by_group(hosts):
-                    visits = [self.visits[host] for host in names] if 1 < len(names) <= MAX_REREAD_BATCH else []
+                    if 1 < len(names) <= MAX_REREAD_BATCH:
+                        visits = [self.visits[host] for host in names]
+                    else:
+                        visits = []
                     if visits and max(visit.started for visit in visits) > min(visit.ended for visit in visits):
                         _join_sets(sets, names)
         batches: list[set[str]] = []

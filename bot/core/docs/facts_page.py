@@ -59,4 +59,6 @@ def _make_row(fact: Fact, prefix: str = "") -> Sequence[str]:
     kind = f"{fact.kind}, {fact.unit}" if fact.unit else fact.kind
     row = (format_code(fact.path.removeprefix(prefix)), kind, format_prose(fact.about))
     example = facts_catalog.format_example(fact)
-    return (*row, format_code(example) if example else "") if prefix else row
+    if prefix:
+        return (*row, format_code(example) if example else "")
+    return row

@@ -171,8 +171,10 @@ def _render_manual_steps(finding: FindingSpec, findings: Sequence[Finding]) -> I
         new = [
             _find_command(step, findings) for step in steps if not any(_is_similar(step.say, note) for note in shown)
         ]
-        yield from (("## Manual steps", "") if new and not shown else ())
-        yield from (f'If netdiag reports "{format_prose(text.rstrip("."))}":', "") if new and index else ()
+        if new and not shown:
+            yield from ("## Manual steps", "")
+        if new and index:
+            yield from (f'If netdiag reports "{format_prose(text.rstrip("."))}":', "")
         for number, step in enumerate(new, start=1):
             shown.append(step.say)
             yield from (f"{'-' if index else f'{number}.'} {format_prose(step.say)}", "")
@@ -206,9 +208,10 @@ def _severity_levels(finding: FindingSpec) -> str:
 def _render_condition(playbook: PlaybookSpec, finding: FindingSpec) -> Iterator[str]:
     yield from ("## Condition", "")
     items = (finding.as_,) if isinstance(finding.as_, str) else finding.as_ or ("item",)
-    scope_text = (
-        f"For each {format_code_list(items)} in {format_code(finding.each)}" if finding.each else "Once per host"
-    )
+    if finding.each:
+        scope_text = f"For each {format_code_list(items)} in {format_code(finding.each)}"
+    else:
+        scope_text = "Once per host"
     confirm = re.fullmatch(CONFIRM, finding.confirm or "")
     samples_text = f", in {confirm[1]} of {confirm[2]} samples" if confirm else ""
     yield f"{scope_text}, this must be true{samples_text}:"
@@ -282,7 +285,10 @@ def _join_expressions(finding: FindingSpec) -> str:
 
 
 def _render_parameter(name: str, spec: ParamSpec) -> str:
-    default_text = f"default {format_prose(str(spec.default))}" if spec.default is not None else "no default"
+    if spec.default is not None:
+        default_text = f"default {format_prose(str(spec.default))}"
+    else:
+        default_text = "no default"
     return f"- {format_code(name)} ({default_text}): {format_prose(spec.about or spec.type)}"
 
 
@@ -299,9 +305,17 @@ def _render_offer(sources: PageSources, examples: dict[str, PlannedExample], off
         example = examples.pop(step.action, None)
         is_plain = not any(code for _, code in split_template(step.say))
         note = format_prose(step.say if is_plain else example.note if example else "")
-        lead = "Then, with the same approval" if step.together else "Then" if step.expected else "If that does not help"
+        if step.together:
+            lead = "Then, with the same approval"
+        elif step.expected:
+            lead = "Then"
+        else:
+            lead = "If that does not help"
         start = "- " if step is offer else f"    - {lead}: "
-        key = str(step.with_.get("key", "")).rpartition(".")[2] if step.action == "sysctl.set" else ""
+        if step.action == "sysctl.set":
+            key = str(step.with_.get("key", "")).rpartition(".")[2]
+        else:
+            key = ""
         title = f"Set `{key}`" if key.isidentifier() else sources.actions[step.action].title
         yield f"{start}**{title}** (`{step.action}`). {note}".rstrip()
         if example:
@@ -371,7 +385,8 @@ def split_alternatives(code: str) -> Sequence[tuple[str, str]]:
 
 
 def _value_to_text(code: str) -> str:
-    parts, rest = [], code.strip()
+    parts = []
+    rest = code.strip()
     while rest:
         joined = _split_at(rest, "+")
         part, rest = (joined[0].strip(), joined[1].strip()) if joined else (rest, "")

@@ -23,7 +23,8 @@ _ADDRESS = re.compile(r"\b(https?|ftp)(?=://)|\bwww(?=\.)|(?<=\w)@(?=\w)")
 def format_prose(text: str, *, links: bool = False) -> str:
     """Escape text as one line of Markdown. URLs become links only if `links` is set."""
     line = _make_line(text)
-    out, offset = [], 0
+    out = []
+    offset = 0
     for code in _CODE.finditer(line):
         out += [_escape(line[offset : code.start()], links=links), code[0]]
         offset = code.end()

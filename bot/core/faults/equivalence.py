@@ -28,7 +28,8 @@ def is_same_problem(fault: Fault, other: Fault) -> bool:
     # Earlier releases stored no subject, and that of a changed setting lacks the values.
     if not (fault.subject and other.subject) or fault.id == SETTING_CHANGED:
         return fault.id == other.id and fault.summary == other.summary
-    subject, other_subject = _drop_ephemeral(fault), _drop_ephemeral(other)
+    subject = _drop_ephemeral(fault)
+    other_subject = _drop_ephemeral(other)
     if fault.id in FAILING_DESTINATION and TO in subject and subject[TO] == other_subject.get(TO):
         # Each of these findings knows other parts of the client, so only the parts that both know can differ.
         return all(

@@ -35,10 +35,8 @@ def find_new_occurrence(recorded: Sequence[Occurrence], observed: Occurrence) ->
         return observed
     if len(recorded) == MAX_OCCURRENCES and observed.start < recorded[0].start:
         return None  # the older ones are no longer counted
-    counted, latest = (
-        sum(occurrence.count for occurrence in overlapping),
-        max(occurrence.end for occurrence in overlapping),
-    )
+    counted = sum(occurrence.count for occurrence in overlapping)
+    latest = max(occurrence.end for occurrence in overlapping)
     if (
         observed.count <= 2 * counted
         or observed.end <= latest

@@ -43,7 +43,10 @@ class FindingSelector:
             return False
         if CONTAINER_ID in subject and self.subject.get(NAMESPACE) == subject[CONTAINER_ID]:
             subject = {**subject, NAMESPACE: subject[CONTAINER_ID]}
-        unknown = {key for key in CLIENT_KEYS if subject.get(key) == ""} if same_destination else set()
+        if same_destination:
+            unknown = {key for key in CLIENT_KEYS if subject.get(key) == ""}
+        else:
+            unknown = set()
         return all(
             key in unknown or (key in subject and _matches_value(key, expected, subject[key]))
             for key, expected in self.subject.items()
@@ -61,7 +64,9 @@ def _matches_value(key: str, expected: str, actual: str) -> bool:
 
 
 def _quote_value(value: str) -> str:
-    return value if _PLAIN_VALUE.fullmatch(value) else json.dumps(value, ensure_ascii=False)
+    if _PLAIN_VALUE.fullmatch(value):
+        return value
+    return json.dumps(value, ensure_ascii=False)
 
 
 def format_selectors(selectors: Iterable[FindingSelector]) -> str:
@@ -134,7 +139,10 @@ def check_selector(selector: FindingSelector, known_findings: KnownFindings) -> 
     keys = frozenset().union(*filter(None, selected))
     for key, value in selector.subject.items():
         if key not in keys and any(item is not None for item in selected):
-            hint = suggest_name(key, keys) if len(selected) > 1 else f"; it has {', '.join(sorted(keys)) or 'none'}"
+            if len(selected) > 1:
+                hint = suggest_name(key, keys)
+            else:
+                hint = f"; it has {', '.join(sorted(keys)) or 'none'}"
             raise RequestError(f'{sanitize_text(selector.findings, 80)} has no key "{sanitize_text(key, 80)}"{hint}')
         if sanitize_text(value, len(value)) != value:
             raise RequestError(f"the value of {sanitize_text(key, 80)} contains control characters or credentials")

@@ -10,7 +10,8 @@ from bot.core.durations import DAY, HOUR
 from bot.core.faults.fault import Fault, FaultStage
 from bot.core.report.report import Finding, Severity
 
-MIN_HOLD_SECONDS, MAX_HOLD_SECONDS = HOUR, DAY
+MIN_HOLD_SECONDS = HOUR
+MAX_HOLD_SECONDS = DAY
 MIN_CLEAN_VISITS = 3
 """A held fault also needs this many clean visits, however far apart they are."""
 GAP_FACTOR = 4
@@ -26,7 +27,8 @@ def measure_failing_traffic(finding: Finding) -> float | None:
     """How much failing traffic the sample had. None for a finding that does not rest on traffic."""
     counts = []
     for key, unit in finding.units.items():
-        value, name = finding.evidence.get(key), unit.unit.removesuffix("/s")
+        value = finding.evidence.get(key)
+        name = unit.unit.removesuffix("/s")
         if unit.proves and name in _TRAFFIC_UNITS and isinstance(value, int | float):
             counts.append(value if name == unit.unit else value * _SAMPLE_SECONDS)
     return max(counts, default=None)

@@ -240,7 +240,10 @@ def _was_all_read(fault: Fault, param: str, read: Collection[str]) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class StageChange:
-    """The next stage: `confirmed` after enough equal observations, `unconfirmed` before that. `resets_count` restarts the count."""
+    """The next stage: `confirmed` after enough equal observations, `unconfirmed` before that.
+
+    `resets_count` restarts the count.
+    """
 
     unconfirmed: FaultStage
     confirmed: FaultStage
@@ -287,7 +290,8 @@ def _observed_fields(host: str, observed: ObservedFault) -> dict[str, object]:
     return {
         "host": host, "fingerprint": observed.fingerprint,  # use the new strings, or a fleet would hold two copies of each
         "id": observed.id, "playbook": observed.playbook, "title": observed.title, "summary": observed.summary,
-        "harm": observed.impact_text, "relief": observed.resolved_text, "short": observed.short_cause, "under": observed.cause_fingerprint,
+        "harm": observed.impact_text, "relief": observed.resolved_text,
+        "short": observed.short_cause, "under": observed.cause_fingerprint,
         "params": observed.params, "through": observed.suspect_hosts, "subject": observed.subject, "expected": False,
         "cause_host": observed.cause_host,
     }  # fmt: skip
@@ -303,7 +307,10 @@ def _update_from_state(
 ) -> Fault:
     transition = TRANSITIONS[fault.stage if fault else None, True]
     streak = 1 if fault is None or transition.resets_count else fault.streak + 1
-    stage = transition.confirmed if streak >= _required_observations(observed, tuning) else transition.unconfirmed
+    if streak >= _required_observations(observed, tuning):
+        stage = transition.confirmed
+    else:
+        stage = transition.unconfirmed
     update = _observed_fields(host, observed) | {"last": at, "stage": stage, "streak": streak}
     if fault is None:
         fault = _create_fault(host, observed, FaultStage.UNCONFIRMED, at)
@@ -328,7 +335,9 @@ def _update_from_event(  # noqa: PLR0917
     occurrence = events.find_new_occurrence(recorded, reported)
     if occurrence is None:
         # Either a recurring problem that another sweep has just confirmed, or nothing is happening now.
-        return fault if fault.recurring and fault.stage in PRESENT_STAGES else _clear_fault(fault, at, at, tuning)
+        if fault.recurring and fault.stage in PRESENT_STAGES:
+            return fault
+        return _clear_fault(fault, at, at, tuning)
     ends_outage = events.ends_outage(fault, reported)
     # A fault with a hold stays open through its events. Any other outage is over once only its trace is left.
     stays_open = is_open_problem(fault) and (bool(fault.hold) or not ends_outage)
@@ -385,7 +394,10 @@ def update_absent_fault(fault: Fault, at: datetime, tuning: FaultTuning) -> Faul
     streak = 1 if transition.resets_count else fault.streak + 1
     # A setting is read, not sampled, and must be resolved before it can change to the same value again.
     needed = 1 if fault.id == SETTING_CHANGED else tuning.resolve_after
-    stage = transition.confirmed if streak >= needed and not hold.is_held(fault, streak, at) else transition.unconfirmed
+    if streak >= needed and not hold.is_held(fault, streak, at):
+        stage = transition.confirmed
+    else:
+        stage = transition.unconfirmed
     closed = stage is FaultStage.RESOLVED and fault.stage in PRESENT_STAGES
     return _record_changes(fault.model_copy(update={"stage": stage, "streak": streak}), at, tuning, changed=closed)
 
@@ -394,12 +406,17 @@ def update_removed_fault(fault: Fault, at: datetime) -> Fault:
     """Update a fault that is no longer checked: its host left the inventory, or its finding was disabled."""
     if fault.stage in ENDED_STAGES and not fault.flapping:
         return fault
-    changes = (*fault.changes, at)[-MAX_CHANGES:] if fault.stage in PRESENT_STAGES else fault.changes
+    if fault.stage in PRESENT_STAGES:
+        changes = (*fault.changes, at)[-MAX_CHANGES:]
+    else:
+        changes = fault.changes
     return fault.model_copy(update={"stage": FaultStage.UNTRACKED, "streak": 1, "changes": changes, "flapping": False})
 
 
 def _required_observations(observed: ObservedFault, tuning: FaultTuning) -> int:
-    return max(tuning.open_after, UNKNOWN_AFTER) if observed.id == CHECKS_UNKNOWN else tuning.open_after
+    if observed.id == CHECKS_UNKNOWN:
+        return max(tuning.open_after, UNKNOWN_AFTER)
+    return tuning.open_after
 
 
 def _check_severity_change(
@@ -450,11 +467,9 @@ def update_faults(
 def _clear_fault(fault: Fault, started: datetime, at: datetime, tuning: FaultTuning) -> Fault:
     """Update a fault that a run did not find. That proves nothing yet about a fault with a hold."""
     absent = update_absent_fault(fault, at, tuning)
-    return (
-        absent
-        if absent.stage is FaultStage.RESOLVING and absent.hold
-        else absent.model_copy(update={"cleared": started})
-    )
+    if absent.stage is FaultStage.RESOLVING and absent.hold:
+        return absent
+    return absent.model_copy(update={"cleared": started})
 
 
 def _keep_known_cause(
@@ -469,8 +484,6 @@ def _keep_known_cause(
     ):
         return observed
     cause = host_faults.get(existing.under)
-    return (
-        observed
-        if cause is None or cause.stage in ENDED_STAGES
-        else replace(observed, cause_fingerprint=existing.under)
-    )
+    if cause is None or cause.stage in ENDED_STAGES:
+        return observed
+    return replace(observed, cause_fingerprint=existing.under)

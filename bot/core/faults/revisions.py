@@ -26,9 +26,9 @@ def record_continuity(before: Fault | None, fault: Fault, failing_traffic: float
         return fault
     if is_open_problem(before):
         continuous = before.recurring and fault.streak >= CONTINUOUS_AFTER and not is_low_traffic(failing_traffic)
-        return (
-            fault.model_copy(update={"recurring": False, "revised": next_revision(fault, at)}) if continuous else fault
-        )
+        if continuous:
+            return fault.model_copy(update={"recurring": False, "revised": next_revision(fault, at)})
+        return fault
     if is_low_traffic(failing_traffic) and continues_episode(before, Occurrence(start=at, end=at), fault.severity):
         return fault.model_copy(update={"recurring": True})  # the same trickle, which this time fell within the sample
     return fault.model_copy(update={"revised": next_revision(fault, at)})

@@ -106,7 +106,9 @@ def _describe_missing_part(text: str) -> str:
         return "the target is missing"
     if "for" not in words[1:]:
         return "the duration is missing"
-    return "the reason is missing" if not {"because", "reason", "reason:"} & set(words) else "invalid silence"
+    if not {"because", "reason", "reason:"} & set(words):
+        return "the reason is missing"
+    return "invalid silence"
 
 
 def add_silence(  # noqa: PLR0917

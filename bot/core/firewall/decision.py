@@ -104,7 +104,10 @@ def find_remaining_denials(
             break
         blocking.append(decision.request.denials[-1])
     request = blocking[1] if len(blocking) > 1 else None
-    reply = decision.reply.denials[-1] if decision.reply.kind in ("drop", "reject") else None
+    if decision.reply.kind in ("drop", "reject"):
+        reply = decision.reply.denials[-1]
+    else:
+        reply = None
     return request, reply
 
 

@@ -89,7 +89,8 @@ def _add_unfamiliar_line(ruleset: Ruleset, tool: str, table: str, line: str) -> 
 def _split_modules(words: Sequence[str]) -> list[tuple[str, dict[str, str]]]:
     """Group options by match module ("tcp") or target ("-j DNAT"). The name of a negated option begins with "!"."""
     modules: list[tuple[str, dict[str, str]]] = [("", {})]
-    option, rest = "", iter(words)
+    option = ""
+    rest = iter(words)
     for word in rest:
         options = modules[-1][1]
         if word in ("-m", "-j", "-g"):
@@ -173,7 +174,8 @@ def _parse_target(target: str, options: Mapping[str, str], *, goto: bool) -> Ite
         value, mask = (int(part, 0) for part in options["--set-xmark"].split("/"))
         yield SetMark("mark" if target == "MARK" else "ct mark", rules.ALL_BITS ^ mask, value)
     elif target == "CONNMARK":
-        packet, connection = int(options["--nfmask"], 0), int(options["--ctmask"], 0)
+        packet = int(options["--nfmask"], 0)
+        connection = int(options["--ctmask"], 0)
         if "--save-mark" in options:
             yield SetMark("ct mark", rules.ALL_BITS ^ connection, 0, "mark", packet)
         else:

@@ -29,7 +29,10 @@ class _Candidate(NamedTuple):
 
 def find_near_miss(ruleset: Ruleset, packet: Packet, routes: Mapping[Address, Route]) -> NearMiss | None:
     inbound = _list_candidates(ruleset, "prerouting", packet, routes)
-    applicable = inbound if packet.iif != "" else _list_candidates(ruleset, "output", packet, routes)
+    if packet.iif != "":
+        applicable = inbound
+    else:
+        applicable = _list_candidates(ruleset, "output", packet, routes)
     applicable_rules = {candidate.rule for candidate in applicable}
     only_inbound = [candidate for candidate in inbound if candidate.rule not in applicable_rules]
     for candidate in (*applicable, *only_inbound):
@@ -97,7 +100,9 @@ def _explain(candidate: _Candidate, packet: Packet, routes: Mapping[Address, Rou
     if len(failing) != 1 or (subject := _SUBJECTS.get(_tested_field(failing[0]))) is None:
         return ""
     values = ", ".join(" . ".join(value) for value in (failing[0].values or ())[:3])
-    return f"does not apply to {subject} {values}" if failing[0].negated else f"applies only to {subject} {values}"
+    if failing[0].negated:
+        return f"does not apply to {subject} {values}"
+    return f"applies only to {subject} {values}"
 
 
 def _tested_field(match: Match) -> str:

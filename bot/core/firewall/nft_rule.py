@@ -62,7 +62,9 @@ def parse_steps(text: str, sets: Mapping[str, Sequence[Element]]) -> tuple[Step,
 
 
 def _join_flags(text: str) -> str:
-    return _FLAG_LIST.sub(lambda match: match[1].replace(" | ", "|"), text) if " | " in text else text
+    if " | " in text:
+        return _FLAG_LIST.sub(lambda match: match[1].replace(" | ", "|"), text)
+    return text
 
 
 def _parse_verdict(text: str, comment: str = "") -> Action:
@@ -93,7 +95,8 @@ class _Parser:
         elif self.words[0] in (*_VERDICTS, "continue", "jump", "goto"):
             yield _parse_verdict(self.take_rest())
         elif kind := self.take("dnat", "snat", "redirect"):
-            yield from [Match(("ether type",), ((family,),))] if (family := self.take("ip", "ip6")) else []
+            if family := self.take("ip", "ip6"):
+                yield Match(("ether type",), ((family,),))
             yield self.read_nat(kind)
         elif kind := self.take(*_OPTIONS):
             while self.take(*_OPTIONS[kind]):
@@ -114,7 +117,9 @@ class _Parser:
     def read_limit(self) -> Limit | None:
         if list(self.words)[:2] not in (["limit", "rate"], ["ct", "count"]):
             return None
-        _, kind, above = self.words.popleft(), self.words.popleft(), bool(self.take("over"))
+        _ = self.words.popleft()
+        kind = self.words.popleft()
+        above = bool(self.take("over"))
         amount = self.words.popleft()
         if kind == "count":
             return Limit(above, int(amount))
@@ -156,7 +161,10 @@ class _Parser:
             return
         operator = self.take("==", "!=", "!", "<", ">", "<=", ">=")
         is_set = self.words[0].startswith(("{", "@"))
-        values = [element.key for element in self.read_elements()] if is_set else [self.read_value(len(keys))]
+        if is_set:
+            values = [element.key for element in self.read_elements()]
+        else:
+            values = [self.read_value(len(keys))]
         mask = self.words.popleft() if self.take("/") else mask
         try:
             if keys[0] in ("ct state", "ct status", "tcp flags") and operator in ("", "!") and not (is_set or mask):
@@ -177,12 +185,17 @@ class _Parser:
         return self.sets[word[1:]] if word.startswith("@") else parse_elements(word)
 
     def read_assignment(self, key: str) -> Iterator[Step]:
-        source = "" if re.fullmatch(r'\d\S*|".*"|cs\d|af\d\d|ef', self.words[0]) else self.read_keys()[0]
+        if re.fullmatch(r'\d\S*|".*"|cs\d|af\d\d|ef', self.words[0]):
+            source = ""
+        else:
+            source = self.read_keys()[0]
         value = "0" if source else self.words.popleft()
         if key not in ("mark", "ct mark"):
-            yield from [Action("unknown")] if key.endswith(("addr", "port", "pkttype")) else []
+            if key.endswith(("addr", "port", "pkttype")):
+                yield Action("unknown")
             return
-        source_mask, xor_mask = rules.ALL_BITS, int(value, 0)
+        source_mask = rules.ALL_BITS
+        xor_mask = int(value, 0)
         while operator := self.take("&", "|", "^"):
             bits = int(self.words.popleft(), 0)
             source_mask &= {"&": bits, "|": ~bits, "^": rules.ALL_BITS}[operator]

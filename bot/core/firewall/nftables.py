@@ -128,10 +128,14 @@ def _add_chain(ruleset: Ruleset, table: str, name: str, block: _Block, sets: dic
 
 
 def _add_rule(ruleset: Ruleset, table: str, name: str, line: str, sets: dict[str, list[Element]]) -> None:
-    counter, comment = _COUNTER.search(line), _COMMENT.search(line)
+    counter = _COUNTER.search(line)
+    comment = _COMMENT.search(line)
     text = _COUNTER.sub("", line).strip()
     # in a bridge table, these name the bridge's ports, which routes do not show
-    code = re.sub(r"\b[io]if(name)?\b", "meta port", text) if table.startswith("bridge ") else text
+    if table.startswith("bridge "):
+        code = re.sub(r"\b[io]if(name)?\b", "meta port", text)
+    else:
+        code = text
     steps = parse_steps(_COMMENT.sub("", code), sets)
     packets = int(counter[1]) if counter else None
     rule = Rule("nft", table, name, text, steps, packets, comment[1] if comment else "")
@@ -139,7 +143,8 @@ def _add_rule(ruleset: Ruleset, table: str, name: str, line: str, sets: dict[str
 
 
 def _set_hook(ruleset: Ruleset, table: str, name: str, line: str) -> None:
-    chain, bridge = ruleset.chains["nft", table, name], table.startswith("bridge ")
+    chain = ruleset.chains["nft", table, name]
+    bridge = table.startswith("bridge ")
     hook_match = _HOOK.match(line)
     if hook_match is None or hook_match[1] not in HOOKS:
         ruleset.unread.append(f"the hook of the chain {name} is not understood: {line[:60]}")

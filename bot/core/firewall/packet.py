@@ -89,7 +89,8 @@ def _read_field(key: str, packet: Packet, routes: Mapping[Address, Route]) -> ob
         return _read_route(name.partition(" ")[2], routes.get(address) if address else None, packet)
     if header == "ct" and packet.state is None:
         return None
-    state, status = BITS.get(packet.state or "", 0), BITS["dnat"] * packet.dnat + BITS["snat"] * bool(packet.snat)
+    state = BITS.get(packet.state or "", 0)
+    status = BITS["dnat"] * packet.dnat + BITS["snat"] * bool(packet.snat)
     return {
         "saddr": packet.source, "daddr": packet.destination, "sport": packet.source_port, "dport": packet.port,
         "l4proto": packet.protocol, "protocol": packet.protocol, "nexthdr": packet.protocol, "pkttype": "host",
@@ -105,7 +106,9 @@ def _read_field(key: str, packet: Packet, routes: Mapping[Address, Route]) -> ob
 def _read_route(result: str, route: Route | None, packet: Packet) -> object:
     if route is None or result in ("type", "iif type"):
         # whether a local address belongs to the input interface was not looked up
-        return None if route is None or (result != "type" and route.kind == "local") else route.kind
+        if route is None or (result != "type" and route.kind == "local"):
+            return None
+        return route.kind
     if result == "iif oif" and packet.iif not in (route.interface, "lo"):
         return None  # one of several equal routes may still use this interface
     return route.kind != "unreachable" if result in ("oif", "iif oif") else None
@@ -117,7 +120,9 @@ def _compare(field: object, text: str) -> bool | None:
         if isinstance(field, bool):
             return {"missing": not field, "0": not field, "exists": field}.get(text)
         if isinstance(field, str) and text != "?":  # which stands for the rest of a set that was cut short
-            return field.startswith(text[:-1]) if text.endswith("*") else field in (text, _ALIASES.get(text))
+            if text.endswith("*"):
+                return field.startswith(text[:-1])
+            return field in (text, _ALIASES.get(text))
         if isinstance(field, Address):
             if high:
                 return int(ip_address(low)) <= int(field) <= int(ip_address(high))
@@ -125,7 +130,11 @@ def _compare(field: object, text: str) -> bool | None:
         if isinstance(field, int | range):
             first, last = (field, field) if isinstance(field, int) else (field[0], field[-1])
             start, end = parse_bits(low), parse_bits(high or low)
-            return True if start <= first and last <= end else False if last < start or end < first else None
+            if start <= first and last <= end:
+                return True
+            if last < start or end < first:
+                return False
+            return None
     except ValueError:
         pass
     return False if isinstance(field, frozenset) and text in field else None

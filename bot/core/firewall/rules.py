@@ -161,4 +161,6 @@ def find_owner(table: str, chain: str, text: str) -> str:
 
 def find_service(text: str) -> str:
     """Return the `namespace/name` of the Service in a comment or chain name of kube-proxy, or an empty string."""
-    return match[1] if (match := _SERVICE.match(text)) else ""
+    if match := _SERVICE.match(text):
+        return match[1]
+    return ""

@@ -111,7 +111,9 @@ class PacketTraversal:
         route = self.routes.get(packet.destination) if packet.destination else None
         if route and route.kind == "local":
             return "lo"
-        return route.interface or None if route and not (self.routes_by_mark and packet.mark != 0) else None
+        if route and not (self.routes_by_mark and packet.mark != 0):
+            return route.interface or None
+        return None
 
     def _pass_nat(self, hook: str, chains: Sequence[Chain], packet: Packet) -> Iterator[Outcome]:
         original = packet.original or packet
@@ -248,8 +250,11 @@ def _parse_address(text: str) -> Address | None:
 
 def _set_mark(step: SetMark, packet: Packet) -> Packet:
     marks = {"mark": packet.mark, "ct mark": packet.ct_mark, "": 0}
-    old, source = marks[step.key] if step.keep_mask else 0, marks.get(step.source)
+    old = marks[step.key] if step.keep_mask else 0
+    source = marks.get(step.source)
     new = (
         None if old is None or source is None else (old & step.keep_mask) ^ (source & step.source_mask) ^ step.xor_mask
     )
-    return replace(packet, mark=new) if step.key == "mark" else replace(packet, ct_mark=new)
+    if step.key == "mark":
+        return replace(packet, mark=new)
+    return replace(packet, ct_mark=new)

@@ -25,7 +25,9 @@ def format_change_request(
 
 
 def _list_records(change: Change, action: Action[Any] | None) -> Iterator[Sequence[str]]:
-    plan, invariants, persistence = change.plan, host_program.invariant_checks, host_program.persistence_checks
+    plan = change.plan
+    invariants = host_program.invariant_checks
+    persistence = host_program.persistence_checks
     for kind, checks in {
         "pre": plan.precondition,
         "post": plan.verify,

@@ -53,4 +53,6 @@ def join_records(*records: Iterable[str]) -> str:
 def read_refusal(stdout: bytes, status: int | None) -> str:
     """Why the gate refused a request without running anything, or "" if it did not."""
     refused = status == _REFUSED_STATUS and stdout.startswith(b"netdiag-refused ")
-    return sanitize_text(stdout.decode(errors="replace").partition(" ")[2].strip(), 500) if refused else ""
+    if refused:
+        return sanitize_text(stdout.decode(errors="replace").partition(" ")[2].strip(), 500)
+    return ""

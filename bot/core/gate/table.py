@@ -73,4 +73,6 @@ def _write_row(action: str, command: Command) -> str:
 
 
 def _abbreviate(word: str) -> str:
-    return word if PLACEHOLDER.search(word) or re.fullmatch(r"[\w./=-]+", word) else f"@{make_digest(word)}"
+    if PLACEHOLDER.search(word) or re.fullmatch(r"[\w./=-]+", word):
+        return word
+    return f"@{make_digest(word)}"

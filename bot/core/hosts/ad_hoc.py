@@ -17,15 +17,20 @@ def add_ad_hoc_hosts(
 ) -> Inventory:
     """The inventory plus the hosts that only `target` names, such as `ops@web1`, an address or `localhost`.
 
-    A bare word is treated as a typo, unless it is one of the SSH `aliases` or `allow_bare_names` is set because there is no
-    inventory. `user` is the default login.
+    A bare word is treated as a typo, unless it is one of the SSH `aliases` or `allow_bare_names` is set because there
+    is no inventory. `user` is the default login.
     """
     added = {}
     for term in (term.strip().removeprefix("!").strip() for term in target.split(",")):
-        destination = None if is_selector(term) or selects_any(inventory, term) else _parse_destination(term)
+        if is_selector(term) or selects_any(inventory, term):
+            destination = None
+        else:
+            destination = _parse_destination(term)
         if destination is not None and (allow_bare_names or _is_explicit_destination(destination, aliases)):
             added[term] = _make_host(inventory, term, destination, user)
-    return inventory.model_copy(update={"hosts": {**inventory.hosts, **added}}) if added else inventory
+    if added:
+        return inventory.model_copy(update={"hosts": {**inventory.hosts, **added}})
+    return inventory
 
 
 def _parse_destination(term: str) -> Destination | None:

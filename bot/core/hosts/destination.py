@@ -62,7 +62,8 @@ def parse_destination(text: str) -> Destination:
     safe_text = sanitize_text(text, 80)
     matched = next((match for pattern in _PATTERNS if (match := pattern.fullmatch(text.strip()))), None)
     parts = matched.groupdict() if matched else {"network": ""}
-    address, digits = parts.get("network"), parts.get("port")
+    address = parts.get("network")
+    digits = parts.get("port")
     try:
         network = None if address is None else _parse_network(address)
         port = None if digits is None else int(digits)

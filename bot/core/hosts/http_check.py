@@ -14,7 +14,8 @@ from bot.core.text import sanitize_text
 SECTION = "http"
 MAX_CHECKS = 8
 """For one host. They run one after another."""
-DEFAULT_TIMEOUT_SECONDS, MAX_TIMEOUT_SECONDS = 5, 10
+DEFAULT_TIMEOUT_SECONDS = 5
+MAX_TIMEOUT_SECONDS = 10
 MAX_PATTERN_LENGTH = 200
 EXAMPLE = '{url: "http://127.0.0.1:8080/health"}'
 _KEYS = ("url", "container", "status", "body", "timeout")

@@ -58,6 +58,8 @@ def match_prefix(network: str, address: str) -> int:
     """The prefix length of `network` if it contains `address`, otherwise -1."""
     try:
         outer = ip_network(network, strict=False)
-        return outer.prefixlen if ip_network(address, strict=False).network_address in outer else -1
+        if ip_network(address, strict=False).network_address in outer:
+            return outer.prefixlen
+        return -1
     except ValueError:
         return -1

@@ -88,7 +88,8 @@ def parse_destination(text: str, noun: str = "jump host") -> Destination:
     user, _, rest = text.strip().removeprefix("ssh://").rstrip("/").rpartition("@")
     host, _, port = rest.rpartition(":")
     if (rest.startswith("[") and rest.endswith("]")) or not host or (":" in host and not host.startswith("[")):
-        host, port = rest, ""
+        host = rest
+        port = ""
     host = host.removeprefix("[").removesuffix("]")
     if not host or host.startswith("-") or re.search(r"\s", host) or (port and not port.isdecimal()):
         raise ValueError(f'"{text[:80]}" is not a valid {noun}; use the form user@host:port')

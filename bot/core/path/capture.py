@@ -226,7 +226,10 @@ def _describe_packet(captures: Sequence[HostCapture], copies: Sequence[_Observat
     if not last.packet.is_outgoing:
         return False, description, f"arrives at {last_hop.name} on {last.packet.interface}, and is not seen after that"
     fate = f"leaves {last_hop.name} on {last.packet.interface}"
-    following = captures[last.hop_index + 1 :] if kind.to_server else captures[: last.hop_index][::-1]
+    if kind.to_server:
+        following = captures[last.hop_index + 1 :]
+    else:
+        following = captures[: last.hop_index][::-1]
     if last_hop.role is not Role.DIRECTOR or not kind.to_server:
         following = following[:1]
     if unread_reason := " and ".join(capture.name for capture in following if capture.unread_reason):

@@ -93,7 +93,8 @@ def _list_traces(hosts: Sequence[HostReport], traces: Traces) -> Iterator[_Trace
     for host in hosts:
         for finding in host.findings:
             if trace := traces.get(finding.fingerprint):
-                host_finding, proven = _HostFinding(host.host, finding), find_proven_cause(trace[1])
+                host_finding = _HostFinding(host.host, finding)
+                proven = find_proven_cause(trace[1])
                 yield _ProvenTrace(host_finding, *trace, *proven) if proven else _Trace(host_finding, *trace)
 
 
@@ -276,4 +277,6 @@ def _link(host: str, finding: Finding, roots: Mapping[str, _HostFinding]) -> Fin
 
 def _raise_severity(finding: Finding, others: Sequence[Severity]) -> Finding:
     worst = min((finding.severity, *others), key=SEVERITY_RANK.__getitem__)
-    return finding if worst is finding.severity else finding.model_copy(update={"severity": worst})
+    if worst is finding.severity:
+        return finding
+    return finding.model_copy(update={"severity": worst})

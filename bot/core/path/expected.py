@@ -68,7 +68,9 @@ def _check_path_count(by_source: Mapping[str, Collection[PathQuestion]]) -> str:
         advice = "select fewer hosts, such as one per role"
         return f"{total:,} paths in total exceed the limit of {MAX_PATHS:,}; {advice}"
     overloaded_host = next((host for host, questions in by_source.items() if len(questions) > MAX_PATHS_PER_HOST), "")
-    return f"more than {MAX_PATHS_PER_HOST} paths start at {overloaded_host}; remove some" if overloaded_host else ""
+    if overloaded_host:
+        return f"more than {MAX_PATHS_PER_HOST} paths start at {overloaded_host}; remove some"
+    return ""
 
 
 def _check_entry(entry: Any, inventory: Inventory) -> Iterator[tuple[EntryLocation, str]]:

@@ -92,7 +92,9 @@ def question_for_routing(host: Host, finding: Finding, inventory: Inventory) -> 
 
 def _parse_ipv4(text: str) -> ipaddress.IPv4Address | None:
     address = ipaddress.ip_address(text) if is_address(text) else None
-    return address if isinstance(address, ipaddress.IPv4Address) and not address.is_loopback else None
+    if isinstance(address, ipaddress.IPv4Address) and not address.is_loopback:
+        return address
+    return None
 
 
 def namespace_of_finding(finding: Finding) -> str:
@@ -185,9 +187,12 @@ def _evaluate_severity(finding: Finding, cause: Finding, *, on_other_host: bool)
     if not on_other_host:
         return Severity.CRITICAL
     # A rule for this traffic was written on purpose. A default that catches it may only lack an exception.
-    rule, route = str(cause.evidence.get("rule")), str(cause.evidence.get("route"))
+    rule = str(cause.evidence.get("rule"))
+    route = str(cause.evidence.get("route"))
     is_default = rule.startswith("policy ") or route.endswith(" default")
-    return Severity.WARNING if is_default and finding.severity is Severity.INFO else finding.severity
+    if is_default and finding.severity is Severity.INFO:
+        return Severity.WARNING
+    return finding.severity
 
 
 def _omit(units: Mapping[str, EvidenceUnit], existing: Mapping[str, EvidenceUnit]) -> Mapping[str, EvidenceUnit]:

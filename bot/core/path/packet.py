@@ -6,11 +6,15 @@ from dataclasses import dataclass
 
 from bot.core.path.packet_filter import TCP, UDP, Leg
 
-IPV4, IPV6, ARP = 0x0800, 0x86DD, 0x0806
+IPV4 = 0x0800
+IPV6 = 0x86DD
+ARP = 0x0806
 PACKET_OUTGOING = 4
 """The kernel's type of a packet that its host sends. The others come in."""
 
-SYN, RST, ACK = 2, 4, 16
+SYN = 2
+RST = 4
+ACK = 16
 SYN_PACKET = "SYN"
 SYN_ACK_PACKET = "SYN-ACK"
 RST_PACKET = "RST"
@@ -67,7 +71,10 @@ class CapturedPacket:
 
 @dataclass(frozen=True, slots=True)
 class PacketKind:
-    """What a packet is. `to_server` is whether it goes to the server. Equal keys mean the same packet on several hosts."""
+    """What a packet is.
+
+    `to_server` is whether it goes to the server. Equal keys mean the same packet on several hosts.
+    """
 
     label: str
     to_server: bool
@@ -105,14 +112,16 @@ def _read_ip(packet: CapturedPacket, legs: Collection[Leg]) -> PacketKind | None
         return _read_icmp(protocol, source, rest, legs)
     if protocol not in (TCP, UDP):
         return None
-    source_port, to_port = int.from_bytes(rest[:2]), int.from_bytes(rest[2:4])
+    source_port = int.from_bytes(rest[:2])
+    to_port = int.from_bytes(rest[2:4])
     to_server = Leg(source, to, to_port) in legs
     if not to_server and Leg(to, source, source_port) not in legs:
         return None
     if protocol == UDP:
         length = int.from_bytes(rest[4:6])
         return PacketKind(DATAGRAM, to_server, (to_server, ip_id, length))
-    sequence, flags = int.from_bytes(rest[4:8]), rest[13]
+    sequence = int.from_bytes(rest[4:8])
+    flags = rest[13]
     payload = packet.length - (len(headers) - len(rest)) - (rest[12] >> 4) * 4
     label = _classify_segment(flags, payload)
     data = range(sequence, sequence + payload) if label == DATA else range(0)
@@ -132,7 +141,8 @@ def _classify_segment(flags: int, payload: int) -> str:
 
 
 def _read_icmp(protocol: int, source: str, rest: bytes, legs: Collection[Leg]) -> PacketKind | None:
-    kind, code = rest[0], rest[1]
+    kind = rest[0]
+    code = rest[1]
     if protocol == 58 and kind in (135, 136):  # noqa: PLR2004 - a question about a neighbour, and the answer
         is_request = kind == 135  # noqa: PLR2004
         return PacketKind(
@@ -153,8 +163,15 @@ def _read_icmp(protocol: int, source: str, rest: bytes, legs: Collection[Leg]) -
 def _split_ip(headers: bytes) -> tuple[str, str, int, bytes, int]:
     """Source, destination, protocol, what follows the header, and the packet's number (IPv4 only)."""
     if headers[0] >> 4 == 6:  # noqa: PLR2004
-        source, to, protocol, length, ip_id = headers[8:24], headers[24:40], headers[6], 40, 0
+        source = headers[8:24]
+        to = headers[24:40]
+        protocol = headers[6]
+        length = 40
+        ip_id = 0
     else:
-        source, to, protocol = headers[12:16], headers[16:20], headers[9]
-        length, ip_id = (headers[0] & 15) * 4, int.from_bytes(headers[4:6])
+        source = headers[12:16]
+        to = headers[16:20]
+        protocol = headers[9]
+        length = (headers[0] & 15) * 4
+        ip_id = int.from_bytes(headers[4:6])
     return str(ipaddress.ip_address(source)), str(ipaddress.ip_address(to)), protocol, headers[length:], ip_id

@@ -15,20 +15,33 @@ from typing import Collection, Iterable, Iterator, NamedTuple, Sequence, Tuple  
 Instruction = Tuple[int, int, int, int]  # noqa: UP006
 """Operation, how many instructions to skip if a comparison holds and if it does not, and a number."""
 
-TCP, UDP = 6, 17
+TCP = 6
+UDP = 17
 NUMBERS = {"tcp": TCP, "udp": UDP}
 
-_BYTE, _HALF, _WORD = 0x30, 0x28, 0x20
+_BYTE = 0x30
+_HALF = 0x28
+_WORD = 0x20
 _BEHIND = 0x20
 """Added to one of these: the place is counted from X, which is where the IP header ends."""
-_AND, _ADD, _ADD_X, _SHIFT_LEFT, _SHIFT_RIGHT = 0x54, 0x04, 0x0C, 0x64, 0x74
-_SET_X, _X_FROM_A, _A_FROM_X, _X_FROM_IPV4_LENGTH = 0x01, 0x07, 0x87, 0xB1
-_IF_EQUAL, _TAKE, _TAKE_A = 0x15, 0x06, 0x16
+_AND = 0x54
+_ADD = 0x04
+_ADD_X = 0x0C
+_SHIFT_LEFT = 0x64
+_SHIFT_RIGHT = 0x74
+_SET_X = 0x01
+_X_FROM_A = 0x07
+_A_FROM_X = 0x87
+_X_FROM_IPV4_LENGTH = 0xB1
+_IF_EQUAL = 0x15
+_TAKE = 0x06
+_TAKE_A = 0x16
 _NO_MATCH = -1
 _ETHERTYPE, _PACKET_TYPE = 0xFFFFF000, 0xFFFFF004
 """Places at which the kernel gives what it knows of a packet beside its bytes."""
 _ARP = 0x0806
-_TO_THIS_HOST, _SENT = 0, 4
+_TO_THIS_HOST = 0
+_SENT = 4
 
 
 class Leg(NamedTuple):
@@ -70,7 +83,8 @@ def build_filter(
 
 def _match_leg(leg: Leg, protocol: int, rare: bool) -> Iterator[Sequence[Instruction]]:
     family = _IPV6 if ":" in leg.to else _IPV4
-    source, to = _split_words(leg.source), _split_words(leg.to)
+    source = _split_words(leg.source)
+    to = _split_words(leg.to)
     for begin, end, port_at in ((source, to, 2), (to, source, 0)):
         if protocol == TCP or not rare:
             yield _block(

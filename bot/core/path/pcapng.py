@@ -10,8 +10,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from bot.core.path.capture import HostCapture
 from bot.core.path.packet import IPV4, IPV6, CapturedPacket
 
-_SECTION, _INTERFACE, _PACKET = 0x0A0D0D0A, 1, 6
-_COMMENT, _NAME, _PROGRAM, _RESOLUTION = 1, 2, 4, 9
+_SECTION = 0x0A0D0D0A
+_INTERFACE = 1
+_PACKET = 6
+_COMMENT = 1
+_NAME = 2
+_PROGRAM = 4
+_RESOLUTION = 9
 _LINKTYPE_LINUX_SLL = 113
 _TAGGED = (0x8100, 0x88A8)
 """Ethertypes of packets with a VLAN tag. The kernel gives them without it."""

@@ -44,8 +44,8 @@ class ObservedFlow:
 class PathQuestion:
     """Does a connection get from `host` to `destination`? Without a port, only routes and rules are checked.
 
-    `namespace` is the pod, container or namespace on that host where it begins; "" is the host itself. `destination` is an
-    address or a name, as typed.
+    `namespace` is the pod, container or namespace on that host where it begins; "" is the host itself. `destination` is
+    an address or a name, as typed.
     """
 
     host: str
@@ -158,7 +158,9 @@ def _split_port(target: str) -> tuple[str, int | None]:
 
 def reachable_address(host: Host) -> str:
     """The address or name at which other hosts reach this one. Its `address` may be an alias that only ssh knows."""
-    return host.address if is_address(host.address) or _NAME.fullmatch(host.address) else host.name
+    if is_address(host.address) or _NAME.fullmatch(host.address):
+        return host.address
+    return host.name
 
 
 def is_address(text: str) -> bool:

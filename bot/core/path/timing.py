@@ -21,7 +21,9 @@ def format_milliseconds(milliseconds: float) -> str:
     """`0.3 ms`, `48 ms`, `2.0 s`."""
     if round(milliseconds) >= 1000:  # noqa: PLR2004 - milliseconds per second
         return f"{milliseconds / 1000:.1f} s"
-    return f"{milliseconds:.0f} ms" if milliseconds >= 1 else f"{max(milliseconds, 0.1):.1f} ms"
+    if milliseconds >= 1:
+        return f"{milliseconds:.0f} ms"
+    return f"{max(milliseconds, 0.1):.1f} ms"
 
 
 def list_phases(request: PathRequest) -> Sequence[Phase]:
@@ -37,7 +39,10 @@ def list_phases(request: PathRequest) -> Sequence[Phase]:
     notable = request.failed_in or max(reached, key=lambda name: reached[name][1])
     result = []
     for name, (label, time) in reached.items():
-        text = f"failed after {format_milliseconds(time)}" if name == request.failed_in else format_milliseconds(time)
+        if name == request.failed_in:
+            text = f"failed after {format_milliseconds(time)}"
+        else:
+            text = format_milliseconds(time)
         is_notable = name == notable and (request.failed_in is not None or time >= NOTABLE_MS)
         result.append(Phase(label, text, is_notable))
     return result

@@ -162,7 +162,10 @@ def _evaluate_without_response(
     if question.port is None and reached_destination and all(map(_would_pass, hops)):
         return _report_ok(question, "according to the routes and firewall rules; nothing was sent", separator=", ")
     headline = f"it is unknown whether {question.source} reaches {question.target}"
-    detail = "the datagrams got neither a reply nor an ICMP error" if results else _describe_nat_caveat(hops)
+    if results:
+        detail = "the datagrams got neither a reply nor an ICMP error"
+    else:
+        detail = _describe_nat_caveat(hops)
     parts = SummaryParts(headline=headline, detail=detail, after_change=f"{headline} now")
     return PathStatus.UNKNOWN, parts, _UNEXPLAINED
 
@@ -226,7 +229,9 @@ def _discard_if_source_unknown(hops: Sequence[PathHop]) -> Sequence[PathHop]:
 
 def _mark_passing(hop: PathHop) -> PathHop:
     """Findings on a hop do not matter if the connection works."""
-    return hop.model_copy(update={"state": HopState.OK}) if hop.state is HopState.BAD else hop
+    if hop.state is HopState.BAD:
+        return hop.model_copy(update={"state": HopState.OK})
+    return hop
 
 
 def _would_pass(hop: PathHop) -> bool:

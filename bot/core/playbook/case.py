@@ -194,7 +194,10 @@ def _compare_findings(report: HostReport, expected: Sequence[ExpectedFinding], u
             closest = differences if closest is None or len(differences) < len(closest) else closest
         if closest is None:
             reason = report.inapplicable.get(wanted.id, "")
-            advice = f"; this case does not set {', '.join(unset)} under `inventory`" if unset else ""
+            if unset:
+                advice = f"; this case does not set {', '.join(unset)} under `inventory`"
+            else:
+                advice = ""
             yield f"{wanted.id} does not apply: {reason}{advice}" if reason else f"{wanted.id} was not found"
         for line in closest or ():
             yield f"{wanted.id}: {line}"
@@ -224,7 +227,8 @@ def _compare_finding(finding: Finding, wanted: ExpectedFinding, ids: Mapping[str
 
 
 def _compare_offers(actual: Sequence[Offer], wanted: Sequence[ExpectedOffer]) -> Iterable[str]:
-    names, expected = [offer.action for offer in actual], [offer.action for offer in wanted]
+    names = [offer.action for offer in actual]
+    expected = [offer.action for offer in wanted]
     if names != expected:
         yield f"offers {', '.join(names) or 'nothing'}, not {', '.join(expected) or 'nothing'}"
         return

@@ -106,11 +106,10 @@ def check_same_types(specs: Sequence[PlaybookSpec], index: int) -> Iterator[Play
                 spec.type,
                 _type_name(spec.of),
             ):
-                kind = (
-                    f"a {other_spec.type} of type {other_spec.of}"
-                    if other_spec.type in {"list", "map"}
-                    else other_spec.type
-                )
+                if other_spec.type in {"list", "map"}:
+                    kind = f"a {other_spec.type} of type {other_spec.of}"
+                else:
+                    kind = other_spec.type
                 message = f'playbook "{other.name}" declares {name} as {kind}: use that type or rename it'
                 yield PlaybookError(path, message, related=(number, path))
                 break
@@ -239,11 +238,10 @@ def _check_key(
 ) -> InventoryProblem | None:
     if name not in known_keys:
         close_matches = get_close_matches(name, known_keys, n=1)
-        advice = (
-            f'write "{close_matches[0]}", or declare it under `expects` in your playbook'
-            if close_matches
-            else "declare it under `expects` in the playbook that needs it, or remove it"
-        )
+        if close_matches:
+            advice = f'write "{close_matches[0]}", or declare it under `expects` in your playbook'
+        else:
+            advice = "declare it under `expects` in the playbook that needs it, or remove it"
         return InventoryProblem(f"{location}no playbook reads expect.{name}", advice, is_error=bool(close_matches))
     for spec in specs:
         try:

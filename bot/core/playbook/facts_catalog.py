@@ -138,7 +138,9 @@ def choose_probe(catalog: Catalog, name: str) -> Catalog:
 
 
 def describe_function(function: CelFunction) -> str:
-    return f"{function.description}; needs the probe {function.reads}" if function.reads else function.description
+    if function.reads:
+        return f"{function.description}; needs the probe {function.reads}"
+    return function.description
 
 
 def _describe_probe(probe: Probe[Any], examples: Examples) -> ProbeFacts:
@@ -162,7 +164,8 @@ def _walk(path: str, model: type[BaseModel], examples: Examples, visited: dict[t
     visited[model] = path
     texts = read_field_texts(model)
     for name, hint in list_field_types(model).items():
-        field_path, kind = f"{path}.{name}", _describe_type(hint)
+        field_path = f"{path}.{name}"
+        kind = _describe_type(hint)
         inner, suffix = _find_model(hint)
         about = " ".join(texts.get(name, "").split())
         if inner in visited:  # document each model only once
@@ -185,7 +188,9 @@ _SCALARS = {bool: "boolean", int: "integer", float: "number", str: "string", Bas
 def _describe_type(hint: Any, *, as_plural: bool = False) -> str:
     """A readable type, such as `integer or null` or `map of lists of strings`."""
     bare, nullable = unwrap_annotation(hint)
-    origin, args, plural = get_origin(bare), get_args(bare), "s" * as_plural
+    origin = get_origin(bare)
+    args = get_args(bare)
+    plural = "s" * as_plural
     if isinstance(origin, type) and args:
         word, last = ("map", args[-1]) if issubclass(origin, Mapping) else ("list", args[0])
         name = word + plural + ("" if _find_model(last)[0] else f" of {_describe_type(last, as_plural=True)}")
@@ -200,7 +205,8 @@ def _find_model(hint: Any) -> tuple[type[BaseModel] | None, str]:
     bare, _ = unwrap_annotation(hint)
     if isinstance(bare, type) and issubclass(bare, BaseModel):
         return bare, ""
-    origin, args = get_origin(bare), get_args(bare)
+    origin = get_origin(bare)
+    args = get_args(bare)
     if not isinstance(origin, type) or not args:
         return None, ""
     is_map = issubclass(origin, Mapping)
@@ -215,7 +221,9 @@ def describe_sampling(probe: ProbeFacts) -> str:
 
 def format_example(fact: Fact) -> str:
     text = "" if fact.example is None else json.dumps(fact.example, ensure_ascii=False)
-    return text if len(text) <= MAX_EXAMPLE_LENGTH else f"{text[: MAX_EXAMPLE_LENGTH - 1]}…"
+    if len(text) <= MAX_EXAMPLE_LENGTH:
+        return text
+    return f"{text[: MAX_EXAMPLE_LENGTH - 1]}…"
 
 
 def explain_items(facts: Sequence[Fact]) -> str:

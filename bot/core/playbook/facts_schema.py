@@ -81,14 +81,18 @@ _SCALARS = ((bool, "boolean"), (int, "integer"), (float, "number"), (str, "strin
 
 def _describe_value(hint: Any, definitions: Schema) -> Schema:
     bare, nullable = unwrap_annotation(hint)
-    origin, args = get_origin(bare), get_args(bare)
+    origin = get_origin(bare)
+    args = get_args(bare)
     if isinstance(bare, type) and issubclass(bare, BaseModel):
         schema: Schema = {"$ref": f"#/$defs/{_define(bare, definitions)}"}
         return {"anyOf": [schema, {"type": "null"}]} if nullable else schema
     if isinstance(origin, type) and args:
         is_map = issubclass(origin, Mapping)
         inner = _describe_value(args[-1 if is_map else 0], definitions)
-        schema = {"type": "object", "additionalProperties": inner} if is_map else {"type": "array", "items": inner}
+        if is_map:
+            schema = {"type": "object", "additionalProperties": inner}
+        else:
+            schema = {"type": "array", "items": inner}
     else:
         name = next((name for kind, name in _SCALARS if isinstance(bare, type) and issubclass(bare, kind)), None)
         schema = {"type": name} if name else {}

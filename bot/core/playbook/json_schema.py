@@ -121,5 +121,8 @@ def _describe_parameters(action: Action[Any], definitions: Schema) -> Schema:
 
 
 def _parameter_names_schema(action: Action[Any], _definitions: Schema) -> Schema:
-    names = {} if action.params.takes_any_key() else {"enum": sorted(action.params.model_fields)}
+    if action.params.takes_any_key():
+        names = {}
+    else:
+        names = {"enum": sorted(action.params.model_fields)}
     return {"properties": {"with": {"propertyNames": names}}}

@@ -38,7 +38,10 @@ class FindingMatches:
         """The lines that ask the user to choose a candidate."""
         term = sanitize_text(self.term, 80)
         count = len(self.candidates)
-        head = f'"{term}" matches {count} findings' if count > 1 else f'"{term}" is not a finding ID or keyword'
+        if count > 1:
+            head = f'"{term}" matches {count} findings'
+        else:
+            head = f'"{term}" is not a finding ID or keyword'
         lines = [f"{head}; {advice}:"]
         lines += [f"{entry.id}: {entry.title}" for entry in self.candidates[:limit]]
         if limit is not None and count > limit:

@@ -50,11 +50,10 @@ def compile_playbook(
     _check_names(checker, spec)
     _check_parameters(checker, spec)
     expects.check_expects(checker, spec)
-    schema = (
-        make_untyped_schema((HOST, *spec.probes, "params", EXPECT, OTHERS))
-        if prevalidated
-        else _build_schema(spec, probes)
-    )
+    if prevalidated:
+        schema = make_untyped_schema((HOST, *spec.probes, "params", EXPECT, OTHERS))
+    else:
+        schema = _build_schema(spec, probes)
     names = VariableTypes(schema, {name: kind for name, kind in schema.types.items() if name != OTHERS})
     if not spec.expects:  # untyped, as in 0.1
         names = names.bind(EXPECT, ANY_TYPE)
@@ -85,7 +84,10 @@ def outline_playbook(
     offered = frozenset(step.action for each in spec.findings for offer in each.offer for step in follow_chain(offer))
     # For `netdiag path`, an action's probes run only when the change is proposed.
     path_only = spec.on_request and spec.on_path
-    planned = [] if path_only else [probe for action in sorted(offered) for probe in actions[action].reads]
+    if path_only:
+        planned = []
+    else:
+        planned = [probe for action in sorted(offered) for probe in actions[action].reads]
     needed = with_dependencies([*spec.probes, *planned], probes)
     return Playbook(
         name=spec.name,
@@ -136,7 +138,8 @@ def _check_parameters(checker: PlaybookChecker, spec: PlaybookSpec) -> None:
 def _compile_finding(
     checker: PlaybookChecker, spec: PlaybookSpec, number: int, names: VariableTypes, applies: Condition | None
 ) -> FindingCheck | None:
-    finding, path = spec.findings[number], ("findings", number)
+    finding = spec.findings[number]
+    path = ("findings", number)
     finding_applies = checker.condition((*path, "applies"), finding.applies, names)
     match = _compile_match(checker, path, finding, names)
     if finding.across:
@@ -156,7 +159,10 @@ def _compile_finding(
     because = checker.template((*path, "because"), finding.because, names)
     offers = [check_offer(checker, (*path, "offer", index), offer, names) for index, offer in enumerate(finding.offer)]
     past = compile_past(checker, path, finding, names)
-    age = None if finding.age is None else checker.expression((*path, "age"), finding.age, names)
+    if finding.age is None:
+        age = None
+    else:
+        age = checker.expression((*path, "age"), finding.age, names)
     confirm = re.fullmatch(CONFIRM, finding.confirm) if finding.confirm else None
     if when is None:
         return None
@@ -255,7 +261,8 @@ def _momentary_probes(
     momentary = {name for name in used & checker.probes.keys() if checker.probes[name].sampling is Sampling.MOMENTARY}
     confirm = re.fullmatch(CONFIRM, finding.confirm or "")
     if confirm:
-        needed, total = int(confirm[1]), int(confirm[2])
+        needed = int(confirm[1])
+        total = int(confirm[2])
         if not momentary:
             used_probes = ", ".join(sorted(used & set(checker.probes))) or "no probe"
             message = (

@@ -121,5 +121,6 @@ class PlaybookChecker:
         ):
             for offset, warning in check_spelling(expression.source, self.probes):
                 before = source[: source.find(expression.source) + offset]
-                line, column = before.count("\n") + 1, len(before) - before.rfind("\n")
+                line = before.count("\n") + 1
+                column = len(before) - before.rfind("\n")
                 self.notes.append(PlaybookError(path, warning.message, line, column, still_loads=warning.is_certain))

@@ -28,7 +28,10 @@ def _check_measure(
     where = checker.condition((*path, "where"), spec.where, names)
     scope = compile_expressions(checker, (*path, "scope"), spec.scope, names)
     value = _check_number(checker, (*path, "value"), spec.value, names)
-    limit = None if spec.limit is None else _check_number(checker, (*path, "limit"), spec.limit, names)
+    if spec.limit is None:
+        limit = None
+    else:
+        limit = _check_number(checker, (*path, "limit"), spec.limit, names)
     if item and not spec.scope:
         checker.add_error((*path, "each"), 'add "scope" to identify each item')
     if value is None:

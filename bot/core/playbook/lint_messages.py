@@ -49,7 +49,10 @@ def compile_inspect(
     for number, command in enumerate(finding.inspect):
         rule_path = (*path, "inspect", number)
         run = checker.template((*rule_path, "run"), command.run, names)
-        netns = checker.expression((*rule_path, "netns"), command.netns, names, "STRING") if command.netns else None
+        if command.netns:
+            netns = checker.expression((*rule_path, "netns"), command.netns, names, "STRING")
+        else:
+            netns = None
         rules.append(InspectRule(run, netns, checker.condition((*rule_path, "when"), command.when, names)))
     return tuple(rules)
 

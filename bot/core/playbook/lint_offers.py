@@ -87,7 +87,10 @@ _KINDS: tuple[tuple[type, tuple[str, ...]], ...] = (
 
 def _check_parameter_type(checker: PlaybookChecker, path: PlaybookPath, value: object, field_info: FieldInfo) -> None:
     if isinstance(value, Template):
-        kind = value.single_expression.kind.name().partition("<")[0] if value.single_expression else "STRING"
+        if value.single_expression:
+            kind = value.single_expression.kind.name().partition("<")[0]
+        else:
+            kind = "STRING"
         expected = [kinds for base, kinds in _KINDS if field_info.annotation is base]
         if expected and kind not in (*expected[0], "DYN"):
             checker.add_error(path, f"must be {describe_type(expected[0][0])}, but is {describe_type(kind)}")

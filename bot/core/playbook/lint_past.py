@@ -15,7 +15,8 @@ _NUMBERS = frozenset({"INT", "DOUBLE", "DYN"})
 def compile_past(
     checker: PlaybookChecker, path: PlaybookPath, finding: FindingSpec, names: VariableTypes
 ) -> PastRule | None:
-    past, path = finding.past, (*path, "past")
+    past = finding.past
+    path = (*path, "past")
     if past is None:
         return None
     if finding.present_only:
@@ -23,13 +24,18 @@ def compile_past(
     if COUNT in names.types:
         checker.add_error(path, f'past defines "{COUNT}": give the item or let value another name')
     count = _compile_number(checker, (*path, "count"), past.count, names)
-    traffic = None if past.of is None else _compile_number(checker, (*path, "of"), past.of, names)
+    if past.of is None:
+        traffic = None
+    else:
+        traffic = _compile_number(checker, (*path, "of"), past.of, names)
     names = names.bind(COUNT, cel.Type.INT)
     when = checker.condition((*path, "when"), past.when, names)
     warning = checker.condition((*path, "warning"), past.warning, names)
     say = checker.template((*path, "say"), past.say, names)
     impact = compile_impact(checker, (*path, "harm"), past.harm, names)
-    return PastRule(count, traffic, past.least, past.share, when, warning, say, impact) if count else None
+    if count:
+        return PastRule(count, traffic, past.least, past.share, when, warning, say, impact)
+    return None
 
 
 def _compile_number(

@@ -47,7 +47,10 @@ def check_spelling(source: str, probes: Mapping[str, Probe[Any]]) -> Iterator[tu
             message = f"the network namespace comes first: write {function}({second}, {first})"
         yield match.start(2), SpellingWarning(message, is_certain=True)
     for offset, function, name in _list_names(source):
-        warning = _check_counter(name) if _READS[function] == "tcp_ext" else _check_setting(name, list_settings(probes))
+        if _READS[function] == "tcp_ext":
+            warning = _check_counter(name)
+        else:
+            warning = _check_setting(name, list_settings(probes))
         if warning and name != HOST_NETNS:  # swapped arguments were reported above
             yield offset, warning
 
@@ -138,7 +141,8 @@ def _is_one_typo(one: str, other: str) -> bool:
     if len(long) - len(short) > 1:
         return False
     offset = next((index for index, char in enumerate(short) if char != long[index]), len(short))
-    short_tail, long_tail = short[offset:], long[offset:]
+    short_tail = short[offset:]
+    long_tail = long[offset:]
     if len(short) < len(long):
         return short_tail == long_tail[1:]
     return short_tail[1:] == long_tail[1:] or (short_tail[:2] == long_tail[1::-1] and short_tail[2:] == long_tail[2:])

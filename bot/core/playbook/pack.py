@@ -15,7 +15,8 @@ from bot.core.playbook.params import convert_value
 from bot.core.playbook.playbook import FindingCheck, Playbook
 from bot.core.report.report import Severity
 
-OFF, ON = "off", "on"
+OFF = "off"
+ON = "on"
 _LEVELS = (OFF, ON, *(severity.value for severity in Severity))
 
 _HOST = r"(?:\w[\w.-]*@)?[A-Za-z0-9][\w.-]*"
@@ -108,7 +109,8 @@ def check_tuning(
 
 def tune_playbook(playbook: Playbook, tunes: Sequence[Mapping[str, Any]]) -> Playbook:
     """Apply validated `tune` sections in order; later ones win."""
-    params, overrides = dict(playbook.params), dict[str, Any]()
+    params = dict(playbook.params)
+    overrides = dict[str, Any]()
     levels: dict[str, str] = {}
     for tune in tunes:
         setting = tune.get(playbook.name)
@@ -132,13 +134,17 @@ def tune_playbook(playbook: Playbook, tunes: Sequence[Mapping[str, Any]]) -> Pla
 
 
 def _set_severity(check: FindingCheck, level: str) -> FindingCheck:
-    return check if level in (ON, OFF) else replace(check, severity_rules=(), default_severity=Severity(level))
+    if level in (ON, OFF):
+        return check
+    return replace(check, severity_rules=(), default_severity=Severity(level))
 
 
 def _parse_level(setting: Any) -> str | None:
     if isinstance(setting, bool):  # YAML's true and false
         return ON if setting else OFF
-    return setting.lower() if isinstance(setting, str) and setting.lower() in _LEVELS else None
+    if isinstance(setting, str) and setting.lower() in _LEVELS:
+        return setting.lower()
+    return None
 
 
 def _explain_invalid_level(name: str, setting: Any, playbook: Playbook) -> str:
@@ -149,10 +155,16 @@ def _explain_invalid_level(name: str, setting: Any, playbook: Playbook) -> str:
     key, param = next(iter(playbook.params.items()), ("", None))
     if param is None:
         return f"must be off, on or a severity: {playbook.name} has no parameters to set"
-    value = (
-        next((value for name, value in setting.items() if name == key), None) if isinstance(setting, dict) else setting
-    )
-    example = value if value is not None else param.default if param.default is not None else "…"
+    if isinstance(setting, dict):
+        value = next((value for name, value in setting.items() if name == key), None)
+    else:
+        value = setting
+    if value is not None:
+        example = value
+    elif param.default is not None:
+        example = param.default
+    else:
+        example = "…"
     return f'must be off, on or a severity. To set a threshold, write "{playbook.name}: {{{key}: {example}}}"'
 
 

@@ -37,7 +37,8 @@ def convert_value(spec: ParamSpec, raw: object) -> Any:
     value = _parse_value(spec, raw)
     if spec.choices and value not in spec.choices:
         raise RequestError(f'"{value}" is not one of {", ".join(spec.choices)}')
-    low, high = spec.min, spec.max
+    low = spec.min
+    high = spec.max
     if (low is not None and value < low) or (high is not None and value > high):
         span = f"from {low} to {high}" if low is not None and high is not None else ""
         raise RequestError(f"{value} must be {span or (f'at least {low}' if high is None else f'at most {high}')}")
@@ -80,7 +81,10 @@ def check_parameters(playbooks: Iterable[Playbook], raw: Mapping[str, Any]) -> N
     for name in raw:
         if name not in declared:
             names = [playbook.name for playbook in selected]
-            playbook_names = ", ".join(names) if len(names) <= MAX_NAMES else f"any of the {len(names)} playbooks"
+            if len(names) <= MAX_NAMES:
+                playbook_names = ", ".join(names)
+            else:
+                playbook_names = f"any of the {len(names)} playbooks"
             raise RequestError(f'no parameter "{name}" in {playbook_names}{suggest_name(name, declared)}')
     for playbook in selected:
         bind_parameters(playbook, raw)

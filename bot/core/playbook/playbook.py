@@ -141,7 +141,10 @@ class FindingCheck:
 
 @dataclass(frozen=True, eq=False)
 class MeasureRule:
-    """One measure that is taken in every visit. `item_names` are the names of its items: (), (item,) or (key, value)."""
+    """One measure that is taken in every visit.
+
+    `item_names` are the names of its items: (), (item,) or (key, value).
+    """
 
     playbook: str
     id: str

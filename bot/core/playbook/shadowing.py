@@ -62,7 +62,10 @@ def remove_shadowed(spec: PlaybookSpec, shadowed: Collection[str], probes: Probe
     kept_probes = tuple(name for name in spec.probes if f"probe {name}" not in shadowed)
     spec = spec.model_copy(update={"probes": kept_probes, "findings": tuple(findings)})
     # Without any declared key, `expect` is untyped and every use of it would compile.
-    typed_expects = {"_": next(iter(spec.expects.values()))} if spec.expects and not expects else expects
+    if spec.expects and not expects:
+        typed_expects = {"_": next(iter(spec.expects.values()))}
+    else:
+        typed_expects = expects
     _, errors = check_playbook(spec.model_copy(update={"expects": typed_expects}), "", probes, actions)
     broken: set[PlaybookPath] = {error.path[:2] for error in errors}
     # `netdiag path` would treat a hop whose check does not apply as passing the connection.

@@ -54,7 +54,9 @@ class Template:
     @property
     def single_expression(self) -> Expression | None:
         """The expression, if the text is nothing else. Its value then keeps its type."""
-        return self.parts[0] if len(self.parts) == 1 and isinstance(self.parts[0], Expression) else None
+        if len(self.parts) == 1 and isinstance(self.parts[0], Expression):
+            return self.parts[0]
+        return None
 
     def render(self, variables: VariableValues) -> str:
         """Render the text. A value without evidence appears as "unknown"."""
@@ -102,12 +104,15 @@ def format_value(value: Any) -> str:
 
 def _split_parts(source: str, problems: list[ExpressionError]) -> Iterator[tuple[int, str, bool]]:
     """Yield (offset, text, whether it is code) for each part. Unbalanced braces are added to `problems`."""
-    text, position = "", 0
+    text = ""
+    position = 0
     while position < len(source):
         if plain := _PLAIN.match(source, position):
-            text, position = text + plain[0], plain.end()
+            text = text + plain[0]
+            position = plain.end()
         elif source.startswith(("{{", "}}"), position):
-            text, position = text + source[position], position + 2
+            text = text + source[position]
+            position = position + 2
         elif source[position] == "{":
             end = find_unnested(source, "}", position + 1, "{", "}")
             if end is None:
@@ -116,7 +121,8 @@ def _split_parts(source: str, problems: list[ExpressionError]) -> Iterator[tuple
             if text:
                 yield position, text, False
             yield position + 1, source[position + 1 : end], True
-            text, position = "", end + 1
+            text = ""
+            position = end + 1
         else:
             problems.append(_shift_error(_UNOPENED, source, position))
             return
@@ -128,7 +134,8 @@ def find_unnested(
     source: str, delimiter: str, position: int = 0, opening: str = "([{", closing: str = ")]}"
 ) -> int | None:
     """The position of the first `delimiter` from `position` onward that is outside strings and brackets."""
-    depth, quote = 0, ""
+    depth = 0
+    quote = ""
     while position < len(source):
         char = source[position]
         if quote:

@@ -68,15 +68,21 @@ def describe_validation_error(
 
     `pattern` is the field's regular expression, and `keys` are the keys of a mapping that the field also accepts.
     """
-    value, kind, context = detail["input"], detail["type"], detail.get("ctx", {})
-    actual = "" if isinstance(value, dict | list) else f", not {json.dumps(value, ensure_ascii=False)[:60]}"
+    value = detail["input"]
+    kind = detail["type"]
+    context = detail.get("ctx", {})
+    if isinstance(value, dict | list):
+        actual = ""
+    else:
+        actual = f", not {json.dumps(value, ensure_ascii=False)[:60]}"
     if value is None:
         actual = ", but is empty: add a value or remove the key"
     if kind in CHOICE_ERRORS:
         *names, last = str(context["expected"]).replace("'", "").replace(" or ", ", ").split(", ")
         suggestion = next((name for name in (*names, last) if isinstance(value, str) and name == value.lower()), "")
         if keys and not names:  # a mapping is more likely to be meant than the only keyword
-            names, last = [last], f"{{{', '.join(f'{key}: …' for key in keys)}}}"
+            names = [last]
+            last = f"{{{', '.join(f'{key}: …' for key in keys)}}}"
         hint = f": write {suggestion}" if suggestion and yaml else ""
         return f"must be {', '.join(names)}{' or ' * bool(names)}{last}{actual}{hint}"
     required_pattern = context.get("pattern", pattern) or ""
@@ -94,7 +100,9 @@ def _yaml_hint(kind: str, value: Any) -> str:
     if kind == "string_type" and isinstance(value, int | float):
         return f': write "{json.dumps(value)}"'
     if kind in {"tuple_type", "list_type"} and value is not None:
-        return ': put it in [ ], or start each item with "- "' if isinstance(value, dict) else f": write [{value}]"
+        if isinstance(value, dict):
+            return ': put it in [ ], or start each item with "- "'
+        return f": write [{value}]"
     if kind in {"int_type", "float_type"} and isinstance(value, str) and value.strip().lstrip("-").isdecimal():
         return f": write {value.strip()} without quotes"
     return ""

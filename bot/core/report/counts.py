@@ -100,7 +100,8 @@ class CountsReport(FrozenModel):
 
 
 def tabulate_counts(report: CountsReport, max_rows: int) -> tuple[tuple[str, ...], Sequence[tuple[str, ...]]]:
-    columns, has_multiple_hosts = COLUMNS[report.thing], len(report.hosts) > 1
+    columns = COLUMNS[report.thing]
+    has_multiple_hosts = len(report.hosts) > 1
     rows = [{**row, "host": host.host} for host in report.hosts for row in host.rows]
     if has_multiple_hosts:
         columns = (columns[0], CountColumn("host", "host"), *columns[1:])
@@ -129,27 +130,35 @@ def list_gaps(report: CountsReport, shown_rows: int) -> Iterator[str]:
     if hidden > 0:
         advice = "" if report.thing in RANKED else ": add a key or an address to narrow the list"
         yield f"{format_count(hidden, 'more row')} not shown{advice}"
-    subject = (
-        "sockets were traced to a process" if report.thing is CountedThing.SOCKETS else "network namespaces were read"
-    )
+    if report.thing is CountedThing.SOCKETS:
+        subject = "sockets were traced to a process"
+    else:
+        subject = "network namespaces were read"
     for host in report.hosts:
         name = f"{host.host}: " if len(report.hosts) > 1 else ""
         if host.failure is not None:
             reason = host.failure.describe_without(host.host)
             yield sanitize_text(f"{host.host} could not be read: {reason}. {host.failure.remedy}", 600)
         elif host.read is not None and host.read < 1:
-            skipped_note = f"; {host.skipped} processes with few descriptors were skipped" if host.skipped else ""
+            if host.skipped:
+                skipped_note = f"; {host.skipped} processes with few descriptors were skipped"
+            else:
+                skipped_note = ""
             yield f"{name}{100 * host.read:.0f} % of its {subject}{skipped_note}"
         yield from (sanitize_text(f"{name}{reason}", 600) for reason in host.unread)
 
 
 def summarize_counts(report: CountsReport) -> str:
-    location = report.hosts[0].host if len(report.hosts) == 1 else format_count(len(report.hosts), "host")
+    if len(report.hosts) == 1:
+        location = report.hosts[0].host
+    else:
+        location = format_count(len(report.hosts), "host")
     rows = [row for host in report.hosts for row in host.rows]
     if not rows:
         return f"{location}: {_NONE_FOUND[report.thing] if report.known else 'unknown'}"
     top = max(rows, key=lambda row: float(row.get(COLUMNS[report.thing][0].name) or 0) if report.thing in RANKED else 0)
-    keys, values = {row.get("key") for row in rows}, {row.get("value") for row in rows}
+    keys = {row.get("key") for row in rows}
+    values = {row.get("value") for row in rows}
     match report.thing:
         case CountedThing.SOCKETS:
             summary = f"{top['process']} has the most sockets, {top['sockets']:,}"
@@ -158,9 +167,15 @@ def summarize_counts(report: CountsReport) -> str:
         case CountedThing.QUEUES:
             summary = "all accept queues are empty"
         case CountedThing.SYSCTL if len(keys) == 1:
-            summary = f"{top['key']} = {top['value']}" if len(values) == 1 else f"{top['key']} has {len(values)} values"
+            if len(values) == 1:
+                summary = f"{top['key']} = {top['value']}"
+            else:
+                summary = f"{top['key']} has {len(values)} values"
         case _:
-            summary = format_count(len(keys), "sysctl") if report.thing is CountedThing.SYSCTL else "IPVS table"
+            if report.thing is CountedThing.SYSCTL:
+                summary = format_count(len(keys), "sysctl")
+            else:
+                summary = "IPVS table"
     return f"{location}: {summary}"
 
 

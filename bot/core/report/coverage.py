@@ -23,12 +23,18 @@ def describe_coverage(report: Report) -> str:
         sample = f"in a watch of {format_duration(report.seconds)}"
     if report.partial:  # other playbooks may well have been run before
         return sample
-    hosts_suffix = f" of {format_count(len(readable_hosts) - len(compared), 'host')}" if compared else ""
+    if compared:
+        hosts_suffix = f" of {format_count(len(readable_hosts) - len(compared), 'host')}"
+    else:
+        hosts_suffix = ""
     return f"{sample}; there is no earlier check{hosts_suffix}"
 
 
 def describe_all_clear(coverage: str, *, has_earlier_events: bool) -> str:
-    """The claim of a report without problems. With `has_earlier_events` events beside it, it can only say that none is new."""
+    """The claim of a report without problems.
+
+    With `has_earlier_events` events beside it, it can only say that none is new.
+    """
     return f"no {'new ' if has_earlier_events else ''}problems {coverage}".rstrip()
 
 

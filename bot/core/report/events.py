@@ -24,10 +24,13 @@ def is_counter_event(finding: Finding) -> bool:
 
 def describe_period(period: Period) -> str:
     """`between 19:02 and 19:12 UTC`, with seconds for a short period and with dates for one that spans midnight."""
-    start, end = period.start.astimezone(UTC), period.end.astimezone(UTC)
+    start = period.start.astimezone(UTC)
+    end = period.end.astimezone(UTC)
     clock = "%H:%M:%S" if end - start < timedelta(seconds=2 * MINUTE) else "%H:%M"
     time_format = clock if start.date() == end.date() else f"%Y-%m-%d {clock}"
-    return f"at {end:%H:%M} UTC" if start == end else f"between {start:{time_format}} and {end:{time_format}} UTC"
+    if start == end:
+        return f"at {end:%H:%M} UTC"
+    return f"between {start:{time_format}} and {end:{time_format}} UTC"
 
 
 def describe_event(event: Finding) -> str:

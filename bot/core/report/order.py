@@ -75,7 +75,9 @@ def detach_orphans(hosts: Sequence[HostReport]) -> tuple[HostReport, ...]:
 
     def detach(finding: Finding) -> Finding:
         is_orphan = finding.cause_host and finding.explained_by not in roots
-        return finding.model_copy(update={"explained_by": None, "cause_host": ""}) if is_orphan else finding
+        if is_orphan:
+            return finding.model_copy(update={"explained_by": None, "cause_host": ""})
+        return finding
 
     return tuple(host.model_copy(update={"findings": tuple(map(detach, host.findings))}) for host in hosts)
 
@@ -88,7 +90,8 @@ def identify_cause(finding: Finding) -> CauseKey:
 
 def symptoms_of(host: HostReport, root: Finding) -> tuple[Finding, ...]:
     """The findings that this root cause explains, directly or indirectly. Cycles are tolerated."""
-    reached, before = {root.fingerprint}, 0
+    reached = {root.fingerprint}
+    before = 0
     while len(reached) != before:
         before = len(reached)
         reached |= {finding.fingerprint for finding in host.findings if finding.explained_by in reached}
@@ -223,7 +226,9 @@ def format_evidence(value: Any) -> str:
         return ", ".join(format_evidence(item) for item in value)
     if isinstance(value, float):
         return f"{value:.2g}" if 0 < abs(value) < _SMALL_FRACTION else f"{value:.1f}"
-    return value if isinstance(value, str) else json.dumps(value, ensure_ascii=False, default=str)
+    if isinstance(value, str):
+        return value
+    return json.dumps(value, ensure_ascii=False, default=str)
 
 
 _SHARE = "share"
@@ -257,10 +262,14 @@ def _describe_period(finding: Finding, key: str, sample_seconds: float) -> str:
     unit = finding.units.get(key)
     if unit and unit.over:
         seconds = finding.evidence.get(unit.over)
-        return f", averaged over {_format_period(seconds)}" if isinstance(seconds, int | float) else ""
+        if isinstance(seconds, int | float):
+            return f", averaged over {_format_period(seconds)}"
+        return ""
     if not key.endswith("_per_second"):
         return ""
-    return f" over {_format_period(sample_seconds)}" if sample_seconds else " during the check"
+    if sample_seconds:
+        return f" over {_format_period(sample_seconds)}"
+    return " during the check"
 
 
 def _format_period(seconds: float) -> str:
@@ -290,7 +299,9 @@ def describe_step(step: ManualStep) -> str:
 
 
 def _drop_empty_items(value: Any) -> Any:
-    return [item for item in value if item not in EMPTY_VALUES] if isinstance(value, list | tuple) else value
+    if isinstance(value, list | tuple):
+        return [item for item in value if item not in EMPTY_VALUES]
+    return value
 
 
 def _format_evidence_value(value: Any, unit: EvidenceUnit) -> str:
@@ -306,13 +317,19 @@ def _format_quantity(value: Any, unit: str) -> str:
     if isinstance(value, bool):
         return "yes" if value else "no"
     if unit and isinstance(value, int | float):
-        return f"{100 * value:.3g} %" if unit == _SHARE else f"{_group_digits(value)} {_inflect_unit(unit, value)}"
+        if unit == _SHARE:
+            return f"{100 * value:.3g} %"
+        return f"{_group_digits(value)} {_inflect_unit(unit, value)}"
     return format_evidence(value)
 
 
 def _inflect_unit(unit: str, number: float) -> str:
-    return _PLURAL.sub(lambda word: word[1] + "y" * (word[2] == "ies"), unit) if number == 1 else unit
+    if number == 1:
+        return _PLURAL.sub(lambda word: word[1] + "y" * (word[2] == "ies"), unit)
+    return unit
 
 
 def _group_digits(number: float) -> str:
-    return f"{number:,.1f}" if isinstance(number, float) and abs(number) < _NO_DECIMALS_FROM else f"{number:,.0f}"
+    if isinstance(number, float) and abs(number) < _NO_DECIMALS_FROM:
+        return f"{number:,.1f}"
+    return f"{number:,.0f}"

@@ -133,10 +133,13 @@ def pods_exit_status(report: PodsReport) -> int:
 
 MANY_DESCRIPTORS = 100
 """More descriptors of one kind are worth a note. The playbook `socket-fds` has the same limit."""
-FD_FILL_WARNING, FD_FILL_CRITICAL, QUEUE_FILL_WARNING = 0.85, 0.95, 0.8
+FD_FILL_WARNING = 0.85
+FD_FILL_CRITICAL = 0.95
+QUEUE_FILL_WARNING = 0.8
 TINY_QUEUE = 16
 """Backlogs below this are small by design: one waiting client nearly fills them."""
-RETRANSMIT_SHARE_WARNING, RETRANSMIT_RATE_WARNING = 0.05, 1.0
+RETRANSMIT_SHARE_WARNING = 0.05
+RETRANSMIT_RATE_WARNING = 1.0
 
 RowValues = Mapping[str, Number | None]
 
@@ -201,7 +204,10 @@ def sort_rows(rows: Iterable[PodsRow]) -> tuple[PodsRow, ...]:
     def key(row: PodsRow) -> tuple[object, ...]:
         values = _zero_unknown(row.values)
         worst = min((SEVERITY_RANK[problem.severity] for problem in row.hurts), default=len(SEVERITY_RANK))
-        full = values["queue"] / max(1, values["queue_limit"]) if _is_queue_nearly_full(values) else 0
+        if _is_queue_nearly_full(values):
+            full = values["queue"] / max(1, values["queue_limit"])
+        else:
+            full = 0
         stuck = values["close_wait"] + values["detached"]
         size = max(values["sockets"], values["descriptors"])
         return (worst, -values["drops"], -stuck, -values["fd_fill"], -full, -size, row.label, row.netns)

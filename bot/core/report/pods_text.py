@@ -31,7 +31,8 @@ def problem_symbol(row: PodsRow) -> str:
 def describe_processes(row: PodsRow) -> str:
     parts = [f"fullest accept queue: {row.fullest}"] if row.fullest else []
     holders = ", ".join(f"{holder.process}[{holder.pid}] {holder.sockets}" for holder in row.holders[:3])
-    parts += [f"most socket descriptors: {holders}"] if holders else []
+    if holders:
+        parts.append(f"most socket descriptors: {holders}")
     return "; ".join(parts) or "no processes with sockets were found"
 
 
@@ -43,7 +44,8 @@ def _format_cell(row: PodsRow, name: str) -> str:
 
 
 def _format_queue(row: PodsRow) -> str:
-    queue, limit = row.values.get("queue"), row.values.get("queue_limit")
+    queue = row.values.get("queue")
+    limit = row.values.get("queue_limit")
     if row.values.get("listeners") == 0:
         return "-"
     return "?" if queue is None or limit is None else f"{queue}/{limit}"
@@ -83,7 +85,10 @@ def unexplained_probes(host: HostPods) -> tuple[str, ...]:
 
 
 def format_unknown_cells(cells: UnknownCells, limit: int = 6) -> str:
-    where = "everywhere" if cells.everywhere else f"in {format_first_names(cells.labels, limit)}"
+    if cells.everywhere:
+        where = "everywhere"
+    else:
+        where = f"in {format_first_names(cells.labels, limit)}"
     return f"{', '.join(cells.columns)} {where}: {cells.reason}"
 
 
@@ -95,7 +100,10 @@ def summarize_pods(host: HostPods) -> str:
     worst = [row.hurts[0].severity for row in host.rows if row.hurts]
     noted = worst.count(Severity.INFO)
     parts = [format_count(namespaces, "namespace")] + ([format_count(pods, "pod")] if pods else [])
-    all_clear = "no problems" if host.known else "no problems found, but not everything was read"
+    if host.known:
+        all_clear = "no problems"
+    else:
+        all_clear = "no problems found, but not everything was read"
     if affected := len(worst) - noted:
         parts.append(f"{affected} with problems")
     if noted:

@@ -14,7 +14,10 @@ from bot.core.text import sanitize_text
 
 Subject = Mapping[str, str]
 
-TO, NAMESPACE, PROCESS, CAUSE = "to", "namespace", "process", "cause"
+TO = "to"
+NAMESPACE = "namespace"
+PROCESS = "process"
+CAUSE = "cause"
 FAILING_DESTINATION = frozenset({"connections-failing", "peer-silent", "errors-logged"})
 """Findings that see one condition in different ways. Which of them a visit reports depends on timing."""
 CONTAINER_ID = "container_id"

@@ -247,7 +247,10 @@ def _build_cause(
         for proposal in (*order.proposals_for(host_report, finding), *order.proposals_fixing_both(host_report, finding))
     }
     fixes = tuple(_build_fix(proposal) for proposal in proposals.values() if proposal.refused is None)
-    refused = "" if fixes else next((proposal.refused for proposal in proposals.values() if proposal.refused), "")
+    if fixes:
+        refused = ""
+    else:
+        refused = next((proposal.refused for proposal in proposals.values() if proposal.refused), "")
     refs = tuple((host_report.host, finding.fingerprint) for host_report, finding, _ in occurrences)
     has_multiple_hosts = len({name for name, _ in refs}) > 1
     is_event = all(finding.period for _, finding, _ in occurrences)

@@ -38,7 +38,8 @@ def parse_watch(text: str) -> int:
 
 def merge_visits(visits: Sequence[Report]) -> Report:
     """One report with every finding that any visit saw. `visits` are in order, and have the same hosts."""
-    first, last = visits[0], visits[-1]
+    first = visits[0]
+    last = visits[-1]
     period = Period(start=parse_timestamp(first.started), end=_find_end(last))
     by_host: dict[str, list[tuple[Report, HostReport]]] = {host.host: [] for host in last.hosts}
     for visit in visits:
@@ -76,7 +77,8 @@ def _merge_host(visits: Sequence[tuple[Report, HostReport]]) -> tuple[HostReport
             if finding.fingerprint not in host.earlier_events:
                 by_fingerprint.setdefault(finding.fingerprint, []).append((finding, finding.period or visit_period))
     ongoing = {finding.fingerprint for finding in latest.findings if finding.period is None}
-    findings, sightings = [], []
+    findings = []
+    sightings = []
     for fingerprint, occurrences in by_fingerprint.items():
         period = Period(
             start=min(period.start for _, period in occurrences), end=max(period.end for _, period in occurrences)

@@ -24,7 +24,8 @@ class Phase(StrEnum):
     def __new__(cls, value: str, label: str = "") -> "Phase":
         """Create a member with its label."""
         member = str.__new__(cls, value)
-        member._value_, member.label = value, label
+        member._value_ = value
+        member.label = label
         return member
 
     PENDING = "pending", "awaiting approval"
@@ -122,8 +123,12 @@ class ChangeStatus:
 
 
 def change_status(record: ChangeRecord, related: Records, now: datetime, halt_reason: str = "") -> ChangeStatus:
-    """The status of a change. `related` has the changes that `list_related` leads to; `halt_reason` is the kill switch."""
-    change, phase = record.change, find_phase(record, now, halt_reason)
+    """The status of a change.
+
+    `related` has the changes that `list_related` leads to; `halt_reason` is the kill switch.
+    """
+    change = record.change
+    phase = find_phase(record, now, halt_reason)
     steps = [
         related[step.change] for step in change.later if step.change in related and phase is Phase.RUNNING_NEXT_STEP
     ]
@@ -133,20 +138,20 @@ def change_status(record: ChangeRecord, related: Records, now: datetime, halt_re
         last = successor
     if phase is Phase.NEEDS_NEXT_STEP and find_phase(last, now) is Phase.FIXED:
         phase = Phase.FIXED_LATER
-    hosts = (
-        _list_hosts(record, related, now) if change.others and record.state in SETTLED and is_finished(record) else ()
-    )
+    if change.others and record.state in SETTLED and is_finished(record):
+        hosts = _list_hosts(record, related, now)
+    else:
+        hosts = ()
     if phase in _SUCCESSFUL and any(host.phase not in _SUCCESSFUL for host in hosts):
         busy = any(host.phase in ACTIVE for host in hosts)
         has_more_hosts = (
             any(host.phase is None for host in hosts) and not record.stopped and not is_past_expiry(record, now)
         )
         phase = Phase.ROLLING_OUT if busy or has_more_hosts else Phase.INCOMPLETE
-    irreversible = (
-        [related.get(step.id) for step in list_irreversible_steps(change)]
-        if record.state is ChangeState.REVERTED
-        else []
-    )
+    if record.state is ChangeState.REVERTED:
+        irreversible = [related.get(step.id) for step in list_irreversible_steps(change)]
+    else:
+        irreversible = []
     partly_applied = any(step and step.state is ChangeState.DONE for step in irreversible)
     return ChangeStatus(record, phase, hosts, blocked or related.get(record.follow_up or ""), partly_applied)
 
@@ -158,7 +163,9 @@ def list_related(record: ChangeRecord) -> list[str]:
 
 def find_phase(record: ChangeRecord, now: datetime, halt_reason: str = "") -> Phase:
     if is_expired(record, now):
-        return Phase.EXPIRED_AFTER_APPROVAL if len(record.votes) >= record.people else Phase.EXPIRED
+        if len(record.votes) >= record.people:
+            return Phase.EXPIRED_AFTER_APPROVAL
+        return Phase.EXPIRED
     if halt_reason and record.state in (ChangeState.PENDING, ChangeState.APPROVED, ChangeState.CLAIMED):
         return Phase.HALTED
     if is_in_progress(record):
@@ -173,7 +180,9 @@ def find_phase(record: ChangeRecord, now: datetime, halt_reason: str = "") -> Ph
         ChangeState.DONE: Phase.ROLLBACK_DONE if record.change.reverts else _EFFECTS[record.effect],
         ChangeState.REVERTED: Phase.AUTO_ROLLED_BACK,
     }
-    return Phase.ROLLED_BACK if record.reverted_by else phases.get(record.state) or Phase(record.state)
+    if record.reverted_by:
+        return Phase.ROLLED_BACK
+    return phases.get(record.state) or Phase(record.state)
 
 
 def _list_hosts(first: ChangeRecord, related: Records, now: datetime) -> tuple[HostOutcome, ...]:

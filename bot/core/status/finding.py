@@ -49,8 +49,8 @@ def finding_status(
 ) -> FindingStatus:
     """The status of a finding, from its fault history and its fixes (oldest first).
 
-    `reported_at` is when a message reported the finding: anything that ended before that is an earlier incident. `absent_at` is
-    the time of a reading without the finding, which the fault history may not have.
+    `reported_at` is when a message reported the finding: anything that ended before that is an earlier incident.
+    `absent_at` is the time of a reading without the finding, which the fault history may not have.
     """
     last_seen = _floor(fault.last) if fault else EPOCH
     present = fault is not None and fault.stage in _FOUND_STAGES
@@ -77,7 +77,9 @@ def finding_status(
 def current_fault(status: FindingStatus) -> Fault | None:
     """The fault, marked resolved if the status says so. The stored one stays open until enough readings confirm it."""
     fault = status.fault
-    return fault.model_copy(update={"stage": FaultStage.RESOLVED}) if fault and status.state in ABSENT_STATES else fault
+    if fault and status.state in ABSENT_STATES:
+        return fault.model_copy(update={"stage": FaultStage.RESOLVED})
+    return fault
 
 
 def _find_cleared(fault: Fault | None) -> datetime | None:
@@ -86,7 +88,9 @@ def _find_cleared(fault: Fault | None) -> datetime | None:
         return _floor(fault.cleared)
     if fault is None or (fault.stage is FaultStage.RESOLVING and fault.hold):
         return None
-    return _floor(fault.last) if fault.stage in (FaultStage.RESOLVING, FaultStage.RESOLVED) else None
+    if fault.stage in (FaultStage.RESOLVING, FaultStage.RESOLVED):
+        return _floor(fault.last)
+    return None
 
 
 def _floor(moment: datetime) -> datetime:
@@ -130,7 +134,9 @@ def host_status(visit: HostState, findings: Sequence[FindingStatus], *, complete
         finding.fault and finding.fault.last >= visit.at for finding in findings
     ):
         return visit
-    return HostState(Status.OK, visit.at) if complete else HostState(Status.UNKNOWN, visit.at, "only partly checked")
+    if complete:
+        return HostState(Status.OK, visit.at)
+    return HostState(Status.UNKNOWN, visit.at, "only partly checked")
 
 
 def is_coverage_gap(fault: Fault) -> bool:

@@ -74,11 +74,10 @@ def _group_unknown_hosts(
     groups: dict[tuple[str, bool, bool], dict[str, None]] = {}
     for host in report.hosts:
         for reason, is_unreadable in _unknown_reasons(host):
-            fingerprint = (
-                unreadable_host_fingerprint(host.host)
-                if is_unreadable
-                else unknown_checks_fingerprint(host.host, reason)
-            )
+            if is_unreadable:
+                fingerprint = unreadable_host_fingerprint(host.host)
+            else:
+                fingerprint = unknown_checks_fingerprint(host.host, reason)
             groups.setdefault((reason, is_unreadable, (host.host, fingerprint) in new_keys), {})[host.host] = None
     unknown_hosts = [
         UnknownHosts(reason=reason, hosts=tuple(hosts), whole=is_unreadable, news=new)

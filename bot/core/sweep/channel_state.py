@@ -113,7 +113,10 @@ def make_notification(
 
 def _notified_by_digest(fault: Fault, channel: str, at: datetime, run: str) -> Notified:
     """The notification that a digest makes. A flapping fault is recorded as open, whatever its current stage."""
-    stage = fault.stage if fault.stage in ENDED_STAGES and not fault.flapping else FaultStage.OPEN
+    if fault.stage in ENDED_STAGES and not fault.flapping:
+        stage = fault.stage
+    else:
+        stage = FaultStage.OPEN
     return Notified(
         stage=stage,
         severity=fault.severity,

@@ -118,7 +118,9 @@ def _explain_unknown_macro(normalized: str) -> str:
 
 def _format_field(field: _Field, values: tuple[int, ...]) -> str:
     """Format a field's values for APScheduler. Monday is 0 there too."""
-    return "*" if len(values) == field.last - field.first + 1 else ",".join(map(str, values))
+    if len(values) == field.last - field.first + 1:
+        return "*"
+    return ",".join(map(str, values))
 
 
 def _parse_field(field: _Field, part: str) -> tuple[int, ...]:
@@ -134,7 +136,12 @@ def _parse_term(field: _Field, term: str) -> Iterator[int]:
     if step is not None:
         _check_step(field, term, int(step[:9]), ranged=bool(star or end))
     first = field.first if star else _parse_value(field, begin)
-    last = field.last if star else _parse_value(field, end) if end else first
+    if star:
+        last = field.last
+    elif end:
+        last = _parse_value(field, end)
+    else:
+        last = first
     if first > field.last:
         first, last = field.first, last % size  # Sunday written as 7 can also start a range
     if last < first and field.name != "weekday":
@@ -213,6 +220,7 @@ def _utc_offset(moment: datetime, zone: ZoneInfo) -> timedelta | None:
 
 
 def _find_offset_change(zone: ZoneInfo, before: datetime, after: datetime) -> datetime:
-    start, tick = _utc_offset(before, zone), timedelta(microseconds=1)
+    start = _utc_offset(before, zone)
+    tick = timedelta(microseconds=1)
     ticks = range((after - before) // tick)
     return before + tick * bisect_left(ticks, True, key=lambda n: _utc_offset(before + n * tick, zone) != start)

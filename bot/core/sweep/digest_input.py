@@ -19,7 +19,8 @@ class DigestInput:
 
     - `faults`: the faults after this run, of the reported hosts and of hosts that were removed from the inventory
     - `maintenance`: the hosts under maintenance, with the reason
-    - `quiet_reason`, `rate_cap_reason`: why only critical updates are posted now (quiet hours, rate cap); "" if there is no restriction
+    - `quiet_reason`, `rate_cap_reason`: why only critical updates are posted now (quiet hours, rate cap); "" if there
+      is no restriction
     - `previous_digest`: the previous digest
     - `statuses`: each host's status in the previous runs, oldest first
     """

@@ -36,14 +36,18 @@ UPDATE_LABELS: Mapping[UpdateKind, str] = {
 }
 MAX_HOST_NAMES = 8
 MAX_SYMPTOMS = 5
-_MINUTE, _HOUR, _DAY = 60, 3_600, 86_400
+_MINUTE = 60
+_HOUR = 3_600
+_DAY = 86_400
 
 
 def format_age(since: datetime, now: datetime) -> str:
     seconds = max(0.0, (now - since).total_seconds())
     if seconds < _HOUR:
         return f"{max(1, round(seconds / _MINUTE))} min"
-    return f"{round(seconds / _HOUR)} h" if seconds < 2 * _DAY else f"{round(seconds / _DAY)} d"
+    if seconds < 2 * _DAY:
+        return f"{round(seconds / _HOUR)} h"
+    return f"{round(seconds / _DAY)} d"
 
 
 def summarize_updates(digest: Digest) -> str:
@@ -53,7 +57,8 @@ def summarize_updates(digest: Digest) -> str:
     ]
     parts = [f"{count} {word}" for count, word in counts if count]
     newly_unreadable = sum(len(unknown.hosts) for unknown in digest.blind if unknown.news and unknown.whole)
-    parts += [f"{format_count(newly_unreadable, 'host')} unreadable"] if newly_unreadable else []
+    if newly_unreadable:
+        parts.append(f"{format_count(newly_unreadable, 'host')} unreadable")
     return ", ".join(parts) or describe_no_updates(digest)
 
 
@@ -66,8 +71,12 @@ def format_host_counts(digest: Digest, *, compared: bool = True) -> str:
     before = digest.before or {}
     parts = []
     for status in WORST_FIRST:
-        current, previous = digest.hosts.get(status, 0), before.get(status, 0)
-        delta = f" ({current - previous:+d})" if compared and digest.before is not None and current != previous else ""
+        current = digest.hosts.get(status, 0)
+        previous = before.get(status, 0)
+        if compared and digest.before is not None and current != previous:
+            delta = f" ({current - previous:+d})"
+        else:
+            delta = ""
         if current or delta:
             parts.append(f"{current} {status}{delta}")
     return f"{format_count(sum(digest.hosts.values()), 'host')}: {', '.join(parts) or 'none was read'}"
@@ -75,7 +84,9 @@ def format_host_counts(digest: Digest, *, compared: bool = True) -> str:
 
 def describe_canaries(item: DigestItem) -> str:
     names = format_first_names([sanitize_text(host, 80) for host in item.canaries], MAX_HOST_NAMES)
-    return f"fixes are proposed for {names} first; request the others once these are fixed" if names else ""
+    if names:
+        return f"fixes are proposed for {names} first; request the others once these are fixed"
+    return ""
 
 
 def describe_ending(item: DigestItem, severity: str, duration: str) -> tuple[str, str]:
@@ -96,7 +107,9 @@ def list_symptoms(line: DigestItem | OpenCause) -> tuple[str, ...]:
         impact = sanitize_text(symptom.harm, 300)
         lines.append(impact if hosts <= set(symptom.hosts) else f"{names}: {impact}")
     omitted = len(line.symptoms) - len(lines)
-    return (*lines, f"and {format_count(omitted, 'more symptom')}") if omitted else tuple(lines)
+    if omitted:
+        return (*lines, f"and {format_count(omitted, 'more symptom')}")
+    return tuple(lines)
 
 
 def describe_timing(line: DigestItem | OpenCause, now: datetime) -> str:

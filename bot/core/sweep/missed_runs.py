@@ -33,7 +33,10 @@ def describe_missed_runs(
 
 def _format_times(times: Sequence[datetime], now: datetime) -> str:
     formatted = [_format_time(time, now) for time in times]
-    text = ", ".join(formatted) if len(formatted) <= MAX_LISTED_TIMES else f"{formatted[0]} to {formatted[-1]}"
+    if len(formatted) <= MAX_LISTED_TIMES:
+        text = ", ".join(formatted)
+    else:
+        text = f"{formatted[0]} to {formatted[-1]}"
     return f"{text} UTC"
 
 

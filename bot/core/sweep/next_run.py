@@ -29,7 +29,8 @@ ENDED_PHASES = frozenset({RunPhase.POSTED, RunPhase.MISSED, RunPhase.SKIPPED, Ru
 class NextStep:
     """What to do, in this order: store `unstarted_runs`, claim and start the run of `due` (if set), store `watermark`.
 
-    `has_more`: decide again at once, there are more due times to settle. `wait_reason`: why a run that is due has to wait.
+    `has_more`: decide again at once, there are more due times to settle. `wait_reason`: why a run that is due has to
+    wait.
     """
 
     watermark: datetime
@@ -51,8 +52,9 @@ def decide_next_step(
 ) -> NextStep:
     """Decide what to do about the due times after `watermark` that have been reached.
 
-    `stored_runs` holds the stored runs due after `watermark`, `active_run` is the active run, and `missed_reason` is the reason recorded for
-    missed runs. If several runs are due, only the latest is started. A scheduled run waits for a manual one.
+    `stored_runs` holds the stored runs due after `watermark`, `active_run` is the active run, and `missed_reason` is
+    the reason recorded for missed runs. If several runs are due, only the latest is started. A scheduled run waits for
+    a manual one.
 
     A mark in the future means that the clock was ahead, so the mark is moved back. Runs that were prematurely recorded
     as missed still run at their real time. No other stored run is repeated.
@@ -69,11 +71,10 @@ def decide_next_step(
     has_more = len(due_times) > MAX_DUE_TIMES
     if not pending:
         return NextStep(new_watermark, has_more=has_more)
-    overlap_reason = (
-        ""
-        if active_run is None
-        else f"the run of {format_clock_time(active_run.due, sweep.zone)} was still in progress"
-    )
+    if active_run is None:
+        overlap_reason = ""
+    else:
+        overlap_reason = f"the run of {format_clock_time(active_run.due, sweep.zone)} was still in progress"
     missed = RunPhase.MISSED, missed_reason or "no process was running"
     is_recent = (now - start_time(sweep, pending[-1])).total_seconds() <= max(sweep.catch_up, ON_TIME_SECONDS)
     if has_more:

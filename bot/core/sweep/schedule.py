@@ -57,9 +57,9 @@ def serialize_schedule(sweep: Sweep) -> str:
     """The schedule as stored text: "off", "every 900", "Europe/Berlin 0 7 * * *"."""
     if not sweep.enabled:
         return OFF
-    return (
-        f"every {sweep.when.seconds}" if isinstance(sweep.when, IntervalSchedule) else f"{sweep.zone} {sweep.when.text}"
-    )
+    if isinstance(sweep.when, IntervalSchedule):
+        return f"every {sweep.when.seconds}"
+    return f"{sweep.zone} {sweep.when.text}"
 
 
 def restore_schedule(sweep: Sweep, text: str) -> Sweep | None:
@@ -80,12 +80,16 @@ def describe_schedule(sweep: Sweep) -> str:
 
 
 def _describe_crontab(cron: Crontab) -> str:
-    minutes, hours = cron.fields["minute"], cron.fields["hour"]
+    minutes = cron.fields["minute"]
+    hours = cron.fields["hour"]
     if not (cron.matches_all("day") and cron.matches_all("month")) or (
         len(hours) * len(minutes) > MAX_DESCRIBED_TIMES and not cron.uses_elapsed_time
     ):
         return f'cron "{cron.text}"'
-    days = "" if cron.matches_all("weekday") else f"{_format_weekdays(cron.fields['weekday'])} "
+    if cron.matches_all("weekday"):
+        days = ""
+    else:
+        days = f"{_format_weekdays(cron.fields['weekday'])} "
     if not cron.uses_elapsed_time:
         times = ", ".join(f"{hour:02}:{minute:02}" for hour in hours for minute in minutes)
         return f"{days or 'daily '}{times}"

@@ -31,7 +31,10 @@ def find_suppression(state: DigestInput, fault: Fault, kind: UpdateKind) -> Supp
         if name in state.maintenance:
             return Suppression(f"maintenance: {state.maintenance[name]}")
         host = state.hosts.get(name)  # None: removed from the inventory, so no silence covers it
-        active = silence.find_silence(state.silences, host, fault.id, state.now, fault.subject) if host else None
+        if host:
+            active = silence.find_silence(state.silences, host, fault.id, state.now, fault.subject)
+        else:
+            active = None
         if active is not None:
             brief = f"silenced: {active.why}" if active.owner.startswith("slack:") else ""
             return Suppression(f"silenced by {active.owner}: {active.why}", brief=brief)

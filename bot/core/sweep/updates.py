@@ -64,7 +64,10 @@ def collect_updates(context: DigestInput, known_faults: Mapping[FaultKey, Fault]
     }
     for update in updates.values():
         cause = known_faults.get(cause_key(update.fault))
-        decided = _decide_symptom(update, cause, updates.get(fault_key(cause)), channel) if cause else update
+        if cause:
+            decided = _decide_symptom(update, cause, updates.get(fault_key(cause)), channel)
+        else:
+            decided = update
         if decided and (decided := _decide_repeat(decided, by_host.get(update.fault.host, ()), channel)):
             yield decided
     unchanged = [
@@ -136,7 +139,9 @@ def _decide_symptom(
     own_subject = has_own_subject(symptom, cause)
     if not is_new:
         if cause.stage in ENDED_STAGES:
-            return replace(update, suppressed_by="", silent=True) if symptom.stage in ENDED_STAGES else update
+            if symptom.stage in ENDED_STAGES:
+                return replace(update, suppressed_by="", silent=True)
+            return update
         # A counter that comes and goes under an open cause stays reported until the cause ends.
         return update if own_subject else None
     if (
@@ -144,9 +149,9 @@ def _decide_symptom(
         and cause_update.kind in PROBLEM_UPDATES
         and not (cause_update.suppressed_by or cause_update.silent)
     ):
-        return (
-            replace(update, folded=True) if own_subject else replace(update, suppressed_by="", silent=True, folded=True)
-        )
+        if own_subject:
+            return replace(update, folded=True)
+        return replace(update, suppressed_by="", silent=True, folded=True)
     if own_subject or (cause.stage in ENDED_STAGES and update.kind is not UpdateKind.EVENT):
         return update
     return _decide_plain_symptom(update, cause, cause_update, channel)
@@ -156,7 +161,8 @@ def _decide_plain_symptom(
     update: FaultUpdate, cause: Fault, cause_update: FaultUpdate | None, channel: str
 ) -> FaultUpdate | None:
     """The update about a symptom that names nothing new, while there is no update about its cause to show it."""
-    symptom, notified = update.fault, cause.told.get(channel)
+    symptom = update.fault
+    notified = cause.told.get(channel)
     if update.kind is UpdateKind.EVENT:
         if cause_update and cause_update.kind in PROBLEM_UPDATES:  # it waits, or is dropped, with its cause
             return replace(update, suppressed_by="", silent=True) if cause_update.silent else None
@@ -169,7 +175,9 @@ def _decide_plain_symptom(
         return None  # it waits for the first update about its cause
     else:
         came_with_cause = False
-    return replace(update, suppressed_by="", silent=True, folded=True) if came_with_cause else update
+    if came_with_cause:
+        return replace(update, suppressed_by="", silent=True, folded=True)
+    return update
 
 
 def _decide_repeat(update: FaultUpdate, host_faults: Sequence[Fault], channel: str) -> FaultUpdate | None:
@@ -257,7 +265,8 @@ def is_covered_by_cause(fault: Fault, known_faults: Mapping[FaultKey, Fault]) ->
 
 def _due_reminders(inputs: DigestInput, unchanged: Iterable[Fault]) -> Iterable[Fault]:
     """Once one reminder is due, faults past half the interval join it, which gives one message instead of many."""
-    tuning, channel = inputs.sweep.tuning, inputs.sweep.channel
+    tuning = inputs.sweep.tuning
+    channel = inputs.sweep.channel
     ages = [
         (inputs.now - notified.at, fault)
         for fault in unchanged

@@ -98,14 +98,22 @@ def list_fault_events(fault: Fault, since: datetime, until: datetime) -> Iterato
     }
     is_untracked = fault.stage is FaultStage.UNTRACKED
     untracked_text = f"marked as expected: {impact}" if fault.expected else "no longer checked"
-    end_text = untracked_text if is_untracked else sanitize_text(fault.relief, 400) or f"resolved: {impact}"
+    if is_untracked:
+        end_text = untracked_text
+    else:
+        end_text = sanitize_text(fault.relief, 400) or f"resolved: {impact}"
 
     def event(at: datetime, event_type: str, text: str) -> TimelineEvent:
         return TimelineEvent(at, EventKind.FAULT, event_type, text, **common)  # type: ignore[arg-type]
 
     shown = within if len(within) <= MAX_TRANSITIONS else [within[0], within[-1]]
     for at, opened in shown:
-        event_type = "opened" if opened else "left" if is_untracked else "resolved"
+        if opened:
+            event_type = "opened"
+        elif is_untracked:
+            event_type = "left"
+        else:
+            event_type = "resolved"
         yield event(
             at,
             event_type,
@@ -209,9 +217,10 @@ def list_audit_events(
             statuses = {
                 name: {"status": item.get("status")} for name, item in selected.items() if isinstance(item, Mapping)
             }
-            brief = (
-                replace(reported, data={**event.data, "hosts": statuses}) if kind is EventKind.DIAGNOSIS else reported
-            )
+            if kind is EventKind.DIAGNOSIS:
+                brief = replace(reported, data={**event.data, "hosts": statuses})
+            else:
+                brief = reported
         if event.data.get("effect") == "resolved":  # the finding's own event has the same sentence
             brief = replace(event, data={**event.data, "note": ""})
         ident = event.change or ""
@@ -248,7 +257,8 @@ def _rate_entry(event: AuditEvent, later_steps: Collection[str]) -> Importance:
 
 def _concerned_hosts(event: AuditEvent, hosts: Mapping[str, Host]) -> tuple[str, ...] | None:
     """The `hosts` that an entry concerns: empty if it concerns all hosts, None if only others."""
-    host, logged_hosts = event.data.get("host"), event.data.get("hosts")
+    host = event.data.get("host")
+    logged_hosts = event.data.get("hosts")
     if host:
         return (str(host),) if host in hosts else None
     if logged_hosts is None:
@@ -308,11 +318,14 @@ def _merge_hosts(events: Sequence[TimelineEvent], hosts: Collection[str]) -> Tim
     text = first.text
     if len(hosts) > 1 and names and first.kind in (EventKind.FAULT, EventKind.ALERT, EventKind.CONFIG):
         where = format_first_names([sanitize_text(name) for name in names], MAX_HOSTS)
-        text = (
-            f"{where}: {text}" if len(names) <= MAX_HOSTS else f"{format_count(len(names), 'host')} ({where}): {text}"
-        )
+        if len(names) <= MAX_HOSTS:
+            text = f"{where}: {text}"
+        else:
+            text = f"{format_count(len(names), 'host')} ({where}): {text}"
     return replace(first, hosts=names, text=text, brief=first.brief if text == first.text else "")
 
 
 def _merge_repeats(events: Sequence[TimelineEvent]) -> TimelineEvent:
-    return replace(events[0], times=len(events), last=events[-1].at) if len(events) > 1 else events[0]
+    if len(events) > 1:
+        return replace(events[0], times=len(events), last=events[-1].at)
+    return events[0]

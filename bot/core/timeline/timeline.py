@@ -23,8 +23,8 @@ _CLOCK = re.compile(r"([01]?\d|2[0-3]):([0-5]\d)")
 class Timeline:
     """What happened to hosts between two times, oldest first.
 
-    `open_faults` has the faults still open at the end. `current_state` is the current state for a handover: pending changes, silences,
-    pauses and the kill switch. `data_gaps` lists the gaps in netdiag's data.
+    `open_faults` has the faults still open at the end. `current_state` is the current state for a handover: pending
+    changes, silences, pauses and the kill switch. `data_gaps` lists the gaps in netdiag's data.
     """
 
     hosts: tuple[str, ...]
@@ -54,14 +54,17 @@ def parse_moment(text: str, now: datetime) -> datetime:
             return now - timedelta(seconds=parse_duration(stripped))
         except RequestError:
             raise RequestError(
-                f'"{sanitize_text(stripped, 40)}" is not a time; use 2h, 15:44 or "{now.astimezone(UTC):%Y-%m-%d %H:%M}"'
+                f'"{sanitize_text(stripped, 40)}" is not a time; use 2h, '
+                f'15:44 or "{now.astimezone(UTC):%Y-%m-%d %H:%M}"'
             ) from None
     return at if at.tzinfo else at.replace(tzinfo=UTC)
 
 
 def format_event(event: TimelineEvent) -> str:
     last = event.last or event.at
-    return f"{event.text} ({event.times} times, last at {last:%H:%M})" if event.times > 1 else event.text
+    if event.times > 1:
+        return f"{event.text} ({event.times} times, last at {last:%H:%M})"
+    return event.text
 
 
 def format_open_event(event: TimelineEvent) -> str:
@@ -71,7 +74,9 @@ def format_open_event(event: TimelineEvent) -> str:
 def event_symbol(event: TimelineEvent) -> str:
     if event.kind is not EventKind.FAULT:
         return ""
-    return "✔" if event.what in ("resolved", "left") else SEVERITY_SYMBOLS.get(event.severity or "", "")
+    if event.what in ("resolved", "left"):
+        return "✔"
+    return SEVERITY_SYMBOLS.get(event.severity or "", "")
 
 
 def group_by_day(timeline: Timeline) -> Iterator[tuple[str, list[TimelineEvent]]]:
@@ -117,7 +122,8 @@ def write_markdown(timeline: Timeline) -> str:
     for day, events in group_by_day(timeline):
         lines += ["", f"**{day}**", ""]
         for event in events:
-            text, symbol = format_prose(format_event(event)), event_symbol(event)
+            text = format_prose(format_event(event))
+            symbol = event_symbol(event)
             lines.append(f"- {event.at.astimezone(UTC):%H:%M} {symbol}{' ' * bool(symbol)}{text}")
             lines += [f"  - {format_code(command)}" for command in event.commands]
     if not timeline.events:

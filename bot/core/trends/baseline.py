@@ -12,7 +12,9 @@ MIN_VISITS = 30
 MIN_PERIOD = timedelta(days=1)
 """Minimum time from the first to the last visit, because load differs between day and night."""
 MIN_HOSTS = 3
-LOW, MIDDLE, HIGH = 0.05, 0.5, 0.95
+LOW = 0.05
+MIDDLE = 0.5
+HIGH = 0.95
 
 
 def compute_baseline(subject: str, key: str, points: Sequence[Point], now: datetime) -> Baseline | None:
@@ -38,7 +40,9 @@ def describe_missing_data(points: Sequence[Point]) -> str:
 
 
 def describe_missing_role_data(sketch: QuantileSketch) -> str:
-    return _describe_shortage(sketch.count, sketch.time_span) if sketch.points else "no samples are stored"
+    if sketch.points:
+        return _describe_shortage(sketch.count, sketch.time_span)
+    return "no samples are stored"
 
 
 def _describe_shortage(visits: int, time_span: timedelta) -> str:

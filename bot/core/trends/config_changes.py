@@ -26,7 +26,8 @@ StoredSettings = dict[str, tuple[str, int, str | None]]
 RETENTION = timedelta(days=90)
 MAX_STORE_DELAY = timedelta(minutes=5)
 """The longest that a run takes from its end to being stored. Another process can store a later reading meanwhile."""
-MAX_STORED_CHANGES, MAX_PER_PART = 400, 40
+MAX_STORED_CHANGES = 400
+MAX_PER_PART = 40
 DROPPED = "dropped"
 """The part of an entry that stands for changes which no longer fitted in the history. Its key is their kind."""
 DEFAULT_ROUTES_SUFFIX = " defaults"
@@ -60,10 +61,8 @@ class ConfigChange:
         if self.part == DROPPED:
             return f"some {self.key} changes up to {format_utc(self.at)} were dropped, because there were too many"
         name = f"{self.kind if self.kind in ('route', 'address') else self.part} {self.key}"
-        where, by = (
-            f"in {self.namespace}: " * (self.namespace != "host"),
-            f" (netdiag change {self.by})" * bool(self.by),
-        )
+        where = f"in {self.namespace}: " * (self.namespace != "host")
+        by = f" (netdiag change {self.by})" * bool(self.by)
         if self.before is not None and self.after is not None:
             difference = f"{self.before} → {self.after}"
         else:
@@ -94,7 +93,9 @@ class ConfigDiff:
 
 def find_reading_time(report: HostReport, stored: datetime) -> datetime:
     """When a host was read. A long sweep is stored later than that, and must not overwrite a newer reading."""
-    return datetime.fromisoformat(report.config[TAKEN_KEY]) if TAKEN_KEY in report.config else stored
+    if TAKEN_KEY in report.config:
+        return datetime.fromisoformat(report.config[TAKEN_KEY])
+    return stored
 
 
 def is_superseded(taken: datetime, newest: datetime, now: datetime) -> bool:
@@ -110,7 +111,8 @@ def merge_reading(
     merged = {key: entry for key, entry in stored.items() if not live or _split_key(key)[0] in live}
     changes: list[ConfigChange] = []
     for key, value in reading.items():
-        before, (label, name) = stored[key][0] if key in stored else None, _split_key(key)
+        before = stored[key][0] if key in stored else None
+        (label, name) = _split_key(key)
         if before == value or key in (NAMESPACES_KEY, SKIPPED_KEY, TAKEN_KEY):
             continue
         merged[key] = (value, at, None if "\t" in key else before)
@@ -133,16 +135,19 @@ def _split_key(key: str) -> tuple[str, str]:
 
 
 def _compare_part(part: str, packed: str, new_packed: str) -> Iterator[tuple[str, str | None, str | None]]:
-    old, new = unpack_part(packed), unpack_part(new_packed)
+    old = unpack_part(packed)
+    new = unpack_part(new_packed)
     for key in old | new:
-        before, after = old.get(key), new.get(key)
+        before = old.get(key)
+        after = new.get(key)
         # Sysctls and offloads come and go with their interface or kernel module.
         if before == after or (part in ("sysctl", "offload") and None in (before, after)):
             continue
         if not (part.startswith("firewall") or part.endswith("rule") or part == "resolver"):
             yield key, before, after
             continue
-        old_lines, new_lines = (before or "").splitlines(), (after or "").splitlines()
+        old_lines = (before or "").splitlines()
+        new_lines = (after or "").splitlines()
         for tag, begin, end, new_begin, new_end in SequenceMatcher(None, old_lines, new_lines).get_opcodes():
             if tag != "equal":
                 yield from ((key, line, None) for line in old_lines[begin:end])
@@ -156,7 +161,10 @@ def _collapse_interfaces(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
     rest = []
     for change in changes:
         value = f" {change.before or change.after} "
-        name = change.key.split()[0] if change.part == "link" else value.partition(" dev ")[2].partition(" ")[0]
+        if change.part == "link":
+            name = change.key.split()[0]
+        else:
+            name = value.partition(" dev ")[2].partition(" ")[0]
         if (
             (change.namespace, name) not in by_interface
             or None not in (change.before, change.after)

@@ -30,7 +30,10 @@ class AppliedSetting:
 
 @dataclass(frozen=True, slots=True)
 class ChangedSetting:
-    """A changed setting. `since` is when the new value was first seen, `applied_by` the netdiag change that set it, if any."""
+    """A changed setting.
+
+    `since` is when the new value was first seen, `applied_by` the netdiag change that set it, if any.
+    """
 
     key: str
     before: str
@@ -105,11 +108,14 @@ def attribute_netdiag_changes(
     """Mark the changes (oldest first) that netdiag made: the first of an entry after netdiag set that value."""
     marked = list(changes)
     for record in sorted(records, key=lambda record: record.intent_at or ""):
-        params, kind, check = record.change.with_, record.change.action.partition(".")[0], record.change.plan.verify[-1]
+        params = record.change.with_
+        kind = record.change.action.partition(".")[0]
+        check = record.change.plan.verify[-1]
         names = {"sysctl": ("key",), "route": ("to",), "rule": ("priority",), "link": ("dev", "attribute")}.get(
             kind, ()
         )
-        entry, sent_at = " ".join(str(params.get(name)) for name in names), record.intent_at or record.change.created
+        entry = " ".join(str(params.get(name)) for name in names)
+        sent_at = record.intent_at or record.change.created
         for index, change in enumerate(changes):
             same = (change.namespace, change.kind.replace("offload", "link")) == (check.namespace, kind)
             if same and f"{change.key} ".startswith(f"{entry} ") and change.at >= parse_timestamp(sent_at):

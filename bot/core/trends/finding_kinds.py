@@ -9,8 +9,10 @@ from bot.core.report.fingerprint import compute_fingerprint
 from bot.core.report.report import Finding, Severity
 from bot.core.text import sanitize_text
 
-LIMIT_FORECAST, CHANGED = "limit-forecast", SETTING_CHANGED
-OUTLIER, SETTING_DIFFERS = "outlier", "setting-differs"
+LIMIT_FORECAST = "limit-forecast"
+CHANGED = SETTING_CHANGED
+OUTLIER = "outlier"
+SETTING_DIFFERS = "setting-differs"
 TREND_FINDING_IDS = (LIMIT_FORECAST, CHANGED, OUTLIER, SETTING_DIFFERS)
 PLAYBOOK_NAMES: Mapping[str, str] = {CHANGED: "trends", SETTING_DIFFERS: "fleet"}
 """The playbook names of findings about settings.

@@ -79,8 +79,8 @@ def add_trend_findings(
     """The reports with trend findings added, and their checks and status updated.
 
     `history` is the history before this sweep, `roles` each host's role label, `horizon` how many seconds ahead to
-    forecast, and `applied_settings` the kernel settings that netdiag set. `forecasts` has forecasts that were already computed,
-    by host.
+    forecast, and `applied_settings` the kernel settings that netdiag set. `forecasts` has forecasts that were already
+    computed, by host.
     """
     results = _compare_hosts(hosts, history, roles, now, horizon, applied_settings, forecasts)
     groups = outliers.group_by_role([host for host in hosts if host.failure is None], roles)
@@ -140,15 +140,19 @@ def _find_setting_changes(
 def _setting_change_finding(host: str, drift: ChangedSetting) -> Finding:
     namespace, _, name = drift.key.rpartition(" ")
     applied = drift.applied_by
-    attribution = f"netdiag change {applied.change}, requested by {applied.requester}" if applied else "not by netdiag"
+    if applied:
+        attribution = f"netdiag change {applied.change}, requested by {applied.requester}"
+    else:
+        attribution = "not by netdiag"
     if applied and applied.voters:
         attribution += f" and approved by {applied.voters}"
-    cause = (
-        f"It was set by {attribution}. It will be lost at reboot unless it was made persistent."
-        if applied
-        else "It was changed manually, by configuration management, or by a reboot. If that was not intended, set it "
-        f"back and add it to /etc/sysctl.d. `netdiag diff {host}` shows what else changed."
-    )
+    if applied:
+        cause = f"It was set by {attribution}. It will be lost at reboot unless it was made persistent."
+    else:
+        cause = (
+            "It was changed manually, by configuration management, or by a reboot. If that was not intended, set it "
+            f"back and add it to /etc/sysctl.d. `netdiag diff {host}` shows what else changed."
+        )
     return make_trend_finding(
         CHANGED,
         host,

@@ -45,10 +45,12 @@ class RelatedChange:
 def add_related_changes(
     finding: Finding, changes: Sequence[ConfigChange], config: Mapping[str, str], now: datetime
 ) -> Finding:
-    scope, labels = finding.scope, list_namespaces(config)
+    scope = finding.scope
+    labels = list_namespaces(config)
     if not (changes and scope.keys() >= FLOW_SCOPE):
         return finding
-    label, endpoints = labels.get(str(scope["netns"]), "host"), (str(scope.get("source", "")), str(scope["to"]))
+    label = labels.get(str(scope["netns"]), "host")
+    endpoints = (str(scope.get("source", "")), str(scope["to"]))
     interfaces = {
         (namespace, name) for namespace in (label, "host") for name in _list_interfaces(config, namespace, endpoints)
     }
@@ -82,7 +84,10 @@ def list_current_changes(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
     """The `changes` that are still in effect. Both are oldest first."""
     entries: dict[tuple[str | None, ...], list[ConfigChange]] = {}
     for change in changes:
-        line = change.before or change.after if change.kind in ("rule", "firewall", "resolver") else ""
+        if change.kind in ("rule", "firewall", "resolver"):
+            line = change.before or change.after
+        else:
+            line = ""
         entries.setdefault((change.namespace, change.part, change.key, line), []).append(change)
     # An entry that is back at its first known value has been repaired. A removal always counts.
     current = [
@@ -97,8 +102,10 @@ def _score(change: ConfigChange, flow: Flow) -> int:
     other_family = "ipv4" if ":" in flow.to else "ipv6"
     if change.namespace not in (flow.namespace, "host") or change.part.startswith(other_family):
         return 0
-    name, text = change.key.split()[0], f"{change.before or ''} {change.after or ''}"
-    on_path, endpoints = (change.namespace, name) in flow.interfaces, (flow.to, flow.source)
+    name = change.key.split()[0]
+    text = f"{change.before or ''} {change.after or ''}"
+    on_path = (change.namespace, name) in flow.interfaces
+    endpoints = (flow.to, flow.source)
 
     def covers(networks: Sequence[str]) -> bool:
         return any(match_prefix(network, endpoint) >= 0 for network in networks for endpoint in endpoints)
@@ -116,12 +123,17 @@ def _score(change: ConfigChange, flow: Flow) -> int:
         "resolver": DIRECT_RELEVANCE * (flow.to in addresses),
         "firewall": _score_firewall_rule(text, flow, covers(addresses) if addresses else None),
     }
-    return _score_sysctl(change, flow) if change.kind == "sysctl" else scores.get(change.kind, 0)
+    if change.kind == "sysctl":
+        return _score_sysctl(change, flow)
+    return scores.get(change.kind, 0)
 
 
 def _score_firewall_rule(text: str, flow: Flow, addresses_match: bool | None) -> int:
     ranges = [span for ports in _PORTS.findall(text) for span in re.findall(r"(\d{1,5})(?:[-:](\d{1,5}))?", ports)]
-    ports_match = any(int(low) <= flow.port <= int(high or low) for low, high in ranges) if ranges else None
+    if ranges:
+        ports_match = any(int(low) <= flow.port <= int(high or low) for low, high in ranges)
+    else:
+        ports_match = None
     if not (ports_match or addresses_match):
         return 40 * (ports_match is None and addresses_match is None)
     return 30 if False in (ports_match, addresses_match) else 70  # NAT may have changed the other half
@@ -141,7 +153,9 @@ def _score_sysctl(change: ConfigChange, flow: Flow) -> int:
 
 
 def plan_revert(change: ConfigChange) -> Offer | None:
-    key, before, after = change.key, change.before, change.after
+    key = change.key
+    before = change.before
+    after = change.after
     dev, _, attribute = key.partition(" ")
     params: Mapping[str, Any] | None = None
     action = f"{change.kind}.{'delete' if before is None else 'add' if after is None else 'replace'}"
@@ -150,19 +164,25 @@ def plan_revert(change: ConfigChange) -> Offer | None:
     elif change.kind == "rule" and (fields := parse_rule(key, before or after or "")):
         params = {**fields, "ipv6": change.part.startswith("ipv6")}
     elif change.kind == "sysctl":
-        action, params = "sysctl.set", {"key": key, "value": before}
+        action = "sysctl.set"
+        params = {"key": key, "value": before}
     elif (
         before and after and (change.kind == "offload" or (change.kind == "link" and attribute in SETTABLE_ATTRIBUTES))
     ):
-        action, params = "link.set", {"dev": dev, "attribute": attribute, "value": before}
+        action = "link.set"
+        params = {"dev": dev, "attribute": attribute, "value": before}
     note = f"Reverts a recent change: {change.text}."
-    return Offer(action=action, params={"netns": change.namespace, **params}, say=note) if params else None
+    if params:
+        return Offer(action=action, params={"netns": change.namespace, **params}, say=note)
+    return None
 
 
 def _list_interfaces(config: Mapping[str, str], namespace: str, endpoints: Sequence[str]) -> set[str]:
 
     def read(part: str) -> dict[str, str]:
-        return unpack_part(packed) if (packed := config.get(f"{namespace}\t{part}")) else {}
+        if packed := config.get(f"{namespace}\t{part}"):
+            return unpack_part(packed)
+        return {}
 
     interfaces: set[str] = set()
     for endpoint in endpoints:

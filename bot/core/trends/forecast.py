@@ -38,7 +38,9 @@ STEADY_RANGE = (0.4, 2.5)
 """Allowed range of the slope in the last third, relative to the whole rise."""
 SIMILAR_SHARE = 0.5
 """A rise at the same time of another day counts as the same pattern if it reached this share of the current one."""
-DAY, WEEK, HOUR = 86_400.0, 604_800.0, 3_600.0
+DAY = 86_400.0
+WEEK = 604_800.0
+HOUR = 3_600.0
 HISTORY_WINDOW = timedelta(days=9)
 """How much history is read: the same time a week ago, and what followed."""
 
@@ -110,7 +112,9 @@ def _reason_out_of_reach(values: Sequence[float], limit: float) -> str:
     gap = limit - values[-1]
     if gap <= 0:
         return "it is at the limit"
-    return "it is far from the limit" if gap > 2 * MAX_EXTRAPOLATION * (max(values) - min(values)) else ""
+    if gap > 2 * MAX_EXTRAPOLATION * (max(values) - min(values)):
+        return "it is far from the limit"
+    return ""
 
 
 def _find_resets(values: Sequence[float]) -> Sequence[int]:
@@ -129,7 +133,8 @@ def _reason_dropped(values: Sequence[float], starts: Sequence[int], limit: float
     if falls <= 1:
         return ""
     earlier = values[: starts[-1]]
-    peak, floor = max(earlier), min(values)
+    peak = max(earlier)
+    floor = min(values)
     margin = 0.1 * (peak - floor)
     if limit - peak <= margin or values[-1] > peak + margin:
         return ""
@@ -141,12 +146,14 @@ def _find_rise(samples: Sequence[Sample]) -> tuple[Slope | None, bool]:
 
     A leak that started an hour ago is not a line over the whole week. One that started a week ago fits best as a whole.
     """
-    slowing, jitter = False, _measure_noise(samples)
+    slowing = False
+    jitter = _measure_noise(samples)
     best: tuple[float, Slope] | None = None
     size = len(samples)
     while size >= MIN_POINTS:
         recent = samples[-size:]
-        overall, recent_fit = fit_slope(recent), fit_slope(recent[-max(MIN_POINTS - 2, size // 3) :])
+        overall = fit_slope(recent)
+        recent_fit = fit_slope(recent[-max(MIN_POINTS - 2, size // 3) :])
         shortest = size * 3 // 4 < MIN_POINTS
         size = size * 3 // 4
         if overall is None or recent_fit is None or overall.low <= 0 or overall.kendall_z < MIN_KENDALL_Z:
@@ -184,9 +191,15 @@ def _extrapolate_line(rise: Slope, limit: float, *, uncertain: bool, first_day: 
     latest = (limit - rise.level + rise.noise) / rise.low
     if soonest > MAX_EXTRAPOLATION * rise.span:
         return _no_forecast("it has not been observed for long enough")
-    max_horizon = min(HOUR, rise.span / 2 * MAX_EXTRAPOLATION) if first_day else MAX_EXTRAPOLATION * rise.span
+    if first_day:
+        max_horizon = min(HOUR, rise.span / 2 * MAX_EXTRAPOLATION)
+    else:
+        max_horizon = MAX_EXTRAPOLATION * rise.span
     if uncertain or latest > max_horizon:
-        reason = "the rise is slowing or has been reset" if uncertain else "it has only been rising for a short time"
+        if uncertain:
+            reason = "the rise is slowing or has been reset"
+        else:
+            reason = "it has only been rising for a short time"
         return Forecast(
             Confidence.POSSIBLE, reason, rise, soonest, latest if latest <= 2 * MAX_EXTRAPOLATION * rise.span else None
         )

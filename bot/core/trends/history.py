@@ -63,7 +63,9 @@ def format_key_scope(key: str) -> str:
         parsed = json.loads(scope) if scope else {}
     except ValueError:
         return scope
-    return ", ".join(f"{name} {value}" for name, value in parsed.items()) if isinstance(parsed, dict) else scope
+    if isinstance(parsed, dict):
+        return ", ".join(f"{name} {value}" for name, value in parsed.items())
+    return scope
 
 
 @dataclass(frozen=True, slots=True)

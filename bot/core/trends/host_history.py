@@ -35,7 +35,11 @@ class MeasureHistory:
     def rate(self) -> float:
         """The current rate of change per second: from the forecast if there is one, else from the whole curve."""
         rise = self.forecast.slope if self.forecast else None
-        return rise.rate if rise else self.trend.rate if self.trend else 0.0
+        if rise:
+            return rise.rate
+        if self.trend:
+            return self.trend.rate
+        return 0.0
 
 
 def titles_by_measure(playbooks: Iterable[Playbook]) -> Mapping[str, tuple[str, str]]:
@@ -87,12 +91,16 @@ def draw_sparkline(
     cell_seconds = (until - since).total_seconds() / width
     cells: list[list[float]] = [[] for _ in range(width)]
     for point in points:
-        index = int(((point.at - since).total_seconds() + point.step / 2) / cell_seconds) if cell_seconds > 0 else 0
+        if cell_seconds > 0:
+            index = int(((point.at - since).total_seconds() + point.step / 2) / cell_seconds)
+        else:
+            index = 0
         if 0 <= index <= width:
             cells[min(index, width - 1)].append(point.mean)
     values = [sum(cell) / len(cell) if cell else None for cell in cells]
     present = [value for value in values if value is not None]
-    low, high = min(present, default=0.0), max(present, default=0.0)
+    low = min(present, default=0.0)
+    high = max(present, default=0.0)
     low = min(low, 0.0) if from_zero else low
 
     def draw(value: float) -> str:
@@ -114,7 +122,8 @@ def host_document(history: HostHistory, histories: Sequence[MeasureHistory]) -> 
 
 
 def _measure_document(series: MeasureHistory) -> Mapping[str, Any]:
-    curve, forecast = series.curve, series.forecast
+    curve = series.curve
+    forecast = series.forecast
     name, scope = split_measure_key(curve.key)
     return {
         "id": name,

@@ -132,7 +132,8 @@ def _explain_forecast(measure: Measure, rise: Slope, forecast: Forecast, related
 
 
 def _findings_of_same_process(host: HostReport, measure: Measure) -> Sequence[Finding]:
-    process, namespace = measure.scope.get("process"), measure.scope.get("namespace")
+    process = measure.scope.get("process")
+    namespace = measure.scope.get("namespace")
     return [
         finding
         for finding in host.findings

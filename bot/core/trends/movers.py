@@ -52,7 +52,10 @@ def _make_moved_measure(  # noqa: PLR0917
 ) -> MovedMeasure:
     points = with_current_value(measure, series, now)
     until = now + timedelta(seconds=horizon)
-    outlook = forecast_limit(points, measure.limit, now).outlook(now, until) if measure.limit is not None else None
+    if measure.limit is not None:
+        outlook = forecast_limit(points, measure.limit, now).outlook(now, until)
+    else:
+        outlook = None
     return MovedMeasure(
         host=host,
         key=measure.key,

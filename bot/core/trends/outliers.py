@@ -106,7 +106,8 @@ def _compare_value(
     Unknown if many peers also stand out and there is no baseline, because a leak may be spreading. `values` covers the
     whole role, including this host.
     """
-    value, peers = measure.value, len(values.ordered) - 1
+    value = measure.value
+    peers = len(values.ordered) - 1
     if peers >= MIN_PEERS:
         peer_median = _median_without(values.ordered, value)
         if value < OUTLIER_FACTOR * peer_median or value - peer_median < MIN_SPREADS_APART * values.spread_around(
@@ -119,7 +120,9 @@ def _compare_value(
             return Unknown(f"the hosts of role {role} fall into two clusters")
     if role_baseline is not None:
         is_outlier = value >= OUTLIER_FACTOR * role_baseline.middle and value >= BASELINE_FACTOR * role_baseline.high
-        return (role_baseline.middle, f"the baseline median of role {role}") if is_outlier else None
+        if is_outlier:
+            return (role_baseline.middle, f"the baseline median of role {role}")
+        return None
     if host_baseline is not None and value >= OUTLIER_FACTOR * host_baseline.high:
         return host_baseline.high, "this host's usual maximum"
     return None
@@ -127,7 +130,8 @@ def _compare_value(
 
 def _median_without(ordered: Sequence[float], value: float) -> float:
     """The median of the sorted values without one `value`, which must be among them."""
-    skipped, remaining = bisect_left(ordered, value), len(ordered) - 1
+    skipped = bisect_left(ordered, value)
+    remaining = len(ordered) - 1
     low, high = (ordered[index + (index >= skipped)] for index in ((remaining - 1) // 2, remaining // 2))
     return low if remaining % 2 else (low + high) / 2
 
@@ -218,20 +222,24 @@ def _differing_setting_finding(
     host: str, key: str, values: tuple[str, str], peers: tuple[str, Sequence[str]], applied: AppliedSetting | None
 ) -> Finding:
     namespace, _, name = key.rpartition(" ")
-    (host_value, peer_value), (role, agreeing) = values, peers
-    attribution = (
-        f"netdiag set it in change {applied.change}, requested by {applied.requester}."
-        if applied
-        else "Likely causes are an older image, a missing or extra file in /etc/sysctl.d, or a manual change."
-    )
+    (host_value, peer_value) = values
+    (role, agreeing) = peers
+    if applied:
+        attribution = f"netdiag set it in change {applied.change}, requested by {applied.requester}."
+    else:
+        attribution = "Likely causes are an older image, a missing or extra file in /etc/sysctl.d, or a manual change."
     return make_trend_finding(
         SETTING_DIFFERS,
         host,
         title="Kernel setting differs from its peers",
         severity=Severity.WARNING,
         scope=_setting_scope(key),
-        summary=f"{name} in {namespace} is {host_value}; {format_count(len(agreeing), 'peer')} in role {role} have {peer_value}",
-        cause=f"With a different setting, this host can fail in ways that its peers do not. {attribution} Decide which value "
+        summary=(
+            f"{name} in {namespace} is {host_value}; "
+            f"{format_count(len(agreeing), 'peer')} in role {role} have {peer_value}"
+        ),
+        cause="With a different setting, this host can fail in ways that its peers do not. "
+        f"{attribution} Decide which value "
         "is right, and use it on all hosts.",
         evidence={
             "value": host_value,

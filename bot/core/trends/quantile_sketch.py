@@ -97,7 +97,9 @@ def weigh_point(point: Point) -> Sequence[WeightedValue]:
     if point.count <= 1:
         return ((point.mean, 1.0),)
     bounds = ((point.low, 1.0), (point.high, 1.0))
-    return bounds if point.count == len(bounds) else (*bounds, (point.mean, float(point.count - len(bounds))))
+    if point.count == len(bounds):
+        return bounds
+    return (*bounds, (point.mean, float(point.count - len(bounds))))
 
 
 def weighted_quantiles(ordered: Sequence[WeightedValue], shares: Sequence[float]) -> tuple[float, ...]:

@@ -18,7 +18,8 @@ from bot.core.trends.history import Point
 if TYPE_CHECKING:
     from bot.core.report.report import HostReport
 
-HOUR, DAY = 3_600, 86_400
+HOUR = 3_600
+DAY = 86_400
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
 Stage = tuple[int, int | None, int]
@@ -54,7 +55,9 @@ class Retention:
     """Measures of a container that is gone, counted from its last value to the host's last value."""
 
     def list_stages(self, *, workload: bool) -> Sequence[Stage]:
-        raw, hourly, daily = self.raw, self.hourly, self.daily
+        raw = self.raw
+        hourly = self.hourly
+        daily = self.daily
         if workload:
             raw = min(raw, self.workload_raw)
             hourly = min(hourly, self.workload_hourly)
@@ -86,7 +89,8 @@ def floor_to_step(at: datetime, step: int) -> datetime:
 def merge_points(points: Sequence[Point], at: datetime, step: int) -> Point:
     ordered = sorted(points, key=attrgetter("at", "step"))
     count = sum(point.count for point in ordered)
-    low, high = min(point.low for point in ordered), max(point.high for point in ordered)
+    low = min(point.low for point in ordered)
+    high = max(point.high for point in ordered)
     # Weighting before summing avoids overflow with very large values. The result is clamped against rounding errors.
     mean = math.fsum(point.mean * (point.count / count) for point in ordered)
     limits = [point.limit for point in ordered if point.limit is not None]
@@ -106,7 +110,10 @@ def visit_points(host: "HostReport", at: datetime) -> Mapping[str, Point]:
     by_key: dict[str, list[Point]] = {}
     for measure in host.measures:
         if math.isfinite(measure.value):
-            limit = measure.limit if measure.limit is not None and math.isfinite(measure.limit) else None
+            if measure.limit is not None and math.isfinite(measure.limit):
+                limit = measure.limit
+            else:
+                limit = None
             value = measure.value
             by_key.setdefault(measure.key, []).append(Point(at, 0, 1, value, value, value, limit))
     return {key: points[0] if len(points) == 1 else merge_points(points, at, 0) for key, points in by_key.items()}

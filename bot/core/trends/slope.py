@@ -26,8 +26,8 @@ _SCALE = 1.4826
 class Slope:
     """A line through samples: `rate` per second with its 95 % interval `low` to `high`, and its value `level` now.
 
-    `kendall_z` is Kendall's z: how far the order of the samples is from random, in standard deviations; it is negative if
-    they fall. `noise` is the typical distance of a sample from the line. `span` is the time covered, in seconds.
+    `kendall_z` is Kendall's z: how far the order of the samples is from random, in standard deviations; it is negative
+    if they fall. `noise` is the typical distance of a sample from the line. `span` is the time covered, in seconds.
     """
 
     rate: float

@@ -13,7 +13,9 @@ from contextlib import suppress
 from functools import partial
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
 
-_IPV4, _IPV6, _BYTE = 32, 128, 8
+_IPV4 = 32
+_IPV6 = 128
+_BYTE = 8
 _DOCUMENTATION = [IPv4Network(net) for net in ("192.0.2.0/24", "198.51.100.0/24", "203.0.113.0/24")]
 _BENCHMARKS = IPv4Network("198.18.0.0/15")
 _ADDRESS_POOLS = (*_DOCUMENTATION, IPv4Network("198.19.0.0/16"), IPv4Network("240.0.0.0/5"))
@@ -26,7 +28,8 @@ _PRIVATE4 = tuple(
 )
 """The first and last address of each range, and its prefix length."""
 _PRESERVED6 = tuple(map(IPv6Network, ("::/127", "ff00::/8", "2001:db8::/32")))
-_LOCAL6, _PRIVATE6 = IPv6Network("fe80::/10"), IPv6Network("fc00::/7")
+_LOCAL6 = IPv6Network("fe80::/10")
+_PRIVATE6 = IPv6Network("fc00::/7")
 _WITH_IPV4 = tuple(map(IPv6Network, ("::/96", "::ffff:0:0/96", "64:ff9b::/96")))
 _DOCUMENTATION_PREFIX6 = 0x20010DB8
 _EUI64_MARKER = 0xFFFE
@@ -55,7 +58,8 @@ class AddressPseudonyms:
     @staticmethod
     def from_text(text: str, secret: bytes) -> "AddressPseudonyms":
         """Pseudonyms for the addresses in a text, avoiding collisions with its other addresses where possible."""
-        networks, taken = _list_networks(text), _list_addresses(text)
+        networks = _list_networks(text)
+        taken = _list_addresses(text)
         blocks = {value >> _BYTE for value in taken if _private_prefix_length(value)}
         for number in range(_MAX_ATTEMPTS if len(blocks) < _MAX_BLOCKS_TO_RETRY else 1):
             pseudonyms = AddressPseudonyms(secret + bytes([number]), networks, taken)
@@ -84,7 +88,8 @@ class AddressPseudonyms:
             return value
         if any(address in net for net in _WITH_IPV4):
             return value >> _IPV4 << _IPV4 | self.replace4(value & 0xFFFF_FFFF)
-        network, interface = value >> 64 << 64, value & (1 << 64) - 1
+        network = value >> 64 << 64
+        interface = value & (1 << 64) - 1
         if address in _PRIVATE6:
             network = self._scramble(network, _IPV6, _BYTE, 64)
         elif address not in _LOCAL6:
@@ -129,21 +134,24 @@ class AddressPseudonyms:
                 pseudonym |= host_mask  # the broadcast address
         replacement = type(address)(pseudonym)
         is_exploded = size == _IPV6 and len(plain) == len(address.exploded)
-        return (
-            text
-            if pseudonym == int(address)
-            else f"{replacement.exploded if is_exploded else replacement}{slash}{length}"
-        )
+        if pseudonym == int(address):
+            return text
+        return f"{replacement.exploded if is_exploded else replacement}{slash}{length}"
 
     def replace_hexadecimal(self, text: str, *, little_endian: bool) -> str:
-        """The pseudonym of an address in the kernel's 8 or 32 hex digits. `little_endian`: its words are little-endian."""
+        """The pseudonym of an address in the kernel's 8 or 32 hex digits.
+
+        `little_endian`: its words are little-endian.
+        """
         data = bytes.fromhex(text)
         words = [data[at : at + 4] for at in range(0, len(data), 4)]
         value = int.from_bytes(b"".join(word[::-1] for word in words) if little_endian else data)
         pseudonym = (self.replace4 if len(words) == 1 else self.replace6)(value).to_bytes(len(data))
         if little_endian:
             pseudonym = b"".join(pseudonym[at : at + 4][::-1] for at in range(0, len(data), 4))
-        return pseudonym.hex() if text == text.lower() and not text.isdecimal() else pseudonym.hex().upper()
+        if text == text.lower() and not text.isdecimal():
+            return pseudonym.hex()
+        return pseudonym.hex().upper()
 
     def _scramble(self, value: int, size: int, begin: int, end: int) -> int:
         """Scramble a prefix. Each bit depends only on the preceding ones, so subnets stay inside their networks."""
@@ -166,10 +174,13 @@ def _private_prefix_length(value: int) -> int:
 def _allocate_networks(networks: Iterable[IPv4Network], taken: Collection[int]) -> list[tuple[int, int, int]]:
     """Map each public network to a free range, largest first for alignment: (first, last, start of the range)."""
     allocations = []
-    free, end = int(_BENCHMARKS[0]), int(_ADDRESS_POOLS[-2][0])
+    free = int(_BENCHMARKS[0])
+    end = int(_ADDRESS_POOLS[-2][0])
     used = [value for value in taken if free <= value < end]
     for net in sorted(ipaddress.collapse_addresses(set(networks)), key=lambda net: (net.prefixlen, net)):
-        first, last, size = int(net[0]), int(net[-1]), net.num_addresses
+        first = int(net[0])
+        last = int(net[-1])
+        size = net.num_addresses
         if size == 1 or _private_prefix_length(first) or any(low <= first <= high for low, high in _PRESERVED4):
             continue
         while any(free <= value < free + size for value in used):

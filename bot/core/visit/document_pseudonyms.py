@@ -48,11 +48,10 @@ def _replace_certificate(text: str, rename: Callable[[str], str]) -> str:
 
     def name_of(common_name: str) -> x509.Name:
         host = common_name.removeprefix("*.")
-        pseudonym = (
-            common_name
-            if _DEFAULT_CERTIFICATE.search(common_name)
-            else f"{'*.' if host != common_name else ''}{rename(host)}"
-        )
+        if _DEFAULT_CERTIFICATE.search(common_name):
+            pseudonym = common_name
+        else:
+            pseudonym = f"{'*.' if host != common_name else ''}{rename(host)}"
         return x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, pseudonym[:64])])
 
     pem = f"-----BEGIN CERTIFICATE-----\n{text.replace(' ', chr(10))}\n-----END CERTIFICATE-----\n"

@@ -28,7 +28,8 @@ def repair_split_names(text: str, *, is_clean: bool = False) -> str:
 
 
 def _join_broken_lines(text: str) -> Iterator[str]:
-    file, pending = "", ""
+    file = ""
+    pending = ""
     for line in text.split("\n"):
         match = _ONE_LINE_FILE.match(line)
         if match and match[0] == file and not _COMPLETE_STAT.search(pending):

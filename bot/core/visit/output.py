@@ -79,7 +79,8 @@ def _find_sections(stdout: bytes, expected: Collection[_Title], nonce: str) -> t
     for piece in (b"\n" + stdout).split(f"\n@{nonce}".encode())[1:]:
         match piece[:1]:
             case b"+":
-                opened, closed = piece, b""
+                opened = piece
+                closed = b""
             case b"-" if opened and not closed:
                 closed = piece
             case b"=" if closed:
@@ -119,9 +120,12 @@ def _measure_span(sections: Collection[_Section], visit_span: tuple[float, float
     """None if it is not known, or if the host's clock counted more time than the visit took."""
     if visit_span is None or not sections:
         return None
-    first, last = min([section[0] for section in sections]), max([section[1] for section in sections])
+    first = min([section[0] for section in sections])
+    last = max([section[1] for section in sections])
     began, visit_end = visit_span
-    return (first, last, began, visit_end) if 0 <= last - first <= visit_end - began else None
+    if 0 <= last - first <= visit_end - began:
+        return (first, last, began, visit_end)
+    return None
 
 
 def _make_reading(probe: Probe[Any], section: _Section, span: _Span | None) -> Reading:
@@ -245,4 +249,6 @@ def _explain_failure(probe: Probe[Any], reading: Reading) -> str:
     if missing:
         return f"{missing[1]}: not found"
     stderr_lines = reading.stderr.strip().splitlines()
-    return sanitize_text(stderr_lines[-1]) if stderr_lines else f"exit status {reading.exit_status}"
+    if stderr_lines:
+        return sanitize_text(stderr_lines[-1])
+    return f"exit status {reading.exit_status}"

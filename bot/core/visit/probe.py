@@ -124,11 +124,11 @@ class Gather:
       in it; `pid/NAME` is that file of every process.
     - `first_sample_files` are files that are read in the first sample only.
     - `extra_script` is shell code that prints further lines, each as `PATH:LINE`.
-    - `skip_pattern` is an extended regular expression. Lines that match it are hidden from every probe of the sample, in all
-      files: it must not match what another probe reads.
+    - `skip_pattern` is an extended regular expression. Lines that match it are hidden from every probe of the sample,
+      in all files: it must not match what another probe reads.
     - `awk` defines a function with the probe's name. `bot.core.visit.file_reads` describes what it can use.
-    - `resample_triggers` are words. If none of them was carried, the samples between the first and the last would find nothing
-      new and are skipped. Without any words they are always taken.
+    - `resample_triggers` are words. If none of them was carried, the samples between the first and the last would find
+      nothing new and are skipped. Without any words they are always taken.
     """
 
     files: tuple[str, ...]

@@ -108,7 +108,8 @@ def compose_library() -> str:
 @lru_cache(maxsize=256)
 def compose_probe_file(probe: Probe[Any]) -> str:
     """A probe's code without its parameters, and its call of `add_probe`. A gate host has the same text installed."""
-    gather, name = probe.gather or Gather((), ""), probe.name
+    gather = probe.gather or Gather((), "")
+    name = probe.name
     # A dozen probes include the same long helper. The library has it, so that it is uploaded only once.
     script = probe.script.removeprefix(_assign(probe.parameters)).replace(UNPRIVILEGED, 'eval "$UNPRIVILEGED"\n')
     code = {"ask": guarded_script(replace(probe, script=script))}
@@ -192,7 +193,8 @@ def _compute_limits(probes: Sequence[Probe[Any]], window: float) -> tuple[float,
     size = sum((probe.max_bytes + _SECTION_OVERHEAD) * len(sample_numbers(probe)) for probe in probes)
     if probes:
         max_seconds, max_bytes = _batch_limits(probes, window)
-        seconds, size = seconds + max_seconds + _KILL_SECONDS, size + max_bytes
+        seconds = seconds + max_seconds + _KILL_SECONDS
+        size = size + max_bytes
     return window * 1.5 + _OVERHEAD_SECONDS + seconds, size + _SECTION_OVERHEAD
 
 
@@ -218,7 +220,8 @@ def guarded_script(probe: Probe[Any]) -> str:
     """The script that runs on the host. With `idle`, it only runs if the word was carried."""
     if not probe.idle:
         return probe.script
-    word, line = quote(probe.idle.word), quote(probe.idle.line)
+    word = quote(probe.idle.word)
+    line = quote(probe.idle.line)
     return f"case $CARRY in *{word}*) ;; *) echo {line}; exit 0 ;; esac\n{probe.script}"
 
 

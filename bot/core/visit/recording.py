@@ -113,7 +113,12 @@ class _Dumper(yaml.SafeDumper):
 
 def _represent_text(dumper: yaml.SafeDumper, value: str) -> yaml.ScalarNode:
     # YAML changes these line breaks unless they are escaped
-    style = '"' if _OTHER_BREAKS.search(value) else "|" if "\n" in value else None
+    if _OTHER_BREAKS.search(value):
+        style = '"'
+    elif "\n" in value:
+        style = "|"
+    else:
+        style = None
     return dumper.represent_scalar("tag:yaml.org,2002:str", value, style=style)
 
 
@@ -190,7 +195,8 @@ def redact_recording(
     hostname_pattern = _hostname_pattern(recording)
     all_text = hostname_pattern.sub(name, all_text) if hostname_pattern else all_text
     secret = secret or hashlib.blake2b(recording.model_dump_json().encode()).digest()
-    addresses, names = AddressPseudonyms.from_text(all_text, secret[:32]), NamePseudonyms()
+    addresses = AddressPseudonyms.from_text(all_text, secret[:32])
+    names = NamePseudonyms()
     rename = compile_names(collect_names(all_text) - {name}, names.replace)
     commands: dict[str, str] = {}
 
@@ -228,4 +234,6 @@ def _hostname_pattern(recording: Recording) -> "re.Pattern[str] | None":
     hostnames |= {full.split(".")[0] for full in hostnames}
     # a name of one or two letters also occurs as part of other texts
     alternatives = sorted((re.escape(word) for word in hostnames if len(word) > 2), key=len, reverse=True)  # noqa: PLR2004
-    return re.compile(rf"(?<![\w-])(?:{'|'.join(alternatives)})(?![\w-])") if alternatives else None
+    if alternatives:
+        return re.compile(rf"(?<![\w-])(?:{'|'.join(alternatives)})(?![\w-])")
+    return None

@@ -27,8 +27,9 @@ class Snapshot:
     """The facts of one host from one visit. `taken` is the start by the bot's clock (UTC); `seconds` is the duration.
 
     `host_key` is the SHA256 fingerprint of the host's SSH key ("local" or "replay" for those transports). `expect` is
-    the expected state from the inventory; findings compare the facts with it. `expect_locations` has the line of each of its
-    keys. `not_root_reason` says why the visit did not run as root, and how to allow it. `labels` and `groups` are the host's.
+    the expected state from the inventory; findings compare the facts with it. `expect_locations` has the line of each
+    of its keys. `not_root_reason` says why the visit did not run as root, and how to allow it. `labels` and `groups`
+    are the host's.
     """
 
     host: str

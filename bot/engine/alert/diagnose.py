@@ -42,7 +42,10 @@ async def deny_message(_channel: str, _key: str) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class AlertDiagnoser:
-    """Runs and posts diagnoses. `on_posted` gets each posted report; `claim_message` is called before an extra message."""
+    """Runs and posts diagnoses.
+
+    `on_posted` gets each posted report; `claim_message` is called before an extra message.
+    """
 
     groups: AlertGroups
     operations: Operations

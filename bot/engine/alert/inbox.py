@@ -78,7 +78,9 @@ class InboxIndex(BaseModel):
         return self.model_copy(update={"worker": bot, "seen": format_timestamp(now), "turn": generation})
 
     def release_lease(self, bot: str) -> "InboxIndex":
-        return self.model_copy(update={"seen": SHUTDOWN_HEARTBEAT}) if self.worker == bot else self
+        if self.worker == bot:
+            return self.model_copy(update={"seen": SHUTDOWN_HEARTBEAT})
+        return self
 
     def remaining_diagnoses(self, limit: int, now: datetime) -> int:
         return limit - len([at for at in self.read if now - at < HOUR])
@@ -108,7 +110,8 @@ class AlertInbox:
     """
 
     def __init__(self, store: StorePort, capacity: int = MAX_QUEUED_DELIVERIES) -> None:
-        self._store, self._capacity = store, capacity
+        self._store = store
+        self._capacity = capacity
         self._index = InboxIndex()
         self.generation: int | None = None
         """The turn in which this bot claimed the work, or None."""
@@ -132,7 +135,10 @@ class AlertInbox:
         self._require_lease(index)
         is_owner = index.worker == bot and not is_renewal_due(index.seen, now)
         # An idle bot sends no heartbeats, so another one may take the next delivery.
-        self.generation = index.turn if is_owner else None if index.idle else self.generation
+        if is_owner:
+            self.generation = index.turn
+        elif index.idle:
+            self.generation = None
         return is_owner
 
     async def holds_lease(self) -> bool:

@@ -20,7 +20,10 @@ CRITICAL_FACTOR = 2
 
 @dataclass(frozen=True, slots=True)
 class AlertMessages:
-    """Posts and edits the messages of groups. All methods raise StoreUnavailable, and ConfigError for an invalid file."""
+    """Posts and edits the messages of groups.
+
+    All methods raise StoreUnavailable, and ConfigError for an invalid file.
+    """
 
     groups: AlertGroups
     quota: MessageQuota
@@ -50,7 +53,8 @@ class AlertMessages:
         """Count a message that is over the limit. If all its alerts are resolved, only the summary will mention it."""
         self.meter.count("alerts_held")
         if not group.firing:
-            names, hour = [alert.name for alert in group.alerts], hour_key(self.clock.now())
+            names = [alert.name for alert in group.alerts]
+            hour = hour_key(self.clock.now())
             await self.groups.inbox.update_index(
                 lambda current: current.drop_unposted_group(name, group.channel, hour, names)
             )
@@ -64,7 +68,8 @@ class AlertMessages:
         await self.groups.update(name, group, lambda current: current.model_copy(update=update))
 
     async def post_summaries(self) -> None:
-        index, now = await self.groups.inbox.index(), self.clock.now()
+        index = await self.groups.inbox.index()
+        now = self.clock.now()
         deferred: dict[tuple[str, str], list[str]] = {}
         for name in index.groups:
             group = await self.groups.inbox.group(name)
@@ -83,8 +88,12 @@ class AlertMessages:
 
     async def _post_summary(self, channel: str, hour: str, lines: Sequence[str]) -> bool:
         key = f"alerts-held:{channel}:{hour}"
-        shown = [*lines[-1:], *lines[:-1]][:MAX_SUMMARY_LINES] if len(lines) > MAX_SUMMARY_LINES else list(lines)
-        shown += [f"and {len(lines) - MAX_SUMMARY_LINES} more"] if len(lines) > MAX_SUMMARY_LINES else []
+        if len(lines) > MAX_SUMMARY_LINES:
+            shown = [*lines[-1:], *lines[:-1]][:MAX_SUMMARY_LINES]
+        else:
+            shown = list(lines)
+        if len(lines) > MAX_SUMMARY_LINES:
+            shown.append(f"and {len(lines) - MAX_SUMMARY_LINES} more")
         if self._summaries.get(key) == tuple(shown):
             return True
         title = "Alerts suppressed: this channel has reached its hourly message limit"

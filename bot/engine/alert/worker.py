@@ -68,12 +68,16 @@ class AlertWorker:
         self._groups, quota = AlertGroups(self.inbox), MessageQuota(self.store)
         self._messages = AlertMessages(self._groups, quota, self.notifier, self.clock, self.routes, self.meter)
         self._diagnoser = AlertDiagnoser(
-            self._groups, self.operations, self.store, self.notifier, self.clock, self.routes, self.meter, self.on_posted,
+            self._groups, self.operations, self.store, self.notifier, self.clock, self.routes,
+            self.meter, self.on_posted,
             partial(self._messages.claim_quota, critical=True),
         )  # fmt: skip
 
     async def enqueue(self, delivery: Delivery) -> None:
-        """Store a delivery durably. Acknowledge it only after this. Raises AlertInboxFull, StoreUnavailable, ConfigError."""
+        """Store a delivery durably.
+
+        Acknowledge it only after this. Raises AlertInboxFull, StoreUnavailable, ConfigError.
+        """
         routed = sum(
             len(routed_alerts) for routed_alerts in alerts_by_channel(delivery, self.routes.routing()).values()
         )
@@ -169,9 +173,11 @@ class AlertWorker:
     async def _add_to_group(
         self, delivery: Delivery, channel: str, routed_alerts: Sequence[tuple[Alert, AlertRoute]], routing: AlertRouting
     ) -> Sequence[str]:
-        name, resolved = alert_group_id(delivery, channel), await self.addresses.find(routed_alerts, self.inventory)
+        name = alert_group_id(delivery, channel)
+        resolved = await self.addresses.find(routed_alerts, self.inventory)
         async with self._groups.lock(name):
-            previous, now = await self.inbox.group(name), self.clock.now()
+            previous = await self.inbox.group(name)
+            now = self.clock.now()
             previous = previous and end_unlisted_alerts(previous, delivery, now)
             group = apply_delivery(
                 previous,
@@ -193,16 +199,22 @@ class AlertWorker:
                     lambda current: current.drop_unposted_group(name, channel, hour_key(now), names)
                 )
                 return ()
-            archive_name = f"{name}:{previous.episode}" if previous and previous.episode != group.episode else ""
+            if previous and previous.episode != group.episode:
+                archive_name = f"{name}:{previous.episode}"
+            else:
+                archive_name = ""
             if previous and archive_name:
                 await self.inbox.save_group(
                     archive_name, previous
                 )  # for timelines, and its message must still show how it ended
             await self.inbox.save_group(name, group)
-            return (archive_name, name) if previous and archive_name and not is_group_settled(previous) else (name,)
+            if previous and archive_name and not is_group_settled(previous):
+                return (archive_name, name)
+            return (name,)
 
     async def _start_groups(self, tasks: asyncio.TaskGroup, retries: RetrySchedule) -> None:
-        index, running = await self.inbox.index(), self._running
+        index = await self.inbox.index()
+        running = self._running
         retries.retain(set(index.groups))
         now = asyncio.get_running_loop().time()
         for name in [name for name, task in running.items() if task.done()]:

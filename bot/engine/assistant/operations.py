@@ -114,7 +114,8 @@ async def _read_history(context: AssistantContext, args: questions.AskHistory) -
 
 
 async def _list_changes(context: AssistantContext, args: questions.AskChanges) -> values.ChangesAnswer:
-    store, hosts = context.operations.store, context.operations.inventory.hosts
+    store = context.operations.store
+    hosts = context.operations.inventory.hosts
     if args.change is not None:
         record = await store.get(args.change)
         if record is None or record.change.host not in hosts:

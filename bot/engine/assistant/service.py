@@ -98,13 +98,17 @@ class AssistantService:
         return policy.assistants
 
     async def _rate_limit_and_log(self, caller: Caller, rules: AssistantRules, name: str, args: BaseModel) -> None:
-        store, now = self.operations.store, self.operations.clock.now()
-        key, second = (value_kinds.ASSISTANT_REQUESTS, caller.person), int(now.timestamp())
+        store = self.operations.store
+        now = self.operations.clock.now()
+        key = (value_kinds.ASSISTANT_REQUESTS, caller.person)
+        second = int(now.timestamp())
 
         def admit(stored: Values) -> Values:
             since = second - HOUR.total_seconds()
             counts = Counter({at: count for at, count in stored.get(key, {}).items() if int(at) >= since})
-            return {key: counts + Counter([str(second)])} if counts.total() < rules.requests_per_hour else {}
+            if counts.total() < rules.requests_per_hour:
+                return {key: counts + Counter([str(second)])}
+            return {}
 
         # Checking and counting share one transaction, so the limit holds for parallel requests and across bots.
         if not await store.update_values([key], admit):

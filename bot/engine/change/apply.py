@@ -54,7 +54,8 @@ async def apply_change(context: ChangeContext, change_id: str) -> ChangeRecord |
     if cooldown := approval.seconds_until_ready(record, context.clock.now()):
         return Postponed(record, approval.explain_stability_wait(record, cooldown), retry_after=cooldown)
     host = context.host(record.change.host)
-    accounts, conditions = await context.read_voter_accounts(record), await context.read_conditions(host)
+    accounts = await context.read_voter_accounts(record)
+    conditions = await context.read_conditions(host)
     claimed = await context.store.transact(
         change_id,
         lambda current: approval.claim_change(
@@ -78,7 +79,8 @@ async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host)
         return intent
     if outcome := identity_problem or await _check_kill_switch(context):
         return await store_outcome(context, intent, outcome)
-    nonce, started = context.clock.token(), parse_timestamp(intent.intent_at or "")
+    nonce = context.clock.token()
+    started = parse_timestamp(intent.intent_at or "")
     if host.uses_gate:
         program = format_change_request("apply", change, context.actions, nonce, int(started.timestamp()))
     else:
@@ -131,7 +133,10 @@ def _with_current_time(context: ChangeContext, conditions: Conditions) -> Condit
 async def _check_host_identity(context: ChangeContext, host: Host, change: Change) -> str | ChangeOutcome | None:
     """None if this is the diagnosed host, a reason if it should be retried later, or the outcome if it is another."""
     nonce = context.clock.token()
-    hello = format_script_request("greet", nonce) if host.uses_gate else f"printf 'netdiag-hello %s\\n' {nonce}\n"
+    if host.uses_gate:
+        hello = format_script_request("greet", nonce)
+    else:
+        hello = f"printf 'netdiag-hello %s\\n' {nonce}\n"
     deadline = SLOW_LOGIN_SECONDS + HELLO_TIMEOUT_SECONDS
     output = await context.shell.run(host, hello, deadline=deadline, max_bytes=4096, silence=HELLO_TIMEOUT_SECONDS)
     if isinstance(output, HostFailure):
@@ -191,7 +196,9 @@ def interpret_output(output: ProgramOutput | HostFailure, nonce: str, change: Ch
 def outcome_of_answer(answer: host_response.HostResponse, change: Change, *, confirming: bool = False) -> ChangeOutcome:
     """Map a host's answer to an outcome. An answer that proves nothing gives UNKNOWN."""
     outcome = _evaluate_answer(answer, change, confirming=confirming)
-    return replace(outcome, output=answer.output) if isinstance(answer, host_response.WithOutput) else outcome
+    if isinstance(answer, host_response.WithOutput):
+        return replace(outcome, output=answer.output)
+    return outcome
 
 
 def _evaluate_answer(answer: host_response.HostResponse, change: Change, *, confirming: bool) -> ChangeOutcome:  # noqa: PLR0911 - a table
@@ -208,13 +215,19 @@ def _evaluate_answer(answer: host_response.HostResponse, change: Change, *, conf
             return ChangeOutcome(ChangeState.UNKNOWN, f"still running after {seconds} s; netdiag will check the host")
         case host_response.Stale(checks):
             mismatches = "; ".join(f"{check.subject} is {check.output!r}" for check in checks if not check.passed)
-            cause = SCRIPT_CHANGED if change.plan.runs else "the host had changed, so nothing was written"
+            if change.plan.runs:
+                cause = SCRIPT_CHANGED
+            else:
+                cause = "the host had changed, so nothing was written"
             return ChangeOutcome(ChangeState.STALE, f"{cause}: {mismatches}", to_readback(checks))
         case host_response.RefusedOnHost(code, reason) if not confirming:
             return ChangeOutcome(ChangeState.FAILED, f"the host refused the change: {reason}", data={"code": code})
         case host_response.FailedOnHost(cause, message, restored, checks):
             label = "NOT restored" if change.plan.inverse else "current state"
-            state_note = "the old state was restored" if restored else f"{label}: {format_readings(checks)}"
+            if restored:
+                state_note = "the old state was restored"
+            else:
+                state_note = f"{label}: {format_readings(checks)}"
             if (
                 not change.plan.inverse and checks and all(check.passed for check in checks)
             ):  # these are the preconditions

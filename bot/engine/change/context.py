@@ -59,8 +59,8 @@ class ChangeContext:
     """The ports, the inventory, the actions and the playbooks.
 
     `owner` names this process in claims. `layout` says where a host keeps its change history. `unsaved_outcomes` holds
-    outcomes that could not be stored yet (StoreUnavailable); losing it is safe, because they can be recovered from the host.
-    `errors` maps each blocked operation to the reason.
+    outcomes that could not be stored yet (StoreUnavailable); losing it is safe, because they can be recovered from the
+    host. `errors` maps each blocked operation to the reason.
     """
 
     store: StorePort

@@ -43,11 +43,13 @@ async def start_covered_change(
         return decision.reason
     # each part needs the quorum of the whole
     record = decision.record.model_copy(update={"people": max(decision.record.people, first.people)})
-    events, accounts = decision.events, await context.read_voter_accounts(first)
+    events = decision.events
+    accounts = await context.read_voter_accounts(first)
     for vote in first.votes:
         if record.state is ChangeState.PENDING:
             vote_result = approval.approve_change(record, accounts[vote.actor], conditions, vote.why)
-            record, events = vote_result.record, (*events, *vote_result.events)
+            record = vote_result.record
+            events = (*events, *vote_result.events)
     if finding:
         await context.store.put_value(value_kinds.FINDING, change.id, finding.model_dump(mode="json"))
     transition = Transitioned(record, events)

@@ -47,8 +47,8 @@ EVIDENCE_RETENTION = timedelta(days=30)
 async def verify_effect(context: ChangeContext, record: ChangeRecord, *, abort_reason: str = "") -> ChangeRecord:
     """Read the host again and store what happened to the symptom. Runs once, and only for a DONE change.
 
-    A multi-step change is verified as a whole after its last step. If it ended early, `abort_reason` gives the reason, and the
-    steps that remain applied are verified (`bot.engine.change.sequence`).
+    A multi-step change is verified as a whole after its last step. If it ended early, `abort_reason` gives the reason,
+    and the steps that remain applied are verified (`bot.engine.change.sequence`).
 
     Raises StoreUnavailable if the result cannot be stored. The check is then repeated later.
     """
@@ -56,7 +56,8 @@ async def verify_effect(context: ChangeContext, record: ChangeRecord, *, abort_r
     if record.state is not ChangeState.DONE or record.effect_note:
         return record
     if change.reverts is not None:
-        rollback_id, reason = change.id, change.reason
+        rollback_id = change.id
+        reason = change.reason
         await context.store.transact(
             change.reverts, lambda current: mark_reverted(current, rollback_id, context.clock.now(), explanation=reason)
         )
@@ -76,7 +77,9 @@ async def verify_effect(context: ChangeContext, record: ChangeRecord, *, abort_r
         symptom = await _observe_symptom(context, record, run.get("params", {}))
     except NetdiagError as error:
         symptom = SymptomState(Effect.UNKNOWN, f"not checked: {error}")
-    effect, note, follow_up = symptom.effect, symptom.note, None
+    effect = symptom.effect
+    note = symptom.note
+    follow_up = None
     if change.then is not None and symptom.remaining is not None and not abort_reason:
         effect, note, follow_up = await _propose_next_step(context, record, change.then, symptom)
     return await _store_effect(
@@ -190,7 +193,8 @@ async def _propose_next_step(
     assert symptom.remaining is not None
     finding, snapshot = symptom.remaining
     change = record.change
-    actor, host = actor_of_key(record.asker), context.host(change.host)
+    actor = actor_of_key(record.asker)
+    host = context.host(change.host)
     offer = offer_of_follow_up(follow_up)
     request = ProposalRequest(
         finding, offer, snapshot, host, actor, record.run, change.playbook_revision, previous_step=change
@@ -224,9 +228,11 @@ async def _store_effect(
     abort_reason: str = "",
 ) -> ChangeRecord:
     if caveat := await _evaluate_result(context, record.change):
-        note, measures = _join_sentences(note, caveat), (*measures, (WATCH, caveat))
+        note = _join_sentences(note, caveat)
+        measures = (*measures, (WATCH, caveat))
     if abort_reason:
-        note, measures = _join_sentences(abort_reason, note), ((UNFINISHED, abort_reason), *measures)
+        note = _join_sentences(abort_reason, note)
+        measures = ((UNFINISHED, abort_reason), *measures)
     decision = await context.store.transact(
         record.change.id,
         lambda current: record_effect(

@@ -89,7 +89,10 @@ class NoticeService:
         )
 
     async def acknowledge(self, record: ChangeRecord, account: AccountStatus) -> str:
-        """Record that someone is handling it, which stops reminders. Returns a refusal, or "". Raises StoreUnavailable."""
+        """Record that someone is handling it, which stops reminders.
+
+        Returns a refusal, or "". Raises StoreUnavailable.
+        """
         try:
             is_known_user = find_person(self.policy.policy(), account.actor) is not None
         except ConfigError as error:
@@ -120,11 +123,9 @@ class NoticeService:
                 return f"the approvers were just notified; try again in {minutes} min"
             updated = await self._notify(record, state, NoticeStep.REMIND, self.source.rules())
             new_notices = updated.notices[len(state.notices) :]
-            return (
-                new_notices
-                if any(not notice.quiet for notice in new_notices)
-                else "there is nobody to remind right now"
-            )
+            if any(not notice.quiet for notice in new_notices):
+                return new_notices
+            return "there is nobody to remind right now"
 
     async def _notify(
         self,
@@ -136,7 +137,10 @@ class NoticeService:
         *,
         on_card: bool = False,
     ) -> NoticeState:
-        """Store this step's notices, quietly for those in `already_notified`. The timer restarts even if nobody is left."""
+        """Store this step's notices, quietly for those in `already_notified`.
+
+        The timer restarts even if nobody is left.
+        """
         try:
             policy = self.policy.policy()
         except ConfigError as error:
@@ -183,7 +187,9 @@ class NoticeService:
         self, record: ChangeRecord, step: NoticeStep, approver: Approver, rules: NoticeRules
     ) -> bool:
         """Count a notification. False if the person or group has reached the hourly limit."""
-        quota, quota_key, now = MessageQuota(self.store), f"approver {approver.name}", self.clock.now()
+        quota = MessageQuota(self.store)
+        quota_key = f"approver {approver.name}"
+        now = self.clock.now()
         async with self._quota_lock:
             if await quota.count_recent(quota_key, now) >= rules.max_per_hour:
                 return False
@@ -248,7 +254,10 @@ class NoticeService:
 
     async def _query_on_call(self, source: OnCallSource) -> tuple[str, ...] | None:
         directory = self.on_call.get(source.kind)
-        result = await directory.list_on_call(source.id) if directory else OnCallUnknown("it is not connected")
+        if directory:
+            result = await directory.list_on_call(source.id)
+        else:
+            result = OnCallUnknown("it is not connected")
         if isinstance(result, OnCallUnknown):
             log.warning("notices.on_call.unknown", source=str(source), reason=result.reason)
             return None

@@ -42,7 +42,8 @@ async def propose_offers(  # noqa: PLR0917
     causes = [finding for finding in findings if finding.explained_by is None]
     open_steps = await _list_open_steps(change_service, host) if causes else ()
     for finding in causes:
-        revision, reason = playbooks[finding.playbook].revision, hold_reason(host, finding.id) if hold_reason else ""
+        revision = playbooks[finding.playbook].revision
+        reason = hold_reason(host, finding.id) if hold_reason else ""
         finding_steps = [item for item in open_steps if item.change.fingerprint == finding.fingerprint]
         for record in finding_steps:
             if record.change.follows:  # already approved, and completes with the change before it
@@ -77,7 +78,10 @@ def _fix_key(offer: Offer) -> str:
 async def _list_open_steps(change_service: ChangeService, host: Host) -> Sequence[ChangeRecord]:
     try:
         open_records = await change_service.store.list(states=OPEN_STATES, host=host.name)
-        applied = await change_service.store.list(states=[ChangeState.DONE], host=host.name) if open_records else ()
+        if open_records:
+            applied = await change_service.store.list(states=[ChangeState.DONE], host=host.name)
+        else:
+            applied = ()
     except StoreUnavailable:
         return ()  # proposing will fail too, and each proposal will say why
     later_ids = {

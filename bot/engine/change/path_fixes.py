@@ -98,7 +98,8 @@ async def verify_by_path(
     actor = actor_of_key(record.asker)
     # The actor's permission to test these connections was checked with the original request.
     path_report = await context.paths.trace(question, actor, lambda _: None, may_leave=lambda: True)
-    note, cause = describe_path_after_change(path_report), locate_cause(path_report)
+    note = describe_path_after_change(path_report)
+    cause = locate_cause(path_report)
     if path_report.status in (PathStatus.OK, PathStatus.UNKNOWN):
         return Effect.RESOLVED if path_report.status is PathStatus.OK else Effect.UNKNOWN, note, None
     if cause is None or cause[1].fingerprint == record.change.fingerprint:
@@ -120,11 +121,15 @@ async def _propose_fixes(
         return ()
     if hop.host not in context.inventory.hosts:
         return ()  # an ad hoc host can be read, but never changed
-    host, revision = context.host(hop.host), playbook.revision
+    host = context.host(hop.host)
+    revision = playbook.revision
     actions = [context.actions[step.action] for offer in cause.offers for step in follow_chain(offer)]
     probes = dict.fromkeys(name for action in actions for name in (*action.reads, *action.may_read))
     visit = await context.observer.quick_visit(host, list(probes))
-    snapshot = Snapshot(host.name, context.clock.now(), 0.0, "", {}) if isinstance(visit, HostFailure) else visit
+    if isinstance(visit, HostFailure):
+        snapshot = Snapshot(host.name, context.clock.now(), 0.0, "", {})
+    else:
+        snapshot = visit
     offers = [retarget_offer(offer, hop, snapshot) if cause.playbook == PLAYBOOK else offer for offer in cause.offers]
     requests = [ProposalRequest(cause, offer, snapshot, host, actor, run, revision) for offer in offers]
     if isinstance(visit, HostFailure):

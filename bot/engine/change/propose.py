@@ -71,7 +71,9 @@ class ProposalRequest:
 async def propose_change(context: ChangeContext, request: ProposalRequest) -> Proposal:
     """Plan the offer and store it as PENDING, or return the open proposal. On failure, `refused` says why."""
     draft = await draft_change(context, request)
-    return draft if isinstance(draft, Proposal) else await submit_draft(context, request, draft)
+    if isinstance(draft, Proposal):
+        return draft
+    return await submit_draft(context, request, draft)
 
 
 async def draft_change(context: ChangeContext, request: ProposalRequest) -> Change | Proposal:
@@ -125,8 +127,8 @@ async def submit_change(
     """Store a change as PENDING under the current policy, or return an equivalent open one.
 
     `finding` is what the change should fix; its evidence is compared with later readings. It is None for a rollback and
-    for a direct request without a finding. Raises ConfigError, StoreUnavailable, and ValueError for a change that cannot be
-    encoded as a host program or as canonical JSON.
+    for a direct request without a finding. Raises ConfigError, StoreUnavailable, and ValueError for a change that
+    cannot be encoded as a host program or as canonical JSON.
     """
     conditions = await context.read_conditions(context.host(draft.host))
     requirement = approval.required_approval(draft, conditions)
@@ -236,11 +238,12 @@ def _add_later_steps(
             say=follow_up.say,
             again=context.actions[follow_up.action].activates_settings,
         )
-        later, follow_up = [*later, step], follow_up.then
+        later = [*later, step]
+        follow_up = follow_up.then
     combined = draft.model_copy(update={"later": tuple(later), "then": follow_up, "keeps": request.offer.keeps})
-    return (
-        combined if later and not isinstance(approval.required_approval(combined, conditions), PolicyDenial) else draft
-    )
+    if later and not isinstance(approval.required_approval(combined, conditions), PolicyDenial):
+        return combined
+    return draft
 
 
 def _explain_impossible_step(action: str, plan: Plan | Refused, conditions: Conditions) -> str:
@@ -330,7 +333,8 @@ def proposal_of_record(record: ChangeRecord) -> Proposal:
 
 
 def _proposal_of_change(change: Change, *, approval: str = "", refused: str | None = None) -> Proposal:
-    plan, plans = change.plan, [step.plan for step in list_steps(change)]
+    plan = change.plan
+    plans = [step.plan for step in list_steps(change)]
     is_single_step = not wording.format_step(change)
     return Proposal(
         change="" if refused else change.id,

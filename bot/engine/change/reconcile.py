@@ -114,16 +114,18 @@ async def query_outcome(context: ChangeContext, change: Change) -> ChangeOutcome
     if is_applied and (answer.state == "applied" or (answer.state == "confirmed" and not is_persistent)):
         confirmed = await confirm_change(context, host, change)
         unknown = confirmed.state is ChangeState.UNKNOWN
-        return StillUnknown(confirmed.reason, in_progress=answer.armed) if unknown else confirmed
+        if unknown:
+            return StillUnknown(confirmed.reason, in_progress=answer.armed)
+        return confirmed
     settled = settle_outcome(answer)
-    return replace(settled, output=answer.output) if isinstance(settled, ChangeOutcome) else settled
+    if isinstance(settled, ChangeOutcome):
+        return replace(settled, output=answer.output)
+    return settled
 
 
 def settle_outcome(answer: host_response.InquiryResponse) -> ChangeOutcome | StillUnknown:  # noqa: PLR0911 - a table
-    has_old_state, has_new_state = (
-        all(check.passed for check in answer.before),
-        all(check.passed for check in answer.after),
-    )
+    has_old_state = all(check.passed for check in answer.before)
+    has_new_state = all(check.passed for check in answer.after)
     readback = to_readback(answer.after)
     match answer.state:
         case "confirmed" if has_new_state:

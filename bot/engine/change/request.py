@@ -41,9 +41,13 @@ MAX_TARGETS = 100
 async def request_direct_change(
     context: ChangeContext, change_request: DirectChangeRequest, account: AccountStatus, run: str
 ) -> ChangeRecord:
-    """Propose a change or return an equivalent open one. Raises RequestError, NotProposed, ConfigError, StoreUnavailable."""
+    """Propose a change or return an equivalent open one.
+
+    Raises RequestError, NotProposed, ConfigError, StoreUnavailable.
+    """
     action, raw_params = parse_change_request(context.actions, change_request)
-    hosts, reason = find_hosts(context, change_request.target), parse_reason(change_request.reason)
+    hosts = find_hosts(context, change_request.target)
+    reason = parse_reason(change_request.reason)
     policy = (await context.read_conditions(hosts[0])).policy
     if refusal := explain_request_denial(policy, account):
         summary = " ".join(
@@ -59,7 +63,10 @@ async def request_direct_change(
         snapshot = await _read_host(context, host, action, playbooks, (account.actor, run))
         requested = Offer(action=action.name, params=_complete_parameters(action, raw_params, snapshot))
         finding, offer = _find_symptom(playbooks, action, requested, snapshot)
-        revision = context.playbooks[finding.playbook].revision if finding is not NO_FINDING else ""
+        if finding is not NO_FINDING:
+            revision = context.playbooks[finding.playbook].revision
+        else:
+            revision = ""
         return ProposalRequest(finding, offer, snapshot, host, account.actor, run, revision, reason=reason)
 
     planned = await asyncio.gather(*map(plan, hosts), return_exceptions=True)
@@ -78,7 +85,8 @@ async def request_direct_change(
 
 async def list_targets(context: ChangeContext, target: str, name: str) -> Sequence[Target]:
     """What an action can change on a host, with the current values. Raises RequestError."""
-    action, host = context.actions.get(name), find_hosts(context, target)[0]
+    action = context.actions.get(name)
+    host = find_hosts(context, target)[0]
     if action is None or action.guide is None:
         return ()
     return action.guide.list_targets(await _read_host(context, host, action, ()))[:MAX_TARGETS]

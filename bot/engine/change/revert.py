@@ -28,7 +28,10 @@ async def propose_revert(context: ChangeContext, steps: Sequence[ChangeRecord], 
         raise RequestError(f"{account.actor.key} may not request changes: {account.ineligible_reason}")
     if unfinished := next((record for record in steps[1:] if record.state not in FINAL_STATES), None):
         is_waiting = unfinished.state in {ChangeState.PENDING, ChangeState.APPROVED}
-        hint = f"; to stop it: netdiag deny {unfinished.change.id} --reason ..." if is_waiting else ""
+        if is_waiting:
+            hint = f"; to stop it: netdiag deny {unfinished.change.id} --reason ..."
+        else:
+            hint = ""
         raise RequestError(
             f"{first.id} has not finished: {format_step_name(unfinished.change)} is {unfinished.state}{hint}"
         )

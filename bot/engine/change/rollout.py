@@ -84,7 +84,8 @@ async def _find_common_approval(context: ChangeContext, changes: Sequence[Change
     for other, requirement in rest:
         if (requirement.quorum, requirement.groups) != (first.quorum, first.groups):
             raise NotProposed(
-                f"{host} needs {first.description}, but {other} needs {requirement.description}; request them separately"
+                f"{host} needs {first.description}, "
+                f"but {other} needs {requirement.description}; request them separately"
             )
     return min((requirement for _, requirement in requirements), key=lambda requirement: requirement.ttl)
 
@@ -133,7 +134,8 @@ async def continue_rollout(context: ChangeContext, first: ChangeRecord) -> Rollo
 
 async def _record_early_end(context: ChangeContext, first: ChangeRecord, started: Sequence[ChangeRecord]) -> None:
     """Store why a rollout that is over did not succeed on every host. A later rollback is not an early end."""
-    now, is_incomplete = context.clock.now(), len(started) <= len(first.change.others)
+    now = context.clock.now()
+    is_incomplete = len(started) <= len(first.change.others)
     failed = [
         record
         for record in started
@@ -144,7 +146,10 @@ async def _record_early_end(context: ChangeContext, first: ChangeRecord, started
     stored = await context.store.get_value(value_kinds.ROLLOUT, first.change.id) or {}
     reason = stored.get("ended") or f"the approval expired at {first.change.expires}"
     if failed:
-        detail = failed[0].effect_note if failed[0].state is ChangeState.DONE else failed[0].reason
+        if failed[0].state is ChangeState.DONE:
+            detail = failed[0].effect_note
+        else:
+            detail = failed[0].reason
         reason = f"{failed[0].change.host}: {detail or find_phase(failed[0], now).label}"
     status = change_status(first, {record.change.id: record for record in started}, now)
     summary = f"{status.progress_text}: {status.describe_hosts()}"
@@ -156,14 +161,14 @@ async def _start_change(context: ChangeContext, first: ChangeRecord, index: int)
     stored = await context.store.get_value(value_kinds.ROLLOUT, first.change.id) or {}
     if stored.get("ended"):
         return
-    change, finding = Change.model_validate(stored["changes"][index]), stored["findings"][index]
+    change = Change.model_validate(stored["changes"][index])
+    finding = stored["findings"][index]
     parsed_finding = Finding.model_validate(finding) if finding else None
     digest_matches = change.digest == first.change.others[index].digest
-    error = (
-        await start_covered_change(context, first, change, parsed_finding)
-        if digest_matches
-        else "it is not what was approved"
-    )
+    if digest_matches:
+        error = await start_covered_change(context, first, change, parsed_finding)
+    else:
+        error = "it is not what was approved"
     if error:
         await context.store.put_value(
             value_kinds.ROLLOUT, first.change.id, {**stored, "ended": f"{change.host}: {error}"}

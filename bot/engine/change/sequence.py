@@ -24,7 +24,10 @@ async def read_steps(context: ChangeContext, first: ChangeRecord) -> tuple[Chang
 
 
 async def find_first_step(context: ChangeContext, record: ChangeRecord) -> ChangeRecord:
-    first = await context.store.get(record.change.follows) if record.change.follows else None
+    if record.change.follows:
+        first = await context.store.get(record.change.follows)
+    else:
+        first = None
     is_later_step = first is not None and any(step.change == record.change.id for step in first.change.later)
     return first if first is not None and is_later_step else record
 
@@ -40,10 +43,15 @@ async def continue_sequence(context: ChangeContext, first: ChangeRecord) -> Chan
     if rollback is not None:
         if not is_finished(rollback):
             return rollback
-        error = dict(rollback.measures).get(UNFINISHED, "") if rollback.state is ChangeState.DONE else rollback.reason
+        if rollback.state is ChangeState.DONE:
+            error = dict(rollback.measures).get(UNFINISHED, "")
+        else:
+            error = rollback.reason
         reason = rollback.change.reason + (f"; rolling back the earlier steps failed: {error}" if error else "")
     steps = await read_steps(context, first)
-    return await _record_overall_effect(context, steps, reason) if steps[-1].state in FINAL_STATES else steps[-1]
+    if steps[-1].state in FINAL_STATES:
+        return await _record_overall_effect(context, steps, reason)
+    return steps[-1]
 
 
 async def _start_next_step(context: ChangeContext, first: ChangeRecord) -> str:
@@ -56,8 +64,13 @@ async def _start_next_step(context: ChangeContext, first: ChangeRecord) -> str:
         context.wake.set()
         last = await context.store.get(next_step.id) or last  # it may already have expired
     failed = last.state in FINAL_STATES and last.state is not ChangeState.DONE
-    title = f" ({last.change.plan.title})" if last.change.step and last.change.plan.title else ""
-    return f"{format_step_name(last.change)}{title} was not applied: {last.reason}" if failed else ""
+    if last.change.step and last.change.plan.title:
+        title = f" ({last.change.plan.title})"
+    else:
+        title = ""
+    if failed:
+        return f"{format_step_name(last.change)}{title} was not applied: {last.reason}"
+    return ""
 
 
 async def continue_sequences(context: ChangeContext) -> None:
@@ -78,20 +91,18 @@ async def _start_rollback(context: ChangeContext, first: ChangeRecord, explanati
     if first.change.keeps or not applied:
         return explanation
     irreversible = [step.plan.summary for step in applied if not step.plan.inverse]
-    refusal = (
-        explain_unsafe_undos(context, applied)
-        if len(irreversible) < len(applied)
-        else f"{', '.join(irreversible)} is irreversible"
-    )
+    if len(irreversible) < len(applied):
+        refusal = explain_unsafe_undos(context, applied)
+    else:
+        refusal = f"{', '.join(irreversible)} is irreversible"
     if not refusal:
         remaining_titles = [
             step.plan.title or step.plan.summary for step in list_irreversible_steps(first.change) if step in applied
         ]
-        reason = (
-            f"{explanation}; irreversible steps stay applied: {', '.join(remaining_titles)}"
-            if remaining_titles
-            else explanation
-        )
+        if remaining_titles:
+            reason = f"{explanation}; irreversible steps stay applied: {', '.join(remaining_titles)}"
+        else:
+            reason = explanation
         new_ids = (_rollback_id(first.change, number) for number in range(len(applied)))
         rollback = build_rollback(
             applied, new_ids, context.clock.token(), first.change.requester, first.change.policy_version
@@ -99,11 +110,9 @@ async def _start_rollback(context: ChangeContext, first: ChangeRecord, explanati
         change = rollback.model_copy(update={"follows": first.change.id, "reason": reason, "created": ""})
         refusal = await start_covered_change(context, first, change)
         context.wake.set()
-    return (
-        f"{explanation}; the earlier steps cannot be rolled back and stay applied: {refusal}"
-        if refusal
-        else explanation
-    )
+    if refusal:
+        return f"{explanation}; the earlier steps cannot be rolled back and stay applied: {refusal}"
+    return explanation
 
 
 async def _record_overall_effect(
@@ -120,7 +129,8 @@ async def _record_overall_effect(
         return last
 
     def copy_effect(current: ChangeRecord) -> Decision:
-        now, note = context.clock.now(), last.effect_note
+        now = context.clock.now()
+        note = last.effect_note
         return record_effect(current, last.effect, note, now, follow_up=last.follow_up, measures=last.measures)
 
     for record in applied[:-1]:

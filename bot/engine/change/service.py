@@ -59,7 +59,10 @@ class ChangeService(ChangeContext):
         )
 
     async def settle(self, change_id: str, account: AccountStatus, outcome: ChangeState, reason: str) -> Decision:
-        """Manually settle an outcome that the host cannot report. Raises RequestError, ConfigError, StoreUnavailable."""
+        """Manually settle an outcome that the host cannot report.
+
+        Raises RequestError, ConfigError, StoreUnavailable.
+        """
         record = await self.get_record(change_id)
         target, conditions = await self._find_change(change_id, require_host=False)
         in_inventory = target.host in self.inventory.hosts
@@ -69,7 +72,10 @@ class ChangeService(ChangeContext):
                 current, account, outcome, reason, conditions, in_inventory=in_inventory, busy_reason=busy_reason
             )
 
-        unresolved = await reconcile.settle_unknown(self, record) if isinstance(decide(record), Transitioned) else None
+        if isinstance(decide(record), Transitioned):
+            unresolved = await reconcile.settle_unknown(self, record)
+        else:
+            unresolved = None
         busy_reason = unresolved.reason if unresolved is not None and unresolved.in_progress else ""
         return await self.store.transact(target.id, lambda current: decide(current, busy_reason))
 
@@ -115,7 +121,10 @@ class ChangeService(ChangeContext):
         return record
 
     async def _find_change(self, change_id: str, *, require_host: bool = True) -> tuple[Change, Conditions]:
-        """A change and the conditions for it. Unless it must be `require_host`, its host may have left the inventory."""
+        """A change and the conditions for it.
+
+        Unless it must be `require_host`, its host may have left the inventory.
+        """
         target = (await self.get_record(change_id)).change
         host = self.inventory.hosts.get(target.host) or Host(name=target.host, address="")
         return target, await self.read_conditions(self.host(target.host) if require_host else host)

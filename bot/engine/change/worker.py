@@ -259,7 +259,10 @@ async def _run_periodically(
     work: Callable[[], Coroutine[Any, Any, None]],
     max_yield_seconds: float = MAX_PRIORITY_SECONDS,
 ) -> None:
-    """Repeat `work` forever. `max_yield_seconds` is the longest it yields to interactive requests each time, in seconds."""
+    """Repeat `work` forever.
+
+    `max_yield_seconds` is the longest it yields to interactive requests each time, in seconds.
+    """
     while True:
         await yield_to_requests(max_yield_seconds)
         await _run_guarded(context, name, work)

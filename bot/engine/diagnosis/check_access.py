@@ -143,7 +143,9 @@ async def check_host_access(shell: Shell, host: Host, clock: Clock) -> AccessRes
     if isinstance(warm, HostFailure):
         return warm
     access = _build_access(host, cold, warm)
-    return access if isinstance(access, HostFailure) else await _add_change_limits(shell, host, access)
+    if isinstance(access, HostFailure):
+        return access
+    return await _add_change_limits(shell, host, access)
 
 
 async def _add_change_limits(shell: Shell, host: Host, access: HostAccess) -> AccessResult:
@@ -197,7 +199,8 @@ async def _run_test_program(
     shell: Shell, host: Host, clock: Clock, *, fresh: bool = False
 ) -> _TimedOutput | HostFailure:
     loop = asyncio.get_running_loop()
-    sent_at, started = clock.now(), loop.time()
+    sent_at = clock.now()
+    started = loop.time()
     program = format_script_request("access") if host.uses_gate else _PROGRAM
     output = await shell.run(
         host,
@@ -243,8 +246,10 @@ def _describe_login(host: Host) -> str:
     if host.transport is not Transport.SSH:
         return f"none needed ({host.transport})"
     methods = [f"certificate {host.certificate}"] if host.certificate else []
-    methods += [f"key {host.key}"] if host.key else []
-    methods += ["agent"] if host.agent else []
+    if host.key:
+        methods.append(f"key {host.key}")
+    if host.agent:
+        methods.append("agent")
     return ", ".join(methods) or "the user's default keys"
 
 

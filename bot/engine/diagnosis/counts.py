@@ -31,7 +31,8 @@ def count_host(kind: CountedThing, host: Host, visit: VisitResult, match: str = 
 
 
 def _count_sockets(snapshot: Snapshot, _match: str) -> HostCounts:
-    facts, counts = snapshot.facts("socket_fds"), snapshot.facts("sockstat")
+    facts = snapshot.facts("socket_fds")
+    counts = snapshot.facts("sockstat")
     if not isinstance(facts, SocketFdsFacts):
         return _explain_unreadable("socket_fds", facts)
     used = [namespace.used for namespace in counts.namespaces.values()] if isinstance(counts, SockstatFacts) else [None]
@@ -71,7 +72,8 @@ def _describe_process(process: ProcessSockets) -> Mapping[str, Value]:
 
 
 def _count_queues(snapshot: Snapshot, _match: str) -> HostCounts:
-    facts, netns_facts = snapshot.facts("listen_queues"), snapshot.facts("netns")
+    facts = snapshot.facts("listen_queues")
+    netns_facts = snapshot.facts("netns")
     if not isinstance(facts, ListenFacts):
         return _explain_unreadable("listen_queues", facts)
     coverage = None
@@ -97,7 +99,8 @@ def _describe_listener(listener: Listener) -> Mapping[str, Value]:
 
 def _list_sysctls(snapshot: Snapshot, match: str) -> HostCounts:
     """One row for each value of a key, with the namespaces that have it. The host's own value is first."""
-    facts, netns_facts = snapshot.facts("sysctl_net"), snapshot.facts("netns")
+    facts = snapshot.facts("sysctl_net")
+    netns_facts = snapshot.facts("netns")
     if not isinstance(facts, SysctlFacts) or not isinstance(netns_facts, NetnsFacts):
         return _explain_unreadable("sysctl_net", facts)
     readable = [namespace for namespace in netns_facts.namespaces.values() if namespace.id in facts.namespaces]

@@ -56,7 +56,8 @@ class HttpChecker:
             return Unknown(f"{snapshot.expect_locations.get(SECTION, 'inventory')}: expect.{error}")
         if self.host.transport is Transport.REPLAY:
             return Unknown("a recording has no HTTP checks", applies=False)
-        results, skipped = [], []
+        results = []
+        skipped = []
         for name, check in checks.items():
             try:
                 results.append(await self._run_check(sanitize_text(name, 60), check, snapshot))
@@ -72,7 +73,10 @@ class HttpChecker:
         flow = Flow(check.server, check.port, pid=pid)
         for _ in range(ATTEMPTS):
             request = await self._request(check, flow)
-            problem = find_problem(check, request) if request else f"the name {check.server} does not resolve"
+            if request:
+                problem = find_problem(check, request)
+            else:
+                problem = f"the name {check.server} does not resolve"
             if not problem:
                 break
         if request is None:
@@ -105,7 +109,9 @@ class HttpChecker:
 def find_problem(check: HttpCheck, request: Request) -> str:
     """Why a response is not the expected one, or "" if it is."""
     if request.outcome == "timeout":
-        return "connection timed out" if request.phase == "connect" else f"no complete response in {check.seconds} s"
+        if request.phase == "connect":
+            return "connection timed out"
+        return f"no complete response in {check.seconds} s"
     if request.outcome != "complete":
         return _PROBLEMS[request.outcome]
     if request.status not in check.statuses:

@@ -75,9 +75,18 @@ class Observer:
             return output
         finished = self.clock.now()
         # A recording's timestamps are from the past, so they cannot be compared with our clock.
-        time_range = None if host.transport is Transport.REPLAY else (started.timestamp(), finished.timestamp())
-        hang_reason = f"sent no output for {visit.idle_timeout(probes, self.window):.0f} s" if output.hung else ""
-        truncation_reason = "the host's output exceeded the limit for one diagnosis" if output.truncated else ""
+        if host.transport is Transport.REPLAY:
+            time_range = None
+        else:
+            time_range = (started.timestamp(), finished.timestamp())
+        if output.hung:
+            hang_reason = f"sent no output for {visit.idle_timeout(probes, self.window):.0f} s"
+        else:
+            hang_reason = ""
+        if output.truncated:
+            truncation_reason = "the host's output exceeded the limit for one diagnosis"
+        else:
+            truncation_reason = ""
         async with self.cpu_lock.acquire():
             outcomes = parse_output(
                 output.stdout,
@@ -95,7 +104,10 @@ class Observer:
             advice = f"look for hung processes on the host: {FIND_HUNG_COMMAND}"
             return HostFailure(cause=FailureCause.TIMEOUT, reason=reason, remedy=advice)
         seconds = (finished - started).total_seconds()
-        not_root = "" if output.root else explain_missing_root(host, output.root_reason, advise_root(host, output))
+        if output.root:
+            not_root = ""
+        else:
+            not_root = explain_missing_root(host, output.root_reason, advise_root(host, output))
         snapshot = Snapshot(
             host.name,
             started,

@@ -69,7 +69,12 @@ def build_pods_table(host: Host, visit: VisitResult) -> HostPods:
 
 
 def _probe_coverage(name: str, facts: Facts | Unknown) -> ProbeCoverage:
-    missing = [facts.reason] if isinstance(facts, Unknown) else facts.unseen if isinstance(facts, PartialFacts) else []
+    if isinstance(facts, Unknown):
+        missing = [facts.reason]
+    elif isinstance(facts, PartialFacts):
+        missing = facts.unseen
+    else:
+        missing = []
     if not missing:
         return ProbeCoverage(probe=name, state="ok")
     return ProbeCoverage(probe=name, state="unknown", reason=sanitize_text("; ".join(missing), 300))
@@ -79,7 +84,9 @@ def _facts_or_unknown(snapshot: Snapshot, probe: str, kind: type[F]) -> F | Unkn
     facts = snapshot.facts(probe)
     if isinstance(facts, Unknown):
         return Unknown(sanitize_text(f"{probe}: {facts.reason}", 300))
-    return facts if isinstance(facts, kind) else Unknown(f"{probe} returned {type(facts).__name__}")
+    if isinstance(facts, kind):
+        return facts
+    return Unknown(f"{probe} returned {type(facts).__name__}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,7 +108,10 @@ class _VisitFacts:
         sockets = _facts_or_unknown(snapshot, "socket_fds", SocketFdsFacts)
         queues = _facts_or_unknown(snapshot, "listen_queues", ListenFacts)
         outcome = snapshot.outcomes.get("listen_queues", ())
-        samples = [] if isinstance(outcome, Unknown) else [facts for facts in outcome if isinstance(facts, ListenFacts)]
+        if isinstance(outcome, Unknown):
+            samples = []
+        else:
+            samples = [facts for facts in outcome if isinstance(facts, ListenFacts)]
         host_netns = next((namespace.id for namespace in netns_facts.namespaces.values() if namespace.host), "")
         processes_by_owner: dict[tuple[str, str], list[ProcessSockets]] = {}
         for process in () if isinstance(sockets, Unknown) else sockets.processes:
@@ -229,9 +239,13 @@ def _counter_rates(visit_facts: _VisitFacts, netns: str) -> Cells:
         return dict.fromkeys(columns, Unknown(NAMESPACE_CHANGED))
     rates: Cells = {}
     for column, name in _RATE_COUNTERS.items():
-        missing = f"{name} went backwards: the counters were reset" if name in stats.value else f"no counter {name}"
+        if name in stats.value:
+            missing = f"{name} went backwards: the counters were reset"
+        else:
+            missing = f"no counter {name}"
         rates[column] = stats.rate.get(name, Unknown(missing))
-    retransmitted, sent = stats.delta.get("RetransSegs"), stats.delta.get("OutSegs")
+    retransmitted = stats.delta.get("RetransSegs")
+    sent = stats.delta.get("OutSegs")
     # OutSegs does not count retransmitted segments, so the total is the sum of both
     share: Number | Unknown = Unknown("RetransSegs or OutSegs was reset, or is not counted")
     if retransmitted is not None and sent is not None:
@@ -272,7 +286,12 @@ def _accept_queues(visit_facts: _VisitFacts, netns: str, pod_name: str) -> tuple
             all(netns in sample.skipped for sample in visit_facts.samples)
             and _socket_counts(visit_facts, netns)["tcp"] != 0
         )
-        reason = NAMESPACE_INACCESSIBLE if netns in visit_facts.inaccessible else LISTENERS_NOT_READ if skipped else ""
+        if netns in visit_facts.inaccessible:
+            reason = NAMESPACE_INACCESSIBLE
+        elif skipped:
+            reason = LISTENERS_NOT_READ
+        else:
+            reason = ""
         return dict.fromkeys(columns, Unknown(reason) if reason else 0), ""
     fullest, queue_length = max(medians, key=lambda pair: (pair[1] / max(1, pair[0].send_q), pair[1]))
     full = sum(queue > listener.send_q for listener, queue in medians)

@@ -27,6 +27,7 @@ async def run_visit(shell: Shell, clock: Clock, host: Host, probes: Sequence[Pro
         started = clock.now()
         output = await shell.run(host, program, deadline=deadline, max_bytes=max_bytes, silence=idle_timeout)
     if host.uses_gate and isinstance(output, ProgramOutput) and (refusal := read_refusal(output.stdout, output.status)):
-        reason, advice = f"{host.name} refused the visit: {refusal}", "see `netdiag manual gate`"
+        reason = f"{host.name} refused the visit: {refusal}"
+        advice = "see `netdiag manual gate`"
         output = HostFailure(cause=FailureCause.AUTH, reason=reason, remedy=advice)
     return probes, nonce, started, output

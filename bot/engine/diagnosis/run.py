@@ -103,11 +103,15 @@ async def read_hosts(
 ) -> Sequence[HostReport]:
     """Visit the hosts of a run and diagnose them. The reports are in the order of the inventory.
 
-    Hosts that `readers` do not read are read here, `concurrency` at a time. With a `history`, each visit is compared with
-    the previous one: that of the `sweep`, if the run is one.
+    Hosts that `readers` do not read are read here, `concurrency` at a time. With a `history`, each visit is compared
+    with the previous one: that of the `sweep`, if the run is one.
     """
-    run, total, playbooks, params = plan.run, len(plan.hosts), plan.playbooks, plan.request.params
-    shared_probes, index = probes_to_keep(playbooks), RunIndex(playbooks, params)
+    run = plan.run
+    total = len(plan.hosts)
+    playbooks = plan.playbooks
+    params = plan.request.params
+    shared_probes = probes_to_keep(playbooks)
+    index = RunIndex(playbooks, params)
     reader = ComparingReader(observer, history, sweep) if history else observer
     reports: dict[str, HostReport] = {}
     cpu_lock = CpuWorkLock()  # many hosts respond at once; interactive requests get a turn between them
@@ -152,7 +156,8 @@ async def _read_simultaneously(
     In a large run, the first readings of two such hosts can be minutes apart.
     """
     playbooks = [playbook for playbook in plan.playbooks if any(check.same_moment for check in playbook.checks)]
-    shared_probes, total = probes_to_keep(playbooks), len(plan.hosts)
+    shared_probes = probes_to_keep(playbooks)
+    total = len(plan.hosts)
 
     async def on_visit(host: Host, visit: VisitResult) -> None:
         index.add(index.visits[host.name].merge_newer(retain_visit(host, visit, shared_probes, observer.clock.now())))
@@ -219,11 +224,10 @@ async def record_path(store: StorePort, actor: Actor, report: PathReport) -> Non
 
 def host_key_events(actor: Actor, report: Report | PodsReport | CountsReport | PathReport) -> list[AuditEvent]:
     """One event for all hosts of a run that failed host key verification. Nothing was sent to them."""
-    failures = (
-        report.failures
-        if isinstance(report, PathReport)
-        else {host.host: host.failure for host in report.hosts if host.failure is not None}
-    )
+    if isinstance(report, PathReport):
+        failures = report.failures
+    else:
+        failures = {host.host: host.failure for host in report.hosts if host.failure is not None}
     refused = {
         host: sanitize_text(failure.reason, 300)
         for host, failure in failures.items()
@@ -231,7 +235,9 @@ def host_key_events(actor: Actor, report: Report | PodsReport | CountsReport | P
     }
     data: dict[str, Any] = {"run": report.run, "hosts": dict(list(refused.items())[:MAX_LOGGED_HOSTS])}
     data |= {"more": len(refused) - MAX_LOGGED_HOSTS} if len(refused) > MAX_LOGGED_HOSTS else {}
-    return [AuditEvent("HostKeyRefused", actor.key, report.started, None, data)] if refused else []
+    if refused:
+        return [AuditEvent("HostKeyRefused", actor.key, report.started, None, data)]
+    return []
 
 
 def new_run_id(clock: Clock) -> str:

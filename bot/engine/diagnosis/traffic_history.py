@@ -37,7 +37,8 @@ class VariantReader(Protocol):
 
 async def compare_traffic(reader: object, host: Host, snapshot: Snapshot, comparison: Comparison) -> Snapshot:
     """Return the snapshot with its comparison, which then holds the memory to store."""
-    facts, identity = snapshot.facts(PROBE.name), snapshot.facts("identity")
+    facts = snapshot.facts(PROBE.name)
+    identity = snapshot.facts("identity")
     stored = [totals for totals in comparison.stored if PROBE.name in totals.memory]
     boot_id = identity.boot_id if isinstance(identity, IdentityFacts) else ""
     latest = max(

@@ -21,7 +21,8 @@ async def watch_hosts(
     sleep: Callable[[float], Awaitable[None]] = asyncio.sleep,
 ) -> Report:
     """Diagnose until `request.watch` seconds have passed. All visits belong to the run `request.run`."""
-    watch_started, visits = read_time(), list[Report]()
+    watch_started = read_time()
+    visits = list[Report]()
     # The channel sees only the final report, so a visit must not mark its findings as notified there.
     visit_request = replace(request, watch_seconds=0, channel="")
 

@@ -65,7 +65,10 @@ class FaultHistory:
         return await self.history.faults(hosts=hosts, since=at - REOPEN_WINDOW)
 
     async def read_removed_host_faults(self, inventory: Inventory, at: datetime) -> Sequence[Fault]:
-        """The open and the recently ended faults of hosts that were removed from the inventory. Raises StoreUnavailable."""
+        """The open and the recently ended faults of hosts that were removed from the inventory.
+
+        Raises StoreUnavailable.
+        """
         return await self.history.faults(outside=inventory.hosts, since=at - REOPEN_WINDOW)
 
     def apply_run(  # noqa: PLR0917
@@ -78,7 +81,10 @@ class FaultHistory:
         tuning: FaultTuning,
         silences: Sequence[Silence] = (),
     ) -> tuple[Fault, ...]:
-        """The faults after a run, ignoring hosts under maintenance. `trend_playbooks` names the trend playbooks that were run."""
+        """The faults after a run, ignoring hosts under maintenance.
+
+        `trend_playbooks` names the trend playbooks that were run.
+        """
         expected = _find_expected(faults, plan.hosts, hosts, silences, at)
         faults = [close_expected_fault(fault, at) if fault.fingerprint in expected else fault for fault in faults]
         by_host: dict[str, list[Fault]] = {}
@@ -99,8 +105,12 @@ class FaultHistory:
         return {name: reason for name, reason in reasons.items() if reason}
 
     async def read_hold_reason(self, hosts: Sequence[Host], at: datetime) -> HoldReason:
-        """A function that says why a finding on a host is suppressed (maintenance, silence). Raises StoreUnavailable."""
-        in_maintenance, silences = self.find_maintenance(hosts, at), await self.history.silences(now=at)
+        """A function that says why a finding on a host is suppressed (maintenance, silence).
+
+        Raises StoreUnavailable.
+        """
+        in_maintenance = self.find_maintenance(hosts, at)
+        silences = await self.history.silences(now=at)
 
         def hold_reason(host: Host, finding: str) -> str:
             if host.name in in_maintenance:
@@ -111,7 +121,10 @@ class FaultHistory:
         return hold_reason
 
     async def mark_posted(self, report: Report, channel: str) -> None:
-        """Record that a report was posted to a channel, so that sweeps do not notify it again. Raises StoreUnavailable."""
+        """Record that a report was posted to a channel, so that sweeps do not notify it again.
+
+        Raises StoreUnavailable.
+        """
         async with self.locked():
             at = self.clock.now()
             observed = {
@@ -132,8 +145,8 @@ class FaultHistory:
     async def record_result(self, plan: PlannedRun, report: Report) -> None:
         """Store the result of an interactive run, and record that its channel was notified.
 
-        If the store is down, `on_store_error` is called and the user still gets a reply. The user never waits for a sweep that
-        holds the lock, which can take seconds: the sweep stores this result before it posts its own.
+        If the store is down, `on_store_error` is called and the user still gets a reply. The user never waits for a
+        sweep that holds the lock, which can take seconds: the sweep stores this result before it posts its own.
         """
         self._pending_results.append((plan, report))
         if not self.lock.locked():

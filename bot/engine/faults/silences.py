@@ -38,7 +38,8 @@ class SilenceService:
     playbooks: Mapping[str, Playbook]
 
     async def add(self, request: SilenceRequest, account: AccountStatus) -> Silence:
-        policy, now = await current_policy(self.policy, self.store, self.clock), self.clock.now()
+        policy = await current_policy(self.policy, self.store, self.clock)
+        now = self.clock.now()
         try:
             hosts = select_hosts(self.inventory, request.hosts)
             silence_id = f"s{self.clock.token(32)[-6:]}"
@@ -62,7 +63,8 @@ class SilenceService:
 
     async def _close_faults(self, expected: Silence, hosts: Sequence[Host]) -> None:
         """The next run would close them too, but until then they would be listed as open."""
-        hosts_by_name, now = {host.name: host for host in hosts}, expected.begun
+        hosts_by_name = {host.name: host for host in hosts}
+        now = expected.begun
         faults = await self.history.faults(hosts=tuple(hosts_by_name), since=now - REOPEN_WINDOW)
         accepted = [fault for fault in faults if is_expected_fault(fault, hosts_by_name[fault.host], [expected], now)]
         closed = [close_expected_fault(fault, now) for fault in accepted]
@@ -73,7 +75,8 @@ class SilenceService:
         return sorted(active, key=lambda entry: (entry.until, entry.id))
 
     async def end(self, silence_id: str, account: AccountStatus) -> Silence:
-        policy, now = await current_policy(self.policy, self.store, self.clock), self.clock.now()
+        policy = await current_policy(self.policy, self.store, self.clock)
+        now = self.clock.now()
         active = {entry.id: entry for entry in await self.history.silences(now=now)}
         if silence_id not in active:
             commands = "`netdiag silence list` or `netdiag expected list`"

@@ -22,9 +22,9 @@ MAX_MISSED_RUNS = 2_000
 class GaugeUpdater:
     """Updates the gauges, and counts new audit entries by event.
 
-    `checkpoint` returns the last audit entry, `size` the store's size in bytes, `queues` the queue lengths, `sweeps` the
-    configured sweep names, and `maintenance` the pending maintenance. Each of `checks` returns why a component is not ready,
-    or "".
+    `checkpoint` returns the last audit entry, `size` the store's size in bytes, `queues` the queue lengths, `sweeps`
+    the configured sweep names, and `maintenance` the pending maintenance. Each of `checks` returns why a component is
+    not ready, or "".
     """
 
     meter: Meter
@@ -42,12 +42,18 @@ class GaugeUpdater:
     _seq: int | None = field(init=False, default=None)
 
     async def start(self) -> None:
-        """Start counting at the end of the log. Raises StoreUnavailable; counting then starts at the first `refresh`."""
+        """Start counting at the end of the log.
+
+        Raises StoreUnavailable; counting then starts at the first `refresh`.
+        """
         checkpoint = await self.checkpoint()
         self._seq = checkpoint.seq if checkpoint is not None else 0
 
     async def refresh(self) -> None:
-        """Update all gauges. Raises StoreUnavailable if the store cannot be read; some gauges may be updated by then."""
+        """Update all gauges.
+
+        Raises StoreUnavailable if the store cannot be read; some gauges may be updated by then.
+        """
         for queue, length in self.queues.items():
             self.meter.set("queue", length(), where=queue)
         results = await asyncio.gather(*(check() for check in self.checks.values()))  # one that hangs delays no other

@@ -155,6 +155,8 @@ def _distance_key(address: str) -> Callable[[Host], int]:
         except ValueError:
             return target.max_prefixlen + 1
         same_family = host_address.version == target.version
-        return (int(host_address) ^ int(target)).bit_length() if same_family else target.max_prefixlen + 1
+        if same_family:
+            return (int(host_address) ^ int(target)).bit_length()
+        return target.max_prefixlen + 1
 
     return measure

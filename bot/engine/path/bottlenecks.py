@@ -59,7 +59,10 @@ async def read_counters(inspector: HopInspector, hops: Sequence[InspectedHop]) -
             return None
         names = [name for direction in _list_directions(hop) for name in _list_interfaces(direction)]
         probe = with_interfaces(inspector.observer.probes["flow_counters"], names)
-        flow = hop.step.flow if hop.step.role is Role.SERVER else replace(hop.step.flow, source="")
+        if hop.step.role is Role.SERVER:
+            flow = hop.step.flow
+        else:
+            flow = replace(hop.step.flow, source="")
         facts = await read_variant(inspector, hop.namespace, flow, probe)
         return facts if isinstance(facts, FlowCountersFacts) else None
 
@@ -84,16 +87,16 @@ async def find_bottlenecks(
 
 def _list_directions(hop: InspectedHop) -> Sequence[RouteAnswer]:
     route = hop.facts("flow_route", FlowRouteFacts)
-    return (
-        [direction for direction in (route.forth, route.back) if direction and direction.outcome == "sent"]
-        if route
-        else []
-    )
+    if route:
+        return [direction for direction in (route.forth, route.back) if direction and direction.outcome == "sent"]
+    return []
 
 
 def _list_interfaces(direction: RouteAnswer) -> Sequence[str]:
     """A container's bandwidth is limited on its veth, behind the bridge."""
-    return [direction.interface, direction.port.name] if direction.port else [direction.interface]
+    if direction.port:
+        return [direction.interface, direction.port.name]
+    return [direction.interface]
 
 
 def _subtract_link(before: FlowCountersFacts | None, after: FlowCountersFacts | None, name: str) -> LinkCounters | None:
@@ -126,7 +129,10 @@ def _check_interfaces(
     flow_bytes: dict[str, int] = {}
     for direction in _list_directions(hop):
         for name in _list_interfaces(direction):
-            size = traffic.forward_bytes if route and direction is route.forth else traffic.return_bytes
+            if route and direction is route.forth:
+                size = traffic.forward_bytes
+            else:
+                size = traffic.return_bytes
             flow_bytes[name] = flow_bytes.get(name, 0) + size
     for name, size in flow_bytes.items():
         if link := _subtract_link(before, after, name):
@@ -224,4 +230,6 @@ def count_missing(sent: LinkCounters, received: LinkCounters) -> int:
     missing_bytes = sent.tx_bytes - received.rx_bytes - 18 * received.rx_packets
     is_significant = packets >= max(MIN_LOST_PACKETS, MIN_LINK_LOSS_SHARE * sent.tx_packets)
     small_packets = sent.tx_bytes < 200 * sent.tx_packets  # too small for GRO to have merged many
-    return packets if is_significant and (small_packets or missing_bytes >= MIN_LINK_LOSS_SHARE * sent.tx_bytes) else 0
+    if is_significant and (small_packets or missing_bytes >= MIN_LINK_LOSS_SHARE * sent.tx_bytes):
+        return packets
+    return 0

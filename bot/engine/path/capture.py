@@ -50,7 +50,8 @@ async def capture_path(inspector: HopInspector, path: NetworkPath, question: Pat
     notes = list(_list_notes(captures, visits))
     if len(legs) > MAX_ADDRESS_PAIRS:
         notes.append(
-            f"only {MAX_ADDRESS_PAIRS} of {len(legs)} NAT address pairs were captured; packets of the others appear lost"
+            f"only {MAX_ADDRESS_PAIRS} of {len(legs)} NAT address pairs were captured; "
+            "packets of the others appear lost"
         )
     if len({(endpoint.server, endpoint.port) for endpoint in path.endpoints}) > sum(
         capture.role is Role.SERVER for capture in captures
@@ -119,7 +120,9 @@ def _read_capture(step: RouteStep, visit: VisitResult) -> HostCapture:
     span = spans[0]
     capture = HostCapture(name, step.role, packets, span.begun, span.busy, span.ended)
     clock_offset = int(facts.heard) - facts.clock if facts.heard is not None else 0
-    return capture.shifted(clock_offset * 10**9) if abs(clock_offset) > MAX_CLOCK_OFFSET_SECONDS else capture
+    if abs(clock_offset) > MAX_CLOCK_OFFSET_SECONDS:
+        return capture.shifted(clock_offset * 10**9)
+    return capture
 
 
 def _list_notes(captures: Sequence[HostCapture], visits: Mapping[str, VisitResult]) -> Iterator[str]:

@@ -45,7 +45,8 @@ async def compare_with_history(
     attempts: Attempts,
 ) -> tuple[Sequence[InspectedHop], Sequence[str]]:
     """Add the change that explains the failure to its cause. Also returns notes on changes that the cause omits."""
-    changes, now = await _read_changes(inspector, recent, hops), inspector.clock.now()
+    changes = await _read_changes(inspector, recent, hops)
+    now = inspector.clock.now()
     culprit, failure = find_cause([hop.result for hop in hops])
     hop = next((hop for hop in hops if hop.result is culprit), None)
     causes: list[_LocatedChange] = []
@@ -97,7 +98,8 @@ def _is_specific(finding: Finding) -> bool:
 
 
 def _describe_flow(hop: InspectedHop, route: FlowRouteFacts) -> Flow:
-    label, flow = hop.namespace.label, hop.step.flow
+    label = hop.namespace.label
+    flow = hop.step.flow
     interfaces = (route.card, route.forth.interface, route.back.interface if route.back else "")
     return Flow(label, hop.step.source, route.to, flow.port, flow.protocol, {(label, name) for name in interfaces})
 

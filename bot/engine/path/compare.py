@@ -50,9 +50,10 @@ def add_service_names(inspector: HopInspector, hops: Sequence[InspectedHop]) -> 
         step = hop.step
         is_backend = service and step.role is Role.SERVER and OBJECT_NAME.fullmatch(step.namespace.label)
         updated.append(add_comparison(inspector, hop, service=service) if is_backend else hop)
-        comments = (
-            [backend.comment for backend in rules.backends if OBJECT_NAME.fullmatch(backend.comment)] if rules else []
-        )
+        if rules:
+            comments = [backend.comment for backend in rules.backends if OBJECT_NAME.fullmatch(backend.comment)]
+        else:
+            comments = []
         if comments:
             service = comments[0]
         elif step.role is Role.DIRECTOR and not service:
@@ -149,7 +150,8 @@ async def find_refusing_device(
 
 
 async def _is_refused_by_others(inspector: HopInspector, hops: Sequence[InspectedHop], *, may_connect: bool) -> bool:
-    client, server = hops[0], hops[-1]
+    client = hops[0]
+    server = hops[-1]
     results = list_results(client.facts("flow_attempts", FlowAttemptsFacts) or NOT_REQUESTED)
     firewalls = [hop.facts("flow_filter", FlowFilterFacts) for hop in hops]
     if not results or not all(rules and rules.verdict == "accept" for rules in firewalls):
@@ -217,11 +219,9 @@ def _find_other_port(hop: InspectedHop, container: InspectedHop) -> str:
     container_port = container_route.back.port
     if learned_port is None or container_port is None or route.forth.mac != container_route.back.own_mac:
         return ""
-    return (
-        container_port.name
-        if container_port.master == learned_port.master and container_port.name != learned_port.name
-        else ""
-    )
+    if container_port.master == learned_port.master and container_port.name != learned_port.name:
+        return container_port.name
+    return ""
 
 
 def _has_arrived(hop: InspectedHop) -> bool | None:

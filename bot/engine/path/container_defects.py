@@ -52,7 +52,8 @@ async def follow_proxy(
 
 def may_be_proxy(hop: InspectedHop) -> bool:
     """Whether a listener that completes handshakes looks like an engine's: it has a DNAT rule, or does not accept."""
-    rules, state = hop.facts("flow_filter", FlowFilterFacts), hop.facts("flow_seen", FlowSeenFacts)
+    rules = hop.facts("flow_filter", FlowFilterFacts)
+    state = hop.facts("flow_seen", FlowSeenFacts)
     return bool((rules and rules.near_miss) or (state and any(listener.waiting for listener in state.listeners)))
 
 
@@ -83,7 +84,8 @@ async def find_container_defects(
 def _check_client(
     search: OwnerSearch, engines: ContainerEngineFacts, client: Container, hops: Sequence[InspectedHop]
 ) -> Iterator[LocatedDefect]:
-    namespace, destination = hops[0].namespace, hops[0].step.flow.to
+    namespace = hops[0].namespace
+    destination = hops[0].step.flow.to
     networks = containers.list_networks(engines, client)
     cause = find_certain_cause(hops)
     is_isolated = cause is None or cause.id == "path-no-route" or any(map(_is_denied_by_engine, hops))
@@ -190,7 +192,10 @@ async def _describe_closed_target(
     inspector: HopInspector, server: InspectedHop, port: PublishedPort
 ) -> Mapping[str, str]:
     """The fields of a `Defect`: what the container listens on, and the port to publish if there is only one."""
-    listeners = await inspector.list_listeners(server.namespace) if port.protocol == "tcp" else ()
+    if port.protocol == "tcp":
+        listeners = await inspector.list_listeners(server.namespace)
+    else:
+        listeners = ()
     listeners = [listener for listener in listeners if listener.address != EMBEDDED_DNS]
     reachable = {listener.port for listener in listeners if not _is_loopback(listener.address)}
     has_target = any(listener.port == port.target_port for listener in listeners)

@@ -27,10 +27,8 @@ def check_container_name(engines: ContainerEngineFacts, client: Container, name:
     defect = Defect(kind="container-down", target=name, actual=server.state, container=describe_container(server))
     if containers.is_down(server):
         return defect
-    client_networks, server_networks = (
-        containers.list_networks(engines, client),
-        containers.list_networks(engines, server),
-    )
+    client_networks = containers.list_networks(engines, client)
+    server_networks = containers.list_networks(engines, server)
     is_unread = len(client_networks) < len(client.networks) or len(server_networks) < len(server.networks)
     if (
         is_unread
@@ -40,7 +38,9 @@ def check_container_name(engines: ContainerEngineFacts, client: Container, name:
         return None
     if with_dns := [network for network in server_networks if network.dns]:
         return defect.model_copy(update=containers.describe_missing_network(with_dns[0], client))
-    return defect.model_copy(update={"kind": "no-dns", "actual": server_networks[0].name}) if server_networks else None
+    if server_networks:
+        return defect.model_copy(update={"kind": "no-dns", "actual": server_networks[0].name})
+    return None
 
 
 def _list_names(container: Container) -> Sequence[str]:

@@ -53,7 +53,10 @@ async def _find_missing_route(
     missing = [node_defect] if node_defect else list(find_missing_route(layout, survey))
     unrouted = [(namespace, defect.target) for namespace, defect in missing]
     unrouted += [(leg.namespace, leg.target) for leg in survey.legs if _has_no_route(layout, leg)]
-    daemon_defect = await find_daemon_defect(inspector, search, layout, *unrouted[0]) if unrouted else None
+    if unrouted:
+        daemon_defect = await find_daemon_defect(inspector, search, layout, *unrouted[0])
+    else:
+        daemon_defect = None
     if daemon_defect is None:
         return missing
     return [daemon_defect] if node_defect else [*missing, daemon_defect]

@@ -53,13 +53,17 @@ def _describe_result(answer: DnsAnswer, name: str) -> str:
         return f"returns {format_first_names(answer.addresses, 3)} for {names}"
     if answer.rcode == "NOERROR":
         return f"has no record with an address for {names}"
-    return f"answers {answer.rcode} for {names}" if answer.rcode else _FAILURES[answer.outcome]
+    if answer.rcode:
+        return f"answers {answer.rcode} for {names}"
+    return _FAILURES[answer.outcome]
 
 
 def find_dns_host(path: NetworkPath) -> RouteStep | None:
     """The end of a query's path, if that is in the inventory."""
     last = path.steps[-1]
-    return last if isinstance(last.route, FlowRouteFacts) and last.route.forth.outcome == "local" else None
+    if isinstance(last.route, FlowRouteFacts) and last.route.forth.outcome == "local":
+        return last
+    return None
 
 
 async def compare_resolvers(
@@ -91,7 +95,10 @@ async def compare_resolvers(
     if any(set(client_servers) & set(_list_effective_servers(facts)) for facts in working.values()):
         return []
     actual = answer.server if is_remote(answer.server) else client_servers[0]
-    expected = peer_answer.server if is_remote(peer_answer.server) else _list_effective_servers(peer_dns)[0]
+    if is_remote(peer_answer.server):
+        expected = peer_answer.server
+    else:
+        expected = _list_effective_servers(peer_dns)[0]
     return [(client, defect.model_copy(update={"actual": actual, "expected": expected, "detail": result}))]
 
 
@@ -100,7 +107,10 @@ async def compare_servers(
 ) -> Sequence[LocatedDefect]:
     """Like `compare_resolvers` if the failing name is unknown: whether all peers use other servers, which respond."""
     dns = await inspector.look_up_name(client, UNUSED_NAME)
-    answer = next((answer for answer in dns.answers if answer.server == server), None) if dns else None
+    if dns:
+        answer = next((answer for answer in dns.answers if answer.server == server), None)
+    else:
+        answer = None
     if dns is None or answer is None or any(answer.outcome == "answered" for answer in dns.answers):
         return []
     if not dns.listed_servers:
@@ -131,7 +141,10 @@ async def _query_peers(
 ) -> dict[NamespaceRef, FlowDnsFacts]:
     """Look up the name on similar hosts. With `only_different`, on none if one shares the client's silent server."""
     host = search.hosts[client.host]
-    nearest = search.list_nearest(host.address) if is_address(host.address) else list(search.hosts.values())
+    if is_address(host.address):
+        nearest = search.list_nearest(host.address)
+    else:
+        nearest = list(search.hosts.values())
     others = (other.name for other in nearest if other.name != host.name and other.name not in search.failures)
     peers = [NamespaceRef(name) for name in others][:MAX_PEERS]
     if client.pid:
@@ -155,11 +168,16 @@ async def compare_answers(
 ) -> Sequence[LocatedDefect]:
     """Whether another source has a different address for the name, at which the connection works."""
     route = client.facts("flow_route", FlowRouteFacts)
-    dns = await inspector.look_up_name(client.namespace, route.name) if route and route.name else None
+    if route and route.name:
+        dns = await inspector.look_up_name(client.namespace, route.name)
+    else:
+        dns = None
     if route is None or dns is None:
         return []
     answer = pick_answer(dns)
-    culprit, source, server = client.namespace, "/etc/hosts", None
+    culprit = client.namespace
+    source = "/etc/hosts"
+    server = None
     if route.to not in dns.hosts_entries:
         if answer is None or route.to not in answer.addresses:
             return []

@@ -69,14 +69,16 @@ class LookupTracer:
             return path, lookup
         flow = replace(client.flow, to=lookup.addresses[0], name="")
         path = await find_path(self.inspector.look_up_route, self.search.find, client.namespace, flow)
-        first, name = path.steps[0], client.flow.to
+        first = path.steps[0]
+        name = client.flow.to
         if isinstance(first.route, FlowRouteFacts):
             route = first.route.model_copy(update={"name": name, "addresses": list(lookup.addresses)})
             first = replace(first, flow=replace(first.flow, name=name), route=route)
         return replace(path, steps=[first, *path.steps[1:]]), lookup
 
     async def _trace(self, client: RouteStep) -> Lookup:
-        namespace, name = client.namespace, client.flow.to
+        namespace = client.namespace
+        name = client.flow.to
         config, _ = await asyncio.gather(
             self.inspector.read_config(namespace, name), self.search.query_hosts([self.search.hosts[namespace.host]])
         )
@@ -169,7 +171,8 @@ class LookupTracer:
         defect = Defect(kind="unresolved", target=dns.name, detail="; ".join(details))
         culprit = hops[0].namespace
         if server and answer.rcode and not answer.addresses and not upstreams_down and server.namespace != culprit:
-            culprit, defect = server.namespace, defect.model_copy(update={"kind": "no-record"})
+            culprit = server.namespace
+            defect = defect.model_copy(update={"kind": "no-record"})
         return Lookup(hops=await attach_defects(self.inspector, hops, [(culprit, defect)], attempts), gaps=path.gaps)
 
     async def _inspect(

@@ -67,7 +67,9 @@ async def find_duplicates(
             defect := await _probe_from_owner(inspector, search, neighbor_link, neighbor_link.owner)
         ):
             return defect
-        return await _probe_from_sender(inspector, search, neighbor_link) if is_unexplained else None
+        if is_unexplained:
+            return await _probe_from_sender(inspector, search, neighbor_link)
+        return None
 
     return [defect for defect in await asyncio.gather(*map(check, _list_neighbor_links(search, hops))) if defect]
 
@@ -112,14 +114,20 @@ async def _probe_from_owner(
 ) -> LocatedDefect | None:
     """A machine that answers a host's request for its own address has that address too."""
     replies = await inspector.probe_neighbor(owner.step, neighbor_link.address)
-    config = await inspector.read_config(owner.namespace, neighbor_link.address) if replies else None
+    if replies:
+        config = await inspector.read_config(owner.namespace, neighbor_link.address)
+    else:
+        config = None
     if config is None:
         return None
     # Another interface of the owner answers too, if it is on the same link.
     other_macs = sorted(set(replies) - {AZURE_MAC, *(link.mac for link in config.links)})
     if not other_macs:
         return None
-    mac = neighbor_link.route.mac if neighbor_link.route.mac in other_macs else other_macs[0]
+    if neighbor_link.route.mac in other_macs:
+        mac = neighbor_link.route.mac
+    else:
+        mac = other_macs[0]
     await search.query_hosts(search.list_nearest(neighbor_link.address)[:MAX_NEARBY_HOSTS])
     holders = search.owners.by_address.get(neighbor_link.address, ())
     other_owner = next((namespace for namespace, _ in search.owners.by_mac.get(mac, ()) if namespace in holders), None)
@@ -183,7 +191,8 @@ async def _find_duplicate_mac(
     inspector: HopInspector, search: OwnerSearch, neighbor_link: NeighborLink
 ) -> LocatedDefect | None:
     """Whether the next hop's MAC address also answers for another address, which provably is on another machine."""
-    sender, owner = neighbor_link.sender, neighbor_link.owner
+    sender = neighbor_link.sender
+    owner = neighbor_link.owner
     config = await inspector.read_config(sender.namespace, neighbor_link.address)
     aliases = _list_aliases(config, neighbor_link) if config else []
     if owner:
@@ -197,7 +206,8 @@ async def _find_duplicate_mac(
     other_port = await _find_bridge_port(inspector, neighbor_link, alias)
     if port and other_port and port != other_port:
         detail = (
-            f"sees the MAC address {neighbor_link.route.mac} moving between the ports of {neighbor_link.route.interface}: "
+            f"sees the MAC address {neighbor_link.route.mac} moving between "
+            f"the ports of {neighbor_link.route.interface}: "
             f"{neighbor_link.address} uses it on {port}, and {alias} on {other_port}"
         )
         return neighbor_link.build_defect("duplicate-mac", sender.namespace, detail=detail)
@@ -231,7 +241,9 @@ async def _find_bridge_port(inspector: HopInspector, neighbor_link: NeighborLink
         return ""
     namespace = neighbor_link.sender.namespace
     route = await inspector.look_up_route(namespace, Flow(address, pid=namespace.pid))
-    return route.forth.port.name if isinstance(route, FlowRouteFacts) and route.forth.port else ""
+    if isinstance(route, FlowRouteFacts) and route.forth.port:
+        return route.forth.port.name
+    return ""
 
 
 async def _cannot_answer_for(

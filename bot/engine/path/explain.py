@@ -52,9 +52,9 @@ async def investigate(
     """Explain the attempts. Returns the path as NAT changes it, and what each host on it said.
 
     If the attempts succeeded, only both ends are asked, unless `inspect_all` is set. `budget` further connections may
-    be tried for comparison, or to see which firewall rule counts them. If `allow_external` allows, one may go to another
-    address of the name. Without `sample`, the slow steps that cannot prove a cause are left out, such as the other
-    playbooks.
+    be tried for comparison, or to see which firewall rule counts them. If `allow_external` allows, one may go to
+    another address of the name. Without `sample`, the slow steps that cannot prove a cause are left out, such as the
+    other playbooks.
     """
     if attempts is NOT_REQUESTED:
         return await _inspect_without_attempts(inspector, search, path)
@@ -76,7 +76,10 @@ async def investigate(
     hops[0] = replace(hops[0], step=await _add_known_addresses(hops[0].step, search))
     path, hops = await follow_translations(inspector, search, path, await inspector.inspect(hops), attempts)
     if healthy:
-        defects = await find_duplicates(inspector, search, hops, is_failing=False) if may_be_duplicate else []
+        if may_be_duplicate:
+            defects = await find_duplicates(inspector, search, hops, is_failing=False)
+        else:
+            defects = []
         hops = await _inspect_behind_listener(inspector, search, hops, attempts)
         return path, await attach_defects(inspector, hops, defects, attempts)
 
@@ -107,7 +110,8 @@ async def investigate(
     )
     if find_certain_cause(hops) is None:
         hops = await find_refusing_device(inspector, hops, may_connect=may_send_burst)
-        hops = await inspector.run_other_playbooks(hops, FULL_WINDOW_SECONDS) if sample else hops
+        if sample:
+            hops = await inspector.run_other_playbooks(hops, FULL_WINDOW_SECONDS)
     hops = await attach_defects(inspector, hops, await find_missed_failover(inspector, search, hops), attempts)
     return path, dismiss_symptoms(hops)
 
@@ -184,7 +188,10 @@ async def _inspect_behind_listener(
     if not is_closed and not may_be_proxy(hops[-1]):
         return hops
     hops = await follow_proxy(inspector, search, hops, attempts)
-    defects = [] if "answered" in outcomes else await find_container_defects(inspector, search, hops, attempts)
+    if "answered" in outcomes:
+        defects = []
+    else:
+        defects = await find_container_defects(inspector, search, hops, attempts)
     if is_closed and not defects:
         defects = await find_closed_backend(inspector, search, hops[-1])
     if is_closed and not defects and len(hops) > 1:

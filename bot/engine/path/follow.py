@@ -90,7 +90,8 @@ class FlowFollower:
 
     async def _get_trace(self, question: PathQuestion) -> Trace | None:
         """Trace a flow, unless another trace to its destination has the answer."""
-        flow, destination = _flow_key(question), question.endpoint
+        flow = _flow_key(question)
+        destination = question.endpoint
         async with self.locks[flow]:
             async with self.locks[destination]:  # many hosts often fail at one destination for one reason
                 if all(traced.endpoint != destination for traced, _ in filter(None, self.traces.values())):
@@ -127,18 +128,24 @@ class FlowFollower:
         if explained is None or explained is finding or located is None:
             return explained
         hop, cause = located
-        matching = (
-            find_same_cause(hop, cause, report.findings, self.service.playbooks) if hop.host == report.host else None
-        )
+        if hop.host == report.host:
+            matching = find_same_cause(hop, cause, report.findings, self.service.playbooks)
+        else:
+            matching = None
         root = matching and (matching.explained_by or matching.fingerprint)
         if matching and root != finding.fingerprint and (_is_better_root(matching) or root == finding.explained_by):
             return explained.model_copy(update={"explained_by": root, "severity": finding.severity})
-        offers = cause.offers if hop.host == report.host and find_proven_cause(path_report) else ()
+        if hop.host == report.host and find_proven_cause(path_report):
+            offers = cause.offers
+        else:
+            offers = ()
         return explained.model_copy(update={"explained_by": None, "offers": (*finding.offers, *offers)})
 
     def _is_explained_by_lookup(self, finding: Finding, path_report: PathReport) -> bool:
         """Whether the route lookup failed in the way that the finding reports, and the trace found out why."""
-        first, located, playbooks = path_report.hops[0], find_proven_cause(path_report), self.service.playbooks
+        first = path_report.hops[0]
+        located = find_proven_cause(path_report)
+        playbooks = self.service.playbooks
         repeated = [detail for detail in first.details if find_same_cause(first, detail, [finding], playbooks)]
         return bool(repeated) and located is not None and located[1] not in repeated
 

@@ -93,7 +93,10 @@ def summarize_hop(step: RouteStep, visit: VisitResult, report: HostReport) -> Pa
     results = list_results(attempts if isinstance(attempts, FlowAttemptsFacts) else NOT_REQUESTED)
     backends = attempts.compared.backends if isinstance(attempts, FlowAttemptsFacts) else []
     route_facts = read_facts(visit, "flow_route")
-    container = route_facts.container if isinstance(route_facts, FlowRouteFacts) else FlowContainer()
+    if isinstance(route_facts, FlowRouteFacts):
+        container = route_facts.container
+    else:
+        container = FlowContainer()
     subnets = route_facts.container_subnets if isinstance(route_facts, FlowRouteFacts) else {}
     findings = tuple(
         _target_container(_use_subnets(withhold_unproven_offers(finding), subnets), namespace, container)
@@ -103,17 +106,23 @@ def summarize_hop(step: RouteStep, visit: VisitResult, report: HostReport) -> Pa
     reached = any(result.outcome in REACHED_OUTCOMES for result in results)
     problems = [finding for finding in findings if finding.severity is not Severity.INFO]
     if isinstance(visit, HostFailure):
-        state, summary = HopState.UNKNOWN, f"not checked: {visit.reason}"
+        state = HopState.UNKNOWN
+        summary = f"not checked: {visit.reason}"
     elif isinstance(route, Unknown):
-        state, summary = HopState.UNKNOWN, f"not checked: {route.reason}"
+        state = HopState.UNKNOWN
+        summary = f"not checked: {route.reason}"
     elif problems:
-        state, summary = HopState.BAD, problems[0].summary
+        state = HopState.BAD
+        summary = problems[0].summary
     elif not backends and not reached and (dead_end := describe_dead_end(step)):
-        state, summary = HopState.UNKNOWN, dead_end
+        state = HopState.UNKNOWN
+        summary = dead_end
     elif undecided := [finding.reason for finding in report.undecided if finding.playbook == PLAYBOOK]:
-        state, summary = HopState.UNKNOWN, f"only partly checked: {undecided[0]}"
+        state = HopState.UNKNOWN
+        summary = f"only partly checked: {undecided[0]}"
     else:
-        state, summary = HopState.OK, describe_route(route, backends)
+        state = HopState.OK
+        summary = describe_route(route, backends)
     return PathHop(
         host=namespace.host,
         namespace=namespace.label,

@@ -107,11 +107,9 @@ class HopInspector:
         probes = {**self.observer.probes, EVERY_LISTENER.name: EVERY_LISTENER}
         observer = replace(self.observer, window=SHORT_WINDOW_SECONDS, probes=probes)
         facts = read_facts(await observer.visit(self.hosts[namespace.host], ["listen_queues"]), "listen_queues")
-        return (
-            [listener for listener in facts.listeners if listener.netns == namespace.netns]
-            if isinstance(facts, ListenFacts)
-            else ()
-        )
+        if isinstance(facts, ListenFacts):
+            return [listener for listener in facts.listeners if listener.netns == namespace.netns]
+        return ()
 
     async def probe_neighbor(self, step: RouteStep, address: str) -> Sequence[str]:
         """The MAC address in each reply to one ARP or NDP request from a hop. Empty if none could be sent."""
@@ -227,7 +225,9 @@ class HopInspector:
         client = hops[0].step
         burst = await self._run_attempts(client, replace(client.flow, attempts=BURST_SIZE, together=BURST_SIZE))
         servers = sum(hop.step.role is Role.SERVER for hop in hops)
-        return len(burst.attempts) // max(1, servers) if isinstance(burst, FlowAttemptsFacts) else 0
+        if isinstance(burst, FlowAttemptsFacts):
+            return len(burst.attempts) // max(1, servers)
+        return 0
 
     async def count_sent_resets(self, hop: InspectedHop) -> int | None:
         """How many TCP resets a hop has sent in total. None if that cannot be read."""
@@ -286,7 +286,8 @@ class HopInspector:
 
     def _diagnose(self, step: RouteStep, visit: VisitResult, other_playbooks: Sequence[Playbook] = ()) -> InspectedHop:
         path_playbooks = [playbook for playbook in self.playbooks.values() if playbook.name == PLAYBOOK]
-        route, engines = read_facts(visit, "flow_route"), self.engines.get(step.namespace.host)
+        route = read_facts(visit, "flow_route")
+        engines = self.engines.get(step.namespace.host)
         if engines and isinstance(visit, Snapshot) and isinstance(route, FlowRouteFacts):
             route = add_engine_state(route, engines, step.namespace)
             visit = replace(visit, outcomes={**visit.outcomes, "flow_route": (route,)})

@@ -121,7 +121,8 @@ class _Surveyor:
 
     async def add_replies(self, routed: Sequence[_RoutedStep]) -> None:
         for node in routed:
-            source, forth = node.step.flow.source, node.facts.forth
+            source = node.step.flow.source
+            forth = node.facts.forth
             if source and (node.facts.back or forth.outcome == "refused"):
                 leg = Leg(
                     node.step.namespace, source, node.facts.back or REFUSED, node.target, reverse_arrival=node.arrival
@@ -195,7 +196,8 @@ def _list_legs(routed: Sequence[_RoutedStep], reverse: Sequence[_RoutedStep]) ->
     dead_end = _find_dead_end(routed)
     arrivals = {node.step.namespace: node.arrival for node in reverse}
     for index, node in enumerate(routed):
-        namespace, route = node.step.namespace, node.facts.forth
+        namespace = node.step.namespace
+        route = node.facts.forth
         yield Leg(
             namespace,
             node.target,

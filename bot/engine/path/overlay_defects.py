@@ -80,7 +80,9 @@ def _find_tunnel(layout: Layout, leg: Leg) -> _Tunnel | None:
 
 
 def _check_entries(layout: Layout, leg: Leg, tunnel: _Tunnel) -> Iterator[LocatedDefect]:
-    link, peer, entry = tunnel.link, tunnel.peer, tunnel.entry
+    link = tunnel.link
+    peer = tunnel.peer
+    entry = tunnel.entry
     floods = any(entry.mac == _FLOOD_MAC for entry in tunnel.fdb)
     peer_label = f"({peer.namespace.name}) on {link.name}"
     endpoint = peer.link.tunnel_local
@@ -134,9 +136,13 @@ def _check_settings(layout: Layout, leg: Leg, tunnel: _Tunnel) -> Iterator[Locat
     }
     votes = Counter(settings.values())
     culprit, other = reversed(endpoints) if votes[own_settings] > votes[peer_settings] else endpoints
-    actual, expected = _describe_settings(endpoints[culprit]), _describe_settings(endpoints[other])
+    actual = _describe_settings(endpoints[culprit])
+    expected = _describe_settings(endpoints[other])
     agreeing = list_names([other, *(namespace for namespace, item in settings.items() if item == expected)])
-    sentence = f"has {actual} on {endpoints[culprit].name}, while the tunnel has {expected} on {format_first_names(agreeing, 3)}"
+    sentence = (
+        f"has {actual} on {endpoints[culprit].name}, "
+        f"while the tunnel has {expected} on {format_first_names(agreeing, 3)}"
+    )
     defect = Defect(
         kind="overlay", target=leg.target, interface=endpoints[culprit].name, witnesses=agreeing, detail=sentence
     )
@@ -238,12 +244,17 @@ def _report_other_gateway(
     }
     gateways = {gateway for route in similar.values() for gateway in route.gateways}
     if own_route.gateways and len(gateways) == 1 and (leg.is_silent or leg.route.kind in TUNNEL_KINDS):
-        sentence = f"routes {own_route.network} to the gateway {own_route.gateways[0]} instead of {gateways.pop()} ({node.name})"
+        sentence = (
+            f"routes {own_route.network} to the gateway {own_route.gateways[0]} "
+            f"instead of {gateways.pop()} ({node.name})"
+        )
         yield _report(layout, leg, sentence, list(similar))
 
 
 def _describe_next_hop(route: ConfiguredRoute) -> str:
-    return f"via {route.gateways[0]} dev {route.interface}" if route.gateways else f"dev {route.interface}"
+    if route.gateways:
+        return f"via {route.gateways[0]} dev {route.interface}"
+    return f"dev {route.interface}"
 
 
 def _find_link(config: FlowConfigFacts, name: str) -> ConfiguredLink | None:
@@ -265,7 +276,10 @@ def _report(
     others: Sequence[NamespaceRef],
     example_route: ConfiguredRoute | None = None,
 ) -> LocatedDefect:
-    """`others` are the nodes that have the right entry. For a missing route, `example_route` is one that another node has."""
+    """`others` are the nodes that have the right entry.
+
+    For a missing route, `example_route` is one that another node has.
+    """
     witnesses = list_names(others)
     defect = Defect(
         kind="overlay",

@@ -42,7 +42,10 @@ async def prefetch(
     *,
     has_timed_out: Callable[[_Result], bool],
 ) -> None:
-    """Read the other hosts until the first has finished `send_task`. Samples are completed only if it `has_timed_out`."""
+    """Read the other hosts until the first has finished `send_task`.
+
+    Samples are completed only if it `has_timed_out`.
+    """
     await asyncio.wait([send_task], timeout=PREFETCH_DELAY_SECONDS)
     if not send_task.done():
         steps = await _follow_nat_rules(inspector, search, steps)

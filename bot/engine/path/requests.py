@@ -50,7 +50,8 @@ class UrlClient:
             send_task = tasks.create_task(self.send(count, time_lookup=True))
             while servers and not (await asyncio.wait([send_task], timeout=SAMPLE_INTERVAL_SECONDS))[0]:
                 for facts in await read_counters(self.inspector, servers):
-                    samples += facts.sockets if facts else []
+                    if facts:
+                        samples += facts.sockets
         return send_task.result(), samples
 
     async def find_working_mtu(self, stalled: Request, min_mtu: int) -> int:
@@ -75,7 +76,9 @@ class UrlClient:
     async def _send_twice(self, *, mss: int, seconds: int) -> Sequence[Request]:
         """Both requests, or none if the first one took so long that the second did not start."""
         facts = await self.send(2, mss=mss, seconds=seconds)
-        return facts.requests if isinstance(facts, FlowRequestFacts) and len(facts.requests) > 1 else ()
+        if isinstance(facts, FlowRequestFacts) and len(facts.requests) > 1:
+            return facts.requests
+        return ()
 
 
 def has_stalled(request: Request) -> bool:

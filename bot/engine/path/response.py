@@ -163,7 +163,10 @@ class _ResponseCheck:
             return ServerView(has_queued_data=waiting)
         [index] = indexes
         old, new = (before[index], after[index]) if before else (None, None)
-        resets = new.resets - old.resets if old and new and old.resets is not None and new.resets is not None else None
+        if old and new and old.resets is not None and new.resets is not None:
+            resets = new.resets - old.resets
+        else:
+            resets = None
         return ServerView(format_hop(self.hops[index].result), waiting, resets)
 
     async def _count_resets(self) -> ServerView | None:

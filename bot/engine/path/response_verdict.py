@@ -77,28 +77,40 @@ def evaluate_requests(question: PathQuestion, facts: FlowRequestFacts, server: S
     slow = [request for request in requests if request.total >= SLOW_MS]
     reach_text = f"{question.source} reaches {question.target}"
     if facts.certificate_error in INVALID_CERTIFICATES:
-        sample, status, problem = requests[0], PathStatus.BROKEN, _explain_certificate(question, facts, server)
+        sample = requests[0]
+        status = PathStatus.BROKEN
+        problem = _explain_certificate(question, facts, server)
         headline = f"requests from {question.source} to {question.target} are failing"
     elif requests[0].outcome == "unverified":
         detail = f"the query string was not sent, because the certificate {describe_certificate(facts)}"
         return ResponseVerdict(PathStatus.UNKNOWN, f"it is unknown whether {reach_text}", detail)
     elif failed and all(map(_is_stream, failed)) and not server.has_queued_data:
-        sample, status, headline = failed[0], PathStatus.UNKNOWN, f"{reach_text}, but the response does not end"
+        sample = failed[0]
+        status = PathStatus.UNKNOWN
+        headline = f"{reach_text}, but the response does not end"
         arrived = f"{format_count(sample.received, 'byte')} arrived in {format_milliseconds(sample.total)}"
         problem = RequestProblem(
             "path-response-endless", f"{arrived} without packet loss, which is normal for a stream"
         )
     elif failed:
-        sample, status, problem = failed[0], PathStatus.BROKEN, _explain_failure(question, failed, server)
+        sample = failed[0]
+        status = PathStatus.BROKEN
+        problem = _explain_failure(question, failed, server)
         share = "" if len(failed) == len(requests) else f"{len(failed)} of {len(requests)} "
         headline = f"{share}requests from {question.source} to {question.target} {'failed' if share else 'are failing'}"
     elif 3 * len(slow) >= len(requests):
-        sample, status = _pick_typical(slow), PathStatus.SLOW
+        sample = _pick_typical(slow)
+        status = PathStatus.SLOW
         problem = _explain_delay(sample, requests, server)
-        share = "a request takes" if len(slow) == len(requests) else f"{len(slow)} of {len(requests)} requests took"
+        if len(slow) == len(requests):
+            share = "a request takes"
+        else:
+            share = f"{len(slow)} of {len(requests)} requests took"
         headline = f"{reach_text}, but {share} {format_milliseconds(sample.total)}"
     elif facts.dns and facts.dns >= SLOW_MS:
-        sample, status, problem = _pick_typical(requests), PathStatus.SLOW, _explain_slow_lookup(question, facts.dns)
+        sample = _pick_typical(requests)
+        status = PathStatus.SLOW
+        problem = _explain_slow_lookup(question, facts.dns)
         headline = f"{reach_text}, but only after {format_milliseconds(facts.dns + sample.total)}"
     else:
         sample = _pick_typical(requests)
@@ -120,7 +132,10 @@ def evaluate_bare_port(question: PathQuestion, facts: FlowAttemptsFacts, server:
         step = f"Test it with a URL, such as http://{question.endpoint}/"
         return ResponseVerdict(PathStatus.UNKNOWN, f"{connect_text}, but gets no response", f"{detail}. {step}")
     if closed:
-        share = "every connection is" if len(closed) == len(attempts) else f"{len(closed)} of {len(attempts)} were"
+        if len(closed) == len(attempts):
+            share = "every connection is"
+        else:
+            share = f"{len(closed)} of {len(attempts)} were"
         by_fin = all(attempt.closed_by for attempt in closed)
         problem = _explain_close(question, "right after the handshake", 0 if by_fin else len(closed), server)
         return ResponseVerdict(PathStatus.BROKEN, f"{connect_text}, but {share} closed at once", problem=problem)
@@ -191,7 +206,10 @@ def _describe_success(question: PathQuestion, facts: FlowRequestFacts, sample: R
 
 
 def _explain_certificate(question: PathQuestion, facts: FlowRequestFacts, server: ServerView) -> RequestProblem:
-    clock_note = "" if facts.certificate_error == NAME_MISMATCH else f", by the clock of {question.host}"
+    if facts.certificate_error == NAME_MISMATCH:
+        clock_note = ""
+    else:
+        clock_note = f", by the clock of {question.host}"
     text = f"the network works, but the certificate of {server.name} {describe_certificate(facts)}{clock_note}"
     return RequestProblem("path-certificate-invalid", text, Side.APPLICATION, step=_suggest_tls_check(question))
 
@@ -199,7 +217,10 @@ def _explain_certificate(question: PathQuestion, facts: FlowRequestFacts, server
 def _explain_failure(question: PathQuestion, failed: Sequence[Request], server: ServerView) -> RequestProblem:
     first = failed[0]
     if first.status >= SERVER_ERROR:
-        upstream = ". If it is a proxy, check its upstream" if first.status in GATEWAY_ERRORS else ""
+        if first.status in GATEWAY_ERRORS:
+            upstream = ". If it is a proxy, check its upstream"
+        else:
+            upstream = ""
         text = f"the network works, but {server.name} responds with HTTP {first.status}{upstream}"
         return RequestProblem("path-http-error", text, Side.APPLICATION, server.host, _suggest_server_check(server))
     if first.phase == "connect" and first.outcome != "reset":
@@ -207,14 +228,20 @@ def _explain_failure(question: PathQuestion, failed: Sequence[Request], server: 
     if first.outcome == "timeout":
         return _explain_delay(first, failed, server)
     if first.outcome in ("reset", "closed"):
-        when = "right after the handshake" if first.phase == "connect" else _PHASE_DESCRIPTIONS[first.phase]
+        if first.phase == "connect":
+            when = "right after the handshake"
+        else:
+            when = _PHASE_DESCRIPTIONS[first.phase]
         return _explain_close(question, when, sum(request.outcome == "reset" for request in failed), server)
     return _explain_protocol_error(question, first)
 
 
 def _explain_protocol_error(question: PathQuestion, first: Request) -> RequestProblem:
     if first.outcome == "tls":
-        hint = ". The port probably serves plain HTTP" if first.tls_error == "WRONG_VERSION_NUMBER" else ""
+        if first.tls_error == "WRONG_VERSION_NUMBER":
+            hint = ". The port probably serves plain HTTP"
+        else:
+            hint = ""
         text = f"the connection works, but TLS fails with {first.tls_error}{hint}"
         return RequestProblem("path-tls-failed", text, Side.APPLICATION, step=_suggest_tls_check(question))
     if first.outcome == "malformed":
@@ -273,7 +300,10 @@ def _explain_delay(sample: Request, requests: Sequence[Request], server: ServerV
     if not timed_out and phase != "transfer" and 3 * sample.rtt >= elapsed_ms:
         return RequestProblem("path-latency", f"the round-trip time is {format_milliseconds(sample.rtt)}", Side.NETWORK)
     if phase == "first_byte":
-        delay_text = f"has not responded after {duration}" if timed_out else f"takes {duration} to respond"
+        if timed_out:
+            delay_text = f"has not responded after {duration}"
+        else:
+            delay_text = f"takes {duration} to respond"
         if timed_out and not idle_server:  # the response may have been lost
             text = (
                 f"{server.name} acknowledges the request, but no response arrives in {duration}; the cause is unknown"
@@ -306,7 +336,9 @@ def _describe_phase(sample: Request, phase: str, duration: str) -> str:
     if phase == "transfer":
         return f"{'only ' if timed_out else ''}{format_count(sample.received, 'byte')} arrived in {duration}"
     if phase == "first_byte":
-        return f"no response arrived in {duration}" if timed_out else f"the first byte took {duration}"
+        if timed_out:
+            return f"no response arrived in {duration}"
+        return f"the first byte took {duration}"
     protocol = "TLS" if phase == "tls" else "TCP"
     return f"the {protocol} handshake {'timed out after' if timed_out else 'took'} {duration}"
 
@@ -327,6 +359,9 @@ def _suggest_server_check(server: ServerView) -> ManualStep | None:
 
 
 def _suggest_tls_check(question: PathQuestion) -> ManualStep:
-    name = "" if is_address(question.destination) else f" -servername {question.destination}"
+    if is_address(question.destination):
+        name = ""
+    else:
+        name = f" -servername {question.destination}"
     command = f"openssl s_client -connect {quote(question.endpoint)}{name} </dev/null"
     return ManualStep(say="Show the TLS handshake and the certificate", on=question.source, run=command)

@@ -52,7 +52,10 @@ def find_missing_route(layout: Layout, survey: RoutingSurvey) -> Iterator[Locate
 def _explain_detour(layout: Layout, config: FlowConfigFacts, leg: Leg, legs: Sequence[Leg]) -> Defect | None:
     defect = Defect(kind="no-route", target=leg.target, interface=leg.route.interface, actual=leg.route.next_hop)
     if leg.reverse_arrival and leg.reverse_arrival.interface != leg.route.interface:
-        arrival = f", but packets from there arrive on {leg.reverse_arrival.interface}, from {leg.reverse_arrival.sender.name}"
+        arrival = (
+            f", but packets from there arrive on {leg.reverse_arrival.interface}, "
+            f"from {leg.reverse_arrival.sender.name}"
+        )
         return defect.model_copy(update={"detail": arrival})
     for rule in list_matching_rules(config, leg.target, leg.source):
         if rule.destination and rule.table != "main" and not find_best_route(config, rule.table, leg.target):

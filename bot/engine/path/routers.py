@@ -41,7 +41,9 @@ class Router:
     def any_route(self) -> ConfiguredRoute | None:
         """The kernel's route to the target, which may be a default route."""
         match = match_route(self.layout.configs[self.namespace], self.target)
-        return match if isinstance(match, ConfiguredRoute) and match.kind == "unicast" else None
+        if isinstance(match, ConfiguredRoute) and match.kind == "unicast":
+            return match
+        return None
 
     @property
     def route(self) -> ConfiguredRoute | None:
@@ -55,7 +57,9 @@ class Router:
     @property
     def prefix(self) -> str:
         """The prefix that it could announce for the target. A route reflector need not install it."""
-        return self.route.network if self.route else next(iter(self.daemons.known.values()), "")
+        if self.route:
+            return self.route.network
+        return next(iter(self.daemons.known.values()), "")
 
     @property
     def stopped_daemon(self) -> str:
@@ -63,7 +67,9 @@ class Router:
         if "zebra" in self.daemons.stopped and {"bgpd", "ospfd"} & {*self.daemons.running, *self.daemons.unread}:
             return "zebra"  # FRR's other daemons depend on it to install routes
         is_routing = self.read_error or any(session.up for session in self.daemons.sessions)
-        return "" if is_routing else next((daemon for daemon in self.daemons.stopped if daemon != "zebra"), "")
+        if is_routing:
+            return ""
+        return next((daemon for daemon in self.daemons.stopped if daemon != "zebra"), "")
 
     def list_sessions(self, protocol: str) -> Sequence[RoutingSession]:
         return [session for session in self.daemons.sessions if session.protocol == protocol]

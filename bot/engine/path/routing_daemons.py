@@ -43,7 +43,9 @@ async def find_daemon_defect(
         seen = {router.namespace for router in without_route}
         without_route += [router for router in connected if not router.prefix and router.namespace not in seen]
         del without_route[MAX_ROUTERS:]
-    return (namespace, Defect(kind="routing-unread", target=target, detail=read_error)) if read_error else None
+    if read_error:
+        return (namespace, Defect(kind="routing-unread", target=target, detail=read_error))
+    return None
 
 
 @dataclass(slots=True)

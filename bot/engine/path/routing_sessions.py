@@ -20,7 +20,10 @@ def compare_peers(router: Router, supplier: Router) -> Iterator[LocatedDefect]:
     if ":" not in router.target:  # OSPFv3 knows its neighbors by link-local addresses, which are not read
         defects += _compare_ospf(router, supplier)
     is_up = any((session := router.find_session(supplier, protocol)) and session.up for protocol in ("BGP", "OSPF"))
-    dead_links = [*_check_link(router, supplier), *_check_link(supplier, router)] if defects and not is_up else []
+    if defects and not is_up:
+        dead_links = [*_check_link(router, supplier), *_check_link(supplier, router)]
+    else:
+        dead_links = []
     yield from dead_links or defects
 
 
@@ -41,7 +44,9 @@ def describe_down(session: RoutingSession) -> str:
 
 
 def _describe(session: RoutingSession) -> str:
-    return f"{session.state}, last error: {session.error}" if session.error else session.state
+    if session.error:
+        return f"{session.state}, last error: {session.error}"
+    return session.state
 
 
 def _report_problems(
@@ -57,11 +62,14 @@ def _report_problems(
 
 def _find_stopped(router: Router, daemons: tuple[str, ...]) -> DaemonProblem | None:
     daemon = router.stopped_daemon
-    return (daemon, f"its routing daemon {daemon} is not running") if daemon in daemons else None
+    if daemon in daemons:
+        return (daemon, f"its routing daemon {daemon} is not running")
+    return None
 
 
 def _compare_bgp(router: Router, supplier: Router) -> Iterator[LocatedDefect]:
-    session, reverse = router.find_session(supplier, "BGP"), supplier.find_session(router, "BGP")
+    session = router.find_session(supplier, "BGP")
+    reverse = supplier.find_session(router, "BGP")
     if session and session.up:
         if reverse and reverse.announced:
             rejection = f"{supplier.name} announces {supplier.prefix}, but {session.daemon} is not importing it"
@@ -88,7 +96,8 @@ def _check_bgp_side(router: Router, peer: Router) -> DaemonProblem | None:
         return None
     if router.daemons.no_device_protocol and not any(session.up for session in router.daemons.sessions):
         return _NO_DEVICE
-    session, reverse = router.find_session(peer, "BGP"), peer.find_session(router, "BGP")
+    session = router.find_session(peer, "BGP")
+    reverse = peer.find_session(router, "BGP")
     if session is None:
         return _explain_missing_session(router, peer, daemon)
     if session.state == "Disabled":
@@ -148,7 +157,8 @@ def _expects_other_as(session: RoutingSession, reverse: RoutingSession) -> bool:
 
 
 def _describe_bgp_side(router: Router, peer: Router) -> str:
-    session, reverse = router.find_session(peer, "BGP"), peer.find_session(router, "BGP")
+    session = router.find_session(peer, "BGP")
+    reverse = peer.find_session(router, "BGP")
     if session is None:
         unmatched = "".join(f", but one with {session.neighbor}" for session in _list_stray_sessions(router, peer)[:1])
         return router.read_error or f"{router.name} has no session with an address of {peer.name}{unmatched}"
@@ -158,7 +168,8 @@ def _describe_bgp_side(router: Router, peer: Router) -> str:
 
 
 def _compare_ospf(router: Router, supplier: Router) -> Iterator[LocatedDefect]:
-    local, remote = _find_ospf_interface(router, supplier), _find_ospf_interface(supplier, router)
+    local = _find_ospf_interface(router, supplier)
+    remote = _find_ospf_interface(supplier, router)
     session = router.find_session(supplier, "OSPF")
     if session and session.up:
         if not supplier.read_error:
@@ -186,10 +197,12 @@ def _check_ospf_side(router: Router, peer: Router) -> DaemonProblem | None:
     """What keeps this end from sending hellos on a link where its peer does."""
     if stopped := _find_stopped(router, ("bird", "ospfd", "zebra")):
         return stopped
-    sessions, link = router.list_sessions("OSPF"), router.find_link(peer)
+    sessions = router.list_sessions("OSPF")
+    link = router.find_link(peer)
     if router.read_error or not sessions or link is None or len(router.daemons.ospf_interfaces) >= MAX_SESSIONS:
         return None
-    daemon, interface = sessions[0].daemon, _find_ospf_interface(router, peer)
+    daemon = sessions[0].daemon
+    interface = _find_ospf_interface(router, peer)
     if interface is None and router.daemons.no_device_protocol:
         return _NO_DEVICE
     if interface is None:
@@ -203,7 +216,8 @@ def _describe_ospf_difference(router: Router, supplier: Router) -> str:
     """The first setting that must be equal at both ends, and is not."""
     settings = []
     for side, peer in ((router, supplier), (supplier, router)):
-        interface, link = _find_ospf_interface(side, peer), side.find_link(peer)
+        interface = _find_ospf_interface(side, peer)
+        link = side.find_link(peer)
         if interface is None or link is None:
             return ""
         timers = {"hello interval": f"{interface.hello} s", "dead interval": f"{interface.dead} s"}

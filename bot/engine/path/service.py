@@ -126,7 +126,8 @@ class PathService:
             remaining = budget - count
         progress.report(2, f"inspecting {len(path.steps)} hosts")
         if lookup.hops:
-            path, hops = replace(path, gaps=lookup.gaps), lookup.hops
+            path = replace(path, gaps=lookup.gaps)
+            hops = lookup.hops
         else:
             path, hops = await investigate(
                 inspector,
@@ -143,9 +144,10 @@ class PathService:
         if self.changes and verdict.status is PathStatus.BROKEN:
             hops, change_notes = await compare_with_history(inspector, search, self.changes, hops, attempts)
             verdict = _evaluate(question, path, hops, attempts, lookup)
-        caveats = (
-            [f"no connection could be tested: {attempts.reason}"] if count and isinstance(attempts, Unknown) else []
-        )
+        if count and isinstance(attempts, Unknown):
+            caveats = [f"no connection could be tested: {attempts.reason}"]
+        else:
+            caveats = []
         if path.gaps or verdict.status is not PathStatus.OK:
             caveats += [*path.gaps, *search.list_caveats(has_gaps=bool(path.gaps))]
         capture = None
@@ -202,11 +204,15 @@ class PathService:
         if question.namespace:
             await search.query_hosts([host])
             origin = _find_pod(host.name, question.namespace, search)
-        to = reachable_address(destination_host) if destination_host else question.address or question.destination
+        if destination_host:
+            to = reachable_address(destination_host)
+        else:
+            to = question.address or question.destination
         # programs use the name, and it may lead elsewhere than the inventory says; DNS servers are used by address
-        name = (
-            destination_host.name if destination_host and destination_host != host and question.port != DNS_PORT else ""
-        )
+        if destination_host and destination_host != host and question.port != DNS_PORT:
+            name = destination_host.name
+        else:
+            name = ""
         flow = Flow(to=to, port=question.port or 0, protocol=question.protocol, pid=origin.pid, name=name)
         path = await find_path(inspector.look_up_route, search.find, origin, flow)
         tracer = LookupTracer(
@@ -279,7 +285,10 @@ async def _observe_attempts(
         attempts = await inspector.try_connections(first, count)
         count = 0
     if isinstance(attempts, Unknown):
-        outcome = "silent" if observed.direction == "forwarded" else OUTCOMES.get(observed.kind, "silent")
+        if observed.direction == "forwarded":
+            outcome = "silent"
+        else:
+            outcome = OUTCOMES.get(observed.kind, "silent")
         attempt = Attempt(outcome=outcome, milliseconds=0, sender=observed.rejected_by, source_port=0)
         attempts = FlowAttemptsFacts(attempts=[attempt], largest=0, large="")
     remaining = count if observed.kind == "unanswered" else 0
@@ -305,7 +314,8 @@ class UnknownNamespace(RequestError):
 
 
 def _find_pod(host: str, name: str, search: OwnerSearch) -> NamespaceRef:
-    owners, engines = search.owners, search.engines.get(host, NO_ENGINE)
+    owners = search.owners
+    engines = search.engines.get(host, NO_ENGINE)
     labels = [namespace.label for namespace in owners.list_on_host(host)]
     safe_name = sanitize_text(name, 80)
     containers = () if name in labels else match_containers(engines, name)

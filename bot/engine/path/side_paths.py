@@ -117,7 +117,10 @@ async def find_inbound_path(
     if not is_neighbor or route.back.interface == route.card:
         return path
     client = await search.find(flow.source, route.back.mac, server)
-    client_route = await inspector.look_up_route(client[0], Flow(flow.to, pid=client[0].pid)) if client else None
+    if client:
+        client_route = await inspector.look_up_route(client[0], Flow(flow.to, pid=client[0].pid))
+    else:
+        client_route = None
     inbound_flow = replace(flow, via=flow.to, card=route.back.interface)
     if isinstance(client_route, FlowRouteFacts):
         if not client_route.forth.mac or client_route.forth.mac != route.back.own_mac:

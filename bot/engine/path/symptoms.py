@@ -25,7 +25,8 @@ def _keep_independent(hop: InspectedHop, cause: Finding) -> InspectedHop:
     if route is None or len(independent) == len(hop.result.details):
         return hop
     attempts = hop.facts("flow_attempts", FlowAttemptsFacts)
-    state, summary = hop.result.state, hop.result.summary
+    state = hop.result.state
+    summary = hop.result.summary
     if problems := [finding for finding in independent if finding.severity is not Severity.INFO]:
         summary = problems[0].summary
     elif state is HopState.BAD:

@@ -14,4 +14,6 @@ async def read_variant(
 ) -> Facts | Unknown:
     """The probe runs alone: a visit with several repeats a slow one, which would send its requests twice."""
     visit = await inspector.observer.run_probe(inspector.hosts[namespace.host], bind_flow(probe, flow))
-    return Unknown(visit.reason) if isinstance(visit, HostFailure) else visit.facts(probe.name)
+    if isinstance(visit, HostFailure):
+        return Unknown(visit.reason)
+    return visit.facts(probe.name)

@@ -83,7 +83,9 @@ async def _describe_backup_advantage(inspector: HopInspector, master: InspectedH
     """What the backup has and the master lacks, in words; "" if it is no better."""
     flow = master.step.flow
     if master.step.role is Role.SERVER:
-        return "is listening on that port" if is_listening(await inspector.inspect_at(master.step, backup)) else ""
+        if is_listening(await inspector.inspect_at(master.step, backup)):
+            return "is listening on that port"
+        return ""
     route = await inspector.look_up_route(backup, Flow(flow.to, source=flow.source))
     # A route back out of the clients' link probably leads to the master.
     if isinstance(route, FlowRouteFacts) and _has_route(route) and route.forth.interface != route.card:

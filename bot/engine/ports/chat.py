@@ -72,7 +72,10 @@ class Notifier(Protocol):
     async def post_message(
         self, channel: str, key: str, title: str, lines: Sequence[str], ended_heading: str = ""
     ) -> MessageLocation | None:
-        """Post a short message, such as missed runs or an alert. `ended_heading` is the heading once an alert is over."""
+        """Post a short message, such as missed runs or an alert.
+
+        `ended_heading` is the heading once an alert is over.
+        """
 
     async def adopt_thread(self, location: MessageLocation, run: str) -> bool:
         """Use an existing message's thread for a run's approval cards. False: retry later."""

@@ -15,8 +15,8 @@ class ProgramOutput:
 
     `status` is the exit status, or None if the end marker never arrived (connection lost, deadline, byte limit). None
     means unknown, never success. `root` says whether the program ran as uid 0; if not, `root_reason` has sudo's
-    sanitized message. `host_key` is the connection's SHA256 fingerprint. `round_trips` counts this call's round trips (1 on
-    an open connection). `user` is the login user, if known. `hung` means that the program was aborted for lack of
+    sanitized message. `host_key` is the connection's SHA256 fingerprint. `round_trips` counts this call's round trips
+    (1 on an open connection). `user` is the login user, if known. `hung` means that the program was aborted for lack of
     output.
     """
 

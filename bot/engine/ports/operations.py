@@ -68,7 +68,10 @@ class Operations(Protocol):
         """Manually settle an unknown outcome as DONE, FAILED or REVERTED. Raises RequestError."""
 
     async def halt(self, account: AccountStatus, reason: str) -> KillSwitchDecision:
-        """Set the kill switch. If refused, `moved` is False and `say` says why. Raises ConfigError, StoreUnavailable."""
+        """Set the kill switch.
+
+        If refused, `moved` is False and `say` says why. Raises ConfigError, StoreUnavailable.
+        """
 
     async def resume(self, account: AccountStatus) -> KillSwitchDecision:
         """Vote to clear the kill switch. Changes resume as soon as the quorum is reached. Raises as `halt` does."""

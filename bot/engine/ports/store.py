@@ -112,8 +112,9 @@ class FleetHistory(Protocol):
         """Claim a run for `sweep_run.owner`. Returns it as stored, or None if another process has it or has finished it.
 
         - A new run is stored as RUNNING with the values of `sweep_run`.
-        - A RUNNING or JUDGED run whose last heartbeat is more than `lease` seconds before `sweep_run.beat` is taken over. It
-          keeps its phase, begun, run and digest, gets the new owner and heartbeat, and `attempt` increases by one.
+        - A RUNNING or JUDGED run whose last heartbeat is more than `lease` seconds before `sweep_run.beat` is taken
+          over. It keeps its phase, begun, run and digest, gets the new owner and heartbeat, and `attempt` increases by
+          one.
         - A MISSED run is started with the values of `sweep_run`: it was recorded too early by a clock that was ahead.
         - Any other run has ended and cannot be claimed.
 
@@ -184,7 +185,10 @@ class FleetHistory(Protocol):
         """Every requested host's status in those of the `last` runs of a sweep that visited it, oldest first."""
 
     async def totals(self, host: str) -> Sequence[PackedTotals]:
-        """The counter totals that are kept of a host's earlier visits. `save_results` and `save_evaluation` store them."""
+        """The counter totals that are kept of a host's earlier visits.
+
+        `save_results` and `save_evaluation` store them.
+        """
 
     async def put_totals(self, host: str, totals: PackedTotals, at: datetime) -> None:
         """Store the totals of a visit that is not part of a run, replacing those with the same key."""

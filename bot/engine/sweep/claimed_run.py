@@ -51,7 +51,10 @@ class SweepContext:
 
 
 async def claim_due_run(context: SweepContext, sweep: Sweep, due: datetime) -> SweepRun | None:
-    """Claim a run. None if another process has it or another run of the sweep is in progress. Raises StoreUnavailable."""
+    """Claim a run.
+
+    None if another process has it or another run of the sweep is in progress. Raises StoreUnavailable.
+    """
     now = context.clock.now()
     candidate = SweepRun(sweep.name, due, RunPhase.RUNNING, owner=context.owner, beat=now, begun=now)
     claimed = await context.history.claim(candidate, lease=LEASE_SECONDS)
@@ -79,7 +82,10 @@ async def claim_manual_run(context: SweepContext, sweep: Sweep) -> SweepRun:
         sweep_run = await claim_due_run(context, sweep, due)
         if sweep_run is not None:
             return sweep_run
-    since = "just now" if running is None else f"since {format_clock_time(running.begun or running.due, sweep.zone)}"
+    if running is None:
+        since = "just now"
+    else:
+        since = f"since {format_clock_time(running.begun or running.due, sweep.zone)}"
     raise RequestError(f"a run of {sweep.name} is in progress ({since}); the result will be posted when it finishes")
 
 
@@ -158,8 +164,8 @@ async def record_failure(
 ) -> SweepRun | None:
     """Mark a run as failed. Raises StoreUnavailable.
 
-    `notify_failure` then notifies the channel, unless the previous run failed for the same reason. A run whose digest was
-    stored in the meantime has not failed: the digest will be posted.
+    `notify_failure` then notifies the channel, unless the previous run failed for the same reason. A run whose digest
+    was stored in the meantime has not failed: the digest will be posted.
     """
     current = await load_run(context, sweep_run)
     if current is not None and current.phase is RunPhase.EVALUATED and sweep is not None:
@@ -177,10 +183,8 @@ async def notify_failure(context: SweepContext, sweep: Sweep, sweep_run: SweepRu
     """Notify the channel of a failed run, once. This can take minutes; if it fails, the next digest reports it."""
     if sweep_run.phase is not RunPhase.FAILED or sweep_run.told or not sweep.channel or context.notifier is None:
         return sweep_run
-    title, lines = (
-        f"Sweep {sweep.title or sweep.name} failed",
-        (sweep_run.why, "It will run again at the next scheduled time."),
-    )
+    title = f"Sweep {sweep.title or sweep.name} failed"
+    lines = (sweep_run.why, "It will run again at the next scheduled time.")
     if await context.notifier.post_message(sweep.channel, run_message_key(sweep_run), title, lines) is None:
         return sweep_run
     notified = replace(sweep_run, told=True)

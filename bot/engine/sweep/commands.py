@@ -36,7 +36,8 @@ class SweepCommands:
 
     async def get_status(self, sweep: Sweep) -> SweepStatus:
         """Raises StoreUnavailable."""
-        now, history = self.context.clock.now(), self.context.history
+        now = self.context.clock.now()
+        history = self.context.history
         ended = await history.list_runs(sweep.name, phases=FINISHED_PHASES, limit=1)
         running = await history.list_runs(sweep.name, phases=(RunPhase.RUNNING,))
         pauses = [pause for pause in await history.pauses(now=now) if pause.sweep == sweep.name]
@@ -83,7 +84,8 @@ class SweepCommands:
 
     async def resume(self, name: str, account: AccountStatus) -> SweepStatus:
         """End a sweep's pause. Raises RequestError if it is not paused, ConfigError, StoreUnavailable."""
-        sweep, now = find_sweep(self.context.sweep_config.get_config(), name), self.context.clock.now()
+        sweep = find_sweep(self.context.sweep_config.get_config(), name)
+        now = self.context.clock.now()
         policy = await current_policy(self.context.policy, self.context.store, self.context.clock)
         pause, event = resume_sweep(sweep, account, policy, now, await self.context.history.pauses(now=now))
         await self.context.store.append([event])

@@ -114,7 +114,8 @@ class RunEvaluator:
     async def _add_trend_findings(
         self, sweep: Sweep, plan: PlannedRun, hosts: Sequence[HostReport], at: datetime
     ) -> tuple[Sequence[HostReport], tuple[MovedMeasure, ...]]:
-        roles, horizon = host_roles(plan.hosts), sweep.tuning.horizon
+        roles = host_roles(plan.hosts)
+        horizon = sweep.tuning.horizon
         forecasts, moved_measures = await self._forecast(hosts, at, horizon)
         trend_history = await load_settings_and_baselines(self.fault_history.history, hosts, roles)
         # This takes seconds for a large fleet, so it runs in a thread and does not block the event loop.
@@ -154,7 +155,8 @@ class RunEvaluator:
         self, sweep: Sweep, run: SweepRun, plan: PlannedRun, report: Report, faults: Sequence[Fault], at: datetime
     ) -> DigestInput:
         previous_runs = await self._list_previous_runs(sweep, run)
-        history, names = self.fault_history.history, [host.name for host in plan.hosts]
+        history = self.fault_history.history
+        names = [host.name for host in plan.hosts]
         statuses = await history.statuses(names, sweep=sweep.name, last=HEAT_MAP_COLUMNS - 1)
         inventory_hosts = self.inventory.hosts
         transit_hosts = {

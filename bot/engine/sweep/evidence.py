@@ -24,7 +24,10 @@ async def store_evidence(store: StorePort, sweep_run: SweepRun, report: Report, 
 
 
 async def load_evidence(store: StorePort, sweep_run: SweepRun) -> Report | None:
-    """Load the reports of a stored digest; None if there are none or a later run replaced them. Raises StoreUnavailable."""
+    """Load the reports of a stored digest; None if there are none or a later run replaced them.
+
+    Raises StoreUnavailable.
+    """
     stored = await store.get_value(value_kinds.SWEEP_EVIDENCE, sweep_run.sweep)
     if not stored or sweep_run.digest is None or stored.get("run") != sweep_run.digest.run:
         return None

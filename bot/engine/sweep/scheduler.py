@@ -58,8 +58,8 @@ class _CheckTime:
 class Scheduler:
     """Runs the configured sweeps: `await run()` until cancelled.
 
-    `only_sweep` limits it to one sweep (for the terminal); "" means all. `on_finished` is called for every run that ends here,
-    `on_progress` with the progress of each run. `last_error` says why sweeps do not run at the moment.
+    `only_sweep` limits it to one sweep (for the terminal); "" means all. `on_finished` is called for every run that
+    ends here, `on_progress` with the progress of each run. `last_error` says why sweeps do not run at the moment.
     """
 
     context: SweepContext
@@ -123,7 +123,8 @@ class Scheduler:
     async def poll(self) -> SweepConfig:
         """Resume abandoned runs, start due ones and record missed ones. Sets `last_error` if the store is down."""
         config = self.context.sweep_config.get_config()
-        now, monotonic = self.context.clock.now(), asyncio.get_running_loop().time()
+        now = self.context.clock.now()
+        monotonic = asyncio.get_running_loop().time()
         try:
             await self._check_sweeps(config, now, self._reason_for_missed_runs(now, monotonic))
             if (
@@ -245,7 +246,8 @@ class Scheduler:
             )
             skipped = await self.context.history.record_skipped_runs(step.unstarted_runs)
             if skipped:
-                first, last = skipped[0], skipped[-1]
+                first = skipped[0]
+                last = skipped[-1]
                 log.warning(
                     "sweep.not.run",
                     sweep=sweep.name,

@@ -16,7 +16,8 @@ async def notify_stopped_sweeps(context: SweepContext, config: SweepConfig) -> b
     """
     if context.notifier is None:
         return True
-    notified, has_failed = dict(await context.store.get_value(*NOTIFIED_KEY) or {}), False
+    notified = dict(await context.store.get_value(*NOTIFIED_KEY) or {})
+    has_failed = False
     for sweep in config.stopped:
         if not sweep.channel or sweep.name in notified:
             continue

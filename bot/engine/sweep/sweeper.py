@@ -191,7 +191,8 @@ class Sweeper:
             try:
                 return await self.evaluator.evaluate(sweep, run, plan, hosts, snapshots)
             except StoreUnavailable as error:
-                reason, failures = str(error), failures + 1
+                reason = str(error)
+                failures = failures + 1
             log.warning("sweep.not.stored", sweep=sweep.name, due=format_timestamp(run.due), fault=reason)
             if on_progress is not None:
                 on_progress(RunProgress(plan.run, len(hosts), len(hosts), f"waiting for the store: {reason}"))
@@ -200,7 +201,8 @@ class Sweeper:
             await asyncio.sleep(self.store_retry_seconds)
 
     async def _post_parent_message(self, sweep: Sweep, run: SweepRun, plan: PlannedRun) -> MessageLocation | None:
-        now, key = self.clock.now(), run_message_key(run)
+        now = self.clock.now()
+        key = run_message_key(run)
         if not await self.message_cap.can_post_start(sweep, key, now):
             return None
         await self.message_cap.quota.record(sweep.channel, key, now)
@@ -213,7 +215,9 @@ class Sweeper:
         The updates are marked as sent before posting, so that only one of several processes posts them.
         """
         assert sweep_run.digest is not None, "a judged run has a digest"
-        now, history, key = self.clock.now(), self.fault_history.history, run_message_key(sweep_run)
+        now = self.clock.now()
+        history = self.fault_history.history
+        key = run_message_key(sweep_run)
         digest = reduce_digest(sweep_run.digest, await history.mark_notified(sweep.channel, sweep_run.digest.heard))
         should_post = await self.message_cap.should_post(sweep, key, digest, now)
         if should_post:

@@ -51,7 +51,9 @@ class ConfigHistory:
     async def diff(self, host: Host, since: datetime, actor: Actor) -> ConfigDiff:
         """Read the host completely, store the reading, and return what changed. Raises StoreUnavailable."""
         first_snapshot = min((setting.since for setting in await self.history.settings([host.name])), default=None)
-        now, report, gaps = self.observer.clock.now(), await self._read(host), []
+        now = self.observer.clock.now()
+        report = await self._read(host)
+        gaps = []
         data = {"run": new_run_id(self.observer.clock), "target": host.name, "view": "diff", "hosts": [host.name]}
         await self.store.append([AuditEvent("HostsRead", actor.key, format_timestamp(now), None, data)])
         if isinstance(report, str):
@@ -97,7 +99,8 @@ class ConfigHistory:
         flows = [finding.scope for finding in report.findings if finding.scope.keys() >= FLOW_SCOPE]
         if not flows:
             return report
-        labels, now = list_namespaces(report.config), self.observer.clock.now()
+        labels = list_namespaces(report.config)
+        now = self.observer.clock.now()
         # A visit skips most containers, and a large firewall.
         if not all(f"{labels.get(str(flow['netns']))}\tfirewall iptables" in report.config for flow in flows):
             full = await self._read(host)

@@ -19,7 +19,10 @@ MIN_CHART_PERIOD = timedelta(minutes=15)
 async def load_host_history(
     history: FleetHistory, host: str, since: datetime, until: datetime, titles: Mapping[str, tuple[str, str]]
 ) -> HostHistory:
-    """The history from `since` or the first value. `titles` maps measure ids to (title, unit). Raises StoreUnavailable."""
+    """The history from `since` or the first value.
+
+    `titles` maps measure ids to (title, unit). Raises StoreUnavailable.
+    """
     series = await history.series_for_hosts([host], since=since)
     curves = []
     for (_, key), points in sorted(series.items(), key=lambda item: item[0]):

@@ -41,7 +41,8 @@ async def learn_baselines(
     host's history is loaded at a time, and a role keeps only a few thousand values per measure
     (`bot.core.trends.quantile_sketch`).
     """
-    since, selected_hosts = now - period, set(hosts)
+    since = now - period
+    selected_hosts = set(hosts)
     sketches_by_role: dict[str, dict[str, QuantileSketch]] = {}
     baselines: list[Baseline] = []
     missing: dict[str, str] = {}
@@ -74,5 +75,8 @@ async def learn_baselines(
 def _describe_missing_role(role: str, sketches: Mapping[str, QuantileSketch]) -> str:
     max_hosts = max((sketch.hosts for sketch in sketches.values()), default=0)
     if max_hosts < MIN_HOSTS:
-        return f"no measure is stored for more than {format_count(max_hosts, 'host')} of role {role}; {MIN_HOSTS} are needed"
+        return (
+            f"no measure is stored for more than {format_count(max_hosts, 'host')} of role {role}; "
+            f"{MIN_HOSTS} are needed"
+        )
     return describe_missing_role_data(max(sketches.values(), key=lambda sketch: sketch.points))

@@ -30,7 +30,10 @@ def host_roles(hosts: Sequence[Host]) -> Mapping[str, str]:
 async def load_trend_history(
     history: FleetHistory, hosts: Sequence[HostReport], roles: Mapping[str, str], now: datetime
 ) -> TrendHistory:
-    """Load the history that these reports are compared with. `roles` has the role of each host. Raises StoreUnavailable."""
+    """Load the history that these reports are compared with.
+
+    `roles` has the role of each host. Raises StoreUnavailable.
+    """
     trend_history = await load_settings_and_baselines(history, hosts, roles)
     return replace(trend_history, series=await load_series(history, hosts, now))
 
@@ -40,7 +43,9 @@ async def load_series(
 ) -> Mapping[tuple[str, str], Sequence[Point]]:
     """Load the measures that are near enough to their limit, by host and key. Raises StoreUnavailable."""
     near_limit = {(host.host, measure.key) for host in hosts for measure in measures_to_forecast(host)}
-    return await history.series_for_keys(near_limit, since=now - HISTORY_WINDOW) if near_limit else {}
+    if near_limit:
+        return await history.series_for_keys(near_limit, since=now - HISTORY_WINDOW)
+    return {}
 
 
 async def load_settings_and_baselines(
@@ -48,7 +53,8 @@ async def load_settings_and_baselines(
 ) -> TrendHistory:
     """Load the settings that changed, and the baselines. Raises StoreUnavailable."""
     current_settings = {host.host: host.settings for host in hosts if host.failure is None}
-    names, changed = list(current_settings), []
+    names = list(current_settings)
+    changed = []
     for start in range(0, len(names), HOST_BATCH_SIZE):
         stored = await history.settings(names[start : start + HOST_BATCH_SIZE])
         changed += [setting for setting in stored if may_have_changed(setting, current_settings[setting.host])]

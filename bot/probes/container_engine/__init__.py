@@ -83,7 +83,9 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ContainerEn
     if text.strip() == "needs root":
         return ContainerEngineFacts(unseen=[f"the state of Docker or Podman cannot be read: {DENIED}"])
     listings, users, namespaces = _split_listings(text)
-    engines, containers, networks = [], [], []
+    engines = []
+    containers = []
+    networks = []
     # Root's engines come first.
     for source, listing in sorted(listings.items(), key=lambda item: (item[0].isdigit(), item[0])):
         engine = _build_engine(source, listing, users)

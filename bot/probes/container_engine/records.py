@@ -71,16 +71,20 @@ def build_network(record: Record, engine: Engine) -> Network | None:
     """None if it has no valid name, or is one of Docker's placeholders `host` and `none`."""
     # Podman writes the same keys in lower case.
     record = {tuple(key.lower() for key in path): value for path, value in record.items()}
-    name, driver = _match(_NAME, _get(record, "name")), _match(_NAME, _get(record, "driver"))
+    name = _match(_NAME, _get(record, "name"))
+    driver = _match(_NAME, _get(record, "driver"))
     if not name or driver in ("host", "null"):
         return None
     if engine.engine == "docker":
         default = _get(record, "options", f"{_BRIDGE_OPTION}.default_bridge") == "true"
         bridge = _get(record, "options", f"{_BRIDGE_OPTION}.name") or f"br-{_get(record, 'id')[:SHORT_ID_LENGTH]}"
-        dns, ranges = not default, select(record, "ipam", "config")
+        dns = not default
+        ranges = select(record, "ipam", "config")
     else:
-        default, bridge = name == "podman", _get(record, "network_interface")
-        dns, ranges = _get(record, "dns_enabled") == "true", select(record, "subnets")
+        default = name == "podman"
+        bridge = _get(record, "network_interface")
+        dns = _get(record, "dns_enabled") == "true"
+        ranges = select(record, "subnets")
     return Network(
         engine=engine.engine,
         user=engine.user,
@@ -145,7 +149,10 @@ def _read_attachments(record: Record) -> Iterator[Attachment]:
 def _read_ports(record: Record) -> list[PublishedPort]:
     # Podman lists the ports of a stopped container as if they were published.
     stopped = _read_state(record) == "stopped"
-    active = [] if stopped else list(_read_bindings(select(record, "NetworkSettings", "Ports"), active=True))
+    if stopped:
+        active = []
+    else:
+        active = list(_read_bindings(select(record, "NetworkSettings", "Ports"), active=True))
     published = {(port.target_port, port.protocol) for port in active}
     configured = _read_bindings(select(record, "HostConfig", "PortBindings"), active=False)
     return active + [port for port in configured if (port.target_port, port.protocol) not in published]

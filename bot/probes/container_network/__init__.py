@@ -75,7 +75,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ContainerNet
     """Join the kernel's state with the engines'. Raises ParseError."""
     require_evidence(other_facts, "container_engine")
     require_evidence(other_facts, "netns")
-    kernel, engines = _KernelState(), get_engines(other_facts)
+    kernel = _KernelState()
+    engines = get_engines(other_facts)
     for line in filter(None, readings[-1].text.splitlines()):
         kernel.add_line(line)
     running = [container for container in engines.containers if container.state == "running"]
@@ -98,7 +99,10 @@ def _compare_bridge(network: Network, running: Sequence[Container], kernel: _Ker
         # Docker omits the gateway if it is the default one.
         gateway = subnet.gateway or str(next(iter(addresses.hosts())))
         assigned = [ip_interface(address).ip for address in kernel.addresses.get(network.bridge, ())]
-        has_address = gateway in map(str, assigned) if subnet.gateway else any(item in addresses for item in assigned)
+        if subnet.gateway:
+            has_address = gateway in map(str, assigned)
+        else:
+            has_address = any(item in addresses for item in assigned)
         yield Bridge(
             engine=network.engine,
             network=network.name,

@@ -66,7 +66,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
     working = {
         (str(parse_socket_address(row[1])), int(row[2], 16)) for row in map(_WORKING_LINE.fullmatch, lines) if row
     }
-    labels, known_namespaces = label_namespaces(other_facts), get_namespaces(other_facts)
+    labels = label_namespaces(other_facts)
+    known_namespaces = get_namespaces(other_facts)
     scopes = {
         key: NamespaceScope(key, namespace.label, 0 if namespace.host else namespace.pid)
         for key, namespace in known_namespaces.items()
@@ -141,7 +142,10 @@ def _evaluate_sockets(
         is_persistent = group.kind == "stalled" or earlier is not None or group.seconds > 1
         confirmed = (has_enough and is_persistent) or max(group.seconds, earlier or 0) >= LONG_WAIT_SECONDS
         confirmed = confirmed and not is_mail_delivery(process, group.peer, group.port)
-    endpoints = (group.peer, group.local, group.port) if group.inbound else (group.local, group.peer, group.port)
+    if group.inbound:
+        endpoints = (group.peer, group.local, group.port)
+    else:
+        endpoints = (group.local, group.peer, group.port)
     return scope.build_flow(
         group.kind,
         "inbound" if group.inbound else "outbound",
@@ -171,14 +175,16 @@ def _evaluate_packets(
         observed.kind == "closed"
     ):  # a sender of logs or metrics often outlives its receiver, so this is only a suspicion
         endpoints = observed.peer, observed.local, observed.port
-        return (
-            scope.build_flow("refused", "inbound", endpoints, observed.packets, protocol="udp") if has_enough else None
-        )
+        if has_enough:
+            return scope.build_flow("refused", "inbound", endpoints, observed.packets, protocol="udp")
+        return None
     if observed.kind in ("refused", "rejected", "reset"):
         endpoints = observed.local, observed.peer, observed.port
         extra = {"protocol": observed.protocol, "rejected_by": observed.sender, "confirmed": has_enough}
         flow = scope.build_flow(observed.kind, "outbound", endpoints, observed.packets, **extra)
-        return flow if observed.kind == "reset" else mark_total_failure(flow, rows, other_facts)
+        if observed.kind == "reset":
+            return flow
+        return mark_total_failure(flow, rows, other_facts)
     endpoints = observed.peer, observed.local, observed.port
     bound = {address for address, port in rows.listeners if port == observed.port}
     has_listener = not bound.isdisjoint({observed.local, "*", "::" if ":" in observed.local else "0.0.0.0"})  # noqa: S104
@@ -218,7 +224,10 @@ def _evaluate_unreplied(
         return None
     if entries.protocol == "tcp":
         tables = get_known_facts(other_facts, "kernel_tables")
-        table = tables.conntrack.get(scope.netns) if isinstance(tables, KernelTablesFacts) else None
+        if isinstance(tables, KernelTablesFacts):
+            table = tables.conntrack.get(scope.netns)
+        else:
+            table = None
         # A local client's own sockets are better evidence. If replies bypass this host, as with direct server return,
         # conntrack counts the rest of each working connection as invalid.
         if entries.pid or (table and table.delta.get("invalid", 0) >= 2 * entries.recent):
@@ -243,7 +252,10 @@ def _deduplicate(flows: Sequence[FailingFlow]) -> list[FailingFlow]:
     for flow in ranked:
         if flow.pid and flow.closed and flow.direction == "inbound" and (flow.to, flow.port) in outbound_targets:
             continue
-        client = flow.source if flow.direction == "inbound" and (flow.netns, flow.to, flow.port) not in outages else ""
+        if flow.direction == "inbound" and (flow.netns, flow.to, flow.port) not in outages:
+            client = flow.source
+        else:
+            client = ""
         unique.setdefault((flow.netns, client, flow.to, flow.port, flow.protocol), flow)
     return list(unique.values())
 
@@ -287,7 +299,8 @@ def _list_closing_servers(scope: NamespaceScope, rows: NamespaceRows) -> Iterato
 def _list_queued(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[QueuedTransfer]:
     """The transfer that had a standing queue in all listings. A burst drains in between."""
     if len(rows.queued) >= SAMPLE_COUNT and len({queued.peer for queued in rows.queued}) == 1:
-        before, after = rows.queued[0], rows.queued[-1]
+        before = rows.queued[0]
+        after = rows.queued[-1]
         yield QueuedTransfer(
             netns=scope.netns,
             peer=after.peer,
@@ -328,7 +341,8 @@ def _list_transfers(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[Limi
     A slow reader's window is zero or varies, and it moves several of its small windows at once after each read.
     """
     for samples in (samples for samples in rows.transfers.values() if len(samples) >= SAMPLE_COUNT):
-        before, after = samples[0], samples[-1]
+        before = samples[0]
+        after = samples[-1]
         rate = (after.sent - before.sent) / max(0.01, after.uptime - before.uptime)
         steady = len({sample.window for sample in samples}) == 1 or after.limit == "buffer"
         # the rate is an average, while one delayed packet can multiply the round-trip time of a listing

@@ -44,7 +44,8 @@ def _parse_rare_failures(readings: Sequence[Reading], other_facts: JoinedFacts) 
     host = next((namespace for namespace in get_namespaces(other_facts).values() if namespace.host), None)
     if host is None or host.id not in namespaces or namespaces[host.id].skipped:
         raise NoEvidence("the host's packets could not be watched")
-    scope, rows = NamespaceScope(host.id, host.label, 0), namespaces[host.id]
+    scope = NamespaceScope(host.id, host.label, 0)
+    rows = namespaces[host.id]
     outbound = [mark_total_failure(flow, rows, other_facts) for flow in _list_outbound(scope, rows)]
     closed = list(list_closed_ports(scope, rows, other_facts, rare=True))
     ignored = [

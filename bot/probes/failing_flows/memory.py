@@ -17,7 +17,8 @@ from bot.probes.failing_flows.facts import FailingFlow, FailingFlowsFacts
 from bot.probes.failing_flows.follow_up import WATCH_SECONDS, RareFailures
 from bot.probes.failing_flows.outages import format_destination
 
-MAX_REMEMBERED, MAX_OUTAGES = 200, 5
+MAX_REMEMBERED = 200
+MAX_OUTAGES = 5
 RETENTION_SECONDS = 7 * DAY
 OUTAGE_RETENTION_SECONDS = 30 * MINUTE
 """A client may retry less often than it is watched, so one look without an attempt does not end an outage."""
@@ -97,7 +98,10 @@ class TrafficVisit:
             flow for flow in self._evaluate_sample() if not (follow_up and flow.total and _is_working(flow, follow_up))
         ]
         confirmed = [flow for flow in sampled if flow.confirmed and not flow.pid]
-        watched = [flow for flow in follow_up.flows if self._is_outage(flow, follow_up)] if follow_up else []
+        if follow_up:
+            watched = [flow for flow in follow_up.flows if self._is_outage(flow, follow_up)]
+        else:
+            watched = []
         outages = self._list_outages([*watched, *(flow for flow in confirmed if _is_rare(flow))], follow_up)
         # An outage keeps the kind and process that it was first seen with, and so stays the same finding.
         outage_flows = {_flow_key(outage.flow): outage.flow for outage in outages}
@@ -121,7 +125,9 @@ class TrafficVisit:
     def _counter_delta(self, name: str) -> int:
         """A counter's increase since the previous visit, or since boot."""
         total = self.totals.get(name, 0)
-        return total if self.seconds is None else max(0, total - self.memory.totals.get(name, total))
+        if self.seconds is None:
+            return total
+        return max(0, total - self.memory.totals.get(name, total))
 
     def _evaluate_sample(self) -> list[FailingFlow]:
         flows = [_confirm(flow) if self._has_worked(flow) else flow for flow in self.facts.flows]
@@ -150,7 +156,8 @@ class TrafficVisit:
             self.seconds < SHORT_PERIOD or any(map(self._counter_delta, FAILURE_COUNTERS))
         )
         for outage in self.memory.outages:
-            flow, key = outage.flow, _flow_key(outage.flow)
+            flow = outage.flow
+            key = _flow_key(outage.flow)
             if key in outages:
                 updated = flow.model_copy(update={"connections": outages[key].flow.connections})
                 outages[key] = Outage(flow=updated, seen=self.now)
@@ -168,7 +175,8 @@ class TrafficVisit:
             return self.memory.usual
         learned = {}
         for name in FAILURE_COUNTERS:
-            rate, baseline = self._counter_delta(name) / self.seconds, self.memory.usual.get(name, 0.0)
+            rate = self._counter_delta(name) / self.seconds
+            baseline = self.memory.usual.get(name, 0.0)
             decayed = min(SLOW_DECAY * baseline, max(rate, FAST_DECAY * baseline))
             learned[name] = max(rate, decayed) if is_harmless else decayed
         return learned

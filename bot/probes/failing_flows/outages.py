@@ -83,13 +83,17 @@ def list_closed_ports(
     for (address, port), clients in by_port.items():
         virtual = address in _list_virtual_addresses(scope.netns, other_facts)
         internal = [client for client in clients if is_internal(client.peer)]
-        min_attempts = MIN_UNCERTAIN_ATTEMPTS if scope.pid else 1 if rare else MIN_ATTEMPTS
+        if scope.pid:
+            min_attempts = MIN_UNCERTAIN_ATTEMPTS
+        elif rare:
+            min_attempts = 1
+        else:
+            min_attempts = MIN_ATTEMPTS
         # Scanners also return to one port within the longer time that is given to rare attempts.
-        enough = (
-            _count_packets(clients) >= MIN_ATTEMPTS
-            if virtual
-            else not rare and _count_packets(clients) >= MIN_UNCERTAIN_ATTEMPTS
-        )
+        if virtual:
+            enough = _count_packets(clients) >= MIN_ATTEMPTS
+        else:
+            enough = not rare and _count_packets(clients) >= MIN_UNCERTAIN_ATTEMPTS
         confirmed = _count_packets(internal) >= min_attempts or (
             enough and _count_packets(clients) >= MIN_SHARE * _count_packets(attempts)
         )

@@ -148,7 +148,8 @@ class NamespaceRows:
             case ["transfer", limit, inbound, peer, peer_port, local, own_port, sent, window, rtt, scaled, pid] if (
                 limit in _LIMITS
             ):
-                port, numbers = own_port if inbound == "1" else peer_port, map(parse_number, (sent, window))
+                port = own_port if inbound == "1" else peer_port
+                numbers = map(parse_number, (sent, window))
                 endpoint = parse_ip(peer), parse_number(port)
                 row = (self.uptime, limit, *endpoint, *numbers, parse_seconds(rtt), scaled == "1", parse_number(pid))
                 self.transfers[limit, peer, peer_port, local, own_port].append(Transfer._make(row))

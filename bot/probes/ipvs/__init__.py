@@ -254,7 +254,8 @@ def _list_stale_flows(sample: IpvsReading, labels: Mapping[int, str], tables: Ma
     stale_flows = []
     for key, ttl in sample.udp_ttls.items():
         pid, service, address = key
-        server, table = sample.servers.get(key), tables.get(sample.netns_ids[pid])
+        server = sample.servers.get(key)
+        table = tables.get(sample.netns_ids[pid])
         if (pid, service) not in services or (server is not None and server.weight > 0):
             continue
         stale_flows.append(
@@ -346,8 +347,13 @@ def _explain_missing_test(test_results: Sequence[str], samples: Sequence[IpvsRea
     if not all(sample.has_test_client for sample in samples):
         return "no test connection was made: the host needs timeout, and either bash or nc"
     if len(test_results) < len(samples):
-        return f"only {len(test_results)} of {len(samples)} test connections were made (limit: {MAX_TESTED_SERVERS} per sample)"
-    return "the test connection failed on the director itself" if "failed" in test_results else ""
+        return (
+            f"only {len(test_results)} of {len(samples)} test connections were made (limit: "
+            f"{MAX_TESTED_SERVERS} per sample)"
+        )
+    if "failed" in test_results:
+        return "the test connection failed on the director itself"
+    return ""
 
 
 def _build_service(
@@ -374,7 +380,8 @@ def _build_table(pid: int, samples: Sequence[IpvsReading], label: str, seconds: 
     unread = "they were not read"
     for output in (sample.timeouts[pid] for sample in samples if pid in sample.timeouts):
         try:
-            (tcp, tcpfin, udp), unread = _ipvs.parse_timeouts(output), ""
+            (tcp, tcpfin, udp) = _ipvs.parse_timeouts(output)
+            unread = ""
         except ParseError as error:
             unread = sanitize_text(str(error))
     totals = [sample.totals[pid] for sample in samples if pid in sample.totals]

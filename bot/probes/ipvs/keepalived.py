@@ -59,7 +59,9 @@ class LvsConfig:
         """Return the entry behind a row of the kernel's table, if there is one."""
         entries = self.servers.get((service, row.endpoint.address), {})
         # Without NAT, keepalived replaces the configured port with that of the service.
-        return entries.get(row.endpoint.port) if row.forward == "Masq" else next(iter(entries.values()), None)
+        if row.forward == "Masq":
+            return entries.get(row.endpoint.port)
+        return next(iter(entries.values()), None)
 
 
 def parse_config(pid: int, files: Mapping[str, Sequence[tuple[int, str]]], budget: Budget) -> LvsConfig:
@@ -86,7 +88,8 @@ def parse_config(pid: int, files: Mapping[str, Sequence[tuple[int, str]]], budge
 
 def _build_tree(statements: Iterable[Statement]) -> tuple[_Block, bool]:
     """Return the nested blocks, and whether all braces match and nothing is unresolved."""
-    stack, complete = [_Block(Statement([""], "", 0))], True
+    stack = [_Block(Statement([""], "", 0))]
+    complete = True
     for statement in statements:
         words = statement.words
         if words == ["}"] and len(stack) > 1:
@@ -105,7 +108,10 @@ def _list_servers(block: _Block, groups: Mapping[str, _Block]) -> Iterator[tuple
     """Return service, address and entry for each server of a `virtual_server`. Raises KeyError or ValueError."""
     protocol = next((line.argument(1).lower() for line in block.find("protocol")), "udp")
     grouped = block.argument(1) == "group"
-    members = groups[block.argument(2)].body if grouped else [_Block(block.head._replace(words=block.head.words[1:]))]
+    if grouped:
+        members = groups[block.argument(2)].body
+    else:
+        members = [_Block(block.head._replace(words=block.head.words[1:]))]
     inherited = _inhibits(block, default=False)
     for server in block.find("real_server", "sorry_server"):
         address = str(ipaddress.ip_address(server.argument(1)))

@@ -65,7 +65,8 @@ def parse_reading(text: str) -> IpvsReading:
 
 
 def _parse_detail(reading: IpvsReading, words: list[str], netns_ids: Mapping[int, str]) -> None:
-    kind, rest = words[0], words[2:]
+    kind = words[0]
+    rest = words[2:]
     if words == ["dialler", "none"]:
         reading.has_test_client = False
         return
@@ -99,7 +100,8 @@ _KINDS = ("file", "line", "conn", "lasts", "cut", "total", "owner", "timeout", "
 def _add_detail(reading: IpvsReading, kind: str, pid: int, rest: list[str]) -> None:
     match kind:
         case "file":
-            files, path = reading.configs.setdefault(pid, {}).setdefault(parse_number(rest[0]), {}), " ".join(rest[1:])
+            files = reading.configs.setdefault(pid, {}).setdefault(parse_number(rest[0]), {})
+            path = " ".join(rest[1:])
             files.pop(path, None)  # a file that is included twice must be the last key again
             files[path] = []
         case "line":

@@ -90,7 +90,10 @@ def parse_virtual_service(line: str) -> VirtualServiceRow:
     mark = 0
     if endpoint is None:
         # /proc prints eight hexadecimal digits, ipvsadm a plain number
-        mark = int(words[1], 16) if re.fullmatch(r"[0-9A-F]{8}", words[1]) else parse_number(words[1])
+        if re.fullmatch(r"[0-9A-F]{8}", words[1]):
+            mark = int(words[1], 16)
+        else:
+            mark = parse_number(words[1])
     return VirtualServiceRow(PROTOCOLS.get(words[0], "any"), endpoint, mark, words[2], " ".join(words[3:])[:80])
 
 

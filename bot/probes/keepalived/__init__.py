@@ -149,7 +149,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedFa
     first_text, not_read = split_not_read(readings[0].text)
     if not_read:
         raise NoEvidence(not_read[0])
-    first, last = parse_reading(first_text), parse_reading(readings[-1].text)
+    first = parse_reading(first_text)
+    last = parse_reading(readings[-1].text)
     if first.has_other_vrrp_socket:  # keepalived.conf can rename the processes
         raise NoEvidence("a process has a VRRP socket, but none is named keepalived")
     parents = {pid: parse_number(fields[1]) for pid, (_, fields) in first.stats.items()}
@@ -159,7 +160,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedFa
     if unread and not daemons:
         raise NoEvidence(next(iter(unread.values())))
     instances: dict[int, list[VrrpInstance]] = {}
-    remaining, budget = MAX_INSTANCES, Budget()
+    remaining = MAX_INSTANCES
+    budget = Budget()
     for pid in _sort_by_trust(daemons, first) or [0]:
         router_pid = _find_vrrp_process(pid, first, parents) if pid else 0
         try:
@@ -232,9 +234,16 @@ def _build_instance(
     addresses = sorted(router.addresses, key=lambda address: address.startswith("fe80:"))
     stat = last.stats.get(pid, ("", []))[1]
     is_same_process = first.stats.get(pid, ("", []))[1][19:20] == stat[19:20]
-    runs = _compute_increase(first.time_slices, last.time_slices, pid) if is_same_process else None
-    wait = _compute_increase(first.run_delays, last.run_delays, pid) if is_same_process else None
-    before, after = first.multicast.get(pid, {}), last.multicast.get(pid, {})
+    if is_same_process:
+        runs = _compute_increase(first.time_slices, last.time_slices, pid)
+    else:
+        runs = None
+    if is_same_process:
+        wait = _compute_increase(first.run_delays, last.run_delays, pid)
+    else:
+        wait = None
+    before = first.multicast.get(pid, {})
+    after = last.multicast.get(pid, {})
     return VrrpInstance(
         name=sanitize_text(router.name, 64),
         netns=netns,
@@ -306,7 +315,9 @@ def _compute_steal(before: Sequence[int], after: Sequence[int]) -> float:
     if len(before) <= _STEAL_INDEX or len(after) <= _STEAL_INDEX:
         return 0.0
     total = sum(after[: _STEAL_INDEX + 1]) - sum(before[: _STEAL_INDEX + 1])
-    return round(max(0, after[_STEAL_INDEX] - before[_STEAL_INDEX]) / total, 3) if total > 0 else 0.0
+    if total > 0:
+        return round(max(0, after[_STEAL_INDEX] - before[_STEAL_INDEX]) / total, 3)
+    return 0.0
 
 
 def _find_own_networks(local_addresses: NamespaceAddresses, router: VirtualRouter) -> list[str]:

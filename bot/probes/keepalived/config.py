@@ -85,7 +85,8 @@ def parse_routers(files: Mapping[str, str], main: str, budget: Budget | None = N
 
 
 def _apply_setting(router: VirtualRouter, block: str, words: Sequence[str]) -> None:
-    key, rest = words[0], words[1:]
+    key = words[0]
+    rest = words[1:]
     if block in _VIPS:
         _extend_list(router, router.addresses, _parse_address(key))
     elif block == "unicast_peer":

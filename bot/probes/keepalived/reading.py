@@ -80,7 +80,8 @@ _SECTION_HEADER = re.compile(r"-- (process|net|host|links|addresses|file)(?: (\d
 
 def parse_reading(text: str) -> KeepalivedReading:
     reading = KeepalivedReading()
-    section, arguments = "", ("", "")
+    section = ""
+    arguments = ("", "")
     lines: list[str] = []
     for line in [*text.splitlines(), "-- host"]:
         if not line.startswith("-- "):
@@ -90,7 +91,9 @@ def parse_reading(text: str) -> KeepalivedReading:
         head = _SECTION_HEADER.fullmatch(line)
         if head is None:
             raise ParseError(f"expected a section header, got {line[:60]!r}")
-        section, arguments, lines = head[1], (head[2] or "", head[3] or ""), []
+        section = head[1]
+        arguments = (head[2] or "", head[3] or "")
+        lines = []
     if not section or not reading.cpu:
         raise ParseError(f"expected processes and the host's CPU times, got {text[:60]!r}")
     for inode, drops in reading.drops_by_inode.items():
@@ -197,7 +200,9 @@ def _parse_links(reading: KeepalivedReading, lines: Sequence[str]) -> None:
 def _find_network(address: str) -> str:
     """Return the network of an address. A link-local or single-address one proves no shared link, so it is ""."""
     network = ipaddress.ip_interface(address).network
-    return "" if network.is_link_local or network.prefixlen == network.max_prefixlen else str(network)
+    if network.is_link_local or network.prefixlen == network.max_prefixlen:
+        return ""
+    return str(network)
 
 
 POLICIES = ("other", "fifo", "rr", "batch", "", "idle", "deadline", "ext")

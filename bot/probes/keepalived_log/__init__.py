@@ -120,8 +120,12 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedLo
         raise ParseError(f"expected the host's time, got {head[:60]!r}")
     require_evidence(other_facts, "keepalived")
     facts = get_known_facts(other_facts, "keepalived")
-    instances = [i for i in facts.instances if i.pid] if isinstance(facts, KeepalivedFacts) else []
-    now, offset = float(clock[1]), (int(clock[3]) * 3600 + int(clock[4]) * 60) * (1 if clock[2] == "+" else -1)
+    if isinstance(facts, KeepalivedFacts):
+        instances = [i for i in facts.instances if i.pid]
+    else:
+        instances = []
+    now = float(clock[1])
+    offset = (int(clock[3]) * 3600 + int(clock[4]) * 60) * (1 if clock[2] == "+" else -1)
     rest, _, others = rest.partition("\n-- others\n")
     logs = _split_logs(rest.splitlines())
     if instances:  # any user can name a process keepalived, and its log says nothing about the routers

@@ -64,7 +64,8 @@ class _Namespace:
 
 def parse_services(lines: Iterable[str], other_facts: JoinedFacts) -> tuple[list[LocalEndpoint], list[EmptyService]]:
     """Return the local endpoints, and the Services without endpoints that are in use. Raises ValueError, ParseError."""
-    labels, namespaces = label_namespaces(other_facts), list[_Namespace]()
+    labels = label_namespaces(other_facts)
+    namespaces = list[_Namespace]()
     claims: defaultdict[Address, dict[str, _Namespace]] = defaultdict(dict)
     peers: defaultdict[tuple[str, bool], set[str]] = defaultdict(set)
     routes: list[tuple[EmptyService, tuple[Address, int] | None]] = []

@@ -120,7 +120,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ListenFacts:
     drops = {listener.inode: listener.drops for listener in before if listener.inode}
     initially_busy = _find_busy_ports(before)
     seconds = readings[-1].uptime - readings[0].uptime
-    namespaces, owners = get_namespaces(other_facts), _list_owners(other_facts)
+    namespaces = get_namespaces(other_facts)
+    owners = _list_owners(other_facts)
     proxy = other_facts.get("kube_proxy")
     endpoints = proxy.endpoints if isinstance(proxy, KubeProxyFacts) else []
     listeners = []

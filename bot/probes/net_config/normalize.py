@@ -84,7 +84,12 @@ def _list_routes(lines: Sequence[str], family: str) -> Iterator[tuple[str, str]]
         if key.get("table") == "local" or destination in ("fe80::/64", "ff00::/8"):
             continue
         value = _ROUTE_NOISE.sub("", _ROUTE_KEY.sub("", f" {rest}"))
-        network = destination if destination != "default" else "0.0.0.0/0" if family == "ipv4" else "::/0"
+        if destination != "default":
+            network = destination
+        elif family == "ipv4":
+            network = "0.0.0.0/0"
+        else:
+            network = "::/0"
         yield (
             format_route_key(network, key.get("table", "main"), key.get("metric", "0")),
             value if kind == "unicast" else kind + (value if kind == "local" else value.replace(" dev lo", "")),
@@ -98,7 +103,8 @@ def list_firewall_rules(lines: Sequence[str]) -> Iterator[tuple[str, str]]:
         line = raw_line if raw_line.startswith("-A ") else strip_comment(raw_line)
         match _COUNTERS.sub("", line).split():
             case ["table", *names, "{"]:
-                table, chain = " ".join(names), ""
+                table = " ".join(names)
+                chain = ""
             case [name] if name.startswith("*"):
                 table = name[1:]
             case [kind, name, "{"] if not line.startswith("\t\t"):

@@ -91,18 +91,23 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketFdsFac
     lines = details.strip("\n").splitlines()
     stats, cgroups = parse_process_files(lines)
     limits = {pid: parse_open_file_limit(text) for pid, file, text in parse_process_lines(lines) if file == "limits"}
-    netns_facts, units = get_known_facts(other_facts, "netns"), get_known_facts(other_facts, "units")
+    netns_facts = get_known_facts(other_facts, "netns")
+    units = get_known_facts(other_facts, "units")
     pod_containers = netns_facts.pod_containers if isinstance(netns_facts, NetnsFacts) else {}
     engines = netns_facts.container_engines if isinstance(netns_facts, NetnsFacts) else {}
     services = units.of_pid if isinstance(units, UnitsFacts) else {}
-    main_pids = {unit.main_pid for unit in units.units.values()} if isinstance(units, UnitsFacts) else set()
+    if isinstance(units, UnitsFacts):
+        main_pids = {unit.main_pid for unit in units.units.values()}
+    else:
+        main_pids = set()
     processes = []
     unseen = _explain_denied(summary.denied, stats)
     for pid, states in states_by_pid.items():
         if pid not in stats:
             continue  # it exited while it was being read
         command, started = stats[pid]
-        unlisted, port = states.pop("detached", 0), states.pop("close_wait_port", 0)
+        unlisted = states.pop("detached", 0)
+        port = states.pop("close_wait_port", 0)
         sockets = sum(states.values()) + unlisted
         netns = netns_by_pid.get(pid, "")
         detached, at_most = summary.estimate_disconnected(unlisted, netns) if unlisted else (0, 0)
@@ -158,12 +163,16 @@ class _Summary:
 
     def estimate_disconnected(self, unlisted: int, netns: str) -> tuple[int, int]:
         """Return a lower and an upper bound for the disconnected TCP sockets among a process's unlisted ones."""
-        unlisted_tcp, total_detached = self.counts.get("spare"), self.counts.get("detached", unlisted)
+        unlisted_tcp = self.counts.get("spare")
+        total_detached = self.counts.get("detached", unlisted)
         if unlisted_tcp is None:
             return unlisted, unlisted
         ended, broken = self.ended.get(netns, (unlisted, unlisted))
         # The disconnected TCP sockets that the kernel counts may belong to the other processes.
-        share = unlisted if total_detached <= unlisted_tcp else max(0, unlisted_tcp - max(0, total_detached - unlisted))
+        if total_detached <= unlisted_tcp:
+            share = unlisted
+        else:
+            share = max(0, unlisted_tcp - max(0, total_detached - unlisted))
         return min(unlisted, broken, share), min(unlisted, ended, unlisted_tcp)
 
 

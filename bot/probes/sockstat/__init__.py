@@ -92,7 +92,8 @@ class SockstatFacts(PartialFacts):
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SockstatFacts:
     """Parse the counts of every namespace. Raises ParseError when a required number is missing."""
     require_evidence(other_facts, "netns")
-    first, last = readings[0], readings[-1]
+    first = readings[0]
+    last = readings[-1]
     seconds = elapsed_seconds(readings)
     before, host_values = _parse_counts(first.text.partition("\n\n")[2], first.text)
     text, idle = split_idle(last.text)
@@ -175,7 +176,8 @@ def _parse_kernel_release(host_values: Mapping[str, str]) -> tuple[int, int]:
 
 
 def _build_sockstat(groups: CountsByProtocol, before: CountsByProtocol | None, *, per_namespace: bool) -> Sockstat:
-    tcp, sockets = groups["TCP"], groups["sockets"]
+    tcp = groups["TCP"]
+    sockets = groups["sockets"]
     listed = sockets.get("listed")
     used, used_before = (
         _get_used_sockets(sample, per_namespace=per_namespace) for sample in (groups, before or groups)

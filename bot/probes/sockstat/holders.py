@@ -57,7 +57,10 @@ def _build_holder(
     command, started = stats.get(pid, ("", 0))
     units = get_known_facts(other_facts, "units")
     services = units.of_pid if isinstance(units, UnitsFacts) else {}
-    unit = "" if membership.container or membership.pod else services.get(str(pid), "") or membership.unit
+    if membership.container or membership.pod:
+        unit = ""
+    else:
+        unit = services.get(str(pid), "") or membership.unit
     return MemoryHolder(
         pid=pid if pid in stats else 0,
         process=sanitize_text(command, 64) if pid >= 0 else HIDDEN_PROCESS,

@@ -17,11 +17,13 @@ _SYSCTL_DIR = "/proc/sys/net/ipv4/"
 GATHER = Gather(
     (),
     first_sample_files=(
-        "/proc/meminfo", f"{_SYSCTL_DIR}tcp_rmem", f"{_SYSCTL_DIR}tcp_mem", f"{_SYSCTL_DIR}udp_mem", f"{_SYSCTL_DIR}tcp_max_orphans",
+        "/proc/meminfo", f"{_SYSCTL_DIR}tcp_rmem", f"{_SYSCTL_DIR}tcp_mem",
+        f"{_SYSCTL_DIR}udp_mem", f"{_SYSCTL_DIR}tcp_max_orphans",
         "/proc/sys/kernel/osrelease", "/proc/self/statm", "/proc/self/status",
     ),
     skip_pattern="^([^M]|M[^e])[A-Za-z_()0-9]*: +[0-9]+( kB)?$",
-    awk=read_script(__name__, "gather.awk", SOCKSTAT_NEAR_PERCENT=NEAR_LIMIT_PERCENT, SOCKSTAT_MIN_UNLISTED=MIN_UNLISTED_SOCKETS),
+    awk=read_script(__name__, "gather.awk", SOCKSTAT_NEAR_PERCENT=NEAR_LIMIT_PERCENT,
+        SOCKSTAT_MIN_UNLISTED=MIN_UNLISTED_SOCKETS),
 )  # fmt: skip
 
 SCRIPT = (

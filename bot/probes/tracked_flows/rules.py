@@ -77,8 +77,10 @@ class Ruleset:
 
     def mentions(self, address: Address, port: int) -> bool:
         """Whether any rule mentions the address, alone or in a range, and not with a different port."""
-        text, other_port = re.escape(str(address)), rf":(?!{port}\b)\d"
-        ipv4, ipv6 = rf"(?<![\d.]){text}(?!\.?\d|{other_port})", rf"(?<![\da-f:]){text}(?![\da-f:]|\]{other_port})"
+        text = re.escape(str(address))
+        other_port = rf":(?!{port}\b)\d"
+        ipv4 = rf"(?<![\d.]){text}(?!\.?\d|{other_port})"
+        ipv6 = rf"(?<![\da-f:]){text}(?![\da-f:]|\]{other_port})"
         return (
             self.has_implicit_target
             or re.search(ipv6 if ":" in text else ipv4, self.text) is not None
@@ -100,7 +102,8 @@ class Ruleset:
 def _parse_rule(line: str) -> TranslationRule | None:
     targets = tuple((parsed[1], parsed[2] or "") for parsed in _TARGET.finditer(line))
     if parsed := _IPTABLES.match(line):
-        match, ports = parsed[1], _DESTINATION_PORTS.search(parsed[1])
+        match = parsed[1]
+        ports = _DESTINATION_PORTS.search(parsed[1])
         if parsed[2] in _NON_DNAT_TARGETS or not _UDP.search(match) or ports is None:
             return None
         networks = _parse_networks(_DESTINATION.findall(match))

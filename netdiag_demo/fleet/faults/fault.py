@@ -31,8 +31,8 @@ class SupervisorCommand:
 class InjectedFault:
     """A fault in one part of the fleet.
 
-    `host` is where it is visible, and `symptoms` describes the symptoms there. A `harmless` one only looks like a fault;
-    netdiag must not report it.
+    `host` is where it is visible, and `symptoms` describes the symptoms there. A `harmless` one only looks like a
+    fault; netdiag must not report it.
     """
 
     name: str

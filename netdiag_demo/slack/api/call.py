@@ -91,7 +91,10 @@ def check_scopes(state: WorkspaceState, method: ApiMethod, call: ApiCall) -> Non
     if not method.scopes:
         return
     conversation = state.workspace.channels.get(call.text("channel"))
-    families = [SCOPE_FAMILIES[conversation.kind]] if conversation is not None else list(SCOPE_FAMILIES.values())
+    if conversation is not None:
+        families = [SCOPE_FAMILIES[conversation.kind]]
+    else:
+        families = list(SCOPE_FAMILIES.values())
     needed = [scope.format(family) for scope in method.scopes for family in families]
     if state.manifest.scopes.isdisjoint(needed):
         raise ApiError(

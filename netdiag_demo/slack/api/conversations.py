@@ -80,12 +80,14 @@ def join_channel(state: WorkspaceState, call: ApiCall) -> Json:
 
 
 def _filter_by_time(messages: Sequence[StoredMessage], call: ApiCall) -> list[StoredMessage]:
-    oldest, latest = call.text("oldest", "0"), call.text("latest") or "9999999999.999999"
+    oldest = call.text("oldest", "0")
+    latest = call.text("latest") or "9999999999.999999"
     for name, value in (("oldest", oldest), ("latest", latest)):
         if not value.replace(".", "", 1).isdigit():
             raise ApiError(f"invalid_ts_{name}")
     inclusive = call.flag("inclusive")
-    low, high = float(oldest), float(latest)
+    low = float(oldest)
+    high = float(latest)
     return [
         message
         for message in messages

@@ -74,7 +74,8 @@ def push_modal(state: WorkspaceState, call: ApiCall) -> Json:
 
 def update_view(state: WorkspaceState, call: ApiCall) -> Json:
     """Replace the body of an open modal or a Home tab, selected by view_id or external_id."""
-    view_id, external = call.text("view_id"), call.text("external_id")
+    view_id = call.text("view_id")
+    external = call.text("external_id")
     open_ = (view for stack in state.workspace.modals.values() for view in stack)
     everything = (*open_, *state.workspace.homes.values())
     old = next(
@@ -110,7 +111,10 @@ def publish_home(state: WorkspaceState, call: ApiCall) -> Json:
     old = state.workspace.homes.get(user)
     if (expected_hash := call.text("hash")) and old is not None and expected_hash != old.hash:
         raise ApiError("hash_conflict")
-    view = replace_body(state, old, body) if old is not None else create_view(state, user, body)
+    if old is not None:
+        view = replace_body(state, old, body)
+    else:
+        view = create_view(state, user, body)
     state.publish(view)
     return _format_reply(state, view)
 

@@ -176,8 +176,11 @@ def make_curve(title: str, *values: float, limit: float | None = None, place: st
 
 
 def test_curves_are_ranked_by_relevance_and_all_zero_curves_are_omitted() -> None:
-    near, far = make_curve("a", 90, limit=100, place="1"), make_curve("a", 10, limit=100, place="2")
-    moving, flat, zero = make_curve("b", 1, 9), make_curve("c", 5, 5), make_curve("d", 0, 0)
+    near = make_curve("a", 90, limit=100, place="1")
+    far = make_curve("a", 10, limit=100, place="2")
+    moving = make_curve("b", 1, 9)
+    flat = make_curve("c", 5, 5)
+    zero = make_curve("d", 0, 0)
     shown = layout.choose_curves([zero, flat, far, moving, near, make_curve("e")])
     assert [(curve.title, curve.scope) for curve in shown] == [("a", "1"), ("b", ""), ("c", ""), ("a", "2")]
     assert layout.choose_curves([zero]) == [zero]

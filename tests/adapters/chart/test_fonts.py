@@ -21,7 +21,8 @@ def build_font(file: Path, family: str, characters: str) -> None:
     for step, point in enumerate(((0, 0), (0, 800), (800, 800), (800, 0))):
         (pen.lineTo if step else pen.moveTo)(point)
     pen.closePath()
-    square, names = pen.glyph(), [f"u{ord(char):04X}" for char in characters]
+    square = pen.glyph()
+    names = [f"u{ord(char):04X}" for char in characters]
     font = FontBuilder(1000, isTTF=True)
     font.setupGlyphOrder([".notdef", *names])
     font.setupCharacterMap(dict(zip(map(ord, characters), names, strict=True)))

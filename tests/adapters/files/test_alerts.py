@@ -111,7 +111,8 @@ def test_all_errors_are_reported_together_in_line_order() -> None:
 
 def test_routes_stay_active_while_the_file_is_being_replaced(tmp_path: Path) -> None:
     """Alertmanager would not send again what is refused for want of a file."""
-    file, routes = tmp_path / "alerts.yaml", FileAlerts(tmp_path)
+    file = tmp_path / "alerts.yaml"
+    routes = FileAlerts(tmp_path)
     file.write_text(SOUND)
     routes.start()
     file.unlink()
@@ -121,7 +122,8 @@ def test_routes_stay_active_while_the_file_is_being_replaced(tmp_path: Path) -> 
 
 
 def test_the_file_is_read_again_when_it_changed(tmp_path: Path) -> None:
-    file, routes = tmp_path / "alerts.yaml", FileAlerts(tmp_path)
+    file = tmp_path / "alerts.yaml"
+    routes = FileAlerts(tmp_path)
     assert (routes.exists, routes.routing()) == (False, AlertRouting())
     file.write_text(SOUND)
     assert (routes.exists, len(routes.routing().routes)) == (True, 3)

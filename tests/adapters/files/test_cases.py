@@ -186,7 +186,8 @@ def test_all_cases_in_a_directory_are_run(tmp_path: Path) -> None:
 
 
 def test_empty_overlay_directory_still_runs_the_packaged_cases(tmp_path: Path) -> None:
-    below, own = tmp_path / "below", tmp_path / "own"
+    below = tmp_path / "below"
+    own = tmp_path / "own"
     own.mkdir()
     (below / "cases" / "test").mkdir(parents=True)
     (below / "test.yaml").write_text(HEAD + "  - {id: x, when: 'true', severity: info, say: x}\n")

@@ -107,7 +107,8 @@ def test_expectations_in_ansible_variables_follow_ansible_precedence(tmp_path: P
 
 
 def test_native_inventory_can_set_expectations_for_an_ansible_group(tmp_path: Path) -> None:
-    own, theirs = tmp_path / "hosts.yaml", tmp_path / "fleet.yml"
+    own = tmp_path / "hosts.yaml"
+    theirs = tmp_path / "fleet.yml"
     own.write_text("groups: {web: {expect: {workers: 9}}}\nlabels: {tier=db: {expect: {workers: 3}}}\n")
     theirs.write_text("all: {children: {web: {hosts: {web-1: }}, db: {hosts: {db-1: {netdiag_labels: {tier: db}}}}}}\n")
     inventory = load_inventory(Path(f"{own},{theirs}"))

@@ -165,7 +165,8 @@ def test_multi_file_write_is_atomic(tmp_path: Path) -> None:
 
 
 def test_write_preserves_file_mode_and_symlinks(tmp_path: Path) -> None:
-    file, link = tmp_path / "policy.yaml", tmp_path / "link.yaml"
+    file = tmp_path / "policy.yaml"
+    link = tmp_path / "link.yaml"
     file.write_text("1")
     file.chmod(0o640)
     link.symlink_to(file.name)

@@ -14,7 +14,8 @@ from tests import snapshots
 
 FILE = Path(__file__).with_name("mistakes.yaml")
 MISTAKES: Mapping[str, Any] = yaml.safe_load(FILE.read_text("utf-8"))
-PROBES, ACTIONS = probes.catalog(), actions.catalog()
+PROBES = probes.catalog()
+ACTIONS = actions.catalog()
 
 
 def lint(directory: Path, text: str) -> Sequence[str]:

@@ -106,7 +106,8 @@ def test_a_playbook_may_be_larger_than_other_configuration_files(tmp_path: Path)
 
 
 def test_startup_skips_an_invalid_playbook_and_uses_the_lower_layer(tmp_path: Path) -> None:
-    below, above = tmp_path / "below", tmp_path / "above"
+    below = tmp_path / "below"
+    above = tmp_path / "above"
     for directory in (below, above):
         directory.mkdir()
         write(directory, "one")

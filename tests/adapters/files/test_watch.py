@@ -19,7 +19,8 @@ from bot.core.playbook.playbook import Playbook
 from bot.engine.pinned import pin_inventory
 from tests import phrases
 
-ONE, TWO = "hosts: {node-1: {}}\n", "hosts: {node-1: {}, node-2: {}}\n"
+ONE = "hosts: {node-1: {}}\n"
+TWO = "hosts: {node-1: {}, node-2: {}}\n"
 SWEEPS = "sweeps: {fleet: {every: 1h, target: TARGET}}\n"
 
 

@@ -42,7 +42,8 @@ async def post(base: str, name: str, asked: Any = None, token: str = TOKEN) -> t
     headers = {"Authorization": f"Bearer {token}"} if token else {}
     if isinstance(asked, bytes):
         asked = io.BytesIO(asked)  # aiohttp warns about a large body that is not a stream
-    url, body = f"{base}/api/v1/{name}", {} if asked is None else {"data": asked}
+    url = f"{base}/api/v1/{name}"
+    body = {} if asked is None else {"data": asked}
     async with aiohttp.ClientSession(headers=headers) as session, session.post(url, **body) as reply:
         return reply.status, await reply.json()
 

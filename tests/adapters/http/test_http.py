@@ -73,7 +73,9 @@ def serve(tmp_path: Path) -> Serve:
     async def serving(
         *, token: str | None = TOKEN, metrics_token: str | None = None, there: bool = True
     ) -> AsyncIterator[RunningServer]:
-        clock, table, metrics = FakeClock(), FakeAlertRoutes(), Metrics()
+        clock = FakeClock()
+        table = FakeAlertRoutes()
+        metrics = Metrics()
         store = await Store.open(tmp_path / "state", clock)
         nobody: Any = None
         intake = AlertWorker(nobody, store, FakeChat(), clock, INVENTORY, table, metrics)  # type: ignore[arg-type]
@@ -97,7 +99,8 @@ def serve(tmp_path: Path) -> Serve:
         }
         try:
             async with serve_http("127.0.0.1:0", routes, metrics) as port:
-                served.base, served.port = f"http://127.0.0.1:{port}", port
+                served.base = f"http://127.0.0.1:{port}"
+                served.port = port
                 yield served
         finally:
             await store.close()
@@ -170,7 +173,8 @@ async def test_alerts_get_403_with_advice_if_token_or_routes_are_not_configured(
 async def test_store_outage_returns_503_with_retry_after(serve: Serve) -> None:
     async with serve() as served:
         store = served.intake.inbox._store
-        whole, store._checkpoints.catch_up = store._checkpoints.catch_up, lambda: "disk full"
+        whole = store._checkpoints.catch_up
+        store._checkpoints.catch_up = lambda: "disk full"
         status, text, headers = await served.call("POST", "/alerts", data=ALERTS.encode(), headers=JSON)
         assert (status, headers["Retry-After"]) == (503, "30")
         assert "disk full" in text

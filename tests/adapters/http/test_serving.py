@@ -63,7 +63,9 @@ def make_settings(tmp_path: Path, slack: LocalSlack, port: int) -> Settings:
 @asynccontextmanager
 async def running(tmp_path: Path, slack: LocalSlack, port: int) -> AsyncIterator[RunningBot]:
     settings = make_settings(tmp_path, slack, port)
-    stop, ready, reload = asyncio.Event(), asyncio.Event(), asyncio.Event()
+    stop = asyncio.Event()
+    ready = asyncio.Event()
+    reload = asyncio.Event()
     async with open_app(settings) as app, asyncio.TaskGroup() as tasks:
         tasks.create_task(run_bot(app, stop=stop, ready=ready, reload=reload))
         async with asyncio.timeout(60):
@@ -95,7 +97,8 @@ async def test_bot_serves_health_readiness_and_metrics(bot: RunningBot) -> None:
 async def test_shutdown_starts_no_new_change_and_finishes_those_in_progress(
     tmp_path: Path, unused_tcp_port: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    notified, finished = asyncio.Event(), asyncio.Event()
+    notified = asyncio.Event()
+    finished = asyncio.Event()
 
     async def drive(_service: ChangeService) -> None:
         try:

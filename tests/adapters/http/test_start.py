@@ -101,7 +101,8 @@ async def test_bot_starts_before_slack_and_the_database_are_available(
     monkeypatch.setattr("bot.adapters.store.store.SHUTDOWN_TIMEOUT_SECONDS", 0.5)
     if reason := missing():
         pytest.skip(reason)
-    sockets, ready = tmp_path / "pg", asyncio.Event()
+    sockets = tmp_path / "pg"
+    ready = asyncio.Event()
     store = f"postgresql+asyncpg://netdiag@/postgres?host={sockets}"
     async with await LocalSlack.start(rates=False) as slack:
         settings = configure(tmp_path, slack, unused_tcp_port, FILES, store=store)
@@ -171,7 +172,8 @@ async def test_bot_starts_with_invalid_files_and_recovers_when_they_are_fixed(
     tmp_path: Path, unused_tcp_port: int
 ) -> None:
     async with await LocalSlack.start(rates=False) as slack:
-        files, ready = {name: text for name, (text, _) in WRONG.items()}, asyncio.Event()
+        files = {name: text for name, (text, _) in WRONG.items()}
+        ready = asyncio.Event()
         settings = configure(tmp_path, slack, unused_tcp_port, files)
         names = {"hosts.yaml": "inventory", "books/mine.yaml": "playbooks"}
         checks = {name: names.get(name, name.removesuffix(".yaml")) for name in WRONG}

@@ -16,7 +16,8 @@ from tests.fakes.fleet import FakeFleet, make_full_queues
 async def test_client_lists_tools_and_gets_typed_results_and_readable_errors() -> None:
     fleet = FakeFleet(hosts=2)
     fleet.observer.hosts["node-2"] = make_full_queues(80, host="node-2")
-    served, clients = service(fleet), set()
+    served = service(fleet)
+    clients = set()
 
     async def ask(client: str, name: str, asked: Mapping[str, Any]) -> Mapping[str, Any]:
         clients.add(client)

@@ -75,7 +75,8 @@ def keys_of(slack: LocalSlack) -> list[tuple[str, StoredMessage]]:
 async def diagnose_and_approve(bot: Bot, person: str, before: int = 0) -> None:
     """A person asks, after `before` earlier runs. Bob approves the first change, and it is applied."""
     assert (await bot.slack.command(person, "#netops", "/netdiag all")).ok
-    requester, number = f"T0LOCAL:{bot.slack.people[person]}", 0
+    requester = f"T0LOCAL:{bot.slack.people[person]}"
+    number = 0
     while not number:
         await asyncio.sleep(0.01)
         runs = [
@@ -94,10 +95,12 @@ async def diagnose_and_approve(bot: Bot, person: str, before: int = 0) -> None:
 
 async def wait_until_idle(bot: Bot, idle_seconds: float) -> None:
     """Wait until nothing waits any more, and the bot has not called Slack for `idle_seconds` seconds."""
-    call_count, since = -1, time.monotonic()
+    call_count = -1
+    since = time.monotonic()
     while time.monotonic() - since < idle_seconds:
         if (now := len(bot.slack.calls)) != call_count or bot.front.waiting or bot.front._api.queue.waiting:
-            call_count, since = now, time.monotonic()
+            call_count = now
+            since = time.monotonic()
         await asyncio.sleep(0.01)
 
 
@@ -108,7 +111,8 @@ async def burst(speed: float = 1) -> DeliveryResult:
 
 
 async def _burst(speed: float) -> DeliveryResult:
-    begin, idle_seconds = time.time(), max(12 / speed, 1.0)
+    begin = time.time()
+    idle_seconds = max(12 / speed, 1.0)
     people = (*PEOPLE, Person("U0ERIN", "erin", "Erin Walsh"))
     async with await LocalSlack.start(
         rates=False, people=people, app_manifest=MANIFEST, now=lambda: begin + (time.time() - begin) * speed
@@ -133,7 +137,8 @@ async def _burst(speed: float) -> DeliveryResult:
         seconds = (time.monotonic() - start - idle_seconds) * speed
         posted = keys_of(slack)
         await bot.end()
-        messages, runs = dict(posted), range(2, 2 + len(REQUESTERS))
+        messages = dict(posted)
+        runs = range(2, 2 + len(REQUESTERS))
         wanted = {
             key.replace("r1", f"r{run}").replace("c1", f"c{run}"): message.text.replace("r1-", f"r{run}-")
             for key, message in baseline.items()

@@ -158,7 +158,8 @@ class FakeOperations:
         parts = SummaryParts(headline=f"{question.source} cannot reach it", detail=f"{router} has no route")
         return PathReport(
             proposals=tuple(map(proposal_of_record, created)),
-            run="w1", started="2030-05-13T09:00:00Z", seconds=6, asker=actor.key, from_=question.source, to=question.target,
+            run="w1", started="2030-05-13T09:00:00Z", seconds=6, asker=actor.key,
+            from_=question.source, to=question.target,
             protocol="tcp", status=PathStatus.BROKEN,
             summary=parts.join(), parts=parts,
             hops=hops, broken_at=router, cause=PathCause(id="path-no-route", summary="No route."),

@@ -100,7 +100,8 @@ async def test_critical_impact_gets_its_own_message_that_is_kept_up_to_date(bot:
 async def test_alert_storm_posts_one_message_per_impact(bot: Bot) -> None:
     alerts = Alerts(bot)
     for number in range(6):
-        receipt, name = await alerts.fire(f"Errors{number}"), f"node-{number % 4}"
+        receipt = await alerts.fire(f"Errors{number}")
+        name = f"node-{number % 4}"
         if number < 4:  # after that, the same host again: its fix waits already
             made = build_change(id=f"c-{name}", host=name, fingerprint="accept-queue-overflow")
             record = ChangeRecord(change=made, digest=made.digest, state=ChangeState.PENDING, run=f"r{number}")
@@ -160,7 +161,8 @@ class CrashingStore:
     """A store, and a process that dies right after its n-th write."""
 
     def __init__(self, store: MemoryStore, left: int) -> None:
-        self.store, self.left = store, left
+        self.store = store
+        self.left = left
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self.store, name)
@@ -173,13 +175,16 @@ class CrashingStore:
 
 
 async def test_impact_is_posted_once_despite_a_crash_after_any_write(bot: Bot) -> None:
-    alerts, api = Alerts(bot, left=100), bot.front._api
-    writes, died = 0, True
+    alerts = Alerts(bot, left=100)
+    api = bot.front._api
+    writes = 0
+    died = True
     while died:
         writes += 1
         impact = f"{'shop' * writes} is slow"  # another one each time: the same would join the message before
         seen = host(status=Status.CRITICAL, findings=(make_finding(harm=impact),))
-        receipt, store = await alerts.fire("Errors"), CrashingStore(bot.store, writes)
+        receipt = await alerts.fire("Errors")
+        store = CrashingStore(bot.store, writes)
         bot.front.notifier = SlackSweepMessages(api, store, ChangeCards(api, store, bot.clock))
         try:
             await alerts.diagnose(receipt, f"r{writes}", seen)

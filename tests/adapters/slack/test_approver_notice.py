@@ -105,7 +105,8 @@ def test_approver_notice_has_the_expected_text_at_each_step(
 
 def test_batched_notice_counts_the_similar_pending_changes() -> None:
     notice = Notice(step=NoticeStep.INITIAL, name="bob", slack="U0BOB", at=AT)
-    asked, over = make_context("bob"), make_context("bob", state=ChangeState.APPROVED, votes=(BOBS,))
+    asked = make_context("bob")
+    over = make_context("bob", state=ChangeState.APPROVED, votes=(BOBS,))
     assert "11 similar changes are pending: see the Home tab." in read(
         build_direct_notice(replace(asked, similar=11), notice)
     )

@@ -14,7 +14,8 @@ from tests.fakes.store import EPOCH
 
 async def test_each_checkpoint_is_posted_once() -> None:
     first, second = (ChainHead(EPOCH, seq, "0" * 64) for seq in (1, 2))
-    heads, posts = [None, first, first, StoreUnavailable("down"), second, second], []
+    heads = [None, first, first, StoreUnavailable("down"), second, second]
+    posts = []
 
     async def read_head() -> Any:
         if isinstance(head := heads.pop(0), StoreUnavailable):

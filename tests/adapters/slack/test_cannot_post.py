@@ -62,7 +62,8 @@ async def test_owner_is_notified_once_when_a_channel_rejects_messages(bot: Bot) 
 
 
 async def test_owner_is_notified_of_a_closed_channel_before_any_post_fails(bot: Bot) -> None:
-    silent, direct_messages = bot.front.notifier.unwritable, bot.slack.dm("carol")
+    silent = bot.front.notifier.unwritable
+    direct_messages = bot.slack.dm("carol")
     silent.uses = lambda _channel: [ChannelUse("sweep nightly", "U0CAROL")]
     assert await silent.check(SWEEP.channel) == ("", "")
     bot.slack.change_channel("#netops", archived=True)

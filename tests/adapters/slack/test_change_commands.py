@@ -59,7 +59,8 @@ async def test_a_long_audit_log_is_a_private_csv_file_in_which_no_cell_is_a_form
 
 async def test_diagnoses_past_the_limit_are_refused_while_the_others_still_run(bot: Bot) -> None:
     release = []
-    bot.operations.hosts, bot.operations.changes = (host(),), ()
+    bot.operations.hosts = (host(),)
+    bot.operations.changes = ()
     bot.operations.during_run = lambda: bot.slack.wait_until(lambda: release)
     for _ in range(RUNS_PER_MINUTE):
         await bot.slack.command("dave", "#netops", "/netdiag node-3")

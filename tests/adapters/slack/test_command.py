@@ -407,7 +407,8 @@ CHANGING = ("halt", "resume", "unsilence", "silence", "sweep")
 @given(TYPED)
 def test_arbitrary_text_is_parsed_or_rejected_with_advice(text: str) -> None:
     try:
-        word, error_text = parse_command(text, PLAYBOOKS, TARGETS).word, ""
+        word = parse_command(text, PLAYBOOKS, TARGETS).word
+        error_text = ""
     except RequestError as error:
         word, error_text = CommandWord.FORM, str(error)
     assert (

@@ -108,7 +108,8 @@ def test_simulated_enterprise_payloads_use_only_real_slack_fields(everywhere: bo
     assert click["enterprise"].keys() <= known["enterprise"].keys()
     assert (click["team"] or {}).keys() <= known["team"].keys()
     event = {"authorizations": [{"team_id": "T0LOCAL"}], "event": {"user": "U0BOB", "team": "T0LOCAL"}}
-    mention, known = acme.shape_payload("events_api", event), sample("events/AppMentionPayload")
+    mention = acme.shape_payload("events_api", event)
+    known = sample("events/AppMentionPayload")
     assert mention.keys() <= known.keys()
     assert mention["event"].keys() <= known["event"].keys()
     assert mention["authorizations"][0].keys() <= known["authorizations"][0].keys()

@@ -90,7 +90,8 @@ async def test_a_channel_gets_a_short_burst_and_then_a_message_a_second(queue: C
 
 
 async def test_urgent_call_overtakes_queued_detail_calls() -> None:
-    ticks, went = ManualClock(), list[str]()
+    ticks = ManualClock()
+    went = list[str]()
     queue = CallQueue(lambda: ticks.now, ticks.sleep)
 
     async def call(name: str, urgency: Urgency) -> None:

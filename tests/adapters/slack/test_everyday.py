@@ -83,7 +83,8 @@ async def work(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Worksp
     replay = {"address": "recorded", "transport": "replay"}
     hosts = {name: replay | {"recording": f"recordings/{file}.yaml"} for name, file in HOSTS.items()}
     write_yaml(inventory / "hosts.yaml", {"hosts": hosts})
-    stop, ready = asyncio.Event(), asyncio.Event()
+    stop = asyncio.Event()
+    ready = asyncio.Event()
     async with await LocalSlack.start(rates=False) as slack:
         write_policy(inventory, {name: {"slack": slack.people[name]} for name in ("alice", "bob", "carol")}, "never")
         given = {"slack_bot_token": slack.bot_token, "slack_app_token": slack.app_token, "slack_api_url": slack.api_url}
@@ -104,7 +105,8 @@ async def test_host_name_pasted_in_bold_targets_only_that_host(work: Workspace) 
 
 
 async def test_approve_and_revert_commands_neither_visit_a_host_nor_vote(work: Workspace) -> None:
-    before, link = await work.list_reads(), f"p{work.card.ts.replace('.', '')}"
+    before = await work.list_reads()
+    link = f"p{work.card.ts.replace('.', '')}"
     for text in ("approve", "approve node-3", "revert node-3", "undo", "roll back node-3"):
         answer = await work.ask(text)
         assert link in blocks_json(answer), text
@@ -116,7 +118,8 @@ async def test_approve_and_revert_commands_neither_visit_a_host_nor_vote(work: W
 
 
 async def test_an_unknown_verb_is_not_answered_with_a_diagnosis(work: Workspace) -> None:
-    before, answer = await work.list_reads(), await work.ask("reboot node-3")
+    before = await work.list_reads()
+    answer = await work.ask("reboot node-3")
     assert ('"reboot"' in answer.text, actions(answer)) == (True, ["run.again"])
     assert await work.list_reads() == before
 

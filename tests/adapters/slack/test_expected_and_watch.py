@@ -62,7 +62,8 @@ async def test_finding_is_marked_expected_by_a_form_and_unmarked_by_a_button(bot
 
 
 async def test_a_healthy_result_offers_a_watch(bot: Bot) -> None:
-    bot.operations.hosts, bot.operations.changes = (host(),), ()
+    bot.operations.hosts = (host(),)
+    bot.operations.changes = ()
     await bot.slack.command("bob", "#netops", "/netdiag node-3")
     await bot.slack.wait_until(
         lambda: any("run.again" in actions(message) for message in bot.slack.messages("#netops"))

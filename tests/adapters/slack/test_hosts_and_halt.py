@@ -80,7 +80,8 @@ def test_kill_switch_messages_are_valid_block_kit(stop: HaltStatus) -> None:
         halt.resumed_message(stop.switch, ["x"]),
         halt.ended_halt_message(None, HOSTILE),
     ]
-    messages += [halt.resume_message(stop), halt.agreed_message(stop)] if stop.switch else []
+    if stop.switch:
+        messages += [halt.resume_message(stop), halt.agreed_message(stop)]
     for message in messages:
         assert find_violations(message.body()) == []
         assert "<!channel>" not in message.text

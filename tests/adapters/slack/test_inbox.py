@@ -106,7 +106,8 @@ async def test_jobs_in_the_legacy_format_are_recovered_by_one_bot(store: MemoryS
 async def test_bots_have_separate_inboxes_and_take_over_from_a_killed_peer(
     tmp_path: Path,
 ) -> None:
-    clock, done = FakeClock(), list[str]()
+    clock = FakeClock()
+    done = list[str]()
     stores = [await Store.open(tmp_path, clock) for _ in range(2)]
     inbox, two = (
         make_inbox(store, done, bot=name, clock=clock) for store, name in zip(stores, ("one", "two"), strict=True)
@@ -136,7 +137,8 @@ async def test_bots_have_separate_inboxes_and_take_over_from_a_killed_peer(
 
 async def test_stalled_bot_skips_jobs_that_another_bot_took_over(store: MemoryStore) -> None:
     """It also asks when it has given a sign of life in between, as its first new job does."""
-    clock, done = FakeClock(), list[str]()
+    clock = FakeClock()
+    done = list[str]()
     asleep, other = (make_inbox(store, done, bot=name, clock=clock) for name in ("asleep", "other"))
     await asleep.accept(job("lost"))
     clock.tick(LEASE_SECONDS + 1)
@@ -152,7 +154,8 @@ async def test_stalled_bot_skips_jobs_that_another_bot_took_over(store: MemorySt
 
 async def test_job_reclaimed_from_a_dead_bot_is_not_lost(store: MemoryStore, monkeypatch: pytest.MonkeyPatch) -> None:
     """Both were stuck. This one takes its job back just when it sees that the other one has it."""
-    clock, done = FakeClock(), list[str]()
+    clock = FakeClock()
+    done = list[str]()
     inbox, two = (make_inbox(store, done, bot=name, clock=clock) for name in ("one", "two"))
     await inbox.accept(job())
     clock.tick(LEASE_SECONDS + 1)
@@ -276,7 +279,8 @@ class ManualClock:
 
 
 async def test_progress_is_shown_at_most_once_per_interval_and_the_newest_wins() -> None:
-    ticks, shown = ManualClock(), []
+    ticks = ManualClock()
+    shown = []
 
     async def edit(progress: RunProgress) -> None:
         shown.append((ticks.now, progress.done))
@@ -296,7 +300,8 @@ async def test_progress_is_shown_at_most_once_per_interval_and_the_newest_wins()
 
 
 async def test_no_edit_is_made_without_new_progress() -> None:
-    ticks, shown = ManualClock(), []
+    ticks = ManualClock()
+    shown = []
 
     async def edit(progress: RunProgress) -> None:
         shown.append(progress)
@@ -312,7 +317,9 @@ async def test_no_edit_is_made_without_new_progress() -> None:
 
 
 async def test_end_waits_for_the_current_edit_and_blocks_later_ones() -> None:
-    ticks, gate, shown = ManualClock(), asyncio.Event(), []
+    ticks = ManualClock()
+    gate = asyncio.Event()
+    shown = []
 
     async def edit(progress: RunProgress) -> None:
         await gate.wait()

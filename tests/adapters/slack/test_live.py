@@ -54,7 +54,8 @@ from tests.fakes.store import MemoryStore
 MANIFEST = Path(__file__).parents[3] / "slack-manifest.yaml"
 OPEN = ["change.approve", "change.deny", "change.details", "change.approve-with-reason"]
 """The buttons and the menu of a card that waits for a decision."""
-STOPPABLE, IN_FORCE = ["change.details", "change.deny"], ["change.details", "change.revert"]
+STOPPABLE = ["change.details", "change.deny"]
+IN_FORCE = ["change.details", "change.revert"]
 INVENTORY = Inventory(
     hosts={name: Host(name=name, address=f"{name}.example") for name in ("node-1", "node-3", "node-4")},
     groups={"ingress": ("node-1", "node-3")},
@@ -206,7 +207,8 @@ async def test_command_posts_the_impact_with_a_change_card_in_its_thread(bot: Bo
 
 
 async def test_non_urgent_result_replaces_the_progress_message(bot: Bot) -> None:
-    bot.operations.hosts, bot.operations.changes = (host(),), ()
+    bot.operations.hosts = (host(),)
+    bot.operations.changes = ()
     bot.operations.during_run = lambda: bot.slack.wait_until(lambda: bot.slack.messages("#netops"))
     for _ in range(2):
         await bot.slack.command("alice", "#netops", "/netdiag node-3")
@@ -252,7 +254,9 @@ async def test_run_again_posts_a_new_result_and_supersedes_the_old_one(bot: Bot)
 
 
 async def test_later_of_two_concurrent_results_supersedes_the_earlier(bot: Bot) -> None:
-    bot.operations.changes, impact, again = (), "node-3: nginx is dropping", "node-3: diagnosed again"
+    bot.operations.changes = ()
+    impact = "node-3: nginx is dropping"
+    again = "node-3: diagnosed again"
 
     async def reads(*texts: str) -> None:
         def same() -> bool:
@@ -275,10 +279,8 @@ async def test_repeat_diagnosis_links_to_the_pending_fix_and_tracks_it(bot: Bot)
     bot.operations.changes = ({"fingerprint": "accept-queue-overflow"},)
     _, card = await request_diagnosis(bot)
     waiting = proposal_of_record(bot.store.records["c10aaaa"])
-    bot.operations.hosts, bot.operations.changes = (
-        (make_faulty_host().model_copy(update={"proposals": (waiting,)}),),
-        (),
-    )
+    bot.operations.hosts = (make_faulty_host().model_copy(update={"proposals": (waiting,)}),)
+    bot.operations.changes = ()
     await bot.slack.command("carol", "#netops", "/netdiag all")
     await bot.slack.wait_until(lambda: len(bot.slack.messages("#netops")) == 2)
     await bot.slack.wait_until(lambda: "View request" in blocks_json(bot.slack.messages("#netops")[-1]))
@@ -415,12 +417,10 @@ async def test_late_click_response_does_not_overwrite_a_newer_card_state(
     bot: Bot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await request_diagnosis(bot)
-    cards, bob, shown, go_on = (
-        bot.front.notifier.cards,
-        AccountStatus(Actor("slack", "T0LOCAL:U0BOB")),
-        [],
-        asyncio.Event(),
-    )
+    cards = bot.front.notifier.cards
+    bob = AccountStatus(Actor("slack", "T0LOCAL:U0BOB"))
+    shown = []
+    go_on = asyncio.Event()
 
     async def update(_posted: PostedMessage, message: Message, **_urgency: Any) -> None:
         shown.append(json.dumps(message.blocks))
@@ -602,10 +602,12 @@ async def test_a_lost_reply_does_not_post_twice(bot: Bot) -> None:
 
 async def test_click_is_not_acknowledged_while_the_store_is_down(bot: Bot) -> None:
     _, card = await request_diagnosis(bot)
-    link, generous = bot.slack.state.socket_mode, bot.slack.state.socket_mode.timing
+    link = bot.slack.state.socket_mode
+    generous = bot.slack.state.socket_mode.timing
     bot.store.down, link.timing = "disk full", DeliveryTiming()  # Slack's own deadline
     assert not (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
-    bot.store.down, link.timing = "", generous
+    bot.store.down = ""
+    link.timing = generous
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     await bot.approved_card("c10aaaa")
 
@@ -820,7 +822,8 @@ async def test_missing_scope_is_reported_and_other_features_keep_working(slack: 
     assert "the bot token lacks files:write" in await made.front.find_problem()
     await slack.command("alice", "#netops", "/netdiag help")
     await slack.wait_until(lambda: slack.ephemerals("alice"))
-    slack.state.manifest, made.front._api._checked = whole, -1e9
+    slack.state.manifest = whole
+    made.front._api._checked = -1e9
     assert await made.front.find_problem() == ""
     await made.end()
 

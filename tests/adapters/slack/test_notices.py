@@ -178,7 +178,8 @@ async def test_home_tab_lists_pending_approvals_first_and_can_diagnose_and_halt(
 
 
 async def test_change_requested_outside_slack_is_posted_in_the_channel_of_its_host() -> None:
-    clock, channels = FakeClock(), ["D0ALICE", "C0GENERAL", "C0NETOPS"]
+    clock = FakeClock()
+    channels = ["D0ALICE", "C0GENERAL", "C0NETOPS"]
 
     async def rank(_change: Change) -> Sequence[str]:
         return channels

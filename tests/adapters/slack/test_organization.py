@@ -106,7 +106,8 @@ async def test_workspace_check_reports_where_the_app_is_installed(everywhere: bo
     ],
 )
 async def test_without_an_organization_only_the_home_workspace_is_admitted(body: dict[str, Any], good: bool) -> None:
-    api, passed = SlackApi("x", "x"), []
+    api = SlackApi("x", "x")
+    passed = []
     api._me = BotIdentity("T0TEAM", "U0BOT", "B0BOT", "", None)  # type: ignore[arg-type]
 
     async def next_() -> None:

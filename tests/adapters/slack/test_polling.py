@@ -6,7 +6,8 @@ from bot.adapters.slack.outbound.polling import poll
 
 
 async def test_a_loop_that_is_woken_and_cancelled_at_the_same_moment_ends():
-    wake, updated = asyncio.Event(), asyncio.Event()
+    wake = asyncio.Event()
+    updated = asyncio.Event()
 
     async def update():
         updated.set()

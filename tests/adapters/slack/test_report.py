@@ -325,7 +325,8 @@ def test_full_report_contains_the_evidence_that_the_view_truncates() -> None:
     long = {f"k{n}": "v" * 400 + str(n) for n in range(300)}
     made = make_report(host(status=Status.CRITICAL, findings=(make_finding(evidence=long),)))
     assert "The full report has the rest" in json.dumps(evidence.evidence_view(made, ORIGIN))
-    whole, many = evidence.full_report_text(made), evidence.full_report_text(MANY)
+    whole = evidence.full_report_text(made)
+    many = evidence.full_report_text(MANY)
     assert all(f"k{n}: {'v' * 400}{n}" in whole for n in range(300))
     assert all(f"node-{n}:" in many for n in range(60))
 

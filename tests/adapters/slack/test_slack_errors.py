@@ -106,7 +106,8 @@ async def test_busy_store_still_acks_requests_and_reports_the_outcome_later(
     bot: Bot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("bot.adapters.slack.inbound.accept.STORE_WAIT_SECONDS", 0.01)
-    free, amend = asyncio.Event(), bot.store.update_values
+    free = asyncio.Event()
+    amend = bot.store.update_values
 
     async def amend_later(places: Sequence[ValueKey], to: UpdateValues) -> Values:
         await free.wait()
@@ -130,7 +131,8 @@ async def test_a_mention_is_stored_before_it_is_acknowledged_and_counts_once_if_
     bot: Bot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(bot.slack.state.socket_mode, "timing", DeliveryTiming(ack=0.1, retries=(0.01, 0.01)))
-    amend, before = bot.store.update_values, list[str]()
+    amend = bot.store.update_values
+    before = list[str]()
 
     def fates() -> list[str]:
         return [envelope.status for envelope in bot.slack.sent if envelope.envelope["type"] == "events_api"]
@@ -188,7 +190,9 @@ async def test_stale_update_does_not_revert_a_card(bot: Bot) -> None:
 
 
 async def test_click_is_accepted_before_the_card_location_is_stored(bot: Bot, monkeypatch: pytest.MonkeyPatch) -> None:
-    replace_, recall, looked_up = bot.store.put_value, bot.store.get_value, asyncio.Event()
+    replace_ = bot.store.put_value
+    recall = bot.store.get_value
+    looked_up = asyncio.Event()
 
     def cards() -> list[StoredMessage]:
         return [

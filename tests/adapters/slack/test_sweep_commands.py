@@ -66,7 +66,8 @@ async def team(tmp_path: Path) -> AsyncIterator[Team]:
         fleet.sweeper = fleet.make_sweeper(
             change_service=change_service, notifier=front.notifier, chart_renderer=ChartPainter()
         )
-        stop, ready = asyncio.Event(), asyncio.Event()
+        stop = asyncio.Event()
+        ready = asyncio.Event()
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(front.run(stop, ready))
             driving = tasks.create_task(change_service.apply_approved())

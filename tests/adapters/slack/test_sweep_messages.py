@@ -377,7 +377,8 @@ async def test_a_sweep_that_misses_an_event_or_a_fault_that_it_keeps_open_does_n
 
 @pytest.fixture
 def services(bot: Bot) -> tuple[FakeSweeps, FakeSilences]:
-    sweeps, silences = FakeSweeps(), FakeSilences()
+    sweeps = FakeSweeps()
+    silences = FakeSilences()
 
     async def picture(host: str) -> Picture | None:
         return PICTURE if host == "node-3" else None

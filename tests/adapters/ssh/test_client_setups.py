@@ -25,7 +25,8 @@ class Home:
     def __init__(self, directory: Path, server: Sshd, agent: Path) -> None:
         self.ssh = directory / ".ssh"
         self.ssh.mkdir()
-        self.server, self.agent = server, agent
+        self.server = server
+        self.agent = agent
         self.write("known_hosts", server.known_hosts.read_text())
 
     def write(self, name: str, text: str) -> Path:
@@ -84,7 +85,8 @@ def _second_default_key(home: Home) -> dict[str, Any]:
 
 
 def _two_known_hosts(home: Home) -> dict[str, Any]:
-    first, second = home.write("first", ""), home.write("second", home.server.known_hosts.read_text())
+    first = home.write("first", "")
+    second = home.write("second", home.server.known_hosts.read_text())
     return {"key": str(home.server.key), "known_hosts": (str(first), str(second))}
 
 
@@ -224,7 +226,8 @@ async def test_an_old_server_needs_the_same_option_as_for_ssh(home: Home, make_s
 async def test_a_certificate_of_the_configuration_is_used_with_a_key_of_the_agent(
     home: Home, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
-    authority, key = keygen(tmp_path / "users"), home.put_key("me", added=True)
+    authority = keygen(tmp_path / "users")
+    key = home.put_key("me", added=True)
     key.with_suffix(".pub").write_text(public_key(home.server.key))
     certificate = sign(authority, key, "-n", CURRENT_USER)
     key.unlink()

@@ -18,7 +18,8 @@ class OpenShell:
     """A running shell that counts the bytes it is sent."""
 
     def __init__(self, process: _LocalProcess) -> None:
-        self.process, self.bytes = process, 0
+        self.process = process
+        self.bytes = 0
 
     def write(self, data: bytes) -> None:
         self.bytes += len(data)
@@ -63,7 +64,8 @@ async def test_program_part_is_not_cached_after_a_failure() -> None:
 
 
 async def test_silence_timeout_is_reset_by_output() -> None:
-    loop, dialogue = asyncio.get_running_loop(), ShellDialogue()
+    loop = asyncio.get_running_loop()
+    dialogue = ShellDialogue()
     sent = bytearray()
     for step in range(1, 5):
         loop.call_later(step * 0.1, dialogue.feed_stdout, b".")

@@ -60,7 +60,8 @@ def test_a_login_is_planned_as_ssh_plans_it(
     config = tmp_path / "config"
     config.write_text(text.replace("FOLDER", str(tmp_path)))
     words = words.replace("FOLDER", str(tmp_path))
-    theirs, ours = ask_ssh(config, words), plan(config, words)
+    theirs = ask_ssh(config, words)
+    ours = plan(config, words)
     options = ours.options
     user = options.get_text("user") or options.machine.user
     known_hosts = options.get("userknownhostsfile")

@@ -141,7 +141,8 @@ async def test_unprivileged_login_still_reads_world_readable_facts(
     assert lost <= {"kernel_log", "keepalived", "keepalived_log", "packet_filter"} | needs_root, (
         "what some hosts keep from others"
     )
-    spaces, sockets = visit.facts("netns"), visit.facts("socket_fds")
+    spaces = visit.facts("netns")
+    sockets = visit.facts("socket_fds")
     assert isinstance(spaces, NetnsFacts)
     assert [space.pid for space in spaces.namespaces.values() if space.host] == [1]
     assert isinstance(sockets, PartialFacts)

@@ -258,7 +258,8 @@ async def test_host_is_reached_through_two_chained_jump_hosts(
     server: Sshd, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
     with sshd(tmp_path / "middle") as middle, sshd(tmp_path / "inner") as inner:
-        outer_host, middle_host = server.host("outer"), middle.host("middle", jump="outer")
+        outer_host = server.host("outer")
+        middle_host = middle.host("middle", jump="outer")
         assert await can_log_in(make_shell, inner.host("inner", jump="middle"), outer_host, middle_host)
 
 

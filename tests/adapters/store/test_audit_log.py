@@ -60,12 +60,14 @@ async def test_each_query_returns_its_entries_in_order(store: Store) -> None:
 
 
 async def test_each_transaction_signs_its_last_entry(store: Store, tmp_path: Path) -> None:
-    entries, heads = [entry async for entry in store.entries()], await store.heads()
+    entries = [entry async for entry in store.entries()]
+    heads = await store.heads()
     assert [(head.seq, head.hash) for head in heads] == [(seq, entries[seq - 1].hash) for seq in (1, 3, 5, 6)]
     assert all(is_signed_by(head, store.public_key) for head in heads)
     assert await store.head() == heads[-1]
     assert (tmp_path / "heads.log").read_text().splitlines() == [head.format_line() for head in heads]
-    opened, digest = entries[0].event(), hashlib.sha256(make_pending_record().model_dump_json(by_alias=True).encode())
+    opened = entries[0].event()
+    digest = hashlib.sha256(make_pending_record().model_dump_json(by_alias=True).encode())
     assert (opened.kind, opened.actor, opened.data) == ("LogOpened", "system:store", {"epoch": store.epoch})
     assert [entry.event().data for entry in entries[1:3]] == [{"record": digest.hexdigest()}] * 2
 
@@ -124,7 +126,8 @@ async def test_without_the_key_only_outcomes_are_stored(store: Store, tmp_path: 
 
 
 async def test_an_export_starts_at_the_requested_entry_and_a_read_is_logged(store: Store, tmp_path: Path) -> None:
-    log, file = AuditLog(store, None, FakeClock()), tmp_path / "export.jsonl"
+    log = AuditLog(store, None, FakeClock())
+    file = tmp_path / "export.jsonl"
     assert await log.log_read(Actor("terminal", "bob"), "export") == ""
     file.write_text(await log.export(5))
     entries, heads = read_audit_export(file)
@@ -161,7 +164,9 @@ def test_a_key_that_is_replaced_after_the_first_signature_signs_nothing(tmp_path
 
 
 def test_a_partly_written_checkpoint_is_written_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    seal, head, write = CheckpointLog(tmp_path, load_keys(tmp_path), EPOCH), ChainHead(EPOCH, 1, "0" * 64), os.write
+    seal = CheckpointLog(tmp_path, load_keys(tmp_path), EPOCH)
+    head = ChainHead(EPOCH, 1, "0" * 64)
+    write = os.write
     with monkeypatch.context() as full_disk:
         full_disk.setattr(os, "write", lambda handle, data: write(handle, data[:30]))
         seal.append(head)
@@ -178,7 +183,8 @@ def test_any_trace_of_a_log_prevents_a_new_key(tmp_path: Path, left: str) -> Non
 
 def test_a_mismatched_key_pair_is_an_error_and_the_public_key_wins(tmp_path: Path) -> None:
     (tmp_path / "other").mkdir()
-    own, _ = load_keys(tmp_path), load_keys(tmp_path / "other")
+    own = load_keys(tmp_path)
+    _ = load_keys(tmp_path / "other")
     (tmp_path / "other" / "audit.key").replace(tmp_path / "audit.key")
     found = load_keys(tmp_path)
     assert (found.public, found.error is None, bool(found.error_message)) == (own.public, False, True)

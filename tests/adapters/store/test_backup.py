@@ -219,7 +219,8 @@ async def test_restore_of_a_corrupt_backup_changes_nothing(tmp_path: Path, name:
 async def test_restore_of_a_truncated_backup_changes_nothing(tmp_path: Path) -> None:
     await copy_filled(tmp_path / "state")
     create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, created_at=MADE)
-    before, whole = files(tmp_path / "state"), (tmp_path / "b.tar").read_bytes()
+    before = files(tmp_path / "state")
+    whole = (tmp_path / "b.tar").read_bytes()
     end = whole.rstrip(b"\0")  # the padding at the end may be missing
     for size in (0, 1, 300, 512, 700, 2000, len(whole) // 2, len(end) - 600):
         (tmp_path / "b.tar").write_bytes(whole[:size])
@@ -383,7 +384,8 @@ async def test_interrupted_restore_is_detected_and_can_be_repeated(
     await copy_filled(state)
     create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
     await fill(state, entries=3)
-    replace, done = Path.replace, []
+    replace = Path.replace
+    done = []
 
     def once(self: Path, target: Path) -> Path:
         if done:

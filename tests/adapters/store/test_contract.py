@@ -93,7 +93,8 @@ async def test_a_host_has_one_open_proposal_for_a_fix(store: StorePort) -> None:
 
     [first] = set(await asyncio.gather(*map(propose, ("c0ffee01", "c0ffee02", "c0ffee03"))))
     assert await propose("c0ffee04", host_key="SHA256:other") == "c0ffee04"
-    old, new = await store.get(first), await store.get("c0ffee04")
+    old = await store.get(first)
+    new = await store.get("c0ffee04")
     assert old is not None
     assert new is not None
     assert (old.state, old.replaced_by, len(old.later_runs)) == (ChangeState.REPLACED, "c0ffee04", 2)

@@ -40,7 +40,8 @@ from tests.fakes.clock import START, FakeClock
 from tests.fakes.history import MemoryHistory
 from tests.fakes.store import MemoryStore
 
-DAY, HOUR = timedelta(days=1), timedelta(hours=1)
+DAY = timedelta(days=1)
+HOUR = timedelta(hours=1)
 LEASE = 60.0
 
 
@@ -528,7 +529,8 @@ async def test_pause_is_active_until_it_expires_or_is_shortened(history: FleetHi
 
 async def test_a_late_reading_is_ignored_but_one_after_a_clock_jump_is_not(history: FleetHistory) -> None:
     async def record(mtu: str, taken: datetime, now: datetime) -> list[str | None]:
-        spaces, config = {"1": {"label": "host"}}, {"1": {"link": {"eth0 mtu": mtu}}}
+        spaces = {"1": {"label": "host"}}
+        config = {"1": {"link": {"eth0 mtu": mtu}}}
         reading = pack_config({"namespaces": spaces}, {"namespaces": config}, taken)
         await history.record_config([make_host_report(config=reading)], now)
         return [change.after for change in (await history.config_changes(["node-1"], since=START)).get("node-1", ())]
@@ -635,7 +637,8 @@ Ageing = tuple[StorePort, FleetHistory, FakeClock]
 @pytest.fixture
 def pruning_setup(emptied_store: Store | None, monkeypatch: pytest.MonkeyPatch) -> Ageing:
     """A journal with its history and clock. Each call of `thin` deletes at most two rows per kind."""
-    clock, keep = FakeClock(), Retention(batch=2)
+    clock = FakeClock()
+    keep = Retention(batch=2)
     if emptied_store is None:
         store = MemoryStore(clock)
         return store, MemoryHistory(keep, store), clock
@@ -713,7 +716,8 @@ VISITS = st.lists(
 async def test_real_and_in_memory_history_are_pruned_identically(
     shared_store: Store, visits: list[Any], days: list[int]
 ) -> None:
-    memory, history = MemoryHistory(), HistoryStore(shared_store._transactions, Retention(batch=50))
+    memory = MemoryHistory()
+    history = HistoryStore(shared_store._transactions, Retention(batch=50))
     await clear_store(shared_store)
     for minutes, host, values in visits:
         measures = tuple(make_measure(value, name, limit=limit, scope=SCOPES[name]) for name, value, limit in values)
@@ -791,7 +795,8 @@ def report_event(end: datetime, key: str = "run 1") -> HostReport:
 
 
 async def test_a_visit_replaces_its_totals_and_adds_its_events_until_they_expire(history: FleetHistory) -> None:
-    first, second = report_event(START), report_event(START + HOUR)
+    first = report_event(START)
+    second = report_event(START + HOUR)
     await history.save_results(VisitResults(START, "r1", [first]))
     await history.save_results(VisitResults(START + HOUR, "r2", [second]))
     assert await history.totals("node-1") == [second.totals]

@@ -31,7 +31,8 @@ from tests.fakes.clock import FakeClock
 from tests.fakes.permissions import make_world_readable
 
 APART = multiprocessing.get_context("fork")  # all is imported already, also for users who may not read the files
-GROUP, USERS = 54321, (54322, 54323)
+GROUP = 54321
+USERS = (54322, 54323)
 PEOPLE = (make_slack_account(ALICE), make_slack_account(BOB), make_slack_account(CAROL))
 
 
@@ -73,7 +74,8 @@ async def outcome(state: Path) -> tuple[Sequence[ChangeRecord], Counter[str]]:
 
 
 def approve_concurrently(state: Path, ids: Sequence[str], people: Sequence[Any], uids: Sequence[int]) -> Counter[str]:
-    gate, out = APART.Barrier(len(people)), APART.Queue()
+    gate = APART.Barrier(len(people))
+    out = APART.Queue()
     run_in_processes(
         [(approve_and_claim, (state, ids, me, PEOPLE, gate, out, uid)) for me, uid in zip(people, uids, strict=True)]
     )
@@ -146,7 +148,8 @@ async def test_concurrent_users_do_not_lock_each_other_out(tmp_path: Path) -> No
     """The first process creates SQLite's journal files, and the group can write them from the start."""
     state = make_shared_state(tmp_path)
     await propose(state, [make_pending_record()])
-    gate, times = APART.Barrier(len(USERS)), 12
+    gate = APART.Barrier(len(USERS))
+    times = 12
     run_in_processes([(reopen_and_increment, (state, "c0ffee01", times, gate, uid)) for uid in USERS])
     ((record,), kinds) = await outcome(state)
     assert record.fence == kinds["Counted"] == times * len(USERS)

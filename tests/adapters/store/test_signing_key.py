@@ -63,7 +63,8 @@ LOSSES: dict[str, tuple[Callable[[Path], object], str, LogState]] = {
 @pytest.mark.parametrize("loss", LOSSES)
 async def test_missing_key_blocks_only_changes_until_it_is_restored(tmp_path: Path, loss: str, running: bool) -> None:
     lose, expected, verdict = LOSSES[loss]
-    state, backup = tmp_path / "state", tmp_path / "backup"
+    state = tmp_path / "state"
+    backup = tmp_path / "backup"
     await copy_begun(state)
     backup.mkdir()
     for name in ("audit.key", "audit.pub"):

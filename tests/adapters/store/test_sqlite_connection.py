@@ -109,7 +109,8 @@ async def test_a_cancelled_transaction_stores_all_or_nothing_and_releases_its_lo
 
 
 async def test_priority_writers_go_first() -> None:
-    turn, wrote = WriteLock(), list[str]()
+    turn = WriteLock()
+    wrote = list[str]()
 
     async def write(who: str) -> None:
         async with turn.hold():
@@ -133,7 +134,8 @@ async def test_priority_writers_go_first() -> None:
 
 
 async def test_priority_writers_do_not_starve_the_others() -> None:
-    turn, over = WriteLock(), asyncio.Event()
+    turn = WriteLock()
+    over = asyncio.Event()
 
     async def write_again_and_again() -> None:
         while not over.is_set():

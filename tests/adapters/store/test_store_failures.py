@@ -165,7 +165,8 @@ async def test_audit_log_edited_in_the_database_fails_verification(tmp_path: Pat
 
 
 async def test_database_replaced_with_an_old_copy_blocks_changes(tmp_path: Path) -> None:
-    state, backup = tmp_path / "state", tmp_path / "backup.db"
+    state = tmp_path / "state"
+    backup = tmp_path / "backup.db"
     await copy_begun(state)
     shutil.copy(state / "netdiag.db", backup)
     store = await Store.open(state, FakeClock())
@@ -352,7 +353,8 @@ async def test_invalid_database_url_is_reported_without_its_password(tmp_path: P
 @pytest.mark.parametrize("kind", ["read", "write"])
 @pytest.mark.parametrize("masked_by", [None, OSError("the rollback failed")])
 async def test_a_cancellation_that_is_lost_inside_a_transaction_is_raised_again(tmp_path, kind, masked_by):
-    engine, inside = create_async_engine(f"sqlite+aiosqlite:///{tmp_path}/store"), asyncio.Event()
+    engine = create_async_engine(f"sqlite+aiosqlite:///{tmp_path}/store")
+    inside = asyncio.Event()
 
     async def lose_cancellation():
         async with getattr(Transactions(engine), kind)():

@@ -79,7 +79,8 @@ def example(column: Column[object], number: int) -> object:
 
 
 async def test_a_store_moves_to_postgresql_and_back_with_every_row(state: Path, empty_database: str) -> None:
-    before, steps = dump(state / "netdiag.db"), []
+    before = dump(state / "netdiag.db")
+    steps = []
     moved = await move_store(state, None, empty_database, lambda *step: steps.append(step))
     assert (moved.verification.verdict, moved.verification.checked, moved.verification.signed) == (LogState.OK, 6, 6)
     assert steps[-1][0] == steps[-1][1] > 25
@@ -204,7 +205,8 @@ async def test_leftover_wal_file_is_not_applied_to_another_database(
     state: Path, empty_database: str, tmp_path: Path
 ) -> None:
     """A bot that was killed leaves its last commits in a file of their own."""
-    file, ahead = state / "netdiag.db", state / "netdiag.db-wal"
+    file = state / "netdiag.db"
+    ahead = state / "netdiag.db-wal"
     create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
     before = dump(file)
     with closing(sqlite3.connect(file)) as database:

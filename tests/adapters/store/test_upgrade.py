@@ -127,9 +127,11 @@ async def test_a_store_of_0_2_0_opens_with_all_its_records_and_hashes(tmp_path: 
 
 async def test_a_store_of_schema_5_opens_with_its_history(tmp_path: Path) -> None:
     make_old_store(tmp_path, 5)
-    now, host = datetime(2026, 12, 27, 1, 0, tzinfo=UTC), "recorded-node-3"
+    now = datetime(2026, 12, 27, 1, 0, tzinfo=UTC)
+    host = "recorded-node-3"
     store = await Store.open(tmp_path, FakeClock(now))
-    history, since = store.history, now - timedelta(days=1)
+    history = store.history
+    since = now - timedelta(days=1)
     drops = await history.series(host, 'listen-overflows {"namespace":"web/shop-6d4cf56db6-x7k2p"}', since=since)
     assert [round(point.mean, -2) for point in drops] == [500] * 3
     assert "accept-queue-overflow" in {fault.id for fault in await history.faults()}
@@ -280,7 +282,8 @@ async def test_upgraded_schema_matches_a_new_store_and_the_table_definitions(tmp
     make_old_store(tmp_path / "old", schema)
     for name in ("new", "old"):
         await (await Store.open(tmp_path / name, FakeClock())).close()
-    new, upgraded = inspect_schema(tmp_path / "new" / "netdiag.db"), inspect_schema(tmp_path / "old" / "netdiag.db")
+    new = inspect_schema(tmp_path / "new" / "netdiag.db")
+    upgraded = inspect_schema(tmp_path / "old" / "netdiag.db")
     assert new.keys() == upgraded.keys()
     for name, what in new.items():
         assert upgraded[name] == what, name

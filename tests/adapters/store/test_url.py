@@ -56,7 +56,8 @@ def test_an_invalid_url_is_refused_and_not_shown(url: str) -> None:
 @pytest.mark.skipif(bool(missing()) or shutil.which("openssl") is None, reason="needs PostgreSQL and openssl")
 async def test_libpq_options_take_effect(tmp_path: Path, unused_tcp_port: int) -> None:
     with tempfile.TemporaryDirectory() as directory:
-        key, certificate = Path(directory, "key"), Path(directory, "crt")
+        key = Path(directory, "key")
+        certificate = Path(directory, "crt")
         create = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost"
         subprocess.run([*create.split(), "-keyout", key, "-out", certificate], check=True, capture_output=True)  # noqa: ASYNC221
         for path in (directory, key) if os.geteuid() == 0 else ():

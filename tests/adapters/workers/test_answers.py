@@ -21,7 +21,8 @@ INVENTORY = Inventory(hosts={"node-1": HOST}, expect=EXPECTED, expect_at={"reach
 
 @pytest.mark.parametrize("state", states())
 async def test_worker_result_survives_serialization(state: str) -> None:
-    clock, books = FakeClock(), tuple(load_shipped().values())
+    clock = FakeClock()
+    books = tuple(load_shipped().values())
     script = Script()
     script.add(Episode("node-1", state, clock.now(), clock.tick(60)))
     clock.tick(-60)

@@ -40,7 +40,8 @@ def test_most_hosts_keep_their_worker_when_one_is_added() -> None:
 
 def test_only_unfinished_hosts_of_a_lost_worker_are_reassigned() -> None:
     handout = BatchAssignments(HOSTS[:400], WORKERS[:2], 50)
-    lost, done = handout.next_batch(WORKERS[0]), handout.next_batch(WORKERS[1])
+    lost = handout.next_batch(WORKERS[0])
+    done = handout.next_batch(WORKERS[1])
     handout.finish({*lost[:10], *done})
     handout.retain_workers({WORKERS[1]})
     found = assign_all(handout, WORKERS[1])
@@ -49,7 +50,8 @@ def test_only_unfinished_hosts_of_a_lost_worker_are_reassigned() -> None:
 
 def test_worker_that_fails_a_whole_batch_gets_no_more_hosts() -> None:
     handout = BatchAssignments(HOSTS[:400], WORKERS[:2], 50)
-    failing, first = WORKERS[0], handout.next_batch(WORKERS[0])
+    failing = WORKERS[0]
+    first = handout.next_batch(WORKERS[0])
     handout.finish({*first[1:]}, {*first[1:]})
     assert handout.is_usable(failing)
     assert not handout.next_batch(failing)
@@ -59,7 +61,8 @@ def test_worker_that_fails_a_whole_batch_gets_no_more_hosts() -> None:
 
 
 def test_restarted_worker_gets_the_same_hosts() -> None:
-    handout, again = BatchAssignments(HOSTS, WORKERS[:2], 50), Worker("m/1", "new")
+    handout = BatchAssignments(HOSTS, WORKERS[:2], 50)
+    again = Worker("m/1", "new")
     started = handout.next_batch(WORKERS[0])
     handout.retain_workers({again, WORKERS[1]})
     own = assign_all(BatchAssignments(HOSTS, WORKERS[:2], 50), *WORKERS[:2])

@@ -17,7 +17,8 @@ from bot.engine.diagnosis.observe import diagnose_host
 from tests.fakes.fleet import FakeFleet, make_full_queues
 from tests.fakes.playbooks import PROBES
 
-HOSTS, BATCH = 40, 8
+HOSTS = 40
+BATCH = 8
 
 
 class Database:
@@ -27,7 +28,9 @@ class Database:
     """
 
     def __init__(self, fleet: FakeFleet, lasts: Sequence[int], back: int = 0) -> None:
-        self._fleet, self._lasts, self._back = fleet, list(lasts), back
+        self._fleet = fleet
+        self._lasts = list(lasts)
+        self._back = back
         self._ready: dict[str, bytes] = {}
         self.opened = 0
 

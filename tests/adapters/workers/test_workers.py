@@ -36,7 +36,8 @@ from tests.adapters.store import databases
 from tests.fakes.fleet import SWEEP, FakeFleet, make_full_queues
 from tests.fakes.playbooks import PROBES, make_playbook
 
-HOSTS, BATCH = 60, 8
+HOSTS = 60
+BATCH = 8
 Start = Callable[..., BaseProcess]
 
 
@@ -50,7 +51,10 @@ class SlowObserver:
     """
 
     def __init__(self, fleet: FakeFleet, visits: Path, *, key: bool, odd: str) -> None:
-        self.clock, self._visits, self._key, self._odd = fleet.clock, visits, key, odd
+        self.clock = fleet.clock
+        self._visits = visits
+        self._key = key
+        self._odd = odd
 
     async def visit(self, host: Host, _names: object) -> VisitResult:
         if not self._key:
@@ -141,7 +145,8 @@ async def test_a_sweep_reads_each_host_once_though_a_worker_is_killed(
     postgresql: str, start: Start, visits: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(batch, "SLOW_VISIT_SECONDS", 600)  # on a busy machine, others would begin beside late visits
-    first, _ = start("a"), start("b")
+    first = start("a")
+    _ = start("b")
     await await_workers(postgresql, "a/1", "b/1")
     fleet = FakeFleet(HOSTS)
     fleet.sweeper.workers = Workers(postgresql, fleet.inventory, PROBES, BATCH)
@@ -189,7 +194,8 @@ async def test_two_leaders_of_a_run_see_each_answer_once_though_two_workers_read
 
         await asyncio.gather(*(store(hosts) for hosts in (names, names[::-1]) * 3))
         first, second = await asyncio.gather(take("a"), take("b"))
-        first, second = first + await take("a"), second + await take("b")
+        first = first + await take("a")
+        second = second + await take("b")
     assert sorted(first) == sorted(second) == sorted(names)
 
 
@@ -225,7 +231,8 @@ async def test_the_bot_finds_a_worker_that_was_started_beside_it(postgresql: str
     shutil.copy(CHECKED_OUT_PLAYBOOKS / "clock.yaml", tmp_path / "books")
     await (await databases.open_new(tmp_path / "state", postgresql)).close()
     places = {"inventory": tmp_path, "state": tmp_path / "state", "playbooks": tmp_path / "books", "store": postgresql}
-    settings, stop = load_settings(places | {"concurrency": 4}, {}, use_system_file=False), asyncio.Event()
+    settings = load_settings(places | {"concurrency": 4}, {}, use_system_file=False)
+    stop = asyncio.Event()
     async with asyncio.TaskGroup() as tasks:
         working = tasks.create_task(run_worker(settings, stop))
         await await_workers(postgresql, f"{socket.gethostname()}/1")

@@ -346,7 +346,8 @@ def test_newer_start_time_ends_the_previous_instance_of_an_alert() -> None:
 
 
 def test_an_alert_that_a_complete_delivery_omits_is_no_longer_firing() -> None:
-    alert, other = make_alert(instance="node-3"), make_alert(instance="node-4")
+    alert = make_alert(instance="node-3")
+    other = make_alert(instance="node-4")
     group = make_group(alert, other)
     silenced = deliver(group, other) or group
     assert [(state.firing, state.lapsed) for state in silenced.alerts] == [(False, True), (True, False)]

@@ -25,7 +25,8 @@ from bot.core.audit import (
     verify_log,
 )
 
-EPOCH, OTHER = "6ba7b810-9dad-41d1-80b4-00c04fd430c8", "6ba7b811-9dad-41d1-80b4-00c04fd430c8"
+EPOCH = "6ba7b810-9dad-41d1-80b4-00c04fd430c8"
+OTHER = "6ba7b811-9dad-41d1-80b4-00c04fd430c8"
 KEY = Ed25519PrivateKey.from_private_bytes(bytes(range(32)))
 STRANGER = Ed25519PrivateKey.from_private_bytes(bytes(range(1, 33)))
 PUBLIC = KEY.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw)
@@ -234,7 +235,10 @@ def test_malformed_entry_line_is_rejected(line: str) -> None:
 
 
 def test_checkpoints_are_extracted_from_surrounding_text() -> None:
-    text = f"bot APP 09:00\n> {HEADS[2].format_line()} :seal:\nand {replace(HEADS[4], signature='').format_line()}\nnothing here 12"
+    text = (
+        f"bot APP 09:00\n> {HEADS[2].format_line()} :seal:\nand "
+        f"{replace(HEADS[4], signature='').format_line()}\nnothing here 12"
+    )
     assert find_anchors(text) == (HEADS[2], replace(HEADS[4], signature=""))
 
 

@@ -11,7 +11,8 @@ from bot.core.audit import AuditEvent, describe_entry, limit_values, summarize_e
 from bot.core.audit.entry_text import STATEMENTS
 from bot.core.change.approval import REFUSAL_EVENTS, TRANSITIONS
 
-AT, WHO = "2030-05-13T09:00:00Z", "slack:T0TEAM:U0ALICE"
+AT = "2030-05-13T09:00:00Z"
+WHO = "slack:T0TEAM:U0ALICE"
 
 
 def event(kind: str, data: dict[str, Any], change: str | None = "c0ffee01") -> AuditEvent:

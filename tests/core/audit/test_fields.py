@@ -65,5 +65,6 @@ def test_an_entry_refers_to_other_changes_by_id() -> None:
 
 @pytest.mark.parametrize("identify", [True, False])
 def test_the_id_of_a_named_change_is_optional(identify: bool) -> None:
-    event, names = AuditEvent("ChangeExpired", "system:clock", "", "c1"), LogNames(changes={"c1": "'title'"})
+    event = AuditEvent("ChangeExpired", "system:clock", "", "c1")
+    names = LogNames(changes={"c1": "'title'"})
     assert ("c1" in format_sentence(event, names, str, include_id=identify)) == identify

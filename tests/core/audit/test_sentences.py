@@ -11,7 +11,8 @@ from bot.core.audit.sentences import SENTENCES
 from bot.core.people import format_actor
 
 PAGE = Path(__file__).parents[3] / "docs" / "reference" / "audit-events.md"
-ALICE, BOB = "slack:T0:U0ALICE", "terminal:bob"
+ALICE = "slack:T0:U0ALICE"
+BOB = "terminal:bob"
 PLAN = {"title": "raise the queue limit of shop", "summary": "128 -> 4096"}
 BODY = {"host": "node-3", "requester": "alice", "plan": PLAN}
 OLD = {"host": "node-4", "requester": ALICE, "plan": {"summary": "x 1 -> 2 in web/shop-1 (net:[4026531840])"}}

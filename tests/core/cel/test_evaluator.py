@@ -141,7 +141,8 @@ def test_unsupported_expression_falls_back_to_the_library(source: str) -> None:
 @pytest.mark.parametrize("source", ["!" * 400 + "b", "b" + "||b" * 1300, "about(d * 1e308 - d * 1e308)", "least % -1"])
 def test_very_deep_or_large_expression_matches_the_library_result(source: str) -> None:
     names = VariableTypes(NAMES.schema, {**NAMES.types, "least": ANY_TYPE})
-    asked, world = Expression.compile(source, names), VariableValues({**VALUES, "least": -(1 << 63)})
+    asked = Expression.compile(source, names)
+    world = VariableValues({**VALUES, "least": -(1 << 63)})
     assert asked.value(world) == asked.evaluate_with_library(world)
 
 
@@ -155,13 +156,15 @@ def test_comprehension_over_the_item_limit_is_unknown() -> None:
 
 def test_let_is_evaluated_lazily_and_once() -> None:
     class Let:
-        asked, names = 0, frozenset({"i"})
+        asked = 0
+        names = frozenset({"i"})
 
         def value(self, variables: VariableValues) -> Any:
             self.asked += 1
             return variables["i"] + 1
 
-    let, world = Let(), VariableValues(VALUES)
+    let = Let()
+    world = VariableValues(VALUES)
     here = world.bind({"item": 1}, {"more": let})
     names = VariableTypes(NAMES.schema, {**NAMES.types, "more": ANY_TYPE, "item": ANY_TYPE})
     assert Expression.compile("item == 2 && more == 4", names).value(here) is False

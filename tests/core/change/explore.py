@@ -31,7 +31,8 @@ from tests.fakes.approval import (
 from tests.fakes.clock import START
 
 IDS = {"alice": ALICE, "bob": BOB, "carol": CAROL}
-REQUESTER, NEEDED = "alice", 2
+REQUESTER = "alice"
+NEEDED = 2
 READ = (("net.core.somaxconn", "4096"),)
 NEVER = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), None),))
 STEPS = (130, 130, 900)
@@ -116,9 +117,11 @@ class ModelState(NamedTuple):
 
     def key(self) -> tuple[object, ...]:
         """The parts that distinguish states. Texts and the times of clicks do not, nor which replica is which."""
-        owner, replicas = self.record.owner, self.replicas
+        owner = self.record.owner
+        replicas = self.replicas
         if (replicas[1], owner == "0") < (replicas[0], owner == "1"):
-            owner, replicas = {"0": "1", "1": "0"}.get(owner or "", owner), replicas[::-1]
+            owner = {"0": "1", "1": "0"}.get(owner or "", owner)
+            replicas = replicas[::-1]
         rest = (
             self.now,
             self.steps,
@@ -425,7 +428,9 @@ def explore(code: Implementation, limit: int = 1_000_000) -> StateGraph:
     edges: list[list[int]] = []
     todo = deque([start])
     while todo and len(parents) < limit:
-        current, position, targets = todo.popleft(), len(edges), []
+        current = todo.popleft()
+        position = len(edges)
+        targets = []
         try:
             for name, after in successors(current, code):
                 number = numbers.setdefault(after.key(), len(parents))

@@ -67,7 +67,8 @@ DISRUPTIONS = (
     "get_lost",
 )
 PEOPLE = {"alice": ALICE, "bob": BOB, "carol": CAROL}
-REQUESTER, NEEDED = "alice", 2
+REQUESTER = "alice"
+NEEDED = 2
 ID = "c0ffee01"
 READ = (("net.core.somaxconn", "4096"),)
 HOST_TIMEOUT = 60
@@ -119,7 +120,8 @@ class Lifecycle(RuleBasedStateMachine):
 
     def __init__(self) -> None:
         super().__init__()
-        self.clock, self.host = FakeClock(), Host()
+        self.clock = FakeClock()
+        self.host = Host()
         self.replicas = (Replica(), Replica())
         self.active = dict.fromkeys(PEOPLE, True)
         self.clicked: set[str] = set()
@@ -224,10 +226,12 @@ class Lifecycle(RuleBasedStateMachine):
         self.active["bob"] = False
 
     def the_policy_forbids_it(self) -> None:
-        self.policy, self.forbidden = replace(self.policy, rules=NEVER), True
+        self.policy = replace(self.policy, rules=NEVER)
+        self.forbidden = True
 
     def a_freeze_begins(self) -> None:
-        self.policy, self.forbidden = replace(self.policy, freezes=(TimeWindow("incident"),)), True
+        self.policy = replace(self.policy, freezes=(TimeWindow("incident"),))
+        self.forbidden = True
 
     def bob_is_no_approver_any_more(self) -> None:
         self.policy = replace(self.policy, groups={"net-oncall": ApproverGroup(("alice", "carol"))})
@@ -256,7 +260,8 @@ class Lifecycle(RuleBasedStateMachine):
         self.decide(lambda record: approval.expire_change(record, self.now))
 
     def propose_anew(self) -> None:
-        before, again = self.state, make_pending_record(build_change(id="c0ffee02"))
+        before = self.state
+        again = make_pending_record(build_change(id="c0ffee02"))
         decision = self.decide(lambda record: approval.replace_change(record, again, "the host has changed", self.now))
         assert isinstance(decision, Declined) or before is ChangeState.PENDING
 

@@ -608,7 +608,8 @@ def test_claim_drops_an_invalid_vote_and_keeps_the_valid_one() -> None:
 
 def policies() -> dict[str, Policy]:
     """Policies that became stricter after the votes."""
-    low, both = frozenset({Risk.LOW}), ApproverGroup(("bob", "carol"))
+    low = frozenset({Risk.LOW})
+    both = ApproverGroup(("bob", "carol"))
     return {
         "the voter left the group": replace(POLICY, groups={"net-oncall": both}),
         "the voter is nobody any more": replace(POLICY, people={**POLICY.people, "alice": frozenset()}),

@@ -18,7 +18,9 @@ PEOPLE = {
     "dave": frozenset({"slack:U0DAVE"}),
     "erin": frozenset({"slack:U0ERIN"}),
 }
-BOB, CAROL, DAVE = Approver("bob", "U0BOB"), Approver("carol"), Approver("dave", "U0DAVE")
+BOB = Approver("bob", "U0BOB")
+CAROL = Approver("carol")
+DAVE = Approver("dave", "U0DAVE")
 ONCALL = ApproverGroup(("alice", "bob", "carol"))
 
 

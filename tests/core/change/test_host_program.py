@@ -124,7 +124,8 @@ def test_differs_check_passes_on_a_different_value(host: FileHost) -> None:
 
 
 def test_check_may_write_to_stderr_and_leave_a_background_process(host: FileHost) -> None:
-    pid, value = host.root / "left", host.value
+    pid = host.root / "left"
+    value = host.value
     chatty = f"sleep 600 & echo $! >{pid}; echo a warning >&2; cat {value}"
     read = HostCheck(about="the value", argv=("sh", "-c", chatty), expect="old")
     try:
@@ -137,14 +138,16 @@ def test_check_may_write_to_stderr_and_leave_a_background_process(host: FileHost
 def test_a_daemons_startup_errors_stay_on_the_host_even_if_log_lines_are_allowed(
     host: FileHost, monkeypatch: pytest.MonkeyPatch, manager: str
 ) -> None:
-    program, limits = host.root / "bin" / manager, host.root / "limits"
+    program = host.root / "bin" / manager
+    limits = host.root / "limits"
     program.parent.mkdir()
     program.write_text("#!/bin/sh\necho PGPASSWORD=CANARY >&2; exit 3\n")
     program.chmod(0o755)
     limits.write_text("allow read\nallow log-lines\n")
     monkeypatch.setenv("NETDIAG_LIMITS", str(limits))
     change = host.change(host.plan(steps=((manager, "web", "restart"),), inverse=()))
-    failed, saved = host.apply(change), host.entry(change) / "step-0.out"
+    failed = host.apply(change)
+    saved = host.entry(change) / "step-0.out"
     assert isinstance(failed, FailedOnHost)
     assert failed.step_output == f"exit 3: its output is in {saved} on the host"
     assert saved.read_text().strip() == "PGPASSWORD=CANARY"

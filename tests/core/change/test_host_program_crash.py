@@ -40,7 +40,8 @@ def crash_at(host: FileHost, at: int, change: Change) -> int:
 
     If that call belongs to the automatic revert, or to something under `timeout`, only that process is killed.
     """
-    tools, calls = host.root / f"tools{at}", host.root / f"calls{at}"
+    tools = host.root / f"tools{at}"
+    calls = host.root / f"calls{at}"
     tools.mkdir()
     calls.mkdir()
     for tool in TOOLS:

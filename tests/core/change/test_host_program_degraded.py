@@ -119,7 +119,8 @@ def test_a_change_whose_ledger_is_gone_is_not_taken_for_one_that_never_started(t
     """An empty directory under the lost mount would say so."""
     host, plan = kernel_host(tmp_path, "dash")
     change = host.change(plan, confirm_within=60)
-    again, inquiry = host.root / "again", host.root / "inquiry"
+    again = host.root / "again"
+    inquiry = host.root / "inquiry"
     again.write_text(host.program(change))
     inquiry.write_text(host.inquiry(change))
     script = f"""
@@ -335,7 +336,8 @@ def test_without_flock_a_restarted_rollback_reuses_its_own_lock(tmp_path: Path) 
 def fill_process_table_at(call: int) -> ChangeState | None:
     """The outcome when the process table is full from the n-th tool call on; None if there were fewer."""
     with UnprivilegedHost("dash", call) as tenant:
-        host, tools = tenant.host, tenant.host.root / "bin"
+        host = tenant.host
+        tools = tenant.host.root / "bin"
         calls = host.root / "calls"
         tools.mkdir()
         calls.mkdir()

@@ -46,7 +46,8 @@ def make_persistent_plan(host: FileHost, **fields: object) -> Plan:
 
 
 def test_persistence_is_written_after_confirmation_and_removed_on_rollback(host: FileHost) -> None:
-    change, file = host.change(make_persistent_plan(host), confirm_within=30), host.root / "etc"
+    change = host.change(make_persistent_plan(host), confirm_within=30)
+    file = host.root / "etc"
     assert isinstance(host.apply(change), Applied)
     assert not file.exists(), "never before the confirmation"
     for _ in range(2):
@@ -60,7 +61,8 @@ def test_persistence_is_written_after_confirmation_and_removed_on_rollback(host:
 
 
 def test_unconfirmed_change_is_never_persisted(host: FileHost) -> None:
-    change, file = host.change(make_persistent_plan(host)), host.root / "etc"
+    change = host.change(make_persistent_plan(host))
+    file = host.root / "etc"
     assert isinstance(host.apply(change), Applied)
     wait_until(lambda: host.state(change) == "reverted", "the automatic revert")
     assert not isinstance(host.confirm(change), Confirmed)
@@ -177,5 +179,6 @@ def test_reversible_step_is_killed_at_the_step_limit_of_its_plan(host: FileHost)
 
 
 def test_longest_duration_grows_with_the_step_limit(host: FileHost) -> None:
-    usual, slow = host.plan(inverse=()), host.plan(inverse=(), step_limit=300)
+    usual = host.plan(inverse=())
+    slow = host.plan(inverse=(), step_limit=300)
     assert max_duration(host.change(slow)) - max_duration(host.change(usual)) == 300 - 60

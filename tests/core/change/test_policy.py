@@ -192,7 +192,8 @@ def test_weekly_freeze_follows_daylight_saving_time(when: datetime, frozen: bool
 
 
 def test_freeze_applies_to_its_hosts_and_excludes_its_end_time() -> None:
-    start, end = datetime(2030, 5, 1, tzinfo=UTC), datetime(2030, 5, 2, tzinfo=UTC)
+    start = datetime(2030, 5, 1, tzinfo=UTC)
+    end = datetime(2030, 5, 2, tzinfo=UTC)
     policy = replace(POLICY, freezes=(TimeWindow("release", "role=ingress", start, end),))
     assert access.freeze_reason(policy, HOST, start) == "release"
     assert access.freeze_reason(policy, HOST, end) == ""

@@ -103,7 +103,8 @@ def test_host_visited_alone_suggests_its_group() -> None:
     twice = TWICE.replace("when: others", 'when: (others.size() == 0 && unknown("alone")) || others')
     book = make_playbook(twice + BUSY)
     for groups, ask in ((("lb", "all"), "lb"), ((), "")):
-        host, visit = Host(name="a", address="a", groups=groups), make_visit_with_ports(80)
+        host = Host(name="a", address="a", groups=groups)
+        visit = make_visit_with_ports(80)
         here = retain_visit(host, visit, probes_to_keep([book]), NOW)
         report = add_cross_host_findings([book], diagnose_host(host, visit, [book], {}), here, [here], {})
         assert [(finding.reason, finding.ask) for finding in report.undecided] == [("alone", ask)]

@@ -56,7 +56,8 @@ DROPS = """
   say: "{id}: {delta(id, \\"ListenDrops\\")} drops"
 """
 PORT = "params: {port: {type: integer, optional: true}}\n" + HEAD
-FULL, IDLE = Queue(netns="1", port=80, recv_q=129, send_q=128), Queue(netns="1", port=80, recv_q=0, send_q=128)
+FULL = Queue(netns="1", port=80, recv_q=129, send_q=128)
+IDLE = Queue(netns="1", port=80, recv_q=0, send_q=128)
 RISING = TcpExt(namespaces={"1": make_counters(ListenOverflows=42, ListenDrops=42)})
 QUIET = TcpExt(namespaces={"1": make_counters(ListenOverflows=0, ListenDrops=0)})
 SYSCTLS = Sysctls(namespaces={"1": {"net.core.somaxconn": "128"}})

@@ -53,7 +53,8 @@ def evaluate(run: Sequence[RetainedVisit], visit: VisitResult, book: object = BO
 
 def test_failed_revisit_of_a_peer_leaves_the_check_undecided() -> None:
     visit = make_snapshot_with_ports(80)
-    here, other = make_retained_visit("a", visit), make_retained_visit("b", replace(visit, taken=LATER))
+    here = make_retained_visit("a", visit)
+    other = make_retained_visit("b", replace(visit, taken=LATER))
     report = evaluate([here, other.merge_newer(make_retained_visit("b", DEAD))], visit)
     assert [finding.reason for finding in report.undecided] == [f"b {phrases.NOT_SIMULTANEOUS}"]
     again = evaluate([here, other.merge_newer(make_retained_visit("b", visit))], visit)

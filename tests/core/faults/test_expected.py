@@ -84,5 +84,6 @@ def test_info_symptom_is_accepted_with_its_cause_until_it_becomes_a_warning() ->
 
 def test_an_alert_gets_no_fix_for_a_silenced_destination_but_does_for_another() -> None:
     silence = Silence("s1", "web", "to=203.0.113.0/24", "alice", "rack move", START, START + timedelta(hours=1))
-    moved, other = flow("203.0.113.80", "orders"), flow("10.30.0.55", "orders")
+    moved = flow("203.0.113.80", "orders")
+    other = flow("10.30.0.55", "orders")
     assert omit_silenced_subjects([moved, other], HOST, [silence], START) == [other]

@@ -29,7 +29,8 @@ from bot.core.sweep.updates import classify_update
 from tests.fakes.clock import START
 
 HOUR = timedelta(hours=1)
-C, W = Severity.CRITICAL, Severity.WARNING
+C = Severity.CRITICAL
+W = Severity.WARNING
 USUAL = FaultTuning()
 SIGHT = ObservedFault("f1", "backlog-capped", "listen-queue", W)
 
@@ -44,7 +45,9 @@ def apply_observations(observations: str, tuning: FaultTuning = USUAL, every: ti
     `c`, `w`, `i`: seen as critical, warning or info; `-`: absent; `?`: unknown; `x`: its host was removed from the
     inventory.
     """
-    fault, at, after = None, START, []
+    fault = None
+    at = START
+    after = []
     for letter in observations:
         if letter in "cwi":
             fault = update_seen_fault(fault, "node-1", sight({"c": C, "w": W, "i": Severity.INFO}[letter]), at, tuning)
@@ -328,7 +331,8 @@ class Channel:
             at=at,
             flapping=fault.flapping,
         )
-        before, self.notified = self.notified, notified
+        before = self.notified
+        self.notified = notified
         self.notifications.append((number, kind))
         if before is not None:
             assert (before.stage, before.severity, before.flapping) != (
@@ -370,10 +374,8 @@ def test_no_update_is_notified_twice(observations: str, tuning: FaultTuning) -> 
 def test_inconclusive_observations_change_nothing(
     observations: str, where: int, many: int, tuning: FaultTuning
 ) -> None:
-    plain, with_unknown = (
-        simulate_channel(observations, tuning),
-        simulate_channel(observations[:where] + "?" * many + observations[where:], tuning),
-    )
+    plain = simulate_channel(observations, tuning)
+    with_unknown = simulate_channel(observations[:where] + "?" * many + observations[where:], tuning)
     assert [kind for _, kind in plain.notifications] == [kind for _, kind in with_unknown.notifications]
     assert plain.reported_state == with_unknown.reported_state
 
@@ -395,7 +397,8 @@ def test_host_removal_clears_the_channel_state_and_is_notified_once(observations
 @given(OBSERVATIONS, st.sampled_from("cw-"), TUNINGS)
 def test_stable_state_is_notified_once_confirmed(observations: str, lasting: str, tuning: FaultTuning) -> None:
     observations += lasting * max(tuning.open_after, tuning.resolve_after)
-    channel, fault = simulate_channel(observations, tuning), apply_observations(observations, tuning)[-1]
+    channel = simulate_channel(observations, tuning)
+    fault = apply_observations(observations, tuning)[-1]
     if fault is not None and fault.flapping:
         matters = SEVERITY_RANK[fault.severity] <= SEVERITY_RANK[Severity(tuning.least)]
         assert channel.reported_state == "flapping" or not matters

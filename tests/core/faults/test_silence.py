@@ -115,7 +115,8 @@ def test_silence_covers_matching_findings_until_it_expires() -> None:
     longer, _ = add_silence(
         SilenceRequest("node-*", "*-drops", 7200, "y"), make_terminal_account("root"), Policy(), KNOWN, START, "s2"
     )
-    soon, late = START + timedelta(minutes=59), START + timedelta(minutes=60)
+    soon = START + timedelta(minutes=59)
+    late = START + timedelta(minutes=60)
     assert find_silence([made, longer], HOST, "rp-filter-drops", soon) is longer
     assert find_silence([made, longer], HOST, "rp-filter-unroutable", soon) is made
     assert find_silence([made], HOST, "rp-filter-drops", late) is None

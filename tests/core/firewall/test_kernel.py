@@ -39,7 +39,8 @@ def lab(network: Lab) -> Lab:
 @pytest.mark.parametrize("seed", range(int(os.environ.get("FIREWALL_SEEDS", "2"))))
 @pytest.mark.parametrize("tool", ["nft", "iptables-nft", "iptables-legacy"])
 def test_kernel_verdicts_on_random_rules_match_the_prediction(lab: Lab, tool: str, seed: int) -> None:
-    random, version = Random(f"{tool} {seed}"), (4, 6)[seed % 2]
+    random = Random(f"{tool} {seed}")
+    version = (4, 6)[seed % 2]
     addresses = ADDRESSES[version]
     if tool == "nft":
         lab.run("firewall", "nft -f -", rules := generate_nftables(random))

@@ -11,7 +11,8 @@ from bot.core.firewall.packet import Packet, Route
 from bot.core.firewall.walk import PacketTraversal
 from tests.core.firewall.generate import NFT_ACTIONS, NFT_MATCHES, NFT_NAT
 
-CLIENT, HOST = ip_address("10.7.1.2"), ip_address("10.96.1.1")
+CLIENT = ip_address("10.7.1.2")
+HOST = ip_address("10.96.1.1")
 SAMPLES = sorted((Path(__file__).parent / "rules").glob("*.rules"))
 JUNK = (*'{}"!.:,@-*\\', "", "-j", "-m", "jump", "vmap", "set", "map", "9" * 5000, "²", "0x", "jump {", "\n", "}\n")
 NFT = "tool nft\ntable inet t {{\nchain c {{\ntype filter hook input priority filter; policy {};\n{}\n}}\n}}"
@@ -44,7 +45,8 @@ def garble(random: Random, text: str) -> str:
 
 @pytest.mark.parametrize("path", SAMPLES, ids=lambda path: path.stem)
 def test_garbled_rule_sets_get_a_verdict(path: Path) -> None:
-    random, tool = Random(path.name), "iptables" if "iptables" in path.name else "nft"
+    random = Random(path.name)
+    tool = "iptables" if "iptables" in path.name else "nft"
     verdicts = {evaluate(f"tool {tool}\n{garble(random, path.read_text())}") for _ in range(40)}
     assert "unknown" in verdicts
 
@@ -76,7 +78,8 @@ def test_an_unknown_match_or_target_makes_the_verdict_unknown(form: str) -> None
 
 @pytest.mark.parametrize("path", SAMPLES, ids=lambda path: path.stem)
 def test_a_table_that_is_cut_short_makes_the_verdict_unknown(path: Path) -> None:
-    tool, text = "iptables" if "iptables" in path.name else "nft", path.read_text()
+    tool = "iptables" if "iptables" in path.name else "nft"
+    text = path.read_text()
     assert evaluate(f"tool {tool}\n{text}") != "unknown"
     assert evaluate(f"tool {tool}\n{text[: len(text) // 2]}") == "unknown"
 

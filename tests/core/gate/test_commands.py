@@ -28,7 +28,8 @@ def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactor
 
 
 def plan_case(path: Path) -> Change:
-    case, action = read_case(path), CATALOG[path.parent.name]
+    case = read_case(path)
+    action = CATALOG[path.parent.name]
     planned = action.plan(action.params.model_validate(case["with"]), make_snapshot(case))
     assert isinstance(planned, Plan)
     return make_change(action.name, planned)
@@ -59,7 +60,8 @@ def test_the_suggested_rules_allow_a_plan_and_its_revert(gate: GateHost, action:
     if "dash" not in gate.root.joinpath("bin/sh").resolve().name:  # the slower awks get one case of each shape
         paths = list({frozenset(list_shapes(path)): path for path in paths}.values())
     for path in paths:
-        change, rules = plan_case(path), ["allow read"]
+        change = plan_case(path)
+        rules = ["allow read"]
         gate.allow(*rules)
         while refusal := gate.send(format_change_request("check", change, CATALOG)).refusal:
             rule = re.search(rf"`(allow {action} .*)`", refusal)

@@ -44,7 +44,8 @@ Session = subprocess.Popen[bytes]
 
 class Host:
     def __init__(self, pid: int, stack: ExitStack) -> None:
-        self.enter, self.stack = ["nsenter", "-t", str(pid), "-n", "-m", "-p", "env", "-i", f"PATH={PATH}"], stack
+        self.enter = ["nsenter", "-t", str(pid), "-n", "-m", "-p", "env", "-i", f"PATH={PATH}"]
+        self.stack = stack
 
     def run(self, script: str, stdin: str = "") -> subprocess.CompletedProcess[str]:
         argv = [*self.enter, "sh", "-ec", script]
@@ -100,7 +101,8 @@ def host() -> Iterator[Host]:
 def test_revoking_a_key_ends_its_requests_and_connections_but_not_a_rollback(host: Host, verb: str) -> None:
     host.install("old")
     host.sh("echo allow sysctl.set host >>/etc/netdiag/limits")
-    idle, busy = host.connect("-i /run/old -M -S /run/shared"), host.connect()
+    idle = host.connect("-i /run/old -M -S /run/shared")
+    busy = host.connect()
     assert is_responding(idle)
     assert is_responding(host.connect("-S /run/shared"))
     change = set_sysctl()
@@ -133,7 +135,8 @@ def test_only_an_upgrade_or_a_removed_key_ends_a_session(host: Host) -> None:
 
 def test_a_key_that_was_removed_manually_gets_no_further_answer(host: Host) -> None:
     host.install("old", "new")
-    shared, session = host.connect("-i /run/old -M -S /run/shared"), host.connect()
+    shared = host.connect("-i /run/old -M -S /run/shared")
+    session = host.connect()
     assert is_responding(shared)
     assert is_responding(session)
     host.sh(f"sed -i '1s/^/#/' {KEYS}")
@@ -203,7 +206,8 @@ def test_a_full_disk_leaves_the_old_gate_working(host: Host) -> None:
     host.install("old")
     host.age()
     host.sh(f"mount -o remount,size=$(($(du -sk {INSTALL_DIRECTORIES[0]} | cut -f 1) + 100))k {INSTALL_DIRECTORIES[0]}")
-    before, session = host.sh(SNAPSHOT), host.connect()
+    before = host.sh(SNAPSHOT)
+    session = host.connect()
     assert host.install("new") == "failed"
     assert host.sh(SNAPSHOT) == before
     assert is_responding(session)

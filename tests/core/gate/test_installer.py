@@ -80,7 +80,8 @@ def test_it_keeps_an_administrators_copy_of_the_limits(root: Path) -> None:
 
 
 def test_the_gates_user_cannot_plant_a_symlink_while_the_keys_are_written(root: Path) -> None:
-    directory, victim = (root / KEYS).parent, root / "victim"
+    directory = (root / KEYS).parent
+    victim = root / "victim"
     victim.write_text("unchanged")
     for path in (directory.parent, directory):
         os.chown(path, 999, 999)

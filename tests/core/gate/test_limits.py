@@ -139,7 +139,8 @@ def test_a_flow_needs_its_port_protocol_and_pid(gate: GateHost) -> None:
 
 
 def test_a_stalled_syslog_daemon_does_not_block_a_request(tmp_path: Path) -> None:
-    gate, address = GateHost(tmp_path / "gate"), str(tmp_path / "log")
+    gate = GateHost(tmp_path / "gate")
+    address = str(tmp_path / "log")
     own_devices = f'mount -t tmpfs tmpfs /dev; mknod -m 666 /dev/null c 1 3; ln -s {address} /dev/log; exec sh "$0"'
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as daemon:
         daemon.bind(address)

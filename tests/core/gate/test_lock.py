@@ -21,7 +21,8 @@ from tests.fakes.host import wait_until
 
 RESTART = ACTIONS["container.restart"]
 WAIT = command_id(RESTART.name, next(command for command in RESTART.commands if "until up" in command.template))
-ENDLESS, SLOW = f"{WAIT}|0|x|a|999999", f"{WAIT}|0|x|a|0"
+ENDLESS = f"{WAIT}|0|x|a|999999"
+SLOW = f"{WAIT}|0|x|a|0"
 OTHER = "net.ipv4.tcp_fin_timeout"
 
 
@@ -29,7 +30,9 @@ class Host:
     """A gate with several sessions, all of which end with the host's PID namespace."""
 
     def __init__(self, gate: GateHost, enter: list[str], stack: ExitStack) -> None:
-        self.gate, self.enter, self.stack = gate, enter, stack
+        self.gate = gate
+        self.enter = enter
+        self.stack = stack
 
     def run(self, *argv: str | Path) -> str:
         return subprocess.run([*self.enter, *argv], capture_output=True, text=True, check=False).stdout.strip()

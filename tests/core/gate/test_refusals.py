@@ -33,8 +33,10 @@ from tests.core.gate.test_commands import plan_case
 from tests.fakes.gate import SYSTEMS, GateHost, make_change
 from tests.fakes.host import wait_until
 
-ACTIONS, PROBES = actions.catalog(), probes.catalog()
-KEY, NONCE = "net.core.somaxconn", "n" * 32
+ACTIONS = actions.catalog()
+PROBES = probes.catalog()
+KEY = "net.core.somaxconn"
+NONCE = "n" * 32
 LIMITS = ("allow read", f"allow sysctl.set host {KEY} 1024..65535", "allow service.reload host nginx.service")
 IDS = (f"c{number}" for number in count())
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for a network namespace")
@@ -269,7 +271,8 @@ def test_a_capture_needs_a_rule(gate: GateHost) -> None:
 
 
 def test_probes_of_two_releases_work_and_a_missing_one_is_reported_alone(gate: GateHost) -> None:
-    old, new = PROBES["kernel_modules"], replace(PROBES["identity"], timeout=99)
+    old = PROBES["kernel_modules"]
+    new = replace(PROBES["identity"], timeout=99)
     (gate.root / "previous/probes").mkdir(parents=True)
     (gate.root / "current/probes" / probe_file_name(old)).rename(gate.root / "previous/probes" / probe_file_name(old))
     kept, missing, _, wide = visit(gate, old, new, PROBES["netns"], sysctl_net.widen_probe("net.ipv4.tcp_sack"))
@@ -303,7 +306,8 @@ HOSTILE = [
 
 
 def mutate(rng: random.Random, records: list[list[str]], others: list[list[str]]) -> None:
-    record, other = rng.choice(records), rng.choice(others)
+    record = rng.choice(records)
+    other = rng.choice(others)
     at = rng.randrange(len(record))
     match rng.randrange(6):
         case 0:
@@ -339,8 +343,10 @@ def is_allowed(kind: str, argv: list[str], proven: set[str]) -> bool:
 
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_no_generated_request_runs_a_command_outside_the_limits(system: str, tmp_path: Path) -> None:
-    seed, rounds = int(os.environ.get("GATE_SEED", "32")), int(os.environ.get("GATE_ROUNDS", "120"))
-    rng, changes = random.Random(f"{seed}{system}"), [plan_case(path) for path in PLANNED]
+    seed = int(os.environ.get("GATE_SEED", "32"))
+    rounds = int(os.environ.get("GATE_ROUNDS", "120"))
+    rng = random.Random(f"{seed}{system}")
+    changes = [plan_case(path) for path in PLANNED]
     others = [record.split("|") for change in changes for record in make_apply_request(change).split("\t")[1:]]
     checks = [check.argv for change in changes for check in (*change.plan.precondition, *change.plan.verify)]
     reads = {argv[argv.index("-c") + 1] for argv in checks if "-c" in argv}
@@ -360,7 +366,8 @@ def test_no_generated_request_runs_a_command_outside_the_limits(system: str, tmp
             for _ in range(rng.randint(1, 2)):
                 mutate(rng, records, others)
             request = "\t".join(map("|".join, records))
-            answer, proven = gate.send(request), set[str]()
+            answer = gate.send(request)
+            proven = set[str]()
             if answer.refusal:
                 continue
             accepted += 1

@@ -141,8 +141,10 @@ def mutate_call(rng: random.Random, records: list[list[str]]) -> None:
 
 def test_no_generated_request_starts_anything_but_a_declared_call(host: RunbookHost) -> None:
     """Unlike the property test of the other actions, this one runs the steps, because the host checks them again."""
-    seed, rounds = int(os.environ.get("GATE_SEED", "32")), int(os.environ.get("GATE_ROUNDS", "60"))
-    rng, accepted = random.Random(f"{seed}{host.root.joinpath('bin/sh').resolve().name}"), 0
+    seed = int(os.environ.get("GATE_SEED", "32"))
+    rounds = int(os.environ.get("GATE_ROUNDS", "60"))
+    rng = random.Random(f"{seed}{host.root.joinpath('bin/sh').resolve().name}")
+    accepted = 0
     starts = [make_apply_request(host.propose("ban", **BAN)), make_apply_request(host.propose("kick", **KICK))]
     others = [record.split("|") for start in starts for record in start.split("\t")[1:]]
     for _ in range(rounds):

@@ -96,7 +96,8 @@ def router(gate: GateHost) -> GateHost:
     return gate
 
 
-NARROW, WIDE = "from 10.5.0.0/16 to 10.6.0.0/16 lookup 100", "from all lookup 100"
+NARROW = "from 10.5.0.0/16 to 10.6.0.0/16 lookup 100"
+WIDE = "from all lookup 100"
 RULES = {
     "omitted networks": ([NARROW], {}, None),
     "a network of every address": ([NARROW], {"src": "0.0.0.0/0", "to": "0.0.0.0/0"}, None),
@@ -127,8 +128,11 @@ LINK = """
 ip link del v0 2>&- || :; ip link add v0 up type veth peer name v1; ip link set v1 up
 ip address add 10.0.0.1/24 dev v0; ip address add fd00::1/64 dev v0 nodad
 """
-V4, V6 = "10.9.0.0/16", "fd09::/64"
-VIA, DIRECT, SIX = f"{V4} via 10.0.0.2 dev v0", f"{V4} dev v0", {"family": "-6", "to": V6, "metric": "1024"}
+V4 = "10.9.0.0/16"
+V6 = "fd09::/64"
+VIA = f"{V4} via 10.0.0.2 dev v0"
+DIRECT = f"{V4} dev v0"
+SIX = {"family": "-6", "to": V6, "metric": "1024"}
 ROUTES = {
     "an omitted gateway": ([VIA], {"dev": "v0"}, None),
     "an omitted interface": ([DIRECT], {}, None),

@@ -11,7 +11,8 @@ def build_report(*outcomes: str) -> PathReport:
     question = PathQuestion(host="web-1", destination="db-1", port=80)
     verdict = evaluate_path(question, [AttemptResult(outcome, 2) for outcome in outcomes], (), reached_destination=True)
     return PathReport(
-        run="r1", started="", seconds=1, from_=question.source, to=question.target, protocol="tcp", status=verdict.status,
+        run="r1", started="", seconds=1, from_=question.source, to=question.target, protocol="tcp",
+        status=verdict.status,
         summary=verdict.summary, parts=verdict.parts,
     )  # fmt: skip
 

@@ -13,10 +13,16 @@ from bot.core.path.packet_filter import Leg
 from bot.core.path.pcapng import write_pcapng
 from bot.core.report.report import Role
 
-WEB, HOP, DB = "10.0.1.2", "10.0.1.1", "10.0.2.2"
+WEB = "10.0.1.2"
+HOP = "10.0.1.1"
+DB = "10.0.2.2"
 LEGS = [Leg(WEB, DB, 5432)]
-SYN, SYN_ACK, RST, ACK = 2, 18, 4, 16
-IN, OUT = 0, 4
+SYN = 2
+SYN_ACK = 18
+RST = 4
+ACK = 16
+IN = 0
+OUT = 4
 MS = 1_000_000
 END = 9_000 * MS
 
@@ -75,7 +81,8 @@ STORIES = {
     "answers, one of them to a connection that was tried before": (
         make_captures(
             [make_segment(0, OUT, "eth0", SYN)], [],
-            [make_segment(0.3, IN, "eth0", SYN), *(make_segment(n, OUT, "eth0", SYN_ACK, number=n, back=True) for n in (1, 7))],
+            [make_segment(0.3, IN, "eth0", SYN),
+            *(make_segment(n, OUT, "eth0", SYN_ACK, number=n, back=True) for n in (1, 7))],
         ),
         [
             "0.0 s: db-1 sends SYN-ACK. It leaves db-1 on eth0, and is not seen on gw-1.",
@@ -124,10 +131,8 @@ def test_packet_outside_the_capture_of_a_host_is_not_reported_lost() -> None:
     assert describe_packets([web, unread], LEGS)[0].endswith("there is no capture from gw-1.")
     assert describe_packets([unread], LEGS) == []
     web, lb, db = make_captures(*CONNECT, [])
-    lb, others = (
-        replace(lb, role=Role.DIRECTOR),
-        HostCapture("other servers", Role.SERVER, unread_reason="they are too many"),
-    )
+    lb = replace(lb, role=Role.DIRECTOR)
+    others = HostCapture("other servers", Role.SERVER, unread_reason="they are too many")
     assert describe_packets([web, lb, db, others], LEGS)[0].endswith(
         "It leaves gw-1 on wan; there is no capture from other servers."
     )

@@ -17,7 +17,8 @@ from bot.core.report.report import Finding, Role, Severity
 from bot.core.report.traits import Outcome, PathTraits
 from tests.playbooks.shipped import ACTIONS, DIRECTORY, PROBES, SPECS
 
-SERVER, OTHER = "10.0.0.2", "10.0.0.3"
+SERVER = "10.0.0.2"
+OTHER = "10.0.0.3"
 SHIPPED = (DIRECTORY / "path.yaml").read_text()
 WITHOUT_TRAITS = re.sub(r"^    traits:.*\n(?:      .*\n)*", "", SHIPPED, flags=re.MULTILINE)
 MakeFinding = Callable[..., Finding]

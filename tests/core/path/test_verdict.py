@@ -8,9 +8,12 @@ from bot.core.path.verdict import AttemptResult, evaluate_path
 from bot.core.report.report import Finding, Role, Severity
 
 ANSWERED = AttemptResult("answered", 1.0)
-OK, LATE = AttemptResult("connected", 2.0), AttemptResult("connected", 1_040.0)
-REFUSED, BARRED = AttemptResult("refused", 0.3), AttemptResult("refused", 0.3, "gw-9")
-SILENT, SENT = AttemptResult("silent", 3_500.0), AttemptResult("sent", 0.2)
+OK = AttemptResult("connected", 2.0)
+LATE = AttemptResult("connected", 1_040.0)
+REFUSED = AttemptResult("refused", 0.3)
+BARRED = AttemptResult("refused", 0.3, "gw-9")
+SILENT = AttemptResult("silent", 3_500.0)
+SENT = AttemptResult("sent", 0.2)
 
 
 def hop(

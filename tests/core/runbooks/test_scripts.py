@@ -65,7 +65,8 @@ def test_a_script_runs_once_and_so_does_its_rollback(host: RunbookHost) -> None:
 
 def test_an_earlier_run_can_be_rolled_back_after_a_later_one(debian: RunbookHost) -> None:
     set_up(debian)
-    first, second = debian.propose("fix", port=80), debian.propose("fix", port=81)
+    first = debian.propose("fix", port=80)
+    second = debian.propose("fix", port=81)
     for change in (first, second, revert(first)):
         assert isinstance(debian.run(change), host_response.Confirmed)
     assert debian.undo_manually(second) == "reverted"
@@ -99,7 +100,8 @@ def link_to_a_user(path: Path) -> None:
 
 def link_through_a_user(path: Path) -> None:
     """Both the link's own directory and the final file are root's."""
-    real, shared = path.parent.with_name("real"), path.parent.with_name("shared")
+    real = path.parent.with_name("real")
+    shared = path.parent.with_name("shared")
     path.parent.rename(real)
     shared.mkdir()
     shared.chmod(0o1777)

@@ -17,7 +17,8 @@ from bot.core.sweep.digest_input import DigestInput
 from bot.core.sweep.sweep import IntervalSchedule, Sweep
 from tests.fakes.clock import START
 
-C, W = Severity.CRITICAL, Severity.WARNING
+C = Severity.CRITICAL
+W = Severity.WARNING
 SWEEP = Sweep("fleet", IntervalSchedule(3_600), "all", channel="C1")
 CHECKED_SCOPE = CheckedScope({"rp-filter": {}, "listen-queue": {}, "trends": {}})
 CHECKS = (
@@ -32,7 +33,8 @@ SILENCE = Silence("s1", "n1", "rp-*", "slack:U1", "we know", START, START + time
 def make_finding(host: str, finding_id: str = "rp-filter-drops", severity: Severity = W, **fields: Any) -> Finding:
     values = {
         "id": finding_id, "playbook": "trends" if finding_id == "limit-forecast" else "rp-filter", "severity": severity,
-        "title": finding_id.replace("-", " "), "scope": {}, "summary": f"{finding_id} on {host}", "cause": "", "evidence": {},
+        "title": finding_id.replace("-", " "), "scope": {}, "summary": f"{finding_id} on {host}",
+        "cause": "", "evidence": {},
         "fingerprint": f"{finding_id}@{host}",
     }  # fmt: skip
     return Finding.model_validate(values | fields)

@@ -88,11 +88,15 @@ def test_next_step_decides_the_outcome_of_each_due_time(
 
 
 def test_long_downtime_records_missed_runs_in_batches_and_runs_the_latest() -> None:
-    mark, now, notes, started = NOON, NOON + timedelta(days=30), list[SweepRun](), list[datetime]()
+    mark = NOON
+    now = NOON + timedelta(days=30)
+    notes = list[SweepRun]()
+    started = list[datetime]()
     while (found := decide_next_step(SWEEP, now, mark)).watermark != mark:
         assert len(found.unstarted_runs) <= MAX_DUE_TIMES
         notes += found.unstarted_runs
-        started += [found.due] if found.due else []
+        if found.due:
+            started.append(found.due)
         mark = found.watermark
     assert [sweep_run.due for sweep_run in notes] + started == list(due_times_between(SWEEP, NOON, now, 10_000))
     assert len(started) == 1
@@ -143,7 +147,10 @@ class SimulatedBot:
     """
 
     def __init__(self, sweep: Sweep, now: datetime) -> None:
-        self.sweep, self.now, self.mark, self.first = sweep, now, now, now
+        self.sweep = sweep
+        self.now = now
+        self.mark = now
+        self.first = now
         self.rows: dict[datetime, SweepRun] = {}
         self.started: list[datetime] = []
         self.mine: SweepRun | None = None

@@ -14,10 +14,8 @@ def remove_host(fleet: Fleet, host: str) -> None:
 
 def test_faults_of_a_removed_host_are_reported_once_as_removed() -> None:
     fleet = Fleet()
-    bad, lost = (
-        make_finding("n1", severity=C),
-        UndecidedFinding(id="backlog-capped", playbook="rp-filter", reason="needs root"),
-    )
+    bad = make_finding("n1", severity=C)
+    lost = UndecidedFinding(id="backlog-capped", playbook="rp-filter", reason="needs root")
     for _ in range(2):
         fleet.run_sweep(
             host_report("n1", bad, undecided=[lost]), host_report("n2", make_finding("n2")), host_report("n3")
@@ -61,7 +59,8 @@ def test_host_removal_is_deferred_by_quiet_hours_and_the_rate_limit() -> None:
 
 
 def test_disabled_finding_ends_silently_and_is_not_resolved() -> None:
-    fleet, bad = Fleet(), host_report("n1", make_finding("n1"))
+    fleet = Fleet()
+    bad = host_report("n1", make_finding("n1"))
     fleet.run_sweep(bad)
     remove_host(fleet, "n1")
     digest = fleet.run_sweep(host_report("n1").model_copy(update={"healthy": ()}), off="rp-filter-drops")

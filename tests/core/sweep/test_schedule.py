@@ -232,8 +232,10 @@ def brute_force_due_times(
 def test_due_times_match_a_brute_force_scan(
     change: tuple[str, datetime], minute: tuple[str, frozenset[int]], hour: tuple[str, frozenset[int]], second: int
 ) -> None:
-    zone, at = ZoneInfo(change[0]), change[1]
-    begin, end = at - timedelta(hours=30), at + timedelta(hours=30)
+    zone = ZoneInfo(change[0])
+    at = change[1]
+    begin = at - timedelta(hours=30)
+    end = at + timedelta(hours=30)
     every = len(hour[1]) == 24
     wanted = brute_force_due_times(
         lambda wall: wall.minute in minute[1] and wall.hour in hour[1], zone, begin, end, every

@@ -11,7 +11,8 @@ from bot.core.timeline.events import EventKind, TimelineEvent, list_fault_events
 from bot.core.timeline.timeline import Timeline, parse_moment, write_markdown
 from tests.fakes.clock import START
 
-SINCE, UNTIL = START - timedelta(hours=2), START
+SINCE = START - timedelta(hours=2)
+UNTIL = START
 
 
 def at(minutes: int) -> datetime:

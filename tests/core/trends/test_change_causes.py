@@ -95,7 +95,8 @@ def test_only_the_silent_address_counts_as_removed():
     ],
 )
 def test_a_removed_snat_rule_counts_if_it_applied_and_was_not_replaced(rule, applies):
-    flow, removed = Flow("host", "10.1.0.5", "203.0.113.9", 80, "tcp"), change("firewall nft", "nat", rule, None)
+    flow = Flow("host", "10.1.0.5", "203.0.113.9", 80, "tcp")
+    removed = change("firewall nft", "nat", rule, None)
     assert find_removed_snat([removed], flow, "eth2") == (removed if applies else None)
     assert find_removed_snat([removed, change("firewall nft", "nat", None, "masquerade")], flow, "eth2") is None
 

@@ -62,7 +62,8 @@ def test_a_flood_of_changes_is_cut_and_counted() -> None:
 
 
 def test_containers_that_come_and_go_do_not_displace_other_changes() -> None:
-    route, old = change("ipv4 route", "10.2.0.0/24", "dev a", None), NOW - timedelta(days=91)
+    route = change("ipv4 route", "10.2.0.0/24", "dev a", None)
+    old = NOW - timedelta(days=91)
     rule = change("firewall iptables", "filter INPUT", None, "-j DROP")
     churn = [change("interface", "veth1", None, "veth"), change("firewall iptables", "nat DOCKER", None, "-j DNAT")]
     kept = limit_changes(limit_changes([replace(route, at=old), route, rule, *churn * 1_000]))
@@ -74,7 +75,8 @@ def test_containers_that_come_and_go_do_not_displace_other_changes() -> None:
 def test_a_default_route_is_compared_once_however_many_routes_there_are() -> None:
     default = {"0.0.0.0/0": "via 10.0.0.1 dev a"}
     small = pack(host={"ipv4 route defaults": default, "ipv4 route": default})
-    large, none = pack(host={"ipv4 route defaults": {}}), pack(host={"ipv4 route defaults": {}, "ipv4 route": {}})
+    large = pack(host={"ipv4 route defaults": {}})
+    none = pack(host={"ipv4 route defaults": {}, "ipv4 route": {}})
     removed = [("0.0.0.0/0", "via 10.0.0.1 dev a", None)]
     assert compare(small, none) == compare(small, large) == compare(small, large, none) == removed
     assert compare(pack(host={"ipv4 route": default}), none) == removed, "a snapshot of an earlier release"
@@ -106,7 +108,8 @@ def test_a_change_touches_a_flow_by_address_port_or_interface(change: ConfigChan
 
 
 def test_reverted_change_is_not_related_unless_it_recurs() -> None:
-    broken, repaired = change("link", "eth1 mtu", "1500", "1400"), change("link", "eth1 mtu", "1400", "1500")
+    broken = change("link", "eth1 mtu", "1500", "1400")
+    repaired = change("link", "eth1 mtu", "1400", "1500")
     assert not find_related_changes([broken, repaired], FLOW)
     assert [change.change for change in find_related_changes([broken, repaired, broken], FLOW)] == [broken]
 

@@ -14,7 +14,9 @@ from bot.core.trends.history import Point
 from bot.core.trends.slope import fit_slope
 
 NOW = datetime(2026, 3, 10, 12, tzinfo=UTC)
-MINUTE, HOUR, DAY = 60.0, 3_600.0, 86_400.0
+MINUTE = 60.0
+HOUR = 3_600.0
+DAY = 86_400.0
 SEEDS = st.integers(0, 2**32)
 CYCLES = settings(max_examples=60, deadline=None)
 
@@ -195,6 +197,7 @@ def test_future_points_are_ignored() -> None:
 def test_downsampled_points_give_the_same_forecast() -> None:
     fine = series(lambda at: 1000 + at / HOUR * 10, back=2 * DAY)
     coarse = [Point(NOW + timedelta(hours=hour), 3600, 6, *[1000 + (hour + 0.5) * 10] * 3) for hour in range(-48, 0)]
-    a, b = forecast_limit(fine, 1100, NOW), forecast_limit(coarse, 1100, NOW)
+    a = forecast_limit(fine, 1100, NOW)
+    b = forecast_limit(coarse, 1100, NOW)
     assert a.confidence is b.confidence
     assert a.soonest == pytest.approx(b.soonest, rel=0.1)

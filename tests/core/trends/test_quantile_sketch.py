@@ -64,7 +64,8 @@ def test_compacted_sketch_stays_within_its_error_bound(hosts: list[list[Point]],
     together = [point for points in hosts for point in points]
     pool = make_sketch(hosts, full, room)
     assert (pool.count, pool.points, pool.hosts) == (sum(point.count for point in together), len(together), len(hosts))
-    shares, weighed = [number / 20 for number in range(1, 20)], weigh(together)
+    shares = [number / 20 for number in range(1, 20)]
+    weighed = weigh(together)
     for share, value in zip(shares, pool.quantiles(shares), strict=True):
         assert not exceeds_error(weighed, value, share, pool.max_rank_error), (share, value)
 

@@ -21,7 +21,8 @@ from bot.core.visit.recording import (
     replay_recording,
 )
 
-NONCE, AGAIN = "0123456789abcdef0123456789abcdef", "fedcba9876543210fedcba9876543210"
+NONCE = "0123456789abcdef0123456789abcdef"
+AGAIN = "fedcba9876543210fedcba9876543210"
 
 
 class OutputFacts(Facts):
@@ -232,7 +233,8 @@ def test_address_is_redacted_consistently_in_every_encoding() -> None:
         "/proc/1/net/route:eth0 0002010A 0302010A 0003 100 00FFFFFF 0\n"
     ).splitlines()
     number = IPv4Address(dotted).packed
-    little, big = number[::-1].hex().upper(), number.hex().upper()
+    little = number[::-1].hex().upper()
+    big = number.hex().upper()
     assert tcp == f"/proc/1/net/udp: 9: {little}:0035 00000000:0000 07"
     assert ipvs == f"conn 1 TCP {big} 0050 {big} 0050 UDP 2"
     assert route == f"/proc/1/net/route:eth0 00{little[2:]} {little} 0003 100 00FFFFFF 0"

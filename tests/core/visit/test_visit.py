@@ -447,10 +447,8 @@ def test_no_later_sample_is_skipped_after_the_first_one_fails() -> None:
     ["sleep 30", "yes", "head -c 20000 /dev/zero", "kill -9 $$", "kill -9 $PPID", "exec 1>&-", "exec 4>&-; sleep 30"],
 )
 def test_failing_section_preserves_the_output_before_and_after_it(shell, script: str) -> None:
-    before, after = (
-        probe("before", "echo a >&4; echo fine", timeout=1.0),
-        probe("after", 'echo "fine $CARRY"', timeout=1.0),
-    )
+    before = probe("before", "echo a >&4; echo fine", timeout=1.0)
+    after = probe("after", 'echo "fine $CARRY"', timeout=1.0)
     outcomes = visit(shell, before, probe("bad", script, timeout=1.0, max_bytes=4096), after)
     assert text_of(outcomes["before"]) == "fine\n"
     assert text_of(outcomes["after"]) == "fine a\n\n"

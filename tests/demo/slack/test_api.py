@@ -237,7 +237,8 @@ async def test_trigger_ids_are_used_once_and_only_for_three_seconds() -> None:
     view = {"type": "modal", "title": {"type": "plain_text", "text": "T"}, "blocks": []}
     async with workspace(now=clock, timing=DeliveryTiming()) as (slack, session):
         client = AsyncWebClient(token=slack.bot_token, base_url=slack.api_url, session=session)
-        fresh, late = slack.state.create_trigger_id("U0ALICE"), slack.state.create_trigger_id("U0ALICE")
+        fresh = slack.state.create_trigger_id("U0ALICE")
+        late = slack.state.create_trigger_id("U0ALICE")
         await client.views_open(trigger_id=fresh, view=view)
         codes = []
         for moment, trigger in ((0.0, fresh), (3.1, late), (0.0, "never given out")):

@@ -36,7 +36,8 @@ def codes(method: str) -> set[str]:
 
 @pytest.mark.parametrize("name", sorted(METHODS))
 def test_every_method_is_in_the_reference_with_its_scopes_and_tier(name) -> None:
-    page, method = reference(name), METHODS[name]
+    page = reference(name)
+    method = METHODS[name]
     known = set((page.get("scope") or {}).get("bot") or ())
     for scope in method.scopes:
         assert not known.isdisjoint(scope.format(family) for family in ("channels", "groups", "im"))

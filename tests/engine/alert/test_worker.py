@@ -78,11 +78,9 @@ class AlertHarness:
     def __init__(self) -> None:
         self.clock = FakeClock()
         self.store = MemoryStore(self.clock)
-        self.chat, self.diagnoser, self.routes = (
-            FakeChat(),
-            FakeDiagnoser(),
-            FakeAlertRoutes(AlertRouting((ROUTE, OTHER))),
-        )
+        self.chat = FakeChat()
+        self.diagnoser = FakeDiagnoser()
+        self.routes = FakeAlertRoutes(AlertRouting((ROUTE, OTHER)))
 
     def bot(self, **ports: Any) -> AlertWorker:
         given: dict[str, Any] = {
@@ -257,7 +255,8 @@ async def test_slow_summary_post_does_not_delay_new_alerts(
     world: AlertHarness, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     world.routes.table = replace(world.routes.table, messages_per_hour=1)
-    say, put_off = world.chat.post_message, asyncio.Event()
+    say = world.chat.post_message
+    put_off = asyncio.Event()
 
     async def say_late(
         channel: str, key: str, title: str, lines: Sequence[str], ended: str = ""
@@ -401,7 +400,8 @@ async def _crash_at_call(world: AlertHarness, at: int) -> str:
     """The place where the process died at the n-th call, or "" if it needs fewer calls."""
     count = CrashCounter(at)
     ports: Any = {"store": world.store, "notifier": world.chat, "operations": world.diagnoser}
-    bot, died = world.bot(**{name: CrashingPort(port, count) for name, port in ports.items()}), ""
+    bot = world.bot(**{name: CrashingPort(port, count) for name, port in ports.items()})
+    died = ""
     for call in CALLS:
         try:
             await bot.enqueue(call)
@@ -484,7 +484,8 @@ async def test_a_change_that_waits_already_is_not_proposed_again_for_an_alert(fi
 
 async def test_proposed_change_gets_a_thread_despite_a_crash_at_any_write(tmp_path: Path) -> None:
     """Everything that an attempt proposed before it was killed gets a thread, and nothing is proposed twice."""
-    at, dead = 1, True
+    at = 1
+    dead = True
     while dead:
         world = AlertHarness()
         fixable = make_fixable_host(world, tmp_path / str(at))
@@ -563,7 +564,8 @@ async def test_delivery_interrupted_before_it_is_stored_is_not_posted(world: Ale
 
 
 async def test_one_bot_processes_alerts_and_another_takes_over_when_it_dies(world: AlertHarness) -> None:
-    worker, two = world.bot(bot_name="one"), world.bot(bot_name="two")
+    worker = world.bot(bot_name="one")
+    two = world.bot(bot_name="two")
     await worker.enqueue(make_delivery(make_alert(instance="node-3")))
     await two.enqueue(make_delivery(make_alert(instance="node-3")))
     await two.enqueue(make_delivery(make_alert(instance="node-4"), group="other"))
@@ -583,8 +585,10 @@ async def test_one_bot_processes_alerts_and_another_takes_over_when_it_dies(worl
 
 async def test_stalled_bot_drops_alerts_that_another_bot_took_over(world: AlertHarness) -> None:
     """The other one has ended meanwhile, and its slot holds a new delivery."""
-    asleep, other = world.bot(bot_name="asleep"), world.bot(bot_name="other")
-    reading, awake = asyncio.Event(), asyncio.Event()
+    asleep = world.bot(bot_name="asleep")
+    other = world.bot(bot_name="other")
+    reading = asyncio.Event()
+    awake = asyncio.Event()
 
     async def hold(_delivery: object, _inventory: object) -> Mapping[str, str]:
         reading.set()
@@ -642,7 +646,8 @@ async def test_worker_loop_survives_errors_and_stops_on_cancel(world: AlertHarne
                 bot.wake.set()
                 await _until(lambda: not bot.wake.is_set())
         assert [entry["event"] for entry in logged].count("alerts.paused") == 1, "it is logged once"
-        world.routes.broken, world.store.down = "", "disk full"
+        world.routes.broken = ""
+        world.store.down = "disk full"
         await _until(lambda: bot.last_error == "disk full")
         world.store.down = ""
         await _until(lambda: bool(world.chat.threads) and not bot.inbox.open_group_count)
@@ -661,7 +666,8 @@ async def _until(holds: Callable[[], bool]) -> None:
 
 
 async def test_idle_bot_logs_no_lost_alerts_on_takeover(world: AlertHarness) -> None:
-    idle, other = world.bot(bot_name="idle"), world.bot(bot_name="other")
+    idle = world.bot(bot_name="idle")
+    other = world.bot(bot_name="other")
     await idle.enqueue(make_delivery(make_alert(instance="node-3")))
     with structlog.testing.capture_logs() as logged:
         async with asyncio.TaskGroup() as tasks:
@@ -681,7 +687,9 @@ async def test_idle_bot_logs_no_lost_alerts_on_takeover(world: AlertHarness) -> 
 
 async def test_bot_cancelled_while_giving_up_its_alerts_still_stops(world: AlertHarness) -> None:
     """It is told while it still leaves the alerts that another one has taken over."""
-    reading, leaving, left = asyncio.Event(), asyncio.Event(), asyncio.Event()
+    reading = asyncio.Event()
+    leaving = asyncio.Event()
+    left = asyncio.Event()
 
     async def hold(_request: RunRequest, _on_progress: object) -> Report:
         try:
@@ -692,7 +700,8 @@ async def test_bot_cancelled_while_giving_up_its_alerts_still_stops(world: Alert
             await left.wait()
         raise AssertionError("nobody sets the event")
 
-    asleep, other = world.bot(bot_name="asleep", operations=SimpleNamespace(diagnose=hold)), world.bot(bot_name="other")
+    asleep = world.bot(bot_name="asleep", operations=SimpleNamespace(diagnose=hold))
+    other = world.bot(bot_name="other")
     await asleep.enqueue(make_delivery(make_alert(instance="node-3")))
     async with asyncio.timeout(10), asyncio.TaskGroup() as tasks:
         working = tasks.create_task(asleep.run())

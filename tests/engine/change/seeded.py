@@ -36,7 +36,8 @@ class Unreachable:
 
 
 def make_bot() -> ChangeService:
-    clock, network = FakeClock(), Unreachable()
+    clock = FakeClock()
+    network = Unreachable()
     inventory = Inventory(hosts={name: NODE.model_copy(update={"name": name}) for name in HOSTS})
     ports: Any = (MemoryStore(clock), FakePolicySource(), FakeDirectory(), network, clock, inventory, {}, {}, network)
     return ChangeService(*ports, poll_interval=0)

@@ -159,7 +159,8 @@ async def test_kill_switch_is_rechecked_between_intent_and_send(world: ChangeHar
 
 @pytest.mark.parametrize("moved", [-7200.0, 7200.0])
 async def test_heartbeat_with_a_skewed_timestamp_is_not_treated_as_alive(world: ChangeHarness, moved: float) -> None:
-    bot, terminal = world.bot(), world.bot()
+    bot = world.bot()
+    terminal = world.bot()
     world.clock.ahead = moved
     await write_heartbeat(bot)
     world.clock.ahead = 0.0
@@ -218,8 +219,10 @@ def slow_world(root: Path) -> ChangeHarness:
 async def test_the_terminal_waits_until_the_claim_of_a_dead_process_ends(world: ChangeHarness) -> None:
     """And then applies its own change to that host."""
     terminal = world.bot()
-    first, second = await world.propose_and_approve(terminal), await world.propose_and_approve(terminal, "2")
-    record, at = await world.record(first), await terminal.read_conditions(NODE)
+    first = await world.propose_and_approve(terminal)
+    second = await world.propose_and_approve(terminal, "2")
+    record = await world.record(first)
+    at = await terminal.read_conditions(NODE)
     accounts = await terminal.read_voter_accounts(record)
     await world.store.transact(first, lambda record: claim_change(record, accounts, at, owner="bot-dead", lease=1))
     done = await terminal.wait_until_settled(second)

@@ -28,7 +28,8 @@ async def test_only_a_known_user_can_take_on_a_waiting_change(account: Any, seco
 
 
 async def test_a_reminder_needs_five_minutes_since_the_last_one_and_a_waiting_change() -> None:
-    clock, record = FakeClock(), make_pending_record()
+    clock = FakeClock()
+    record = make_pending_record()
     notices = service(clock)
     since = (await notices.advance(record)).since
     for seconds, sent in ((299, False), (1, True), (299, False), (1, True), (1200, False)):
@@ -38,7 +39,8 @@ async def test_a_reminder_needs_five_minutes_since_the_last_one_and_a_waiting_ch
 
 
 async def test_an_on_call_lookup_is_cached_for_a_minute() -> None:
-    clock, schedule = FakeClock(), FakeOnCall(())
+    clock = FakeClock()
+    schedule = FakeOnCall(())
     notices = service(clock, on_call={OnCallKind.PAGERDUTY: schedule})
     for seconds, lookups in ((0, 1), (59, 1), (1, 2)):
         clock.tick(seconds)

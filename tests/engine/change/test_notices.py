@@ -144,7 +144,8 @@ async def test_sweep_proposals_notify_approvers_only_if_enabled() -> None:
 
 
 async def test_nobody_is_notified_during_a_halt_or_once_someone_is_on_it() -> None:
-    clock, record = FakeClock(), make_pending_record()
+    clock = FakeClock()
+    record = make_pending_record()
     notices = service(clock)
     now = clock.now()
     await notices.store.update_kill_switch(
@@ -168,7 +169,8 @@ async def test_nobody_is_notified_during_a_halt_or_once_someone_is_on_it() -> No
 
 
 async def test_manual_reminder_has_a_cooldown() -> None:
-    clock, record = FakeClock(), make_pending_record()
+    clock = FakeClock()
+    record = make_pending_record()
     notices = service(clock)
     await notices.advance(record)
     assert "try again in 5 min" in str(await notices.remind(record))
@@ -179,7 +181,8 @@ async def test_manual_reminder_has_a_cooldown() -> None:
 
 
 async def test_restart_does_not_repeat_notifications() -> None:
-    clock, record = FakeClock(), make_pending_record()
+    clock = FakeClock()
+    record = make_pending_record()
     notices = service(clock)
     before = await notices.advance(record)
     assert await replace(notices).advance(record) == before

@@ -15,8 +15,10 @@ from bot.engine.ports.hosts import ProgramOutput
 from tests.engine.change.seeded import FIXED, at, make_bot, seed
 from tests.fakes.approval import build_change, make_plan
 
-GOOD, BAD = responses.CheckResult("mtu", "1500", True), responses.CheckResult("backlog", "128", False)
-BOTH, READ = (GOOD, BAD), (("mtu", "1500"), ("backlog", "128"))
+GOOD = responses.CheckResult("mtu", "1500", True)
+BAD = responses.CheckResult("backlog", "128", False)
+BOTH = (GOOD, BAD)
+READ = (("mtu", "1500"), ("backlog", "128"))
 CHECKS = {"yes": (GOOD,), "no": BOTH, "-": ()}
 
 
@@ -98,9 +100,11 @@ def test_each_inquiry_result_has_its_outcome(row: str) -> None:
     ledger, armed, before, after, outcome, readings = row.split()
     found = settle_outcome(responses.InquiryResponse(ledger, armed == "yes", CHECKS[before], CHECKS[after]))
     if isinstance(found, StillUnknown):
-        state, reason = "running" if found.in_progress else "unknown", found.reason
+        state = "running" if found.in_progress else "unknown"
+        reason = found.reason
     else:
-        state, reason = found.state, found.reason
+        state = found.state
+        reason = found.reason
         assert found.readback == READ[: len(CHECKS[after])]
     assert (state, BAD.subject in reason) == (outcome, readings == "yes")
 
@@ -152,7 +156,8 @@ async def test_an_inquiry_confirms_only_what_is_in_effect_and_incomplete(
     monkeypatch: pytest.MonkeyPatch, heard: Any, persistent: bool, calls: int, result: Any
 ) -> None:
     """The host answers the inquiry and none of the four confirmations. `result` is a state, or `in_progress`."""
-    bot, programs = make_bot(), []
+    bot = make_bot()
+    programs = []
 
     async def run(_host: Any, program: str, **_: Any) -> ProgramOutput:
         programs.append(program)

@@ -98,7 +98,8 @@ async def test_confirmation_timeout_allows_a_twelve_second_login(tmp_path: Path)
 
 async def test_inquiry_completes_interrupted_persistence(tmp_path: Path) -> None:
     world = ChangeHarness(tmp_path)
-    host, file = world.host, tmp_path / "etc"
+    host = world.host
+    file = tmp_path / "etc"
     there = host.make_check("there").model_copy(update={"about": "the file", "argv": ("cat", str(file))})
     lasting = host.plan(lasting=(("sh", "-c", f"echo there >{file}"),), lasts=(there,))
     made = host.change(lasting, confirm_within=60)

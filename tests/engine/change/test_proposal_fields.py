@@ -95,7 +95,8 @@ def test_the_proposal_and_offer_of_a_change_cover_all_its_steps() -> None:
         ("bob",),
         "2 of sre",
     )
-    offer, chain = offer_of_change(record.change), []
+    offer = offer_of_change(record.change)
+    chain = []
     while offer:
         chain.append((offer.action, offer.together, offer.keeps))
         offer = offer.then

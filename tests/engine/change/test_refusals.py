@@ -41,7 +41,8 @@ def world(tmp_path: Path) -> ChangeHarness:
     ("root", "reason", "noted"), [(False, "no sudo", True), (False, "", False), (True, "no sudo", False)]
 )
 def test_a_refusal_mentions_missing_root(monkeypatch: pytest.MonkeyPatch, root: bool, reason: str, noted: bool) -> None:
-    refused, output = host_response.RefusedOnHost("ledger", "read-only"), replace(OUTPUT, root=root, root_reason=reason)
+    refused = host_response.RefusedOnHost("ledger", "read-only")
+    output = replace(OUTPUT, root=root, root_reason=reason)
     monkeypatch.setattr(host_response, "parse_response", lambda *_: refused)
     heard: Any = interpret_output(output, "n", build_change())
     assert (heard.code, heard != refused) == ("ledger", noted)
@@ -59,7 +60,8 @@ def test_a_refusal_mentions_missing_root(monkeypatch: pytest.MonkeyPatch, root: 
     ],
 )
 async def test_the_gate_must_allow_every_step(monkeypatch: pytest.MonkeyPatch, second: Any, refused: bool) -> None:
-    bot, host = make_bot(), SimpleNamespace(name="node-3", gated=True)
+    bot = make_bot()
+    host = SimpleNamespace(name="node-3", gated=True)
     bot.shell.run = AsyncMock(side_effect=[OUTPUT, second])
     monkeypatch.setattr(preflight, "format_change_request", lambda *_: "request")
     assert bool(await preflight.find_gate_refusal(bot, host, build_change(later=(IRREVERSIBLE,)))) == refused
@@ -83,7 +85,8 @@ async def test_a_rollback_timer_must_survive_the_logout(
 
 @pytest.mark.parametrize("reachable", [True, False])
 async def test_only_missing_facts_are_read_late(world: ChangeHarness, reachable: bool) -> None:
-    bot, visit = make_bot(), world.snapshot()
+    bot = make_bot()
+    visit = world.snapshot()
     bot.actions = {"set": SimpleNamespace(name="set", reads_late=("values", "late"), reads_target=None)}
     bot.observer.quick_visit = AsyncMock(
         return_value=replace(visit, outcomes={"values": (), "late": ()}) if reachable else CONNECTION_FAILURE
@@ -189,7 +192,8 @@ async def test_a_rollback_needs_one_reversible_step_and_the_policys_consent(worl
 async def test_the_worker_continues_at_once_after_part_of_a_change(
     monkeypatch: pytest.MonkeyPatch, fields: Any, continued: bool
 ) -> None:
-    done, go_on = SimpleNamespace(change=build_change().model_copy(update=fields)), AsyncMock()
+    done = SimpleNamespace(change=build_change().model_copy(update=fields))
+    go_on = AsyncMock()
     monkeypatch.setattr(worker, "apply_and_check", AsyncMock(return_value=done))
     monkeypatch.setattr(worker, "continue_sequences", go_on)
     monkeypatch.setattr(worker, "continue_rollouts", go_on)
@@ -211,7 +215,8 @@ async def test_the_terminal_waits_for_an_unknown_outcome_until_its_deadline(
 async def test_an_open_change_for_other_hosts_does_not_answer_a_request(
     world: ChangeHarness, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    bot, other = world.bot(), OtherHost(host="node-4", change="c2", digest="d", summary="", steps=())
+    bot = world.bot()
+    other = OtherHost(host="node-4", change="c2", digest="d", summary="", steps=())
     proposal = propose.proposal_of_record(seed(bot, build_change(others=(other,))))
     monkeypatch.setattr(request, "propose_change", AsyncMock(return_value=proposal))
     with pytest.raises(NotProposed, match="c0ffee01"):

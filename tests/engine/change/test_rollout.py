@@ -107,7 +107,8 @@ async def test_rollout_stops_after_the_batch_in_which_a_host_fails(fleet: Fleet)
 
 async def test_rollout_continues_after_a_restart(fleet: Fleet) -> None:
     record = await ask(fleet)
-    first, second = fleet.bot(), fleet.bot()
+    first = fleet.bot()
+    second = fleet.bot()
     await first.approve(record.change.id, make_slack_account(BOB))
     await first.apply_one(record.change.id)  # and dies
     async with asyncio.timeout(60), asyncio.TaskGroup() as tasks:

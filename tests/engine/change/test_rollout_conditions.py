@@ -151,7 +151,8 @@ async def test_a_covered_change_without_timestamps_gets_the_lifetime_from_the_po
 
 @pytest.mark.parametrize("edited", ["change", "change and digest"])
 async def test_an_edited_change_covers_nothing(edited: str) -> None:
-    bot, forged = make_bot(), build_change(nonce="forged")
+    bot = make_bot()
+    forged = build_change(nonce="forged")
     fields = {"change": forged} if edited == "change" else {"change": forged, "digest": forged.digest}
     assert await start_covered_change(bot, seed(bot, **FIXED).model_copy(update=fields), OTHERS[0])
     assert list(bot.store.records) == ["c0ffee01"]
@@ -180,10 +181,8 @@ async def test_step_does_not_start_while_its_duplicate_or_rollback_is_open(
 
 
 async def test_a_rollout_stores_each_hosts_draft_finding_and_lifetime(monkeypatch: pytest.MonkeyPatch) -> None:
-    bot, drafts = (
-        make_bot(),
-        [build_change(host=HOSTS[0]), *(other.model_copy(update={"follows": ""}) for other in OTHERS[:2])],
-    )
+    bot = make_bot()
+    drafts = [build_change(host=HOSTS[0]), *(other.model_copy(update={"follows": ""}) for other in OTHERS[:2])]
     findings = [NO_FINDING, NO_FINDING.model_copy(update={"id": "full"}), NO_FINDING]
     requests = [
         ProposalRequest(

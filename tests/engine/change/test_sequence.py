@@ -87,7 +87,8 @@ class MultiStepHost(ChangeHarness):
         self.playbook = read_values(text, self.actions)
 
     def plan_part(self, params: Part, _visit: Snapshot) -> Plan | Refused:
-        path, now = str(self.root / params.part), self.now(params.part)
+        path = str(self.root / params.part)
+        now = self.now(params.part)
         read = HostCheck(about=params.part, argv=("cat", path), expect=now)
         back = () if params.part in self.lasting else (("sh", "-c", WRITE, "sh", now, path),)
         return Plan(
@@ -334,7 +335,9 @@ async def test_crash_between_steps_yields_exactly_one_next_change(tmp_path: Path
     change = await world.begun(world.bot())
     if fails:
         world.clock.ahead = 1801
-    kept, found, at = deepcopy((world.store.records, world.store.memory)), set[str](), 0
+    kept = deepcopy((world.store.records, world.store.memory))
+    found = set[str]()
+    at = 0
     while True:
         at += 1
         world.store.records, world.store.memory = deepcopy(kept)

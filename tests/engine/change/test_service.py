@@ -186,7 +186,8 @@ async def test_effect_is_persists_if_the_fault_remains_without_a_follow_up(world
 
 async def test_effect_is_unknown_if_it_cannot_be_measured(world: ChangeHarness) -> None:
     bot = world.bot()
-    first, second = await world.propose_and_approve(bot), ""
+    first = await world.propose_and_approve(bot)
+    second = ""
     world.visit_result = world.unreadable_snapshot
     done = await bot.apply_one(first)
     assert not isinstance(done, Postponed)
@@ -271,7 +272,8 @@ async def test_nothing_is_sent_to_a_host_removed_from_the_inventory(world: Chang
 
 
 async def test_two_bots_at_once_execute_once(world: ChangeHarness) -> None:
-    service, two = world.bot(), world.bot()
+    service = world.bot()
+    two = world.bot()
     change = await world.propose_and_approve(service)
     done = await asyncio.gather(service.apply_one(change), two.apply_one(change))
     assert sorted(type(item).__name__ for item in done) == ["ChangeRecord", "Postponed"]
@@ -332,7 +334,8 @@ async def wait_for_state(world: ChangeHarness, change: str, state: ChangeState) 
 
 
 async def test_worker_applies_a_change_approved_in_another_process(world: ChangeHarness) -> None:
-    bot, front = world.bot(), world.bot()
+    bot = world.bot()
+    front = world.bot()
     async with asyncio.TaskGroup() as tasks:
         driving = tasks.create_task(bot.apply_approved())
         await wait_for_state(world, await world.propose_and_approve(front), ChangeState.DONE)
@@ -436,7 +439,8 @@ async def test_change_fails_on_a_host_with_clock_skew(world: ChangeHarness) -> N
 
 
 async def test_terminal_lets_a_running_bot_apply_the_change(world: ChangeHarness) -> None:
-    bot, terminal = world.bot(), world.bot()
+    bot = world.bot()
+    terminal = world.bot()
     change = await world.propose_and_approve(terminal)
     await write_heartbeat(bot)
     async with asyncio.TaskGroup() as tasks:

@@ -38,7 +38,8 @@ def test_retries_back_off_to_a_minute_and_a_known_delay_resets_them() -> None:
 
 
 async def test_the_worker_starts_the_oldest_change_of_at_most_eight_idle_hosts() -> None:
-    bot, retries = make_bot(), worker.RetrySchedule()
+    bot = make_bot()
+    retries = worker.RetrySchedule()
     seed(bot, build_change(id="running", host=HOSTS[0]), state=ChangeState.INTENT)
     for number, host in enumerate([HOSTS[2], *HOSTS[:12]]):
         seed(bot, build_change(id=f"c{number}", host=host))
@@ -132,7 +133,8 @@ async def test_only_an_unverified_applied_rollback_marks_its_original(fields: An
 async def test_verification_visits_a_host_at_most_twice(
     tmp_path: Path, age: int, visits: str, effect: Effect, unused: int
 ) -> None:
-    world, bot = ChangeHarness(tmp_path), make_bot()
+    world = ChangeHarness(tmp_path)
+    bot = make_bot()
     made = build_change(playbook="values", finding="value-wrong", fingerprint=world.finding.fingerprint)
     seen = {"broken": world.snapshot(), "down": CONNECTION_FAILURE}
     world.host.value.write_text("new\n")
@@ -174,7 +176,8 @@ async def test_a_proposal_gets_its_lifetime_from_the_policy(risk: Risk, ttl: int
 @pytest.mark.parametrize(("seconds", "within"), [(4.9, 30), (5, 40), (9.9, 40), (10, 50)])
 async def test_a_slow_login_extends_the_time_to_confirm(tmp_path: Path, seconds: float, within: int) -> None:
     world = ChangeHarness(tmp_path)
-    visit, finding = replace(world.snapshot(), login_seconds=seconds), world.finding
+    visit = replace(world.snapshot(), login_seconds=seconds)
+    finding = world.finding
     proposal = await world.bot().propose(finding, finding.offers[0], visit, NODE, REQUESTER, "r1", "revision")
     made = (await world.record(proposal.change)).change
     assert (made.confirm_within, made.playbook_revision, made.policy_version) == (within, "revision", "1" * 64)

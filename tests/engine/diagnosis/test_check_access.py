@@ -18,8 +18,11 @@ class FakeShell:
     """A shell that answers like a host. Each visit takes `trip` seconds; the host reads its clock in the middle."""
 
     def __init__(self, clock: FakeClock, *, date: str = "exact", warm: bool = False, **other: object) -> None:
-        self.clock, self.date, self.warm = clock, date, warm
-        self.trip, self.skew = 0.2, 5.0
+        self.clock = clock
+        self.date = date
+        self.warm = warm
+        self.trip = 0.2
+        self.skew = 5.0
         self.tools = REQUIRED_TOOLS + OPTIONAL_TOOLS
         self.output = {"root": True, "root_reason": "", "host_key": "SHA256:k", **other}
         self.preflight = b"logout spared\nnetdiag-preflight-end\n"
@@ -105,7 +108,8 @@ async def test_only_missing_required_tools_are_reported() -> None:
 
 
 async def test_fresh_login_is_forced_only_if_the_connection_was_pooled() -> None:
-    cold, warm = FakeShell(FakeClock()), FakeShell(FakeClock(), warm=True)
+    cold = FakeShell(FakeClock())
+    warm = FakeShell(FakeClock(), warm=True)
     await check_one_host(cold)
     await check_one_host(warm)
     assert cold.asked == [False, False]

@@ -28,7 +28,8 @@ from tests.fakes.fleet import SWEEP, FakeFleet
 from tests.fakes.history import MemoryHistory
 from tests.playbooks.shipped import PROBES, load_shipped
 
-HOST, POD = "4026531840", "4026532100"
+HOST = "4026531840"
+POD = "4026532100"
 MINUTES = 60
 
 
@@ -170,7 +171,8 @@ async def test_the_period_comes_from_the_uptime_if_the_clock_jumps(jump: int) ->
     await site.ask()
     site.fleet.clock.tick(jump)
     site.stall()
-    event, now = find_overflow(await site.ask()), site.fleet.clock.now()
+    event = find_overflow(await site.ask())
+    now = site.fleet.clock.now()
     assert (event.severity, event.period) == (Severity.WARNING, Period(start=now - timedelta(minutes=10), end=now))
 
 
@@ -339,7 +341,8 @@ async def test_a_diagnosis_covers_only_its_sample_while_the_store_is_down() -> N
 
 async def test_a_worker_compares_with_the_previous_visit_of_the_sweep() -> None:
     site = Site()
-    fleet, answers = site.fleet, list[bytes]()
+    fleet = site.fleet
+    answers = list[bytes]()
     await site.sweep()
     site.stall()
     await site.ask()
@@ -377,7 +380,8 @@ async def test_watch_separates_its_findings_from_earlier_events() -> None:
 
 async def verify_fix(site: Site, directory: Path) -> None:
     """Apply a real change, and keep the totals of its verification as those of a fix of the host's accept queue."""
-    world, history = ChangeHarness(directory), MemoryHistory()
+    world = ChangeHarness(directory)
+    history = MemoryHistory()
 
     def read_both() -> Snapshot:
         visit = site.read()

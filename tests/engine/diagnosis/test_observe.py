@@ -22,7 +22,8 @@ class HungShell(ReplayShell):
     """Replays the sections up to one, and then nothing."""
 
     def __init__(self, last: str) -> None:
-        self.playing, self.last = states()["healthy"], last
+        self.playing = states()["healthy"]
+        self.last = last
 
     async def run(self, host: Host, program: str, **how: Any) -> ProgramOutput:
         assert 20 < how["silence"] < how["deadline"]
@@ -58,7 +59,8 @@ class DeadConnection(ReplayShell):
     """Has an open connection to a host that has restarted since."""
 
     def __init__(self) -> None:
-        self.playing, self.programs = states()["healthy"], 0
+        self.playing = states()["healthy"]
+        self.programs = 0
 
     async def run(self, host: Host, program: str, **how: Any) -> ProgramOutput:
         self.programs += 1

@@ -142,7 +142,8 @@ def test_failed_probe_makes_only_its_columns_unknown() -> None:
 
 @pytest.mark.parametrize("probe", ["sockstat", "tcp_ext", "socket_fds", "listen_queues"])
 def test_missing_probe_is_never_shown_as_zero(probe: str) -> None:
-    whole, found = make_table(), make_table(**{probe: {"unknown": "ss: not found"}})
+    whole = make_table()
+    found = make_table(**{probe: {"unknown": "ss: not found"}})
     for before, after in zip(sort_rows(whole.rows), sorted(found.rows, key=lambda r: r.netns), strict=False):
         assert set(after.unknown) == {name for name, value in after.values.items() if value is None}
         assert set(before.values) == set(after.values)
@@ -174,7 +175,8 @@ def test_an_underflown_count_and_a_reset_counter_are_unknown() -> None:
 
 def test_partial_descriptor_scan_gives_a_lower_bound_or_unknown() -> None:
     found = make_table(socket_fds={"processes": [SHOP], "total": 40, "unwalked": 12})
-    shop, host = row(found, "web/shop"), row(found, "host")
+    shop = row(found, "web/shop")
+    host = row(found, "host")
     assert set(shop.at_least) == {"descriptors", "close_wait", "detached"}
     assert format_cells(shop)[HEADINGS.index("fds")] == "≥7"
     assert host.values["descriptors"] is None
@@ -200,7 +202,8 @@ def test_a_pod_on_the_hosts_network_has_its_own_descriptors_and_not_the_hosts_co
         socket_fds={"processes": [SHOP, agent, sshd], "total": 14},
         listen_queues={"listeners": [QUEUE, listener]},
     )
-    guest, host = row(found, "kube-system/agent (host network)"), row(found, "host")
+    guest = row(found, "kube-system/agent (host network)")
+    host = row(found, "host")
     assert (guest.kind, guest.values["descriptors"], guest.values["listeners"]) == ("pod", 5, 1)
     assert guest.unknown["sockets"] == guest.unknown["drops"] == SHARED_NAMESPACE
     assert (host.values["descriptors"], host.values["listeners"]) == (2, 0)
@@ -247,9 +250,12 @@ def test_rows_are_sorted_by_severity() -> None:
     def line(label: str, **values: Any) -> PodsRow:
         return PodsRow(kind="namespace", label=label, netns="1", values=values, hurts=find_row_problems(values))
 
-    calm, busy = line("calm", sockets=5), line("busy", sockets=9_000)
-    leaky, full = line("leaky", close_wait=300), line("full", full_queues=1, overflows=4.0, drops=4.0)
-    dropping, tiny = line("dropping", overflows=1.0, drops=1.0), line("tiny", queue=2, queue_limit=1)
+    calm = line("calm", sockets=5)
+    busy = line("busy", sockets=9_000)
+    leaky = line("leaky", close_wait=300)
+    full = line("full", full_queues=1, overflows=4.0, drops=4.0)
+    dropping = line("dropping", overflows=1.0, drops=1.0)
+    tiny = line("tiny", queue=2, queue_limit=1)
     assert [row.label for row in sort_rows([calm, leaky, busy, tiny, dropping, full])] == [
         "full", "dropping", "leaky", "busy", "calm", "tiny",
     ]  # fmt: skip
@@ -283,10 +289,8 @@ def make_large_table(number: int, **fields: Any) -> HostPods:
 
 
 def test_long_table_is_truncated_and_attached_in_full() -> None:
-    short, long = (
-        slack.build_pods_thread(report(make_large_table(5))),
-        slack.build_pods_thread(report(make_large_table(60))),
-    )
+    short = slack.build_pods_thread(report(make_large_table(5)))
+    long = slack.build_pods_thread(report(make_large_table(60)))
     assert short.files == ()
     [file] = long.files
     assert all(f"web/pod-{n:03} " in file.text for n in range(60))

@@ -33,7 +33,9 @@ HOSTS = 40
 
 
 async def test_cross_host_evaluation_yields_to_the_event_loop() -> None:
-    fleet, served, last = FakeFleet(HOSTS, playbooks={"test": ACROSS}), 0, 0
+    fleet = FakeFleet(HOSTS, playbooks={"test": ACROSS})
+    served = 0
+    last = 0
     fleet.observer.hosts = {name: make_full_queues(80, host=name) for name in fleet.inventory.hosts}
     request = RunRequest(Actor("slack", "T0TEAM:U0DAVE"), "all", (), {}, "")
     task = plan_run(fleet.inventory, fleet.playbooks, request, "r1", fleet.clock.now())
@@ -61,7 +63,9 @@ async def test_cross_host_evaluation_yields_to_the_event_loop() -> None:
 
 
 async def test_simultaneous_host_results_yield_to_the_event_loop() -> None:
-    fleet, served, at = FakeFleet(HOSTS, playbooks={"test": ACROSS}), 0, []
+    fleet = FakeFleet(HOSTS, playbooks={"test": ACROSS})
+    served = 0
+    at = []
     fleet.observer.hosts = {name: make_full_queues(80, host=name) for name in fleet.inventory.hosts}
     request = RunRequest(Actor("slack", "T0TEAM:U0DAVE"), "all", (), {}, "")
     task = plan_run(fleet.inventory, fleet.playbooks, request, "r1", fleet.clock.now())
@@ -84,7 +88,8 @@ async def test_simultaneous_host_results_yield_to_the_event_loop() -> None:
 
 
 async def test_trend_evaluation_runs_outside_the_event_loop_thread() -> None:
-    fleet, threads = FakeFleet(), set()
+    fleet = FakeFleet()
+    threads = set()
     due = fleet.clock.now()
     sweep_run = await fleet.history.claim(fleet.make_claimed_run(SWEEP, due), lease=60)
     assert sweep_run is not None

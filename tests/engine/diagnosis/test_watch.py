@@ -38,7 +38,8 @@ async def watch(fleet: FakeFleet, visits: Sequence[VisitResult], progress: list[
 
 
 async def test_a_fault_that_is_over_by_the_last_visit_is_reported_with_its_count_and_times() -> None:
-    fleet, progress = FakeFleet(), list[RunProgress]()
+    fleet = FakeFleet()
+    progress = list[RunProgress]()
     started = fleet.clock.now()
     report = await watch(
         fleet, [make_full_queues(), make_full_queues(80), make_full_queues(80), make_full_queues()], progress

@@ -30,7 +30,9 @@ HOST = Host(name="node-3", address="192.0.2.13")
 class World:
     def __init__(self) -> None:
         self.clock = FakeClock()
-        self.store, self.history, self.metrics = MemoryStore(self.clock), MemoryHistory(), Metrics()
+        self.store = MemoryStore(self.clock)
+        self.history = MemoryHistory()
+        self.metrics = Metrics()
         self.health_error = ""
         self.gauges = GaugeUpdater(
             self.metrics,
@@ -149,7 +151,8 @@ ENDS: dict[str, ProgramOutput | HostFailure] = {
 
 class StubShell:
     def __init__(self, output: ProgramOutput | HostFailure) -> None:
-        self.output, self.closed = output, False
+        self.output = output
+        self.closed = False
 
     async def run(self, *_: Any, **__: Any) -> ProgramOutput | HostFailure:
         return self.output

@@ -78,7 +78,8 @@ CLONE_NEWNET = 0x40000000
 @cache
 def playbooks() -> Mapping[str, Playbook]:
     """The playbooks that have a part in paths."""
-    directory, catalog = Path(__file__).parents[3] / "playbooks", probes.catalog()
+    directory = Path(__file__).parents[3] / "playbooks"
+    catalog = probes.catalog()
     files = {name: directory / f"{name}.yaml" for name in PLAYBOOKS}
     return {
         name: read_playbook(file.read_text(), file.name, catalog, actions.catalog(), linked=False)
@@ -108,7 +109,8 @@ async def greet(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> N
 def wait_for_sleeper(pid: int) -> int:
     """Return the last child of a process once it is `sleep`."""
     while True:
-        last, children = pid, [str(pid)]
+        last = pid
+        children = [str(pid)]
         try:
             while children:
                 last = int(children[0])

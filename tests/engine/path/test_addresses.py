@@ -57,7 +57,8 @@ async def test_hosts_with_nearby_addresses_are_queried_first() -> None:
 
 
 async def test_repeated_lookups_fill_the_address_cache() -> None:
-    fleet, book = make_observer({"web-20": "192.0.2.1"}), AddressCache()
+    fleet = make_observer({"web-20": "192.0.2.1"})
+    book = AddressCache()
     owners = [await find(fleet, "198.51.100.1", book) for _ in range(5)]
     assert [count for _, count in owners] == [256, 256, 256, 232, 0]
     assert await find(fleet, "192.0.2.1", book) == ("web-20", 1), "who had it is asked whether it still does"

@@ -103,7 +103,8 @@ def answers() -> Mapping[str, PathReport]:
 
 @pytest.mark.parametrize("name", FAULTS)
 def test_misconfigured_item_is_identified_on_its_host(name: str, answers: Mapping[str, PathReport]) -> None:
-    fault, report = FAULTS[name], answers[name]
+    fault = FAULTS[name]
+    report = answers[name]
     assert (report.broken_at, report.cause and report.cause.id) == (fault.host, fault.cause), report.summary
     assert fault.words in report.summary
     assert [hop.host for hop in report.hops if hop.state == "bad"] == [fault.host]

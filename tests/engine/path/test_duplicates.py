@@ -10,9 +10,12 @@ from tests.engine.path.test_names import name_cause
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
 
-CLIENT, WEB, GATEWAY = "10.67.0.2", "10.67.0.3", "10.67.0.1"
+CLIENT = "10.67.0.2"
+WEB = "10.67.0.3"
+GATEWAY = "10.67.0.1"
 URL = f"{WEB}:8080"
-WEB_MAC, OTHER_MAC = "02:00:00:00:00:03", "02:00:00:00:00:99"
+WEB_MAC = "02:00:00:00:00:03"
+OTHER_MAC = "02:00:00:00:00:99"
 DROP_ON_SWITCH = "nft 'table bridge t { chain c { type filter hook forward priority 0; tcp dport 8080 drop; }; }'"
 
 

@@ -39,7 +39,8 @@ REACH = [{"from": "client,router", "to": "server:8080"}]
 
 def make_fleet(shell: Shell, reach: object, hosts: Mapping[str, Host] = BY_ADDRESS) -> FakeFleet:
     """A bot that sweeps these hosts, and looks at nothing but their expected paths."""
-    catalog, action_catalog = probes.catalog(), actions.catalog()
+    catalog = probes.catalog()
+    action_catalog = actions.catalog()
     books = {
         name: read_playbook((PLAYBOOKS / f"{name}.yaml").read_bytes(), name, catalog, action_catalog)
         for name in ("expected-paths", "path")

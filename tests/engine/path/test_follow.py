@@ -38,7 +38,8 @@ class Scenario:
     options: Mapping[str, object] = field(default_factory=dict)
 
 
-SERVE, GET = "server> echo 0.0.0.0 80", "client> get 10.66.3.2 80"
+SERVE = "server> echo 0.0.0.0 80"
+GET = "client> get 10.66.3.2 80"
 TRACK = "iptables-legacy -A FORWARD -m conntrack --ctstate NEW"
 DROP = "iptables-legacy -A FORWARD -p tcp --dport 80 -j DROP"
 DNAT = "node: iptables-legacy -t nat -A PREROUTING -d 10.66.2.2 -p tcp --dport 80 -j DNAT --to-destination "
@@ -113,7 +114,8 @@ FAULTS = {
         "node", [DNAT + "10.66.3.77", "client> get 10.66.2.2 80"], "unanswered", "path-server-silent", options=POD
     ),
     "a closed port": Scenario("server", [GET], "refused", "path-not-listening"),
-    "the same with a local client": Scenario("server", ["server> get 127.0.0.1 80 1.3"], "refused", "path-not-listening"),
+    "the same with a local client": Scenario("server", ["server> get 127.0.0.1 80 1.3"], "refused",
+        "path-not-listening"),
     "the same with public clients": Scenario("server", [*PUBLIC, GET], "refused", "path-not-listening"),
     "a published port that FORWARD drops": Scenario("node", PUBLISHED, "forwarded-port-filtered", options=POD),
     "a redirect to a port that INPUT drops": Scenario(
@@ -236,7 +238,8 @@ async def diagnose(scenario: Scenario, slots: asyncio.Semaphore) -> HostReport:
         observer = replace(
             service.observer, expect=options.get("expect", {}), test_connections=options.get("connect", True)
         )
-        host, books = service.inventory.hosts[scenario.host], [playbooks()[name] for name in BOOKS]
+        host = service.inventory.hosts[scenario.host]
+        books = [playbooks()[name] for name in BOOKS]
         report = diagnose_host(host, await observer.observe(host, books), books, {})
         follower = FlowFollower(replace(service, observer=observer), NoStore(), Actor("terminal", "root", "root"))
         return await follower.follow(host, report)

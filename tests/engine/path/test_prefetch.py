@@ -25,7 +25,8 @@ ip route add 10.66.9.9 dev wan
 async def test_hosts_behind_nat_are_read_and_sampled_during_the_attempts(monkeypatch: pytest.MonkeyPatch) -> None:
     visits: list[tuple[str, Sequence[str], float]] = []
     during: list[tuple[str, Sequence[str], float]] = []
-    sampling, original_visit = asyncio.Event(), Observer.visit
+    sampling = asyncio.Event()
+    original_visit = Observer.visit
 
     async def record(observer: Observer, host: Host, names: Sequence[str]) -> Any:
         visits.append((host.name, tuple(names), observer.window))

@@ -49,7 +49,8 @@ STRICT = "echo 1 >/proc/sys/net/ipv4/conf/eth0/rp_filter; ip route replace defau
 
 @cache
 def read_catalogs() -> tuple[Mapping[str, Probe[Any]], Mapping[str, Action[Any]], Mapping[str, Playbook]]:
-    catalog, action_catalog = probes.catalog(), actions.catalog()
+    catalog = probes.catalog()
+    action_catalog = actions.catalog()
     return catalog, action_catalog, load_playbooks(PLAYBOOKS, catalog, action_catalog)
 
 
@@ -174,7 +175,8 @@ async def test_manual_steps_are_shown_if_no_rule_allows_the_fix(bots: Bots) -> N
 
 
 async def test_capture_requires_a_policy_user_and_an_audit_entry(tmp_path: Path) -> None:
-    bots, question = Bots(Network(), tmp_path), parse_question("client", END, capture=True)
+    bots = Bots(Network(), tmp_path)
+    question = parse_question("client", END, capture=True)
     with pytest.raises(RequestError, match=phrases.CAPTURE_REFUSED):
         await bots.start().trace_path(question, Actor("slack", "T0TEAM:U0NOBODY"), lambda _: None)
     bots.store.down = "disk full"

@@ -117,7 +117,8 @@ async def test_shaping_and_loss_are_located() -> None:
 
 async def test_loss_in_a_switch_is_located_between_its_neighbors() -> None:
     async with web_site() as site:
-        client, router = site.net.pids["client"], site.net.pids["router"]
+        client = site.net.pids["client"]
+        router = site.net.pids["router"]
         # The switch is a bridge in the server's namespace, of which that host's counters show nothing.
         site.net.run("client", "ip link del eth0")
         switch = f"""

@@ -16,7 +16,8 @@ from tests.engine.path.network import Network, network
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
 
-SERVER, SHARED = "10.66.3.2:8080", "10.66.9.9:8080"
+SERVER = "10.66.3.2:8080"
+SHARED = "10.66.9.9:8080"
 Step = Callable[[Network], Awaitable[object]]
 
 
@@ -220,7 +221,8 @@ def answers() -> Mapping[str, Sequence[PathReport]]:
 def test_blocking_host_is_identified_until_the_fault_is_fixed(
     name: str, answers: Mapping[str, Sequence[PathReport]]
 ) -> None:
-    case, (found, *later) = CASES[name], answers[name]
+    case = CASES[name]
+    (found, *later) = answers[name]
     actual = (found.status, found.broken_at or "", found.cause.id if found.cause else "")
     assert actual == ("broken" if case.cause else "ok", case.host, case.cause), (
         found.summary,

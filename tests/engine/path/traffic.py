@@ -11,7 +11,8 @@ import sys
 import threading
 import time
 
-mode, address = sys.argv[1], (sys.argv[2], int(sys.argv[3]))
+mode = sys.argv[1]
+address = (sys.argv[2], int(sys.argv[3]))
 number = float(sys.argv[4]) if sys.argv[4:] else 5
 seconds = float(sys.argv[5]) if sys.argv[5:] else 3
 family = socket.AF_INET6 if ":" in address[0] else socket.AF_INET
@@ -103,7 +104,8 @@ def datagram():
 def delay():
     """Hold each packet that is routed to the interface `slow` for 15 ms."""
     os.nice(-15)  # the link must not stall when the machine is busy
-    tun, delayed = os.open("/dev/net/tun", os.O_RDWR), queue.SimpleQueue()
+    tun = os.open("/dev/net/tun", os.O_RDWR)
+    delayed = queue.SimpleQueue()
     fcntl.ioctl(tun, 0x400454CA, struct.pack("16sH22x", b"slow", 0x1001))  # TUNSETIFF: a tun without packet info
     routes = "link set slow up\nroute add default dev slow table 9\nrule add iif lan table 9\nrule add iif wan table 9"
     subprocess.run(["ip", "-batch", "-"], input=routes, text=True, check=True)

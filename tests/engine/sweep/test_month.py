@@ -47,7 +47,8 @@ END = START + timedelta(days=DAYS)
 HOSTS = [f"node-{number:03}" for number in range(1, 81)]
 DB = HOSTS[:20]
 BOOKS = ("rp-filter", "dns", "tx-queue", "udp", "listen-queue", "socket-fds", "ports", "interfaces", "neighbours")
-NET, DBA = "C-NET", "C-DBA"
+NET = "C-NET"
+DBA = "C-DBA"
 SWEEPS = (
     Sweep(
         "fleet",
@@ -143,7 +144,8 @@ def script_faults(script: Script) -> set[str]:
     flapping = {*some(3), *some(1)}
     for number, host in enumerate(sorted(flapping)):  # in every other sweep they are faulty or unreachable
         add(host, "dns" if number else "unreachable", at(14, 1), FLAPPED * 24, period=10_800)
-    hushed, kept = some(2), some(2)
+    hushed = some(2)
+    kept = some(2)
     for host in hushed:  # these are fixed before their silence ends
         add(host, "overflow", at(21, 2), 6)
     for host in kept:
@@ -191,10 +193,12 @@ def month(monkeypatch: pytest.MonkeyPatch) -> Month:
 
 async def simulate(month: Month) -> None:
     """Run through the month: each due run is executed, recorded as missed, or posted late."""
-    fleet, marks = month.fleet, dict.fromkeys((sweep.name for sweep in SWEEPS), START)
+    fleet = month.fleet
+    marks = dict.fromkeys((sweep.name for sweep in SWEEPS), START)
     operations = SilenceService(fleet.history, fleet.store, fleet.policy, fleet.clock, fleet.inventory, fleet.playbooks)
     plans = sorted([(at(21, 1), "silence"), (at(24, 9.8), "ask")])
-    blame, thinned = "", START
+    blame = ""
+    thinned = START
     while fleet.clock.now() < END:
         begin, sweep = min(
             ((due, sweep) for sweep in SWEEPS if (due := next_start_time(sweep, fleet.clock.now()))), key=_first
@@ -226,7 +230,8 @@ def _first(pair: tuple[datetime, Sweep]) -> tuple[datetime, str]:
 
 async def process_due_runs(month: Month, sweep: Sweep, marks: dict[str, datetime], blame: str) -> None:
     """Handle the due times of one sweep as the scheduler does."""
-    fleet, history = month.fleet, month.fleet.history
+    fleet = month.fleet
+    history = month.fleet.history
     now = fleet.clock.now()
     if not fleet.notifier.down:
         for sweep_run in reversed(await history.list_runs(sweep.name, phases=(RunPhase.EVALUATED,))):

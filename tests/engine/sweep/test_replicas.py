@@ -43,7 +43,8 @@ class PausingProxy:
     """A history or journal whose calls pass through a gate."""
 
     def __init__(self, real: Any, gate: PausePoint) -> None:
-        self._real, self._gate = real, gate
+        self._real = real
+        self._gate = gate
 
     def __getattr__(self, name: str) -> Any:
         real = getattr(self._real, name)
@@ -131,7 +132,8 @@ async def test_updates_are_posted_once_if_both_replicas_stall_while_posting() ->
 
     There are many pairs: this is done in memory, too.
     """
-    stores, one = [InMemory()] * 2, 1
+    stores = [InMemory()] * 2
+    one = 1
     while True:
         other = 1
         while True:

@@ -92,7 +92,8 @@ class SlowPruningHistory(MemoryHistory):
 
     def __init__(self, clock: FakeClock, calls: int) -> None:
         super().__init__()
-        self.clock, self.left = clock, calls
+        self.clock = clock
+        self.left = calls
 
     async def prune(self, now: datetime) -> Mapping[str, int]:
         self.clock.tick(900)
@@ -197,7 +198,8 @@ async def test_sweeps_keep_running_after_a_fast_clock_is_corrected(history: Flee
 @pytest.mark.parametrize("night", [datetime(2030, 3, 30, 21, tzinfo=UTC), datetime(2030, 10, 26, 21, tzinfo=UTC)])
 @pytest.mark.parametrize("text", ["30 2 * * *", "*/15 * * * *", "0 */2 * * *", "5,35 1-3 * * *"])
 async def test_runs_happen_once_across_dst_restarts_and_clock_steps(night: datetime, text: str) -> None:
-    clock, history = FakeClock(night), MemoryHistory()
+    clock = FakeClock(night)
+    history = MemoryHistory()
     sweep = replace(SWEEP, when=CronSchedule(text), zone="Europe/Berlin", catch_up=7200)
     bot = make_scheduler(history, clock, sweep)
     runs = bot.runs
@@ -471,12 +473,10 @@ async def test_failed_run_is_reported_once_and_does_not_affect_other_sweeps(
 async def test_slow_failure_notification_does_not_delay_the_next_run(
     history: FleetHistory, clock: FakeClock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    bot, asked, heard, say = (
-        make_scheduler(history, clock, SWEEP),
-        asyncio.Event(),
-        asyncio.Event(),
-        FakeNotifier.post_message,
-    )
+    bot = make_scheduler(history, clock, SWEEP)
+    asked = asyncio.Event()
+    heard = asyncio.Event()
+    say = FakeNotifier.post_message
 
     async def say_late(*words: Any) -> Any:
         asked.set()
@@ -651,13 +651,15 @@ async def test_channel_is_notified_once_when_a_config_error_stops_its_sweep(cloc
     assert (message.title, message.lines[0]) == ("Sweep morning is not running", "sweeps.yaml:9: owner: no person")
     with pytest.raises(RequestError, match=r"morning is not running: sweeps\.yaml:9"):
         find_sweep(bot.plans.get_config(), "morning")
-    bot.plans.sweeps, bot.plans.stopped = [SWEEP, replace(SWEEP, name="morning")], ()
+    bot.plans.sweeps = [SWEEP, replace(SWEEP, name="morning")]
+    bot.plans.stopped = ()
     await bot.poll()
     assert [message.title for message in bot.notifier.messages.values()] == ["Sweep morning is running again"]
 
 
 async def test_no_sweep_waits_for_a_chat_that_hangs(clock: FakeClock, monkeypatch: pytest.MonkeyPatch) -> None:
-    bot, answer = make_scheduler(MemoryHistory(), clock, SWEEP), asyncio.Event()
+    bot = make_scheduler(MemoryHistory(), clock, SWEEP)
+    answer = asyncio.Event()
     bot.plans.stopped = (StoppedSweep("morning", "sweeps.yaml:9: x", "C0NETOPS"),)
 
     async def hang(*_words: object) -> None:
@@ -678,7 +680,9 @@ async def test_closed_channel_does_not_block_stop_notices_to_other_channels(cloc
         await bot.poll()
         clock.tick(30)
     assert [message.channel for message in bot.notifier.messages.values()] == ["C0A", "C0C"]
-    bot.plans.sweeps, bot.plans.stopped, bot.plans.error_message = (), (), "sweeps.yaml:1: not YAML"
+    bot.plans.sweeps = ()
+    bot.plans.stopped = ()
+    bot.plans.error_message = "sweeps.yaml:1: not YAML"
     await bot.poll()
     assert {message.title for message in bot.notifier.messages.values()} == {
         "Sweep A is not running",

@@ -77,7 +77,8 @@ async def test_silent_sweep_posts_only_if_there_are_updates(fleet: FakeFleet) ->
 async def test_sweep_without_a_channel_still_stores_its_digest(fleet: FakeFleet) -> None:
     sweep = replace(SWEEP, channel="")
     fleet.observer.hosts = {"node-1": make_full_queues(80)}
-    first, second = await fleet.sweep(sweep), await fleet.sweep(sweep)
+    first = await fleet.sweep(sweep)
+    second = await fleet.sweep(sweep)
     assert not fleet.notifier.messages
     assert first.digest is not None
     assert second.digest is not None
@@ -207,7 +208,8 @@ async def crash_and_resume(fleet: FakeFleet, sweep: Sweep, at: int, *, after: bo
 @pytest.mark.parametrize("after", [False, True], ids=["before it is done", "after it is done"])
 @pytest.mark.parametrize("quiet", [QuietMode.LINE, QuietMode.SILENT])
 async def test_crash_at_any_write_loses_and_duplicates_no_update(after: bool, quiet: QuietMode) -> None:
-    at, sweep = 1, replace(SWEEP, quiet=quiet)
+    at = 1
+    sweep = replace(SWEEP, quiet=quiet)
     while True:
         fleet = FakeFleet()
         fleet.observer.hosts = {"node-1": make_full_queues(80), "node-2": UNREADABLE}
@@ -228,7 +230,8 @@ async def test_diagnosis_is_not_blocked_by_a_slow_sweep(
     fleet: FakeFleet, part: str, call: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     fleet.observer.hosts = {"node-1": make_full_queues(80)}
-    slow, go = asyncio.Event(), asyncio.Event()
+    slow = asyncio.Event()
+    go = asyncio.Event()
     real = getattr(getattr(fleet, part), call)
 
     async def wait(*args: Any, **named: Any) -> Any:
@@ -425,7 +428,8 @@ async def test_rate_limited_updates_are_summarized_in_the_next_message() -> None
 
 
 async def test_critical_updates_bypass_the_rate_limit_and_the_rest_are_deferred() -> None:
-    fleet, silent = FakeFleet(plan=SweepConfig(messages_per_hour=2)), replace(SWEEP, quiet=QuietMode.SILENT)
+    fleet = FakeFleet(plan=SweepConfig(messages_per_hour=2))
+    silent = replace(SWEEP, quiet=QuietMode.SILENT)
     for number in range(1, 6):
         fleet.observer.hosts = {
             "node-1": make_full_queues(*range(1, number + 1), depth=2_000),
@@ -467,7 +471,8 @@ async def test_sweep_applies_its_own_open_and_resolve_thresholds() -> None:
 async def test_removed_host_is_reported_per_channel_and_is_new_if_re_added(
     fleet: FakeFleet,
 ) -> None:
-    other, whole = replace(SWEEP, name="other", channel="C2", target="node-2"), fleet.inventory
+    other = replace(SWEEP, name="other", channel="C2", target="node-2")
+    whole = fleet.inventory
     fleet.observer.hosts = {"node-1": make_full_queues(80)}
     await fleet.sweep()
     await fleet.diagnose("node-1", channel="C2")

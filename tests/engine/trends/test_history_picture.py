@@ -34,7 +34,9 @@ def measure(ident: str, value: float, **scope: str) -> Measure:
 
 
 async def test_picture_covers_two_weeks_of_a_host_with_measure_titles() -> None:
-    clock, history, painter = FakeClock(), MemoryHistory(), RecordingPainter()
+    clock = FakeClock()
+    history = MemoryHistory()
+    painter = RecordingPainter()
     old = Fault(
         host="node-3", fingerprint="f", id="x", playbook="p", severity=Severity.WARNING, stage=FaultStage.RESOLVED,
         first=clock.now(), since=clock.now(), last=clock.now(), changes=(clock.now(), clock.now()),
@@ -58,7 +60,9 @@ async def test_picture_covers_two_weeks_of_a_host_with_measure_titles() -> None:
 
 
 async def test_time_axis_starts_at_the_first_sample_of_a_short_history() -> None:
-    clock, history, painter = FakeClock(), MemoryHistory(), RecordingPainter()
+    clock = FakeClock()
+    history = MemoryHistory()
+    painter = RecordingPainter()
     for number in range(3):
         report = HostReport(host="node-3", status=Status.OK, measures=(measure("sockets", number),))
         await history.save_results(VisitResults(clock.now(), f"r{number}", [report]))
@@ -70,7 +74,9 @@ async def test_time_axis_starts_at_the_first_sample_of_a_short_history() -> None
 
 
 async def test_unknown_host_passes_an_empty_history_to_the_painter() -> None:
-    clock, history, painter = FakeClock(), MemoryHistory(), RecordingPainter()
+    clock = FakeClock()
+    history = MemoryHistory()
+    painter = RecordingPainter()
     await HistoryRenderer(history, painter, clock).render("nowhere")
     ((past, _),) = painter.seen
     assert (past.curves, past.faults) == ((), ())

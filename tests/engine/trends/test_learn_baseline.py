@@ -74,10 +74,8 @@ def test_downsampled_points_yield_nearly_the_same_baseline() -> None:
         Point(NOW + timedelta(minutes=10 * step), 0, 1, *[value] * 3)
         for step, value in enumerate(chance.gauss(1000, 100) for _ in range(1000))
     ]
-    plain, merged = (
-        compute_baseline("host:a", "k", fine, NOW),
-        compute_baseline("host:a", "k", downsample_points(fine, 3600), NOW),
-    )
+    plain = compute_baseline("host:a", "k", fine, NOW)
+    merged = compute_baseline("host:a", "k", downsample_points(fine, 3600), NOW)
     assert plain is not None
     assert merged is not None
     assert plain.count == merged.count == 1000

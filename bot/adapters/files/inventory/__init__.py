@@ -25,8 +25,8 @@ def load_inventory(directory: Path, config_dir: Path | None = None, *, lenient: 
     """Read an inventory from one or more comma-separated files or directories. Raises ConfigError.
 
     Relative paths are resolved against the inventory's directory. `known_hosts` defaults to the file of that name in
-    `config_dir` (the configuration directory) or next to the inventory, else `~/.ssh/known_hosts`. With `lenient`, an error
-    skips only the affected host and is recorded in `notes`.
+    `config_dir` (the configuration directory) or next to the inventory, else `~/.ssh/known_hosts`. With `lenient`, an
+    error skips only the affected host and is recorded in `notes`.
     """
     paths = _find_paths(directory)
     config = find_config(paths[0]) if paths[0].exists() else None
@@ -49,7 +49,9 @@ def load_inventory(directory: Path, config_dir: Path | None = None, *, lenient: 
 
 def locate_inventory(directory: Path) -> Path:
     """`directory`, or Ansible's default inventory if the default directory is missing."""
-    return directory if directory.exists() else Path(",".join(map(str, _find_paths(directory))))
+    if directory.exists():
+        return directory
+    return Path(",".join(map(str, _find_paths(directory))))
 
 
 def has_inventory(directory: Path) -> bool:

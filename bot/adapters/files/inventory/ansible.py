@@ -155,7 +155,8 @@ class _HostSettings:
 
 
 def _add_hosts(draft: InventoryDraft, scope: AnsibleScope, sources: Sequence[Path]) -> None:
-    tree, settings = scope.tree, _HostSettings(scope)
+    tree = scope.tree
+    settings = _HostSettings(scope)
     for host in tree.hosts:
         settings.convert(host)
     if settings.unevaluated and is_installed(ADHOC):
@@ -165,7 +166,8 @@ def _add_hosts(draft: InventoryDraft, scope: AnsibleScope, sources: Sequence[Pat
     titles = _make_names(draft, tree.hosts, "host")
     paths = ProjectPaths(scope.config.directory, draft.notes.append)
     for host, title in titles.items():
-        raw_values, location = settings.raw_values[host], tree.locations[host]
+        raw_values = settings.raw_values[host]
+        location = tree.locations[host]
         if title != host:
             raw_values.setdefault("address", RawValue(host, location))
         paths.resolve(raw_values)

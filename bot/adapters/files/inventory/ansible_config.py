@@ -51,7 +51,9 @@ def list_default_inventories(environ: Mapping[str, str] = os.environ) -> Sequenc
         return found
     lines = _DEFAULT_INVENTORY.read_text(encoding="utf-8", errors="replace").split("\n")
     # Ansible packages may install an example file that contains only comments.
-    return [_DEFAULT_INVENTORY] if any(line.strip() and line.strip()[0] not in "#;" for line in lines) else []
+    if any(line.strip() and line.strip()[0] not in "#;" for line in lines):
+        return [_DEFAULT_INVENTORY]
+    return []
 
 
 def _is_readable(file: Path) -> bool:

@@ -59,10 +59,12 @@ class VariableFiles:
 
 def _walk(directory: str) -> Iterator[str]:
     for name in sorted(os.listdir(directory)):
-        path, suffix = f"{directory}/{name}", os.path.splitext(name)[1]
+        path = f"{directory}/{name}"
+        suffix = os.path.splitext(name)[1]
         if name.startswith(".") or name.endswith("~"):
             continue
         if os.path.isdir(path):
-            yield from _walk(path) if not suffix else ()
+            if not suffix:
+                yield from _walk(path)
         elif suffix in _SUFFIXES:
             yield path

@@ -11,7 +11,8 @@ from bot.core.errors import ConfigError, Location
 Variables = dict[str, tuple[Any, Location]]
 ReportError = Callable[[Location, str], None]
 
-ALL, UNGROUPED = "all", "ungrouped"
+ALL = "all"
+UNGROUPED = "ungrouped"
 MAX_RANGE = 10_000
 MAX_HOSTS = 100_000
 MAX_GROUPS = 200_000
@@ -127,7 +128,8 @@ class AnsibleTree:
             )
 
     def _find_ancestors(self, names: list[str]) -> set[str]:
-        todo, seen = list(names), set(names)
+        todo = list(names)
+        seen = set(names)
         while todo:
             unvisited = set(self._parents[todo.pop()]) - seen
             seen |= unvisited
@@ -138,7 +140,9 @@ class AnsibleTree:
         return set(self.list_members(name))
 
     def list_members(self, name: str) -> list[str]:
-        level, seen, hosts = [name], {name}, dict[str, Location]()
+        level = [name]
+        seen = {name}
+        hosts = dict[str, Location]()
         while level:
             following: list[str] = []
             for group in level:
@@ -176,7 +180,8 @@ def expand_ranges(pattern: str) -> list[str]:
     match = _RANGE.search(pattern)
     if match is None:
         raise ValueError(f'"{pattern}" has an invalid range; use the form web[01:20] or db[a:c]')
-    head, tail = pattern[: match.start()], expand_ranges(pattern[match.end() :])
+    head = pattern[: match.start()]
+    tail = expand_ranges(pattern[match.end() :])
     middle = list(_expand_range(pattern, match[1] or "0", match[2], match[3]))
     if len(middle) * len(tail) > MAX_RANGE:
         raise ValueError(f'"{pattern}" covers more than {MAX_RANGE} hosts; use smaller ranges')
@@ -190,7 +195,12 @@ def _expand_range(pattern: str, first: str, last: str, step: str | None) -> Iter
     if stride < 1 or first.isdigit() != last.isdigit() or (padded and len(first) != len(last)):
         raise ValueError(f'"{pattern}" has an invalid range; use the form web[01:20] or db[a:c]')
     letters = string.ascii_letters
-    low, high = (int(first), int(last)) if numbers else (letters.index(first), letters.index(last))
+    if numbers:
+        low = int(first)
+        high = int(last)
+    else:
+        low = letters.index(first)
+        high = letters.index(last)
     if high < low or (high - low) // stride >= MAX_RANGE:
         raise ValueError(f'"{pattern}" has a range that ends before it starts, or has more than {MAX_RANGE} hosts')
     width = len(first) if numbers and first[0] == "0" else 0

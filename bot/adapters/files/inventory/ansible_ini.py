@@ -18,7 +18,8 @@ _CONSTANTS = {"True": True, "False": False, "None": None}
 
 
 def read_ini_groups(tree: AnsibleTree, text: str, file: str, report_problem: ReportError) -> None:
-    group, kind = UNGROUPED, "hosts"
+    group = UNGROUPED
+    kind = "hosts"
     for number, line in enumerate(iter_lines(text), start=1):
         stripped = line.strip()
         if not stripped or stripped[0] in "#;":
@@ -26,7 +27,8 @@ def read_ini_groups(tree: AnsibleTree, text: str, file: str, report_problem: Rep
         location = Location(file, number)
         section = _SECTION.fullmatch(stripped) if stripped[0] == "[" else None
         if section:
-            group, kind = section[1].strip(), section[2] or "hosts"
+            group = section[1].strip()
+            kind = section[2] or "hosts"
             tree.group(group, location)
             if kind not in ("hosts", "children", "vars"):
                 report_problem(

@@ -155,7 +155,12 @@ def _add_arguments(settings: dict[str, RawValue], values: _Values, report_proble
             settings.setdefault("known_hosts", RawValue(files if len(files) > 1 else files[0], location))
         if name in PROXIES and "jump" not in settings:
             command = parse_jump_command(value) if name == "proxycommand" else None
-            destination = command.destination if command else value if name == "proxyjump" else None
+            if command:
+                destination = command.destination
+            elif name == "proxyjump":
+                destination = value
+            else:
+                destination = None
             settings["jump"] = RawValue(None if str(destination).lower() == "none" else destination, location)
     key_file = settings["key"].value if "key" in settings else None
     has_netdiag_jump = "netdiag_jump" in values.variables

@@ -20,7 +20,8 @@ def read_clusters(draft: InventoryDraft, document: Document, section: object) ->
         if not isinstance(entry, dict) or bool(entry.get("kubeconfig")) == bool(entry.get("in_cluster")):
             draft.add_problem(document.locate(path), "a cluster needs either `kubeconfig: FILE` or `in_cluster: true`")
         elif invalid_keys := [key for key, value in entry.items() if type(value) is not _KEYS.get(key)]:
-            key, kind = invalid_keys[0], "true or false" if invalid_keys[0] == "in_cluster" else "text"
+            key = invalid_keys[0]
+            kind = "true or false" if invalid_keys[0] == "in_cluster" else "text"
             message = f"{key} must be {kind}" if key in _KEYS else f'unknown key "{key}"{suggest_name(key, _KEYS)}'
             draft.add_problem(document.locate((*path, key)), message)
         elif (hosts := entry.get("hosts", ALL_HOSTS)) in draft.clusters:

@@ -220,7 +220,10 @@ FIELDS: Mapping[str, Callable[[Any, Path], Any]] = {
 
 
 def build_inventory(draft: InventoryDraft, config_dir: Path | None = None) -> Inventory:
-    """Build the inventory. `config_dir` is the configuration directory, which may hold `known_hosts`. Raises ConfigError."""
+    """Build the inventory.
+
+    `config_dir` is the configuration directory, which may hold `known_hosts`. Raises ConfigError.
+    """
     _check_names(draft)
     common = {"known_hosts": _find_known_hosts(draft.directory, config_dir)}
     values = {name: _convert_values(draft, name, host, common) for name, host in list(draft.hosts.items())}
@@ -287,7 +290,9 @@ def _note_unused_labels(draft: InventoryDraft, values: Mapping[str, Mapping[str,
 
 
 def _merge_raw(base: RawValue | None, override: RawValue) -> RawValue:
-    return override if base is None else replace(override, value=merge_expected(base.value, override.value))
+    if base is None:
+        return override
+    return replace(override, value=merge_expected(base.value, override.value))
 
 
 def _contradicts(one: Any, other: Any) -> bool:

@@ -12,14 +12,17 @@ _NEXT_NAME = re.compile(r'\s*"([^"]*)"\s*(?::\s*(?:null|\{[^{}]*\})\s*)?,?')
 def check_partial_hosts(file: str, value: Any) -> None:
     """Count the hosts in a partly parsed document of netdiag or Ansible. Raises InventoryTooLarge."""
     groups = [value, *value.values()] if isinstance(value, dict) else []
-    names, seen = set[str](), set[int]()
+    names = set[str]()
+    seen = set[int]()
     while groups:
         group = groups.pop()
         if isinstance(group, dict) and id(group) not in seen:  # an alias repeats a group
             seen.add(id(group))
-            hosts, children = group.get("hosts"), group.get("children")
+            hosts = group.get("hosts")
+            children = group.get("children")
             names.update(map(str, hosts) if isinstance(hosts, dict | list) else ())
-            groups += children.values() if isinstance(children, dict) else ()
+            if isinstance(children, dict):
+                groups += children.values()
     check_size(file, len(names))
 
 

@@ -56,7 +56,9 @@ def _read_group(
     path: tuple[str, ...] = ("groups", group)
     body = _get_value(document, path)
     if isinstance(body, list):
-        hosts_path, names, settings = path, body, dict[str, RawValue]()
+        hosts_path = path
+        names = body
+        settings = dict[str, RawValue]()
     else:
         settings = _read_settings(draft, document, path, f"group {group}", ("hosts", "expect"))
         _read_expected(draft, document, path, "group")
@@ -110,7 +112,8 @@ def _read_settings(
     draft: InventoryDraft, document: Document, path: tuple[str, ...], shared: str, extra_keys: tuple[str, ...]
 ) -> dict[str, RawValue]:
     valid = _SHARED_FIELDS if shared else FIELDS.keys()
-    raw, locations = {}, document.list_locations(path)
+    raw = {}
+    locations = document.list_locations(path)
     for key, value in _get_mapping(draft, document, path).items():
         location = locations[key]
         if key in valid:

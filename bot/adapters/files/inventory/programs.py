@@ -23,7 +23,8 @@ TIMEOUT_SECONDS = 60.0
 MAX_OUTPUT = 256_000_000
 MAX_HOST_OUTPUT = 64_000_000
 """For all `--host` calls together. A script that ignores its arguments prints every host in each of them."""
-INVENTORY, ADHOC = "ansible-inventory", "ansible"
+INVENTORY = "ansible-inventory"
+ADHOC = "ansible"
 
 _ANSWER = re.compile(r"^(\S.*?) \| [A-Z]+!? => (?=\{)", re.MULTILINE)
 _QUIET = {
@@ -53,7 +54,8 @@ def run_script(file: Path) -> Any:
 
 
 def _read_each_host(file: Path, names: set[str]) -> dict[str, Any]:
-    hostvars, size = {}, 0
+    hostvars = {}
+    size = 0
     for name in names:
         text = _run([str(file.absolute()), "--host", name], file.parent)
         if (size := size + len(text)) > MAX_HOST_OUTPUT:
@@ -82,7 +84,8 @@ def compute_with_ansible(
         debug = ["-m", "ansible.builtin.debug", "-a", json.dumps({"msg": templates})]
         argv = [ADHOC, "all", *_source_arguments(sources), "--limit", f"@{limit.name}", "--forks", "20", *debug]
         text = _run(argv, directory, accepted=(0, 2, 4))
-    decoder, result = json.JSONDecoder(), dict[str, Mapping[str, Any]]()
+    decoder = json.JSONDecoder()
+    result = dict[str, Mapping[str, Any]]()
     for answer in _ANSWER.finditer(text):
         with suppress(ValueError):
             message = decoder.raw_decode(text, answer.end())[0].get("msg")

@@ -77,7 +77,8 @@ class HostVariables(Mapping[str, Any]):
         return self._render(value) if is_template(value) else value
 
     def _render(self, text: str) -> Any:
-        variables, reasons = {}, []
+        variables = {}
+        reasons = []
         try:
             render, names = _compile(text)
             for name in names & self._values.keys():

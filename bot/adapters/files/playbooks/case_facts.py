@@ -16,7 +16,10 @@ from bot.core.visit.snapshot import ProbeOutcome
 def build_outcome(file: Path, probe: Probe[Any], value: Any) -> ProbeOutcome:
     if isinstance(value, dict) and set(value) == {"unknown"}:
         return Unknown(str(value["unknown"]))
-    samples = value if isinstance(value, list) else [value] * (SAMPLES if probe.sampling is Sampling.MOMENTARY else 1)
+    if isinstance(value, list):
+        samples = value
+    else:
+        samples = [value] * (SAMPLES if probe.sampling is Sampling.MOMENTARY else 1)
     try:
         return tuple(build_facts(probe.facts, sample) for sample in samples)
     except ValidationError as error:

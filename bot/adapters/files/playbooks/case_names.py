@@ -47,11 +47,10 @@ def _check_probes(
     for part, provided in (("facts", case.facts), ("readings", case.readings)):
         for name in provided:
             if name not in used:
-                hint = (
-                    "; add it to the playbook's probes, or remove it here"
-                    if name in probes
-                    else suggest_name(name, used)
-                )
+                if name in probes:
+                    hint = "; add it to the playbook's probes, or remove it here"
+                else:
+                    hint = suggest_name(name, used)
                 yield (part, name), f'{playbook.name} does not use the probe "{name}"{hint}'
     for name, value in case.facts.items():
         if name in used:

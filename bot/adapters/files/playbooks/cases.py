@@ -56,7 +56,8 @@ def run_cases(directory: Path | PlaybookDirectories, probes: Probes, actions: Ac
 
     Built-in playbooks are tested only if no other layer has any. A playbook without cases counts as a failure.
     """
-    playbooks, directories = load_playbooks(directory, probes, actions, tuned=False), PlaybookDirectories.of(directory)
+    playbooks = load_playbooks(directory, probes, actions, tuned=False)
+    directories = PlaybookDirectories.of(directory)
     found = [
         verdict for directory in directories.user_layers for verdict in _run_directory(directory, playbooks, probes)
     ]
@@ -177,14 +178,17 @@ def replay_visit(case: PlaybookCase, file: Path, playbook: Playbook, probes: Pro
         groups=case.groups,
         previous=None if ago is None else PreviousVisit(_VISIT_TIME - timedelta(seconds=ago), ago),
     )
-    return snapshot if case.previous_facts is None else _add_previous_totals(snapshot, case, file, playbook, probes)
+    if case.previous_facts is None:
+        return snapshot
+    return _add_previous_totals(snapshot, case, file, playbook, probes)
 
 
 def _add_previous_totals(
     snapshot: Snapshot, case: PlaybookCase, file: Path, playbook: Playbook, probes: Probes
 ) -> Snapshot:
     """Have the visit compared with `previous_facts`, on a host that has not rebooted. Raises ConfigError."""
-    case_facts, ago = case.previous_facts or {}, case.previous_visit_seconds_ago
+    case_facts = case.previous_facts or {}
+    ago = case.previous_visit_seconds_ago
     if unknown := sorted(case_facts.keys() - snapshot.outcomes.keys()):
         raise ConfigError(f'{file}: previous_facts: {playbook.name} does not use the probe "{unknown[0]}"')
 

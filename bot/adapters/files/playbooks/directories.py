@@ -21,11 +21,9 @@ class PlaybookDirectories:
         if isinstance(location, PlaybookDirectories):
             return location
         packaged = find_packaged_playbooks()
-        return (
-            PlaybookDirectories((packaged,), packaged)
-            if is_same_directory(location, packaged)
-            else PlaybookDirectories((location,))
-        )
+        if is_same_directory(location, packaged):
+            return PlaybookDirectories((packaged,), packaged)
+        return PlaybookDirectories((location,))
 
     @property
     def user_layers(self) -> tuple[Path, ...]:

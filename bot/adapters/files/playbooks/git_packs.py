@@ -97,7 +97,8 @@ def fetch_pack(pack: GitPackSpec, base: Path, git_cache: Path) -> bool:
 
 class _Git:
     def __init__(self, directory: Path, protocol: str) -> None:
-        self.directory, self.protocol = directory, protocol
+        self.directory = directory
+        self.protocol = protocol
 
     def run(self, *args: str) -> bytes:
         """Raises ConfigError with Git's message."""
@@ -136,7 +137,10 @@ class _Git:
 
 def _limit_size() -> None:
     _, hard_limit = resource.getrlimit(resource.RLIMIT_FSIZE)
-    size = MAX_REPOSITORY if hard_limit == resource.RLIM_INFINITY else min(MAX_REPOSITORY, hard_limit)
+    if hard_limit == resource.RLIM_INFINITY:
+        size = MAX_REPOSITORY
+    else:
+        size = min(MAX_REPOSITORY, hard_limit)
     resource.setrlimit(resource.RLIMIT_FSIZE, (size, hard_limit))
 
 
@@ -183,7 +187,8 @@ def _list_files(pack: GitPackSpec, read: ReadObject) -> Mapping[str, str]:
 
 
 def _parse_tree(data: bytes, size: int) -> Mapping[str, tuple[str, str]]:
-    found, at = {}, 0
+    found = {}
+    at = 0
     while at < len(data):
         end = data.index(b"\0", at)
         mode, _, name = data[at:end].decode("utf-8", "surrogateescape").partition(" ")

@@ -106,8 +106,10 @@ def _read_playbooks(
     excluded: set[Path] | None = None,
 ) -> tuple[Mapping[str, Playbook], Sequence[str]]:
     """The loadable playbooks and all errors. Files in `excluded` are skipped, and invalid ones are added to it."""
-    layers, broken = read_layers(directories), set[Path]()
-    problems, chosen = list(layers.problems), layers.choose_files(excluded or ())
+    layers = read_layers(directories)
+    broken = set[Path]()
+    problems = list(layers.problems)
+    chosen = layers.choose_files(excluded or ())
     if not chosen and not problems:
         raise ConfigError(*(list(layers.notes()) or [f"{directories}: no playbooks (*.yaml) in this directory"]))
     read: list[tuple[ChosenFile, _CheckedPlaybook]] = []
@@ -164,7 +166,8 @@ def _apply_overrides(
     shipped: bool,
 ) -> "_CheckedPlaybook":
     """Remove what higher layers override in `expects` and, in a built-in playbook, what plugins override."""
-    probes, actions = checked.probes, checked.actions
+    probes = checked.probes
+    actions = checked.actions
     plugins = find_plugin_names(checked.spec, probes, actions) if shipped else {}
     above = [(theirs.spec, str(other.file)) for other, theirs in read if other.layer > source.layer]
     shadowed = plugins | find_retyped_keys(checked.spec, above)
@@ -185,7 +188,8 @@ def _apply_tuning(playbook: Playbook, source: ChosenFile, layers: Layers, *, tun
 def _add_related_location(problem: PlaybookError, files: Sequence[ChosenFile]) -> PlaybookError:
     if problem.related is None:
         return problem
-    other, path = files[problem.related[0]], problem.related[1]
+    other = files[problem.related[0]]
+    path = problem.related[1]
     return replace(problem, message=f"{problem.message} ({_parse(other.data, str(other.file)).locate(path)})")
 
 
@@ -246,7 +250,8 @@ def _format_step(document: Document, path: tuple[str | int, ...]) -> str:
 
 def list_all_notes(directory: Path | PlaybookDirectories, probes: Probes, actions: Actions) -> Sequence[str]:
     """Warnings for the user's playbooks, including invalid ones, so that the author can fix everything at once."""
-    directories, messages = PlaybookDirectories.of(directory), list[str]()
+    directories = PlaybookDirectories.of(directory)
+    messages = list[str]()
     with suppress(ConfigError):  # `lint_playbooks` reports an unreadable directory
         for source in read_layers(directories).choose_files():
             if source.file.parent in directories.user_layers:

@@ -134,9 +134,9 @@ def describe_origin(file: Path, directories: PlaybookDirectories) -> str:
     directory = file.parent
     if directory == directories.packaged:
         return "netdiag"
-    return (
-        _REST_OF_COMMIT.sub("", unquote(directory.name)) if directory.parent == directories.fetched else str(directory)
-    )
+    if directory.parent == directories.fetched:
+        return _REST_OF_COMMIT.sub("", unquote(directory.name))
+    return str(directory)
 
 
 def _read_directory(directory: Path, problems: list[str]) -> Layer:

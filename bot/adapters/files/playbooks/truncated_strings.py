@@ -12,7 +12,10 @@ _COMMENT = re.compile(r"\s#(?=[^\s#])")
 def find_truncated_strings(text: str, document: Document) -> Iterator[PlaybookError]:
     lines = text.splitlines()
     for path, mark in document.values.items():
-        source = lines[mark.line - 1][mark.column - 1 :] if not mark.style and mark.line <= len(lines) else ""
+        if not mark.style and mark.line <= len(lines):
+            source = lines[mark.line - 1][mark.column - 1 :]
+        else:
+            source = ""
         comment = _COMMENT.search(source)
         if comment and source[: comment.start()].rstrip() == get_at(document.value, path):
             message = 'the text ends before "#", which starts a comment: quote the whole value if that is not intended'

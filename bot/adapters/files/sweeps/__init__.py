@@ -34,7 +34,9 @@ class FileSweepConfig(ConfigFile[SweepConfig]):
         policy: Callable[[], Policy] = Policy,
     ) -> None:
         super().__init__(directory, FILE, SweepConfig())
-        self._inventory, self._playbooks, self._policy = inventory, playbooks, policy
+        self._inventory = inventory
+        self._playbooks = playbooks
+        self._policy = policy
 
     def get_config(self) -> SweepConfig:
         return self.current()

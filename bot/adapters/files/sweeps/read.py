@@ -90,7 +90,8 @@ class SweepReader:
         value: Any = self.entry
         default: Any = self.file.defaults
         for part in key.split("."):
-            value, default = getattr(value, part, None), getattr(default, part, None)
+            value = getattr(value, part, None)
+            default = getattr(default, part, None)
         return value, default
 
     def _get_value(self, key: str) -> Any:
@@ -100,7 +101,9 @@ class SweepReader:
     def _find_path(self, key: str) -> tuple[str | int, ...]:
         value, default = self._look_up(key)
         parts = tuple(key.split(".")) if key else ()
-        return ("defaults", *parts) if value is None and default is not None else ("sweeps", self.name, *parts)
+        if value is None and default is not None:
+            return ("defaults", *parts)
+        return ("sweeps", self.name, *parts)
 
     def _add_error(self, key: str, message: str) -> None:
         self.problems.append(f"{self.document.locate(self._find_path(key))}: {message}")
@@ -109,7 +112,8 @@ class SweepReader:
         return collect_error(self.problems, self.document, self._find_path(key), read)
 
     def _read_schedule(self) -> IntervalSchedule | CronSchedule | None:
-        every, cron = self.entry.every, self.entry.cron
+        every = self.entry.every
+        cron = self.entry.cron
         if (every is None) == (cron is None):
             self._add_error("", f'{self.name}: set either `every: 15m` or `cron: "0 7 * * mon-fri"`')
             return None
@@ -121,7 +125,8 @@ class SweepReader:
 
     def _read_duration(self, key: str, minimum: int, maximum: int) -> int | None:
         """A duration in seconds; None if it is not set or invalid."""
-        name, text = key.rpartition(".")[2], self._get_value(key)
+        name = key.rpartition(".")[2]
+        text = self._get_value(key)
         if text is None:
             return None
         seconds = times.read_duration(text, allow_zero=True)
@@ -148,7 +153,8 @@ class SweepReader:
         return channel
 
     def _read_playbooks(self) -> tuple[str, ...]:
-        names, known = self.entry.playbooks, self.references.playbooks
+        names = self.entry.playbooks
+        known = self.references.playbooks
         for index, name in enumerate(names):
             location = self.document.locate(("sweeps", self.name, "playbooks", index))
             if name not in known:
@@ -183,7 +189,8 @@ def _check_jitter(sweep: Sweep) -> None:
         return  # skip the slow search for the shortest interval
     shortest = int(min(_list_intervals(sweep), default=timedelta(days=366)).total_seconds())
     if 2 * sweep.jitter > shortest:
-        jitter, interval = format_exact_duration(sweep.jitter), format_exact_duration(shortest)
+        jitter = format_exact_duration(sweep.jitter)
+        interval = format_exact_duration(shortest)
         raise ValueError(f"jitter: {jitter} exceeds half the shortest interval ({interval})")
 
 

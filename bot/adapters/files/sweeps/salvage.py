@@ -21,7 +21,8 @@ def keep_valid_entries(document: Document, convert: Convert, previous: SweepConf
         return None
     defaults = {"defaults": top["defaults"]} if "defaults" in top else {}
     sweeps: dict[str, Sweep] = {}
-    kept, stopped = [], []
+    kept = []
+    stopped = []
     for name, entry in top["sweeps"].items():
         try:
             sweeps |= convert(replace(document, value={**defaults, "sweeps": {name: entry}})).sweeps
@@ -47,12 +48,14 @@ def keep_valid_entries(document: Document, convert: Convert, previous: SweepConf
 
 def _find_channel(*levels: Any) -> str:
     channels = [level["channel"] for level in levels if isinstance(level, dict) and level.get("channel")]
-    return channels[0] if channels and isinstance(channels[0], str) and CHANNEL.fullmatch(channels[0]) else ""
+    if channels and isinstance(channels[0], str) and CHANNEL.fullmatch(channels[0]):
+        return channels[0]
+    return ""
 
 
 def _describe_sweeps(names: Sequence[str], singular: str = "does not run", plural: str = "do not run") -> str:
     if not names:
         return ""
-    return (
-        f"the sweep {names[0]} {singular}" if len(names) == 1 else f"the sweeps {format_first_names(names, 5)} {plural}"
-    )
+    if len(names) == 1:
+        return f"the sweep {names[0]} {singular}"
+    return f"the sweeps {format_first_names(names, 5)} {plural}"

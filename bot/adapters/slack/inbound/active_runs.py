@@ -42,11 +42,9 @@ class ActiveRuns(Generic[T]):
                 await asyncio.wait({entry.task})
             finally:
                 self._entries.discard(entry)
-        return (
-            RunCancelled("The run was cancelled. Nothing was changed.")
-            if entry.task.cancelled()
-            else entry.task.result()
-        )
+        if entry.task.cancelled():
+            return RunCancelled("The run was cancelled. Nothing was changed.")
+        return entry.task.result()
 
     def cancel(self, run: str, user: str) -> str:
         """Cancel a run for its requester. Returns the reason for a refusal, or ""."""

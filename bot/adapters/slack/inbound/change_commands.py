@@ -37,7 +37,8 @@ from bot.engine.ports.store import StorePort, StoreUnavailable
 log = structlog.get_logger()
 MAX_SEARCHED, MAX_RECENT = 5_000, 500
 """How many of the newest changes `audit` searches, and how many `rollback` and `approve` search."""
-MAX_LINES, MAX_OFFERS = 10, 3
+MAX_LINES = 10
+MAX_OFFERS = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +63,8 @@ class ChangeCommands:
         return await self._offer_rollback(command.target)
 
     async def show_audit_log(self, origin: RequestOrigin, command: Command) -> Message:
-        now, person = self.clock.now(), command.params.get("by", "")
+        now = self.clock.now()
+        person = command.params.get("by", "")
         since, until = (_parse_time(command.params.get(name, ""), now) for name in ("since", "until"))
         changes, complete = await self._find_changes(command.target, MAX_SEARCHED)
         wanted = (origin.actor.key if person == "me" else person).lower()
@@ -100,18 +102,25 @@ class ChangeCommands:
         ]
         if not pending:
             return short_answer(f"No change is waiting for approval{_target_suffix(target)}.")
-        more = f"{len(pending) - MAX_LINES} more are in the Home tab." if pending[MAX_LINES:] else ""
+        if pending[MAX_LINES:]:
+            more = f"{len(pending) - MAX_LINES} more are in the Home tab."
+        else:
+            more = ""
         return await self._list("Approve or deny on the card, which shows what will run.", pending[:MAX_LINES], more)
 
     async def _offer_rollback(self, target: str) -> Message:
-        changes, now = (await self._find_changes(target))[0], self.clock.now()
+        changes = (await self._find_changes(target))[0]
+        now = self.clock.now()
         if pending := [change for change in changes if change.record.change.reverts and is_waiting(change.record, now)]:
             return await self._list("A rollback is already waiting for approval.", pending[:MAX_OFFERS])
         fixes = (change for change in changes if not change.record.change.reverts)
         applied = [fix for fix in fixes if available_buttons(fix.record, now).revert][:MAX_OFFERS]
         if not applied:
             return await self._list(f"There is nothing to roll back{_target_suffix(target)}.", changes[:1])
-        title = "Roll back this change?" if len(applied) == 1 else "Roll back one of these changes?"
+        if len(applied) == 1:
+            title = "Roll back this change?"
+        else:
+            title = "Roll back one of these changes?"
         return await self._list(title, applied, "A rollback needs approval, like any other change.", undoable=True)
 
     async def _request_rollback(self, origin: RequestOrigin, change: str) -> Message:
@@ -133,7 +142,8 @@ class ChangeCommands:
         wanted = {*hosts.values()} if not target else {target} & {*hosts, *hosts.values()}
         wanted = wanted or {host.name for host in select_hosts(self.catalog.inventory, target or "all")}
         found = [record for ident, record in records.items() if {ident, hosts[ident]} & wanted]
-        now, halted = self.clock.now(), await self.store.read_halt_reason()
+        now = self.clock.now()
+        halted = await self.store.read_halt_reason()
         first_steps = (record for record in found if hosts.get(record.change.follows) != record.change.host)
         return [change_status(step, records, now, halted) for step in first_steps], len(records) < limit
 

@@ -112,7 +112,10 @@ class ChangeRequestCommands:
     ) -> None:
         """Link to the card, unless it was just posted in the same channel."""
         card = await CardReceipt.read(self.store, record.change.id)
-        notice = "This change was already requested." if is_duplicate else "The change is waiting for approval."
+        if is_duplicate:
+            notice = "This change was already requested."
+        else:
+            notice = "The change is waiting for approval."
         link = link_to_card(self.api.me.url, card) if card else ""
         link_parts = [text_run(" "), text_link(link, "View request")] if link else []
         line = rich_text_block(text_line(text_run(notice), *link_parts))

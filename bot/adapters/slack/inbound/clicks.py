@@ -80,7 +80,10 @@ def read_click(body: Mapping[str, Any]) -> Click:
     team, user, channel, container = (_mapping_field(body, name) for name in ("team", "user", "channel", "container"))
     actions = body.get("actions")
     channel_id = _text_field(channel, "id")
-    action = actions[0] if isinstance(actions, list) and len(actions) == 1 and isinstance(actions[0], dict) else {}
+    if isinstance(actions, list) and len(actions) == 1 and isinstance(actions[0], dict):
+        action = actions[0]
+    else:
+        action = {}
     return Click(
         team=_text_field(team, "id"),
         user=_text_field(user, "id"),
@@ -127,7 +130,10 @@ def explain_refusal(declined: Declined, action: str, context: CardContext, token
         machine = MACHINE_ACTORS.get(record.asker.partition(":")[0])
         prefix = f"Your {machine} requested this fix" if machine else "You requested this fix"
         message = short_answer(f"{prefix}, so {others} must approve it.")
-        remind = [actions_block(build_button(REMIND, "Remind them", token))] if context.approvers else []
+        if context.approvers:
+            remind = [actions_block(build_button(REMIND, "Remind them", token))]
+        else:
+            remind = []
         return replace(message, blocks=(*message.blocks, *remind))
     title = f"Not {'approved' if action == APPROVE else 'denied'}."
     return short_answer(title, declined.reason, *describe_approvers(declined, action))

@@ -98,8 +98,13 @@ class DiagnosisCommands:
         docs_url: str = "",
         sleep: Sleep = asyncio.sleep,
     ) -> None:
-        self._api, self._operations, self._store, self._cards = api, operations, store, cards
-        self._name, self._docs_url, self._sleep = name, docs_url, sleep
+        self._api = api
+        self._operations = operations
+        self._store = store
+        self._cards = cards
+        self._name = name
+        self._docs_url = docs_url
+        self._sleep = sleep
         self.active: ActiveRuns[RunOutcome] = ActiveRuns()
         self._posts = KeyedMessages(api, store)
         self._watchers: list[str] = []
@@ -255,7 +260,8 @@ class DiagnosisCommands:
         outcome: RunOutcome,
     ) -> None:
         assert active_run.latest is not None
-        run_id, command_text = active_run.latest.run, command.to_text(self._name)
+        run_id = active_run.latest.run
+        command_text = command.to_text(self._name)
         try:
             match outcome:
                 case Report():

@@ -98,7 +98,11 @@ class ExpectedForms:
         if report is None:
             return ()
         ranks = {key: number for number, key in enumerate(read_verdict(parent).places)}
-        hosts, since = sorted({host for host, _ in ranks}), parse_timestamp(report.started) - REOPEN_WINDOW
-        faults = await self.history.faults(hosts=hosts, since=since) if self.history and hosts else ()
+        hosts = sorted({host for host, _ in ranks})
+        since = parse_timestamp(report.started) - REOPEN_WINDOW
+        if self.history and hosts:
+            faults = await self.history.faults(hosts=hosts, since=since)
+        else:
+            faults = ()
         offered = list_candidates(report.hosts, [fault for fault in faults if (fault.host, fault.fingerprint) in ranks])
         return sorted(offered, key=lambda candidate: ranks.get((candidate.host, candidate.fingerprint), len(ranks)))

@@ -13,7 +13,8 @@ from bot.adapters.slack.views import home
 from bot.adapters.slack.views.blocks import modal_view, rich_text_block, text_line
 from bot.adapters.slack.views.forms.fields import build_input, build_text_input, read_state, read_typed_text
 
-HALT_FORM, REASON = "home.halt-form", "home.halt-reason"
+HALT_FORM = "home.halt-form"
+REASON = "home.halt-reason"
 REASON_MAX = 300
 
 

@@ -82,8 +82,11 @@ class OpenJobs(BaseModel):
 
     @classmethod
     def read(cls, values: Values) -> Self:
-        found, before = cls.model_validate(values.get(OPEN_JOBS, {})), values.get(LEGACY_OPEN_JOBS, {}).get("keys")
-        return found.model_copy(update={"bots": {**found.bots, "": BotJobs(keys=before)}}) if before else found
+        found = cls.model_validate(values.get(OPEN_JOBS, {}))
+        before = values.get(LEGACY_OPEN_JOBS, {}).get("keys")
+        if before:
+            return found.model_copy(update={"bots": {**found.bots, "": BotJobs(keys=before)}})
+        return found
 
     def update(self, bot: str, now: datetime, *, add: Collection[str] = (), drop: Collection[str] = ()) -> Self:
         """Record a heartbeat of this bot, and the jobs that it has accepted or finished."""
@@ -121,7 +124,8 @@ class Inbox:
         clock: Clock,
         bot: str = "bot",
     ) -> None:
-        self._store, self._clock = store, clock
+        self._store = store
+        self._clock = clock
         self._handlers = handlers
         self._slow = slow
         self._capacity = capacity
@@ -140,10 +144,14 @@ class Inbox:
         return len(self._owned)
 
     async def apply_rate_limit(self, job: Job) -> Job:
-        """The job itself, or a refusal with the same key that does not wait behind diagnoses. Raises StoreUnavailable."""
+        """The job itself, or a refusal with the same key that does not wait behind diagnoses.
+
+        Raises StoreUnavailable.
+        """
         if job.kind not in RUN_KINDS:
             return job
-        value_key, now = (value_kinds.SLACK_RUNS, job.body["where"]["user"]), self._clock.now().timestamp()
+        value_key = (value_kinds.SLACK_RUNS, job.body["where"]["user"])
+        now = self._clock.now().timestamp()
         times: list[float] = []
 
         def admit(values: Values) -> Values:
@@ -164,7 +172,8 @@ class Inbox:
 
         Raises InboxFull, or StoreUnavailable when the store cannot be written. Do not acknowledge in either case.
         """
-        lane, value_key = job.kind in self._slow, (value_kinds.SLACK_INBOX, job.key)
+        lane = job.kind in self._slow
+        value_key = (value_kinds.SLACK_INBOX, job.key)
 
         def add(values: Values) -> Values:
             if value_key in values:
@@ -177,7 +186,8 @@ class Inbox:
         if self._reserved[lane] >= self._capacity:
             raise InboxFull
         self._reserved[lane] += 1  # reserve the place before storing, so that an acknowledged job always has one
-        self._owned[job.key], accepted = self._clock.now(), False
+        self._owned[job.key] = self._clock.now()
+        accepted = False
         try:
             accepted = bool(await self._store.update_values([value_key, OPEN_JOBS], add))
         finally:
@@ -192,9 +202,13 @@ class Inbox:
         queue.put_nowait(job)
 
     async def recover(self) -> list[Job]:
-        """Record a heartbeat, and return the orphaned jobs to pass to :meth:`enqueue`, oldest first. Raises StoreUnavailable."""
+        """Record a heartbeat, and return the orphaned jobs to pass to :meth:`enqueue`, oldest first.
+
+        Raises StoreUnavailable.
+        """
         value_keys = [OPEN_JOBS] if self._has_recovered else [OPEN_JOBS, LEGACY_OPEN_JOBS]
-        done, checked_at = self._list_done(), self._clock.now()
+        done = self._list_done()
+        checked_at = self._clock.now()
 
         def renew(values: Values) -> Values:
             now = self._clock.now()

@@ -237,10 +237,16 @@ class SlackListeners:
         return parse_command(text, self.catalog.playbooks, self.catalog.names, subject, self.catalog.hosts)
 
     def _explain(self, error: RequestError, subject: ThreadSubject | None = None) -> dict[str, Any]:
-        names, suggestions = (error.names, error.suggestions) if isinstance(error, AmbiguousCommand) else ((), ())
-        explanation = (
-            str(error) if isinstance(error, AmbiguousCommand) else f"{error}. {self.name} help lists the commands."
-        )
+        if isinstance(error, AmbiguousCommand):
+            names = error.names
+            suggestions = error.suggestions
+        else:
+            names = ()
+            suggestions = ()
+        if isinstance(error, AmbiguousCommand):
+            explanation = str(error)
+        else:
+            explanation = f"{error}. {self.name} help lists the commands."
         if subject and subject.target and not suggestions:
             explanation += f" This thread is about {subject.target}: try why, again, queues, what changed or rollback."
             names = (*names, "why", "again", "queues", "what changed", "rollback")
@@ -251,7 +257,10 @@ class SlackListeners:
         }
 
     def _build_offer(self, typed: str) -> list[str]:
-        """A button for `clarification_message`. A change that was not typed exactly opens its form, so that the user reviews it."""
+        """A button for `clarification_message`.
+
+        A change that was not typed exactly opens its form, so that the user reviews it.
+        """
         try:
             command = self._parse_text(typed)
         except RequestError:

@@ -119,7 +119,10 @@ class FormHandlers:
         await ack()
         click = clicks.read_click(body)
         try:
-            stored = await self.store.get_value(value_kinds.SLACK_SILENCEABLE, click.token) if click.token else None
+            if click.token:
+                stored = await self.store.get_value(value_kinds.SLACK_SILENCEABLE, click.token)
+            else:
+                stored = None
         except StoreUnavailable:
             log.exception("slack.silence.unread")
             stored = None
@@ -136,15 +139,19 @@ class FormHandlers:
         view = body.get("view") or {}
         origin = silence_form.read_digest_origin(str(view.get("private_metadata", "")))
         try:
-            stored = (
-                await self.store.get_value(value_kinds.SLACK_SILENCEABLE, origin.key) if origin is not None else None
-            )
+            if origin is not None:
+                stored = await self.store.get_value(value_kinds.SLACK_SILENCEABLE, origin.key)
+            else:
+                stored = None
         except StoreUnavailable:
             await ack(response_action="errors", errors={silence_form.REASON: STORE_DOWN_TEXT})
             return
         parsed = silence_form.read_silence_form(read_state(view), silence_form.read_silence_choices(stored or {}))
         if origin is None or not isinstance(parsed, Command):
-            problem = parsed if isinstance(parsed, Mapping) else {silence_form.FINDING: "Open the form again."}
+            if isinstance(parsed, Mapping):
+                problem = parsed
+            else:
+                problem = {silence_form.FINDING: "Open the form again."}
             await ack(response_action="errors", errors=dict(problem))
             return
         if refused := self._find_problem(parsed):
@@ -175,7 +182,9 @@ class FormHandlers:
         except StoreUnavailable:
             log.exception("slack.reason.unread")
             return ""
-        return f"{record.change.host}: {label_steps(record.change)}" if record is not None else ""
+        if record is not None:
+            return f"{record.change.host}: {label_steps(record.change)}"
+        return ""
 
     async def store_submission(self, ack: Ack, view: Body, kind: str, request: Body, field: str) -> None:
         job = Job(kind, f"view:{view.get('id')}:{view.get('hash')}", request)
@@ -199,6 +208,7 @@ def read_response_url(body: Body) -> str:
 
 
 def submitting_user(body: Body, channel: str, thread: str) -> RequestOrigin:
-    user, team = body.get("user") or {}, body.get("team") or {}
+    user = body.get("user") or {}
+    team = body.get("team") or {}
     name = sanitize_text(str(user.get("username") or user.get("name") or ""), 80)
     return RequestOrigin(str(team.get("id", "")), str(user.get("id", "")), name, channel, thread=thread)

@@ -90,7 +90,10 @@ class QueryCommands:
         return answers.status_message(await self.status(), halt_status)
 
     async def refuse_guest(self, command: Command, actor: Actor) -> Message | None:
-        reason = await self._find_ineligible_reason(actor) if find_spec(command).access is Access.MEMBER else ""
+        if find_spec(command).access is Access.MEMBER:
+            reason = await self._find_ineligible_reason(actor)
+        else:
+            reason = ""
         if not reason:
             return None
         return answers.short_answer("Only members of the workspace can read that.", f"Your account {reason}.")
@@ -100,7 +103,9 @@ class QueryCommands:
         return (await self.controls.directory.get_account(actor.key)).ineligible_reason
 
     async def _halt_status(self) -> HaltStatus:
-        return await self.controls.changes.halt_status() if self.controls.changes is not None else HaltStatus()
+        if self.controls.changes is not None:
+            return await self.controls.changes.halt_status()
+        return HaltStatus()
 
     async def list_hosts(self, target: str) -> Message:
         now = self.clock.now()
@@ -109,7 +114,10 @@ class QueryCommands:
         except RequestError as error:
             return answers.short_answer("No such hosts.", str(error))
         try:
-            states = await self.states([host.name for host in hosts]) if self.states is not None else {}
+            if self.states is not None:
+                states = await self.states([host.name for host in hosts])
+            else:
+                states = {}
         except StoreUnavailable:
             states = {}  # the hosts can be listed without the store
         return inventory_list.list_hosts(self.catalog.inventory, hosts, target, states, now=now, name=self.name)
@@ -123,7 +131,8 @@ class QueryCommands:
             sweep_list, silences = await self.controls.read_sweeps(), await self.controls.read_silences()
             manual_faults = await self.read_manual_faults() if self.read_manual_faults is not None else ()
         except StoreUnavailable as error:
-            sweep_list, silences = SweepList(error=f"The store cannot be read: {error}"), ()
+            sweep_list = SweepList(error=f"The store cannot be read: {error}")
+            silences = ()
         guest = bool(await self._find_ineligible_reason(actor))
         halt_status = await self._halt_status()
         awaiting_user, links = await self._find_awaiting_user(pending, actor)
@@ -161,12 +170,16 @@ class QueryCommands:
 
     async def show_history(self, target: str, actor: Actor, finding: str = "") -> Message:
         """`finding` is an ID or keyword. Raises RequestError if it matches no finding."""
-        runs, now = await self._find_runs(host=target), self.clock.now()
+        runs = await self._find_runs(host=target)
+        now = self.clock.now()
         records = await self.store.list(host=target, limit=SEARCHED_CHANGES if finding else answers.MAX_ROWS)
         event = AuditEvent("LogRead", actor.key, format_timestamp(now), None, {"what": f"the history of {target}"})
         with suppress(StoreUnavailable):  # a full disk must stop changes but not reading
             await self.store.append([event])
-        stored = await self.history.events([target], since=now - HISTORY_WINDOW) if self.history else {}
+        if self.history:
+            stored = await self.history.events([target], since=now - HISTORY_WINDOW)
+        else:
+            stored = {}
         events = drop_repeats(stored.get(target, ()))
         subject = target
         if finding:
@@ -204,9 +217,13 @@ def _summarize_run(event: AuditEvent, hosts: dict[str, object]) -> answers.PastR
     results = [host for host in hosts.values() if isinstance(host, dict)]
     findings = [str(name) for host in results for name in host.get("findings") or ()]
     worst = sorted({str(host.get("status", "?")) for host in results}, key=_status_rank)
-    only = f" in {', '.join(map(str, event.data['only']))} only" if event.data.get("only") else ""
+    if event.data.get("only"):
+        only = f" in {', '.join(map(str, event.data['only']))} only"
+    else:
+        only = ""
     status = f"{worst[0] if worst else '?'}{only}"
-    run, finding_ids = str(event.data.get("run", "")), tuple(dict.fromkeys(findings))
+    run = str(event.data.get("run", ""))
+    finding_ids = tuple(dict.fromkeys(findings))
     return answers.PastRun(run, event.at, event.actor, status, finding_ids, tuple(hosts))
 
 

@@ -51,7 +51,10 @@ def build_reason_form(click: Click, change_title: str) -> dict[str, Any]:
     """Build the form, titled with `change_title`. It carries the click, but the user is taken from the submission."""
     wording = _WORDINGS[click.action]
     reason = build_input(REASON, "Reason", build_text_input(REASON, "", wording.hint, REASON_MAX))
-    subject = [text_line(text_run(change_title, bold=True, max_length=500))] if change_title else []
+    if change_title:
+        subject = [text_line(text_run(change_title, bold=True, max_length=500))]
+    else:
+        subject = []
     blocks = [rich_text_block(*subject, text_line(wording.consequence)), reason]
     return modal_view(wording.title, blocks, submit=wording.submit, callback=CALLBACK, origin=click)
 
@@ -65,7 +68,8 @@ def read_reason_form(body: Mapping[str, Any]) -> Click | str:
     reason = " ".join(read_typed_text(read_state(view), REASON).split())
     if not reason:
         return wording.missing
-    user, team = body.get("user") or {}, body.get("team") or {}
+    user = body.get("user") or {}
+    team = body.get("team") or {}
     return replace(
         click,
         team=str(team.get("id", "")),

@@ -30,7 +30,9 @@ def find_references(text: str) -> Sequence[tuple[str, str]]:
 def resolve_references(text: str, names: Mapping[str, str]) -> str:
 
     def show(match: re.Match[str]) -> str:
-        kind, ident, label = match[1], match[2], (match[3] or "").removeprefix("@")
+        kind = match[1]
+        ident = match[2]
+        label = (match[3] or "").removeprefix("@")
         if kind == "!":  # a user group, @here or a date
             return label if ident.startswith("date^") else f"@{label or ident.rpartition('^')[2]}"
         return f"{kind}{label or escape(names.get(ident, ident), quote=False)}"

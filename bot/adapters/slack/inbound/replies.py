@@ -74,7 +74,8 @@ class Replies:
         return await answer_with_evidence(self.queries.store, request.origin, self.docs_url)
 
     async def show_history(self, request: CommandRequest) -> None:
-        origin, host = request.origin, request.command.target
+        origin = request.origin
+        host = request.command.target
         message = await self.queries.show_history(host, origin.actor, request.command.rest)
         await send_answer(self.api, origin, message, key=f"ask:{request.job.key}")
         if not request.command.rest:  # the chart covers all findings
@@ -82,11 +83,10 @@ class Replies:
 
     async def send_text(self, job: Job) -> None:
         clarification = job.body.get("back")
-        message = (
-            answers.clarification_message(**clarification)
-            if clarification
-            else answers.short_answer(job.body["title"], *job.body["lines"])
-        )
+        if clarification:
+            message = answers.clarification_message(**clarification)
+        else:
+            message = answers.short_answer(job.body["title"], *job.body["lines"])
         await send_answer(self.api, from_body(job.body)[0], message, key=f"say:{job.key}")
 
     async def publish_home(self, job: Job) -> None:

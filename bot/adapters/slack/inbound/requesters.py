@@ -52,7 +52,8 @@ class RequesterCheck:
         return None
 
     async def _is_internal(self, body: dict[str, Any], user: str, team: str) -> bool:
-        me, now = self.api.me, self.api.queue.now()
+        me = self.api.me
+        now = self.api.queue.now()
         if "command" in body or team in {me.team, me.organization} - {""}:
             return True  # Slack offers commands only where the app is installed
         if not me.organization:
@@ -67,7 +68,8 @@ class RequesterCheck:
         return True
 
     async def _decline(self, body: dict[str, Any], user: str) -> None:
-        event, message = body.get("event") or {}, short_answer("I cannot respond to you.", EXTERNAL_USER_TEXT)
+        event = body.get("event") or {}
+        message = short_answer("I cannot respond to you.", EXTERNAL_USER_TEXT)
         try:
             async with asyncio.timeout(TIMEOUT_SECONDS):
                 if body.get("response_url"):
@@ -82,7 +84,8 @@ class RequesterCheck:
 
 def find_requester(body: dict[str, Any]) -> tuple[str, str]:
     """The user and team of a payload. Both are empty if no user sent it."""
-    event, user = body.get("event"), body.get("user")
+    event = body.get("event")
+    user = body.get("user")
     if isinstance(event, dict):
         if event.get("bot_id") or not isinstance(event.get("user"), str):
             return "", ""
@@ -93,7 +96,8 @@ def find_requester(body: dict[str, Any]) -> tuple[str, str]:
 
 
 def normalize_team(body: dict[str, Any], team: str) -> None:
-    event, user = body.get("event"), body.get("user")
+    event = body.get("event")
+    user = body.get("user")
     if isinstance(user, dict):
         user["team_id"], body["team"] = team, {**(body.get("team") or {}), "id": team}
         return

@@ -50,7 +50,10 @@ class RunButtons:
         """Open the modal directly instead of through the inbox, because Slack's trigger expires in three seconds."""
         await ack()
         click = read_click(body)
-        report = await self._find_evidence(click.token, click.channel) if self._is_internal(click) else None
+        if self._is_internal(click):
+            report = await self._find_evidence(click.token, click.channel)
+        else:
+            report = None
         if report is None:
             gone = short_answer(
                 "The evidence of this run is no longer stored.", "Diagnose again for the current state."
@@ -110,7 +113,9 @@ class RunButtons:
     async def _find_evidence(self, run: str, channel: str) -> Report | None:
         try:
             parent = await ParentMessage.read(self.store, run)
-            return await read_evidence(self.store, run) if parent and parent.channel == channel else None
+            if parent and parent.channel == channel:
+                return await read_evidence(self.store, run)
+            return None
         except StoreUnavailable:
             log.exception("slack.evidence.unread")
             return None

@@ -48,9 +48,9 @@ class SlackSweepCommands:
 
     async def read_silences(self) -> tuple[Silence, ...]:
         """All active silences that have an end. Raises StoreUnavailable."""
-        return (
-            tuple(silence for silence in await self.silences.list() if not silence.is_expected) if self.silences else ()
-        )
+        if self.silences:
+            return tuple(silence for silence in await self.silences.list() if not silence.is_expected)
+        return ()
 
     async def list_sweeps(self) -> Message:
         return sweep_view.format_sweep_table(await self.read_sweeps(), self.clock.now(), self.name)
@@ -59,7 +59,10 @@ class SlackSweepCommands:
         return sweep_view.format_silences(await self.read_silences(), self.name)
 
     async def list_expected(self, target: str) -> Message:
-        expected = [silence for silence in await self.silences.list() if silence.is_expected] if self.silences else []
+        if self.silences:
+            expected = [silence for silence in await self.silences.list() if silence.is_expected]
+        else:
+            expected = []
         if target:
             hosts = select_hosts(self.read_inventory(), target)
             expected = [
@@ -138,4 +141,6 @@ class SlackSweepCommands:
 
     async def end_silence(self, request: CommandRequest) -> Message:
         ended = await self._require_silences().end(request.command.target, await self._find_account(request))
-        return expected_view.confirm_removal(ended) if ended.is_expected else sweep_view.confirm_silence_end(ended)
+        if ended.is_expected:
+            return expected_view.confirm_removal(ended)
+        return sweep_view.confirm_silence_end(ended)

@@ -40,8 +40,8 @@ from bot.engine.ports.store import StorePort, StoreUnavailable
 class AlertVerdicts:
     """The messages of alerts and their diagnoses. Methods raise the same errors as :class:`SlackApi`.
 
-    The text of an alert is stored under its location (`SLACK_ALERT_TEXT`), with the run shown above it and with links to
-    diagnoses that were posted separately.
+    The text of an alert is stored under its location (`SLACK_ALERT_TEXT`), with the run shown above it and with links
+    to diagnoses that were posted separately.
     """
 
     api: SlackApi
@@ -78,8 +78,14 @@ class AlertVerdicts:
         self.cards.hold(report.run)
         critical = [cause for cause in build_verdict(report).causes if cause.severity is Severity.CRITICAL]
         async with self._locks.setdefault(alert.channel, asyncio.Lock()):
-            target_run = await self._choose_message(alert, report.run, critical, claim) if critical else ""
-            posted = await self._post_separately(alert.channel, target_run, report) if target_run else None
+            if critical:
+                target_run = await self._choose_message(alert, report.run, critical, claim)
+            else:
+                target_run = ""
+            if target_run:
+                posted = await self._post_separately(alert.channel, target_run, report)
+            else:
+                posted = None
         if posted is not None and alert.ts:
             await self._link(alert, posted, target_run, report)
         elif alert.ts:
@@ -100,7 +106,8 @@ class AlertVerdicts:
             return str(stored["run"])
         existing, accepts_hosts = await self.cards.verdicts.find_reporting_run(alert.channel, critical)
         if not existing:
-            existing, accepts_hosts = run, await claim()
+            existing = run
+            accepts_hosts = await claim()
         target_run = existing if accepts_hosts else ""
         if target_run or alert.ts:
             await self.store.put_value(value_kinds.SLACK_IMPACT, run, {"run": target_run})
@@ -118,7 +125,8 @@ class AlertVerdicts:
         return posted
 
     async def _post(self, channel: str, report: Report) -> PostedMessage:
-        verdicts, run = self.cards.verdicts, report.run
+        verdicts = self.cards.verdicts
+        run = report.run
         await save_evidence(self.store, report)
         verdict = await verdicts.locate_cards(build_verdict(report), run)
         footer = render.build_run_footer(verdict, run, report.target)
@@ -129,7 +137,8 @@ class AlertVerdicts:
         return posted
 
     async def _join(self, target_run: str, parent: ParentMessage, report: Report) -> None:
-        verdicts, run = self.cards.verdicts, report.run
+        verdicts = self.cards.verdicts
+        run = report.run
         await RunThread(parent.channel, parent.ts).save(self.store, run)
         incoming = await verdicts.locate_cards(build_verdict(report), run)
         merged = await add_evidence(self.store, target_run, report)
@@ -141,7 +150,8 @@ class AlertVerdicts:
 
     async def _report_in_alert(self, alert: MessageLocation, report: Report) -> None:
         """Put the diagnosis into the alert's message. A second diagnosis, or one with only unknowns, is a reply."""
-        verdicts, root = self.cards.verdicts, PostedMessage(alert.channel, alert.ts)
+        verdicts = self.cards.verdicts
+        root = PostedMessage(alert.channel, alert.ts)
         alert_text = await self._read_text(alert)
         await RunThread(alert.channel, alert.ts).save(self.store, report.run)
         verdict = await verdicts.locate_cards(build_verdict(report), report.run)
@@ -163,7 +173,8 @@ class AlertVerdicts:
         await verdicts.compare(report, root)
 
     async def _link(self, alert: MessageLocation, posted: PostedMessage, target_run: str, report: Report) -> None:
-        alert_text, hosts = await self._read_text(alert), [host.host for host in report.hosts]
+        alert_text = await self._read_text(alert)
+        hosts = [host.host for host in report.hosts]
         address = self.cards.verdicts.permalink(posted)
         link = DiagnosisLink(report.run, target_run, address, hosts, list(diagnosis_outcome(report)))
         links = [*(link for link in _read_links(alert_text) if link.run != report.run), link]
@@ -186,7 +197,8 @@ class AlertVerdicts:
         return True
 
     async def _post_steps(self, root: PostedMessage, run: str) -> None:
-        parent, report = await ParentMessage.read(self.store, run), await read_evidence(self.store, run)
+        parent = await ParentMessage.read(self.store, run)
+        report = await read_evidence(self.store, run)
         if parent is None or report is None:
             return
         for number, message in enumerate(render.manual_step_messages(report, read_verdict(parent).causes)):

@@ -111,7 +111,10 @@ class SlackApi(SlackSession):
             return None
 
     async def find(self, channel: str, thread: str, key: str) -> PostedMessage | None:
-        read = self.client.conversations_replies if thread else self.client.conversations_history
+        if thread:
+            read = self.client.conversations_replies
+        else:
+            read = self.client.conversations_history
         arguments: dict[str, Any] = {"channel": channel, "include_all_metadata": True, "limit": 200}
         arguments |= {"ts": thread} if thread else {}
         for _ in range(10 if thread else 1):  # replies are sorted oldest first, so the newest are on the last page
@@ -163,7 +166,10 @@ class SlackApi(SlackSession):
             return
 
         async def send(comment: Message) -> None:
-            content = {"blocks": json.dumps(comment.blocks)} if comment.blocks else {"initial_comment": comment.text}
+            if comment.blocks:
+                content = {"blocks": json.dumps(comment.blocks)}
+            else:
+                content = {"initial_comment": comment.text}
             await self._upload_once(channel, thread, file.name, arguments | content)
 
         await _deliver(Message(fallback_text(file.title), (caption,)), send)
@@ -179,7 +185,10 @@ class SlackApi(SlackSession):
 
     async def has_uploaded(self, channel: str, thread: str, name: str) -> bool:
         """Whether the bot recently shared a file of this name here. Also False if Slack refuses the search."""
-        read = self.client.conversations_replies if thread else self.client.conversations_history
+        if thread:
+            read = self.client.conversations_replies
+        else:
+            read = self.client.conversations_history
         arguments: dict[str, Any] = {"channel": channel, "limit": 200} | ({"ts": thread} if thread else {})
         try:
             response = await read(**arguments)

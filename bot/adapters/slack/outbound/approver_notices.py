@@ -133,9 +133,14 @@ class ApproverNotices:
 
     async def visit(self) -> None:
         self._redrawn.clear()
-        finished, waiting = set(), await self.store.list(states=[ChangeState.PENDING], limit=500) if self._open else ()
+        finished = set()
+        if self._open:
+            waiting = await self.store.list(states=[ChangeState.PENDING], limit=500)
+        else:
+            waiting = ()
         for change in sorted(self._open):
-            record, card = await self.store.get(change), await CardReceipt.read(self.store, change)
+            record = await self.store.get(change)
+            card = await CardReceipt.read(self.store, change)
             try:
                 async with self.locks.hold(f"notices:{change}"):
                     if record is None or await self._show_notices(record, card, waiting):
@@ -190,14 +195,17 @@ class ApproverNotices:
     async def _show_step(
         self, notice: NoticeContext, card: CardReceipt, batch: Sequence[Notice], newest: Mapping[str, Notice]
     ) -> bool:
-        settled, remaining, change = True, [], notice.record.change.id
+        settled = True
+        remaining = []
+        change = notice.record.change.id
         for other in batch:
             if other.step is NoticeStep.INITIAL and other.name == notice.requester_name:
                 continue  # the requester already sees the card
             if _is_group(other):
                 remaining += [] if other.on_card else [other]
                 continue
-            key, message = _message_key(change, other), build_direct_notice(notice, other)
+            key = _message_key(change, other)
+            message = build_direct_notice(notice, other)
             if newest[other.name] is not other and await self._remove(key, _message_key(change, newest[other.name])):
                 continue
             receipt = await self._put(key, other.slack, "", message)
@@ -207,7 +215,8 @@ class ApproverNotices:
             if receipt.get("refused"):
                 remaining.append(other)
         if remaining:
-            key, message = _message_key(change, remaining[0], thread=True), build_thread_notice(notice, remaining)
+            key = _message_key(change, remaining[0], thread=True)
+            message = build_thread_notice(notice, remaining)
             receipt = await self._put(key, card.channel, card.thread or card.ts, message)
             settled &= _is_settled(receipt)
         return settled
@@ -267,7 +276,9 @@ class ApproverNotices:
             await self.api.update(PostedMessage(receipt["channel"], receipt["ts"]), message)
         except CALL_ERRORS as error:
             log.warning("slack.notice.unedited", notice=key, fault=error_code(error), tries=tries)
-            return done if error_code(error) in PERMANENT_ERRORS or tries == MAX_TRIES else {**receipt, "edits": tries}
+            if error_code(error) in PERMANENT_ERRORS or tries == MAX_TRIES:
+                return done
+            return {**receipt, "edits": tries}
         return done
 
     async def _save_open(self, changes: Collection[str]) -> None:

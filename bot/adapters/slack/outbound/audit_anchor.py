@@ -69,7 +69,10 @@ class AuditAnchor:
             head = await self.head()
             if head is None or head.seq == self._posted_seq:
                 return True
-            activity = await self.activity(self._summarized, head.seq) if self.activity else AuditActivity()
+            if self.activity:
+                activity = await self.activity(self._summarized, head.seq)
+            else:
+                activity = AuditActivity()
         except StoreUnavailable as error:
             log.warning("slack.anchor.lost", fault=str(error))
             return False

@@ -84,7 +84,8 @@ class CallQueue:
     def __init__(
         self, now: Callable[[], float] = time.monotonic, sleep: Callable[[float], Awaitable[None]] = asyncio.sleep
     ) -> None:
-        self.now, self._sleep = now, sleep
+        self.now = now
+        self._sleep = sleep
         self.closing = False
         """Whether the bot is shutting down. Calls then stop waiting, and the next process sends the rest."""
         self._lanes: dict[tuple[str, str], _Lane] = {}
@@ -99,7 +100,8 @@ class CallQueue:
         self, method: str, channel: str = "", urgency: Urgency = Urgency.RESULT, max_wait: float = inf
     ) -> None:
         """Return when the call may be made. Raises SlackBusy if that takes more than `max_wait` seconds."""
-        lane, until = self._find_lane(method, channel), self.now() + max_wait
+        lane = self._find_lane(method, channel)
+        until = self.now() + max_wait
         ticket = (int(urgency), next(self._serial))
         insort(lane.waiting, ticket)
         try:
@@ -128,7 +130,8 @@ class CallQueue:
         self._blocked_until[method] = until
         lane = self._find_lane(method, channel)
         # after that time, Slack only guarantees a single call
-        lane.tokens, lane.refilled_at = 1 + lane.limit.reserved, until
+        lane.tokens = 1 + lane.limit.reserved
+        lane.refilled_at = until
 
     def _find_lane(self, method: str, channel: str) -> _Lane:
         key = (method, channel if method == MESSAGE else "")

@@ -35,7 +35,10 @@ class CardPlacement:
     rank: RankChannels | None = None
 
     async def find(self, record: ChangeRecord, now: datetime, held_runs: Collection[str] = ()) -> RunThread | None:
-        """The place for a new card, unless its run is `held_runs`. Raises StoreUnavailable and the errors of `SlackApi`."""
+        """The place for a new card, unless its run is `held_runs`.
+
+        Raises StoreUnavailable and the errors of `SlackApi`.
+        """
         for run in (record.run, *record.later_runs):
             thread = await RunThread.read(self.store, run)
             if thread is not None and run not in held_runs:

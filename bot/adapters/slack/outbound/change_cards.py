@@ -106,7 +106,8 @@ class ChangeCards:
     async def _find_approvers(self, record: ChangeRecord) -> PendingApprovers:
         if self.context is None:
             return PendingApprovers()
-        card_context, card = await self.context(record), await CardReceipt.read(self.store, record.change.id)
+        card_context = await self.context(record)
+        card = await CardReceipt.read(self.store, record.change.id)
         return PendingApprovers(
             [approver.name for approver in card_context.approvers],
             card_context.claimed_by_name,
@@ -189,7 +190,8 @@ class ChangeCards:
         for record in sorted(newest.values(), key=lambda record: bool(record.replaced_by)):  # after what they link to
             if record.run not in self._held_runs:
                 await self.show(record)
-        self._serial, self._halted = max([self._serial, *(serial for serial, _ in changed)]), halted
+        self._serial = max([self._serial, *(serial for serial, _ in changed)])
+        self._halted = halted
         if (self._serial, tuple(self._retries), halted) != before:
             cursor = {"serial": self._serial, "again": list(self._retries), "halted": halted}
             await self.store.put_value(value_kinds.SLACK_CURSOR, "serial", cursor)
@@ -211,7 +213,8 @@ class ChangeCards:
 
     async def answer_click(self, record: ChangeRecord, card: CardReceipt) -> None:
         """Show a stored decision on the card immediately. The next poll completes it, or retries if this fails."""
-        change, message = record.change.id, build_change_card(record, card.token, CardContext(self.clock.now()))
+        change = record.change.id
+        message = build_change_card(record, card.token, CardContext(self.clock.now()))
         is_busy = self.locks.is_locked(f"card:{change}")
         try:
             async with self.locks.hold(f"card:{change}"):
@@ -281,7 +284,8 @@ class ChangeCards:
         """Post a script's output in the thread of its card. A later step of one approval has no card of its own."""
         for change in filter(None, (record.change.id, record.change.follows)) if record.output else ():
             if (card := await CardReceipt.read(self.store, change)) and card.ts:
-                key, message = f"output:{record.change.id}", build_output_message(record)
+                key = f"output:{record.change.id}"
+                message = build_output_message(record)
                 await self._posts.put(card.channel, key, message, thread=card.thread or card.ts)
                 return
 
@@ -327,7 +331,8 @@ class ChangeCards:
             self.on_finished()
         if phase is Phase.PENDING:
             return
-        text, key = describe_phase(record, card_context), f"{record.change.id}:{record.state}:{record.effect}"
+        text = describe_phase(record, card_context)
+        key = f"{record.change.id}:{record.state}:{record.effect}"
         ended = phase not in ACTIVE
         announcements = await self._list_announcements(record, receipt, text.wording) if ended else []
         names = _note_keys(key)
@@ -340,7 +345,10 @@ class ChangeCards:
         earlier = (f"{ChangeState.UNKNOWN}:{Effect.NOT_CHECKED}", f"{ChangeState.DONE}:{record.effect}")
         for posted in {key, *(f"{record.change.id}:{state}" for state in earlier)} if record.intent_at else ():
             for number, name in enumerate(_note_keys(posted)):
-                recipients = announcements[number][1] if posted == key and number < len(announcements) else ()
+                if posted == key and number < len(announcements):
+                    recipients = announcements[number][1]
+                else:
+                    recipients = ()
                 lines = text.reply_lines() if posted == key else ()
                 if not await self._posts.edit_if_posted(
                     name, final_state_message(record, "", text.head, text.next_step, recipients, lines)
@@ -392,7 +400,10 @@ def final_state_message(  # noqa: PLR0917 - the parts of one message
     recipients: Iterable[str] = (),
     lines: Iterable[Element] = (),
 ) -> Message:
-    """The reply that announces an outcome and mentions `recipients`. `symbol` is an optional symbol before `heading`."""
+    """The reply that announces an outcome and mentions `recipients`.
+
+    `symbol` is an optional symbol before `heading`.
+    """
     head = f"{symbol} {heading}".strip() or record.change.host
     mentioned = [part for key in recipients for part in (actor_mention(key), text_run(" "))]
     first = text_line(*mentioned, text_run(end_sentence(head), bold=True), text_run(f" {next_step}"))

@@ -74,7 +74,8 @@ class HaltMessages:
             return
         async with self.locks.hold("halt"):
             await self.locks.claim("halt")
-            status, notified = await self.operations.halt_status(), await NotifiedChannels.of(self.store)
+            status = await self.operations.halt_status()
+            notified = await NotifiedChannels.of(self.store)
             if status:
                 await self._announce_stop(status, notified, command_channel)
             elif not notified.over:
@@ -130,7 +131,10 @@ class HaltMessages:
         Returns False if Slack will never accept it, and raises if it may accept it later.
         """
         try:
-            root = await MessageReceipt.read(self.store, f"halt:{parent_key}") if parent_key else None
+            if parent_key:
+                root = await MessageReceipt.read(self.store, f"halt:{parent_key}")
+            else:
+                root = None
             await self._posts.put(channel, f"halt:{key}", message, thread=root.ts if root else "")
         except CALL_ERRORS as error:
             if may_have_succeeded(error) or error_code(error) == "ratelimited":

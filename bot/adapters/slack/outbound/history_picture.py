@@ -30,7 +30,10 @@ class HistoryPictures:
         try:
             chart = await self.picture(host)
             file = chart and File(chart.name, chart.title, png=chart.png, alt=chart.alt)
-            reason = await share_file(self.api, self.store, origin, file, f"history:{key}") if file else ""
+            if file:
+                reason = await share_file(self.api, self.store, origin, file, f"history:{key}")
+            else:
+                reason = ""
         except StoreUnavailable as error:
             log.exception("slack.history.unread", host=host)
             reason = str(error)

@@ -56,14 +56,18 @@ class MessageLocks:
         """
         if key in self._held or self.store is None:
             return False
-        delay, dead = RETRY_DELAY, set[str]()
+        delay = RETRY_DELAY
+        dead = set[str]()
         while holders := await self._claim(key, self.store, dead):
             if not (dead := holders.difference(await self.list_peers())):
                 await asyncio.sleep(delay := min(2 * delay, MAX_DELAY))
         return True
 
     async def release_stale(self) -> None:
-        """Release the locks that a store outage or an earlier process of this bot left behind. Raises StoreUnavailable."""
+        """Release the locks that a store outage or an earlier process of this bot left behind.
+
+        Raises StoreUnavailable.
+        """
         if self._stale and self.store:
             await self.store.update_values([LOCKS_KEY], lambda values: self._publish(values.get(LOCKS_KEY, {})))
             self._stale = False

@@ -22,7 +22,9 @@ class SlackUsergroups:
 
     async def _list_members(self, group: str) -> object:
         """An organisation-wide token must name the group's workspace, so each one is tried."""
-        client, me, teams = self._api.client, self._api.me, [None]
+        client = self._api.client
+        me = self._api.me
+        teams = [None]
         if me.team == me.organization:
             teams = [team["id"] async for page in await client.auth_teams_list() for team in page["teams"]]
         for team in teams:

@@ -42,10 +42,11 @@ async def poll(
 ) -> None:
     """Call `update` until cancelled, every `interval()` seconds (None: never) and whenever `wake` is set.
 
-    An error is logged as the event `error_event`, and the next round retries. Each round first waits up to `defer` seconds
-    for more urgent work.
+    An error is logged as the event `error_event`, and the next round retries. Each round first waits up to `defer`
+    seconds for more urgent work.
     """
-    outage, wake = StoreOutage(name), wake or asyncio.Event()
+    outage = StoreOutage(name)
+    wake = wake or asyncio.Event()
     while True:
         await yield_to_requests(defer)
         wake.clear()  # before the update, so that a wake-up during it starts another round

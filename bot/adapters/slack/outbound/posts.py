@@ -146,7 +146,8 @@ async def edit_if_changed(  # noqa: PLR0917 - as for `KeyedMessages.put`
     message: Message,
     urgency: Urgency = Urgency.RESULT,
 ) -> PostedMessage:
-    posted, fingerprint = PostedMessage(receipt.channel, receipt.ts), message_fingerprint(message)
+    posted = PostedMessage(receipt.channel, receipt.ts)
+    fingerprint = message_fingerprint(message)
     if fingerprint != receipt.shown:
         await api.update(posted, message, urgency=urgency)
         await replace(receipt, shown=fingerprint).save(store, key)

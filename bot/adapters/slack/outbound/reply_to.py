@@ -46,7 +46,8 @@ def to_body(origin: RequestOrigin, command: Command) -> dict[str, Any]:
 
 def from_body(body: Mapping[str, Any]) -> tuple[RequestOrigin, Command]:
     stored = body["command"]
-    word, rest = CommandWord(stored["word"]), str(stored.get("rest", ""))
+    word = CommandWord(stored["word"])
+    rest = str(stored.get("rest", ""))
     command = Command(word, stored["target"], tuple(stored["playbooks"]), dict(stored["params"]), rest)
     return RequestOrigin(**body["where"]), command
 
@@ -91,7 +92,9 @@ async def _find_active_thread(api: SlackApi, origin: RequestOrigin) -> str:
     except CALL_ERRORS as error:
         log.info("slack.thread.unknown", channel=origin.channel, fault=error_code(error))
         return ""
-    return origin.thread if any(item.get("reply_count") for item in answer.get("messages") or ()) else ""
+    if any(item.get("reply_count") for item in answer.get("messages") or ()):
+        return origin.thread
+    return ""
 
 
 async def notify_if_slow(api: SlackApi, origin: RequestOrigin, work: Coroutine[None, None, T]) -> T:

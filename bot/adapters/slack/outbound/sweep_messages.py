@@ -234,7 +234,10 @@ class SlackSweepMessages:
             await self._posts.share(root.channel, root.ts, f"{key}:{file.name}", file)
         except CALL_ERRORS as error:
             log.warning("slack.file.lost", key=key, file=file.name, fault=error_code(error))
-            lines = [file.alt] if file.alt else ["Rerun the diagnosis in a terminal for the full report."]
+            if file.alt:
+                lines = [file.alt]
+            else:
+                lines = ["Rerun the diagnosis in a terminal for the full report."]
             lost = short_answer(f"{file.title}: could not be uploaded ({error_code(error)}).", *lines)
             await self._posts.put(root.channel, f"{key}:{file.name}:lost", lost, thread=root.ts)
 

@@ -16,7 +16,9 @@ class EditThrottle:
     """Shows the newest progress at most once per `interval` seconds. Progress in between is skipped."""
 
     def __init__(self, edit: Edit, *, interval: float = EDIT_INTERVAL, sleep: Sleep = asyncio.sleep) -> None:
-        self._edit, self._interval, self._sleep = edit, interval, sleep
+        self._edit = edit
+        self._interval = interval
+        self._sleep = sleep
         self._latest: RunProgress | None = None
         self._updated = asyncio.Event()
         self._editing = asyncio.Lock()

@@ -88,7 +88,8 @@ class UnwritableChannels:
     async def _notify_owners(self, channel: str, reason: str) -> bool:
         """Send each owner one message. Returns False if Slack could not be reached."""
         problem, advice = REASONS[reason]
-        uses, reached = self.uses(channel), True
+        uses = self.uses(channel)
+        reached = True
         for owner in dict.fromkeys(use.owner for use in uses if use.owner):
             source = " and ".join(use.source for use in uses if use.owner == owner)
             head = f"The results of {source} cannot be posted"

@@ -59,7 +59,9 @@ def _find_response_problem(user: Mapping[str, Any], user_id: str) -> str:
     if user.get("id") != user_id:
         return "could not be looked up: Slack returned a different user"
     missing = [name for name in REQUIRED_DENY_FLAGS if not isinstance(user.get(name), bool)]
-    return f"could not be looked up: Slack's response lacks {', '.join(missing)}" if missing else ""
+    if missing:
+        return f"could not be looked up: Slack's response lacks {', '.join(missing)}"
+    return ""
 
 
 def is_in_organization(user: Mapping[str, Any], organization: str) -> bool:
@@ -68,8 +70,13 @@ def is_in_organization(user: Mapping[str, Any], organization: str) -> bool:
 
 
 def list_workspaces(user: Mapping[str, Any], organization: str) -> tuple[str, ...]:
-    teams = user["enterprise_user"].get("teams") if is_in_organization(user, organization) else ()
-    return tuple(team for team in teams if isinstance(team, str)) if isinstance(teams, list) else ()
+    if is_in_organization(user, organization):
+        teams = user["enterprise_user"].get("teams")
+    else:
+        teams = ()
+    if isinstance(teams, list):
+        return tuple(team for team in teams if isinstance(team, str))
+    return ()
 
 
 class SlackDirectory:
@@ -106,7 +113,10 @@ class SlackDirectory:
                     actor, problem, lookup_error=INCOMPLETE if problem == _find_response_problem(person, user) else ""
                 )
             # A token of the whole organisation has to name the workspace of a group.
-            teams = list_workspaces(person, me.organization) if me.team == me.organization else ("",)
+            if me.team == me.organization:
+                teams = list_workspaces(person, me.organization)
+            else:
+                teams = ("",)
             return AccountStatus(actor, "", await self._find_usergroups(user, teams))
         except CALL_ERRORS as error:
             return AccountStatus(

@@ -70,7 +70,10 @@ class VerdictMessages:
             fixes = []
             for fix in cause.fixes:
                 record = await self.store.get(fix.change) if len(cause.fixes) == 1 else None
-                names = (await self.find_approvers(record)).names if record and self.find_approvers else ()
+                if record and self.find_approvers:
+                    names = (await self.find_approvers(record)).names
+                else:
+                    names = ()
                 approvers = format_approvers(names, record.people - len(record.votes)) if record else ""
                 card = await self._link_card(fix.change, run)
                 fixes.append(fix.model_copy(update={"card": card, "approval": approvers or fix.approval}))
@@ -78,8 +81,11 @@ class VerdictMessages:
         return verdict.model_copy(update={"causes": tuple(causes)})
 
     async def _link_card(self, change: str, run: str) -> str:
-        thread, card = await RunThread.read(self.store, run), await CardReceipt.read(self.store, change)
-        return link_to_card(self.api.me.url, card) if card and (thread is None or card.thread != thread.ts) else ""
+        thread = await RunThread.read(self.store, run)
+        card = await CardReceipt.read(self.store, change)
+        if card and (thread is None or card.thread != thread.ts):
+            return link_to_card(self.api.me.url, card)
+        return ""
 
     async def names_change(self, record: ChangeRecord) -> bool:
         """Whether the message above a change's card reports this change, and nothing else, as the fix."""
@@ -88,7 +94,8 @@ class VerdictMessages:
         if parent is None or card is None or card.thread != parent.ts or parent.newer:
             return False
         reported = read_verdict(parent)
-        records, faults = await self._read_changes(record.run, reported), await self._read_faults(dict(reported.places))
+        records = await self._read_changes(record.run, reported)
+        faults = await self._read_faults(dict(reported.places))
         since = collect_events_since(parent, records, faults, self.clock.now())
         return len(reported.places) == 1 and find_next_step(reported.causes[0], since).fixed_by == record.change.id
 
@@ -110,7 +117,8 @@ class VerdictMessages:
 
         `footer` is shown below the verdict; its last `fixed_blocks` blocks remain once everything is resolved.
         `replaceable`: a later result for the same hosts supersedes it. `absent`: the places that are already resolved.
-        `accepts_hosts`: it reports an alert, and more hosts can be added. `notified`: it was a new message rather than an edit.
+        `accepts_hosts`: it reports an alert, and more hosts can be added. `notified`: it was a new message rather than
+        an edit.
         """
         parent = ParentMessage(
             posted.channel,
@@ -136,7 +144,8 @@ class VerdictMessages:
 
     async def find_reporting_run(self, channel: str, causes: Collection[VerdictCause]) -> tuple[str, bool]:
         """The run whose message last reported this impact, or "", and whether it accepts more hosts (for an hour)."""
-        now, wanted = self.clock.now(), {impact_key(cause) for cause in causes}
+        now = self.clock.now()
+        wanted = {impact_key(cause) for cause in causes}
         async with self.locks.hold(LOCK_KEY):
             for run, entry in reversed((await self._read_open()).items()):
                 notified = entry["channel"] == channel and entry.get("heard", True)
@@ -156,7 +165,8 @@ class VerdictMessages:
 
     async def add_hosts(self, run: str, verdict: Verdict, footer: Sequence[Block], alert: str) -> None:
         async with self.locks.hold(LOCK_KEY):
-            parent, open_runs = await ParentMessage.read(self.store, run), await self._read_open()
+            parent = await ParentMessage.read(self.store, run)
+            open_runs = await self._read_open()
             if parent is None:
                 return
             firing = tuple(dict.fromkeys((*parent.firing, alert)))
@@ -173,9 +183,15 @@ class VerdictMessages:
             parent = await ParentMessage.read(self.store, run)
             if parent is None or (alert in parent.firing) == firing:
                 return
-            still_firing = (*parent.firing, alert) if firing else tuple(item for item in parent.firing if item != alert)
+            if firing:
+                still_firing = (*parent.firing, alert)
+            else:
+                still_firing = tuple(item for item in parent.firing if item != alert)
             hosts = list(dict.fromkeys(host for cause in read_verdict(parent).causes for host in cause.hosts))
-            status = "the alert is no longer firing" if len(hosts) == 1 else "the alerts are no longer firing"
+            if len(hosts) == 1:
+                status = "the alert is no longer firing"
+            else:
+                status = "the alerts are no longer firing"
             ended = "" if still_firing else f"{format_first_names(hosts, 2)}: {status}"
             await replace(parent, firing=still_firing, ended=ended).save(self.store, run)
             await self._refresh(run)
@@ -259,7 +275,8 @@ class VerdictMessages:
         verdict = read_verdict(parent)
         keys = [(cause.id, key) for cause in verdict.causes for key in cause.places]
         found = {(host.host, finding.fingerprint) for host in report.hosts for finding in host.findings}
-        reported, gone = {key for _, key in keys}, find_absent(keys, report)
+        reported = {key for _, key in keys}
+        gone = find_absent(keys, report)
         # once everything was resolved, a recurrence is a new incident
         absent = gone | (set(parent.absent) - (set() if reported <= set(parent.absent) else found))
         # a narrower diagnosis says nothing about the rest of this result
@@ -275,8 +292,11 @@ class VerdictMessages:
         parent = await ParentMessage.read(self.store, run)
         if parent is None:
             return
-        now, reported, approvers = self.clock.now(), read_verdict(parent), {}
-        records, faults = await self._read_changes(run, reported), await self._read_faults(dict(reported.places))
+        now = self.clock.now()
+        reported = read_verdict(parent)
+        approvers = {}
+        records = await self._read_changes(run, reported)
+        faults = await self._read_faults(dict(reported.places))
         if parent.lasting and not (records or parent.absent or parent.ended):
             return  # a path result keeps its hops until there is an update
         for record in records:
@@ -307,7 +327,8 @@ class VerdictMessages:
         return await self.history.faults(hosts=list(hosts), since=self.clock.now() - REOPEN_WINDOW)
 
     async def _read_changes(self, run: str, reported: Verdict) -> Sequence[ChangeRecord]:
-        keys, named = set(reported.places), {fix.change for cause in reported.causes for fix in cause.fixes}
+        keys = set(reported.places)
+        named = {fix.change for cause in reported.causes for fix in cause.fixes}
         matching = []
         for record in reversed(await self.store.list(host=reported.host or None, limit=MAX_CHANGES)):
             change = record.change
@@ -315,7 +336,8 @@ class VerdictMessages:
             relevant = (change.host, change.fingerprint) in keys and (
                 change.expires > reported.started or record.reverted_by
             )
-            matching += [record] if record.run == run or change.id in named or relevant else []
+            if record.run == run or change.id in named or relevant:
+                matching.append(record)
         return list((await read_related(self.store, matching)).values())
 
     def permalink(self, posted: PostedMessage, thread: str = "") -> str:

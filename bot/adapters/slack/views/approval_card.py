@@ -53,7 +53,10 @@ def write_approval_text(record: ChangeRecord, context: CardContext) -> Message:
     change = record.change
     head = shorten_heading(f"{describe_change_hosts(change)}: {describe_steps(change)}?", change.host)
     fits = len(sanitize_text(head, TEXT_LIMIT)) <= HEADING_MAX
-    intro = [] if fits else [text_line(text_run(describe_steps(change), bold=True, max_length=TEXT_LIMIT))]
+    if fits:
+        intro = []
+    else:
+        intro = [text_line(text_run(describe_steps(change), bold=True, max_length=TEXT_LIMIT))]
     impact = shorten_heading(f"{change.host}: {change.because}", change.host)
     text = notification_text(
         end_sentence(impact) if change.because and not change.reverts else head,
@@ -75,16 +78,14 @@ def _approver_line(record: ChangeRecord, context: CardContext) -> Iterator[Eleme
     approvers = context.approvers or tuple(Approver(group) for group in record.groups)
     yield text_run(f"Needs {format_count(missing, 'more approval' if record.votes else 'approval')}")
     mentions = [mention_element(approver.name, approver.slack_id) for approver in approvers]
-    yield from (
-        (text_run(" from "), *join_mentions(mentions, "and" if missing == len(approvers) else "or"))
-        if approvers
-        else ()
-    )
+    if approvers:
+        yield from (text_run(" from "), *join_mentions(mentions, "and" if missing == len(approvers) else "or"))
     if record.approval_reason and not record.votes:
         yield text_run(f", because {record.approval_reason}", max_length=TEXT_LIMIT)
     yield from (text_run(" · expires "), clock_time(record.change.expires, context.now))
     yield from (text_run(f" · {'rollback ' * bool(record.change.reverts)}requested by "), *mention_requester(record))
-    yield from (text_run(" · "), actor_mention(context.claimed_by), text_run(" is on it")) if context.claimed_by else ()
+    if context.claimed_by:
+        yield from (text_run(" · "), actor_mention(context.claimed_by), text_run(" is on it"))
 
 
 def list_vote_reasons(record: ChangeRecord) -> list[Element]:
@@ -167,4 +168,6 @@ def _describe_rollback(change: Change) -> str:
 
 def _describe_next(change: Change) -> str:
     then = change.then
-    return f"{then.title}, which needs a separate approval" if then and then.expected and then.title else ""
+    if then and then.expected and then.title:
+        return f"{then.title}, which needs a separate approval"
+    return ""

@@ -27,7 +27,9 @@ from bot.core.durations import MINUTE
 from bot.core.text import format_count
 from bot.core.timestamps import parse_timestamp
 
-CLAIM, REMIND, OPEN = "change.take", "change.remind", "change.open"
+CLAIM = "change.take"
+REMIND = "change.remind"
+OPEN = "change.open"
 NOTICE_ACTIONS = frozenset({CLAIM, REMIND})
 NO_CARD = Message("", ())
 
@@ -54,7 +56,9 @@ class NoticeContext:
 
 def link_to_card(workspace: str, card: CardReceipt) -> str:
     """The permalink of a card. `workspace` is the URL from `auth.test`."""
-    return build_permalink(workspace, card.channel, card.ts, card.thread) if workspace and card.ts else ""
+    if workspace and card.ts:
+        return build_permalink(workspace, card.channel, card.ts, card.thread)
+    return ""
 
 
 def build_permalink(workspace: str, channel: str, ts: str, thread: str = "") -> str:
@@ -99,7 +103,8 @@ def build_thread_notice(context: NoticeContext, notices: Sequence[Notice]) -> Me
 
 def _build_idle_notice(notice: NoticeContext, reader: str) -> Message | None:
     """The notice when the reader has nothing to do. None while a decision is needed."""
-    record, host = notice.record, notice.record.change.host
+    record = notice.record
+    host = notice.record.change.host
     if not is_waiting(record, notice.now):
         more = _describe_similar(notice)
         end = describe_end(record, reader, more_waiting=bool(more), status=notice.status)
@@ -110,7 +115,10 @@ def _build_idle_notice(notice: NoticeContext, reader: str) -> Message | None:
             f"All changes are stopped: {notice.halted}.",
         )
     if is_acknowledged(record, notice.state):
-        who = "You are" if notice.claimed_by == reader else f"{notice.claimed_by or 'Someone'} is"
+        if notice.claimed_by == reader:
+            who = "You are"
+        else:
+            who = f"{notice.claimed_by or 'Someone'} is"
         return _build_message(f"{who} on it.", _format_host_impact(record))
     return None
 
@@ -225,7 +233,9 @@ def _describe_risk(record: ChangeRecord) -> list[Element]:
 
 def _describe_similar(notice: NoticeContext) -> str:
     count = format_count(notice.similar, "similar change")
-    return f"{count} {'is' if notice.similar == 1 else 'are'} pending: see the Home tab." if notice.similar else ""
+    if notice.similar:
+        return f"{count} {'is' if notice.similar == 1 else 'are'} pending: see the Home tab."
+    return ""
 
 
 def _describe_deadline(view: NoticeContext, notice: Notice) -> list[Element]:

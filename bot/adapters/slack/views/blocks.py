@@ -71,7 +71,8 @@ def notification_text(first: str, *more: str) -> str:
     """A message's `text` that stands alone as a notification: as many whole sentences as fit."""
     cleaned = sanitize_text(first, NOTIFICATION_MAX)
     for sentence in (sanitize_text(text, NOTIFICATION_MAX) for text in more if text.strip(". ")):
-        cleaned = f"{cleaned} {sentence}" if len(cleaned) + len(sentence) < NOTIFICATION_MAX else cleaned
+        if len(cleaned) + len(sentence) < NOTIFICATION_MAX:
+            cleaned = f"{cleaned} {sentence}"
     return escape_markup(cleaned) if cleaned.strip() else "netdiag"
 
 
@@ -92,7 +93,9 @@ def shorten_heading(text: str, *hosts: str) -> str:
 
 def shorten_host(name: str) -> str:
     """A host without its domain. Addresses stay whole."""
-    return name if ":" in name or name.replace(".", "").isdecimal() else name.partition(".")[0]
+    if ":" in name or name.replace(".", "").isdecimal():
+        return name
+    return name.partition(".")[0]
 
 
 def plain_text(text: str, max_length: int) -> Element:
@@ -158,7 +161,8 @@ _STAMP = re.compile(r"(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::\d\dZ| UTC)?")
 
 def split_times(text: str, max_length: int = LINE_MAX) -> Iterator[Element]:
     """Split a text so that the times in it are displayed in the reader's time zone."""
-    cleaned, at = sanitize_text(text, max_length), 0
+    cleaned = sanitize_text(text, max_length)
+    at = 0
     for found in _STAMP.finditer(cleaned):
         if before := cleaned[at : found.start()]:
             yield text_run(before, max_length=max_length)
@@ -295,7 +299,8 @@ def _split_blocks(blocks: Iterable[Block]) -> Iterator[tuple[Block, ...]]:
         length = text_length(block)
         if part and (len(part) == MAX_MESSAGE_BLOCKS or size + length > TEXT_BUDGET):
             yield tuple(part)
-            part, size = [], 0
+            part = []
+            size = 0
         part.append(block)
         size += length
     if part:

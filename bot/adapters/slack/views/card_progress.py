@@ -70,7 +70,8 @@ class Wording:
 _WHY = ("Why", "{reason}.")
 _HOSTS = ("{count}", "{hosts}.")
 _UNFINISHED = (UNFINISHED, "{unfinished}.")
-_REQUESTER, _BOTH = (NotificationAudience.REQUESTER,), (NotificationAudience.REQUESTER, NotificationAudience.VOTERS)
+_REQUESTER = (NotificationAudience.REQUESTER,)
+_BOTH = (NotificationAudience.REQUESTER, NotificationAudience.VOTERS)
 
 WORDINGS: Mapping[str, Wording] = {
     "halted": Wording(
@@ -196,7 +197,9 @@ WORDINGS: Mapping[str, Wording] = {
 def find_card_phase(record: ChangeRecord, context: CardContext) -> Phase:
     """The phase of a change: a key of `WORDINGS`, unless it is pending."""
     phase = context.status(record).phase
-    return Phase.FIXED_LATER if context.fixed_since and phase is Phase.NEEDS_NEXT_STEP else phase
+    if context.fixed_since and phase is Phase.NEEDS_NEXT_STEP:
+        return Phase.FIXED_LATER
+    return phase
 
 
 @dataclass(frozen=True, slots=True)
@@ -277,7 +280,9 @@ def fill_template(template: str, values: Mapping[str, Value]) -> list[Element]:
 
 
 def _split_part(part: Element) -> Iterable[Element]:
-    return [part] if part["type"] != "text" or "style" in part else split_times(part["text"], 2_000)
+    if part["type"] != "text" or "style" in part:
+        return [part]
+    return split_times(part["text"], 2_000)
 
 
 def format_voters(record: ChangeRecord) -> str:
@@ -285,9 +290,12 @@ def format_voters(record: ChangeRecord) -> str:
 
 
 def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Value]:
-    change, finding, status = record.change, context.finding, context.status(record)
+    change = record.change
+    finding = context.finding
+    status = context.status(record)
     then = status.next_step.change if status.next_step else context.next_step
-    undo, undo_text = context.related.get(record.reverted_by or ""), change.plan.undo
+    undo = context.related.get(record.reverted_by or "")
+    undo_text = change.plan.undo
     pending = record.state is ChangeState.PENDING
     switch = context.switch
     life = parse_timestamp(change.expires) - parse_timestamp(change.created)

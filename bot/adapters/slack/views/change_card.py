@@ -44,7 +44,9 @@ from bot.core.change.wording import (
 from bot.core.status.change import NOT_STARTED, Phase, find_phase
 from bot.core.text import sanitize_text
 
-APPROVE, DENY, REVERT = "change.approve", "change.deny", "change.revert"
+APPROVE = "change.approve"
+DENY = "change.deny"
+REVERT = "change.revert"
 APPROVE_WITH_REASON = "change.approve-with-reason"
 """In the overflow menu, so that a plain *Approve* needs no form."""
 DETAILS = "change.details"
@@ -96,26 +98,36 @@ def _build_progress_card(record: ChangeRecord, token: str, context: CardContext)
     wording = phase_text.wording
     lines = [*phase_text.lines(), *([] if wording.brief else list_vote_reasons(record))]
     host = sanitize_text(record.change.host, 200)
-    again = (
-        [actions_block(build_button(RUN_AGAIN, "Run again", host, f"Diagnose {host} again"))]
-        if wording.offers_rerun
-        else []
-    )
-    footer = [] if context.named_in_parent and wording.measured else [_small_print(record, brief=wording.brief)]
+    if wording.offers_rerun:
+        again = [actions_block(build_button(RUN_AGAIN, "Run again", host, f"Diagnose {host} again"))]
+    else:
+        again = []
+    if context.named_in_parent and wording.measured:
+        footer = []
+    else:
+        footer = [_small_print(record, brief=wording.brief)]
     text = notification_text(end_sentence(phase_text.head), phase_text.next_step)
     if wording.brief:
         head = text_line(text_run(end_sentence(phase_text.head), bold=True))
         rest = [part for line in lines for part in (text_run(" "), *line["elements"])]
         return Message(text, (rich_text_block(head, text_line(text_run(wording.next), *rest)), *again, *footer))
     offered = available_buttons(record, context.now, context.halted)
-    menu = _build_menu(DENY, token) if offered.deny else _undo_button(record.change, token) if offered.revert else None
+    if offered.deny:
+        menu = _build_menu(DENY, token)
+    elif offered.revert:
+        menu = _undo_button(record.change, token)
+    else:
+        menu = None
     row = actions_block(_details_button(record, token), *([menu] if menu else []))
     body = [rich_text_block(*lines)] if lines else []
     return Message(text, (header_block(phase_text.head), *body, row, *again, *footer))
 
 
 def _small_print(record: ChangeRecord, *, brief: bool) -> Block:
-    summary = [text_run(f"Change: {describe_steps(record.change)}. ", max_length=300)] if brief else []
+    if brief:
+        summary = [text_run(f"Change: {describe_steps(record.change)}. ", max_length=300)]
+    else:
+        summary = []
     voters = format_voters(record)
     parts = [
         *summary,
@@ -151,7 +163,10 @@ def _find_display_problem(card: Message, record: ChangeRecord) -> str:
         return f"it is {length} characters long, and Slack may truncate it after {TEXT_BUDGET}"
     question = _confirmation_text(record.change)
     if len(question) > CONFIRMATION_MAX:
-        return f"its summary is too long for the confirmation dialog ({len(question)} characters, at most {CONFIRMATION_MAX})"
+        return (
+            f"its summary is too long for the confirmation dialog ({len(question)} characters, "
+            f"at most {CONFIRMATION_MAX})"
+        )
     return ""
 
 
@@ -173,7 +188,9 @@ def _confirmation_text(change: Change) -> str:
     begin = f"{describe_change_hosts(change)}: {end_sentence(describe_steps(change))}"
     risk = f"{overall_risk(change).capitalize()} risk: {end_sentence(describe_impact(change))}"
     full_text = sanitize_text(f"{begin} {risk} {undo}", TEXT_LIMIT)
-    return full_text if len(full_text) <= CONFIRMATION_MAX else sanitize_text(f"{begin} {undo}", TEXT_LIMIT)
+    if len(full_text) <= CONFIRMATION_MAX:
+        return full_text
+    return sanitize_text(f"{begin} {undo}", TEXT_LIMIT)
 
 
 def _approve_button(record: ChangeRecord, token: str) -> Element:

@@ -52,8 +52,14 @@ def build_change_details(record: ChangeRecord) -> dict[str, Any]:
     change = json.loads(record.change.canonical_json())
     plan = change["plan"]
     text = "An approval covers everything below. If a precondition fails, nothing runs."
-    begin = [rich_text_block(text_line(text))] if record.state is ChangeState.PENDING else []
-    first_step = [rich_text_block(bold_line(f"Step 1: {plan.get('title', '')}"))] if record.change.later else []
+    if record.state is ChangeState.PENDING:
+        begin = [rich_text_block(text_line(text))]
+    else:
+        begin = []
+    if record.change.later:
+        first_step = [rich_text_block(bold_line(f"Step 1: {plan.get('title', '')}"))]
+    else:
+        first_step = []
     blocks = [
         *begin,
         *build_history_blocks(record),
@@ -98,7 +104,8 @@ def build_history_blocks(record: ChangeRecord, *, readback: bool = True) -> Iter
 
 
 def _step_blocks(plan: Mapping[str, Any]) -> Iterator[Block]:
-    before, after = plan["precondition"], plan["verify"]
+    before = plan["precondition"]
+    after = plan["verify"]
     sections: tuple[tuple[str, Iterable[Element]], ...] = (
         ("Checked before and after", _check_parts([check for check in before if check in after])),
         ("Preconditions", _check_parts([check for check in before if check not in after])),
@@ -159,7 +166,10 @@ def _undo_block(change: Mapping[str, Any]) -> Block:
 def _later_blocks(change: Mapping[str, Any]) -> Iterator[Block]:
     for number, step in enumerate(change.get("later", ()), 2):
         plan = step["plan"]
-        again = [text_line("This step also runs after a rollback.")] if step.get("again") else []
+        if step.get("again"):
+            again = [text_line("This step also runs after a rollback.")]
+        else:
+            again = []
         yield rich_text_block(bold_line(f"Step {number}: {plan.get('title', '')}"), *again)
         yield from _step_blocks(plan)
         yield _undo_block({**change, "plan": plan})
@@ -194,7 +204,9 @@ def _others_block(change: Mapping[str, Any]) -> Iterable[Block]:
         parts.append(bold_line(f"{item['host']}: ", text, hashed))
         if item["steps"] != change["plan"]["steps"]:
             parts += _command_parts(item["steps"])
-    return [rich_text_block(bold_line("Then rolled out to these hosts"), *parts)] if parts else []
+    if parts:
+        return [rich_text_block(bold_line("Then rolled out to these hosts"), *parts)]
+    return []
 
 
 def _plan_lines(change: Mapping[str, Any]) -> Iterator[Element]:

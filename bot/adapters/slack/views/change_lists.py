@@ -40,7 +40,10 @@ def build_change_list(
     """One line for each change. `links` are the URLs of their cards, by id. If `undoable`, each gets a button."""
     blocks: list[Block] = [rich_text_block(bold_line(title))]
     for row in rows:
-        link = [text_run(" · "), text_link(links[row.id], "View request")] if links and links.get(row.id) else []
+        if links and links.get(row.id):
+            link = [text_run(" · "), text_link(links[row.id], "View request")]
+        else:
+            link = []
         blocks.append(rich_text_block(text_line(clock_time(row.time, now), *_describe_row(row), *link)))
         if undoable:
             button = build_button(ROLL_BACK, "Request rollback", row.id, f"Request a rollback on {row.host}")

@@ -89,7 +89,10 @@ def quiet_message(sweep: Sweep, digest: Digest) -> Message:
         f"{format_sweep_heading(sweep.name, digest.hosts.get(Status.OK, 0), sum(digest.hosts.values()))}, nothing new."
     )
     count = digest.hosts.get(Status.UNKNOWN, 0)
-    unknown = [f"{format_count(count, 'host')} {'is' if count == 1 else 'are'} unknown."] if count else []
+    if count:
+        unknown = [f"{format_count(count, 'host')} {'is' if count == 1 else 'are'} unknown."]
+    else:
+        unknown = []
     sentences = [*_open_sentences(digest), *unknown, *_suppressed_lines(digest)]
     faulty = sum(digest.hosts.get(status, 0) for status in (Status.CRITICAL, Status.WARNING))
     if not sentences and faulty:  # seen fewer than `open_after` times so far
@@ -149,13 +152,18 @@ def digest_footer(sweep: Sweep, digest: Digest, key: str, *, evidence: bool = Fa
     buttons = [run_button(SHOW_EVIDENCE, "Evidence", digest.run)] if evidence else []
     unknown_hosts = ",".join(dict.fromkeys(host for hosts in digest.blind if hosts.news for host in hosts.hosts))
     if 0 < len(unknown_hosts) <= MAX_COMMAND_LENGTH:
-        what = format_count(unknown_hosts.count(",") + 1, "host") if "," in unknown_hosts else unknown_hosts
+        if "," in unknown_hosts:
+            what = format_count(unknown_hosts.count(",") + 1, "host")
+        else:
+            what = unknown_hosts
         buttons.append(run_button(RUN_AGAIN, f"Diagnose {what}", unknown_hosts))
     if silenceable_findings(digest):
         label = {"accessibility_label": "Silence a finding of this sweep"}
         buttons.append(run_button(SILENCE_ACTION, "Silence…", key) | label)
-        buttons += [expected_button(digest.run)] if evidence else []
-    blocks += [actions_block(*buttons)] if buttons else []
+        if evidence:
+            buttons.append(expected_button(digest.run))
+    if buttons:
+        blocks.append(actions_block(*buttons))
     footnote = f"{sweep_title(sweep)}. {format_host_counts(digest)}. {_describe_next(sweep, digest)}"
     blocks.append(context_block(" ".join([footnote, *_suppressed_lines(digest)])))
     return tuple(blocks)
@@ -221,13 +229,19 @@ def full_digest_text(sweep: Sweep, digest: Digest) -> str:
             f"{UPDATE_LABELS[item.news]}: {SEVERITY_LABELS[item.severity]} {item.id} {sanitize_text(item.title)}",
         ]
         lines += [
-            f"  {occurrence.host} since {format_timestamp(occurrence.since)}: {sanitize_text(occurrence.summary, 2_000)}"
+            (
+                f"  {occurrence.host} since {format_timestamp(occurrence.since)}: "
+                f"{sanitize_text(occurrence.summary, 2_000)}"
+            )
             for occurrence in item.places
         ]
     for ongoing in digest.open:
         lines += [
             "",
-            f"still open: {SEVERITY_LABELS[ongoing.severity]} {ongoing.id}, oldest since {format_timestamp(ongoing.oldest)}",
+            (
+                f"still open: {SEVERITY_LABELS[ongoing.severity]} {ongoing.id}, "
+                f"oldest since {format_timestamp(ongoing.oldest)}"
+            ),
         ]
         lines += [f"  {occurrence.host}: {sanitize_text(occurrence.summary, 2_000)}" for occurrence in ongoing.places]
         lines += [] if ongoing.places else [f"  {', '.join(ongoing.hosts)}"]
@@ -248,7 +262,10 @@ def _list_followed(digest: Digest) -> list[OpenCause]:
 
 
 def _build_cause(item: DigestItem, digest: Digest) -> VerdictCause:
-    age = f" for {format_age(min(occurrence.since for occurrence in item.places), digest.due)}" if item.places else ""
+    if item.places:
+        age = f" for {format_age(min(occurrence.since for occurrence in item.places), digest.due)}"
+    else:
+        age = ""
     label = _UPDATE_LABELS.get(item.news, "") + (age if item.news in _AGED else "")
     if item.news in (UpdateKind.NEW, UpdateKind.REOPENED) and any(occurrence.period for occurrence in item.places):
         label = "Keeps recurring"
@@ -269,7 +286,8 @@ def _describe_line(line: DigestItem | OpenCause, label: str, digest: Digest) -> 
     impact = (first.harm if first else "") or line.title or line.id
     short = (first.short or first.summary) if first else ""
     if line.id == CHANGED and short:  # its title does not name the setting
-        impact, short = short, ""
+        impact = short
+        short = ""
     return VerdictCause(
         id=line.id,
         severity=line.severity,
@@ -285,7 +303,8 @@ def _describe_line(line: DigestItem | OpenCause, label: str, digest: Digest) -> 
 
 def _add_fixes(cause: VerdictCause, hosts: Mapping[str, HostReport]) -> VerdictCause:
     """Add the fixes and manual steps of this line's own findings, if the run's report is still stored."""
-    places, reduced = set(cause.places), []
+    places = set(cause.places)
+    reduced = []
     for host in (hosts[name] for name in cause.hosts if name in hosts):
         matching = [finding for finding in host.findings if (host.host, finding.fingerprint) in places]
         symptoms = [symptom for finding in matching for symptom in symptoms_of(host, finding)]
@@ -300,7 +319,10 @@ def _name_other_update(sweep: Sweep, digest: Digest, newly_unknown: Sequence[Unk
     """The update of a digest that has no items."""
     if not newly_unknown:
         return _calm_heading(sweep, digest)
-    label = "could not be checked" if newly_unknown[0].whole else "some checks are incomplete"
+    if newly_unknown[0].whole:
+        label = "could not be checked"
+    else:
+        label = "some checks are incomplete"
     return f"{name_hosts(newly_unknown[0].hosts, MAX_HOST_NAMES)}: {label}"
 
 
@@ -350,7 +372,10 @@ def _unknown_lines(digest: Digest) -> Iterator[Element]:
             found.setdefault((hosts.hosts, hosts.news, hosts.whole), []).append(hosts)
     for hosts, *more in list(found.values())[:MAX_UNKNOWN]:
         label = "could not be checked. " if hosts.whole else "some checks are incomplete. "
-        reason = f"{hosts.reason} (and {format_count(len(more), 'more reason')})" if more else hosts.reason
+        if more:
+            reason = f"{hosts.reason} (and {format_count(len(more), 'more reason')})"
+        else:
+            reason = hosts.reason
         newly_unknown = [text_run("New: ", bold=True)] if hosts.news else []
         yield text_line(
             *newly_unknown,

@@ -49,7 +49,8 @@ from bot.core.timestamps import format_timestamp
 
 CHECK_PATH, CHECK_PATH_IN_MODAL, FULL_REPORT = "path.check", "run.path", "run.file"
 """Action ids: *Check the path* in a message and in the modal (value: FROM TO), and *Full report*."""
-EVIDENCE_LINES, EVIDENCE_WIDTH = 20, 300
+EVIDENCE_LINES = 20
+EVIDENCE_WIDTH = 300
 MAX_FINDINGS = 10
 """Maximum number of root causes per host. The file has all of them."""
 MAX_HOSTS = 12
@@ -94,7 +95,10 @@ def read_evidence_origin(private_metadata: str) -> EvidenceOrigin | None:
 
 def host_messages(host: HostReport, report: Report, docs_url: str = "") -> tuple[Message, ...]:
     roots = root_causes(host)
-    head = f"{host.host}: {roots[0].harm or roots[0].title or roots[0].id}" if roots else f"{host.host}: evidence"
+    if roots:
+        head = f"{host.host}: {roots[0].harm or roots[0].title or roots[0].id}"
+    else:
+        head = f"{host.host}: evidence"
     blocks = [header_block(head), *_host_blocks(host, report, docs_url, CHECK_PATH, set())]
     return split_into_messages(notification_text(f"{head}."), blocks)
 
@@ -137,12 +141,14 @@ def full_report_text(report: Report) -> str:
         ]
         lines += [f"  ? {row}" for row in _unknown_rows(host, 10_000)]
         lines += [f"  ✔ {sanitize_text(name)}" for name in host.passed]
-        lines += [f"  could not be checked: {sanitize_text(host.failure.reason, 400)}"] if host.failure else []
+        if host.failure:
+            lines.append(f"  could not be checked: {sanitize_text(host.failure.reason, 400)}")
         lines.append("")
     for finding, sighting in list_sightings(report):
         times = f"{format_timestamp(sighting.period.start)} to {format_timestamp(sighting.period.end)}"
         lines.append(
-            f"{sighting.host} {sanitize_text(finding.summary)}: seen in {format_count(sighting.visits, 'visit')}, {times}"
+            f"{sighting.host} {sanitize_text(finding.summary)}: "
+            f"seen in {format_count(sighting.visits, 'visit')}, {times}"
         )
     return "\n".join([*lines, *(sanitize_text(sentence, 1_000) for sentence in order.describe_overrides(report))])
 
@@ -192,7 +198,10 @@ def _host_blocks(host: HostReport, report: Report, docs_url: str, check_path: st
     unknown = order.reasons_for_unknown(host)
     if unknown:
         lines: list[Element | str] = [_unknown_line(reason) for reason in unknown[:MAX_NAMES]]
-        advice = [text_line(end_sentence(host.not_root[:1].upper() + host.not_root[1:]))] if host.not_root else []
+        if host.not_root:
+            advice = [text_line(end_sentence(host.not_root[:1].upper() + host.not_root[1:]))]
+        else:
+            advice = []
         title = bold_line(f"Not checked on {host.host}")
         yield rich_text_block(title, *advice, bullet_list(lines))
     if host.passed:
@@ -200,13 +209,17 @@ def _host_blocks(host: HostReport, report: Report, docs_url: str, check_path: st
 
 
 def _value_elements(host: HostReport, finding: Finding, docs_url: str, first: Sequence[Element]) -> Iterator[Element]:
-    page = [text_run(" "), text_link(f"{docs_url.rstrip('/')}/{finding.id}.md", "What it means")] if docs_url else []
+    if docs_url:
+        page = [text_run(" "), text_link(f"{docs_url.rstrip('/')}/{finding.id}.md", "What it means")]
+    else:
+        page = []
     impact = finding.harm or finding.title or finding.id
     yield bold_line(f"{host.host}: ", text_run(f"{impact}."), *first, *page)
     rows = _merge_names(describe_evidence(finding, host.sample_seconds))
     where = describe_finding_scope(finding)
     lines = [_value_line(label, value) for label, value in rows[:EVIDENCE_LINES]]
-    lines += [_value_line("Where", where)] if where else []
+    if where:
+        lines.append(_value_line("Where", where))
     yield bullet_list(lines or [finding.summary])
     if finding.inspect:
         yield bold_line("To confirm, ", text_run("run as root on "), text_run(host.host, code=True))
@@ -258,7 +271,10 @@ def _more_occurrences(omitted: Sequence[Finding]) -> Iterator[Element]:
 def _unknown_line(reason: UnknownReason) -> Element:
     what = format_count(len(reason.checks), "check") if reason.checks else "Some facts"
     clear = " (incomplete, no problem found so far)" if reason.clear else ""
-    names = f" ({format_first_names([sanitize_text(name, 80) for name in reason.checks], 8)})" if reason.checks else ""
+    if reason.checks:
+        names = f" ({format_first_names([sanitize_text(name, 80) for name in reason.checks], 8)})"
+    else:
+        names = ""
     return bold_line(f"{what}{clear}: ", text_run(f"{reason.reason}{names}"))
 
 
@@ -272,7 +288,10 @@ def _unknown_rows(host: HostReport, limit: int) -> list[str]:
 
 def _passed_elements(host: HostReport, report: Report) -> Iterator[Element]:
     count = format_count(len(host.passed), "check")
-    names = host.passed if len(host.passed) <= MAX_NAMED_CHECKS else order.playbooks_without_findings(report, host)
+    if len(host.passed) <= MAX_NAMED_CHECKS:
+        names = host.passed
+    else:
+        names = order.playbooks_without_findings(report, host)
     yield text_run(f"{count} on {host.host} passed. ", bold=True)
     if names:
         yield text_run(f"They include: {format_first_names([sanitize_text(name, 80) for name in names], MAX_NAMES)}.")

@@ -29,7 +29,8 @@ from bot.core.timestamps import format_timestamp
 
 EXPECTED_ACTION = "expected.open"
 """Action id of the button that opens the form. Its value is the run."""
-MAX_LISTED, MAX_IN_DIAGNOSIS = 20, 3
+MAX_LISTED = 20
+MAX_IN_DIAGNOSIS = 3
 NOTHING_EXPECTED = "No findings are marked as expected."
 
 
@@ -50,14 +51,20 @@ def build_expected_lines(verdict: Verdict) -> Iterator[Block]:
         suffix = "" if verdict.host else f" on {host}"
         lines.setdefault((host, entry.silence), f"Expected{suffix}: {entry.harm} ({entry.why}).")
     shown = list(lines.values())[:MAX_IN_DIAGNOSIS]
-    more = [f"And {len(lines) - len(shown)} more expected."] if len(lines) > len(shown) else []
+    if len(lines) > len(shown):
+        more = [f"And {len(lines) - len(shown)} more expected."]
+    else:
+        more = []
     if shown:
         yield context_block(" ".join([*shown, *more]))
 
 
 def format_expected(entries: Sequence[Silence], name: str, hosts: str = "") -> Message:
     head = f"Expected findings{f' on {hosts}' if hosts else ''}: {len(entries)}"
-    blocks = [header_block(head)] if entries else [rich_text_block(text_line(NOTHING_EXPECTED))]
+    if entries:
+        blocks = [header_block(head)]
+    else:
+        blocks = [rich_text_block(text_line(NOTHING_EXPECTED))]
     for entry in entries[:MAX_LISTED]:
         blocks += [_describe_entry(entry, ""), _remove_button(entry)]
     if len(entries) > MAX_LISTED:
@@ -78,7 +85,8 @@ def confirm_removal(entry: Silence) -> Message:
 
 
 def _describe_entry(entry: Silence, lead: str) -> Block:
-    hosts, reason = text_run(entry.hosts, code=True), text_run(f": {end_sentence(entry.why)}", max_length=320)
+    hosts = text_run(entry.hosts, code=True)
+    reason = text_run(f": {end_sentence(entry.why)}", max_length=320)
     since = local_time(format_timestamp(entry.begun))
     return rich_text_block(
         bold_line(lead, hosts, reason) if lead else text_line(hosts, reason),

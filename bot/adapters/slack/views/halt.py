@@ -34,7 +34,10 @@ def halted_message(status: HaltStatus) -> Message:
     waiting = len(status.approved) + len(status.pending)
     queued = f", {format_count(waiting, 'change')} on hold" if waiting else ""
     who = f"{status.switch.by} stopped" if status.switch else "A halt file stopped"
-    until = f"Resuming needs {format_count(status.quorum, 'approver')}." if status.switch else "Fixes are on hold."
+    if status.switch:
+        until = f"Resuming needs {format_count(status.quorum, 'approver')}."
+    else:
+        until = "Fixes are on hold."
     reason = status.switch.why if status.switch else status.reason
     text = notification_text(f"{who} all changes: {reason}.", until)
     return Message(text, (header_block(f"All changes are stopped{queued}"), *halt_blocks(status)))
@@ -50,15 +53,17 @@ def halt_blocks(status: HaltStatus) -> tuple[Block, ...]:
 
 def resumed_message(ended: KillSwitch | None, ready: Sequence[str] = ()) -> Message:
     lines = [f"{join_names(ended.clearing, 'and')} agreed."] if ended else []
-    lines += [f"Starting now: {'; '.join(ready)}."] if ready else []
+    if ready:
+        lines.append(f"Starting now: {'; '.join(ready)}.")
     line = bold_line("Changes have resumed.", f" {' '.join(lines)}")
     return Message(fallback_text(" ".join(("Changes have resumed.", *lines))), (rich_text_block(line),))
 
 
 def ended_halt_message(ended: KillSwitch | None, reason: str) -> Message:
-    sentence = (
-        f"{ended.by} stopped all changes earlier: “{ended.why}”." if ended else f"All changes were stopped: “{reason}”."
-    )
+    if ended:
+        sentence = f"{ended.by} stopped all changes earlier: “{ended.why}”."
+    else:
+        sentence = f"All changes were stopped: “{reason}”."
     return Message(fallback_text(sentence), (rich_text_block(text_line(sentence)),))
 
 
@@ -137,7 +142,9 @@ def _resume_requirement(status: HaltStatus) -> Iterable[Element | str]:
 
 def _mention_missing(status: HaltStatus) -> Iterable[Element]:
     missing = [mention_element(approver.name, approver.slack_id) for approver in status.missing_approvers]
-    return join_mentions(missing) if missing else (text_run("no other approver is available"),)
+    if missing:
+        return join_mentions(missing)
+    return (text_run("no other approver is available"),)
 
 
 def _agree_button(status: HaltStatus) -> Element:
@@ -145,7 +152,10 @@ def _agree_button(status: HaltStatus) -> Element:
     assert status.switch is not None
     if status.approved:
         return build_button(RESUME, "Agree to resume…")
-    when = "immediately" if status.votes_needed <= 1 else f"as soon as {status.votes_needed} approvers agree"
+    if status.votes_needed <= 1:
+        when = "immediately"
+    else:
+        when = f"as soon as {status.votes_needed} approvers agree"
     sentence = f"Changes will resume {when}. {status.switch.by} stopped them: {status.switch.why}"
     question = build_confirmation("Resume changes?", sentence, "Agree")
     return build_button(RESUME, "Agree to resume") | {"confirm": question}

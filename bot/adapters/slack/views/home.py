@@ -35,7 +35,9 @@ from bot.core.report.report import SEVERITY_RANK, Severity, Status
 from bot.core.timestamps import format_timestamp
 from bot.engine.ports.operations import SweepList
 
-OPEN, RUN, HALT = "home.open", "home.run", "home.halt"
+OPEN = "home.open"
+RUN = "home.run"
+HALT = "home.halt"
 MAX_ROWS = 15
 MAX_FIXES = 5
 
@@ -99,7 +101,10 @@ def _waiting_blocks(
     for_reader = [record for record in fixes if record.change.id in approvable]
     others = [record for record in fixes if record.change.id not in approvable]
     count = {0: "Nothing", 1: "1 fix"}.get(len(for_reader), f"{len(for_reader)} fixes")
-    waits = "on hold" if halted and for_reader else f"need{'s' * (len(for_reader) <= 1)} your approval"
+    if halted and for_reader:
+        waits = "on hold"
+    else:
+        waits = f"need{'s' * (len(for_reader) <= 1)} your approval"
     yield header_block(f"{count} {waits}")
     for record in for_reader[:MAX_FIXES]:
         yield rich_text_block(_fix_line(record, {}))
@@ -119,10 +124,14 @@ def _waiting_blocks(
 
 
 def _fix_line(record: ChangeRecord, links: Mapping[str, str]) -> Element:
-    change, link = record.change, links.get(record.change.id)
+    change = record.change
+    link = links.get(record.change.id)
     name = shorten_heading(change.host, change.host)
     host = text_link(link, name) if link else text_run(name, bold=True)
-    votes = f"{len(record.votes)} of {record.people} approved" if record.votes else f"needs {record.people} approvals"
+    if record.votes:
+        votes = f"{len(record.votes)} of {record.people} approved"
+    else:
+        votes = f"needs {record.people} approvals"
     risk = f"{overall_risk(change).capitalize()} risk{f', {votes}' if record.people > 1 else ''}"
     fix = f" Fix: {label_steps(change)}." if change.because else ""
     summary = text_run(f": {describe_impact(record)}{fix} {risk}. Expires at ")

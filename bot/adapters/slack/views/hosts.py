@@ -60,7 +60,8 @@ def list_hosts(
         lines = list(_host_lines(ranked[:LISTED_HOSTS], states, now))
         footnote = f"Run {name} HOST for details."
     omitted = (len(groups) - LISTED_GROUPS) if groups else len(hosts) - LISTED_HOSTS
-    lines += [text_line(f"and {omitted} more")] if omitted > 0 else []
+    if omitted > 0:
+        lines.append(text_line(f"and {omitted} more"))
     names = [*([] if target else _group_names(inventory)), *(host.name for host in ranked)]
     blocks = (
         header_block(title),
@@ -112,7 +113,9 @@ def _lowercase_first(text: str) -> str:
 
 
 def _format_age(at: datetime, now: datetime) -> str:
-    return f"{format_age(at, now)} ago" if (now - at).total_seconds() >= MINUTE else "just now"
+    if (now - at).total_seconds() >= MINUTE:
+        return f"{format_age(at, now)} ago"
+    return "just now"
 
 
 def _group_line(group: str, members: Sequence[str], states: Mapping[str, HostState]) -> Element:

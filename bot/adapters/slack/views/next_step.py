@@ -167,14 +167,16 @@ def find_next_step(cause: VerdictCause, since: EventsSinceDiagnosis) -> NextStep
     if active:
         step = min(active, key=lambda progress: _MOST_URGENT.index(progress.stage))
         undo = since.records.get(step.record.reverted_by or "")
-        waits, unchecked = step.stage is FixStage.AWAITING_APPROVAL, FindingState.ROLLED_BACK in states
-        return (
-            _ask_for_approval(cause, step, since.approvers)
-            if waits
-            else _describe_stage(step, undo, unchecked=unchecked)
-        )
+        waits = step.stage is FixStage.AWAITING_APPROVAL
+        unchecked = FindingState.ROLLED_BACK in states
+        if waits:
+            return _ask_for_approval(cause, step, since.approvers)
+        return _describe_stage(step, undo, unchecked=unchecked)
     if (recurred := FindingState.RECURRED in states) or steps:
-        some = "The problem has recurred." if recurred else f"Fixed in {resolved} of {len(cause.places)} places."
+        if recurred:
+            some = "The problem has recurred."
+        else:
+            some = f"Fixed in {resolved} of {len(cause.places)} places."
         return NextStep(f"{some} ", "Diagnose again for the current state.", some)
     return _offer_fix(cause.fixes[0]) if cause.fixes else _describe_manual_fix(cause)
 
@@ -197,7 +199,8 @@ def _describe_resolution(progress: Sequence[FixProgress]) -> NextStep:
     done = ", ".join(describe_result(step.change) for step in steps)
     notes = [describe_persistence(record.change) for record in steps]
     persistence_note = " ".join(dict.fromkeys(end_sentence(text) for text in notes if text))
-    text, brief = f"{done}.{approved}", "The fix is not persistent." if persistence_note else ""
+    text = f"{done}.{approved}"
+    brief = "The fix is not persistent." if persistence_note else ""
     return NextStep(
         "Fixed. ", text, brief, resolved=True, persistence_note=persistence_note, fixed_by=resolution.record.change.id
     )
@@ -214,7 +217,8 @@ def _offer_fix(fix: OfferedFix, claimed_by: str = "") -> NextStep:
 
 def _ask_for_approval(cause: VerdictCause, step: FixProgress, approvers: Mapping[str, PendingApprovers]) -> NextStep:
     record = step.record
-    missing, pending = record.people - len(record.votes), approvers.get(record.change.id, PendingApprovers())
+    missing = record.people - len(record.votes)
+    pending = approvers.get(record.change.id, PendingApprovers())
     approver_text = format_approvers(pending.names, missing) or describe_quorum(record.people, record.groups)
     claimed_by = pending.claimed_by
     first = (step.earlier_steps or (record,))[0].change.id
@@ -225,8 +229,12 @@ def _ask_for_approval(cause: VerdictCause, step: FixProgress, approvers: Mapping
         brief = f"{len(record.votes)} of {record.people} approved."
         return NextStep(f"{brief} ", text, brief, card=card)
     if step.earlier_steps:
-        done, expected = len(step.earlier_steps), record.change.steps
-        lead = f"Step {done} of {expected} is done. " if expected else "The fix is applied, but the problem persists. "
+        done = len(step.earlier_steps)
+        expected = record.change.steps
+        if expected:
+            lead = f"Step {done} of {expected} is done. "
+        else:
+            lead = "The fix is applied, but the problem persists. "
         text = f"Next: {fix.title}. It {_waits_for(fix, claimed_by)}"
         return NextStep(lead, text, f"Step {done + 1} needs approval.", card=card)
     known = next((known for known in cause.fixes if known.change == fix.change), fix)
@@ -235,10 +243,14 @@ def _ask_for_approval(cause: VerdictCause, step: FixProgress, approvers: Mapping
 
 def _describe_stage(step: FixProgress, undo: ChangeRecord | None, *, unchecked: bool) -> NextStep:
     """Describe the state of a fix. `undo` is its rollback. `unchecked`: the host has not been checked since then."""
-    record, words = step.record, _STAGE_TEXTS[step.stage]
+    record = step.record
+    words = _STAGE_TEXTS[step.stage]
     reason = record.reason.rstrip(".") or "see the audit log for the reason"
     if record.reverted_by:
-        by = f" by {undo.change.requester}, approved by {undo.voters or 'the policy'}" if undo else ""
+        if undo:
+            by = f" by {undo.change.requester}, approved by {undo.voters or 'the policy'}"
+        else:
+            by = ""
         if unchecked:
             text = "Diagnose again to see whether the problem is back."
             return NextStep(f"Rolled back{by}. ", text, "Diagnose again.", heading="the fix was rolled back")
@@ -258,9 +270,16 @@ def _describe_manual_fix(cause: VerdictCause) -> NextStep:
 def format_approvers(names: Sequence[str], needed: int) -> str:
     if needed <= 1:
         return " or ".join(names)
-    return " and ".join(names) if len(names) <= needed else f"{needed} of {', '.join(names)}"
+    if len(names) <= needed:
+        return " and ".join(names)
+    return f"{needed} of {', '.join(names)}"
 
 
 def _waits_for(fix: OfferedFix, claimed_by: str) -> str:
-    approver_text = f", and {claimed_by} is on it" if claimed_by else f" from {fix.approval}" if fix.approval else ""
+    if claimed_by:
+        approver_text = f", and {claimed_by} is on it"
+    elif fix.approval:
+        approver_text = f" from {fix.approval}"
+    else:
+        approver_text = ""
     return f"needs approval{approver_text}{'' if fix.card else ' (see thread)'}."

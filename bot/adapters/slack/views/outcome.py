@@ -28,7 +28,10 @@ def add_outcomes(
     *,
     faults: Sequence[Fault] = (),
 ) -> Message | None:
-    """The current version of a run's message, or None if it reports no finding. See `EventsSinceDiagnosis` for the arguments."""
+    """The current version of a run's message, or None if it reports no finding.
+
+    See `EventsSinceDiagnosis` for the arguments.
+    """
     reported = read_verdict(verdict)
     if verdict.newer:
         return superseded_message(reported, verdict.newer, verdict.blocks)
@@ -37,11 +40,10 @@ def add_outcomes(
     since = replace(collect_events_since(verdict, records, faults, now or EPOCH), halted=halted, approvers=approvers)
     resolved = all(find_next_step(cause, since).resolved for cause in reported.causes)
     footer: Sequence[Block] = verdict.blocks if verdict.verdict is not None else ()
-    tokens = (
-        []
-        if halted
-        else [approver.token for approver in approvers.values() if approver.token and not approver.claimed_by]
-    )
+    if halted:
+        tokens = []
+    else:
+        tokens = [approver.token for approver in approvers.values() if approver.token and not approver.claimed_by]
     footer = footer[-verdict.lasting :] if resolved else _add_claim_button(footer, tokens)
     return verdict_message(reported, footer, since)
 

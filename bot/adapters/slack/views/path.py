@@ -54,7 +54,10 @@ def path_message(report: PathReport) -> Message:
         return Message(text, (rich_text_block(line, *phases, *packets), *build_path_footer(report)))
     blocks = [header_block(head)]
     if reason:
-        severity = [text_run(_SEVERITY[report.status], bold=True)] if report.status in _SEVERITY else []
+        if report.status in _SEVERITY:
+            severity = [text_run(_SEVERITY[report.status], bold=True)]
+        else:
+            severity = []
         blocks.append(rich_text_block(text_line(*severity, text_run(reason))))
     if phases:
         blocks.append(rich_text_block(*phases))
@@ -85,7 +88,10 @@ def build_path_footer(report: PathReport) -> tuple[Block, ...]:
             buttons.append(_make_button(CAPTURE, "Capture headers", report))
         blocks.append(actions_block(*buttons))
     count = report.attempts.sent
-    footnote = f"{format_count(count, 'connection')} tried." if count else "No test connections were made."
+    if count:
+        footnote = f"{format_count(count, 'connection')} tried."
+    else:
+        footnote = "No test connections were made."
     if report.request:
         footnote = f"{format_count(report.request.sent, 'request')} sent."
     if report.status is PathStatus.OK:
@@ -106,7 +112,12 @@ def _write_notification(report: PathReport, head: str, steps: Sequence[ManualSte
         report.summary if len(report.summary) < MAX_NOTIFICATION_LENGTH else head, MAX_NOTIFICATION_LENGTH
     )
     waits = any(proposal.refused is None for proposal in report.proposals)
-    following = " A fix needs approval." if waits else " It needs a manual fix." if steps else ""
+    if waits:
+        following = " A fix needs approval."
+    elif steps:
+        following = " It needs a manual fix."
+    else:
+        following = ""
     return escape_markup(
         f"{summary}.{following}" if len(summary + following) < MAX_NOTIFICATION_LENGTH else f"{summary}."
     )
@@ -119,9 +130,11 @@ def _describe_hop(hop: PathHop, report: PathReport) -> Element:
 
 def _describe_proposal(proposal: Proposal, host: str) -> Element:
     # This line outlives the approval, so the approvers and the expiry are only on the card.
-    start, end = f"Fix on {host}: ", " (see thread)."
+    start = f"Fix on {host}: "
+    end = " (see thread)."
     if proposal.refused is not None:
-        start, end = f"No fix proposed for {host}: ", f": {proposal.refused}"
+        start = f"No fix proposed for {host}: "
+        end = f": {proposal.refused}"
     change = text_run(proposal.title or proposal.summary or proposal.action, max_length=300)
     return bold_line(start, change, text_run(end, max_length=300))
 

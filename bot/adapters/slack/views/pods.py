@@ -94,7 +94,8 @@ def full_pods_text(report: PodsReport) -> str:
             for row in host.rows
             for problem in row.hurts
         ]
-        lines += [f"  {row}" for row in format_text_table(host.rows)] if host.rows else []
+        if host.rows:
+            lines += [f"  {row}" for row in format_text_table(host.rows)]
         lines += [f"  ? {reason}" for reason in _unknown_reasons(host, len(host.rows))]
         lines.append("")
     return "\n".join(lines)
@@ -114,7 +115,9 @@ def _status_symbol(report: PodsReport) -> str:
 
 
 def _healthy_text(report: PodsReport) -> str:
-    return summarize_pods(report.hosts[0]) if len(report.hosts) == 1 else "No problems found."
+    if len(report.hosts) == 1:
+        return summarize_pods(report.hosts[0])
+    return "No problems found."
 
 
 def _problem_line(host: HostPods, row: PodsRow, named: bool = False, more: str = "") -> Element:

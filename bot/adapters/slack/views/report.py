@@ -54,15 +54,26 @@ def run_progress_message(
     subject = sanitize_text(command.partition(" ")[2] or command, 200)
     if step is not None and step.is_watch:
         return watch_progress_message(subject, step)
-    owner = f" for {name}" if name else f" for {requester}" if requester and not requester.startswith("slack:") else ""
+    if name:
+        owner = f" for {name}"
+    elif requester and not requester.startswith("slack:"):
+        owner = f" for {requester}"
+    else:
+        owner = ""
     if step is not None and step.total > 1:
         subject = f"all {step.total} hosts" if subject == "all" else subject.replace(",", ", ")
-    progress = f"This takes about {format_count(max(1, round(seconds)), 'second')}." if seconds else ""
+    if seconds:
+        progress = f"This takes about {format_count(max(1, round(seconds)), 'second')}."
+    else:
+        progress = ""
     if step is not None and step.hops is None and step.total > 1 and step.done:
         progress = f"{step.done} of {step.total} hosts have answered."
     if overdue and step is not None and step.hops is None:
         left = format_count(step.total - step.done, "host")
-        waiting = f"Still waiting for {left} to answer over SSH." if step.done < step.total else "Still running checks."
+        if step.done < step.total:
+            waiting = f"Still waiting for {left} to answer over SSH."
+        else:
+            waiting = "Still running checks."
         progress = f"{progress} {waiting}".strip()
     line = text_line("Checking ", text_run(subject, bold=True), f"{owner}… {progress}".rstrip())
     hops = (bullet_list(step.hops),) if step and step.hops else ()
@@ -89,7 +100,10 @@ def superseded_message(verdict: Verdict, newer: str, footer: Sequence[Block] = (
 
 
 def build_run_footer(verdict: Verdict, run: str, rerun_command: str, *, watch: bool = False) -> tuple[Block, ...]:
-    """`rerun_command` is the command that repeats the run. With `watch`, a healthy result offers to repeat it as a watch."""
+    """`rerun_command` is the command that repeats the run.
+
+    With `watch`, a healthy result offers to repeat it as a watch.
+    """
     blocks: list[Block] = []
     if verdict.causes and verdict.unknown:
         blocks.append(unknown_block(verdict, "Unknown"))
@@ -97,7 +111,10 @@ def build_run_footer(verdict: Verdict, run: str, rerun_command: str, *, watch: b
         blocks.append(rich_text_block(text_line(others)))
     blocks += build_expected_lines(verdict)
     has_problems = bool(verdict.causes or verdict.unknown)
-    buttons = [run_button(SHOW_EVIDENCE, "Evidence", run)] if has_problems or verdict.notes or verdict.earlier else []
+    if has_problems or verdict.notes or verdict.earlier:
+        buttons = [run_button(SHOW_EVIDENCE, "Evidence", run)]
+    else:
+        buttons = []
     wider = next((part.ask for part in verdict.unknown if part.ask), "")
     if has_problems and 0 < len(wider or rerun_command) <= MAX_COMMAND_LENGTH:
         buttons.append(run_button(RUN_AGAIN, f"Diagnose {wider}" if wider else "Run again", wider or rerun_command))
@@ -113,7 +130,10 @@ def build_run_footer(verdict: Verdict, run: str, rerun_command: str, *, watch: b
         buttons.append(run_button(RUN_AGAIN, f"Watch for {SUGGESTED_WATCH}", f"{rerun_command} for {SUGGESTED_WATCH}"))
     if buttons:
         blocks.append(actions_block(*buttons))
-    checks = f"{format_count(verdict.checks, 'other check')} passed" if verdict.causes else ""
+    if verdict.causes:
+        checks = f"{format_count(verdict.checks, 'other check')} passed"
+    else:
+        checks = ""
     blocks.append(_requester_line(verdict.asker, checks if verdict.hosts == 1 and verdict.checks else ""))
     return tuple(blocks)
 
@@ -161,7 +181,10 @@ def _steps_message(cause: VerdictCause, finding: Finding) -> Message:
 
 
 def _describe_others(verdict: Verdict) -> str:
-    fine = "The other host is healthy. " if verdict.fine == 1 else f"The other {verdict.fine} hosts are healthy. "
+    if verdict.fine == 1:
+        fine = "The other host is healthy. "
+    else:
+        fine = f"The other {verdict.fine} hosts are healthy. "
     fixes = [fix for cause in verdict.causes[1:] for fix in cause.fixes if not fix.card]
     below = "Fixes are in the thread." if fixes else ""
     return f"{fine if verdict.fine else ''}{below}".strip()

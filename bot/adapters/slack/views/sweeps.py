@@ -37,8 +37,14 @@ def format_sweep_table(listing: SweepList, now: datetime, name: str = "/netdiag"
     """List all sweeps. Despite the name this is a list, because a table does not fit on a phone."""
     head = f"Sweeps: {len(listing.sweeps)}"
     footnote = f"{name} sweep NAME now  ·  {name} sweep NAME pause 2h REASON  ·  {name} sweep NAME resume"
-    overflow = [f"and {len(listing.sweeps) - MAX_ROWS} more: netdiag sweep"] if len(listing.sweeps) > MAX_ROWS else []
-    body = bullet_list(format_sweep_lines(listing, now)) if listing.sweeps or listing.error else text_line(NO_SWEEPS)
+    if len(listing.sweeps) > MAX_ROWS:
+        overflow = [f"and {len(listing.sweeps) - MAX_ROWS} more: netdiag sweep"]
+    else:
+        overflow = []
+    if listing.sweeps or listing.error:
+        body = bullet_list(format_sweep_lines(listing, now))
+    else:
+        body = text_line(NO_SWEEPS)
     details = [f"{entry.sweep.name}: {_sweep_state(entry, now)}" for entry in listing.sweeps[:6]] or [
         listing.error or NO_SWEEPS
     ]
@@ -54,11 +60,10 @@ def format_sweep_lines(listing: SweepList, now: datetime) -> Iterator[Element]:
     if listing.error:
         yield bold_line("▲ ", text_run(listing.error))
     for entry in listing.sweeps[:MAX_ROWS]:
-        last = (
-            f"Last run {format_age(entry.last_run.due, now)} ago: {_run_outcome(entry.last_run)}."
-            if entry.last_run
-            else "Not run yet."
-        )
+        if entry.last_run:
+            last = f"Last run {format_age(entry.last_run.due, now)} ago: {_run_outcome(entry.last_run)}."
+        else:
+            last = "Not run yet."
         details = text_run(f"{entry.schedule[:CELL_MAX]}. {last} ", max_length=400)
         yield bold_line(f"{entry.sweep.name}: ", details, *_next_run(entry))
 
@@ -77,7 +82,10 @@ def _next_run(entry: SweepStatus) -> Iterator[Element]:
 
 def format_silences(listing: Sequence[Silence], name: str = "/netdiag") -> Message:
     head = f"Silences: {len(listing)}"
-    rows = bullet_list(format_silence(entry) for entry in listing) if listing else text_line(NO_SILENCES)
+    if listing:
+        rows = bullet_list(format_silence(entry) for entry in listing)
+    else:
+        rows = text_line(NO_SILENCES)
     blocks = (header_block(head), rich_text_block(rows), context_block(f"To end one early: {name} unsilence ID"))
     text = fallback_text(head, *(f"{entry.hosts} {entry.findings}: {entry.why}" for entry in listing[:4]))
     return split_into_messages(text, blocks)[0]
@@ -113,11 +121,10 @@ def confirm_silence_end(entry: Silence) -> Message:
 
 
 def confirm_sweep_start(sweep_run: SweepRun, channel: str) -> Message:
-    details = (
-        [text_run(" Results will be posted in "), {"type": "channel", "channel_id": channel}, text_run(".")]
-        if channel
-        else []
-    )
+    if channel:
+        details = [text_run(" Results will be posted in "), {"type": "channel", "channel_id": channel}, text_run(".")]
+    else:
+        details = []
     summary = f"Running sweep {sweep_run.sweep}."
     return Message(fallback_text(summary), (rich_text_block(bold_line(summary, *details)),))
 
@@ -133,7 +140,10 @@ def confirm_pause(entry: SweepStatus, name: str = "/netdiag") -> Message:
 
 
 def confirm_resume(entry: SweepStatus) -> Message:
-    next_run = [text_run(" Next: "), local_time(format_timestamp(entry.next_due))] if entry.next_due is not None else []
+    if entry.next_due is not None:
+        next_run = [text_run(" Next: "), local_time(format_timestamp(entry.next_due))]
+    else:
+        next_run = []
     summary = f"The {entry.sweep.name} sweep has resumed."
     return Message(fallback_text(summary), (rich_text_block(bold_line(summary, *next_run)),))
 

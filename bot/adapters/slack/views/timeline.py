@@ -33,11 +33,10 @@ _UTC_TIME = re.compile(r"(\d{4}-\d\d-\d\d )?(\d\d:\d\d) UTC")
 
 
 def build_timeline_message(timeline: Timeline) -> Message:
-    status = (
-        f"{format_count(len(timeline.open_faults), 'finding')} still open"
-        if timeline.open_faults
-        else "no open findings"
-    )
+    if timeline.open_faults:
+        status = f"{format_count(len(timeline.open_faults), 'finding')} still open"
+    else:
+        status = "no open findings"
     shown = select_key_events(timeline.events, MAX_EVENTS)
     blocks = [header_block(f"{_name_hosts(timeline)}: {status}")]
     if timeline.open_faults:
@@ -50,7 +49,10 @@ def build_timeline_message(timeline: Timeline) -> Message:
         rich_text_block(bold_line("Events"), bullet_list(rows) if rows else text_line("No findings or changes."))
     )
     if omitted := len(timeline.events) - len(shown):
-        source = "the file" if len(timeline.events) > MAX_EVENTS else "netdiag timeline in a terminal"
+        if len(timeline.events) > MAX_EVENTS:
+            source = "the file"
+        else:
+            source = "netdiag timeline in a terminal"
         blocks.append(context_block(f"{format_count(omitted, 'more event')}: see {source}."))
     if timeline.data_gaps:
         blocks.append(
@@ -67,7 +69,9 @@ def build_timeline_file(timeline: Timeline) -> File | None:
 
 
 def _name_hosts(timeline: Timeline) -> str:
-    return timeline.hosts[0] if len(timeline.hosts) == 1 else format_count(len(timeline.hosts), "host")
+    if len(timeline.hosts) == 1:
+        return timeline.hosts[0]
+    return format_count(len(timeline.hosts), "host")
 
 
 def _event_line(event: TimelineEvent, timeline: Timeline) -> Element:
@@ -77,7 +81,8 @@ def _event_line(event: TimelineEvent, timeline: Timeline) -> Element:
 
 
 def _text_runs(text: str, timeline: Timeline, *, bold: bool = False) -> Iterator[Element]:
-    content, at = sanitize_text(text, MAX_LINE), 0
+    content = sanitize_text(text, MAX_LINE)
+    at = 0
     for time in _UTC_TIME.finditer(content):
         moment = _read_time(time, timeline)
         if moment is None:

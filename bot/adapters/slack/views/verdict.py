@@ -50,7 +50,10 @@ def verdict_message(verdict: Verdict, footer: Sequence[Block] = (), since: Event
     if not verdict.sweep:
         return message
     first, *rest = message.blocks
-    lead = rich_text_block(text_line(text_run(first["text"]["text"], bold=True))) if "text" in first else first
+    if "text" in first:
+        lead = rich_text_block(text_line(text_run(first["text"]["text"], bold=True)))
+    else:
+        lead = first
     return Message(
         message.text, (header_block(format_sweep_heading(verdict.sweep, verdict.fine, verdict.hosts)), lead, *rest)
     )
@@ -82,7 +85,12 @@ def _build_message(verdict: Verdict, footer: Sequence[Block], since: EventsSince
 def step_lines(steps: Sequence[ManualStep]) -> Iterator[Element]:
     """Numbered manual steps, each command in its own code block so that it can be copied."""
     for number, step in enumerate(steps):
-        where = f" On {step.on}:" if step.on and step.run else ":" if step.run else "."
+        if step.on and step.run:
+            where = f" On {step.on}:"
+        elif step.run:
+            where = ":"
+        else:
+            where = "."
         yield numbered_item(text_line(text_run(f"{step.say.rstrip('.')}{'.' if step.on else ''}{where}")), number)
         if step.run:
             yield fixed_width_text([sanitize_text(step.run, 1_000)])
@@ -98,11 +106,17 @@ def _open_blocks(
     others.sort(key=lambda pair: pair[0].known)
     ended = since.ended_heading if cause.in_progress else ""
     custom_heading = verdict.heading if cause is verdict.causes[0] and not cause.known else ""
-    head = format_heading(cause, step.heading) if step.heading else custom_heading or format_heading(cause, cause.harm)
+    if step.heading:
+        head = format_heading(cause, step.heading)
+    else:
+        head = custom_heading or format_heading(cause, cause.harm)
     head = ended or head
     in_thread = len(verdict.causes) > 1 and not step.lead  # the same condition as in `manual_step_messages`
     reason = _cause_lines(cause, past=bool(ended or step.heading))
-    symptoms = [text_line("Symptoms:"), *_symptom_list(cause, indent=0)] if cause.symptoms else []
+    if cause.symptoms:
+        symptoms = [text_line("Symptoms:"), *_symptom_list(cause, indent=0)]
+    else:
+        symptoms = []
     blocks = [rich_text_block(*reason, *_repeat_lines(cause, since), *symptoms)]
     blocks += _fix_blocks(cause, step, in_thread=in_thread)
     # a digest labels each cause with its update, while a diagnosis groups them by severity
@@ -139,7 +153,10 @@ def _name_first_update(others: Sequence[_CauseStep], resolved: Sequence[_CauseSt
 
 def _repeat_lines(cause: VerdictCause, since: EventsSinceDiagnosis) -> Iterator[Element]:
     """The events that have followed the one in a message, and that got no message of their own."""
-    again = max(map(since.count_later_events, cause.places), default=0) if cause.is_event else 0
+    if cause.is_event:
+        again = max(map(since.count_later_events, cause.places), default=0)
+    else:
+        again = 0
     if again:
         yield text_line(text_run(f"It has happened {format_count(again, 'more time')} since."))
 
@@ -164,9 +181,8 @@ def _resolved_blocks(resolved: Sequence[_CauseStep], remaining: int) -> tuple[st
     lines = [text_line(text_run(step.text))] if step.text else []
     if not (step.text and cause.relief):
         lines.insert(0, bold_line("Resolved: ", text_run(f"{cause.harm}.")))
-    lines += (
-        [bold_line("Not persistent: ", "see the thread for how to make it permanent.")] if step.persistence_note else []
-    )
+    if step.persistence_note:
+        lines.append(bold_line("Not persistent: ", "see the thread for how to make it permanent."))
     blocks = [rich_text_block(*lines)]
     if others:
         blocks.append(_cause_list("Also resolved", others, show_hosts=True))
@@ -200,11 +216,15 @@ def _message_without_causes(verdict: Verdict, footer: Sequence[Block], remaining
     if verdict.unknown:
         first = verdict.unknown[0]
         names = name_hosts(first.hosts)
-        head, sentence = f"{names}: could not be checked, so the state is unknown", f"{names}: could not be checked"
+        head = f"{names}: could not be checked, so the state is unknown"
+        sentence = f"{names}: could not be checked"
         sentence = sentence if first.remedy else head
         if not first.whole:
             head = sentence = f"{names}: no problems found, but some checks are incomplete"
-        brief = _end_sentence(first.remedy) if first.remedy else f"Diagnose {first.ask or 'again'}."
+        if first.remedy:
+            brief = _end_sentence(first.remedy)
+        else:
+            brief = f"Diagnose {first.ask or 'again'}."
         blocks = (header_block(head), unknown_block(verdict, ""))
         return Message(notification_text(f"{sentence}.", brief), (*blocks, *footer))
     if not verdict.hosts or not verdict.checks:
@@ -225,7 +245,10 @@ def _describe_health(verdict: Verdict) -> tuple[str, str]:
     clear = f"{describe_all_clear(verdict.covered, has_earlier_events=bool(verdict.earlier)).capitalize()}."
     if verdict.scope or verdict.still_open:
         names = format_first_names([name.upper() if name in ACRONYMS else name for name in verdict.scope], 3)
-        fine = f"{names} {'is' if len(verdict.scope) == 1 else 'are'} fine" if names else "nothing new found"
+        if names:
+            fine = f"{names} {'is' if len(verdict.scope) == 1 else 'are'} fine"
+        else:
+            fine = "nothing new found"
         return f"{verdict.host or f'{verdict.hosts} hosts'}: {fine}.", f"{clear} {checks} ran."
     ran = f"All {checks} ran" if verdict.checks > 1 else "The only check ran"
     if verdict.off:
@@ -274,8 +297,14 @@ def _cause_list(title: str, pairs: Sequence[_CauseStep], show_hosts: bool) -> Bl
         sentence = cause.relief or cause.harm if step.resolved else cause.harm
         if cause.is_event and cause.short and len(cause.hosts) == 1 and not step.resolved:
             sentence = cause.short.rstrip(".")  # only this says when it happened
-        brief = "" if step.resolved else f" {_end_sentence(_label(cause).removeprefix(title))}" if cause.news else ""
-        brief += f" {step.brief}" if step.brief and not step.resolved else ""
+        if step.resolved:
+            brief = ""
+        elif cause.news:
+            brief = f" {_end_sentence(_label(cause).removeprefix(title))}"
+        else:
+            brief = ""
+        if step.brief and not step.resolved:
+            brief += f" {step.brief}"
         names = shorten_heading(name_hosts(cause.hosts), *cause.hosts) if show_hosts else ""
         card = [text_run(" "), text_link(step.card, "View request")] if step.card else []
         who = [text_run(f"{names}: ", bold=True)] if names else []
@@ -283,7 +312,8 @@ def _cause_list(title: str, pairs: Sequence[_CauseStep], show_hosts: bool) -> Bl
         if cause.symptoms and not step.resolved:  # Slack nests a list by ending it and starting an indented one
             lists += [bullet_list(lines), *_symptom_list(cause, indent=1)]
             lines = []
-    lists += [bullet_list(lines)] if lines else []
+    if lines:
+        lists.append(bullet_list(lines))
     remaining = len(pairs) - MAX_CAUSES
     more = [text_line(f"and {remaining} more under Evidence")] if remaining > 0 else []
     return rich_text_block(bold_line(title), *lists, *more)
@@ -293,13 +323,24 @@ def unknown_block(verdict: Verdict, title: str) -> Block:
     lines = []
     parts = _merge_by_advice(verdict.unknown)
     for part in parts[:MAX_CAUSES]:
-        what = f"{format_count(part.checks, 'check')} incomplete. " if part.checks else "Some data is missing. "
+        if part.checks:
+            what = f"{format_count(part.checks, 'check')} incomplete. "
+        else:
+            what = "Some data is missing. "
         what = what if part.reason else "Some checks are incomplete. "
         # Without a title, the heading of the message already names the hosts of a single entry.
-        names = "" if verdict.host or (not title and len(parts) == 1) else name_hosts(part.hosts)
+        if verdict.host or (not title and len(parts) == 1):
+            names = ""
+        else:
+            names = name_hosts(part.hosts)
         sentence = " ".join(_end_sentence(text) for text in (part.reason, part.remedy) if text)
         unchecked = f"{names} could not be checked. " if names else ""
-        head = unchecked if part.whole else f"{names}: {what[:1].lower()}{what[1:]}" if names else what
+        if part.whole:
+            head = unchecked
+        elif names:
+            head = f"{names}: {what[:1].lower()}{what[1:]}"
+        else:
+            head = what
         lines.append(text_line(*([text_run(head, bold=True)] if head else []), text_run(sentence)))
     remaining = len(parts) - len(lines)
     more = [text_line(f"and {remaining} more under Evidence")] if remaining else []
@@ -339,4 +380,6 @@ def _end_sentence(text: str) -> str:
     sentence = sanitize_text(text.strip(), 600)
     if sentence.partition(" ")[0].isalpha():
         sentence = sentence[:1].upper() + sentence[1:]
-    return sentence if not sentence or sentence.endswith((".", "…", "?", "!")) else f"{sentence}."
+    if not sentence or sentence.endswith((".", "…", "?", "!")):
+        return sentence
+    return f"{sentence}."

@@ -32,7 +32,8 @@ def build_watch_summary(report: Report) -> tuple[Block, ...]:
     """The period that was covered, and how often and when each finding was seen. Empty for an ordinary run."""
     if report.watch is None:
         return ()
-    visits, sightings = report.watch.visits, list_sightings(report)
+    visits = report.watch.visits
+    sightings = list_sightings(report)
     head = bold_line("Watched ", *_describe_period(report.watch.period), f" in {format_count(visits, 'visit')}.")
     rows = [
         text_line(
@@ -45,7 +46,10 @@ def build_watch_summary(report: Report) -> tuple[Block, ...]:
         for finding, sighting in sightings[:MAX_SIGHTINGS]
     ]
     omitted = len(sightings) - len(rows)
-    more = [text_line(f"and {omitted} more in the full report, under Evidence")] if omitted else []
+    if omitted:
+        more = [text_line(f"and {omitted} more in the full report, under Evidence")]
+    else:
+        more = []
     return (rich_text_block(head, *([bullet_list(rows)] if rows else []), *more),)
 
 

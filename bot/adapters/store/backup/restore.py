@@ -123,7 +123,8 @@ def _verify_log(work_dir: Path, new: StoreSummary, file: Path) -> Verification:
     if verification.verdict is not LogState.OK:
         where = "" if verification.seq is None else f" at entry {verification.seq}"
         raise ConfigError(
-            f"{file}: the audit log in this backup is {verification.verdict}{where}: {verification.reason}; use another backup"
+            f"{file}: the audit log in this backup is {verification.verdict}{where}: "
+            f"{verification.reason}; use another backup"
         )
     return verification
 

@@ -61,10 +61,8 @@ async def _keep_existing(transactions: Transactions, old: Sequence[OldRows]) -> 
 
 
 def _select_old_rows(retention: Retention, now: datetime) -> Iterator[OldRows]:
-    cutoff, has_ended = (
-        now - timedelta(seconds=retention.fires),
-        tables.faults.c.stage.in_([stage.value for stage in ENDED_STAGES]),
-    )
+    cutoff = now - timedelta(seconds=retention.fires)
+    has_ended = tables.faults.c.stage.in_([stage.value for stage in ENDED_STAGES])
     yield "faults", tables.faults, has_ended & (tables.faults.c.ended < now - timedelta(seconds=retention.faults))
     yield "fires", tables.sweep_runs, tables.sweep_runs.c.due < cutoff
     yield "silences", tables.silences, (tables.silences.c.until < cutoff) | (tables.silences.c.ended < cutoff)
@@ -94,9 +92,13 @@ async def _delete_rows(transactions: Transactions, retention: Retention, table: 
 
 async def _select_old_visits(transactions: Transactions, retention: Retention, now: datetime) -> AsyncIterator[OldRows]:
     """Old visits, one condition per sweep: each is a range of the primary key, so the table is not scanned."""
-    name, column = None, tables.visits.c.sweep
+    name = None
+    column = tables.visits.c.sweep
     while True:
-        following = select(func.min(column)).where(column > name) if name is not None else select(func.min(column))
+        if name is not None:
+            following = select(func.min(column)).where(column > name)
+        else:
+            following = select(func.min(column))
         async with transactions.read_history() as connection:
             name = (await connection.execute(following)).scalar()
         if name is None:

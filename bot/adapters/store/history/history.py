@@ -29,7 +29,8 @@ class HistoryStore:
     """The fleet history, sharing the journal's engine and locks. Most methods are a single transaction."""
 
     def __init__(self, transactions: Transactions, retention: Retention) -> None:
-        self._transactions, self._retention = transactions, retention
+        self._transactions = transactions
+        self._retention = retention
 
     async def claim(self, sweep_run: SweepRun, *, lease: float) -> SweepRun | None:
         async with self._transactions.exclusive() as connection:

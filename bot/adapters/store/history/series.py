@@ -41,7 +41,8 @@ async def list_keys(connection: AsyncConnection, host: str) -> Sequence[str]:
 
 async def read_newest_times(connection: AsyncConnection, host: str) -> Mapping[str, tuple[int, datetime]]:
     """The ID of each series of a host that has points, and the end of its newest point, by key."""
-    columns, point = tables.series.c, tables.points.c
+    columns = tables.series.c
+    point = tables.points.c
     # One subquery for each step, finest first: each reads one end of a range of the primary key.
     end_times = [
         select(func.max(point.at)).where(point.series == columns.id, point.step == step).scalar_subquery()
@@ -67,7 +68,8 @@ async def read_series(
 async def read_some_series(
     connection: AsyncConnection, series_keys: Collection[SeriesKey], since: datetime
 ) -> Mapping[SeriesKey, Sequence[Point]]:
-    hosts, keys = sorted({host for host, _ in series_keys}), {key for _, key in series_keys}
+    hosts = sorted({host for host, _ in series_keys})
+    keys = {key for _, key in series_keys}
     found: dict[SeriesKey, Sequence[Point]] = {}
     for batch in split_items(hosts):
         ids = await _fetch_series_ids(connection, set(batch), keys)
@@ -99,7 +101,8 @@ def _group_points(named: Mapping[int, SeriesKey], found: Sequence[Any]) -> Mappi
     by_series: dict[int, list[Point]] = defaultdict(list)
     for series, at, step, count, mean, least, greatest, limit in found:
         when = moments.get(at) or moments.setdefault(at, from_microseconds(at))
-        low, high = mean if least is None else least, mean if greatest is None else greatest
+        low = mean if least is None else least
+        high = mean if greatest is None else greatest
         point = Point(when, step, count, low, high, mean, limit)
         by_series[series].append(point)
     return {named[series]: sorted(points, key=attrgetter("at")) for series, points in by_series.items()}

@@ -54,11 +54,9 @@ async def update_heartbeat(connection: AsyncConnection, sweep: str, due: datetim
 
 async def get_owned_run(connection: AsyncConnection, sweep_run: SweepRun) -> SweepRun | None:
     stored = await get_run(connection, sweep_run.sweep, sweep_run.due)
-    return (
-        stored
-        if stored is not None and (stored.owner, stored.attempt) == (sweep_run.owner, sweep_run.attempt)
-        else None
-    )
+    if stored is not None and (stored.owner, stored.attempt) == (sweep_run.owner, sweep_run.attempt):
+        return stored
+    return None
 
 
 async def update_run(connection: AsyncConnection, sweep_run: SweepRun) -> bool:

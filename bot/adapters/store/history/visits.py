@@ -38,7 +38,10 @@ _CHANGES = TypeAdapter(list[ConfigChange], config={"defer_build": True})
 
 
 async def store_visits(connection: AsyncConnection, results: VisitResults, *, with_notifications: bool) -> None:
-    """Store a run's results, except measures. With `with_notifications`, the faults include the run's own notifications."""
+    """Store a run's results, except measures.
+
+    With `with_notifications`, the faults include the run's own notifications.
+    """
     key = {"sweep": results.sweep, "at": results.at, "run": results.run}
     for batch in split_items(results.hosts):
         visit_rows = [
@@ -200,9 +203,11 @@ async def put_settings(
     for batch in split_items([host for host in hosts if host.settings or host.config]):
         query = select(settings).where(settings.c.host.in_([host.host for host in batch]))
         stored = {row["host"]: row for row in await rows.fetch_all(connection, query)}
-        changed, same = [], []
+        changed = []
+        same = []
         for host in batch:
-            row, taken = stored.get(host.host), find_reading_time(host, at)
+            row = stored.get(host.host)
+            taken = find_reading_time(host, at)
             if row is not None and is_superseded(taken, row["seen"], at + delay):
                 continue
             existing = json.loads(row["body"]) if row else {}

@@ -45,7 +45,10 @@ class Admission:
 def admit_proposal(
     proposal: Transitioned, open_records: Sequence[ChangeRecord], now: datetime, *, offered: Collection[Fix] = ()
 ) -> Admission:
-    """Admit a proposal or keep the open one. `open_records` has the host's open changes, `offered` the finding's fixes."""
+    """Admit a proposal or keep the open one.
+
+    `open_records` has the host's open changes, `offered` the finding's fixes.
+    """
     new = proposal.record
     competing = [
         old
@@ -110,7 +113,8 @@ def _explain_replacement(old: ChangeRecord, new: ChangeRecord, now: datetime) ->
         return "the host has changed"
     if old.state is not ChangeState.PENDING or old.votes or old.change.follows:  # other changes depend on it
         return ""
-    created, expires = parse_timestamp(old.change.created), parse_timestamp(old.change.expires)
+    created = parse_timestamp(old.change.created)
+    expires = parse_timestamp(old.change.expires)
     hosts, others = ([other.host for other in record.change.others] for record in (old, new))
     reasons = (
         (old.approval != new.approval, "the access policy has changed"),

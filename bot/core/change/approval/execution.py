@@ -25,9 +25,9 @@ host's lock and finds the same outcome. A short lease means that a dead owner's 
 def seconds_until_ready(record: ChangeRecord, now: datetime) -> float:
     """Seconds until the change may be claimed, or 0. Some plans need the host's state unchanged for a while first."""
     wait_seconds = record.change.plan.rests
-    return (
-        max(0.0, wait_seconds - (now - parse_timestamp(record.change.created)).total_seconds()) if wait_seconds else 0.0
-    )
+    if wait_seconds:
+        return max(0.0, wait_seconds - (now - parse_timestamp(record.change.created)).total_seconds())
+    return 0.0
 
 
 def explain_stability_wait(record: ChangeRecord, remaining: float) -> str:
@@ -154,7 +154,8 @@ def record_intent(
     votes = _evaluate_approval(transition, accounts, conditions)
     if not isinstance(votes, tuple):
         return votes
-    plan, until = record.change.plan, format_timestamp(deadline)
+    plan = record.change.plan
+    until = format_timestamp(deadline)
     data = {
         "deadline": until,
         "steps": [list(step) for step in plan.steps],
@@ -175,7 +176,9 @@ def settle_change(record: ChangeRecord, result: ChangeOutcome, now: datetime, *,
         or transition.explain_stale_fence(fence)
         or _explain_unproven(transition, result)
     )
-    return transition.refuse(problem, {"fence": fence}) if problem else _apply_outcome(transition, result)
+    if problem:
+        return transition.refuse(problem, {"fence": fence})
+    return _apply_outcome(transition, result)
 
 
 def resolve_unknown(record: ChangeRecord, result: ChangeOutcome, now: datetime) -> Decision:
@@ -211,8 +214,8 @@ def settle_manually(
     """Settle an UNKNOWN change from an operator's own inspection. Only its eligible approvers may do so.
 
     Nothing is written to a host, so freeze windows do not apply and one person is enough. The request is refused while
-    the host may still start or be applying the change; `busy_reason` is the host's own report on that. If the host has left
-    the inventory (`in_inventory` is false), no rule can match, so the proposal's groups apply.
+    the host may still start or be applying the change; `busy_reason` is the host's own report on that. If the host has
+    left the inventory (`in_inventory` is false), no rule can match, so the proposal's groups apply.
     """
     transition = TransitionRequest(record, ChangeTransition.SETTLE_MANUALLY, account.actor.key, conditions.now)
     state_problem = (
@@ -251,11 +254,9 @@ def _find_settling_user(
         requirement = find_requirement(
             conditions.policy, conditions.host, plan.risk, reversible=bool(plan.inverse), action=record.change.action
         )
-    return (
-        requirement
-        if isinstance(requirement, PolicyDenial)
-        else find_counted_voter(record, account, conditions.policy, requirement)
-    )
+    if isinstance(requirement, PolicyDenial):
+        return requirement
+    return find_counted_voter(record, account, conditions.policy, requirement)
 
 
 def _idle_from(record: ChangeRecord) -> datetime:

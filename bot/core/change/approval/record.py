@@ -115,7 +115,10 @@ Decision = Transitioned | Declined
 
 @dataclass(frozen=True, slots=True)
 class Conditions:
-    """Freshly read conditions for a decision. `now` is timezone-aware; `halt_reason` is the kill switch's reason, or ""."""
+    """Freshly read conditions for a decision.
+
+    `now` is timezone-aware; `halt_reason` is the kill switch's reason, or "".
+    """
 
     now: datetime
     policy: Policy

@@ -68,7 +68,9 @@ class TransitionRequest:
 
     def explain_stale_fence(self, fence: int) -> str:
         current = self.record.fence
-        return "" if fence == current else f"fence {fence} is outdated (now {current}): another process has the claim"
+        if fence == current:
+            return ""
+        return f"fence {fence} is outdated (now {current}): another process has the claim"
 
     def move_to(self, to: ChangeState, data: Mapping[str, Any], *, reason: str, **fields: Any) -> Transitioned:
         """The record in its next state, with the event. A transition that is not in the table is a bug: KeyError."""

@@ -42,7 +42,10 @@ from bot.core.change.change_request import MAX_REASON_LENGTH
 from bot.core.change.guide import Target
 
 CALLBACK = "wish.form"
-HOST, ACTION, TARGET, REASON = "wish.host", "wish.action", "wish.what", "wish.why"
+HOST = "wish.host"
+ACTION = "wish.action"
+TARGET = "wish.what"
+REASON = "wish.why"
 PARAMETER = "wish.param."
 ARGUMENTS = "wish.arguments"
 PLANNING_TEXT = "Checking the host and planning the change. This takes a few seconds."
@@ -149,11 +152,10 @@ def _agrees(option: str, given: Mapping[str, str]) -> bool:
 def _parameter_field(parameter: ParameterHelp, value: str) -> Block:
     block = f"{PARAMETER}{parameter.name}"
     choices = parameter.choices or (("true", "false") if parameter.takes == "true or false" else ())
-    element = (
-        _build_menu(block, build_options(choices), value)
-        if choices
-        else build_text_input(block, value, parameter.example)
-    )
+    if choices:
+        element = _build_menu(block, build_options(choices), value)
+    else:
+        element = build_text_input(block, value, parameter.example)
     label = parameter.name.replace("_", " ").capitalize()
     field = build_input(block, label, element, optional=not parameter.required)
     return field | {"hint": plain_text(f"{parameter.about} Allowed: {parameter.takes}.", 2_000)}
@@ -167,10 +169,15 @@ def _target_option(target: Target) -> Element:
 
 def _host_select(catalog: Catalog, chosen: str) -> Element:
     typed = [chosen] if chosen not in catalog.hosts else []  # several hosts, or a group
-    hosts = build_options([*typed, *catalog.hosts]) if 0 < len(catalog.hosts) < OPTIONS_MAX else None
+    if 0 < len(catalog.hosts) < OPTIONS_MAX:
+        hosts = build_options([*typed, *catalog.hosts])
+    else:
+        hosts = None
     return build_menu(HOST, hosts, chosen, "One host")
 
 
 def _build_menu(action: str, options: Sequence[Element], chosen: str) -> Element:
     """Slack rejects an empty menu, so a text field stands in for it."""
-    return build_menu(action, options, chosen) if options else build_text_input(action, chosen)
+    if options:
+        return build_menu(action, options, chosen)
+    return build_text_input(action, chosen)

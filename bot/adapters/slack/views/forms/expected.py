@@ -19,7 +19,8 @@ from bot.core.faults.expected import Candidate
 from bot.core.faults.silence import MAX_REASON_LENGTH
 
 CALLBACK = "expected.form"
-FINDING, REASON = "expected.what", "expected.why"
+FINDING = "expected.what"
+REASON = "expected.why"
 
 
 def build_expected_form(offered: Sequence[Candidate], chosen: Candidate, origin: EvidenceOrigin) -> dict[str, Any]:
@@ -48,7 +49,8 @@ def find_chosen(state: Mapping[str, Any], offered: Sequence[Candidate]) -> Candi
 
 def read_expected_form(state: Mapping[str, Any], offered: Sequence[Candidate]) -> Command | Mapping[str, str]:
     """The command, or the errors by field."""
-    chosen, reason = find_chosen(state, offered), " ".join(read_typed_text(state, REASON).split())
+    chosen = find_chosen(state, offered)
+    reason = " ".join(read_typed_text(state, REASON).split())
     if chosen is None:
         return {FINDING: "Choose a finding. If it is no longer listed, open the form again."}
     if not reason:

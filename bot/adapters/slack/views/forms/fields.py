@@ -26,7 +26,8 @@ def build_menu(action: str, options: Sequence[Element] | None, chosen: str = "",
     """A menu with the value `chosen` selected. If `options` is None, Slack requests them as the user types."""
     menu: Element = {"action_id": action} | ({"placeholder": plain_text(hint, 150)} if hint else {})
     if options is None:
-        menu, options = menu | {"type": "external_select", "min_query_length": 0}, build_options([chosen])
+        menu = menu | {"type": "external_select", "min_query_length": 0}
+        options = build_options([chosen])
     else:
         menu |= {"type": "static_select", "options": list(options)[:OPTIONS_MAX]}
     return menu | next(({"initial_option": option} for option in options if option["value"] == chosen), {})

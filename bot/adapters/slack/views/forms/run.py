@@ -27,7 +27,9 @@ from bot.adapters.slack.views.forms.fields import (
 from bot.core.errors import RequestError
 
 CALLBACK = "form.run"
-TARGET, PLAYBOOKS, PARAMS = "form.target", "form.playbooks", "form.params"
+TARGET = "form.target"
+PLAYBOOKS = "form.playbooks"
+PARAMS = "form.params"
 CHANNEL = "form.channel"
 """Shown only if the form was not opened in a channel, because approvers must be able to see the result."""
 

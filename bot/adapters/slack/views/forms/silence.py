@@ -16,7 +16,10 @@ from bot.adapters.slack.views.forms.fields import (
 )
 
 CALLBACK = "silence.form"
-FINDING, HOSTS, DURATION, REASON = "silence.what", "silence.where", "silence.long", "silence.why"
+FINDING = "silence.what"
+HOSTS = "silence.where"
+DURATION = "silence.long"
+REASON = "silence.why"
 DURATIONS: Mapping[str, str] = {
     "1h": "1 hour",
     "4h": "4 hours",
@@ -26,7 +29,8 @@ DURATIONS: Mapping[str, str] = {
     "1w": "1 week",
     "4w": "4 weeks",
 }
-AFFECTED, ALL = "these", "all"
+AFFECTED = "these"
+ALL = "all"
 MAX_CHOICES = 100
 REASON_MAX = 300
 
@@ -80,7 +84,8 @@ def read_silence_form(state: Mapping[str, Any], offered: Sequence[SilenceChoice]
     if not number.isdecimal() or int(number) >= len(offered):
         return {FINDING: "Choose a finding. If it is no longer listed, open the form again."}
     chosen = offered[int(number)]
-    span, reason = read_selected_value(state, DURATION), " ".join(read_typed_text(state, REASON).split())
+    span = read_selected_value(state, DURATION)
+    reason = " ".join(read_typed_text(state, REASON).split())
     if span not in DURATIONS:
         return {DURATION: "Choose a duration."}
     if not reason:
