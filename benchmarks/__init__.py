@@ -17,7 +17,7 @@ ProgressPrinter = Callable[[str], None]
 
 @dataclass(frozen=True, slots=True)
 class Effort:
-    """How much to measure: at most `max_rounds` rounds of each measurement, or only two with `quick`, as a short trial."""
+    """How much to measure: at most `max_rounds` rounds of each measurement, or only two with `quick`."""
 
     quick: bool = False
     max_rounds: int = 1_000

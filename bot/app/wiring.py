@@ -178,7 +178,7 @@ def describe_files(sources: Sequence[FileSource[Any]]) -> str:
 async def _open_store(settings: Settings, clock: SystemClock, *, allow_unavailable: bool, create: bool = True) -> Store:
     """Open the store.
 
-    One that is away is returned all the same if the caller is `allow_unavailable`; `reconnect_store` opens it.
+    With `allow_unavailable`, a store that is down is returned too; `reconnect_store` opens it.
     """
     options: dict[str, Any] = {"url": settings.store, "retention": settings.retention}
     try:
@@ -260,7 +260,7 @@ async def open_app(
     `target` is the target of a command at the terminal, which may name hosts outside the inventory. They can be read,
     and not changed. It also works while the store is away: the network may be why.
 
-    A `is_service` does not run the commands that an inventory names to connect with: others may have written it. It
+    A service does not run the commands that an inventory names to connect with: others may have written it. It
     also opens with errors in files, and while the store is away: these stop only what depends on them.
 
     Without `create`, it raises NoStore if there is no store yet: who looks into an empty one learns nothing.

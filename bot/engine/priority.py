@@ -42,7 +42,7 @@ _current_request: ContextVar[object] = ContextVar("mine", default=None)
 
 @contextmanager
 def prioritized(*, interactive: bool = False) -> Iterator[None]:
-    """Make computations wait for this block, up to a limit, and for longer if a user is waiting for it (`interactive`)."""
+    """Make computations wait for this block, up to a limit. The limit is higher if the block is `interactive`."""
     request = object()
     _priorities[request], token = (
         _Priority(time.monotonic() + MAX_PRIORITY_SECONDS, interactive),

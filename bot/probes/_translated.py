@@ -97,7 +97,7 @@ def find_blocked_forwards(
     networks: Mapping[Interface, str],
     listening: Collection[Target],
 ) -> list[BlockedForward]:
-    """`counter_deltas` has the rules whose counter rose or that have none, and `networks` the interface of each address."""
+    """`counter_deltas` has the rules whose counter rose or that have none; `networks` has each address's interface."""
     if not counter_deltas or not listening or ruleset.unread:
         return []
     host_addresses = {network.ip for network in networks}

@@ -71,9 +71,9 @@ TOO_MANY = {"main.conf": "listen 80;\n" * MAX_STATEMENTS + "listen 80 backlog=90
         ("python3", "-c", NGINX, "0.0.0.0:80", None, ""),
     ],
 )
-def test_backlog_is_read_from_the_server_configuration(
+def test_backlog_is_read_from_the_server_configuration(  # noqa: PLR0917
     tmp_path: Path, process, option, files, local, backlog, source
-) -> None:  # noqa: PLR0917
+) -> None:
     for name, text in files.items():
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(text)

@@ -228,7 +228,7 @@ _CONNECTION = web.RequestKey("connection", _LimitedConnection)
 
 
 class _RefusalLog:
-    """Logs each kind of rejection at most once every `LOG_INTERVAL_SECONDS` seconds, so that a port scan cannot flood the log."""
+    """Logs each kind of rejection at most once per interval, so that a port scan cannot flood the log."""
 
     def __init__(self) -> None:
         self._last: dict[tuple[str, int], float] = {}

@@ -25,8 +25,8 @@ from bot.core.url_credentials import normalize_proxy_url
 from bot.engine.lease import require_ownership
 from bot.engine.retry import Backoff
 
-BOT_TOKEN = "bot token (xoxb-...)"
-APP_TOKEN = "app-level token (xapp-..., scope connections:write)"
+BOT_TOKEN = "bot token (xoxb-...)"  # noqa: S105 - not a secret
+APP_TOKEN = "app-level token (xapp-..., scope connections:write)"  # noqa: S105 - not a secret
 TIMEOUT = 15
 """Seconds for one call."""
 PROXY_VARIABLES = ("HTTPS_PROXY", "https_proxy", "HTTP_PROXY", "http_proxy")

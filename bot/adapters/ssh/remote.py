@@ -44,7 +44,7 @@ _CONNECT_DEADLINE = 10 * SLOW_LOGIN_SECONDS  # a last resort: each step of a log
 _JITTER = 0.05
 _CLOSE_TIMEOUT = 2.0
 
-# What logins and channels cost in round trips, for `ProgramOutput.round_trips`: TCP, version and key exchange (2), service,
+# What logins and channels cost, for `ProgramOutput.round_trips`: TCP, version and key exchange (2), service,
 # authentication methods, key offer and signature; then session, command and hello.
 _TRIPS_LOGIN = 7
 _TRIPS_CHANNEL = 3

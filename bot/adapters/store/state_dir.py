@@ -40,7 +40,7 @@ class StateDir:
 
     @property
     def halt_reason(self) -> str | None:
-        """The first line of the `halt_reason` file, which stops all changes even without a database.
+        """The first line of the `halt` file, which stops all changes even without a database.
 
         None if it is absent.
         """

@@ -67,7 +67,7 @@ async def require_no_running_bot(
     now: datetime,
     pause: Callable[[float], Awaitable[None]] = asyncio.sleep,
 ) -> None:
-    """Raise StoreUnavailable if the heartbeat from `read` is still moving: that older bot could not read the new schema."""
+    """Raise StoreUnavailable if an older bot's heartbeat is still moving, because it cannot read the new schema."""
     first = await read()
     if not first or not first["at"] or now - parse_timestamp(first["at"]) > STALE_HEARTBEAT_AGE:
         return

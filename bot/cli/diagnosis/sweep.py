@@ -159,6 +159,7 @@ async def _print_sweeps_of(settings: Settings, output: Format, *, create: bool =
 async def _pause_sweep(settings: Settings, name: str, seconds: int, reason: str) -> int:
     async with _open_sweeps(settings, name, create=False) as (_, sweeps, requester):
         line = await sweeps.pause(name, requester, seconds=seconds, why=reason)
+        assert line.pause is not None
         until = format_utc(line.pause.until)
         terminal.stdout().print(Text(f"{name} is paused until {until}; `netdiag sweep {name} --resume` ends the pause"))
     return 0

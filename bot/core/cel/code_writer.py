@@ -183,7 +183,8 @@ class CodeWriter:
         if name in _LOOKUP_FUNCTIONS and len(parts) == 2 and not self._slow_path:  # noqa: PLR2004 - namespace and name
             function = _LOOKUP_FUNCTIONS[name]
             keys = [parts[key] if isinstance(key, int) else self._bind_constant(key) for key in function.lookup_path]
-            return f"{_PYTHON_TYPES[function.overloads[0][1].name()]}(known[{self._bind_constant(function.reads)}][{']['.join(keys)}])"
+            result_type = _PYTHON_TYPES[function.overloads[0][1].name()]
+            return f"{result_type}(known[{self._bind_constant(function.reads)}][{']['.join(keys)}])"
         if name in BINARY and len(parts) == 2:  # noqa: PLR2004 - left and right
             return self._write_operation(name, self._bind_constant(BINARY[name]), parts)
         if name in UNARY and len(parts) == 1:

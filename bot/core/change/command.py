@@ -11,7 +11,7 @@ from bot.core.change.change import Argv
 NUMBER = "0|[1-9][0-9]*"
 NAME = "[A-Za-z0-9_][A-Za-z0-9_.@-]*"
 ADDRESS = "[0-9]+[.][0-9.]+|[0-9a-fA-F]*:[0-9a-fA-F:.]*"
-SECRET_SYSCTL_PATTERN = "secret|_key$"
+SECRET_SYSCTL_PATTERN = "secret|_key$"  # noqa: S105 - not a secret
 """Matches the sysctls that hold secrets."""
 PLACEHOLDER = re.compile(r"<(?:([a-z-]+):)?([a-z]+(?:\.\.\.)?)>")
 

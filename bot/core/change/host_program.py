@@ -186,7 +186,13 @@ def _list_namespaces(plan: Plan) -> str:
 
 def _define_layout(layout: HostLayout) -> str:
     paths = _assign(LEDGER=layout.ledger, LOCK=layout.lock, PATH=layout.path, SH=layout.shell, LC_ALL="C", LANG="C")
-    return f"{paths}\n{_assign(WAIT=layout.lock_timeout, LOOK=layout.check_timeout, SETTLE=layout.settle_timeout, TURN=layout.yield_after_seconds)}"
+    timeouts = _assign(
+        WAIT=layout.lock_timeout,
+        LOOK=layout.check_timeout,
+        SETTLE=layout.settle_timeout,
+        TURN=layout.yield_after_seconds,
+    )
+    return f"{paths}\n{timeouts}"
 
 
 def _assign(**values: str | int) -> str:

@@ -164,9 +164,9 @@ def parse_response(stdout: bytes, status: int | None, nonce: str, plan: Plan) ->
         response = _interpret_lines(lines, status, plan)
         if isinstance(response, WithOutput):
             return replace(response, output=read_script_output(lines))
-        return response
     except (ValueError, IndexError, KeyError) as error:
         return NoResponse(f"the host's response is unreadable: {sanitize_text(str(error), 80)}")
+    return response
 
 
 def _split_frame(stdout: bytes, nonce: str) -> list[list[str]] | NoResponse:
@@ -181,7 +181,7 @@ def _split_frame(stdout: bytes, nonce: str) -> list[list[str]] | NoResponse:
     return [line.split(" ") for line in stdout[start : start + size].decode("ascii", "replace").splitlines()]
 
 
-def _interpret_lines(lines: list[list[str]], status: int, plan: Plan) -> HostResponse:  # noqa: PLR0911 - one return per word
+def _interpret_lines(lines: list[list[str]], status: int, plan: Plan) -> HostResponse:
     *details, (label, word, *rest) = lines
     if label != "result" or _EXIT_STATUS.get(word) != status:
         return NoResponse(f"the exit status {status} does not match the host's response")

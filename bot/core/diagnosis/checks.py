@@ -323,7 +323,10 @@ def _confirm_samples(
 def evaluate_items(
     check: FindingCheck, variables: VariableValues, *, only_matching: bool = True
 ) -> Iterator[CheckedItem | Unknown]:
-    """Yield the items that `where` selects (with `only_matching`, unless `when` is false), or Unknown for unlisted ones."""
+    """Yield the items that `where` selects, or Unknown for unlisted ones.
+
+    With `only_matching`, skip an item if `when` is false for it.
+    """
     for item_variables in bind_items(check, variables):
         if isinstance(item_variables, Unknown):
             yield item_variables

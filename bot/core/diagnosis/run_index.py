@@ -119,7 +119,7 @@ class RunIndex:
         return peers[:MAX_PEERS]
 
     def list_reread_batches(self, batch_size: int = MAX_REREAD_BATCH) -> Sequence[frozenset[str]]:
-        """Sets of up to `batch_size` hosts to re-read together, because a `same_moment` check needs overlapping visits."""
+        """Batches of hosts to read again together, because a `same_moment` check needs overlapping visits."""
         sets: list[set[str]] = []
         for matches in self._matches.values():
             shared = {tuple(hosts) for hosts in matches.hosts.values() if len(hosts) > 1}

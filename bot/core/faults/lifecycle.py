@@ -288,7 +288,8 @@ def update_seen_fault(
 
 def _observed_fields(host: str, observed: ObservedFault) -> dict[str, object]:
     return {
-        "host": host, "fingerprint": observed.fingerprint,  # use the new strings, or a fleet would hold two copies of each
+        # Use the new strings, or a fleet would hold two copies of each.
+        "host": host, "fingerprint": observed.fingerprint,
         "id": observed.id, "playbook": observed.playbook, "title": observed.title, "summary": observed.summary,
         "harm": observed.impact_text, "relief": observed.resolved_text,
         "short": observed.short_cause, "under": observed.cause_fingerprint,

@@ -58,8 +58,7 @@ def match_prefix(network: str, address: str) -> int:
     """The prefix length of `network` if it contains `address`, otherwise -1."""
     try:
         outer = ip_network(network, strict=False)
-        if ip_network(address, strict=False).network_address in outer:
-            return outer.prefixlen
-        return -1
+        inner = ip_network(address, strict=False)
     except ValueError:
         return -1
+    return outer.prefixlen if inner.network_address in outer else -1

@@ -8,7 +8,7 @@ link-local, multicast, netmasks, and existing pseudonyms.
 import hashlib
 import ipaddress
 import re
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Collection, Iterable
 from contextlib import suppress
 from functools import partial
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
@@ -240,9 +240,8 @@ def replace_addresses(line: str, pseudonyms: AddressPseudonyms) -> str:
     """A line of a probe's output with every address replaced, however the host printed it."""
     for line_pattern, address, little_endian in _HEX_ADDRESS_PATTERNS:
         if line_pattern.search(line):
-            line = address.sub(
-                lambda match: pseudonyms.replace_hexadecimal(match[0], little_endian=little_endian), line
-            )  # noqa: B023
+            replace_hex = partial(pseudonyms.replace_hexadecimal, little_endian=little_endian)
+            line = address.sub(lambda match: replace_hex(match[0]), line)  # noqa: B023
             break
     line = _ROUTE.sub(partial(_replace_route, pseudonyms), line)
     line = _PACKET.sub(partial(_replace_capture, pseudonyms), line)
@@ -287,7 +286,5 @@ def _replace_packet(pseudonyms: AddressPseudonyms, text: str) -> str:
     addresses = (text[begin : begin + size], text[begin + size : begin + 2 * size])
     if any(len(address) < size for address in addresses):
         return text
-    replaced: Callable[[str], str] = lambda address: pseudonyms.replace_hexadecimal(
-        address, little_endian=False
-    ).lower()  # noqa: E731
-    return text[:begin] + "".join(map(replaced, addresses)) + text[begin + 2 * size :]
+    replaced = "".join(pseudonyms.replace_hexadecimal(address, little_endian=False) for address in addresses)
+    return text[:begin] + replaced.lower() + text[begin + 2 * size :]

@@ -1,4 +1,4 @@
-"""Loads the shell code around the probes: `RUN_BATCH` runs them as a batch, `RUN_VISIT` one by one, and both use `LIB`."""
+"""Loads the shell code around the probes: `RUN_BATCH` runs them together, `RUN_VISIT` one by one. Both use `LIB`."""
 
 from bot.core.visit.file_reads import AWK, FILES, GATHER_ALONE
 from bot.core.visit.scripts import read_script

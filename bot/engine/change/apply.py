@@ -201,7 +201,7 @@ def outcome_of_answer(answer: host_response.HostResponse, change: Change, *, con
     return outcome
 
 
-def _evaluate_answer(answer: host_response.HostResponse, change: Change, *, confirming: bool) -> ChangeOutcome:  # noqa: PLR0911 - a table
+def _evaluate_answer(answer: host_response.HostResponse, change: Change, *, confirming: bool) -> ChangeOutcome:
     rollback_note = "; the host will roll it back automatically" if change.plan.inverse else ""
     match answer:
         case host_response.Confirmed(checks, persist_error):

@@ -123,7 +123,7 @@ async def query_outcome(context: ChangeContext, change: Change) -> ChangeOutcome
     return settled
 
 
-def settle_outcome(answer: host_response.InquiryResponse) -> ChangeOutcome | StillUnknown:  # noqa: PLR0911 - a table
+def settle_outcome(answer: host_response.InquiryResponse) -> ChangeOutcome | StillUnknown:
     has_old_state = all(check.passed for check in answer.before)
     has_new_state = all(check.passed for check in answer.after)
     readback = to_readback(answer.after)

@@ -213,8 +213,9 @@ async def _run_test_program(
     if isinstance(output, HostFailure):
         return output
     if output.status != 0:
-        return _protocol_failure(host, f"a test command timed out after {TIMEOUT_SECONDS:.0f} s" if output.timed_out else
-                       "the connection dropped or the shell is not POSIX-compatible")  # fmt: skip
+        if output.timed_out:
+            return _protocol_failure(host, f"a test command timed out after {TIMEOUT_SECONDS:.0f} s")
+        return _protocol_failure(host, "the connection dropped or the shell is not POSIX-compatible")
     return _TimedOutput(output, sent_at, clock.now(), loop.time() - started)
 
 

@@ -72,7 +72,7 @@ class StorePort(Protocol):
         """Store a small value, whether or not (kind, key) exists."""
 
     async def update_values(self, keys: Sequence[ValueKey], transform: UpdateValues) -> Values:
-        """Load the existing values, apply the pure `transform`, and store and return its result, all in one transaction."""
+        """Load the values, apply the pure `transform`, and store and return its result, all in one transaction."""
 
     async def list_recent_values(self, kind: str, *, since: datetime) -> Sequence[Mapping[str, Any]]:
         """The small values of a kind that were set at `since` or later, the oldest first."""
@@ -109,7 +109,7 @@ class FleetHistory(Protocol):
     """The stored history of the fleet. Every method raises StoreUnavailable if the store cannot be read or written."""
 
     async def claim(self, sweep_run: SweepRun, *, lease: float) -> SweepRun | None:
-        """Claim a run for `sweep_run.owner`. Returns it as stored, or None if another process has it or has finished it.
+        """Claim a run for its `owner`. Returns it as stored, or None if another process has it or has finished it.
 
         - A new run is stored as RUNNING with the values of `sweep_run`.
         - A RUNNING or JUDGED run whose last heartbeat is more than `lease` seconds before `sweep_run.beat` is taken
@@ -216,7 +216,7 @@ class FleetHistory(Protocol):
         """The last known kernel settings. With `include_parts`, also the packed parts of the configuration."""
 
     async def record_config(self, hosts: Sequence[HostReport], at: datetime) -> None:
-        """Store the settings and configuration of hosts, and what changed, as `save_results` and `save_evaluation` also do."""
+        """Store the settings and configuration of hosts, and what changed. Saving a run's results does this too."""
 
     async def config_changes(self, hosts: Sequence[str], *, since: datetime) -> Mapping[str, Sequence[ConfigChange]]:
         """All stored configuration changes, oldest first, of those hosts that have changed since then."""

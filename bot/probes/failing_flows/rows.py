@@ -111,7 +111,7 @@ class NamespaceRows:
         """The name of a process, or "" if it was not read."""
         return next((state.name for state in self.processes.get(pid, ())), "")
 
-    def add(self, line: str) -> None:  # noqa: PLR0912 - one for each kind of line
+    def add(self, line: str) -> None:
         """Add one line. Raises ParseError."""
         match line.split():
             case ["look", uptime]:

@@ -37,7 +37,8 @@ SSH = "ssh -F none -T -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/nul
 KEYS = "/home/netdiag/.ssh/authorized_keys"
 SNAPSHOT = f"""
 cat /etc/passwd /etc/group
-find /home /etc/sudoers.d /etc/netdiag {" ".join(INSTALL_DIRECTORIES)} -printf '%p %u %m\\n' -type f -exec cksum {{}} ';' 2>&1 | sort
+find /home /etc/sudoers.d /etc/netdiag {" ".join(INSTALL_DIRECTORIES)} \\
+    -printf '%p %u %m\\n' -type f -exec cksum {{}} ';' 2>&1 | sort
 """
 Session = subprocess.Popen[bytes]
 

@@ -115,7 +115,7 @@ async def test_change_forbidden_during_the_handshake_is_not_applied(world: Chang
     assert world.shell.sent == ["hello"], "nothing but the greeting was sent"
     assert (world.host.current_value, world.host.write_count) == ("old", 0)
     assert "IntentWritten" not in world.event_kinds()
-    assert words in (done.reason if isinstance(done, Postponed) else done.reason)
+    assert words in done.reason
     record = await world.record(change)
     assert record.state is state
     assert words in record.reason

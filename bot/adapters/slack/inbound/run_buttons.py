@@ -111,14 +111,14 @@ class RunButtons:
         return bool(click.channel) and click.user_team == self.api.me.team
 
     async def _find_evidence(self, run: str, channel: str) -> Report | None:
+        """The run must belong to the channel of the click, or a button's value could reveal another channel's run."""
         try:
             parent = await ParentMessage.read(self.store, run)
             if parent and parent.channel == channel:
                 return await read_evidence(self.store, run)
-            return None
         except StoreUnavailable:
             log.exception("slack.evidence.unread")
-            return None
+        return None
 
     async def _answer_in_view(self, modal: Mapping[str, Any], new: Mapping[str, Any]) -> None:
         try:

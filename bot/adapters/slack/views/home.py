@@ -163,11 +163,9 @@ def _past_blocks(user_runs: Sequence[PastRun], sweep_list: SweepList) -> Iterato
         lines.append(bold_line("Last sweep: ", text_run(f"{last.sweep}, at "), at, text_run(".")))
     if user_runs:
         found = "healthy" if user_runs[0].status == Status.OK else user_runs[0].status
-        hosts = (
-            join_names(user_runs[0].hosts[:3], "and")
-            if len(user_runs[0].hosts) <= 3
-            else f"{len(user_runs[0].hosts)} hosts"
-        )  # noqa: PLR2004 - names that one line has room for
+        names = user_runs[0].hosts
+        max_names = 3  # as many as fit on one line
+        hosts = join_names(names, "and") if len(names) <= max_names else f"{len(names)} hosts"
         lines.append(bold_line("Your last diagnosis: ", text_run(f"{hosts}, {found}.", max_length=300)))
     if lines:
         yield rich_text_block(*lines)
