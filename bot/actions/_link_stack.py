@@ -42,7 +42,8 @@ def restore_stacked(
     plan: Plan, netns_config: NamespaceConfig, mtu: tuple[str, int], read_argv: Argv, snapshot: Snapshot
 ) -> Plan | Refused:
     """Extend the rollback of setting `mtu` (interface, value). `read_argv` prints an attribute of an interface."""
-    (dev, new_mtu), links = mtu, netns_config.parts["link"]
+    (dev, new_mtu) = mtu
+    links = netns_config.parts["link"]
     if new_mtu > int(links[f"{dev} mtu"]):
         return plan
     uppers = list_upper_links(links, dev)
@@ -76,7 +77,8 @@ def restore_stacked(
 
 
 def _is_lowered(links: Mapping[str, str], name: str, new_mtu: int) -> bool:
-    max_mtu = new_mtu - MACSEC_OVERHEAD * (links.get(name) == "macsec")
+    overhead = MACSEC_OVERHEAD if links.get(name) == "macsec" else 0
+    max_mtu = new_mtu - overhead
     return links.get(name) in FOLLOWS_PARENT and int(links.get(f"{name} mtu", 0)) > max_mtu
 
 

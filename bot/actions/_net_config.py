@@ -86,7 +86,7 @@ class NamespaceConfig:
             about=f"{subject} in {label}", argv=(*nsenter, *read_argv), expect=rollback.expected_output, namespace=label
         )
         where = describe_namespace(label, self.namespace.id)
-        owner = f" in {self.owner}" * bool(self.owner)
+        owner = f" in {self.owner}" if self.owner else ""
         step = (*nsenter, *forward.argv)
         watch = (*nsenter, TRAFFIC_COMMAND)
         watched = "SSH sessions" if forward.drops_traffic else "connections"

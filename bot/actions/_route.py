@@ -57,7 +57,8 @@ class RouteKey(NamespaceParams):
 
     @property
     def priority(self) -> str:
-        return str(self.metric or IPV6_METRIC * (self.family == "ipv6"))
+        default = IPV6_METRIC if self.family == "ipv6" else 0
+        return str(self.metric or default)
 
     @property
     def key(self) -> str:
@@ -88,7 +89,9 @@ class Route(RouteKey):
         return [word for name in names if (value := getattr(self, name)) for word in (name, str(value))]
 
     def build_step(self, verb: str, *, old_target: str = "") -> ConfigStep:
-        arguments = self.list_arguments("via", "dev", "src", "mtu", "proto", "scope") + ["onlink"] * self.onlink
+        arguments = self.list_arguments("via", "dev", "src", "mtu", "proto", "scope")
+        if self.onlink:
+            arguments.append("onlink")
         key = (self.to, "table", self.table, "metric", self.priority)
         argv = ("ip", f"-{self.family[-1]}", "route", verb, self.type, *key, *arguments)
         risk = Risk.HIGH if self.to.endswith("/0") else Risk.MEDIUM

@@ -60,15 +60,14 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
     }
     words = [part for word, name in RULE_KEYWORDS.items() if name in selectors for part in (word, selectors[name])]
     type_index = len(words) - 2 * bool(rule.proto)
-    words = (
-        ["from", "all"] * ("src" not in selectors)
-        + words[:type_index]
-        + [rule.type] * bool(rule.type)
-        + words[type_index:]
-    )
+    if rule.type:
+        words.insert(type_index, rule.type)
+    if "src" not in selectors:
+        words = ["from", "all", *words]
     text = " ".join(words)
     existing = netns_config.parts[f"ipv{family} rule"].get(str(rule.priority), "").splitlines()
-    name = f"{'IPv6 ' * (family == '6')}rule {rule.priority}: {text}"
+    noun = "IPv6 rule" if family == "6" else "rule"
+    name = f"{noun} {rule.priority}: {text}"
     if (text in existing) == add:
         existing_note = f". Priority {rule.priority} has: {'; '.join(existing)}" if existing else ""
         return Refused(f"nothing to do: {name} already exists" if add else f"there is no {name}{existing_note}")

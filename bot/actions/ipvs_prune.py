@@ -31,8 +31,10 @@ from bot.probes.ipvs import IpvsFacts, RealServer, Table
 from bot.probes.kube_proxy import KubeProxyFacts
 from bot.probes.netns import Namespace, NetnsFacts
 
-DRAIN_SECONDS, SHORT_DRAIN_SECONDS = 45, 5
-"""Seconds to wait for connections to end. The shorter wait applies if two sync periods are watched afterwards."""
+# Seconds to wait for connections to end. The shorter wait applies if two sync periods are watched afterwards.
+DRAIN_SECONDS = 45
+SHORT_DRAIN_SECONDS = 5
+
 SYNC_SECONDS = 31
 """Seconds, a little more than kube-proxy's usual sync period. Some versions, such as 1.34.3, sync only when something
 changes, so the result says whether a sync happened."""
@@ -263,7 +265,12 @@ def _build_plan(server: RealServer, namespace: Namespace, table: Table) -> Plan:
     drain_seconds = SHORT_DRAIN_SECONDS if periods > 1 else DRAIN_SECONDS
     wait = script(WAIT_FOR_ESTABLISHED if server.syn_recv else WAIT_FOR_DRAIN, str(drain_seconds))
     expected = f"{flag} -w 0 0 0, others yes" if only_drain else "absent, others yes"
-    change_steps = (drain,) if only_drain else (wait, remove) if server.weight == 0 else (drain, wait, remove)
+    if only_drain:
+        change_steps = [drain]
+    elif server.weight == 0:
+        change_steps = [wait, remove]
+    else:
+        change_steps = [drain, wait, remove]
     descriptions = {
         drain: f"Sets the weight of {server.address} to 0, so it gets no new connections.",
         wait: f"Waits up to {drain_seconds} seconds for its connections to end, and rolls back if they do not.",
@@ -329,13 +336,12 @@ def _describe_persistence(server: RealServer, table: Table) -> tuple[str, str]:
 
 
 def _describe_change(server: RealServer, namespace: Namespace, *, only_drain: bool) -> str:
-    effect = (
-        "gets no new connections (weight 0)"
-        if only_drain
-        else "is removed once it has no active connections"
-        if server.weight == 0
-        else "gets no new connections, and is removed once it has no active one"
-    )
+    if only_drain:
+        effect = "gets no new connections (weight 0)"
+    elif server.weight == 0:
+        effect = "is removed once it has no active connections"
+    else:
+        effect = "gets no new connections, and is removed once it has no active one"
     return f"{server.address} of {server.service}{_namespace_suffix(namespace)} {effect}"
 
 

@@ -39,8 +39,10 @@ PORT_FLAGS = {
     "isolated": ("the port cannot reach other isolated ports", "it can reach all other ports"),
 }
 """The impact of turning each flag on, and off."""
-MIN_MTU, MAX_MTU = 1280, 65_536
-"""Below 1280, the kernel removes the interface's IPv6 addresses and routes."""
+
+# Below 1280, the kernel removes the interface's IPv6 addresses and routes.
+MIN_MTU = 1280
+MAX_MTU = 65_536
 
 
 class LinkSet(NamespaceParams):
@@ -63,7 +65,8 @@ def plan(params: LinkSet, snapshot: Snapshot) -> Plan | Refused:
     attribute = params.attribute
     new = params.value
     feature = next((long for long, short in OFFLOADS.items() if short == attribute), "")
-    netns_config = find_namespace_config(snapshot, params.netns, "link", *["offload"] * bool(feature))
+    parts = ["link", "offload"] if feature else ["link"]
+    netns_config = find_namespace_config(snapshot, params.netns, *parts)
     if isinstance(netns_config, Refused):
         return netns_config
     if dev not in (links := netns_config.parts["link"]):

@@ -258,11 +258,9 @@ def _build_plan(
         kind = "container"
     else:
         kind = "namespace"
-    key, (old, value), owner = (
-        params.key,
-        values,
-        "" if namespace.host else f"the {format_owner(namespace, snapshot)} {kind}",
-    )
+    key = params.key
+    (old, value) = values
+    owner = "" if namespace.host else f"the {format_owner(namespace, snapshot)} {kind}"
     nsenter, identity_checks = ((), (IN_HOST_NETNS,)) if params.persist else enter_namespace(namespace)
     check = HostCheck(
         about=f"{key} in {namespace.label}", argv=(*nsenter, "sysctl", "-n", key), expect=old, namespace=namespace.label

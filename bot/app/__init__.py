@@ -37,7 +37,8 @@ __all__ = [
 
 
 def __getattr__(name: str) -> Any:
-    for module in ("system", "audit_log", "commands", "wiring") if name in __all__ else ():
-        if value := vars(import_module(f"{__name__}.{module}")).get(name):
-            return value
+    if name in __all__:
+        for module in ("system", "audit_log", "commands", "wiring"):
+            if value := vars(import_module(f"{__name__}.{module}")).get(name):
+                return value
     raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

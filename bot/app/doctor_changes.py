@@ -66,7 +66,8 @@ def check_change_support(name: str, access: HostAccess, summary: str) -> Iterato
         else:
             mode = "this key is root"
         mode = mode if access.gate or access.host_key not in ("local", "replay") else "no SSH key"
-        detail = f"{mode}{f' (allows {format_first_names(list(allowed), 8)})' * bool(allowed)}; {summary}"
+        allowed_note = f" (allows {format_first_names(list(allowed), 8)})" if allowed else ""
+        detail = f"{mode}{allowed_note}; {summary}"
         yield DoctorFinding(name, "ok", f"{detail}\n{'; '.join(_list_notes(access))}", mode=mode)
 
 

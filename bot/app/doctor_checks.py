@@ -256,7 +256,8 @@ async def _check_hosts(installation: Installation) -> AsyncIterator[DoctorFindin
             else:
                 problems = []
             is_broken = any(finding.state == "fault" for finding in problems)
-            for finding in (*problems, *(() if is_broken else check_change_support(name, result, summary))):
+            change_findings = () if is_broken else check_change_support(name, result, summary)
+            for finding in (*problems, *change_findings):
                 yield finding
 
 
@@ -274,7 +275,8 @@ async def _check_slack(installation: Installation) -> AsyncIterator[DoctorFindin
         policy = installation.policy.policy()
         rules = FileOnCall(settings.own_files, installation.policy.policy).load()
     except ConfigError:  # their own checks report it
-        policy, rules = Policy(), NoticeRules()
+        policy = Policy()
+        rules = NoticeRules()
     async for finding in check_slack(
         settings, policy, rules, {**_sweep_channels(installation), **_alert_channels(settings)}
     ):

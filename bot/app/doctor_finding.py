@@ -29,7 +29,9 @@ class DoctorFinding:
 
 def finding_from_row(row: tuple[str, bool | None, str, str]) -> DoctorFinding:
     subject, failed, detail, advice = row
-    return DoctorFinding(subject, "unknown" if failed is None else "fault" if failed else "ok", detail, advice)
+    if failed is None:
+        return DoctorFinding(subject, "unknown", detail, advice)
+    return DoctorFinding(subject, "fault" if failed else "ok", detail, advice)
 
 
 def is_permission_error(error: BaseException | None) -> bool:

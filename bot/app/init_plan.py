@@ -295,7 +295,8 @@ def format_host_setup(plans: Sequence[LoginPlan], *, ansible: bool) -> str:
 
 
 def _format_gate_setup(user: str, example: Host, hosts: str, *, ansible: bool) -> str:
-    script = f"netdiag gate script{f' --user {user}' * (user != 'netdiag')} > netdiag-gate.sh\n"
+    user_option = "" if user == "netdiag" else f" --user {user}"
+    script = f"netdiag gate script{user_option} > netdiag-gate.sh\n"
     if ansible:
         return f"{script}ansible '{hosts}' --become -m ansible.builtin.script -a netdiag-gate.sh"
     port = f" -p {example.port}" if example.port != SSH_PORT else ""

@@ -118,14 +118,16 @@ async def publish_bot_state(app: App, checks: Mapping[str, ReadinessCheck]) -> N
         while True:
             if time.monotonic() - checked_at >= CHECK_INTERVAL_SECONDS:
                 results = await run_checks(other_checks)
-                bot, checked_at = bot.model_copy(update={"checks": results}), time.monotonic()
+                bot = bot.model_copy(update={"checks": results})
+                checked_at = time.monotonic()
             files = {source.name: describe_source(source) for source in app.file_watcher.sources}
             bot = bot.model_copy(update={"files": files})
             if bot != stored or time.monotonic() - renewed_at >= RENEWAL_SECONDS:
                 with suppress(StoreUnavailable):  # `/readyz` and the log report it, and the next pass retries
                     await app.store.put_value(*RUNNING_KEY, bot.model_dump())
                     await app.store.put_value(value_kinds.RUNNING_BOTS, owner, bot.model_dump())
-                    stored, renewed_at = bot, time.monotonic()
+                    stored = bot
+                    renewed_at = time.monotonic()
             await asyncio.sleep(PUBLISH_INTERVAL_SECONDS)
     finally:
         with suppress(StoreUnavailable):

@@ -77,7 +77,11 @@ def escape_false_breaks(text: str) -> str:
 
 def format_escape(char: str) -> str:
     code = ord(char)
-    return f"\\x{code:02x}" if code <= 0xFF else f"\\u{code:04x}" if code <= 0xFFFF else f"\\U{code:08x}"  # noqa: PLR2004 - one byte, two bytes
+    if code <= 0xFF:  # noqa: PLR2004 - one byte
+        return f"\\x{code:02x}"
+    if code <= 0xFFFF:  # noqa: PLR2004 - two bytes
+        return f"\\u{code:04x}"
+    return f"\\U{code:08x}"
 
 
 def _escape_character(char: str) -> str:
@@ -101,4 +105,5 @@ def format_first_reasons(reasons: Sequence[str], limit: int) -> str:
 
 
 def format_count(number: int, word: str) -> str:
-    return f"{number} {word}{'s' * (number != 1)}"
+    suffix = "" if number == 1 else "s"
+    return f"{number} {word}{suffix}"

@@ -44,10 +44,8 @@ _current_request: ContextVar[object] = ContextVar("mine", default=None)
 def prioritized(*, interactive: bool = False) -> Iterator[None]:
     """Make computations wait for this block, up to a limit. The limit is higher if the block is `interactive`."""
     request = object()
-    _priorities[request], token = (
-        _Priority(time.monotonic() + MAX_PRIORITY_SECONDS, interactive),
-        _current_request.set(request),
-    )
+    _priorities[request] = _Priority(time.monotonic() + MAX_PRIORITY_SECONDS, interactive)
+    token = _current_request.set(request)
     try:
         yield
     finally:

@@ -11,8 +11,10 @@ from functools import lru_cache
 from importlib.metadata import EntryPoint, entry_points
 from typing import Any, TypeVar
 
-PROBES_GROUP, ACTIONS_GROUP = "netdiag.probes", "netdiag.actions"
-"""The groups of entry points."""
+# The groups of entry points.
+PROBES_GROUP = "netdiag.probes"
+ACTIONS_GROUP = "netdiag.actions"
+
 
 T = TypeVar("T")
 

@@ -117,8 +117,10 @@ def read_certificate(text: str, now: float) -> Mapping[str, object]:
     pem = f"-----BEGIN CERTIFICATE-----\n{text.replace(' ', chr(10)).strip()}\n-----END CERTIFICATE-----\n"
     try:
         certificate = x509.load_pem_x509_certificate(pem.encode())
-        valid_from, valid_until = certificate.not_valid_before_utc, certificate.not_valid_after_utc
-        subject, issuer = certificate.subject, certificate.issuer
+        valid_from = certificate.not_valid_before_utc
+        valid_until = certificate.not_valid_after_utc
+        subject = certificate.subject
+        issuer = certificate.issuer
         names = [str(part.value) for part in subject.get_attributes_for_oid(x509.NameOID.COMMON_NAME)]
         if not names:
             alt_names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value

@@ -159,7 +159,9 @@ def _format_host(address: Any) -> str:
         parsed = ipaddress.ip_address(address) if isinstance(address, str) else None
     except ValueError:
         return ""
-    return "" if parsed is None else f"[{parsed}]" if parsed.version == 6 else f"{parsed}"  # noqa: PLR2004 - IPv6
+    if parsed is None:
+        return ""
+    return f"[{parsed}]" if parsed.version == 6 else f"{parsed}"  # noqa: PLR2004 - IPv6
 
 
 PROBE = Probe(

@@ -145,10 +145,8 @@ def _parse_response(text: str) -> Iterator[_Response]:
         addresses = []
         for _ in range(int.from_bytes(message[6:8])):
             _, offset = _read_labels(message, offset)
-            kind, length = (
-                int.from_bytes(message[offset : offset + 2]),
-                int.from_bytes(message[offset + 8 : offset + 10]),
-            )
+            kind = int.from_bytes(message[offset : offset + 2])
+            length = int.from_bytes(message[offset + 8 : offset + 10])
             offset += 10 + length
             if _ADDRESS_LENGTHS.get(kind) == length:
                 addresses.append(str(ip_address(message[offset - length : offset])))

@@ -222,13 +222,13 @@ def _parse_packet(line: str, routes: dict[Address, Route]) -> Packet:
     destination = ip_address(to)
     source = routes.get(destination, Route("")).source if sender == "-" else ip_address(sender)
     return_route = routes.get(source, Route("")) if source else Route("")
-    iif = (
-        ""
-        if sender == "-" or return_route.kind == "local"
-        else interface
-        if interface != "-"
-        else return_route.interface or None
-    )
+    iif: str | None
+    if sender == "-" or return_route.kind == "local":
+        iif = ""
+    elif interface != "-":
+        iif = interface
+    else:
+        iif = return_route.interface or None
     return Packet("ip6" if ":" in to else "ip", protocol, source, destination, int(port) or None, iif=iif)
 
 

@@ -218,12 +218,13 @@ def count_tracked_connections(other_facts: JoinedFacts) -> dict[str, Table]:
     require_evidence(other_facts, "sysctl_net")
     settings = other_facts.get("sysctl_net")
     tables = {}
-    for inode, values in settings.namespaces.items() if isinstance(settings, SysctlFacts) else ():
-        if _COUNT_SYSCTL in values:
-            entries = parse_number(values[_COUNT_SYSCTL])
-            tables[inode] = Table(value={}, delta={}, rate={}, entries=entries, entries_before=entries)
-        elif _LIMIT_SYSCTL in values:
-            raise NoEvidence(f"conntrack is loaded, but {_COUNT_SYSCTL} was not read")
+    if isinstance(settings, SysctlFacts):
+        for inode, values in settings.namespaces.items():
+            if _COUNT_SYSCTL in values:
+                entries = parse_number(values[_COUNT_SYSCTL])
+                tables[inode] = Table(value={}, delta={}, rate={}, entries=entries, entries_before=entries)
+            elif _LIMIT_SYSCTL in values:
+                raise NoEvidence(f"conntrack is loaded, but {_COUNT_SYSCTL} was not read")
     return tables
 
 

@@ -22,8 +22,10 @@ from bot.probes._text import (
 )
 from bot.probes.netns import label_namespaces
 
-MIN_HOST_SOCKETS, MIN_NAMESPACE_SOCKETS = 64, 1000
-"""Minimum number of TCP sockets for reading the host's namespace, and any other."""
+# Minimum number of TCP sockets for reading the host's namespace, and any other.
+MIN_HOST_SOCKETS = 64
+MIN_NAMESPACE_SOCKETS = 1000
+
 MAX_LISTED = 20
 """Maximum number of connection groups in the facts."""
 

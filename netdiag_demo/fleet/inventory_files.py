@@ -52,7 +52,10 @@ def write_inventory(
     """Write hosts.yaml, known_hosts, the client's key pair and, if there are people, policy.yaml."""
     directory.mkdir(parents=True, exist_ok=True)
     client = directory / "id_ed25519"
-    for name, file in {"client": client, **({"admin": directory / ADMIN_KEY} if gate else {})}.items():
+    key_files = {"client": client}
+    if gate:
+        key_files["admin"] = directory / ADMIN_KEY
+    for name, file in key_files.items():
         file.unlink(missing_ok=True)
         file.touch(mode=0o600)
         file.write_text(keys[name])

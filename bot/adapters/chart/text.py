@@ -70,7 +70,7 @@ def format_outlook(measure: MovedMeasure, now: datetime) -> str:
 
 
 def format_host_count(count: int) -> str:
-    return f"{count:,} host{'s' * (count != 1)}"
+    return "1 host" if count == 1 else f"{count:,} hosts"
 
 
 def format_time(at: datetime, zone: tzinfo) -> str:

@@ -130,7 +130,8 @@ def find_unknown_names(routing: AlertRouting, references: AlertReferences) -> It
 
 def _check_routes(document: Document, parsed: _AlertsFile) -> Iterator[tuple[Location, str]]:
     entries = [(("routes", index), route) for index, route in enumerate(parsed.routes)]
-    for path, target in [*entries, *([(("default",), parsed.default)] if parsed.default else [])]:
+    defaults = [(("default",), parsed.default)] if parsed.default else []
+    for path, target in [*entries, *defaults]:
         location = document.locate(path)
         if not (target.channel or parsed.channel):
             yield location, "no channel for the results; set `channel` here or at the top level"

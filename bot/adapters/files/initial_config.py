@@ -78,10 +78,16 @@ def parse_people(text: str, login: str) -> list[InitialUser]:
         if name in found:
             raise RequestError(f'"{name}" is listed twice; list each user once')
         found[name] = []
-    return [
-        InitialUser(name, tuple(ids), login if not number else "" if ids else name)
-        for number, (name, ids) in enumerate(found.items())
-    ]
+    users: list[InitialUser] = []
+    for name, slack_ids in found.items():
+        if not users:
+            terminal_login = login
+        elif slack_ids:
+            terminal_login = ""
+        else:
+            terminal_login = name
+        users.append(InitialUser(name, tuple(slack_ids), terminal_login))
+    return users
 
 
 def check_person_name(name: str) -> None:
@@ -104,7 +110,9 @@ def check_channel(text: str) -> str:
 
 def write_hosts(hosts: Mapping[str, Mapping[str, Any]], user: str, *, gate: bool = False, key: str = "") -> str:
     comment = "" if user == "root" or gate else "an unprivileged user; netdiag uses `sudo -n`"
-    defaults = [_comment(f"  user: {write_value(user)}", comment), *["  gate: true"] * gate]
+    defaults = [_comment(f"  user: {write_value(user)}", comment)]
+    if gate:
+        defaults.append("  gate: true")
     if key:
         defaults.append(f"  key: {write_value(key)}")
     lines = [

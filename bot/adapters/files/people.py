@@ -217,7 +217,12 @@ def _match(value: Any, pattern: Sequence[str | None], person: str, path: ValuePa
         if isinstance(value, dict) and person in value:
             yield (*path, person)
         return
-    inner = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
+    if isinstance(value, dict):
+        inner = list(value.items())
+    elif isinstance(value, list):
+        inner = list(enumerate(value))
+    else:
+        inner = []
     for key, item in inner:
         if head is ANY or key == head:
             yield from _match(item, rest, person, (*path, key))

@@ -250,7 +250,8 @@ def _check_sysctls(document: Document, parsed: _PolicyFile) -> Iterator[str]:
 
 def _check_tokens(document: Document, parsed: _PolicyFile) -> Iterator[str]:
     seen: dict[str, str] = {}
-    for name, token in (parsed.assistants.tokens if parsed.assistants else {}).items():
+    token_entries = parsed.assistants.tokens if parsed.assistants else {}
+    for name, token in token_entries.items():
         location = document.locate(("assistants", "tokens", name))
         if token.person not in parsed.people:
             yield f"{location}: token {name}: {explain_unknown_person(token.person)}"

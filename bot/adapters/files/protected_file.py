@@ -11,7 +11,8 @@ from bot.core.errors import ConfigError
 def read_protected_file(file: Path, risk: str = "") -> tuple[bytes, str] | None:
     """The content and its SHA-256, or None if the file is missing. Raises ConfigError, which includes `risk`."""
     try:
-        mode, content = file.stat().st_mode, read_limited(file)
+        mode = file.stat().st_mode
+        content = read_limited(file)
     except FileNotFoundError:
         return None
     except OSError as error:

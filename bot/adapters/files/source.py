@@ -114,7 +114,9 @@ class FileSource(ABC, Generic[T]):
         if isinstance(result, ConfigError):
             if isinstance(result, PartlyValid):
                 self.loaded_at = self.loaded_at if str(result) == str(self.load_error) else datetime.now(UTC)
-                self._key, self._value = None, result.usable  # matches no version on disk
+                # matches no version on disk
+                self._key = None
+                self._value = result.usable
             self.load_error = result
             return
         if self.load_error is not None or result[0] != self._key:

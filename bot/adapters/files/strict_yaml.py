@@ -257,7 +257,8 @@ class _Builder:
 
     def _add_value(self, event: Event, value: Any, level: _Level | None) -> ValuePath:
         if level is None:
-            self.value, self.start = value, event.start_mark
+            self.value = value
+            self.start = event.start_mark
             return ()
         key: str | int | None = level.key
         if key is None:

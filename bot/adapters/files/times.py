@@ -88,7 +88,9 @@ def parse_hours(text: str, reason: str, zone_name: str) -> Iterator[TimeWindow]:
     days = _DAYS_TOGETHER.get(match[1] or "", (match[1] or "mon", match[2] or match[1] or "sun"))
     first, last = (_parse_day(day, text) for day in days)
     begin, end = (int(match[at]) * 60 + int(match[at + 1]) for at in (3, 5))
-    for day in range(first, (last if last >= first else last + 7) + 1):
+    if last < first:  # the range wraps around the end of the week
+        last += 7
+    for day in range(first, last + 1):
         start = day * 24 * 60 + begin
         stop = start + ((end - begin) % (24 * 60) or 24 * 60)
         yield TimeWindow(reason, weekly=(start % MINUTES_PER_WEEK, stop % MINUTES_PER_WEEK), zone=zone_name)

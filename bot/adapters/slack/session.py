@@ -160,7 +160,8 @@ class RateLimitedClient(AsyncWebClient):
             outcome = "ok"
             self.failing = False
         except CALL_ERRORS as error:
-            outcome, self.failing = error_code(error), is_outage(error)
+            outcome = error_code(error)
+            self.failing = is_outage(error)
             raise
         finally:
             if api_method != "apps.connections.open":  # that call uses the app-level token
@@ -240,7 +241,8 @@ class SlackSession:
         client = self._client = RateLimitedClient(
             token=self._bot_token, base_url=self.base_url, timeout=TIMEOUT, session=self._session, retry_handlers=[]
         )
-        client.on_call, client.queue = self._on_call, self.queue
+        client.on_call = self._on_call
+        client.queue = self.queue
         try:
             answer = await self._client.auth_test()
             self._scope_error = _explain_missing_scopes(answer)

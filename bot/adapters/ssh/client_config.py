@@ -148,7 +148,8 @@ class ClientOptions:
         if mode == "always" or (direct and mode in ("yes", "true")):
             self._canonicalize()
         if self._wants_final or mode in ("yes", "true", "always"):
-            self._final, self._name = True, self.hostname.lower()
+            self._final = True
+            self._name = self.hostname.lower()
             self._read_files(files)
         self.skipped = list(dict.fromkeys(self.skipped))
         return self
@@ -229,10 +230,11 @@ class ClientOptions:
             elif line.keyword == "match":
                 active = live and self._matches(line)
             elif line.keyword == "include":
-                for pattern in line.words or () if depth < _MAX_INCLUDE_DEPTH else ():
-                    path = self.expand_file(pattern)
-                    for found in self.machine.find_files(path if path.startswith("/") else f"{directory}/{path}"):
-                        self._read_file(found, directory, checked=True, live=active, active=active, depth=depth + 1)
+                if depth < _MAX_INCLUDE_DEPTH:
+                    for pattern in line.words or ():
+                        path = self.expand_file(pattern)
+                        for found in self.machine.find_files(path if path.startswith("/") else f"{directory}/{path}"):
+                            self._read_file(found, directory, checked=True, live=active, active=active, depth=depth + 1)
             elif active and not (self._final and line.keyword == "hostname"):
                 self._apply_line(line)
 
@@ -261,7 +263,8 @@ class ClientOptions:
             elif name == "all":
                 hit = True
             else:
-                pattern = pattern if equals else words.pop(0) if words else ""
+                if not equals:
+                    pattern = words.pop(0) if words else ""
                 hit = matched and self._matches_condition(name, pattern, line.location)
             matched = matched and hit != negated
         return matched

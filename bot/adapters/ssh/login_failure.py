@@ -86,7 +86,13 @@ def _explain_changed_key(error: BaseException, host: Host, trust: TrustedKeys, k
 
 
 def _explain_denied_login(host: Host, offered: str) -> HostFailure:
-    offered = offered or (f"key {host.key}" if host.key else "the agent's keys" if host.agent else "the default keys")
+    if not offered:
+        if host.key:
+            offered = f"key {host.key}"
+        elif host.agent:
+            offered = "the agent's keys"
+        else:
+            offered = "the default keys"
     advice = f"check user and key in the inventory, and ~{host.user}/.ssh/authorized_keys on the host"
     if host.sudo and host.user != "root":  # this is a dedicated user, which may not exist yet
         create = f"follow the setup step that `netdiag init` prints, which creates {host.user} with this key"

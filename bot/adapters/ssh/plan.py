@@ -79,6 +79,11 @@ class LoginPlan:
 
     def describe(self) -> list[tuple[str, str, str]]:
         others = " with all its keys" if self.all_agent_keys else " for these keys only"
+        jump = ""
+        if self.command:
+            jump = f"through the command {self.command}"
+        elif self.jump:
+            jump = self.jump.destination
         shown = {
             "address": self.host.address,
             "port": str(self.host.port),
@@ -86,11 +91,7 @@ class LoginPlan:
             "key": ", ".join(self.keys),
             "certificate": ", ".join(self.certificates),
             "agent": f"{self.agent}{others}" if self.agent else "",
-            "jump": f"through the command {self.command}"
-            if self.command
-            else self.jump.destination
-            if self.jump
-            else "",
+            "jump": jump,
             "known_hosts": ", ".join(self.known_hosts) + (f" for the name {self.alias}" if self.alias else ""),
         }
         home = f"{self.options.machine.home}/"

@@ -30,7 +30,11 @@ def explain_confinement(lines: Collection[bytes]) -> SudoRefusal | None:
     A shell under log_subcmds answers, but is not used: sudo aborts or stalls a diagnosis, and a rollback that outlives
     sudo can no longer run programs. From inside, log_subcmds and intercept look the same.
     """
-    options = ("noexec",) * (b"noexec" in lines) + ("log_subcmds", "intercept") * (b"intercept" in lines)
+    options: tuple[str, ...] = ()
+    if b"noexec" in lines:
+        options += ("noexec",)
+    if b"intercept" in lines:
+        options += ("log_subcmds", "intercept")
     if not options:
         return None
     if options == ("noexec",):

@@ -112,8 +112,11 @@ class Store:
     async def replace_with(self, other: Self) -> None:
         """Switch to a store that was opened later, transparently to everything that holds this one."""
         before = self._transactions.engine
-        self.epoch, self.schema, self._read_only = other.epoch, other.schema, other._read_only
-        self._state_dir, self._checkpoints = other._state_dir, other._checkpoints
+        self.epoch = other.epoch
+        self.schema = other.schema
+        self._read_only = other._read_only
+        self._state_dir = other._state_dir
+        self._checkpoints = other._checkpoints
         self._transactions.replace_with(other._transactions)
         await before.dispose()
 

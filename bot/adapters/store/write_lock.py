@@ -110,8 +110,10 @@ class Transactions:
         self._lock = WriteLock()
 
     def replace_with(self, other: "Transactions") -> None:
-        self.engine, self._reading = other.engine, other._reading
-        self.outdated_reason, self.unavailable_reason = other.outdated_reason, other.unavailable_reason
+        self.engine = other.engine
+        self._reading = other._reading
+        self.outdated_reason = other.outdated_reason
+        self.unavailable_reason = other.unavailable_reason
 
     def check_writable(self, consequence: str = "") -> None:
         """Raise StoreUnavailable, with `consequence` appended, if the store is not writable."""

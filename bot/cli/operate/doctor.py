@@ -51,4 +51,6 @@ def doctor(
     else:
         terminal.stdout().print(render_findings(findings, terminal.today()))
     states = {item.state for item in findings}
-    raise typer.Exit(EXIT_PROBLEM if "fault" in states else EXIT_UNKNOWN if "unknown" in states else 0)
+    if "fault" in states:
+        raise typer.Exit(EXIT_PROBLEM)
+    raise typer.Exit(EXIT_UNKNOWN if "unknown" in states else 0)

@@ -179,7 +179,7 @@ def _ask_user(
     from bot.app.init_plan import choose_gate_key, plan_hosts, plan_logins  # noqa: PLC0415
 
     if gate and not new:
-        prefix = "netdiag_" * setup.is_ansible
+        prefix = "netdiag_" if setup.is_ansible else ""
         wanted = f"`{prefix}gate: true` and `{prefix}key: {choose_gate_key(setup.existing)}`"
         terminal.print_note(f"{setup.inventory} was not changed: set {wanted} there")
     if gate:
@@ -299,12 +299,8 @@ def _write_host_setup(setup: "Setup", listed: Inventory, names: set[str]) -> Seq
         return ()
     lines = []
     if not any(map(find_public_key, plans)):
-        lines += [
-            (
-                f"There is no public SSH key here{f' for {KEY_PLACEHOLDER}' * (KEY_PLACEHOLDER in text)}. "
-                "Create a key pair first:"
-            )
-        ]
+        purpose = f" for {KEY_PLACEHOLDER}" if KEY_PLACEHOLDER in text else ""
+        lines.append(f"There is no public SSH key here{purpose}. Create a key pair first:")
         lines += ["", "    ssh-keygen -t ed25519 -N ''", ""]
     if not all(plan.host.gate for plan in plans):
         lines += [

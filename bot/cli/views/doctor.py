@@ -65,7 +65,8 @@ def _render_finding(item: DoctorFinding, width: int, now: datetime | None) -> It
     more = [f"and {len(lines) - MAX_LINES} more"] if len(lines) > MAX_LINES else []
     words = Text(humanize_timestamps("\n".join(lines[:MAX_LINES] + more), now))
     if item.remedy:
-        words.append(f"\n→ {sanitize_text(item.remedy, MAX_LINE)}{':' * bool(item.command)}")
+        colon = ":" if item.command else ""
+        words.append(f"\n→ {sanitize_text(item.remedy, MAX_LINE)}{colon}")
     if item.state == "skipped":
         words.stylize("dim")
     grid.add_row(Text(mark, style=style), sanitize_text(item.about, 40), words)

@@ -210,7 +210,7 @@ def _host_header(host: HostReport, roots: Sequence[Finding]) -> Text:
     if symptoms:
         parts.append(f"{format_count(symptoms, 'symptom')} explained")
     if fixes:
-        parts.append(f"{fixes} fix{'es' * (fixes != 1)} proposed")
+        parts.append("1 fix proposed" if fixes == 1 else f"{fixes} fixes proposed")
     if host.seconds:
         parts.append(f"{host.seconds:.1f} s")
     return head.append(f"  {', '.join(parts)}", style="dim") if parts else head

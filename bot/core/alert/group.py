@@ -184,7 +184,9 @@ def end_unlisted_alerts(group: AlertGroup, delivery: Delivery | None, now: datet
         sent = listed.get(existing.key.partition("@")[0])
         if not existing.firing or (sent.starts <= existing.starts if sent else delivery and delivery.truncated):
             return existing
-        ended_at = now if sent is None else sent.starts if sent.status == "firing" else sent.ends
+        ended_at: datetime | None = now
+        if sent is not None:
+            ended_at = sent.starts if sent.status == "firing" else sent.ends
         return existing.model_copy(update={"firing": False, "ends": ended_at, "lapsed": sent is None})
 
     return group.model_copy(update={"alerts": tuple(map(end_if_unlisted, group.alerts))})
@@ -230,7 +232,11 @@ def _current_group(
 
 
 def _new_alert_state(alert: Alert, route: AlertRoute, hosts: tuple[Host, ...] | str) -> AlertState:
-    problem = hosts if isinstance(hosts, str) else ("" if route.diagnose else "its route disables diagnosis")
+    problem = ""
+    if isinstance(hosts, str):
+        problem = hosts
+    elif not route.diagnose:
+        problem = "its route disables diagnosis"
     return AlertState(
         key=alert.key,
         name=alert.name,

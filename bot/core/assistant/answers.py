@@ -24,8 +24,11 @@ from bot.core.timestamps import EPOCH, format_timestamp
 from bot.core.trends.history import HostHistory
 from bot.core.trends.host_history import MeasureHistory
 
-MAX_FAULTS, MAX_ROWS, MAX_CHANGES = 12, 20, 20
-"""Items per response. All of them end up in the assistant's context."""
+# Items per response. All of them end up in the assistant's context.
+MAX_FAULTS = 12
+MAX_ROWS = 20
+MAX_CHANGES = 20
+
 MAX_TEXT_LENGTH = 400
 MAX_EVIDENCE = 8
 MAX_NAMES = 20

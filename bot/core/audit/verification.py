@@ -75,7 +75,8 @@ class LogVerifier:
             if problem:
                 self._failure = self._tampered_result(problem, self._next_number)
             else:
-                self._last, self._count = entry, self._count + 1
+                self._last = entry
+                self._count = self._count + 1
         return self._failure is None
 
     def result(self) -> Verification:

@@ -93,7 +93,11 @@ def _describe_values(field_schema: Mapping[str, Any]) -> str:
     if (exclusive_minimum := field_schema.get("exclusiveMinimum")) is not None:
         minimum = exclusive_minimum + 1
     if field_schema.get("type") == "integer":
-        limits = f" from {minimum}" * (minimum is not None) + f" to {maximum}" * (maximum is not None)
+        limits = ""
+        if minimum is not None:
+            limits += f" from {minimum}"
+        if maximum is not None:
+            limits += f" to {maximum}"
         return f"a number{limits}"
     if field_schema.get("type") == "boolean":
         return "true or false"

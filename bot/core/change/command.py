@@ -61,7 +61,9 @@ class Command:
             first, *rest = PLACEHOLDER.split(word)
             parts = zip(rest[::3], rest[1::3], rest[2::3], strict=True)
             inner = "".join((f"{key}\0" if key else "") + capture(name) + re.escape(text) for key, name, text in parts)
-            pattern += f"(?:{re.escape(first)}{inner}\0)" + "?" * bool(PLACEHOLDER.fullmatch(word))
+            pattern += f"(?:{re.escape(first)}{inner}\0)"
+            if PLACEHOLDER.fullmatch(word):
+                pattern += "?"
         matched = re.fullmatch(pattern, "\0".join((*argv, "")))
         if matched:
             return [(value or "").replace("\0", ";") for value in matched.groupdict().values()]

@@ -97,7 +97,7 @@ class InquiryResponse:
     """The ledger's `state` ("absent": it never started and no longer can), and whether the rollback is `armed`.
 
     `before`, `after` and `persistence_results` are the results of the plan's `precondition`, `verify` and
-    `persistence_results`.
+    `lasts`.
     """
 
     state: str

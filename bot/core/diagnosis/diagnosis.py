@@ -45,8 +45,10 @@ MAX_REASONS = 3
 _MAX_AGE_SECONDS = 3650 * 86_400
 """An age comes from the host, and a larger one could overflow a date."""
 
-_NAMESPACE_KEY, _ANY_NAMESPACE = "netns", "*"
-"""Causes are looked up by the network namespace in their scope. A symptom without one may have its cause anywhere."""
+
+# Causes are looked up by the network namespace in their scope. A symptom without one may have its cause anywhere.
+_NAMESPACE_KEY = "netns"
+_ANY_NAMESPACE = "*"
 
 
 def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params: Mapping[str, Any]) -> HostReport:

@@ -15,8 +15,11 @@ COUNTER_KEYS = frozenset({"net.netfilter.nf_conntrack_count"})
 MEMORY_DERIVED_KEYS = frozenset({"net.ipv4.tcp_mem", "net.ipv4.udp_mem"})
 """Settings that the kernel derives from the free memory at boot. Small differences mean nothing."""
 TOLERANCE = 0.05
-NAMESPACES_KEY, SKIPPED_KEY, TAKEN_KEY = "\tnamespaces", "\tskipped", "\ttaken"
-"""Keys of `HostReport.config`: the namespaces' labels and skipped parts by id, as JSON, and the time of the reading."""
+
+# Keys of `HostReport.config`: the namespaces' labels and skipped parts by id, as JSON, and the time of the reading.
+NAMESPACES_KEY = "\tnamespaces"
+SKIPPED_KEY = "\tskipped"
+TAKEN_KEY = "\ttaken"
 
 
 def comparable_settings(netns: Mapping[str, Any], sysctl_net: Mapping[str, Any]) -> Mapping[str, str]:

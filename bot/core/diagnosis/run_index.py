@@ -123,14 +123,15 @@ class RunIndex:
         sets: list[set[str]] = []
         for matches in self._matches.values():
             shared = {tuple(hosts) for hosts in matches.hosts.values() if len(hosts) > 1}
-            for hosts in shared if matches.check.same_moment else ():
-                for names in self._split_by_group(hosts):
-                    if 1 < len(names) <= MAX_REREAD_BATCH:
-                        visits = [self.visits[host] for host in names]
-                    else:
-                        visits = []
-                    if visits and max(visit.started for visit in visits) > min(visit.ended for visit in visits):
-                        _join_sets(sets, names)
+            if matches.check.same_moment:
+                for hosts in shared:
+                    for names in self._split_by_group(hosts):
+                        if 1 < len(names) <= MAX_REREAD_BATCH:
+                            visits = [self.visits[host] for host in names]
+                        else:
+                            visits = []
+                        if visits and max(visit.started for visit in visits) > min(visit.ended for visit in visits):
+                            _join_sets(sets, names)
         batches: list[set[str]] = []
         for names in sets:
             if batches and len(batches[-1] | names) <= batch_size:

@@ -61,7 +61,9 @@ def parse_iptables(tool: str, lines: Sequence[str], sets: Mapping[str, IpSet], r
             name, policy, packets = match.groups()
             chain = ruleset.chains[tool, table, name] = Chain("ip6" if tool.startswith("ip6") else "ip")
             if policy != "-":
-                chain.hook, chain.nat, chain.priority = name.lower(), table == "nat", PRIORITIES.get(table, 0)
+                chain.hook = name.lower()
+                chain.nat = table == "nat"
+                chain.priority = PRIORITIES.get(table, 0)
                 steps = (Action(policy.lower() if policy in ("ACCEPT", "DROP") else "unknown"),)
                 chain.policy = Rule(tool, table, name, f"policy {policy}", steps, int(packets) if packets else None)
         elif (match := _RULE.fullmatch(line)) and (tool, table, match[3]) in ruleset.chains:

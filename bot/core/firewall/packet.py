@@ -129,7 +129,8 @@ def _compare(field: object, text: str) -> bool | None:
             return field in ip_network(text, strict=False)
         if isinstance(field, int | range):
             first, last = (field, field) if isinstance(field, int) else (field[0], field[-1])
-            start, end = parse_bits(low), parse_bits(high or low)
+            start = parse_bits(low)
+            end = parse_bits(high or low)
             if start <= first and last <= end:
                 return True
             if last < start or end < first:

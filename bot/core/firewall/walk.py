@@ -225,8 +225,13 @@ class PacketTraversal:
         if action.kind == "redirect":
             return_route = self.routes.get(packet.source) if packet.source else None
             loopback = ip_address("127.0.0.1" if packet.family == "ip" else "::1")
-            destination = loopback if packet.iif == "" else return_route.source if return_route else None
-        new_port = int(port) if port.isdecimal() else None if port else packet.port
+            if packet.iif == "":
+                destination = loopback
+            else:
+                destination = return_route.source if return_route else None
+        new_port = packet.port
+        if port:
+            new_port = int(port) if port.isdecimal() else None
         changed = (destination, new_port) != (packet.destination, packet.port)
         return replace(packet, destination=destination, port=new_port, dnat=changed)
 

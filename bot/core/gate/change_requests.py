@@ -47,7 +47,8 @@ def _encode(argv: Argv, action: Action[Any] | None) -> Sequence[str]:
             argv = tuple(rest)
         case _:
             pid = "0"
-    for command in (*action.commands, *IDENTITY_CHECKS) if action else ():
-        if action and (values := command.match(argv)) is not None:
-            return command_id(action.name, command), pid, *values
+    if action:
+        for command in (*action.commands, *IDENTITY_CHECKS):
+            if action and (values := command.match(argv)) is not None:
+                return command_id(action.name, command), pid, *values
     return "undeclared", pid

@@ -88,7 +88,8 @@ def _split_authority(url: Url) -> tuple[str, int]:
     invalid = RequestError(f'"{sanitize_text(url.authority, 80)}" is not a valid host and port')
     try:
         parts = urlsplit(f"//{url.authority}")
-        server, port = parts.hostname or "", parts.port
+        server = parts.hostname or ""
+        port = parts.port
     except ValueError:
         raise invalid from None
     if not _SERVER.fullmatch(server) or port == 0 or url.authority.endswith(":"):

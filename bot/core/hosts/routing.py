@@ -19,7 +19,12 @@ RULE_KEYWORDS = {
 
 
 def format_route_key(to: str, table: str, metric: str) -> str:
-    return to + f" table {table}" * (table != "main") + f" metric {metric}" * (metric != "0")
+    key = to
+    if table != "main":
+        key += f" table {table}"
+    if metric != "0":
+        key += f" metric {metric}"
+    return key
 
 
 def is_default_route(key: str) -> bool:

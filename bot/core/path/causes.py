@@ -206,9 +206,10 @@ def _rank(member: _HostFinding, proofs: Sequence[_ProvenTrace]) -> tuple[bool | 
 def _list_observations(proof: _ProvenTrace, reports: Mapping[str, HostReport]) -> Iterator[_HostFinding]:
     """The findings along a failing path that only report what its cause does to the traffic."""
     for hop in proof.answer.hops:
-        for finding in reports[hop.host].findings if hop.host in reports else ():
-            if finding.explained_by is None and is_observation(finding) and _follows_from(finding, hop, proof):
-                yield _HostFinding(hop.host, finding)
+        if hop.host in reports:
+            for finding in reports[hop.host].findings:
+                if finding.explained_by is None and is_observation(finding) and _follows_from(finding, hop, proof):
+                    yield _HostFinding(hop.host, finding)
 
 
 def _list_rejections(proof: _ProvenTrace, reports: Mapping[str, HostReport]) -> Iterator[_HostFinding]:

@@ -37,8 +37,11 @@ _IF_EQUAL = 0x15
 _TAKE = 0x06
 _TAKE_A = 0x16
 _NO_MATCH = -1
-_ETHERTYPE, _PACKET_TYPE = 0xFFFFF000, 0xFFFFF004
-"""Places at which the kernel gives what it knows of a packet beside its bytes."""
+
+# Places at which the kernel gives what it knows of a packet beside its bytes.
+_ETHERTYPE = 0xFFFFF000
+_PACKET_TYPE = 0xFFFFF004
+
 _ARP = 0x0806
 _TO_THIS_HOST = 0
 _SENT = 4

@@ -190,7 +190,7 @@ def _describe_type(hint: Any, *, as_plural: bool = False) -> str:
     bare, nullable = unwrap_annotation(hint)
     origin = get_origin(bare)
     args = get_args(bare)
-    plural = "s" * as_plural
+    plural = "s" if as_plural else ""
     if isinstance(origin, type) and args:
         word, last = ("map", args[-1]) if issubclass(origin, Mapping) else ("list", args[0])
         name = word + plural + ("" if _find_model(last)[0] else f" of {_describe_type(last, as_plural=True)}")

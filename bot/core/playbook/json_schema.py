@@ -82,7 +82,11 @@ def _simplify(part: Any) -> Any:
     noise = {key for key in ("title", "default") if not isinstance(part.get(key), dict)}  # a dict is a key of a file
     simplified = {key: _simplify(value) for key, value in part.items() if key not in noise}
     options = [option for option in simplified.pop("anyOf", ()) if option != {"type": "null"}]
-    return {**simplified, **(options[0] if len(options) == 1 else {"anyOf": options} if options else {})}
+    if len(options) == 1:
+        return {**simplified, **options[0]}
+    if options:
+        return {**simplified, "anyOf": options}
+    return simplified
 
 
 def _constrain_offers(

@@ -80,7 +80,11 @@ def _bind_item(
     names: VariableTypes,
 ) -> tuple[tuple[str, ...], VariableTypes]:
     item_names = spec.as_
-    item = () if item_names is None else (item_names,) if isinstance(item_names, str) else item_names
+    item: tuple[str, ...] = ()
+    if isinstance(item_names, str):
+        item = (item_names,)
+    elif item_names is not None:
+        item = item_names
     path = (*spec_path, "as" if item else "each")
     if (spec.each is None) != (not item):
         checker.add_error(
@@ -97,7 +101,8 @@ def _bind_item(
         checker.add_error(path, "each is a map, so name its key and value with `as: [key, value]`")
     if is_list and len(item) == 2:  # noqa: PLR2004 - a key and a value
         checker.add_error(path, "each is a list, so give one name with `as: item`")
-    for name, kind in zip(item, (kinds or (ANY_TYPE, ANY_TYPE))[-len(item) :] if item else (), strict=False):
+    item_types = (kinds or (ANY_TYPE, ANY_TYPE))[-len(item) :]
+    for name, kind in zip(item, item_types, strict=False):
         names = names.bind(name, kind)
     return item, names
 

@@ -84,7 +84,8 @@ def describe_validation_error(
             names = [last]
             last = f"{{{', '.join(f'{key}: …' for key in keys)}}}"
         hint = f": write {suggestion}" if suggestion and yaml else ""
-        return f"must be {', '.join(names)}{' or ' * bool(names)}{last}{actual}{hint}"
+        choices = f"{', '.join(names)} or {last}" if names else last
+        return f"must be {choices}{actual}{hint}"
     required_pattern = context.get("pattern", pattern) or ""
     if kind in {"string_pattern_mismatch", "string_type"} and required_pattern in _PATTERNS:
         return _PATTERNS[required_pattern] + actual

@@ -120,7 +120,11 @@ def tabulate_counts(report: CountsReport, max_rows: int) -> tuple[tuple[str, ...
 def list_timeouts(report: CountsReport) -> Iterator[str]:
     for host in report.hosts:
         for namespace, seconds in host.timeouts.items():
-            location = f" on {host.host}" * (len(report.hosts) > 1) + f" in {namespace}" * (namespace != "host")
+            location = ""
+            if len(report.hosts) > 1:
+                location += f" on {host.host}"
+            if namespace != "host":
+                location += f" in {namespace}"
             values = ", ".join(f"{name} {_format_value(name, value)} s" for name, value in seconds.items())
             yield sanitize_text(f"Timeouts{location}: {values}")
 

@@ -77,6 +77,6 @@ def format_scope(scope: Mapping[str, Any]) -> str:
     words = [f"{scope['process']}{pid}"] if "process" in scope else []
     words += [str(value) for key, value in stable_scope(scope).items() if key not in ("process", "namespace")]
     namespace = str(scope.get("namespace", ""))
-    return sanitize_text(
-        " ".join([*words, *(["in", namespace] if words and namespace else [namespace] if namespace else [])])
-    )
+    if namespace:
+        words += ["in", namespace] if words else [namespace]
+    return sanitize_text(" ".join(words))

@@ -325,7 +325,7 @@ def _format_quantity(value: Any, unit: str) -> str:
 
 def _inflect_unit(unit: str, number: float) -> str:
     if number == 1:
-        return _PLURAL.sub(lambda word: word[1] + "y" * (word[2] == "ies"), unit)
+        return _PLURAL.sub(lambda word: f"{word[1]}y" if word[2] == "ies" else word[1], unit)
     return unit
 
 

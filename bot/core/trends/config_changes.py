@@ -61,8 +61,8 @@ class ConfigChange:
         if self.part == DROPPED:
             return f"some {self.key} changes up to {format_utc(self.at)} were dropped, because there were too many"
         name = f"{self.kind if self.kind in ('route', 'address') else self.part} {self.key}"
-        where = f"in {self.namespace}: " * (self.namespace != "host")
-        by = f" (netdiag change {self.by})" * bool(self.by)
+        where = "" if self.namespace == "host" else f"in {self.namespace}: "
+        by = f" (netdiag change {self.by})" if self.by else ""
         if self.before is not None and self.after is not None:
             difference = f"{self.before} → {self.after}"
         else:

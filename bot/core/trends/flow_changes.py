@@ -158,7 +158,12 @@ def plan_revert(change: ConfigChange) -> Offer | None:
     after = change.after
     dev, _, attribute = key.partition(" ")
     params: Mapping[str, Any] | None = None
-    action = f"{change.kind}.{'delete' if before is None else 'add' if after is None else 'replace'}"
+    if before is None:
+        action = f"{change.kind}.delete"
+    elif after is None:
+        action = f"{change.kind}.add"
+    else:
+        action = f"{change.kind}.replace"
     if change.kind == "route":
         params = parse_route(key, before or "")
     elif change.kind == "rule" and (fields := parse_rule(key, before or after or "")):

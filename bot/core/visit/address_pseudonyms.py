@@ -34,8 +34,11 @@ _WITH_IPV4 = tuple(map(IPv6Network, ("::/96", "::ffff:0:0/96", "64:ff9b::/96")))
 _DOCUMENTATION_PREFIX6 = 0x20010DB8
 _EUI64_MARKER = 0xFFFE
 """The middle bytes of an EUI-64 interface identifier, which is derived from a MAC address."""
-_MAX_ATTEMPTS, _MAX_BLOCKS_TO_RETRY = 32, 1_000
-"""How many secrets to try if a pseudonym collides with an address in the text; one if there are many networks."""
+
+# How many secrets to try if a pseudonym collides with an address in the text; one if there are many networks.
+_MAX_ATTEMPTS = 32
+_MAX_BLOCKS_TO_RETRY = 1_000
+
 _MAX_MANUAL_INTERFACE_ID = 1 << 16
 """Interface identifiers below this were assigned manually and identify nothing."""
 _PRESERVED_MACS = re.compile(r"(00:){5}00|.[13579bdf]:|00:00:5e:|00:07:b4:|00:00:0c:07:ac:")

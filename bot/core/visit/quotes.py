@@ -31,11 +31,12 @@ def remove_quotes(output: bytes) -> bytes:
 
 def find_quotes(output: bytes) -> tuple[QuotedLine, ...]:
     quotes = []
-    for record in _RECORD.findall(output) if _PREFIX in output else ():
-        log, _, rest = record.removeprefix(_PREFIX).decode(errors="replace").partition(" ")
-        message, _, line = rest.rstrip("\n").partition("\t")
-        if message and line:
-            quotes.append(
-                QuotedLine(sanitize_text(log, MAX_LOG_NAME), sanitize_text(message), sanitize_text(line, 300))
-            )
+    if _PREFIX in output:
+        for record in _RECORD.findall(output):
+            log, _, rest = record.removeprefix(_PREFIX).decode(errors="replace").partition(" ")
+            message, _, line = rest.rstrip("\n").partition("\t")
+            if message and line:
+                quotes.append(
+                    QuotedLine(sanitize_text(log, MAX_LOG_NAME), sanitize_text(message), sanitize_text(line, 300))
+                )
     return tuple(quotes)

@@ -65,7 +65,8 @@ class AlertWorker:
 
     def __post_init__(self) -> None:
         self.inbox = AlertInbox(self.store)
-        self._groups, quota = AlertGroups(self.inbox), MessageQuota(self.store)
+        self._groups = AlertGroups(self.inbox)
+        quota = MessageQuota(self.store)
         self._messages = AlertMessages(self._groups, quota, self.notifier, self.clock, self.routes, self.meter)
         self._diagnoser = AlertDiagnoser(
             self._groups, self.operations, self.store, self.notifier, self.clock, self.routes,

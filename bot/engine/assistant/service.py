@@ -135,7 +135,8 @@ def parse_arguments(operation: Operation, arguments: Mapping[str, Any]) -> BaseM
         raise RequestError("the request contains an unpaired surrogate; send valid Unicode") from None
     except ValidationError as error:
         problem = error.errors()[0]
-        name, kind = sanitize_text(".".join(map(str, problem["loc"])), 60), problem["type"]
+        name = sanitize_text(".".join(map(str, problem["loc"])), 60)
+        kind = problem["type"]
         field_names = [field.alias or key for key, field in operation.request_model.model_fields.items()]
         if kind == "missing":
             raise RequestError(f'"{name}" is missing: {_describe_field(operation, name)}') from None

@@ -101,7 +101,8 @@ async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host)
 async def _write_intent(context: ChangeContext, record: ChangeRecord, host: Host) -> ChangeRecord | Postponed:
     """Recheck the approval, which may have changed since the claim, and store the intent. Send only in state INTENT."""
     try:
-        accounts, conditions = await context.read_voter_accounts(record), await context.read_conditions(host)
+        accounts = await context.read_voter_accounts(record)
+        conditions = await context.read_conditions(host)
     except ConfigError as error:
         return await _release_change(context, record, str(error))
 

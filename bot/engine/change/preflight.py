@@ -61,13 +61,14 @@ def _add_visit(snapshot: Snapshot, names: Sequence[str], visit: VisitResult) -> 
 async def find_gate_refusal(context: ChangeContext, host: Host, change: Change) -> str:
     """Why the host's gate would refuse the change or its later steps, with the rules to add; "" if it would not."""
     reasons = []
-    for step in list_steps(change) if host.uses_gate else ():
-        request = format_change_request("check", step, context.actions)
-        output = await context.shell.run(host, request, deadline=TIMEOUT_SECONDS, max_bytes=_MAX_BYTES)
-        if isinstance(output, HostFailure):
-            return f"the preflight check on {host.name} failed: {output.reason}"
-        if output.status != 0:
-            reasons.append(read_refusal(output.stdout, output.status) or "its gate did not answer")
+    if host.uses_gate:
+        for step in list_steps(change):
+            request = format_change_request("check", step, context.actions)
+            output = await context.shell.run(host, request, deadline=TIMEOUT_SECONDS, max_bytes=_MAX_BYTES)
+            if isinstance(output, HostFailure):
+                return f"the preflight check on {host.name} failed: {output.reason}"
+            if output.status != 0:
+                reasons.append(read_refusal(output.stdout, output.status) or "its gate did not answer")
     return f"{host.name}: {'; '.join(dict.fromkeys(reasons))}" if reasons else ""
 
 

@@ -155,7 +155,8 @@ async def _add_change_limits(shell: Shell, host: Host, access: HostAccess) -> Ac
     """
     requests = ("describe", format_script_request("services"), format_script_request("preflight", *PROGRAM_TOOLS))
     stdout = b""
-    for program in requests if host.uses_gate else (_SERVICES_SCRIPT + compose_preflight_program(PROGRAM_TOOLS),):
+    programs = requests if host.uses_gate else (_SERVICES_SCRIPT + compose_preflight_program(PROGRAM_TOOLS),)
+    for program in programs:
         output = await shell.run(host, program, deadline=TIMEOUT_SECONDS, max_bytes=_MAX_BYTES)
         if isinstance(output, HostFailure):
             return output

@@ -107,7 +107,11 @@ def _list_sysctls(snapshot: Snapshot, match: str) -> HostCounts:
     labels_by_value: dict[tuple[str, str], list[str]] = {}
     for namespace in sorted(readable, key=lambda namespace: not namespace.host):
         values = facts.namespaces[namespace.id]
-        for key in [match] if match in values else (key for key in values if fnmatchcase(key, f"*{match}*")):
+        if match in values:
+            matching_keys = [match]
+        else:
+            matching_keys = [key for key in values if fnmatchcase(key, f"*{match}*")]
+        for key in matching_keys:
             labels_by_value.setdefault((key, values[key]), []).append(namespace.label)
     rows = [
         {"key": key, "value": value, "place": format_first_names(labels, 3)}

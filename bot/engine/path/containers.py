@@ -67,9 +67,10 @@ def find_by_address(engines: ContainerEngineFacts, address: str, user: str = "")
         names = [
             network.network for network in container.networks if address in network.addresses and container.user == user
         ]
-        for network in list_networks(engines, container) if names else ():
-            if network.name in names:
-                return container, network
+        if names:
+            for network in list_networks(engines, container):
+                if network.name in names:
+                    return container, network
     return None
 
 

@@ -143,7 +143,8 @@ class Scheduler:
                     self._notify_in_background(self.context.runner.notify_store_down(sweep, str(error)))
             self.last_error = str(error)
         else:
-            self.last_error, self._last_poll = "", _CheckTime(now, monotonic)
+            self.last_error = ""
+            self._last_poll = _CheckTime(now, monotonic)
         return config
 
     async def _report_stopped_sweeps(self, config: SweepConfig) -> None:

@@ -61,7 +61,8 @@ class ConfigHistory:
         else:
             await self.history.record_config([report], self.observer.clock.now())
             gaps += describe_unread_parts(report.config)
-            gaps += [f"reading the firewall and containers requires root: {report.not_root}"] * bool(report.not_root)
+            if report.not_root:
+                gaps.append(f"reading the firewall and containers requires root: {report.not_root}")
         stored = (await load_changes(self.history, self.store, [host.name], since)).get(host.name, ())
         changes = [change for change in stored if change.part != DROPPED]
         gaps += [change.text for change in stored if change.part == DROPPED]

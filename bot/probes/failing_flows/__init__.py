@@ -46,8 +46,11 @@ LONG_WAIT_SECONDS = 30
 MAX_FLOWS = 20
 MAX_WINDOW_BYTES = 1_048_576
 """A larger window that is full is a sign of a queue on the path, not of a small buffer."""
-MIN_WINDOWS_PER_RTT, MAX_WINDOWS_PER_RTT = {"own": 0.6, "peer": 0.2, "buffer": 0.2}, 3
-"""Windows that a limited transfer moves per round trip. For a sender, the kernel has already named the limit."""
+
+# Windows that a limited transfer moves per round trip. For a sender, the kernel has already named the limit.
+MIN_WINDOWS_PER_RTT = {"own": 0.6, "peer": 0.2, "buffer": 0.2}
+MAX_WINDOWS_PER_RTT = 3
+
 SAMPLE_COUNT = 3
 _NO_REPLY = {"ignored": "inbound", "unanswered": "forwarded"}
 _WORKING_LINE = re.compile(r"uses ([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})")

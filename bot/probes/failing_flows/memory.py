@@ -23,11 +23,17 @@ RETENTION_SECONDS = 7 * DAY
 OUTAGE_RETENTION_SECONDS = 30 * MINUTE
 """A client may retry less often than it is watched, so one look without an attempt does not end an outage."""
 SHORT_PERIOD = 2 * MINUTE
-MIN_FAILURES, SECONDS_PER_FAILURE = 3, 30
-"""It takes three more failures than usual to look again, or fewer if they came this close together."""
+
+# It takes three more failures than usual to look again, or fewer if they came this close together.
+MIN_FAILURES = 3
+SECONDS_PER_FAILURE = 30
+
 BASELINE_FACTOR = 1.5
-FAST_DECAY, SLOW_DECAY = 0.7, 0.98
-"""The usual rate follows a lower one within a few visits, and slowly sinks anyway, so that a miss is not final."""
+
+# The usual rate follows a lower one within a few visits, and slowly sinks anyway, so that a miss is not final.
+FAST_DECAY = 0.7
+SLOW_DECAY = 0.98
+
 MIN_LOCAL_ATTEMPTS = 6
 """A proxy passes health checks on to a local backend while that restarts."""
 MIN_ARRIVALS = 10

@@ -13,8 +13,11 @@ from bot.probes.failing_flows.rows import NamespaceRows, ObservedPackets
 from bot.probes.keepalived import KeepalivedFacts
 
 MIN_SCANNED_PORTS = 5
-MIN_ATTEMPTS, MIN_UNCERTAIN_ATTEMPTS = 2, 3
-"""Attempts in two seconds that are an outage. It takes more from strangers, and at a container that may be starting."""
+
+# Attempts in two seconds that are an outage. It takes more from strangers, and at a container that may be starting.
+MIN_ATTEMPTS = 2
+MIN_UNCERTAIN_ATTEMPTS = 3
+
 MIN_SHARE = 0.75
 """Scanners spread over many ports, so strangers are clients only if one port gets this share of their attempts."""
 MONITORS = frozenset({"prometheus", "vmagent", "blackbox_export"})

@@ -114,7 +114,8 @@ def _parse_timestamp(fields: dict[str, str | None], now: float, offset: float) -
         zone = timezone(timedelta(seconds=offset))
         local_now = datetime.fromtimestamp(now, UTC).astimezone(zone)
         hour, minute, second = map(int, str(fields["clock"]).split(":"))
-        day, month = int(str(fields["day"])), _MONTHS.index(str(fields["month"])) + 1
+        day = int(str(fields["day"]))
+        month = _MONTHS.index(str(fields["month"])) + 1
         year = fields.get("year")
         at = datetime(int(year) if year else local_now.year, month, day, hour, minute, second, tzinfo=zone)
         if not year and at - local_now > timedelta(days=1):

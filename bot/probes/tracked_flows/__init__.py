@@ -76,9 +76,12 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> TrackedFlow
     if unexpected := next((line for line in lines if not line.startswith(prefixes) and line not in _MARKERS), None):
         raise ParseError(f"expected a flow or a rule, got {unexpected[:60]!r}")
     rulesets = {}
-    for version, prefix in _RULE_PREFIXES.items() if "rules cut" not in lines else ():
-        rules = dict.fromkeys(line.removeprefix(prefix)[:_MAX_RULE_LENGTH] for line in lines if line.startswith(prefix))
-        rulesets[version] = Ruleset.of(list(rules)[:MAX_RULES])
+    if "rules cut" not in lines:
+        for version, prefix in _RULE_PREFIXES.items():
+            rules = dict.fromkeys(
+                line.removeprefix(prefix)[:_MAX_RULE_LENGTH] for line in lines if line.startswith(prefix)
+            )
+            rulesets[version] = Ruleset.of(list(rules)[:MAX_RULES])
     flows = [line for line in lines if line.startswith("flow ")][:MAX_GROUPS]
     groups = [_build_flows(line, rulesets, complete="all rules" in lines) for line in flows]
     if "cut" in lines and not any(group.stale for group in groups):

@@ -92,7 +92,9 @@ def _combine(drafts: Sequence[InventoryDraft], directory: Path) -> InventoryDraf
             group.members = {**members, **group.members}
             merged.groups[name] = group
         if draft.expect:
-            merged.expect, merged.expect_at, merged.locate_expect = draft.expect, draft.expect_at, draft.locate_expect
+            merged.expect = draft.expect
+            merged.expect_at = draft.expect_at
+            merged.locate_expect = draft.locate_expect
         for scope, expected in draft.scoped_expect.items():
             merged.scoped_expect[scope] = {**merged.scoped_expect.get(scope, {}), **expected}
         merged.problems += draft.problems

@@ -19,10 +19,11 @@ def read_groups(tree: AnsibleTree, groups: Mapping[str, Any], file: str, on_skip
             _read_group(tree, name, body, file, on_skip)
     meta = groups.get(META)
     hostvars = meta.get("hostvars") if isinstance(meta, dict) else None
-    for name, raw_vars in hostvars.items() if isinstance(hostvars, dict) else ():
-        location = get_location(name, file)
-        check_size(location, len(tree.hosts))
-        tree.host(str(name), location).update(_locate_variables(raw_vars, file, location))
+    if isinstance(hostvars, dict):
+        for name, raw_vars in hostvars.items():
+            location = get_location(name, file)
+            check_size(location, len(tree.hosts))
+            tree.host(str(name), location).update(_locate_variables(raw_vars, file, location))
 
 
 def _read_group(tree: AnsibleTree, name: str, body: Any, file: str, on_skip: OnSkip) -> None:

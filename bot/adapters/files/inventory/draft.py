@@ -242,10 +242,11 @@ def build_inventory(draft: InventoryDraft, config_dir: Path | None = None) -> In
         for name in names:
             member_of[name].append(group)
     _note_unused_labels(draft, values)
-    for name in draft.hosts if draft.scoped_expect else ():
-        if override := _collect_expected(draft, name, values[name].get("labels", {}), member_of[name]):
-            values[name]["expect"] = {key: raw.value for key, raw in override.items()}
-            values[name]["expect_at"] = {key: str(raw.location) for key, raw in override.items()}
+    if draft.scoped_expect:
+        for name in draft.hosts:
+            if override := _collect_expected(draft, name, values[name].get("labels", {}), member_of[name]):
+                values[name]["expect"] = {key: raw.value for key, raw in override.items()}
+                values[name]["expect_at"] = {key: str(raw.location) for key, raw in override.items()}
     hosts = {name: Host(name=name, groups=tuple(member_of[name]), **values[name]) for name in draft.hosts}
     inventory = Inventory(
         hosts=hosts,

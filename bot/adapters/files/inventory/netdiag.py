@@ -41,7 +41,8 @@ def read(document: Document, directory: Path) -> InventoryDraft:
         _read_label(draft, document, label)
     if clusters.SECTION in top:
         clusters.read_clusters(draft, document, top[clusters.SECTION])
-    draft.expect, draft.expect_at = _get_mapping(draft, document, ("expect",)), document.locate(("expect",))
+    draft.expect = _get_mapping(draft, document, ("expect",))
+    draft.expect_at = document.locate(("expect",))
     draft.locate_expect = lambda at: document.locate(("expect", *at))
     return draft
 
@@ -71,16 +72,19 @@ def _read_group(
     members = {name: locations[index] for index, name in enumerate(names)}
     draft.groups[group] = GroupDraft(document.locate(path), members)
     for name in names:
-        for key, raw in settings.items() if name in host_settings else ():
-            before = shared[name].get(key)
-            conflict = before is not None and before.inherited_from.startswith("group ") and before.value != raw.value
-            if conflict and key not in host_settings[name] and key != "labels":
-                assert before is not None
-                draft.add_problem(
-                    raw.location, f'{key} of host "{name}" differs in {before.inherited_from}; set it on the host'
+        if name in host_settings:
+            for key, raw in settings.items():
+                before = shared[name].get(key)
+                conflict = (
+                    before is not None and before.inherited_from.startswith("group ") and before.value != raw.value
                 )
-            labels = _merge_labels(before, raw) if key == "labels" else {}
-            shared[name].update({key: raw, **labels})
+                if conflict and key not in host_settings[name] and key != "labels":
+                    assert before is not None
+                    draft.add_problem(
+                        raw.location, f'{key} of host "{name}" differs in {before.inherited_from}; set it on the host'
+                    )
+                labels = _merge_labels(before, raw) if key == "labels" else {}
+                shared[name].update({key: raw, **labels})
 
 
 def _read_label(draft: InventoryDraft, document: Document, label: str) -> None:

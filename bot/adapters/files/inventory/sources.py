@@ -96,7 +96,10 @@ def _walk(directory: Path, ignored: Sequence[str]) -> list[Path]:
         if _IGNORED.match(name) or _CONFIG_FILES.fullmatch(name) or any(pattern in name for pattern in ignored):
             continue
         path = directory / name
-        found += _walk(path, ignored) if path.is_dir() else [path] if path.is_file() else []
+        if path.is_dir():
+            found += _walk(path, ignored)
+        elif path.is_file():
+            found.append(path)
         if len(found) > MAX_FILES:
             raise ConfigError(
                 f"{directory}: more than {MAX_FILES} files; point to the inventory's own directory or file"

@@ -49,9 +49,12 @@ class FileSweepConfig(ConfigFile[SweepConfig]):
     def _open(self) -> tuple[Hashable, Callable[[], SweepConfig]]:
         try:
             policy = self._policy()
-            people, policy_version = (policy.people.keys() if policy.version != NO_FILE else None), policy.version
+            people = policy.people.keys() if policy.version != NO_FILE else None
+            policy_version = policy.version
         except ConfigError:
-            people, policy_version = None, ""  # sweeps work without a policy, and approvals report its error
+            # sweeps work without a policy, and approvals report its error
+            people = None
+            policy_version = ""
         file, content, version = self._read_file()
         references = SweepReferences(self._inventory, self._playbooks, people)
         return (version, policy_version), lambda: self._parse(strict_yaml.load(content, str(file)), version, references)

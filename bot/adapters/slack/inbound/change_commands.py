@@ -35,8 +35,11 @@ from bot.engine.ports.operations import Operations
 from bot.engine.ports.store import StorePort, StoreUnavailable
 
 log = structlog.get_logger()
-MAX_SEARCHED, MAX_RECENT = 5_000, 500
-"""How many of the newest changes `audit` searches, and how many `rollback` and `approve` search."""
+
+# How many of the newest changes `audit` searches, and how many `rollback` and `approve` search.
+MAX_SEARCHED = 5_000
+MAX_RECENT = 500
+
 MAX_LINES = 10
 MAX_OFFERS = 3
 

@@ -102,7 +102,8 @@ class ChangeRequestCommands:
         try:
             targets = await self.operations.list_targets(command.target, "".join(command.playbooks))
         except NetdiagError as error:
-            targets, notice = (), str(error)
+            targets = ()
+            notice = str(error)
         origin = RunFormOrigin(requester.channel, requester.thread)
         view = form.build_change_request_form(self.catalog, origin, command, targets, notice)
         await self._update(job.body, view)  # Slack rejects this if the user has changed the form since

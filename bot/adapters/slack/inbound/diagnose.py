@@ -57,8 +57,11 @@ OVERDUE_SECONDS = 10.0
 """Seconds after which the progress message says what the run is waiting for."""
 PATH_EDIT_INTERVAL = 1.0
 """Seconds between edits during a path trace, which is short and has only a few updates."""
-MAX_WATCHES, MAX_WATCHES_PER_USER = 8, 2
-"""Watches that may run at the same time."""
+
+# Watches that may run at the same time.
+MAX_WATCHES = 8
+MAX_WATCHES_PER_USER = 2
+
 RunOutcome = Report | PodsReport | CountsReport | PathReport | Exception
 
 
@@ -281,7 +284,8 @@ class DiagnosisCommands:
                     notify = outcome.seconds > LONG_RUN_SECONDS
                     await self._post_answer(origin, posted, counts_message(outcome), run_id, notify=notify)
                 case PodsReport():
-                    message, thread_content = pods_table.pods_message(outcome), pods_table.build_pods_thread(outcome)
+                    message = pods_table.pods_message(outcome)
+                    thread_content = pods_table.build_pods_thread(outcome)
                     result_post = await self._post_answer(
                         origin, posted, message, run_id, notify=outcome.seconds > LONG_RUN_SECONDS
                     )

@@ -74,7 +74,8 @@ class _Lane:
 
     def refill(self, now: float) -> float:
         gained = max(now - self.refilled_at, 0) * self.limit.rate
-        self.tokens, self.refilled_at = min(self.limit.burst, self.tokens + gained), max(now, self.refilled_at)
+        self.tokens = min(self.limit.burst, self.tokens + gained)
+        self.refilled_at = max(now, self.refilled_at)
         return self.tokens
 
 

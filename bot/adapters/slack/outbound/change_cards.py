@@ -282,12 +282,13 @@ class ChangeCards:
 
     async def _post_output(self, record: ChangeRecord) -> None:
         """Post a script's output in the thread of its card. A later step of one approval has no card of its own."""
-        for change in filter(None, (record.change.id, record.change.follows)) if record.output else ():
-            if (card := await CardReceipt.read(self.store, change)) and card.ts:
-                key = f"output:{record.change.id}"
-                message = build_output_message(record)
-                await self._posts.put(card.channel, key, message, thread=card.thread or card.ts)
-                return
+        if record.output:
+            for change in filter(None, (record.change.id, record.change.follows)):
+                if (card := await CardReceipt.read(self.store, change)) and card.ts:
+                    key = f"output:{record.change.id}"
+                    message = build_output_message(record)
+                    await self._posts.put(card.channel, key, message, thread=card.thread or card.ts)
+                    return
 
     async def _notify_others(self, record: ChangeRecord, receipt: CardReceipt, card_context: CardContext) -> None:
         await self._post_final_state(record, receipt, card_context)
@@ -343,17 +344,18 @@ class ChangeCards:
                 await self._posts.put(thread.channel, name, message, thread=thread.ts, broadcast=broadcast)
             await self.store.put_if_absent(value_kinds.SLACK_NOTE, key, {})
         earlier = (f"{ChangeState.UNKNOWN}:{Effect.NOT_CHECKED}", f"{ChangeState.DONE}:{record.effect}")
-        for posted in {key, *(f"{record.change.id}:{state}" for state in earlier)} if record.intent_at else ():
-            for number, name in enumerate(_note_keys(posted)):
-                if posted == key and number < len(announcements):
-                    recipients = announcements[number][1]
-                else:
-                    recipients = ()
-                lines = text.reply_lines() if posted == key else ()
-                if not await self._posts.edit_if_posted(
-                    name, final_state_message(record, "", text.head, text.next_step, recipients, lines)
-                ):
-                    break
+        if record.intent_at:
+            for posted in {key, *(f"{record.change.id}:{state}" for state in earlier)}:
+                for number, name in enumerate(_note_keys(posted)):
+                    if posted == key and number < len(announcements):
+                        recipients = announcements[number][1]
+                    else:
+                        recipients = ()
+                    lines = text.reply_lines() if posted == key else ()
+                    if not await self._posts.edit_if_posted(
+                        name, final_state_message(record, "", text.head, text.next_step, recipients, lines)
+                    ):
+                        break
 
     async def _list_announcements(
         self, record: ChangeRecord, receipt: CardReceipt, wording: Wording
@@ -363,11 +365,12 @@ class ChangeCards:
         recipients = list_recipients(record, wording, self._user_key(run_thread))
         announcements = [(RunThread(receipt.channel, receipt.thread or receipt.ts), recipients)]
         announcements = announcements if recipients or record.state is ChangeState.UNKNOWN else []
-        for run in record.later_runs if NotificationAudience.REQUESTER in wording.notifies else ():
-            thread = await RunThread.read(self.store, run)
-            key = self._user_key(thread)
-            if thread and key and not any(key in mentioned for _, mentioned in announcements):
-                announcements.append((thread, (key,)))
+        if NotificationAudience.REQUESTER in wording.notifies:
+            for run in record.later_runs:
+                thread = await RunThread.read(self.store, run)
+                key = self._user_key(thread)
+                if thread and key and not any(key in mentioned for _, mentioned in announcements):
+                    announcements.append((thread, (key,)))
         return announcements
 
     def _user_key(self, thread: RunThread | None) -> str:

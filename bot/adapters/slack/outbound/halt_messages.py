@@ -112,7 +112,8 @@ class HaltMessages:
         ended = await read_cleared_switch(self.store)
         if ended is not None and ended.why != notified.why:
             ended = None  # the halt came from a file
-        for channel in (command_channel,) if command_channel else notified.channels:
+        recipients = (command_channel,) if command_channel else notified.channels
+        for channel in recipients:
             if not command_channel:
                 await self._put(channel, f"{notified.key}:{channel}", halt.ended_halt_message(ended, notified.why))
             await self._put(channel, f"{notified.key}:{channel}:over", halt.resumed_message(ended, notified.ready))

@@ -27,7 +27,8 @@ class StoreOutage:
 
     def record(self, error: StoreUnavailable) -> None:
         if str(error) != self._last_error or monotonic() - self._logged_at > LOG_INTERVAL_SECONDS:
-            self._last_error, self._logged_at = str(error), monotonic()
+            self._last_error = str(error)
+            self._logged_at = monotonic()
             log.warning("slack.store.down", loop=self.loop, why=self._last_error)
 
 

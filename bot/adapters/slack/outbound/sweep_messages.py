@@ -40,11 +40,12 @@ from bot.engine.ports.store import StorePort, StoreUnavailable
 
 log = structlog.get_logger()
 CALL_FAILURES = (*CALL_ERRORS, StoreUnavailable)
-START_TIMEOUT_SECONDS, TIMEOUT_SECONDS = 20.0, 180.0
-"""Seconds that a sweep or alert waits for Slack to accept its first message, and its later ones.
 
-Hosts are checked even if Slack is down. Anything not posted in time is posted later, without duplicates.
-"""
+# Seconds that a sweep or alert waits for Slack to accept its first message, and its later ones. Hosts are checked even
+# if Slack is down. Anything not posted in time is posted later, without duplicates.
+START_TIMEOUT_SECONDS = 20.0
+TIMEOUT_SECONDS = 180.0
+
 T = TypeVar("T")
 
 

@@ -30,8 +30,11 @@ OPTIONAL_DENY_FLAGS: Mapping[str, str] = {
 }
 """Flags that users.info returns only where they apply. Slack documents that a missing flag means no."""
 NOT_LOOKED_UP = "the channel could not be looked up"
-SHARED, INCOMPLETE = "shared", "incomplete_answer"
-"""netdiag's own error codes: the channel is shared with another organisation; Slack's answer lacks a field."""
+
+# netdiag's own error codes: the channel is shared with another organisation; Slack's answer lacks a field.
+SHARED = "shared"
+INCOMPLETE = "incomplete_answer"
+
 SLACKBOT = "USLACKBOT"
 """Slack's own bot, for which `is_bot` is false."""
 
@@ -51,7 +54,8 @@ def find_user_problem(user: Mapping[str, Any], team: str, user_id: str, organiza
         return problem
     reasons = [reason for name, reason in REQUIRED_DENY_FLAGS.items() if user[name]]
     reasons += [reason for name, reason in OPTIONAL_DENY_FLAGS.items() if user.get(name, False) is not False]
-    reasons += ["is a bot"] * (user_id == SLACKBOT)
+    if user_id == SLACKBOT:
+        reasons.append("is a bot")
     return reasons[0] if reasons else ""
 
 

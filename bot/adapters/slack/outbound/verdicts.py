@@ -40,10 +40,16 @@ PERMANENT_ERRORS = frozenset(
 """Error codes after which an edit is never retried, because Slack will never accept it."""
 MAX_OPEN = 100
 """Maximum number of messages that are compared with later diagnoses. Older ones follow only their own changes."""
-RETIRE_AFTER, RETIRE_INTERVAL = timedelta(days=1), timedelta(minutes=10)
-"""The age at which an unconfirmed message stops claiming an impact, and how often that is checked."""
-FAULTS_INTERVAL, HOSTS_PER_SECOND = 10.0, 20
-"""Seconds between polls of the fault history. The interval grows with the number of hosts."""
+
+# The age at which an unconfirmed message stops claiming an impact, and how often that is checked.
+RETIRE_AFTER = timedelta(days=1)
+RETIRE_INTERVAL = timedelta(minutes=10)
+
+
+# Seconds between polls of the fault history. The interval grows with the number of hosts.
+FAULTS_INTERVAL = 10.0
+HOSTS_PER_SECOND = 20
+
 LOCK_KEY = "verdicts"
 FindApprovers = Callable[[ChangeRecord], Awaitable[PendingApprovers]]
 

@@ -157,12 +157,13 @@ def _find_playbooks(sentence: Sentence) -> list[str]:
         return []
     found: list[str] = []
     for token in sentence.tokens:
-        for word in token.keywords if not token.negated else ():
-            # "traffic is slow" describes a symptom, and does not ask for the playbook `traffic`.
-            if word in vocabulary.TOPICS:
-                found += vocabulary.TOPICS[word]
-            elif "-" in word or not sentence.has(vocabulary.SYMPTOM):
-                found.append(word)
+        if not token.negated:
+            for word in token.keywords:
+                # "traffic is slow" describes a symptom, and does not ask for the playbook `traffic`.
+                if word in vocabulary.TOPICS:
+                    found += vocabulary.TOPICS[word]
+                elif "-" in word or not sentence.has(vocabulary.SYMPTOM):
+                    found.append(word)
     return list(dict.fromkeys(filter(None, map(sentence.names.find_playbook, found))))
 
 

@@ -83,7 +83,8 @@ def _approver_line(record: ChangeRecord, context: CardContext) -> Iterator[Eleme
     if record.approval_reason and not record.votes:
         yield text_run(f", because {record.approval_reason}", max_length=TEXT_LIMIT)
     yield from (text_run(" · expires "), clock_time(record.change.expires, context.now))
-    yield from (text_run(f" · {'rollback ' * bool(record.change.reverts)}requested by "), *mention_requester(record))
+    yield text_run(" · rollback requested by " if record.change.reverts else " · requested by ")
+    yield from mention_requester(record)
     if context.claimed_by:
         yield from (text_run(" · "), actor_mention(context.claimed_by), text_run(" is on it"))
 

@@ -217,7 +217,8 @@ class PhaseText:
 
     @property
     def next_step(self) -> str:
-        return f"{self.wording.next} {'Diagnose it again.' * self.wording.offers_rerun}".strip()
+        rerun_hint = "Diagnose it again." if self.wording.offers_rerun else ""
+        return f"{self.wording.next} {rerun_hint}".strip()
 
     def lines(self) -> Iterator[Element]:
         if self.wording.measured and self.values["unnamed_result"]:

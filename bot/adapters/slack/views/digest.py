@@ -57,8 +57,12 @@ from bot.core.trends.finding_kinds import CHANGED
 
 SILENCE_ACTION = "silence.open"
 """Action id of the button that opens the silence form. Its value is the digest's key."""
-MAX_ITEMS, MAX_OPEN, MAX_UNKNOWN = 10, 6, 5
-"""Maximum number of entries per section of the message. The file has all of them."""
+
+# Maximum number of entries per section of the message. The file has all of them.
+MAX_ITEMS = 10
+MAX_OPEN = 6
+MAX_UNKNOWN = 5
+
 _AGED = frozenset({UpdateKind.REMIND, UpdateKind.WORSE, UpdateKind.SETTLED, UpdateKind.FLAPPING, UpdateKind.BETTER})
 _UPDATE_LABELS = {
     UpdateKind.NEW: "New",

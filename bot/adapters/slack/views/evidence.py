@@ -47,8 +47,11 @@ from bot.core.report.watch import list_sightings
 from bot.core.text import format_count, format_first_names, sanitize_text
 from bot.core.timestamps import format_timestamp
 
-CHECK_PATH, CHECK_PATH_IN_MODAL, FULL_REPORT = "path.check", "run.path", "run.file"
-"""Action ids: *Check the path* in a message and in the modal (value: FROM TO), and *Full report*."""
+# Action ids: *Check the path* in a message and in the modal (value: FROM TO), and *Full report*.
+CHECK_PATH = "path.check"
+CHECK_PATH_IN_MODAL = "run.path"
+FULL_REPORT = "run.file"
+
 EVIDENCE_LINES = 20
 EVIDENCE_WIDTH = 300
 MAX_FINDINGS = 10

@@ -25,8 +25,10 @@ from bot.core.change.wording import label_steps
 from bot.core.text import format_count
 from bot.core.timestamps import parse_timestamp
 
-RESUME, CANCEL_CHANGE = "halt.resume", "halt.cancel"
-"""Action ids. The value of RESUME is `HaltStatus.approved_digest` once the user has seen what would run."""
+# Action ids. The value of RESUME is `HaltStatus.approved_digest` once the user has seen what would run.
+RESUME = "halt.resume"
+CANCEL_CHANGE = "halt.cancel"
+
 MAX_LISTED = 8
 
 

@@ -104,7 +104,7 @@ def _waiting_blocks(
     if halted and for_reader:
         waits = "on hold"
     else:
-        waits = f"need{'s' * (len(for_reader) <= 1)} your approval"
+        waits = "need your approval" if len(for_reader) > 1 else "needs your approval"
     yield header_block(f"{count} {waits}")
     for record in for_reader[:MAX_FIXES]:
         yield rich_text_block(_fix_line(record, {}))

@@ -163,7 +163,8 @@ def find_next_step(cause: VerdictCause, since: EventsSinceDiagnosis) -> NextStep
         elsewhere = next((fix.card for fix in cause.fixes if fix.card), "")
         where = "some of them in another thread." if elsewhere else "(see thread)."
         brief = f"{count} fixes need approval."
-        return NextStep(f"{count} fixes ", f"need approval{',' * bool(elsewhere)} {where}", brief, card=elsewhere)
+        separator = ", " if elsewhere else " "
+        return NextStep(f"{count} fixes ", f"need approval{separator}{where}", brief, card=elsewhere)
     if active:
         step = min(active, key=lambda progress: _MOST_URGENT.index(progress.stage))
         undo = since.records.get(step.record.reverted_by or "")

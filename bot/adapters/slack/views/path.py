@@ -36,8 +36,10 @@ from bot.core.path.timing import list_phases
 from bot.core.report.report import ManualStep, Proposal
 from bot.core.text import format_count, sanitize_text
 
-TRY_AGAIN, CAPTURE = "path.again", "path.capture"
-"""Action ids of the buttons below the answer. Their value is FROM TO, as for the command `path`."""
+# Action ids of the buttons below the answer. Their value is FROM TO, as for the command `path`.
+TRY_AGAIN = "path.again"
+CAPTURE = "path.capture"
+
 MAX_HOPS = 12
 MAX_NOTIFICATION_LENGTH = 100
 _SEVERITY = {PathStatus.BROKEN: "Critical. ", PathStatus.SLOW: "Warning. "}

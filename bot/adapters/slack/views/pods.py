@@ -121,7 +121,8 @@ def _healthy_text(report: PodsReport) -> str:
 
 
 def _problem_line(host: HostPods, row: PodsRow, named: bool = False, more: str = "") -> Element:
-    label = text_run(f"{f'{host.host} ' * named}{problem_symbol(row)} {row.label}: ", bold=True, max_length=300)
+    prefix = f"{host.host} " if named else ""
+    label = text_run(f"{prefix}{problem_symbol(row)} {row.label}: ", bold=True, max_length=300)
     return text_line(label, text_run(f"{'; '.join(problem.say for problem in row.hurts)}{more}"))
 
 

@@ -173,10 +173,13 @@ def _run_outcome(run: SweepRun) -> str:
     if run.digest is None:
         return f"{run.phase}{': ' + sanitize_text(run.why, 60) if run.why else ''}"
     updates = sum(item.news not in ENDED_OR_BETTER for item in run.digest.items)
-    details = [format_count(updates, "update")] * (updates > 0) + [f"{len(run.digest.open)} open"] * bool(
-        run.digest.open
-    )
+    details = []
+    if updates > 0:
+        details.append(format_count(updates, "update"))
+    if run.digest.open:
+        details.append(f"{len(run.digest.open)} open")
     unknown = len({host for unknown in run.digest.blind if unknown.whole for host in unknown.hosts})
-    details += [f"{format_count(unknown, 'host')} unknown"] * (unknown > 0)
+    if unknown > 0:
+        details.append(f"{format_count(unknown, 'host')} unknown")
     unposted_note = " (not posted yet)" if run.phase is RunPhase.EVALUATED else ""
     return (", ".join(details) or "nothing to report") + unposted_note

@@ -5,8 +5,9 @@ from typing import Any
 
 from bot.adapters.slack.views.blocks import Block, Element, plain_text
 
-OPTIONS_MAX, OPTION_VALUE_MAX = 100, 150
-"""Slack's limits: options in a menu, and characters of a value. Longer names can only be typed as a command."""
+# Slack's limits: options in a menu, and characters of a value. Longer names can only be typed as a command.
+OPTIONS_MAX = 100
+OPTION_VALUE_MAX = 150
 
 
 def build_input(block: str, label: str, element: Element, **flags: bool) -> Block:
