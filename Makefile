@@ -26,6 +26,7 @@ lint:  ## check style, types, import layers, shell scripts and the manual's link
 	.venv/bin/ruff format --check .
 	.venv/bin/mypy
 	.venv/bin/lint-imports --no-logo
+	.venv/bin/python -m tests.vocabulary
 	find . -name '.?*' -prune -o -name '*.sh' -exec shellcheck .ci/setup {} +
 	$(BUILD_SITE)
 

@@ -1,0 +1,103 @@
+"""Rejects identifiers that use a word which docs/contributing/vocabulary.md replaces. `make lint` runs it."""
+
+import ast
+import re
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+ROOT = Path(__file__).parents[1]
+PACKAGES = ("bot", "netdiag_demo", "benchmarks", "tests")
+OLD_CODE = ("bot/compat/", "tests/compat/programs/", "bot/adapters/store/migrations/")
+
+REPLACEMENTS = {
+    "annals": "fault_history",
+    "bench": "context",
+    "blind": "unreadable",
+    "deed": "action",
+    "desk": "operations",
+    "fire": "sweep_run",
+    "ground": "conditions",
+    "herald": "notifier",
+    "journal": "store",
+    "look": "visit, poll or check",
+    "remedy": "advice or change_service",
+    "said": "message or output",
+    "scene": "context",
+    "sighted": "readable",
+    "spot": "namespace_ref",
+    "standing": "account",
+    "tell": "notify or on_progress",
+    "told": "notified",
+    "wish": "change_request",
+}
+STANDARD_PHRASES = re.compile(r"looks?_(up|like)|fire_time")
+"""`get_next_fire_time` is APScheduler's name."""
+SYSTEMD_JOURNAL = ("bot/probes/", "netdiag_demo/", "tests/probes/", "tests/machines/", "tests/safety/")
+"""In these directories, the journal is systemd's."""
+
+RELEASED = {
+    "bot/adapters/slack/views/alert.py": {"told_by"},
+    "bot/adapters/slack/views/answers.py": {"said"},
+    "bot/app/doctor_finding.py": {"remedy"},
+    "bot/core/alert/group.py": {"looks"},
+    "bot/core/change/change.py": {"told"},
+    "bot/core/faults/fault.py": {"told"},
+    "bot/core/hosts/host.py": {"remedy"},
+    "bot/core/report/pods.py": {"looks"},
+    "bot/core/report/verdict.py": {"remedy", "said"},
+    "bot/core/sweep/digest.py": {"told", "blind", "sighted"},
+    "bot/core/sweep/run.py": {"told"},
+    "bot/core/trends/retention.py": {"fires"},
+    "bot/engine/diagnosis/check_access.py": {"root_remedy"},
+    "bot/engine/ports/operations.py": {"tell"},
+    "bot/engine/sweep/sweeper.py": {"tell"},
+    "tests/fakes/sweeping.py": {"tell"},
+}
+"""Keys of stored data or JSON, and a keyword that netdiag passes to a program's own `SweepRunner`. Never add to it."""
+
+
+def list_definitions(source: str) -> Iterator[tuple[int, str]]:
+    for node in ast.walk(ast.parse(source)):
+        match node:
+            case (
+                ast.FunctionDef(name=name)
+                | ast.AsyncFunctionDef(name=name)
+                | ast.ClassDef(name=name)
+                | ast.arg(arg=name)
+                | ast.Name(id=name, ctx=ast.Store())
+                | ast.Attribute(attr=name, ctx=ast.Store())
+            ):
+                yield node.lineno, name
+
+
+def split_words(name: str) -> set[str]:
+    """The words of an identifier in lowercase, each also without a plural ending."""
+    snake_case = re.sub(r"(?<=[a-z])(?=[A-Z])", "_", name).lower()
+    words = STANDARD_PHRASES.sub("", snake_case).split("_")
+    return {word.removesuffix(ending) for word in words for ending in ("", "s", "es")}
+
+
+def list_problems(path: str, source: str) -> Iterator[str]:
+    for line, name in [(1, Path(path).stem), *list_definitions(source)]:
+        if name in RELEASED.get(path, ()):
+            continue
+        for word in split_words(name) & REPLACEMENTS.keys():
+            if word != "journal" or not path.startswith(SYSTEMD_JOURNAL):
+                yield f'{path}:{line}: {name}: use {REPLACEMENTS[word]} instead of "{word}"'
+
+
+def main() -> int:
+    problems: list[str] = []
+    for package in PACKAGES:
+        for file in sorted((ROOT / package).rglob("*.py")):
+            path = file.relative_to(ROOT).as_posix()
+            if not path.startswith(OLD_CODE):
+                problems += list_problems(path, file.read_text("utf-8"))
+    for problem in problems:
+        print(problem)
+    return 1 if problems else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
