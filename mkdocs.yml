@@ -96,7 +96,7 @@ nav:
   - Contribute:
       - contribute.md
       - contributing/development.md
-      - Vocabulary: contributing/vocabulary.md
+      - contributing/vocabulary.md
       - contributing/extending.md
       - contributing/path.md
       - contributing/lab.md

@@ -33,7 +33,7 @@ REPLACEMENTS = {
 }
 STANDARD_PHRASES = re.compile(r"looks?_(up|like)|fire_time")
 """`get_next_fire_time` is APScheduler's name."""
-SYSTEMD_JOURNAL = ("bot/probes/", "netdiag_demo/", "tests/probes/", "tests/machines/", "tests/safety/")
+SYSTEMD_DIRECTORIES = ("bot/probes/", "netdiag_demo/", "tests/probes/", "tests/machines/", "tests/safety/")
 """In these directories, the journal is systemd's."""
 
 RELEASED = {
@@ -83,7 +83,7 @@ def list_problems(path: str, source: str) -> Iterator[str]:
         if name in RELEASED.get(path, ()):
             continue
         for word in split_words(name) & REPLACEMENTS.keys():
-            if word != "journal" or not path.startswith(SYSTEMD_JOURNAL):
+            if word != "journal" or not path.startswith(SYSTEMD_DIRECTORIES):
                 yield f'{path}:{line}: {name}: use {REPLACEMENTS[word]} instead of "{word}"'
 
 

@@ -31,7 +31,7 @@ class Alerts:
     left: int = 10
     claimed: set[str] = field(default_factory=set)
 
-    async def fire(self, name: str) -> MessageLocation:
+    async def send_alert(self, name: str) -> MessageLocation:
         receipt = await self.bot.front.notifier.post_message(
             "C0NETOPS", f"alert:{name}", f"▲ 1 alert firing: {name}", [f"firing: {name}"]
         )
@@ -66,7 +66,7 @@ def read_channel_message(bot: Bot, text: str) -> str:
 
 async def test_critical_impact_gets_its_own_message_that_is_kept_up_to_date(bot: Bot) -> None:
     alerts = Alerts(bot)
-    receipt = await alerts.fire("Errors")
+    receipt = await alerts.send_alert("Errors")
     await bot.operations.propose("carol", "r9", id="c0alert00", fingerprint="accept-queue-overflow")
     for _ in range(2):
         await alerts.diagnose(receipt, "r9", make_faulty_host())
@@ -87,20 +87,20 @@ async def test_critical_impact_gets_its_own_message_that_is_kept_up_to_date(bot:
     await bot.front._cards.verdicts.compare(make_report(make_faulty_host(), run="r8"), PostedMessage("C0NETOPS", "9.9"))
     assert alerts.notifications[1].startswith(HARMED), "a sweep found that it is still so"
     await alerts.resolve("Errors")
-    await alerts.fire("Errors")
+    await alerts.send_alert("Errors")
     assert alerts.notifications == ["▲ 1 alert firing: Errors", f"{HARMED} {phrases.FIX_AWAITS_APPROVAL}."]
 
     well = host(healthy=("accept-queue-overflow",))
     await alerts.diagnose(receipt, "r10", well)
     assert alerts.notifications[1].startswith("node-3: nginx accepts every connection again.")
-    await alerts.diagnose(await alerts.fire("Again"), "r11", make_faulty_host())
+    await alerts.diagnose(await alerts.send_alert("Again"), "r11", make_faulty_host())
     assert alerts.notifications[3].startswith(HARMED), "it came back, which is news"
 
 
 async def test_alert_storm_posts_one_message_per_impact(bot: Bot) -> None:
     alerts = Alerts(bot)
     for number in range(6):
-        receipt = await alerts.fire(f"Errors{number}")
+        receipt = await alerts.send_alert(f"Errors{number}")
         name = f"node-{number % 4}"
         if number < 4:  # after that, the same host again: its fix waits already
             made = build_change(id=f"c-{name}", host=name, fingerprint="accept-queue-overflow")
@@ -123,19 +123,19 @@ async def test_alert_storm_posts_one_message_per_impact(bot: Bot) -> None:
     )
 
     other = make_finding("syn-flood", fingerprint="syn", harm="shop refuses every client")
-    receipt = await alerts.fire("Refused")
+    receipt = await alerts.send_alert("Refused")
     await alerts.diagnose(receipt, "r20", host("node-0", Status.CRITICAL, findings=(other,)))
     assert alerts.notifications[-1].startswith("node-0: shop refuses every client.")
 
 
 async def test_diagnosis_stays_in_the_alert_if_rate_limited_or_already_posted(bot: Bot) -> None:
     alerts = Alerts(bot, left=0)
-    receipt = await alerts.fire("Errors")
+    receipt = await alerts.send_alert("Errors")
     await alerts.diagnose(receipt, "r9", make_faulty_host())
     alerts.left = 10
     await alerts.diagnose(receipt, "r9", make_faulty_host())
     assert [text.startswith(HARMED) for text in alerts.notifications] == [True]
-    await alerts.diagnose(await alerts.fire("Later"), "r10", make_faulty_host())
+    await alerts.diagnose(await alerts.send_alert("Later"), "r10", make_faulty_host())
     assert alerts.notifications[1:] == ["▲ 1 alert firing: Later", f"{HARMED} {phrases.FIX_MANUALLY}."], (
         "nobody had heard it"
     )
@@ -143,7 +143,7 @@ async def test_diagnosis_stays_in_the_alert_if_rate_limited_or_already_posted(bo
     bot.operations.hosts = (make_faulty_host("node-1"),)
     await bot.slack.command("alice", "#netops", "/netdiag node-1")
     await bot.card("c10aaaa")
-    await alerts.diagnose(await alerts.fire("Asked"), "r11", make_faulty_host("node-1"))
+    await alerts.diagnose(await alerts.send_alert("Asked"), "r11", make_faulty_host("node-1"))
     assert [text.partition(":")[0] for text in alerts.notifications[3:]] == ["node-1", "node-1"]
 
 
@@ -152,7 +152,7 @@ async def test_impact_is_posted_while_its_alert_is_held_by_the_rate_limit(bot: B
     await alerts.diagnose(MessageLocation("C0NETOPS", ""), "r8", host("node-1"))
     await alerts.diagnose(MessageLocation("C0NETOPS", ""), "r9", make_faulty_host())
     assert [text.startswith(HARMED) for text in alerts.notifications] == [True]
-    await alerts.diagnose(await alerts.fire("Errors"), "r9", make_faulty_host())
+    await alerts.diagnose(await alerts.send_alert("Errors"), "r9", make_faulty_host())
     assert len(alerts.notifications) == 2
     assert "node-3: See the diagnosis" in read_channel_message(bot, "▲ 1 alert firing: Errors")
 
@@ -183,7 +183,7 @@ async def test_impact_is_posted_once_despite_a_crash_after_any_write(bot: Bot) -
         writes += 1
         impact = f"{'shop' * writes} is slow"  # another one each time: the same would join the message before
         seen = host(status=Status.CRITICAL, findings=(make_finding(harm=impact),))
-        receipt = await alerts.fire("Errors")
+        receipt = await alerts.send_alert("Errors")
         store = CrashingStore(bot.store, writes)
         bot.front.notifier = SlackSweepMessages(api, store, ChangeCards(api, store, bot.clock))
         try:

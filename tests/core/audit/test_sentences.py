@@ -27,7 +27,7 @@ NAMES = collect_names(
 NAMES = replace(NAMES, findings={"queue-full": "Queue is full"})
 SHOP = "'raise the queue limit of shop' on node-3"
 
-TOLD = {
+SENTENCE_CASES = {
     f"netdiag proposed {SHOP}, requested by alice (change c1)": ("ChangeProposed", ALICE, "c1", {"change": BODY}),
     f"{SHOP} is next (already approved) (change c1)": ("ChangeProposed", ALICE, "c1", {"covered": "next"}),
     f"netdiag started a rollback with {SHOP}: step 2 of 2 was not done (change c1)": (
@@ -70,9 +70,9 @@ TOLD = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize("sentence", TOLD)
+@pytest.mark.parametrize("sentence", SENTENCE_CASES)
 def test_entry_is_described_in_one_sentence(sentence: str) -> None:
-    kind, actor, change, data = TOLD[sentence]
+    kind, actor, change, data = SENTENCE_CASES[sentence]
     output = format_sentence(AuditEvent(kind, actor, "2030-05-13T09:00:00Z", change, data), NAMES, format_actor)
     assert output == sentence
 
