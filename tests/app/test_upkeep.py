@@ -25,7 +25,7 @@ class FakeFrontEnd:
     def __init__(self) -> None:
         self.trouble = ""
         self.sent = list[tuple[str, str]]()
-        self.notifier = SimpleNamespace(silent=SimpleNamespace(look=self.poll))
+        self.notifier = SimpleNamespace(unwritable=SimpleNamespace(check=self.poll))
 
     async def poll(self, _channel: str) -> tuple[str, str]:
         return "", ""

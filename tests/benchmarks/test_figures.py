@@ -69,7 +69,7 @@ def test_unknown_benchmark_is_rejected_with_a_suggestion(capsys: pytest.CaptureF
 
 def test_skipped_benchmark_is_listed_and_the_others_run(fake_benchmarks, capsys, tmp_path: Path) -> None:
     assert entry.main(["--quick", "--json", str(tmp_path / "out.json")]) == 0
-    stdout = capsys.readouterr().feed_stdout
+    stdout = capsys.readouterr().out
     assert "Skipped: needs root" in stdout
     assert "9.5 (9.0-9.9)" in stdout
     document = json.loads((tmp_path / "out.json").read_text())
@@ -84,7 +84,7 @@ def test_failing_benchmark_does_not_stop_the_others(fake_benchmarks, capsys) -> 
 
     fake_benchmarks["broken"] = SimpleNamespace(TITLE="broken", missing=lambda: None, measure=broken)
     assert entry.main(["broken", "fine"]) == 1
-    stdout = capsys.readouterr().feed_stdout
+    stdout = capsys.readouterr().out
     assert "Failed: RuntimeError: sshd did not start" in stdout
     assert "9.5 (9.0-9.9)" in stdout
 

@@ -148,9 +148,9 @@ async def test_bot_records_its_shutdown_unless_a_successor_has_started(tmp_path:
     for successor in ("", "bot-2"):
         app: Any = SimpleNamespace(
             settings=settings,
-            remedy=SimpleNamespace(owner="bot-1"),
+            change_service=SimpleNamespace(owner="bot-1"),
             clock=clock,
-            journal=store,
+            store=store,
             files=SimpleNamespace(sources=()),
         )
         async with asyncio.timeout(60), asyncio.TaskGroup() as tasks:

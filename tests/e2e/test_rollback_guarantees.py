@@ -44,9 +44,9 @@ async def test_change_of_a_killed_bot_is_settled_from_the_host_and_not_resent(
         "NETDIAG_INVENTORY": str(deployment.settings.inventory),
     }
     code = (
-        "import asyncio, sys; from bot.app import opened; from bot.settings import load\n"
+        "import asyncio, sys; from bot.app import open_app; from bot.settings import load_settings\n"
         "async def main():\n"
-        "    async with opened(load()) as app: await app.remedy.drive_one(sys.argv[1])\n"
+        "    async with open_app(load_settings()) as app: await app.change_service.apply_one(sys.argv[1])\n"
         "asyncio.run(main())"
     )
     ours = await _list_logins(deployment)

@@ -59,7 +59,7 @@ async def test_sweep_delay_is_capped_at_half_of_the_time(
     assert await waits(2)
 
 
-@pytest.mark.parametrize("limit", ["MOST", "LONGEST"])
+@pytest.mark.parametrize("limit", ["MAX_BACKGROUND_WAIT_SECONDS", "MAX_PRIORITY_SECONDS"])
 async def test_sweep_proceeds_after_the_priority_time_limit(monkeypatch: pytest.MonkeyPatch, limit: str) -> None:
     monkeypatch.setattr(priority, "MAX_BACKGROUND_WAIT_SECONDS", 60)
     monkeypatch.setattr(priority, limit, 0)

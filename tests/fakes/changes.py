@@ -331,7 +331,7 @@ class CrashingPort:
         return call
 
 
-READ_ONLY_CALLS = {"get", "list", "recall", "recent", "halted", "standing"}
+READ_ONLY_CALLS = {"get", "list", "get_value", "list_recent_values", "read_halt_reason", "get_account"}
 """Calls that leave everything as it was: to die before one of them is no different from dying before the next."""
 
 

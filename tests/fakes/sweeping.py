@@ -104,7 +104,20 @@ class CrashingStore:
     """A history or journal whose process dies at the `at`th writing call, before or after the write."""
 
     WRITES = frozenset(
-        {"claim", "note", "beat", "judged", "move", "pause", "put_faults", "tell", "untell", "replace", "append"}
+        {
+            "claim",
+            "record_skipped_runs",
+            "heartbeat",
+            "save_evaluation",
+            "update_run",
+            "pause",
+            "put_faults",
+            "mark_notified",
+            "unmark_notified",
+            "post_digest",
+            "put_value",
+            "append",
+        }
     )
 
     def __init__(self, real: Any, count: list[int], at: int, *, after: bool) -> None:

@@ -136,7 +136,9 @@ def replace_source(value: Any, old: Expression, source: str) -> Any:
     if isinstance(value, Mapping):
         return {key: replace_source(item, old, source) for key, item in value.items()}
     parts = [
-        name for name in ("lets", "where", "when", "rungs", "offers", "then", "expression") if hasattr(value, name)
+        name
+        for name in ("lets", "where", "when", "severity_rules", "offers", "then", "expression")
+        if hasattr(value, name)
     ]
     changed = {name: replace_source(getattr(value, name), old, source) for name in parts}
     return replace(value, **changed) if changed else value

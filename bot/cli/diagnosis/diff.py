@@ -11,7 +11,7 @@ from bot.core.timestamps import format_utc
 from bot.core.trends.config_changes import ConfigDiff
 
 
-@cli.command(rich_help_panel="Look")
+@cli.command(rich_help_panel="Diagnosis")
 def diff(
     host: Annotated[str, typer.Argument(metavar="HOST", help="One host.")],
     since: Annotated[str, typer.Option(metavar="TIME", help='2h, 15:44 or "2030-05-13 15:44" (UTC).')] = "7d",

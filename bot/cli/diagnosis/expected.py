@@ -22,7 +22,7 @@ from bot.core.people import format_actor
 from bot.core.timestamps import format_utc
 
 expected = typer.Typer(no_args_is_help=True, help="Accept specific findings permanently.")
-cli.add_typer(expected, name="expected", rich_help_panel="Look")
+cli.add_typer(expected, name="expected", rich_help_panel="Diagnosis")
 
 
 @expected.command()

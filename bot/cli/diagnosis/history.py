@@ -49,7 +49,7 @@ MAX_ROWS = 40
 """Measures shown per host. `--measure` and `--format json` give the others."""
 
 
-@cli.command(rich_help_panel="Look")
+@cli.command(rich_help_panel="Diagnosis")
 def history(
     target: TargetArgument,
     measure: Annotated[str, typer.Option(metavar="GLOB", help="Show only matching measures, such as 'tcp-*'.")] = "*",

@@ -23,12 +23,12 @@ from bot.core.hosts.selector import select_hosts
 from bot.core.text import sanitize_text
 
 inventory = typer.Typer(no_args_is_help=True, help="Show the settings of hosts, and check access to them.")
-cli.add_typer(inventory, name="inventory", rich_help_panel="Look")
+cli.add_typer(inventory, name="inventory", rich_help_panel="Diagnosis")
 
 EXIT_UNREACHABLE = 3
 
 
-@cli.command("hosts", rich_help_panel="Look")
+@cli.command("hosts", rich_help_panel="Diagnosis")
 @inventory.command("list", hidden=True)
 def list_hosts(
     target: OptionalTargetArgument = "all", output: FormatOption = Format.TEXT, inventory_dir: InventoryOption = None

@@ -26,7 +26,7 @@ MAX_ROWS = 60
 """Rows in the table. `--format json` gives all of them."""
 
 
-@cli.command(rich_help_panel="Look")
+@cli.command(rich_help_panel="Diagnosis")
 def learn(
     target: OptionalTargetArgument = ALL_HOSTS,
     output: FormatOption = Format.TEXT,

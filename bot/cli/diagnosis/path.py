@@ -47,7 +47,7 @@ HOP_STYLES = {HopState.OK: "green", HopState.BAD: "bold red"}
 UNKNOWN = "bold magenta"
 
 
-@cli.command(rich_help_panel="Look")
+@cli.command(rich_help_panel="Diagnosis")
 def path(
     begin: Annotated[str, typer.Argument(metavar="FROM", help="A host, or a pod or container on it: node-3/shop.")],
     end: Annotated[str, typer.Argument(metavar="TO[:PORT]", help="A host, address, name, or http(s):// URL.")],

@@ -28,7 +28,7 @@ from bot.core.report.verdict import build_verdict
 from bot.core.text import format_count, sanitize_text
 
 playbooks = typer.Typer(no_args_is_help=True, help="List, lint and test playbooks (see netdiag manual playbooks).")
-cli.add_typer(playbooks, name="playbooks", rich_help_panel="Look")
+cli.add_typer(playbooks, name="playbooks", rich_help_panel="Diagnosis")
 
 EXIT_FAILED = 1
 EXIT_USAGE = 2

@@ -34,7 +34,7 @@ from bot.core.report.request import RunRequest
 from bot.core.text import sanitize_text
 
 
-@cli.command(rich_help_panel="Look")
+@cli.command(rich_help_panel="Diagnosis")
 def pods(
     target: TargetArgument,
     window: WindowOption = None,

@@ -15,7 +15,7 @@ from bot.core.visit.recording import Recording, dump_recording, redact_recording
 EXIT_UNREACHABLE = 3
 
 
-@cli.command(rich_help_panel="Look")
+@cli.command(rich_help_panel="Diagnosis")
 def record(
     host: Annotated[str, typer.Argument(metavar="HOST", help="One host from the inventory.")],
     playbooks: Annotated[

@@ -26,8 +26,8 @@ if TYPE_CHECKING:
     from bot.core.report.report import Report
 
 
-@cli.command("diagnose", rich_help_panel="Look")
-@cli.command(rich_help_panel="Look", hidden=True)
+@cli.command("diagnose", rich_help_panel="Diagnosis")
+@cli.command(rich_help_panel="Diagnosis", hidden=True)
 def run(
     target: TargetArgument,
     playbooks: Annotated[

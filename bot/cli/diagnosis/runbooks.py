@@ -26,7 +26,7 @@ EXIT_UNUSABLE = 3
 STYLES = {"ok": "green", "warning": "yellow", "critical": "red"}
 
 
-@cli.command(rich_help_panel="Look")
+@cli.command(rich_help_panel="Diagnosis")
 def runbooks(
     host: Annotated[str, typer.Argument(metavar="HOST", help="One host.", autocompletion=complete_host)],
     output: FormatOption = Format.TEXT,

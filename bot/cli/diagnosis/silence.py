@@ -22,7 +22,7 @@ from bot.core.people import format_actor
 from bot.core.timestamps import format_timestamp, format_utc
 
 silence = typer.Typer(no_args_is_help=True, help="Temporarily suppress notifications about findings.")
-cli.add_typer(silence, name="silence", rich_help_panel="Look")
+cli.add_typer(silence, name="silence", rich_help_panel="Diagnosis")
 
 
 @silence.command()

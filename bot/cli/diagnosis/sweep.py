@@ -51,7 +51,7 @@ if TYPE_CHECKING:
 NEEDS_NAME = "missing sweep name: `netdiag sweep` lists them"
 
 
-@cli.command(rich_help_panel="Look")
+@cli.command(rich_help_panel="Diagnosis")
 def sweep(
     name: Annotated[str | None, typer.Argument(metavar="NAME", help="Name of a sweep in sweeps.yaml.")] = None,
     once: Annotated[bool, typer.Option("--once", help="Run the sweep once and print its digest.")] = False,

@@ -25,7 +25,7 @@ from bot.core.report.request import RunRequest
 
 EXIT_UNKNOWN = 3
 _table_command = partial(
-    cli.command, rich_help_panel="Look", epilog="Exit status: 0 success, 3 incomplete data, 2 a usage error."
+    cli.command, rich_help_panel="Diagnosis", epilog="Exit status: 0 success, 3 incomplete data, 2 a usage error."
 )
 
 

@@ -45,7 +45,7 @@ class TimelineFormat(StrEnum):
     JSON = "json"
 
 
-@cli.command(rich_help_panel="Look")
+@cli.command(rich_help_panel="Diagnosis")
 def timeline(
     target: TargetArgument,
     since: Annotated[str, typer.Option(metavar="TIME", help='2h, 15:44 or "2030-05-13 15:44" (UTC).')] = "12h",

@@ -173,12 +173,12 @@ async def test_alerts_get_403_with_advice_if_token_or_routes_are_not_configured(
 async def test_store_outage_returns_503_with_retry_after(serve: Serve) -> None:
     async with serve() as served:
         store = served.intake.inbox._store
-        whole = store._checkpoints.catch_up
-        store._checkpoints.catch_up = lambda: "disk full"
+        whole = store._checkpoints.flush
+        store._checkpoints.flush = lambda: "disk full"
         status, text, headers = await served.call("POST", "/alerts", data=ALERTS.encode(), headers=JSON)
         assert (status, headers["Retry-After"]) == (503, "30")
         assert "disk full" in text
-        store._checkpoints.catch_up = whole
+        store._checkpoints.flush = whole
         assert (await served.post(ALERTS.encode()))[0] == 200
         assert served.intake.inbox.queued_count == 1
 

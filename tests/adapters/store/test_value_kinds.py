@@ -10,8 +10,8 @@ from bot.engine.ports import value_kinds
 from bot.engine.ports.value_kinds import EXPIRING_KINDS, PERMANENT_KINDS
 
 ROOT = Path(bot.__file__).parent
-KEEPERS = ("journal", "_journal", "store")
-CALLS = ("amend", "recall", "remember", "replace")
+KEEPERS = ("store", "_store")
+CALLS = ("update_values", "get_value", "put_if_absent", "put_value")
 CALL = re.compile(rf"\b({'|'.join(KEEPERS)})\s*\.\s*({'|'.join(CALLS)})\s*\(")
 """Most files have none, and parsing all of them takes seconds."""
 
@@ -29,7 +29,9 @@ def kinds() -> dict[str, str]:
             if keeper in KEEPERS and node.args:
                 module = ".".join(("bot", *file.relative_to(ROOT).with_suffix("").parts))
                 given = node.args[0]
-                if node.func.attr == "amend":  # its places; those that are no constants are in another call, too
+                if (
+                    node.func.attr == "update_values"
+                ):  # its places; those that are no constants are in another call, too
                     places = given.elts if isinstance(given, ast.List) else []
                     kinds = [ast.Starred(item) for item in places if isinstance(item, ast.Name) and item.id.isupper()]
                 else:

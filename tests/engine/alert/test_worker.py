@@ -385,7 +385,7 @@ CALLS = (
     make_delivery(make_alert(instance="node-3")),
     make_delivery(make_alert("resolved", instance="node-3"), make_alert(instance="node-4")),
 )
-READ_AND_UNSTORED = ("after diagnose", "before replace", "before change")
+READ_AND_UNSTORED = ("after diagnose", "before put_value", "before update_index")
 
 
 async def test_crash_at_any_call_loses_and_duplicates_nothing() -> None:
@@ -438,7 +438,7 @@ class FixableHost:
     host: Patient
 
     def bot(self, **ports: Any) -> AlertWorker:
-        store = ports.pop("journal", self.world.store)
+        store = ports.pop("store", self.world.store)
         change_service = self.host.bot(store=store, clock=self.world.clock)
         eyes: Any = self.fleet.observer
         operations = OperationsService(

@@ -32,7 +32,7 @@ class Unreachable:
         self.contacted.append(host.name)
         return CONNECTION_FAILURE
 
-    observe = visit = glance = run
+    observe = visit = quick_visit = run
 
 
 def make_bot() -> ChangeService:

@@ -186,7 +186,7 @@ async def test_a_gate_that_hides_the_checks_proves_only_that_nothing_started(
     monkeypatch: pytest.MonkeyPatch, gated: bool, ledger: str, after: Any, settled: bool
 ) -> None:
     bot = make_bot()
-    bot.host, bot.shell.run = lambda name: SimpleNamespace(name=name, gated=gated), AsyncMock()
+    bot.host, bot.shell.run = lambda name: SimpleNamespace(name=name, uses_gate=gated), AsyncMock()
     monkeypatch.setattr(reconcile, "format_change_request", lambda *_: "request")
     monkeypatch.setattr(reconcile, "interpret_output", lambda *_: responses.InquiryResponse(ledger, False, (), after))
     assert isinstance(await reconcile.query_outcome(bot, build_change()), ChangeOutcome) == settled

@@ -49,7 +49,7 @@ def test_a_namespace_is_found_by_an_unambiguous_name(typed: str, found: str) -> 
 def test_a_request_matches_an_offer_for_its_target_whatever_the_value(
     monkeypatch: pytest.MonkeyPatch, asked: dict[str, Any], same: bool
 ) -> None:
-    action: Any = SimpleNamespace(guide=SimpleNamespace(sets=frozenset({"value"})))
+    action: Any = SimpleNamespace(guide=SimpleNamespace(value_params=frozenset({"value"})))
     offer = Offer(action="set", params={"key": "a", "value": 1})
     monkeypatch.setattr(request, "_complete_parameters", lambda _action, params, _seen: params)
     assert request._is_same_change(action, offer, Offer(action="set", params=asked), None) == same

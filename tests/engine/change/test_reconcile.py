@@ -273,7 +273,7 @@ async def test_change_runs_at_most_once_and_settles_after_a_crash_at_any_point(t
     ends = await crash_at_every_call(tmp_path, 1, follows=True)
     assert {state for *_, state in ends} == {ChangeState.DONE, ChangeState.REVERTED, ChangeState.FAILED}
     places = {where: at for at, where, _ in ends}
-    assert {"before transact", "before run", "before look"} <= {*places}
+    assert {"before transact", "before run", "before visit"} <= {*places}
     # until somebody looks whether it helped, a change that needs another one is no different
-    rest = await crash_at_every_call(tmp_path, places["before look"], follows=False)
-    assert (rest[0][1], {state for *_, state in rest}) == ("before look", {ChangeState.DONE})
+    rest = await crash_at_every_call(tmp_path, places["before visit"], follows=False)
+    assert (rest[0][1], {state for *_, state in rest}) == ("before visit", {ChangeState.DONE})

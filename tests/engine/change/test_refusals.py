@@ -61,7 +61,7 @@ def test_a_refusal_mentions_missing_root(monkeypatch: pytest.MonkeyPatch, root: 
 )
 async def test_the_gate_must_allow_every_step(monkeypatch: pytest.MonkeyPatch, second: Any, refused: bool) -> None:
     bot = make_bot()
-    host = SimpleNamespace(name="node-3", gated=True)
+    host = SimpleNamespace(name="node-3", uses_gate=True)
     bot.shell.run = AsyncMock(side_effect=[OUTPUT, second])
     monkeypatch.setattr(preflight, "format_change_request", lambda *_: "request")
     assert bool(await preflight.find_gate_refusal(bot, host, build_change(later=(IRREVERSIBLE,)))) == refused

@@ -103,7 +103,7 @@ async def test_rollback_to_a_state_that_the_action_forbids_is_refused(world: Cha
         return Refused("old is never set") if undone.precondition[0].expect == "old" else None
 
     actions: dict[str, Any] = dict(world.actions)
-    actions["value.set"] = replace(actions["value.set"], judge_undo=evaluate)
+    actions["value.set"] = replace(actions["value.set"], evaluate_undo=evaluate)
     bot = world.bot(actions=actions)
     first = await world.propose_and_approve(bot)
     await bot.apply_one(first)

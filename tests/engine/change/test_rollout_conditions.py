@@ -133,7 +133,7 @@ def test_a_change_covers_at_most_20_hosts() -> None:
 async def test_a_covered_change_inherits_the_quorum_and_valid_votes(people: int, fault: str, state: str) -> None:
     bot = make_bot()
     first = seed(bot, people=people, **FIXED)
-    bot.directory.faults[f"slack:{BOB}"] = fault
+    bot.directory.ineligible[f"slack:{BOB}"] = fault
     bot.clock.tick(100)
     assert await start_covered_change(bot, first, OTHERS[0]) == ""
     made = bot.store.records[OTHERS[0].id]

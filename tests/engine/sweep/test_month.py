@@ -150,7 +150,7 @@ def script_faults(script: Script) -> set[str]:
         add(host, "overflow", at(21, 2), 6)
     for host in kept:
         add(host, "overflow", at(21, 2), 30)
-    script.stored_silences = (*hushed, *kept)  # type: ignore[attr-defined]
+    script.hushed = (*hushed, *kept)  # type: ignore[attr-defined]
     add(DB[0], "udp", at(3, 21.6), 10)  # a warning in the quiet hours of the channel
     add(DB[1], "stuck", at(3, 22.6), 10)  # a critical fault in the same hours
     add(DB[2], "udp", at(4, 0.6), 2)  # opens and ends within quiet hours
@@ -252,7 +252,7 @@ async def process_due_runs(month: Month, sweep: Sweep, marks: dict[str, datetime
 
 
 async def silence(month: Month, operations: SilenceService) -> None:
-    for host in month.script.stored_silences:  # type: ignore[attr-defined]
+    for host in month.script.hushed:  # type: ignore[attr-defined]
         made = await operations.add(
             SilenceRequest(host, "accept-queue-*", 12 * 3_600, "a load test"), make_slack_account(ALICE)
         )

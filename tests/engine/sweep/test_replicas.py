@@ -137,7 +137,7 @@ async def test_updates_are_posted_once_if_both_replicas_stall_while_posting() ->
     while True:
         other = 1
         while True:
-            gates = [PausePoint(one, "judged"), PausePoint(other, "judged")]
+            gates = [PausePoint(one, "save_evaluation"), PausePoint(other, "save_evaluation")]
             check(await run_two_sweeps(stores, f"C{one}-{other}", gates), (one, other))
             if gates[1].calls < other:
                 break

@@ -225,7 +225,9 @@ async def test_crash_at_any_write_loses_and_duplicates_no_update(after: bool, qu
     assert at > 6, "there is something to die at"
 
 
-@pytest.mark.parametrize(("part", "call"), [("herald", "tell"), ("history", "norms"), ("history", "judged")])
+@pytest.mark.parametrize(
+    ("part", "call"), [("notifier", "post_digest"), ("history", "baselines"), ("history", "save_evaluation")]
+)
 async def test_diagnosis_is_not_blocked_by_a_slow_sweep(
     fleet: FakeFleet, part: str, call: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
