@@ -229,4 +229,4 @@ def choose_values(seed: str) -> Mapping[str, Any]:
     """Three different values and a duration, always the same for a seed."""
     rng = random.Random(seed)
     old, new, manual = rng.sample(VALUES, 3)
-    return {"old": old, "new": new, "manual": manual, "lasts": rng.choice((SHORT, LONG, LONG))}
+    return {"old": old, "new": new, "by_hand": manual, "lasts": rng.choice((SHORT, LONG, LONG))}

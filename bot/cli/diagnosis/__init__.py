@@ -1,1 +1,1 @@
-"""Read-only commands. `netdiag --help` lists them under "Look"."""
+"""Read-only commands. `netdiag --help` lists them under "Diagnosis"."""
