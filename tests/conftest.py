@@ -78,9 +78,10 @@ IO_BOUND_TESTS = (
 )  # fmt: skip
 """Tests that mostly wait: for whole kernels, and for other hosts or a limit of time."""
 SLOWEST_FILES = (
-    "incident_ipvs", "month", "lifecycle", "text_stays_text", "field", "incident_vrrp", "incident_starved",
-    "promises_of_undoing", "incident_memory", "visit", "fleet", "promises", "host_program", "openssh", "flows",
-    "terminal", "incident_accept", "kernel", "demo", "story", "year", "history", "url_credentials", "name_collisions",
+    "incident_ipvs", "month", "lifecycle", "untrusted_text", "common_faults", "incident_vrrp", "incident_starved",
+    "rollback_guarantees", "incident_memory", "visit", "fleet", "visit_guarantees", "host_program", "openssh",
+    "flows", "terminal", "incident_accept", "kernel", "demo", "story", "year", "history", "url_credentials",
+    "name_collisions",
 )  # fmt: skip
 """Files that take longest, in this order. They begin first: one that begins late is alone at the end."""
 CLONE_NEWNET = 0x40000000

@@ -84,7 +84,7 @@ async def test_notices_keep_updating_if_their_card_is_rendered_during_a_poll(tea
     notices = Interrupted(api=None, store=store, clock=team.clock, service=None)
     await notices(await store.get(fix.change.id))
     for _ in range(3):
-        await notices.visit()
+        await notices.poll_once()
     assert polls == [fix.change.id] * 2
 
 

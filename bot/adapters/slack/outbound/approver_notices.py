@@ -124,14 +124,14 @@ class ApproverNotices:
         self._open |= set(map(str, cursor.get("open", ())))
         await poll(
             "notices",
-            self.visit,
+            self.poll_once,
             lambda: POLL_INTERVAL if self._open else None,
             error_event="slack.notices.failed",
             wake=self.wake,
             defer=MAX_PRIORITY_SECONDS,
         )
 
-    async def visit(self) -> None:
+    async def poll_once(self) -> None:
         self._redrawn.clear()
         finished = set()
         if self._open:
