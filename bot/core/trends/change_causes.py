@@ -57,6 +57,15 @@ def removes_silent_address(change: ConfigChange, failure: Finding) -> bool:
     return is_removal and change.key.partition("/")[0] == silent
 
 
+def find_disabled_link(change: ConfigChange, others: Sequence[ConfigChange]) -> str:
+    """The interface that went down and took this route or IPv6 address with it; "" if none did."""
+    device = re.search(r"\bdev (\S+)", change.before or "")
+    if device is None or change.after is not None or not (change.kind == "route" or change.part == "ipv6 address"):
+        return ""
+    states = [one.after for one in others if one.kind == "link" and one.key == f"{device[1]} state"]
+    return device[1] if states[-1:] == ["down"] else ""
+
+
 def removes_unannounced_route(change: ConfigChange, failure: Finding) -> bool:
     """Whether a change on any hop removed the static route to a target that no routing daemon supplies."""
     if "daemon" not in failure.scope or change.kind != "route" or change.after is not None or is_learned(change):

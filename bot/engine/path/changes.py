@@ -12,6 +12,7 @@ from bot.core.timestamps import format_utc
 from bot.core.trends.change_causes import (
     exceeds_path_mtu,
     explains,
+    find_disabled_link,
     find_removed_snat,
     is_learned,
     plan_fix,
@@ -62,10 +63,13 @@ async def compare_with_history(
         return hops, _format_notes(related, now)
 
     namespace, change = found[0]
+    own = changes[namespace.host, namespace.label]
+    disabled = find_disabled_link(change, own)
     if not is_named:
-        defect = Defect(kind="change", actual=_describe(change), detail=_describe_effect(hop, failure, namespace))
+        actual = f"{disabled} is down, which removed {change.kind} {change.key}" if disabled else _describe(change)
+        defect = Defect(kind="change", actual=actual, detail=_describe_effect(hop, failure, namespace))
         hops = dismiss_symptoms(await attach_defects(inspector, hops, [(namespace, defect)], tried))
-    revert = plan_fix(change, changes[namespace.host, namespace.label]) if len(found) == 1 else None
+    revert = plan_fix(change, own) if len(found) == 1 and not disabled else None
     return _amend_cause(hops, change, revert, now), _format_notes(found if is_named else found[1:], now)
 
 

@@ -10,6 +10,7 @@ from bot.core.report.traits import Layer, PathTraits
 from bot.core.trends.change_causes import (
     exceeds_path_mtu,
     explains,
+    find_disabled_link,
     find_removed_snat,
     plan_fix,
     removes_silent_address,
@@ -71,6 +72,14 @@ def test_a_change_explains_only_its_own_failure(changed, finding, expected):
 def test_a_raised_mtu_counts_if_it_passed_that_of_the_path(before, after, expected):
     lost = failure(Layer.LINK, "large packets are dropped").model_copy(update={"evidence": {"mtu": 1400}})
     assert exceeds_path_mtu(change("link", "eth0 mtu", str(before), str(after)), lost) is expected
+
+
+def test_a_link_that_goes_down_takes_its_routes_and_ipv6_addresses():
+    down = [change("link", "eth0 state", "up", "down")]
+    assert find_disabled_link(change("ipv6 address", "fd00::2/64", "dev eth0", None), down) == "eth0"
+    assert find_disabled_link(change("ipv4 route", "default", "via 10.0.0.1 dev eth0", None), down) == "eth0"
+    assert not find_disabled_link(change("ipv6 address", "fd00::2/64", "dev eth1", None), down)
+    assert not find_disabled_link(change("ipv4 address", "10.0.0.2/24", "dev eth0", None), down)
 
 
 def test_only_the_silent_address_counts_as_removed():
