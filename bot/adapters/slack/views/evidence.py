@@ -291,13 +291,13 @@ def _unknown_rows(host: HostReport, limit: int) -> list[str]:
 
 def _passed_elements(host: HostReport, report: Report) -> Iterator[Element]:
     count = format_count(len(host.passed), "check")
-    if len(host.passed) <= MAX_NAMED_CHECKS:
-        names = host.passed
-    else:
-        names = order.playbooks_without_findings(report, host)
+    # A stored report does not say which playbooks applied, so they cannot stand in for a long list of checks.
+    names = host.passed if len(host.passed) <= MAX_NAMED_CHECKS else ()
     yield text_run(f"{count} on {host.host} passed. ", bold=True)
     if names:
         yield text_run(f"They include: {format_first_names([sanitize_text(name, 80) for name in names], MAX_NAMES)}.")
+    else:
+        yield text_run("The full report lists them.")
     if skipped := order.list_inapplicable(host):
         yield text_run(f" Not applicable to this host: {format_count(len(skipped), 'check')}.")
     yield from (text_run(f" {sentence[:1].upper()}{sentence[1:]}.") for sentence in order.describe_overrides(report))
