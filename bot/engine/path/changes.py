@@ -69,15 +69,15 @@ async def compare_with_history(
     if not causes:
         return hops, _format_notes(related, now)
 
-    namespace, change = found[0]
-    own = changes[namespace.host, namespace.label]
-    disabled = find_disabled_link(change, own)
-    if not is_named:
+    namespace, change = causes[0]
+    local_changes = changes[namespace.host, namespace.label]
+    disabled = find_disabled_link(change, local_changes)
+    if not is_specific:
         actual = f"{disabled} is down, which removed {change.kind} {change.key}" if disabled else _describe(change)
         defect = Defect(kind="change", actual=actual, detail=_describe_effect(hop, failure, namespace))
-        hops = dismiss_symptoms(await attach_defects(inspector, hops, [(namespace, defect)], tried))
-    revert = plan_fix(change, own) if len(found) == 1 and not disabled else None
-    return _amend_cause(hops, change, revert, now), _format_notes(found if is_named else found[1:], now)
+        hops = dismiss_symptoms(await attach_defects(inspector, hops, [(namespace, defect)], attempts))
+    revert = plan_fix(change, local_changes) if len(causes) == 1 and not disabled else None
+    return _amend_cause(hops, change, revert, now), _format_notes(causes if is_specific else causes[1:], now)
 
 
 async def _read_changes(inspector: HopInspector, recent: RecentChanges, hops: Sequence[InspectedHop]) -> _Changes:
