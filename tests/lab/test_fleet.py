@@ -552,7 +552,8 @@ async def main():
         await fleet.thaw("node-1")
         await asyncio.sleep(0.5)
         queue = await fleet.exec_in_container("node-3", "nginx", ["ss", "-Hltn"])
-        print(json.dumps({"weak": fleet.limitations, "stood": frozen[0] == frozen[2], "went": frozen[2] != await ticked(),
+        print(json.dumps({"weak": fleet.limitations, "stood": frozen[0] == frozen[2],
+                          "went": frozen[2] != await ticked(),
                           "queue": queue.stdout.split()[:3]}))
 asyncio.run(main())
 """
