@@ -6,7 +6,8 @@ export PATH LC_ALL
 unset ENV BASH_ENV CDPATH GREP_OPTIONS POSIXLY_CORRECT IFS SIZES ACTIVITY sized
 exec 3>&1 </dev/null 2>/dev/null
 eval "$sent_lib"
-# Replaces timeout(1) if it is missing or is busybox's, which keeps the pipes open for another second.
+# Replaces any timeout(1) but GNU's: busybox's keeps the pipes open for another second, and that of uutils does not
+# reliably kill the process group.
 run_with_watchdog() { # seconds, script
   own=; ! command -v setsid >/dev/null || own=setsid
   $own sh -c "$2" 3>&- & child=$!
@@ -19,31 +20,6 @@ run_with_watchdog() { # seconds, script
   wait "$child"; ended=$?
   { kill -TERM "$watchdog"; [ -z "$own" ] || kill -KILL "-$child"; } 2>/dev/null
   return "$ended"
-}
-run_with_timeout() { # seconds, script
-  timeout -s KILL "$1" sh -c "$2" & child=$!
-  wait "$child"
-  # The timeout of uutils exits with 124 after KILL, and leaves the rest of its process group running.
-  [ $? != 124 ] || kill -KILL "-$child"
-}
-timeout_looks_like_gnu() { # guesses from the files, which saves starting timeout(1) to ask it
-  # Only dash and bash are known to take their tools from PATH. The shell of busybox prefers its own.
-  [ /proc/self/exe -ef /bin/dash ] || [ /proc/self/exe -ef /bin/bash ] || return
-  IFS=:; set -- $PATH; unset IFS
-  for at in "$@"; do [ ! -x "$at/timeout" ] || break; done
-  at=$at/timeout
-  [ -f "$at" ] && [ -x "$at" ] && [ ! -L "$at" ] || return
-  # Multi-call binaries such as busybox are one file with many names.
-  for dir in "$@"; do
-    for name in busybox toybox coreutils cat sh; do [ ! "$at" -ef "$dir/$name" ] || return; done
-    [ ! /proc/self/exe -ef "$dir/busybox" ] || return
-  done
-}
-detect_timeout() { # sets $timeout_command if timeout(1) supports --kill-after
-  timeout_command= guessed=
-  # The timeout of uutils 0.0.30 never sends KILL to a process group, and waits for the command instead.
-  case $(timeout --version) in "timeout 0."*) return ;; esac
-  case $(timeout --help) in *--kill-after*) timeout_command='timeout -k 1' ;; esac
 }
 # Runs all samples in one shell. Sets $completed to what it reported, and $alone if some sections may still have to run.
 run_batch() { # seconds, bytes, steps
@@ -64,7 +40,7 @@ run_batch() { # seconds, bytes, steps
         unset $sent sent lib steps
         eval "$program"
         echo end >&6'
-      if [ -n "$timeout_command" ]; then run_with_timeout "$1" "$2"; else run_with_watchdog "$1" "$2"; fi
+      if [ -n "$timeout_command" ]; then timeout -s KILL "$1" sh -c "$2"; else run_with_watchdog "$1" "$2"; fi
     } | { # One more byte shows that the output was truncated. Without head, read would wait for a newline.
       head -c "$2" >&3
       line=; head -c 1 | if IFS= read -r line || [ -n "$line" ]; then echo over >&4; fi
@@ -101,7 +77,6 @@ parse_report() { # splits $report into a section's exit status, its stderr and t
 section() { # probe, sample, seconds, bytes
   case $completed in *"${nl}done $1 $2$nl"*) return ;; esac
   case $failed in *" $1 "*) return ;; esac # the probe is already unknown, and each retry could time out
-  [ -z "$guessed" ] || detect_timeout
   [ -n "$restored" ] || restore_carry
   [ -z "$spaces" ] || { find_namespaces "$self"; spaces=; }
   eval "AWK=\${sent_awk_$1-} FILES=\${files_$1-} SKIPS=\${skips_$1-} MORE=\${more_$1-} script=\$sent_ask_$1"
@@ -124,4 +99,7 @@ while read -r key value euid rest; do
 done </proc/self/status
 export VISIT="$self"
 renice -n 19 -p "$self" >&2
-if timeout_looks_like_gnu; then timeout_command='timeout -k 1' guessed=yes; else detect_timeout; fi
+case $(timeout --version) in
+  "timeout (GNU coreutils)"*) timeout_command='timeout -k 1' ;;
+  *) timeout_command= ;;
+esac

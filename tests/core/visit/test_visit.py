@@ -1,12 +1,11 @@
 """The program of a visit runs in every common shell, and a probe that fails does not affect the others."""
 
-import os
 import re
 import shutil
 import subprocess
 import tempfile
 import uuid
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
@@ -229,70 +228,25 @@ def test_visit_runs_at_nice_19(shell, monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_section_times_out_without_the_timeout_command() -> None:
     program = compose_program([probe("bad", "sleep 30 & sleep 30", timeout=1.0), OK], nonce=NONCE, window=0.2)
-    program = program.replace("timeout --help", "false").replace("if likely", "if false")
+    program = program.replace("timeout --version", "false")
     stdout = subprocess.run(["sh"], input=program.encode(), capture_output=True, timeout=25, check=True).stdout
     outcomes = parse_output(stdout, [probe("bad", "", timeout=1.0), OK], nonce=NONCE, root=True)
     assert outcomes["bad"] == Unknown("timed out after 1 s")
     assert text_of(outcomes["ok"]) == "fine\n"
 
 
-GNU, BUSYBOX = (os.path.realpath(shutil.which(name) or name) for name in ("timeout", "busybox"))
-
-
-def no_program(place: Path) -> None:
-    place.touch()
-
-
-TIMEOUTS: dict[str, tuple[dict[str, Callable[[Path], object]], bool]] = {
-    "a file of its own": ({"a/timeout": lambda place: shutil.copy(GNU, place)}, True),
-    "none": ({}, False),
-    "one that is no program": ({"a/timeout": no_program}, False),
-    "a directory": ({"a/timeout": Path.mkdir}, False),
-    "a symbolic link": ({"a/timeout": lambda place: place.symlink_to(GNU)}, False),
-    "busybox by a symbolic link": ({"a/timeout": lambda place: place.symlink_to(BUSYBOX)}, False),
-    "busybox by another name of its file": (
-        {"b/busybox": lambda place: shutil.copy(BUSYBOX, place),
-         "a/timeout": lambda place: place.hardlink_to(place.parents[1] / "b/busybox")}, False,
-    ),
-    "one file for all tools, whatever it is called": (
-        {"b/cat": lambda place: shutil.copy(BUSYBOX, place),
-         "a/timeout": lambda place: place.hardlink_to(place.parents[1] / "b/cat")}, False,
-    ),
-    "a link before a file of its own": (
-        {"a/timeout": lambda place: place.symlink_to(BUSYBOX), "b/timeout": lambda place: shutil.copy(GNU, place)},
-        False,
-    ),
-    "no program before a file of its own": (
-        {"a/timeout": no_program, "b/timeout": lambda place: shutil.copy(GNU, place)}, True
-    ),
-}  # fmt: skip
-
-
-def detect_timeout_kind(argv: Sequence[str], path: str) -> str:
-    function = RUN_VISIT[RUN_VISIT.index("timeout_looks_like_gnu() {") : RUN_VISIT.index("detect_timeout() {")]
-    program = f"PATH={path}\n{function}\nif timeout_looks_like_gnu; then echo GNU; else echo ask; fi\n"
-    done = subprocess.run(argv, input=program, capture_output=True, text=True, timeout=20, check=True)
-    return done.stdout.strip()
-
-
-@pytest.mark.parametrize(("files", "known"), TIMEOUTS.values(), ids=TIMEOUTS.keys())
-def test_gnu_timeout_is_detected_from_its_file_where_possible(shell, files, known: bool, tmp_path: Path) -> None:
-    if not all(map(os.path.isabs, (GNU, BUSYBOX))):
-        pytest.skip("needs timeout and busybox")
-    for name, make in files.items():
-        (tmp_path / name).parent.mkdir(exist_ok=True)
-        make(tmp_path / name)
-    # busybox's shell uses its built-in timeout, whatever is in PATH
-    expected = "GNU" if known and "busybox" not in shell else "ask"
-    assert detect_timeout_kind(shell, f"{tmp_path}/a:{tmp_path}/b") == expected
-
-
-@pytest.mark.parametrize("does", ["exit 0", "exit 125", "kill -9 $$"])
-def test_misdetected_timeout_command_loses_no_output(does: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    "does",
+    [
+        "exit 0",
+        "exit 125",
+        "kill -9 $$",
+        pytest.param('[ "$1" = --version ] && echo timeout 0.0.30 || { shift 3; "$@"; }', id="never kills"),
+    ],
+)
+def test_a_visit_does_not_rely_on_a_timeout_other_than_gnus(does: str, tmp_path: Path) -> None:
     (tmp_path / "timeout").write_text(f"#!/bin/sh\n{does}\n")
     (tmp_path / "timeout").chmod(0o755)
-    path = f"{tmp_path}:{os.defpath}"
-    assert detect_timeout_kind(["dash"], path) == "GNU"
     probes = [OK, probe("bad", "exit 7"), probe("slow", "sleep 30", timeout=1.0)]
     program = compose_program(probes, nonce=NONCE, window=0.2).replace("PATH=/usr/sbin:", f"PATH={tmp_path}:/usr/sbin:")
     stdout = subprocess.run(["dash"], input=program.encode(), capture_output=True, timeout=60, check=True).stdout
@@ -465,7 +419,7 @@ def test_sections_rerun_after_a_crash_are_reported_once(shell) -> None:
 
 def test_collector_variables_do_not_leak_into_sections(shell) -> None:
     names = "mark name script said status errors line n up up_frac cs rest nl told lib sent steps program cap alone "
-    names += "guessed at dir word idle sized SIZES tables sent_ask_seen"
+    names += "at dir word idle sized SIZES tables sent_ask_seen"
     seen = probe("seen", f'for v in {names}; do eval "echo $v=\\$$v"; done; echo "$#"')
     outcomes = visit(shell, seen, OK)
     assert text_of(outcomes["seen"]) == "".join(f"{name}=\n" for name in names.split()) + "0\n"
