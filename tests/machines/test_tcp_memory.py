@@ -1,6 +1,6 @@
 """A hung Redis exhausts TCP memory, with the packaged unit and the default tcp_mem.
 
-The limit applies to a whole kernel, so this runs in a guest. tests/lab/test_incident_memory.py applies the fix.
+The limit applies to a whole kernel, so this runs in a guest.
 """
 
 import shutil
@@ -14,6 +14,7 @@ from tests.machines.controller import Netdiag
 from tests.machines.guest import Guest
 from tests.machines.machine import Machine
 from tests.machines.test_backlog import SERVERS
+from tests.machines.test_leak_fixes import approve
 
 CLIENTS = r"""
 import resource, socket, sys, time
@@ -46,9 +47,7 @@ def machine(controller: Machine, release: str) -> Iterator[Machine]:
         yield guest
 
 
-def test_the_server_that_exhausts_tcp_memory_is_named_and_its_restart_is_proposed(
-    machine: Machine, netdiag: Netdiag
-) -> None:
+def test_the_server_that_exhausts_tcp_memory_is_named_and_restarted(machine: Machine, netdiag: Netdiag) -> None:
     limit = int(machine.sh("sysctl -n net.ipv4.tcp_mem").split()[2])
     command = [*machine.network.enter(), sys.executable, "-c", CLIENTS, machine.address]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as clients:
@@ -63,4 +62,8 @@ def test_the_server_that_exhausts_tcp_memory_is_named_and_its_restart_is_propose
         assert "tcp-memory-exhausted" in findings, report
         assert findings["tcp-memory-exhausted"]["evidence"]["holders"].startswith("redis-server[")
         restart = [["systemctl", "restart", "redis-server.service"]]
-        assert restart in [proposal["commands"] for proposal in report["proposals"]]
+        (fix,) = (proposal for proposal in report["proposals"] if proposal["commands"] == restart)
+        result = approve(netdiag, fix["change"])
+        assert (result["state"], result["effect"]) == ("done", "resolved"), result
+        assert int(machine.sh(USED_PAGES)) < limit / 2
+    assert machine.sh("redis-cli -p 8080 ping") == "PONG"

@@ -52,6 +52,8 @@ class ShellDialogue:
         self.hung = False
         self.uploaded = False
         """Whether the latest program needed an upload of its reusable part."""
+        self.pending_size = 0
+        """The length of the latest program until the shell starts it, and 0 from then on."""
         self.confinement: SudoRefusal | None = None
         self.next_check = 0.0
         """The time of the next call of `check`. Deadlines after it need no timer yet."""
@@ -75,6 +77,7 @@ class ShellDialogue:
 
     def feed_stdout(self, data: bytes) -> None:
         self._last_output_at = monotonic()
+        self.pending_size = 0
         if self._frame is None:
             self.has_stray_output = True
             return
@@ -137,6 +140,7 @@ class ShellDialogue:
         if rest:
             name = self._find_cached(rest) or self._upload(write, rest, nonce)
             program = program[:split_at]
+        self.pending_size = len(program)
         if self._gate:
             write(f"{nonce}\t{PROTOCOL}\t{program}\n".encode())
         else:

@@ -38,6 +38,10 @@ MAX_ABORTED_CHANNELS = 7
 _TIMER_PAUSE_SECONDS = 2.0
 """Maximum seconds from a program's start during which its connection has no timer. Short programs end sooner."""
 
+_BYTES_PER_KEEPALIVE_SECOND = 15_000
+"""Keepalives queue behind a program that is still being sent, so its size extends their interval. The connection closes
+after three intervals, which allows for 5 kB/s: about what a host without free TCP memory receives."""
+
 _SHELL_TIMEOUT = SLOW_LOGIN_SECONDS
 """Seconds until a shell has to start on an open connection. Both sshd and sudo may wait for PAM, LDAP or DNS first."""
 _CONNECT_DEADLINE = 10 * SLOW_LOGIN_SECONDS  # a last resort: each step of a login has its own timeout
@@ -244,7 +248,8 @@ class RemoteShell:
             if link.connection is not None and not link.connection.is_closed():
                 # A keepalive would wait behind an upload. The program's limit on silence detects a dead host instead.
                 link.fast_keepalive = link.lock.locked() and not dialogue.uploaded
-                link.connection.set_keepalive(KEEPALIVE if link.fast_keepalive else IDLE_KEEPALIVE)
+                interval = KEEPALIVE + dialogue.pending_size // _BYTES_PER_KEEPALIVE_SECOND
+                link.connection.set_keepalive(interval if link.fast_keepalive else IDLE_KEEPALIVE)
 
     async def _open_shell(self, link: _HostLink) -> int | HostFailure:
         """Open a shell and return the number of round trips. Nothing was sent yet, so a dead connection is replaced."""

@@ -20,21 +20,42 @@ Why some things are done as they are:
   functions leave their results in variables, in capitals, and not on a pipe.
 """
 
+from collections.abc import Collection
+from shlex import quote
+
 from bot.core.change.config_test import TEST_CONFIG, TEST_CONFIG_COMMAND, TIME_LIMIT
 from bot.core.change.pid_files import MAIN_PROCESS_COMMAND, SERVICE_FUNCTIONS
 from bot.core.change.traffic import TRAFFIC_COMMAND, WATCH_TRAFFIC
 from bot.core.runbooks.host_programs import RUN_SCRIPT, SCRIPT_COMMAND
 from bot.core.visit.scripts import read_script
 
-FUNCTIONS = read_script(
+_COMMON_FUNCTIONS = read_script(
     __name__,
     "host_functions.sh",
     MAIN_PROCESS_COMMAND=MAIN_PROCESS_COMMAND,
-    SERVICE_FUNCTIONS=SERVICE_FUNCTIONS,
     TEST_CONFIG_COMMAND=TEST_CONFIG_COMMAND,
-    TEST_CONFIG=TEST_CONFIG,
     TRAFFIC_COMMAND=TRAFFIC_COMMAND,
-    WATCH_TRAFFIC=WATCH_TRAFFIC,
 ) + read_script(__name__, "host_queue.sh")
-FUNCTIONS += TIME_LIMIT
-FUNCTIONS += read_script(__name__, "host_scripts.sh", SCRIPT_COMMAND=SCRIPT_COMMAND, RUN_SCRIPT=RUN_SCRIPT)
+_COMMON_FUNCTIONS += TIME_LIMIT
+_COMMON_FUNCTIONS += read_script(__name__, "host_scripts.sh", SCRIPT_COMMAND=SCRIPT_COMMAND)
+
+_COMMAND_SCRIPTS = (
+    ("SERVICE_FUNCTIONS", SERVICE_FUNCTIONS, {MAIN_PROCESS_COMMAND, TEST_CONFIG_COMMAND}),
+    ("TEST_CONFIG", TEST_CONFIG, {TEST_CONFIG_COMMAND}),
+    ("WATCH_TRAFFIC", WATCH_TRAFFIC, {TRAFFIC_COMMAND}),
+    ("RUN_SCRIPT", RUN_SCRIPT, {SCRIPT_COMMAND}),
+)
+"""The shell variable, its script, and the commands that need it. These scripts are most of the library's size."""
+_OMITTED = "exit 127\n"  # an empty script would report success
+
+
+def compose_functions(commands: Collection[str]) -> str:
+    """The library, with only the scripts that these commands need."""
+    assignments = (
+        f"{variable}={quote(script if needed_by.intersection(commands) else _OMITTED)}\n"
+        for variable, script, needed_by in _COMMAND_SCRIPTS
+    )
+    return "".join(assignments) + _COMMON_FUNCTIONS
+
+
+FUNCTIONS = compose_functions({command for _, _, needed_by in _COMMAND_SCRIPTS for command in needed_by})

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from bot.core.change.change import Argv, Change, CompareMode, HostCheck, Plan
-from bot.core.change.host_functions import FUNCTIONS
+from bot.core.change.host_functions import FUNCTIONS, compose_functions
 from bot.core.change.host_mains import APPLY, AUTO_ROLLBACK, CONFIRM, INQUIRE
 from bot.core.change.host_tools import ROLLBACK_TOOL
 
@@ -93,7 +93,7 @@ def compose_undo_program(change: Change, layout: HostLayout = DEFAULT_LAYOUT) ->
     """The file `undo` in the ledger: the automatic revert, and the manual revert (`sh undo now`)."""
     parts = (
         _define_settings(change, "none", layout),
-        FUNCTIONS,
+        _define_library(change.plan),
         _define_checks(change.plan),
         AUTO_ROLLBACK,
         'main "$@"',
@@ -160,7 +160,7 @@ def collapse_blanks(text: str) -> str:
 def _compose_program(change: Change, nonce: str, layout: HostLayout, *rest: str) -> str:
     # The shell parses the whole parentheses before it runs anything, so a truncated program does nothing. They also
     # keep the program's `exit` from ending a shell that is reused for the next program.
-    parts = (_define_settings(change, nonce, layout), FUNCTIONS, *rest)
+    parts = (_define_settings(change, nonce, layout), _define_library(change.plan), *rest)
     return "\n".join(("(", *parts, "main", ") </dev/null\n"))
 
 
@@ -182,6 +182,13 @@ def _list_namespaces(plan: Plan) -> str:
         for check in (*plan.precondition, *plan.verify)
         if check.argv[:-1] == ("readlink",) and check.compare == CompareMode.EQUALS
     )
+
+
+def _define_library(plan: Plan) -> str:
+    """Omits unused scripts, so that the program arrives in time even if the host drops most packets."""
+    reads = (check.argv for check in (*plan.precondition, *plan.verify, *plan.lasts))
+    # Any word can be the command, because it may follow nsenter.
+    return compose_functions({word for argv in (*plan.steps, *plan.inverse, *plan.lasting, *reads) for word in argv})
 
 
 def _define_layout(layout: HostLayout) -> str:

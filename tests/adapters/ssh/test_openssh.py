@@ -217,8 +217,9 @@ async def test_keepalive_detects_a_suspended_sshd_before_the_deadline(
     assert (after.stdout, after.status) == (b"again\n", 0)
 
 
+@pytest.mark.parametrize("prefix", [CACHE_MARKER, "# padding\n" * 10_000], ids=["visit", "large change"])
 async def test_keepalives_do_not_end_an_upload_that_stalls(
-    server: Sshd, make_shell: ShellFactory, monkeypatch: pytest.MonkeyPatch
+    server: Sshd, make_shell: ShellFactory, monkeypatch: pytest.MonkeyPatch, prefix: str
 ) -> None:
     host = server.host()
     shell = make_shell(host)
@@ -227,7 +228,7 @@ async def test_keepalives_do_not_end_an_upload_that_stalls(
     monkeypatch.setattr(remote, "_TIMER_PAUSE_SECONDS", 0.1)
     server.signal(signal.SIGSTOP)
     asyncio.get_running_loop().call_later(1.5, server.signal, signal.SIGCONT)
-    result = expect_output(await shell.run(host, f"{CACHE_MARKER}echo hi", deadline=60, max_bytes=SMALL, silence=30))
+    result = expect_output(await shell.run(host, f"{prefix}echo hi", deadline=60, max_bytes=SMALL, silence=30))
     assert (result.stdout, result.status) == (b"hi\n", 0)
 
 
