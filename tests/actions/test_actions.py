@@ -189,6 +189,7 @@ SERVERS = [
     server(address="10.0.2.7:80", appeared=True),
     server(address="10.0.2.8:80", left_alone=True),
     server(address="10.0.2.9:80", weight=0, established=2),
+    server(address="10.0.2.10:80", syn_recv=17),
     server(address="10.0.3.1:80", configured_at="/etc/lvs.conf:9"),
     server(address="10.0.3.2:80", configured_at="/etc/lvs.conf:9", health_check_at="/etc/lvs.conf:11"),
     server(

@@ -492,4 +492,4 @@ def test_host_output_cannot_forge_an_answer(host: FileHost) -> None:
 
 
 def test_a_simple_change_can_be_sent_at_5_kb_per_second_in_half_of_its_deadline(host: FileHost) -> None:
-    assert len(host.program(host.change())) / 5_000 < START_WITHIN / 2
+    assert len(host.program(host.change())) / 5_000 < START_WINDOW_SECONDS / 2

@@ -100,3 +100,9 @@ def test_the_action_of_a_plugin_works_as_the_manual_declares_it(tmp_path: Path) 
         assert "`allow ttl.restore host 64`" in gate.send(request).refusal
         gate.allow("allow read", "allow ttl.restore host 64..255")
         assert gate.send(request).status == 0
+
+
+def test_an_ipvs_prune_planned_by_release_a801793f_still_passes(gate: GateHost) -> None:
+    change = Change.model_validate_json(Path(__file__).with_name("released_ipvs_prune.json").read_bytes())
+    gate.allow("allow read", "allow ipvs.prune host 10.9.0.1:6379")
+    compare_with_root_mode(gate, change)
