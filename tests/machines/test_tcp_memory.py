@@ -43,6 +43,9 @@ def machine(controller: Machine, release: str) -> Iterator[Machine]:
         pytest.skip("this test needs the Debian package user-mode-linux")
     with Guest(controller.network, "web", release) as guest:
         guest.sh(SERVERS["redis"].set_up)
+        # On hostfs, every new file belongs to root, so Redis could not reopen its log and dump after a restart.
+        for directory in ("/var/log/redis", "/var/lib/redis"):
+            guest.sh(f"mount -t tmpfs tmpfs {directory}")
         guest.sh("systemctl start redis-server")
         yield guest
 
