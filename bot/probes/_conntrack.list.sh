@@ -2,7 +2,9 @@
 #
 # On Linux 6.1, reading /proc/net/nf_conntrack takes time quadratic in its length, so only its beginning is read.
 
-list_conntrack() { # pid in the namespace or 0, filter for conntrack(8); the caller filters again
+# Prints conntrack entries, then "sampled" if they are incomplete, or only "unlisted". The caller filters again.
+# Arguments: pid in the namespace or 0, filter for conntrack(8).
+list_conntrack() {
   entering=; [ "$1" = 0 ] || entering="nsenter -t $1 -n"
   conntrack_file=/proc/net/nf_conntrack; [ "$1" = 0 ] || conntrack_file=/proc/$1/net/nf_conntrack
   shift

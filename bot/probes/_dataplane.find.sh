@@ -2,6 +2,7 @@
 #
 # Calico has its bpfin.cali interface, or at least its pinned NAT map, only in eBPF mode.
 
+# Prints "Cilium", "Calico" or nothing.
 find_dataplane() {
   while read -r interface _; do
     case $interface in cilium_host:*) echo Cilium; return ;; bpfin.cali:*) echo Calico; return ;; esac

@@ -2,13 +2,15 @@
 #
 # Counters stay text, because awk's numbers lose digits.
 
-  function calls(to) { if (pass) up[tool, table, to] = up[tool, table, to] " " chain }
-  function hooks(key, depth,   part, k, n, names, all) {
+  # Notes that the current chain jumps to another.
+  function add_jump(to) { if (pass) callers[tool, table, to] = callers[tool, table, to] " " chain }
+  # Returns the hooks from which a chain can be reached, each after a space.
+  function list_hooks(key, depth,   part, k, n, names, all) {
     if (key in hook) return " " hook[key]
-    if (depth > 20 || key in busy) return ""
-    busy[key] = 1; split(key, part, SUBSEP); n = split(up[key], names, " ")
-    for (k = 1; k <= n; k++) all = all hooks(part[1] SUBSEP part[2] SUBSEP names[k], depth + 1)
-    delete busy[key]; return all
+    if (depth > 20 || key in visiting) return ""
+    visiting[key] = 1; split(key, part, SUBSEP); n = split(callers[key], names, " ")
+    for (k = 1; k <= n; k++) all = all list_hooks(part[1] SUBSEP part[2] SUBSEP names[k], depth + 1)
+    delete visiting[key]; return all
   }
   $1 == "again" { pass = 1; next }
   $1 == "between" { seconds = $3 - $2; next }
@@ -24,9 +26,9 @@
   tool != "nft" && /^\[/ {
     split(substr($1, 2), part, ":"); count = part[1]; chain = $3; sub(/^[^ ]* /, "")
     text = $0; gsub(/\\./, ""); gsub(/"[^"]*"/, "")
-    if (/ESTABLISHED|--syn|--tcp-flags|--sport/ && / -j ACCEPT/) answers[tool "\t" table]
+    if (/ESTABLISHED|--syn|--tcp-flags|--sport/ && / -j ACCEPT/) accepts_replies[tool "\t" table]
     if (/ -j (DROP|REJECT)( |$)|--hitcount|-above /) deny(count, text)
-    if (match($0, / -[jg] [^ ]+/)) calls(substr($0, RSTART + 4, RLENGTH - 4))
+    if (match($0, / -[jg] [^ ]+/)) add_jump(substr($0, RSTART + 4, RLENGTH - 4))
     next
   }
   tool != "nft" { next }
@@ -38,9 +40,9 @@
   }
   {
     sub(/^\t+/, ""); text = $0; gsub(/"[^"]*"/, "")
-    if (/established/ && /accept/) answers[tool "\t" table]
+    if (/established/ && /accept/) accepts_replies[tool "\t" table]
     count = match($0, /counter packets [0-9]+/) ? substr($0, RSTART + 16, RLENGTH - 16) : "-"
     if (/(^| )(drop|reject)( |$)/) { sub(/counter packets [0-9]+ bytes [0-9]+ /, "", text); deny(count, text) }
     for (; match($0, /(jump|goto) [^ ,}]+/); $0 = substr($0, RSTART + RLENGTH))
-      calls(substr($0, RSTART + 5, RLENGTH - 5))
+      add_jump(substr($0, RSTART + 5, RLENGTH - 5))
   }

@@ -5,13 +5,20 @@
 # always have a counter and never look up a set, which is how `is_native` tells them apart.
 # The tables are taken from `nft list chains`, because `nft list tables` fetches every rule and is ten times slower.
 
+# Prints "tool NAME" and a command's output, then "failed NAME" if it fails.
+# Arguments: name, command.
 # shellcheck disable=SC2154 # set by other parts of the program: within
-run() { name_of=$1; shift; echo "tool $name_of"; $within "$@" || echo "failed $name_of"; }
-is_native() { # family, table
+run_tool() { tool_name=$1; shift; echo "tool $tool_name"; $within "$@" || echo "failed $tool_name"; }
+
+# Succeeds if a table was written with nft, not with iptables-nft.
+# Arguments: family, table.
+is_native() {
   $within nft --debug=netlink list table "$1" "$2" 2>/dev/null |
     awk '/^ip6? / { n++ } /^  \[ counter / { n-- } /^  \[ lookup / { sets = 1 } END { exit !(sets || n > 0) }'
 }
-dump() {
+
+# Prints the rules of $kinds and $families, using the command prefix $within.
+dump_rules() {
   tables= ipsets=
   # shellcheck disable=SC2154 # set by other parts of the program: kinds
   case $kinds in *' nft '*)
@@ -26,17 +33,17 @@ dump() {
   fi
   for family in ${families:-ip ip6}; do
     name=${family}tables saved= native=; find_savers "$family"
-    case $kinds in *" $family "*) saved=$(run "$name-legacy" "${legacy:-false}" -c); printf '%s\n' "$saved" ;; esac
+    case $kinds in *" $family "*) saved=$(run_tool "$name-legacy" "${legacy:-false}" -c); printf '%s\n' "$saved" ;; esac
     case $saved in *--match-set*) ipsets=1 ;; esac
-    saved=; case $kinds in *' nft '*) [ -z "$modern" ] || saved=$(run "$name" "$modern" -c) ;; esac
+    saved=; case $kinds in *' nft '*) [ -z "$modern" ] || saved=$(run_tool "$name" "$modern" -c) ;; esac
     case $saved in *--match-set*) ipsets=1 ;; esac
-    heads=$(printf '%s\n' "$saved" | grep -E '^(\*|# Table|failed )')
+    table_headers=$(printf '%s\n' "$saved" | grep -E '^(\*|# Table|failed )')
     for table in $(printf '%s\n' "$tables" | sed -n "s/^table $family //p"); do
-      case $heads in
+      case $table_headers in
         *"\`$table'"* | *failed*) ;;
         *"*$table"*) [ ${#saved} -lt 200000 ] && is_native "$family" "$table" || continue ;;
       esac
-      native="$native $table "; run nft nft list table "$family" "$table"
+      native="$native $table "; run_tool nft nft list table "$family" "$table"
     done
     printf '%s\n' "$saved" | awk -v native="$native" '
       /^# Table .*incompatible/ && native == "" { print "unread nft is needed to read the table " $3 }
@@ -44,7 +51,7 @@ dump() {
       !skip && NF && !(native != "" && /^failed /)'
   done
   printf '%s\n' "$tables" | while read -r _ family table; do
-    case $family in inet | bridge | netdev) run nft nft list table "$family" "$table" ;; esac
+    case $family in inet | bridge | netdev) run_tool nft nft list table "$family" "$table" ;; esac
   done
   [ -z "$ipsets" ] || { echo 'tool ipset'; $within ipset save; }
 }

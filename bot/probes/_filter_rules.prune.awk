@@ -3,23 +3,28 @@
 # In a large rule set, it also leaves out the rules and set elements for single addresses and ports that are not in
 # `wanted`, before or after NAT. That reduces 5,000 Kubernetes Services to one.
 
+  # Returns whether a word is a single IP address.
   function is_host(word) {
     return word ~ /^([0-9]+\.[0-9]+\.[0-9]+\.[0-9]+|[0-9a-f]+:[0-9a-f:]*:[0-9a-f]+)$/ && word !~ /^..:..:..:..:..:..$/
   }
-  function foreign(word) { sub(/\/(32|128)$/, "", word); return is_host(word) && !(word in want) }
-  function foreign_port(word) { return !any_port && word ~ /^[0-9]+$/ && word + 0 < 32768 && !(word in want) }
+  # Returns whether a word is a single address that is not wanted.
+  function is_other_address(word) { sub(/\/(32|128)$/, "", word); return is_host(word) && !(word in want) }
+  # Returns whether a word is a server port that is not wanted.
+  function is_other_port(word) { return !any_port && word ~ /^[0-9]+$/ && word + 0 < 32768 && !(word in want) }
+  # Returns whether a rule or set element matches only other addresses or ports.
   function irrelevant(text, element,   word, item, n, k) {
     if (element) {
-      for (n = split(text, item, ","); n; n--) if (split(item[n], word, " ") && !foreign(word[1]) &&
-        !(word[1] ~ /^(tcp|udp|sctp)$/ && foreign_port(word[3]))) return 0
+      for (n = split(text, item, ","); n; n--) if (split(item[n], word, " ") && !is_other_address(word[1]) &&
+        !(word[1] ~ /^(tcp|udp|sctp)$/ && is_other_port(word[3]))) return 0
       return 1
     }
     n = split(text, word, " ")
-    if (word[1] == "add") { sub(/,.*/, "", word[3]); return foreign(word[3]) }
+    if (word[1] == "add") { sub(/,.*/, "", word[3]); return is_other_address(word[3]) }
     for (k = 2; k < n; k++) if (word[k - 1] != "!" &&
-      (word[k] ~ /^-[sd]$/ && foreign(word[k + 1]) || word[k] == "--dport" && foreign_port(word[k + 1]))) return 1
+      (word[k] ~ /^-[sd]$/ && is_other_address(word[k + 1]) || word[k] == "--dport" && is_other_port(word[k + 1]))) return 1
     return 0
   }
+  # Adds the addresses and ports of a NAT target to `want`, and prints the new addresses.
   function add_targets(text,   word, n) {
     if (text ~ /[0-9]-[0-9]/) large = 0 # a range
     gsub(/\]:/, " ", text); gsub(/[][,{}]/, " ", text); if (text !~ /::|:[^ ]*:/) gsub(/:/, " ", text)
@@ -27,14 +32,15 @@
       want[word[n]]; grown = 1; if (is_host(word[n])) print "target " word[n]
     }
   }
+  # Marks the relevant lines of a chain or set in `keep`, and follows its references.
   function visit(node,   k, text, word, n, i, element, elements) {
     if (node in visited) return
     visited[node]
-    for (k = first[node]; k; k = after[k]) {
+    for (k = first[node]; k; k = next_line[k]) {
       text = line[k]; gsub(/\\./, "", text); gsub(/"[^"]*"/, "", text)
       element = text ~ /^\t\t\t .*,$/
       if (large && irrelevant(text, element)) continue
-      if ((element || text ~ /^add /) && ++elements > MAX_ELEMENTS) { cut[k] = elements == MAX_ELEMENTS + 1; continue }
+      if ((element || text ~ /^add /) && ++elements > MAX_ELEMENTS) { first_omitted[k] = elements == MAX_ELEMENTS + 1; continue }
       keep[k]
       if (match(text, /--to-[a-z]* |(dnat|snat|redirect) .*to /)) add_targets(substr(text, RSTART + RLENGTH))
       else for (n = node in map ? split(text, word, " : ") : 0; n > 1; n--) {
@@ -56,12 +62,12 @@
   /^\[/ { node = table SUBSEP $3 }
   /^(create|add) / { node = "ipset" SUBSEP $2 }
   node == "" { keep[NR]; next }
-  { if (node in last) after[last[node]] = NR; else { first[node] = NR; table_of[node] = table }; last[node] = NR }
+  { if (node in last) next_line[last[node]] = NR; else { first[node] = NR; table_of[node] = table }; last[node] = NR }
   END {
     for (n = split(wanted, word, " "); n; n--) want[word[n]]
     large = NR > LARGE
     for (grown = 1; grown; ) { grown = 0; split("", visited); for (node in base) visit(node) }
     for (k = 1; k <= NR; k++)
       if (k in keep) print line[k]
-      else if (k in cut && cut[k]) { split(line[k], word, " "); print word[1] == "add" ? "add " word[2] " ?" : "?," }
+      else if (k in first_omitted && first_omitted[k]) { split(line[k], word, " "); print word[1] == "add" ? "add " word[2] " ?" : "?," }
   }

@@ -1,6 +1,7 @@
 # Blanks the definitions of the variables that no remaining line uses, whatever their names: they may hold passwords.
 # It reads all filtered files at once, because a variable can be defined in one file and used in another.
 
+# Adds the variables that a text mentions to `used`.
 function mark_used(text) {
   for (; match(text, /[$][{]?[A-Za-z0-9_]+/); text = substr(text, RSTART + RLENGTH)) {
     name = substr(text, RSTART, RLENGTH); sub(/[{]/, "", name); used[name] = 1

@@ -1,15 +1,23 @@
 # Functions that print keepalived's configuration: "-- file PID PATH" and the filtered lines of each file.
 
-label_files() { # pid; the reader's output cannot name another process or begin another part of the section
+# Copies its input, with the pid in each file header. The reader's output cannot name another process or begin another
+# part of the section.
+# Arguments: pid.
+label_files() {
   awk -v pid="$1" '
     /^-- file \/./ { started = 1; print "-- file " pid " " substr($0, 9, 300); next }
     started { print (/^(--|not-read)/ ? "" : $0) }'
 }
-print_running_configuration() { # pid; the configuration that this keepalived was started with
+
+# Prints the configuration that a keepalived was started with.
+# Arguments: pid.
+print_running_configuration() {
   its_hostname=$(nsenter -t "$1" -u uname -n 2>/dev/null)
   case $its_hostname in -* | *[!A-Za-z0-9_.-]*) its_hostname=unusual ;; esac
   run_as_process "$1" "$READ_KEEPALIVED_FILES" '' "$its_hostname" | label_files "$1"
 }
+
+# Prints the configuration in $DEFAULT_CONFIG, with pid 0.
 print_default_configuration() {
   run_as_owner "$DEFAULT_CONFIG" "$READ_KEEPALIVED_FILES" | label_files 0
 }

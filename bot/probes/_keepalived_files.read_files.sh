@@ -4,20 +4,25 @@
 # on standard input names the file.
 # shellcheck disable=SC2154 # set by the file functions: root, arguments, restored, absolute, printable
 
-print_file() ( # absolute path, levels of includes left; fails if a file could not be read
-  text=$(with_file "$1" head -c "$MAX_CONFIG_BYTES") || { [ $? = 1 ]; exit; }
-  make_printable "$1"
+# Prints a filtered file and its includes. Fails if a file could not be read.
+# Arguments: absolute path, levels of includes left.
+print_file() (
+  config_path=$1 levels_left=$2
+  text=$(with_file "$config_path" head -c "$MAX_CONFIG_BYTES") || { [ $? = 1 ]; exit; }
+  make_printable "$config_path"
   text=$(printf '%s\n' "$text" | awk "$CONFIG_FILTER")
   printf -- '-- file %s\n%s\n' "$printable" "$text"
   printf '%s\n' "$text" | grep '^include' | while read -r _ pattern _; do
     pattern=${pattern#\"}; pattern=${pattern%\"}
-    case $pattern in /*) directory=$root/ pattern=${pattern#/} ;; *) directory=$root${1%/*}/ ;; esac
-    [ "$2" -gt 0 ] && can_expand "$directory" "$pattern" || exit
-    for file in "$directory"$pattern; do print_file "${file#"$root"}" $(( $2 - 1 )) || exit; done
+    case $pattern in /*) directory=$root/ pattern=${pattern#/} ;; *) directory=$root${config_path%/*}/ ;; esac
+    [ "$levels_left" -gt 0 ] && can_expand "$directory" "$pattern" || exit
+    for file in "$directory"$pattern; do print_file "${file#"$root"}" $(( levels_left - 1 )) || exit; done
   done
 )
 
-read_option() { # letter, long name; prints its last value
+# Prints its last value.
+# Arguments: letter, long name.
+read_option() {
   flags='-[CDGIPRVXdln]*'
   { option_values "$flags$1|--$2"; printf '%s\n' "$arguments" | sed -n "s/^$flags$1\\(.\\)/\\1/p"; } | tail -n 1
 }

@@ -1,59 +1,79 @@
 # Functions that read logs without privileges. They need those of `unprivileged.run.sh`, and `list_links`.
 # shellcheck disable=SC2016,SC2034,SC2154 # scripts for another shell; the results are read by the caller
 
+# Sets $system_logs and $docker_logs.
 # run_as_owner does not read root's files through a symlink, and these directories are often moved to another disk.
-find_log_directories() { # sets $system_logs and $docker_logs
+find_log_directories() {
   system_logs=$(readlink -f /var/log) || system_logs=/var/log
   docker_logs=$(readlink -f /var/lib/docker/containers) || docker_logs=/var/lib/docker/containers
 }
 
-check_quoting() { # sets $quoting to 1 if the host's owner allows quoted lines, otherwise to 0
+# Sets $quoting to 1 if the host's owner allows quoted lines, otherwise to 0.
+check_quoting() {
   if limits_have 'allow[[:space:]]+log-lines'; then quoting=1; else quoting=0; fi
 }
 
-read_centiseconds() { # sets $centiseconds to the uptime
+# Sets $centiseconds to the uptime.
+read_centiseconds() {
   read -r centiseconds _ </proc/uptime
   centiseconds=${centiseconds%.*}${centiseconds#*.}
 }
 
-print_name() { # path; prints it as one word on one line
+# Prints it as one word on one line.
+# Arguments: path.
+print_name() {
   case $1 in
     *[!!-~]*) printf %s "$1" | tr '\001-\040\177' '?'; echo ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
 
+# Copies its input with "|" before each line.
 # No line of the input can then pass for a heading. The awk of busybox would start a new line at a NUL.
-mark_lines() { # maximum number of lines; copies its input with "|" before each line
+# Arguments: maximum number of lines.
+mark_lines() {
   tr '\000' '?' | sed "s/^/|/; $1q"
   echo
 }
 
-read_log_file() { # path, bytes, lines; prints the end of the file, read as its owner, with the status of with_file
-  [ ! -e "$1" ] || run_as_owner "$1" 'check_host_file "$1" && with_file "$1" tail -c "$2" | tail -n "$3"' "$2" "$3"
+# Prints the end of the file, read as its owner, with the status of with_file.
+# Arguments: path, bytes, lines.
+read_log_file() {
+  log_path=$1 log_bytes=$2 log_lines=$3
+  [ ! -e "$log_path" ] ||
+    run_as_owner "$log_path" 'check_host_file "$1" && with_file "$1" tail -c "$2" | tail -n "$3"' "$log_bytes" "$log_lines"
 }
 
-list_written_files() { # pid, pattern of the paths, pattern of those to leave out; prints up to four descriptors
-  list_links "/proc/$1/fd" | awk -v wanted="$2" -v unwanted="$3" '
+# Prints up to four descriptors.
+# Arguments: pid, pattern of the paths, pattern of those to leave out.
+list_written_files() {
+  writer_pid=$1 wanted_paths=$2 unwanted_paths=$3
+  list_links "/proc/$writer_pid/fd" | awk -v wanted="$wanted_paths" -v unwanted="$unwanted_paths" '
     /^l.w/ && match($0, / [0-9]+ -> \//) {
       target = substr($0, RSTART + RLENGTH - 1)
       if (target ~ wanted && target !~ unwanted && !seen[target]++ && files++ < 4) print substr($0, RSTART + 1, RLENGTH - 6)
     }'
 }
 
+# Sets $written_file to the path as that process sees it.
 # Opening /proc/PID/fd/N would bypass the permissions of the directories, so only the text of the link is used.
-find_written_file() { # pid, descriptor; sets $written_file to the path as that process sees it
+# Arguments: pid, descriptor.
+find_written_file() {
   written_file=$(readlink "/proc/$1/fd/$2" && echo .) || return
   written_file=${written_file%?.}
   process_root=$(readlink "/proc/$1/root" && echo .) || return
   [ "${process_root%?.}" = / ] || written_file=${written_file#"${process_root%?.}"}
 }
 
+# Prints the end of a file that the process writes.
 # A server that runs as root often logs into a directory of its workers' user, who can replace the file with a symlink.
-read_process_file() { # pid, path, bytes; prints the end of a file that the process writes
+# Arguments: pid, path, bytes.
+read_process_file() {
+  writer_pid=$1 log_path=$2 log_bytes=$3
   read_end='with_file "$1" tail -c "$2"'
-  if ! has_own_ids "$1" || [ "$process_uid" != 0 ] || [ ! "/proc/$1/root" -ef / ]; then run_as_process "$1" "$read_end" "$2" "$3"
-  elif [ "/proc/$1/root$2" -ef "$2" ]; then run_as_owner "$2" "$read_end" "$3"
-  else run_beside_process "$NOBODY" "$UNUSED_GROUP" "$1" "$read_end" "$2" "$3"
+  if ! has_own_ids "$writer_pid" || [ "$process_uid" != 0 ] || [ ! "/proc/$writer_pid/root" -ef / ]; then
+    run_as_process "$writer_pid" "$read_end" "$log_path" "$log_bytes"
+  elif [ "/proc/$writer_pid/root$log_path" -ef "$log_path" ]; then run_as_owner "$log_path" "$read_end" "$log_bytes"
+  else run_beside_process "$NOBODY" "$UNUSED_GROUP" "$writer_pid" "$read_end" "$log_path" "$log_bytes"
   fi
 }

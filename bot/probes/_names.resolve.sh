@@ -1,18 +1,23 @@
 # Resolves a name as the flow's process would.
 # shellcheck disable=SC2154 # set by other parts of the program: flow_pid, drop_command
 
+# Sets $contents.
 # A file that is missing is empty, as it is for the C library. One that cannot be read makes the result unknown.
-read_inside() { # path, byte limit; sets $contents
+# Arguments: path, byte limit.
+read_inside() {
   # shellcheck disable=SC2016 # this is code for another program
   contents=$(run_as_process "$flow_pid" 'with_file "$1" head -c "$2"' "$1" "$2") || [ $? = 1 ] ||
     { echo "the container's $1 cannot be read without privileges" >&2; return 125; }
 }
 
-read_flow_file() { # like read_inside, also on the host itself
+# Like read_inside, also on the host itself.
+read_flow_file() {
   if sees_host_files "$flow_pid"; then contents=$(head -c "$2" "$1") || [ ! -e "$1" ]; else read_inside "$@"; fi
 }
 
-resolve_inside() { # name, then the command that looks it up
+# Prints the output of a lookup with the container's resolver settings.
+# Arguments: name, then the command that looks it up.
+resolve_inside() {
   name=$1; shift
   read_inside /etc/hosts "$MAX_HOSTS_BYTES" || return
   hosts=$(printf '%s\n' "$contents" | awk -v name="$name" -v most="$MAX_HOSTS_BYTES" "$PICK_HOSTS") ||
@@ -23,7 +28,9 @@ resolve_inside() { # name, then the command that looks it up
       sh -c "$LOOK_UP_ISOLATED" sh "$name" "$hosts" "$conf" "$sources" "$@"
 }
 
-resolve() { # name, then an optional prefix such as `timeout 3`
+# Prints "name ADDRESS" for up to eight addresses.
+# Arguments: name, then an optional prefix such as `timeout 3`.
+resolve() {
   name=$1; shift
   if command -v getent >/dev/null; then set -- "$@" getent ahosts
   elif command -v nslookup >/dev/null; then set -- "$@" nslookup
@@ -36,11 +43,11 @@ resolve() { # name, then an optional prefix such as `timeout 3`
     # shellcheck disable=SC2086 # the command consists of fixed words and numbers
     set -- $drop_command "$@"
   fi
-  if sees_host_files "$flow_pid"; then said=$(at "$@" "$name")
-  else said=$(resolve_inside "$name" "$@") || return 125
+  if sees_host_files "$flow_pid"; then lookup_output=$(in_namespace "$@" "$name")
+  else lookup_output=$(resolve_inside "$name" "$@") || return 125
   fi
-  printf '%s\n' "$said" | awk '
+  printf '%s\n' "$lookup_output" | awk '
     /^Name:/ { on = 1 }
     { address = $2 == "STREAM" ? $1 : on && /^Address/ ? $NF : "" }
-    address ~ /^[0-9A-Fa-f.:]+$/ && !told[address]++ && ++n < 9 { print "name " address }'
+    address ~ /^[0-9A-Fa-f.:]+$/ && !seen[address]++ && ++n < 9 { print "name " address }'
 }

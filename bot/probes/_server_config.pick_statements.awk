@@ -2,7 +2,10 @@
 #
 # Only the words that decide the backlog are kept, because the rest of a statement may be a secret.
 
+# Returns the part of the text that matches, or "".
 function matched(text, pattern) { return match(text, pattern) ? substr(text, RSTART, RLENGTH) : "" }
+
+# Returns the part of a statement that affects the backlog, or "".
 function reduce(text,   head) {
   if (text ~ /^\[/) return "["
   if (text ~ /^(backend|global|peers|log-forward|ring)( |$)/) return matched(text, "^[a-z-]+")

@@ -8,7 +8,9 @@ software=$1
 IFS='
 '
 
-print_files() { # levels of includes left, then absolute paths; fails if a file could not be read
+# Prints the statements of the files and their includes. Fails if a file could not be read.
+# Arguments: levels of includes left, then absolute paths.
+print_files() {
   levels=$1
   shift
   for file in "$@"; do
@@ -31,7 +33,9 @@ print_files() { # levels of includes left, then absolute paths; fails if a file 
   print_files $(( levels - 1 )) "$@"
 }
 
-print_main_file() { # a file, or a directory of HAProxy's files
+# Prints the statements of a whole configuration.
+# Arguments: a file, or a directory of HAProxy's files.
+print_main_file() {
   make_absolute "$1"
   include_directory=${absolute%/*}
   [ -d "$absolute" ] || { print_files 4 "$absolute"; return; }

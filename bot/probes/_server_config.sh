@@ -1,7 +1,9 @@
 # Defines print_server_config, which prints the statements that decide a server's listen backlog.
 # shellcheck disable=SC2154 # set by read_process_ids: process_parent
 
-print_server_config() { # pid
+# Prints "server PID", then a "config" line for each statement.
+# Arguments: pid.
+print_server_config() {
   read_process_ids "$1" && name=$(cat "/proc/$1/comm" 2>/dev/null) || return 0
   echo "server $1"
   may_read configuration || return 0

@@ -2,6 +2,7 @@
 #
 # The owner is the holder with the lowest pid, usually the parent of the others. It is the last in the list.
 
+# Stores a process as a socket's owner, or as one of its other holders.
 function add_holder(inode, pid) {
   if (latest[inode] == pid) return
   latest[inode] = pid

@@ -1,39 +1,50 @@
 # Groups the failing connections in the output of `ss -tanoie` by kind, direction, peer and port.
 
+# Returns the value of NAME:NUMBER in the current row, or 0.
 function field(name,   at) { at = index($0, " " name ":"); return at ? substr($0, at + length(name) + 2) + 0 : 0 }
-function share(name) { # the percentage in "rwnd_limited:400ms(25.0%)"
+
+# Returns the percentage in a field such as "rwnd_limited:400ms(25.0%)", or 0.
+function percentage(name) {
   return match($0, " " name ":[0-9]+ms[(]") ? substr($0, RSTART + RLENGTH) + 0 : 0
 }
-function port(end) { sub(/.*:/, "", end); return end + 0 }
-function address(end) { sub(/:[0-9*]+$/, "", end); gsub(/[][]/, "", end); sub(/%.*/, "", end); sub(/^::ffff:/, "", end); return end }
-function add(kind, seconds, idle,   key) {
+
+# Returns the port of ADDRESS:PORT.
+function port(endpoint) { sub(/.*:/, "", endpoint); return endpoint + 0 }
+
+# Returns the address of ADDRESS:PORT.
+function address(endpoint) { sub(/:[0-9*]+$/, "", endpoint); gsub(/[][]/, "", endpoint); sub(/%.*/, "", endpoint); sub(/^::ffff:/, "", endpoint); return endpoint }
+
+# Counts the current connection in its group.
+function add_to_group(kind, seconds, idle,   key) {
   key = kind " " inbound " " (kind == "waiting" ? "-" : address($5)) " " port(inbound ? $4 : $5)
   if (!count[key]++) { keys[++groups] = key; longest[key] = -1; least_idle[key] = idle }
   if (seconds > longest[key]) { longest[key] = seconds; local[key] = address($4) }
   if (idle < least_idle[key]) least_idle[key] = idle
   if (pid) owner[key] = pid
 }
-function look(   tries, rto, first, k, stalled, n, holders) {
+
+# Counts the socket in `row` as a listener, a failing connection or a limited transfer.
+function classify_socket(   tries, rto, first, k, stalled, n, holders) {
   $0 = row; pid = field("owner")
   if ($1 == "LISTEN") {
     listens[port($4)] = 1; if (listeners++ < 200) print "listener", address($4), port($4)
     # Servers are identified by their port, and any user can listen on the same port of another address.
     if (port($4) in listener_uid && listener_uid[port($4)] != field("uid")) contested[port($4)] = 1
     listener_uid[port($4)] = field("uid")
-    if (name_owners && pid) name_server(port($4), "owner " pid)
+    if (name_owners && pid) add_server_row(port($4), "owner " pid)
     if ($2 > 0 && match($0, / holders:[0-9,]+/)) n = split(substr($0, RSTART + 9, RLENGTH - 9), holders, ",")
-    for (k = 1; k <= n; k++) if (acceptors++ < 300) name_server(port($4), "acceptor " port($4) " " holders[k])
+    for (k = 1; k <= n; k++) if (acceptors++ < 300) add_server_row(port($4), "acceptor " port($4) " " holders[k])
     return
   }
   inbound = port($4) in listens; tries = 0
   if (match($0, /timer:[(]on,[^,]*,/)) tries = substr($0, RSTART + RLENGTH) + 0
   # the first retransmission comes after a second, and each further one at least a second later
-  if ($1 == "SYN-SENT") { inbound = 0; if (tries) add("unanswered", tries, 0); else young[address($5) " " port($5)]++; return }
-  if ($1 == "SYN-RECV") { inbound = 1; if (tries) add("half-open", tries, 0); return }
+  if ($1 == "SYN-SENT") { inbound = 0; if (tries) add_to_group("unanswered", tries, 0); else recent_attempts[address($5) " " port($5)]++; return }
+  if ($1 == "SYN-RECV") { inbound = 1; if (tries) add_to_group("half-open", tries, 0); return }
   if (inbound && $1 ~ /^(ESTAB|CLOSE-WAIT)$/) {
-    if (!/ ino:0( |$)/) { accepted[port($4)]++; if (count_held && field("lastrcv") >= 1000) hold(port($4), address($5)) }
+    if (!/ ino:0( |$)/) { accepted[port($4)]++; if (count_held && field("lastrcv") >= 1000) count_idle(port($4), address($5)) }
     # a connection that nobody has accepted has no inode, and has sent nothing since the handshake
-    else { if (field("lastsnd") >= 3000) add("waiting", field("lastsnd") / 1000, 0); return }
+    else { if (field("lastsnd") >= 3000) add_to_group("waiting", field("lastsnd") / 1000, 0); return }
   }
   # a peer on the LAN answers within 2 ms, and says nothing about the uplink
   if ((field("rtt") >= 2 || field("rcv_rtt") >= 100) && field("lastack") < 2000) time_connection()
@@ -41,15 +52,17 @@ function look(   tries, rto, first, k, stalled, n, holders) {
     # the RTO doubles with each retransmission up to two minutes, so it tells when the data was first sent
     first = rto = field("rto"); for (k = field("backoff"); k > 0; k--) first /= 2
     stalled = rto < 120000 ? rto - first + field("lastsnd") : field("busy")
-    add("stalled", stalled / 1000, (field("lastack") - stalled) / 1000)
+    add_to_group("stalled", stalled / 1000, (field("lastack") - stalled) / 1000)
   } else if ($1 == "ESTAB" && field("minrtt") > 10 && transfers < 20) {
-    if (field("lastsnd") < 1000 && share("rwnd_limited") > 20) transfer("peer", field("bytes_acked"), field("snd_wnd"))
-    else if (field("lastsnd") < 1000 && share("sndbuf_limited") > 20) transfer("buffer", field("bytes_acked"), $3)
+    if (field("lastsnd") < 1000 && percentage("rwnd_limited") > 20) transfer("peer", field("bytes_acked"), field("snd_wnd"))
+    else if (field("lastsnd") < 1000 && percentage("sndbuf_limited") > 20) transfer("buffer", field("bytes_acked"), $3)
     else if (field("lastrcv") < 500 && field("bytes_received") > 262144 && field("rcv_ssthresh") <= 262144 && $2 < 32768)
       transfer("own", field("bytes_received"), field("rcv_ssthresh"))
   }
 }
-function time_connection(   peer, delay, sending) { # finds the bulk transfer whose own packets wait longest in a queue
+
+# Finds the bulk transfer whose own packets wait longest in a queue.
+function time_connection(   peer, delay, sending) {
   peer = address($5)
   if (peer == address($4) || peer ~ /^127[.]/) return
   if (timed < 5000) { timed_peer[++timed] = peer; timed_rtt[timed] = field("rtt"); timed_least[timed] = field("minrtt") }
@@ -61,7 +74,9 @@ function time_connection(   peer, delay, sending) { # finds the bulk transfer wh
   queue_row = sprintf("%d %s %d %.0f %.1f", sending, peer, port(inbound ? $4 : $5), \
     field(sending ? "bytes_acked" : "bytes_received"), delay)
 }
-function print_queue(   k, others, delayed) { # with the connections to other peers, and how many of them wait too
+
+# Prints the most delayed transfer, with the number of connections to other peers and of those delayed too.
+function print_queue(   k, others, delayed) {
   for (k = 1; k <= timed; k++) if (timed_peer[k] != queue_peer) {
     others++
     # a new connection has never seen the empty queue, so only a delay that distance cannot explain counts
@@ -69,11 +84,17 @@ function print_queue(   k, others, delayed) { # with the connections to other pe
   }
   printf "transfer queued %s %d %d %d\n", queue_row, others, delayed, queue_owner
 }
-function name_server(own, text) { server_port[++server_rows] = own; server_row[server_rows] = text }
-function hold(own, peer) { # an idle connection that a server keeps open
-  held[own]++; if (pid) holder[own] = pid
-  if (++from[own, peer] > most[own]) { most[own] = from[own, peer]; top[own] = peer }
+
+# Stores a line to print unless several users listen on the port.
+function add_server_row(local_port, text) { server_port[++server_rows] = local_port; server_row[server_rows] = text }
+
+# Counts an idle connection that a server keeps open.
+function count_idle(local_port, peer) {
+  held[local_port]++; if (pid) holder[local_port] = pid
+  if (++from[local_port, peer] > top_count[local_port]) { top_count[local_port] = from[local_port, peer]; top_peer[local_port] = peer }
 }
+
+# Prints the current connection as a transfer that a window or buffer limits.
 function transfer(limit, bytes, window) {
   transfers++
   printf "transfer %s %d %s %d %s %d %.0f %.0f %.1f %d %d\n", limit, inbound, address($5), port($5), address($4), port($4), \
@@ -81,17 +102,17 @@ function transfer(limit, bytes, window) {
 }
 # A row continues on a second line.
 !/^[A-Z][A-Z][A-Z][A-Z0-9-][A-Z0-9-]+ +[0-9]+ +[0-9]+ +[^ ]+:[0-9]+ +[^ ]+:[0-9*]/ { row = row " " $0; next }
-{ line = $0; if (row != "") look(); row = line }
+{ line = $0; if (row != "") classify_socket(); row = line }
 END {
-  if (row != "") look()
+  if (row != "") classify_socket()
   for (k = 1; k <= server_rows; k++) if (!(server_port[k] in contested)) print server_row[k]
   if (queue_delay) print_queue()
   # attempts that are too young to be retransmitted belong to a group that is getting no replies
-  for (key in young) if (young[key] >= 2 && ("unanswered 0 " key) in count && count["unanswered 0 " key] >= 2)
-    count["unanswered 0 " key] += young[key]
+  for (key in recent_attempts) if (recent_attempts[key] >= 2 && ("unanswered 0 " key) in count && count["unanswered 0 " key] >= 2)
+    count["unanswered 0 " key] += recent_attempts[key]
   if (count_served) for (key in accepted) print "served", accepted[key]
   for (key in held) if (!(key in contested) && accepted[key] >= 10 && servers++ < 20)
-    printf "held %d %d %d %s %d %d\n", key, accepted[key], held[key], top[key], most[key], holder[key]
+    printf "held %d %d %d %s %d %d\n", key, accepted[key], held[key], top_peer[key], top_count[key], holder[key]
   for (shown = 0; shown < groups && shown < 40; shown++) { # the largest groups, in any order
     key = ""
     for (k = 1; k <= groups; k++) if (key == "" || count[keys[k]] > count[key]) key = keys[k]

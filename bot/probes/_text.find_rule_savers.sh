@@ -1,6 +1,8 @@
 # Finds the legacy and nft variants of iptables-save, and whether nf_tables is in use.
 
-find_savers() { # ip or ip6; puts the programs that print the rules of its tables into $legacy and $modern
+# Puts the programs that print the rules of its tables into $legacy and $modern.
+# Arguments: ip or ip6.
+find_savers() {
   legacy= modern=
   [ ! -x "$(command -v "${1}tables-legacy-save")" ] || legacy=${1}tables-legacy-save
   [ ! -x "$(command -v "${1}tables-nft-save")" ] || modern=${1}tables-nft-save
@@ -8,7 +10,9 @@ find_savers() { # ip or ip6; puts the programs that print the rules of its table
     '') ;; *nft*) [ -n "$modern" ] || modern=${1}tables-save ;; *) [ -n "$legacy" ] || legacy=${1}tables-save ;;
   esac
 }
-has_nf_tables() { # running nft must not load the module
+
+# Succeeds if nf_tables is in use. Running nft must not load the module.
+has_nf_tables() {
   [ -e /proc/modules ] || return 0
   if [ -e /sys/module/nf_tables/refcnt ]; then ! grep -qx 0 /sys/module/nf_tables/refcnt; return; fi
   grep -qs /nf_tables.ko "/lib/modules/$(uname -r)/modules.builtin"

@@ -1,11 +1,15 @@
 # Functions that list the links in /proc/PID. A process chooses their targets, which may contain any character.
 
-list_links() { # options and paths for ls; prints its long format, with "?" for each unprintable character
+# Prints its long format, with "?" for each unprintable character.
+# Arguments: options and paths for ls.
+list_links() {
   # The ls of busybox has no -q, because it always replaces these characters.
   if ls -qd / >/dev/null; then ls -lnq "$@"; else ls -ln "$@"; fi
 } 2>/dev/null
 
-list_descriptors() { # /proc/PID/fd or /proc/PID/fd/N…; prints "PID DESCRIPTOR TARGET", always as three words
+# Prints "PID DESCRIPTOR TARGET", always as three words.
+# Arguments: /proc/PID/fd or /proc/PID/fd/N….
+list_descriptors() {
   # /dev/null makes ls print a header even for a single directory.
   list_links /dev/null "$@" | awk '
     /^\/proc\/[0-9]+\/fd:$/ { pid = substr($0, 7) + 0; next }

@@ -1,6 +1,7 @@
 # Lists all processes.
 
-list_processes() { # prints the pid, parent pid and start time of every process
+# Prints the pid, parent pid and start time of every process.
+list_processes() {
   grep -sH '' /proc/[0-9]*/stat | awk '
     { split($0, part, "/") }
     part[3] != pid { if (row != "") print pid, row; pid = part[3]; row = "" }

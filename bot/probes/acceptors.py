@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 
 from bot.core.text import format_first_names, sanitize_text
 from bot.core.visit.probe import DENIED, Facts, Idle, JoinedFacts, ParseError, PartialFacts, Probe, Reading
+from bot.core.visit.records import READ_RECORDS
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED, split_not_read
 from bot.probes._text import (
@@ -65,7 +66,10 @@ SCRIPT = (
     + LIST_DESCRIPTORS
     + UNPRIVILEGED
     + read_script(
-        __name__, "acceptors.sample_threads.sh", COUNT_THROTTLED=read_script(__name__, "acceptors.count_throttled.sh")
+        __name__,
+        "acceptors.sample_threads.sh",
+        READ_RECORDS=READ_RECORDS,
+        COUNT_THROTTLED=read_script(__name__, "acceptors.count_throttled.sh"),
     )
 )
 
@@ -172,5 +176,5 @@ PROBE = Probe(
     max_bytes=1_048_576,
     after=("listen_queues", "socket_fds"),
     labels=("listen_queues", "socket_fds"),
-    idle=Idle("queued", "none"),
+    idle=Idle("record:queued", "none"),
 )

@@ -1,43 +1,43 @@
 # Samples the threads of the processes that should accept from a nearly full queue.
 # shellcheck disable=SC2086 # split into words on purpose
 
-printf '%s' "$CARRY" | awk '
-  $1 == "queued" { queued[$3] = 1 } $1 == "accepts" { delete queued[$2] }
-  END { for (inode in queued) print "unowned", inode }'
+awk "$READ_RECORDS"'BEGIN {
+  index_records("accepts", owner)
+  count = read_records("queued", records)
+  for (i = 1; i <= count; i++) { split(records[i], field); queued[field[2]] = 1 }
+  for (inode in queued) if (!(inode in owner)) print "unowned", inode }'
 # the known owners and their children: workers inherit the socket from their parent
-family=$(list_processes | awk '
-  BEGIN { n = split(ENVIRON["CARRY"], line, "\n")
-    for (i = 1; i <= n; i++) { split(line[i], word); if (word[1] == "accepts") holder[word[3]] = 1 } }
+fd_directories=$(list_processes | awk "$READ_RECORDS"'
+  BEGIN { for (i = read_records("accepts", records); i; i--) { split(records[i], field); holder[field[2]] = 1 } }
   $1 in holder || $2 in holder { print "/proc/" $1 "/fd" }' | head -n 256)
-[ -n "$family" ] || { echo none; exit 0; }
-held=$(list_descriptors $family | awk '
-  BEGIN { n = split(ENVIRON["CARRY"], line, "\n")
-    for (i = 1; i <= n; i++) {
-      split(line[i], word); if (word[1] == "accepts") queued["socket:[" word[2] "]"] = word[2]
-    }
-  }
+[ -n "$fd_directories" ] || { echo none; exit 0; }
+holders=$(list_descriptors $fd_directories | awk "$READ_RECORDS"'
+  BEGIN { index_records("accepts", owner); for (inode in owner) queued["socket:[" inode "]"] = inode }
   { count[$1]++ }
-  $3 in queued && !(($1, $3) in told) && m < 32 { told[$1, $3] = 1; row[++m] = $1 " " queued[$3] }
+  $3 in queued && !(($1, $3) in seen) && m < 32 { seen[$1, $3] = 1; row[++m] = $1 " " queued[$3] }
   END { for (i = 1; i <= m; i++) { split(row[i], word); print "holds", row[i], count[word[1]] } }')
-printf '%s\n' "$held"
-files= own= groups=
-set -- $held
+printf '%s\n' "$holders"
+files= process_files= groups=
+set -- $holders
 while [ $# -ge 4 ]; do
-  case $files in *" /proc/$2/task/"*) ;; *)
-    files="$files $(echo "/proc/$2"/task/*/stat "/proc/$2"/task/*/wchan)"
-    own="$own /proc/$2/limits /proc/$2/comm" groups="$groups /proc/$2/cgroup" ;;
+  pid=$2
+  case $files in *" /proc/$pid/task/"*) ;; *)
+    files="$files $(echo "/proc/$pid"/task/*/stat "/proc/$pid"/task/*/wchan)"
+    process_files="$process_files /proc/$pid/limits /proc/$pid/comm" groups="$groups /proc/$pid/cgroup" ;;
   esac
   shift 4
 done
-grep -sH '' $own /dev/null | grep -E '^/proc/[0-9]+/(comm:|limits:Max open files)'
+grep -sH '' $process_files /dev/null | grep -E '^/proc/[0-9]+/(comm:|limits:Max open files)'
 [ -z "$groups" ] || may_read files || groups=
-throttled() { # the owner of a cgroup chooses the names below it
+
+# Prints "throttled PID PERIODS" for the cgroups in $groups. The owner of a cgroup chooses the names below it.
+print_throttled() {
   [ -z "$groups" ] || grep -sH '' $groups | run_as_nobody "$COUNT_THROTTLED" | grep -xE 'throttled( [0-9]{1,19}){2}'
 }
-throttled
-for look in 1 2 3; do
-  echo "look $look"; grep -sH '' $files
-  [ $look = 3 ] || sleep 0.2 || sleep 1
+print_throttled
+for round in 1 2 3; do
+  echo "look $round"; grep -sH '' $files
+  [ $round = 3 ] || sleep 0.2 || sleep 1
 done
-throttled
+print_throttled
 :

@@ -3,12 +3,13 @@
 # An address only fails when an ICMPv6 message reveals its other owner, so a namespace that has received none is
 # skipped, once one address has shown that the host has IPv6.
 
-function addresses(   i, path, line, word, six) {
+# Prints the failed rows of if_inet6, and always requests the script.
+function addresses(   i, path, line, word, has_ipv6) {
   spaces()
-  for (i = 1; i <= SPACES; i++) if (!six || counter6(net(i, "snmp6"), "Icmp6InMsgs")) {
+  for (i = 1; i <= SPACES; i++) if (!has_ipv6 || counter6(net(i, "snmp6"), "Icmp6InMsgs")) {
     path = net(i, "if_inet6")
     while ((getline line <path) > 0) {
-      if (!six++) say(path ":")
+      if (!has_ipv6++) say(path ":")
       if (split(line, word) && word[5] ~ /^[0-9a-f]?[89a-f]$/) say(path ":" line)
     }
     close(path)

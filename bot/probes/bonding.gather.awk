@@ -1,5 +1,6 @@
 # Prints the state of every bond.
 
+# Prints "PATH:LINE" for each bond's file, or "none".
 function bonding(   k, path, found) {
   for (path in ROWS) if (path ~ /^\/proc\/[0-9]+\/net\/bonding\/[^\/]+$/) found = 1
   if (!found) { say("none"); return }

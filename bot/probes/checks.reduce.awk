@@ -1,6 +1,7 @@
 # Prints "STATUS FIRST LINE|PERFORMANCE DATA". Performance data follows a "|" in the first line, and continues from the
 # next "|" to the end. The other lines stay on the host.
 
+# Adds a line of the check's output to `first` and `data`.
 function read_line(line, number,   at) {
   sub(/\r$/, "", line); at = index(line, "|")
   if (number == 1) first = substr(at ? substr(line, 1, at - 1) : line, 1, 500)

@@ -3,6 +3,9 @@
 
 seconds=$1
 shift
+
+# Prints the last line, and kills the process group.
+# Arguments: status.
 end_session() { printf '\n%s\n' "$1"; kill -KILL 0; }
 { sleep "$seconds"; end_session "timeout:$seconds"; } &
 exec 5>&1

@@ -2,9 +2,12 @@
 
 printf 'now '; date +%s
 read -r source </sys/devices/system/clocksource/clocksource0/current_clocksource && echo "clocksource $source"
+
+# Succeeds if a daemon is in $PLAN and has a pid file.
 # A pid file shows that the process is the host's daemon and not a container's. It is never opened, because the
 # daemon's user can replace it.
-is_running() { # name of the process, its pid files
+# Arguments: name of the process, its pid files.
+is_running() {
   case "$PLAN " in *" $1 "*) shift ;; *) return 1 ;; esac
   for file in "$@"; do [ ! -s "$file" ] || return 0; done
   return 1

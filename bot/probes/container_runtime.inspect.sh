@@ -12,6 +12,6 @@ done
 ! curl --version 2>/dev/null | grep -q HTTP2 || echo "client curl"
 # SIGTERM is the third bit of the fourth hexadecimal digit from the right.
 grep -sHE '^(NSpid|SigBlk|SigCgt):' /proc/[0-9]*/status | awk '
-  /NSpid/ { deaf = NF > 2 && $NF == 1; pid = $2 }
-  /Sig/ && $2 ~ /[4-7c-f]...$/ { deaf = 0 }
-  /SigCgt/ && deaf { print "deaf", pid }'
+  /NSpid/ { ignores_sigterm = NF > 2 && $NF == 1; pid = $2 }
+  /Sig/ && $2 ~ /[4-7c-f]...$/ { ignores_sigterm = 0 }
+  /SigCgt/ && ignores_sigterm { print "deaf", pid }'

@@ -174,5 +174,5 @@ PROBE = Probe(
     timeout=10.0,
     max_bytes=4_194_304,
     after=("ipvs",),
-    idle=Idle("ipvs suspects", "unasked no real server is suspicious"),
+    idle=Idle("record:ipvs suspects", "unasked no real server is suspicious"),
 )

@@ -9,7 +9,7 @@ command -v python3 >/dev/null && [ -e /proc/net/packet ] || { echo 'no tool'; ex
 flow_via=$flow_to flow_card=
 find_ingress
 [ -n "$flow_card" ] ||
-  flow_card=$(at ip -o route get "$flow_to" 2>/dev/null |
+  flow_card=$(in_namespace ip -o route get "$flow_to" 2>/dev/null |
     awk '{ for (i = 2; i < NF && $i != "via"; i++) if ($i == "dev") { print $(i + 1); exit } }')
 [ -n "$flow_card" ] || { echo 'no link'; exit 0; }
-at python3 -I -S -c "$ARP_CLIENT" "$flow_to" "$flow_card" "$WAIT_SECONDS" "$MAX_REPLIES"
+in_namespace python3 -I -S -c "$ARP_CLIENT" "$flow_to" "$flow_card" "$WAIT_SECONDS" "$MAX_REPLIES"

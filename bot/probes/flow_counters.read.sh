@@ -5,23 +5,23 @@
 # Run by its path, because the shell of busybox may prefer its own tc, which prints no statistics.
 for tc in /usr/sbin/tc /sbin/tc /usr/bin/tc /bin/tc; do [ ! -x "$tc" ] || break; done
 [ -x "$tc" ] || echo 'no tc'
-at grep '^Tcp:' /proc/net/snmp
+in_namespace grep '^Tcp:' /proc/net/snmp
 set -f
 for link in $counted_links; do
-  row=$(at cat /proc/net/dev | tr ':' ' ' | while read -r name counters; do
-    [ "$name" != "$link" ] || say "link $name $counters"
+  row=$(in_namespace cat /proc/net/dev | tr ':' ' ' | while read -r name counters; do
+    [ "$name" != "$link" ] || print_line "link $name $counters"
   done)
   [ -n "$row" ] || continue # for a missing interface, the kernel would load a module of that name
-  say "$row"
+  print_line "$row"
   # Only entries in use count: a packet for a stale one changes its state.
-  neighbors=$(at ip -o neigh show dev "$link") && say "$neighbors" | grep -vE ' STALE *$' |
+  neighbors=$(in_namespace ip -o neigh show dev "$link") && print_line "$neighbors" | grep -vE ' STALE *$' |
     sed -n 's/.* lladdr \([0-9a-f:]*\) .*/neighbor \1/p' | sort -u | head -n 2
   [ ! -x "$tc" ] || for kind in qdisc class; do
-    at "$tc" -s "$kind" show dev "$link" | grep -E '^(qdisc|class| Sent) ' | head -n "$MAX_LINES"
+    in_namespace "$tc" -s "$kind" show dev "$link" | grep -E '^(qdisc|class| Sent) ' | head -n "$MAX_LINES"
   done
 done
 case $flow_source in *:*) client=[$flow_source] ;; *) client=$flow_source ;; esac
 # A connection in a later state has delivered everything, and says nothing about the application.
-[ -z "$client" ] || at ss -tn state established state fin-wait-1 sport = ":$flow_port" dst "$client" 2>/dev/null |
+[ -z "$client" ] || in_namespace ss -tn state established state fin-wait-1 sport = ":$flow_port" dst "$client" 2>/dev/null |
   sed -n 's/^[A-Z0-9-]*  *[0-9][0-9]*  *\([0-9][0-9]*\) .*:\([0-9][0-9]*\) *$/socket \2 \1/p' | head -n "$MAX_LINES"
 :

@@ -5,7 +5,10 @@
 # shellcheck disable=SC2059 # the packet is a printf format
 
 server=$1; shift
-send() { # name, type in octal; prints the error if that fails
+
+# Sends a query on descriptor 5. Prints the error if that fails.
+# Arguments: name, type in octal.
+send() {
   packet='nd\1\0\0\1\0\0\0\0\0\0'; rest=${1%.}.
   while [ -n "$rest" ]; do
     part=${rest%%.*}; rest=${rest#*.}; printf -v size '\\x%02x' "${#part}"; packet=$packet$size$part
@@ -14,7 +17,10 @@ send() { # name, type in octal; prints the error if that fails
   printf "$packet\\0\\0\\$2\\0\\1" | { dd ibs=512 obs=512 >&5; } 2>&1
 }
 { exec 5<>"/dev/udp/$server/53"; } 2>/dev/null || { echo "server $server unreachable"; exit 0; }
-receive() { # number of responses; prints them without trailing zeros. Fails if some are missing after a second
+
+# Prints them without trailing zeros. Fails if some are missing after a second.
+# Arguments: number of responses.
+receive() {
   timeout 1 dd bs=512 count="$1" conv=sync <&5 | od -An -v -tx1 | tr -d ' \n' | fold -w 1024 |
     sed "s/0*\$//; s/^/response $server /"
   status=${PIPESTATUS[0]}; echo; return "$status"

@@ -15,6 +15,7 @@ kinds=' ' rest=
 if [ "$(head -n 4 "$net/ip_vs" 2>/dev/null | wc -l)" -gt 3 ]; then echo 'lost 0 0'
 else
   awk -v version="$version" '
+    # Returns the last 15 digits of a counter, which a double holds exactly.
     function low_digits(text) { return length(text) > 15 ? substr(text, length(text) - 14) : text }
     NF == 2 { sub(/^Ip6/, "", $1); n[version == -6 ? $1 : ""] = low_digits($2); next }
     version == -6 { next }
@@ -28,24 +29,31 @@ else
       printf "lost %.0f %.0f\n", lost, ("OutTransmits" in n) ? n["OutRequests"] + forwarded - n["OutTransmits"] : 0
     }' "$net/snmp$([ $version = -4 ] || echo 6)" "$net/netstat"
 fi
-show_route() { say "route $1 $(at ip -o route get "$@" 2>/dev/null)"; }
+
+# Prints "route ADDRESS ROUTE".
+# Arguments: those of `ip route get`.
+show_route() { print_line "route $1 $(in_namespace ip -o route get "$@" 2>/dev/null)"; }
 find_ingress
-say "flow $flow_to $flow_port $flow_protocol ${flow_source:--} ${flow_card:--}"
-! at ip $version rule show 2>/dev/null | grep -q fwmark || echo 'marks'
+print_line "flow $flow_to $flow_port $flow_protocol ${flow_source:--} ${flow_card:--}"
+! in_namespace ip $version rule show 2>/dev/null | grep -q fwmark || echo 'marks'
 routes=$(show_route "$flow_to"; [ -z "$flow_source" ] || show_route "$flow_source")
-own=$(say "$routes" | sed -n 's/.* src \([0-9a-f]*[.:][0-9a-f.:]*\) .*/\1/p' | sort -u | tr '\n' ' ')
+local_addresses=$(print_line "$routes" | sed -n 's/.* src \([0-9a-f]*[.:][0-9a-f.:]*\) .*/\1/p' | sort -u | tr '\n' ' ')
 # Routing rules can give a forwarded packet a different route than the host's own packets.
-arriving=${flow_card:-$(say "$routes" | sed -n '2s/.* dev \([^ ]*\).*/\1/p')}
-say "$routes"
-forwarded() {
+ingress=${flow_card:-$(print_line "$routes" | sed -n '2s/.* dev \([^ ]*\).*/\1/p')}
+print_line "$routes"
+
+# Prints an address's route for local and for forwarded packets.
+# Arguments: address.
+show_both_routes() {
   show_route "$1"
-  [ -z "$arriving" ] || show_route "$1" from "$flow_source" iif "$arriving"
+  [ -z "$ingress" ] || show_route "$1" from "$flow_source" iif "$ingress"
 }
-for address in "$flow_to" $own; do forwarded "$address"; done
-rules=$(dump 2>/dev/null | awk -v wanted="$flow_to $flow_source $flow_port 127.0.0.1 $own" "$PRUNE_RULES")
+for address in "$flow_to" $local_addresses; do show_both_routes "$address"; done
+rules=$(dump_rules 2>/dev/null |
+  awk -v wanted="$flow_to $flow_source $flow_port 127.0.0.1 $local_addresses" "$PRUNE_RULES")
 [ ${#rules} -le "$MAX_RULE_BYTES" ] || { echo 'unread the firewall has too many rules for this destination'; exit 0; }
 printf '%s\n' "$rules" | sed -n 's/^target \([0-9a-f.:]*\)$/\1/p' | head -n "$MAX_ROUTES" | while read -r address; do
-  forwarded "$address"
+  show_both_routes "$address"
 done
 printf '%s\n' "$rules" | grep -v '^target '
 :

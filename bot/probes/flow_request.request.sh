@@ -4,6 +4,8 @@
 [ -n "${request_path:-}" ] || { echo unasked; exit 0; }
 command -v python3 >/dev/null || { echo 'no tool'; exit 0; }
 find_drop_tool || { echo 'no drop'; exit 0; }
+
+# Prints a timestamp in microseconds.
 print_microseconds() {
   nanoseconds=$(date +%s%N)
   case $nanoseconds in
@@ -24,7 +26,7 @@ printf '%s\n' "$request_path${request_query:+?$request_query}" "${request_patter
   # shellcheck disable=SC3045 # dash, bash and busybox have these limits
   { ulimit -v "$MAX_KILOBYTES"; ulimit -c 0; ulimit -f 0; }
   # shellcheck disable=SC2086 # the command consists of fixed words and numbers
-  at env -i PATH="$PATH" $unprivileged python3 -I -S -c "$CLIENT" "$flow_to" "$flow_port" "$request_scheme" \
+  in_namespace env -i PATH="$PATH" $unprivileged python3 -I -S -c "$CLIENT" "$flow_to" "$flow_port" "$request_scheme" \
     "$request_authority" "$request_count" "$request_mss" "$request_seconds" "$BUDGET_SECONDS" "$MAX_BODY"
 ) 2>/dev/null 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&- # a traceback could quote the server
 echo "exit $?"

@@ -1,8 +1,10 @@
 # Resolves the flow's destination, and prints its routes in both directions and its IPVS servers.
 
+# Sets $device, $source and $next.
+# Arguments: the words of a route.
 # shellcheck disable=SC2086 # split into words on purpose
 # shellcheck disable=SC2154 # set by other parts of the program: flow_pid
-read_route() { # the words of a route; sets $device, $source and $next
+read_route() {
   [ "$1" = local ] || next=$1
   while [ $# -gt 1 ]; do
     case $1 in
@@ -14,22 +16,32 @@ read_route() { # the words of a route; sets $device, $source and $next
     shift
   done
 }
-find_blackhole() { # addresses; the kernel gives the same error for a packet whose source it rejects
+
+# Prints the first address that has a blackhole route. The kernel gives the same error for a packet whose source it
+# rejects.
+# Arguments: addresses.
+find_blackhole() {
   for address; do
-    case $(at ip -o route get "$address" 2>&1) in *'Invalid argument') say "blackhole $address"; return ;; esac
+    case $(in_namespace ip -o route get "$address" 2>&1) in
+      *'Invalid argument') print_line "blackhole $address"; return ;;
+    esac
   done
 }
-look() { # label, arguments of `ip route get`; prints the route, interface and neighbour; sets $device and $source
-  word=$1 device= next= source=; shift
-  said=$(at ip -o route get "$@" 2>&1); status=$?
-  say "$word $status $said"
-  case $said in *'Invalid argument') find_blackhole "$1" ${3:+"$3"} ;; esac
+
+# Prints the route, interface and neighbour; sets $device and $source.
+# Arguments: label, arguments of `ip route get`.
+print_route() {
+  direction=$1 device= next= source=; shift
+  route_to=$1 route_from=${3-}
+  route_output=$(in_namespace ip -o route get "$@" 2>&1); status=$?
+  print_line "$direction $status $route_output"
+  case $route_output in *'Invalid argument') find_blackhole "$route_to" ${route_from:+"$route_from"} ;; esac
   [ $status = 0 ] || return 0
-  set -f; read_route $said; set +f
+  set -f; read_route $route_output; set +f
   [ -n "$next" ] || return 0
-  link=$(show_link "$device"); say "link $link"
-  neighbour=$(at ip -o neigh show to "$next" dev "$device"); say "neighbour $neighbour"
-  say "matched $(at ip -o route get fibmatch "$@" 2>/dev/null)"
+  link=$(show_link "$device"); print_line "link $link"
+  neighbor=$(in_namespace ip -o neigh show to "$next" dev "$device"); print_line "neighbour $neighbor"
+  print_line "matched $(in_namespace ip -o route get fibmatch "$@" 2>/dev/null)"
   describe_link 2>/dev/null
 }
 found=
@@ -38,54 +50,58 @@ found=
 if [ -n "$flow_name" ] && [ -z "$flow_known" ]; then
   found=$(resolve "$flow_name" timeout 1) || [ $? = 127 ] || exit 125
 fi
-if [ -n "$found" ]; then say "called $flow_name"
+if [ -n "$found" ]; then print_line "called $flow_name"
 else
   found="name $flow_to"
-  case $flow_to in *:*) ;; *[!0-9.]*) found=$(resolve "$flow_to" timeout 1) || exit; say "called $flow_to" ;; esac
+  case $flow_to in
+    *:*) ;; *[!0-9.]*) found=$(resolve "$flow_to" timeout 1) || exit; print_line "called $flow_to" ;;
+  esac
 fi
-[ -z "$flow_known" ] || say "called $flow_name $flow_known"
+[ -z "$flow_known" ] || print_line "called $flow_name $flow_known"
 # shellcheck disable=SC2154 # set by other parts of the program: flow_port, flow_protocol
-[ -n "$found" ] || { say "asked $flow_to $flow_port $flow_protocol - - 0"; exit 0; }
+[ -n "$found" ] || { print_line "asked $flow_to $flow_port $flow_protocol - - 0"; exit 0; }
 flow_to=${found%%"
 "*}; flow_to=${flow_to#name }
 if [ -z "$flow_source" ]; then
   set -- "$flow_to"
   # policy routing may depend on the source address, which can only be given while this namespace has it
   if [ -n "$flow_local" ]; then
-    case $(at ip -o route get "$flow_local" 2>&1) in
-      local*) set -- "$flow_to" from "$flow_local" ;; *) say "gone $flow_local" ;;
+    case $(in_namespace ip -o route get "$flow_local" 2>&1) in
+      local*) set -- "$flow_to" from "$flow_local" ;; *) print_line "gone $flow_local" ;;
     esac
   fi
-  look forth "$@"; source=${3:-$source}
-  [ -z "$source" ] || [ "$source" = "$flow_to" ] || look back "$source" from "$flow_to" iif "$device"
+  print_route forth "$@"; source=${route_from:-$source}
+  [ -z "$source" ] || [ "$source" = "$flow_to" ] || print_route back "$source" from "$flow_to" iif "$device"
 else
   find_ingress # or else it is the interface that replies leave by
-  [ -n "$flow_card" ] || flow_card=$(at ip -o route get "$flow_source" | sed -n 's/.* dev \([^ ]*\).*/\1/p')
+  [ -n "$flow_card" ] || flow_card=$(in_namespace ip -o route get "$flow_source" | sed -n 's/.* dev \([^ ]*\).*/\1/p')
   # without a return route the interface is unknown, so only the destination can be looked up
   set -- "$flow_to"; [ -z "$flow_card" ] || set -- "$flow_to" from "$flow_source" iif "$flow_card"
-  look forth "$@"
-  case $status$said in
-    0local*) look back "$flow_source" from "$flow_to" ;;
-    0*) look back "$flow_source" from "$flow_to" iif "$device" ;;
+  print_route forth "$@"
+  case $status$route_output in
+    0local*) print_route back "$flow_source" from "$flow_to" ;;
+    0*) print_route back "$flow_source" from "$flow_to" iif "$device" ;;
   esac
 fi
 case $flow_to in *:*) family=6 ;; *) family=4 ;; esac
-say "default $(at ip -o -"$family" route show default | head -n 1)"
+print_line "default $(in_namespace ip -o -"$family" route show default | head -n 1)"
 # an interface that receives router advertisements ignores them while it forwards, unless accept_ra is 2
 advertised='^Icmp6InRouterAdvertisements[[:space:]]+[1-9]'
-[ "$family" = 4 ] || at grep -rlE "$advertised" /proc/net/dev_snmp6 | while read -r file; do
+[ "$family" = 4 ] || in_namespace grep -rlE "$advertised" /proc/net/dev_snmp6 | while read -r file; do
   conf=/proc/sys/net/ipv6/conf/${file##*/}
-  [ "$(at cat "$conf/accept_ra")$(at cat "$conf/forwarding")" != 11 ] || say "ignores_ra ${file##*/}"
+  [ "$(in_namespace cat "$conf/accept_ra")$(in_namespace cat "$conf/forwarding")" != 11 ] ||
+    print_line "ignores_ra ${file##*/}"
 done
 dataplane=$(find_dataplane)
-[ -z "$dataplane" ] || say "dataplane $dataplane $flow_pid"
-say "bridge_filter $(at cat "/proc/sys/net/bridge/bridge-nf-call-ip${family%4}tables" 2>/dev/null)"
+[ -z "$dataplane" ] || print_line "dataplane $dataplane $flow_pid"
+print_line "bridge_filter $(in_namespace cat "/proc/sys/net/bridge/bridge-nf-call-ip${family%4}tables" 2>/dev/null)"
 case $flow_to in *:*) set -- ipv6/conf/all/forwarding ;; *)
   set -- ipv4/ip_forward ipv4/conf/all/rp_filter ${flow_card:+"ipv4/conf/$flow_card/rp_filter"} ;;
 esac
 # shellcheck disable=SC2046 # split into words on purpose
-say "asked $flow_to $flow_port $flow_protocol ${flow_source:--} ${flow_card:--}" $(cd /proc/sys/net && at cat "$@")
-say "$found"
+print_line "asked $flow_to $flow_port $flow_protocol ${flow_source:--} ${flow_card:--}" $(cd /proc/sys/net &&
+  in_namespace cat "$@")
+print_line "$found"
 table=/proc/net/ip_vs; [ "$flow_pid" = 0 ] || table=/proc/$flow_pid/net/ip_vs
 [ ! -r "$table" ] || awk -v to="$flow_to" -v port="$flow_port" -v protocol="$flow_protocol" "$HEX_ADDRESS"'
   BEGIN { want = toupper(protocol) " " hexadecimal(to) ":" sprintf("%04X", port) }

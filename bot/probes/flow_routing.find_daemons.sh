@@ -3,24 +3,33 @@
 
 case ${flow_to:-} in '' | *[!0-9A-Fa-f.:]*) echo unasked; exit 0 ;; esac
 
+# Runs a script as the owner of a daemon's socket.
 # Unlike `run_as_owner`, this keeps uid 0 for a socket that only root can replace, because root may run the daemon.
-query_as_owner() ( # control socket, script
-  [ -S "$1" ] && enter_parent "$1" || exit 0
+# Arguments: control socket, script.
+query_as_owner() (
+  control_socket=$1 query_script=$2
+  [ -S "$control_socket" ] && enter_parent "$control_socket" || exit 0
   case $of_directory,$of_entry in
     0:d????-??-?,*:s*) user=${of_entry%%:*} ;;
     0:*) user=$NOBODY ;;
     *) user=${of_directory%%:*} ;;
   esac
-  cd / && run_as "$user" "$UNUSED_GROUP" host "$2" "$1" "$flow_to" </dev/null
+  cd / && run_as "$user" "$UNUSED_GROUP" host "$query_script" "$control_socket" "$flow_to" </dev/null
 )
-has_process() { # daemon; one in another network namespace does not supply this host's routes
+
+# Succeeds if a daemon is running. One in another network namespace does not supply this host's routes.
+# Arguments: daemon.
+has_process() {
   # shellcheck disable=SC2013 # the paths consist of fixed words and numbers
   for comm in $(grep -lsx "$1" /proc/[0-9]*/comm); do
     [ ! "${comm%/comm}/ns/net" -ef /proc/self/ns/net ] || return 0
   done
   return 1
 }
-report_state() { # daemon, pattern of a line that enables it, configuration files
+
+# Prints "process DAEMON" if it is running, or "stopped DAEMON" if it is only configured.
+# Arguments: daemon, pattern of a line that enables it, configuration files.
+report_state() {
   daemon=$1 pattern=$2
   shift 2
   if has_process "$daemon"; then echo "process $daemon"; return; fi

@@ -2,18 +2,25 @@
 
 socket=$1 address=$2
 exec 3>&1
-query() { # a failure is reported on descriptor 3, because an empty answer would look like a missing route
+
+# Prints BIRD's response. A failure is reported on descriptor 3, because an empty answer would look like a missing
+# route.
+# Arguments: words of the command.
+query() {
   answer=$(timeout "$QUERY_SECONDS" birdc -r -s "$socket" "$@") ||
     case $answer in *"Network not "*) ;; *) echo "failed bird" >&3; return 1 ;; esac
   printf '%s\n' "$answer"
 }
-print_prefix() { sed -n 's/^\([0-9a-f.:]*\/[1-9][0-9]*\) .*/\1/p' | head -n 1; } # a default route does not count
+
+# Prints the first prefix in its input. A default route does not count.
+print_prefix() { sed -n 's/^\([0-9a-f.:]*\/[1-9][0-9]*\) .*/\1/p' | head -n 1; }
 
 protocols=$(query show protocols all) || exit
 echo "running bird"
 printf '%s\n' "$protocols" | awk '$2 == "Device" && $4 == "up" { found = 1 } END { if (!found) print "no-device bird" }'
 query show status | sed -n 's/^Router ID is /router-id /p'
 sessions=$(printf '%s\n' "$protocols" | awk '
+  # Prints the session that has been read, and resets its fields.
   function print_session() {
     if (neighbor != "") print name, neighbor, state, local_as, peer_as, error
     neighbor = error = ""; local_as = peer_as = 0

@@ -2,7 +2,11 @@
 
 address=$2
 exec 3>&1
-query() { # a failure is reported on descriptor 3, because an empty answer would look like a missing session or route
+
+# Prints FRR's response. A failure is reported on descriptor 3, because an empty answer would look like a missing
+# session or route.
+# Arguments: command.
+query() {
   timeout "$QUERY_SECONDS" vtysh -u -c "$1" || echo "failed $daemon" >&3
 }
 case $address in *:*) family=ipv6 ;; *) family=ipv4 ;; esac
@@ -12,6 +16,7 @@ case "$daemons " in *" bgpd "*)
   daemon=bgpd
   echo "running bgpd"
   query 'show bgp neighbors' | awk -v most="$MAX_SESSIONS" '
+    # Prints the session that has been read, and resets its fields.
     function print_session() {
       if (neighbor != "" && count++ < most) {
         print "session bgpd BGP", neighbor, is_disabled ? "Disabled" : state " " error
@@ -19,6 +24,7 @@ case "$daemons " in *" bgpd "*)
       }
       neighbor = error = is_disabled = ""
     }
+    # Returns the number after the words in the current line, or 0.
     function number_after(words) {
       return match($0, words " [0-9]+") ? substr($0, RSTART + length(words) + 1, RLENGTH - length(words) - 1) : 0
     }

@@ -8,20 +8,27 @@ export PROC_NET_UDP=/proc/net/udp PROC_NET_UDP6=/proc/net/udp6
 if [ "$flow_port" != 0 ]; then
   # old versions of ss lack -H
   # shellcheck disable=SC2086 # split into words on purpose
-  found=$(at ss -H $kind "sport = :$flow_port" 2>/dev/null || at ss $kind "sport = :$flow_port") || exit
+  found=$(in_namespace ss -H $kind "sport = :$flow_port" 2>/dev/null || in_namespace ss $kind "sport = :$flow_port") ||
+    exit
   printf '%s\n' "$found" | sed -n 's/^ *\([0-9]\)/LISTEN \1/; /:[0-9][0-9]* /s/^/listen /p'
-  case $flow_to in *:*) end="[$flow_to]" ;; *) end=$flow_to ;; esac
+  case $flow_to in *:*) destination="[$flow_to]" ;; *) destination=$flow_to ;; esac
   prepare_unprivileged
   # shellcheck disable=SC2086 # split into words on purpose
   [ "$flow_protocol" = udp ] ||
-    at $unprivileged ss -tanoie exclude time-wait "( sport = :$flow_port or dst $end:$flow_port )" |
+    in_namespace $unprivileged ss -tanoie exclude time-wait "( sport = :$flow_port or dst $destination:$flow_port )" |
     awk -v count_served=1 "$GROUP_SOCKETS" | grep -E '^(group|served) '
 fi
-! command -v wg >/dev/null || { at wg show all public-key; at wg show all allowed-ips; } 2>/dev/null |
+! command -v wg >/dev/null ||
+  { in_namespace wg show all public-key; in_namespace wg show all allowed-ips; } 2>/dev/null |
   head -n 1000 | sed 's/^/wireguard /'
 # tables with a default route that no rule uses, or that rules assign to single forwarded addresses
 case $flow_to in *:*) family=-6 ;; *) family=-4 ;; esac
-[ -z "$flow_source" ] || { at ip -o addr show; at ip "$family" rule show; at ip -o "$family" route show table all default; } | awk '
+[ -z "$flow_source" ] || {
+  in_namespace ip -o addr show
+  in_namespace ip "$family" rule show
+  in_namespace ip -o "$family" route show table all default
+} | awk '
+  # Returns the field that follows a keyword.
   function after(word,   i) { for (i = 1; i < NF; i++) if ($i == word) return $(i + 1) }
   $3 ~ /^inet/ { sub(/\/.*/, "", $4); own[$4] }
   $2 == "from" { used[after("lookup")]; if ($3 != "all" && $3 !~ /\// && !($3 in own)) single[after("lookup")] }
@@ -29,9 +36,12 @@ case $flow_to in *:*) family=-6 ;; *) family=-4 ;; esac
     print "other-table", table, after("dev")
   }'
 net=/proc/net; [ "$flow_pid" = 0 ] || net=/proc/$flow_pid/net
-pick() { # prints the first ten replied and ten unreplied conntrack entries with this original destination
+
+# Prints the first ten replied and ten unreplied conntrack entries with this original destination.
+select_entries() {
   awk -v to="dst=$flow_to" -v port="dport=$flow_port" -v protocol="$flow_protocol" "$HEX_ADDRESS"'
-    function expand(word) { return tolower(hexadecimal(substr(word, 5))) } # /proc does not abbreviate IPv6 addresses
+    # Returns the address of "dst=ADDRESS" in hexadecimal. /proc does not abbreviate IPv6 addresses.
+    function expand(word) { return tolower(hexadecimal(substr(word, 5))) }
     $0 == "unlisted" { print "untracked the host does not list its conntrack entries; install conntrack" }
     $0 == "sampled" { print "untracked only the beginning of the conntrack table was read; install conntrack" }
     match($0, / dst=[^ ]+ sport=[^ ]+ dport=[^ ]+ /) && split(substr($0, RSTART + 1, RLENGTH - 2), word, " ") &&
@@ -41,14 +51,15 @@ pick() { # prints the first ten replied and ten unreplied conntrack entries with
 }
 # cat, because the shell's read would get only the first digit of a sysctl
 # shellcheck disable=SC2046 # split into words on purpose
-set -- $(cd /proc/sys/net/netfilter && at cat nf_conntrack_count nf_conntrack_udp_timeout nf_conntrack_max \
+set -- $(cd /proc/sys/net/netfilter && in_namespace cat nf_conntrack_count nf_conntrack_udp_timeout nf_conntrack_max \
   nf_conntrack_buckets)
 while read -r name memory _; do [ "$name" != MemAvailable: ] || break; done </proc/meminfo
-echo "table ${1:-0} ${3:-0} ${2:-0} ${4:-0} ${memory:-0}"
+entry_count=${1:-0} udp_timeout=${2:-0} max_entries=${3:-0} buckets=${4:-0}
+echo "table $entry_count $max_entries $udp_timeout $buckets ${memory:-0}"
 if [ $# = 0 ]; then echo 'untracked this kernel tracks no connections'
 elif [ "$(id -u)" != 0 ]; then echo 'untracked only root may read the conntrack table'
-elif [ "$1" != 0 ] && [ "$flow_port" != 0 ]; then
-  list_conntrack "$flow_pid" -p "$flow_protocol" -d "$flow_to" --dport "$flow_port" | pick
+elif [ "$entry_count" != 0 ] && [ "$flow_port" != 0 ]; then
+  list_conntrack "$flow_pid" -p "$flow_protocol" -d "$flow_to" --dport "$flow_port" | select_entries
 fi
 [ ! -r "$net/ip_vs_conn" ] || head -n "$MAX_BALANCED" "$net/ip_vs_conn" |
   awk -v to="$flow_to" -v port="$flow_port" -v protocol="$flow_protocol" "$HEX_ADDRESS"'

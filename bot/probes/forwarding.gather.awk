@@ -2,18 +2,16 @@
 #
 # One other namespace with a gateway is enough to select a namespace, so `routes` only carries the first two.
 
-function forwarding(   i, k, path, word, strays, before, closed, guest, guests) {
+# Requests "NAMESPACE PID" for each suspect.
+function forwarding(   i, path, address_errors, before, is_disabled, has_gateway, gateway_count) {
   spaces()
-  for (k = 1; k <= LINES; k++) {
-    split(CARRIED[k], word)
-    if (word[1] == "strays") before[word[2]] = word[3]
-    if (word[1] == "gateway") { guest[word[2]] = 1; guests++ }
-  }
+  index_records("strays", before)
+  gateway_count = index_records("gateway", has_gateway)
   for (i = 1; i <= SPACES; i++) {
-    path = net(i, "snmp"); strays = before[ID[i]] + 0
-    if (!is_idle(i)) strays = counter(path, "Ip", "InAddrErrors") + counter6(net(i, "snmp6"), "Ip6InAddrErrors")
-    if (SAMPLE == 1) { if (strays > 0) carry("strays " ID[i] " " strays); continue }
-    closed = (strays > 0 || i == OWN) && guests > (ID[i] in guest) && counter(path, "Ip", "Forwarding") == 2
-    if (closed || strays > before[ID[i]] + 0) ask(ID[i] " " PID[i])
+    path = net(i, "snmp"); address_errors = before[ID[i]] + 0
+    if (!is_idle(i)) address_errors = counter(path, "Ip", "InAddrErrors") + counter6(net(i, "snmp6"), "Ip6InAddrErrors")
+    if (SAMPLE == 1) { if (address_errors > 0) carry("strays " ID[i] " " address_errors); continue }
+    is_disabled = (address_errors > 0 || i == OWN) && gateway_count > (ID[i] in has_gateway) && counter(path, "Ip", "Forwarding") == 2
+    if (is_disabled || address_errors > before[ID[i]] + 0) ask(ID[i] " " PID[i])
   }
 }

@@ -3,13 +3,14 @@
 # In fib_trie, an address is on the line before its type. A router has many routes in the same file, so only the
 # beginning is read.
 
-function host_addresses(   i, k, path, word, line, last, n, told, name) {
+# Prints "PATH:ADDRESS" lines, then "INTERFACE MAC" lines.
+function host_addresses(   i, k, path, word, line, last, n, seen, name) {
   spaces()
   for (i = 1; i <= SPACES; i++) {
-    path = net(i, "fib_trie"); n = 0; split("", told)
+    path = net(i, "fib_trie"); n = 0; split("", seen)
     while ((getline line <path) > 0 && n++ < 200000) {
       if (line ~ /\|--/) { last = line; sub(/.*\|-- */, "", last) }
-      else if (line ~ /\/32 host LOCAL/ && last !~ /^127\./ && !(last in told)) { told[last] = 1; say(path ":" last) }
+      else if (line ~ /\/32 host LOCAL/ && last !~ /^127\./ && !(last in seen)) { seen[last] = 1; say(path ":" last) }
     }
     close(path)
     path = net(i, "if_inet6")

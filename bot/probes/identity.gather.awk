@@ -1,5 +1,6 @@
 # Prints the host's name, kernel, distribution, boot id and page size.
 
+# Prints KEY=VALUE lines, and requests "page" and "machine" if they are missing.
 function identity(   k, path, word, size, page) {
   say("hostname=" ROW["/proc/sys/kernel/hostname", 1]); say("kernel=" ROW["/proc/sys/kernel/osrelease", 1])
   say("boot_id=" ROW["/proc/sys/kernel/random/boot_id", 1])

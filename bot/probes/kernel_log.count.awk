@@ -1,5 +1,6 @@
 # Prints the time of the kernel log's first line, and then its network messages, with repeats counted.
 
+# Returns whether the current line may concern the network.
 # This filter sees every line. Its patterns are literals, which the awk of BusyBox compiles only once.
 function is_network_message() {
   return /TCP: (out of memory|too many|time wait)|conntrack: table full|eighbou?r table overflow|SYN flooding/ ||
@@ -19,6 +20,8 @@ NR == 1 { # shows how far back the log goes
   user_text_time = time; user_text_line = NR
   if (/segfault at|traps: | trap /) next
 }
+
+# Returns whether the current line may continue a text that a user chose.
 function continues_user_text() { return /^[ \t]/ || user_text_line && NR > user_text_line && index($0, user_text_time) }
 # the first line may match too: a cleared or wrapped log can start with any message
 is_network_message() && !continues_user_text() {
@@ -40,14 +43,14 @@ is_network_message() && !continues_user_text() {
 END {
   if (none || some && !NR) exit 1
   if (!NR) print source " "
-  least = 0
+  oldest_line = 0
   if (n > MAX_MESSAGES) { # keep the newest
     for (i = 1; i <= n; i++) seen[at[order[i]]] = 1
-    for (i = NR; i > 0; i--) if (i in seen && ++m == MAX_MESSAGES) { least = i; break }
+    for (i = NR; i > 0; i--) if (i in seen && ++m == MAX_MESSAGES) { oldest_line = i; break }
   }
   for (i = 1; i <= n; i++) {
     key = order[i]
-    if (at[key] < least || (message = reduce(shown[key])) == "") continue
+    if (at[key] < oldest_line || (message = reduce(shown[key])) == "") continue
     print count[key], first[key], last[key], substr(message, 1, 200)
     if (i > n - MAX_QUOTES) quote_line(source, substr(message, 1, 200), shown[key])
   }

@@ -3,6 +3,8 @@
 # Bit 16 of CapEff is CAP_SYS_MODULE, which containers lack. Some distributions keep their modules elsewhere, so a
 # module is only missing if there is an index without it.
 
+# Prints loaded, builtin, disabled, missing, blocked or loadable.
+# Arguments: module.
 module_state() {
   read -r release </proc/sys/kernel/osrelease; index=/lib/modules/$release/modules
   if [ -d "/sys/module/$1" ]; then echo loaded

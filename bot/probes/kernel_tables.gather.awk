@@ -3,13 +3,14 @@
 # netdev_max_backlog exists only in the initial network namespace. Conntrack has a row for each CPU in each namespace:
 # only the columns for drops and errors are kept, and only rows in which one is not 0.
 
-function kernel_tables(   i, k, machine, n, path, part, column) {
+# Prints "PATH:LINE" for each table.
+function kernel_tables(   i, k, is_initial_netns, n, path, part, column) {
   spaces()
-  machine = ROWS["/proc/sys/net/core/netdev_max_backlog"] > 0
-  say("machine " (machine ? "yes" : ""))
+  is_initial_netns = ROWS["/proc/sys/net/core/netdev_max_backlog"] > 0
+  say("machine " (is_initial_netns ? "yes" : ""))
   path = "/proc/meminfo"
   for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^MemAvailable:/) say(ROW[path, k])
-  n = machine ? split("net/softnet_stat net/stat/arp_cache net/stat/ndisc_cache sys/fs/file-nr", part, " ") : 0
+  n = is_initial_netns ? split("net/softnet_stat net/stat/arp_cache net/stat/ndisc_cache sys/fs/file-nr", part, " ") : 0
   for (i = 1; i <= n; i++) {
     path = "/proc/" part[i]
     for (k = 1; k <= ROWS[path]; k++) say(path ":" ROW[path, k])
@@ -17,6 +18,8 @@ function kernel_tables(   i, k, machine, n, path, part, column) {
   for (i = 1; i <= SPACES; i++)
     if (is_idle(i)) say("idle " ID[i]); else kernel_tables_conntrack(net(i, "stat/nf_conntrack"), column)
 }
+
+# Prints the selected columns of one namespace's conntrack statistics.
 function kernel_tables_conntrack(path, column,   k, line, word, rows, lost) {
   while ((getline line <path) > 0) {
     if (!rows++) { if (!(0 in column)) kernel_tables_columns(line, column); say(path ":" column[0]); continue }
@@ -26,7 +29,9 @@ function kernel_tables_conntrack(path, column,   k, line, word, rows, lost) {
   }
   close(path)
 }
-function kernel_tables_columns(header, column,   k, n, word, kept) { # puts the names into column[0]
+
+# Stores the positions of the drop and error columns. Puts the names into column[0].
+function kernel_tables_columns(header, column,   k, n, word, kept) {
   n = split(header, word); column[0] = word[1]
   for (k = 2; k <= n; k++) if (word[k] ~ /^(invalid|insert_failed|drop|early_drop|clashres|clash_resolve)$/) {
     column[++kept] = k; column[0] = column[0] " " word[k]

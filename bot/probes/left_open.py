@@ -7,6 +7,7 @@ oldest sockets that `socket_fds` found are checked again at the end of the visit
 from collections.abc import Sequence
 
 from bot.core.visit.probe import Cost, Facts, Idle, JoinedFacts, ParseError, Probe, Reading, Sampling
+from bot.core.visit.records import READ_RECORDS, RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._text import LIST_DESCRIPTORS, parse_number, require_tools
@@ -31,7 +32,8 @@ class LeftOpenFacts(Facts):
 SCRIPT = (
     require_tools("awk", "ls")
     + LIST_DESCRIPTORS
-    + read_script(__name__, "left_open.recheck_sockets.sh", PAUSE=MIN_INTERVAL_SECONDS)
+    + RECORD_FUNCTIONS
+    + read_script(__name__, "left_open.recheck_sockets.sh", READ_RECORDS=READ_RECORDS, PAUSE=MIN_INTERVAL_SECONDS)
 )
 
 
@@ -67,5 +69,5 @@ PROBE = Probe(
     cost=Cost.MODERATE,
     timeout=10.0,
     after=("socket_fds",),
-    idle=Idle("left-open", "none"),
+    idle=Idle("record:left-open", "none"),
 )

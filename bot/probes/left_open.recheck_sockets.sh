@@ -2,24 +2,24 @@
 
 read -r up rest </proc/uptime
 # shellcheck disable=SC2046 # split into words on purpose
-set -- $(printf '%s\n' "$CARRY" | awk -v up="$up" -v pause="$PAUSE" '
-  $1 != "left-open" { next }
-  $2 == "since" { printf "%.2f\n", up - $3 < pause ? pause - up + $3 : 0; next }
-  { for (i = 5; i <= NF; i++) { sub(/:.*/, "", $i); print "/proc/" $3 "/fd/" $i } }')
-[ "$1" = 0.00 ] || sleep "$1" || sleep "$PAUSE"
+set -- $(for_each_record left-open echo | awk -v up="$up" -v pause="$PAUSE" '
+  $1 == "since" { printf "%.2f\n", up - $2 < pause ? pause - up + $2 : 0; next }
+  { pid = $2; for (i = 4; i <= NF; i++) { sub(/:.*/, "", $i); print "/proc/" pid "/fd/" $i } }')
+delay=$1
+[ "$delay" = 0.00 ] || sleep "$delay" || sleep "$PAUSE"
 shift
 read -r up rest </proc/uptime
-list_descriptors "$@" | awk -v up="$up" '
+list_descriptors "$@" | awk -v up="$up" "$READ_RECORDS"'
   { open[$1, $2] = $3 }
   END {
-    lines = split(ENVIRON["CARRY"], line, "\n")
-    for (i = 1; i <= lines; i++) {
-      n = split(line[i], word); if (word[1] != "left-open") continue
-      if (word[2] == "since") { printf "seconds %.2f\n", up - word[3]; continue }
-      kept = 0
-      for (k = 5; k <= n; k++) {
-        split(word[k], part, ":"); if (open[word[3], part[1]] == "socket:[" part[2] "]") kept++
+    count = read_records("left-open", records)
+    for (i = 1; i <= count; i++) {
+      n = split(records[i], field)
+      if (field[1] == "since") { printf "seconds %.2f\n", up - field[2]; continue }
+      state = field[1]; pid = field[2]; age = field[3]; still_open = 0
+      for (k = 4; k <= n; k++) {
+        split(field[k], part, ":"); if (open[pid, part[1]] == "socket:[" part[2] "]") still_open++
       }
-      print word[2], word[3], n - 4, kept, word[4]
+      print state, pid, n - 3, still_open, age
     }
   }'

@@ -3,10 +3,11 @@
 # Only ls can show the target of a symbolic link. So the driver is read from `DRIVER` in the device's uevent file, and
 # the master from `INTERFACE` in the master's uevent file.
 
-function links(   at, path, k, n, part, name, where, drivers, masters, told) {
-  at = "/sys/class/net/"
+# Prints "PATH:LINE" for the interfaces. Requests the NICs for ethtool, and "/rules" to check MSS clamping.
+function links(   directory, path, k, n, part, name, where, drivers, masters, requested) {
+  directory = "/sys/class/net/"
   for (k = 1; k <= ROWS["/proc/net/dev"]; k++) say("/proc/net/dev:" ROW["/proc/net/dev", k])
-  for (path in ROWS) if (index(path, at) == 1) {
+  for (path in ROWS) if (index(path, directory) == 1) {
     n = split(path, part, "/"); name = part[5]; where = part[6]
     if (where == "master") masters[name] = path
     else if (part[7] == "uevent") drivers[name] = path
@@ -14,37 +15,41 @@ function links(   at, path, k, n, part, name, where, drivers, masters, told) {
       if (part[8] != name) continue
       if (part[9] ~ /^upper_/) {
         for (k = 1; k <= ROWS[path]; k++)
-          if (ROW[path, k] == "DEVTYPE=vxlan") say(at substr(part[9], 7) "/carried_by:" name)
+          if (ROW[path, k] == "DEVTYPE=vxlan") say(directory substr(part[9], 7) "/carried_by:" name)
         continue
       }
       for (k = 9; k <= n; k++) part[9] = k == 9 ? part[9] : part[9] "/" part[k]
-      say(at name "/" part[9] ":" ROW[path, 1])
+      say(directory name "/" part[9] ":" ROW[path, 1])
     } else for (k = 1; k <= ROWS[path]; k++) say(path ":" ROW[path, k])
   }
   for (name in drivers) for (k = 1; k <= ROWS[drivers[name]]; k++)
-    if (ROW[drivers[name], k] ~ /^DRIVER=(hv_netvsc|ena|gve|vmxnet3)$/) told = told " " name
+    if (ROW[drivers[name], k] ~ /^DRIVER=(hv_netvsc|ena|gve|vmxnet3)$/) requested = requested " " name
   if (SAMPLE == 1) {
-    for (name in drivers) links_told(drivers[name], "DRIVER=", at name "/device/driver")
-    for (name in masters) links_told(masters[name], "INTERFACE=", at name "/master")
-    if (links_narrow(at, drivers)) told = told " /rules"
+    for (name in drivers) links_print_symlink(drivers[name], "DRIVER=", directory name "/device/driver")
+    for (name in masters) links_print_symlink(masters[name], "INTERFACE=", directory name "/master")
+    if (links_has_small_uplink(directory, drivers)) requested = requested " /rules"
   }
-  if (told != "") ask(substr(told, 2))
+  if (requested != "") ask(substr(requested, 2))
 }
-function links_narrow(at, drivers,   line, word, path, part, least) { # is the uplink's MTU below a virtual link's?
+
+# Returns whether the uplink's MTU is below that of a virtual link.
+function links_has_small_uplink(directory, drivers,   line, word, path, part, uplink_mtu) {
   # the default route is the first row after the header
   if ((getline line <"/proc/net/route") > 0 && (getline line <"/proc/net/route") > 0 && split(line, word) && \
-    word[2] == "00000000" && word[8] == "00000000") least = ROW[at word[1] "/mtu", 1] + 0
+    word[2] == "00000000" && word[8] == "00000000") uplink_mtu = ROW[directory word[1] "/mtu", 1] + 0
   close("/proc/net/route")
-  while (!least && (getline line <"/proc/net/ipv6_route") > 0)
-    if (line ~ /^0+ 00 / && split(line, word) && word[10] != "lo") least = ROW[at word[10] "/mtu", 1] + 0
+  while (!uplink_mtu && (getline line <"/proc/net/ipv6_route") > 0)
+    if (line ~ /^0+ 00 / && split(line, word) && word[10] != "lo") uplink_mtu = ROW[directory word[10] "/mtu", 1] + 0
   close("/proc/net/ipv6_route")
-  if (least) for (path in ROWS) if (path ~ /^\/sys\/class\/net\/[^\/]+\/mtu$/ && ROW[path, 1] + 0 > least) {
+  if (uplink_mtu) for (path in ROWS) if (path ~ /^\/sys\/class\/net\/[^\/]+\/mtu$/ && ROW[path, 1] + 0 > uplink_mtu) {
     split(path, part, "/")
     if (!(part[5] in drivers) && part[5] != "lo") return 1
   }
   return 0
 }
-function links_told(path, key, link,   k) {
+
+# Prints a value of a uevent file as ls would print the symlink.
+function links_print_symlink(path, key, link,   k) {
   for (k = 1; k <= ROWS[path]; k++) if (index(ROW[path, k], key) == 1) {
     say("l " link " -> " substr(ROW[path, k], length(key) + 1)); return
   }

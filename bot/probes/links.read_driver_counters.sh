@@ -15,18 +15,18 @@ for name in $PLAN; do
     continue
   fi
   command -v ethtool >/dev/null || continue
-  at=/sys/class/net/$name/statistics
+  directory=/sys/class/net/$name/statistics
   ethtool -S "$name" | {
-    short=
+    buffer_drops=
     while read -r key value; do
       case $key in
         stop_queue: | wake_queue: | tx_no_space: | tx_busy: | vf_tx_dropped: | tx_queue_*_packets: | *_allowance_*:)
-          printf '%s/%s%s\n' "$at" "$key" "$value" ;;
-        rx_no_buffers_posted\[* | rx_queue_drop_cnt\[*) short=$(( ${short:-0} + value )) ;;
-        pkts) case $value in "rx OOB: "*) short=$(( ${short:-0} + ${value##* } )) ;; esac ;;
+          printf '%s/%s%s\n' "$directory" "$key" "$value" ;;
+        rx_no_buffers_posted\[* | rx_queue_drop_cnt\[*) buffer_drops=$(( ${buffer_drops:-0} + value )) ;;
+        pkts) case $value in "rx OOB: "*) buffer_drops=$(( ${buffer_drops:-0} + ${value##* } )) ;; esac ;;
       esac
     done
-    [ -z "$short" ] || printf '%s/rx_out_of_buffers:%s\n' "$at" "$short"
+    [ -z "$buffer_drops" ] || printf '%s/rx_out_of_buffers:%s\n' "$directory" "$buffer_drops"
   }
 done
 :

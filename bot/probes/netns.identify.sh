@@ -14,9 +14,10 @@ files= groups=
 # shellcheck disable=SC2086 # split into words on purpose
 set -- $NETNS
 while [ $# -ge 3 ]; do
-  files="$files /proc/$2/stat /proc/$2/cgroup"
-  if [ "$1" = "$NETNS_SELF" ]; then files="$files /proc/$2/mountinfo" # the host itself may be a container
-  elif [ ! "/proc/$2/ns/mnt" -ef /proc/self/ns/mnt ]; then groups="$groups /proc/$2/cgroup"; fi
+  namespace=$1 pid=$2
+  files="$files /proc/$pid/stat /proc/$pid/cgroup"
+  if [ "$namespace" = "$NETNS_SELF" ]; then files="$files /proc/$pid/mountinfo" # the host itself may be a container
+  elif [ ! "/proc/$pid/ns/mnt" -ef /proc/self/ns/mnt ]; then groups="$groups /proc/$pid/cgroup"; fi
   shift 3
 done
 # Mounts are slow to list, and are only needed for a container whose cgroup does not identify it.
@@ -28,10 +29,10 @@ done
   [ "$users" != "$own_users" ] || files="$files ${group%cgroup}mountinfo"
 done
 for pid in $NETNS_UNREAD; do files="$files /proc/$pid/stat"; done
-etc='[/-](containers|sandboxes)/[0-9a-f]{64}/[^ ]* /etc/(host|resolv)|/pods/[0-9a-f-]{36}/etc-hosts /etc/hosts'
-veil='^[0-9]+ [^ ]+ [^ ]+ [^ ]+ /proc(/[0-9]+ | .*[ ,]hidepid=)'
+runtime_mounts='[/-](containers|sandboxes)/[0-9a-f]{64}/[^ ]* /etc/(host|resolv)|/pods/[0-9a-f-]{36}/etc-hosts /etc/hosts'
+hidden_proc_mounts='^[0-9]+ [^ ]+ [^ ]+ [^ ]+ /proc(/[0-9]+ | .*[ ,]hidepid=)'
 # shellcheck disable=SC2086 # split into words on purpose
-grep -sHE "$STAT_LINES|^[0-9]*:[^:]*:/.| - nsfs |$etc|$veil|^CapEff:" $files /proc/1/stat \
+grep -sHE "$STAT_LINES|^[0-9]*:[^:]*:/.| - nsfs |$runtime_mounts|$hidden_proc_mounts|^CapEff:" $files /proc/1/stat \
   /proc/self/mountinfo /proc/self/status
 echo
 [ ! -d /var/log/containers ] || ls -1 /var/log/containers

@@ -3,23 +3,26 @@
 # The host's own neighbour table is always read. Reading one makes the kernel walk the entries of all namespaces, so the
 # others are only read if they ever sent an ICMP unreachable message.
 
-function next_hops(   i, k, word, watched, before, pending, four, six) {
+# Requests "NAMESPACE PID IPV4_ADDRESSES CHECK_IPV6", with "-" for a family without suspects.
+function next_hops(   i, k, word, has_baseline, before, pending, ipv4, ipv6, records) {
   spaces()
-  for (k = 1; k <= LINES; k++) {
-    split(CARRIED[k], word)
-    if (word[1] == "unresolved") { watched = 1; before[word[2], word[3]] = pending[word[2]] = 1 }
-    if (word[1] == "unreached") before[word[2]] = word[3]
+  index_records("unreached", before)
+  for (k = read_records("unresolved", records); k; k--) {
+    split(records[k], word)
+    has_baseline = before[word[1], word[2]] = pending[word[1]] = 1
   }
   if (SAMPLE == 1) carry("unresolved")
-  for (i = 1; i <= SPACES; i++) if (!is_idle(i) || !watched || ID[i] in pending) {
-    four = i == OWN || counter(net(i, "snmp"), "Icmp", "OutDestUnreachs") > 0 ? next_hops_four(i, before, watched) : ""
-    six = counter6(net(i, "snmp6"), "Icmp6OutDestUnreachs") + 0
-    if (SAMPLE == 1) { if (six > 0) carry("unreached " ID[i] " " six); continue }
-    six = six > (i == OWN ? 0 : before[ID[i]] + 0)
-    if (four != "" || six) ask(ID[i] " " PID[i] " " (four == "" ? "-" : four) " " (six ? "yes" : "-"))
+  for (i = 1; i <= SPACES; i++) if (!is_idle(i) || !has_baseline || ID[i] in pending) {
+    ipv4 = i == OWN || counter(net(i, "snmp"), "Icmp", "OutDestUnreachs") > 0 ? next_hops_ipv4(i, before, has_baseline) : ""
+    ipv6 = counter6(net(i, "snmp6"), "Icmp6OutDestUnreachs") + 0
+    if (SAMPLE == 1) { if (ipv6 > 0) carry("unreached " ID[i] " " ipv6); continue }
+    ipv6 = ipv6 > (i == OWN ? 0 : before[ID[i]] + 0)
+    if (ipv4 != "" || ipv6) ask(ID[i] " " PID[i] " " (ipv4 == "" ? "-" : ipv4) " " (ipv6 ? "yes" : "-"))
   }
 }
-function next_hops_four(i, before, watched,   path, line, word, n, found) { # IPv4, unresolved in both samples
+
+# Returns the IPv4 neighbors that are unresolved in both samples, separated by commas.
+function next_hops_ipv4(i, before, has_baseline,   path, line, word, n, found) {
   path = net(i, "arp")
   while ((getline line <path) > 0) {
     split(line, word)
@@ -27,7 +30,7 @@ function next_hops_four(i, before, watched,   path, line, word, n, found) { # IP
     if (SAMPLE == 1) {
       # any user can create namespaces with unresolved entries, and $CARRY is shared by all probes
       if (i == OWN || next_hops_carried++ < NEXT_HOPS_MAX_CARRIED) carry("unresolved " ID[i] " " word[1])
-    } else if (!watched || (ID[i], word[1]) in before) found = found "," word[1]
+    } else if (!has_baseline || (ID[i], word[1]) in before) found = found "," word[1]
   }
   close(path)
   return substr(found, 2)

@@ -3,10 +3,10 @@
 # Interrupts belong to the PCI device, which is the parent of a virtio device.
 
 for name in $PLAN; do
-  at=/sys/class/net/$name
+  directory=/sys/class/net/$name
   echo "nic $name"
   if command -v ethtool >/dev/null; then ethtool -g "$name" | head -n 30; ethtool "$name" | head -n 400; fi
-  for dir in $at/device/msi_irqs $at/device/../msi_irqs; do [ ! -d "$dir" ] || break; done
+  for dir in $directory/device/msi_irqs $directory/device/../msi_irqs; do [ ! -d "$dir" ] || break; done
   n=0
   for irq in "$dir"/*; do
     for file in effective_affinity_list smp_affinity_list; do
@@ -14,7 +14,7 @@ for name in $PLAN; do
     done
     n=$(( n + 1 )); [ $n -lt 256 ] || break
   done
-  for file in "$at"/queues/rx-*/rps_cpus; do
+  for file in "$directory"/queues/rx-*/rps_cpus; do
     read -r cpus <"$file" || continue
     case $cpus in *[!0,]*) echo "rps $cpus"; break ;; esac
   done

@@ -5,48 +5,55 @@
 
 # shellcheck disable=SC2034 # read by other parts of the program: within, families
 # shellcheck disable=SC2086 # split into words on purpose
-kinds=' ' guests= within= families= losing= totals_only=; set -- $PLAN
+kinds=' ' containers= within= families= lossy_families= totals_only=; set -- $PLAN
 [ "${1-}" != closed ] || { echo 'failed the packet filter'; exit 0; }
 while [ $# -gt 0 ]; do
   case $1 in
     totals) totals_only=1; shift ;;
-    guest) guests="$guests$2 $3 "; shift 3 ;;
-    family) families="$families $2" losing="$losing $2"; shift 2 ;;
+    guest) namespace=$2 pid=$3; containers="$containers$namespace $pid "; shift 3 ;;
+    family) families="$families $2" lossy_families="$lossy_families $2"; shift 2 ;;
     also) families="$families $2"; shift 2 ;;
     *) kinds="$kinds$1 "; shift ;;
   esac
 done
 ! has_nf_tables || kinds="$kinds""nft "
 [ "$kinds" != ' ' ] || exit 0
+
+# Reads two dumps with "again" between them, and prints the denying rules with their increases and totals.
 compare_rules() {
   awk -v most="$MAX_TOTALS" "$PARSE_RULES"'
-  function tail(count) { return substr(count, length(count) > 15 ? length(count) - 14 : 1) + 0 }
-  function deny(count, text,   key, place) {
+  # Returns the last 15 digits of a counter, which a double holds exactly.
+  function low_digits(count) { return substr(count, length(count) > 15 ? length(count) - 14 : 1) + 0 }
+  # Stores the counter of a denying rule, and in the second dump its increase.
+  function deny(count, text,   key, chain_key) {
     if (count == "-" && text ~ /ct state invalid/) return # matches stray packets of closed connections
-    place = tool SUBSEP table SUBSEP chain
+    chain_key = tool SUBSEP table SUBSEP chain
     key = tool "\t" table "\t" chain "\t" text; key = key "\t" seen[pass, key]++
-    if (pass && count + 0 > 0) { total[++totals] = count; total_at[totals] = place; total_rule[totals] = text }
+    if (pass && count + 0 > 0) { total[++totals] = count; total_at[totals] = chain_key; total_rule[totals] = text }
     if (!pass) { before[key] = count; return }
     if (count != "-") {
-      if (!(key in before) || tail(count) <= tail(before[key])) return
-      count = sprintf("%.0f", tail(count) - tail(before[key]))
+      if (!(key in before) || low_digits(count) <= low_digits(before[key])) return
+      count = sprintf("%.0f", low_digits(count) - low_digits(before[key]))
     }
-    found[++n] = count; at[n] = place; rule[n] = text
+    found[++n] = count; at[n] = chain_key; rule[n] = text
   }
-  function show(word, count, place, text,   part) {
-    split(place, part, SUBSEP)
-    print word "\t" count "\t" part[1] "\t" part[2] "\t" part[3] "\t" hooks(place, 0) "\t" text
+  # Prints a rule as tab-separated fields.
+  function show(word, count, chain_key, text,   part) {
+    split(chain_key, part, SUBSEP)
+    print word "\t" count "\t" part[1] "\t" part[2] "\t" part[3] "\t" list_hooks(chain_key, 0) "\t" text
   }
   END {
     # A run for the totals has no period, so a rule without a counter is not a suspect.
     if (seconds != "") {
       print "seconds " seconds
-      for (k in answers) print "answers\t" k
+      for (k in accepts_replies) print "answers\t" k
       for (k = 1; k <= n; k++) show("deny", found[k], at[k], rule[k])
     }
     for (k = 1; k <= totals && k <= most; k++) show("total", total[k], total_at[k], total_rule[k])
   }'
 }
+
+# Prints the filter tables of $families.
 # Healthy hosts run this at every visit, so it lists only the usual filter tables, with as few processes as possible.
 dump_filter_tables() {
   native=inet
@@ -66,37 +73,49 @@ if [ -n "$totals_only" ]; then
   { echo again; dump_filter_tables; } 2>/dev/null | compare_rules
   exit 0
 fi
+
+# Prints the entries of the xt_recent lists.
 list_recent() { cat /proc/net/xt_recent/* 2>/dev/null | head -n 1000; }
 # The period includes both dumps. On a busy host, a shorter one would make routine denials look more frequent.
-read -r began rest </proc/uptime; first=$(dump 2>/dev/null); recent=$(list_recent); sleep 1.5 || sleep 2
-second=$(dump 2>/dev/null); read -r ended rest </proc/uptime
+read -r began rest </proc/uptime; first=$(dump_rules 2>/dev/null); recent=$(list_recent); sleep 1.5 || sleep 2
+second=$(dump_rules 2>/dev/null); read -r ended rest </proc/uptime
 # the sources that a `recent` rule saw in between, each with the number of its stored hits
 { echo "$recent"; echo again; list_recent; } |
   awk '$1 == "again" { again = 1 } !again { old[$0] } /^src=/ && !($0 in old) { print "recent", substr($1, 5), NF - 7 }'
 denials=$(printf '%s\n' "$first" again "$second" "between $began $ended" | compare_rules)
 printf '%s\n' "$denials"
 # a denial of forwarded packets matters if NAT was leading them to a container's listener
-case $denials in *"deny	"*forward*) case $second in *DNAT* | *dnat*) awk -v guests="$guests" "$LIST_SERVED" ;; esac ;; esac
+case $denials in
+  *"deny	"*forward*) case $second in *DNAT* | *dnat*) awk -v guests="$containers" "$LIST_SERVED" ;; esac ;;
+esac
 # shellcheck disable=SC2154 # set by other parts of the program: ip
 addresses=$($ip -o addr show); echo "$addresses"
 rules=$(printf '%s\n' "$second" | awk -v any_port=1 \
   -v wanted="$(echo "$addresses" | awk '{ sub(/\/.*/, "", $4); printf "%s ", $4 }')" "$PRUNE_RULES" | grep -v '^target ')
-print_rules() { [ ${#rules} -gt "$MAX_RULE_BYTES" ] || printf 'rules %s\n%s\n' "$losing" "$rules"; exit 0; }
+
+# Prints $rules unless they are too large, and ends the script.
+print_rules_and_exit() {
+  [ ${#rules} -gt "$MAX_RULE_BYTES" ] || printf 'rules %s\n%s\n' "$lossy_families" "$rules"; exit 0
+}
 # Look up unanswered connections in conntrack. Reading a large table takes minutes on Linux 6.1.
-count=$(cat /proc/sys/net/netfilter/nf_conntrack_count 2>/dev/null) || print_rules
-[ -n "$guests" ] && [ "$count" -gt 0 ] && [ "$count" -le "$MAX_TRACKED" ] && [ -r /proc/net/nf_conntrack ] || print_rules
-awk -v guests="$guests" -v most="$MAX_TRACKED" '
+count=$(cat /proc/sys/net/netfilter/nf_conntrack_count 2>/dev/null) || print_rules_and_exit
+[ -n "$containers" ] && [ "$count" -gt 0 ] && [ "$count" -le "$MAX_TRACKED" ] && [ -r /proc/net/nf_conntrack ] ||
+  print_rules_and_exit
+awk -v guests="$containers" -v most="$MAX_TRACKED" '
+  # Returns the value of a hexadecimal number.
   function number(hex,   k, n) {
     for (k = 1; k <= length(hex); k++) n = 16 * n + index("123456789ABCDEF", substr(hex, k, 1))
     return n
   }
+  # Returns an address of a socket table as conntrack prints it.
   function address(hex,   k, out) {
     if (length(hex) == 8) for (k = 7; k > 0; k -= 2) out = out "." number(substr(hex, k, 2))
     else for (k = 1; k < 32; k += 8)
       out = out ":" substr(hex, k + 6, 2) substr(hex, k + 4, 2) ":" substr(hex, k + 2, 2) substr(hex, k, 2)
     return tolower(substr(out, 2))
   }
-  function look(inode, file, kind, state,   line, word, from, to) {
+  # Stores the namespace of each socket in one state, by its conntrack tuple.
+  function read_flows(inode, file, kind, state,   line, word, from, to) {
     while ((getline line <file) > 0 && flows < 1000) {
       gsub(/ 0000000000000000FFFF0000/, " ", line); split(line, word)
       if (word[4] != state || word[3] ~ /^0+:/) continue
@@ -108,8 +127,8 @@ awk -v guests="$guests" -v most="$MAX_TRACKED" '
   BEGIN {
     n = split(guests, guest, " ")
     for (k = 1; k < n; k += 2) for (six = 0; six < 2; six++) {
-      look(guest[k], "/proc/" guest[k + 1] "/net/tcp" (six ? "6" : ""), "tcp", "02")
-      look(guest[k], "/proc/" guest[k + 1] "/net/udp" (six ? "6" : ""), "udp", "01")
+      read_flows(guest[k], "/proc/" guest[k + 1] "/net/tcp" (six ? "6" : ""), "tcp", "02")
+      read_flows(guest[k], "/proc/" guest[k + 1] "/net/udp" (six ? "6" : ""), "udp", "01")
     }
     while ((getline line <"/proc/net/nf_conntrack") > 0) {
       if (++rows > 2 * most) exit # the table has grown since it was counted
@@ -120,4 +139,4 @@ awk -v guests="$guests" -v most="$MAX_TRACKED" '
     if (tracked) print "tracked"
     if (tracked) for (flow in at) print "stopped " at[flow] " " flow
   }'
-print_rules
+print_rules_and_exit

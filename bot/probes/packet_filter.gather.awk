@@ -2,8 +2,9 @@
 #
 # IPVS takes packets out of the IP layer, which looks like a loss, so IPVS directors are skipped.
 
-function packet_filter(   k, word, tools, path, now, line, before, user, lost, unsent, bridged, deaf,
-    ever4, ever6) {
+# Prints "lost" and "ever" counts, and requests the tools, families and containers to inspect.
+function packet_filter(   k, word, tools, path, now, line, before, user, lost, unsent, bridged, only_multicast,
+    total_lost4, total_lost6, records) {
   tools = (ROWS["/proc/net/ip_tables_names"] ? " ip" : "") (ROWS["/proc/net/ip6_tables_names"] ? " ip6" : "")
   # only root can list the tables, but any user can read the loss counters
   while ((getline line <"/proc/self/status") > 0) if (line ~ /^Uid:/ && split(line, word)) user = word[3]
@@ -30,33 +31,34 @@ function packet_filter(   k, word, tools, path, now, line, before, user, lost, u
     carry(sprintf("undelivered %.0f %.0f %.0f %.0f %.0f %.0f", now[1], now[2], now[3], now[4], now[5], now[6]))
     return
   }
-  for (k = 1; k <= LINES && !before; k++) before = split(CARRIED[k], word) == 7 && word[1] == "undelivered"
-  ever4 = packet_filter_more(now[1]) + packet_filter_more(now[2] + 0)
-  ever6 = packet_filter_more(now[3]) + packet_filter_more(now[4] + 0)
-  for (k = 1; k <= 6; k++) now[k] = before ? packet_filter_more(now[k] - word[k + 1]) : 0
+  before = read_records("undelivered", records) && split(records[1], word) == 6
+  total_lost4 = packet_filter_positive(now[1]) + packet_filter_positive(now[2] + 0)
+  total_lost6 = packet_filter_positive(now[3]) + packet_filter_positive(now[4] + 0)
+  for (k = 1; k <= 6; k++) now[k] = before ? packet_filter_positive(now[k] - word[k]) : 0
   # if neighbor solicitations are denied, multicast is all that arrives
-  deaf = now[5] >= 2 && !now[6] && tools != " closed"
-  deaf = deaf && file_text("/proc/net/if_inet6") ~ /\n[0-9a-f]+ [0-9a-f]+ [0-9a-f]+ 00 /
+  only_multicast = now[5] >= 2 && !now[6] && tools != " closed"
+  only_multicast = only_multicast && file_text("/proc/net/if_inet6") ~ /\n[0-9a-f]+ [0-9a-f]+ [0-9a-f]+ 00 /
   unsent = now[2] + now[4]; lost = now[1] + now[3] + unsent
   say(sprintf("lost %.0f %.0f", lost, unsent) bridged)
-  say(sprintf("ever %.0f", ever4 + ever6))
-  ever4 = ever4 >= PACKET_FILTER_MIN_EVER; ever6 = ever6 >= PACKET_FILTER_MIN_EVER
+  say(sprintf("ever %.0f", total_lost4 + total_lost6))
+  total_lost4 = total_lost4 >= PACKET_FILTER_MIN_EVER; total_lost6 = total_lost6 >= PACKET_FILTER_MIN_EVER
   if (lost >= 3) carry("swallowed")
-  if (lost < PACKET_FILTER_MIN_LOST && bridged == "" && !deaf) {
+  if (lost < PACKET_FILTER_MIN_LOST && bridged == "" && !only_multicast) {
     # nothing is being lost now, but the next visit compares the totals of the rules
-    line = (ever4 ? " also ip" : "") (ever6 ? " also ip6" : "")
+    line = (total_lost4 ? " also ip" : "") (total_lost6 ? " also ip6" : "")
     if (line != "" && tools != " closed") ask("totals" tools line)
     return
   }
   line = (now[1] + now[2] || bridged != "" ? " family ip" : "") (now[3] + now[4] ? " family ip6" : "")
-  if (ever4 && line !~ / ip( |$)/) line = line " also ip"
-  if ((deaf || ever6) && line !~ /6/) line = line " also ip6"
+  if (total_lost4 && line !~ / ip( |$)/) line = line " also ip"
+  if ((only_multicast || total_lost6) && line !~ /6/) line = line " also ip6"
   ask(substr(tools line, 2))
   for (k = 1; k <= SPACES; k++) if (k != OWN) ask("guest " ID[k] " " PID[k])
 }
+
 # A frame that br_netfilter drops never reaches the IP layer, so this compares what enters each bridge with what leaves.
 # It compares bytes, because GRO merges packets. Returns a bridge that lost a quarter, with a space before its name.
-function packet_filter_bridged(   k, on, word, path, bridge, entered, left, found) {
+function packet_filter_bridged(   k, on, word, path, bridge, entered, left, found, records, count) {
   getline on <(path = "/proc/sys/net/bridge/bridge-nf-call-iptables"); close(path)
   if (on + 0) for (k = 3; k <= ROWS["/proc/net/dev"]; k++) {
     split(" " ROW["/proc/net/dev", k], word, /[ :]+/); path = "/sys/class/net/" word[2] "/master/uevent"
@@ -65,16 +67,21 @@ function packet_filter_bridged(   k, on, word, path, bridge, entered, left, foun
     if (!(path in ROWS) || ROW[path, 1] != "DEVTYPE=bridge") continue
     bridge[path = substr(ROW[path, 2], 11)]; entered[path] += low_digits(word[3]); left[path] += low_digits(word[11])
   }
+  count = read_records("bridged", records)
   if (SAMPLE == 1) for (k in bridge) carry(sprintf("bridged %s %.0f %.0f", k, entered[k], left[k]))
-  else for (k = 1; k <= LINES; k++) if (CARRIED[k] ~ /^bridged / && split(CARRIED[k], word) && word[2] in bridge) {
-    on = entered[word[2]] - word[3]
-    if (on - left[word[2]] + word[4] > (on > 1000 ? on / 4 : 250)) found = " " word[2]
+  else for (k = 1; k <= count; k++) if (split(records[k], word) && word[1] in bridge) {
+    on = entered[word[1]] - word[2]
+    if (on - left[word[1]] + word[3] > (on > 1000 ? on / 4 : 250)) found = " " word[1]
   }
   return found
 }
+
+# Returns the sum of the named counters. An empty group means snmp6.
 function packet_filter_sum(path, group, names,   n, word, total) {
   for (n = split(names, word, " "); n; n--)
     total += group ? counter(path, group, word[n]) : counter6(path, "Ip6" word[n])
   return total
 }
-function packet_filter_more(n) { return n > 0 ? n : 0 }
+
+# Returns the number, or 0 if it is negative.
+function packet_filter_positive(n) { return n > 0 ? n : 0 }

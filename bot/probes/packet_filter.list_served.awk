@@ -1,5 +1,6 @@
 # Prints the IPv4 and IPv6 addresses and the TCP listeners of the namespaces in `guests`, a list of ids and pids.
 
+# Prints "serves PID ADDRESS:PORT" for the listeners in a TCP table.
 function print_listeners(pid, file,   line, word, rows) {
   while ((getline line <file) > 0 && rows++ < 50) {
     split(line, word)
@@ -8,10 +9,12 @@ function print_listeners(pid, file,   line, word, rows) {
   }
   close(file)
 }
-function print_addresses(pid, net,   line, word, last, rows, told) {
+
+# Prints "holds PID ADDRESS" for a namespace's addresses.
+function print_addresses(pid, net,   line, word, last, rows, seen) {
   while ((getline line <(net "fib_trie")) > 0 && rows++ < 200) {
     if (split(line, word) == 2 && word[1] == "|--") last = word[2]
-    else if (line ~ /\/32 host LOCAL/ && last !~ /^127[.]/ && !told[last]++) print "holds", pid, last
+    else if (line ~ /\/32 host LOCAL/ && last !~ /^127[.]/ && !seen[last]++) print "holds", pid, last
   }
   close(net "fib_trie")
   for (rows = 0; rows < 10 && (getline line <(net "if_inet6")) > 0; rows++)

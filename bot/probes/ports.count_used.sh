@@ -7,8 +7,13 @@ decimal='function decimal(hex,   i, n) {
 }'
 base=/proc/sys/net/ipv4
 files="$base/ip_local_port_range $base/ip_local_reserved_ports $base/tcp_tw_reuse $base/tcp_timestamps"
-look() { # for a namespace with enough sockets to fill half of its port range
-  cat "/proc/$1/net/tcp" "/proc/$1/net/tcp6" 2>/dev/null | awk -v limits="$*" "$decimal"'
+
+# Prints the destinations and sources that use half of a namespace's port range.
+# Arguments: the seven fields that ports_range returns.
+count_ports() {
+  pid=$1 low_port=$2 high_port=$3 usable_ports=$4
+  cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" 2>/dev/null |
+    awk -v limits="$pid $low_port $high_port $usable_ports" "$decimal"'
     BEGIN { split(limits, limit, " "); low = limit[2] + 0; high = limit[3] + 0; half = limit[4] / 2 }
     $1 ~ /^[0-9]+:$/ {
       gsub(/ 0000000000000000FFFF0000/, " ") # IPv4-mapped sockets compete for the same ports as IPv4 ones
@@ -17,26 +22,29 @@ look() { # for a namespace with enough sockets to fill half of its port range
       if ($4 == "0A") { serves[port] = 1; next } # listeners are listed before connections
       key = local[1] " " $3; n[key]++
       if ($4 == "01") open[key]++
-      if ($4 == "06") waits[key]++
-      if ($4 == "08") left[key]++
-      if ($4 == "02") opening[key]++
+      if ($4 == "06") time_wait[key]++
+      if ($4 == "08") close_wait[key]++
+      if ($4 == "02") syn_sent[key]++
       if (port in serves) next
-      from = local[1]; all[from]++; if ($4 == "06") ends[from]++
+      from = local[1]; all[from]++; if ($4 == "06") source_time_wait[from]++
       if (!((from, port) in held)) { held[from, port] = 1; taken[from]++ }
-      if (n[key] == 1) ways[from]++
+      if (n[key] == 1) destinations[from]++
     }
     END {
       for (key in n) if (n[key] >= half)
-        print "group", limit[1], key, n[key], open[key] + 0, waits[key] + 0, left[key] + 0, opening[key] + 0
+        print "group", limit[1], key, n[key], open[key] + 0, time_wait[key] + 0, close_wait[key] + 0, syn_sent[key] + 0
       for (from in taken) if (taken[from] >= half)
-        print "source", limit[1], from, taken[from], all[from], ways[from], ends[from] + 0
+        print "source", limit[1], from, taken[from], all[from], destinations[from], source_time_wait[from] + 0
     }'
 }
-enter() { # pid, sockets
-  inside=$(nsenter -t "$1" -n grep -sH '' $files)
-  [ -n "$inside" ] || { barred "$1" "$1"; return 0; }
+
+# Prints a namespace's port range, and counts its ports if it has enough sockets.
+read_namespace() {
+  pid=$1 sockets=$2
+  inside=$(nsenter -t "$pid" -n grep -sH '' $files)
+  [ -n "$inside" ] || { report_inaccessible "$pid" "$pid"; return 0; }
   # on old kernels some of these sysctls are global, and visible only in the initial namespace
-  limits=$({ grep -sH '' $files; printf '%s\n' "$inside"; } | awk -F: -v pid="$1" -v n="$2" '
+  limits=$({ grep -sH '' $files; printf '%s\n' "$inside"; } | awk -F: -v pid="$pid" -v n="$sockets" '
     { key = $1; sub(/.*\//, "", key); value[key] = $2 }
     END {
       print ports_range(pid, value["ip_local_port_range"], value["ip_local_reserved_ports"], value["tcp_tw_reuse"],
@@ -45,12 +53,15 @@ enter() { # pid, sockets
   [ -n "$limits" ] || return 0
   echo "range $limits"
   set -- $limits
-  [ $(( $7 * 2 )) -lt "$4" ] || look "$@"
+  usable_ports=$4 range_sockets=${7:?}
+  [ $(( range_sockets * 2 )) -lt "$usable_ports" ] || count_ports "$@"
 }
 set -- $PLAN
 while [ $# -ge 3 ]; do
-  if [ "$1" = enter ]; then enter "$2" "$3"; shift 3
-  else look "$2" "$3" "$4" "$5" "$6" "$7" "$8"; shift 8
+  mode=$1
+  shift
+  if [ "$mode" = enter ]; then read_namespace "$@"; shift 2
+  else count_ports "$@"; shift 7
   fi
 done
 :

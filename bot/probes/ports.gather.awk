@@ -1,14 +1,15 @@
 # Selects the namespaces with enough sockets to exhaust their ephemeral ports.
 
-function ports(   i, n, at, range, word) {
+# Prints the host's range, and requests "look RANGE" for the host or "enter PID SOCKETS" for another namespace.
+function ports(   i, n, directory, range, word) {
   spaces()
-  at = "/proc/sys/net/ipv4/"
+  directory = "/proc/sys/net/ipv4/"
   for (i = 1; i <= SPACES; i++) {
     n = tcp4_sockets(i) + tcp6_sockets(i) + sockets_of(i, "TCP", "tw")
     if (i != OWN) { if (n >= PORTS_MIN_SOCKETS_INSIDE) ask("enter " PID[i] " " n); continue }
     if (n < PORTS_MIN_SOCKETS) continue
-    range = ports_range(PID[i], ROW[at "ip_local_port_range", 1], ROW[at "ip_local_reserved_ports", 1], \
-      ROW[at "tcp_tw_reuse", 1], ROW[at "tcp_timestamps", 1], n)
+    range = ports_range(PID[i], ROW[directory "ip_local_port_range", 1], ROW[directory "ip_local_reserved_ports", 1], \
+      ROW[directory "tcp_tw_reuse", 1], ROW[directory "tcp_timestamps", 1], n)
     if (range == "") continue
     split(range, word); say("range " range)
     if (n * 2 >= word[4]) ask("look " range)

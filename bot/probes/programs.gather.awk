@@ -3,7 +3,8 @@
 # The name comes last on each line, because it may contain anything. The script reads two links: `exe` for a name that
 # the kernel truncated, and `ns/net` to find the pod of a container's process.
 
-function programs(   k, n, pid, word, path, user, key, m, row, count, first, last, least, oldest, told) {
+# Prints a "run" line for each group, and requests the links to read.
+function programs(   k, n, pid, word, path, user, key, m, row, count, first, last, lowest_limit, oldest, printed) {
   path = "/proc/owner"
   for (k = 1; k <= ROWS[path]; k++) { split(ROW[path, k], word); user[substr(word[2], 7)] = word[1] }
   n = processes()
@@ -11,26 +12,28 @@ function programs(   k, n, pid, word, path, user, key, m, row, count, first, las
     pid = PROC[k]
     # skip zombies and kernel threads (PF_KTHREAD)
     if (!(pid in user) || split(AFTER[pid], word) < 20 || word[1] ~ /[ZX]/ || int(word[7] / 2097152) % 2) continue
-    key = user[pid] "\t" programs_group("/proc/" pid "/cgroup") "\t" NAME[pid]
+    key = user[pid] "\t" programs_cgroup("/proc/" pid "/cgroup") "\t" NAME[pid]
     if (!(key in count)) { row[++m] = key; first[key] = last[key] = word[20]; oldest[key] = pid }
     count[key]++
     if (word[20] + 0 < first[key] + 0) { first[key] = word[20]; oldest[key] = pid }
     if (word[20] + 0 > last[key] + 0) last[key] = word[20]
     path = "/proc/" pid "/limits"
     if (split(ROW[path, 1], word) < 5) continue
-    if (!(key in least) || word[4] + 0 < least[key] + 0) least[key] = word[4] + 0
+    if (!(key in lowest_limit) || word[4] + 0 < lowest_limit[key] + 0) lowest_limit[key] = word[4] + 0
   }
   say("programs " m + 0)
   programs_users(row, m)
   for (k = 1; k <= 2 * m; k++) { # host processes first
     key = row[k > m ? k - m : k]; pid = oldest[key]
     if ((k > m) != (key ~ /docker|kubepods|containerd|libpod|crio|lxc|machine\.slice/)) continue
-    if (told++ >= PROGRAMS_MAX_SHOWN) continue
-    say("run " count[key] " " pid " " first[key] " " last[key] " " (key in least ? least[key] : "-") " " key)
+    if (printed++ >= PROGRAMS_MAX_SHOWN) continue
+    say("run " count[key] " " pid " " first[key] " " last[key] " " (key in lowest_limit ? lowest_limit[key] : "-") " " key)
     if (length(NAME[pid]) >= 15) ask("/proc/" pid "/exe")
     if (k > m) ask("/proc/" pid "/ns/net")
   }
 }
+
+# Prints "user UID NAME" for the users of the groups.
 function programs_users(row, m,   k, line, word, uid) {
   for (k = 1; k <= m; k++) { split(row[k], word, "\t"); uid[word[1]] = 1 }
   while ((getline line <"/etc/passwd") > 0) if (split(line, word, ":") > 3 && word[3] in uid) {
@@ -38,7 +41,9 @@ function programs_users(row, m,   k, line, word, uid) {
   }
   close("/etc/passwd")
 }
-function programs_group(path,   k, line, found) { # the line that names the unit or container
+
+# Returns the line of a cgroup file that names the unit or container.
+function programs_cgroup(path,   k, line, found) {
   for (k = 1; k <= ROWS[path]; k++) {
     line = ROW[path, k]
     if (line ~ /^[^:]*:[^:]*:\/./) found = line

@@ -12,6 +12,7 @@ from pydantic import Field
 from bot.core.text import sanitize_text
 from bot.core.visit.counters import CounterFacts, Increase, Totals, make_item_key
 from bot.core.visit.probe import JoinedFacts, NoEvidence, ParseError, Probe, Reading, Sampling, Scope
+from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._text import (
@@ -105,7 +106,7 @@ class QdiscFacts(CounterFacts):
         return self.model_copy(update={"seconds": increase.seconds, "queues": queues})
 
 
-SCRIPT = read_script(__name__, "qdisc.show.sh")
+SCRIPT = RECORD_FUNCTIONS + read_script(__name__, "qdisc.show.sh")
 
 _HEAD = re.compile(
     r"qdisc (?P<kind>[\w-]{1,32}) (?P<handle>[0-9a-f]{1,8}:)(?: \[\w{1,20}\])? dev (?P<device>\S{1,60}) "

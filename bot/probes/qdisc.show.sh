@@ -5,27 +5,26 @@ for tc in /usr/sbin/tc /sbin/tc /usr/bin/tc /bin/tc; do [ ! -x "$tc" ] || break;
 [ -x "$tc" ] || { echo "tc: not found" >&2; exit 127; }
 nl='
 '
-far=
-case $CARRY in *adrift*)
-  set -f; IFS=$nl
-  for line in $CARRY; do case $line in "adrift "*) far="$far ${line#adrift }" ;; esac; done
-  set +f; unset IFS ;;
-esac
-show() { # namespace, command prefix
+
+# Prints a namespace's qdiscs with their statistics.
+# Arguments: namespace, command prefix.
+print_qdiscs() {
+  namespace=$1 enter=$2
   # Rates need a queue in both samples, so a namespace without one is only read once.
-  case $nl$CARRY in *"${nl}no-qdisc $1$nl"*) echo "in $1"; return ;; esac
-  rows=$($2 "$tc" -s qdisc show) || return
-  printf 'in %s\n%s\n' "$1" "$rows"
+  if has_record "no-qdisc $namespace"; then echo "in $namespace"; return; fi
+  rows=$($enter "$tc" -s qdisc show) || return
+  printf 'in %s\n%s\n' "$namespace" "$rows"
   # noqueue and noop are the only kinds that begin with "no"
-  case $nl$rows in *"${nl}qdisc "[!n]* | *"${nl}qdisc n"[!o]*) ;; *) echo "no-qdisc $1" >&4 ;; esac
+  case $nl$rows in *"${nl}qdisc "[!n]* | *"${nl}qdisc n"[!o]*) ;; *) echo "no-qdisc $namespace" >&4 ;; esac
 }
-show "$NETNS_SELF" || exit
-f=/proc/sys/net/core/default_qdisc
-[ ! -r $f ] || { read -r kind <$f; echo "default_qdisc $kind"; }
-# shellcheck disable=SC2086 # split into words on purpose
-set -- $far
-while [ $# -ge 2 ]; do
-  [ "$1" = "$NETNS_SELF" ] || show "$1" "nsenter -t $2 -n"
-  shift 2
-done
+print_qdiscs "$NETNS_SELF" || exit
+default_file=/proc/sys/net/core/default_qdisc
+[ ! -r $default_file ] || { read -r kind <$default_file; echo "default_qdisc $kind"; }
+
+# Prints the qdiscs of a namespace other than the host's.
+print_other_qdiscs() {
+  namespace=$1 pid=$2
+  [ "$namespace" = "$NETNS_SELF" ] || print_qdiscs "$namespace" "nsenter -t $pid -n"
+}
+for_each_record adrift print_other_qdiscs
 :

@@ -1,6 +1,7 @@
 # Defines list_upstreams.
 
-list_upstreams() { # prints "behind=ADDRESS" for the first three upstream servers of a local DNS server
+# Prints "behind=ADDRESS" for the first three upstream servers of a local DNS server.
+list_upstreams() {
   files=0
   for file in $UPSTREAM_FILES; do
     [ -s "$file" ] && [ $(( files += 1 )) -le "$MAX_UPSTREAM_FILES" ] || continue

@@ -20,32 +20,39 @@ esac
 if command -v bash >/dev/null && command -v od >/dev/null && command -v timeout >/dev/null; then
   bash -c "$BASH_CLIENT" bash $servers
 elif command -v nslookup >/dev/null; then
-  read -r new </proc/sys/kernel/random/uuid; new=netdiag-${new%%-*}
-  own=; case $servers in *own=*) own=${servers##*own=}; own=${own%%[!A-Za-z0-9_.-]*} ;; esac
-  code_of() { # prints the flags byte with the RCODE in hex, or nothing without a response
+  read -r random_label </proc/sys/kernel/random/uuid; random_label=netdiag-${random_label%%-*}
+  search_domain=; case $servers in *own=*) search_domain=${servers##*own=}; search_domain=${search_domain%%[!A-Za-z0-9_.-]*} ;; esac
+  # Prints the flags byte with the RCODE in hex, or nothing without a response.
+  # Arguments: output of nslookup.
+  parse_rcode() {
     case $1 in
       *'timed out'*|*'no servers could'*|*[Rr]efused*|*nreachable*|'') ;;
       *SERVFAIL*) echo 82 ;; *REFUSED*) echo 85 ;; *NXDOMAIN*|*"can't "*) echo 83 ;; *) echo 80 ;;
     esac
   }
-  also() { code=$(code_of "$(timeout 2 nslookup $4 "$3" "$2" 2>&1)"); [ -z "$code" ] || echo "$1 $2 $code"; }
+  # Prints "LABEL SERVER FLAGS" if the server responds.
+  query_name() {
+    label=$1 address=$2 name=$3 options=$4
+    code=$(parse_rcode "$(timeout 2 nslookup $options "$name" "$address" 2>&1)")
+    [ -z "$code" ] || echo "$label $address $code"
+  }
   for server in $servers; do
     case $server in own=*) continue ;; esac
     {
       read -r up rest </proc/uptime; began=$(( ${up%.*} * 100 + 1${up#*.} - 100 ))
-      said=$(timeout 3 nslookup "$new.example.com" "${server#behind=}" 2>&1); code=$(code_of "$said")
-      read -r up rest </proc/uptime; took=$(( (${up%.*} * 100 + 1${up#*.} - 100 - began) * 10 ))
-      case $server,$code,$said in
+      response=$(timeout 3 nslookup "$random_label.example.com" "${server#behind=}" 2>&1); code=$(parse_rcode "$response")
+      read -r up rest </proc/uptime; elapsed=$(( (${up%.*} * 100 + 1${up#*.} - 100 - began) * 10 ))
+      case $server,$code,$response in
         behind=*,,*) echo "behind ${server#*=} silent" ;;
         behind=*) echo "behind ${server#*=} answered" ;;
         *,,*[Rr]efused*) echo "asked $server refused" ;;
         *,,*nreachable*) echo "asked $server unreachable" ;;
         *,,*) echo "asked $server silent" ;;
-        *) echo "asked $server answered $took 1 $code" ;;
+        *) echo "asked $server answered $elapsed 1 $code" ;;
       esac
       case $server,$code in behind=*) ;; *,|*,82|*,85)
-        also cached "$server" . -type=ns
-        [ -z "$own" ] || also own "$server" "$new.$own" ;;
+        query_name cached "$server" . -type=ns
+        [ -z "$search_domain" ] || query_name own "$server" "$random_label.$search_domain" ;;
       esac
     } &
   done

@@ -2,64 +2,85 @@
 # Queries each DNS server over bash's /dev/udp.
 # shellcheck disable=SC2059,SC2086 # the packet is a printf format, and the reply is split into bytes
 
-question() { # name, type; sets $packet to the query, as a printf format
+# Sets $packet to the query, as a printf format.
+# Arguments: name, type.
+build_query() {
   packet='nd\1\0\0\1\0\0\0\0\0\0'; rest=${1:+$1.}
   while [ -n "$rest" ]; do
     part=${rest%%.*}; rest=${rest#*.}; printf -v size '\\x%02x' "${#part}"; packet=$packet$size$part
   done
   packet="$packet\\0\\0\\$2\\0\\1"
 }
-hear() { timeout 1 od -An -v -tx1 -N12 <&5 2>&1; }
-now() { read -r up rest </proc/uptime; now=$(( ${up%.*} * 100 + 10#${up#*.} )); }
+
+# Prints the header of a response on descriptor 5 in hexadecimal, or the error.
+read_header() { timeout 1 od -An -v -tx1 -N12 <&5 2>&1; }
+
+# Sets $now to the uptime in centiseconds.
+read_time() { read -r up rest </proc/uptime; now=$(( ${up%.*} * 100 + 10#${up#*.} )); }
+
+# May lower $elapsed, which is in hundredths of a second.
 # The time includes starting a process, which a busy host can delay by a second. The faster of two queries counts.
-measure_again() { # may lower $took, which is in hundredths of a second
-  question "again-$new.example.com" 1; now; began=$now
-  printf "$packet" >&5; said=$(hear); now
-  case $said in ' 6e 64 '*) [ $(( now - began )) -ge $took ] || took=$(( now - began )) ;; esac
+measure_again() {
+  build_query "again-$random_label.example.com" 1; read_time; began=$now
+  printf "$packet" >&5; response=$(read_header); read_time
+  case $response in ' 6e 64 '*) [ $(( now - began )) -ge $elapsed ] || elapsed=$(( now - began )) ;; esac
 }
-ask() {
-  { exec 5<>"/dev/udp/$1/53"; } 2>/dev/null || { echo "asked $1 unreachable"; return; }
-  question "$new.example.com" 1; now; began=$now; result=silent
+
+# Queries an uncached name, and prints "asked SERVER OUTCOME".
+query_server() {
+  server=$1
+  { exec 5<>"/dev/udp/$server/53"; } 2>/dev/null || { echo "asked $server unreachable"; return; }
+  build_query "$random_label.example.com" 1; read_time; began=$now; result=silent
   for try in 1 2 3; do
-    printf "$packet" >&5; said=$(hear); now
-    case $said in
+    printf "$packet" >&5; response=$(read_header); read_time
+    case $response in
       *[Rr]efused*) result=refused; break ;;
       *host*|*[Uu]nreachable*) result=unreachable; break ;;
       ' 6e 64 '*)
-        set -- "$1" $said; took=$(( now - began ))
-        [ $try != 1 ] || [ $took -lt 10 ] || measure_again
-        result="answered $(( took * 10 )) $try $5"; break ;;
+        set -- $response
+        flags=$4 elapsed=$(( now - began ))
+        [ $try != 1 ] || [ $elapsed -lt 10 ] || measure_again
+        result="answered $(( elapsed * 10 )) $try $flags"; break ;;
     esac
-    [ $try != 1 ] || else_ask "$1" &
+    [ $try != 1 ] || query_fallback_names "$server" &
   done 2>/dev/null
-  case $result in answered*[25]) else_ask "$1" ;; esac
-  wait; echo "asked $1 $result"
+  case $result in answered*[25]) query_fallback_names "$server" ;; esac
+  wait; echo "asked $server $result"
 }
-else_ask() {
-  also cached "$1" '' 2 &
-  [ -z "$own" ] || also own "$1" "$new.$own" 1 &
+
+# Queries the root zone and the search domain, which may work when other names fail.
+# Arguments: server.
+query_fallback_names() {
+  query_name cached "$1" '' 2 &
+  [ -z "$search_domain" ] || query_name own "$1" "$random_label.$search_domain" 1 &
   wait
 }
-also() {
-  { exec 5<>"/dev/udp/$2/53"; } 2>/dev/null || return
-  question "$3" "$4"
+
+# Prints "LABEL SERVER FLAGS" if the server responds.
+query_name() {
+  label=$1 server=$2 name=$3 type=$4
+  { exec 5<>"/dev/udp/$server/53"; } 2>/dev/null || return
+  build_query "$name" "$type"
   for try in 1 2; do
-    printf "$packet" >&5; said=$(hear)
-    case $said in ' 6e 64 '*) set -- "$1" "$2" $said; echo "$1 $2 $6"; return ;; esac
+    printf "$packet" >&5; response=$(read_header)
+    case $response in ' 6e 64 '*) set -- $response; flags=$4; echo "$label $server $flags"; return ;; esac
   done 2>/dev/null
 }
-behind() { # queries an upstream server; the shell reads the reply itself, which saves a process
-  result=silent; question "$new.example.com" 1
-  { exec 5<>"/dev/udp/$1/53"; } 2>/dev/null && for try in 1 2 3; do
-    printf "$packet" >&5; read -r -t 1 -n 1 -u 5 said && { result=answered; break; }
+
+# Prints "behind SERVER OUTCOME". The shell reads the reply itself, which saves a process.
+query_upstream() {
+  server=$1
+  result=silent; build_query "$random_label.example.com" 1
+  { exec 5<>"/dev/udp/$server/53"; } 2>/dev/null && for try in 1 2 3; do
+    printf "$packet" >&5; read -r -t 1 -n 1 -u 5 response && { result=answered; break; }
   done 2>/dev/null
-  echo "behind $1 $result"
+  echo "behind $server $result"
 }
-own=; read -r new </proc/sys/kernel/random/uuid; new=netdiag-${new%%-*}
+search_domain=; read -r random_label </proc/sys/kernel/random/uuid; random_label=netdiag-${random_label%%-*}
 for server in "$@"; do
-  case $server in own=*) own=${server#*=} ;; esac
+  case $server in own=*) search_domain=${server#*=} ;; esac
 done
 for server in "$@"; do
-  case $server in own=*) ;; behind=*) behind "${server#*=}" & ;; *) ask "$server" & ;; esac
+  case $server in own=*) ;; behind=*) query_upstream "${server#*=}" & ;; *) query_server "$server" & ;; esac
 done
 wait

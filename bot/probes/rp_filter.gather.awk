@@ -1,5 +1,6 @@
 # Prints the host's rp_filter settings, and selects the namespaces in which the filter dropped packets.
 
+# Prints the host's settings, and requests "NAMESPACE PID" for the selected namespaces.
 function rp_filter(   i, path, part) {
   if (OWN) say("in " ID[OWN])
   for (path in ROWS) if (OWN && path ~ /^\/proc\/sys\/net\/ipv4\/conf\/[^\/]+\/rp_filter$/) {

@@ -3,8 +3,9 @@
 # shellcheck disable=SC2086 # split into words on purpose
 set -- $PLAN
 while [ $# -ge 2 ]; do
-  echo "in $1"
-  nsenter -t "$2" -n sh -c 'cd /proc/sys/net/ipv4/conf && grep -sH "" -- */rp_filter'
+  namespace=$1 pid=$2
+  echo "in $namespace"
+  nsenter -t "$pid" -n sh -c 'cd /proc/sys/net/ipv4/conf && grep -sH "" -- */rp_filter'
   shift 2
 done
 :

@@ -1,15 +1,22 @@
 # Prints each declared script: its declaration, and either its SHA-256 values or why it may not run.
 # shellcheck disable=SC2154,SC2317 # set by declarations.sh; the parser calls on_script
 
-print_digests() { # program, rollback program, declaration
-  hash_program "$1" && echo "sha256 command $digest" || return
-  [ -z "$2" ] || { hash_program "$2" && echo "sha256 rollback $digest"; } || return
-  hash_text "$3" && echo "sha256 declaration $digest"
+# Prints a "sha256" line for each part, or fails and sets $problem.
+# Arguments: program, rollback program, declaration.
+print_digests() {
+  script_program=$1 rollback_program=$2 declaration=$3
+  hash_program "$script_program" && echo "sha256 command $digest" || return
+  [ -z "$rollback_program" ] || { hash_program "$rollback_program" && echo "sha256 rollback $digest"; } || return
+  hash_text "$declaration" && echo "sha256 declaration $digest"
 }
 
-on_script() { # name, user, program, rollback program, declaration
-  printf 'script %s\n%s\n' "$1" "$5"
-  choose_user "$2" && print_digests "$3" "$4" "$5" || printf 'refused %s\n' "$problem" | head -n 1
+# Prints a declaration with its digests, or why it was refused.
+# Arguments: name, user, program, rollback program, declaration.
+on_script() {
+  script_name=$1 script_user=$2 script_program=$3 rollback_program=$4 declaration=$5
+  printf 'script %s\n%s\n' "$script_name" "$declaration"
+  choose_user "$script_user" && print_digests "$script_program" "$rollback_program" "$declaration" ||
+    printf 'refused %s\n' "$problem" | head -n 1
 }
 
 set -f

@@ -5,26 +5,29 @@
 # RTO. Times are in hundredths of a second. The RTO starts at 0.2 s or more and doubles with each retry, up to two
 # minutes.
 
-function silent_peers(   i, path, open, again, known) {
+# Prints a "peer" line for each unresponsive peer, servers first.
+function silent_peers(   i, path, open, timeout_count, known) {
   for (i = 1; i <= SPACES; i++) {
-    again = counter(net(i, "netstat"), "TcpExt", "TCPTimeouts")
+    timeout_count = counter(net(i, "netstat"), "TcpExt", "TCPTimeouts")
     path = net(i, "snmp"); open = counter(path, "Tcp", "CurrEstab")
-    if (again == "" || open == "") continue # the namespace's last process exited
+    if (timeout_count == "" || open == "") continue # the namespace's last process exited
     silent_peers_read++
-    if (again < 3 || open + counter(path, "Tcp", "ActiveOpens") == 0) continue
-    open -= silent_peers_look(i, "tcp", open > 2000)
-    if (tcp6_sockets(i)) silent_peers_look(i, "tcp6", open > 2000)
+    if (timeout_count < 3 || open + counter(path, "Tcp", "ActiveOpens") == 0) continue
+    open -= silent_peers_read_table(i, "tcp", open > 2000)
+    if (tcp6_sockets(i)) silent_peers_read_table(i, "tcp6", open > 2000)
     if (silent_peers_keys > known) carry("unacknowledged " ID[i])
     known = silent_peers_keys
   }
   say("read " silent_peers_read + 0)
-  silent_peers_tell(0); silent_peers_tell(1)
+  silent_peers_print(0); silent_peers_print(1)
   if (silent_peers_more) say("more " silent_peers_more)
 }
-function silent_peers_look(i, name, many,   path, pick, line, got, word, part, tries, serves, open, key, age, ours, n) {
+
+# Groups a TCP table's retransmitting sockets, and returns the number of open ones read.
+function silent_peers_read_table(i, name, is_large,   path, command, line, got, word, part, tries, serves, open, key, age, is_inbound, n) {
   path = net(i, name) # on a long table, grep selects the same rows much faster
-  pick = "grep -sE ' 0(A [0-9A-F]+:[0-9A-F]+|[128] [0-9A-F]+:[0-9A-F]+ 0[14]:[0-9A-F]+) ' " path
-  while ((got = many ? (pick | getline line) : (getline line <path)) > 0) {
+  command = "grep -sE ' 0(A [0-9A-F]+:[0-9A-F]+|[128] [0-9A-F]+:[0-9A-F]+ 0[14]:[0-9A-F]+) ' " path
+  while ((got = is_large ? (command | getline line) : (getline line <path)) > 0) {
     if (line ~ / 0A [0-9A-F]+:[0-9A-F]+ /) { split(line, word); serves[substr(word[2], length(word[2]) - 3)] = 1 }
     if (line ~ / 0[18] [0-9A-F]+:[0-9A-F]+ /) open++
     if (line !~ / 0[128] [0-9A-F]+:[0-9A-F]+ 0[14]:/) continue
@@ -32,8 +35,8 @@ function silent_peers_look(i, name, many,   path, pick, line, got, word, part, t
     tries = part[1] == "01" ? silent_peers_hex(word[7]) : word[9] + 0
     if (!tries) continue
     age = silent_peers_age(part[1], tries, word[13], silent_peers_hex(part[2]))
-    ours = substr(word[2], length(word[2]) - 3) in serves; n = length(word[3]) - 3
-    key = ID[i] " " substr(word[3], 1, n - 2) " " substr(word[ours ? 2 : 3], length(word[ours ? 2 : 3]) - 3) " " ours
+    is_inbound = substr(word[2], length(word[2]) - 3) in serves; n = length(word[3]) - 3
+    key = ID[i] " " substr(word[3], 1, n - 2) " " substr(word[is_inbound ? 2 : 3], length(word[is_inbound ? 2 : 3]) - 3) " " is_inbound
     if (!(key in silent_peers_age_of)) { silent_peers_key[++silent_peers_keys] = key; silent_peers_age_of[key] = -1 }
     if (word[4] == "02") silent_peers_connects[key]++
     else {
@@ -43,25 +46,31 @@ function silent_peers_look(i, name, many,   path, pick, line, got, word, part, t
       silent_peers_age_of[key] = age; silent_peers_tries[key] = tries; silent_peers_local[key] = word[2]
     }
   }
-  close(many ? pick : path)
+  close(is_large ? command : path)
   if (got < 0 && (getline line <net(i, "snmp")) > 0) say("barred " ID[i]) # the namespace still exists
   return open + 0
 }
-function silent_peers_age(timer, tries, wait, left,   first, k, age) { # a lower bound
-  first = wait + 0
+
+# Returns a lower bound of the time since the first transmission.
+function silent_peers_age(timer, tries, rto, remaining,   first, k, age) {
+  first = rto + 0
   if (timer == "01") {
     if (first > 12000) first = 12000
     for (k = 0; k < tries; k++) first /= 2
-    if (wait >= 12000 && first < 20) first = 20
+    if (rto >= 12000 && first < 20) first = 20
   }
   for (k = 0; k <= tries; k++) { age += first < 12000 ? first : 12000; first *= 2 }
-  return age > left ? age - left : 0
+  return age > remaining ? age - remaining : 0
 }
+
+# Returns the value of a hexadecimal number.
 function silent_peers_hex(text,   k, n) {
   for (k = 1; k <= length(text); k++) n = n * 16 + index("0123456789ABCDEF", substr(text, k, 1)) - 1
   return n + 0
 }
-function silent_peers_address(text,   k, word, out) { # from words in host byte order
+
+# Returns the usual notation of an address whose words are in host byte order.
+function silent_peers_address(text,   k, word, out) {
   sub(/^0000000000000000FFFF0000/, "", text)
   for (k = 1; k < length(text); k += 8) {
     word = substr(text, k, 8); word = substr(word, 7) substr(word, 5, 2) substr(word, 3, 2) substr(word, 1, 2)
@@ -71,11 +80,13 @@ function silent_peers_address(text,   k, word, out) { # from words in host byte 
   for (k = 1; k < 8; k += 2) text = text (k > 1 ? "." : " ") silent_peers_hex(substr(word, k, 2))
   return substr(text, 10)
 }
-function silent_peers_tell(clients,   k, key, word, at) {
+
+# Prints the groups of clients (1) or of servers (0).
+function silent_peers_print(clients,   k, key, word, at) {
   for (k = 1; k <= silent_peers_keys; k++) {
     key = silent_peers_key[k]
     if (substr(key, length(key)) != clients) continue
-    if (silent_peers_told++ >= SILENT_PEERS_MAX_SHOWN) { silent_peers_more++; continue }
+    if (silent_peers_printed++ >= SILENT_PEERS_MAX_SHOWN) { silent_peers_more++; continue }
     split(key, word, " "); split(silent_peers_local[key], at, ":")
     say(sprintf("peer %s %s %d %d %d %d %.0f %d %.0f %s %d", word[1], silent_peers_address(word[2]), \
       silent_peers_hex(word[3]), clients, silent_peers_open[key], silent_peers_connects[key], silent_peers_bytes[key], \

@@ -9,11 +9,15 @@ owners=$({ printf '%s\n' "$rows"; echo -; list_descriptors /proc/[0-9]*/fd; } | 
   !listing { wanted[$(NF - 3)] = 1; next }
   $3 ~ /^socket:\[/ {
     inode = substr($3, 9, length($3) - 9)
-    if (inode in wanted && !(inode in told)) { told[inode] = 1; print "holds", $1, inode }
+    if (inode in wanted && !(inode in seen)) { seen[inode] = 1; print "holds", $1, inode }
   }')
 printf '\n%s\n' "$owners"
 files=; set -- $owners
-while [ $# -ge 3 ]; do files="$files /proc/$2/stat /proc/$2/cgroup"; shift 3; done
+while [ $# -ge 3 ]; do
+  pid=$2
+  files="$files /proc/$pid/stat /proc/$pid/cgroup"
+  shift 3
+done
 # shellcheck disable=SC2086 # split into words on purpose
 [ -z "$files" ] || grep -sHE "$STAT_LINES"'|^[0-9]*:[^:]*:' $files
 :

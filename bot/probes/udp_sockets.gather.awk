@@ -1,8 +1,9 @@
 # Selects the namespaces with UDP receive buffer errors.
 
-function udp_sockets(   i, errors, word, before) {
+# Requests the paths of the selected UDP tables.
+function udp_sockets(   i, errors, before) {
   spaces()
-  for (i = 1; i <= LINES; i++) { split(CARRIED[i], word); if (word[1] == "udp") before[word[2]] = word[3] }
+  index_records("udp", before)
   for (i = 1; i <= SPACES; i++) if (!is_idle(i)) {
     errors = counter(net(i, "snmp"), "Udp", "RcvbufErrors") + counter6(net(i, "snmp6"), "Udp6RcvbufErrors")
     if (!errors) continue

@@ -1,7 +1,9 @@
 # Runs as Redis's user, and prints whether the directives in $1, with the files that they include, make it save its data.
 # It prints nothing if a file cannot be read.
 
-print_settings() { # levels of includes left; reads directives
+# Prints the save and appendonly directives, or "unread". Reads directives.
+# Arguments: levels of includes left.
+print_settings() {
   grep -iE '^[[:space:]]*(save|appendonly|include)([[:space:]]|$)' | tr -d '"\r\047' | while read -r directive value; do
     case $directive in
       [Ii]*) [ "$1" -gt 0 ] && text=$(with_file "$value" cat) || { echo unread; continue; }

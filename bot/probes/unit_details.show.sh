@@ -1,12 +1,16 @@
 # Prints what starting or restarting the services in $unit_names involves.
 # shellcheck disable=SC2154 # a parameter of the visit: unit_names; set by find_server: software, obstacle and others
 
+# Prints a unit's properties.
+# Arguments: unit.
 show_unit() {
   systemctl --no-pager show -p Id -p LoadState -p ActiveState -p SubState -p Result -p Type -p RemainAfterExit \
     -p Transient -p DefaultDependencies -p RefuseManualStart -p RefuseManualStop -- "$1"
 }
 
-list_related() { # properties, then units; prints the active units that those properties name
+# Prints the active units that those properties name.
+# Arguments: properties, then units.
+list_related() {
   related_by=$1
   shift
   # shellcheck disable=SC2046 # unit names contain no blanks
@@ -16,7 +20,9 @@ list_related() { # properties, then units; prints the active units that those pr
       /ActiveState=(active|reloading)/ && match($0, /Id=[^\n]+/) { print substr($0, RSTART + 3, RLENGTH - 3) }'
 }
 
-list_dependents() { # unit; prints the active units to which systemd passes on its restart, directly or not
+# Prints the active units to which systemd passes on its restart, directly or not.
+# Arguments: unit.
+list_dependents() {
   found=" $1 " next=$1
   while [ -n "$next" ]; do
     # shellcheck disable=SC2086 # unit names contain no blanks
@@ -28,6 +34,8 @@ list_dependents() { # unit; prints the active units to which systemd passes on i
   done
 }
 
+# Prints the equivalent properties of an init script.
+# Arguments: service.
 show_init_script() {
   init_script=/etc/init.d/$1
   echo "Id=$1"
@@ -37,7 +45,9 @@ show_init_script() {
   ! grep -qE '^# *Default-Start:[[:space:]S016]*$' "$init_script" || echo DefaultDependencies=no
 }
 
-show_server() ( # service
+# Prints a service's software, and whether its configuration can be tested or its data persists.
+# Arguments: service.
+show_server() (
   set +f
   find_server "$1" && [ -n "$software" ] || return 0
   printf 'Server=%s\nSoftware=%s\n' "$1" "$software"

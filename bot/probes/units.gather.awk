@@ -1,7 +1,8 @@
 # Prints the service manager and the visit's own SSH connection.
 
-function units(   came, manager) {
-  came = units_way(); manager = ROW["services", 1]
+# Prints the service manager, and requests "MANAGER SSH_CONNECTION".
+function units(   connection, manager) {
+  connection = units_find_connection(); manager = ROW["services", 1]
   say("manager " manager)
-  if (manager != "none" || came != "") ask(manager " " came)
+  if (manager != "none" || connection != "") ask(manager " " connection)
 }

@@ -2,8 +2,8 @@
 
 # shellcheck disable=SC2086 # split into words on purpose
 set -f; set -- $PLAN; set +f
-how=$1; shift
-case $how in
+manager=$1; shift
+case $manager in
   systemd)
     systemctl --no-pager show '*.service' '*.socket' -p Id -p ActiveState -p MainPID -p InvocationID \
       -p ActiveEnterTimestampMonotonic -p CanReload -p Listen -p Backlog -p Triggers -p Accept \
@@ -14,5 +14,5 @@ case $how in
     services=$(list_pid_files)
     if [ -n "$services" ]; then printf '%s\n---\n' "$services"; list_processes; else echo ---; fi ;;
 esac
-[ $# != 4 ] || follow_way_in "$@"
+[ $# != 4 ] || print_ssh_route "$@"
 :

@@ -1,7 +1,8 @@
 # Finds the QEMU processes.
 
-function vhost(   k, n, many) {
+# Requests the pids, or prints "absent".
+function vhost(   k, n, found) {
   n = processes()
-  for (k = 1; k <= n; k++) if (NAME[PROC[k]] ~ /^(qemu|kvm$)/ && many++ < 300) ask(PROC[k])
-  if (!many) say("absent")
+  for (k = 1; k <= n; k++) if (NAME[PROC[k]] ~ /^(qemu|kvm$)/ && found++ < 300) ask(PROC[k])
+  if (!found) say("absent")
 }

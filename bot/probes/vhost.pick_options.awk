@@ -1,5 +1,6 @@
 # Reduces QEMU's arguments, one per line, to the keys that identify the machine and its NICs. Others may be secrets.
 
+# Returns an option's value with only the allowed keys.
 function reduce(value,   json, count, part, i, kept) {
   json = sub(/^[{]/, "", value); sub(/[}]$/, "", value)
   gsub(/,,/, "?", value) # an escaped comma

@@ -28,6 +28,7 @@
 - {program: 'NR > 2 { found', input: "VLAN\nName-Type\neth0.5 | <N> | eth0", output: ""}
 - {program: '", others "', vars: {kind: -t, service: "a:1", server: "b:2"}, input: "-a -t a:1 -r b:2 -m -w <N>\n-> b:2 <N> 0", output: "-m -w <N> <N> 0, others no"}
 - {program: '$2 == server { print $5 }', vars: {server: "b:2"}, input: "-> b:2 Masq 1 <N> <N>", output: <N>}
+- {program: 'exit !header', vars: {service: a, server: b}, input: "pro expire state source virtual destination\nTCP <N> ESTABLISHED c a b", output: "1"}
 - {program: 'exit !up', vars: {server: "b:2"}, input: "-> b:2 Masq <N> 0 0", output: ""}
 - {program: 'grpc-status', input: "length: <N>\ngrpc-status: 0", output: "length: <N>\ngrpc-status: 0"}
 - {program: '$0 == rule', vars: {rule: "<N>: from all lookup <N>"}, input: "<N>:\tfrom all lookup <N>", output: "1"}
@@ -103,7 +104,7 @@
 - {program: 'print pid, name, target', input: "/proc/7/fd:\nl 1 0 0 64 Jan 1 00:00 3 -> socket:[<N>]", output: "7 3 socket:[<N>]"}
 - {program: '{ sub(/ +$/, ""); print }', input: "<N> 0 a b ino:<N> sk:1 cgroup:/a <-> rto:<N>", output: "<N> 0 a b ino:<N> sk:1 <-> rto:<N>"}
 - {program: 'sub(/.* holders:/', input: '<N> 0 a b owner:8 holders:7,8 ino:<N> sk:1', output: 7 8}
-- {program: 'units_above(pids) }', vars: {pids: <N>}, input: "", output: ""}
+- {program: 'units_list_ancestors(pids) }', vars: {pids: <N>}, input: "", output: ""}
 - {program: 'NR <= 8 { print substr', input: <N>, output: <N>}
 - program: function transfer(
   input: |
@@ -115,7 +116,7 @@
 - {program: '{ print $2; exit }', input: "<N>: eth0 inet a", output: eth0}
 
 # Probes
-- {program: '"unowned"', input: "queued 1 <N>\nqueued 1 <N+1>\naccepts <N+1> 7", output: unowned <N>}
+- {program: '"unowned"', env: {CARRY: "queued 1 <N>\nqueued 1 <N+1>\naccepts <N+1> 7"}, input: "", output: unowned <N>}
 - {program: '$1 in holder', env: {CARRY: accepts <N> 7}, input: 8 7 <N>, output: /proc/8/fd}
 - program: 'print "holds", row[i]'
   env: {CARRY: accepts <N> 7}
@@ -152,7 +153,7 @@
   output: tracked tcp 6 src=a dst=10.0.0.1 sport=1 dport=80 packets=<N>
 - {program: '"balanced"', vars: {to: 10.0.0.1, port: 80, protocol: tcp}, input: TCP a 1 0A000001 0050 b 2 CLOSE <N>, output: balanced a 1 b 2 CLOSE}
 - {program: '"lasts"', vars: {most: 9, pid: 7}, input: "in 1\nUDP a 1 b 2 c 3 UDP <N>", output: "conn 7 UDP b 2 c 3 UDP 1\nlasts 7 b 2 c 3 <N>"}
-- {program: '++printed', vars: {of: 1 7}, input: fwmark <N>, output: line 1 7 1 fwmark <N>}
+- {program: '++printed > 20000', vars: {of: 1 7}, input: fwmark <N>, output: line 1 7 1 fwmark <N>}
 - {program: 'print "local", pid', vars: {pid: 7}, input: local a metric <N>, output: local 7 a}
 - {program: docker swarm, separator: /, input: "/proc/7/net/ip_vs:FWM <N> rr", output: owner 7 docker swarm}
 - {program: '"tables" tables', input: "/proc/7/net/ip_vs: -> b Masq 1 <N> <N>", output: "/proc/7/net/ip_vs: -> b Masq 1 <N> <N>\ntables 7"}
@@ -174,9 +175,9 @@
   env: {NETNS: <N> 0 1}
   input: "IP Virtual Server\nTCP 0A000001:0050 rr persistent <N>"
   output: "namespace <N>\nmode ipvs\nservice - 0A000001:0050/tcp"
-- {program: 'pause - up', vars: {up: 9, pause: 2}, input: "left-open close_wait 7 <N> 3:<N>", output: /proc/7/fd/3}
-- {program: kept++, env: {CARRY: "left-open close_wait 7 <N> 3:<N> 4:<N+1>"}, input: *descriptors, output: close_wait 7 2 1 <N>}
-- {program: 'busy[pid] += load', input: "owner <N> 7\n0 128 a b ino:<N> skmem:(r0,d<N>)", output: <N> 7, rounded: true}
+- {program: 'pause - up', vars: {up: 9, pause: 2}, input: "close_wait 7 <N> 3:<N>", output: /proc/7/fd/3}
+- {program: still_open++, env: {CARRY: "left-open close_wait 7 <N> 3:<N> 4:<N+1>"}, input: *descriptors, output: close_wait 7 2 1 <N>}
+- {program: 'busy[pid] += load', env: {CARRY: owner <N> 7}, input: "0 128 a b ino:<N> skmem:(r0,d<N>)", output: <N> 7, rounded: true}
 - {program: 'NR <= most { print $2 }', vars: {most: 1}, input: <N> 7, output: "7"}
 - {program: 'line = $10', input: "Tcp: 1 200 120000 -1 <N> <N> <N> <N> 12 <N>", output: "12"}
 - program: 'printf "waits'
@@ -184,7 +185,7 @@
   input: "0 0 a b ino:0\n cwnd:10 lastsnd:<N> lastack:<N>"
   output: waits 80 1 3.00 1 1 <N>
   rounded: true
-- program: 'print "looked"'
+- program: 'carry("looked")'
   vars: {ignored: 2, max_ports: 9}
   input: "in <N> 5.00\n9 10 *:80 *:* ino:<N+1> skmem:(d<N>)"
   output: "waiting <N> -\nlistens <N> <N+1>\nqueued <N> <N+1>\nlooked\nqueue <N> 80 9 5.00"

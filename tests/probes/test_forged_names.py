@@ -414,7 +414,7 @@ made["pid"] = start(configure)
 
 
 def test_an_address_label_does_not_name_the_ingress_interface() -> None:
-    script = ENTER_FLOW + 'find_ingress; say "$flow_card"'
+    script = ENTER_FLOW + 'find_ingress; print_line "$flow_card"'
     assert run_inside(LABEL_LIKE_A_ROW, script, ["sh"], flow_to="10.1.0.2", flow_via="10.1.0.1", **FLOW) == "real\n"
 
 

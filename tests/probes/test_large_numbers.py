@@ -16,6 +16,7 @@ import pytest
 import yaml
 
 from bot.core.visit.file_reads import AWK
+from bot.core.visit.scripts import read_script
 from bot.probes import catalog
 from tests.probes.awk_programs import BOT, GATE, programs_in, standalone_programs
 
@@ -58,7 +59,7 @@ def test_every_standalone_program_has_a_case() -> None:
 
 def test_every_awk_file_is_part_of_a_tested_program() -> None:
     tested = "".join([AWK, *standalone_programs(), *(gather.awk for gather in GATHERS.values())])
-    bodies = {path: re.sub(r"\A(#.*\n)+", "", path.read_text()) for path in BOT.rglob("*.awk")}
+    bodies = {path: read_script("bot", str(path.relative_to(BOT))) for path in BOT.rglob("*.awk")}
     assert [path for path, body in bodies.items() if body not in tested and path.parent != GATE] == []
 
 

@@ -37,7 +37,7 @@ def table(rows: Sequence[int | str], family: int = 4) -> str:
 
 def detect_queues(shell: Sequence[str], min_queued: int, *paths: Path) -> list[bool]:
     """Return the shell's result for each table. All are read together, as in a visit."""
-    argv = [*shell, "-c", f'nl="\n"\n{SCAN_TABLES}heads "$@"; echo "$crowd"', "sh"]
+    argv = [*shell, "-c", f'nl="\n"\n{SCAN_TABLES}scan_tables "$@"; echo "$queued_tables"', "sh"]
     argv += [word for path in paths for word in (str(path), str(min_queued))]
     done = subprocess.run(argv, capture_output=True, text=True, timeout=30, check=True)
     return [str(path) in done.stdout.split() for path in paths]
@@ -74,7 +74,7 @@ def test_a_queue_is_found_among_listeners_and_never_among_connections(shell: Seq
 @pytest.mark.parametrize("behind", [ESTABLISHED, 0])
 def test_the_head_of_a_table_is_enough_for_one_listener(family: int, behind: int | str, tmp_path: Path) -> None:
     (tmp_path / "table").write_text(table([3, behind, *[ESTABLISHED] * 9], family))
-    ask = f'nl="\n"\n{SCAN_TABLES}has_queue() {{ echo read on; return 1; }}\nheads "$1" 4'
+    ask = f'nl="\n"\n{SCAN_TABLES}has_queue() {{ echo read on; return 1; }}\nscan_tables "$1" 4'
     done = subprocess.run(["sh", "-c", ask, "sh", tmp_path / "table"], capture_output=True, text=True, check=True)
     assert done.stdout == ("" if behind == ESTABLISHED else "read on\n")
 
@@ -84,7 +84,7 @@ def test_the_head_of_a_table_is_enough_for_one_listener(family: int, behind: int
 def test_the_first_row_is_enough_for_a_single_listener(family: int, queued: int, tmp_path: Path) -> None:
     (tmp_path / "table").write_text(table([queued, ESTABLISHED], family))
     ask = f'nl="\n"\n{SCAN_TABLES}has_queue() {{ echo read on; }}\n'
-    ask += f"HEAD_BYTES={FIRST_ROW_BYTES} single=yes; heads $PWD/table 4; echo ${{crowd##*/}}"
+    ask += f"HEAD_BYTES={FIRST_ROW_BYTES} single=yes; scan_tables $PWD/table 4; echo ${{queued_tables##*/}}"
     done = subprocess.run(["sh", "-c", ask], cwd=tmp_path, capture_output=True, text=True, check=True)
     assert done.stdout == ("table\n" if queued == 4 else "\n")
 

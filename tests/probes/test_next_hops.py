@@ -11,7 +11,7 @@ from bot.probes.next_hops import GATHER
 
 FIRST_SAMPLE = """BEGIN {
   SAMPLE = 1; OWN = 512
-  for (space = 1; space <= OWN; space++) { ID[space] = space; next_hops_four(space) }
+  for (space = 1; space <= OWN; space++) { ID[space] = space; next_hops_ipv4(space) }
   for (space = 1; space <= KEEPS; space++) print KEPT[space]
   exit
 }"""

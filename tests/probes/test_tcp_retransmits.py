@@ -50,6 +50,6 @@ def test_connection_awaiting_retransmission_is_detected(
 ) -> None:
     for name, rows in zip(("tcp", "tcp6"), tables, strict=True):
         (tmp_path / name).write_text("\n".join([TITLE, *rows]) + "\n")
-    program = f"{AWK}{GATHER.awk}BEGIN {{ print tcp_retransmits_waits(1, {opened}) + 0; exit }}"
+    program = f"{AWK}{GATHER.awk}BEGIN {{ print tcp_retransmits_has_stalled(1, {opened}) + 0; exit }}"
     program = program.replace('"/proc/" PID[i] "/net/" name', f'"{tmp_path}/" name')
     assert subprocess.run([*awk, program], capture_output=True, text=True, check=True).stdout.strip() == waits

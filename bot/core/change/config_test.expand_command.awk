@@ -1,12 +1,15 @@
 # Prints the arguments and variables of a unit's ExecStart as "arg WORD" and "env NAME=VALUE". The input is the output of
 # `systemctl show`, then a line "---" and the unit's environment files.
 
+# Stores a NAME=VALUE text in VALUE, without its quotes.
 function assign(text,   name, value) {
   if (!match(text, /^[A-Za-z_][A-Za-z0-9_]*=/)) return
   name = substr(text, 1, RLENGTH - 1); value = substr(text, RLENGTH + 1)
   if (value ~ /^".*"$/ || value ~ /^'.*'$/) value = substr(value, 2, length(value) - 2)
   VALUE[name] = value
 }
+
+# Returns the text with each $NAME and ${NAME} replaced from VALUE.
 function expand(text,   name, out) {
   while (match(text, /[$]([A-Za-z0-9_]+|[{][A-Za-z0-9_]+[}])/)) {
     name = substr(text, RSTART, RLENGTH); out = out substr(text, 1, RSTART - 1); text = substr(text, RSTART + RLENGTH)

@@ -1,7 +1,8 @@
 # Defines find_server, which finds how a service is started, and prepare_config_test.
 # shellcheck disable=SC2154,SC2034 # set by has_own_ids: process_uid; the results are read by other scripts
 
-name_software() { # sets $software from $program; empty for a server that netdiag does not know
+# Sets $software from $program; empty for a server that netdiag does not know.
+name_software() {
   case ${program##*/} in
     nginx | openresty) software=nginx ;;
     haproxy | sshd | memcached) software=${program##*/} ;;
@@ -12,9 +13,13 @@ name_software() { # sets $software from $program; empty for a server that netdia
   esac
 }
 
+# Prints a value from $properties.
+# Arguments: name of the property.
 unit_property() { printf '%s\n' "$properties" | sed -n "s/^$1=//p"; }
 
-find_in_unit() { # unit
+# Sets the results of find_server from a systemd unit.
+# Arguments: unit.
+find_in_unit() {
   properties=$(systemctl --no-pager show -- "$1") || return
   program=$(unit_property ExecStart | sed -n '1s/^{ path=\([^ ]*\) .*/\1/p')
   # systemd shows a program without a directory as it was written.
@@ -39,7 +44,9 @@ find_in_unit() { # unit
   invocation=$(printf '%s\n---\n%s\n' "$properties" "$variables" | awk "$EXPAND_COMMAND")
 }
 
-find_in_process() { # init script
+# Sets the results of find_server from the service's main process.
+# Arguments: init script.
+find_in_process() {
   server_pid=$(print_main_process "$1") || return
   server_pid=${server_pid%:*}
   program=$(readlink "/proc/$server_pid/exe") || return
@@ -59,12 +66,14 @@ find_in_process() { # init script
 
 # Sets $software, $program, $directory, $server_pid, $server_uid, $server_gid and $invocation. $obstacle says why its
 # configuration cannot be tested.
-find_server() { # service
+# Arguments: service.
+find_server() {
   software='' program='' directory='' invocation='' obstacle='' server_pid=0 server_uid=0 server_gid=0
   if [ -d /run/systemd/system ]; then find_in_unit "$1"; else find_in_process "$1"; fi
 }
 
-prepare_config_test() { # fails, and sets $obstacle, unless the server that was found can be tested safely
+# Fails, and sets $obstacle, unless the server that was found can be tested safely.
+prepare_config_test() {
   case $software in '' | redis | memcached) obstacle=unknown ;; esac
   is_allowed configuration >/dev/null || obstacle=denied
   [ "$server_uid" = 0 ] || { find_drop_tool && [ "${drop_tool##*/}" = setpriv ]; } || obstacle=isolated

@@ -1,5 +1,6 @@
 # Prints what a server's configuration files load: "include PATTERN", "file PATH", "module PATH", or "script".
 
+# Prints what one statement loads.
 function report(text,   count, word, name, k) {
   count = split(text, word, " "); name = tolower(word[1])
   if (name ~ /^(lua[-_]|perl|js_|modsecurity|ssl_engine)|_by_lua/) print "script"

@@ -6,9 +6,14 @@
 
 mode=$1 software=$2 program=$3 directory=$4
 input=$(cat)
+
+# Prints why the test cannot run, and exits with 3.
+# Arguments: reason.
 skip() { echo "$1"; exit 3; }
 
-list_option() { # pattern of the option's names; prints its values
+# Prints its values.
+# Arguments: pattern of the option's names.
+list_option() {
   printf '%s\n' "$input" | awk -v option="^($1)\$" '
     !sub(/^arg /, "") { next }
     is_value { print; is_value = 0; next }
@@ -17,18 +22,24 @@ list_option() { # pattern of the option's names; prints its values
     substr($0, 1, 2) ~ option { print substr($0, 3) }'
 }
 
-keep_option() { # option; adds it to $options with each of its values
+# Adds it to $options with each of its values.
+# Arguments: option.
+keep_option() {
   for value in $(list_option "$1"); do options=$options$IFS$1$IFS$value; done
 }
 
-require_trusted() { # path or pattern, the directory that a relative one refers to or ""; sets $resolved
+# Sets $resolved.
+# Arguments: path or pattern, the directory that a relative one refers to or "".
+require_trusted() {
   case $1 in '?') skip unresolved ;; /*) resolved=$1 ;; *) [ -n "$2" ] || skip unresolved; resolved=$2/$1 ;; esac
   set +f
   check_path "$resolved" || skip untrusted
   set -f
 }
 
-check_includes() { # levels left, then patterns of configuration files or directories
+# Exits through `skip` unless only root can modify these files and all that they load.
+# Arguments: levels left, then patterns of configuration files or directories.
+check_includes() {
   levels=$1 files=
   shift
   [ "$levels" -gt 0 ] || skip unresolved

@@ -7,7 +7,9 @@ IFS='
 '
 checked=$IFS links=0
 
-check_entries() { # paths whose parents have been checked
+# Succeeds if only root can modify the entries and the targets of their symlinks.
+# Arguments: paths whose parents have been checked.
+check_entries() {
   doubtful=$(find "$@" -prune \( -type l -o ! -user 0 -o -perm /022 \) -print) || return
   [ -n "$doubtful" ] || return 0
   set -f
@@ -21,7 +23,9 @@ check_entries() { # paths whose parents have been checked
   done
 }
 
-check_level() { # a pattern whose parents have been checked
+# Runs check_entries on the matches, once for each pattern.
+# Arguments: a pattern whose parents have been checked.
+check_level() {
   case $checked in *"$IFS$1$IFS"*) return 0 ;; esac
   checked=$checked$1$IFS
   # shellcheck disable=SC2086 # the pattern is expanded here
@@ -30,7 +34,9 @@ check_level() { # a pattern whose parents have been checked
   check_entries "$@"
 }
 
-check_path() { # an absolute path or pattern
+# Succeeds if only root can modify the path and its parents.
+# Arguments: an absolute path or pattern.
+check_path() {
   case $1 in /*) ;; *) return 1 ;; esac
   [ -z "${1%/*}" ] || check_path "${1%/*}" || return
   check_level "$1"

@@ -1,60 +1,61 @@
 # Applies a change: checks the preconditions, arms the automatic rollback, runs the steps and verifies the result.
 
-# arm: start the automatic rollback. It gets its script as text, because the file may be gone by the time it is needed.
-# It prints its process identity once it is waiting.
-arm() {
-  self
+# schedule_rollback: start the automatic rollback. It gets its script as text, because the file may be gone by the time
+# it is needed. It prints its process identity once it is waiting.
+schedule_rollback() {
+  read_own_identity
   # shellcheck disable=SC2016 # this is code for another program
-  DEADMAN=$(NETDIAG_UNDO=$UNDO NETDIAG_APPLIER=$ME setsid "$SH" -c 'eval "$NETDIAG_UNDO"' "$E/undo" \
+  ROLLBACK_PROCESS=$(NETDIAG_UNDO=$UNDO NETDIAG_APPLIER=$OWN_IDENTITY setsid "$SH" -c 'eval "$NETDIAG_UNDO"' "$ENTRY/undo" \
     </dev/null 2>/dev/null 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&- &)
-  [ -n "$DEADMAN" ] || { put void; refuse unarmed 'the automatic revert could not be started'; }
+  [ -n "$ROLLBACK_PROCESS" ] || { write_state void; refuse unarmed 'the automatic revert could not be started'; }
 }
 
-# failed WHY: roll back a reversible change at once, and report the host's state. An irreversible step that timed out
-# has not necessarily failed: what it started may still be running, so the host's state decides later.
-failed() {
+# fail_change WHY: roll back a reversible change at once, and report the host's state. An irreversible step that timed
+# out has not necessarily failed: what it started may still be running, so the host's state decides later.
+fail_change() {
   if [ -n "$REVERSIBLE" ]; then
-    if restore; then put failed; disarm; answer 13 failed "$1" restored; fi
-    put unrestored
+    if roll_back_with_retries; then write_state failed; cancel_rollback; answer 13 failed "$1" restored; fi
+    write_state unrestored
   else
-    if [ -n "$OVERDUE" ]; then put underway; answer 15 underway "$STEP"; fi
-    put unrestored
-    eventually 1 PRE
+    if [ -n "$TIMED_OUT" ]; then write_state underway; answer 15 underway "$STEP"; fi
+    write_state unrestored
+    retry 1 PRE
   fi
   answer 13 failed "$1" unrestored
 }
 
-# give_way WHY: a reversible change is left to its automatic rollback, and the host's state decides about any other.
-give_way() {
-  recall || refuse busy "$1"
-  [ -n "$REVERSIBLE" ] || [ "$STATE $ACTED" != 'begun 137' ] || put underway
-  answer 15 underway $((UP - TURN_END + TURN))
+# yield_lock WHY: a reversible change is left to its automatic rollback, and the host's state decides about any other.
+yield_lock() {
+  read_state || refuse busy "$1"
+  [ -n "$REVERSIBLE" ] || [ "$STATE $STEP_STATUS" != 'begun 137' ] || write_state underway
+  answer 15 underway $((UPTIME - TURN_END + TURN))
 }
 
+# Applies the change at most once, prints the answer and exits.
 main() {
   # shellcheck disable=SC2086 # split into words on purpose
-  need $TOOLS $REVERSIBLE
-  lock "$WAIT" || busy
-  clock
-  if recall; then answer 12 seen "$STATE" "$AT"; fi
-  if signed; then answer 12 seen begun 0; fi
+  require_tools $TOOLS $REVERSIBLE
+  lock "$WAIT" || refuse_busy
+  require_deadline
+  if read_state; then answer 12 seen "$STATE" "$STATE_TIME"; fi
+  if was_started; then answer 12 seen begun 0; fi
   if ! PRE; then
-    [ -z "$UNREAD" ] || refuse unread 'the host could not be read: it cannot start a process'
-    enter stale
-    flush
+    [ -z "$CHECK_NOT_STARTED" ] || refuse unread 'the host could not be read: it cannot start a process'
+    create_entry stale
+    sync_ledger
     answer 10 stale
   fi
-  [ -z "$REVERSIBLE" ] || outlive
-  enter intent
-  [ -z "$REVERSIBLE" ] || arm
+  [ -z "$REVERSIBLE" ] || survive_logout
+  create_entry intent
+  [ -z "$REVERSIBLE" ] || schedule_rollback
   # The host may have been suspended during the checks.
-  now
-  [ "$NOW" -le "$NOT_AFTER" ] || { put void; refuse late 'the deadline passed while the host was read'; }
-  put begun || unwritten
-  flush
-  sign
-  STEPS || failed step
-  eventually "$SETTLE" POST || failed verify
-  put applied || failed ledger
+  read_time
+  [ "$NOW" -le "$NOT_AFTER" ] || { write_state void; refuse late 'the deadline passed while the host was read'; }
+  write_state begun || refuse_ledger_error
+  sync_ledger
+  record_start
+  STEPS || fail_change step
+  retry "$SETTLE" POST || fail_change verify
+  write_state applied || fail_change ledger
   answer 0 applied
 }

@@ -1,16 +1,17 @@
 # Confirms an applied change: cancels the automatic rollback, then runs the steps that make it persistent.
 
+# Confirms the change if it is still verified, prints the answer and exits.
 main() {
-  need timeout od tr dd date mv sleep id
-  lock "$WAIT" || busy
-  recall || answer 12 seen absent 0
-  case $STATE in applied | confirmed) ;; *) answer 12 seen "$STATE" "$AT" ;; esac
+  require_tools timeout od tr dd date mv sleep id
+  lock "$WAIT" || refuse_busy
+  read_state || answer 12 seen absent 0
+  case $STATE in applied | confirmed) ;; *) answer 12 seen "$STATE" "$STATE_TIME" ;; esac
   if ! POST; then
-    [ -z "$UNREAD" ] || refuse unread 'the host could not be read: it cannot start a process'
+    [ -z "$CHECK_NOT_STARTED" ] || refuse unread 'the host could not be read: it cannot start a process'
     answer 14 unverified
   fi
-  [ "$STATE" = confirmed ] || put confirmed || unwritten
-  disarm
-  LASTING && eventually "$SETTLE" LASTS
+  [ "$STATE" = confirmed ] || write_state confirmed || refuse_ledger_error
+  cancel_rollback
+  LASTING && retry "$SETTLE" LASTS
   answer 0 confirmed
 }

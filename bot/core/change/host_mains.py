@@ -8,8 +8,8 @@ from bot.core.change.host_tools import PROGRAM_TOOLS
 from bot.core.visit.scripts import read_script
 
 APPLY = rf"""{SESSION}
-# outlive: make sure that the processes we start from now on survive the end of this session.
-outlive() {{
+# survive_logout: make sure that the processes we start from now on survive the end of this session.
+survive_logout() {{
   in_session || return 0
   leave_session "netdiag-$ID.scope" || ! killed_at_logout ||
     refuse unarmed "{KILLED_AT_LOGOUT}: {EXCLUDE_USER_ADVICE.format(user="$WHO")}"

@@ -6,7 +6,7 @@ for tool in "$@"; do
   number=$((number + 1))
 done
 if ! in_session || ! killed_at_logout; then echo 'logout spared'
-elif ask_systemd get-property Version; then echo 'logout escaped'
+elif call_systemd get-property Version; then echo 'logout escaped'
 else echo "logout killed $WHO"
 fi
 echo netdiag-preflight-end

@@ -13,8 +13,8 @@ in_session() {
   return 1
 }
 
-# ask_systemd VERB ARGUMENT...: a D-Bus request. Pids only mean the same to systemd if it is our own process 1.
-ask_systemd() {
+# call_systemd VERB ARGUMENT...: a D-Bus request. Pids only mean the same to systemd if it is our own process 1.
+call_systemd() {
   verb=$1; shift
   read -r init </proc/1/comm && [ "$init" = systemd ] && [ -w /run/systemd/system ] &&
     timeout -s KILL 5 busctl "$verb" org.freedesktop.systemd1 /org/freedesktop/systemd1 \
@@ -24,7 +24,7 @@ ask_systemd() {
 # leave_session UNIT: move this process into a new scope. systemd replies before it has moved the process.
 leave_session() {
   read -r pid rest </proc/self/stat
-  ask_systemd call StartTransientUnit 'ssa(sv)a(sa(sv))' "$1" fail 1 PIDs au 1 "$pid" 0 || return 1
+  call_systemd call StartTransientUnit 'ssa(sv)a(sa(sv))' "$1" fail 1 PIDs au 1 "$pid" 0 || return 1
   for pause in 0.01 0.1 1 1 1 1; do
     in_session || return 0
     sleep "$pause"
@@ -35,13 +35,13 @@ leave_session() {
 # killed_at_logout: does logind kill the processes of this session's user? WHO is the user's name.
 killed_at_logout() {
   WHO=$(id -nu "$LOGIN" 2>/dev/null)
-  kills= only= spared=root
+  kills= only= excluded=root
   while IFS='=' read -r name value; do
     case $name in KillUserProcesses) kills=$value ;; KillOnlyUsers) only=$value ;; esac
-    [ "$name" != KillExcludeUsers ] || spared=${value:-root}
+    [ "$name" != KillExcludeUsers ] || excluded=${value:-root}
   done <<END
 $(timeout -s KILL 5 loginctl show-session 2>/dev/null 9>&-)
 END
-  case " $spared " in *" $WHO "*) return 1 ;; esac
+  case " $excluded " in *" $WHO "*) return 1 ;; esac
   case " $only " in '  ') [ "$kills" = yes ] ;; *" $WHO "*) ;; *) return 1 ;; esac
 }

@@ -5,19 +5,31 @@
 
 line_break='
 '
+
+# Succeeds if the service has an init script.
+# Arguments: service.
 is_service() { [ -f "/etc/init.d/$1" ] && [ -x "/etc/init.d/$1" ]; }
+
+# Succeeds unless list_pid_files was asked for another service.
+# Arguments: service.
 is_wanted() { [ "$1" = "${wanted_service:-$1}" ]; }
 
-is_private() { # path; succeeds if only root can write to it and to its parents
+# Succeeds if only root can write to it and to its parents.
+# Arguments: path.
+is_private() {
   case $1 in *"$line_break"*) return 1 ;; esac
   case $line_break$private_paths$line_break in *"$line_break$1$line_break"*) ;; *) return 1 ;; esac
 }
 
-is_named_by_root() { # pid file; users may be able to write to a directory that root owns
+# Succeeds if root owns both the file and its directory. Users may be able to write to a directory that root owns.
+# Arguments: pid file.
+is_named_by_root() {
   [ -O "${1%/*}" ] && [ -O "$1" ] && [ ! -L "$1" ]
 }
 
-find_service() { # pid file; sets $service
+# Sets $service.
+# Arguments: pid file.
+find_service() {
   directory=${1%/*} service=${1##*/}
   service=${service%.pid}
   # A service's own directory speaks only for that service: /run/redis/redis-server.pid.
@@ -32,7 +44,9 @@ find_service() { # pid file; sets $service
   return 1
 }
 
-read_pid() { # pid file; sets $pid
+# Sets $pid.
+# Arguments: pid file.
+read_pid() {
   pid=
   if is_private "$1"; then
     [ ! -f "$1" ] || read -r pid _ <"$1" # php-fpm writes no newline, which makes read fail
@@ -49,17 +63,23 @@ read_pid() { # pid file; sets $pid
   read_process_ids "$pid" && [ "$process_uid" = "$file_owner" ] || pid=0
 }
 
-print_pid() { # pid file; sets $service
+# Prints "SERVICE PID". Sets $service.
+# Arguments: pid file.
+print_pid() {
   [ -e "$1" ] && find_service "$1" && is_wanted "$service" && read_pid "$1" && [ -n "$pid" ] &&
     printf '%s %.20s\n' "$service" "$pid"
 }
 
-owner_has_process() { # directory
+# Succeeds if the directory's owner is running a process.
+# Arguments: directory.
+owner_has_process() {
   owners=$(stat -c %u "$1" /proc/[0-9]*)
   case $owners$line_break in *"$line_break${owners%%"$line_break"*}$line_break"*) ;; *) return 1 ;; esac
 }
 
-print_listed_pids() { # directory; its owner lists the files that have a number
+# Prints "SERVICE PID" for the pid files in a directory. Its owner lists the files that have a number.
+# Arguments: directory.
+print_listed_pids() {
   # Stopped services often leave their directory behind, and a listing takes ten times as long as this test.
   owner_has_process "$1" && may_read files || return
   # shellcheck disable=SC2016 # this is code for another program
@@ -72,7 +92,9 @@ print_listed_pids() { # directory; its owner lists the files that have a number
   done
 }
 
+# Prints "SERVICE PID" for the pid files in a directory.
 # Root does not list a directory that others can write to. It looks up the names of the init scripts there.
+# Arguments: directory.
 search_shared_directory() {
   name=${1##*/}
   own_service=$name
@@ -88,7 +110,9 @@ search_shared_directory() {
   ! is_service "$own_service" || ! is_wanted "$own_service" || print_listed_pids "$1"
 }
 
-list_pid_files() { # the only service to list, or nothing
+# Prints "SERVICE PID" for each pid file in /run.
+# Arguments: the only service to list, or nothing.
+list_pid_files() {
   wanted_service=${1:-}
   private_paths=$(find -H /run -maxdepth 2 \( ! -user 0 -o -perm /022 \) -prune -o \( -type d -o -name '*.pid' \) -print)
   for parent in /run /run/*; do

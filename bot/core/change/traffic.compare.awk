@@ -1,5 +1,6 @@
 # Compares the connections, routes and addresses before and after the line "---", and fails if working traffic broke.
 
+# Adds a broken "SOURCE PEER" pair to the message, once.
 function report(pair, why,   end) {
   if (pair in REPORTED) return
   REPORTED[pair] = 1; split(pair, end, " ")

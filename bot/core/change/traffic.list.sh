@@ -1,5 +1,6 @@
 # Defines functions that list the established TCP connections of the current network namespace, and their routes.
 
+# Prints the pids of the authenticated SSH sessions.
 # Root's process for a connection has a child of the user sshd until the client has authenticated.
 list_login_pids() {
   grep -sHE '^(Name|PPid|Uid):' /proc/[0-9]*/status |
@@ -11,7 +12,8 @@ list_login_pids() {
       END { for (pid in root) if (!(pid in waiting)) print pid }'
 }
 
-list_login_ports() { # prints "LOCAL_PORT:PEER_PORT" in hexadecimal for each SSH session
+# Prints "LOCAL_PORT:PEER_PORT" in hexadecimal for each SSH session.
+list_login_ports() {
   inodes=$(for pid in $(list_login_pids); do ls -l "/proc/$pid/fd"; done 2>/dev/null |
     sed -n 's/.* -> socket:[[]\([0-9]*\)[]]$/\1/p')
   [ -n "$inodes" ] || return 0
@@ -23,12 +25,15 @@ list_login_ports() { # prints "LOCAL_PORT:PEER_PORT" in hexadecimal for each SSH
     END { for (ports in local_port) if (local_port[ports] in listening) printf "%s ", ports }'
 }
 
+# Prints a line of traffic.parse_sockets.awk for each established connection.
 list_connections() {
   sockets=$(ss -tni state established) || return
   printf '%s\n' "$sockets" | logins=$(list_login_ports) awk "$PARSE_SOCKETS"
 }
 
-look_up_routes() { # connections; prints "route SOURCE PEER INTERFACE [GATEWAY]" for each that has one, logins first
+# Prints "route SOURCE PEER INTERFACE [GATEWAY]" for each that has one, logins first.
+# Arguments: connections.
+look_up_routes() {
   pairs=$({ printf '%s\n' "$1" | grep ' login '; printf '%s\n' "$1"; } |
     awk -v left="$MAX_ROUTES" '$1 == "connection" && !seen[$2, $3]++ && left-- > 0 { print "route get", $3, "from", $2 }')
   # ip fails for a destination without a route, and then prints nothing for it.

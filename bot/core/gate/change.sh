@@ -1,6 +1,8 @@
 # The gate's additions to the change library. The automatic rollback carries them too.
 
-report() {
+# Logs the outcome of a rollback to syslog, and returns the status.
+# Arguments: state, status of the write.
+on_state_written() {
   case $1 in
     reverted | failed) outcome='rolled back' ;;
     unrestored) outcome='not rolled back' ;;

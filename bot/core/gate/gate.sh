@@ -2,51 +2,81 @@
 # against the owner's limits and translates it into calls of the functions below, which run only installed files.
 # shellcheck disable=SC1090,SC1091,SC2034 # the files are found at run time, and they read the variables
 
-gate_log() { # a syslog daemon that has stalled would block the request
+# Writes to syslog, with a timeout. A syslog daemon that has stalled would block the request.
+# Arguments: message.
+gate_log() {
   timeout -s KILL 2 logger -t netdiag-gate -p authpriv.notice -- "$1" </dev/null >/dev/null 2>&1
 }
+
+# Logs and prints a refusal, and exits with 77.
+# Arguments: reason.
 gate_refuse() { gate_log "refused: $1"; printf 'netdiag-refused %s\n' "$1"; exit 77; }
-gate_trusts() { # path; succeeds if only root can write it and its directory
+
+# Succeeds if only root can write it and its directory.
+# Arguments: path.
+gate_trusts() {
   # shellcheck disable=SC3067 # dash, bash and busybox have -O
   [ -O "$1" ] && [ -O "${1%/*}" ] && gate_open=$(find -L "$1" "${1%/*}" -prune -perm /022) && [ -z "$gate_open" ]
 }
-gate_check_ledger() { # a forged entry would be run as root; on the bot's own machine, the parent belongs to the bot
+
+# Refuses the request unless only root can write the ledger. A forged entry would be run as root; on the bot's own
+# machine, the parent belongs to the bot.
+gate_check_ledger() {
   [ -d "$LEDGER" ] && gate_path=$LEDGER || gate_path=${LEDGER%/*}
   [ ! -e "$gate_path" ] || gate_trusts "$gate_path" || gate_refuse "$gate_path and its parent must be writable only by root"
 }
+
+# Runs an installed script.
+# Arguments: name, its arguments.
 gate_run() { gate_file=$DIR/current/scripts/$1; shift; . "$gate_file"; }
-gate_skip() { # probe, reason; reports that this probe failed, so that the rest of the visit stays useful
+
+# Reports that this probe failed, so that the rest of the visit stays useful.
+# Arguments: probe, reason.
+gate_skip() {
   now
   for sample in 1 3; do
     # shellcheck disable=SC2154 # set by the visit: mark, up
     printf '\n%s+ %s %s %s\n\n%s- %s %s %s 1\n%s\n%s=\n' "$mark" "$1" $sample "$up" "$mark" "$1" $sample "$up" "$2" "$mark"
   done
 }
-gate_probe() { # NAME.DIGEST
+
+# Loads a probe file of the current or previous release, or reports that it is missing.
+# Arguments: NAME.DIGEST.
+gate_probe() {
   if [ -f "$DIR/current/probes/$1" ]; then . "$DIR/current/probes/$1"
   elif [ -f "$DIR/previous/probes/$1" ]; then . "$DIR/previous/probes/$1"
   else gate_skip "${1%.*}" "this version is not installed: $REINSTALL"
   fi
 }
-gate_change() { # verb, settings, the functions that the rollback needs too, the other functions, lines to log
+
+# Runs a change program, and returns its status.
+# Arguments: verb, settings, the functions that the rollback needs too, the other functions, lines to log.
+gate_change() {
+  gate_verb=$1 gate_settings=$2 gate_rollback_functions=$3 gate_other_functions=$4 gate_summary=$5
   # Each new ID leaves a ledger entry, so a flood of requests could fill the disk.
   [ -d "$LEDGER/$ID" ] || [ "$(find "$LEDGER/" -maxdepth 1 -mmin -60 2>/dev/null | wc -l)" -le "$MAX_PER_HOUR" ] ||
     gate_refuse "this host accepts at most $MAX_PER_HOUR changes per hour"
-  gate_library="$2$(cat "$DIR/current/change")$gate_nl$3" && gate_rollback=$(cat "$DIR/current/rollback") || exit
+  gate_library="$gate_settings$(cat "$DIR/current/change")$gate_nl$gate_rollback_functions" &&
+    gate_rollback=$(cat "$DIR/current/rollback") || exit
   UNDO="NONCE=none$gate_nl$gate_library$gate_rollback$gate_nl"
-  printf '%s' "$5" | while read -r gate_line; do gate_log "$1 $ID: $gate_line"; done
+  printf '%s' "$gate_summary" | while read -r gate_line; do gate_log "$gate_verb $ID: $gate_line"; done
   # The shell reports a killed step on standard error, which blocks if the client does not read it.
-  ( eval "$gate_library$4"; . "$DIR/current/$1"; main ) 2>/dev/null; gate_status=$?
-  gate_log "$1 $ID: exit status $gate_status"
+  ( eval "$gate_library$gate_other_functions"; . "$DIR/current/$gate_verb"; main ) 2>/dev/null; gate_status=$?
+  gate_log "$gate_verb $ID: exit status $gate_status"
   return $gate_status
 }
-gate_read_keys() { # sets $gate_keys to the lines of authorized_keys that are not comments
+
+# Sets $gate_keys to the lines of authorized_keys that are not comments.
+gate_read_keys() {
   gate_keys=$gate_nl
   while read -r gate_key || [ -n "$gate_key" ]; do
     case $gate_key in '' | '#'*) ;; *) gate_keys=$gate_keys$gate_key$gate_nl ;; esac
   done <"$KEYS"
 } 2>/dev/null
-gate_is_authorized() { # sshd checks a key only once, and does not say which one it was: all of them must still be there
+
+# Succeeds if no key was removed since the session began. sshd checks a key only once, and does not say which one it
+# was.
+gate_is_authorized() {
   [ -n "$KEYS" ] || return 0
   gate_read_keys
   gate_unchecked=${gate_first_keys#"$gate_nl"}
@@ -56,6 +86,8 @@ gate_is_authorized() { # sshd checks a key only once, and does not say which one
     gate_unchecked=${gate_unchecked#*"$gate_nl"}
   done
 }
+
+# Reads requests until the input ends, and prints a framed response to each.
 gate_serve() {
   export PATH="$SEARCH_PATH" LC_ALL=C NETDIAG_LIMITS="$LIMITS"; unset IFS ENV BASH_ENV CDPATH; cd / || exit
   gate_nl='

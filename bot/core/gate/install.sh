@@ -5,18 +5,33 @@ set -eu; umask 022; PATH=/usr/sbin:/usr/bin:/sbin:/bin
 home=/home/$LOGIN sudoers=/etc/sudoers.d/netdiag-gate marker='netdiag gate'
 keys=$home/.ssh/authorized_keys changed= upgraded= revoked= undo= leftovers=
 
+# Prints an error and exits.
+# Arguments: message.
 fail() { echo "netdiag gate: $1" >&2; exit 1; }
-on_failure() { undo="$1; $undo"; } # command; they run in reverse order
-checksums() ( cd "$1" && cksum ./* ./*/* || : ) 2>/dev/null # minimal hosts have no diff
+
+# Registers a command to run if the installation fails. The last one runs first.
+# Arguments: command.
+on_failure() { undo="$1; $undo"; }
+
+# Prints the checksums of a release's files, because minimal hosts have no diff.
+# Arguments: directory.
+checksums() ( cd "$1" && cksum ./* ./*/* || : ) 2>/dev/null
+
+# Prints a release's security revision, or 0.
+# Arguments: "current" or "previous".
 revision() { cat "$DIR/$1/security-revision" 2>/dev/null || echo 0; }
 
+# Creates a directory with its parents, and removes them on failure.
+# Arguments: path.
 make_directory() {
   [ ! -d "$1" ] || return 0
   make_directory "$(dirname "$1")" && mkdir "$1" || return
   on_failure "rmdir $1"
 }
 
-set_aside() { # path, and "ln" to leave it in place too; it comes back on failure, and is removed on success
+# Moves a path out of the way. It comes back on failure, and is removed on success.
+# Arguments: path, and "ln" to leave it in place too.
+back_up() {
   rm -rf "$1.netdiag-old"
   if [ -e "$1" ] || [ -L "$1" ]; then
     "${2:-mv}" "$1" "$1.netdiag-old"; on_failure "rm -rf $1; mv $1.netdiag-old $1"; leftovers="$leftovers $1.netdiag-old"
@@ -24,22 +39,30 @@ set_aside() { # path, and "ln" to leave it in place too; it comes back on failur
   fi
 }
 
-put() { # file, mode, text; a name with a dot is ignored by sudo until it has been checked
-  [ ! -f "$1" ] || [ -L "$1" ] || [ "$(cat "$1")" != "$3" ] || return 0
-  rm -f "$1.netdiag-new"; on_failure "rm -f $1.netdiag-new"
-  printf '%s\n' "$3" >"$1.netdiag-new"; chmod "$2" "$1.netdiag-new"
-  [ "$1" != $sudoers ] || visudo -qcf "$1.netdiag-new" || fail 'sudo rejects the rule'
-  set_aside "$1" ln; mv -f "$1.netdiag-new" "$1"; changed=yes
+# Replaces a file atomically if it differs, and sets $changed. A name with a dot is ignored by sudo until it has been
+# checked.
+# Arguments: file, mode, text.
+install_file() {
+  destination=$1 file_mode=$2 contents=$3
+  [ ! -f "$destination" ] || [ -L "$destination" ] || [ "$(cat "$destination")" != "$contents" ] || return 0
+  rm -f "$destination.netdiag-new"; on_failure "rm -f $destination.netdiag-new"
+  printf '%s\n' "$contents" >"$destination.netdiag-new"; chmod "$file_mode" "$destination.netdiag-new"
+  [ "$destination" != $sudoers ] || visudo -qcf "$destination.netdiag-new" || fail 'sudo rejects the rule'
+  back_up "$destination" ln; mv -f "$destination.netdiag-new" "$destination"; changed=yes
 }
 
-can_hold_gate() { # directory; it must not be read-only or noexec, and only root may be able to replace it
+# Succeeds if the gate can be installed in a directory. It must not be read-only or noexec, and only root may be able to
+# replace it.
+# Arguments: directory.
+can_hold_gate() {
   make_directory "$1" && [ -z "$(find -L "${1%/*}" -prune \( ! -user 0 -o -perm /022 \))" ] || return
   printf '#!/bin/sh\n' >"$1/test" && chmod 755 "$1/test" && "$1/test" && usable=yes || usable=
   rm -f "$1/test"
   [ -n "$usable" ]
 } 2>/dev/null
 
-choose_directory() { # sets $DIR; an installed gate stays where it is
+# Sets $DIR; an installed gate stays where it is.
+choose_directory() {
   installed=
   for DIR in $PLACES; do [ ! -d "$DIR/current" ] || installed="$installed $DIR"; done
   for DIR in $installed $PLACES; do
@@ -50,6 +73,7 @@ choose_directory() { # sets $DIR; an installed gate stays where it is
   fail "none of these directories can be written only by root and run programs: $PLACES"
 }
 
+# Creates the system user $LOGIN.
 add_user() {
   on_failure 'remove_user >/dev/null 2>&1'
   if command -v useradd >/dev/null; then useradd --system -M -d "$home" -s /bin/sh -c "$marker" -p '*' "$LOGIN"
@@ -57,8 +81,10 @@ add_user() {
   fi
 }
 
+# Deletes the user $LOGIN.
 remove_user() { if command -v userdel >/dev/null; then userdel -f "$LOGIN"; else deluser "$LOGIN"; fi; }
 
+# Unpacks the release into $DIR/current, and sets $changed and $upgraded if it differs.
 install_files() {
   rm -rf "$DIR/new"; on_failure 'rm -rf "$DIR/new"'; mkdir -p "$DIR/new/probes" "$DIR/new/scripts"
   (cd "$DIR/new"; unpack)
@@ -68,33 +94,37 @@ install_files() {
   else
     # The previous release stays, so that a bot that has not been upgraded yet keeps working.
     if [ -d "$DIR/current" ]; then
-      set_aside "$DIR/previous"; mv "$DIR/current" "$DIR/previous"; on_failure 'mv "$DIR/previous" "$DIR/current"'
+      back_up "$DIR/previous"; mv "$DIR/current" "$DIR/previous"; on_failure 'mv "$DIR/previous" "$DIR/current"'
     fi
     mv "$DIR/new" "$DIR/current"; on_failure 'rm -rf "$DIR/current"'
     changed=yes upgraded=yes
   fi
-  put "$DIR/gate" 755 "$gate"
+  install_file "$DIR/gate" 755 "$gate"
 }
 
-take_directory() {
+# Gives a directory and its contents to root.
+# Arguments: path.
+chown_to_root() {
   on_failure "chown -hR $(stat -c %u:%g "$1") $1"; chown -hR 0:0 "$1"
   on_failure "chmod $(stat -c %a "$1") $1"; chmod 755 "$1"
 }
 
+# Writes authorized_keys, and sets $revoked if a key was removed.
 install_keys() {
   authorized=$(printf '%s\n' "$AUTHORIZED_KEYS" | sed "s|sudo -n [^\"]*|sudo -n $DIR/gate|")
   # Adding a key does not disturb the sessions of the others.
   if cat "$keys" "${keys}2" 2>/dev/null | grep . | grep -qvxF "$authorized"; then revoked=yes; fi
   # The home directory belongs to root, so that the user cannot change what its key may do, or plant a symlink.
   make_directory "$home"
-  take_directory "$home"
-  [ ! -L "$home/.ssh" ] || set_aside "$home/.ssh"
+  chown_to_root "$home"
+  [ ! -L "$home/.ssh" ] || back_up "$home/.ssh"
   make_directory "$home/.ssh"
-  take_directory "$home/.ssh"
-  [ ! -e "${keys}2" ] || { set_aside "${keys}2"; changed=yes; }
-  put "$keys" 644 "$authorized"
+  chown_to_root "$home/.ssh"
+  [ ! -e "${keys}2" ] || { back_up "${keys}2"; changed=yes; }
+  install_file "$keys" 644 "$authorized"
 }
 
+# Installs or upgrades the gate, and rolls everything back on failure.
 install_gate() {
   command -v visudo >/dev/null || fail 'install sudo first'
   trap 'set +e; eval "$undo"' EXIT
@@ -102,8 +132,8 @@ install_gate() {
   choose_directory
   install_files
   make_directory "${LIMITS%/*}"
-  [ -e "$LIMITS" ] || [ -L "$LIMITS" ] || put "$LIMITS" 644 "$FIRST_LIMITS"
-  put $sudoers 440 "$LOGIN ALL=(root) NOPASSWD: $DIR/gate \"\""
+  [ -e "$LIMITS" ] || [ -L "$LIMITS" ] || install_file "$LIMITS" 644 "$FIRST_LIMITS"
+  install_file $sudoers 440 "$LOGIN ALL=(root) NOPASSWD: $DIR/gate \"\""
   install_keys
   [ -n "$account" ] || add_user
   if [ -n "$(find "$DIR" "$home/.ssh" $sudoers ! -type l \( ! -user 0 -o -perm /022 \))" ]; then
@@ -111,11 +141,11 @@ install_gate() {
   fi
   ! command -v restorecon >/dev/null || restorecon -R "$home" "$DIR"
   if [ "$(cat /etc/sudoers.d/netdiag 2>/dev/null)" = "$LOGIN $ROOT_RULE" ]; then
-    set_aside /etc/sudoers.d/netdiag; changed=yes
+    back_up /etc/sudoers.d/netdiag; changed=yes
   fi
   # The key can name any installed probe, so those with a known vulnerability must not wait for `prune`.
   if [ -d "$DIR/previous/probes" ] && [ "$(revision previous)" -lt "$(revision current)" ]; then
-    set_aside "$DIR/previous/probes"; changed=yes
+    back_up "$DIR/previous/probes"; changed=yes
   fi
 
   # The installation is complete. A second run would find nothing to do, so the rest must not be interrupted.
@@ -129,7 +159,10 @@ install_gate() {
   fi
 }
 
-remove_from_places() { # suffix; a place that has become read-only does not keep the others from being removed
+# Removes a directory from each of $PLACES. A place that has become read-only does not keep the others from being
+# removed.
+# Arguments: suffix.
+remove_from_places() {
   stuck=
   for DIR in $PLACES; do
     [ -d "$DIR$1" ] || continue
@@ -138,6 +171,7 @@ remove_from_places() { # suffix; a place that has become read-only does not keep
   [ -z "$stuck" ] || fail "cannot remove$stuck"
 }
 
+# Removes the gate's sudo rule, keys, sessions, user and files.
 uninstall_gate() {
   ours=
   case $account in *":$marker:"*) ours=yes ;; esac

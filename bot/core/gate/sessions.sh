@@ -9,9 +9,13 @@ list_processes() {
   done
 }
 
-read_status() { awk -v field="$2:" '$1 == field { print $2; exit }' "$1/status" 2>/dev/null; } # /proc/PID, field
+# Prints a field of a process's status file.
+# Arguments: /proc/PID, field.
+read_status() { awk -v field="$2:" '$1 == field { print $2; exit }' "$1/status" 2>/dev/null; }
 
-is_gate() { # also true for the subshells that serve a request
+# Succeeds for a gate, or a subshell that serves a request. Reads $name.
+# Arguments: /proc/PID.
+is_gate() {
   case $name in gate | *sh | busybox) ;; *) return 1 ;; esac
   [ -O "$1" ] && [ "$(read_status "$1" Uid)" = 0 ] || return # the first test starts no process
   command_line=$(tr '\0' ' ' <"$1/cmdline")
@@ -21,9 +25,13 @@ is_gate() { # also true for the subshells that serve a request
   return 1
 }
 
-is_changing() { is_gate "$1" && [ -e "$1/fd/9" ]; } # descriptor 9 is the change lock
+# Succeeds for a gate that has the change lock open, as descriptor 9.
+# Arguments: /proc/PID.
+is_changing() { is_gate "$1" && [ -e "$1/fd/9" ]; }
 
+# Succeeds for an SSH connection of the user $uid.
 # A connection can start new sessions without presenting its key again. The one that runs this installer is spared.
+# Arguments: /proc/PID.
 is_connection() {
   case $name in sshd*) ;; *) return 1 ;; esac
   [ "$(read_status "$1" Uid)" = "$uid" ] || return
@@ -34,11 +42,13 @@ is_connection() {
   done
 }
 
+# Waits up to a minute until no gate is applying a change.
 wait_for_changes() {
   seconds=60
   while [ $seconds -gt 0 ] && [ -n "$(list_processes is_changing)" ]; do sleep 1; seconds=$((seconds - 1)); done
 }
 
+# Kills the gates and their SSH connections.
 # The gate catches other signals during a change, and it may fork while its processes are being listed.
 end_sessions() {
   uid=$(printf '%s\n' "$account" | cut -d : -f 3)

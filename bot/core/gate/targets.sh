@@ -17,16 +17,20 @@ named_anywhere() {
   return 1
 }
 
+# Like named_anywhere, but fails for a process in a container.
+# Arguments: pid, name.
 named() { named_anywhere "$@" && on_host "$1"; }
 
-# permitted ARGV...: when `ip` deletes something, an omitted selector matches anything, while the limits take it for
+# is_permitted ARGV...: when `ip` deletes something, an omitted selector matches anything, while the limits take it for
 # an absent one. So what the kernel would delete must be exactly what the command says.
-permitted() {
+is_permitted() {
   enter=
   [ "$1" != nsenter ] || { enter="nsenter $2"; shift 2; }
   case $* in
     'ip '*' rule delete priority '*) is_exact=deletes_exact_rule list="$2 rule show" ;;
-    'ip '*' route delete '*' table '*' metric '*) is_exact=deletes_exact_route list="$2 -o -d route show table $8 exact $6" ;;
+    'ip '*' route delete '*' table '*' metric '*)
+      route_family=$2 route_destination=$6 route_table=$8
+      is_exact=deletes_exact_route list="$route_family -o -d route show table $route_table exact $route_destination" ;;
     *) return 0 ;;
   esac
   case $* in *' table 0'* | *' lookup 0'* | *' table unspec '* | *' lookup unspec'* | *' table all '*)
@@ -35,7 +39,8 @@ permitted() {
   # shellcheck disable=SC2086 # split into words on purpose
   listed=$(timeout -s KILL "$LOOK" $enter ip $list) || return
   printf '%s\n' "$listed" | "$is_exact" "$@" && return
-  echo "the gate found no $3 with exactly these selectors, or another one that they also match"
+  object_kind=$3
+  echo "the gate found no $object_kind with exactly these selectors, or another one that they also match"
   return 1
 }
 
@@ -52,21 +57,22 @@ has_words() {
   done
 }
 
-# deletes_exact_rule ip FAMILY rule delete priority PRIORITY from SOURCE WORD...: reads the rules, in the kernel's order.
+# deletes_exact_rule ip FAMILY rule delete priority PRIORITY from SOURCE WORD...: reads the rules, in the kernel's
+# order.
 deletes_exact_rule() {
   priority=$6 source=${8#all}
   shift 6
-  asked=$*
+  requested=$*
   shift 2
-  word_after lookup "$asked"
+  word_after lookup "$requested"
   table=$found others=
   while read -r number rule; do
     [ "$number" = "$priority:" ] || continue
     case $rule in *' [detached]'*) rule=$(printf '%s\n' "$rule" | sed 's/ \[detached\]//g') ;; esac
-    [ "$rule" != "$asked" ] || return 0
+    [ "$rule" != "$requested" ] || return 0
     # `ip` lists a table by its name, even if it was given by its number.
     word_after lookup "$rule"
-    [ "${rule%%" lookup $found"*} ${rule#*" lookup $found"}" != "${asked%%" lookup $table"*} ${asked#*" lookup $table"}" ] ||
+    [ "${rule%%" lookup $found"*} ${rule#*" lookup $found"}" != "${requested%%" lookup $table"*} ${requested#*" lookup $table"}" ] ||
       continue
     ! has_words "$rule" ${source:+"$source"} "$@" || return 1
     others=yes

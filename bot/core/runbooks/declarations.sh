@@ -4,7 +4,9 @@
 RUNBOOKS=${NETDIAG_LIMITS:-$LIMITS_FILE}
 RUNBOOKS=${RUNBOOKS%/*}/runbooks
 
-check_entry() { # path, which is not followed; only root may be able to change it
+# Succeeds if only root can change a directory entry.
+# Arguments: path, which is not followed.
+check_entry() {
   entry=$(stat -c '%u %A' "$1" 2>/dev/null) || { problem="$1 does not exist"; return 1; }
   case $entry in
     '0 l'* | '0 '?????-??-?) return 0 ;;
@@ -15,8 +17,10 @@ check_entry() { # path, which is not followed; only root may be able to change i
   return 1
 }
 
+# Succeeds for a regular file that only root can modify or replace.
 # The path is resolved from the top, as the kernel does it, so root never looks into a directory that it does not trust.
-check_file() { # absolute path; succeeds for a regular file that only root can modify or replace
+# Arguments: absolute path.
+check_file() {
   resolved= unresolved=$1/ links=0
   check_entry / || return
   while [ -n "$unresolved" ]; do
@@ -32,7 +36,9 @@ check_file() { # absolute path; succeeds for a regular file that only root can m
   [ -f "$resolved" ] && [ "$resolved" -ef "$1" ] || { problem="$1 is not a regular file"; return 1; }
 }
 
-check_program() { # absolute path; the interpreter in its #! line counts too
+# Succeeds for an executable that only root can change. The interpreter in its #! line counts too.
+# Arguments: absolute path.
+check_program() {
   check_file "$1" || return
   [ -x "$1" ] || { problem="$1 is not executable"; return 1; }
   interpreter=$(head -c 256 "$1" | sed -n '1s/^#![[:blank:]]*\([^[:blank:]]*\).*/\1/p')
@@ -44,7 +50,9 @@ check_program() { # absolute path; the interpreter in its #! line counts too
   esac
 }
 
-choose_user() { # name; sets $become to the words that run a command as that user, with a fixed environment
+# Sets $become to the words that run a command as that user, with a fixed environment.
+# Arguments: name.
+choose_user() {
   uid=$(id -u "$1" 2>/dev/null) && gid=$(id -g "$1") || { problem="there is no user $1"; return 1; }
   # The parser allows only letters, digits and punctuation without a meaning in the shell.
   eval "home=~$1"
@@ -62,7 +70,9 @@ choose_user() { # name; sets $become to the words that run a command as that use
   return 1
 }
 
-read_declarations() { # a request for the parser; makes the calls that it prints
+# Makes the calls that it prints.
+# Arguments: a request for the parser.
+read_declarations() {
   [ -e "$RUNBOOKS" ] || [ -L "$RUNBOOKS" ] || { problem="$RUNBOOKS does not exist"; return 1; }
   check_file "$RUNBOOKS" || { problem="$RUNBOOKS was refused: $problem"; return 1; }
   calls=$(RUNBOOKS=$RUNBOOKS REQUEST=$* LC_ALL=C awk "$PARSE_RUNBOOKS" <"$RUNBOOKS") ||
@@ -70,11 +80,17 @@ read_declarations() { # a request for the parser; makes the calls that it prints
   eval "$calls"
 }
 
-keep_digest() { # output of sha256sum; sets $digest
+# Sets $digest.
+# Arguments: output of sha256sum.
+parse_digest() {
   digest=${1%% *}
   [ ${#digest} = 64 ] || { problem='the host has no working sha256sum'; return 1; }
 }
 
-hash_program() { check_program "$1" && keep_digest "$(sha256sum <"$1")"; }
+# Checks a program, and sets $digest to its SHA-256.
+# Arguments: path.
+hash_program() { check_program "$1" && parse_digest "$(sha256sum <"$1")"; }
 
-hash_text() { keep_digest "$(printf '%s\n' "$1" | sha256sum)"; }
+# Sets $digest to the SHA-256 of a text.
+# Arguments: text.
+hash_text() { parse_digest "$(printf '%s\n' "$1" | sha256sum)"; }

@@ -5,13 +5,28 @@
 #   scripts [NAME]                  on_script NAME USER PROGRAM ROLLBACK_PROGRAM TEXT for each script, or for one
 #   run|rollback NAME KEY=VALUE...  on_call USER SECONDS WORD...
 
-function fail(why) { print why; FAILED = 1; exit 1 }
-function fail_at(line, why) { fail(FILE ":" line ": " why) }
-function reject(why) { fail_at(NR, why) }
+# Prints an error and exits.
+function fail(reason) { print reason; FAILED = 1; exit 1 }
+
+# Fails with the file name and a line number.
+function fail_at(line, reason) { fail(FILE ":" line ": " reason) }
+
+# Fails at the current line.
+function reject(reason) { fail_at(NR, reason) }
+
+# Returns the text without surrounding spaces.
 function trim(text) { sub(/^ +/, "", text); sub(/ +$/, "", text); return text }
-function show(text) { return "\"" substr(text, 1, 40) "\"" }
+
+# Returns the beginning of a text in quotes, for an error.
+function excerpt(text) { return "\"" substr(text, 1, 40) "\"" }
+
+# Returns whether the text has the parameter type `name`.
 function is_name(text) { return text ~ /^[A-Za-z0-9_][A-Za-z0-9_.@-]*$/ && length(text) <= 128 }
+
+# Returns whether the text is an integer that awk holds exactly.
 function is_number(text) { return text ~ "^(" NUMBER ")$" && length(text) <= 15 }
+
+# Returns whether the text is one IP address.
 # bits() also takes networks, and sloppy IPv6 addresses that a script might read differently.
 function is_address(text,   groups) {
   groups = text
@@ -19,7 +34,8 @@ function is_address(text,   groups) {
   return (!index(text, "::") || gsub(/[^:]+/, "", groups) < 8) && bits(text) != ""
 }
 
-function clean(line) {
+# Returns the line without a BOM, CR or tabs, or rejects it.
+function normalize_line(line) {
   if (NR == 1 && (index(line, "\377\376") == 1 || index(line, "\376\377") == 1)) reject("the file is UTF-16: save it as UTF-8")
   if (index(line, "\357\273\277") == 1) line = substr(line, 4) # also in the middle, if files were concatenated
   sub(/\r+$/, "", line); gsub("\t|\302\240", " ", line)
@@ -29,12 +45,13 @@ function clean(line) {
   return trim(line)
 }
 
+# Parses a section header, and starts section N with its defaults.
 function begin_section(line,   word) {
   sub(/ *#.*/, "", line)
   if (line !~ /[]]$/ || split(substr(line, 2, length(line) - 2), word, " ") != 2 || tolower(word[1]) !~ /^(check|script)$/)
     reject("expected [check NAME] or [script NAME]")
   if (word[2] !~ /^[a-z][a-z0-9_-]*$/ || length(word[2]) > 40)
-    reject(show(word[2]) " is not a valid name: use up to 40 lower-case letters, digits, - and _, beginning with a letter")
+    reject(excerpt(word[2]) " is not a valid name: use up to 40 lower-case letters, digits, - and _, beginning with a letter")
   KIND[++N] = tolower(word[1]); NAME[N] = word[2]; LINE[N] = NR
   if ((KIND[N], NAME[N]) in SECTION) reject(KIND[N] " " NAME[N] " is already declared in line " LINE[SECTION[KIND[N], NAME[N]]])
   if (++COUNT[KIND[N]] > MAX_DECLARATIONS) reject("more than " MAX_DECLARATIONS " " KIND[N] "s")
@@ -44,6 +61,7 @@ function begin_section(line,   word) {
   VALUE[N, "risk"] = "high"
 }
 
+# Parses KEY = VALUE into section N.
 function read_setting(line,   at, key, value, word, keys) {
   if (!N) reject("expected [check NAME] or [script NAME]")
   at = index(line, "="); key = tolower(trim(substr(line, 1, at - 1))); value = trim(substr(line, at + 1))
@@ -51,7 +69,7 @@ function read_setting(line,   at, key, value, word, keys) {
   if (key !~ /^([a-z_-]+|parameter [^ ]+)$/) reject("expected KEY = VALUE, [check NAME] or [script NAME]")
   split(key, word, " ")
   keys = "command, description, user, timeout" (KIND[N] == "script" ? ", risk, rollback, parameter" : "")
-  if (!index(", " keys ",", ", " word[1] ",")) reject("unknown key " show(word[1]) ": a " KIND[N] " takes " keys)
+  if (!index(", " keys ",", ", " word[1] ",")) reject("unknown key " excerpt(word[1]) ": a " KIND[N] " takes " keys)
   if ((N, key) in SET_AT) reject(key " is already set in line " SET_AT[N, key])
   SET_AT[N, key] = NR
   if (key == "command" || key == "rollback") return read_command(key, value)
@@ -62,29 +80,31 @@ function read_setting(line,   at, key, value, word, keys) {
   if (word[1] == "parameter") return read_parameter(word[2], value)
   if (key == "timeout") value = read_seconds(value, KIND[N] == "check" ? MAX_CHECK_SECONDS : MAX_SCRIPT_SECONDS)
   if (key == "risk" && (value = tolower(value)) !~ /^(low|medium|high)$/) reject("risk must be low, medium or high")
-  if (key == "user" && value !~ /^[A-Za-z_][A-Za-z0-9_.-]*$/) reject(show(value) " is not a user name")
+  if (key == "user" && value !~ /^[A-Za-z_][A-Za-z0-9_.-]*$/) reject(excerpt(value) " is not a user name")
   if (key == "description" && length(value) > 200) reject("the description is longer than 200 bytes")
   VALUE[N, key] = value
 }
 
-function read_seconds(text, most,   seconds) {
+# Returns a timeout in seconds, or rejects it.
+function read_seconds(text, maximum,   seconds) {
   if (text ~ /^[0-9]+ *(s|m|min)?$/) seconds = (text + 0) * (text ~ /m/ ? 60 : 1)
-  if (seconds < 1 || seconds > most) reject("timeout must be from 1s to " most "s, such as 20s")
+  if (seconds < 1 || seconds > maximum) reject("timeout must be from 1s to " maximum "s, such as 20s")
   return seconds
 }
 
-function read_command(key, text,   k, char, open, word, begun, n) {
+# Splits a command into WORD, and stores the number of words in WORDS.
+function read_command(key, text,   k, char, open_quote, word, in_word, n) {
   if (text ~ "\342\200(\223|\224|\230|\231|\234|\235)") reject(key " has a typographic quote or dash: use ', \" or -")
   for (k = 1; k <= length(text); k++) {
     char = substr(text, k, 1)
-    if (open != "") { if (char == open) open = ""; else word = word char }
-    else if (char == " ") { if (begun) WORD[N, key, ++n] = word; word = ""; begun = 0 }
-    else if (char == "#" && !begun) break
+    if (open_quote != "") { if (char == open_quote) open_quote = ""; else word = word char }
+    else if (char == " ") { if (in_word) WORD[N, key, ++n] = word; word = ""; in_word = 0 }
+    else if (char == "#" && !in_word) break
     else if (index("|&;<>$`\\", char)) reject(key " is not run by a shell: quote the " char ", or move it into a script")
-    else { begun = 1; if (char == "'" || char == "\"") open = char; else word = word char }
+    else { in_word = 1; if (char == "'" || char == "\"") open_quote = char; else word = word char }
   }
-  if (open != "") reject(key " has an unclosed " open)
-  if (begun) WORD[N, key, ++n] = word
+  if (open_quote != "") reject(key " has an unclosed " open_quote)
+  if (in_word) WORD[N, key, ++n] = word
   word = WORD[N, key, 1]
   if (word ~ /^\/.* /) reject(key " has a space in the path of its program: quote only single arguments, not the whole command")
   if (word !~ /^\/[^ {}]+$/) reject(key " must begin with the absolute path of a program, without spaces or parameters")
@@ -96,6 +116,7 @@ function read_command(key, text,   k, char, open, word, begun, n) {
   WORDS[N, key] = n
 }
 
+# Stores a parameter of section N in PARAMETER and TYPE.
 function read_parameter(name, type,   word, n, k, bound, valid) {
   if (name !~ /^[a-z][a-z0-9_]*$/) reject("expected parameter NAME = TYPE, with lower-case letters, digits and _ in NAME")
   if (name ~ /^(script|action|netns)$/) reject("the parameter name " name " is reserved: choose another")
@@ -113,17 +134,18 @@ function read_parameter(name, type,   word, n, k, bound, valid) {
   PARAMETER[N, PARAMETERS[N]] = name; TYPE[N, name] = type
 }
 
+# Fails if section n is incomplete or has an unused parameter.
 function check_section(n,   k, name) {
   if (!WORDS[n, "command"]) fail_at(LINE[n], KIND[n] " " NAME[n] " has no command")
   if (KIND[n] == "check") return
   if (VALUE[n, "description"] == "") fail_at(LINE[n], "script " NAME[n] " has no description")
-  write_command(n, "command"); write_command(n, "rollback")
+  format_command(n, "command"); format_command(n, "rollback")
   for (k = 1; k <= PARAMETERS[n]; k++) if (!((n, name = PARAMETER[n, k]) in USED))
     fail_at(SET_AT[n, "parameter " name], "no command uses {" name "}")
 }
 
 # Returns the quoted words of a command. Those of a script get the values in ARGUMENT, which never add or split a word.
-function write_command(n, key,   k, rest, word, name, out) {
+function format_command(n, key,   k, rest, word, name, out) {
   for (k = 1; k <= WORDS[n, key]; k++) {
     rest = WORD[n, key, k]; word = ""
     while (KIND[n] == "script" && match(rest, /[{][A-Za-z0-9_-]+[}]/)) {
@@ -137,6 +159,7 @@ function write_command(n, key,   k, rest, word, name, out) {
   return out
 }
 
+# Returns whether a value is valid for a declared type.
 function has_type(value, type,   word, n, k, bound) {
   n = split(type, word, " ")
   if (word[1] == "name") return is_name(value)
@@ -147,24 +170,27 @@ function has_type(value, type,   word, n, k, bound) {
   return n == 1
 }
 
+# Returns the section number of a script, or fails.
 function find_script(name) {
-  if (!(("script", name) in SECTION)) fail(FILE " declares no script " show(name))
+  if (!(("script", name) in SECTION)) fail(FILE " declares no script " excerpt(name))
   return SECTION["script", name]
 }
 
+# Validates the KEY=VALUE words of a request, and prints on_call for section n.
 function print_call(n, key, word, count,   k, at, name, value) {
   if (!WORDS[n, key]) fail("script " NAME[n] " has no rollback")
   for (k = 3; k <= count; k++) {
     at = index(word[k], "="); name = substr(word[k], 1, at - 1); value = substr(word[k], at + 1)
-    if (!((n, name) in TYPE)) fail("script " NAME[n] " has no parameter " show(name))
+    if (!((n, name) in TYPE)) fail("script " NAME[n] " has no parameter " excerpt(name))
     if (name in ARGUMENT) fail(name " is given twice")
-    if (!has_type(value, TYPE[n, name])) fail(name " cannot be " show(value) ": its type is " TYPE[n, name])
+    if (!has_type(value, TYPE[n, name])) fail(name " cannot be " excerpt(value) ": its type is " TYPE[n, name])
     ARGUMENT[name] = value
   }
   for (k = 1; k <= PARAMETERS[n]; k++) if (!(PARAMETER[n, k] in ARGUMENT)) fail("script " NAME[n] " needs " PARAMETER[n, k])
-  print "on_call " quote(VALUE[n, "user"]) " " VALUE[n, "timeout"] write_command(n, key)
+  print "on_call " quote(VALUE[n, "user"]) " " VALUE[n, "timeout"] format_command(n, key)
 }
 
+# Prints on_script for section n.
 function print_script(n,   k, text) {
   text = "description " VALUE[n, "description"] "\nrisk " VALUE[n, "risk"] "\nuser " VALUE[n, "user"] "\ntimeout " VALUE[n, "timeout"]
   for (k = 1; k <= PARAMETERS[n]; k++) text = text "\nparameter " PARAMETER[n, k] " " TYPE[n, PARAMETER[n, k]]
@@ -173,15 +199,16 @@ function print_script(n,   k, text) {
   print "on_script " NAME[n] " " quote(VALUE[n, "user"]) " " quote(WORD[n, "command", 1]) " " quote(WORD[n, "rollback", 1] "") " " quote(text)
 }
 
+# Prints a pipeline with on_check for each check.
 function print_checks(   n) {
   for (n = 1; n <= N; n++) if (KIND[n] == "check")
-    print "on_check " NAME[n] " " quote(VALUE[n, "user"]) " " VALUE[n, "timeout"] write_command(n, "command") " |"
+    print "on_check " NAME[n] " " quote(VALUE[n, "user"]) " " VALUE[n, "timeout"] format_command(n, "command") " |"
   print "cat"
 }
 
 BEGIN { NUMBER = "0|[1-9][0-9]*"; FILE = ENVIRON["RUNBOOKS"]; N = 0; split("", ARGUMENT) }
 {
-  text = clean($0)
+  text = normalize_line($0)
   if (text ~ /^[[]/) begin_section(text)
   else if (text !~ /^([#;]|$)/) read_setting(text)
 }

@@ -13,7 +13,8 @@ entry_directory=$1/$2 change=$2 reverted=${3:+$1/$3/script} rank=$4 verb=$5
 shift 5
 call=$*
 
-read_state() { # sets $state to that of this call, and $repeated if this change has used this verb before
+# Sets $state to that of this call, and $repeated if this change has used this verb before.
+read_state() {
   state=not-applied repeated=
   for file in $reverted "$entry_directory/script"; do
     [ -f "$file" ] || continue
@@ -24,13 +25,17 @@ read_state() { # sets $state to that of this call, and $repeated if this change 
   done
 }
 
-write_state() { # state
+# Appends the state of this call to the ledger.
+# Arguments: state.
+write_state() {
   [ ! -f "$reverted" ] || printf '%s\n' "$change:$verb $1 $call" >>"$reverted"
   printf '%s\n' "$change:$verb $1 $call" >>"$entry_directory/script" || return
   timeout -s KILL 5 sync "$entry_directory/script" "$entry_directory" >/dev/null 2>&1 || :
 }
 
-start_timer() { # seconds; sets $timer
+# Sets $timer.
+# Arguments: seconds.
+start_timer() {
   (
     trap 'kill "$sleeper"; exit' TERM
     sleep "$1" >/dev/null 2>&1 &
@@ -40,14 +45,18 @@ start_timer() { # seconds; sets $timer
   timer=$!
 }
 
+# Appends its input to a file.
 # The output goes through a pipe, so that it cannot fill the disk. The reader keeps its beginning and its end, and stays
 # for as long as a daemon that the script has started holds the pipe open.
-keep_output() { # file
+# Arguments: file.
+save_output() {
   # shellcheck disable=SC3045 # dash, bash and busybox have this limit
   { (trap '' XFSZ; ulimit -f 128; exec cat) || tail -c 4096; } >>"$1" 2>/dev/null
 }
 
-run_program() { # seconds, command; sets $status
+# Sets $status.
+# Arguments: seconds, command.
+run_program() {
   output=$entry_directory/$verb.out
   { true >"$output"; } 2>/dev/null || output=/dev/null
   start_timer "$1"
@@ -56,7 +65,7 @@ run_program() { # seconds, command; sets $status
   report=$(
     exec 3>&1
     { $become "$@" 2>&1 3>&-; echo "status=$?" >&3; } |
-      { exec 4<&0 >/dev/null 2>&1; (exec 3>&- <&4 4<&-; keep_output "$output") & echo "reader=$!" >&3; }
+      { exec 4<&0 >/dev/null 2>&1; (exec 3>&- <&4 4<&-; save_output "$output") & echo "reader=$!" >&3; }
   )
   kill "$timer"
   status=125 reader=
@@ -64,7 +73,9 @@ run_program() { # seconds, command; sets $status
   for _ in 1 2 3 4 5; do [ ! -e "/proc/$reader/fd/0" ] || sleep 1; done
 }
 
-on_call() { # user, seconds, command
+# Runs the script unless it has already run, and records its state.
+# Arguments: user, seconds, command.
+on_call() {
   program=$3
   check_program "$program" && choose_user "$1" || return
   shift
@@ -83,11 +94,15 @@ on_call() { # user, seconds, command
   if [ "$verb" = run ]; then write_state applied; else write_state not-applied; fi
 }
 
-on_script() { # name, user, program, rollback program, declaration
+# Prints the SHA-256 of the part that $subject names.
+# Arguments: name, user, program, rollback program, declaration.
+on_script() {
+  script_name=$1 script_program=$3 rollback_program=$4 declaration=$5
   case $subject in
-    command) hash_program "$3" ;;
-    rollback) problem="script $1 has no rollback"; [ -n "$4" ] && hash_program "$4" ;;
-    *) hash_text "$5" ;;
+    command) hash_program "$script_program" ;;
+    rollback) problem="script $script_name has no rollback"; [ -n "$rollback_program" ] &&
+      hash_program "$rollback_program" ;;
+    *) hash_text "$declaration" ;;
   esac && echo "$digest"
 }
 

@@ -1,11 +1,14 @@
 # Functions that the gate and the parser of the declarations share. Both set NUMBER, the pattern of a number.
 
+# Returns the text as one quoted shell word.
 function quote(text,   n, part, k, out) {
   n = split(text, part, "'"); out = part[1]
   for (k = 2; k <= n; k++) out = out "'\\''" part[k]
   return "'" out "'"
 }
-function bits(text,   part, n, size, group, k, m, value, width, digits, out) { # an address or network in binary, or ""
+
+# Returns an address or network as "SIZE:BITS", or "" if it is invalid.
+function bits(text,   part, n, size, group, k, m, value, width, digits, out) {
   n = split(text, part, "/"); text = part[1]; size = text ~ /:/ ? 128 : 32; width = size == 32 ? 8 : 16
   if (n > 2 || n == 2 && (part[2] !~ "^(" NUMBER ")$" || part[2] + 0 > size)) return ""
   if (k = index(text, "::")) {

@@ -23,7 +23,8 @@ It can read:
   command, `AFTER[pid]` the fields of its stat line after the command.
 - a long file of which only little is needed: read it with `getline` from its path, then `close` it. Other probes do not
   see it.
-- `SAMPLE`, and `CARRIED[n]`, up to `LINES`: the lines that were carried so far in this visit.
+- `SAMPLE`, and `CARRIED[n]`, up to `LINES`: the lines that were carried so far in this visit. `has_record`,
+  `read_records` and `index_records` select them by name (see records.awk).
 
 It can call:
 
@@ -32,9 +33,10 @@ It can call:
 - `carry(line)`: pass a line to later sections, like writing to file descriptor 4.
 """
 
+from bot.core.visit.records import READ_RECORDS
 from bot.core.visit.scripts import read_script
 
-AWK = read_script(__name__, "gather_library.awk")
+AWK = READ_RECORDS + read_script(__name__, "gather_library.awk")
 
 FILES = read_script(__name__, "expand_files.sh")
 SIZES = "sizes"

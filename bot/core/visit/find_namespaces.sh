@@ -7,19 +7,22 @@
 
 # Users can create any number of namespaces, so those of the visit and of pid 1 are listed regardless of the limit.
 PRINT_NAMESPACES='
-  function is_hosts(id) { return id == own || least[id] == 1 }
+  function is_hosts(id) { return id == own || lowest_pid[id] == 1 }
   function print_namespaces(   id, listed) {
-    for (id in least) listed += is_hosts(id)
-    for (id in least) if (is_hosts(id) || listed++ < most) print id, least[id], count[id]
+    for (id in lowest_pid) listed += is_hosts(id)
+    for (id in lowest_pid) if (is_hosts(id) || listed++ < most) print id, lowest_pid[id], count[id]
   }'
-find_namespaces() { # pid of the visit's shell; sets and exports $NETNS and the other NETNS_ variables
+
+# Sets and exports $NETNS and the other NETNS_ variables.
+# Arguments: pid of the visit's shell.
+find_namespaces() {
   NETNS= NETNS_TOTAL=0 NETNS_SELF= NETNS_UNREAD= NETNS_CLOSED= NETNS_NAMELESS= closed=
   # shellcheck disable=SC2046 # split into words on purpose
   eval "$(ls -lnd $(printf ' %s/ns/net' /proc/[0-9]*; [ -z "$sized" ] || printf ' %s/fd' /proc/[0-9]*) |
     awk -v self="$1" -v most="$MAX_NETNS" "$PRINT_NAMESPACES"'
     $NF ~ /^net:\[[0-9]+\]$/ {
       split($(NF - 2), part, "/"); pid = part[3] + 0; id = substr($NF, 6, length($NF) - 6)
-      if (!(id in least)) { total++; least[id] = pid } else if (pid < least[id]) least[id] = pid
+      if (!(id in lowest_pid)) { total++; lowest_pid[id] = pid } else if (pid < lowest_pid[id]) lowest_pid[id] = pid
       count[id]++; if (pid == self) own = id
       next
     }
@@ -37,8 +40,10 @@ find_namespaces() { # pid of the visit's shell; sets and exports $NETNS and the 
   [ -z "$closed" ] || add_closed_processes "$1" $NETNS
   export NETNS NETNS_TOTAL NETNS_SELF NETNS_UNREAD NETNS_CLOSED NETNS_NAMELESS
 }
+
 # Adds the processes in $closed, whose namespace link is unreadable, to $NETNS by the inode of their net/dev.
-add_closed_processes() { # pid of the visit's shell, then the words of $NETNS
+# Arguments: pid of the visit's shell, then the words of $NETNS.
+add_closed_processes() {
   # Namespace ids and process counts are tried as pids too. That is harmless, and saves a loop.
   # shellcheck disable=SC2046,SC2086 # split into words on purpose
   eval "$(ls -id $(printf ' /proc/%s/net/dev' "$@" $closed) | awk -v self="$1" -v known="$*" -v closed="$closed" \
@@ -47,21 +52,21 @@ add_closed_processes() { # pid of the visit's shell, then the words of $NETNS
     END {
       n = split(known, word, " ")
       for (i = 2; i + 2 <= n; i += 3) {
-        id = word[i]; least[id] = word[i + 1] + 0; count[id] = word[i + 2]
-        if (least[id] in file) name[file[least[id]]] = id
+        id = word[i]; lowest_pid[id] = word[i + 1] + 0; count[id] = word[i + 2]
+        if (lowest_pid[id] in file) name[file[lowest_pid[id]]] = id
       }
       if (self in file && own != "") name[file[self]] = own
       n = split(closed, word, " ")
       for (i = 1; i <= n; i++) {
         pid = word[i] + 0
-        if (!(pid in file)) { if (unread++ < 50) lost = lost pid " "; continue }
-        if (shut++ < 5000) shown = shown pid " "
+        if (!(pid in file)) { if (unread++ < 50) unread_pids = unread_pids pid " "; continue }
+        if (closed_count++ < 5000) closed_pids = closed_pids pid " "
         if (!(file[pid] in name)) { name[file[pid]] = file[pid]; nameless = nameless file[pid] " "; total++ }
         id = name[file[pid]]
-        if (!(id in least) || pid < least[id]) least[id] = pid
+        if (!(id in lowest_pid) || pid < lowest_pid[id]) lowest_pid[id] = pid
         count[id]++
       }
-      print "NETNS_TOTAL=" total + 0 " NETNS_UNREAD=\047" lost "\047 NETNS_CLOSED=\047" shown "\047"
+      print "NETNS_TOTAL=" total + 0 " NETNS_UNREAD=\047" unread_pids "\047 NETNS_CLOSED=\047" closed_pids "\047"
       printf "NETNS_NAMELESS=\047%s\047\nNETNS=\047", nameless
       print_namespaces()
       print "\047"

@@ -9,5 +9,5 @@ exec 5>&1
 # shellcheck disable=SC2086 # split into words on purpose
 PLAN=$({ echo; grep -sHvE "$SKIPS" $files /dev/null; eval "$MORE"; } 3>&- 5>&- | awk "$AWK" 9>&1 >&5 5>&-) || exit
 exec 5>&-
-unset AWK FILES SKIPS MORE files each ofall file dir
+unset AWK FILES SKIPS MORE files netns_files process_files file dir
 [ -n "$PLAN" ] || exit 0

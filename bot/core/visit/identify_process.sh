@@ -1,7 +1,9 @@
 # Functions that tell whose a process is. Its name proves nothing, because it can choose any.
 
+# Sets $process_parent, $process_uid, $process_euid and $process_gid.
+# Arguments: pid or "self".
 # shellcheck disable=SC2034 # read by the probes: process_parent
-read_process_ids() { # pid or "self"; sets $process_parent, $process_uid, $process_euid and $process_gid
+read_process_ids() {
   process_parent='' process_uid='' process_euid='' process_gid=''
   while read -r status_key status_real status_effective _; do
     case $status_key in
@@ -13,10 +15,14 @@ read_process_ids() { # pid or "self"; sets $process_parent, $process_uid, $proce
   return 1
 } 2>/dev/null
 
+# Succeeds if a process runs a setuid or setgid program.
 # Anybody can start a setuid program such as sudo, under a name and with arguments of their choice.
-is_setuid() { [ -u "/proc/$1/exe" ] || [ -g "/proc/$1/exe" ]; } # pid; also true for setgid
+# Arguments: pid.
+is_setuid() { [ -u "/proc/$1/exe" ] || [ -g "/proc/$1/exe" ]; }
 
-may_manage_network() { # pid, pid of the first process in a network namespace; succeeds if it could configure that one
+# Succeeds if it could configure that one.
+# Arguments: pid, pid of the first process in a network namespace.
+may_manage_network() {
   # Processes in one namespace share its /proc/PID/net files, and comparing those needs no privileges.
   [ "/proc/$1/net/dev" -ef "/proc/$2/net/dev" ] && ! is_setuid "$1" && read_process_ids "$2" || return
   namespace_uid=$process_uid

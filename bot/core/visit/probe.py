@@ -143,6 +143,9 @@ class Gather:
 class Idle:
     """Skips the probe if no earlier section carried `word`. Its section is then `line`, and no process starts.
 
+    "record:NAME" requires a line that begins with the field NAME, here and in `Gather.resample_triggers`. Any other
+    word may be anywhere in the carried text.
+
     If a probe that it depends on is unknown, the word may be missing for that reason, and this one is unknown, too.
     """
 

@@ -28,7 +28,7 @@ The environment of a probe's script:
 - The parameters of the visit (`with_parameters`), such as `$flow_to`.
 - `$VISIT`: pid of the shell that runs the whole program.
 - File descriptor 4: lines written there are in `$CARRY` for all later sections of the visit (64 kB at most), so that a
-  later sample can read less than the first. `docs/contributing/host-scripts.md` lists the carried lines.
+  later sample can read less than the first. `bot/probes/records.yaml` declares these records.
 """
 
 import math
@@ -41,6 +41,7 @@ from typing import Any
 
 from bot.core.visit.file_reads import SIZES, SKIP_NOTHING
 from bot.core.visit.probe import SAMPLES, Gather, Probe, Sampling
+from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 from bot.core.visit.shell import GATHER, LIB, RUN_BATCH, RUN_VISIT
 from bot.core.visit.unprivileged import UNPRIVILEGED
@@ -222,6 +223,9 @@ def guarded_script(probe: Probe[Any]) -> str:
         return probe.script
     word = quote(probe.idle.word)
     line = quote(probe.idle.line)
+    if probe.idle.word.startswith("record:"):
+        name = quote(probe.idle.word.removeprefix("record:"))
+        return f"{RECORD_FUNCTIONS}has_record {name} || {{ echo {line}; exit 0; }}\n{probe.script}"
     return f"case $CARRY in *{word}*) ;; *) echo {line}; exit 0 ;; esac\n{probe.script}"
 
 

@@ -6,23 +6,28 @@ export PATH LC_ALL
 unset ENV BASH_ENV CDPATH GREP_OPTIONS POSIXLY_CORRECT IFS SIZES ACTIVITY sized
 exec 3>&1 </dev/null 2>/dev/null
 eval "$sent_lib"
+
 # Replaces any timeout(1) but GNU's: busybox's keeps the pipes open for another second, and that of uutils does not
 # reliably kill the process group.
-run_with_watchdog() { # seconds, script
-  own=; ! command -v setsid >/dev/null || own=setsid
-  $own sh -c "$2" 3>&- & child=$!
+# Arguments: seconds, script.
+run_with_watchdog() {
+  session_command=; ! command -v setsid >/dev/null || session_command=setsid
+  $session_command sh -c "$2" 3>&- & child=$!
   (
     exec >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&-
     trap 'kill "$sleeper"; exit' TERM
     sleep "$1" & sleeper=$!; wait "$sleeper"
-    kill -TERM "${own:+-}$child"; sleep 1; kill -KILL "${own:+-}$child"
+    kill -TERM "${session_command:+-}$child"; sleep 1; kill -KILL "${session_command:+-}$child"
   ) & watchdog=$!
-  wait "$child"; ended=$?
-  { kill -TERM "$watchdog"; [ -z "$own" ] || kill -KILL "-$child"; } 2>/dev/null
-  return "$ended"
+  wait "$child"; child_status=$?
+  { kill -TERM "$watchdog"; [ -z "$session_command" ] || kill -KILL "-$child"; } 2>/dev/null
+  return "$child_status"
 }
+
 # Runs all samples in one shell. Sets $completed to what it reported, and $alone if some sections may still have to run.
-run_batch() { # seconds, bytes, steps
+# Arguments: seconds, bytes, steps.
+run_batch() {
+  batch_seconds=$1 batch_bytes=$2 batch_steps=$3
   # The signal is KILL because after TERM, timeout(1) only waits for the shell, not for children that ignore TERM.
   # The program is passed in the environment because bash reads a script from a pipe one byte at a time.
   # The batch moves it to variables that are not exported, so that the tools that it starts do not inherit it.
@@ -31,38 +36,45 @@ run_batch() { # seconds, bytes, steps
       exec 5<&0 6>&4 4>&- 3>&-
       export files1 files2 files3 skips1 skips2 skips3 more1 more2 more3
       # shellcheck disable=SC2086,SC2163 # a list of names
-      export $sent sent steps="$batch_lib$3"
+      export $sent sent steps="$batch_lib$batch_steps"
       # shellcheck disable=SC2016 # this is code for another program
-      set -- "$1" '
+      batch_main='
         read -r mark <&5; self=$$; exec 3>&1 5<&- </dev/null
         for name in $sent; do eval "${name#sent_}=\$$name"; done
         eval "$lib"; program=$steps
         unset $sent sent lib steps
         eval "$program"
         echo end >&6'
-      if [ -n "$timeout_command" ]; then timeout -s KILL "$1" sh -c "$2"; else run_with_watchdog "$1" "$2"; fi
+      if [ -n "$timeout_command" ]; then timeout -s KILL "$batch_seconds" sh -c "$batch_main"
+      else run_with_watchdog "$batch_seconds" "$batch_main"; fi
     } | { # One more byte shows that the output was truncated. Without head, read would wait for a newline.
-      head -c "$2" >&3
+      head -c "$batch_bytes" >&3
       line=; head -c 1 | if IFS= read -r line || [ -n "$line" ]; then echo over >&4; fi
     }
   } 4>&1 )
   completed=$nl$completed$nl
   case $completed in *"${nl}over$nl"*) completed= alone=yes ;; *"${nl}end$nl"*) ;; *) alone=yes ;; esac
 }
-restore_carry() { # takes over the lines that the batch carried
+
+# Takes over the lines that the batch carried.
+restore_carry() {
   restored=yes; set -f; IFS=$nl
   for line in $completed; do
     case $line in c\ *) [ ${#CARRY} -gt 64000 ] || CARRY=$CARRY${line#c }$nl ;; esac
   done
   set +f; unset IFS
 }
-tag_stderr() { # prints the first six lines with the prefix "e", and discards the rest
+
+# Prints the first six lines with the prefix "e", and discards the rest.
+tag_stderr() {
   n=0
   while [ $n -lt 6 ] && IFS= read -r line; do printf 'e %.400s\n' "$line"; line=; n=$(( n + 1 )); done
   [ -z "$line" ] || printf 'e %.400s\n' "$line"
   [ $n -lt 6 ] || exec cat >/dev/null
 }
-parse_report() { # splits $report into a section's exit status, its stderr and the lines that it carries
+
+# Splits $report into a section's exit status, its stderr and the lines that it carries.
+parse_report() {
   status= errors=; set -f; IFS=$nl
   for line in $report; do
     case $line in
@@ -73,24 +85,33 @@ parse_report() { # splits $report into a section's exit status, its stderr and t
   done
   set +f; unset IFS
 }
+
 # Runs one sample of one probe under its own limits, unless the batch completed it.
-section() { # probe, sample, seconds, bytes
-  case $completed in *"${nl}done $1 $2$nl"*) return ;; esac
-  case $failed in *" $1 "*) return ;; esac # the probe is already unknown, and each retry could time out
+# Arguments: probe, sample, seconds, bytes.
+section() {
+  section_probe=$1 section_sample=$2 section_seconds=$3 section_bytes=$4
+  case $completed in *"${nl}done $section_probe $section_sample$nl"*) return ;; esac
+  case $failed in *" $section_probe "*) return ;; esac # the probe is already unknown, and each retry could time out
   [ -n "$restored" ] || restore_carry
-  [ -z "$spaces" ] || { find_namespaces "$self"; spaces=; }
-  eval "AWK=\${sent_awk_$1-} FILES=\${files_$1-} SKIPS=\${skips_$1-} MORE=\${more_$1-} script=\$sent_ask_$1"
-  [ -z "$AWK" ] || { AWK="$sent_awk_lib$AWK END { start(); $1(); alone() }"; script=$sent_gather_alone$nl$script; }
-  now; printf '\n%s+ %s %s %s\n' "$mark" "$1" "$2" "$up"
-  export SAMPLE="$2" UNPRIVILEGED="$sent_UNPRIVILEGED" CARRY AWK FILES SKIPS MORE
+  [ -z "$needs_namespaces" ] || { find_namespaces "$self"; needs_namespaces=; }
+  eval "AWK=\${sent_awk_$section_probe-} FILES=\${files_$section_probe-} SKIPS=\${skips_$section_probe-}"
+  eval "MORE=\${more_$section_probe-} script=\$sent_ask_$section_probe"
+  [ -z "$AWK" ] || {
+    AWK="$sent_awk_lib$AWK END { start(); $section_probe(); alone() }"
+    script=$sent_gather_alone$nl$script
+  }
+  now; printf '\n%s+ %s %s %s\n' "$mark" "$section_probe" "$section_sample" "$up"
+  export SAMPLE="$section_sample" UNPRIVILEGED="$sent_UNPRIVILEGED" CARRY AWK FILES SKIPS MORE
   report=$( { { {
-    if [ -n "$timeout_command" ]; then $timeout_command "$3" sh -c "$script" 3>&-
-    else run_with_watchdog "$3" "$script"; fi
-    printf 's %s\n' "$?" >&4; } 2>&5 5>&- | head -c "$4" >&3; } 5>&1 | tag_stderr; } 4>&1 )
+    if [ -n "$timeout_command" ]; then $timeout_command "$section_seconds" sh -c "$script" 3>&-
+    else run_with_watchdog "$section_seconds" "$script"; fi
+    printf 's %s\n' "$?" >&4; } 2>&5 5>&- | head -c "$section_bytes" >&3; } 5>&1 | tag_stderr; } 4>&1 )
   parse_report
-  now; printf '\n%s- %s %s %s %s%s\n%s=\n' "$mark" "$1" "$2" "$up" "${status:-lost}" "$errors" "$mark"
-  [ "$status" = 0 ] || failed="$failed$1 "
+  now; printf '\n%s- %s %s %s %s%s\n%s=\n' "$mark" "$section_probe" "$section_sample" "$up" "${status:-lost}" "$errors" "$mark"
+  [ "$status" = 0 ] || failed="$failed$section_probe "
 }
+
+# Calls wait_until with its arguments if sections are running outside the batch.
 pause() { [ -z "$alone" ] || wait_until "$@"; }
 CARRY= restored= alone= completed= failed=' '
 # shellcheck disable=SC2034 # read by other parts of the program: uid

@@ -6,11 +6,15 @@ import sys
 from importlib.resources import files
 from shlex import quote
 
-_STRIPPED_COMMENTS = re.compile(r"\A(?:#.*\n)+|^ *# shellcheck .*\n", re.MULTILINE)
+_FUNCTION_COMMENT = r"^(?: *#.*\n)+(?= *(?:function \w+\(|\w+\(\) [{(]))"
+_STRIPPED_COMMENTS = re.compile(rf"\A(?:#.*\n)+|^ *# shellcheck .*\n|{_FUNCTION_COMMENT}", re.MULTILINE)
 
 
 def read_script(module: str, name: str, **variables: int | str) -> str:
-    """The script `name` next to `module`, after assignments of `variables`, without its header and lint directives."""
+    """The script `name` next to `module`, after assignments of `variables`.
+
+    Its header, its lint directives and the comments above its functions are left out, to keep the upload small.
+    """
     text = files(sys.modules[module].__package__ or module).joinpath(name).read_text("utf-8")
     assign = _assign_in_awk if name.endswith(".awk") else _assign_in_shell
     return "".join(assign(key, value) for key, value in variables.items()) + _STRIPPED_COMMENTS.sub("", text)

@@ -1,6 +1,7 @@
 """Loads the shell code around the probes: `RUN_BATCH` runs them together, `RUN_VISIT` one by one. Both use `LIB`."""
 
 from bot.core.visit.file_reads import AWK, FILES, GATHER_ALONE
+from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 
 MAX_NETNS = 512
@@ -12,7 +13,7 @@ _NETNS = read_script(__name__, "find_namespaces.sh", MAX_NETNS=MAX_NETNS)
 
 LIB = _CLOCK + _NETNS + FILES
 
-RUN_BATCH = read_script(__name__, "run_batch.sh")
+RUN_BATCH = RECORD_FUNCTIONS + read_script(__name__, "run_batch.sh")
 
 RUN_VISIT = read_script(__name__, "run_visit.sh")
 

@@ -6,7 +6,8 @@ root=; [ "$view" = host ] || root=/proc/self/fd/6
 
 # Runs the command with a regular file as its input. The status is $DENIED if this user may not read the file or look
 # for it, and 1 if there is no regular file.
-with_file() ( # path, command
+# Arguments: path, command.
+with_file() (
   make_absolute "$1"
   if [ "$view" != host ]; then shift; with_file_below_root "$absolute" "$@"; exit; fi
   check_host_file "$1" || exit
@@ -15,7 +16,9 @@ with_file() ( # path, command
   [ -f /proc/self/fd/0 ] && "$@"
 )
 
-check_host_file() { # path; has the status of with_file, and starts no process for an absolute path
+# Has the status of with_file, and starts no process for an absolute path.
+# Arguments: path.
+check_host_file() {
   if [ ! -e "$1" ]; then
     make_absolute "$1"
     while [ ! -e "${absolute:-/}" ]; do
@@ -28,8 +31,10 @@ check_host_file() { # path; has the status of with_file, and starts no process f
   [ -r "$1" ] || return "$DENIED"
 }
 
+# Succeeds if the pattern finds every file that it would find for root.
 # The shell skips the directories that it cannot list without a word.
-can_expand() { # literal beginning, pattern; succeeds if the pattern finds every file that it would find for root
+# Arguments: literal beginning, pattern.
+can_expand() {
   parents=./$2
   while case $parents in *[*?[]*) ;; *) false ;; esac; do
     parents=${parents%/*}
@@ -42,36 +47,46 @@ can_expand() { # literal beginning, pattern; succeeds if the pattern finds every
 # Sets $arguments to the command line on standard input, one argument per line. `restore_line_breaks` undoes the escape.
 read_arguments() { arguments=$(head -c 65536 | tr '\n\000' '\001\n'); }
 
-restore_line_breaks() { # a line of $arguments; sets $restored
+# Sets $restored.
+# Arguments: a line of $arguments.
+restore_line_breaks() {
   restored=$(printf '%s.' "$1" | tr '\001' '\n')
   restored=${restored%.}
 }
 
-option_values() { # pattern of the option's names; prints the values that it has in $arguments
+# Prints the values that it has in $arguments.
+# Arguments: pattern of the option's names.
+option_values() {
   printf '%s\n' "$arguments" | awk -v names="^($1)\$" '
     wanted { print; wanted = 0; next }
     $0 ~ names { wanted = 1; next }
     (equals = index($0, "=")) && substr($0, 1, equals - 1) ~ names { print substr($0, equals + 1) }'
 }
 
-make_absolute() { # path; sets $absolute
+# Sets $absolute.
+# Arguments: path.
+make_absolute() {
   case $1 in /*) absolute=$1; return ;; esac
   absolute=$(readlink /proc/self/cwd && echo .) # the dot preserves line breaks at the end of the name
   absolute=${absolute%?.}
   absolute=${absolute%/}/${1#./}
 }
 
-make_printable() { # name; sets $printable to the name with "?" for each control character
+# Sets $printable to the name with "?" for each control character.
+# Arguments: name.
+make_printable() {
   case $1 in
     *[!\ -~]*) printable=$(printf %s "$1" | tr '\001-\037\177' '?') ;;
     *) printable=$1 ;;
   esac
 }
 
+# Does the work of with_file inside a container's root directory.
 # The kernel would resolve a container's symlinks against the host's root, so the path is followed one name at a time.
 # Descriptor 7 is the directory reached so far, and `walked` is its path without symlinks. After a symlink or `..` the
 # walk starts again at the root, so it cannot climb above it. The limit on steps ends symlink loops.
-with_file_below_root() { # absolute path, command
+# Arguments: absolute path, command.
+with_file_below_root() {
   todo=$1 walked='' steps=0
   shift
   while [ -n "$todo" ] && [ $(( steps += 1 )) -le 256 ]; do
@@ -93,9 +108,11 @@ with_file_below_root() { # absolute path, command
   return 1
 }
 
+# Runs the command with the entry as its input, if that is a regular file.
 # A container can create a device node that anybody may open, and opening some devices has an effect. Python can check
 # a file without opening it (O_PATH). A shell can only compare the open file with the directory entry before it reads.
-with_entry() { # an entry of the directory that descriptor 7 holds, command
+# Arguments: an entry of the directory that descriptor 7 holds, command.
+with_entry() {
   entry=$1
   shift
   [ -f "$entry" ] || return

@@ -1,7 +1,9 @@
 # Functions that run a script without privileges. docs/contributing/privileges.md describes how to use them.
 # shellcheck disable=SC2154,SC2030,SC2031 # set by read_process_ids; each subshell has its own variables
 
-choose_drop_command() { # uid, gid; sets $drop_command to the words that make $drop_tool run a command as that user
+# Sets $drop_command to the words that make $drop_tool run a command as that user.
+# Arguments: uid, gid.
+choose_drop_command() {
   case $drop_tool in
     # With another primary group, the user's processes cannot reach the script's root directory or descriptors in /proc.
     *setpriv)
@@ -12,7 +14,8 @@ choose_drop_command() { # uid, gid; sets $drop_command to the words that make $d
   esac
 }
 
-find_drop_tool() { # sets $drop_tool; fails if this host cannot run a script without privileges
+# Sets $drop_tool; fails if this host cannot run a script without privileges.
+find_drop_tool() {
   [ -z "${drop_tool:-}" ] || return 0
   # The subshell preserves the caller's results of read_process_ids.
   command -v setsid >/dev/null && own_euid=$(read_process_ids self && echo "$process_euid") || return
@@ -27,35 +30,45 @@ find_drop_tool() { # sets $drop_tool; fails if this host cannot run a script wit
   return 1
 }
 
+# Sets $unprivileged to the words that precede the tool; empty if the host cannot drop privileges.
 # For a host tool with validated arguments that opens or parses what users choose, and needs the caller's network
 # namespace and time limit. No process has this uid, so none can stop the tool. Call it outside loops and subshells.
 # shellcheck disable=SC2034 # read by the probes
-prepare_unprivileged() { # sets $unprivileged to the words that precede the tool; empty if the host cannot drop privileges
+prepare_unprivileged() {
   unprivileged=
   find_drop_tool || return 0
   choose_drop_command "$UNUSED_GROUP" "$UNUSED_GROUP"
   unprivileged=$drop_command
 }
 
-limits_have() { # a line of the host's limits file, as an extended regular expression
+# Succeeds if the host's limits contain a line.
+# Arguments: a line of the host's limits file, as an extended regular expression.
+limits_have() {
   [ -e "${NETDIAG_LIMITS:-$LIMITS_FILE}" ] &&
     grep -qsE "^[[:space:]]*$1[[:space:]]*(#.*)?\$" "${NETDIAG_LIMITS:-$LIMITS_FILE}"
 }
 
-is_allowed() { # "logs", "configuration" or "files"; if the host's owner denies them, prints that and fails
+# If the host's owner denies them, prints that and fails.
+# Arguments: "logs", "configuration" or "files".
+is_allowed() {
   if limits_have "deny[[:space:]]+$1"; then echo "not-read $1 denied"; return 1; fi
 }
 
-may_read() { # "logs", "configuration" or "files"; if they cannot be read, prints why and fails
+# If they cannot be read, prints why and fails.
+# Arguments: "logs", "configuration" or "files".
+may_read() {
   is_allowed "$1" || return
   find_drop_tool || { echo "not-read $1 unsafe"; return 1; }
 }
 
-run_as() ( # uid, gid, "host" or "process" (the root directory is descriptor 6), script, its arguments
-  case $1$2 in '' | *[!0-9]*) exit 125 ;; esac
+# Runs a script as a user, and returns its status: 125 if it cannot start, 137 on timeout.
+# Arguments: uid, gid, "host" or "process" (the root directory is descriptor 6), script, its arguments.
+run_as() (
+  run_uid=$1 run_gid=$2 run_view=$3 run_code=$4
+  case $run_uid$run_gid in '' | *[!0-9]*) exit 125 ;; esac
   find_drop_tool || exit 125
-  choose_drop_command "$1" "$2"
-  script="view=$3; $FILE_FUNCTIONS$4"
+  choose_drop_command "$run_uid" "$run_gid"
+  script="view=$run_view; $FILE_FUNCTIONS$run_code"
   shift 4
   # The other user can inspect the script's process, so it inherits no variables and no descriptors of the visit.
   # Without PWD, a shell in a container's directory would list each parent directory to find its name.
@@ -65,23 +78,31 @@ run_as() ( # uid, gid, "host" or "process" (the root directory is descriptor 6),
   exit $? # keeps the shell from replacing itself with setsid, which then would not wait
 ) 2>/dev/null
 
-run_as_nobody() ( # script, its arguments
+# Runs a script as nobody, with the caller's input and the status of run_as.
+# Arguments: script, its arguments.
+run_as_nobody() (
   cd / && run_as "$NOBODY" "$UNUSED_GROUP" host "$@" 6>&-
 )
 
-sees_host_files() { # pid, or 0 for the host
+# Succeeds if a process has the host's root directory and mounts.
+# Arguments: pid, or 0 for the host.
+sees_host_files() {
   [ "$1" = 0 ] || { [ "/proc/$1/root" -ef / ] && [ "/proc/$1/ns/mnt" -ef /proc/self/ns/mnt ]; }
 }
 
+# Sets what read_process_ids sets, and fails if the ids may be borrowed from a setuid program.
 # Everything is checked twice, because a process can enter or leave a setuid program between two checks.
-has_own_ids() { # pid; sets what read_process_ids sets, and fails if the ids may be borrowed from a setuid program
+# Arguments: pid.
+has_own_ids() {
   read_process_ids "$1" && ! is_setuid "$1" || return
   first_ids=$process_uid:$process_gid
   [ "$process_uid" != 0 ] || [ -f "/proc/$1/exe" ] || return
   read_process_ids "$1" && [ "$process_uid:$process_gid" = "$first_ids" ] && ! is_setuid "$1"
 }
 
-run_as_process() ( # pid, script, its arguments
+# Runs a script as a process's user, with its command line as input and the status of run_as.
+# Arguments: pid, script, its arguments.
+run_as_process() (
   case $1 in '' | *[!0-9]*) exit 125 ;; esac
   [ -d "/proc/$1" ] || exit 125
   if has_own_ids "$1"
@@ -90,7 +111,9 @@ run_as_process() ( # pid, script, its arguments
   fi
 )
 
-run_beside_process() ( # uid, gid, pid, script, its arguments; the script gets the process's view of the files
+# Runs a script as the given user. The script gets the process's view of the files.
+# Arguments: uid, gid, pid, script, its arguments.
+run_beside_process() (
   user=$1 group=$2 pid=$3 process=/proc/$3
   shift 3
   exec <"$process/cmdline"
@@ -107,20 +130,25 @@ run_beside_process() ( # uid, gid, pid, script, its arguments; the script gets t
   fi
 ) 2>/dev/null
 
+# Changes to a path's parent directory. Sets $directory and $entry, and $of_directory and $of_entry to "UID:MODE".
 # From then on, renaming a parent directory no longer changes which file is meant.
-enter_parent() { # absolute path; sets $directory and $entry, and $of_directory and $of_entry to "UID:MODE"
+# Arguments: absolute path.
+enter_parent() {
   case $1 in /*/*) directory=${1%/*} ;; /?*) directory=/ ;; *) return 1 ;; esac
   entry=./${1##*/}
   cd "$directory" && owners=$(stat -c '%u:%A' . "$entry") || return
   of_directory=${owners%%[!0-9A-Za-z:-]*} of_entry=${owners##*[!0-9A-Za-z:-]}
 }
 
-print_owner() ( # absolute path; prints the uid that owns the directory entry
+# Prints the uid that owns the directory entry.
+# Arguments: absolute path.
+print_owner() (
   enter_parent "$1" && echo "${of_entry%%:*}"
 )
 
+# Makes $script open $entry once, and continue only if that is still the file that chose $user.
 # For a directory that a group can write to, such as Ubuntu's /var/log.
-pin_entry() { # makes $script open $entry once, and continue only if that is still the file that chose $user
+pin_entry() {
   pinned=$(stat -c %u:%d:%i "$entry") || return
   [ "${of_directory%%:*}" != 0 ] || [ "$user" = "${pinned%%:*}" ] || return
   # shellcheck disable=SC2016 # this is code for another shell
@@ -130,7 +158,9 @@ pin_entry() { # makes $script open $entry once, and continue only if that is sti
     '$script
 }
 
-run_as_owner() ( # absolute path, script, its further arguments
+# Runs a script as the user who controls a path, with the file as its first argument.
+# Arguments: absolute path, script, its further arguments.
+run_as_owner() (
   enter_parent "$1" || exit 125
   script=$2
   shift 2

@@ -2,11 +2,16 @@
 #
 # A pipe keeps a short write in one piece, so the lines of two engines cannot mix.
 
+# Prints a line in one write.
 function print_whole(line) { print line; fflush() }
+
+# Writes a record for later probes.
+function carry(record) { print record | "cat >&4" }
+
 # Tells `container_network` that a container is running, with its pid if it has a published port.
 function carry_container() {
   if (pid ~ /^[1-9][0-9]*$/ && length(pid) <= 10 && (publishes || !carried) && carried++ < (engine + 0 ? 20 : 100))
-    print "contained " engine " " (publishes ? pid : "-") | "cat >&4"
+    carry("contained " engine " " (publishes ? pid : "-"))
   pid = publishes = ""
 }
 { line = engine " " substr($0, 1, 500) }

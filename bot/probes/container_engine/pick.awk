@@ -3,12 +3,15 @@
 # A line with only `kind` precedes each object at the top, or in a list at the top. The input is split at double quotes,
 # so records alternate between punctuation and strings. Escapes stay as they are.
 
+# Prints a value with its path, if that is wanted.
 function emit(value,   path, level) {
   for (level = top; level <= depth; level++) path = path key[level] " "
   if (value == "" || (prefix path) !~ wanted) return
   gsub(/[^!-~]/, "?", value)
   print prefix path value
 }
+
+# Opens a JSON list or object.
 function enter(is_list) {
   list[++depth] = is_list; key[depth] = 0; expects_key = !is_list
   if (depth == 1) top = 1 + is_list

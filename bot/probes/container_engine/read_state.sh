@@ -4,26 +4,33 @@
 # name while its engine is hung.
 # shellcheck disable=SC2154 # set by read_process_ids
 
-pick() { # kind, paths, files
+# Prints the wanted values of JSON files or of its input.
+# Arguments: kind, paths, files.
+pick_values() {
   kind=$1 paths=$2
   shift 2
   awk -v kind="$kind" -v wanted="$paths" "$PICK_VALUES" "$@"
 }
 
-mark_lines() { awk -v engine="$1" -v most="$2" "$MARK_LINES"; } # engine, maximum bytes
+# Copies its input with the engine before each line.
+# Arguments: engine, maximum bytes.
+mark_lines() { awk -v engine="$1" -v most="$2" "$MARK_LINES"; }
 
-ask_engine() { # kind, paths, command that prints a JSON list; prints the state and fails if there is none
+# Prints the state and fails if there is none.
+# Arguments: kind, paths, command that prints a JSON list.
+query_engine() {
   kind=$1 paths=$2
   shift 2
   answer=$(timeout -s KILL "$WAIT_SECONDS" "$@" 2>/dev/null)
   case $?:$answer in
     137:* | 124:*) echo 'state hung'; return 1 ;;
-    *:\[*) printf %s "$answer" | pick "$kind" "$paths" ;;
+    *:\[*) printf %s "$answer" | pick_values "$kind" "$paths" ;;
     *) echo 'state unreadable'; return 1 ;;
   esac
 }
 
-find_dockerd() { # sets $dockerd to its pid
+# Sets $dockerd to its pid.
+find_dockerd() {
   for file in /run/docker.pid /var/snap/docker/current/run/docker.pid; do
     [ -r $file ] || continue
     read -r dockerd <$file
@@ -35,6 +42,7 @@ find_dockerd() { # sets $dockerd to its pid
   return 1
 }
 
+# Prints the containers in Docker's data directory.
 read_docker_containers() (
   # dockerd keeps this file open, wherever `data-root` or `userns-remap` has put it.
   [ -z "$dockerd" ] ||
@@ -49,13 +57,14 @@ read_docker_containers() (
     [ ! -f "$file" ] || [ ! -f "${file%/*}/hostconfig.json" ] || files="$files $file ${file%/*}/hostconfig.json"
   done
   # shellcheck disable=SC2086 # split into words on purpose
-  [ -z "$files" ] || pick container "$CONTAINER_PATHS" $files || echo partial
+  [ -z "$files" ] || pick_values container "$CONTAINER_PATHS" $files || echo partial
 )
 
+# Prints Docker's containers, settings, networks and state.
 read_docker() {
   find_dockerd
   read_docker_containers 2>/dev/null || { echo 'state unreadable'; return; }
-  [ ! -f /etc/docker/daemon.json ] || pick settings "$SETTING_PATHS" /etc/docker/daemon.json
+  [ ! -f /etc/docker/daemon.json ] || pick_values settings "$SETTING_PATHS" /etc/docker/daemon.json
   # A connection to the socket would make systemd start the daemon.
   [ -n "$dockerd" ] || { echo 'state stopped'; return; }
   # shellcheck disable=SC2016 # this is code for another shell
@@ -64,31 +73,40 @@ read_docker() {
   else set -- sh -c 'ids=$(timeout -s KILL "$1" $2 ls -q) && exec $2 inspect $ids' sh "$WAIT_SECONDS" \
     'docker -H unix:///run/docker.sock network'
   fi
-  ask_engine network "$NETWORK_PATHS" "$@" && echo 'state ok'
+  query_engine network "$NETWORK_PATHS" "$@" && echo 'state ok'
 }
 
-read_storage() { # uid, pid of a conmon, program that reads the database
-  run_as "$1" "$UNUSED_GROUP" host "$READ_STORAGE" "$NAME_PATHS" "$CONTAINER_PATHS" "$NETWORK_PATHS" "$3" "$PICK_VALUES" \
-    <"/proc/$2/cmdline" 6>&-
+# Prints the contents of a user's Podman storage.
+# Arguments: uid, pid of a conmon, program that reads the database.
+read_storage() {
+  storage_uid=$1 conmon_pid=$2 database_reader=$3
+  run_as "$storage_uid" "$UNUSED_GROUP" host "$READ_STORAGE" "$NAME_PATHS" "$CONTAINER_PATHS" "$NETWORK_PATHS" \
+    "$database_reader" "$PICK_VALUES" <"/proc/$conmon_pid/cmdline" 6>&-
 }
 
-read_podman() { # pid of a conmon
+# Prints the containers, networks and state of root's Podman.
+# Arguments: pid of a conmon.
+read_podman() {
   names=$(read_storage 0 "$1" '')
   printf '%s\n' "$names"
   # shellcheck disable=SC2046 # split into words on purpose
   set -- $(printf '%s\n' "$names" | sed -n 's/^id \([0-9a-f]\{64\}\)$/\1/p' | tail -n "$MAX_CONTAINERS")
   [ $# -lt "$MAX_CONTAINERS" ] || echo partial
-  ask_engine container "$CONTAINER_PATHS" podman container inspect "$@" &&
-    ask_engine network "$NETWORK_PATHS" podman network ls --format json && echo 'state ok'
+  query_engine container "$CONTAINER_PATHS" podman container inspect "$@" &&
+    query_engine network "$NETWORK_PATHS" podman network ls --format json && echo 'state ok'
 }
 
-read_rootless() { # uid, pid of a conmon
+# Prints the containers, networks and state of a user's Podman.
+# Arguments: uid, pid of a conmon.
+read_rootless() {
   read_storage "$1" "$2" "$READ_DATABASE"
   [ $? != 137 ] || printf '\n%s\n' 'state hung'
 }
 
+# Succeeds if a conmon process belongs to Podman. Sets $process_uid.
 # Anybody can name a process conmon. It counts only for the user whose process it is, and in that user's own slice.
-is_podmans() { # pid; sets $process_uid
+# Arguments: pid.
+is_podman_monitor() {
   has_own_ids "$1" && [ "/proc/$1/ns/pid" -ef /proc/self/ns/pid ] || return
   if [ "$process_uid" = 0 ]
   then sees_host_files "$1" && ! grep -qsE 'crio|kubepods' "/proc/$1/cgroup"
@@ -96,13 +114,14 @@ is_podmans() { # pid; sets $process_uid
   fi
 }
 
+# Starts a background reader for each user who has a process in $conmons.
 start_podman_readers() {
   owners=' ' users=0
   for file in $conmons; do
     pid=${file#/proc/}; pid=${pid%/comm}
     read_process_ids "$pid" || continue
     case $owners in *" $process_uid "*) continue ;; esac
-    is_podmans "$pid" || continue
+    is_podman_monitor "$pid" || continue
     owners="$owners$process_uid "
     if [ "$process_uid" = 0 ]; then read_podman "$pid" | mark_lines podman "$MAX_ROOT_BYTES" &
     elif [ $(( users += 1 )) -gt "$MAX_USERS" ]; then echo "$process_uid partial"

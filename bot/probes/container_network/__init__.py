@@ -10,6 +10,7 @@ from ipaddress import ip_interface, ip_network
 from typing import Literal, NamedTuple
 
 from bot.core.visit.probe import Cost, Idle, JoinedFacts, ParseError, Probe, Reading, Sampling
+from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 from bot.probes._sockets import parse_socket_address
 from bot.probes._text import ADDRESS_ROWS, FIND_IP, FIND_RULE_SAVERS, parse_address_row, require_evidence
@@ -20,6 +21,7 @@ from bot.probes.netns import get_engines, get_namespaces
 SCRIPT = (
     FIND_IP
     + FIND_RULE_SAVERS
+    + RECORD_FUNCTIONS
     + read_script(
         __name__,
         "read_kernel.sh",
@@ -206,5 +208,5 @@ PROBE = Probe(
     sampling=Sampling.LAST,
     cost=Cost.MODERATE,
     after=("container_engine", "netns"),
-    idle=Idle("contained", "none"),
+    idle=Idle("record:contained", "none"),
 )

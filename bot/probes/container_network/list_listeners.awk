@@ -2,6 +2,7 @@
 #
 # That line is missing if the process has exited, or if there are more than `most` listeners.
 
+# Prints the listeners in a TCP table, and returns the number of rows read.
 function print_listeners(pid, file,   line, word, rows) {
   # Listeners come first.
   while ((getline line <file) > 0 && split(line, word) && (!rows++ || word[4] == "0A") && rows <= most)

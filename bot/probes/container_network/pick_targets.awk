@@ -5,7 +5,7 @@
   if (match($0, /(--to-destination|dnat (ip )?to) [0-9]+[.][0-9.]+(:[0-9]+(-[0-9]+)?)?([ \/]|$)/)) {
     target = substr($0, RSTART, RLENGTH); sub(/[ \/]$/, "", target); sub(/.* /, "", target)
   }
-  if (!(target in told) && ++targets > most) target = "?"
-  if (!(target in told)) print "target " target
-  told[target]
+  if (!(target in seen) && ++targets > most) target = "?"
+  if (!(target in seen)) print "target " target
+  seen[target]
 }

@@ -2,15 +2,17 @@
 # shellcheck disable=SC2154 # set by other parts of the program: ip, legacy, modern
 
 docker_publishes= podman_publishes= pids= count=0
-while read -r word engine pid; do
-  [ "$word" = contained ] || continue
-  case $pid in '' | *[!0-9]*) continue ;; esac
+
+# Adds a container with a published port to $pids, and notes its engine.
+add_container() {
+  engine=$1 pid=$2
+  case $pid in '' | *[!0-9]*) return ;; esac
   case $engine in docker) docker_publishes=yes ;; podman) podman_publishes=yes ;; esac
   [ $(( count += 1 )) -gt "$MAX_CONTAINERS" ] || pids="$pids $pid"
-done <<END
-$CARRY
-END
+}
+for_each_record contained add_container
 
+# Prints the bridges and the host's IPv4 addresses.
 print_bridges() {
   for directory in /sys/class/net/*/brif; do
     name=${directory%/brif}; name=${name##*/}
@@ -27,6 +29,7 @@ print_bridges() {
   printf '%s\n' "$addresses" | grep -E "$ADDRESS_ROWS"
 }
 
+# Prints the NAT rules, and "dnat unread" if some cannot be listed.
 list_rules() {
   find_savers ip
   ! grep -qsx nat /proc/net/ip_tables_names || "${legacy:-false}" -t nat || echo 'dnat unread'

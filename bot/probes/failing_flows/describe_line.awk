@@ -1,5 +1,6 @@
 # Reduces a log line to the phrases of `phrases.py` that it contains, and to an address and port.
 
+# Returns up to six known phrases of a line, in their order.
 function find_phrases(line,   text, phrase, phrases, k, at, found, width, message, gap, shown) {
   text = " " tolower(line) " "
   phrases = split(PHRASES, phrase, "|")
@@ -15,13 +16,17 @@ function find_phrases(line,   text, phrase, phrases, k, at, found, width, messag
   }
   return message
 }
+
+# Returns the known service in a syslog tag, or "".
 function find_service(line,   name) {
   if (!match(line, /[A-Za-z0-9_.-]+\[[0-9]+\]: /)) return ""
   name = substr(line, RSTART, RLENGTH); sub(/\[.*/, "", name)
   return index("|" SERVICES "|", "|" name "|") ? name : ""
 }
+
+# Returns the last ADDRESS:PORT of a line, or else its first address.
 # Where a message names both ends of a connection, the server comes last.
-function find_endpoint(line,   word, words, k, address, port, endpoint, alone) {
+function find_endpoint(line,   word, words, k, address, port, endpoint, first_address) {
   words = split(line, word, /[^][0-9A-Za-z_.:]+/)
   for (k = 1; k <= words; k++) {
     address = word[k]; sub(/[.:]$/, "", address); port = ""
@@ -30,10 +35,12 @@ function find_endpoint(line,   word, words, k, address, port, endpoint, alone) {
     if (address ~ /^\[.*\]$/) address = substr(address, 2, length(address) - 2)
     if (!is_address(address)) continue
     if (is_port(port)) endpoint = (address ~ /:/ ? "[" address "]" : address) ":" port
-    else if (alone == "") alone = address
+    else if (first_address == "") first_address = address
   }
-  return endpoint != "" ? endpoint : alone
+  return endpoint != "" ? endpoint : first_address
 }
+
+# Returns "SERVICE: PHRASES (ENDPOINT)" for a line.
 function describe(line, whole_line,   message, service, endpoint) {
   message = find_phrases(line)
   if (message == "") message = "unrecognized message"

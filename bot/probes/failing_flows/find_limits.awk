@@ -6,15 +6,24 @@
 # The input has the headings `log PATH`, `shared PATH` (syslog) and `directory PATH`, and "|" before every other line.
 # The lines of a directory have that form again, with relative paths.
 
-function second(clock) { return substr(clock, 1, 2) * 3600 + substr(clock, 4, 2) * 60 + substr(clock, 7, 2) }
+# Returns HH:MM:SS as seconds since midnight.
+function seconds_of_day(clock) { return substr(clock, 1, 2) * 3600 + substr(clock, 4, 2) * 60 + substr(clock, 7, 2) }
+
+# Returns the seconds between two times of day.
 # On a busy host, a log is read some seconds after `now`, and its last line is newer than that.
 function age_by_clock(current, clock,   age) {
   age = (current - clock + 86460) % 86400 - 60
   return age < 0 ? 0 : age
 }
+
+# Returns the age of a time of day, modulo half an hour.
 # For a log in a third time zone. Only an age of a few seconds can be trusted.
-function age_by_minutes(clock) { return (second(now) - clock + 86402) % 1800 - 2 }
+function age_by_minutes(clock) { return (seconds_of_day(now) - clock + 86402) % 1800 - 2 }
+
+# Returns only the digits of a text.
 function digits(text) { gsub(/[^0-9]/, "", text); return text }
+
+# Returns "logged" for a reached limit, "erring" for a network error, or "".
 function classify(text) {
   if (text ~ /connections|connection slots|clients|queries|children|workers|open files|maxconn|maxstartups/ &&
     text ~ /too many|reached|exceeded|not enough|exhausted|no more|are reserved|past maxstartups/ &&
@@ -33,58 +42,66 @@ function classify(text) {
     text ~ /not be resolved|not resolve|in name resolution|service not known|no such host|server misbehaving/ ||
     text ~ /certificate verify failed|x509: |limiting (requests|connections)|no [^ ]+ entry for host/) return "erring"
 }
-function clean(line) {
+
+# Returns a line without the parts that may come from a client.
+function redact(line) {
   # what follows these words, and parts of a URL, may be text from a client
   sub(/(, client:|[Ii]nvalid user| for user|"?(GET|POST|PUT|HEAD) |[Pp]assword|[Tt]oken|\\n","stream").*/, "", line)
   gsub(/\/\/[^ \/]*@/, "//", line); gsub(/[?][^ ]+/, "", line); sub(/^[^A-Za-z[]*/, "", line)
   return substr(line, 1, 200)
 }
-function name_log(path) {
+
+# Returns a path as one printable word.
+function format_log_name(path) {
   gsub(/[\001-\040\177]/, "?", path); gsub(/[.][.]\//, "??/", path)
   return substr(path, 1, 200)
 }
 BEGIN { if (pid) getline program <("/proc/" pid "/comm") }
-/^(log|shared|directory) / { heading = $1; source = directory = name_log(substr($0, length($1) + 2)); next }
+/^(log|shared|directory) / { heading = $1; source = directory = format_log_name(substr($0, length($1) + 2)); next }
 $0 == "unreadable" || heading == "directory" && $0 == "|unreadable" { if (unreadable++ < 5) print "unreadable", source; next }
 !sub(/^[|]/, "") { next }
-heading == "directory" && /^log / { source = name_log(directory "/" substr($0, 5)); next }
+heading == "directory" && /^log / { source = format_log_name(directory "/" substr($0, 5)); next }
 heading == "directory" && !sub(/^[|]/, "") { next }
 heading == "shared" && !index($0, " " program "[") { next }
 length($0) > 2000 { $0 = substr($0, 1, 2000) }
 pid {
-  if (!classify(tolower(line = clean($0)))) next
+  if (!classify(tolower(line = redact($0)))) next
   key = line; gsub(/[^a-z]/, "", key); key = substr(key, length(key) - 19)
   if (key != newest_key) { older = newest; older_source = newest_source }
   newest = $0; newest_source = source; newest_key = key; next
 }
 !match($0 " ", /[0-9][0-9]:[0-9][0-9]:[0-9][0-9][^:]/) { next }
 {
-  clock = last_clock[source] = second(substr($0, RSTART, 8))
+  clock = last_clock[source] = seconds_of_day(substr($0, RSTART, 8))
   date = last_date[source] = RSTART > 11 ? substr($0, RSTART - 11, 11) : substr($0, 1, RSTART - 1)
   text = /^[{]"log":/ ? substr($0, 9) : substr($0, RSTART + 8)
   requests[source] += is_new = age_by_minutes(clock) <= 6
   # 503 is left out, because a standby answers health checks with it
   if (is_new && match($0, /(HTTP\/[0-9.]+"|[0-9]\/-?[0-9]+) 50[24] /)) { kind = "gateway"; text = "HTTP " substr($0, RSTART + RLENGTH - 4, 3) }
-  else if (source ~ /access/ || !(kind = classify(tolower(line = clean(text))))) next
+  else if (source ~ /access/ || !(kind = classify(tolower(line = redact(text))))) next
   key = kind == "erring" ? line : ""; gsub(/[0-9]+/, "", key)
   MATCH_KEY[++MATCHES] = kind " " source SUBSEP key; MATCH_LOG[MATCHES] = source; MATCH_TEXT[MATCHES] = text
   MATCH_CLOCK[MATCHES] = clock; MATCH_DATE[MATCHES] = date
 }
+
+# Returns the age of match k in seconds.
 # Lines are dated from the last line of their log, which was written within the look-back. Returns -1 if unknown.
-function date_match(k,   source, before, local, utc, age) {
+function match_age(k,   source, before, local, utc, age) {
   source = MATCH_LOG[k]; before = last_clock[source] - MATCH_CLOCK[k]
   # Another date is an earlier day, unless two programs write to the log in different formats within a few seconds.
   if (digits(MATCH_DATE[k]) != digits(last_date[source])) { if (before > 6) return -1; if (before < -2) before += 86400 }
   if (before < -2) return -1
-  local = age_by_clock(second(now), last_clock[source]); utc = age_by_clock(substr(now, 10) % 86400, last_clock[source])
+  local = age_by_clock(seconds_of_day(now), last_clock[source]); utc = age_by_clock(substr(now, 10) % 86400, last_clock[source])
   if ((age = local < utc ? local : utc) <= LOOK_BACK_SECONDS) age += before
   else if ((age = age_by_minutes(last_clock[source]) + before) > 6) return -1
   return age < 0 ? 0 : age
 }
-# A burst is one message that repeats without a pause. Those that reach into the last six seconds are also counted apart.
+
+# Groups the matches into `count` and the BURST_ arrays. A burst is one message that repeats without a pause. Those that
+# reach into the last six seconds are also counted apart.
 function count_matches(   k, key, age, burst, latest) {
   for (k = 1; k <= MATCHES; k++) {
-    if ((age = date_match(k)) < 0 || age > LOOK_BACK_SECONDS) continue
+    if ((age = match_age(k)) < 0 || age > LOOK_BACK_SECONDS) continue
     key = MATCH_KEY[k]
     if (age <= 6) { last[key] = MATCH_TEXT[k]; count[key]++; youngest[key] = age }
     if (key ~ /^gateway/) continue
@@ -93,16 +110,20 @@ function count_matches(   k, key, age, burst, latest) {
     burst_size[key] = BURST_COUNT[burst]
   }
 }
-function print_bursts(   burst, k, part, is_limit, told, total) { # the latest of each log, unless it is still reporting
+
+# Prints the latest bursts of each log, unless it is still reporting.
+function print_bursts(   burst, k, part, is_limit, printed, total) {
   for (burst = BURSTS; burst && total < 20; burst--) {
     k = BURST_MATCH[burst]; split(MATCH_KEY[k], part, SUBSEP); is_limit = part[1] ~ /^logged/
-    if (part[1] in best || !is_limit && BURST_COUNT[burst] < 4 || told[part[1]]++ >= 5) continue
+    if (part[1] in best || !is_limit && BURST_COUNT[burst] < 4 || printed[part[1]]++ >= 5) continue
     print "earlier", BURST_AGE[burst], part[1], BURST_COUNT[burst], report(MATCH_LOG[k], MATCH_TEXT[k]); total++
   }
 }
+
+# Returns the description of a line, and prints its quote if that is allowed.
 function report(source, text,   message) {
-  message = describe(clean(text), text)
-  quote_line(source, message, clean(text))
+  message = describe(redact(text), text)
+  quote_line(source, message, redact(text))
   return message
 }
 END {

@@ -2,6 +2,7 @@
 # value of -mmin for a log that is being written.
 # shellcheck disable=SC2154 # make_printable sets $printable, and with_file $absolute
 
+# Prints the end of its input, if that is still the file $absolute.
 # Another user may be able to write here, and replace a listed file with a symlink to a private file of the owner.
 read_listed_file() { [ "$(readlink /proc/self/fd/0)" = "$absolute" ] && tail -c "$MAX_LOG_BYTES"; }
 

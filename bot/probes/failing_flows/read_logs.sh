@@ -1,18 +1,24 @@
 # Defines read_logs, which prints what the recently written logs say about limits and network errors.
 # shellcheck disable=SC2154 # the shared functions set variables
 
-print_log_lines() { # mode, path
-  case $1 in
+# Prints a heading and the marked last lines of a log, or of a directory's logs.
+# Arguments: mode, path.
+print_log_lines() {
+  log_mode=$1 log_entry=$2
+  case $log_mode in
     d*)
-      printf 'directory '; print_name "$2"
-      run_as_owner "$2" "$READ_DIRECTORY" "$recent" | mark_lines $(( MAX_LOGS * (MAX_LINES + 2) )) ;;
+      printf 'directory '; print_name "$log_entry"
+      run_as_owner "$log_entry" "$READ_DIRECTORY" "$recent" | mark_lines $(( MAX_LOGS * (MAX_LINES + 2) )) ;;
     *)
-      printf 'log '; print_name "$2"
-      { { read_log_file "$2" "$MAX_LOG_BYTES" "$MAX_LINES"; [ $? != "$DENIED" ] || echo unreadable >&3; } |
+      printf 'log '; print_name "$log_entry"
+      { { read_log_file "$log_entry" "$MAX_LOG_BYTES" "$MAX_LINES"; [ $? != "$DENIED" ] || echo unreadable >&3; } |
         mark_lines "$MAX_LINES"; } 3>&1 ;;
   esac
 }
-read_logs_of_owner() { # uid; its input is the sorted output of list_logs
+
+# Prints the last lines of one owner's logs, until $deadline. Its input is the sorted output of list_logs.
+# Arguments: uid.
+read_logs_of_owner() {
   # Logs that are being written right now have a limit of their own, so that older ones cannot crowd them out.
   current=$MAX_LOGS older=$MAX_OLDER_LOGS
   while read -r owner age mode _ escaped; do
@@ -25,10 +31,14 @@ read_logs_of_owner() { # uid; its input is the sorted output of list_logs
     print_log_lines "$mode" "$path" </dev/null
   done
 }
+
+# Filters marked log lines through find_limits.awk.
 summarize_logs() {
   # The readers share one pipe, so each line is written on its own.
   awk -v now="$log_clock" -v quoting="$quoting" "$FIND_LIMITS" | while IFS= read -r row; do printf '%s\n' "$row"; done
 }
+
+# Prints the limits and network errors in all recent logs.
 read_logs() {
   may_read logs || return 0
   find_log_directories; check_quoting

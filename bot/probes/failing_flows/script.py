@@ -1,6 +1,7 @@
 """Builds the shell program of the `failing_flows` probe: `GATHER` selects the namespaces, and `SCRIPT` reads them."""
 
 from bot.core.visit.probe import Gather
+from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 from bot.probes._conntrack import LIST_CONNTRACK
 from bot.probes._flow import HEX_ADDRESS
@@ -67,6 +68,7 @@ SCRIPT = (
     + REPORT_INACCESSIBLE
     + LIST_CONNTRACK
     + READ_LOGS
+    + RECORD_FUNCTIONS
     + read_script(
         __name__,
         "read_flows.sh",

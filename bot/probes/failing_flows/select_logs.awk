@@ -3,6 +3,7 @@
 # The first line is the escaped path of the directory that was listed as ".". A path can contain line breaks, but not
 # two slashes in a row, so those end an entry. Paths are escaped for `printf %b`, which makes each of them one word.
 
+# Returns the text escaped for `printf %b`.
 function escape(text) {
   gsub(/\\/, "&&", text); gsub(/ /, "\\0040", text); gsub(/\t/, "\\0011", text)
   return text

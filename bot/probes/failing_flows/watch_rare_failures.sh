@@ -4,7 +4,7 @@
 PLAN="$NETNS_SELF $$ +errors+rare"
 listen_for_errors | {
   select_namespace "$NETNS_SELF" $$; prepare_unprivileged
-  states='state listening state syn-sent' held=0
+  states='state listening state syn-sent' count_held=0
   echo "in $NETNS_SELF"
   # A SYN that the host's own firewall drops is never seen as a packet.
   for _ in 1 2 3 4 5 6; do

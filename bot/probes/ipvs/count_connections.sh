@@ -3,7 +3,9 @@
 # There is one line for each service, real server and state. For UDP, it also prints the remaining lifetime of the most
 # recently used connection. A table that was only partly read gets a line `cut`.
 
-read_connections() { # pid
+# Prints the beginning of a connection table, and "cut" on timeout.
+# Arguments: pid.
+read_connections() {
   set -- head -n $(( MAX_CONNECTIONS + 1 )) "/proc/$1/net/ip_vs_conn"
   timeout "$MAX_SECONDS" "$@"
   case $? in

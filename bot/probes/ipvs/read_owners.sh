@@ -1,7 +1,9 @@
 # Defines print_owners, which prints the programs that manage each IPVS table, and their configuration.
 # shellcheck disable=SC2154 # set by other parts of the program: tables, process_parent
 
-number_lines() { # table, pid; its input is keepalived's configuration
+# Prints each line with its number. Its input is keepalived's configuration.
+# Arguments: table, pid.
+number_lines() {
   awk -v of="$1 $2" '
     sub(/^-- file [0-9]+ /, "") { print "file", of, $0; line = 0; next }
     { line++ }
@@ -9,24 +11,29 @@ number_lines() { # table, pid; its input is keepalived's configuration
     NF { print "line", of, line, $0 }'
 }
 
+# Prints keepalived as a table's owner, with its configuration.
 # Only keepalived's parent process is read, and only if it has virtual servers: many run VRRP alone.
-print_keepalived() { # table, pid
-  read_process_ids "$2" && ! grep -sqx keepalived "/proc/$process_parent/comm" || return 0
+print_keepalived() {
+  table=$1 keepalived_pid=$2
+  read_process_ids "$keepalived_pid" && ! grep -sqx keepalived "/proc/$process_parent/comm" || return 0
   may_read configuration || return 0
-  configuration=$(print_running_configuration "$2")
+  configuration=$(print_running_configuration "$keepalived_pid")
   [ -n "$configuration" ] || { echo 'not-read configuration private'; return; }
   printf '%s\n' "$configuration" | grep '^virtual_server' >/dev/null || return 0
-  echo "owner $1 keepalived"
-  printf '%s\n' "$configuration" | number_lines "$1" "$2"
+  echo "owner $table keepalived"
+  printf '%s\n' "$configuration" | number_lines "$table" "$keepalived_pid"
 }
 
-print_kube_proxy() { # table, pid
-  echo "owner $1 kube-proxy"
+# Prints kube-proxy as a table's owner, with the networks that it excludes.
+print_kube_proxy() {
+  table=$1 proxy_pid=$2
+  echo "owner $table kube-proxy"
   may_read configuration || return 0
-  run_as_process "$2" "$READ_EXCLUDED" | grep -xE '[0-9a-fA-F.:]+/[0-9]+' | head -n 64 |
-    while read -r network; do echo "excluded $1 $network"; done
+  run_as_process "$proxy_pid" "$READ_EXCLUDED" | grep -xE '[0-9a-fA-F.:]+/[0-9]+' | head -n 64 |
+    while read -r network; do echo "excluded $table $network"; done
 }
 
+# Prints the programs that manage each of $tables.
 # The limit applies to each table, so that a user's processes cannot keep another table's owner from being read.
 print_owners() {
   candidates=$(printf '%s\n' /proc/[0-9]*/comm | xargs grep -sxHE 'keepalived|ldirectord|kube-router|kube-proxy')

@@ -1,9 +1,9 @@
 # Prints the owner, timeouts, sysctls and local addresses of each IPVS table, in the first sample.
 
 # shellcheck disable=SC2016 # this is code for another program
-inside='
-said=$(ipvsadm -Ln --timeout 2>&1) || said=${said:-no timeouts}
-echo "timeout $table" $said
+read_settings='
+result=$(ipvsadm -Ln --timeout 2>&1) || result=${result:-no timeouts}
+echo "timeout $table" $result
 # read fetches one byte at a time, which does not work for sysctls
 cd /proc/sys/net/ipv4/vs && grep -sH "" conn_reuse_mode conntrack expire_nodest_conn expire_quiescent_template |
   while IFS=: read -r key value; do echo "sysctl $table $key $value"; done
@@ -14,9 +14,10 @@ for family in 4 6; do ip -$family -o route show table local; done 2>/dev/null | 
 if [ "$SAMPLE" = 1 ]; then
   # shellcheck disable=SC2086 # split into words on purpose
   set -- $NETNS
-  own=
+  host_pid=
   while [ $# -ge 3 ]; do
-    [ "$1" != "$NETNS_SELF" ] || own=$2; shift 3
+    namespace=$1 pid=$2
+    [ "$namespace" != "$NETNS_SELF" ] || host_pid=$pid; shift 3
   done
   devices=
   # shellcheck disable=SC2154 # set by other parts of the program: tables
@@ -29,12 +30,12 @@ if [ "$SAMPLE" = 1 ]; then
   print_owners
   if [ -e /run/docker/netns/ingress_sbox ]; then
     # shellcheck disable=SC2154 # set by other parts of the program: rows
-    printf '%s\n' "$rows" | awk -F/ '/:FWM /  && !($3 in told) { told[$3]; print "owner", $3, "docker swarm" }'
+    printf '%s\n' "$rows" | awk -F/ '/:FWM /  && !($3 in seen) { seen[$3]; print "owner", $3, "docker swarm" }'
   fi
   for table in $tables; do
     export table
-    if [ "$table" = "$own" ]; then (eval "$inside")
-    else nsenter -t "$table" -n sh -c "$inside" || barred "$table" "$table"
+    if [ "$table" = "$host_pid" ]; then (eval "$read_settings")
+    else nsenter -t "$table" -n sh -c "$read_settings" || report_inaccessible "$table" "$table"
     fi
   done
 fi

@@ -3,12 +3,14 @@
 # An allowlist, because other lines may contain secrets, and because any process can call itself keepalived and name any
 # file as its configuration.
 
+  # Returns whether a keyword is on the allowlist.
   function is_setting(word) {
     return word ~ /^(include[a-z]?|vrrp_(instance|version)|interface|virtual_router_id|priority|version|advert_int)$/ ||
       word ~ /^(use_vmac|nopreempt|virtual_ipaddress(_excluded)?|unicast_peer|track_[a-z]+)$/ ||
       word ~ /^(vrrp_mcast_group[46]|mcast_dst_ip)$/
   }
-  function keep(text,   word) { # a statement without braces
+  # Prints the allowed part of a statement without braces.
+  function print_statement(text,   word) {
     sub(/^[ \t]+/, "", text)
     if (!split(text, word)) return
     head = word[1]; unnamed = 0
@@ -29,9 +31,9 @@
     while (match($0, /[$][{][A-Za-z0-9_]+[}]/))
       $0 = substr($0, 1, RSTART) substr($0, RSTART + 2, RLENGTH - 3) substr($0, RSTART + RLENGTH)
     for (rest = $0; at = match(rest, /[{}]/); rest = substr(rest, at + 1)) {
-      keep(substr(rest, 1, at - 1)); brace = substr(rest, at, 1)
+      print_statement(substr(rest, 1, at - 1)); brace = substr(rest, at, 1)
       print (brace == "{" && unnamed ? "block {" : brace)
       tracking = brace == "{" && head ~ /^track_/; head = ""; unnamed = 0
     }
-    keep(rest)
+    print_statement(rest)
   }

@@ -6,10 +6,10 @@ nl='
 set -- $PLAN; shift; pids="$*"
 files= links= fds= nets= groups=
 for pid in $pids; do
-  at=/proc/$pid
-  files="$files $at/stat $at/status $at/schedstat $at/cgroup" links="$links $at/ns/net" fds="$fds $at/fd"
-  groups="$groups $at/cgroup"
-  nets="$nets $at/net/netstat $at/net/snmp6 $at/net/raw $at/net/raw6 $at/net/igmp $at/net/igmp6"
+  proc=/proc/$pid
+  files="$files $proc/stat $proc/status $proc/schedstat $proc/cgroup" links="$links $proc/ns/net" fds="$fds $proc/fd"
+  groups="$groups $proc/cgroup"
+  nets="$nets $proc/net/netstat $proc/net/snmp6 $proc/net/raw $proc/net/raw6 $proc/net/igmp $proc/net/igmp6"
 done
 # Runs without privileges, because the owner of a cgroup chooses the names below it. Its input is `grep -H` of $groups.
 # shellcheck disable=SC2016 # this is code for another shell
@@ -36,7 +36,7 @@ if [ -n "$pids" ] && may_read files; then
     grep -xE '(nr_throttled [0-9]{1,19}|no-realtime|frozen 1|FROZEN) [0-9]{1,10}'
 fi
 echo "-- links"
-spaces=
+namespaces=
 if [ -n "$pids" ]; then
   rows=$(ls -ln $links | awk '
     $NF ~ /^net:/ { split($(NF - 2), part, "/"); id = substr($NF, 6); sub(/]$/, "", id); print part[3], id }')
@@ -45,16 +45,17 @@ if [ -n "$pids" ]; then
     [ ! "/proc/$pid/net/dev" -ef /proc/self/net/dev ] || rows=$rows$nl"$pid $NETNS_SELF"
   done
   printf '%s\n' "$rows"
-  spaces=$(printf '%s\n' "$rows" | awk 'NF == 2 && !($2 in seen) { seen[$2] = 1; print $2, $1 }')
+  namespaces=$(printf '%s\n' "$rows" | awk 'NF == 2 && !($2 in seen) { seen[$2] = 1; print $2, $1 }')
   list_descriptors $fds | awk '$3 ~ /^socket:\[[0-9]+\]$/ { print "holds", $1, substr($3, 9, length($3) - 9) }'
 else
-  spaces="$NETNS_SELF self"
+  namespaces="$NETNS_SELF self"
 fi
-set -- $spaces
+set -- $namespaces
 while [ $# -ge 2 ]; do
-  enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
-  echo "-- addresses $1"
-  addresses=$($enter ip -o addr show) || [ ! -d "/proc/$2" ] || exit 1
+  namespace=$1 pid=$2
+  enter="nsenter -t $pid -n"; [ "$namespace" != "$NETNS_SELF" ] || enter=
+  echo "-- addresses $namespace"
+  addresses=$($enter ip -o addr show) || [ ! -d "/proc/$pid" ] || exit 1
   printf '%s\n' "$addresses" | grep -E "$ADDRESS_ROWS"
   shift 2
 done

@@ -1,7 +1,8 @@
 # Selects the keepalived processes that the probe `keepalived` found.
 
-function keepalived_log(   k, pids) {
-  for (k = 1; k <= LINES; k++) if (CARRIED[k] ~ /^keepalived /) pids = substr(CARRIED[k], 12)
+# Requests the pids, or prints "absent".
+function keepalived_log(   n, pids, records) {
+  if ((n = read_records("keepalived", records))) pids = records[n]
   if (pids == "") say("absent")
   else ask(pids)
 }

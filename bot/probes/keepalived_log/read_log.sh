@@ -1,30 +1,48 @@
 # Prints the events in keepalived's recent log, from its console, the journal or syslog.
 # shellcheck disable=SC2154 # the shared functions set variables
 
-reduce() { # kind of log, maximum number of lines
+# Filters log lines through reduce.awk.
+# Arguments: kind of log, maximum number of lines.
+reduce() {
   awk -v kind="$1" "$REDUCE" | tail -n "$2"
 }
+
+# Succeeds if the host has a systemd journal.
 has_journal() { [ -d /run/systemd/journal ] && command -v journalctl >/dev/null; }
+
+# Prints the recent journal entries.
+# Arguments: matches for journalctl.
 read_journal() { journalctl -q --no-pager -o short-unix -n 4000 --since=-35min "$@"; }
-print_log() { # the pid that it belongs to or 0, its name; prints $lines
+
+# Prints $lines.
+# Arguments: the pid that it belongs to or 0, its name.
+print_log() {
   printf -- '-- %s ' "$1"; print_name "$2"
   printf '%s\n' "$lines"
   case $lines in *"timer expired"* | *"Entering "*) has_events=yes ;; esac
 }
-print_console() { # pid, maximum number of lines; fails if the process writes its log to no file
+
+# Prints the events in a process's own log file. Fails if the process writes its log to no file.
+# Arguments: pid, maximum number of lines.
+print_console() {
   for descriptor in $(list_written_files "$1" . '^/dev/|[.]pid$' 2>/dev/null); do
     find_written_file "$1" "$descriptor" || continue
     lines=$(read_process_file "$1" "$written_file" 400000 | reduce own "$2")
     case $lines in *STATE*) print_log "$1" "$written_file"; return 0 ;; esac
-    is_late && break
+    is_past_deadline && break
   done
   return 1
 }
-print_own_journal() { # pid of a process that does not run as root
+
+# Prints the events in a process's journal, or fails if there are none.
+# Arguments: pid of a process that does not run as root.
+print_own_journal() {
   has_journal && read_process_ids "$1" && [ "$process_uid" != 0 ] || return
   lines=$(read_journal "_PID=$1" "_UID=$process_uid" | reduce own 300)
   [ -n "$lines" ] && print_log "$1" journal
 }
+
+# Prints keepalived's events in the journal or syslog.
 print_shared_log() {
   if has_journal; then
     # Any user can log under keepalived's name, but not with root's _UID.
@@ -39,7 +57,9 @@ print_shared_log() {
     case $lines in *keepalived*STATE*) print_log 0 "/var/log/$name"; return ;; esac
   done
 }
-print_pauses() { # clock jumps and stalls that could explain an event
+
+# Prints the clock jumps and stalls that could explain an event.
+print_pauses() {
   echo '-- others'
   if has_journal; then
     read_journal _SYSTEMD_UNIT=chrony.service _SYSTEMD_UNIT=chronyd.service + _TRANSPORT=kernel
@@ -49,7 +69,9 @@ print_pauses() { # clock jumps and stalls that could explain an event
     done
   fi | reduce others 50
 }
-is_late() { read_centiseconds; [ "$centiseconds" -ge "$deadline" ]; }
+
+# Succeeds once $deadline has passed.
+is_past_deadline() { read_centiseconds; [ "$centiseconds" -ge "$deadline" ]; }
 
 may_read logs || exit 0
 find_log_directories
@@ -67,7 +89,7 @@ for pid in $PLAN; do
 done
 left=$MAX_OTHER_PROCESSES
 for pid in $others; do
-  if [ $(( left -= 1 )) -lt 0 ] || is_late; then needs_shared_log=yes; break; fi
+  if [ $(( left -= 1 )) -lt 0 ] || is_past_deadline; then needs_shared_log=yes; break; fi
   print_console "$pid" 300 || print_own_journal "$pid" || needs_shared_log=yes
 done
 [ -z "$needs_shared_log" ] || print_shared_log

@@ -3,6 +3,7 @@
 #
 # `kind` is "own" for a log of keepalived alone, "shared" for syslog, and "others" for pauses of the whole machine.
 
+# Registers a pattern, and optionally the phrase that replaces it.
 function add_phrase(pattern, phrase) { PATTERN[++PATTERNS] = pattern; PHRASE[PATTERNS] = phrase }
 BEGIN {
   # Without a phrase, the pattern has no variable part and the match itself is sent.
@@ -25,7 +26,11 @@ BEGIN {
   SYSLOG_TIME = "^(" DAY CLOCK "|[0-9]+-[0-9][0-9]-[0-9][0-9]T" CLOCK "(Z|[+-][0-9][0-9]:?[0-9][0-9])" \
     "|[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]([.][0-9]+)?) "
 }
+
+# Returns the part of the text that the last match() found.
 function matched(text) { return substr(text, RSTART, RLENGTH) }
+
+# Returns a virtual router's name with its known phrase, or "".
 function reduce_router(text,   router, k, phrase, sender) {
   if (!match(text, /^(VRRP_Instance)?[(][^()]+[)]:? /) || RLENGTH > 81) return ""
   router = matched(text); text = substr(text, RLENGTH + 1)
@@ -33,6 +38,8 @@ function reduce_router(text,   router, k, phrase, sender) {
   if (match(text, / from [0-9a-fA-F.:]+/)) sender = substr(text, RSTART + 6, RLENGTH - 6)
   return phrase == "" ? "" : router phrase (is_address(sender) ? " from " sender : "")
 }
+
+# Returns the known part of a keepalived message, or "".
 function reduce_keepalived(text) {
   if (match(text, /^(A thread timer expired [0-9.]+ seconds ago|Starting Keepalived|Starting VRRP child|Startup complete)/) ||
     match(text, /^VRRP_Script[(][^()]+[)] (failed|succeeded|timed)/) ||
@@ -40,6 +47,8 @@ function reduce_keepalived(text) {
     match(text, /^(Netlink reports|Kernel is reporting: interface) [^ ]+ (down|DOWN|up|UP)/)) return RLENGTH > 100 ? "" : matched(text)
   return reduce_router(text)
 }
+
+# Returns the known part of a message about a clock jump or stall, or "".
 function reduce_pause(text) {
   if (match(text, /Forward time jump|soft lockup( - CPU#[0-9]+ stuck for [0-9]+s)?|rcu_(sched|preempt|bh) detected stalls?/))
     return matched(text)

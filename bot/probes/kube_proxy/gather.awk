@@ -1,5 +1,6 @@
 # Finds the processes that make this host a Kubernetes node. k3s and MicroK8s (kubelite) have kube-proxy built in.
 
+# Requests "PID STATE" for each process, or prints "absent".
 function kube_proxy(   k, n, found) {
   n = processes()
   for (k = 1; k <= n; k++) if (NAME[PROC[k]] ~ /^(kube-proxy|kubelet|kubelite|k3s.*)$/) {

@@ -3,73 +3,97 @@
 # A port is empty only if kube-proxy says so in a rule. `unread COUNT` has those whose rules are unfamiliar.
 # It also prints the addresses and listeners of each network namespace, and its connections to these ports.
 
-function after(word,   found) {
+# Returns the word that follows a keyword in the current line.
+function word_after(word,   found) {
   if (match($0, " " word " [^ ]+")) { found = substr($0, RSTART, RLENGTH); sub(/.* /, "", found) }
   return found
 }
-function place(address, port) { return (address ~ /:/ ? "[" address "]" : address) ":" port }
-function add_frontend(key, name, at) {
-  if (at !~ /^[][0-9A-Fa-f.:]*:[0-9A-F]+\/[a-z]+$/) { unread++; return }
+
+# Returns ADDRESS:PORT, with brackets for IPv6.
+function format_endpoint(address, port) { return (address ~ /:/ ? "[" address "]" : address) ":" port }
+
+# Adds ADDRESS:PORT/PROTOCOL to a Service port.
+function add_frontend(key, name, frontend) {
+  if (frontend !~ /^[][0-9A-Fa-f.:]*:[0-9A-F]+\/[a-z]+$/) { unread++; return }
   if (!(key in NAMES)) ORDER[++KEYS] = key
   NAMES[key] = name
-  if (!((key, at) in SEEN)) { SEEN[key, at]; FRONTENDS[key] = FRONTENDS[key] "," at }
+  if (!((key, frontend) in SEEN)) { SEEN[key, frontend]; FRONTENDS[key] = FRONTENDS[key] "," frontend }
 }
-function find_namespace(endpoint) { # of the pod that has this address; "" if it is not on this node
+
+# Returns the namespace of the pod with this address, or "" if it is not on this node.
+function find_namespace(endpoint) {
   sub(/:[^:]*$/, "", endpoint)
   if (!(endpoint in LOCAL)) { gsub(/[][]/, "", endpoint); endpoint = hexadecimal(endpoint) }
   return endpoint in LOCAL ? LOCAL[endpoint] : ""
 }
-function name_port(chain) { sub(/^[a-z]+-[A-Z0-9]+-/, "", chain); return chain }
+
+# Returns the Service port in the name of a chain.
+function service_port_of(chain) { sub(/^[a-z]+-[A-Z0-9]+-/, "", chain); return chain }
+
+# Adds an endpoint to a Service port, once.
 function add_endpoint(key, endpoint) {
   if ((key, endpoint) in SEEN) return
   SEEN[key, endpoint]; TARGETS[key] = TARGETS[key] " " endpoint; ENDPOINT[endpoint] = endpoint
 }
-function add_inline_endpoints(key, rule,   word) { # `dnat to ADDRESS:PORT`, or a map of `ADDRESS . PORT`
+
+# Adds the endpoints in `dnat to ADDRESS:PORT`, or in a map of `ADDRESS . PORT`.
+function add_inline_endpoints(key, rule,   word) {
   if (match(rule, / to ([0-9.]+|\[[0-9a-f:]+\]):[0-9]+( |$)/) && split(substr(rule, RSTART, RLENGTH), word))
     add_endpoint(key, word[2])
   for (; match(rule, / : [0-9a-f]*[.:][0-9a-f.:]+ \. [0-9]+[ ,]/); rule = substr(rule, RSTART + RLENGTH)) {
-    split(substr(rule, RSTART, RLENGTH - 1), word); add_endpoint(key, place(word[2], word[4]))
+    split(substr(rule, RSTART, RLENGTH - 1), word); add_endpoint(key, format_endpoint(word[2], word[4]))
   }
 }
-function read_rules(family,   command, line, word, chain) { # nft is as slow for one chain as for all
+
+# Loads the DNAT rules of a whole family, once, because nft is as slow for one chain as for all.
+function read_rules(family,   command, line, word, chain) {
   command = "nft list table " family " kube-proxy 2>/dev/null"
   if (!LISTED[family]++) while ((command | getline line) > 0) {
     if (line ~ /^\tchain / && split(line, word)) chain = word[2]
     sub(/( comment "|#).*/, "", line)
     if (line !~ /[ \t]dnat /) continue
     LIVE[family "," chain]
-    if (chain ~ /^(service|local)-/) add_inline_endpoints(family "," name_port(chain), line)
+    if (chain ~ /^(service|local)-/) add_inline_endpoints(family "," service_port_of(chain), line)
   }
 }
-function is_flushed(chain) { # kube-proxy empties a stale chain, and deletes it only at a later sync
+
+# Returns whether a chain is empty. kube-proxy flushes a stale chain, and deletes it only at a later sync.
+function is_flushed(chain) {
   if (chain !~ /^ip6?,/) return 0
   read_rules(substr(chain, 1, index(chain, ",") - 1))
   return !(chain in LIVE)
 }
-function read_sockets(path,   line, word, n) { # listeners come first, so the limit cuts off only connections
+
+# Prints the listeners of a TCP table, and stores its connections in PEERS. Listeners come first, so the limit cuts off
+# only connections.
+function read_sockets(path,   line, word, n) {
   while ((getline line <path) > 0 && n++ < 3000 && split(line, word)) {
-    if (word[4] == "0A") { print "listens", word[2]; if (sub(/^0+:/, "", word[2])) OPEN[SPACE, word[2]] }
-    if (word[4] ~ /^0[12]/) PEERS["peer " SPACE " " word[3] " " (word[4] == "02" ? "waiting" : "open")]
+    if (word[4] == "0A") { print "listens", word[2]; if (sub(/^0+:/, "", word[2])) OPEN[NAMESPACE, word[2]] }
+    if (word[4] ~ /^0[12]/) PEERS["peer " NAMESPACE " " word[3] " " (word[4] == "02" ? "waiting" : "open")]
   }
   close(path)
 }
+
+# Prints the addresses in a /proc/PID/net/ directory, and stores them in LOCAL.
 function read_addresses(net,   line, last, word) {
   while ((getline line <(net "fib_trie")) > 0)
     if (split(line, word) && word[1] == "|--") last = word[2]
-    else if (line ~ /\/32 host LOCAL/ && last !~ /^127\./) { LOCAL[hexadecimal(last)] = SPACE; print "address", last }
+    else if (line ~ /\/32 host LOCAL/ && last !~ /^127\./) { LOCAL[hexadecimal(last)] = NAMESPACE; print "address", last }
   while ((getline line <(net "if_inet6")) > 0) if (split(line, word) && word[4] == "00") {
-    last = word[1]; gsub(/..../, ":&", last); LOCAL["[" substr(last, 2) "]"] = SPACE; print "address", substr(last, 2)
+    last = word[1]; gsub(/..../, ":&", last); LOCAL["[" substr(last, 2) "]"] = NAMESPACE; print "address", substr(last, 2)
   }
   close(net "fib_trie"); close(net "if_inet6")
 }
-function report(line,   n, part, k) { # also notes its ports, which IPVS gives in hexadecimal
+
+# Prints a Service's line. Also notes its ports, which IPVS gives in hexadecimal.
+function report(line,   n, part, k) {
   print line; n = split(line, part, /[ ,:\/]/)
   for (k = 1; k <= n; k++) PORTS[mode == "ipvs" ? part[k] : sprintf("%04X", part[k])]
 }
 BEGIN {
   n = split(ENVIRON["NETNS"], word)
   for (i = 1; i < n; i += 3) {
-    SPACE = word[i]; print "namespace", SPACE; net = "/proc/" word[i + 1] "/net/"
+    NAMESPACE = word[i]; print "namespace", NAMESPACE; net = "/proc/" word[i + 1] "/net/"
     if (word[i] != ENVIRON["NETNS_SELF"]) read_addresses(net)
     read_sockets(net "tcp"); read_sockets(net "tcp6")
   }
@@ -81,34 +105,34 @@ BEGIN {
 
 # In large clusters only these chains have comments. The other chains of a Service port end in the same hash.
 /^-A KUBE-(SERVICES|NODEPORTS|EXTERNAL-SERVICES) .*--comment "[^ ]*\/.*(-j KUBE-(SVC|SVL|EXT|FW)-| has no endpoints")/ {
-  name = substr(after("--comment"), 2); sub(/"$/, "", name); address = after("-d"); sub(/\/.*/, "", address)
-  key = after("-j"); sub(/.*-/, "", key); if (/has no endpoints"/) EMPTY[key = name]
-  add_frontend(key, name, place(address ~ /^127\./ ? "" : address, after("--dport")) "/" after("-p"))
+  name = substr(word_after("--comment"), 2); sub(/"$/, "", name); address = word_after("-d"); sub(/\/.*/, "", address)
+  key = word_after("-j"); sub(/.*-/, "", key); if (/has no endpoints"/) EMPTY[key = name]
+  add_frontend(key, name, format_endpoint(address ~ /^127\./ ? "" : address, word_after("--dport")) "/" word_after("-p"))
   if (mode == "") mode = "iptables-save"
 }
-/^-A KUBE-SV[CL]-.* -j KUBE-SEP-/ { key = substr($2, 10); TARGETS[key] = TARGETS[key] " " after("-j") }
-/^-A KUBE-SEP-.* -j DNAT / { ENDPOINT[$2] = after("--to-destination") }
+/^-A KUBE-SV[CL]-.* -j KUBE-SEP-/ { key = substr($2, 10); TARGETS[key] = TARGETS[key] " " word_after("-j") }
+/^-A KUBE-SEP-.* -j DNAT / { ENDPOINT[$2] = word_after("--to-destination") }
 /^-A CNI-DN-.* -j DNAT / {
-  key = after("--to-destination"); TARGETS[key] = ENDPOINT[key] = key
-  add_frontend(key, "hostPort", ":" after("--dport") "/" after("-p"))
+  key = word_after("--to-destination"); TARGETS[key] = ENDPOINT[key] = key
+  add_frontend(key, "hostPort", ":" word_after("--dport") "/" word_after("-p"))
 }
 
 /^table ip6? kube-proxy/ { mode = "nftables"; family = $2 }
 /^\t(map|chain) / { block = $2 }
 block ~ /^(service|no-endpoint)-(ips|services|nodeports)$/ && / : / && $1 !~ /^(type|typeof|comment)$/ {
   sub(/^.*\{/, ""); sub(/ *[,}] *$/, ""); n = $4 == "." ? 2 : 0
-  at = place(n ? $1 : "", $(n + 3)) "/" $(n + 1)
+  frontend = format_endpoint(n ? $1 : "", $(n + 3)) "/" $(n + 1)
   if (block ~ /^no/) { # `drop` is for a Service whose endpoints are all on other nodes
-    key = after("comment"); gsub(/"/, "", key)
-    if (/ : (goto|jump) reject/) { EMPTY[key]; add_frontend(key, key == "" ? "-" : key, at) } else if (!/ : drop/) unread++
-  } else if (split(key = name_port(after("(goto|jump)")), word, "/") < 3) unread++
-  else add_frontend(family "," key, word[1] "/" word[2], at)
+    key = word_after("comment"); gsub(/"/, "", key)
+    if (/ : (goto|jump) reject/) { EMPTY[key]; add_frontend(key, key == "" ? "-" : key, frontend) } else if (!/ : drop/) unread++
+  } else if (split(key = service_port_of(word_after("(goto|jump)")), word, "/") < 3) unread++
+  else add_frontend(family "," key, word[1] "/" word[2], frontend)
 }
 /^\tchain endpoint-[-A-Za-z0-9\/]+__[0-9a-f.]+\/[0-9]+ / {
-  split($2, word, "__"); key = family "," name_port(word[1]); split(word[2], word, "/")
+  split($2, word, "__"); key = family "," service_port_of(word[1]); split(word[2], word, "/")
   if (family == "ip6") gsub(/\./, ":", word[1])
-  TARGETS[key] = TARGETS[key] " " family "," $2; ENDPOINT[family "," $2] = place(word[1], word[2])
-  space = find_namespace(place(word[1], word[2]))
+  TARGETS[key] = TARGETS[key] " " family "," $2; ENDPOINT[family "," $2] = format_endpoint(word[1], word[2])
+  space = find_namespace(format_endpoint(word[1], word[2]))
   if (space != "" && !((space, sprintf("%04X", word[2])) in OPEN)) SUSPECT[key]
 }
 

@@ -4,25 +4,33 @@ node= proxy= state= embedded=
 # shellcheck disable=SC2086 # split into words on purpose
 set -- $PLAN
 while [ $# -ge 2 ]; do
+  pid=$1 process_state=$2
   # A node that runs in a container of this host (kind) has a network namespace of its own.
-  if may_manage_network "$1" self; then
+  if may_manage_network "$pid" self; then
     node=yes
-    case $2 in -) ;; embedded) embedded=yes ;; *) proxy=$1 state=$2 ;; esac
+    case $process_state in -) ;; embedded) embedded=yes ;; *) proxy=$pid state=$process_state ;; esac
   fi
   shift 2
 done
 [ -n "$node" ] || { echo absent; exit 0; }
 [ "$(id -u)" = 0 ] || { echo "only root can read kube-proxy's rules" >&2; exit 1; }
 
-request() { # host, port, path; prints the body, whatever the HTTP status; fails if it cannot connect
-  if command -v curl >/dev/null; then curl -gs -m 2 --noproxy '*' "http://$1:$2$3"; [ $? != 7 ]
+# Prints the body, whatever the HTTP status; fails if it cannot connect.
+# Arguments: host, port, path.
+request() {
+  host=$1 port=$2 path=$3
+  if command -v curl >/dev/null; then curl -gs -m 2 --noproxy '*' "http://$host:$port$path"; [ $? != 7 ]
   elif wget --help | grep -q max-redirect; then
-    wget -q -T 2 -t 1 --no-proxy --max-redirect=0 --content-on-error -O - "http://$1:$2$3"; [ $? != 4 ]
+    wget -q -T 2 -t 1 --no-proxy --max-redirect=0 --content-on-error -O - "http://$host:$port$path"; [ $? != 4 ]
   else # BusyBox's wget would follow a redirect to any address
-    printf 'GET %s HTTP/1.0\r\n\r\n' "$3" | busybox timeout 2 busybox nc "$(echo "$1" | tr -d '[]')" "$2"
+    printf 'GET %s HTTP/1.0\r\n\r\n' "$path" |
+      busybox timeout 2 busybox nc "$(echo "$host" | tr -d '[]')" "$port"
   fi
 }
-fetch() { # port, path; with an IPv6 bindAddress, the metrics are on ::1 only
+
+# Prints a response of kube-proxy. With an IPv6 bindAddress, the metrics are on ::1 only.
+# Arguments: port, path.
+fetch() {
   { request 127.0.0.1 "$@" || request '[::1]' "$@"; } 2>/dev/null |
     head -c "$MAX_RESPONSE_BYTES" # any user can listen on these ports if kube-proxy does not
 }

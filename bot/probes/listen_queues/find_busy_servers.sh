@@ -1,8 +1,10 @@
 # Finds the servers whose configuration is worth reading.
 
-busy_servers() { # rows of ss; prints the pids that own the listeners with waiting or dropped connections
-  printf '%s\n' "$CARRY" "$1" | awk '
-    $1 == "owner" { owner[$2] = $3 }
+# Prints the pids that own the listeners with waiting or dropped connections.
+# Arguments: rows of ss.
+list_busy_servers() {
+  printf '%s\n' "$1" | awk "$READ_RECORDS"'
+    BEGIN { index_records("owner", owner) }
     /^[0-9]|^LISTEN/ { load = $1 == "LISTEN" ? $2 : $1 }
     match($0, / ino:[0-9]+/) { pid = owner[substr($0, RSTART + 5, RLENGTH - 5)] }
     sub(/.*skmem:\([^)]*,d/, "") { load += $0 }

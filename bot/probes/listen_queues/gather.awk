@@ -1,39 +1,38 @@
 # Selects the namespaces whose listeners are worth reading.
 
-function listen_queues(   i, k, id, word, before, again, four, six, made, open, reset, most, drops, never, path, n,
+# Requests "MODE NAMESPACE PID". The modes "enter" and "brief" run ss, and "wait…:N" first scans the TCP tables for a
+# queue of N. "used NAMESPACE COUNT" gives the number of TCP sockets.
+function listen_queues(   i, k, id, before, had_queue, tcp4, tcp6, passive_opens, open, reset, max_queued, drops, no_drops, path, n,
     used, families) {
-  for (k = 1; k <= LINES; k++) {
-    split(CARRIED[k], word)
-    if (word[1] == "drops") before[word[2]] = word[3]
-    if (word[1] == "waiting") again[word[2]] = 1
-  }
+  index_records("drops", before)
+  index_records("waiting", had_queue)
   for (i = 1; i <= SPACES; i++) {
     id = ID[i]; path = net(i, "netstat")
-    if (is_idle(i) && !(id in again)) continue
+    if (is_idle(i) && !(id in had_queue)) continue
     drops = counter(path, "TcpExt", "ListenOverflows") "/" counter(path, "TcpExt", "ListenDrops")
-    never = drops == "0/0"
+    no_drops = drops == "0/0"
     if (SAMPLE > 1) {
-      if (id in again || (id in before ? before[id] : "0/0") != drops) ask((never ? "peep " : "enter ") id " " PID[i])
+      if (id in had_queue || (id in before ? before[id] : "0/0") != drops) ask((no_drops ? "brief " : "enter ") id " " PID[i])
       continue
     }
-    if (!never) carry("drops " id " " drops)
-    four = tcp4_sockets(i); six = tcp6_sockets(i)
-    if (!(four + six)) continue
-    used = "\nused " id " " four + six
-    if (i == OWN || LISTEN_QUEUES_MAX_IGNORED < 0) { ask((never ? "peep " : "enter ") id " " PID[i] used); continue }
+    if (!no_drops) carry("drops " id " " drops)
+    tcp4 = tcp4_sockets(i); tcp6 = tcp6_sockets(i)
+    if (!(tcp4 + tcp6)) continue
+    used = "\nused " id " " tcp4 + tcp6
+    if (i == OWN || LISTEN_QUEUES_MAX_IGNORED < 0) { ask((no_drops ? "brief " : "enter ") id " " PID[i] used); continue }
     # a queue that overflows in bursts may be empty right now, and only this sample is used to look up owners
-    if (!never && ++n <= LISTEN_QUEUES_MAX_WITH_DROPS) { ask("enter " id " " PID[i] used); continue }
+    if (!no_drops && ++n <= LISTEN_QUEUES_MAX_WITH_DROPS) { ask("enter " id " " PID[i] used); continue }
     # queued connections are passive opens that are established or were reset, so these counters bound the queue
-    path = net(i, "snmp"); made = counter(path, "Tcp", "PassiveOpens")
+    path = net(i, "snmp"); passive_opens = counter(path, "Tcp", "PassiveOpens")
     open = counter(path, "Tcp", "CurrEstab"); reset = counter(path, "Tcp", "EstabResets")
-    most = LISTEN_QUEUES_MAX_IGNORED + 1
-    if (open != "" && reset != "") most = open + reset
-    if (made != "" && made < most) most = made
-    if (most <= LISTEN_QUEUES_MAX_IGNORED && never) continue
+    max_queued = LISTEN_QUEUES_MAX_IGNORED + 1
+    if (open != "" && reset != "") max_queued = open + reset
+    if (passive_opens != "" && passive_opens < max_queued) max_queued = passive_opens
+    if (max_queued <= LISTEN_QUEUES_MAX_IGNORED && no_drops) continue
     # the queue length worth reporting: a single connection if the namespace has had drops
-    k = never ? LISTEN_QUEUES_MAX_IGNORED + 1 : 1
-    families = (four && four + reset > k ? "4" : "") (six && six + reset > k ? "6" : "")
+    k = no_drops ? LISTEN_QUEUES_MAX_IGNORED + 1 : 1
+    families = (tcp4 && tcp4 + reset > k ? "4" : "") (tcp6 && tcp6 + reset > k ? "6" : "")
     # every listener is a socket that is not established
-    ask("wait" families (open != "" && four + six - open == 1 ? "-single" : "") ":" k " " id " " PID[i])
+    ask("wait" families (open != "" && tcp4 + tcp6 - open == 1 ? "-single" : "") ":" k " " id " " PID[i])
   }
 }

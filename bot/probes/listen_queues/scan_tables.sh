@@ -1,6 +1,8 @@
 # Functions that find non-empty accept queues in /proc/PID/net/tcp without entering the namespace.
 
-has_queue() { # table, threshold; succeeds if a listener has at least that many connections queued
+# Succeeds if a listener has at least that many connections queued.
+# Arguments: table, threshold.
+has_queue() {
   # Listeners come first, and read fetches one row at a time, so the kernel need not walk the whole connection table.
   # Before Linux 4.4, half-open connections are listed among the listeners.
   rows=0
@@ -15,9 +17,12 @@ has_queue() { # table, threshold; succeeds if a listener has at least that many 
   done <"$1"
   return 1
 }
+
+# Sets $queued_tables to the tables in which a listener's queue reaches the threshold.
+# Arguments: table, threshold, ....
 # shellcheck disable=SC2154 # set by other parts of the program: nl, single
-heads() { # table, threshold, ...; sets $crowd to the tables in which a listener's queue reaches the threshold
-  crowd=' ' table= paths=
+scan_tables() {
+  queued_tables=' ' table= paths=
   for word in "$@"; do case $word in /*) paths="$paths $word" ;; esac; done
   set -f; IFS=$nl
   # shellcheck disable=SC2086 # split into words on purpose
@@ -26,21 +31,29 @@ heads() { # table, threshold, ...; sets $crowd to the tables in which a listener
     case $line in
       "==> "*)
         while [ -n "$table" ] && [ $# -gt 2 ] && [ "$1" != "$table" ]; do shift 2; done # skip tables that vanished
-        [ "$1" != "$table" ] || { unset IFS; reached "$2" && crowd="$crowd$table "; IFS=$nl; }
-        table=${line#==> } table=${table% <==} most=0 size=0 over= ;;
-      *) size=$(( size + ${#line} + 1 )); [ -n "$over" ] || { IFS=' '; row $line; IFS=$nl; } ;;
+        [ "$1" != "$table" ] || { unset IFS; reaches_threshold "$2" && queued_tables="$queued_tables$table "; IFS=$nl; }
+        table=${line#==> } table=${table% <==} longest_queue=0 size=0 past_listeners= ;;
+      *) size=$(( size + ${#line} + 1 )); [ -n "$past_listeners" ] || { IFS=' '; scan_row $line; IFS=$nl; } ;;
     esac
   done
   set +f; unset IFS
 }
-row() { # the fields of a row; with fewer than six it was cut off
-  case $4${6:+.} in
-    0A.) n=$(( 0x${5#*:} )); [ $n -le "$most" ] || most=$n ;;
+
+# Updates $longest_queue and $past_listeners. With fewer than six it was cut off.
+# Arguments: the fields of a row.
+scan_row() {
+  row_state=$4 row_queues=$5 row_timer=$6
+  case $row_state${row_timer:+.} in
+    0A.) n=$(( 0x${row_queues#*:} )); [ $n -le "$longest_queue" ] || longest_queue=$n ;;
     03. | st. | '' | *[!.]) ;;
-    *) over=yes ;;
+    *) past_listeners=yes ;;
   esac
 }
-reached() { # threshold; reads the rest of a table that was cut off before the end of its listeners
-  [ "$most" -lt "$1" ] || return 0
-  [ -z "$over$single" ] && [ "$size" -ge "$HEAD_BYTES" ] && has_queue "$table" "$1"
+
+# Succeeds if a queue in $table is at least that long. Reads the rest of a table that was cut off before the end of its
+# listeners.
+# Arguments: threshold.
+reaches_threshold() {
+  [ "$longest_queue" -lt "$1" ] || return 0
+  [ -z "$past_listeners$single" ] && [ "$size" -ge "$HEAD_BYTES" ] && has_queue "$table" "$1"
 }

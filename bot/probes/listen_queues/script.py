@@ -1,6 +1,7 @@
 """Builds the shell script of the `listen_queues` probe."""
 
 from bot.core.visit.probe import SAMPLES, Gather
+from bot.core.visit.records import READ_RECORDS, RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 from bot.probes._server import PRINT_SERVER_CONFIG
 from bot.probes._sockets import REMOVE_NAMES
@@ -31,18 +32,22 @@ FIRST_ROW_BYTES = 290
 def select_namespaces(max_ignored: int) -> Gather:
     """Skip the namespaces in which at most `max_ignored` connections can be waiting. With -1, none is skipped."""
     limits = {"LISTEN_QUEUES_MAX_IGNORED": max_ignored, "LISTEN_QUEUES_MAX_WITH_DROPS": MAX_WITH_DROPS}
-    return Gather((), resample_triggers=("waiting", "drops"), awk=read_script(__name__, "gather.awk", **limits))
+    return Gather(
+        (), resample_triggers=("record:waiting", "record:drops"), awk=read_script(__name__, "gather.awk", **limits)
+    )
 
 
 GATHER = select_namespaces(MAX_IGNORED_CONNECTIONS)
 
 SCAN_TABLES = read_script(__name__, "scan_tables.sh", HEAD_BYTES=HEAD_BYTES)
-"""Shell functions. `heads TABLE N…` sets $crowd to the tables in which at least N connections wait at one listener."""
+"""`scan_tables TABLE N…` sets $queued_tables to the tables in which at least N connections wait at one listener."""
 
-MEASURE_WAITS = read_script(
+MEASURE_WAITS = RECORD_FUNCTIONS + read_script(
     __name__, "measure_waits.sh", REMOVE_NAMES=REMOVE_NAMES, MAX_OPEN_CONNECTIONS=MAX_OPEN_CONNECTIONS
 )
-"""Defines `waits`, which prints `waits PORT FIRST SECONDS ALL LEFT LONGEST`. FIRST clients were waiting SECONDS ago,
+"""Defines `print_wait_times`.
+
+It prints `waits PORT FIRST SECONDS ALL LEFT LONGEST`. FIRST clients were waiting SECONDS ago,
 and LEFT of them still are. ALL are waiting now, the oldest for LONGEST milliseconds."""
 
 
@@ -52,7 +57,7 @@ SCRIPT = (
     + MEASURE_WAITS
     + REPORT_INACCESSIBLE
     + PRINT_SERVER_CONFIG
-    + read_script(__name__, "find_busy_servers.sh", MAX_SERVERS=MAX_SERVERS)
+    + read_script(__name__, "find_busy_servers.sh", READ_RECORDS=READ_RECORDS, MAX_SERVERS=MAX_SERVERS)
     + read_script(
         __name__,
         "read_listeners.sh",

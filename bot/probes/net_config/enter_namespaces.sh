@@ -20,10 +20,11 @@ set -- $NETNS
 count=$(($# / 3)); [ "$count" -gt 1 ] || exit 0
 set -- "$@" "$@"; shift $((1${now%.*}${now#*.} % count * 3))
 while [ "$count" -gt 0 ] && [ "$OTHERS" -gt 0 ]; do
-  if [ "$1" != "$NETNS_SELF" ]; then
-    echo "= in $1"
+  namespace=$1 pid=$2
+  if [ "$namespace" != "$NETNS_SELF" ]; then
+    echo "= in $namespace"
     # An alias, a label or a comment can contain line breaks. It must not begin the section of another namespace.
-    own='' nsenter -t "$2" -n sh -c "$READ" 2>/dev/null | grep -v '^= in '
+    own='' nsenter -t "$pid" -n sh -c "$READ" 2>/dev/null | grep -v '^= in '
     OTHERS=$((OTHERS - 1))
   fi
   count=$((count - 1)); shift 3

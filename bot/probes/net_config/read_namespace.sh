@@ -1,7 +1,10 @@
 # Prints the links, addresses, routing rules, routes, sysctls and firewall of the current network namespace.
 # shellcheck disable=SC2154 # set by the script that runs this one: ip, lines, full, large, nft, own
 
-list() { # family, first commands; routes come last, so that a full BGP table is cut off instead of dumped
+# Prints the addresses, rules and routes of an address family. Routes come last, so that a full BGP table is cut off
+# instead of dumped.
+# Arguments: family, first commands.
+list_family() {
   echo "= ipv$1"
   { "$ip" "-$1" -o -d -batch - && echo complete; } <<END | grep -v '^= ' # an alias can contain line breaks
 ${2}address
@@ -9,14 +12,16 @@ rule
 route show table all
 END
 }
-list_ipv6() { # without an address beyond the link, IPv6 routes and rules are not worth a process
+
+# Prints the IPv6 configuration. Without an address beyond the link, IPv6 routes and rules are not worth a process.
+list_ipv6() {
   loopback=
   while read -r _ _ _ scope _; do
-    case $scope in 20) ;; 10) loopback=::1/128 ;; *) list 6; return ;; esac
+    case $scope in 20) ;; 10) loopback=::1/128 ;; *) list_family 6; return ;; esac
   done </proc/net/if_inet6
-  if [ -n "$full" ]; then list 6; else printf '= ipv6 unused\n%s\n' "$loopback"; fi
+  if [ -n "$full" ]; then list_family 6; else printf '= ipv6 unused\n%s\n' "$loopback"; fi
 }
-{ list 4 'link
+{ list_family 4 'link
 '; list_ipv6; } 2>/dev/null | head -n "$lines"
 [ -n "$own$full" ] || exit 0
 
@@ -29,17 +34,19 @@ grep -sH '' $SYSCTLS
   case ${line%%[[:blank:]]*} in nameserver | search | domain | options) printf '%s\n' "$line" ;; esac; line=
 done 2>/dev/null </etc/resolv.conf
 
-save() { # name, whether its kernel module is in use, command; running the command would otherwise load the module
+# Prints one tool's rules, and "complete" if it succeeds. Running the command would otherwise load the module.
+# Arguments: name, whether its kernel module is in use, command.
+print_firewall() {
   echo "= firewall $1"
   if [ -z "$2" ]; then echo complete; else shift 2; { "$@" 2>/dev/null && echo complete; } | head -n "$lines"; fi
 }
 [ -n "$large" ] || for tool in ip ip6; do
   table=; [ ! -e "/proc/net/${tool}_tables_names" ] || { table=unreadable; read -r table <"/proc/net/${tool}_tables_names"; }
   saver=${tool}tables-legacy-save; command -v "$saver" >/dev/null || saver=${tool}tables-save
-  save "${tool}tables" "$table" "$saver"
-  command -v nft >/dev/null || save "${tool}tables-nft" "$nft" "${tool}tables-nft-save"
+  print_firewall "${tool}tables" "$table" "$saver"
+  command -v nft >/dev/null || print_firewall "${tool}tables-nft" "$nft" "${tool}tables-nft-save"
 done 2>/dev/null
-[ -n "$large" ] || ! command -v nft >/dev/null || save nft "$nft" nft -s -t list ruleset
+[ -n "$large" ] || ! command -v nft >/dev/null || print_firewall nft "$nft" nft -s -t list ruleset
 
 [ -n "$full" ] && command -v ethtool >/dev/null || exit 0
 echo '= offload'

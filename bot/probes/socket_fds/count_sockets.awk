@@ -2,17 +2,22 @@
 #
 # One program runs find and ss itself, because a shell is slow at passing tens of thousands of lines between commands.
 
-function walk(tables,   n, table, i, batch, size) { # a command line of sh -c is limited to 128 kB
+# Reads the given /proc/PID/fd directories in batches. A command line of sh -c is limited to 128 kB.
+function scan_tables(tables,   n, table, i, batch, size) {
   n = split(tables, table)
   for (i = 1; i <= n; i++) {
     if (!walked[table[i]]++ && !(table[i] in huge && read_huge_table(table[i]))) { batch = batch " " table[i]; size++ }
     if (size == 2000 || size && i == n) { read_links(batch); batch = size = "" }
   }
 }
-function walk_all(   command, tables) {
+
+# Reads the descriptors of every process.
+function scan_all_tables(   command, tables) {
   command = "echo /proc/[0-9]*/fd"; command | getline tables; close(command)
-  walk(tables); unwalked = 0
+  scan_tables(tables); unwalked = 0
 }
+
+# Calls add_link for the descriptors in the directories.
 function read_links(tables,   command, rows, table, pid) {
   # GNU find is cheaper than ls. It prints line breaks in a file name, so the name is cut too short to imitate a row.
   if (with_ls) command = ENVIRON["LIST_DESCRIPTORS"] "list_descriptors" tables
@@ -29,18 +34,22 @@ function read_links(tables,   command, rows, table, pid) {
   close(command)
   if (!rows && !with_ls) { with_ls = 1; read_links(tables) }
 }
+
+# Reads one large descriptor table, and returns whether that worked.
 # readlink needs one system call for each link instead of two, but prints no names. They are matched by position, which
 # fails with the readlink of busybox. A newline in a target adds a line, so the result is then discarded.
-function read_huge_table(table,   pid, high, good) {
+function read_huge_table(table,   pid, high, succeeded) {
   pid = substr(table, 7) + 0; first[pid] = total + 1; gaps = 0
   # New descriptors take the lowest free number, so a huge table is usually dense and need not be listed.
   high = huge[table] + large
-  good = read_descriptors(table, pid, "seq 0 " high)
-  if (good && gaps > large + 1) # the rest has higher numbers
-    good = read_descriptors(table, pid, "ls -f | awk '$1 == \".\" || $1 + 0 > " high "'")
-  if (!good) { total = first[pid] - 1; delete last[pid] }
-  return good
+  succeeded = read_descriptors(table, pid, "seq 0 " high)
+  if (succeeded && gaps > large + 1) # the rest has higher numbers
+    succeeded = read_descriptors(table, pid, "ls -f | awk '$1 == \".\" || $1 + 0 > " high "'")
+  if (!succeeded) { total = first[pid] - 1; delete last[pid] }
+  return succeeded
 }
+
+# Reads the descriptors that the command `list` prints, and returns whether each gave one line.
 function read_descriptors(table, pid, list,   command, n, name, i) {
   command = "exec 2>/dev/null; cd " table " && set -- $(" list ") && echo \"$*\" && exec readlink -v \"$@\" 2>&1"
   if ((command | getline) > 0) n = split($0, name)
@@ -48,15 +57,25 @@ function read_descriptors(table, pid, list,   command, n, name, i) {
   close(command)
   return n && i == n
 }
+
+# Returns whether a link's target is a socket.
 function is_socket(target) { return target ~ /^socket:\[[0-9]+\]$/ }
+
+# Counts a link's target in `tuns` if it is a TUN or TAP device.
 function count_tun(target) { tuns += target ~ /^\/dev\/(net\/tun|tap[0-9]+)$/ }
-function add_link(pid, descriptor, target) { # returns whether it is a socket
+
+# Stores a descriptor. Returns whether it is a socket.
+function add_link(pid, descriptor, target) {
   if (!is_socket(target)) { count_tun(target); return 0 }
   inodes[++total] = substr(target, 9, length(target) - 9); descriptors[total] = descriptor
   return last[pid] = total
 }
+
+# Returns the number of a process's sockets.
 function sockets_held(pid) { return last[pid] - first[pid] + 1 }
-function find_large_namespaces(   pid, links, command, part, n) { # those in which a process has many sockets
+
+# Marks the namespaces in which a process has many sockets in `is_large`.
+function find_large_namespaces(   pid, links, command, part, n) {
   for (pid in last) if (sockets_held(pid) > large) links = links " /proc/" pid "/ns/net"
   command = "exec ls -ln" links " 2>/dev/null"
   while (links != "" && (command | getline) > 0) if (/ -> net:/) {
@@ -65,6 +84,7 @@ function find_large_namespaces(   pid, links, command, part, n) { # those in whi
   close(command)
 }
 
+# Loads the states of a namespace's TCP sockets.
 function read_tcp(id, listeners_only,   pid, command) {
   if (!(id in has_tcp) || id in tcp_read) return
   pid = has_tcp[id] + 0 # only numbers reach a command line
@@ -81,7 +101,10 @@ function read_tcp(id, listeners_only,   pid, command) {
   if (in_use[id] - list_tcp(command (id in crowded ? "" : " -i") " -tane exclude time-wait exclude fin-wait-2") > 10)
     list_tcp(command " -tne state fin-wait-2", "FIN-WAIT-2")
 }
-function list_tcp(command, only,   inode, word, rows, address, closing) { # ss omits the state if `only` one is listed
+
+# Loads the output of an ss command into `state`, and returns the number of sockets. ss omits the state if `only` one is
+# listed.
+function list_tcp(command, only,   inode, word, rows, address, closing) {
   command = command " 2>/dev/null"
   while ((command | getline) > 0) {
     if (/^[ \t]/) { if (word == "CLOSE-WAIT") age[inode] = value_of(" lastack:"); continue }
@@ -98,8 +121,12 @@ function list_tcp(command, only,   inode, word, rows, address, closing) { # ss o
   close(command)
   return rows
 }
+
+# Returns the port of ADDRESS:PORT.
 function port_of(address,   n, part) { n = split(address, part, ":"); return part[n] + 0 }
-function read_age(pid, inode,   word, command, most) { # in milliseconds; 0 if unknown
+
+# Returns the age of a CLOSE_WAIT socket in milliseconds, or 0 if it is unknown.
+function read_age(pid, inode,   word, command, most) {
   if (inode in age || !(netns[pid] in crowded)) return age[inode] + 0
   split(state[inode], word)
   command = crowded[netns[pid]] " -tni state close-wait sport = :" word[2] " dport = :" port_of(peer[inode])
@@ -108,15 +135,21 @@ function read_age(pid, inode,   word, command, most) { # in milliseconds; 0 if u
   close(command)
   return most + 0
 }
-function value_of(key,   at, rest) { # match() is slow on the long rows of ss
+
+# Returns the text after a key in the current row, or "". match() is slow on the long rows of ss.
+function value_of(key,   at, rest) {
   if (!(at = index($0, key))) return ""
   rest = substr($0, at + length(key), 21) " "
   return substr(rest, 1, index(rest, " ") - 1)
 }
+
+# Returns a state of ss in the spelling of the output.
 function state_name(word,   name) {
   if (!(word in names)) { name = tolower(word); gsub(/-/, "_", name); names[word] = name }
   return names[word]
 }
+
+# Loads a socket table of /proc/PID/net into `state`.
 function read_table(pid, name,   path, family, column) {
   path = "/proc/" pid "/net/" name; family = name; sub(/(lite)?6?$/, "", family)
   column = name == "unix" ? 7 : name == "packet" ? 9 : 10
@@ -127,6 +160,8 @@ function read_table(pid, name,   path, family, column) {
   }
   close(path)
 }
+
+# Loads the socket tables of the large namespaces, or of all.
 function read_namespaces(all,   n, word, i, k, name) {
   n = split(ENVIRON["NETNS"], word)
   for (i = 1; i < n; i += 3) if ((all || word[i] in is_large) && !tables_read[word[i]]++) {
@@ -136,14 +171,17 @@ function read_namespaces(all,   n, word, i, k, name) {
   }
 }
 
-function count_all(whole,   pid) { # `whole` says that the tables of all namespaces were read
+# Counts the sockets of every process again. `all_namespaces` says that the tables of all namespaces were read.
+function count_all(all_namespaces,   pid) {
   detached = 0; split("", counted); split("", dead)
-  for (pid in last) count_process(pid, whole || sockets_held(pid) > large)
+  for (pid in last) count_process(pid, all_namespaces || sockets_held(pid) > large)
 }
+
+# Stores a process's counts by state in `counts`, and its finished sockets in `dead`.
 function count_process(pid, complete,   i, inode, name, tally, count, word, most, lowest, kept, ages, oldest) {
   for (i = first[pid]; i <= last[pid]; i++) {
     tally[name = state[inode = inodes[i]]]++
-    if (name == "listen") { own(inode, pid); if (inode in queued) acceptors[inode " " pid] = 1 }
+    if (name == "listen") { update_owner(inode, pid); if (inode in queued) acceptors[inode " " pid] = 1 }
     # without an age, the inode number gives the order of creation
     else if (name ~ /^close_wait/) kept = keep_oldest(i, inode in age ? age[inode] + 0 : -inode, kept, ages, oldest)
     else if (name == "" && complete) {
@@ -163,7 +201,9 @@ function count_process(pid, complete,   i, inode, name, tally, count, word, most
   name = sprintf("close_wait %s %.0f", pid, ages_read++ < 8 ? read_age(pid, inodes[oldest[1]]) : age[inodes[oldest[1]]])
   for (i = 1; i <= kept; i++) dead[name] = dead[name] " " descriptors[oldest[i]] ":" inodes[oldest[i]]
 }
-function keep_oldest(socket, own_age, kept, ages, oldest,   k) { # returns how many are kept
+
+# Inserts a socket into the sorted list of the oldest. Returns how many are kept.
+function keep_oldest(socket, own_age, kept, ages, oldest,   k) {
   if (kept >= large && own_age <= ages[kept]) return kept
   for (k = kept < large ? ++kept : kept; k > 1 && ages[k - 1] < own_age; k--) {
     ages[k] = ages[k - 1]; oldest[k] = oldest[k - 1]
@@ -171,79 +211,92 @@ function keep_oldest(socket, own_age, kept, ages, oldest,   k) { # returns how m
   ages[k] = own_age; oldest[k] = socket
   return kept
 }
-function own(inode, pid) { # the lowest pid; systemd keeps a copy of an activated socket, and counts last
+
+# Makes the lowest pid a listener's owner. systemd keeps a copy of an activated socket, and counts last.
+function update_owner(inode, pid) {
   if (owner[inode] + 0 <= 1 || (pid + 0 > 1 && pid + 0 < owner[inode] + 0)) owner[inode] = pid
 }
-function count_lost(   inode, lost) { # listeners without an owner
+
+# Returns the number of listeners without an owner.
+function count_unowned(   inode, lost) {
   for (inode in listener) lost += !(inode in owner)
   return lost + 0
 }
-function has_unexplained(   pid, id, held) { # whether many unlisted sockets of a namespace have no known holder
+
+# Returns whether many unlisted sockets of a namespace have no known holder.
+function has_unexplained(   pid, id, held) {
   for (pid in netns) held[netns[pid]] += unlisted[pid]
-  for (id in adrift) if (adrift[id] - held[id] > large) return 1
+  for (id in unlisted_in) if (unlisted_in[id] - held[id] > large) return 1
   return 0
 }
 
-function report(   inode, least, n, pid, wanted) {
+# Prints the totals, the listeners' owners and the counts of the largest processes.
+function report(   inode, threshold, n, pid, wanted) {
   print "unwalked", (unwalked + 0) closed
-  if (detached) print "spare", spare ended
-  print "detached", detached; print "tuns", tuns + 0; print "lost", count_lost(); print "total", total + 0
+  if (detached) print "spare", unlisted_tcp ended
+  print "detached", detached; print "tuns", tuns + 0; print "lost", count_unowned(); print "total", total + 0
   for (inode in owner) { print "owner", inode, owner[inode]; wanted[owner[inode]] = 1 }
-  for (least = 1; ; least *= 2) {
-    n = 0; for (pid in last) n += sockets_held(pid) >= least
+  for (threshold = 1; ; threshold *= 2) {
+    n = 0; for (pid in last) n += sockets_held(pid) >= threshold
     if (n <= shown) break
   }
-  for (pid in last) if (sockets_held(pid) >= least || pid in wanted) print "holds", pid counts[pid]
+  for (pid in last) if (sockets_held(pid) >= threshold || pid in wanted) print "holds", pid counts[pid]
 }
+
+# Writes a record for later probes.
 function carry(line) { print line >"/proc/self/fd/4" }
+
+# Writes the records `owner` and `accepts`.
 function carry_listeners(   key, n) {
   # `listen_queues` reads the configuration of these servers in its last sample
-  if (ENVIRON["CARRY"] ~ /drops |waiting /) for (key in owner) if (n++ < 500) carry("owner " key " " owner[key])
+  if (has_record("drops") || has_record("waiting"))
+    for (key in owner) if (n++ < 500) carry("owner " key " " owner[key])
   n = 0; for (key in acceptors) if (n++ < 64) carry("accepts " key)
 }
-function carry_dead_sockets(   key, groups, n, i, socket, line) { # for `left_open` to check again
+
+# Writes the `left-open` records, for `left_open` to check again.
+function carry_dead_sockets(   key, groups, n, i, socket, line) {
   for (key in dead) groups++
   if (groups && (getline <"/proc/uptime") > 0) carry("left-open since " $1)
   for (key in dead) {
-    n = split(dead[key], socket); line = "left-open " key
+    n = split(dead[key], socket); line = key
     for (i = 1; i <= n && i * groups <= 2000; i++) line = line " " socket[i] # $CARRY is small
-    carry(line)
+    carry("left-open " line)
   }
 }
 
-function read_carry(   n, line, word) {
-  looked = ENVIRON["CARRY"] ~ /looked/ # whether `listen_queues` has read the listeners
-  for (n = split(ENVIRON["CARRY"], line, "\n"); n; n--) if (split(line[n], word) > 1) {
-    if (word[1] == "only-listeners") delete has_tcp[word[2]]
-    if (word[1] == "listens") listener[word[3]] = state[word[3]] = "listen"
-    if (word[1] == "queued") queued[word[3]] = 1
-    if (word[1] == "unlisted") adrift[word[2]] = word[3]
-  }
+# Loads the records of `listen_queues` and `sockstat`.
+function load_records(   n, records, field) {
+  has_listeners = has_record("looked") # whether `listen_queues` has read the listeners
+  for (n = read_records("only-listeners", records); n; n--) delete has_tcp[records[n]]
+  for (n = read_records("listens", records); n; n--) { split(records[n], field); listener[field[2]] = state[field[2]] = "listen" }
+  for (n = read_records("queued", records); n; n--) { split(records[n], field); queued[field[2]] = 1 }
+  for (n = read_records("unlisted", records); n; n--) { split(records[n], field); unlisted_in[field[1]] = field[2] }
 }
-$1 == "now" { now = substr($0, 4) }
-$1 == "later" { later = substr($0, 6) }
+$1 == "now" { first_tables = substr($0, 4) }
+$1 == "later" { deferred_tables = substr($0, 6) }
 $1 == "huge" { huge[$2] = $3 }
 $1 == "tcp" { has_tcp[$2] = $3; in_use[$2] = $4 }
 $1 == "unwalked" { unwalked = $2 }
-$1 == "spare" { spare = $2 }
+$1 == "spare" { unlisted_tcp = $2 }
 $1 == "closed" { closed = "\n" $0 }
 $1 == "ended" { ended = ended "\n" $0 }
 END {
   states = "established syn_sent syn_recv fin_wait_1 fin_wait_2 time_wait close close_wait last_ack listen closing"
   for (n = split(states, word); n; n--) names[sprintf("%02X", n)] = word[n]
   names["ESTAB"] = "established"
-  read_carry()
-  if (now == "" && !unwalked) walk_all(); else walk(now)
+  load_records()
+  if (first_tables == "" && !unwalked) scan_all_tables(); else scan_tables(first_tables)
   find_large_namespaces(); read_namespaces(0)
-  if (!looked) for (id in has_tcp) read_tcp(id, 1)
+  if (!has_listeners) for (id in has_tcp) read_tcp(id, 1)
   count_all(0); unexplained = has_unexplained()
-  if (later != "" && count_lost()) { unwalked -= split(later, word); walk(later); count_all(0) }
+  if (deferred_tables != "" && count_unowned()) { unwalked -= split(deferred_tables, word); scan_tables(deferred_tables); count_all(0) }
   # A socket missing from its namespace's tables is detached or belongs to another namespace. The other namespaces are
   # read only if the kernel's count of detached TCP sockets is too low to explain the missing ones.
-  whole = unexplained || detached > spare
-  everybody = unwalked && (unexplained || count_lost())
-  if (everybody) walk_all()
-  if (whole) read_namespaces(1)
-  if (whole || everybody) count_all(whole)
+  all_namespaces = unexplained || detached > unlisted_tcp
+  all_processes = unwalked && (unexplained || count_unowned())
+  if (all_processes) scan_all_tables()
+  if (all_namespaces) read_namespaces(1)
+  if (all_namespaces || all_processes) count_all(all_namespaces)
   report(); carry_listeners(); carry_dead_sockets()
 }

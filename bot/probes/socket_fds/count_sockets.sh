@@ -13,7 +13,9 @@ set -- $found
 while [ $# -gt 0 ]; do
   case $1 in
     holds)
-      files="$files /proc/$2/stat /proc/$2/limits /proc/$2/cgroup" links="$links /proc/$2/ns/net /proc/$2/fd" ;;
+      pid=$2
+      files="$files /proc/$pid/stat /proc/$pid/limits /proc/$pid/cgroup"
+      links="$links /proc/$pid/ns/net /proc/$pid/fd" ;;
     closed) # a count, then up to three pids
       for pid in "$3" "$4" "$5"; do case $pid in [0-9]*) files="$files /proc/$pid/stat" ;; *) break ;; esac; done ;;
   esac

@@ -2,31 +2,32 @@
 #
 # Kernels before 6.2 do not report the sizes, so every table is read. `spare` is the number of TCP sockets in no list.
 
-function socket_fds(   i, k, n, pid, size, told, path, now, later, left, word, inuse, alloc, closed, some,
+# Requests the tables to read "now" and "later", and passes on each namespace's socket counts.
+function socket_fds(   i, k, n, pid, size, has_sizes, path, now, later, unread, word, inuse, alloc, closed, example_pids,
     leaders, count) {
   processes()
   # processes that this user may not inspect; kernel threads (PF_KTHREAD) have no descriptors
   n = split(ENVIRON["NETNS_CLOSED"], closed)
   for (i = k = 0; i < n; ) if ((pid = closed[++i]) in AFTER && split(AFTER[pid], word) && !(int(word[7] / 2097152) % 2))
-    if (++k <= 3) some = some " " pid
-  if (k) ask("closed " k some)
+    if (++k <= 3) example_pids = example_pids " " pid
+  if (k) ask("closed " k example_pids)
   path = "/proc/sizes"
   for (k = 1; k <= ROWS[path]; k++) {
     i = index(ROW[path, k], " "); pid = substr(ROW[path, k], i + 7) + 0; size[pid] = substr(ROW[path, k], 1, i - 1) + 0
-    if (size[pid] > 0) told = 1
+    if (size[pid] > 0) has_sizes = 1
   }
   for (pid in size) {
     if (size[pid] > SOCKET_FDS_HUGE) ask("huge /proc/" pid "/fd " size[pid])
-    if (!told || size[pid] > SOCKET_FDS_LARGE) now = now " /proc/" pid "/fd"
+    if (!has_sizes || size[pid] > SOCKET_FDS_LARGE) now = now " /proc/" pid "/fd"
     else if (size[pid] && split(substr(AFTER[pid], 1, 40), word) && word[4] == pid) {
       leaders[size[pid]] = leaders[size[pid]] " /proc/" pid "/fd"; count[size[pid]]++
-    } else left += size[pid] > 0
+    } else unread += size[pid] > 0
   }
   # only the largest processes are reported, so the smallest leaders are read only to find an owner
   n = 0
   for (k = SOCKET_FDS_LARGE; k; k--)
-    if ((n += count[k]) <= SOCKET_FDS_SHOWN) now = now leaders[k]; else { later = later leaders[k]; left += count[k] }
-  ask("now" now); ask("later" later); ask("unwalked " left + 0)
+    if ((n += count[k]) <= SOCKET_FDS_SHOWN) now = now leaders[k]; else { later = later leaders[k]; unread += count[k] }
+  ask("now" now); ask("later" later); ask("unwalked " unread + 0)
   for (i = 1; i <= SPACES; i++) {
     k = tcp4_sockets(i) + tcp6_sockets(i); inuse += k
     if (k) ask("tcp " ID[i] " " PID[i] " " k)

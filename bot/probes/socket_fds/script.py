@@ -2,6 +2,7 @@
 
 from bot.core.visit.file_reads import SIZES
 from bot.core.visit.probe import Gather
+from bot.core.visit.records import READ_RECORDS
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.probes._sockets import TCP_STATE
@@ -27,7 +28,7 @@ SCRIPT = (
     + read_script(
         __name__,
         "count_sockets.sh",
-        COUNT_SOCKETS=TCP_STATE + read_script(__name__, "count_sockets.awk"),
+        COUNT_SOCKETS=TCP_STATE + READ_RECORDS + read_script(__name__, "count_sockets.awk"),
         LIST_DESCRIPTORS=LIST_DESCRIPTORS,
         STAT_LINES=STAT_LINES,
         LARGE=LARGE_FD_COUNT,

@@ -2,14 +2,15 @@
 
 command -v ss >/dev/null || exit 0
 prepare_unprivileged
-held=$(
+holders=$(
   # shellcheck disable=SC2086 # split into words on purpose
   set -- $PLAN
   while [ $# -ge 2 ]; do
-    enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
-    echo "in $1"
+    namespace=$1 pid=$2
+    enter="nsenter -t $pid -n"; [ "$namespace" != "$NETNS_SELF" ] || enter=
+    echo "in $namespace"
     # shellcheck disable=SC2086,SC2154 # set by prepare_unprivileged
-    $enter $unprivileged ss -tanme || barred "$1" "$2" || exit
+    $enter $unprivileged ss -tanme || report_inaccessible "$namespace" "$pid" || exit
     shift 2
   done | add_holders | awk "$REMOVE_NAMES"'
     $1 == "in" { id = $2; next }
@@ -30,19 +31,23 @@ held=$(
       }
     }
     END {
-      for (least = 1; ; least *= 2) {
-        n = 0; for (key in all) if (all[key] >= least) n++
+      for (threshold = 1; ; threshold *= 2) {
+        n = 0; for (key in all) if (all[key] >= threshold) n++
         if (n <= 30) break
       }
-      for (key in all) if (all[key] >= least)
+      for (key in all) if (all[key] >= threshold)
         printf "holds %s %d %.0f %.0f %.0f %d\n", key, sockets[key], all[key], unread[key], unsent[key], waiting[key]
     }') || exit 0
-printf '\n%s\n' "$held"
+printf '\n%s\n' "$holders"
 files=
 # shellcheck disable=SC2086 # split into words on purpose
-set -- $held
+set -- $holders
 while [ "${1-}" = barred ]; do shift 2; done
-while [ $# -ge 8 ]; do files="$files /proc/$3/stat /proc/$3/cgroup"; shift 8; done
+while [ $# -ge 8 ]; do
+  pid=$3
+  files="$files /proc/$pid/stat /proc/$pid/cgroup"
+  shift 8
+done
 # shellcheck disable=SC2086 # split into words on purpose
 grep -sH '' $files /dev/null
 :

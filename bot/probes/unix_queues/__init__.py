@@ -22,6 +22,7 @@ from bot.core.visit.probe import (
     Sampling,
     Scope,
 )
+from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 from bot.probes._server import PRINT_SERVER_CONFIG, Server, ServerConfigs, describe_server, split_server_configs
 from bot.probes._text import LIST_DESCRIPTORS, InNamespace, get_known_facts, require_evidence, require_tools
@@ -135,6 +136,7 @@ PROBE = Probe(
     script=require_tools("awk", "sleep")
     + LIST_DESCRIPTORS
     + PRINT_SERVER_CONFIG
+    + RECORD_FUNCTIONS
     + read_script(
         __name__,
         "watch.sh",
@@ -155,7 +157,7 @@ PROBE = Probe(
     gather=Gather(
         (),
         awk=read_script(__name__, "select_namespaces.awk", UNIX_QUEUES_MAX_NAMESPACES=MAX_NAMESPACES),
-        resample_triggers=("unix-watch",),
+        resample_triggers=("record:unix-watch",),
     ),
     watches=True,
 )

@@ -4,27 +4,34 @@
 # A socket's name can imitate rows of /proc/net/unix, and two sockets can have the same name. So that file only shows
 # when it is worth asking ss, which loads unix_diag. If ss cannot answer, the limit is 0, and no fix is proposed.
 
+# Returns the uptime in centiseconds.
 function centiseconds(   line) { getline line <"/proc/uptime"; close("/proc/uptime"); return line * 100 }
-function read_table(i, waiting,   file, line, word, name, inodes, count, most) { # returns the longest queue
+
+# Fills `waiting` with the queue lengths in namespace i, by inode. Returns the longest queue.
+function read_table(i, waiting,   file, line, word, name, inodes, count, longest) {
   file = "/proc/" pid[i] "/net/unix"
   while ((getline line <file) > 0) {
     if (line !~ / 00010000 | 02 +0 / || split(line, word) < 8 || word[7] !~ /^[0-9]+$/ || length(word[7]) > 20) continue
     name = line; sub(/^[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ /, "", name)
     if (word[4] == "00010000") inodes[name] = word[7]
     # A connection that was not accepted yet has the path of its listener, and no inode.
-    else if (word[6] == "02" && word[7] == 0 && ++count[name] > most) most = count[name]
+    else if (word[6] == "02" && word[7] == 0 && ++count[name] > longest) longest = count[name]
   }
   close(file)
   for (name in count) if (name in inodes) {
     waiting[inodes[name]] = count[name]
     if (!((i, inodes[name]) in limit)) path[i, inodes[name]] = name
   }
-  return most + 0
+  return longest + 0
 }
-function enter(i) { return id[i] == ENVIRON["NETNS_SELF"] ? "" : "nsenter -t " (pid[i] + 0) " -n " }
-function ask_kernel(i, waiting,   command, line, word, n, inode, rows, limits, ended) { # returns whether ss answered
+
+# Returns the words that run a command in namespace i.
+function command_prefix(i) { return id[i] == ENVIRON["NETNS_SELF"] ? "" : "nsenter -t " (pid[i] + 0) " -n " }
+
+# Fills `waiting` with the exact queue lengths. Returns whether ss answered.
+function read_with_ss(i, waiting,   command, line, word, n, inode, rows, limits, ended) {
   # ss prints names unchanged too, but can leave out those with a line break.
-  command = enter(i) "ss -xln not src '*\n*' 2>/dev/null && echo end"
+  command = command_prefix(i) "ss -xln not src '*\n*' 2>/dev/null && echo end"
   while ((command | getline line) > 0) {
     if (line == "end") ended = 1
     if ((n = split(line, word)) < 7 || word[2] != "LISTEN") continue
@@ -37,10 +44,12 @@ function ask_kernel(i, waiting,   command, line, word, n, inode, rows, limits, e
   close(command)
   return ended && (limits || !rows) # without unix_diag, all numbers are 0
 }
-function add_unnamed(i, listed, waiting,   inode, missing, command, line, word) { # adds the listeners that ss left out
+
+# Adds the listeners that ss left out.
+function add_unnamed(i, listed, waiting,   inode, missing, command, line, word) {
   for (inode in listed) if (listed[inode] >= MIN_WAITING && !((i, inode) in named)) missing = 1
   if (!missing) return
-  command = enter(i) "python3 -I -S -c \"$LIST_LISTENERS\" 2>/dev/null"
+  command = command_prefix(i) "python3 -I -S -c \"$LIST_LISTENERS\" 2>/dev/null"
   while ((command | getline line) > 0) {
     split(line, word); inode = word[1]
     if (word[2] == 0 || (i, inode) in named) continue
@@ -48,27 +57,31 @@ function add_unnamed(i, listed, waiting,   inode, missing, command, line, word) 
   }
   close(command)
 }
-function record(i, waiting,   inode, key) {
+
+# Updates the lowest and the peak length of each queue.
+function update_extremes(i, waiting,   inode, key) {
   for (inode in waiting) {
     key = i SUBSEP inode
     if (!seen[key]++ || waiting[inode] < lowest[key]) lowest[key] = waiting[inode]
     if (waiting[inode] > peak[key]) peak[key] = waiting[inode]
   }
 }
-function look(i,   listed, exact, crowded) {
-  looks[i]++; split("", listed); split("", exact)
+
+# Reads the queues of namespace i once.
+function sample_namespace(i,   listed, exact, crowded) {
+  samples[i]++; split("", listed); split("", exact)
   if ((crowded = read_table(i, listed) >= MIN_WAITING)) busy = 1
-  if (crowded && ask_kernel(i, exact)) { add_unnamed(i, listed, exact); record(i, exact) }
-  else record(i, listed)
+  if (crowded && read_with_ss(i, exact)) { add_unnamed(i, listed, exact); update_extremes(i, exact) }
+  else update_extremes(i, listed)
 }
 BEGIN {
   spaces = split(ENVIRON["PLAN"], plan) / 3
-  for (i = 1; i <= spaces; i++) { how[i] = plan[3 * i - 2]; id[i] = plan[3 * i - 1]; pid[i] = plan[3 * i]; look(i) }
+  for (i = 1; i <= spaces; i++) { mode[i] = plan[3 * i - 2]; id[i] = plan[3 * i - 1]; pid[i] = plan[3 * i]; sample_namespace(i) }
   while (centiseconds() + 10 < ENVIRON["NEXT_SAMPLE"] + 0 && !system(busy ? "exec sleep 0.03" : "exec sleep 0.1"))
-    for (i = 1; i <= spaces; i++) if (how[i] == "unix-watch") look(i)
+    for (i = 1; i <= spaces; i++) if (mode[i] == "unix-watch") sample_namespace(i)
   for (key in peak) if (peak[key] >= MIN_WAITING) {
     split(key, part, SUBSEP); i = part[1]
-    printf "%s %s %.0f %d %d %d %s\n", id[i], part[2], limit[key], looks[i], (seen[key] < looks[i] ? 0 : lowest[key]), \
+    printf "%s %s %.0f %d %d %d %s\n", id[i], part[2], limit[key], samples[i], (seen[key] < samples[i] ? 0 : lowest[key]), \
       peak[key], path[key]
   }
 }

@@ -1,24 +1,27 @@
 # Prints the queues of the unix listeners, and in the last sample the owners of the crowded ones.
 
 # Prints "INODE PID" with the lowest pid that holds each socket. systemd counts only if nothing else holds it.
-find_owners() { # inodes
+# Arguments: inodes.
+find_owners() {
   list_descriptors /proc/[0-9]*/fd | awk -v inodes="$*" '
     BEGIN { for (n = split(inodes, word); n; n--) wanted["socket:[" word[n] "]"] = word[n] }
     $3 in wanted { inode = wanted[$3]; if (owner[inode] <= 1 || ($1 > 1 && $1 < owner[inode])) owner[inode] = $1 + 0 }
     END { for (inode in owner) print inode, owner[inode] }'
 }
 
+# Succeeds if systemd does not hold a socket. Fails if that is unknown.
 # Anybody can bind the path of a socket unit in a mount namespace of their own. Only the real socket is open in systemd.
-is_unmanaged() { # inode; fails if that is unknown
-  [ -n "${of_init=$(list_descriptors /proc/1/fd)}" ] || return
-  case $of_init in *" socket:[$1]"*) return 1 ;; esac
+# Arguments: inode.
+is_unmanaged() {
+  [ -n "${init_descriptors=$(list_descriptors /proc/1/fd)}" ] || return
+  case $init_descriptors in *" socket:[$1]"*) return 1 ;; esac
 }
 
 queues=$(PLAN=$PLAN LIST_LISTENERS=$LIST_LISTENERS awk "$COUNT_WAITING") || exit
-crowded=$(printf '%s\n' "$CARRY" | while read -r word inode; do [ "$word" != unix-crowded ] || echo "$inode"; done)
-while read -r id inode limit looks lowest peak path; do
+crowded=$(for_each_record unix-crowded echo)
+while read -r id inode limit samples lowest peak path; do
   [ -n "$id" ] || continue
-  printf 'queue %s %s %s %s %s %s %s\n' "$id" "$inode" "$limit" "$looks" "$lowest" "$peak" "$path"
+  printf 'queue %s %s %s %s %s %s %s\n' "$id" "$inode" "$limit" "$samples" "$lowest" "$peak" "$path"
   ! is_unmanaged "$inode" || echo "unmanaged $inode"
   # Finding an owner is expensive, and any queue would count as half full with a limit of 0.
   [ "$limit" -gt 0 ] && [ $((2 * peak)) -ge "$limit" ] || continue

@@ -11,7 +11,7 @@ read -r pid _ </proc/self/stat # this is still the machine's /proc
 hostname "$name" 2>/dev/null || echo "$name" >/proc/sys/kernel/hostname
 # shellcheck disable=SC1091 # the file is only found at run time
 . "${0%/*}/root.sh"
-private_root
+create_private_root
 
 mount -t proc -o nosuid,nodev,noexec proc proc
 mount -t sysfs -o ro,nosuid,nodev,noexec sysfs sys
@@ -26,13 +26,18 @@ mount -t tmpfs -o nosuid,nodev,mode=755,size=16m tmpfs run
 mount -t tmpfs -o nosuid,nodev,mode=1777,size=16m tmpfs tmp
 mount -t tmpfs -o nosuid,mode=755,size=1m tmpfs dev
 
-device() { mknod -m 666 "dev/$1" c "$2" "$3" 2>/dev/null || { : >"dev/$1" && mount --bind "/dev/$1" "dev/$1"; }; }
-device null 1 3
-device zero 1 5
-device full 1 7
-device random 1 8
-device urandom 1 9
-device tty 5 0
+# Creates a character device, or bind-mounts the machine's.
+create_device() {
+    node=$1 major=$2 minor=$3
+    mknod -m 666 "dev/$node" c "$major" "$minor" 2>/dev/null ||
+      { : >"dev/$node" && mount --bind "/dev/$node" "dev/$node"; }
+}
+create_device null 1 3
+create_device zero 1 5
+create_device full 1 7
+create_device random 1 8
+create_device urandom 1 9
+create_device tty 5 0
 mkdir dev/pts dev/shm
 mount -t devpts -o newinstance,ptmxmode=0666,mode=620 devpts dev/pts
 mount -t tmpfs -o nosuid,nodev,mode=1777,size=8m tmpfs dev/shm

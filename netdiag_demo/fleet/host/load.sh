@@ -4,40 +4,48 @@
 # shellcheck disable=SC1091 # the file is only found at run time
 . /etc/netdiag-demo/env
 
+# Succeeds if a load is running, and sets $pid.
 # Nothing here starts a program only to look, because that takes a guest long.
-running() { { read -r pid <"/run/load-$1.pid"; } 2>/dev/null && kill -0 "$pid" 2>/dev/null; }
+# Arguments: name.
+is_running() { { read -r pid <"/run/load-$1.pid"; } 2>/dev/null && kill -0 "$pid" 2>/dev/null; }
 
+# Succeeds if a load has printed "ready".
+# Arguments: name.
 is_ready() {
-    while read -r said; do
-        [ "$said" != ready ] || return 0
+    while read -r output_line; do
+        [ "$output_line" != ready ] || return 0
     done <"/run/load-$1.out"
     return 1
 }
 
+# Stops a load.
+# Arguments: name.
 unload() {
     [ -s "/run/load-$1.pid" ] || return 0
-    ! running "$1" || kill "$pid" 2>/dev/null || :
+    ! is_running "$1" || kill "$pid" 2>/dev/null || :
     tries=50
-    while running "$1" && [ $tries -gt 0 ]; do
+    while is_running "$1" && [ $tries -gt 0 ]; do
         sleep 0.1
         tries=$((tries - 1))
     done
     rm -f "/run/load-$1.pid"
 }
 
+# Starts a load, and fails unless it becomes ready.
+# Arguments: name, arguments of load.py.
 load() {
-    what=$1
+    load_name=$1
     shift
-    ! running "$what" || return 0
-    : >"/run/load-$what.out"
-    setsid "$PYTHON" -I -S /etc/netdiag-demo/load.py "$@" </dev/null >"/run/load-$what.out" 2>&1 &
-    echo $! >"/run/load-$what.pid"
+    ! is_running "$load_name" || return 0
+    : >"/run/load-$load_name.out"
+    setsid "$PYTHON" -I -S /etc/netdiag-demo/load.py "$@" </dev/null >"/run/load-$load_name.out" 2>&1 &
+    echo $! >"/run/load-$load_name.pid"
     tries=240
-    until is_ready "$what"; do
+    until is_ready "$load_name"; do
         tries=$((tries - 1))
-        if [ $tries -lt 1 ] || ! running "$what"; then
-            echo "the load $what did not start: $(tail -n 3 "/run/load-$what.out")" >&2
-            unload "$what"
+        if [ $tries -lt 1 ] || ! is_running "$load_name"; then
+            echo "the load $load_name did not start: $(tail -n 3 "/run/load-$load_name.out")" >&2
+            unload "$load_name"
             return 1
         fi
         sleep 0.25

@@ -14,8 +14,11 @@ port=veth-$name
 logs=/var/log/pods/${NAMESPACE}_${POD}_$UID_
 slice=/sys/fs/cgroup/kubepods.slice/kubepods-burstable.slice/kubepods-burstable-pod$(echo "$UID_" | tr - _).slice
 
+# Prints a random container ID.
 new_id() { od -An -v -tx1 -N32 /dev/urandom | tr -d ' \n'; }
 
+# Prints a pid once it has been written, or exits on timeout.
+# Arguments: "sandbox" or "container".
 await_pid() {
     tries=1000
     while [ ! -s "$run/$1.pid" ]; do
@@ -26,6 +29,8 @@ await_pid() {
     cat "$run/$1.pid"
 }
 
+# Removes the cgroup and the state files.
+# Arguments: "sandbox" or "container".
 remove_scope() {
     [ -s "$run/$1.id" ] || return 0
     scope=$slice/cri-containerd-$(cat "$run/$1.id").scope
@@ -37,6 +42,7 @@ remove_scope() {
     rm -f "$run/$1.id" "$run/$1.pid"
 }
 
+# Starts the pod's sandbox, and connects it to the node.
 start_sandbox() {
     mkdir -p "$run"
     new_id >"$run/sandbox.id"
@@ -58,6 +64,7 @@ EOF
     nsenter -t "$pid" -n sysctl -qw $SYSCTLS
 }
 
+# Starts a new container, and the sandbox if there is none.
 start() {
     stop
     [ -s "$run/sandbox.pid" ] || start_sandbox
@@ -70,12 +77,14 @@ start() {
     await_pid container >"/run/$name.pid"
 }
 
+# Removes the container's log link and cgroup.
 # The caller has ended the container's process.
 stop() {
     rm -f /var/log/containers/"${POD}_${NAMESPACE}_$name"-*.log
     remove_scope container
 }
 
+# Removes the whole pod.
 # Half-open connections can keep a namespace alive after its processes end, so its link is deleted first, by name.
 remove() {
     "/etc/init.d/$name" stop
@@ -86,7 +95,7 @@ remove() {
 }
 
 # Runs as PID 1 of the sandbox or the container ($1), until the program in the other arguments replaces it.
-become() {
+exec_in_pod() {
     part=$1
     shift
     read -r pid _ </proc/self/stat # this is still the node's /proc
@@ -107,6 +116,6 @@ become() {
 # shellcheck disable=SC2086 # split into words on purpose
 case $action in
 start | stop | remove) "$action" ;;
-sandbox) become sandbox sleep infinity ;;
-container) become container $COMMAND ;;
+sandbox) exec_in_pod sandbox sleep infinity ;;
+container) exec_in_pod container $COMMAND ;;
 esac

@@ -1,11 +1,12 @@
-# Functions for starting a host: `private_root` creates its root file system in root/ in the directory of its disk.
+# Functions for starting a host: `create_private_root` creates its root file system in root/ in the directory of its disk.
 # Needs the variables name, disk, python, prefix and mode.
 # shellcheck disable=SC2154 # set by other parts of the program: disk, mode, python, prefix
 
-whole() { mount -t overlay overlay -o "lowerdir=/,upperdir=$disk/upper,workdir=$disk/work" root; }
+# Mounts an overlay of / on root/.
+mount_overlay() { mount -t overlay overlay -o "lowerdir=/,upperdir=$disk/upper,workdir=$disk/work" root; }
 
 # Used without overlay: read-only mounts of the machine's directories, a copy of /etc, and empty writable directories.
-pieces() {
+mount_binds() {
     mount --bind upper root
     cp -an /etc/. root/etc/ 2>/dev/null || :
     for path in /*; do
@@ -23,10 +24,11 @@ pieces() {
     echo "weak the root consists of read-only bind mounts, because an overlay of / is not possible"
 }
 
-private_root() {
+# Creates the host's root file system, and changes to it.
+create_private_root() {
     # shellcheck disable=SC2164 # the callers use set -e
     cd "$disk"
-    if [ "$mode" = bind ] || ! whole 2>/dev/null; then pieces; fi
+    if [ "$mode" = bind ] || ! mount_overlay 2>/dev/null; then mount_binds; fi
     # shellcheck disable=SC2164 # the callers use set -e
     cd root
     mkdir -p proc sys dev run

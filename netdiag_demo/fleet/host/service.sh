@@ -16,10 +16,12 @@ POD='' RELOAD='' READY='' REALTIME=''
 # shellcheck disable=SC1090 # the file exists only on a demo host
 . "/etc/default/$name"
 
-running() { [ -s "$pidfile" ] && kill -0 "$(cat "$pidfile")" 2>/dev/null; }
+# Succeeds if the process in the pid file exists.
+is_running() { [ -s "$pidfile" ] && kill -0 "$(cat "$pidfile")" 2>/dev/null; }
 
+# Starts the service unless it is running, and writes its pid file.
 start() {
-    running && return 0
+    is_running && return 0
     # The service inherits the policy. Where it is not permitted, the service only depends on the machine's load.
     [ -z "$REALTIME" ] || chrt --rr --pid 1 $$ 2>>"/var/log/$name.log"
     if [ -n "$POD" ]; then
@@ -36,15 +38,16 @@ start() {
     fi
 }
 
+# Stops the service, with SIGKILL after five seconds.
 stop() {
-    if running; then
+    if is_running; then
         kill -TERM "$(cat "$pidfile")"
         tries=50
-        while running && [ $tries -gt 0 ]; do
+        while is_running && [ $tries -gt 0 ]; do
             sleep 0.1
             tries=$((tries - 1))
         done
-        ! running || kill -KILL "$(cat "$pidfile")"
+        ! is_running || kill -KILL "$(cat "$pidfile")"
     fi
     rm -f "$pidfile"
     [ -z "$POD" ] || /bin/sh /etc/netdiag-demo/pod.sh stop "$name"
@@ -58,12 +61,12 @@ restart | force-reload)
     start
     ;;
 reload)
-    running || { echo "$name is not running" >&2; exit 7; }
+    is_running || { echo "$name is not running" >&2; exit 7; }
     [ -n "$RELOAD" ] || { echo "$name cannot reload; restart it" >&2; exit 3; }
     kill "-$RELOAD" "$(cat "$pidfile")"
     ;;
 status)
-    if running; then
+    if is_running; then
         echo "$name is running (pid $(cat "$pidfile"))"
     else
         echo "$name is not running"

@@ -1,17 +1,17 @@
-"""Shell and awk code lives in files, gets its limits as variables, and carries the lines that the manual lists."""
+"""Shell and awk code lives in files, gets its limits as variables, and documents its functions."""
 
 import ast
 import re
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
+from itertools import pairwise
 from pathlib import Path
 from types import ModuleType
 
 import pytest
 
 from bot.core.visit.scripts import read_script
-from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.probes import catalog
 
 ROOT = Path(__file__).parents[3]
@@ -50,9 +50,9 @@ def test_variables_reach_the_script_unchanged(load, name: str, command: list[str
     assert subprocess.run([*command, script], capture_output=True, text=True, check=True).stdout == f"42|{AWKWARD}"
 
 
-def test_only_the_header_and_shellcheck_directives_are_left_out(load) -> None:
-    text = "# Purpose.\n#\n# Details.\n\n# Why.\nf() {\n  # shellcheck disable=SC2086 # a list\n  echo $1\n}\n"
-    assert load("a.sh", text) == "\n# Why.\nf() {\n  echo $1\n}\n"
+def test_header_directives_and_function_comments_are_not_sent(load) -> None:
+    text = "# Purpose.\n#\n# More.\n\n# Doc.\nf() {\n  # Why.\n  # shellcheck disable=SC2086 # a list\n  echo $1\n}\n"
+    assert load("a.sh", text) == "\nf() {\n  # Why.\n  echo $1\n}\n"
 
 
 def find_long_scripts(source: str) -> list[int]:
@@ -92,18 +92,12 @@ def test_awk_variables_begin_with_the_name_of_their_probe() -> None:
     assert [variable for name, variable in variables if not variable.startswith(f"{name.upper()}_")] == []
 
 
-def test_the_manual_lists_the_lines_that_probes_carry() -> None:
-    code = {
-        name: f"{probe.script}\n{probe.gather.awk if probe.gather else ''}\n{probe.idle.word if probe.idle else ''}"
-        for name, probe in catalog().items()
-    }
-    table = (ROOT / "docs" / "contributing" / "host-scripts.md").read_text("utf-8").partition("| Line | Writer |")[2]
-    rows = re.findall(r"^\| `([\w-]+)[^|]*\| `(\w+)` \|([^|]*)\|", table, re.MULTILINE)
-    for word, writer, readers in rows:
-        for name in (writer, *re.findall(r"\w+", readers)):
-            assert word in code[name], f"{name} does not use the word {word}"
-    carried = {(word, name) for name, text in code.items() for word in re.findall(r'\bcarry\("([\w-]+)', text)}
-    assert carried <= {(word, writer) for word, writer, _ in rows}
-    # The script that supervises an unprivileged one has a descriptor 4 of its own.
-    writers = {name for name, text in code.items() if ">&4" in text.replace(UNPRIVILEGED, "")}
-    assert writers <= {writer for _, writer, _ in rows}
+def test_every_function_has_a_comment() -> None:
+    definitions = {".sh": r" *\w+\(\) [{(]", ".awk": r" *function \w+\("}
+    missing = []
+    for file in (*ROOT.glob("bot/**/*.sh"), *ROOT.glob("bot/**/*.awk"), *ROOT.glob("netdiag_demo/**/*.sh")):
+        lines = [line for line in file.read_text("utf-8").splitlines() if "# shellcheck" not in line]
+        for previous, line in pairwise(lines):
+            if re.match(definitions[file.suffix], line) and not previous.lstrip().startswith("#"):
+                missing.append(f"{file.name}: {line}")
+    assert missing == []
