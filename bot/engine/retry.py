@@ -37,6 +37,7 @@ class RetryUntilAvailable:
     """Set after the first attempt, whatever its result."""
 
     async def wait_for(self, attempt: Callable[[], Awaitable[T]]) -> T:
+        """Retry `attempt` for as long as it raises Unavailable. The error is logged only when it changes."""
         retries = 0
         while True:
             try:

@@ -9,9 +9,10 @@ OVERFLOW_FACTOR = 4
 
 
 class Slots:
-    """`concurrency` slots.
+    """Limits tasks to `concurrency` at a time, without letting slow ones block the rest.
 
-    After `slow_after` seconds, a task gives up its slot and continues, as far as `OVERFLOW_FACTOR` allows.
+    After `slow_after` seconds, a task gives up its slot and continues. At most `concurrency * OVERFLOW_FACTOR` tasks
+    run without a slot; beyond that, slow tasks keep theirs.
     """
 
     def __init__(self, concurrency: int, slow_after: float) -> None:

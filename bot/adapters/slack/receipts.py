@@ -39,7 +39,10 @@ class RunThread:
 
 @dataclass(frozen=True, slots=True)
 class CardReceipt:
-    """A card's `token`, its location (`ts` is empty until it is posted) and the hash of its content (`shown`)."""
+    """The card of a change. `token` is the value of its buttons, and `ts` is empty until it is posted.
+
+    `shown` is the hash of the displayed content, used to skip edits that change nothing.
+    """
 
     token: str
     channel: str = ""

@@ -58,9 +58,9 @@ class WriteTransaction:
         return self._tail
 
     async def record(self, change: str) -> ChangeRecord:
-        """The stored record.
+        """The stored record, checked against its hash in the audit log so that editing a row cannot approve a change.
 
-        Raises KeyError if it is missing, StoreUnavailable if it differs from its hash in the log.
+        Raises KeyError if it is missing, and StoreUnavailable if the hash differs.
         """
         await self.lock()
         row = await rows.fetch_first(self.connection, _RECORD, {"change": change})

@@ -63,7 +63,10 @@ def _read_rows(
     change_id: str = "",
     limit: int = 0,
 ) -> list[Row]:
-    """The entries from `first` on, at most `limit` (0: all). `change_id` keeps those that may concern that change."""
+    """The entries from `first` on, from an exported `file` or from the store, which logs the access.
+
+    For the store, `change_id` keeps the entries that may concern that change, and `limit` caps their number (0: all).
+    """
     if change_id:
         needles = tuple(text.encode() for text in (change_id, "PolicyText"))
     else:

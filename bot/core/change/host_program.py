@@ -1,6 +1,9 @@
 """Composes the programs that apply, confirm, inquire about and roll back one change in root mode.
 
-They are sent on standard input, so they appear in no process list, and a truncated program does not run at all.
+A change is applied at most once, and only if its precondition still holds. The host rolls a reversible change back
+unless the bot confirms it. Plans hold unquoted argument vectors: for these programs, only `quote_word` quotes them.
+
+Programs are sent on standard input, so they appear in no process list, and a truncated one does not run at all.
 """
 
 from collections.abc import Iterable, Mapping
@@ -48,7 +51,11 @@ _DEADLINE = f"NOT_AFTER=$((BOT_NOW + {START_WINDOW_SECONDS}))\nSKEW={MAX_SKEW_SE
 
 
 def compose_apply_program(change: Change, *, nonce: str, now: int, layout: HostLayout = DEFAULT_LAYOUT) -> str:
-    """The program that applies `change` once, at the bot's Unix time `now`. Raises ValueError for an invalid argv."""
+    """The program that applies `change` at most once. `now` is the bot's Unix time.
+
+    `nonce` ties the response to this request, so never reuse it. Raises ValueError for an empty command, or an argument
+    with a NUL or an unpaired surrogate.
+    """
     plan = change.plan
     return _compose_program(
         change,
@@ -63,7 +70,10 @@ def compose_apply_program(change: Change, *, nonce: str, now: int, layout: HostL
 
 
 def compose_confirm_program(change: Change, *, nonce: str, layout: HostLayout = DEFAULT_LAYOUT) -> str:
-    """The program that cancels the automatic rollback and then runs `Plan.lasting`, each time that it is sent."""
+    """The program that cancels the automatic rollback, and only then runs `Plan.lasting`.
+
+    Send it over a new connection, which proves that the host is still reachable. Resending it reruns `Plan.lasting`.
+    """
     plan = change.plan
     return _compose_program(
         change,
@@ -77,7 +87,10 @@ def compose_confirm_program(change: Change, *, nonce: str, layout: HostLayout = 
 
 
 def compose_inquiry_program(change: Change, *, nonce: str, layout: HostLayout = DEFAULT_LAYOUT) -> str:
-    """The program that reports a change's outcome. It voids an unseen change, so that a delayed one cannot run."""
+    """The program that waits for the lock and reports a change's outcome. It never applies the change.
+
+    It records a change that the host has not seen as void, so that a delayed apply program cannot run.
+    """
     return _compose_program(
         change,
         nonce,

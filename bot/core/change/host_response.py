@@ -1,6 +1,7 @@
-"""Parses a host's framed answer to a change, a confirmation or an inquiry.
+"""Parses a host's response to a change, a confirmation or an inquiry.
 
-A truncated, duplicated, malformed or unrelated answer becomes `NoResponse`: the outcome is unknown, never success.
+A response is framed by a header with the request's nonce and the length, and a footer with the nonce. A truncated,
+duplicated, malformed or unrelated one becomes `NoResponse`: the outcome is unknown, never success.
 """
 
 import re

@@ -1,4 +1,7 @@
-"""Decides whether maintenance, a silence, quiet hours or the rate cap delays an update."""
+"""Decides whether maintenance, a silence, quiet hours or the rate cap delays an update.
+
+Whatever still holds afterwards is reported then. A fault that opens and resolves in the meantime is never reported.
+"""
 
 from dataclasses import dataclass
 

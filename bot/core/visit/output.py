@@ -48,7 +48,10 @@ class VisitOutput:
 def split_sections(
     stdout: bytes, probes: Sequence[Probe[Any]], *, nonce: str, visit_span: tuple[float, float] | None = None
 ) -> VisitOutput:
-    """Split the output at this visit's markers. `visit_span` is its start and end by the bot's clock. Never raises."""
+    """Split the output at this visit's markers, ignoring anything outside them. Never raises.
+
+    `visit_span` is the start and end of the visit by the bot's clock, in Unix seconds.
+    """
     expected: Mapping[_Title, tuple[Probe[Any], int]] = {
         (probe.name.encode(), b"%d" % n): (probe, n) for probe in probes for n in sample_numbers(probe)
     }

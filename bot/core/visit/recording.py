@@ -69,7 +69,10 @@ _PROBE = re.compile(r"\nadd_probe ([a-z_0-9]+) [0-3] ([1-3]+) ([0-9]+) ([0-9]+) 
 
 
 def replay_recording(recording: Recording, program: str) -> bytes:
-    """The recorded output for a visit's program, without sections that it lacks. Raises ValueError for any other."""
+    """What the recorded host would print for a visit's program. Raises ValueError for any other program.
+
+    Sections that were not recorded are omitted. So are those that need root, if the recording was made without it.
+    """
     mark = _MARK.search(program)
     if mark is None:
         raise ValueError("a recording can only replay a visit: this program has no mark")

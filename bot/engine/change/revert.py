@@ -22,7 +22,11 @@ from bot.engine.change.propose import new_change_id, plan_offer, submit_change
 
 
 async def propose_revert(context: ChangeContext, steps: Sequence[ChangeRecord], account: AccountStatus) -> str:
-    """Propose the rollback of all steps, and return its ID. Raises RequestError, ConfigError, StoreUnavailable."""
+    """Propose the rollback of all applied steps as a new change with its own approval, and return its ID.
+
+    Raises RequestError if nothing can be rolled back, or if the action, gate or policy refuses. Also raises ConfigError
+    and StoreUnavailable.
+    """
     first = steps[0].change
     if account.ineligible_reason:
         raise RequestError(f"{account.actor.key} may not request changes: {account.ineligible_reason}")

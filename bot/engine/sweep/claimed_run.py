@@ -134,6 +134,7 @@ async def _execute_run(
 
 
 async def _send_heartbeats(context: SweepContext, run: SweepRun, work: "asyncio.Task[SweepRun | None]") -> None:
+    """Keep the claim on the run alive, and cancel `work` if another process has taken the run over."""
     while True:
         await asyncio.sleep(HEARTBEAT_INTERVAL)
         with suppress(

@@ -348,7 +348,10 @@ class DiagnosisCommands:
     async def _post_answer(
         self, origin: RequestOrigin, posted: PostedMessage, message: Message, run_id: str, *, notify: bool
     ) -> PostedMessage | None:
-        """Replace the progress with the result, as a new message if `notify`. Returns the message to edit later."""
+        """Replace the progress message with the result. Returns the message to edit later, or None if the edit failed.
+
+        Slack notifies nobody of an edit, so `notify` posts a new message and removes the old one.
+        """
         if notify:
             try:
                 async with self._posts.sending(f"run:{run_id}", posted, message):

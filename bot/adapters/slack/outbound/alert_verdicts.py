@@ -74,7 +74,10 @@ class AlertVerdicts:
         return posted
 
     async def post_diagnosis(self, alert: MessageLocation, report: Report, claim: ClaimMessage) -> None:
-        """Post a diagnosis and its cards. If the alert has no message yet (`ts` is empty), only a critical one."""
+        """Post a diagnosis and its cards. Raises StoreUnavailable and the errors of `SlackApi`.
+
+        If the alert has no message yet (`ts` is empty), only a critical diagnosis is posted.
+        """
         self.cards.hold(report.run)
         critical = [cause for cause in build_verdict(report).causes if cause.severity is Severity.CRITICAL]
         async with self._locks.setdefault(alert.channel, asyncio.Lock()):
@@ -100,7 +103,10 @@ class AlertVerdicts:
     async def _choose_message(
         self, alert: MessageLocation, run: str, critical: Sequence[VerdictCause], claim: ClaimMessage
     ) -> str:
-        """The run whose message reports this impact, or "" for the alert's. Stored first, to survive a restart."""
+        """The run whose message reports this impact, or "" to use the alert's message.
+
+        The choice is stored before anything is posted, so that a restarted bot makes the same one.
+        """
         stored = await self.store.get_value(value_kinds.SLACK_IMPACT, run)
         if stored is not None:
             return str(stored["run"])

@@ -71,6 +71,7 @@ async def send_answer(api: SlackApi, origin: RequestOrigin, message: Message, *,
 
 
 async def share_file(api: SlackApi, store: StorePort, origin: RequestOrigin, file: File, key: str) -> str:
+    """Share a file where it was requested, at most once per key. Returns the reason for a failure, or ""."""
     notice = rich_text_block(bold_line(file.title, ", requested by ", actor_mention(origin.actor.key)))
     try:
         if problem := await find_channel_problem(api, origin.channel):

@@ -1,4 +1,8 @@
-"""Deduplicates proposals: an open one keeps its card and votes, unless it is pending and can no longer run."""
+"""Deduplicates proposals for the same fix.
+
+A repeated proposal keeps the open one, with its card and votes. If the host has changed, the commands that were voted
+on can no longer run, so the new proposal replaces a pending one. An approved change is never replaced.
+"""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass

@@ -1,4 +1,8 @@
-"""The steps of applying a change: claim, intent (stored before sending) and outcome. Nothing is ever resent."""
+"""Decides the steps of applying a change: claim, intent and outcome.
+
+A claim checks every condition again. The intent is stored before anything is sent. An unknown outcome is resolved by
+reading the host, never by resending the change.
+"""
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta

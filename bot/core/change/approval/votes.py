@@ -221,6 +221,7 @@ def is_by_assistant(record: ChangeRecord) -> bool:
 
 
 def may_requester_vote(record: ChangeRecord, policy: Policy) -> bool:
+    """Whether the requester's own approval counts. It never does if an assistant made the request for them."""
     return not is_by_assistant(record) and policy_rules.may_approve_own(policy, strictest_risk(record.change))
 
 
