@@ -1,4 +1,4 @@
-"""The read-only checks of `netdiag doctor`: one function per subject, each yielding findings with their remedies."""
+"""The read-only checks of `netdiag doctor`: one function per subject, each yielding findings with advice."""
 
 import os
 from collections import Counter

@@ -15,7 +15,7 @@ DEFAULT_BOT_USER = "netdiag"
 
 @dataclass(frozen=True, slots=True)
 class DoctorFinding:
-    """The result of the check named `check`. `command` is ready to run for the remedy."""
+    """The result of the check named `check`. `command` carries out the advice, and is ready to run."""
 
     about: str
     state: DoctorState

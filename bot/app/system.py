@@ -40,7 +40,7 @@ class AccountDirectory:
         self.directories: dict[str, PeopleDirectory] = {}
 
     async def get_account(self, key: str) -> AccountStatus:
-        """The standing of `kind:id`. A terminal user must still have an account, and unknown kinds are denied."""
+        """The account status of `kind:id`. A terminal user must still have an account, and unknown kinds are denied."""
         kind, _, name = key.partition(":")
         if kind in self.directories:
             return await self.directories[kind].get_account(key)

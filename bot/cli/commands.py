@@ -1,4 +1,4 @@
-"""Registers every command. To add one, add a module to one of the packages in `FOLDERS`."""
+"""Registers every command. To add one, add a module to one of the packages in `COMMAND_PACKAGES`."""
 
 from importlib import import_module
 from pkgutil import iter_modules

@@ -9,10 +9,10 @@ from bot.core.url_credentials import hide_credentials
 
 
 class NetdiagError(Exception):
-    """An error that the user can fix. The message gives the location, problem and remedy, and hides credentials."""
+    """An error that the user can fix. The message gives the location, problem and advice, and hides credentials."""
 
     parts: tuple[str, str] | None = None
-    """The problem and the remedy, for output that shows them separately."""
+    """The problem and the advice, for output that shows them separately."""
 
     @property
     def lines(self) -> tuple[str, ...]:
@@ -37,7 +37,7 @@ class RequestError(NetdiagError):
 
 
 class ConfigError(NetdiagError):
-    """A file or setting is invalid. Format: `file:line: problem, closest valid name, remedy`."""
+    """A file or setting is invalid. Format: `file:line: problem, closest valid name, advice`."""
 
 
 class NoStore(ConfigError):

@@ -69,7 +69,7 @@ class MaintenanceTask:
 
 
 def check_halt(reason: str, switch: KillSwitch | None) -> MaintenanceTask | None:
-    """A reminder that changes are stopped. Without a `switch`, the stop comes from a file."""
+    """A reminder that changes are stopped. Without a `switch`, the halt comes from a file."""
     if not reason:
         return None
     advice = "Run /netdiag resume" if switch else "Delete the file"
@@ -84,7 +84,7 @@ def check_sweep(
 ) -> MaintenanceTask | None:
     """A sweep whose results reach nobody.
 
-    `silence` covers everything that it could find. `channel` is the problem with its channel, and the remedy.
+    `silence` covers everything that it could find. `channel` is the problem with its channel, and the advice.
     `unhealthy_hosts` is the number of hosts with findings: a missing channel matters only if there are any.
     """
     if not sweep.enabled:

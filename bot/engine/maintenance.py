@@ -25,9 +25,9 @@ from bot.engine.ports.files import SweepConfigSource
 from bot.engine.ports.store import FleetHistory, StorePort, StoreUnavailable
 
 FIRST_SEEN_KEY = (value_kinds.MAINTENANCE, "seen")
-"""The (kind, key) that stores when each chore was first seen."""
+"""The (kind, key) that stores when each task was first seen."""
 DUE_TASKS_KEY = (value_kinds.MAINTENANCE, "due")
-"""The (kind, key) that stores the due chores for `netdiag doctor`."""
+"""The (kind, key) that stores the due tasks for `netdiag doctor`."""
 POLL_INTERVAL_SECONDS = 600.0
 """Seconds between checks."""
 ANY_FINDING = "upkeep"
@@ -38,10 +38,10 @@ log = structlog.get_logger()
 
 @dataclass
 class MaintenanceService:
-    """Checks for chores, and sends reminders.
+    """Checks for maintenance tasks, and sends reminders.
 
-    `find_extra_tasks` finds the chores that only the application knows. `check_channel` returns a channel's problem and
-    the remedy. `can_notify` says whether the chat works at all. `notify` sends chores to a Slack id, and returns
+    `find_extra_tasks` finds the tasks that only the application knows. `check_channel` returns a channel's problem and
+    the advice. `can_notify` says whether the chat works at all. `notify` sends tasks to a Slack id, and returns
     whether they were delivered. `zone` is the team's time zone. `policy` returns the last valid policy.
     """
 
@@ -71,7 +71,7 @@ class MaintenanceService:
             await asyncio.sleep(POLL_INTERVAL_SECONDS)
 
     async def poll(self) -> dict[str, datetime]:
-        """Update `due`, and return when each chore was first seen. Raises StoreUnavailable, ConfigError."""
+        """Update `due`, and return when each task was first seen. Raises StoreUnavailable, ConfigError."""
         now = self.clock.now()
         tasks = [*await self._check_store(), *await self.find_extra_tasks()]
         stored = await self.store.get_value(*FIRST_SEEN_KEY) or {}
@@ -85,7 +85,7 @@ class MaintenanceService:
         return first_seen
 
     async def remind(self, first_seen: dict[str, datetime]) -> None:
-        """Notify the next person for each due chore, with one message per person. Raises as `poll` does."""
+        """Notify the next person for each due task, with one message per person. Raises as `poll` does."""
         policy = self.policy()
         tasks_by_user = dict[str, list[MaintenanceTask]]()
         for task in self.due:
@@ -138,7 +138,7 @@ class MaintenanceService:
 
 
 async def read_due_tasks(store: StorePort) -> Sequence[tuple[MaintenanceKind, str, str]]:
-    """The need, problem and remedy of each chore that was due at a bot's last check. Raises StoreUnavailable."""
+    """The need, problem and advice of each task that was due at a bot's last check. Raises StoreUnavailable."""
     stored = await store.get_value(*DUE_TASKS_KEY) or {}
     return [(MaintenanceKind(kind), description, advice) for kind, description, advice in stored.get("chores", ())]
 

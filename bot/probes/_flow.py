@@ -1,4 +1,4 @@
-"""Shares code between the probes that examine the connection given by `bot.core.path.flow.ask_about`."""
+"""Shares code between the probes that examine the connection given by `bot.core.path.flow.bind_flow`."""
 
 import ipaddress
 import re

@@ -32,7 +32,7 @@ def has_plugins(group: str) -> bool:
 def load_plugins(
     group: str, kind: type[T], reserved_names: Container[str], list_problems: Callable[[T], Iterable[str]]
 ) -> tuple[Mapping[str, T], Sequence[str]]:
-    """Load the parts of a group that have no faults and no name that is `reserved_names`. Each has a `name`.
+    """Load the parts of a group that have no problems and no name in `reserved_names`. Each has a `name`.
 
     Returns them by name, and why others are left out.
     """

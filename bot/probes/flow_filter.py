@@ -1,7 +1,7 @@
 """Works out what the firewall does to one connection and its replies, without sending a packet.
 
 If the rules are ambiguous, :func:`subtract_counters` shows which counter rose while test packets were sent. The
-connection is passed in the shell variables that `bot.core.path.flow.ask_about` sets.
+connection is passed in the shell variables that `bot.core.path.flow.bind_flow` sets.
 """
 
 import re

@@ -1,6 +1,6 @@
 """Reads what a host knows about one connection: its listeners, its conntrack and IPVS entries, and its name.
 
-The connection is in the shell variables that `bot.core.path.flow.ask_about` sets. Conntrack entries come from a
+The connection is in the shell variables that `bot.core.path.flow.bind_flow` sets. Conntrack entries come from a
 filtered dump or a bounded sample. Only the beginning of the IPVS connection table is read, because that is slow too.
 """
 

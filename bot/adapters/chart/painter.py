@@ -31,7 +31,7 @@ _DRAWING_LOCK = threading.Lock()
 
 
 class ChartPainter:
-    """Serves `Painter`."""
+    """Implements `ChartRenderer`."""
 
     def __init__(self) -> None:
         self._lock = asyncio.Lock()

@@ -1,4 +1,4 @@
-"""Classifies errors of Slack's Web API and names their remedies."""
+"""Classifies errors of Slack's Web API and says how to fix them."""
 
 from collections.abc import Mapping
 from http import HTTPStatus
@@ -44,7 +44,7 @@ CANNOT_POST: Mapping[str, str] = {
     "missing_scope": "I cannot join group messages. Ask in a channel.",
     "messages_tab_disabled": "Direct messages with me are disabled. Ask in a channel.",
 }
-"""Error codes that mean the bot cannot post somewhere, with the remedy."""
+"""Error codes that mean the bot cannot post somewhere, with advice."""
 
 
 def error_code(error: BaseException) -> str:

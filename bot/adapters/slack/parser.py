@@ -67,7 +67,7 @@ def parse_command(
 ) -> Command:
     """Parse a command. `targets` are the known names of hosts, groups and labels; the engine resolves globs.
 
-    `hosts` are offered if the request names none. Raises RequestError with the problem and the remedy, or Misread if
+    `hosts` are offered if the request names none. Raises RequestError with advice, or AmbiguousCommand if
     there is a command to offer.
     """
     if len(text) > MAX_LENGTH:
@@ -179,7 +179,7 @@ def _find_best(sentence: Sentence, specs: Iterable[CommandSpec]) -> list[Command
 
 
 def _check_spelling(sentence: Sentence, spec: CommandSpec) -> None:
-    """Raise Misread for a word that is close to the name of a host or playbook. A host is never guessed."""
+    """Raise AmbiguousCommand for a word close to the name of a host or playbook. A host is never guessed."""
     names = sentence.names
     unmatched = [token for token in sentence.find(Kind.HOST, Kind.NAME) if not names.find_target(token.value)]
     if not find_target(sentence) and len(unknown := sentence.find(Kind.UNKNOWN)) == 1:
@@ -196,7 +196,7 @@ def _check_spelling(sentence: Sentence, spec: CommandSpec) -> None:
 
 
 def _check_is_diagnosis(sentence: Sentence) -> None:
-    """Raise Misread unless a sentence without a command's keywords can be answered with a diagnosis."""
+    """Raise AmbiguousCommand unless a sentence without a command's keywords can be answered with a diagnosis."""
     hosts = [token.value for token in sentence.find(Kind.HOST) if not token.negated]
     offers = _list_offers([(_DIAGNOSE, sentence)]) if hosts else []
     is_requested = sentence.has(f"{vocabulary.CHECK}|{vocabulary.SYMPTOM}|{vocabulary.HEALTH}")

@@ -1,4 +1,4 @@
-"""Checks tokens, scopes, network access and channels for `netdiag doctor`. Each fault comes with its remedy."""
+"""Checks tokens, scopes, network access and channels for `netdiag doctor`. Each problem comes with advice."""
 
 import json
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
@@ -13,7 +13,7 @@ from bot.adapters.slack.tokens import find_token_problems
 from bot.core.errors import ConfigError
 
 PreflightRow = tuple[str, bool | None, str, str]
-"""The subject, whether it is a fault (None: unknown), the result and the remedy."""
+"""The subject, whether it is a problem (None: unknown), the result and the advice."""
 CHANNEL_ADVICE: Mapping[str, str] = {
     "channel_not_found": "type /invite @netdiag in that channel if it is private, or correct its id",
 }

@@ -221,7 +221,7 @@ class SlackSession:
         return self._session is not None and self._me is not None
 
     async def open(self) -> BotIdentity:
-        """Verify both tokens. Raises ConfigError with the token, Slack's error code and the remedy."""
+        """Verify both tokens. Raises ConfigError with the token, Slack's error code and the advice."""
         try:
             await self.open_web_api()
             await self.check_app_token()
@@ -234,7 +234,7 @@ class SlackSession:
         return self.me
 
     async def open_web_api(self) -> None:
-        """Verify the bot token. From then on, calls can be made. Raises Unavailable, with the remedy."""
+        """Verify the bot token. From then on, calls can be made. Raises Unavailable, with advice."""
         await self.close()
         self.queue.closing = False
         self._session = aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=TIMEOUT))
@@ -261,7 +261,7 @@ class SlackSession:
             raise _explain_failure(BOT_TOKEN, self.base_url, error) from None
 
     async def check_app_token(self) -> None:
-        """Verify the token that Socket Mode uses. Raises Unavailable, with the remedy."""
+        """Verify the token that Socket Mode uses. Raises Unavailable, with advice."""
         try:
             await self.client.apps_connections_open(app_token=self.app_token)
         except CALL_ERRORS as error:

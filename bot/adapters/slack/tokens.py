@@ -30,7 +30,7 @@ KINDS: Mapping[str, str] = {
 
 @dataclass(frozen=True, slots=True)
 class TokenProblem:
-    """What is wrong with the token of a setting, and the remedy."""
+    """What is wrong with the token of a setting, and the advice."""
 
     message: str
     advice: str

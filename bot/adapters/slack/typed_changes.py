@@ -52,7 +52,7 @@ def find_sysctl_key(typed: str) -> str:
 def parse_typed_change(
     syntax: ChangeVerb, text: str, names: TypedNames, split: Callable[[str], Sequence[str]]
 ) -> TypedChange:
-    """Parse the text after the verb. Raises RequestError, or Misread for a misspelled host."""
+    """Parse the text after the verb. Raises RequestError, or AmbiguousCommand for a misspelled host."""
     before, *reason = _BECAUSE.split(text, maxsplit=1)
     typed = names.join_numbers(split(re.sub(r"\s*=\s*", "=", before)))
     words = [word for word in typed if not names.is_filler(word)]

@@ -1,7 +1,7 @@
 """Resolves the OpenSSH client options for one destination, as `ssh -G` does.
 
 It follows ssh_config(5): the first value of an option wins. Unlike ssh, it skips lines that it cannot parse and lists
-them in `left_out`, because one bad line must not make a whole fleet unreachable.
+them in `skipped`, because one bad line must not make a whole fleet unreachable.
 """
 
 import re

@@ -28,7 +28,7 @@ class CredentialOffer:
     pairs: list[ClientKey] = field(default_factory=list)
     names: list[str] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
-    """The keys that cannot be offered, each with a remedy."""
+    """The keys that cannot be offered, each with advice."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -124,7 +124,7 @@ class ShellDialogue:
         until: float = inf,
         idle_timeout: float = 0,
     ) -> OutputFrame:
-        """Run a program. If the shell ends first, the frame is not `over`.
+        """Run a program. If the shell ends first, the frame is not `finished`.
 
         Raises TimeoutError at the time `until`, and if the program prints nothing for `idle_timeout` seconds. Then, and
         if this call is cancelled, the dialogue is unusable: the program may still be running.

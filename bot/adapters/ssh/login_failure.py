@@ -19,7 +19,7 @@ class SlowLoginError(TimeoutError):
 
 
 def explain_login_error(error: BaseException, host: Host, trust: TrustedKeys, key_text: str = "") -> HostFailure:
-    """The reason and remedy for a login error. `key_text` is the rejected host key, or the keys that were offered."""
+    """The reason and advice for a login error. `key_text` is the rejected host key, or the keys that were offered."""
     host_label = f"{host.name} ({format_known_hosts_name(host)})"
     detail = sanitize_text(str(error))
     disconnected = isinstance(error, asyncssh.ConnectionLost | ConnectionResetError)

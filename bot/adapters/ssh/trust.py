@@ -109,7 +109,7 @@ class KnownHosts:
     def find_trusted(
         self, host: Host, sources: Sequence[str] = (), alias: str = "", revoked_keys: str = ""
     ) -> TrustedKeys | HostFailure:
-        """The trusted keys of `host`, or a HOST_KEY_UNKNOWN failure with the reason and remedy.
+        """The trusted keys of `host`, or a HOST_KEY_UNKNOWN failure with the reason and advice.
 
         `sources` are files and public keys to use instead of the host's own `known_hosts`. `alias` is the name
         that the files have for the host (HostKeyAlias). `revoked_keys` is a file with keys that no host may have.

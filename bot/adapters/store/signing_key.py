@@ -38,7 +38,7 @@ class SigningKeys:
     """32 raw bytes. Empty if both key files are lost."""
     private: Ed25519PrivateKey | None
     error_message: str = ""
-    """The reason the log cannot be signed, with the remedy. Empty if the key merely belongs to another user."""
+    """The reason the log cannot be signed, with advice. Empty if the key merely belongs to another user."""
     error: ConfigError | None = None
 
     def sign(self, head: ChainHead) -> ChainHead | None:

@@ -36,7 +36,7 @@ log = structlog.get_logger()
 
 @dataclass(frozen=True, slots=True)
 class Workers:
-    """`Readers` that share the PostgreSQL store at `url`. A run of at most `batch` hosts is not distributed."""
+    """A `WorkerPool` on the PostgreSQL store at `url`. A run of at most `batch` hosts is not distributed."""
 
     url: str
     inventory: Inventory

@@ -1,4 +1,4 @@
-"""`netdiag doctor`: checks the installation and prints a remedy for each fault."""
+"""`netdiag doctor`: checks the installation and prints advice for each problem."""
 
 from dataclasses import asdict
 from typing import Annotated

@@ -1,4 +1,4 @@
-"""Renders the results of `netdiag doctor`: faults first, each with its remedy, and a summary line."""
+"""Renders the results of `netdiag doctor`: problems first, each with advice, and a summary line."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Renders a report for the terminal. `whole` adds all evidence and the passed checks. Text from hosts is sanitized."""
+"""Renders a report for the terminal. `verbose` adds all evidence and passed checks. Text from hosts is sanitized."""
 
 from collections.abc import Iterator, Mapping, Sequence
 

@@ -41,7 +41,7 @@ class AlertState(_Value):
 
 
 class DiagnosisStep(StrEnum):
-    """The state of a diagnosis. READ: stored but not yet posted. GIVEN_UP: `why` has the reason."""
+    """The state of a diagnosis. DIAGNOSED: stored but not yet posted. GIVEN_UP: `why` has the reason."""
 
     PENDING = "wanted"
     DIAGNOSED = "read"

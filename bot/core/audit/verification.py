@@ -80,7 +80,7 @@ class LogVerifier:
         return self._failure is None
 
     def result(self) -> Verification:
-        """The verdict so far. Without a key or signed checkpoints a rewrite is undetectable, which is CANNOT_TELL."""
+        """The verdict so far. Without a key or signed checkpoints a rewrite is undetectable, which is INCONCLUSIVE."""
         failure = self._failure or self._find_truncation()
         if failure is not None:
             return failure

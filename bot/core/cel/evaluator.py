@@ -38,7 +38,7 @@ class CompiledExpression:
         return self._compile(slow_path=True)
 
     def __call__(self, variables: VariableValues) -> Any:
-        """Raises NoValue or NoEvidence if there is no value, and Undecided if the library must decide."""
+        """Raises NoValue or NoEvidence if there is no value, and NeedsLibrary if the library must decide."""
         variables.left = MAX_ITEMS
         try:
             return self._fast_path(variables, variables.values)

@@ -32,7 +32,7 @@ class LetExpression(Protocol):
 class VariableValues:
     """The variables of one evaluation on one host: their plain values, or the reasons why they are missing.
 
-    `missing` can also name part of a value, such as `expect.workers`. `left` is the remaining iteration budget.
+    `missing` can also name part of a value, such as `expect.workers`. `budget` is the remaining iteration budget.
     """
 
     __slots__ = ("host", "left", "lets", "missing", "values")

@@ -30,8 +30,8 @@ class HostLayout:
 
     `lock_timeout` limits the wait for the lock, `check_timeout` one read, `step_seconds` one step (unless the plan says
     more), `settle_timeout` the reads until a state is visible. A step that cannot be undone is not cut off half-way: it
-    may `linger_seconds` longer. A program must give way once it has held the lock, and a rollback has waited for it,
-    for a `yield_after_seconds`.
+    may run `linger_seconds` longer. A program must yield once it has held the lock, and a rollback has waited for it,
+    for `yield_after_seconds`.
     """
 
     ledger: str = "/var/lib/netdiag/changes"

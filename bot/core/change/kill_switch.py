@@ -48,7 +48,7 @@ class HaltStatus:
 
     reason: str = ""
     switch: KillSwitch | None = None
-    """None if the stop comes from a file in the state directory."""
+    """None if the halt comes from a file in the state directory."""
     quorum: int = 0
     """The number of votes needed to resume."""
     missing_approvers: tuple[Approver, ...] = ()

@@ -24,7 +24,7 @@ from bot.core.visit.snapshot import PreviousVisit, Snapshot
 from bot.core.visit.totals import SWEEP_KEY, PackedTotals, VisitTotals, choose_previous_totals, precedes, totals_key
 
 SINCE_BOOT_FACTOR = 10
-"""A total since boot has to be this many times `least`, because it may have built up over months."""
+"""A total since boot has to be this many times `min_count`, because it may have built up over months."""
 STALE_AFTER = DAY
 """In a diagnosis, an increase over a longer period is only `info`: it says little about the host today."""
 MAX_CLOCK_DRIFT_SECONDS = 60.0

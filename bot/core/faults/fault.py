@@ -19,7 +19,7 @@ SETTING_CHANGED = "setting-changed"
 
 
 class FaultStage(StrEnum):
-    """The stage of a fault. SEEN: not yet confirmed by enough sweeps. GOING: not yet absent for enough sweeps."""
+    """The stage of a fault. UNCONFIRMED: not yet seen in enough sweeps. RESOLVING: not yet absent for enough sweeps."""
 
     UNCONFIRMED = "seen"
     OPEN = "open"

@@ -3,9 +3,9 @@
 An observation finds a fault present, absent or undecided. Missing evidence never resolves a fault: it stays as it is.
 Enough identical observations in a row move a fault to its next stage:
 
-    none ─seen→ SEEN ─confirmed→ OPEN ─not seen→ GOING ─absence confirmed→ RESOLVED ─seen→ SEEN …
+    none ─seen→ UNCONFIRMED ─confirmed→ OPEN ─not seen→ RESOLVING ─absence confirmed→ RESOLVED ─seen→ UNCONFIRMED …
 
-When a host is removed from the inventory, its faults become LEFT. If the host returns, they start again from nothing.
+When a host is removed from the inventory, its faults become UNTRACKED. If it returns, they start again from nothing.
 
 Some faults must also stay away for a while before they are resolved (`hold`). An event skips these stages: its fault is
 RESOLVED from the start, and becomes OPEN only if the event keeps returning (`events`).

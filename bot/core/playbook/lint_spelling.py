@@ -25,7 +25,7 @@ _WORDS = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+|\d+")
 
 @dataclass(frozen=True, slots=True)
 class SpellingWarning:
-    """A suspicious name. It is `is_certain` if it can only be a typo of a known name."""
+    """A suspicious name. `is_certain` means that it can only be a typo of a known name."""
 
     message: str
     is_certain: bool

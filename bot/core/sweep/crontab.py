@@ -83,7 +83,7 @@ class Crontab:
 
 @lru_cache(maxsize=512)
 def parse_crontab(text: str) -> Crontab:
-    """Parse five crontab fields or a macro such as `@daily`. Raises ValueError with the problem and the remedy."""
+    """Parse five crontab fields or a macro such as `@daily`. Raises ValueError with the problem and the advice."""
     normalized = " ".join(text.lower().split())
     if normalized.startswith("@") and normalized not in _MACROS:
         raise ValueError(_explain_unknown_macro(normalized))

@@ -13,7 +13,7 @@ MAX_CLOCK_SKEW = 3_600
 
 
 class RunPhase(StrEnum):
-    """The phase of a sweep run. JUDGED: the digest is stored, and is still to be posted, even after a restart."""
+    """The phase of a sweep run. EVALUATED: the digest is stored, and is still to be posted, even after a restart."""
 
     RUNNING = "running"
     EVALUATED = "judged"

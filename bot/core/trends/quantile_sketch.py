@@ -2,8 +2,8 @@
 
 Values are thinned in layers. A full first layer is reduced to `LAYER_SIZE` of its values, each standing for an equal
 share of the weight. Two such layers are merged and reduced to one of the next layer. Each reduction moves a quantile by
-at most half a share, and a value is reduced once per layer. So the rank of a result is off by at most `doubt`, which is
-less than 1 % for a billion values. Up to `FIRST_LAYER_SIZE` values are kept exactly.
+at most half a share, and a value is reduced once per layer. So the rank of a result is off by at most
+`max_rank_error`, which is less than 1 % for a billion values. Up to `FIRST_LAYER_SIZE` values are kept exactly.
 """
 
 from array import array

@@ -40,10 +40,10 @@ AWK = READ_RECORDS + read_script(__name__, "gather_library.awk")
 
 FILES = read_script(__name__, "expand_files.sh")
 SIZES = "sizes"
-"""For `Gather.more`: prints the number of descriptors of every process, as `/proc/sizes:NUMBER /proc/PID/fd`."""
+"""For `Gather.extra_script`: prints the descriptor count of every process, as `/proc/sizes:NUMBER /proc/PID/fd`."""
 
 GATHER_ALONE = FILES + read_script(__name__, "gather_alone.sh")
 """Runs before the script of a probe that is run alone: reads the files of its `Gather`."""
 
 SKIP_NOTHING = "^ never $"
-"""A pattern for `Gather.skips` that no line matches."""
+"""A pattern for `Gather.skip_pattern` that no line matches."""

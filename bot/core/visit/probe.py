@@ -186,7 +186,7 @@ class Probe(Generic[F]):
     package: str = ""
     """The plugin that provides it, with its version. netdiag sets this when it loads the plugin."""
     parameters: tuple[tuple[str, str], ...] = ()
-    """Its parameters in this visit (`bot.core.visit.program.give_parameters`)."""
+    """Its parameters in this visit (`bot.core.visit.program.with_parameters`)."""
     quotes_logs: bool = False
     """Whether its script may print quoted log lines (`bot.core.visit.quotes`). Those of other probes are discarded."""
     optional: bool = False

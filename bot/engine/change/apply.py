@@ -44,7 +44,7 @@ class Postponed:
 async def apply_change(context: ChangeContext, change_id: str) -> ChangeRecord | Postponed:
     """Claim an approved change and apply it. Raises RequestError, ConfigError, StoreUnavailable (nothing was sent).
 
-    A StoreUnavailable after sending is not raised: the outcome is kept in `context.unwritten`.
+    A StoreUnavailable after sending is not raised: the outcome is kept in `context.unsaved_outcomes`.
     """
     record = await context.store.get(change_id)
     if record is None:

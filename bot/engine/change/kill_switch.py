@@ -19,7 +19,7 @@ LAST_CLEARED_KEY = (value_kinds.HALT, "ended")
 async def set_kill_switch(
     store: StorePort, policy: PolicySource, clock: Clock, account: AccountStatus, reason: str
 ) -> KillSwitchDecision:
-    """Set the kill switch, or refuse with the reason in `say`. Raises ConfigError (policy) and StoreUnavailable."""
+    """Set the kill switch, or refuse with the reason in `message`. Raises ConfigError (policy) and StoreUnavailable."""
     active_policy = await current_policy(policy, store, clock)
     return await store.update_kill_switch(
         lambda current: switch.set_kill_switch(current, account, reason, active_policy, clock.now())

@@ -20,7 +20,7 @@ from bot.engine.ports.store import StoreUnavailable
 
 
 class ChangeService(ChangeContext):
-    """Every operation on changes. The journal stores the decisions."""
+    """Every operation on changes. Decisions are saved in the store."""
 
     async def propose(  # noqa: PLR0917
         self,
@@ -123,7 +123,7 @@ class ChangeService(ChangeContext):
     async def _find_change(self, change_id: str, *, require_host: bool = True) -> tuple[Change, Conditions]:
         """A change and the conditions for it.
 
-        Unless it must be `require_host`, its host may have left the inventory.
+        Unless `require_host` is set, its host may have left the inventory.
         """
         target = (await self.get_record(change_id)).change
         host = self.inventory.hosts.get(target.host) or Host(name=target.host, address="")

@@ -1,4 +1,4 @@
-"""The loop that applies approved changes. Several may share a journal, because a claim is one transaction."""
+"""The loop that applies approved changes. Several may share a store, because a claim is one transaction."""
 
 import asyncio
 from collections.abc import Callable, Coroutine
@@ -65,7 +65,7 @@ async def run_worker(context: ChangeContext) -> None:
     try:
         await _run_loop(context, RetrySchedule())
     finally:
-        with suppress(StoreUnavailable):  # with the journal down, no process sees the heartbeat anyway
+        with suppress(StoreUnavailable):  # with the store down, no process sees the heartbeat anyway
             await clear_heartbeat(context)
 
 

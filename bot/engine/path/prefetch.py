@@ -44,7 +44,7 @@ async def prefetch(
 ) -> None:
     """Read the other hosts until the first has finished `send_task`.
 
-    Samples are completed only if it `has_timed_out`.
+    Samples are completed only if `has_timed_out` is true for the result.
     """
     await asyncio.wait([send_task], timeout=PREFETCH_DELAY_SECONDS)
     if not send_task.done():

@@ -16,7 +16,7 @@ class PeopleDirectory(Protocol):
     """Looks up users, never from a cache: a deactivated approver must not count."""
 
     async def get_account(self, key: str) -> AccountStatus:
-        """The standing of the actor with this `Actor.key`. A failed look-up is a Standing with a fault."""
+        """The account status of the actor with this `Actor.key`. If the lookup fails, it is ineligible."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -70,7 +70,7 @@ class Operations(Protocol):
     async def halt(self, account: AccountStatus, reason: str) -> KillSwitchDecision:
         """Set the kill switch.
 
-        If refused, `moved` is False and `say` says why. Raises ConfigError, StoreUnavailable.
+        If refused, `changed` is False and `message` says why. Raises ConfigError, StoreUnavailable.
         """
 
     async def resume(self, account: AccountStatus) -> KillSwitchDecision:
@@ -86,14 +86,14 @@ class SweepRunner(Protocol):
     async def run(
         self, sweep: Sweep, sweep_run: SweepRun, *, tell: Callable[[RunProgress], None] | None = None
     ) -> SweepRun:
-        """Execute a run. Returns it as stored: TOLD, or JUDGED if the digest could not be posted.
+        """Execute a run. Returns it as stored: POSTED, or EVALUATED if the digest could not be posted.
 
         The caller sends the heartbeats, and cancels this call if another process takes the run over. Raises
         StoreUnavailable, and RequestError if the sweep's target or playbooks no longer exist.
         """
 
     async def repost_digest(self, sweep: Sweep, sweep_run: SweepRun) -> SweepRun:
-        """Post the stored digest of a JUDGED run. Returns the run as TOLD, or unchanged. Raises StoreUnavailable."""
+        """Post the stored digest of an EVALUATED run. Returns it as POSTED, or unchanged. Raises StoreUnavailable."""
 
     async def notify_store_down(self, sweep: Sweep, reason: str) -> None:
         """Notify the channel that sweeps do not run because the store is down. Repeated only after a successful run."""
@@ -109,7 +109,7 @@ class SweepStatus:
     next_due: datetime | None
     """The next due time, without jitter; None if the sweep is disabled. A pause may skip this run."""
     last_run: SweepRun | None = None
-    """The latest run that has ended or is JUDGED, with its digest if it has one."""
+    """The latest run that has ended or is EVALUATED, with its digest if it has one."""
     running: SweepRun | None = None
     pause: Pause | None = None
 

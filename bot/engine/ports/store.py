@@ -112,7 +112,7 @@ class FleetHistory(Protocol):
         """Claim a run for its `owner`. Returns it as stored, or None if another process has it or has finished it.
 
         - A new run is stored as RUNNING with the values of `sweep_run`.
-        - A RUNNING or JUDGED run whose last heartbeat is more than `lease` seconds before `sweep_run.beat` is taken
+        - A RUNNING or EVALUATED run whose last heartbeat is more than `lease` seconds before `sweep_run.beat` is taken
           over. It keeps its phase, begun, run and digest, gets the new owner and heartbeat, and `attempt` increases by
           one.
         - A MISSED run is started with the values of `sweep_run`: it was recorded too early by a clock that was ahead.
@@ -128,7 +128,7 @@ class FleetHistory(Protocol):
         """Store a heartbeat of the owner. False if the run was taken over or has ended: the owner must stop."""
 
     async def save_evaluation(self, sweep_run: SweepRun, results: VisitResults) -> bool:
-        """Store the run as JUDGED with its digest and visit results in one transaction, then store the measures.
+        """Store the run as EVALUATED with its digest and visit results in one transaction, then store the measures.
 
         Returns False and stores nothing if another owner or attempt has the run. A retry within the same attempt
         returns True and stores only the measures, which the first call may not have reached. Each fault's stored

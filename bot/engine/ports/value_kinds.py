@@ -1,4 +1,4 @@
-"""Declares every kind of value in the journal's key-value store: its stored name, its model and its lifetime.
+"""Declares every kind of value in the key-value store: its stored name, its model and its lifetime.
 
 An expiring value is deleted `retention.runs` after it was last set, so its reader must cope without it. The model is
 the class or the JSON keys of the value. It is only named here, because most models belong to higher layers.

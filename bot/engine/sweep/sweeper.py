@@ -88,7 +88,7 @@ class Sweeper:
     ) -> SweepRun:
         """Execute a claimed run to its end.
 
-        Returns it as TOLD, as JUDGED if the digest could not be posted, or unchanged if another process took it over.
+        Returns it as POSTED, as EVALUATED if posting the digest failed, or unchanged if another process took it over.
         Raises RequestError before any host is read, and StoreUnavailable after notifying the channel once.
         """
         run = sweep_run.run or make_run_id(sweep_run)
@@ -106,7 +106,7 @@ class Sweeper:
         return finished
 
     async def repost_digest(self, sweep: Sweep, sweep_run: SweepRun) -> SweepRun:
-        """Post the stored digest of a JUDGED run. Returns the run as TOLD, or unchanged. Raises StoreUnavailable."""
+        """Post the stored digest of an EVALUATED run. Returns it as POSTED, or unchanged. Raises StoreUnavailable."""
         async with self._post_lock:
             return await self._post_digest(sweep, sweep_run, None)
 

@@ -38,7 +38,7 @@ class RawValue:
 
 @dataclass(slots=True)
 class HostDraft:
-    """A host's raw values. If it is `from_ansible` (from Ansible), an error skips only this host."""
+    """A host's raw values. With `from_ansible`, an error skips only this host."""
 
     location: Location
     raw: dict[str, RawValue]

@@ -204,7 +204,7 @@ class _CheckedPlaybook:
 
 
 _CHECKED_FILES: OrderedDict[tuple[str, str, bool], _CheckedPlaybook] = OrderedDict()
-"""Cache by path, content hash and `known`. A command loads the same playbooks repeatedly, and checking is slow."""
+"""Cache by path, content hash and `trusted`. A command loads the same playbooks repeatedly, and checking is slow."""
 _CHECKED_FILES_MAX = 128
 
 

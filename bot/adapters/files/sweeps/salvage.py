@@ -15,7 +15,7 @@ Convert = Callable[[Document], SweepConfig]
 
 
 def keep_valid_entries(document: Document, convert: Convert, previous: SweepConfig) -> tuple[SweepConfig, str] | None:
-    """The valid entries, invalid ones as they were `previous`, and the consequence. None if there are no sweeps."""
+    """The valid entries, `previous` versions of invalid ones, and the consequence. None if there are no sweeps."""
     top = document.value
     if not isinstance(top, dict) or not isinstance(top.get("sweeps"), dict):
         return None

@@ -1,4 +1,4 @@
-"""Handles the form for requesting a change. Checking a host outlasts Slack's timeout, so `wishes` fills it in later."""
+"""Handles the form for requesting a change. Checking a host outlasts Slack's timeout, so it is filled in later."""
 
 from dataclasses import dataclass, replace
 from functools import partial

@@ -1,4 +1,4 @@
-"""Carries out clicks on Approve, Deny and Revert after checking where they come from.
+"""Carries out clicks on Approve, Deny and Roll back after checking where they come from.
 
 A click is not trusted. Its token identifies the change, and everything else about the change comes from the store. The
 channel and message that the click names must be those stored when the card, or its copy in an approver's
@@ -141,7 +141,7 @@ def explain_refusal(declined: Declined, action: str, context: CardContext, token
 
 @dataclass
 class ClickHandler:
-    """Passes clicks to the desk. `app` is the app id from Slack's hello; while it is empty, all clicks are refused."""
+    """Passes clicks to `operations`. `app` is the app id from Slack's hello; while it is empty, clicks are refused."""
 
     api: SlackApi
     operations: Operations

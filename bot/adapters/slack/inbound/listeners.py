@@ -274,7 +274,7 @@ class SlackListeners:
 
 
 def _confirm_edit(command: Command) -> None:
-    """Raise Misread for a command that changes state, because the original message may have been carried out."""
+    """Raise AmbiguousCommand for a command that changes state, because the original message may have run."""
     if find_spec(command).changes_state:
         typed = command.to_text("").strip()
         raise AmbiguousCommand(

@@ -1,4 +1,4 @@
-"""Carries out the commands for sweeps, silences and the kill switch. The desks check permissions."""
+"""Carries out the commands for sweeps, silences and the kill switch. The engine checks permissions."""
 
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
@@ -28,7 +28,7 @@ REASON_LIMIT = 300
 
 @dataclass
 class SlackSweepCommands:
-    """A command whose desk is None gets an error."""
+    """A command whose service is None gets an error."""
 
     directory: PeopleDirectory
     clock: Clock

@@ -88,7 +88,7 @@ class SlackApi(SlackSession):
     async def _send(
         self, method: str, message: Message, arguments: Mapping[str, Any], **options: Any
     ) -> AsyncSlackResponse:
-        """Call a method that takes a message. `how` is passed on to :meth:`RateLimitedClient.api_call`."""
+        """Call a method that takes a message. `options` is passed on to :meth:`RateLimitedClient.api_call`."""
         return await _deliver(
             message, lambda message: self.client.api_call(method, json={**message.body(), **arguments}, **options)
         )

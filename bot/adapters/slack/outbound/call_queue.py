@@ -29,7 +29,7 @@ class Urgency(IntEnum):
 
 @dataclass(frozen=True, slots=True)
 class RateLimit:
-    """A token bucket of `burst` calls, refilled at `rate` per second. `reserved` calls are reserved for `ANSWER`."""
+    """A token bucket of `burst` calls, refilled at `rate` per second. `reserved` calls are kept for `ANSWER`."""
 
     rate: float
     burst: float

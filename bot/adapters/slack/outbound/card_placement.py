@@ -35,7 +35,7 @@ class CardPlacement:
     rank: RankChannels | None = None
 
     async def find(self, record: ChangeRecord, now: datetime, held_runs: Collection[str] = ()) -> RunThread | None:
-        """The place for a new card, unless its run is `held_runs`.
+        """The place for a new card, unless its run is in `held_runs`.
 
         Raises StoreUnavailable and the errors of `SlackApi`.
         """

@@ -129,7 +129,7 @@ async def post_or_find(
     """Post the message. On a retry, search first for the one that an earlier attempt may have posted.
 
     A found message may show something else, so `shown` of its receipt is empty and the next edit is not skipped.
-    `how` is passed on to :meth:`SlackApi.post`.
+    `options` is passed on to :meth:`SlackApi.post`.
     """
     found = await api.find_or_none(channel, thread, key) if retry else None
     if found is not None:

@@ -23,7 +23,7 @@ REASONS: Mapping[str, tuple[str, str]] = {
     "restricted_action": ("does not let me post", "Allow it in the channel's settings, or set another channel."),
     SHARED: ("is shared with another organisation", "Set a channel that is not shared."),
 }
-"""The problem and the remedy for each error code that needs manual action. Other errors are retried."""
+"""The problem and the advice for each error code that needs manual action. Other errors are retried."""
 DETECTED_ONLY_ON_POST = "restricted_action"
 """The only one of these that cannot be detected before a post fails."""
 
@@ -57,7 +57,7 @@ class UnwritableChannels:
             log.exception("slack.silent.unread", channel=channel)
 
     async def check(self, channel: str) -> tuple[str, str]:
-        """Check a channel and notify its owners. Returns the problem and remedy, or two "". Raises StoreUnavailable."""
+        """Check a channel and notify its owners. Returns the problem and advice, or two "". Raises StoreUnavailable."""
         before = str((await self.store.get_value(value_kinds.SLACK_UNWRITABLE, channel) or {}).get("reason") or "")
         if not self.api.is_open:
             return REASONS.get(before, ("", ""))

@@ -91,7 +91,7 @@ class SlackDirectory:
         self._usergroups = usergroups
 
     async def get_account(self, key: str) -> AccountStatus:
-        """Look up a user now. If the lookup fails, the returned standing has a fault.
+        """Look up a user now. If the lookup fails, the account has an `ineligible_reason`.
 
         Raises Unavailable until Slack has been reached once, so that a reboot does not invalidate an approval.
         """

@@ -349,7 +349,7 @@ def unknown_block(verdict: Verdict, title: str) -> Block:
 
 
 def _merge_by_advice(unknown: Sequence[Unknown]) -> Sequence[Unknown]:
-    """Merge the entries that share a remedy. Their reasons are dropped, since the evidence has them."""
+    """Merge the entries that have the same advice. Their reasons are dropped, since the evidence has them."""
     found: dict[object, Unknown] = {}
     for number, part in enumerate(unknown):
         key = number if part.whole or not part.remedy else part.remedy

@@ -26,7 +26,7 @@ log = structlog.get_logger()
 
 
 class HistoryStore:
-    """The fleet history, sharing the journal's engine and locks. Most methods are a single transaction."""
+    """The fleet history, sharing the store's engine and locks. Most methods are a single transaction."""
 
     def __init__(self, transactions: Transactions, retention: Retention) -> None:
         self._transactions = transactions

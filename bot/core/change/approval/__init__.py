@@ -1,10 +1,10 @@
 """Decides which changes may run: the approval protocol as one table of transitions.
 
 A decision is a pure function of the record and the current conditions (`Conditions`). It returns `Transitioned` or
-`Declined`, both with their audit events, and never raises for what people do. Pass it to `Journal.transact`, which
+`Declined`, both with their audit events, and never raises for what people do. Pass it to `StorePort.transact`, which
 stores the result:
 
-    await journal.transact(change_id, lambda record: approval.approve_change(record, standing, conditions))
+    await store.transact(change_id, lambda record: approval.approve_change(record, account, conditions))
 """
 
 from bot.core.change.approval.admission import (

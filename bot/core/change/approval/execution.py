@@ -55,7 +55,7 @@ def claim_change(
 ) -> Decision:
     """Claim an approved change to apply it. Everything that was true at approval must still be true.
 
-    `accounts` holds the current standing of every `vote.actor`; a missing one counts as a failed look-up. Votes that
+    `accounts` holds the current status of every `vote.actor`; a missing one counts as a failed look-up. Votes that
     no longer count are dropped. If too few are left, the state returns to PENDING. If the claim succeeds, the state is
     CLAIMED, `fence` is one higher, and the lease is `lease` seconds plus the time that the plan asks for. Keep
     `record.fence` for `record_intent`, `settle_change` and `release_claim`.

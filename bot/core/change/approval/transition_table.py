@@ -56,7 +56,7 @@ MANUAL_OUTCOMES = (ChangeState.DONE, ChangeState.FAILED, ChangeState.REVERTED)
 """The outcomes that an operator may record for a change whose outcome is unknown."""
 
 IN_FLIGHT_STATES = frozenset({ChangeState.CLAIMED, ChangeState.INTENT})
-"""At most one change per host is in one of these states: the journal refuses a second claim."""
+"""At most one change per host is in one of these states: the store refuses a second claim."""
 
 TRANSITIONS: Mapping[tuple[ChangeState | None, ChangeTransition], Mapping[ChangeState, str]] = MappingProxyType(
     {

@@ -43,7 +43,7 @@ def create_proposal(
     """Create a PENDING change, or decline it with an event to append. `requester` is the requester's `Actor.key`.
 
     The summary, cause and evidence of `finding` are logged. Set `change.expires` from `required_approval(...).ttl`
-    first, and store the result with `Journal.create(record, events)`.
+    first, and store the result with `StorePort.create(record, events)`.
     """
     record = ChangeRecord(change=change, digest=change.digest, asker=requester, run=run)
     transition = TransitionRequest(record, ChangeTransition.PROPOSE, requester, conditions.now)
