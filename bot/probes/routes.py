@@ -80,8 +80,10 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> RoutesFacts:
         if len(words) not in (1, _IPV6_COLUMNS if ipv6 else _IPV4_COLUMNS):
             raise ParseError(f"expected a route, got {line[:60]!r}")
         has_interface = words[0] not in ("Iface", "lo", "*")
+        # The entry is created even without an interface: it shows that the namespace's table was read.
+        routed_interfaces = (interfaces6 if ipv6 else interfaces)[inode]
         if has_interface:
-            (interfaces6 if ipv6 else interfaces)[inode].append(sanitize_text(words[0], 32))
+            routed_interfaces.append(sanitize_text(words[0], 32))
         if len(words) == 1:
             continue
         # A blackhole route has no interface, or loopback if it uses a nexthop object.

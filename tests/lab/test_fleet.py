@@ -180,8 +180,8 @@ async def test_the_shop_drops_clients_in_its_own_namespace_only(fleet: Fleet) ->
 async def test_shop_pod_is_identifiable_without_a_container_runtime(fleet: Fleet) -> None:
     log = await run_script(fleet, "node-3", "ls /var/log/containers")
     assert log.startswith("shop-6d4cf56db6-x7k2p_web_nginx-")
-    if get_fleet_group(fleet.instance) is None or fleet.limitations:
-        pytest.skip(f"no container id in the process's control group here: {fleet.limitations}")
+    if get_fleet_group(fleet.instance) is None or fleet.weak:
+        pytest.skip(f"no container id in the process's control group here: {fleet.weak}")
     identity = log.removeprefix("shop-6d4cf56db6-x7k2p_web_nginx-").removesuffix(".log")
     assert f"/cri-containerd-{identity}.scope" in await run_script(
         fleet, "node-3", "cat /proc/$(cat /run/nginx.pid)/cgroup"
@@ -531,7 +531,7 @@ async def test_out_of_range_host_count_is_rejected(tmp_path: Path) -> None:
 async def test_hosts_fall_back_to_bind_mounts_without_overlayfs(tmp_path: Path) -> None:
     async with Fleet.up(tmp_path, hosts=3, overlay=False) as fleet:
         trace = await Footprint.of(fleet)
-        assert any("bind mounts" in word for word in fleet.limitations)
+        assert any("bind mounts" in word for word in fleet.weak)
         assert (await ssh(fleet, "node-3", "hostname; sudo -n id -u")).stdout == "node-3\n0\n"
         assert (await shop_queue(fleet))[1] == 128
     assert trace.left() == []
@@ -552,7 +552,7 @@ async def main():
         await fleet.thaw("node-1")
         await asyncio.sleep(0.5)
         queue = await fleet.exec_in_container("node-3", "nginx", ["ss", "-Hltn"])
-        print(json.dumps({"weak": fleet.limitations, "stood": frozen[0] == frozen[2],
+        print(json.dumps({"weak": fleet.weak, "stood": frozen[0] == frozen[2],
                           "went": frozen[2] != await ticked(),
                           "queue": queue.stdout.split()[:3]}))
 asyncio.run(main())

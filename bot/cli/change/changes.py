@@ -159,7 +159,7 @@ def _run_reconciled(work: UserWork[T], *, read_only: bool = False, **paths: Any)
             terminal.print_error(f"earlier changes could not be settled: {problem}")
         return done
 
-    return run_in_app(run, command_settings(**paths), create=False, looks=read_only)
+    return run_in_app(run, command_settings(**paths), create=False, read_only=read_only)
 
 
 @cli.command(rich_help_panel="Change")

@@ -116,7 +116,7 @@ async def test_accepted_alert_is_stored_and_posted_after_a_restart(serve: Serve)
         assert await served.post(ALERTS.encode()) == (200, '{"kept": true}\n')
     async with serve() as later:
         await later.intake.run_once()
-        ((title, lines),) = later.intake.notifier.told.values()
+        ((title, lines),) = later.intake.notifier.messages.values()
         assert title == "▲ 1 alert firing: NodeConntrackNearlyFull"
         assert "conntrack table of node-3 is 92% full" in lines[0]
 
@@ -207,8 +207,8 @@ async def test_concurrent_alerts_are_all_stored(serve: Serve) -> None:
             answers = [tasks.create_task(served.post(call)) for call in calls]
         assert [answer.result()[0] for answer in answers] == [200] * 30
         await served.intake.run_once()
-        assert sum(title == "▲ 1 alert firing: Down" for title, _ in served.intake.notifier.told.values()) == 20
-        held = next(message for key, message in served.intake.notifier.told.items() if key.startswith("alerts-held"))
+        assert sum(title == "▲ 1 alert firing: Down" for title, _ in served.intake.notifier.messages.values()) == 20
+        held = next(message for key, message in served.intake.notifier.messages.items() if key.startswith("alerts-held"))
         assert len(held[1]) > 1  # ten wait for the next hour, and the metric counts them
 
 
