@@ -153,6 +153,8 @@ def parse_optional_number(word: str | None) -> int | None:
 
 def parse_numbers(words: Sequence[str]) -> list[int]:
     """Parse decimal numbers. Raises ParseError."""
+    if len(words) == 1:  # joined, one empty word would look like an empty row
+        return [parse_number(words[0])]
     return parse_number_row(" ".join(words))
 
 

@@ -4,7 +4,7 @@ import re
 from ipaddress import ip_interface
 
 import pytest
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from bot.core.visit.probe import ParseError
@@ -15,6 +15,7 @@ _WORDS = st.integers(-(2**70), 2**70).map(str) | st.sampled_from(["", "-0", "007
 
 
 @given(st.lists(_WORDS, max_size=5))
+@example([""])
 def test_batch_number_parsing_matches_single_parsing(words: list[str]) -> None:
     try:
         expected = list(map(parse_number, words))

@@ -148,7 +148,7 @@ def dial_repeatedly(address: Address, count: int) -> None:
     last_tick = started
     while True:
         for key, _ in selector.select(0.1):
-            handle_event(key.data, key.data.line)
+            handle_event(key.data, key.data.sock)
         now = time.monotonic()
         if now < last_tick + TICK:  # each look goes through all clients, and events come by the hundred a second
             time.sleep(TICK / 4)

@@ -211,7 +211,7 @@ ALONE = """
 import asyncio, sys
 from tests.adapters.chart.test_pictures import PASTS, ChartPainter
 assert "matplotlib" not in sys.modules, "it is imported with the first picture"
-picture = asyncio.run(ChartPainter().history(PASTS["all"], zone="UTC"))
+picture = asyncio.run(ChartPainter().draw_history(PASTS["all"], zone="UTC"))
 sys.exit(0 if picture else 1)
 """
 

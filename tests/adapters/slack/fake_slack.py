@@ -222,7 +222,7 @@ class FakeOperations:
             return [Target({"netns": "host"}, "tcp 900, tcpfin 120, udp 300")]
         return [Target({"key": key}, "128") for key in ("net.core.somaxconn", "net.ipv4.tcp_fin_timeout")]
 
-    async def propose(self, requester: str, run: str, **fields: Any) -> ChangeRecord:
+    async def propose(self, requester: str, run: str, /, **fields: Any) -> ChangeRecord:
         created = build_change(**({"requester": requester, "now": self.clock.now()} | fields))
         decision = approval.create_proposal(created, make_conditions(self.clock.now()), requester=requester, run=run)
         assert isinstance(decision, Transitioned), decision

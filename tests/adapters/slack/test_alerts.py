@@ -167,7 +167,7 @@ class CrashingStore:
     def __getattr__(self, name: str) -> Any:
         return getattr(self.store, name)
 
-    async def replace(self, *value: Any) -> None:
+    async def put_value(self, *value: Any) -> None:
         await self.store.put_value(*value)
         self.left -= 1
         if not self.left:

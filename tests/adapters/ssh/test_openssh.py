@@ -509,7 +509,7 @@ async def test_login_timeout_is_distinguished_from_a_dead_host(
 ) -> None:
     monkeypatch.setattr(login, "_CONNECT_TIMEOUT", 1.0)
     for module in (login, login_failure):
-        monkeypatch.setattr(module, "LOGIN_WITHIN", 2.0)
+        monkeypatch.setattr(module, "LOGIN_TIMEOUT", 2.0)
     with sshd(tmp_path / "slow", SLOW_LOGIN.format(30, tmp_path / "slow")) as server:
         failure = expect_failure(
             await make_shell(server.host()).run(server.host(), "echo hi", deadline=60, max_bytes=SMALL)

@@ -288,7 +288,7 @@ def _intent(current: ModelState, code: Implementation, replica_id: int) -> Itera
     decision = code.decide(
         current,
         lambda: code.intent(
-            current.record, current.conditions(), fence=replica.fence, deadline=until, standings=current.accounts()
+            current.record, current.conditions(), fence=replica.fence, deadline=until, accounts=current.accounts()
         ),
         "intent",
         replica.fence,

@@ -1003,7 +1003,7 @@ def test_an_approval_without_a_reason_is_stored_as_in_the_first_release() -> Non
 
 @pytest.mark.parametrize("decide", [approval.approve_change, approval.deny_change])
 def test_a_long_reason_is_cut_and_the_log_says_so(decide: Callable[..., Decision]) -> None:
-    values = {"reason": "x" * 10_000, "ground": make_conditions()}
+    values = {"reason": "x" * 10_000, "conditions": make_conditions()}
     output = event_data(decide(make_pending_record(), make_slack_account(ALICE), **values))
     assert (len(output["why"]), output["why"][-1]) == (500, "…")
     assert output["cut"]["why"]["characters"] == 10_000

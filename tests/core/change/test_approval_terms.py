@@ -268,11 +268,11 @@ def test_an_inquiry_moves_the_deadline_only_if_given_one() -> None:
 
 OBSTACLES = [
     {"record": make_settled(ChangeState.FAILED)},
-    {"standing": make_slack_account(DAVE)},
+    {"account": make_slack_account(DAVE)},
     {"outcome": ChangeState.STALE},
     {"reason": " "},
-    {"ground": make_conditions()},
-    {"at_work": "the lock is held"},
+    {"conditions": make_conditions()},
+    {"busy_reason": "the lock is held"},
 ]
 """Each one prevents settling a change manually. The refusal names the first that applies."""
 

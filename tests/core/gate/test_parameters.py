@@ -100,7 +100,7 @@ def test_the_longest_window_passes(gate: GateHost) -> None:
 def test_every_probe_parameter_and_its_source_module_are_covered_by_tests() -> None:
     assert list_parameters(list(list_probes())).keys() == PARAMETERS.keys()
     files = Path(bot.__file__).parent.rglob("*.py")
-    sources = {file.stem for file in files if re.search(r"(?<!def )give_parameters\(", file.read_text())}
+    sources = {file.stem for file in files if re.search(r"(?<!def )with_parameters\(", file.read_text())}
     assert sources == {
         "flow",
         "expected_paths",
