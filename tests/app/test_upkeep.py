@@ -20,10 +20,10 @@ rules: [{hosts: all, risk: [low], approve: {people: 1, from: [ops], ttl: 1h}}]
 
 
 class FakeFrontEnd:
-    """The front end, as far as it is asked. `trouble` is why Slack refuses a token."""
+    """The front end, as far as it is asked. `token_problem` is why Slack refuses a token."""
 
     def __init__(self) -> None:
-        self.trouble = ""
+        self.token_problem = ""
         self.sent = list[tuple[str, str]]()
         self.notifier = SimpleNamespace(unwritable=SimpleNamespace(check=self.poll))
 
@@ -33,10 +33,10 @@ class FakeFrontEnd:
     async def connected(self) -> bool:
         return True
 
-    async def find_token_trouble(self) -> str:
-        return self.trouble
+    async def find_token_problem(self) -> str:
+        return self.token_problem
 
-    async def send_directly(self, user: str, _title: str, lines: list[str]) -> bool:
+    async def send_dm(self, user: str, _title: str, lines: list[str]) -> bool:
         self.sent += [(user, line) for line in lines]
         return True
 
@@ -57,7 +57,7 @@ async def test_users_are_notified_of_a_file_error_even_if_it_is_in_the_policy(
         (tmp_path / "policy.yaml").write_text(f"{POLICY}\nhalts: {{people: 2}}\n")
         for source in app.file_watcher.sources:
             source.current()
-        chat.trouble = "Slack refused the bot token (xoxb-...): token_revoked"
+        chat.token_problem = "Slack refused the bot token (xoxb-...): token_revoked"
         assert [text.partition(":")[0] for _, text in await describe_maintenance(upkeep)] == [
             "Error in the policy configuration",
             "Slack refused the bot token (xoxb-...)",

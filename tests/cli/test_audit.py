@@ -223,7 +223,7 @@ def test_list_show_and_verify_select_the_requested_entries(
 
 ROW = AuditRow("2030-05-13T09:00:00Z", "node-3", "restart nginx " * 60, "alice", "bob", "", "fixed", "", "c1")
 POSTS = {
-    "earlier release": lambda head: fixed_width_answer(f"Audit log checkpoint {head.seq}", [head.line()]),
+    "earlier release": lambda head: fixed_width_answer(f"Audit log checkpoint {head.seq}", [head.format_line()]),
     "routine": lambda head: build_checkpoint_message(head, AuditActivity()),
     "changes": lambda head: build_checkpoint_message(head, AuditActivity((ROW,) * 30)),
 }

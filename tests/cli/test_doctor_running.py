@@ -151,7 +151,7 @@ async def test_bot_records_its_shutdown_unless_a_successor_has_started(tmp_path:
             change_service=SimpleNamespace(owner="bot-1"),
             clock=clock,
             store=store,
-            files=SimpleNamespace(sources=()),
+            file_watcher=SimpleNamespace(sources=()),
         )
         async with asyncio.timeout(60), asyncio.TaskGroup() as tasks:
             report = tasks.create_task(publish_bot_state(app, {}))

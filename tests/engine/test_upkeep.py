@@ -31,7 +31,7 @@ class World:
 
     def start(self, plan: SweepConfig) -> MaintenanceService:
         class Files:
-            def plan(self) -> SweepConfig:
+            def get_config(self) -> SweepConfig:
                 return plan
 
         async def others() -> Sequence[MaintenanceTask]:

@@ -29,7 +29,7 @@ def doctor(
 ) -> None:
     """Check the installation: settings, files, store, policy, Slack, HTTP, SSH, sudo and clocks.
 
-    Problems are listed first, each with its remedy. Each host is shown with its mode: gate or root. Nothing is changed.
+    Problems are listed first, each with its fix. Each host is shown with its mode: gate or root. Nothing is changed.
 
     Exit status: 0 no problems, 1 a problem, 3 something could not be checked.
 

@@ -105,7 +105,7 @@ class Fault(BaseModel):
     """When the current occurrence was first seen, before it was confirmed."""
     last: datetime
     streak: int = 1
-    """Consecutive observations with the same result: seen in SEEN and OPEN, not seen in GOING and RESOLVED."""
+    """Consecutive observations with the same result: present in UNCONFIRMED and OPEN, absent in the later stages."""
     times: int = 1
     shifting: int = 0
     """Consecutive observations with a severity other than `severity`. After enough of them `severity` changes."""

@@ -39,7 +39,7 @@ class Database:
         self.opened += 1
         yield self
 
-    async def clear(self) -> None: ...
+    async def delete_stale(self) -> None: ...
 
     async def list_busy(self) -> frozenset[str]:
         return frozenset()
@@ -48,14 +48,14 @@ class Database:
         books = {name: hash_playbook(playbook) for name, playbook in self._fleet.playbooks.items()}
         return () if 1 < self.opened <= self._back else (Worker("a/1", "token", books),)
 
-    async def hand_over(self, _worker: Worker, batch: str) -> None:
+    async def enqueue(self, _worker: Worker, batch: str) -> None:
         books = tuple(self._fleet.playbooks.values())
         for name in json.loads(batch)["hosts"]:
             visit = make_full_queues(80, host=name)
             assert isinstance(visit, Snapshot)
             self._ready[name] = encode_result(visit, diagnose_host(self._fleet.inventory.hosts[name], visit, books, {}))
 
-    async def take_answers(self, _run: str, _leader: str) -> AsyncIterator[tuple[str, bytes]]:
+    async def take_results(self, _run: str, _leader: str) -> AsyncIterator[tuple[str, bytes]]:
         while self._ready:
             if self._lasts and self._lasts[0] == 0:
                 del self._lasts[0]
