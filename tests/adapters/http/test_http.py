@@ -208,7 +208,9 @@ async def test_concurrent_alerts_are_all_stored(serve: Serve) -> None:
         assert [answer.result()[0] for answer in answers] == [200] * 30
         await served.intake.run_once()
         assert sum(title == "▲ 1 alert firing: Down" for title, _ in served.intake.notifier.messages.values()) == 20
-        held = next(message for key, message in served.intake.notifier.messages.items() if key.startswith("alerts-held"))
+        held = next(
+            message for key, message in served.intake.notifier.messages.items() if key.startswith("alerts-held")
+        )
         assert len(held[1]) > 1  # ten wait for the next hour, and the metric counts them
 
 

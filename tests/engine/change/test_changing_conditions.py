@@ -193,15 +193,14 @@ APPROVER = """
 import asyncio, sys
 from pathlib import Path
 from bot.adapters.store import Store
-from bot.core.people import Actor, Standing
 from tests.engine.change.test_changing_conditions import ALICE, slow_world
 
 async def approve():
     world = slow_world(Path(sys.argv[1]))
-    world.journal = await Store.open(Path(sys.argv[1]) / "state", world.clock)
+    world.store = await Store.open(Path(sys.argv[1]) / "state", world.clock)
     terminal = world.bot()
     await terminal.approve(sys.argv[2], ALICE)
-    await terminal.finish(sys.argv[2])
+    await terminal.wait_until_settled(sys.argv[2])
 
 asyncio.run(approve())
 """

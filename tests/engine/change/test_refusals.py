@@ -180,7 +180,7 @@ async def test_a_rollback_needs_one_reversible_step_and_the_policys_consent(worl
         await propose_revert(bot, steps[1:], make_slack_account(BOB))
     back = bot.store.records[await propose_revert(bot, steps, make_slack_account(BOB))]
     assert (back.change.reverts, back.change.requester, back.run) == ("c0ffee01", "bob", "r7")
-    bot.policy.now = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), None),))
+    bot.policy.current = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), None),))
     with pytest.raises(RequestError, match="c0ffee01"):
         await propose_revert(bot, steps, make_slack_account(BOB))
 

@@ -109,7 +109,7 @@ async def test_the_shortest_approval_lifetime_applies_to_all_hosts(ttls: tuple[i
     bot = make_bot()
     approvals = [RuleApproval(1, ("net-oncall",), ttl) for ttl in ttls]
     rules = [PolicyRule(change.host, frozenset(Risk), rule) for change, rule in zip(OTHERS, approvals, strict=False)]
-    bot.policy.now = replace(POLICY, rules=tuple(rules))
+    bot.policy.current = replace(POLICY, rules=tuple(rules))
     assert (await _find_common_approval(bot, OTHERS[:2])).ttl == 600
     with pytest.raises(NotProposed, match=r"^node-3: "):
         await _find_common_approval(bot, OTHERS[:3])
