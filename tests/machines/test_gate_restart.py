@@ -71,7 +71,7 @@ def test_a_unit_that_crashes_again_is_a_failed_change(machine: Machine, netdiag:
     assert restart(netdiag, "flaky")["state"] == "failed"
 
 
-def test_a_unit_that_someone_started_meanwhile_is_left_alone(machine: Machine, netdiag: Netdiag) -> None:
+def test_change_is_stale_if_the_unit_was_started_before_approval(machine: Machine, netdiag: Netdiag) -> None:
     add_unit(machine, "queue", "ExecStart=/bin/sleep infinity")
     assert request(netdiag, "queue").status == 0
     machine.sh("systemctl start queue")

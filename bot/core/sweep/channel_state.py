@@ -131,14 +131,14 @@ def _notified_by_report(fault: Fault, channel: str, at: datetime) -> Notified:
     """The notification that a report makes: the fault is open, unless it is an event. It says nothing of flapping."""
     before = fault.told.get(channel)
     shown_at = _notification_time(fault, channel, at)
-    open_before = before if before is not None and before.stage not in ENDED_STAGES else None
+    last_open_notification = before if before is not None and before.stage not in ENDED_STAGES else None
     has_ended = fault.stage in (FaultStage.RESOLVING, FaultStage.RESOLVED)
     if fault.event is not None and has_ended:  # the report showed only its event
         event = Notified(
             stage=FaultStage.RESOLVED, severity=fault.event.severity, at=shown_at, revised=fault.revised, event=True
         )
-        return open_before or event
-    flapping = open_before is not None and open_before.flapping
+        return last_open_notification or event
+    flapping = last_open_notification is not None and last_open_notification.flapping
     return Notified(
         stage=FaultStage.OPEN, severity=fault.severity, at=shown_at, flapping=flapping, revised=fault.revised
     )

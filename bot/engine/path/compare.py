@@ -281,7 +281,7 @@ async def compare_origins(
     """Try the destination from the host that should masquerade the connection, and from another of its containers."""
     first = hops[0].step
     host = NamespaceRef(first.namespace.host)
-    if _leaves_private_network(hops):
+    if _is_missing_source_nat(hops):
         host = hops[-1].namespace
     index = next((index for index, hop in enumerate(hops) if hop.namespace == host), None)
     if index is None or hops[index].step.role is not Role.ROUTER:
@@ -300,7 +300,7 @@ async def compare_origins(
     return [*hops[:index], compared, *hops[index + 1 :]]
 
 
-def _leaves_private_network(hops: Sequence[InspectedHop]) -> bool:
+def _is_missing_source_nat(hops: Sequence[InspectedHop]) -> bool:
     """Whether the last hop is a router that sends a private source address to the internet, if it has no NAT rule."""
     last = hops[-1]
     rules = last.facts("flow_filter", FlowFilterFacts)

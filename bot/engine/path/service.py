@@ -114,7 +114,7 @@ class PathService:
         resolved = isinstance(path.steps[0].route, FlowRouteFacts) and path.steps[0].route.addresses
         count = question.attempts if question.port and resolved else 0
         limit = await inspector.find_rate_limit(path.steps) if count else None
-        budget = _choose_budget(question, path, limit)
+        budget = _max_test_connections(question, path, limit)
         count = min(count, budget)
         progress.report(1, f"trying {count} connections" if count else "inspecting the hosts on the path")
         attempts: FlowAttemptsFacts | Unknown
@@ -244,7 +244,7 @@ class PathService:
         return self.inventory.hosts[name]
 
 
-def _choose_budget(question: PathQuestion, path: NetworkPath, rate_limit: int | None) -> int:
+def _max_test_connections(question: PathQuestion, path: NetworkPath, rate_limit: int | None) -> int:
     """How many test connections the whole trace may open."""
     budget = MAX_ATTEMPTS + BURST_SIZE + MAX_ORIGINS
     if rate_limit is not None:  # the application's own connections count against the limit too

@@ -105,7 +105,7 @@ def test_host_lacking_the_peer_side_probe_is_still_compared_with_peers() -> None
     assert report.healthy == ("shared",)
 
 
-def test_a_dead_peer_counts_also_if_the_host_has_a_smaller_group() -> None:
+def test_unreachable_peer_in_any_group_leaves_the_finding_undecided() -> None:
     book = make_playbook(SHARED.replace("has(o.queues) && ", "o.host != 'c' && "))
     visit = make_snapshot_with_ports(80)
     run = [make_retained_visit("a", visit, "lb", "rack", book=book)]

@@ -117,7 +117,7 @@ def digest_verdict(
     updates = [_add_fixes(_build_cause(item, digest), hosts) for item in items]
     ongoing = [_build_ongoing_cause(cause, digest) for cause in _list_followed(digest)]
     verdict = Verdict(
-        heading="" if items or (newly_unknown and not ongoing) else _name_other_update(sweep, digest, newly_unknown),
+        heading="" if items or (newly_unknown and not ongoing) else _empty_digest_heading(sweep, digest, newly_unknown),
         sweep=sweep.name,
         hosts=sum(digest.hosts.values()),
         fine=digest.hosts.get(Status.OK, 0),
@@ -319,7 +319,7 @@ def _add_fixes(cause: VerdictCause, hosts: Mapping[str, HostReport]) -> VerdictC
     return cause.model_copy(update={"fixes": found[0].fixes, "refused": found[0].refused, "by_hand": found[0].by_hand})
 
 
-def _name_other_update(sweep: Sweep, digest: Digest, newly_unknown: Sequence[UnknownHosts]) -> str:
+def _empty_digest_heading(sweep: Sweep, digest: Digest, newly_unknown: Sequence[UnknownHosts]) -> str:
     """The update of a digest that has no items."""
     if not newly_unknown:
         return _calm_heading(sweep, digest)

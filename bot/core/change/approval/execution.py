@@ -233,7 +233,7 @@ def settle_manually(
         problem = f"the outcome must be one of {', '.join(MANUAL_OUTCOMES)}, not {outcome}"
     if not problem and not reason.strip():
         problem = "describe what you found on the host: it is the only evidence of the outcome"
-    idle_at = _idle_from(record)
+    idle_at = _latest_finish_time(record)
     if not problem and conditions.now <= idle_at:
         problem = f"the host may still be applying it until {format_timestamp(idle_at)}"
     if not problem and busy_reason:
@@ -263,7 +263,7 @@ def _find_settling_user(
     return find_counted_voter(record, account, conditions.policy, requirement)
 
 
-def _idle_from(record: ChangeRecord) -> datetime:
+def _latest_finish_time(record: ChangeRecord) -> datetime:
     """The time after which no part of a sent change, including its automatic rollback, can still be running."""
     change = record.change
     linger = 0 if change.plan.inverse else DEFAULT_LAYOUT.linger_seconds * len(change.plan.steps)
