@@ -205,6 +205,9 @@ COMMANDS: tuple[CommandSpec, ...] = (
             "prune",
             f"{REMOVE} {REAL_SERVER}|{IPVS}|<endpoint>",
             f"{REMOVE} {REAL_SERVER}|{IPVS}|server stale|dead|old|<endpoint>|<address>",
+            f"take out|out-of|off {REAL_SERVER}|{IPVS}|<endpoint> !look",
+            # Without "on lb-1", the real server would be mistaken for the host to change.
+            f"{REMOVE}|take from|out-of pool|rotation on <host> <two-ends> !look",
         ),
         access=Access.POLICY_USER,
         handler=lambda bot, request: bot.change_requests.propose(request.job),

@@ -122,3 +122,52 @@
 - {text: "what problems can you detect", intent: "list findings", command: "playbooks"}
 - {text: "check the AWS security group for node-1", intent: "say unsupported", command: "help scope"}
 - {text: "how does gate mode work", intent: "show gate docs", command: "help privileges"}
+- {text: "node-2", intent: "diagnose node-2", command: "diagnose node-2"}
+- {text: "customers are seeing timeouts on node-3, can you take a look", intent: "diagnose node-3", command: "diagnose node-3"}
+- {text: "diagnsoe node-4", intent: "diagnose node-4", command: "diagnose node-4"}
+- {text: "is lb-1 ok?", intent: "diagnose lb-1", command: "diagnose lb-1"}
+- {text: "check node-1 and node-2", intent: "diagnose both", command: "diagnose node-1,node-2"}
+- {text: "anything broken in the fleet right now?", intent: "fleet status or diagnose all", command: "diagnose all"}
+- {text: "node3 dropping connections", intent: "diagnose node-3", command: "diagnose node-3"}
+- {text: "accept queue node-3", intent: "check accept queues on node-3", command: "queues node-3"}
+- {text: "which process is leaking sockets on node-2", intent: "check sockets on node-2", command: "diagnose node-2 socket-fds"}
+- {text: "how full is the conntrack table on lb-1", intent: "read conntrack on lb-1", command: "diagnose lb-1 conntrack"}
+- {text: "conntrak node-1", intent: "read conntrack on node-1", command: "diagnose node-1 conntrack"}
+- {text: "mtu black hole between node-1 and node-4?", intent: "check path MTU", command: "path node-1 node-4"}
+- {text: "is the firewall blocking port 5432 on node-2", intent: "check firewall on node-2", command: "diagnose node-2 packet-filter"}
+- {text: "show iptables rules node-4", intent: "read firewall on node-4"}
+- {text: "dns is flaky on node-1", intent: "check DNS on node-1", command: "diagnose node-1 dns"}
+- {text: "can node-1 reach node-2 on 443", intent: "check reachability", command: "path node-1 node-2:443"}
+- {text: "routing table of node-4", intent: "read routes on node-4"}
+- {text: "list the real servers behind lb-1", intent: "read IPVS on lb-1", command: "ipvs-table lb-1"}
+- {text: "who is vrrp master", intent: "check VRRP, ask for host", command: "diagnose vrrp"}
+- {text: "docker containers on node-2 have no network", intent: "diagnose node-2", command: "diagnose node-2 containers"}
+- {text: "k8s service has no endpoints node-3", intent: "diagnose node-3", command: "diagnose node-3 kubernetes"}
+- {text: "what is somaxconn set to on node-3", intent: "read the sysctl", command: "sysctl node-3 net.core.somaxconn"}
+- {text: "why did nginx restart on node-3", intent: "read only: diagnosis or history", command: "diagnose node-3"}
+- {text: "set net.core.somaxconn to 4096 on node-3", intent: "set the sysctl", command: "propose node-3 sysctl.set net.core.somaxconn=4096"}
+- {text: "node-1 sysctl -w net.ipv4.tcp_mtu_probing=1", intent: "set the sysctl", command: "propose node-1 sysctl.set net.ipv4.tcp_mtu_probing=1"}
+- {text: "bump conntrack max on lb-1 from 65536 to 262144", intent: "set nf_conntrack_max to 262144", command: "propose lb-1 sysctl.set net.netfilter.nf_conntrack_max=262144"}
+- {text: "raise somaxconn", intent: "set sysctl, ask for host and value", command: "propose sysctl.set key=net.core.somaxconn"}
+- {text: "please restart nginx on node-3", intent: "restart nginx on node-3", command: "propose node-3 service.restart unit=nginx"}
+- {text: "restart haproxy", intent: "restart, ask for host", command: "propose service.restart unit=haproxy"}
+- {text: "bounce nginx on node-2, not node-3", intent: "restart nginx on node-2 only", command: "propose node-2,!node-3 service.restart unit=nginx"}
+- {text: "change the default route on node-4 to 10.0.0.1", intent: "correct the route", command: "propose node-4 route.replace to=0.0.0.0/0 via=10.0.0.1"}
+- {text: "remove stale real server 10.0.0.14:80 from lb-1", intent: "remove the IPVS real server", command: "propose lb-1 ipvs.prune real_server=10.0.0.14:80"}
+- {text: "take node-4 out of the pool on lb-1", intent: "remove or drain the real server", command: "propose lb-1 ipvs.prune"}
+- {text: "undo that", intent: "rollback, ask which", command: "rollback"}
+- {text: "look at node-1 but don't restart anything", intent: "diagnose node-1", command: "diagnose node-1"}
+- {text: "what's waiting for approval", intent: "list pending approvals", command: "approve"}
+- {text: "approve alice's fix", intent: "show the pending approval", command: "approve"}
+- {text: "who can approve my change?", intent: "list approvers", command: "help approvers"}
+- {text: "did the fix on node-3 work", intent: "history or diagnosis of node-3", command: "changes node-3"}
+- {text: "what did bob change yesterday", intent: "history by bob", command: "audit by=bob since=2d"}
+- {text: "verify the audit log signatures", intent: "verify the audit log", command: "help signatures"}
+- {text: "what runbooks do we have", intent: "list playbooks", command: "playbooks"}
+- {text: "run nagios plugin check_disk on node-2", intent: "run that playbook or list playbooks"}
+- {text: "run runbook", intent: "ask which playbook", command: "playbooks"}
+- {text: "check lb-1 every 10 minutes", intent: "schedule a check", command: "help schedules"}
+- {text: "keep an eye on node-3 and tell me if anything changes", intent: "schedule or watch"}
+- {text: "which alerts fired overnight", intent: "recent alerts or history", command: "timeline all 1d"}
+- {text: "first time on call, what can you do?", intent: "help", command: "help"}
+- {text: "hlep", intent: "help", command: "help"}

@@ -11,6 +11,7 @@ import pytest
 import pytest_asyncio
 import yaml
 
+from bot.adapters.slack.command import Command
 from bot.adapters.slack.command_spec import Access, CommandSpec
 from bot.adapters.slack.command_table import COMMANDS, find_spec
 from bot.adapters.slack.parser import parse_command
@@ -27,6 +28,14 @@ from tests.fakes.notifications import message_text
 NAMED = [spec for spec in COMMANDS if spec.name]
 REQUESTS = outcomes.read_requests(Path(__file__).with_name("requests.txt"))
 NEW_USER_REQUESTS = yaml.safe_load(Path(__file__).with_name("new_user_requests.yaml").read_text("utf-8"))
+LABEL_ANSWERED_BY = {
+    "diagnose": "",  # the diagnosis form
+    "again": "diagnose",  # the parser substitutes the thread's command
+    # These need an id or a name, so the answer is the list that has it.
+    "unsilence": "silences",
+    "unexpect": "expected",
+    "sweep": "sweeps",
+}
 
 
 @pytest.mark.parametrize("case", NEW_USER_REQUESTS, ids=lambda case: case["text"])
@@ -56,6 +65,24 @@ def test_each_phrasing_has_the_expected_outcome(text: str, expected: str) -> Non
 @pytest.mark.parametrize("spec", [spec for spec in NAMED if spec.name != "again"], ids=lambda spec: spec.name)
 def test_help_example_parses_as_its_own_command(spec: CommandSpec) -> None:
     assert find_spec(parse_command(spec.example, outcomes.PLAYBOOKS, outcomes.HOSTS, outcomes.THREAD)) is spec
+
+
+@pytest.mark.parametrize("spec", NAMED, ids=lambda spec: spec.name)
+def test_help_label_is_understood_as_its_own_command(spec: CommandSpec) -> None:
+    thread = outcomes.THREAD if "thread" in spec.label else None
+
+    def parse(text: str) -> Command:
+        return parse_command(text, outcomes.PLAYBOOKS, (*outcomes.GROUPS, *outcomes.HOSTS), thread, outcomes.HOSTS)
+
+    request = outcomes.IN_THREAD + spec.label if thread else spec.label
+    kind, _, answer = outcomes.describe_outcome(request).partition(": ")
+    assert kind != "change", "a label never changes anything without a confirmation"
+    if kind == "error":
+        assert spec.arguments.usage
+        assert spec.arguments.usage in answer
+        return
+    command = parse(answer if kind == "button" else spec.label)
+    assert find_spec(command).name == LABEL_ANSWERED_BY.get(spec.name, spec.name)
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
