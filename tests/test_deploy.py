@@ -390,7 +390,7 @@ def events() -> dict[str, str]:
     for file in (ROOT / "bot").rglob("*.py"):
         text = file.read_text(encoding="utf-8")
         for node in ast.walk(ast.parse(text)) if re.search(r"\b(log|poll)\b", text) else ():
-            if isinstance(node, ast.Call) and getattr(node.func, "id", "") == "poll":  # it logs the event `failed`
+            if isinstance(node, ast.Call) and getattr(node.func, "id", "") == "poll":  # it logs `error_event`
                 (event,) = (word.value for word in node.keywords if word.arg == "error_event")
                 found[f"{file.relative_to(ROOT)}:{node.lineno}"] = ast.literal_eval(event)
             if file.name == "polling.py" or not isinstance(node, ast.Call) or not isinstance(node.func, ast.Attribute):
