@@ -125,7 +125,7 @@ def read_time_daemon(lines: Sequence[str]) -> list[Any]:
         except ParseError as error:
             reason = str(error)
         else:
-            return [read.__name__, parsed["synchronized"], parsed["stratum"]]
+            return [read.__name__.removeprefix("parse_"), parsed["synchronized"], parsed["stratum"]]
     raise ParseError(reason)
 
 

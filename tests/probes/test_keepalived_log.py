@@ -140,7 +140,7 @@ def test_cause_of_a_transition_is_derived_from_nearby_log_lines(
     found = build_history(parse_events(log.splitlines(), NOW, 0.0), NOW, interval=1.0, master_down=3.6)
     seen = {
         "moves": len(found.moves), "late": len(found.missed_adverts), "stalls": len(found.stalls),
-        **{name: getattr(found, name) for name in ("cause", "checks", "links", "refused")},
+        "cause": found.cause, "checks": found.checks, "links": found.link_changes, "refused": found.refused,
     }  # fmt: skip
     assert {name: seen[name] for name in expected} == expected
 

@@ -139,17 +139,20 @@ def mutate_call(rng: random.Random, records: list[list[str]]) -> None:
         record[3:] = [word.replace(old, new) for word in record[3:]]
 
 
+@pytest.mark.timeout(900)
 def test_no_generated_request_starts_anything_but_a_declared_call(host: RunbookHost) -> None:
     """Unlike the property test of the other actions, this one runs the steps, because the host checks them again."""
     seed = int(os.environ.get("GATE_SEED", "32"))
     rounds = int(os.environ.get("GATE_ROUNDS", "60"))
     rng = random.Random(f"{seed}{host.root.joinpath('bin/sh').resolve().name}")
     accepted = 0
-    starts = [make_apply_request(host.propose("ban", **BAN)), make_apply_request(host.propose("kick", **KICK))]
-    others = [record.split("|") for start in starts for record in start.split("\t")[1:]]
+    changes = [host.propose("ban", **BAN), host.propose("kick", **KICK)]
+    others = [record.split("|") for change in changes for record in make_apply_request(change).split("\t")[1:]]
     for _ in range(rounds):
+        # A request has a deadline, so one that was made before the loop would be refused as late on a busy machine.
+        original = make_apply_request(rng.choice(changes))
         # An attacker would omit the checks.
-        head, *records = (record.split("|") for record in rng.choice(starts).split("\t"))
+        head, *records = (record.split("|") for record in original.split("\t"))
         records = [head, *(record for record in records if record[0] in ("step", "undo"))]
         mutate_call(rng, records) if rng.randrange(2) else mutate(rng, records, others)
         head[2] = ident = next(IDS)
