@@ -19,7 +19,7 @@ Handler = Callable[["Replies", "CommandRequest"], Awaitable["Message | None"]]
 
 
 class Access(Enum):
-    """Who may use a command.
+    """The access level that a command requires.
 
     The dispatcher enforces MEMBER. For the higher levels, the handler passes the user to the engine, which enforces
     them for every front end and logs a refusal. A test checks each command against its level.
