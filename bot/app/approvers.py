@@ -19,14 +19,18 @@ GROUP_NOT_FOUND_ERROR = "no_such_subteam"
 
 
 async def check_people(api: SlackApi, policy: Policy) -> AsyncIterator[PreflightRow]:
-    ids = [(person, key) for person, keys in policy.people.items() for key in sorted(keys) if key.startswith("slack:")]
+    ids: list[tuple[str, str]] = []
+    for person, keys in policy.people.items():
+        ids += [(person, key) for key in sorted(keys) if key.startswith("slack:")]
     directory = SlackDirectory(api)
     accounts = await asyncio.gather(*(directory.get_account(_qualify_with_team(key, api.me.team)) for _, key in ids))
     lookup_failed = False
     for (person, key), account in zip(ids, accounts, strict=True):
         if account.ineligible_reason:
             row = _describe_ineligible(person, key.rpartition(":")[2], account)
-            lookup_failed |= row[1] is None
+            _, failed, _, _ = row
+            if failed is None:
+                lookup_failed = True
             yield row
     full_members = [
         (person, account) for (person, _), account in zip(ids, accounts, strict=True) if not account.ineligible_reason
@@ -41,14 +45,13 @@ async def check_people(api: SlackApi, policy: Policy) -> AsyncIterator[Preflight
         if group.slack_usergroup:
             member_keys = await SlackUsergroups(api).list_on_call(group.slack_usergroup)
             if isinstance(member_keys, OnCallUnknown):
-                missing = member_keys.code == GROUP_NOT_FOUND_ERROR
-                problem = "there is no such user group" if missing else member_keys.reason
-                if missing:
+                subject = f"{name}: {group.slack_usergroup}"
+                if member_keys.code == GROUP_NOT_FOUND_ERROR:
                     advice = f"fix the slack_usergroup of {name} in policy.yaml"
+                    yield SUBJECT, True, f"{subject}: there is no such user group", advice
                 else:
-                    advice = "try again later"
-                yield SUBJECT, missing or None, f"{name}: {group.slack_usergroup}: {problem}", advice
-                lookup_failed |= not missing
+                    yield SUBJECT, None, f"{subject}: {member_keys.reason}", "try again later"
+                    lookup_failed = True
                 member_keys = ()
             members[name] = {member for key in member_keys if (member := find_person(policy, key))}
     if not lookup_failed:

@@ -60,9 +60,8 @@ async def restore_and_log(settings: Settings, file: Path, *, force: bool) -> tup
 
 async def move_and_log(settings: Settings, target: str | None, on_progress: OnProgress) -> tuple[MoveResult, str]:
     """Move the store (None: to SQLite). Also returns the reason this could not be logged, or "". Raises ConfigError."""
-    source_url = (
-        None if settings.store == target else settings.store
-    )  # the settings may already point to the new database
+    # The settings may already point to the new database.
+    source_url = None if settings.store == target else settings.store
     if source_url == target:
         raise ConfigError(f"{settings.state}: the store is already in SQLite; specify the database to move it to")
     store = await Store.open(settings.state, SystemClock(), url=source_url, create=False)  # upgrades an older schema

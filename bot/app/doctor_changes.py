@@ -41,7 +41,8 @@ def check_gate(name: str, gate: GateAccess, needed_files: dict[str, set[str]]) -
         advice = f"remove the key's unrestricted line from authorized_keys, or {REINSTALL_ADVICE}"
         yield DoctorFinding(name, "fault", "this key also opens a shell, so the gate does not protect the host", advice)
     if gate.error or "read" not in gate.rules:
-        detail = f"the gate is refusing all requests: {gate.error or f'{LIMITS} lacks `allow read`'}"
+        reason = gate.error or f"{LIMITS} lacks `allow read`"
+        detail = f"the gate is refusing all requests: {reason}"
         yield DoctorFinding(name, "fault", detail, "correct the file; see `netdiag manual gate`")
     if outdated := [dependent for dependent, files in needed_files.items() if not files <= gate.installed]:
         detail = f"the gate has files of another release for {format_first_names(outdated, 60)}"
@@ -63,9 +64,10 @@ def check_change_support(name: str, access: HostAccess, summary: str) -> Iterato
             mode = "gate"
         elif access.gate:
             mode = "gate, read-only"
+        elif access.host_key in ("local", "replay"):
+            mode = "no SSH key"
         else:
             mode = "this key is root"
-        mode = mode if access.gate or access.host_key not in ("local", "replay") else "no SSH key"
         allowed_note = f" (allows {format_first_names(list(allowed), 8)})" if allowed else ""
         detail = f"{mode}{allowed_note}; {summary}"
         yield DoctorFinding(name, "ok", f"{detail}\n{'; '.join(_list_notes(access))}", mode=mode)
@@ -75,14 +77,15 @@ def _list_notes(access: HostAccess) -> Iterator[str]:
     if access.gate and access.gate.privacy:
         yield f"limits: {', '.join(access.gate.privacy)}"
     absent = ", ".join(tool for tool in OPTIONAL_TOOLS if tool not in access.tools)
-    yield "all required tools are installed" + (absent and f" (optional and missing: {absent})")
+    optional_note = f" (optional and missing: {absent})" if absent else ""
+    yield f"all required tools are installed{optional_note}"
     if access.systemd is None:
         yield "no systemd"
         return
-    is_old = access.systemd < MIN_SYSTEMD_FOR_INVOCATION_ID
-    yield f"systemd {access.systemd}" + (
-        " has no InvocationID, so restarts are verified by start time" if is_old else ""
-    )
+    if access.systemd < MIN_SYSTEMD_FOR_INVOCATION_ID:
+        yield f"systemd {access.systemd} has no InvocationID, so restarts are verified by start time"
+    else:
+        yield f"systemd {access.systemd}"
     if access.cannot_reload:
         yield f"{format_first_names(access.cannot_reload)} cannot reload, only restart"
     else:

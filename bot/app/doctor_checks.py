@@ -61,9 +61,8 @@ __all__ = [
     "run_checks",
 ]
 
-MAX_CLOCK_SKEW_SECONDS = (
-    5.0  # seconds: a host compares the deadline of a change, set by the bot's clock, with its own clock
-)
+# A host compares the deadline of a change, set by the bot's clock, with its own clock.
+MAX_CLOCK_SKEW_SECONDS = 5.0
 
 
 class Installation:
@@ -124,8 +123,9 @@ def _describe_failure(
     else:
         message = str(error)
     problem = error.parts[0] if isinstance(error, NetdiagError) and error.parts else message
-    if duplicate := next((finding for finding in earlier_findings if finding.detail in (message, problem)), None):
-        return DoctorFinding(name, "unknown", f"not checked because of the error in {duplicate.about}")
+    for finding in earlier_findings:
+        if finding.detail in (message, problem):
+            return DoctorFinding(name, "unknown", f"not checked because of the error in {finding.about}")
     if is_permission_error(error):
         return describe_permission_error(name, problem, settings)
     return DoctorFinding(name, "fault", message, error.consequence if isinstance(error, PartlyValid) else "")
@@ -185,9 +185,8 @@ async def _check_playbooks(installation: Installation) -> AsyncIterator[DoctorFi
 async def _check_policy(installation: Installation) -> AsyncIterator[DoctorFinding]:
     policy = installation.policy.policy()
     if policy.empty_reason:
-        if any(
-            file.exists() for file in installation.policy.files()
-        ):  # never a command that replaces what somebody wrote
+        # Never suggest a command that would replace an existing file.
+        if any(file.exists() for file in installation.policy.files()):
             yield DoctorFinding("policy", "fault", policy.empty_reason, "`netdiag manual approval` explains the file")
             return
         command = format_command(installation.settings, "netdiag init")
@@ -214,7 +213,9 @@ async def _check_on_call(installation: Installation) -> AsyncIterator[DoctorFind
         return
     yield DoctorFinding("on call", "ok", f"{format_count(len(rules.on_call), 'group')} in {settings.own_files}")
     has_slack = settings.slack_bot_token is not None and settings.slack_app_token is not None
-    kinds = [OnCallKind.PAGERDUTY, *([] if has_slack else [OnCallKind.SLACK])]
+    kinds = [OnCallKind.PAGERDUTY]
+    if not has_slack:  # otherwise the Slack check covers the user groups
+        kinds.append(OnCallKind.SLACK)
     for kind in kinds:
         async for row in check_on_call(rules, policy.policy(), kind, connect_pagerduty(settings).get(kind)):
             yield finding_from_row(row)
@@ -239,9 +240,8 @@ async def _check_hosts(installation: Installation) -> AsyncIterator[DoctorFindin
     if installation.target == "none":
         yield DoctorFinding("hosts", "skipped", "not checked, because the target is none")
         return
-    for name, result in await check_hosts(
-        installation.settings, installation.target, lambda _done, _total, _host: None
-    ):
+    results = await check_hosts(installation.settings, installation.target, lambda _done, _total, _host: None)
+    for name, result in results:
         if isinstance(result, HostFailure):
             yield DoctorFinding(name, "unknown", f"{result.cause}: {result.reason}", result.remedy)
         elif not result.root:
@@ -277,9 +277,8 @@ async def _check_slack(installation: Installation) -> AsyncIterator[DoctorFindin
     except ConfigError:  # their own checks report it
         policy = Policy()
         rules = NoticeRules()
-    async for finding in check_slack(
-        settings, policy, rules, {**_sweep_channels(installation), **_alert_channels(settings)}
-    ):
+    channels = {**_sweep_channels(installation), **_alert_channels(settings)}
+    async for finding in check_slack(settings, policy, rules, channels):
         yield finding
 
 
@@ -288,6 +287,7 @@ def _sweep_channels(installation: Installation) -> Mapping[str, str]:
         config = installation.sweeps.load()
     except ConfigError:
         return {}
+    # Reversed, so that a shared channel is named after its first sweep.
     name_by_channel = {sweep.channel: sweep.name for sweep in reversed(list(config.sweeps.values())) if sweep.channel}
     return {f"channel of sweep {name}": channel for channel, name in name_by_channel.items()}
 

@@ -1,4 +1,4 @@
-"""Defines what a check of `netdiag doctor` returns, and what to say if this user may not look."""
+"""Defines the result of a `netdiag doctor` check, and the advice for a user who lacks permission to run it."""
 
 import os
 import pwd
@@ -69,7 +69,7 @@ def format_command(settings: Settings, command: str) -> str:
 def find_bot_user(settings: Settings) -> str:
     try:
         return get_username(settings.state.stat().st_uid)
-    except OSError:  # there is none yet, or a directory above it is closed
+    except OSError:  # there is none yet, or a parent directory is inaccessible
         return DEFAULT_BOT_USER
 
 

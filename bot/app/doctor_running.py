@@ -45,7 +45,7 @@ async def check_bot(settings: Settings, *, compare: bool = False) -> AsyncIterat
     now = SystemClock().now()
     try:
         bot, heartbeat_at, is_shared = await _read_bot(settings)
-    except NoStore:  # its own check tells it
+    except NoStore:  # the store check reports it
         bot = None
         heartbeat_at = ""
         is_shared = False
@@ -69,7 +69,9 @@ async def check_bot(settings: Settings, *, compare: bool = False) -> AsyncIterat
         return
     liveness = _describe_liveness(bot, heartbeat_at, now, is_shared=is_shared)
     alive = liveness.state == "ok"
-    yield liveness if alive or not compare else replace(liveness, state="fault")
+    if compare and not alive:
+        liveness = replace(liveness, state="fault")
+    yield liveness
     if alive and compare:
         async for finding in compare_bot(bot, settings, now):
             yield finding
@@ -123,20 +125,21 @@ def find_differing_paths(bot: RunningBot, settings: Settings) -> list[str]:
 
 
 async def _read_bot(settings: Settings) -> tuple[RunningBot | None, str, bool]:
-    """The report of the bot with these settings, the last heartbeat or "", and whether another bot gave that."""
+    """The report of the bot with these settings, the last heartbeat or "", and whether another bot sent it."""
     async with await Store.open_read_only(settings.state, SystemClock(), url=settings.store) as store:
         latest = await store.get_value(*RUNNING_KEY)
         heartbeat = await store.get_value(*HEARTBEAT_KEY) or {}
         recent_reports = await store.list_recent_values(
             value_kinds.RUNNING_BOTS, since=SystemClock().now() - timedelta(seconds=LEASE_SECONDS)
         )
-    local_identity = socket.gethostname(), settings.http_listen or ""
+    hostname = socket.gethostname()
+    listen_address = settings.http_listen or ""
     bot = max(
         (RunningBot.model_validate(report) for report in (latest, *recent_reports) if report),
         key=lambda report: (
             not report.stopped,
-            report.machine == local_identity[0],
-            report.http == local_identity[1],
+            report.machine == hostname,
+            report.http == listen_address,
             report.started,
         ),
         default=None,
@@ -144,13 +147,17 @@ async def _read_bot(settings: Settings) -> tuple[RunningBot | None, str, bool]:
     heartbeat_at = str(heartbeat.get("at") or "")
     if bot is None or heartbeat.get("owner") == bot.owner:
         return bot, heartbeat_at, False
-    return (bot, heartbeat_at, True) if heartbeat_at > bot.started else (bot, bot.started, False)  # it has just started
+    if heartbeat_at > bot.started:
+        return bot, heartbeat_at, True
+    # The bot has just started, and the heartbeat is still its predecessor's.
+    return bot, bot.started, False
 
 
 def _is_fresh(heartbeat_at: str, now: datetime) -> bool:
-    return bool(heartbeat_at) and abs(now - parse_timestamp(heartbeat_at)) < timedelta(
-        seconds=HEARTBEAT_TIMEOUT_SECONDS
-    )
+    if not heartbeat_at:
+        return False
+    age = abs(now - parse_timestamp(heartbeat_at))
+    return age < timedelta(seconds=HEARTBEAT_TIMEOUT_SECONDS)
 
 
 def _describe_liveness(bot: RunningBot, heartbeat_at: str, now: datetime, *, is_shared: bool) -> DoctorFinding:
@@ -196,7 +203,8 @@ async def query_bot(listen: str) -> list[DoctorFinding]:
 async def check_readiness(bot: RunningBot) -> DoctorFinding:
     from bot.adapters.http.readiness import read_readiness  # noqa: PLC0415 - a client's libraries load only when needed
 
-    if bot.http and bot.machine == socket.gethostname() and not bot.checks.get("http"):  # else another one answers
+    # If the bot could not bind its address, another process would respond there.
+    if bot.http and bot.machine == socket.gethostname() and not bot.checks.get("http"):
         try:
             components = await read_readiness(bot.http)
         except ConfigError as error:
@@ -231,13 +239,12 @@ def compare_files(bot: RunningBot, sources: Sequence[FileSource[Any]], now: date
         source.activate(loaded)
         subject = f"active {source.name}"
         if active.refused:
-            already_reported = (
-                isinstance(loaded, ConfigError) and str(loaded) == active.error
-            )  # its own check reports it
-            if active.error:
-                detail = active.consequence + ("" if already_reported else f" ({active.error})")
-            else:
+            if not active.error:
                 detail = active.refused
+            elif isinstance(loaded, ConfigError) and str(loaded) == active.error:
+                detail = active.consequence  # the file's own check reports the error
+            else:
+                detail = f"{active.consequence} ({active.error})"
             yield DoctorFinding(subject, "fault", detail, "the bot reloads the corrected file automatically")
         elif isinstance(loaded, ConfigError) or source.version() != active.version:
             is_overdue = now - find_last_modified(source) > MAX_RELOAD_DELAY
@@ -283,7 +290,7 @@ def compare_settings(bot: RunningBot, settings: Settings) -> Iterator[DoctorFind
 
 
 def _list_related_origins(bot: RunningBot, name: str) -> set[str]:
-    """Where a command finds a setting of the bot, if it is still there: its file, or the variables beside its own."""
+    """The origins that show a command can see a setting: its file, or any of the bot's environment variables."""
     origin = bot.origins.get(name, "")
     if "/" in origin:
         return {origin}
@@ -297,6 +304,6 @@ def open_sources(settings: Settings) -> list[FileSource[Any]]:
     )
     policy = FilePolicy(settings.own_files)
     sources: list[FileSource[Any]] = [hosts, playbooks, policy]
-    with suppress(ConfigError):  # without hosts or playbooks, nobody can tell what is wrong with the sweeps
+    with suppress(ConfigError):  # without hosts or playbooks, the sweeps cannot be validated
         sources.append(FileSweepConfig(settings.own_files, hosts.live(), playbooks.live(), policy.policy))
     return [*sources, FileAlerts(settings.own_files), FileOnCall(settings.own_files, policy.policy)]

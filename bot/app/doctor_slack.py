@@ -30,7 +30,7 @@ async def check_slack(
         on_call = check_on_call(rules, policy, OnCallKind.SLACK, SlackUsergroups(api))
         findings.extend([finding_from_row(row) async for row in on_call])
         if settings.slack_audit_channel:
-            with suppress(NoStore):  # its own check tells it
+            with suppress(NoStore):  # the store check reports it
                 channel_text = await read_own_messages(api, settings.slack_audit_channel)
                 findings.extend(await check_anchors(settings, channel_text))
 

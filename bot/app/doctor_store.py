@@ -38,7 +38,7 @@ AUDIT_STATES: Mapping[LogState, DoctorState] = {
 
 
 async def check_store(settings: Settings, _target: str = "") -> AsyncIterator[DoctorFinding]:
-    """Check all that the store says. Raises ConfigError, StoreUnavailable and OSError."""
+    """Check the store and its contents. Raises ConfigError, StoreUnavailable and OSError."""
     if os.access(settings.state, os.X_OK, effective_ids=True):
         halt_reason = find_state_dir(settings.state).halt_reason
     else:
@@ -99,8 +99,8 @@ def _describe_switch(switch: KillSwitch, settings: Settings) -> DoctorFinding:
 
 
 async def check_anchors(settings: Settings, text: str) -> Sequence[DoctorFinding]:
-    """Compare the log with the heads in a text of the audit channel, if it has any. Raises also NoStore."""
-    checkpoints = dict.fromkeys(find_anchors(text))  # Slack keeps the words of a message twice
+    """Compare the log with the checkpoints in `text`, which comes from the audit channel. May raise NoStore."""
+    checkpoints = dict.fromkeys(find_anchors(text))  # Slack returns the text of a message twice
     if not checkpoints:
         return ()
     async with await Store.open_read_only(settings.state, SystemClock(), url=settings.store) as store:

@@ -1,4 +1,4 @@
-"""Finds the hosts of a command: those of the inventory, and at the terminal also those that somebody types."""
+"""Loads the hosts of a command: the inventory, plus ad hoc hosts that are named on the command line."""
 
 from bot.adapters.files.inventory import DEFAULT_DIRECTORY, has_inventory, load_inventory
 from bot.app.system import terminal_actor
@@ -10,7 +10,7 @@ from bot.settings import Settings
 
 
 def load_hosts(settings: Settings, target: str = "") -> Inventory:
-    """The inventory. If there is none, a command with the target `target` goes without. Raises ConfigError."""
+    """Load the inventory, which is optional for a command that has a `target`. Raises ConfigError."""
     if target and not has_inventory(settings.inventory):
         return Inventory(hosts={})
     try:
@@ -18,11 +18,12 @@ def load_hosts(settings: Settings, target: str = "") -> Inventory:
     except ConfigError:
         if not target or settings.inventory != DEFAULT_DIRECTORY or _needs_inventory(settings, target):
             raise
-        return Inventory(hosts={})  # a folder of this name may be anybody's: it keeps nobody from `localhost`
+        # A directory with the default name may belong to another tool, and must not block `diagnose localhost`.
+        return Inventory(hosts={})
 
 
 def load_valid_hosts(settings: Settings, error: ConfigError) -> tuple[Inventory, str]:
-    """The hosts without an error in an inventory that has one, and what that means."""
+    """The valid hosts of an inventory that has errors, and a description of the consequence."""
     try:
         inventory = load_inventory(settings.inventory, settings.own_files, lenient=True)
     except ConfigError:
@@ -33,12 +34,12 @@ def load_valid_hosts(settings: Settings, error: ConfigError) -> tuple[Inventory,
 
 
 def add_hosts_of_target(inventory: Inventory, settings: Settings, target: str) -> Inventory:
-    """The inventory with the hosts outside it that the target `target` names. Raises ConfigError if it needs one.
+    """Add the ad hoc hosts that `target` names. Raises ConfigError if the target needs a missing inventory.
 
-    Only the terminal may pass a target: a bot must not log in where its inventory does not send it.
+    Only the CLI may pass a target: the bot must never log in to a host outside its inventory.
     """
     if not inventory.hosts and _needs_inventory(settings, target):
-        load_inventory(settings.inventory, settings.own_files)  # which says what is wrong with it, or what to create
+        load_inventory(settings.inventory, settings.own_files)  # raises the error that says what to fix or create
     return _add_ad_hoc_hosts(inventory, settings, target)
 
 

@@ -37,16 +37,16 @@ KeyResult = PresentedKey | HostFailure
 
 @dataclass(frozen=True, slots=True)
 class Setup:
-    """Where the files of an installation are, or will be, and what is there already."""
+    """The paths of an installation's files, and the hosts that it already has."""
 
     settings: Settings
-    """As later commands will find them without what is written now."""
+    """The settings before `init` writes any file."""
     inventory: Path
     config_dir: Path
     existing: Inventory
-    """The hosts that are there. None if the inventory is new."""
+    """The existing hosts. Empty if the inventory is new."""
     hosts_file: Path | None
-    """netdiag's own file with hosts, which may be new. None: the inventory is Ansible's, and stays as it is."""
+    """The native inventory file, which may not exist yet. None for an Ansible inventory, which is never edited."""
 
     @property
     def is_ansible(self) -> bool:
@@ -100,10 +100,11 @@ def _load_existing(path: Path, config_dir: Path) -> Inventory:
         try:
             find_files(path)
         except ConfigError:
-            return Inventory(hosts={})  # a folder with netdiag's other files alone
+            return Inventory(hosts={})  # the directory has only netdiag's other files
     inventory = load_inventory(path, config_dir)
     package = Path(bot.__file__).parent
-    example = next(filter(Path.is_dir, (package / "_manual/inventory", package.parent / "inventory"))) / FILES[0]
+    example_dirs = (package / "_manual/inventory", package.parent / "inventory")  # installed, or in a checkout
+    example = next(filter(Path.is_dir, example_dirs)) / FILES[0]
     if any(Path(file).read_bytes() == example.read_bytes() for file in inventory.sources if Path(file).is_file()):
         raise RequestError(
             f"{path} contains the example hosts from the manual: run `netdiag init` in a folder of your own"
@@ -155,7 +156,7 @@ def ensure_gate_key(inventory: Inventory, *, requested: bool) -> Path | None:
 
 
 KEY_PLACEHOLDER = "PUBLIC-KEY"
-"""Stands in the commands for hosts while netdiag has no key in a file."""
+"""Replaces the public key in the host setup commands when there is no key file."""
 
 
 def find_public_key(plan: LoginPlan) -> str:
@@ -177,7 +178,7 @@ def plan_logins(settings: Settings, inventory: Inventory) -> Sequence[LoginPlan]
 
 
 def list_hosts_without_key(setup: Setup, inventory: Inventory) -> list[Host]:
-    """The hosts whose key is in no file yet that netdiag would look at. Others have a file of their own."""
+    """The SSH hosts whose key is not in a default known_hosts file. Hosts with a custom file are skipped."""
     reader = _create_reader(setup.settings, inventory)
     file = str(setup.known_hosts.absolute())
     default_files = {None, file, str(Path("~/.ssh/known_hosts").expanduser())}
@@ -238,7 +239,7 @@ def plan_known_hosts(setup: Setup, keys: Sequence[PresentedKey]) -> list[FileCha
 
 
 def plan_policy(setup: Setup, people: Sequence[InitialUser]) -> list[FileChange]:
-    """The first access policy. Raises ConfigError for people whom it could not have."""
+    """The initial access policy. Raises ConfigError if `people` would make it invalid."""
     file = find_file(setup.config_dir, policy.FILE)
     content = write_policy(people).encode()
     policy.read_policy(content, str(file), "")
@@ -268,7 +269,7 @@ def plan_settings(setup: Setup, config: Path | None) -> list[FileChange]:
 
 
 def find_owner(setup: Setup) -> str:
-    """The person of the policy who is at the terminal, or else the first one; "" if it names nobody."""
+    """The current user's name in the policy, otherwise its first user, or "" if it has none."""
     rules = policy.load_policy(setup.config_dir)
     return find_person(rules, terminal_actor()) or next(iter(rules.people), "")
 
@@ -286,11 +287,10 @@ def format_host_setup(plans: Sequence[LoginPlan], *, ansible: bool) -> str:
         else:
             hosts = "all"
         key = find_public_key(group_plans[0])
-        texts.append(
-            _format_gate_setup(user, group_plans[0].host, hosts, ansible=ansible)
-            if gate
-            else _format_user_setup(user, key, hosts, ansible=ansible)
-        )
+        if gate:
+            texts.append(_format_gate_setup(user, group_plans[0].host, hosts, ansible=ansible))
+        else:
+            texts.append(_format_user_setup(user, key, hosts, ansible=ansible))
     return "\n\n".join(texts)
 
 

@@ -117,7 +117,8 @@ async def find_old_backup(app: App) -> Sequence[MaintenanceTask]:
     async for entry in app.store.entries():
         started = parse_timestamp(entry.event().at)
         break
-    task = check_backup(parse_timestamp(str(last_backup["at"])) if last_backup else None, started, app.clock.now())
+    backed_up_at = parse_timestamp(str(last_backup["at"])) if last_backup else None
+    task = check_backup(backed_up_at, started, app.clock.now())
     return [task] if task else ()
 
 

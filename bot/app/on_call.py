@@ -42,13 +42,10 @@ async def check_on_call(
             unknown_ids = ", ".join(key.rpartition(":")[2] for key, name in names.items() if not name)
             known_names = ", ".join(filter(None, names.values())) or "nobody"
             detail = f"{group}: {known_names} on call ({source})"
-            advice = "assign the ID to a user: Slack IDs in policy.yaml, PagerDuty IDs in oncall.yaml"
             if unknown_ids:
+                advice = "assign the ID to a user: Slack IDs in policy.yaml, PagerDuty IDs in oncall.yaml"
                 yield SUBJECT, True, f"{detail}: {unknown_ids}: not assigned to any user", advice
+            elif result:
+                yield SUBJECT, False, detail, ""
             else:
-                yield (
-                    SUBJECT,
-                    not result,
-                    detail,
-                    "" if result else "put someone on call; until then, the rest of the group is notified",
-                )
+                yield SUBJECT, True, detail, "put someone on call; until then, the rest of the group is notified"

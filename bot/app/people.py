@@ -86,24 +86,20 @@ async def list_open_items(settings: Settings, policy: Policy, person: str) -> li
     except (NetdiagError, StoreUnavailable) as error:
         return [f"could not read open changes and silences: {error}"]
     lines = [line for record in changes for line in _describe_change(record, person)]
-    lines += [
-        (
-            f"their silence {silence.id} on {silence.hosts} lasts until {format_utc(silence.until)}: "
-            f"netdiag silence end {silence.id}"
-        )
-        if not silence.is_expected
-        else f"their expected finding {silence.id} on {silence.hosts} has no end: netdiag expected remove {silence.id}"
-        for silence in silences
-        if find_person(policy, silence.owner) == person
-    ]
-    return lines + [
-        (
-            f"their pause of sweep {pause.sweep} lasts until {format_utc(pause.until)}: "
-            f"netdiag sweep {pause.sweep} --resume"
-        )
-        for pause in pauses
-        if find_person(policy, pause.by) == person
-    ]
+    for silence in silences:
+        if find_person(policy, silence.owner) != person:
+            continue
+        label = f"{silence.id} on {silence.hosts}"
+        if silence.is_expected:
+            lines.append(f"their expected finding {label} has no end: netdiag expected remove {silence.id}")
+        else:
+            until = format_utc(silence.until)
+            lines.append(f"their silence {label} lasts until {until}: netdiag silence end {silence.id}")
+    for pause in pauses:
+        if find_person(policy, pause.by) == person:
+            command = f"netdiag sweep {pause.sweep} --resume"
+            lines.append(f"their pause of sweep {pause.sweep} lasts until {format_utc(pause.until)}: {command}")
+    return lines
 
 
 def _describe_change(record: ChangeRecord, person: str) -> Iterator[str]:

@@ -89,9 +89,9 @@ def get_config_paths(settings: Settings) -> Mapping[str, str]:
 def describe_source(source: FileSource[Any]) -> ActiveFile:
     """A file's current state. The error is escaped, since it may contain file names that the store would reject."""
     since = format_timestamp(source.loaded_at) if source.loaded_at else ""
-    refused, error, consequence = map(
-        escape_lines, (source.error_message, str(source.load_error or ""), source.consequence)
-    )
+    refused = escape_lines(source.error_message)
+    error = escape_lines(str(source.load_error or ""))
+    consequence = escape_lines(source.consequence)
     return ActiveFile(version=source.version(), since=since, refused=refused, error=error, consequence=consequence)
 
 

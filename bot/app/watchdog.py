@@ -13,8 +13,11 @@ async def ping_watchdog(environ: Mapping[str, str] = os.environ) -> None:
     """Ping until cancelled, if systemd requests it (sd_notify(3)). The pings stop if the event loop hangs."""
     address = environ.get("NOTIFY_SOCKET", "")
     timeout_usec = environ.get("WATCHDOG_USEC", "")
-    if not address or not timeout_usec.isdecimal() or environ.get("WATCHDOG_PID", str(os.getpid())) != str(os.getpid()):
+    pid = str(os.getpid())
+    is_for_this_process = environ.get("WATCHDOG_PID", pid) == pid
+    if not address or not timeout_usec.isdecimal() or not is_for_this_process:
         return
+    # A leading "@" denotes the abstract socket namespace.
     socket_path = f"\0{address[1:]}" if address.startswith("@") else address
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as sock:
         sock.setblocking(False)

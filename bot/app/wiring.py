@@ -58,7 +58,7 @@ from bot.engine.trends.config_history import ConfigHistory
 from bot.settings import Settings
 
 QUEUE_LIBRARY = "procrastinate"
-"""What workers need beside netdiag."""
+"""The optional library that workers need."""
 
 log = structlog.get_logger()
 
@@ -92,7 +92,7 @@ class App:
         return Workers(store, self.inventory, self.operations.observer.probes, self.settings.concurrency)
 
     def create_sweep_context(self, notifier: Notifier, chart_renderer: ChartRenderer | None = None) -> SweepContext:
-        """What running sweeps needs. `notifier` posts their digests, `chart_renderer` draws the pictures in them."""
+        """The dependencies of sweeps. `notifier` posts their digests, and `chart_renderer` draws their charts."""
         sweeper = Sweeper(
             inventory=self.inventory,
             playbooks=self.operations.playbooks,
@@ -141,7 +141,7 @@ class App:
         return await configs.diff(host, parse_moment(since, self.clock.now()), actor)
 
     async def log_read(self, actor: Actor, subject: str) -> str:
-        """Record in the audit log that somebody reads it. Returns why that failed, or ""."""
+        """Record a read of the audit log. Returns the reason that failed, or ""."""
         return await log_read(self.store, self.clock, actor, subject)
 
     async def export_audit(self, first_seq: int) -> str:
@@ -151,27 +151,28 @@ class App:
         pending_count = len(await self.store.list(states=[ChangeState.PENDING]))
         errors = "; ".join(filter(None, (self.store.unsigned_reason, self.change_service.error_summary)))
         workers = await self.readers.list_names()
-        return (
+        changes = f"{pending_count} waiting for approval"
+        if errors:
+            changes += f"; {errors}"
+        rows = [
             ("Hosts", f"{len(self.inventory.hosts)} in the inventory, {len(self.operations.playbooks)} playbooks"),
-            ("Changes", f"{pending_count} waiting for approval" + (f"; {errors}" if errors else "")),
+            ("Changes", changes),
             ("Sweeps", f"{len(self.sweep_config.get_config().sweeps)} configured"),
-            *([("Workers", ", ".join(workers))] if workers else []),
-            ("Files", describe_files(self.file_watcher.sources)),
-            *(
-                (f"Refused: {source.name}", source.error_message)
-                for source in self.file_watcher.sources
-                if source.error_message
-            ),
-        )
+        ]
+        if workers:
+            rows.append(("Workers", ", ".join(workers)))
+        sources = self.file_watcher.sources
+        rows.append(("Files", describe_files(sources)))
+        rows += [(f"Refused: {source.name}", source.error_message) for source in sources if source.error_message]
+        return tuple(rows)
 
 
 def describe_files(sources: Sequence[FileSource[Any]]) -> str:
     versions_by_time: dict[str, list[str]] = {}
     for source in sources:
         if source.loaded_at is not None and source.version() != NO_FILE:
-            versions_by_time.setdefault(f"{source.loaded_at:%b %d %H:%M} UTC", []).append(
-                f"{source.name} {source.version()[:8]}"
-            )
+            loaded_at = f"{source.loaded_at:%b %d %H:%M} UTC"
+            versions_by_time.setdefault(loaded_at, []).append(f"{source.name} {source.version()[:8]}")
     return "; ".join(f"{', '.join(versions)} since {loaded_at}" for loaded_at, versions in versions_by_time.items())
 
 
@@ -255,19 +256,19 @@ async def open_app(
     read_only: bool = False,
     early: EarlyVisits | None = None,
 ) -> AsyncIterator[App]:
-    """Open the application. Closes connections and the store at the end. Raises ConfigError.
+    """Open the application, and close its connections and the store on exit. Raises ConfigError.
 
-    `target` is the target of a command at the terminal, which may name hosts outside the inventory. They can be read,
-    and not changed. It also works while the store is away: the network may be why.
+    `target` is the target of a CLI command. It may name hosts outside the inventory, which can be diagnosed but not
+    changed. Such a command also works while the store is unavailable, since the network may be the cause.
 
-    A service does not run the commands that an inventory names to connect with: others may have written it. It
-    also opens with errors in files, and while the store is away: these stop only what depends on them.
+    With `is_service`, connection commands in the inventory are never run, because others may have written it.
+    A service also starts with invalid files or an unavailable store, which disable only what depends on them.
 
-    Without `create`, it raises NoStore if there is no store yet: who looks into an empty one learns nothing.
+    Without `create`, a missing store raises NoStore: results from a new, empty one would be misleading.
 
-    For a command that only `read_only`, an error in policy.yaml is no obstacle: that file decides about changes.
+    With `read_only`, an error in policy.yaml is tolerated, because that file only governs changes.
 
-    Errors in playbooks are raised when they are first used: many commands need none.
+    Errors in playbooks are raised on first use, because many commands need none.
     """
     clock = SystemClock()
     if not create:
