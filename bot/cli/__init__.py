@@ -81,9 +81,11 @@ def _list_commands(group: TyperGroup) -> Iterator[Any]:
 def _describe_arguments(command: Any) -> None:
     """Describe the arguments in the help text, because typer's own panel labels them with Python types."""
     paragraphs = command.help.split("\n\n")
-    for index, argument in enumerate((param for param in command.params if isinstance(param, TyperArgument)), 1):
+    arguments = [param for param in command.params if isinstance(param, TyperArgument)]
+    for index, argument in enumerate(arguments, 1):
         default = f" Default: {argument.default}" if argument.default else ""
-        paragraphs.insert(index, f"{(argument.metavar or '').strip('[.]').replace('[', '')}: {argument.help}{default}")
+        label = (argument.metavar or "").strip("[.]").replace("[", "")
+        paragraphs.insert(index, f"{label}: {argument.help}{default}")
         argument.hidden = True
     command.help = "\n\n".join(paragraphs)
 
@@ -93,7 +95,10 @@ def _set_metavars(parameters: list[Any]) -> list[Any]:
     for option in parameters:
         if isinstance(option, TyperOption) and option.metavar is None:
             choices = "|".join(map(str, option.type_descriptor.choices or ()))
-            option.metavar = "" if option.is_flag else choices or str(option.name).upper()
+            if option.is_flag:
+                option.metavar = ""
+            else:
+                option.metavar = choices or str(option.name).upper()
     return parameters
 
 

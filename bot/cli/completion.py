@@ -35,7 +35,10 @@ def complete_parameter(context: typer.Context, incomplete: str) -> Iterator[str]
     words = [f"{key}=" for key in known.get("key", ())]
     for parameter in describe_parameters(action):
         values = parameter.choices or known.get(parameter.name, ())
-        words += [f"{parameter.name}={value}" for value in values] or [f"{parameter.name}="]
+        if values:
+            words += [f"{parameter.name}={value}" for value in values]
+        else:
+            words.append(f"{parameter.name}=")
     yield from (word for word in words if word.startswith(incomplete))
 
 

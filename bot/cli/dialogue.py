@@ -1,4 +1,4 @@
-"""Asks the questions of a command that no option has answered."""
+"""Prompts for the values that were not given as options."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -20,7 +20,7 @@ class Dialogue:
     def answer(
         self, option_value: str | None, question: str, hints: Sequence[str], option: str, parse: Callable[[str], T]
     ) -> T:
-        """The answer, as `parse` understands it. A wrong one is asked again; a wrong option raises RequestError."""
+        """The parsed option or answer. An invalid answer repeats the prompt; an invalid option raises RequestError."""
         if option_value is not None or self.yes:
             return parse(option_value or "")
         if not terminal.is_interactive():

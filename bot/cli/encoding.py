@@ -12,13 +12,19 @@ PLAIN_CHARACTERS = dict(zip("✖▲✔◇◆↩…·—→└│▁▂▃▄▅�
 PLAIN = "netdiag.plain"
 
 
+def _to_ascii(char: str) -> str:
+    if char in PLAIN_CHARACTERS:
+        return PLAIN_CHARACTERS[char]
+    is_symbol = unicodedata.category(char) == "So"
+    return "*" if is_symbol else format_escape(char)
+
+
 def _write_plain(error: UnicodeError) -> tuple[str, int]:
-    """Replace what an encoding lacks: netdiag's marks by similar ones, other characters by their code."""
+    """Replace unencodable characters: symbols with similar ASCII ones, and others with an escape sequence."""
     if not isinstance(error, UnicodeEncodeError):
         raise error
     missing = error.object[error.start : error.end]
-    plain = (PLAIN_CHARACTERS.get(c) or ("*" if unicodedata.category(c) == "So" else format_escape(c)) for c in missing)
-    return "".join(plain), error.end
+    return "".join(map(_to_ascii, missing)), error.end
 
 
 codecs.register_error(PLAIN, _write_plain)

@@ -1,4 +1,4 @@
-"""Reads the keys of new hosts, and asks somebody to confirm them. Without an option, none is accepted unseen."""
+"""Reads the keys of new hosts and prompts the user to confirm them, unless an option accepts them."""
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -25,7 +25,7 @@ FINGERPRINT_COMMAND = "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub"
 def confirm_host_keys(
     dialogue: Dialogue, setup: "Setup", inventory: Inventory, fingerprints: Path | None, *, accept_all: bool
 ) -> tuple[dict[str, "PresentedKey"], set[str]]:
-    """Read the keys that no file has yet, and let somebody confirm them. Also returns the hosts that stay without."""
+    """Read and confirm the host keys that are in no file yet. Also returns the hosts left without a trusted key."""
     from bot.adapters.files.fingerprints import ConsoleFingerprints, read_fingerprints  # noqa: PLC0415
     from bot.adapters.ssh.host_keys import PresentedKey  # noqa: PLC0415
     from bot.app import init_plan  # noqa: PLC0415
@@ -77,7 +77,7 @@ def confirm_host_keys(
 
 
 def _ask_keys(dialogue: Dialogue, inventory: Inventory, unconfirmed: Mapping[str, "PresentedKey"]) -> set[str]:
-    """Show keys that nobody has confirmed, and ask for them. Returns the hosts whose keys are right."""
+    """Show the unconfirmed keys and prompt for them. Returns the hosts whose keys the user accepted."""
     by_key: dict[tuple[str, str], list[str]] = {}
     for name, key in unconfirmed.items():
         by_key.setdefault((key.fingerprint, key.kind), []).append(name)
@@ -93,8 +93,10 @@ def _ask_keys(dialogue: Dialogue, inventory: Inventory, unconfirmed: Mapping[str
         return set()
 
     def read(text: str) -> set[str]:
-        if text.lower() in ("", "n", "no", "y", "yes"):
-            return set(unconfirmed) if text[:1].lower() == "y" else set()
+        if text.lower() in ("y", "yes"):
+            return set(unconfirmed)
+        if text.lower() in ("", "n", "no"):
+            return set()
         known = inventory.model_copy(update={"hosts": {name: inventory.hosts[name] for name in unconfirmed}})
         return {host.name for host in select_hosts(known, text)}
 

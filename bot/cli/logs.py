@@ -38,11 +38,11 @@ def configure_logging(settings: Settings) -> None:
         cache_logger_on_first_use=False,
     )
     color = sys.stderr.isatty() and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
-    last: list[Processor] = (
-        [structlog.dev.ConsoleRenderer(colors=color, exception_formatter=_write_traceback)]
-        if is_console
-        else [structlog.processors.ExceptionRenderer(_format_traceback), structlog.processors.JSONRenderer()]
-    )
+    last: list[Processor]
+    if is_console:
+        last = [structlog.dev.ConsoleRenderer(colors=color, exception_formatter=_write_traceback)]
+    else:
+        last = [structlog.processors.ExceptionRenderer(_format_traceback), structlog.processors.JSONRenderer()]
     handler = logging.StreamHandler(sys.stderr)
     handler.setFormatter(
         structlog.stdlib.ProcessorFormatter(

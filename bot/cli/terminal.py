@@ -98,6 +98,7 @@ def _escape_text(text: Text) -> Text:
     if escape_lines(text.plain) == text.plain:
         return text
     pieces = [escape_lines(char) for char in text.plain]
+    # Escaping lengthens the text, so each style span must move to its new offset.
     at = list(accumulate(map(len, pieces), initial=0))
     safe = text.blank_copy("".join(pieces))
     safe.spans = [Span(at[span.start], at[min(span.end, len(pieces))], span.style) for span in text.spans]
@@ -126,7 +127,7 @@ class Table(RichTable):
             return
         wide = options.update_width(WIDTH_WHEN_PIPED)
         widths = [measure_renderables(console, wide, [column.header, *column.cells]).maximum for column in self.columns]
-        widths = [width + sum(self.padding[1::2]) for width in widths]
+        widths = [width + self._horizontal_padding for width in widths]
         if _fit(widths, options.max_width):
             for column in self.columns[:-1]:
                 column.no_wrap = True
@@ -139,6 +140,11 @@ class Table(RichTable):
         else:
             yield from map(self._make_paragraph, rows[1:])
 
+    @property
+    def _horizontal_padding(self) -> int:
+        _, right, _, left = self.padding
+        return left + right
+
     def _stack_rows(self, rows: Sequence[Sequence[RenderableType]], widths: Sequence[int]) -> Iterator[RenderableType]:
         """Each row as two lines: its name, and its values aligned across all rows."""
         for number, cells in enumerate(rows):
@@ -146,9 +152,9 @@ class Table(RichTable):
             names.stylize("bold" if number else "dim")
             below = RichTable.grid(padding=self.padding)
             for column, width in zip(self.columns[self.key_columns : -1], widths[self.key_columns :], strict=False):
-                below.add_column(width=width - sum(self.padding[1::2]), no_wrap=True, justify=column.justify)
+                below.add_column(width=width - self._horizontal_padding, no_wrap=True, justify=column.justify)
             if widths[-1] <= MIN_LAST_COLUMN:
-                below.add_column(justify=self.columns[-1].justify, width=widths[-1] - sum(self.padding[1::2]))
+                below.add_column(justify=self.columns[-1].justify, width=widths[-1] - self._horizontal_padding)
             else:
                 below.add_column()
             below.add_row(*cells[self.key_columns :], style="" if number else "dim")
@@ -158,12 +164,12 @@ class Table(RichTable):
         """A row as `name`, and below it `heading: value · heading: value`. Empty values are left out."""
         first, *rest = map(_to_text, cells)
         first.stylize("bold")
-        joined = Text(" · ", style="dim").join(
-            Text.assemble((f"{column.header}: " if column.header else "", "dim"), Text(", ").join(cell.split()))
-            for column, cell in zip(self.columns[1:], rest, strict=True)
-            if cell.plain.strip()
-        )
-        return Group(first, indent_lines(joined))
+        fields = []
+        for column, cell in zip(self.columns[1:], rest, strict=True):
+            if cell.plain.strip():
+                label = f"{column.header}: " if column.header else ""
+                fields.append(Text.assemble((label, "dim"), Text(", ").join(cell.split())))
+        return Group(first, indent_lines(Text(" · ", style="dim").join(fields)))
 
 
 def _fit(widths: Sequence[int], max_width: int) -> bool:
@@ -213,7 +219,8 @@ def create_table(*headings: str) -> Table:
 
 
 def print_line(text: str) -> None:
-    sys.stdout.write(f"{_make_safe(text).replace(chr(10), ' ')}\n")
+    line = _make_safe(text).replace("\n", " ")
+    sys.stdout.write(f"{line}\n")
 
 
 def print_error(text: str) -> None:

@@ -64,22 +64,26 @@ def render_action(description: ActionHelp) -> RenderableType:
         for value, limits in parameter.known.items():
             values.add_row(value, limits)
     example = f'netdiag propose HOST {" ".join((description.action, *description.example))} --reason "..."'
-    keys: list[RenderableType] = [Text(""), terminal.indent_lines(values)] if values.row_count else []
-    typed: list[RenderableType] = [Text("\nexample", style="bold cyan"), terminal.command_line(example, 2)]
-    return Group(
+    sections: list[RenderableType] = [
         Text.assemble((description.action, "bold"), f": {description.title}"),
         *(terminal.indent_lines(Text(" ".join(part.split()))) for part in description.about.split("\n\n")),
         Text("\nparameters", style="bold cyan"),
         terminal.indent_lines(grid),
-        *keys,
-        Text.assemble(("\nrisk", "bold cyan"), f"  {description.risk}"),
-        Text.assemble(("rollback", "bold cyan"), f"  {description.undo}"),
-        *(typed if description.example else ()),
-    )
+    ]
+    if values.row_count:
+        sections += [Text(""), terminal.indent_lines(values)]
+    sections.append(Text.assemble(("\nrisk", "bold cyan"), f"  {description.risk}"))
+    sections.append(Text.assemble(("rollback", "bold cyan"), f"  {description.undo}"))
+    if description.example:
+        sections += [Text("\nexample", style="bold cyan"), terminal.command_line(example, 2)]
+    return Group(*sections)
 
 
 def _describe_limits(parameter: ParameterHelp) -> str:
     if parameter.found:
         return "detected on the host"
-    without = f"default: {parameter.default}" if parameter.default else "optional"
-    return f"{parameter.takes}; {'required' if parameter.required else without}"
+    if parameter.required:
+        return f"{parameter.takes}; required"
+    if parameter.default:
+        return f"{parameter.takes}; default: {parameter.default}"
+    return f"{parameter.takes}; optional"

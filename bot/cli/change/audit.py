@@ -81,7 +81,7 @@ def _read_rows(
                 async for entry in entries:
                     if any(text in entry.body for text in needles):
                         found.append(entry)
-                    if 0 < limit == len(found):
+                    if limit and len(found) == limit:
                         break
             terminal.warn_unlogged(await log.log_read(terminal_actor(), f"audit from {first}"))
             return found
@@ -92,7 +92,8 @@ def _read_rows(
 def _read_export(first: int, file: Path) -> list[Row]:
     from bot.app import read_audit_export  # noqa: PLC0415
 
-    return _parse_rows(entry for entry in read_audit_export(file)[0] if entry.seq >= first)
+    entries, _ = read_audit_export(file)
+    return _parse_rows(entry for entry in entries if entry.seq >= first)
 
 
 @dataclass(frozen=True, slots=True)
@@ -179,7 +180,8 @@ def list_entries(
         found = _list_stored(first, last, wanted, inventory, state)
     else:
         rows = _read_export(first, file)
-        found = _NewestEntries([row for row in rows if wanted.matches(_read_event(row[1]), format_actor)][-last:], rows)
+        matching_rows = [(entry, body) for entry, body in rows if wanted.matches(_read_event(body), format_actor)]
+        found = _NewestEntries(matching_rows[-last:], rows)
     if output is Format.JSON:
         terminal.print_json([_entry_document(entry, body) for entry, body in found.rows])
         return
@@ -254,11 +256,12 @@ def show(
 
 def _find_change_rows(rows: Sequence[Row], change: str) -> list[Row]:
     """The entries of one change. Raises RequestError if the id matches no change or several."""
-    found = dict.fromkeys(known for _, body in rows if (known := _change_of(body)) and known.startswith(change))
-    if change not in found and len(found) != 1:
-        several = f'{len(found)} changes start with "{change}": give more of the id'
-        none = f'the log has no change "{change}"; `netdiag audit list` shows all entries'
-        raise RequestError(several if found else none)
+    logged_ids = {_change_of(body) for _, body in rows} - {""}
+    found = {change_id for change_id in logged_ids if change_id.startswith(change)}
+    if not found:
+        raise RequestError(f'the log has no change "{change}"; `netdiag audit list` shows all entries')
+    if change not in found and len(found) > 1:
+        raise RequestError(f'{len(found)} changes start with "{change}": give more of the id')
     full_id = change if change in found else next(iter(found))
     return [(entry, body) for entry, body in rows if _change_of(body) == full_id]
 

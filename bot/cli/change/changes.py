@@ -296,7 +296,8 @@ def _report_result(
         out = terminal.stdout()
         line = Text.assemble((record.change.id, "bold"), " ", (str(record.state), STYLES.get(record.state, "")))
         reason = refused or record.reason
-        line.append(f": {humanize_timestamps(sanitize_text(reason, 600), terminal.today())}" if reason else "")
+        if reason:
+            line.append(f": {humanize_timestamps(sanitize_text(reason, 600), terminal.today())}")
         out.print(line)
         if record.effect_note:
             out.print(indent_lines(Text(view.describe_effect(record))))
@@ -316,11 +317,12 @@ def _report_result(
         out.print(Group(*view.output_lines(record), *view.settling_lines(record)), crop=False)
     if refused:
         raise typer.Exit(EXIT_NOT_DONE)
-    if record.state in {success_state, ChangeState.PENDING}:
-        good = not is_in_progress(record) and len(record.change.others) <= sum(
-            host.changed for host in status.hosts[1:]
-        )
-        raise typer.Exit(0 if good or record.state is ChangeState.PENDING else EXIT_NOT_DONE)
+    if record.state is ChangeState.PENDING:
+        raise typer.Exit(0)
+    if record.state == success_state:
+        other_hosts_changed = sum(host.changed for host in status.hosts[1:])
+        is_complete = not is_in_progress(record) and other_hosts_changed >= len(record.change.others)
+        raise typer.Exit(0 if is_complete else EXIT_NOT_DONE)
     raise typer.Exit(EXIT_UNKNOWN if record.state is ChangeState.UNKNOWN else EXIT_NOT_DONE)
 
 

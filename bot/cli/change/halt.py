@@ -79,7 +79,8 @@ def resume(
     settings = command_settings(inventory=inventory, state=state)
     if not yes and output is Format.TEXT and sys.stdin.isatty():
         _confirm_resume(run_coroutine(lambda: read_kill_switch(settings)))
-    _report_kill_switch(*run_coroutine(lambda: set_or_clear_kill_switch(settings)), output)
+    decision, halt_reason = run_coroutine(lambda: set_or_clear_kill_switch(settings))
+    _report_kill_switch(decision, halt_reason, output)
 
 
 def _confirm_resume(status: HaltStatus) -> None:

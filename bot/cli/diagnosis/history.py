@@ -147,10 +147,9 @@ def _event_line(event: Finding, period: Period) -> Text:
 
 def _fault_line(fault: Fault) -> Text:
     now = terminal.today()
-    outcome = "no longer checked" if fault.stage is FaultStage.UNTRACKED else "resolved"
-    ended_period = f"{format_utc(fault.since, now)} to {format_utc(fault.last, now)}, {outcome}"
     if fault.stage in ENDED_STAGES:
-        period = ended_period
+        outcome = "no longer checked" if fault.stage is FaultStage.UNTRACKED else "resolved"
+        period = f"{format_utc(fault.since, now)} to {format_utc(fault.last, now)}, {outcome}"
     else:
         period = f"since {format_utc(fault.since, now)}"
     repeats = f", {fault.times} times" if fault.times > 1 else ""

@@ -111,7 +111,8 @@ def check(
             name, Text("✔ ok", style="green"), result.host_key, root, " ".join(result.missing_tools) or "none",
             f"{result.clock_skew:+.2f} s", f"{result.cold * 1000:.0f} ms", f"{result.warm * 1000:.0f} ms",
         )  # fmt: skip
-    terminal.stdout().print(*([table] if table.row_count else []), *failed)
+    sections = [table, *failed] if table.row_count else failed
+    terminal.stdout().print(*sections)
     raise typer.Exit(0 if all_accessible else EXIT_UNREACHABLE)
 
 

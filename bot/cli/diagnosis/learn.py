@@ -87,19 +87,17 @@ def render_baselines(learned: LearnedBaselines) -> RenderableType:
 
 
 def _baseline_document(learned: LearnedBaselines) -> object:
-    return {
-        "schema": "netdiag.norms/1",
-        "norms": [
-            {
-                "subject": baseline.subject,
-                "measure": split_measure_key(baseline.key)[0],
-                "scope": dict(split_measure_key(baseline.key)[1]),
-                "low": baseline.low,
-                "middle": baseline.middle,
-                "high": baseline.high,
-                "visits": baseline.count,
-            }
-            for baseline in learned.baselines
-        ],
-        "missing": dict(learned.missing),
-    }
+    rows = []
+    for baseline in learned.baselines:
+        measure, scope = split_measure_key(baseline.key)
+        row = {
+            "subject": baseline.subject,
+            "measure": measure,
+            "scope": dict(scope),
+            "low": baseline.low,
+            "middle": baseline.middle,
+            "high": baseline.high,
+            "visits": baseline.count,
+        }
+        rows.append(row)
+    return {"schema": "netdiag.norms/1", "norms": rows, "missing": dict(learned.missing)}

@@ -52,14 +52,16 @@ def list_playbooks(output: FormatOption = Format.TEXT, directory: PlaybooksOptio
         return
     table = terminal.create_table("playbook", "question", "findings", "params", "source")
     for playbook in loaded.values():
-        off = list_disabled(playbook.tuned)
+        finding_ids = [*(check.id for check in playbook.checks), *list_disabled(playbook.tuned)]
+        source = describe_origin(Path(playbook.file), directories)
+        if playbook.replaces:
+            source += f", overrides {describe_origin(Path(playbook.replaces), directories)}"
         table.add_row(
             playbook.name,
             playbook.description,
-            [_mark_tuned(name, name, playbook) for name in (*(check.id for check in playbook.checks), *off)],
+            [_mark_tuned(name, name, playbook) for name in finding_ids],
             [_mark_tuned(name, f"{playbook.name}.{name}", playbook) for name in playbook.params],
-            describe_origin(Path(playbook.file), directories)
-            + (f", overrides {describe_origin(Path(playbook.replaces), directories)}" if playbook.replaces else ""),
+            source,
         )
     terminal.stdout().print(table)
 
@@ -118,12 +120,8 @@ def lint(directory: DirectoryArgument = None) -> None:
     if problems:
         raise typer.Exit(EXIT_USAGE)
     _print_notes(directories)
-    files = {
-        file
-        for layer in read_layers(directories).items
-        if layer.directory in directories.user_layers
-        for file in layer.files
-    }
+    user_layers = [layer for layer in read_layers(directories).items if layer.directory in directories.user_layers]
+    files = {file for layer in user_layers for file in layer.files}
     terminal.print_line(f"{directories}: {format_count(len(files), 'playbook')}, no errors")
 
 
@@ -146,7 +144,8 @@ def check_cases(
     if not any(result.file.is_relative_to(directory) for result in results for directory in directories.user_layers):
         terminal.print_note(f"{directories}: no playbooks and no cases yet, so the built-in ones are tested")
     for result in results:
-        failures += bool(result.differences)
+        if result.differences:
+            failures += 1
         mark = Text("✖ ", "bold red") if result.differences else Text("✔ ", "green")
         out.print(Text.assemble(mark, result.name))
         for problem in result.differences:

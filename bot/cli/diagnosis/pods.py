@@ -73,7 +73,9 @@ def pods(
 
 def _render_report(report: PodsReport) -> Group:
     parts = [part for host in report.hosts for part in _render_host(host)]
-    return Group(*parts, *([Text(LEGEND, style="dim")] if any(host.rows for host in report.hosts) else []))
+    if any(host.rows for host in report.hosts):
+        parts.append(Text(LEGEND, style="dim"))
+    return Group(*parts)
 
 
 def _render_host(host: HostPods) -> list[RenderableType]:
@@ -104,6 +106,8 @@ def _namespace_table(host: HostPods) -> terminal.Table:
         table.add_column(heading, justify="right" if number else "left", overflow="fold", no_wrap=number > 0)
     for row in host.rows:
         label, *numbers = format_cells(row)
-        style = terminal.STATUS_STYLES[row.hurts[0].severity][1] if row.hurts else ""
+        style = ""
+        if row.hurts:
+            _, style = terminal.STATUS_STYLES[row.hurts[0].severity]
         table.add_row(Text(f"{problem_symbol(row)} {label}", style=style), *numbers)
     return table

@@ -98,7 +98,9 @@ def run(
                     await prepare_diagnosis(early, app.operations.playbooks)
                     report = await app.operations.diagnose(replace(request, started=early.started), on_progress)
                     idle = any(host.idle.keys() & set(request.playbooks) for host in report.hosts)
-                    return report, await _find_approvers(app, report), app.inventory.notes if idle else ()
+                    approvers = await _find_approvers(app, report)
+                    notes = app.inventory.notes if idle else ()
+                    return report, approvers, notes
 
     report, approvers, notes = run_coroutine(work)
     from bot.cli import terminal  # noqa: PLC0415 - not needed to start the visits
@@ -112,7 +114,7 @@ def run(
             report, docs_url=settings.findings_url, verbose=whole, approvers=approvers, requested=request.playbooks
         )
         terminal.stdout().print(rendered, crop=False)
-        for note in notes:  # a misspelt label is why nothing is expected of a host
+        for note in notes:  # a misspelled label may be why a requested playbook had nothing to check
             terminal.print_note(note)
     for reason in unsaved:
         terminal.print_error(f"this diagnosis is not in the store: {reason}")

@@ -67,11 +67,12 @@ def runbooks(
     if output is Format.JSON:
         terminal.print_json({"checks": checks.model_dump(mode="json"), "scripts": scripts.model_dump(mode="json")})
     else:
-        parts = [
-            *_render_checks(checks),
-            *(part for item in scripts.declared.items() for part in _render_script(*item)),
-        ]
-        terminal.stdout().print(*parts or [Text(f"{host} declares no checks or scripts")], sep="\n")
+        parts = list(_render_checks(checks))
+        for name, script in scripts.declared.items():
+            parts += _render_script(name, script)
+        if not parts:
+            parts.append(Text(f"{host} declares no checks or scripts"))
+        terminal.stdout().print(*parts, sep="\n")
     if checks.unknown or any(script.refused for script in scripts.declared.values()):
         raise typer.Exit(EXIT_UNUSABLE)
 
@@ -80,7 +81,9 @@ def _render_checks(checks: "ChecksFacts") -> Iterator[RenderableType]:
     for name, result in checks.results.items():
         yield Text.assemble("check ", (name, "bold"), ": ", (result.status, STYLES[result.status]))
         metrics = ", ".join(f"{label}={metric.value:.15g}{metric.unit}" for label, metric in result.metrics.items())
-        yield from _indent(result.output, metrics and f"metrics: {metrics}")
+        yield from _indent(result.output)
+        if metrics:
+            yield from _indent(f"metrics: {metrics}")
     for name, reason in checks.unknown.items():
         yield Text.assemble("check ", (name, "bold"), ": ", ("unknown", "magenta"))
         yield from _indent(reason)
@@ -99,6 +102,7 @@ def _render_script(name: str, script: "Script") -> Iterator[RenderableType]:
 
 
 def _join(words: list[str]) -> str:
+    """Quote a command for display, leaving placeholders such as `{unit}` unquoted."""
     return " ".join(word if word.startswith("{") and " " not in word else shlex.quote(word) for word in words)
 
 

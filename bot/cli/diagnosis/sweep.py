@@ -94,7 +94,8 @@ def sweep(
         raise typer.Exit(run_coroutine(lambda: _pause_sweep(settings, name, int(parse_duration(pause)), reason)))
     if resume:
         raise typer.Exit(run_coroutine(lambda: _resume_sweep(settings, name)))
-    raise typer.Exit(run_coroutine(lambda: (_run_once if once else _run_on_schedule)(settings, name, output)))
+    run_sweep = _run_once if once else _run_on_schedule
+    raise typer.Exit(run_coroutine(lambda: run_sweep(settings, name, output)))
 
 
 @dataclass(frozen=True, slots=True)
@@ -182,9 +183,10 @@ async def _run_once(settings: Settings, name: str, output: Format) -> int:
         with show_progress() as on_progress:
             done = await execute_claimed_run(context, requested, sweep_run, on_progress)
         if done is None or done.digest is None:
-            reason = (
-                done.why if done is not None else "the store is not available; the next process will finish the run"
-            )
+            if done is None:
+                reason = "the store is not available; the next process will finish the run"
+            else:
+                reason = done.why
             terminal.print_error(f"{name}: {sanitize_text(reason, 600)}")
             return EXIT_NOT_DONE
         _print_digest(requested, done.digest, output, full=True)
@@ -237,16 +239,17 @@ async def _stop_when_served(app: "App", name: str, stop: asyncio.Event) -> None:
         with suppress(StoreUnavailable):  # the scheduler logs it
             if await is_other_worker_alive(app.change_service):
                 terminal.print_error(f"stopping, because a bot has taken over {name}")
-                return stop.set()
+                stop.set()
+                return
 
 
 async def _print_schedule(sweeps: "SweepCommands", name: str) -> None:
     (line,) = [line for line in (await sweeps.list()).sweeps if line.sweep.name == name]
     if line.next_due is None:
         raise RequestError(f"{name} is disabled: `enabled: false` in {line.sweep.place}; --once runs it anyway")
-    pause_note = (
-        f"; paused by {line.pause.by} until {format_utc(line.pause.until)}: {line.pause.why}" if line.pause else ""
-    )
+    pause_note = ""
+    if line.pause:
+        pause_note = f"; paused by {line.pause.by} until {format_utc(line.pause.until)}: {line.pause.why}"
     text = f"{name}: {line.schedule}, next at {format_utc(line.next_due)}{pause_note}. Ctrl-C stops it."
     terminal.stderr().print(Text(sanitize_text(text, 600), style="dim"))
 

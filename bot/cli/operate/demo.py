@@ -107,11 +107,9 @@ async def _run_slack_and_hosts(
 
     reason = fleet_unavailable_reason()
     faulty_host = f"{PREFIX}node-3" if reason else "node-3"
+    hint = f"{faulty_host} is broken: try `/netdiag {faulty_host}`"
     demo_channels = [
-        replace(channel, purpose=f"{faulty_host} is broken: try `/netdiag {faulty_host}`")
-        if channel.name == "netops"
-        else channel
-        for channel in default_channels(PEOPLE)
+        replace(channel, purpose=hint) if channel.name == "netops" else channel for channel in default_channels(PEOPLE)
     ]
     slack = await LocalSlack.start(port=port, channels=demo_channels)
     try:

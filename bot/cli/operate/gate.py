@@ -37,8 +37,10 @@ def script(
     """
     from bot.adapters.ssh.installer import write_installer  # noqa: PLC0415 - the help needs none of it
 
+    keys: list[str] = []
     try:
-        keys = [line for file in key or () for line in file.read_text("ascii", "replace").splitlines() if line.strip()]
+        for file in key or ():
+            keys += [line for line in file.read_text("ascii", "replace").splitlines() if line.strip()]
     except OSError as error:
         raise RequestError(f"{error.filename}: {error.strerror}") from None
     if not key:

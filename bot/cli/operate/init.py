@@ -190,7 +190,8 @@ def _ask_user(
         return "", False
     if all("user" in host_settings or "transport" in host_settings for host_settings in new.values()):
         return "", False
-    planned = {plan.host.user for plan in plan_logins(setup.settings, plan_hosts(setup, new, "")[0])}
+    new_inventory, _ = plan_hosts(setup, new, "")
+    planned = {plan.host.user for plan in plan_logins(setup.settings, new_inventory)}
     default_user = planned.pop() if len(planned) == 1 else ""
     hints = [
         "Enter: through the gate (recommended). The SSH key can only do what each host's owner allows",
@@ -200,7 +201,9 @@ def _ask_user(
     def read(text: str) -> tuple[str, bool]:
         if any(char.isspace() or not char.isprintable() for char in text):
             raise RequestError(f'"{text}" is not a valid user name')
-        return (text or default_user, False) if text or dialogue.yes else (GATE_USER, True)
+        if text or dialogue.yes:
+            return text or default_user, False
+        return GATE_USER, True
 
     return dialogue.answer(
         option_value, "How should netdiag log in?", hints, f"--gate, --user LOGIN, or {_DEFAULTS_HINT}", read
@@ -263,12 +266,14 @@ def _finish(
     else:
         found = ()
     # A host that rejects the login or does not grant root is not at fault: it has not been set up yet.
-    pending = {
-        name
-        for name, access in found
-        if listed.hosts[name].transport is Transport.SSH
-        and (access.cause in ("auth", "protocol") if isinstance(access, HostFailure) else not access.root)
-    }
+    pending = set()
+    for name, access in found:
+        if isinstance(access, HostFailure):
+            needs_setup = access.cause in ("auth", "protocol")
+        else:
+            needs_setup = not access.root
+        if listed.hosts[name].transport is Transport.SSH and needs_setup:
+            pending.add(name)
     instructions = _write_host_setup(setup, listed, pending | missing)
     ready = [name for name in reachable if name not in pending or not instructions]
     status = 0
@@ -288,14 +293,17 @@ def _finish(
         terminal.print_line("Next step: fix what is listed above, then run `netdiag init` again.")
     else:
         terminal.print_line("Next step: run a diagnosis with `netdiag diagnose all`.")
-    return status or (EXIT_UNREACHABLE if missing or pending else 0)
+    if status:
+        return status
+    return EXIT_UNREACHABLE if missing or pending else 0
 
 
 def _write_host_setup(setup: "Setup", listed: Inventory, names: set[str]) -> Sequence[str]:
     from bot.app.init_plan import KEY_PLACEHOLDER, find_public_key, format_host_setup, plan_logins  # noqa: PLC0415
 
     plans = [plan for plan in plan_logins(setup.settings, listed) if plan.host.name in names]
-    if not (text := format_host_setup(plans, ansible=setup.is_ansible)):
+    text = format_host_setup(plans, ansible=setup.is_ansible)
+    if not text:
         return ()
     lines = []
     if not any(map(find_public_key, plans)):

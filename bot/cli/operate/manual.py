@@ -1,6 +1,5 @@
 """`netdiag manual`: prints the manual's pages and the example files, which are part of every installation."""
 
-import re
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated, Final
@@ -93,5 +92,7 @@ def _look_up_finding(term: str, pages: Mapping[str, Path]) -> str | None:
 
 def _read_title(file: Path) -> str:
     """The first sentence of the file's first heading or comment."""
-    lines = file.read_text(encoding="utf-8").splitlines()
-    return next((line.strip("# ").partition(". ")[0] for line in lines if re.match("#(?!!)", line)), "")
+    for line in file.read_text(encoding="utf-8").splitlines():
+        if line.startswith("#") and not line.startswith("#!"):
+            return line.strip("# ").partition(". ")[0]
+    return ""

@@ -37,7 +37,10 @@ def migrate(
     from bot.app.backup_log import move_and_log  # noqa: PLC0415
 
     settings = command_settings(state=state)
-    url = None if target == SQLITE else _read_url(target) or settings.store
+    if target == SQLITE:
+        url = None
+    else:
+        url = _read_url(target) or settings.store
     columns = (TextColumn("rows"), BarColumn(), MofNCompleteColumn(), TimeRemainingColumn())
     with Progress(*columns, console=terminal.stderr(), transient=True, disable=not sys.stderr.isatty()) as bar:
         task = bar.add_task("rows", total=None)

@@ -81,10 +81,12 @@ def add(
     if name not in files.people and not (slack or login):
         raise RequestError(f"{name} needs an identity: give --slack ID, --terminal LOGIN, or both")
     check_person_name(name)
-    before = [] if name in files.people and not group else list(files.groups)
-    chosen = group or (before if len(before) == 1 else [])
+    chosen = group or []
     if name not in files.people and not chosen:
-        raise RequestError(f"choose a group for {name} with --group: {', '.join(before) or 'none is defined'}")
+        if len(files.groups) != 1:
+            choices = ", ".join(files.groups) or "none is defined"
+            raise RequestError(f"choose a group for {name} with --group: {choices}")
+        chosen = list(files.groups)
     changes = files.add(name, {"slack": slack or [], "terminal": login or []}, chosen)
     if not changes:
         terminal.print_note(f"nothing to change for {name}")
@@ -131,11 +133,8 @@ def remove(
     settings = command_settings(inventory=inventory, state=state)
     policy = load_policy(settings.own_files)
     open_items = run_coroutine(lambda: list_open_items(settings, policy, name))
-    gaps = [
-        gap
-        for gap in list_approval_gaps(read_policy_after(files, changes))
-        if gap not in set(list_approval_gaps(policy))
-    ]
+    existing_gaps = set(list_approval_gaps(policy))
+    gaps = [gap for gap in list_approval_gaps(read_policy_after(files, changes)) if gap not in existing_gaps]
     show_changes(changes)
     named = [f"{reference}: a comment still names {name}" for reference in find_comments(changes, name)]
     for line in (*gaps, *open_items, *describe_remaining_accounts(settings, policy, name), *named):
@@ -151,5 +150,12 @@ def _read_files(inventory: InventoryOption) -> "PeopleFiles":
 
 
 def _list_ids(entry: object) -> list[str]:
-    values = entry.values() if isinstance(entry, dict) else ()
-    return [str(ident) for value in values for ident in (value if isinstance(value, list) else [value])]
+    if not isinstance(entry, dict):
+        return []
+    ids: list[str] = []
+    for value in entry.values():
+        if isinstance(value, list):
+            ids.extend(map(str, value))
+        else:
+            ids.append(str(value))
+    return ids

@@ -57,7 +57,10 @@ def serve(inventory: InventoryOption = None, playbooks: PlaybooksOption = None, 
 
         def on_sighup() -> None:
             """Distinguish `systemctl reload` from a closed terminal, since both send SIGHUP."""
-            (stop if had_terminal and not _has_terminal() else reload).set()
+            if had_terminal and not _has_terminal():
+                stop.set()
+            else:
+                reload.set()
 
         loop.add_signal_handler(signal.SIGHUP, on_sighup)
         async with asyncio.TaskGroup() as tasks:

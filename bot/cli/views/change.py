@@ -98,10 +98,8 @@ def describe_approval(record: ChangeRecord, policy: Policy) -> str:
     remaining = record.people - len(record.votes)
     if remaining <= 1:
         return f"{name_approvers(record, policy)} can approve"
-    return (
-        f"needs {remaining} of "
-        f"{', '.join(approver.name for approver in list_missing_approvers(record, policy)) or 'nobody'}"
-    )
+    names = ", ".join(approver.name for approver in list_missing_approvers(record, policy))
+    return f"needs {remaining} of {names or 'nobody'}"
 
 
 def _name_requester(record: ChangeRecord) -> str:
@@ -122,12 +120,14 @@ def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
     parts += [indent_lines(Text(sanitize_text(text, 1_000))) for text in (describe_benefit(change), change.say) if text]
     parts += [_label_rows((("why", change.because), ("reason", change.reason)))]
     for number, step in enumerate(list_steps(change)):
-        parts += _command_lines(f"then, {step.plan.risk} risk" if number else f"runs on {host}", step.plan.shown_steps)
+        heading = f"then, {step.plan.risk} risk" if number else f"runs on {host}"
+        parts += _command_lines(heading, step.plan.shown_steps)
         parts += _command_lines("once it is confirmed, to make it persistent", step.plan.lasting)
     for other in change.others:
         if other.steps != plan.shown_steps:
             parts += _command_lines(f"then on {other.host}", other.steps)
     automatic = f"automatic if {host} is unreachable for {change.confirm_within} s"
+    follow_up = _describe_later(change.then) if change.then and not record.effect_note else ""
     rows = (
         ("risk", f"{overall_risk(change)}: {describe_impact(change)}"),
         ("rollback", f"{undo}; {automatic}" if undo else "none, this change is irreversible"),
@@ -137,10 +137,10 @@ def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
         ("verification", describe_verification(change)),
         ("then", describe_other_hosts(change)),
         ("sequence", format_step(change)),
-        ("then", _describe_later(later) if (later := change.then) and not record.effect_note else ""),
+        ("then", follow_up),
         ("requested by", f"{_name_requester(record)}, {format_utc(parse_timestamp(change.created), now)}"),
         ("approval", f"{record.approval}, {len(record.votes)} so far"),
-        *([("approval rule", record.approval_reason)] if record.approval_reason else []),
+        ("approval rule", record.approval_reason),
     )
     return Group(*parts, _label_rows(rows))
 
@@ -155,10 +155,10 @@ def render_details(record: ChangeRecord, now: datetime | None, status: ChangeSta
     change = record.change
     plan = record.change.plan
     reason = f": {humanize_timestamps(record.reason, now)}" if record.reason else ""
-    votes = [
-        f"{vote.person}, {format_utc(parse_timestamp(vote.at), now)}{f': {vote.why}' if vote.why else ''}"
-        for vote in record.votes
-    ]
+    votes = []
+    for vote in record.votes:
+        comment = f": {vote.why}" if vote.why else ""
+        votes.append(f"{vote.person}, {format_utc(parse_timestamp(vote.at), now)}{comment}")
     later = [line for step in list_steps(change)[1:] for line in _describe_later_step(step)]
     if record.follow_up:
         next_step = f"{record.follow_up} (netdiag changes show {record.follow_up})"
@@ -212,6 +212,7 @@ def _describe_checks(checks: Sequence[HostCheck]) -> list[str]:
 
 
 def _label_rows(rows: Sequence[tuple[str, str | Sequence[str]]]) -> RenderableType:
+    """A grid of labels and values. Rows with an empty value are omitted."""
     grid = Table.grid(padding=(0, 1))
     grid.add_column(style="dim", no_wrap=True, min_width=LABEL_WIDTH)
     grid.add_column(overflow="fold")
@@ -231,7 +232,9 @@ def _command_lines(label: str, commands: Sequence[Sequence[str]]) -> list[Render
 
 def describe_effect(record: ChangeRecord) -> str:
     label = find_phase(record, parse_timestamp(record.change.created)).label
-    return f"{label}{': ' + sanitize_text(record.effect_note, 600) if record.effect_note else ''}"
+    if record.effect_note:
+        return f"{label}: {sanitize_text(record.effect_note, 600)}"
+    return label
 
 
 def describe_action(record: ChangeRecord) -> str:

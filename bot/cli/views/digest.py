@@ -38,10 +38,7 @@ def render_digest(digest: Digest, sweep: Sweep) -> RenderableType:
         parts += _section(heading, lines)
     parts += _section("Unknown", _unknown_lines(digest.blind, digest.sighted))
     parts += _section("Changed measures", _moved_lines(digest.moved))
-    suppressed = [
-        f"{format_count(suppressed.count, 'finding')}: {sanitize_text(suppressed.why, 300)}"
-        for suppressed in digest.held
-    ]
+    suppressed = [f"{format_count(group.count, 'finding')}: {sanitize_text(group.why, 300)}" for group in digest.held]
     parts += _section("Suppressed", [Text(line, style="dim") for line in suppressed])
     if digest.off:
         parts += [Text(f"· disabled and not checked: {format_first_names(digest.off, 12)}", style="dim"), Text("")]
@@ -134,16 +131,13 @@ def _describe_timing(line: DigestItem | OpenCause, now: datetime) -> str:
 
 
 def _open_line(cause: OpenCause, now: datetime) -> Text:
-    flapping = (", flapping" if cause.flapping else "") + _describe_timing(cause, now)
+    flapping = ", flapping" if cause.flapping else ""
+    duration = f"for {format_age(cause.oldest, now)}{flapping}{_describe_timing(cause, now)}"
     hosts = format_first_names([sanitize_text(host, 80) for host in cause.hosts], MAX_HOSTS)
     if cause.harm:
-        note = f"{cause.id}, for {format_age(cause.oldest, now)}{flapping}"
+        note = f"{cause.id}, {duration}"
         return impact_line(cause.severity, hosts, cause.harm, note, single_host=len(cause.hosts) == 1)
-    return Text.assemble(
-        format_status(cause.severity, cause.id),
-        f"  {hosts}",
-        (f"  for {format_age(cause.oldest, now)}{flapping}", "dim"),
-    )
+    return Text.assemble(format_status(cause.severity, cause.id), f"  {hosts}", (f"  {duration}", "dim"))
 
 
 def _unknown_lines(unknown_groups: Sequence[UnknownHosts], readable_again: Sequence[str]) -> list[Text]:
@@ -191,7 +185,8 @@ def _history_grid(digest: Digest) -> Iterator[RenderableType]:
     for host, row in rows[:MAX_ROWS]:
         line = Text(f"{sanitize_text(host, 40):<{width}}  ")
         for status in row:
-            line.append("· " if status is Status.OK else f"{STATUS_STYLES[status][0]} ", style=STATUS_STYLES[status][1])
+            mark, style = STATUS_STYLES[status]
+            line.append("· " if status is Status.OK else f"{mark} ", style=style)
         yield indent_lines(line)
     if len(rows) > MAX_ROWS:
         yield indent_lines(Text(f"and {len(rows) - MAX_ROWS} more hosts", style="dim"))

@@ -62,8 +62,9 @@ def _render_finding(item: DoctorFinding, width: int, now: datetime | None) -> It
     grid.add_column(no_wrap=True, style="bold" if item.state in ("fault", "unknown") else "", min_width=width)
     grid.add_column(overflow="fold")
     lines = [sanitize_text(line, MAX_LINE) for line in item.detail.splitlines()]
-    more = [f"and {len(lines) - MAX_LINES} more"] if len(lines) > MAX_LINES else []
-    words = Text(humanize_timestamps("\n".join(lines[:MAX_LINES] + more), now))
+    if len(lines) > MAX_LINES:
+        lines = [*lines[:MAX_LINES], f"and {len(lines) - MAX_LINES} more"]
+    words = Text(humanize_timestamps("\n".join(lines), now))
     if item.remedy:
         colon = ":" if item.command else ""
         words.append(f"\n→ {sanitize_text(item.remedy, MAX_LINE)}{colon}")
@@ -76,16 +77,15 @@ def _render_finding(item: DoctorFinding, width: int, now: datetime | None) -> It
 
 
 def _summarize(findings: Sequence[DoctorFinding]) -> Text:
-    parts = [
-        (format_count(len(items), "problem") if state == "fault" else f"{len(items)} not checked", items, state)
-        for state in ("fault", "unknown")
-        if (items := [item for item in findings if item.state == state])
-    ]
-    if not parts:
-        return Text("✔ No problems.", style="bold green")
     summary = Text()
-    for words, items, state in parts:
-        summary.append("; " if summary else "")
-        summary.append(f"{STATE_STYLES[state][0]} {words}", style=STATE_STYLES[state][1])
-        summary.append(f": {format_first_names(list(dict.fromkeys(sanitize_text(item.about, 40) for item in items)))}")
-    return summary
+    for state in ("fault", "unknown"):
+        subjects = [sanitize_text(finding.about, 40) for finding in findings if finding.state == state]
+        if not subjects:
+            continue
+        if summary:
+            summary.append("; ")
+        mark, style = STATE_STYLES[state]
+        label = format_count(len(subjects), "problem") if state == "fault" else f"{len(subjects)} not checked"
+        summary.append(f"{mark} {label}", style=style)
+        summary.append(f": {format_first_names(list(dict.fromkeys(subjects)))}")
+    return summary or Text("✔ No problems.", style="bold green")

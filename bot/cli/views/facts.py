@@ -21,11 +21,12 @@ def render_overview(catalog: Catalog) -> RenderableType:
 
 def render_probe(selection: Catalog) -> RenderableType:
     (probe,) = selection.probes
+    item_note = explain_items(probe.facts)
     return Group(
         Text.assemble((probe.name, "bold"), f": {probe.question}"),
         Text(probe.about),
         Text(describe_sampling(probe)),
-        Text(f"{explained}\n" if (explained := explain_items(probe.facts)) else ""),
+        Text(f"{item_note}\n" if item_note else ""),
         _FactList(probe.facts),
         *_render_names(selection),
     )
@@ -68,4 +69,5 @@ def _render_names(catalog: Catalog) -> Iterator[RenderableType]:
     )
     for title, text in parts:
         if text:
-            yield from (Text(f"\n{title}", style="bold"), indent_lines(Text(text)))
+            yield Text(f"\n{title}", style="bold")
+            yield indent_lines(Text(text))

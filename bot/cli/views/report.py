@@ -72,7 +72,8 @@ def render_report(
     if not detailed:
         parts.append(Text("For details: netdiag diagnose HOST, or --format json", style="dim"))
     parts += _healthy_hosts(report, [host for host in quiet if host.passed], verbose=verbose)
-    if unchecked := [host.host for host in quiet if not host.passed and not host.idle.keys() & set(requested)]:
+    unchecked = [host.host for host in quiet if not host.passed and host.idle.keys().isdisjoint(requested)]
+    if unchecked:
         parts.append(Text.assemble("· ", (_format_hosts(unchecked), "bold"), "  no checks apply"))
     parts += _coverage_line(report)
     parts += _idle_playbooks(hosts, requested)
@@ -98,8 +99,11 @@ def _coverage_line(report: Report) -> Iterator[RenderableType]:
     if healthy:
         covered = describe_coverage(report.model_copy(update={"hosts": healthy}))
         text = describe_all_clear(covered, has_earlier_events=any(host.earlier_events for host in healthy))
-        which = "" if len(healthy) == len(report.hosts) else "On the hosts that are ok: "
-        yield indent_lines(Text(f"{which}{text}." if which else f"{text.capitalize()}.", style="dim"))
+        if len(healthy) == len(report.hosts):
+            sentence = f"{text.capitalize()}."
+        else:
+            sentence = f"On the hosts that are ok: {text}."
+        yield indent_lines(Text(sentence, style="dim"))
 
 
 def _still_open_line(finding: OpenFinding) -> Text:
@@ -124,7 +128,9 @@ def _fleet_summary(report: Report) -> Iterator[RenderableType]:
 
 
 def _cause_line(cause: RootCause) -> Text:
-    where = _format_hosts(cause.hosts) + (f" ({cause.places} places)" if cause.places > len(cause.hosts) else "")
+    where = _format_hosts(cause.hosts)
+    if cause.places > len(cause.hosts):
+        where += f" ({cause.places} places)"
     line = impact_line(cause.severity, where, cause.harm or cause.summary, cause.id, single_host=len(cause.hosts) == 1)
     if cause.affects:
         return line.append(f"  (symptoms on {_format_hosts(cause.affects)})", style="dim")
@@ -133,7 +139,8 @@ def _cause_line(cause: RootCause) -> Text:
 
 def impact_line(severity: Severity, where: str, impact: str, note: str, *, single_host: bool) -> Text:
     mark, style = STATUS_STYLES[severity]
-    text = f"{':' if single_host else ', for example:'} {sanitize_text(impact, 300)}  "
+    separator = ":" if single_host else ", for example:"
+    text = f"{separator} {sanitize_text(impact, 300)}  "
     return Text.assemble((f"{mark} ", style), (where, "bold"), text, (note, "dim"))
 
 
@@ -162,7 +169,8 @@ def _host_section(
     groups = order.group_same_findings(serious)
     # with several hosts the summary lists all causes
     listed = not detailed or (len(groups) > 1 and len(report.hosts) == 1)
-    yield from (indent_lines(_finding_line(group)) for group in groups if listed)
+    if listed:
+        yield from (indent_lines(_finding_line(group)) for group in groups)
     if detailed:
         for number, group in enumerate(groups):
             details = _cause_details(
@@ -196,7 +204,11 @@ def _host_section(
 
 def _accept_commands(host: HostReport) -> Iterator[RenderableType]:
     for candidate in list_candidates([host])[:MAX_NAMES]:
-        words = [word for selector in candidate.selectors for word in ("+", *selector.words)][1:]
+        words: list[str] = []
+        for index, selector in enumerate(candidate.selectors):
+            if index > 0:
+                words.append("+")
+            words += selector.words
         yield indent_lines(Text(f"if this is expected ({sanitize_text(candidate.impact)}):", style="dim"))
         yield command_line(format_command(["netdiag", "expected", "add", host.host, *words, "--reason", "REASON"]), 4)
 
@@ -217,12 +229,10 @@ def _host_header(host: HostReport, roots: Sequence[Finding]) -> Text:
 
 
 def _finding_line(group: Sequence[Finding]) -> Text:
-    first = group[0]
+    line = _headline(group[0])
     if len(group) > 1:
-        more = f"  (and in {format_count(len(group) - 1, 'more place')})"
-    else:
-        more = ""
-    return _headline(first).append(more, style="dim")
+        line.append(f"  (and in {format_count(len(group) - 1, 'more place')})", style="dim")
+    return line
 
 
 def _headline(finding: Finding, docs_url: str | None = None) -> Text:
@@ -249,7 +259,8 @@ def _cause_details(
     for number, finding in enumerate(group[:MAX_DETAILED_OCCURRENCES]):
         yield indent_lines(_headline(finding, docs_url))
         cause = finding.short or finding.cause
-        if cause and (not number or cause != (group[0].short or group[0].cause)):
+        is_repeated = number > 0 and cause == (group[0].short or group[0].cause)
+        if cause and not is_repeated:
             yield indent_lines(Text(sanitize_text(cause, 1200)), 2)
         for proposal in order.proposals_for(host, finding):
             yield from proposal_lines(proposal, approvers_by_change.get(proposal.change, ""))
@@ -278,7 +289,8 @@ def _evidence_line(host: HostReport, finding: Finding, limit: int | None) -> Tex
     line = Text()
     found = order.describe_evidence(finding, host.sample_seconds)
     for label, value in found[:limit]:
-        line.append(" · " if line else "", style="dim")
+        if line:
+            line.append(" · ", style="dim")
         line.append(f"{sanitize_text(label)}: ", style="dim").append(sanitize_text(value, 400))
     omitted = len(found[limit:]) if limit else 0
     return line.append(f" · {omitted} more with --all", style="dim") if omitted else line
@@ -331,7 +343,9 @@ def _unknown_line(unknown: UnknownReason, where: str = "") -> Text:
     if unknown.probes:
         what.append(f"probe {format_first_names(unknown.probes, 4)}")
     text = " and ".join(what) or "unknown"
-    line = Text.assemble(format_status(Status.UNKNOWN, f"{text} incomplete" if unknown.clear else text), f"  {where}")
+    if unknown.clear:
+        text += " incomplete"
+    line = Text.assemble(format_status(Status.UNKNOWN, text), f"  {where}")
     line.append(sanitize_text(unknown.reason, 400))
     if unknown.checks:
         return line.append(f"  ({format_first_names(unknown.checks)})", style="dim")
@@ -340,21 +354,24 @@ def _unknown_line(unknown: UnknownReason, where: str = "") -> Text:
 
 def _healthy_line(report: Report, host: HostReport, *, verbose: bool) -> Iterator[RenderableType]:
     if passed := host.passed:
-        names = f": {format_first_names(passed, MAX_NAMES)}" if len(passed) <= MAX_NAMES else ""
-        if verbose and not names:
-            names = f": all of {format_first_names(order.playbooks_without_findings(report, host), 100)}"
-        skipped = order.list_inapplicable(host)
-        rest = "" if verbose or not skipped else f", {len(skipped)} do not apply"
-        yield indent_lines(Text(f"✔ {format_count(len(passed), 'check')} passed{names}{rest}", style="dim"))
+        text = f"✔ {format_count(len(passed), 'check')} passed"
+        if len(passed) <= MAX_NAMES:
+            text += f": {format_first_names(passed, MAX_NAMES)}"
+        elif verbose:
+            text += f": all of {format_first_names(order.playbooks_without_findings(report, host), 100)}"
+        inapplicable_checks = order.list_inapplicable(host)
+        if inapplicable_checks and not verbose:
+            text += f", {len(inapplicable_checks)} do not apply"
+        yield indent_lines(Text(text, style="dim"))
     if verbose:
         yield from _not_applicable_line([host])
 
 
 def _not_applicable_line(hosts: Sequence[HostReport]) -> Iterator[RenderableType]:
-    listed = (
-        f"{name} (between checks)" if name in host.passed else name for host in hosts for name in host.not_applicable
-    )
-    names = list(dict.fromkeys(listed))
+    labels: list[str] = []
+    for host in hosts:
+        labels += [f"{name} (between checks)" if name in host.passed else name for name in host.not_applicable]
+    names = list(dict.fromkeys(labels))
     if names:
         text = f"· {format_count(len(names), 'check')} not applicable here: {format_first_names(names, 100)}"
         yield indent_lines(Text(text, style="dim"))

@@ -68,7 +68,9 @@ def describe_result(sweep_run: SweepRun) -> str:
         unposted = "; not posted yet" if sweep_run.phase is RunPhase.EVALUATED else ""
         hosts = hosts or f"{format_count(sum(sweep_run.digest.hosts.values()), 'host')} ok"
         return f"{summarize_updates(sweep_run.digest)} ({hosts}){unposted}"
-    return f"{sweep_run.phase}{': ' if sweep_run.why else ''}{sanitize_text(sweep_run.why, 160)}"
+    if sweep_run.why:
+        return f"{sweep_run.phase}: {sanitize_text(sweep_run.why, 160)}"
+    return str(sweep_run.phase)
 
 
 def sweeps_document(listing: SweepList) -> str:
