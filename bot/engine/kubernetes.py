@@ -57,11 +57,9 @@ class Kubernetes:
             result = await self._list_endpoints(cluster, snapshot.taken)
         else:
             result = _not_queried(NOT_CONFIGURED)
-        if (
-            not result.asked
-            and isinstance(host_facts, EndpointsFacts)
-            and (host_facts.asked or not (cluster or always))
-        ):
+        api_was_expected = cluster is not None or always
+        keep_host_facts = isinstance(host_facts, EndpointsFacts) and (host_facts.asked or not api_was_expected)
+        if not result.asked and keep_host_facts:
             return snapshot
         local_endpoints = select_services(
             result, (service.service for service in ipvs.services if service.netns_label == "host")
@@ -74,27 +72,34 @@ class Kubernetes:
         return replace(snapshot, outcomes={**snapshot.outcomes, "endpoints": (local_endpoints,), "ipvs": (named_ipvs,)})
 
     def _find_cluster(self, host: Host) -> Cluster | None:
-        return next(
-            (cluster for selector, cluster in self.inventory.kubernetes.items() if selector_includes(selector, host)),
-            None,
-        )
+        for selector, cluster in self.inventory.kubernetes.items():
+            if selector_includes(selector, host):
+                return cluster
+        return None
 
     async def _list_endpoints(self, cluster: Cluster, since: datetime) -> EndpointsFacts:
         """The hosts of a run share one answer, as long as it is newer than their visit."""
         async with self._locks[cluster]:
-            if cluster not in self._endpoints_cache or self._endpoints_cache[cluster][0] < since:
-                started = self.clock.now()
-                result = await self._read(cluster, match_endpoints, SERVICES_PATH, ENDPOINT_SLICES_PATH)
+            if cluster in self._endpoints_cache:
+                read_at, facts = self._endpoints_cache[cluster]
+                if read_at >= since:
+                    return facts
+            read_at = self.clock.now()
+            result = await self._read(cluster, match_endpoints, SERVICES_PATH, ENDPOINT_SLICES_PATH)
+            if isinstance(result, Unknown):
                 # A failure is dated at its end, so that the hosts that waited for it do not each wait for another.
-                failed = isinstance(result, Unknown)
-                facts = _not_queried(result.reason) if isinstance(result, Unknown) else result
-                self._endpoints_cache[cluster] = self.clock.now() if failed else started, facts
-            return self._endpoints_cache[cluster][1]
+                read_at = self.clock.now()
+                result = _not_queried(result.reason)
+            self._endpoints_cache[cluster] = read_at, result
+            return result
 
     async def _read(self, cluster: Cluster, parse: Callable[..., T], *paths: str) -> T | Unknown:
         lists = await asyncio.gather(*(self.api.list_objects(cluster, path) for path in paths))
+        for response in lists:
+            if isinstance(response, Unknown):
+                return response
         try:
-            return next((unknown for unknown in lists if isinstance(unknown, Unknown)), None) or parse(*lists)
+            return parse(*lists)
         except MALFORMED as error:
             return Unknown(sanitize_text(f"the Kubernetes API returned an unexpected response: {error!r}", 200))
 
@@ -103,7 +108,10 @@ class Kubernetes:
         terms = []
         for term in map(str.strip, target.split(",")):
             is_pod = OBJECT_NAME.fullmatch(term) and self.inventory.kubernetes
-            terms += [host.name for _, host in await self._find_pods(term)] if is_pod else [term]
+            if is_pod:
+                terms += [host.name for _, host in await self._find_pods(term)]
+            else:
+                terms.append(term)
         return ",".join(dict.fromkeys(terms))
 
     async def resolve_question(self, question: PathQuestion) -> PathQuestion:
@@ -147,20 +155,24 @@ class Kubernetes:
                 continue
             names += [pod.name for pod in pods]
             exact = [pod for pod in pods if name in (pod.name, POD_SUFFIX.sub("", pod.name))]
-            if matches := exact or [pod for pod in pods if pod.name.startswith(name)]:
+            matches = exact or [pod for pod in pods if pod.name.startswith(name)]
+            if matches:
                 nodes = [host for host in self.inventory.hosts.values() if selector_includes(selector, host)]
                 return _find_pod_hosts(namespace, matches, nodes)
-        missing = f'namespace {namespace} has no running pod "{name}"{suggest_name(name, names)}'
-        raise RequestError(next(iter(reasons), missing))
+        if reasons:
+            raise RequestError(reasons[0])
+        raise RequestError(f'namespace {namespace} has no running pod "{name}"{suggest_name(name, names)}')
 
 
 def _find_pod_hosts(namespace: str, pods: Sequence[_Pod], nodes: Iterable[Host]) -> Sequence[tuple[str, Host]]:
     hosts_by_key = {key: host for host in nodes for key in (host.address, host.name)}
-    hosts = (
-        hosts_by_key.get(pod.node) or hosts_by_key.get(pod.node_address) or hosts_by_key.get(pod.node.partition(".")[0])
-        for pod in pods
-    )
-    if placed := [(f"{namespace}/{pod.name}", host) for pod, host in zip(pods, hosts, strict=True) if host]:
+    placed = []
+    for pod in pods:
+        short_name = pod.node.partition(".")[0]
+        host = hosts_by_key.get(pod.node) or hosts_by_key.get(pod.node_address) or hosts_by_key.get(short_name)
+        if host:
+            placed.append((f"{namespace}/{pod.name}", host))
+    if placed:
         return placed
     location = f"{namespace}/{pods[0].name} runs on {pods[0].node} ({pods[0].node_address})"
     raise RequestError(f"{sanitize_text(location, 400)}, which is not in the inventory")

@@ -50,10 +50,10 @@ async def require_ownership() -> None:
 
 def is_lease_expired(heartbeat: str, now: datetime) -> bool:
     """Whether a bot has shut down or its lease has expired. A heartbeat far in the future also counts as expired."""
-    return (
-        heartbeat == SHUTDOWN_HEARTBEAT
-        or not -MAX_CLOCK_SKEW <= (now - parse_timestamp(heartbeat)).total_seconds() <= LEASE_SECONDS
-    )
+    if heartbeat == SHUTDOWN_HEARTBEAT:
+        return True
+    age_seconds = (now - parse_timestamp(heartbeat)).total_seconds()
+    return age_seconds < -MAX_CLOCK_SKEW or age_seconds > LEASE_SECONDS
 
 
 def is_lease_uncertain(confirmed_at: datetime, now: datetime) -> bool:
@@ -62,6 +62,7 @@ def is_lease_uncertain(confirmed_at: datetime, now: datetime) -> bool:
 
 
 def is_renewal_due(heartbeat: str, now: datetime) -> bool:
-    return (
-        heartbeat == SHUTDOWN_HEARTBEAT or not 0 <= (now - parse_timestamp(heartbeat)).total_seconds() < RENEWAL_SECONDS
-    )
+    if heartbeat == SHUTDOWN_HEARTBEAT:
+        return True
+    age_seconds = (now - parse_timestamp(heartbeat)).total_seconds()
+    return age_seconds < 0 or age_seconds >= RENEWAL_SECONDS

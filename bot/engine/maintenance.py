@@ -96,7 +96,8 @@ class MaintenanceService:
                 reminder = await self.store.get_value(
                     value_kinds.MAINTENANCE_NOTIFIED, _reminder_key(task, first_seen, user_id)
                 )
-                delivered += bool(reminder and reminder["heard"])
+                if reminder and reminder["heard"]:
+                    delivered += 1
                 if reminder is None:
                     tasks_by_user.setdefault(user_id, []).append(task)
                     log.info("upkeep.due", need=task.kind, subject=task.subject, person=person)
@@ -128,17 +129,14 @@ class MaintenanceService:
             sweep.name, phases=(RunPhase.EVALUATED, RunPhase.POSTED), limit=1, whole=False
         )
         counts = runs[0].digest.hosts if runs and runs[0].digest else {}
-        return maintenance.check_sweep(
-            sweep,
-            pause,
-            matching[0] if matching and all(matching) else None,
-            await self.check_channel(sweep.channel) if sweep.channel else ("", ""),
-            counts.get(Status.CRITICAL, 0) + counts.get(Status.WARNING, 0),
-        )
+        silence_for_all = matching[0] if matching and all(matching) else None
+        channel_problem = await self.check_channel(sweep.channel) if sweep.channel else ("", "")
+        unhealthy_count = counts.get(Status.CRITICAL, 0) + counts.get(Status.WARNING, 0)
+        return maintenance.check_sweep(sweep, pause, silence_for_all, channel_problem, unhealthy_count)
 
 
 async def read_due_tasks(store: StorePort) -> Sequence[tuple[MaintenanceKind, str, str]]:
-    """The need, problem and advice of each task that was due at a bot's last check. Raises StoreUnavailable."""
+    """The kind, problem and advice of each task that was due at a bot's last check. Raises StoreUnavailable."""
     stored = await store.get_value(*DUE_TASKS_KEY) or {}
     return [(MaintenanceKind(kind), description, advice) for kind, description, advice in stored.get("chores", ())]
 

@@ -27,7 +27,7 @@ from bot.core.report.counts import MATCH, CountedThing, CountsReport, HostCounts
 from bot.core.report.pods import PodsReport
 from bot.core.report.pods_text import summarize_pods
 from bot.core.report.quoted_lines import add_quoted_lines
-from bot.core.report.report import HostReport, Report
+from bot.core.report.report import Finding, HostReport, Report
 from bot.core.report.request import RunProgress, RunRequest
 from bot.core.report.watch import MAX_WATCHED_HOSTS
 from bot.core.text import sanitize_text
@@ -97,10 +97,9 @@ class OperationsService:
             return await self._watch(replace(request, run=run), on_progress)
         pinned = pin_files(self)
         node_request = replace(request, target=await self._resolve_target(request.target))
-        plan = replace(
-            plan_run(pinned.inventory, pinned.playbooks, node_request, run, request.started or self.clock.now()),
-            request=request,
-        )
+        plan = plan_run(pinned.inventory, pinned.playbooks, node_request, run, request.started or self.clock.now())
+        # The report names the target as it was typed, even if it is a pod.
+        plan = replace(plan, request=request)
         hold_reason = await self._hold_reason(plan.hosts, request.actor)
         now = self.clock.now()
         silences = await self._read_silences(now)
@@ -126,8 +125,9 @@ class OperationsService:
         async def propose(host: Host, report: HostReport) -> HostReport:
             if host.name not in visits:
                 return report
-            automatic = request.actor.kind in AUTOMATIC_ACTORS
-            findings = omit_silenced_subjects(report.findings, host, silences, now) if automatic else report.findings
+            findings: Sequence[Finding] = report.findings
+            if request.actor.kind in AUTOMATIC_ACTORS:
+                findings = omit_silenced_subjects(findings, host, silences, now)
             async with semaphore:
                 proposals = await propose_offers(
                     self.change_service,
@@ -294,11 +294,9 @@ class OperationsService:
 
     @property
     def _path_service(self) -> PathService:
-        changes = (
-            RecentChanges(ConfigHistory(self.observer, self.fault_history.history, self.store))
-            if self.fault_history
-            else None
-        )
+        changes = None
+        if self.fault_history:
+            changes = RecentChanges(ConfigHistory(self.observer, self.fault_history.history, self.store))
         return PathService(
             self.inventory, self.playbooks, self.observer, self.clock, self.concurrency, self.addresses, changes
         )

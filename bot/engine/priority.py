@@ -61,10 +61,7 @@ def has_priority() -> bool:
 
 
 async def yield_to_requests(max_seconds: float = MAX_BACKGROUND_WAIT_SECONDS) -> float:
-    """Wait up to about `max_seconds` seconds for a computation's turn.
-
-    Returns the time spent yielding to watched requests.
-    """
+    """Let prioritized requests run for up to about `max_seconds`. Returns the seconds spent on interactive ones."""
     for _ in range(YIELD_ITERATIONS):
         await asyncio.sleep(0)
     started = time.monotonic()
@@ -81,42 +78,44 @@ async def yield_to_requests(max_seconds: float = MAX_BACKGROUND_WAIT_SECONDS) ->
             await asyncio.wait({waiter}, timeout=remaining)
         finally:
             _waiters.discard(waiter)
-        waited += is_interactive * (time.monotonic() - since)
+        if is_interactive:
+            waited += time.monotonic() - since
     return waited
 
 
 def _remaining_wait(started: float, max_seconds: float, own_request: object) -> float:
-    limits = (
-        min(
-            priority.expires,
-            started + (max_seconds if priority.interactive else min(max_seconds, MAX_BACKGROUND_WAIT_SECONDS)),
-        )
-        for request, priority in _priorities.items()
-        if request is not own_request
-    )
-    return max(limits, default=0.0) - time.monotonic()
+    deadlines = []
+    for request, priority in _priorities.items():
+        if request is own_request:
+            continue
+        wait_seconds = max_seconds if priority.interactive else min(max_seconds, MAX_BACKGROUND_WAIT_SECONDS)
+        deadlines.append(min(priority.expires, started + wait_seconds))
+    return max(deadlines, default=0.0) - time.monotonic()
 
 
 class CpuWorkLock:
-    """`async with turn.take():` starts one computation at a time, after any short requests.
+    """`async with lock.acquire():` starts one computation at a time, after any short requests.
 
     Interactive computations have their own queue, separate from sweeps. A manually started sweep counts as a sweep,
     because nobody waits for it once the command is acknowledged.
     """
 
     def __init__(self) -> None:
-        self._locks = {True: asyncio.Lock(), False: asyncio.Lock()}
+        self._priority_lock = asyncio.Lock()
+        self._background_lock = asyncio.Lock()
         self._wait_budget = WAIT_BUDGET_SECONDS
         self._budget_updated = time.monotonic()
         self._next_yield = 0.0
 
     @asynccontextmanager
     async def acquire(self) -> AsyncIterator[None]:
-        async with self._locks[not has_priority()]:
+        lock = self._priority_lock if has_priority() else self._background_lock
+        async with lock:
             now = time.monotonic()
             self._wait_budget = min(WAIT_BUDGET_SECONDS, self._wait_budget + now - self._budget_updated)
             self._budget_updated = now
-            if now >= self._next_yield or _priorities.keys() - {_current_request.get()}:
+            other_requests = _priorities.keys() - {_current_request.get()}
+            if now >= self._next_yield or other_requests:
                 waited = await yield_to_requests(self._wait_budget)
                 now = time.monotonic()
                 self._wait_budget = max(self._wait_budget - waited, 0)

@@ -15,15 +15,14 @@ log = structlog.get_logger()
 
 @dataclass(frozen=True, slots=True)
 class Backoff:
-    """Exponential backoff: `initial_seconds` seconds, doubling up to `max_seconds`."""
+    """Exponential backoff: the delay starts at `initial_seconds` and doubles up to `max_seconds`."""
 
     initial_seconds: float = 1.0
     max_seconds: float = 60.0
 
     def delay(self, retries: int) -> float:
-        return min(
-            self.initial_seconds * 2.0 ** min(retries, 64), self.max_seconds
-        )  # an unbounded exponent would overflow
+        exponent = min(retries, 64)  # an unbounded exponent would overflow
+        return min(self.initial_seconds * 2.0**exponent, self.max_seconds)
 
 
 @dataclass

@@ -19,6 +19,7 @@ MAX_STILL_OPEN = 50
 async def read_related(store: StorePort, records: Iterable[ChangeRecord]) -> Records:
     by_id = {record.change.id: record for record in records}
     pending_ids = [change_id for record in by_id.values() for change_id in list_related(record)]
+    # The list grows during the loop, so that related changes are followed transitively.
     for change_id in pending_ids:
         if change_id not in by_id and (record := await store.get(change_id)):
             by_id[change_id] = record
@@ -55,9 +56,13 @@ async def read_still_open(
     reports = {host.host: host for host in hosts}
     still_open = []
     for status in await read_findings(history, store, list(reports)):
-        if (fault := status.fault) and status.state in PRESENT_STATES and is_cause(fault):
-            observation = observe_faults(reports[fault.host], scope, [fault])
-            still_open += [] if observation.absent or fault.fingerprint in observation.observed_faults else [fault]
+        fault = status.fault
+        if not fault or status.state not in PRESENT_STATES or not is_cause(fault):
+            continue
+        observation = observe_faults(reports[fault.host], scope, [fault])
+        was_checked = observation.absent or fault.fingerprint in observation.observed_faults
+        if not was_checked:
+            still_open.append(fault)
     return tuple(
         OpenFinding(
             **fault.model_dump(include={"host", "id", "fingerprint", "severity"}),

@@ -66,34 +66,26 @@ class TimelineReader:
         missed_runs = await self.history.list_runs(phases=NOT_RUN_PHASES, since=since, limit=MAX_RUNS)
         stored = await self._read_changes(logged)
         names = _name_changes(logged, stored, is_single_host=len(hosts_by_name) == 1)
-        policy, problem = self._read_policy()
-        names = replace(names, findings={problem.id: problem.title for problem in faults})
-        fault_events = [event for problem in faults for event in timeline_events.list_fault_events(problem, since, end)]
+        policy, policy_gaps = self._read_policy()
+        names = replace(names, findings={fault.id: fault.title for fault in faults})
+        fault_events = [event for fault in faults for event in timeline_events.list_fault_events(fault, since, end)]
         past_events = await self.history.events(list(hosts_by_name), since=since)
         changes = await load_changes(self.history, self.store, list(hosts_by_name), since)
         fixes = [change for change in stored if change.later]
-        events: list[TimelineEvent] = [
-            *(
-                event
-                for host, items in changes.items()
-                for event in timeline_events.list_config_events(host, items, end)
-            ),
-            *fault_events,
-            *(
-                event
-                for host, items in past_events.items()
-                for event in timeline_events.list_past_events(host, items, end)
-            ),
-            *timeline_events.list_alert_events(groups, hosts_by_name, since, end),
-            *timeline_events.list_gap_events([run for run in missed_runs if self._sweep_covers(run.sweep, hosts)], end),
-            *timeline_events.list_audit_events(
-                logged, hosts_by_name, names, lambda key: _name_person(policy, key), fixes
-            ),
-        ]
-        read = {name for event in logged if event.kind == "HostsRead" for name in event.data.get("hosts") or ()}
-        is_abridged = any("all_hosts" in event.data for event in logged)  # a large run names only those that are not ok
-        unread = [] if is_abridged else [host for host in hosts if host.name not in read]
-        missing = (*self._describe_retention_gaps(since, now, log_start), *_describe_unread(unread), *problem)
+        events: list[TimelineEvent] = []
+        for host_name, host_changes in changes.items():
+            events += timeline_events.list_config_events(host_name, host_changes, end)
+        events += fault_events
+        for host_name, host_events in past_events.items():
+            events += timeline_events.list_past_events(host_name, host_events, end)
+        events += timeline_events.list_alert_events(groups, hosts_by_name, since, end)
+        relevant_runs = [run for run in missed_runs if self._sweep_covers(run.sweep, hosts)]
+        events += timeline_events.list_gap_events(relevant_runs, end)
+        events += timeline_events.list_audit_events(
+            logged, hosts_by_name, names, lambda key: _name_person(policy, key), fixes
+        )
+        unread = _list_unread_hosts(hosts, logged)
+        missing = (*self._describe_retention_gaps(since, now, log_start), *_describe_unread(unread), *policy_gaps)
         fixed = {
             ((status.fault.host,), status.fault.fingerprint)
             for status in findings
@@ -176,7 +168,10 @@ class TimelineReader:
         while low < high:
             middle = (low + high) // 2
             at = await self._time_of(middle)
-            low, high = (middle + 1, high) if at is not None and at < since else (low, middle)
+            if at is not None and at < since:
+                low = middle + 1
+            else:
+                high = middle
         return low
 
     async def _time_of(self, seq: int) -> datetime | None:
@@ -205,7 +200,8 @@ class TimelineReader:
             "alerts": self.retention.fires,
         }
         for subject, seconds in retention.items():
-            if since < (end := now - timedelta(seconds=seconds)):
+            end = now - timedelta(seconds=seconds)
+            if since < end:
                 yield f"{subject} from before {format_utc(end)} are no longer stored"
 
 
@@ -221,6 +217,16 @@ def _name_changes(logged: Sequence[AuditEvent], stored: Sequence[Change], *, is_
 
 def _name_person(policy: Policy, key: str) -> str:
     return find_person(policy, key) or format_actor(key)
+
+
+def _list_unread_hosts(hosts: Sequence[Host], audit_events: Sequence[AuditEvent]) -> list[Host]:
+    if any("all_hosts" in event.data for event in audit_events):
+        return []  # a large run logs only the hosts that are not ok, so any host may have been read
+    visited_names: set[str] = set()
+    for event in audit_events:
+        if event.kind == "HostsRead":
+            visited_names.update(event.data.get("hosts") or ())
+    return [host for host in hosts if host.name not in visited_names]
 
 
 def _describe_unread(hosts: Sequence[Host]) -> Iterator[str]:

@@ -31,13 +31,12 @@ class HostAddresses:
     async def find(
         self, alerts: Iterable[tuple[Alert, AlertRoute]], inventory: Inventory
     ) -> Mapping[str, Sequence[str]]:
-        unmatched = {
-            normalize_address(target.host)
-            for alert, route in alerts
-            if isinstance(hosts_of_alert(route, alert, inventory), str)
-            for target in list_host_references(route, alert)
-            if is_ip_address(target.host)
-        }
+        unmatched: set[str] = set()
+        for alert, route in alerts:
+            has_no_host = isinstance(hosts_of_alert(route, alert, inventory), str)
+            if has_no_host:
+                targets = list_host_references(route, alert)
+                unmatched.update(normalize_address(target.host) for target in targets if is_ip_address(target.host))
         if not unmatched:
             return {}
         named_hosts = [host for host in inventory.hosts.values() if not is_ip_address(host.address)]
@@ -49,11 +48,20 @@ class HostAddresses:
         return hosts_by_address
 
     def _addresses_of(self, host: Host) -> Collection[str]:
-        return self._cache[host.address][1] if host.address in self._cache else ()
+        if host.address not in self._cache:
+            return ()
+        _, addresses = self._cache[host.address]
+        return addresses
+
+    def _is_stale(self, name: str, now: float) -> bool:
+        if name not in self._cache:
+            return True
+        resolved_at, _ = self._cache[name]
+        return now - resolved_at > CACHE_TTL_SECONDS
 
     async def _look_up(self, names: Collection[str]) -> None:
         now = asyncio.get_running_loop().time()
-        stale = [name for name in names if name not in self._cache or now - self._cache[name][0] > CACHE_TTL_SECONDS]
+        stale = [name for name in names if self._is_stale(name, now)]
 
         async def resolve_one(name: str) -> None:
             self._cache[name] = now, await self.resolve(name)

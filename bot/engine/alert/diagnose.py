@@ -80,10 +80,11 @@ class AlertDiagnoser:
         location = MessageLocation(current.posted_in or group.channel, current.ts)
         if await self.notifier.post_diagnosis(location, report, partial(self.claim_message, group.channel, report_key)):
             await self.on_posted(report, group.channel)
-            update = {"step": DiagnosisStep.POSTED} if current.ts else {"heard": True}
-            await self._update_diagnosis(name, group, diagnosis, update)
             if current.ts:
+                await self._update_diagnosis(name, group, diagnosis, {"step": DiagnosisStep.POSTED})
                 await self.store.put_value(value_kinds.ALERT_REPORT, report_key, {})
+            else:
+                await self._update_diagnosis(name, group, diagnosis, {"heard": True})
 
     async def diagnose_rate_limited(self, name: str, group: AlertGroup) -> bool:
         """Run the diagnoses of a rate-limited alert, and post critical results at once.
@@ -128,22 +129,21 @@ class AlertDiagnoser:
     async def _give_up(self, name: str, group: AlertGroup, diagnosis: AlertDiagnosis, reason: str) -> None:
         """Record why there is no diagnosis. A change that an attempt proposed still gets its card in the thread."""
         current = await self.groups.inbox.group(name)
-        if (
-            current is not None
-            and current.key == group.key
-            and not await self._adopt_changes(current, diagnosis_run_id(group, diagnosis))
-        ):
-            return  # tried again once there is a thread
+        if current is not None and current.key == group.key:
+            is_adopted = await self._adopt_changes(current, diagnosis_run_id(group, diagnosis))
+            if not is_adopted:
+                return  # retried once there is a thread
         self.meter.count("alert_diagnoses", outcome="refused")
         await self._update_diagnosis(name, group, diagnosis, {"step": DiagnosisStep.GIVEN_UP, "why": reason})
 
     async def _adopt_changes(self, group: AlertGroup, run: str) -> bool:
-        open_changes = [
-            record for record in await self.store.list(states=OPEN_STATES, limit=MAX_CHANGES) if record.run == run
-        ]
-        return not open_changes or bool(
-            group.ts and await self.notifier.adopt_thread(MessageLocation(group.posted_in, group.ts), run)
-        )
+        """Attach the run's open changes to the alert's thread. Returns False if that must be retried."""
+        open_changes = await self.store.list(states=OPEN_STATES, limit=MAX_CHANGES)
+        if not any(record.run == run for record in open_changes):
+            return True
+        if not group.ts:
+            return False
+        return await self.notifier.adopt_thread(MessageLocation(group.posted_in, group.ts), run)
 
     async def _refusal_reason(self, diagnosis: AlertDiagnosis) -> str:
         if diagnosis.attempt >= MAX_ATTEMPTS:

@@ -74,7 +74,7 @@ class InboxIndex(BaseModel):
         is_due = is_renewal_due if self.worker == bot else is_lease_expired
         if self.idle or not is_due(self.seen, now):
             return self
-        generation = self.turn + (self.worker != bot)
+        generation = self.turn if self.worker == bot else self.turn + 1
         return self.model_copy(update={"worker": bot, "seen": format_timestamp(now), "turn": generation})
 
     def release_lease(self, bot: str) -> "InboxIndex":
@@ -114,7 +114,7 @@ class AlertInbox:
         self._capacity = capacity
         self._index = InboxIndex()
         self.generation: int | None = None
-        """The turn in which this bot claimed the work, or None."""
+        """The generation of the lease that this bot holds, or None."""
 
     @property
     def queued_count(self) -> int:
@@ -169,11 +169,13 @@ class AlertInbox:
         slots = (await self.index()).slots
         if not slots:
             return None
-        stored = await self._store.get_value(value_kinds.ALERT_INBOX, str(slots[0]))
+        slot = slots[0]
+        stored = await self._store.get_value(value_kinds.ALERT_INBOX, str(slot))
         try:
-            return slots[0], Delivery.from_stored(stored) if stored else None
+            delivery = Delivery.from_stored(stored) if stored else None
         except ValueError:
-            return slots[0], None
+            delivery = None
+        return slot, delivery
 
     async def release(self, slot: int, groups: Sequence[str]) -> None:
 
@@ -188,7 +190,11 @@ class AlertInbox:
         """Remove a settled group from the work in progress. If it is `firing`, give the time of its last delivery."""
 
         def remove(index: InboxIndex) -> InboxIndex:
-            still_firing = {name: last_sent for name, last_sent in {**index.firing, group: firing}.items() if last_sent}
+            still_firing = dict(index.firing)
+            if firing:
+                still_firing[group] = firing
+            else:
+                still_firing.pop(group, None)
             groups = tuple(name for name in index.groups if name != group)
             return index.model_copy(update={"groups": groups, "firing": still_firing})
 

@@ -74,9 +74,8 @@ class AlertMessages:
         for name in index.groups:
             group = await self.groups.inbox.group(name)
             if group is not None and not group.ts and await self._is_limit_reached(group.channel):
-                deferred.setdefault((group.channel, hour_key(now)), []).append(
-                    f"waiting: {format_alert_message(group)[0]}"
-                )
+                title, _ = format_alert_message(group)
+                deferred.setdefault((group.channel, hour_key(now)), []).append(f"waiting: {title}")
         for key, unposted in index.untold.items():
             channel = key.partition(" ")[0]
             line = f"never posted: {unposted.count} ({', '.join(unposted.names)})"
@@ -88,12 +87,10 @@ class AlertMessages:
 
     async def _post_summary(self, channel: str, hour: str, lines: Sequence[str]) -> bool:
         key = f"alerts-held:{channel}:{hour}"
+        shown = list(lines)
         if len(lines) > MAX_SUMMARY_LINES:
-            shown = [*lines[-1:], *lines[:-1]][:MAX_SUMMARY_LINES]
-        else:
-            shown = list(lines)
-        if len(lines) > MAX_SUMMARY_LINES:
-            shown.append(f"and {len(lines) - MAX_SUMMARY_LINES} more")
+            # The last line may be the count of unposted alerts, which must survive the truncation.
+            shown = [lines[-1], *lines[: MAX_SUMMARY_LINES - 1], f"and {len(lines) - MAX_SUMMARY_LINES} more"]
         if self._summaries.get(key) == tuple(shown):
             return True
         title = "Alerts suppressed: this channel has reached its hourly message limit"

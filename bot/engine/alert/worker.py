@@ -93,7 +93,7 @@ class AlertWorker:
         """Process alerts until cancelled. If another bot takes over, abandon the current work and start again."""
         try:
             while True:
-                # a turn can be lost and cancelled at once, but raise only one of them
+                # A task can lose the lease and be cancelled at once, but can raise only one of the two.
                 async with asyncio.TaskGroup() as tasks:
                     tasks.create_task(self._run_until_lease_lost())
         finally:
@@ -136,8 +136,10 @@ class AlertWorker:
     async def _reopen_quiet_groups(self) -> None:
         """Alertmanager sends nothing when a whole group is silenced, so the missing repeats are the only sign."""
         index = await self.inbox.index()
-        cutoff = self.clock.now() - self.routes.routing().lapse_after if index.firing else None
-        if cutoff and index.reopen(cutoff) != index:
+        if not index.firing:
+            return
+        cutoff = self.clock.now() - self.routes.routing().lapse_after
+        if index.reopen(cutoff) != index:
             await self.inbox.update_index(lambda current: current.reopen(cutoff))
 
     async def run_once(self) -> None:
@@ -179,7 +181,8 @@ class AlertWorker:
         async with self._groups.lock(name):
             previous = await self.inbox.group(name)
             now = self.clock.now()
-            previous = previous and end_unlisted_alerts(previous, delivery, now)
+            if previous:
+                previous = end_unlisted_alerts(previous, delivery, now)
             group = apply_delivery(
                 previous,
                 delivery,
@@ -200,18 +203,15 @@ class AlertWorker:
                     lambda current: current.drop_unposted_group(name, channel, hour_key(now), names)
                 )
                 return ()
+            names_to_process: tuple[str, ...] = (name,)
             if previous and previous.episode != group.episode:
+                # Timelines need the previous episode, and its message must still show how it ended.
                 archive_name = f"{name}:{previous.episode}"
-            else:
-                archive_name = ""
-            if previous and archive_name:
-                await self.inbox.save_group(
-                    archive_name, previous
-                )  # for timelines, and its message must still show how it ended
+                await self.inbox.save_group(archive_name, previous)
+                if not is_group_settled(previous):
+                    names_to_process = (archive_name, name)
             await self.inbox.save_group(name, group)
-            if previous and archive_name and not is_group_settled(previous):
-                return (archive_name, name)
-            return (name,)
+            return names_to_process
 
     async def _start_groups(self, tasks: asyncio.TaskGroup, retries: RetrySchedule) -> None:
         index = await self.inbox.index()
@@ -241,11 +241,12 @@ class AlertWorker:
             await self.inbox.close_group(name)
             return True
         if group.firing and self.clock.now() - group.last > self.routes.routing().lapse_after:
-            lapse = partial(end_unlisted_alerts, delivery=None, now=self.clock.now())
-            group = (
-                await self._groups.update(name, group, lambda current: lapse(current) if current == group else current)
-                or group
-            )
+            now = self.clock.now()
+
+            def end_if_unchanged(current: AlertGroup) -> AlertGroup:
+                return end_unlisted_alerts(current, delivery=None, now=now) if current == group else current
+
+            group = await self._groups.update(name, group, end_if_unchanged) or group
         if not group.ts and not await self._post_message(name, group):
             return False
         group = await self.inbox.group(name) or group

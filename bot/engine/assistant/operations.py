@@ -123,7 +123,8 @@ async def _list_changes(context: AssistantContext, args: questions.AskChanges) -
         return answers.answer_changes([record], await read_related(store, [record]), context.operations.clock.now())
     selected = {host.name for host in select_hosts(context.operations.inventory, args.host or "all")}
     states = [ChangeState.PENDING] if args.waiting else []
-    records = await store.list(states=states, host=next(iter(selected)) if len(selected) == 1 else None)
+    only_host = next(iter(selected)) if len(selected) == 1 else None
+    records = await store.list(states=states, host=only_host)
     records = [record for record in records if record.change.host in selected]
     return answers.answer_changes(records, await read_related(store, records), context.operations.clock.now())
 

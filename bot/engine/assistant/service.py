@@ -107,7 +107,8 @@ class AssistantService:
             since = second - HOUR.total_seconds()
             counts = Counter({at: count for at, count in stored.get(key, {}).items() if int(at) >= since})
             if counts.total() < rules.requests_per_hour:
-                return {key: counts + Counter([str(second)])}
+                counts[str(second)] += 1
+                return {key: counts}
             return {}
 
         # Checking and counting share one transaction, so the limit holds for parallel requests and across bots.
@@ -146,10 +147,10 @@ def parse_arguments(operation: Operation, arguments: Mapping[str, Any]) -> BaseM
 
 
 def _describe_field(operation: Operation, name: str) -> str:
-    descriptions = (
-        field.description for key, field in operation.request_model.model_fields.items() if name in {key, field.alias}
-    )
-    return next(filter(None, descriptions), "it is required")
+    for key, field in operation.request_model.model_fields.items():
+        if name in (key, field.alias) and field.description:
+            return field.description
+    return "it is required"
 
 
 def limit_inventory(inventory: Inventory, selector: str) -> Inventory:
@@ -157,9 +158,9 @@ def limit_inventory(inventory: Inventory, selector: str) -> Inventory:
     hosts = {name: host for name, host in pinned.hosts.items() if selector_includes(selector, host)}
     if len(hosts) == len(pinned.hosts):
         return pinned
-    groups = {
-        name: remaining
-        for name, members in pinned.groups.items()
-        if (remaining := tuple(m for m in members if m in hosts))
-    }
+    groups = {}
+    for name, members in pinned.groups.items():
+        allowed_members = tuple(member for member in members if member in hosts)
+        if allowed_members:
+            groups[name] = allowed_members
     return pinned.model_copy(update={"hosts": hosts, "groups": groups})

@@ -77,7 +77,8 @@ async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host)
     intent = await _write_intent(context, record, host)
     if isinstance(intent, Postponed) or intent.state is not ChangeState.INTENT:
         return intent
-    if outcome := identity_problem or await _check_kill_switch(context):
+    outcome = identity_problem or await _check_kill_switch(context)
+    if outcome:
         return await store_outcome(context, intent, outcome)
     nonce = context.clock.token()
     started = parse_timestamp(intent.intent_at or "")
@@ -122,8 +123,9 @@ async def _write_intent(context: ChangeContext, record: ChangeRecord, host: Host
 async def _check_kill_switch(context: ChangeContext) -> ChangeOutcome | None:
     """The outcome if the kill switch was set after the intent. This is the last check before sending."""
     halt_reason = await context.store.read_halt_reason()
-    message = f"nothing was sent: stopped by the kill switch: {halt_reason}"
-    return ChangeOutcome(ChangeState.FAILED, message) if halt_reason else None
+    if not halt_reason:
+        return None
+    return ChangeOutcome(ChangeState.FAILED, f"nothing was sent: stopped by the kill switch: {halt_reason}")
 
 
 def _with_current_time(context: ChangeContext, conditions: Conditions) -> Conditions:
@@ -209,9 +211,8 @@ def _evaluate_answer(answer: host_response.HostResponse, change: Change, *, conf
             message = "applied, read back and confirmed over a new connection"
             if persist_error:
                 message += f", but it will NOT survive a reboot ({persist_error})"
-            return ChangeOutcome(
-                ChangeState.DONE, message, to_readback(checks), {"lasts": False} if persist_error else {}
-            )
+            data = {"lasts": False} if persist_error else {}
+            return ChangeOutcome(ChangeState.DONE, message, to_readback(checks), data)
         case host_response.InProgress(seconds):
             return ChangeOutcome(ChangeState.UNKNOWN, f"still running after {seconds} s; netdiag will check the host")
         case host_response.Stale(checks):
@@ -224,17 +225,7 @@ def _evaluate_answer(answer: host_response.HostResponse, change: Change, *, conf
         case host_response.RefusedOnHost(code, reason) if not confirming:
             return ChangeOutcome(ChangeState.FAILED, f"the host refused the change: {reason}", data={"code": code})
         case host_response.FailedOnHost(cause, message, restored, checks):
-            label = "NOT restored" if change.plan.inverse else "current state"
-            if restored:
-                state_note = "the old state was restored"
-            else:
-                state_note = f"{label}: {format_readings(checks)}"
-            if (
-                not change.plan.inverse and checks and all(check.passed for check in checks)
-            ):  # these are the preconditions
-                state_note = "the checked state is unchanged"
-            if change.plan.runs:
-                state_note = describe_failed_script(change.plan, restored=restored)
+            state_note = _describe_state_after_failure(change, checks, restored=restored)
             detail = f" ({message})" if message else ""
             return ChangeOutcome(
                 ChangeState.FAILED, f"{cause}{detail}; {state_note}", to_readback(checks), {"restored": restored}
@@ -248,10 +239,25 @@ def _evaluate_answer(answer: host_response.HostResponse, change: Change, *, conf
             state = ChangeState.UNKNOWN if change.plan.inverse else ChangeState.FAILED
             return ChangeOutcome(state, message + rollback_note, to_readback(checks))
     reason = getattr(answer, "reason", "unexpected answer")
-    message = f"applied, but not confirmed over a new connection ({reason}){rollback_note}"
-    return ChangeOutcome(
-        ChangeState.UNKNOWN, message if confirming else f"the response was lost: {reason}; netdiag will check the host"
-    )
+    if confirming:
+        message = f"applied, but not confirmed over a new connection ({reason}){rollback_note}"
+    else:
+        message = f"the response was lost: {reason}; netdiag will check the host"
+    return ChangeOutcome(ChangeState.UNKNOWN, message)
+
+
+def _describe_state_after_failure(
+    change: Change, checks: tuple[host_response.CheckResult, ...], *, restored: bool
+) -> str:
+    if change.plan.runs:
+        return describe_failed_script(change.plan, restored=restored)
+    # These checks are the preconditions, so they pass if nothing has changed.
+    if not change.plan.inverse and checks and all(check.passed for check in checks):
+        return "the checked state is unchanged"
+    if restored:
+        return "the old state was restored"
+    label = "NOT restored" if change.plan.inverse else "current state"
+    return f"{label}: {format_readings(checks)}"
 
 
 async def store_outcome(context: ChangeContext, record: ChangeRecord, result: ChangeOutcome) -> ChangeRecord:

@@ -39,8 +39,8 @@ class HostChannels:
                 sweeps.append((len(hosts), sweep.channel))
         alerts = [route.channel for route in reversed(self.routing().routes)]
         ranked = [
-            *(entry[-1] for entry in sorted(notified, reverse=True)),
-            *(entry[-1] for entry in sorted(sweeps)),
+            *(channel for _, _, channel in sorted(notified, reverse=True)),
+            *(channel for _, channel in sorted(sweeps)),
             *alerts,
         ]
         return [channel for channel in dict.fromkeys(ranked) if channel]

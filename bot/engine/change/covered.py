@@ -57,11 +57,15 @@ async def start_covered_change(
 
     def admit(open_records: Sequence[ChangeRecord]) -> Admission:
         """Another process may have started this change or its opposite. No step may follow an open rollback."""
-        opposite = (
-            other for other in open_records if (other.change.id if change.reverts else other.change.reverts) in step_ids
-        )
-        existing = next((other for other in open_records if other.change.id == change.id), None) or next(opposite, None)
-        return Admission(existing) if existing else Admission(record, (transition,))
+        for other in open_records:
+            if other.change.id == change.id:
+                return Admission(other)
+        for other in open_records:
+            # A rollback conflicts with an open step, and a step conflicts with an open rollback.
+            step_id = other.change.id if change.reverts else other.change.reverts
+            if step_id in step_ids:
+                return Admission(other)
+        return Admission(record, (transition,))
 
     await context.store.admit(change.host, admit)
     return ""

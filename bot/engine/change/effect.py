@@ -71,9 +71,8 @@ async def verify_effect(context: ChangeContext, record: ChangeRecord, *, abort_r
     run = await read_run_data(context, record)
     try:
         if question := read_question(change, run):
-            return await _store_effect(
-                context, record, *await verify_by_path(context, record, question), abort_reason=abort_reason
-            )
+            effect, note, follow_up = await verify_by_path(context, record, question)
+            return await _store_effect(context, record, effect, note, follow_up, abort_reason=abort_reason)
         symptom = await _observe_symptom(context, record, run.get("params", {}))
     except NetdiagError as error:
         symptom = SymptomState(Effect.UNKNOWN, f"not checked: {error}")
@@ -95,9 +94,9 @@ async def _claim_effect_check(context: ChangeContext, change_id: str) -> bool:
         if await context.store.put_if_absent(value_kinds.EFFECT, key, {"owner": context.owner, "at": now}):
             return True
         claim = await context.store.get_value(value_kinds.EFFECT, key) or {}
-        if (
-            abs(now - float(claim.get("at", now))) < CHECK_LEASE_SECONDS
-        ):  # a later time is from a clock that was set back
+        # A claim can lie in the future if the clock was set back.
+        claim_age = abs(now - float(claim.get("at", now)))
+        if claim_age < CHECK_LEASE_SECONDS:
             return False
     return False
 
@@ -174,9 +173,8 @@ def _evaluate_symptom(
         return SymptomState(Effect.PERSISTS, comparison if is_shown else _join_sentences(impact, comparison), measures)
     causes = causes_of(playbook, change.finding)
     unknown_reason = next((check.reason for check in report.undecided if check.id in causes), None)
-    unknown_reason = unknown_reason or find_missing_evidence(
-        playbook, change.finding, stored_finding.get("evidence", {}), after
-    )
+    if not unknown_reason:
+        unknown_reason = find_missing_evidence(playbook, change.finding, stored_finding.get("evidence", {}), after)
     if unknown_reason:
         return SymptomState(Effect.UNKNOWN, f"the finding is gone, but recovery is not verified: {unknown_reason}")
     recovery_note = _join_sentences(stored_finding.get("relief", ""), comparison)
@@ -211,7 +209,7 @@ async def _evaluate_result(context: ChangeContext, change: Change) -> str:
     if action is None or action.evaluate_result is None or not change.plan.takes or change.reverts:
         return ""
     host = context.inventory.hosts.get(change.host)
-    visit = host and await context.observer.quick_visit(host, (*action.reads, *action.reads_late))
+    visit = await context.observer.quick_visit(host, (*action.reads, *action.reads_late)) if host else None
     if not isinstance(visit, Snapshot):
         return "The host could not be read again, so it is unknown whether the change holds"
     return action.evaluate_result(action.params.model_validate(dict(change.with_)), visit)

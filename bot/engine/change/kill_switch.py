@@ -44,9 +44,9 @@ async def read_halt(store: StorePort) -> HaltStatus:
     reason = await store.read_halt_reason()
     stored = await store.get_value(*KILL_SWITCH_KEY) if reason else None
     current = KillSwitch.model_validate(stored) if stored else None
-    return HaltStatus(
-        reason, current if current and current.description == reason else None
-    )  # a halt file takes precedence
+    if current and current.description == reason:
+        return HaltStatus(reason, current)
+    return HaltStatus(reason, None)  # a halt file takes precedence over the switch
 
 
 async def read_halt_status(store: StorePort, policy: PolicySource, clock: Clock) -> HaltStatus:

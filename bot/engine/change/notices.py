@@ -80,13 +80,11 @@ class NoticeService:
 
     async def _list_notified(self, record: ChangeRecord, step: NoticeStep) -> frozenset[str]:
         pending = await self.store.list(states=[ChangeState.PENDING], limit=MAX_PENDING_CHANGES)
-        states = [
-            await self.state(other.change.id)
-            for other in notice_rules.list_similar_pending(record, pending, self.clock.now())
-        ]
-        return frozenset(
-            notice.name for state in states for notice in state.notices if notice.step is step and not notice.quiet
-        )
+        names: set[str] = set()
+        for other in notice_rules.list_similar_pending(record, pending, self.clock.now()):
+            state = await self.state(other.change.id)
+            names.update(notice.name for notice in state.notices if notice.step is step and not notice.quiet)
+        return frozenset(names)
 
     async def acknowledge(self, record: ChangeRecord, account: AccountStatus) -> str:
         """Record that someone is handling it, which stops reminders.
@@ -157,19 +155,14 @@ class NoticeService:
             recipients, levels_reached = notice_rules.choose_next_approvers(policy, voters, duties, state.asked, needed)
         now = format_timestamp(self.clock.now())
         quiet = record.asker.startswith("schedule:") and not rules.notify_for_sweeps
-        notices = [
-            Notice(
-                step=step,
-                name=approver.name,
-                slack=approver.slack_id,
-                at=now,
-                quiet=quiet
-                or approver.name in already_notified
-                or not await self._claim_quota(record, step, approver, rules),
-                on_card=on_card,
+        notices = []
+        for approver in recipients:
+            is_quiet = quiet or approver.name in already_notified
+            if not is_quiet:
+                is_quiet = not await self._claim_quota(record, step, approver, rules)
+            notices.append(
+                Notice(step=step, name=approver.name, slack=approver.slack_id, at=now, quiet=is_quiet, on_card=on_card)
             )
-            for approver in recipients
-        ]
         update = {
             "notices": (*state.notices, *notices),
             "asked": (*state.asked, *levels_reached),
@@ -202,11 +195,11 @@ class NoticeService:
         """The on-call levels in order, then the whole groups; and the members of Slack-backed groups."""
         levels = zip_longest(*(rules.on_call.get(group, ()) for group in record.groups))
         sources = [source for level in levels for source in level if source is not None]
-        duties = [
-            EscalationLevel(str(source), people, source.id if source.kind is OnCallKind.SLACK else "")
-            for source in sources
-            if (people := await self.find_people(source, policy, rules))
-        ]
+        duties = []
+        for source in sources:
+            if people := await self.find_people(source, policy, rules):
+                usergroup_id = source.id if source.kind is OnCallKind.SLACK else ""
+                duties.append(EscalationLevel(str(source), people, usergroup_id))
         members: dict[str, Sequence[str]] = {}
         for name in record.groups:
             group = policy.groups.get(name)
@@ -245,9 +238,10 @@ class NoticeService:
         if source.kind is OnCallKind.PEOPLE:
             return source.people
         now = self.clock.now()
-        if source not in self._on_call_cache or now >= self._on_call_cache[source][0] + ON_CALL_CACHE_TTL:
-            self._on_call_cache[source] = (now, await self._query_on_call(source))
-        keys = self._on_call_cache[source][1]
+        cached_at, keys = self._on_call_cache.get(source, (None, None))
+        if cached_at is None or now >= cached_at + ON_CALL_CACHE_TTL:
+            keys = await self._query_on_call(source)
+            self._on_call_cache[source] = (now, keys)
         if keys is None:
             return None
         return tuple(dict.fromkeys(filter(None, notice_rules.resolve_people(keys, policy, rules).values())))

@@ -48,13 +48,13 @@ async def propose_offers(  # noqa: PLR0917
         for record in finding_steps:
             if record.change.follows:  # already approved, and completes with the change before it
                 proposals[_fix_key(offer_of_change(record.change))] = proposal_of_record(record)
-        steps = [
-            item.change for item in finding_steps if await _can_still_run(item.change, change_service, host, snapshot)
+        candidates: list[tuple[Offer, Change | None]] = [(offer, None) for offer in finding.offers]
+        candidates += [
+            (offer_of_change(record.change), record.change)
+            for record in finding_steps
+            if await _can_still_run(record.change, change_service, host, snapshot)
         ]
-        for offer, step in (
-            *((offer, None) for offer in finding.offers),
-            *((offer_of_change(item), item) for item in steps),
-        ):
+        for offer, step in candidates:
             key = _fix_key(offer)
             if key in proposals:
                 continue
@@ -84,11 +84,10 @@ async def _list_open_steps(change_service: ChangeService, host: Host) -> Sequenc
             applied = ()
     except StoreUnavailable:
         return ()  # proposing will fail too, and each proposal will say why
-    later_ids = {
-        change_id
-        for record in applied
-        for change_id in (record.follow_up, *(item.change for item in record.change.later))
-    }
+    later_ids = set()
+    for record in applied:
+        later_ids.add(record.follow_up)
+        later_ids.update(step.change for step in record.change.later)
     return [record for record in open_records if record.change.id in later_ids]
 
 

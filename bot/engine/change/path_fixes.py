@@ -50,11 +50,8 @@ async def add_flow_proposals(
         if question.observed is None or question.observed.direction != "outbound":
             continue
         fixes = proposals_for(report, finding)
-        if (
-            path_report.broken_at != report.host
-            and finding.severity is not Severity.INFO
-            and find_proven_cause(path_report)
-        ):
+        is_remote = path_report.broken_at != report.host
+        if is_remote and finding.severity is not Severity.INFO and find_proven_cause(path_report):
             remote = await _propose_fixes(context, path_report, actor, run)
             for fix in remote:
                 title = f"{fix.title} on {path_report.broken_at}"
@@ -99,25 +96,31 @@ async def verify_by_path(
     # The actor's permission to test these connections was checked with the original request.
     path_report = await context.paths.trace(question, actor, lambda _: None, may_leave=lambda: True)
     note = describe_path_after_change(path_report)
-    cause = locate_cause(path_report)
-    if path_report.status in (PathStatus.OK, PathStatus.UNKNOWN):
-        return Effect.RESOLVED if path_report.status is PathStatus.OK else Effect.UNKNOWN, note, None
-    if cause is None or cause[1].fingerprint == record.change.fingerprint:
+    _, cause = locate_cause(path_report) or (None, None)
+    if path_report.status is PathStatus.OK:
+        return Effect.RESOLVED, note, None
+    if path_report.status is PathStatus.UNKNOWN:
+        return Effect.UNKNOWN, note, None
+    if cause is None or cause.fingerprint == record.change.fingerprint:
         return Effect.PERSISTS, note, None
     proposals = await _propose_fixes(context, path_report, actor, record.run)
     for proposal in proposals:
         await _store_question(context, f"{record.run}/{proposal.fingerprint}", question, [proposal])
     next_change = next((proposal.change for proposal in proposals if proposal.refused is None), None)
-    return Effect.NEEDS_FOLLOW_UP if next_change else Effect.PERSISTS, note, next_change
+    effect = Effect.NEEDS_FOLLOW_UP if next_change else Effect.PERSISTS
+    return effect, note, next_change
 
 
 async def _propose_fixes(
     context: ChangeContext, path_report: PathReport, actor: Actor, run: str
 ) -> tuple[Proposal, ...]:
     """Propose the cause's offers. The facts that they need are read now, because the trace did not need them."""
-    hop, cause = locate_cause(path_report) or (None, None)
-    playbook = context.playbooks.get(cause.playbook) if cause else None
-    if hop is None or cause is None or playbook is None or not cause.offers:
+    location = locate_cause(path_report)
+    if location is None:
+        return ()
+    hop, cause = location
+    playbook = context.playbooks.get(cause.playbook)
+    if playbook is None or not cause.offers:
         return ()
     if hop.host not in context.inventory.hosts:
         return ()  # an ad hoc host can be read, but never changed

@@ -29,9 +29,8 @@ async def add_planning_facts(context: ChangeContext, host: Host, offer: Offer, s
     actions = [context.actions[step.action] for step in follow_chain(offer) if step.action in context.actions]
     if context.kubernetes and any("endpoints" in action.may_read for action in actions):
         snapshot = await context.kubernetes.add_endpoints(host, snapshot, always=True)
-    names = list(
-        dict.fromkeys(name for action in actions for name in action.reads_late if name not in snapshot.outcomes)
-    )
+    late_probes = dict.fromkeys(name for action in actions for name in action.reads_late)
+    names = [name for name in late_probes if name not in snapshot.outcomes]
     if host.transport is Transport.REPLAY:
         return snapshot
     if names:
@@ -77,11 +76,10 @@ async def find_preflight_error(context: ChangeContext, host: Host, change: Chang
         return refusal
     plans = [step.plan for step in list_steps(change)]
     tools = list_needed_tools(plans)
-    program = (
-        format_script_request("preflight", *tools)
-        if host.uses_gate
-        else compose_preflight_program(tools, context.layout)
-    )
+    if host.uses_gate:
+        program = format_script_request("preflight", *tools)
+    else:
+        program = compose_preflight_program(tools, context.layout)
     output = await context.shell.run(host, program, deadline=TIMEOUT_SECONDS, max_bytes=_MAX_BYTES)
     if isinstance(output, HostFailure):
         return f"the preflight check on {host.name} failed: {output.reason}"

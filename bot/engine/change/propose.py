@@ -157,9 +157,10 @@ async def submit_change(
         return _proposal_of_change(change, refused=hold_reason)
     if is_new and finding is not None:
         await context.store.put_value(value_kinds.FINDING, change.id, finding.model_dump(mode="json"))
-    return proposal_of_record(
-        (await context.store.admit(change.host, admit) if preview.transitions else preview).record
-    )
+    if not preview.transitions:
+        return proposal_of_record(preview.record)
+    admission = await context.store.admit(change.host, admit)
+    return proposal_of_record(admission.record)
 
 
 def check_programs(context: ChangeContext, change: Change) -> None:
@@ -182,8 +183,11 @@ def plan_offer(context: ChangeContext, offer: Offer, snapshot: Snapshot) -> Plan
 
 def _build_draft(context: ChangeContext, request: ProposalRequest, plan: Plan, policy: Policy) -> Change:
     follow_up = _plan_follow_up(context, request.offer.then, request.snapshot)
-    renewed = request.renews
-    step, steps = (renewed.step, renewed.steps) if renewed else number_steps(follow_up, request.previous_step)
+    if request.renews:
+        step = request.renews.step
+        steps = request.renews.steps
+    else:
+        step, steps = number_steps(follow_up, request.previous_step)
     return Change(
         id=new_change_id(context),
         nonce=context.clock.token(),
@@ -226,9 +230,8 @@ def _add_later_steps(
         plan = plan_offer(context, offer_of_follow_up(follow_up), request.snapshot)
         if reason := _explain_impossible_step(follow_up.action, plan, conditions):
             return Refused(f"this fix also needs {follow_up.action}, but {reason}")
-        if isinstance(plan, Refused) or any(
-            invalidates(earlier, plan) for earlier in (draft.plan, *(s.plan for s in later))
-        ):
+        earlier_plans = [draft.plan, *(step.plan for step in later)]
+        if isinstance(plan, Refused) or any(invalidates(earlier, plan) for earlier in earlier_plans):
             return draft
         step = LaterStep(
             change=new_change_id(context),
@@ -238,7 +241,7 @@ def _add_later_steps(
             say=follow_up.say,
             again=context.actions[follow_up.action].activates_settings,
         )
-        later = [*later, step]
+        later.append(step)
         follow_up = follow_up.then
     combined = draft.model_copy(update={"later": tuple(later), "then": follow_up, "keeps": request.offer.keeps})
     if later and not isinstance(approval.required_approval(combined, conditions), PolicyDenial):
@@ -284,7 +287,7 @@ def offer_of_follow_up(follow_up: FollowUp) -> Offer:
         action=follow_up.action,
         params=follow_up.params,
         say=follow_up.say,
-        then=follow_up.then and offer_of_follow_up(follow_up.then),
+        then=offer_of_follow_up(follow_up.then) if follow_up.then else None,
         expected=follow_up.expected,
         together=follow_up.together,
         keeps=follow_up.keeps,
@@ -292,7 +295,7 @@ def offer_of_follow_up(follow_up: FollowUp) -> Offer:
 
 
 def offer_of_change(change: Change) -> Offer:
-    follow_up = change.then and offer_of_follow_up(change.then)
+    follow_up = offer_of_follow_up(change.then) if change.then else None
     for step in reversed(change.later):
         follow_up = Offer(
             action=step.action, params=step.with_, say=step.say, then=follow_up, expected=True, together=True
@@ -336,6 +339,9 @@ def _proposal_of_change(change: Change, *, approval: str = "", refused: str | No
     plan = change.plan
     plans = [step.plan for step in list_steps(change)]
     is_single_step = not wording.format_step(change)
+    next_step = ""
+    if change.then:
+        next_step = wording.describe_next_step(change.then.title or change.then.action, change.then.say)
     return Proposal(
         change="" if refused else change.id,
         action=change.action,
@@ -357,9 +363,7 @@ def _proposal_of_change(change: Change, *, approval: str = "", refused: str | No
         impact=wording.describe_impact(change),
         not_fixed=plans[-1].not_fixed,
         keep=wording.describe_persistence(change),
-        next_step=wording.describe_next_step(change.then.title or change.then.action, change.then.say)
-        if change.then
-        else "",
+        next_step=next_step,
         approval=approval,
         expires=None if refused else change.expires,
         refused=refused,

@@ -102,19 +102,17 @@ async def query_outcome(context: ChangeContext, change: Change) -> ChangeOutcome
     answer = interpret_output(output, nonce, change)
     if not isinstance(answer, host_response.InquiryResponse):
         message = f"{host.name} did not report the outcome: {getattr(answer, 'reason', 'no answer')}"
-        return StillUnknown(
-            message, in_progress=isinstance(answer, host_response.RefusedOnHost) and answer.code == "busy"
-        )
+        is_busy = isinstance(answer, host_response.RefusedOnHost) and answer.code == "busy"
+        return StillUnknown(message, in_progress=is_busy)
     if host.uses_gate and not answer.after and answer.state not in ("absent", "void"):
         return StillUnknown(f"the ledger of {host.name} says {answer.state!r}, but its gate does not allow the checks")
     is_applied = all(check.passed for check in answer.after)
-    is_persistent = not change.plan.lasting or (
-        bool(answer.persistence_results) and all(check.passed for check in answer.persistence_results)
-    )
-    if is_applied and (answer.state == "applied" or (answer.state == "confirmed" and not is_persistent)):
+    is_persisted = bool(answer.persistence_results) and all(check.passed for check in answer.persistence_results)
+    needs_persisting = bool(change.plan.lasting) and not is_persisted
+    needs_confirmation = answer.state == "applied" or (answer.state == "confirmed" and needs_persisting)
+    if is_applied and needs_confirmation:
         confirmed = await confirm_change(context, host, change)
-        unknown = confirmed.state is ChangeState.UNKNOWN
-        if unknown:
+        if confirmed.state is ChangeState.UNKNOWN:
             return StillUnknown(confirmed.reason, in_progress=answer.armed)
         return confirmed
     settled = settle_outcome(answer)
@@ -164,9 +162,8 @@ def _settle_by_state(
         return StillUnknown("still running: a step exceeded its time limit, and the host's state is unchanged")
     if has_old_state and not has_new_state:
         message = "the old state is back (the host may have rebooted)"
-        return ChangeOutcome(
-            ChangeState.REVERTED if answer.state == "applied" else ChangeState.FAILED, message, readback
-        )
+        state = ChangeState.REVERTED if answer.state == "applied" else ChangeState.FAILED
+        return ChangeOutcome(state, message, readback)
     if has_new_state and not has_old_state:
         message = "the host did not record its completion, but the change is in effect"
         if not_persisted := [check for check in answer.persistence_results if not check.passed]:

@@ -74,11 +74,15 @@ async def request_direct_change(
         if isinstance(result, BaseException):
             raise result
     requests = [item for item in planned if isinstance(item, ProposalRequest)]
-    proposal = await (propose_rollout(context, requests) if len(hosts) > 1 else propose_change(context, requests[0]))
+    if len(hosts) > 1:
+        proposal = await propose_rollout(context, requests)
+    else:
+        proposal = await propose_change(context, requests[0])
     record = await context.store.get(proposal.change) if proposal.refused is None else None
     if record is None:
         raise NotProposed(proposal.refused or f"change {proposal.change} no longer exists; request it again")
-    if (record.change.host, *(item.host for item in record.change.others)) != tuple(host.name for host in hosts):
+    covered_hosts = [record.change.host, *(other.host for other in record.change.others)]
+    if covered_hosts != [host.name for host in hosts]:
         raise NotProposed(f"change {record.change.id} already covers this for other hosts; approve or deny it first")
     return record
 
@@ -112,9 +116,10 @@ async def _read_host(
     if isinstance(visit, Snapshot):
         return visit
     if actor_and_run and visit.cause in IDENTITY_FAILURES:
-        data = {"run": actor_and_run[1], "hosts": {host.name: sanitize_text(visit.reason, 300)}}
+        actor, run = actor_and_run
+        data = {"run": run, "hosts": {host.name: sanitize_text(visit.reason, 300)}}
         now = format_timestamp(context.clock.now())
-        await context.store.append([AuditEvent("HostKeyRefused", actor_and_run[0].key, now, None, data)])
+        await context.store.append([AuditEvent("HostKeyRefused", actor.key, now, None, data)])
     raise NotProposed(f"{host.name} could not be read: {visit.reason}. {visit.remedy}".rstrip(". "))
 
 
@@ -150,7 +155,10 @@ def _find_namespace(name: str, snapshot: Snapshot) -> str:
         for namespace in namespaces
         if name in (namespace.pod.rpartition("/")[2], namespace.container, namespace.container_id, namespace.process)
     ]
-    return next((matches[0] for matches in (exact, by_owner) if len(matches) == 1), name)
+    for matches in (exact, by_owner):
+        if len(matches) == 1:
+            return matches[0]
+    return name
 
 
 def _may_offer(playbook: Playbook, action: Action[Any], raw_params: Mapping[str, Any]) -> bool:
@@ -163,12 +171,14 @@ def _may_offer(playbook: Playbook, action: Action[Any], raw_params: Mapping[str,
 
 def _may_match(rule: OfferRule, action: Action[Any], raw_params: Mapping[str, Any]) -> bool:
     value_params = action.guide.value_params if action.guide else frozenset()
-    constants = {
-        name: value.source if isinstance(value, Template) else value
-        for name, value in rule.params.items()
-        if name not in value_params and name != "netns" and not (isinstance(value, Template) and value.expressions)
-    }
-    return all(str(raw_params.get(name, value)) == str(value) for name, value in constants.items())
+    for name, value in rule.params.items():
+        is_computed = isinstance(value, Template) and value.expressions
+        if name in value_params or name == "netns" or is_computed:
+            continue
+        constant = value.source if isinstance(value, Template) else value
+        if name in raw_params and str(raw_params[name]) != str(constant):
+            return False
+    return True
 
 
 def _find_symptom(
@@ -177,10 +187,11 @@ def _find_symptom(
     """The most severe finding that offers the same change (root causes first), and the offer with its follow-up."""
     findings = diagnose_snapshot(playbooks, snapshot, {}).findings if playbooks else ()
     for finding in sorted(findings, key=lambda item: (item.explained_by is not None, SEVERITY_RANK[item.severity])):
-        for step in (step for offer in finding.offers for step in follow_chain(offer)):
+        steps = (step for offer in finding.offers for step in follow_chain(offer))
+        for step in steps:
             if step.action == action.name and _is_same_change(action, step, requested, snapshot):
                 # Only the requested step is proposed now. Its follow-up gets a separate approval.
-                follow_up = step.then and step.then.model_copy(update={"together": False})
+                follow_up = step.then.model_copy(update={"together": False}) if step.then else None
                 return finding, requested.model_copy(update={"then": follow_up})
     return NO_FINDING, requested
 
@@ -192,8 +203,7 @@ def _is_same_change(action: Action[Any], offered: Offer, requested: Offer, snaps
     except RequestError:
         return False
     value_params = action.guide.value_params if action.guide else frozenset()
-    offered_target, requested_target = (
-        {name: params[name] for name in params if name not in value_params}
-        for params in (offered_params, requested.params)
-    )
-    return offered_target == requested_target and offered_params.keys() & value_params <= requested.params.keys()
+    offered_target = {name: value for name, value in offered_params.items() if name not in value_params}
+    requested_target = {name: value for name, value in requested.params.items() if name not in value_params}
+    sets_offered_values = all(name in requested.params for name in offered_params if name in value_params)
+    return offered_target == requested_target and sets_offered_values

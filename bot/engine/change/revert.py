@@ -30,7 +30,8 @@ async def propose_revert(context: ChangeContext, steps: Sequence[ChangeRecord], 
     first = steps[0].change
     if account.ineligible_reason:
         raise RequestError(f"{account.actor.key} may not request changes: {account.ineligible_reason}")
-    if unfinished := next((record for record in steps[1:] if record.state not in FINAL_STATES), None):
+    unfinished = next((record for record in steps[1:] if record.state not in FINAL_STATES), None)
+    if unfinished:
         is_waiting = unfinished.state in {ChangeState.PENDING, ChangeState.APPROVED}
         if is_waiting:
             hint = f"; to stop it: netdiag deny {unfinished.change.id} --reason ..."
@@ -48,7 +49,7 @@ async def propose_revert(context: ChangeContext, steps: Sequence[ChangeRecord], 
         raise RequestError(f"{first.id} cannot be rolled back: {reason}")
     conditions = await context.read_conditions(context.host(first.host))
     requester = find_person(conditions.policy, account.actor) or account.actor.key
-    new_ids = iter(lambda: new_change_id(context), "")
+    new_ids = iter(lambda: new_change_id(context), "")  # endless, because an ID is never empty
     draft = build_rollback(applied, new_ids, context.clock.token(), requester, conditions.policy.version)
     later = tuple([await _replan_step(context, first.host, step) for step in draft.later])
     draft = draft.model_copy(update={"later": later})

@@ -40,9 +40,8 @@ async def propose_rollout(context: ChangeContext, requests: Sequence[ProposalReq
     if refused:
         remaining = ",".join(request.host.name for request in requests if request.host.name not in refused)
         details = "; ".join(f"{host}: {reason}" for host, reason in list(refused.items())[:5])
-        raise NotProposed(
-            f"{details}. {f'Request it for the other hosts: {remaining}' if remaining else 'No hosts remain'}"
-        )
+        advice = f"Request it for the other hosts: {remaining}" if remaining else "No hosts remain"
+        raise NotProposed(f"{details}. {advice}")
     first, *rest = [draft for draft in drafts if isinstance(draft, Change)]
     requirement = await _find_common_approval(context, (first, *rest))
     now = context.clock.now()
@@ -108,13 +107,9 @@ async def read_rollout(context: ChangeContext, first: ChangeRecord) -> Rollout:
     stored = await context.store.get_value(value_kinds.ROLLOUT, first.change.id)
     all_succeeded = all(record.state is ChangeState.DONE and record.effect in GOOD_EFFECTS for record in started)
     missing = tuple(index for index, record in enumerate(records) if record is None)
-    is_over = (
-        is_past_expiry(first, context.clock.now())
-        or not all_succeeded
-        or not missing
-        or stored is None
-        or bool(stored.get("ended"))
-    )
+    is_stopped = stored is None or bool(stored.get("ended"))
+    can_continue = not is_past_expiry(first, context.clock.now()) and all_succeeded and not is_stopped
+    is_over = not can_continue or not missing
     return Rollout(started, () if is_over else missing[:BATCH_SIZE], is_over)
 
 

@@ -24,12 +24,13 @@ async def read_steps(context: ChangeContext, first: ChangeRecord) -> tuple[Chang
 
 
 async def find_first_step(context: ChangeContext, record: ChangeRecord) -> ChangeRecord:
-    if record.change.follows:
-        first = await context.store.get(record.change.follows)
-    else:
-        first = None
-    is_later_step = first is not None and any(step.change == record.change.id for step in first.change.later)
-    return first if first is not None and is_later_step else record
+    if not record.change.follows:
+        return record
+    first = await context.store.get(record.change.follows)
+    # `follows` is also set for the other hosts of a rollout, and for an automatic rollback.
+    if first is not None and any(step.change == record.change.id for step in first.change.later):
+        return first
+    return record
 
 
 async def continue_sequence(context: ChangeContext, first: ChangeRecord) -> ChangeRecord | None:
@@ -47,7 +48,9 @@ async def continue_sequence(context: ChangeContext, first: ChangeRecord) -> Chan
             error = dict(rollback.measures).get(UNFINISHED, "")
         else:
             error = rollback.reason
-        reason = rollback.change.reason + (f"; rolling back the earlier steps failed: {error}" if error else "")
+        reason = rollback.change.reason
+        if error:
+            reason += f"; rolling back the earlier steps failed: {error}"
     steps = await read_steps(context, first)
     if steps[-1].state in FINAL_STATES:
         return await _record_overall_effect(context, steps, reason)
@@ -149,4 +152,5 @@ async def _read_finding(context: ChangeContext, record: ChangeRecord) -> Finding
 
 def _rollback_id(first: Change, number: int) -> str:
     """The ID of a sequence's rollback. It is deterministic, so that two bots cannot both roll it back."""
-    return f"c{sha256(f'{first.id} {first.nonce} undo {number}'.encode()).hexdigest()[:12]}"
+    seed = f"{first.id} {first.nonce} undo {number}"
+    return f"c{sha256(seed.encode()).hexdigest()[:12]}"

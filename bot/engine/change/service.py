@@ -72,17 +72,20 @@ class ChangeService(ChangeContext):
                 current, account, outcome, reason, conditions, in_inventory=in_inventory, busy_reason=busy_reason
             )
 
+        busy_reason = ""
+        # A dry run comes first, so that a request that would be refused never contacts the host.
         if isinstance(decide(record), Transitioned):
-            unresolved = await reconcile.settle_unknown(self, record)
-        else:
-            unresolved = None
-        busy_reason = unresolved.reason if unresolved is not None and unresolved.in_progress else ""
+            still_unknown = await reconcile.settle_unknown(self, record)
+            if still_unknown is not None and still_unknown.in_progress:
+                busy_reason = still_unknown.reason
         return await self.store.transact(target.id, lambda current: decide(current, busy_reason))
 
     async def revert(self, change_id: str, account: AccountStatus) -> ChangeRecord:
         """Propose the rollback of an applied change and its steps. Raises the same errors as `propose_revert`."""
-        steps = await read_steps(self, await find_first_step(self, await self.get_record(change_id)))
-        return await self.get_record(await propose_revert(self, steps, account))
+        first_step = await find_first_step(self, await self.get_record(change_id))
+        steps = await read_steps(self, first_step)
+        rollback_id = await propose_revert(self, steps, account)
+        return await self.get_record(rollback_id)
 
     async def apply_approved(self) -> None:
         await worker.run_worker(self)
@@ -126,5 +129,8 @@ class ChangeService(ChangeContext):
         Unless `require_host` is set, its host may have left the inventory.
         """
         target = (await self.get_record(change_id)).change
-        host = self.inventory.hosts.get(target.host) or Host(name=target.host, address="")
-        return target, await self.read_conditions(self.host(target.host) if require_host else host)
+        if require_host:
+            host = self.host(target.host)
+        else:
+            host = self.inventory.hosts.get(target.host) or Host(name=target.host, address="")
+        return target, await self.read_conditions(host)

@@ -50,12 +50,18 @@ class RetrySchedule:
         self._retries: dict[str, tuple[int, float]] = {}
 
     def is_due(self, change_id: str, now: float) -> bool:
-        return change_id not in self._retries or now >= self._retries[change_id][1]
+        if change_id not in self._retries:
+            return True
+        _, due_at = self._retries[change_id]
+        return now >= due_at
 
     def postpone(self, change_id: str, now: float, retry_after: float = 0.0) -> None:
-        retries = self._retries.get(change_id, (0, 0.0))[0]
-        delay = retry_after or Backoff(1.0, MAX_RETRY_SECONDS).delay(retries)
-        self._retries[change_id] = 0 if retry_after else retries + 1, now + delay
+        if retry_after:
+            self._retries[change_id] = (0, now + retry_after)
+            return
+        attempts, _ = self._retries.get(change_id, (0, 0.0))
+        delay = Backoff(1.0, MAX_RETRY_SECONDS).delay(attempts)
+        self._retries[change_id] = (attempts + 1, now + delay)
 
     def retain(self, change_ids: set[str]) -> None:
         self._retries = {change_id: entry for change_id, entry in self._retries.items() if change_id in change_ids}
@@ -114,7 +120,8 @@ async def _start_ready_changes(
     now = asyncio.get_running_loop().time()
     for record in reversed(waiting):  # the oldest first
         host = record.change.host
-        if host in busy_hosts or len([task for task in tasks_by_host.values() if not task.done()]) >= MAX_CONCURRENT:
+        running_count = sum(not task.done() for task in tasks_by_host.values())
+        if host in busy_hosts or running_count >= MAX_CONCURRENT:
             continue
         if retries.is_due(record.change.id, now):
             busy_hosts.add(host)
@@ -173,13 +180,12 @@ async def wait_until_finished(context: ChangeContext, change_id: str) -> ChangeR
             if not await _wait_for_steps(context, record):
                 return record
             continue
-        before = record
         await settle_unfinished(context)
-        record = await context.store.get(change_id) or before
-        if record.state is ChangeState.UNKNOWN and context.clock.now() > parse_timestamp(
-            record.deadline or format_timestamp(context.clock.now())
-        ):
-            return record
+        record = await context.store.get(change_id) or record
+        if record.state is ChangeState.UNKNOWN:
+            now = context.clock.now()
+            if now > parse_timestamp(record.deadline or format_timestamp(now)):
+                return record
         await asyncio.sleep(context.poll_interval)
 
 
@@ -201,8 +207,10 @@ async def _is_host_busy(context: ChangeContext, record: ChangeRecord) -> bool:
 
 async def finish_rollout(context: ChangeContext, first: ChangeRecord) -> None:
     while True:
-        has_other_worker = await is_other_worker_alive(context)
-        rollout = await (read_rollout if has_other_worker else continue_rollout)(context, first)
+        if await is_other_worker_alive(context):
+            rollout = await read_rollout(context, first)
+        else:
+            rollout = await continue_rollout(context, first)
         if rollout.is_over:
             await continue_rollout(context, first)  # records an early end, if the running bot has not done so yet
             return
@@ -241,9 +249,8 @@ async def is_other_worker_alive(context: ChangeContext) -> bool:
     if heartbeat is None or heartbeat.get("owner") == context.owner or not heartbeat.get("at"):
         return False
     age = context.clock.now() - parse_timestamp(str(heartbeat["at"]))
-    return abs(age) < timedelta(
-        seconds=HEARTBEAT_TIMEOUT_SECONDS
-    )  # a later heartbeat is from a clock that was set back
+    # A heartbeat can lie in the future if the clock was set back.
+    return abs(age) < timedelta(seconds=HEARTBEAT_TIMEOUT_SECONDS)
 
 
 async def clear_heartbeat(context: ChangeContext) -> None:
@@ -259,10 +266,7 @@ async def _run_periodically(
     work: Callable[[], Coroutine[Any, Any, None]],
     max_yield_seconds: float = MAX_PRIORITY_SECONDS,
 ) -> None:
-    """Repeat `work` forever.
-
-    `max_yield_seconds` is the longest it yields to interactive requests each time, in seconds.
-    """
+    """Repeat `work` forever, each time yielding to interactive requests for up to `max_yield_seconds`."""
     while True:
         await yield_to_requests(max_yield_seconds)
         await _run_guarded(context, name, work)

@@ -114,16 +114,16 @@ class BatchReader:
 
     def _get_reader(self, run: str, inventory: Inventory, playbooks: Iterable[Playbook]) -> ExpectedPaths:
         """The run's host reader. All batches of a run share it, because it limits the number of path tests."""
-        if (
-            self._cached_reader is None
-            or self._cached_reader[0] != run
-            or self._cached_reader[1] is not inventory.hosts
-        ):
-            service = PathService(inventory, self.playbooks, self.observer, self.observer.clock, self.concurrency)
-            request = RunRequest(Actor("schedule", ""), "")
-            plan = PlannedRun(run, request, (), tuple(playbooks), self.observer.clock.now())
-            self._cached_reader = run, inventory.hosts, ExpectedPaths.of(service, self.store, self.history, plan)
-        return self._cached_reader[2]
+        if self._cached_reader is not None:
+            cached_run, cached_hosts, reader = self._cached_reader
+            if cached_run == run and cached_hosts is inventory.hosts:
+                return reader
+        service = PathService(inventory, self.playbooks, self.observer, self.observer.clock, self.concurrency)
+        request = RunRequest(Actor("schedule", ""), "")
+        plan = PlannedRun(run, request, (), tuple(playbooks), self.observer.clock.now())
+        reader = ExpectedPaths.of(service, self.store, self.history, plan)
+        self._cached_reader = run, inventory.hosts, reader
+        return reader
 
     async def _read(  # noqa: PLR0917
         self,

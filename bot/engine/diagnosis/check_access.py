@@ -135,6 +135,7 @@ class _TimedOutput:
 async def check_host_access(shell: Shell, host: Host, clock: Clock) -> AccessResult:
     """Measure one host: first with a new connection (an open one is replaced), then on the open connection."""
     cold = await _run_test_program(shell, host, clock)
+    # A single round trip means that an open connection was reused.
     if not isinstance(cold, HostFailure) and cold.output.round_trips == 1:
         cold = await _run_test_program(shell, host, clock, fresh=True)
     if isinstance(cold, HostFailure):
@@ -153,9 +154,11 @@ async def _add_change_limits(shell: Shell, host: Host, access: HostAccess) -> Ac
 
     It runs separately so that it does not affect the latency.
     """
-    requests = ("describe", format_script_request("services"), format_script_request("preflight", *PROGRAM_TOOLS))
+    if host.uses_gate:
+        programs = ["describe", format_script_request("services"), format_script_request("preflight", *PROGRAM_TOOLS)]
+    else:
+        programs = [_SERVICES_SCRIPT + compose_preflight_program(PROGRAM_TOOLS)]
     stdout = b""
-    programs = requests if host.uses_gate else (_SERVICES_SCRIPT + compose_preflight_program(PROGRAM_TOOLS),)
     for program in programs:
         output = await shell.run(host, program, deadline=TIMEOUT_SECONDS, max_bytes=_MAX_BYTES)
         if isinstance(output, HostFailure):
@@ -225,8 +228,9 @@ def _build_access(host: Host, cold: _TimedOutput, warm: _TimedOutput) -> AccessR
     match = _CLOCK.match(first)
     if match is None:
         return _protocol_failure(host, f"date +%s printed {sanitize_text(first, 40)!r}")
-    has_fraction = match[2] is not None
-    host_time = float(f"{match[1]}.{match[2]}") if has_fraction else int(match[1]) + 0.5
+    seconds, nanoseconds = match.groups()
+    has_fraction = nanoseconds is not None
+    host_time = float(f"{seconds}.{nanoseconds}") if has_fraction else int(seconds) + 0.5
     midpoint = (warm.sent_at.timestamp() + warm.received_at.timestamp()) / 2
     tools = tuple(tool for tool in REQUIRED_TOOLS + OPTIONAL_TOOLS if tool in rest)
     return HostAccess(

@@ -35,9 +35,11 @@ def _count_sockets(snapshot: Snapshot, _match: str) -> HostCounts:
     counts = snapshot.facts("sockstat")
     if not isinstance(facts, SocketFdsFacts):
         return _explain_unreadable("socket_fds", facts)
-    used = [namespace.used for namespace in counts.namespaces.values()] if isinstance(counts, SockstatFacts) else [None]
-    known_counts = [item for item in used if item is not None]
-    coverage = min(1.0, round(facts.total / max(1, sum(known_counts)), 3)) if len(known_counts) == len(used) else None
+    coverage = None
+    if isinstance(counts, SockstatFacts):
+        known_counts = [namespace.used for namespace in counts.namespaces.values() if namespace.used is not None]
+        if len(known_counts) == len(counts.namespaces):
+            coverage = min(1.0, round(facts.total / max(1, sum(known_counts)), 3))
     session_pids = _find_session_pids(snapshot, facts)
     rows = [
         _describe_process(process) for process in facts.processes if process.sockets and process.pid not in session_pids
@@ -118,7 +120,9 @@ def _list_sysctls(snapshot: Snapshot, match: str) -> HostCounts:
         for (key, value), labels in labels_by_value.items()
     ]
     rows.sort(key=lambda row: row["key"])
-    hint = () if rows or match.startswith("net.") else (f'no common sysctl matches "{match}"; use the full net.* key',)
+    hint: tuple[str, ...] = ()
+    if not rows and not match.startswith("net."):
+        hint = (f'no common sysctl matches "{match}"; use the full net.* key',)
     coverage = round(len(readable) / len(netns_facts.namespaces), 3)
     return HostCounts(
         host="", rows=tuple(rows[:MAX_LISTED_ROWS]), left_out=len(rows[MAX_LISTED_ROWS:]), read=coverage, unread=hint

@@ -79,14 +79,13 @@ class Observer:
             time_range = None
         else:
             time_range = (started.timestamp(), finished.timestamp())
+        hang_reason = ""
+        abort_reason = ""
         if output.hung:
             hang_reason = f"sent no output for {visit.idle_timeout(probes, self.window):.0f} s"
-        else:
-            hang_reason = ""
-        if output.truncated:
-            truncation_reason = "the host's output exceeded the limit for one diagnosis"
-        else:
-            truncation_reason = ""
+            abort_reason = f"the host {hang_reason}. To find hung processes, run: {FIND_HUNG_COMMAND}"
+        elif output.truncated:
+            abort_reason = "the host's output exceeded the limit for one diagnosis"
         async with self.cpu_lock.acquire():
             outcomes = parse_output(
                 output.stdout,
@@ -95,9 +94,7 @@ class Observer:
                 root=output.root,
                 root_reason=output.root_reason,
                 visit_span=time_range,
-                abort_reason=f"the host {hang_reason}. To find hung processes, run: {FIND_HUNG_COMMAND}"
-                if hang_reason
-                else truncation_reason,
+                abort_reason=abort_reason,
             )
         if hang_reason and all(isinstance(outcome, Unknown) for outcome in outcomes.values()):
             reason = f"login to {host.name} succeeded, but the host then {hang_reason}"
@@ -139,7 +136,8 @@ class Observer:
         probes = visit.with_dependencies(probe_names, self.probes)
         if task := self.early_visits.pop(host.name, None):
             early = await task
-            if {probe.name for probe in early[0]} == {probe.name for probe in probes}:
+            early_probes, _, _, _ = early
+            if {probe.name for probe in early_probes} == {probe.name for probe in probes}:
                 return early
         return await run_visit(self.shell, self.clock, host, probes, self.window)
 
@@ -157,9 +155,8 @@ def add_inventory(snapshot: Snapshot, host: Host, expect: Mapping[str, Any], exp
 def explain_missing_root(host: Host, reason: str, advice: str = "") -> str:
     cause = reason or "not root"
     if host.transport is Transport.REPLAY or not host.sudo:
-        return (
-            cause  # advice does not apply to a recording, and with `sudo: false` the reason already names the setting
-        )
+        # Advice does not apply to a recording, and with `sudo: false` the reason already names the setting.
+        return cause
     return f"{cause}. For full results, {advice or _advise_sudo_rule(host, host.user)}"
 
 

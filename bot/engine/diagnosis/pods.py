@@ -55,13 +55,13 @@ def build_pods_table(host: Host, visit: VisitResult) -> HostPods:
     visit_facts = _VisitFacts.of(visit, netns_facts)
     rows = [_namespace_row(visit_facts, namespace) for namespace in netns_facts.namespaces.values()]
     rows += [_host_network_pod_row(visit_facts, pod) for pod in visit_facts.host_network_pods]
+    gaps = list(_namespaces_not_read(netns_facts))
+    if visit.not_root_reason:
+        gaps.insert(0, f"read without root: {sanitize_text(visit.not_root_reason, 600)}")
     return HostPods(
         host=host.name,
         rows=sort_rows(rows),
-        unread=(
-            *([f"read without root: {sanitize_text(visit.not_root_reason, 600)}"] if visit.not_root_reason else []),
-            *_namespaces_not_read(netns_facts),
-        ),
+        unread=tuple(gaps),
         coverage=coverage,
         looks=len(visit_facts.samples),
         seconds=seconds,
@@ -114,7 +114,8 @@ class _VisitFacts:
             samples = [facts for facts in outcome if isinstance(facts, ListenFacts)]
         host_netns = next((namespace.id for namespace in netns_facts.namespaces.values() if namespace.host), "")
         processes_by_owner: dict[tuple[str, str], list[ProcessSockets]] = {}
-        for process in () if isinstance(sockets, Unknown) else sockets.processes:
+        processes = () if isinstance(sockets, Unknown) else sockets.processes
+        for process in processes:
             pod_name = (process.pod or process.container) if process.netns == host_netns else ""
             processes_by_owner.setdefault((process.netns, pod_name), []).append(process)
         return _VisitFacts(
@@ -148,10 +149,12 @@ class _VisitFacts:
         by_listener: dict[object, list[Listener]] = {}
         for sample in self.samples:
             for listener in sample.listeners:
-                if listener.netns == netns and (
-                    netns != self.host_netns or (listener.pod or listener.container) == pod_name
-                ):
-                    by_listener.setdefault(listener.inode or (listener.local, listener.pid), []).append(listener)
+                if listener.netns != netns:
+                    continue
+                if netns == self.host_netns and (listener.pod or listener.container) != pod_name:
+                    continue
+                key = listener.inode or (listener.local, listener.pid)
+                by_listener.setdefault(key, []).append(listener)
         return [samples for samples in by_listener.values() if len(samples) >= min(MIN_SAMPLES, len(self.samples))]
 
 
@@ -264,12 +267,13 @@ def _descriptor_counts(visit_facts: _VisitFacts, netns: str, pod_name: str) -> t
         return dict.fromkeys(columns, 0 if visit_facts.is_complete else Unknown(sanitize_text(reason, 300))), False
     fills = [process.sockets / process.fd_limit for process in processes if process.fd_limit]
     unknown_limit = Unknown("the file descriptor limit of its processes is unknown")
-    return {
+    cells: Cells = {
         "descriptors": sum(process.sockets for process in processes),
         "close_wait": sum(process.by_state.get("close_wait", 0) for process in processes),
         "detached": sum(process.detached for process in processes),
         "fd_fill": round(max(fills), 4) if fills else unknown_limit,
-    }, not visit_facts.is_complete
+    }
+    return cells, not visit_facts.is_complete
 
 
 def _accept_queues(visit_facts: _VisitFacts, netns: str, pod_name: str) -> tuple[Cells, str]:
@@ -287,16 +291,18 @@ def _accept_queues(visit_facts: _VisitFacts, netns: str, pod_name: str) -> tuple
             and _socket_counts(visit_facts, netns)["tcp"] != 0
         )
         if netns in visit_facts.inaccessible:
-            reason = NAMESPACE_INACCESSIBLE
-        elif skipped:
-            reason = LISTENERS_NOT_READ
-        else:
-            reason = ""
-        return dict.fromkeys(columns, Unknown(reason) if reason else 0), ""
-    fullest, queue_length = max(medians, key=lambda pair: (pair[1] / max(1, pair[0].send_q), pair[1]))
+            return dict.fromkeys(columns, Unknown(NAMESPACE_INACCESSIBLE)), ""
+        if skipped:
+            return dict.fromkeys(columns, Unknown(LISTENERS_NOT_READ)), ""
+        return dict.fromkeys(columns, 0), ""
+    fullest, queue_length = max(medians, key=lambda pair: _rank_by_fill(*pair))
     full = sum(queue > listener.send_q for listener, queue in medians)
     name = f"{fullest.process or 'a process'} on {fullest.local}" if queue_length else ""
     return {"listeners": len(medians), "queue": queue_length, "queue_limit": fullest.send_q, "full_queues": full}, name
+
+
+def _rank_by_fill(listener: Listener, queue_length: int) -> tuple[float, int]:
+    return queue_length / max(1, listener.send_q), queue_length
 
 
 def _largest_holders(processes: Iterable[ProcessSockets]) -> tuple[SocketHolder, ...]:

@@ -17,7 +17,10 @@ RawVisit = tuple[Sequence[Probe[Any]], str, datetime, ProgramOutput | HostFailur
 
 async def run_visit(shell: Shell, clock: Clock, host: Host, probes: Sequence[Probe[Any]], window: float) -> RawVisit:
     nonce = clock.token()
-    program = (format_visit_request if host.uses_gate else visit.compose_program)(probes, nonce=nonce, window=window)
+    if host.uses_gate:
+        program = format_visit_request(probes, nonce=nonce, window=window)
+    else:
+        program = visit.compose_program(probes, nonce=nonce, window=window)
     deadline, max_bytes = visit.program_limits(probes, window)
     deadline += SLOW_LOGIN_SECONDS
     started = clock.now()
@@ -26,8 +29,9 @@ async def run_visit(shell: Shell, clock: Clock, host: Host, probes: Sequence[Pro
     if isinstance(output, ProgramOutput) and output.is_stale_connection:
         started = clock.now()
         output = await shell.run(host, program, deadline=deadline, max_bytes=max_bytes, silence=idle_timeout)
-    if host.uses_gate and isinstance(output, ProgramOutput) and (refusal := read_refusal(output.stdout, output.status)):
-        reason = f"{host.name} refused the visit: {refusal}"
-        advice = "see `netdiag manual gate`"
-        output = HostFailure(cause=FailureCause.AUTH, reason=reason, remedy=advice)
+    if host.uses_gate and isinstance(output, ProgramOutput):
+        refusal = read_refusal(output.stdout, output.status)
+        if refusal:
+            reason = f"{host.name} refused the visit: {refusal}"
+            output = HostFailure(cause=FailureCause.AUTH, reason=reason, remedy="see `netdiag manual gate`")
     return probes, nonce, started, output

@@ -199,9 +199,10 @@ async def record_run(store: StorePort, request: RunRequest, report: Report) -> N
         "target": report.target,
         "playbooks": list(report.playbooks),
         "params": dict(request.params),
-        **({"only": list(request.playbooks or request.params)} if report.partial else {}),
-        **summarize_hosts_for_audit(report),
     }
+    if report.partial:
+        summary["only"] = list(request.playbooks or request.params)
+    summary.update(summarize_hosts_for_audit(report))
     event = AuditEvent("HostsRead", request.actor.key, report.started, None, {"run": report.run, **summary})
     try:
         await store.append([event, *host_key_events(request.actor, report)])
@@ -233,11 +234,12 @@ def host_key_events(actor: Actor, report: Report | PodsReport | CountsReport | P
         for host, failure in failures.items()
         if failure.cause in IDENTITY_FAILURES
     }
+    if not refused:
+        return []
     data: dict[str, Any] = {"run": report.run, "hosts": dict(list(refused.items())[:MAX_LOGGED_HOSTS])}
-    data |= {"more": len(refused) - MAX_LOGGED_HOSTS} if len(refused) > MAX_LOGGED_HOSTS else {}
-    if refused:
-        return [AuditEvent("HostKeyRefused", actor.key, report.started, None, data)]
-    return []
+    if len(refused) > MAX_LOGGED_HOSTS:
+        data["more"] = len(refused) - MAX_LOGGED_HOSTS
+    return [AuditEvent("HostKeyRefused", actor.key, report.started, None, data)]
 
 
 def new_run_id(clock: Clock) -> str:

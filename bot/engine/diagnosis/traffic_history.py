@@ -1,4 +1,4 @@
-"""Judges failing connections by what worked at earlier visits, with a second look where counters ask for one."""
+"""Compares failing connections with earlier visits, and runs a follow-up probe if the counters call for one."""
 
 from collections import Counter
 from collections.abc import Mapping
@@ -41,30 +41,27 @@ async def compare_traffic(reader: object, host: Host, snapshot: Snapshot, compar
     identity = snapshot.facts("identity")
     stored = [totals for totals in comparison.stored if PROBE.name in totals.memory]
     boot_id = identity.boot_id if isinstance(identity, IdentityFacts) else ""
-    latest = max(
-        stored,
-        key=lambda totals: (
-            totals.boot == boot_id,
-            totals.uptime if totals.boot == boot_id else totals.taken.timestamp(),
-        ),
-        default=None,
-    )
+    current_boot_totals = [totals for totals in stored if totals.boot == boot_id]
+    # Uptime is immune to clock changes, but is only comparable within one boot.
+    latest = max(current_boot_totals, key=lambda totals: totals.uptime, default=None)
+    if latest is None:
+        latest = max(stored, key=lambda totals: totals.taken.timestamp(), default=None)
     memory = TrafficMemory.model_validate(latest.memory[PROBE.name]) if latest else TrafficMemory()
     if not isinstance(facts, FailingFlowsFacts) or not isinstance(identity, IdentityFacts):
         # The counters would be compared over the wrong period, but what worked must outlive this visit.
         return _attach(snapshot, comparison, memory.model_copy(update={"totals": {}}) if latest else None)
-    seconds = (
-        identity.uptime - latest.uptime
-        if latest and latest.boot == boot_id and latest.uptime < identity.uptime
-        else None
-    )
+    seconds = None
+    if latest and latest.boot == boot_id and latest.uptime < identity.uptime:
+        seconds = identity.uptime - latest.uptime
     visit = TrafficVisit(
         facts, _list_listeners(snapshot), _read_totals(snapshot), snapshot.taken.timestamp(), memory, seconds
     )
     rare_failures = logs = None
     if isinstance(reader, VariantReader) and host.transport is not Transport.REPLAY:
-        rare_failures = await _run_variant(reader, host, RARE_FAILURES) if visit.needs_follow_up() else None
-        logs = await _run_variant(reader, host, IDLE_LOGS) if visit.has_missed_logs() else None
+        if visit.needs_follow_up():
+            rare_failures = await _run_variant(reader, host, RARE_FAILURES)
+        if visit.has_missed_logs():
+            logs = await _run_variant(reader, host, IDLE_LOGS)
     facts, memory = visit.conclude(rare_failures if isinstance(rare_failures, RareFailures) else None)
     if logs:
         facts = facts.model_copy(update={name: getattr(logs, name) for name in LOG_FIELDS})
@@ -77,7 +74,7 @@ def _attach(snapshot: Snapshot, comparison: Comparison, memory: TrafficMemory | 
 
 
 async def _run_variant(reader: VariantReader, host: Host, variant: Probe[Any]) -> Facts | None:
-    """None if it fails: the first visit's findings stand, and a host without python3 is not unknown for that."""
+    """Returns None on failure, so that a host without python3 keeps the findings of the first visit."""
     visit = await reader.run_probe(host, variant)
     facts = Unknown(visit.reason) if isinstance(visit, HostFailure) else visit.facts(variant.name)
     if isinstance(facts, Unknown):
@@ -95,13 +92,15 @@ def _list_listeners(snapshot: Snapshot) -> list[str]:
 
 
 def _read_totals(snapshot: Snapshot) -> Mapping[str, int]:
-    counters, netns_facts, firewall = map(snapshot.facts, ("tcp_ext", "netns", "packet_filter"))
+    counters = snapshot.facts("tcp_ext")
+    netns_facts = snapshot.facts("netns")
+    firewall = snapshot.facts("packet_filter")
     totals: dict[str, int] = {}
     if isinstance(counters, TcpExtFacts) and isinstance(netns_facts, NetnsFacts):
         totals["accepted"] = sum(namespace.value.get("PassiveOpens", 0) for namespace in counters.namespaces.values())
-        for netns in (
-            key for key, namespace in netns_facts.namespaces.items() if namespace.host and key in counters.namespaces
-        ):
+        for netns, namespace in netns_facts.namespaces.items():
+            if not namespace.host or netns not in counters.namespaces:
+                continue
             host_counters = Counter(counters.namespaces[netns].value)
             totals["outbound"] = host_counters["AttemptFails"] + host_counters["TCPSynRetrans"]
             # resets that a program caused by closing its own socket are routine

@@ -20,7 +20,7 @@ async def watch_hosts(
     read_time: Callable[[], float] = time.monotonic,
     sleep: Callable[[float], Awaitable[None]] = asyncio.sleep,
 ) -> Report:
-    """Diagnose until `request.watch` seconds have passed. All visits belong to the run `request.run`."""
+    """Diagnose until `request.watch_seconds` have passed. All visits belong to the run `request.run`."""
     watch_started = read_time()
     visits = list[Report]()
     # The channel sees only the final report, so a visit must not mark its findings as notified there.
@@ -52,4 +52,5 @@ def _describe_so_far(visits: list[Report]) -> str:
     }
     failed = sum(any(host.failure for host in visit.hosts) for visit in visits)
     summary = format_count(len(problems), "problem") if problems else "no problems"
-    return f"{format_count(len(visits), 'visit')}{f' ({failed} failed)' if failed else ''}, {summary} so far"
+    failure_note = f" ({failed} failed)" if failed else ""
+    return f"{format_count(len(visits), 'visit')}{failure_note}, {summary} so far"

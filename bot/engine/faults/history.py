@@ -88,8 +88,9 @@ class FaultHistory:
         expected = _find_expected(faults, plan.hosts, hosts, silences, at)
         faults = [close_expected_fault(fault, at) if fault.fingerprint in expected else fault for fault in faults]
         by_host: dict[str, list[Fault]] = {}
-        for fault in (fault for fault in faults if fault.fingerprint not in expected):
-            by_host.setdefault(fault.host, []).append(fault)
+        for fault in faults:
+            if fault.fingerprint not in expected:
+                by_host.setdefault(fault.host, []).append(fault)
         in_maintenance = self.find_maintenance(plan.hosts, at)
         scope = checked_scope(plan, trend_playbooks)
         observations: list[Observation] = [
@@ -127,19 +128,19 @@ class FaultHistory:
         """
         async with self.locked():
             at = self.clock.now()
-            observed = {
-                (host.host, observed_fault.fingerprint): observed_fault
-                for host in report.hosts
-                for observed_fault in observe_faults(host, CheckedScope({}), ()).observed_faults.values()
-                if not observed_fault.cause_fingerprint
-            }
+            root_causes = {}
+            for host in report.hosts:
+                for observed_fault in observe_faults(host, CheckedScope({}), ()).observed_faults.values():
+                    if not observed_fault.cause_fingerprint:
+                        root_causes[host.host, observed_fault.fingerprint] = observed_fault
             stored = await self.read_faults([host.host for host in report.hosts], at)
-            posted = [
-                fault
-                for fault in stored
-                if (observed_fault := observed.get((fault.host, fault.fingerprint)))
-                and (fault.stage not in ENDED_STAGES or (observed_fault.occurrence and fault.event))
-            ]
+            posted = []
+            for fault in stored:
+                cause = root_causes.get((fault.host, fault.fingerprint))
+                if cause is None:
+                    continue
+                if fault.stage not in ENDED_STAGES or (cause.occurrence and fault.event):
+                    posted.append(fault)
             await self.history.put_faults(mark_shown(posted, channel, at))
 
     async def record_result(self, plan: PlannedRun, report: Report) -> None:
@@ -150,6 +151,7 @@ class FaultHistory:
         """
         self._pending_results.append((plan, report))
         if not self.lock.locked():
+            # Leaving `locked` stores the pending results.
             async with self.locked():
                 pass
 

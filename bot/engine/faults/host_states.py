@@ -20,11 +20,15 @@ async def read_host_states(
     fully_checked: set[str] = set()
     for sweep in ("", PARTIAL_RUNS, *sweeps):
         statuses = await history.statuses(hosts, sweep=sweep, last=1 if sweep in sweeps else MAX_SEARCHED_RUNS)
-        last = {host: entry[-1] for host, entry in statuses.items() if entry}
-        newest |= {host: max(entry, newest.get(host, entry)) for host, entry in last.items()}
-        fully_checked |= set() if sweep == PARTIAL_RUNS else last.keys()
+        for host, entries in statuses.items():
+            if not entries:
+                continue
+            if host not in newest or entries[-1] >= newest[host]:
+                newest[host] = entries[-1]
+            if sweep != PARTIAL_RUNS:
+                fully_checked.add(host)
     findings: dict[str, list[FindingStatus]] = {host: [] for host in newest}
-    since = max(newest.values())[0] - REOPEN_WINDOW if newest else None
+    since = max(at for at, _ in newest.values()) - REOPEN_WINDOW if newest else None
     for finding in await read_findings(history, store, list(newest), since):
         if finding.fault:
             findings[finding.fault.host].append(finding)

@@ -106,9 +106,8 @@ class GaugeUpdater:
     async def _update_sweeps(self, history: FleetHistory) -> None:
         newest: dict[str, SweepRun] = {}
         for name in self.sweeps():  # one row per sweep: a week of digests would be a hundred times more data
-            for run in await history.list_runs(
-                name, phases=(RunPhase.EVALUATED, RunPhase.POSTED), limit=1, whole=False
-            ):
+            runs = await history.list_runs(name, phases=(RunPhase.EVALUATED, RunPhase.POSTED), limit=1, whole=False)
+            for run in runs:
                 newest[name] = run
         missed = await history.list_runs(
             phases=(RunPhase.MISSED,), since=self.clock.now() - WEEK, limit=MAX_MISSED_RUNS
@@ -118,6 +117,10 @@ class GaugeUpdater:
             "sweep_last_run_timestamp_seconds", {(name,): run.due.timestamp() for name, run in newest.items()}
         )
         self.meter.replace("sweep_last_seconds", {(name,): digest.seconds for name, digest in digests})
-        self.meter.replace("hosts", {(name, s.value): n for name, digest in digests for s, n in digest.hosts.items()})
+        host_counts: dict[tuple[str, ...], float] = {}
+        for name, digest in digests:
+            for status, count in digest.hosts.items():
+                host_counts[name, status.value] = count
+        self.meter.replace("hosts", host_counts)
         missed_counts = Counter(run.sweep for run in missed)
         self.meter.replace("sweep_missed", {(name,): missed_counts[name] for name in self.sweeps()})

@@ -1,1 +1,1 @@
-"""Finds the way of a connection through the fleet, tries it, and says where it ends."""
+"""Traces the path of a connection through the fleet, tests it, and reports where it fails."""

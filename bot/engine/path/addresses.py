@@ -38,7 +38,7 @@ class AddressCache:
 
 @dataclass(slots=True)
 class OwnerSearch:
-    """Searches the owners of addresses for one question. `owners` has those of the hosts that were asked for it."""
+    """Finds the owners of addresses for one trace. `owners` covers the hosts that have been queried so far."""
 
     hosts: Mapping[str, Host]
     observer: Observer
@@ -80,13 +80,17 @@ class OwnerSearch:
     async def find(self, address: str, mac: str, sender: NamespaceRef) -> tuple[NamespaceRef, str] | None:
         """The owner of a next hop and its interface ("" if unknown). None if no reachable host has it."""
         # netdiag connects to this address over SSH, so its current owner answers
-        if inventory_host := next((host for host in self.hosts.values() if host.address == address), None):
-            return NamespaceRef(inventory_host.name), ""
+        for host in self.hosts.values():
+            if host.address == address:
+                return NamespaceRef(host.name), ""
         owner = await self._search(address, mac, sender)
-        if owner and owner[0].pid:
+        if owner is None:
+            return None
+        owner_ref, _ = owner
+        if owner_ref.pid:
             # A container can be a host of the inventory too. If it is given by name, only its own answer shows that.
             for name, facts in self.cache.find_recent(self.clock.now()).items():
-                namespace = facts.namespaces.get(owner[0].netns)
+                namespace = facts.namespaces.get(owner_ref.netns)
                 if name in self.hosts and namespace and not namespace.pid and address in namespace.addresses:
                     return NamespaceRef(name), ""
         return owner
@@ -95,7 +99,8 @@ class OwnerSearch:
         if owner := self.owners.find_next_hop_owner(address, mac, sender):
             return owner
         recent = self.cache.find_recent(self.clock.now())
-        if mac and (mac_owners := AddressOwners.of(recent).by_mac.get(mac, ())) and len(mac_owners) == 1:
+        mac_owners = AddressOwners.of(recent).by_mac.get(mac, ()) if mac else ()
+        if len(mac_owners) == 1:
             return mac_owners[0]
         previous_owners = [
             self.hosts[name] for name, facts in recent.items() if name in self.hosts and _has_address(facts, address)
@@ -131,11 +136,12 @@ class OwnerSearch:
 
     def list_caveats(self, *, has_gaps: bool) -> Sequence[str]:
         """Why an owner may have been missed. `has_gaps` is whether one was."""
-        unqueried = len(self._list_unqueried(self.cache.find_recent(self.clock.now()))) if has_gaps else 0
-        return [
-            *self.read_errors,
-            *([f"{unqueried} more hosts were not asked for their addresses"] if unqueried else []),
-        ]
+        caveats = list(self.read_errors)
+        if has_gaps:
+            unqueried_hosts = self._list_unqueried(self.cache.find_recent(self.clock.now()))
+            if unqueried_hosts:
+                caveats.append(f"{len(unqueried_hosts)} more hosts were not asked for their addresses")
+        return caveats
 
     def _list_unqueried(self, recent: Mapping[str, HostAddressesFacts]) -> Sequence[Host]:
         return [host for name, host in self.hosts.items() if name not in self._queried and name not in recent]
@@ -146,7 +152,7 @@ def _has_address(facts: HostAddressesFacts, address: str) -> bool:
 
 
 def _distance_key(address: str) -> Callable[[Host], int]:
-    """How far a host's address is from this one: the length of what follows the prefix that both share."""
+    """A sort key for hosts: the number of bits after the prefix that their address shares with `address`."""
     target = ipaddress.ip_address(address)
 
     def measure(host: Host) -> int:

@@ -30,7 +30,7 @@ Reading = Sequence[FlowCountersFacts | None]
 
 @dataclass(frozen=True, slots=True)
 class Traffic:
-    """What was sent between the readings, and how it fared."""
+    """The test traffic that was sent between the readings."""
 
     seconds: float
     forward_bytes: int
@@ -101,8 +101,10 @@ def _list_interfaces(direction: RouteAnswer) -> Sequence[str]:
 
 def _subtract_link(before: FlowCountersFacts | None, after: FlowCountersFacts | None, name: str) -> LinkCounters | None:
     """The increase of an interface's counters. None if it was not read twice, or its counters were reset."""
-    old = next((link for link in (before.links if before else ()) if link.name == name), None)
-    new = next((link for link in (after.links if after else ()) if link.name == name), None)
+    if before is None or after is None:
+        return None
+    old = next((link for link in before.links if link.name == name), None)
+    new = next((link for link in after.links if link.name == name), None)
     if old is None or new is None:
         return None
     counters = ("rx_bytes", "rx_packets", "rx_errors", "tx_bytes", "tx_packets", "tx_errors")
@@ -117,7 +119,9 @@ def _subtract_queues(old: LinkCounters, new: LinkCounters) -> Iterator[QueueCoun
     earlier = {(queue.kind, queue.handle, queue.root): queue for queue in old.queues}
     for queue in new.queues:
         # the kernel's default qdiscs all have the handle "0:", and the root has their sum
-        if (queue.root or queue.handle != "0:") and (previous := earlier.get((queue.kind, queue.handle, queue.root))):
+        if queue.handle == "0:" and not queue.root:
+            continue
+        if previous := earlier.get((queue.kind, queue.handle, queue.root)):
             counters = ("sent", "packets", "drops", "overlimits")
             yield queue.model_copy(update={name: getattr(queue, name) - getattr(previous, name) for name in counters})
 
@@ -149,7 +153,8 @@ def check_link_counters(link: LinkCounters, flow_bytes: int, traffic: Traffic) -
         yield _describe_queue("shaper", link, min(shapers, key=lambda queue: queue.rate))
     if not traffic.has_loss:
         return
-    if not shapers and (dropping := [queue for queue in queues if _is_lossy(queue.drops, queue.packets)]):
+    dropping = [queue for queue in queues if _is_lossy(queue.drops, queue.packets)]
+    if dropping and not shapers:
         yield _describe_queue("queue", link, dropping[-1])
     for kind, lost, passed in (
         ("transmit", link.tx_errors, link.tx_packets),
@@ -161,7 +166,7 @@ def check_link_counters(link: LinkCounters, flow_bytes: int, traffic: Traffic) -
 
 def _is_saturated(queue: QueueCounters, seconds: float) -> bool:
     """Whether a shaper was at its limit for much of the test. One that is merely configured delays nothing."""
-    if not queue.rate or not queue.overlimits + queue.drops:
+    if not queue.rate or queue.overlimits + queue.drops == 0:
         return False
     busy_seconds = queue.sent * 8 / (queue.rate * 1e6)
     return busy_seconds >= SHAPER_BUSY_SHARE * seconds
@@ -215,7 +220,9 @@ def _check_links(hops: Sequence[InspectedHop], readings: Readings) -> Iterator[t
                 readings.outer_before[receiver], readings.outer_after[receiver], incoming.interface
             )
             # With a second neighbor, the missing packets may have been for that one.
-            if sent and received and sent.neighbors == [incoming.own_mac] and (lost := count_missing(sent, received)):
+            if not sent or not received or sent.neighbors != [incoming.own_mac]:
+                continue
+            if lost := count_missing(sent, received):
                 peer = format_hop(hops[receiver].result)
                 yield (
                     sender,

@@ -22,18 +22,18 @@ from bot.probes.flow_capture import PROBE, FlowCaptureFacts, build_capture_probe
 from bot.probes.flow_route import FlowRouteFacts
 
 ATTEMPTS = 2
-"""Connections that are tried meanwhile."""
+"""The number of test connections during a capture."""
 MAX_ADDRESS_PAIRS = 12
-"""Addresses that are looked for. The kernel limits how long a filter may be."""
+"""The kernel limits the length of a packet filter program."""
 MAX_CLOCK_OFFSET_SECONDS = 2
-"""Seconds by which a host's clock must differ from the bot's to be corrected by it. The answer takes a while, too."""
+"""A smaller offset from the bot's clock is not corrected, because it may just be the response time."""
 
 
 async def capture_path(inspector: HopInspector, path: NetworkPath, question: PathQuestion) -> PathCapture:
     """Try the connection while every hop captures its headers, and describe what happened to the packets."""
     legs = _list_legs(path)
     next_hops = list(_list_next_hops(path))
-    steps = {step.namespace: step for step in reversed(path.steps)}  # the first of each
+    steps = {step.namespace: step for step in reversed(path.steps)}  # the first step in each namespace
     namespaces = list(dict.fromkeys(step.namespace for step in path.steps))
     hosts = list(dict.fromkeys(namespace.host for namespace in namespaces))
     started = inspector.clock.now()
@@ -53,9 +53,9 @@ async def capture_path(inspector: HopInspector, path: NetworkPath, question: Pat
             f"only {MAX_ADDRESS_PAIRS} of {len(legs)} NAT address pairs were captured; "
             "packets of the others appear lost"
         )
-    if len({(endpoint.server, endpoint.port) for endpoint in path.endpoints}) > sum(
-        capture.role is Role.SERVER for capture in captures
-    ):
+    servers = {(endpoint.server, endpoint.port) for endpoint in path.endpoints}
+    captured_server_count = sum(capture.role is Role.SERVER for capture in captures)
+    if len(servers) > captured_server_count:
         captures = [
             *captures,
             HostCapture(
@@ -99,11 +99,8 @@ def _read_capture(step: RouteStep, visit: VisitResult) -> HostCapture:
     facts = Unknown(visit.reason) if isinstance(visit, HostFailure) else visit.facts(PROBE.name)
     spans = [span for span in facts.spans if span.pid == pid] if isinstance(facts, FlowCaptureFacts) else []
     if not isinstance(facts, FlowCaptureFacts) or not spans:
-        return HostCapture(
-            name,
-            step.role,
-            unread_reason=facts.reason if isinstance(facts, Unknown) else "its network namespace cannot be entered",
-        )
+        reason = facts.reason if isinstance(facts, Unknown) else "its network namespace cannot be entered"
+        return HostCapture(name, step.role, unread_reason=reason)
     packets = [
         CapturedPacket(
             at=packet.at,

@@ -64,7 +64,8 @@ async def compare_with_history(
     is_specific = failure is not None and _is_specific(failure) and not raised_mtus and not removed_routes
     if failure and not is_specific:
         causes += _find_removed_address(search, changes, failure)
-    if not (failure and is_certain(failure)) and all(item.outcome == "silent" for item in list_results(attempts)):
+    is_proven = failure is not None and is_certain(failure)
+    if not is_proven and all(result.outcome == "silent" for result in list_results(attempts)):
         causes += _find_removed_snat(hops, changes)
     if not causes:
         return hops, _format_notes(related, now)
@@ -77,15 +78,15 @@ async def compare_with_history(
         defect = Defect(kind="change", actual=actual, detail=_describe_effect(hop, failure, namespace))
         hops = dismiss_symptoms(await attach_defects(inspector, hops, [(namespace, defect)], attempts))
     revert = plan_fix(change, local_changes) if len(causes) == 1 and not disabled else None
-    return _amend_cause(hops, change, revert, now), _format_notes(causes if is_specific else causes[1:], now)
+    other_changes = causes if is_specific else causes[1:]
+    return _amend_cause(hops, change, revert, now), _format_notes(other_changes, now)
 
 
 async def _read_changes(inspector: HopInspector, recent: RecentChanges, hops: Sequence[InspectedHop]) -> _Changes:
     """Read the hosts on the path, and the neighbors that were compared with them."""
     namespaces = [*(hop.namespace for hop in hops), *(namespace for namespace, _ in inspector.configs)]
-    names = list(dict.fromkeys(namespace.host for namespace in namespaces if namespace.host not in inspector.failures))[
-        :MAX_HOSTS
-    ]
+    hosts = dict.fromkeys(namespace.host for namespace in namespaces)
+    names = [host for host in hosts if host not in inspector.failures][:MAX_HOSTS]
     by_host = await asyncio.gather(*(recent.read(inspector.hosts[name]) for name in names))
     changes: dict[tuple[str, str], list[ConfigChange]] = {}
     for name, host_changes in zip(names, by_host, strict=True):
@@ -124,22 +125,21 @@ def _list_related(hop: InspectedHop, changes: _Changes) -> Sequence[ConfigChange
 def _find_removed_address(search: OwnerSearch, changes: _Changes, failure: Finding) -> Iterator[_LocatedChange]:
     for (host, label), namespace_changes in changes.items():
         namespace = NamespaceRef(host) if label == HOST_NAMESPACE else search.owners.find_by_label(host, label)
+        if namespace is None or namespace.label != label:
+            continue
         for change in namespace_changes:
             has_moved = change.key.partition("/")[0] in search.owners.by_address  # as a virtual address does
-            if namespace and namespace.label == label and removes_silent_address(change, failure) and not has_moved:
+            if removes_silent_address(change, failure) and not has_moved:
                 yield namespace, change
 
 
 def _find_removed_snat(hops: Sequence[InspectedHop], changes: _Changes) -> Iterator[_LocatedChange]:
     for hop in hops:
         route = hop.facts("flow_route", FlowRouteFacts)
+        if route is None or not route.source or route.forth.outcome != "sent":
+            continue  # this hop does not forward the connection
         namespace_changes = changes.get((hop.namespace.host, hop.namespace.label), ())
-        is_forwarded = route is not None and route.source and route.forth.outcome == "sent"
-        if (
-            route
-            and is_forwarded
-            and (rule := find_removed_snat(namespace_changes, _describe_flow(hop, route), route.forth.interface))
-        ):
+        if rule := find_removed_snat(namespace_changes, _describe_flow(hop, route), route.forth.interface):
             yield hop.namespace, rule
 
 
@@ -159,7 +159,8 @@ def _describe_effect(hop: InspectedHop | None, failure: Finding | None, changed:
     if hop is None or failure is None or not is_certain(failure):
         return "the connection gets no reply"
     observation = failure.summary.partition(". ")[0]  # further sentences list possible causes, which are now ruled out
-    return f"{'it' if hop.namespace == changed else hop.namespace.name} {observation}"
+    subject = "it" if hop.namespace == changed else hop.namespace.name
+    return f"{subject} {observation}"
 
 
 def _amend_cause(
@@ -170,12 +171,15 @@ def _amend_cause(
     if culprit is None or cause is None:
         return hops
     label = f"Changed (seen {format_utc(change.at, now)})"
+    offers = cause.offers
+    if not offers and revert and is_certain(cause):
+        offers = (revert,)
     amended = cause.model_copy(
         update={
             "cause": f"{cause.cause} {label}: {_describe(change)}.",
             "evidence": {**cause.evidence, "changed": _describe(change)},
             "units": {**cause.units, "changed": EvidenceUnit(label=label)},
-            "offers": cause.offers or ((revert,) if revert and is_certain(cause) else ()),
+            "offers": offers,
         }
     )
     details = tuple(amended if finding is cause else finding for finding in culprit.details)

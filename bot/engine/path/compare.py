@@ -33,7 +33,7 @@ AZURE_MAC = "12:34:56:78:9a:bc"
 
 
 def add_comparison(inspector: HopInspector, hop: InspectedHop, **fields: object) -> InspectedHop:
-    """Judge a host again, with these fields of `flow_attempts.compared`."""
+    """Re-evaluate a hop with these fields of `flow_attempts.compared`."""
     attempts = hop.facts("flow_attempts", FlowAttemptsFacts)
     if attempts is None:
         return hop
@@ -42,7 +42,7 @@ def add_comparison(inspector: HopInspector, hop: InspectedHop, **fields: object)
 
 
 def add_service_names(inspector: HopInspector, hops: Sequence[InspectedHop]) -> list[InspectedHop]:
-    """Tell each pod behind a Kubernetes Service which Service that is."""
+    """Add the name of its Kubernetes Service to each backend pod."""
     service = ""
     updated = []
     for hop in hops:
@@ -62,7 +62,7 @@ def add_service_names(inspector: HopInspector, hops: Sequence[InspectedHop]) -> 
 
 
 def add_destination_name(inspector: HopInspector, hops: Sequence[InspectedHop]) -> list[InspectedHop]:
-    """Tell the last router which name led to the destination, and whether an inventory host has that address."""
+    """Add to the last router the destination's name, and whether an inventory host has its address."""
     client = hops[0].facts("flow_route", FlowRouteFacts)
     last = hops[-1].facts("flow_route", FlowRouteFacts)
     if client is None or last is None or len(hops) == 1 or last.forth.next_hop != client.to:
@@ -74,7 +74,7 @@ def add_destination_name(inspector: HopInspector, hops: Sequence[InspectedHop]) 
 async def compare_hops(
     inspector: HopInspector, search: OwnerSearch, hops: Sequence[InspectedHop]
 ) -> list[InspectedHop]:
-    """Tell each host what the next one knows of the connection. This sends nothing."""
+    """Add to each hop what the next one has seen of the connection. This sends no packets."""
     servers = [hop for hop in hops if hop.step.role is Role.SERVER and not _has_dnat(hop)]
     closed = [
         f"{server.step.flow.to}:{server.step.flow.port}"
@@ -82,12 +82,7 @@ async def compare_hops(
         if NOT_LISTENING in server.result.findings
     ]
     keys = {peer.key for hop in hops for peer in _list_wireguard_peers(hop) if peer.local}
-    hops = [
-        add_comparison(inspector, hop, not_allowed=endpoint)
-        if (endpoint := _find_disallowed_address(hop, keys))
-        else hop
-        for hop in hops
-    ]
+    hops = [_check_allowed_ips(inspector, hop, keys) for hop in hops]
     hops = [await _check_tunnel(inspector, hop) for hop in hops]
     hops = [await _check_return_route(inspector, hop) for hop in hops]
     compared = list(hops)
@@ -116,10 +111,19 @@ def _count_backends(hop: InspectedHop) -> int:
     return max(len(real_servers), len(attempts.compared.backends) if attempts else 0)
 
 
+def _check_allowed_ips(inspector: HopInspector, hop: InspectedHop, peer_keys: Collection[str]) -> InspectedHop:
+    address = _find_disallowed_address(hop, peer_keys)
+    return add_comparison(inspector, hop, not_allowed=address) if address else hop
+
+
 async def _check_tunnel(inspector: HopInspector, hop: InspectedHop) -> InspectedHop:
-    """Tell a host if the remote endpoint of its tunnel, for the requests or else the replies, is its own address."""
+    """Flag a hop whose tunnel, for the requests or else the replies, ends at one of its own addresses."""
     route = hop.facts("flow_route", FlowRouteFacts)
-    remote = route and (route.forth.tunnel_remote or (route.back and route.back.tunnel_remote))
+    if route is None:
+        return hop
+    remote = route.forth.tunnel_remote
+    if not remote and route.back:
+        remote = route.back.tunnel_remote
     if not remote:
         return hop
     outer = await inspector.look_up_route_cached(hop.namespace, Flow(remote, pid=hop.namespace.pid))
@@ -142,7 +146,7 @@ async def _check_return_route(inspector: HopInspector, hop: InspectedHop) -> Ins
 async def find_refusing_device(
     inspector: HopInspector, hops: Sequence[InspectedHop], *, may_connect: bool
 ) -> list[InspectedHop]:
-    """Tell the hop before a listening server if the refusals provably come from none of the hosts on the path."""
+    """Flag the hop before a listening server if the refusals provably come from none of the hosts on the path."""
     for index, (hop, server) in enumerate(pairwise(hops)):
         if _is_accepting(server) and await _is_refused_by_others(inspector, hops[: index + 2], may_connect=may_connect):
             return [*hops[:index], add_comparison(inspector, hop, refused_by_others=True), *hops[index + 1 :]]
@@ -188,7 +192,7 @@ def _list_wireguard_peers(hop: InspectedHop) -> Sequence[WireGuardPeer]:
 
 
 def _find_disallowed_address(hop: InspectedHop, keys: Collection[str]) -> str:
-    """An end of the connection that WireGuard assigns to no peer, or to another one than the host on the path."""
+    """An endpoint that WireGuard assigns to no peer, or to a peer other than the host on the path."""
     route = hop.facts("flow_route", FlowRouteFacts)
     if route is None:
         return ""
@@ -197,9 +201,11 @@ def _find_disallowed_address(hop: InspectedHop, keys: Collection[str]) -> str:
             continue
         peers = [peer for peer in _list_wireguard_peers(hop) if peer.interface == direction.interface]
         ranges = ((ip_network(ip, strict=False), peer.key) for peer in peers for ip in peer.allowed_ips)
+        # WireGuard chooses the peer with the longest matching prefix.
         _, owner = max(((item.prefixlen, key) for item, key in ranges if ip_address(endpoint) in item), default=(0, ""))
         on_path = [peer.key for peer in peers if peer.key in keys and not peer.local]
-        if peers and (not owner or (on_path and owner not in on_path)):
+        is_other_peer = bool(on_path) and owner not in on_path
+        if peers and (not owner or is_other_peer):
             return endpoint
     return ""
 
@@ -208,12 +214,9 @@ def _find_other_port(hop: InspectedHop, container: InspectedHop) -> str:
     """The container's bridge port, if the bridge sends its frames to a different one."""
     route = hop.facts("flow_route", FlowRouteFacts)
     container_route = container.facts("flow_route", FlowRouteFacts)
-    if (
-        route is None
-        or container_route is None
-        or container_route.back is None
-        or hop.namespace.host != container.namespace.host
-    ):
+    if hop.namespace.host != container.namespace.host:
+        return ""
+    if route is None or container_route is None or container_route.back is None:
         return ""
     learned_port = route.forth.port
     container_port = container_route.back.port
@@ -331,7 +334,7 @@ async def can_connect(inspector: HopInspector, namespace: NamespaceRef, flow: Fl
 
 
 def list_observations(hops: Sequence[InspectedHop]) -> Iterator[str]:
-    """What the hosts rule out, and how other connections fare, for a failure without a known cause."""
+    """For a failure without a known cause: what each host rules out, and whether other connections work."""
     for hop in hops:
         name = format_hop(hop.result)
         state = hop.facts("flow_seen", FlowSeenFacts)
@@ -339,7 +342,8 @@ def list_observations(hops: Sequence[InspectedHop]) -> Iterator[str]:
         rules = hop.facts("flow_filter", FlowFilterFacts)
         attempts = hop.facts("flow_attempts", FlowAttemptsFacts)
         notes = []
-        if (dead_end := describe_dead_end(hop.step)) and not _has_dnat(hop):
+        dead_end = describe_dead_end(hop.step)
+        if dead_end and not _has_dnat(hop):
             yield f"{name}: {dead_end}."
             continue
         if route and route.forth.outcome == "sent":

@@ -32,9 +32,11 @@ async def follow_proxy(
     """Append the container to which docker-proxy, rootlessport or pasta on the last hop passes the connection."""
     last = hops[-1]
     published = await _find_published(search, last) if is_listening(last) else None
-    if published is None or not published[1].active or not containers.is_published_on(published[1], last.step.flow.to):
+    if published is None:
         return list(hops)
     container, port = published
+    if not port.active or not containers.is_published_on(port, last.step.flow.to):
+        return list(hops)
     namespace = containers.find_namespace(search.owners, last.namespace.host, container)
     addresses = [address for address, owners in search.owners.by_address.items() if namespace in owners]
     if namespace is None or not addresses or not _has_proxy(search.engines[last.namespace.host], container):
@@ -54,7 +56,9 @@ def may_be_proxy(hop: InspectedHop) -> bool:
     """Whether a listener that completes handshakes looks like an engine's: it has a DNAT rule, or does not accept."""
     rules = hop.facts("flow_filter", FlowFilterFacts)
     state = hop.facts("flow_seen", FlowSeenFacts)
-    return bool((rules and rules.near_miss) or (state and any(listener.waiting for listener in state.listeners)))
+    if rules and rules.near_miss:
+        return True
+    return state is not None and any(listener.waiting for listener in state.listeners)
 
 
 async def _find_published(search: OwnerSearch, hop: InspectedHop) -> tuple[Container, PublishedPort] | None:
@@ -73,8 +77,10 @@ async def find_container_defects(
     is_lost = any(result.outcome in ("silent", "unreachable") for result in list_results(attempts))
     engines = search.engines.get(hops[0].namespace.host, NO_ENGINE)
     client = containers.find_container_in(engines, hops[0].namespace)
-    if is_lost and client and (defect := next(_check_client(search, engines, client, hops), None)):
-        return [defect]
+    if is_lost and client:
+        defect = next(_check_client(search, engines, client, hops), None)
+        if defect:
+            return [defect]
     for index, hop in enumerate(hops):
         if published := await _find_published(search, hop):
             return await _check_published(inspector, search, hops[index:], *published)
@@ -89,16 +95,12 @@ def _check_client(
     networks = containers.list_networks(engines, client)
     cause = find_certain_cause(hops)
     is_isolated = cause is None or cause.id == "path-no-route" or any(map(_is_denied_by_engine, hops))
-    match = containers.find_by_address(engines, destination, client.user)
-    if match and containers.is_same_engine(match[0], client):
-        server, network = match
+    server, network = containers.find_by_address(engines, destination, client.user) or (None, None)
+    if server and network and containers.is_same_engine(server, client):
         defect = Defect(kind="separate-networks", target=destination, container=describe_container(server))
         if network not in networks and is_isolated:
-            shared = [
-                network.name
-                for network in networks
-                if network.dns and network in containers.list_networks(engines, server)
-            ]
+            server_networks = containers.list_networks(engines, server)
+            shared = [other.name for other in networks if other.dns and other in server_networks]
             missing = containers.describe_missing_network(network, client)
             yield namespace, defect.model_copy(update={**missing, "expected": next(iter(shared), "")})
         if network in networks and not network.icc and is_isolated:
@@ -109,10 +111,10 @@ def _check_client(
     if cause is None or layer_order(get_traits(cause).layer) <= layer_order(Layer.ROUTE):
         yield from _check_bridges(search, namespace.host, client, networks)
     outbound = next((network for network in networks if not network.internal and network.masquerade), None)
-    rules_are_gone = (cause is not None and cause.id == "path-not-masqueraded") or (
-        client.engine == "docker"
-        and any(_is_denied_by_policy(hop) for hop in hops if hop.namespace.host == namespace.host)
-    )
+    lacks_masquerade = cause is not None and cause.id == "path-not-masqueraded"
+    local_hops = [hop for hop in hops if hop.namespace.host == namespace.host]
+    lacks_forward_rules = client.engine == "docker" and any(map(_is_denied_by_policy, local_hops))
+    rules_are_gone = lacks_masquerade or lacks_forward_rules
     if outbound and rules_are_gone and _manages_firewall(engines, client):
         detail = f"that let the network {outbound.name} connect out"
         yield (
@@ -235,7 +237,7 @@ def _manages_firewall(engines: ContainerEngineFacts, container: Container) -> bo
 
 def _is_denied_by_engine(hop: InspectedHop) -> bool:
     rules = hop.facts("flow_filter", FlowFilterFacts)
-    denial = rules and rules.decided_by
+    denial = rules.decided_by if rules else None
     if not denial or denial.chain == "DOCKER-USER":
         return False
     return denial.owner == "Docker" or "isolation" in denial.chain.lower()
@@ -244,5 +246,5 @@ def _is_denied_by_engine(hop: InspectedHop) -> bool:
 def _is_denied_by_policy(hop: InspectedHop) -> bool:
     """Docker accepts its containers' traffic in FORWARD, so that traffic reaches the policy only without its rules."""
     rules = hop.facts("flow_filter", FlowFilterFacts)
-    denial = rules and rules.decided_by
+    denial = rules.decided_by if rules else None
     return bool(denial and denial.tool == "iptables" and (denial.chain, denial.rule) == ("FORWARD", "policy DROP"))

@@ -30,11 +30,8 @@ def check_container_name(engines: ContainerEngineFacts, client: Container, name:
     client_networks = containers.list_networks(engines, client)
     server_networks = containers.list_networks(engines, server)
     is_unread = len(client_networks) < len(client.networks) or len(server_networks) < len(server.networks)
-    if (
-        is_unread
-        or "unknown" in (client.state, server.state)
-        or any(network.dns for network in client_networks if network in server_networks)
-    ):
+    shares_dns_network = any(network.dns for network in client_networks if network in server_networks)
+    if is_unread or "unknown" in (client.state, server.state) or shares_dns_network:
         return None
     if with_dns := [network for network in server_networks if network.dns]:
         return defect.model_copy(update=containers.describe_missing_network(with_dns[0], client))
@@ -53,8 +50,9 @@ def forwards_from_host(engines: ContainerEngineFacts, client: Container, server:
         return False
     if client.engine == "docker":
         return server == EMBEDDED_DNS and not dns.upstreams
-    networks = containers.list_networks(engines, client)
-    return server in (PASTA_DNS, *(subnet.gateway for network in networks if network.dns for subnet in network.subnets))
+    dns_networks = [network for network in containers.list_networks(engines, client) if network.dns]
+    gateways = [subnet.gateway for network in dns_networks for subnet in network.subnets]
+    return server == PASTA_DNS or server in gateways
 
 
 def compare_with_host(client: Container, failing: Sequence[DnsAnswer], host: FlowDnsFacts) -> Defect | None:

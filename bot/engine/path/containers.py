@@ -1,6 +1,6 @@
 """Finds the containers of Docker and Podman at the ends of a connection, by name, address or published port."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from bot.core.path.flow import Flow
 from bot.engine.path.owners import HOST_NAMESPACE, AddressOwners, NamespaceRef
@@ -22,8 +22,12 @@ def match_containers(engines: ContainerEngineFacts, query: str) -> Sequence[Cont
     by_name = [container for container in containers if container.label == query]
     by_service = [container for container in containers if query in _list_service_names(container)]
     by_id = [container for container in containers if len(query) >= SHORT_ID_LENGTH and container.id.startswith(query)]
-    matches = by_name or by_service or [container for container in by_id if not container.user] or by_id
-    return [match for match in matches if not is_down(match)] or matches
+    root_by_id = [container for container in by_id if not container.user]
+    for matches in (by_name, by_service, root_by_id, by_id):
+        if matches:
+            running_matches = [match for match in matches if not is_down(match)]
+            return running_matches or matches
+    return []
 
 
 def _list_service_names(container: Container) -> Sequence[str]:
@@ -82,9 +86,12 @@ def list_published(engines: ContainerEngineFacts, flow: Flow) -> Sequence[tuple[
         for port in container.ports
         if (port.port, port.protocol) == (flow.port, flow.protocol)
     ]
-    return sorted(
-        matches, key=lambda pair: (bool(pair[0].user), not pair[1].active, not is_published_on(pair[1], flow.to))
-    )
+
+    def rank(match: tuple[Container, PublishedPort]) -> tuple[bool, bool, bool]:
+        container, port = match
+        return bool(container.user), not port.active, not is_published_on(port, flow.to)
+
+    return sorted(matches, key=rank)
 
 
 def is_published_on(port: PublishedPort, address: str) -> bool:
@@ -101,20 +108,24 @@ def describe_missing_network(network: Network, client: Container) -> Mapping[str
     return {"kind": "separate-networks", "actual": network.name, "detail": key}
 
 
+def _list_address_subnets(engines: ContainerEngineFacts, container: Container) -> Iterator[tuple[str, str]]:
+    """Each address of a container, with its network's subnet of the same address family."""
+    networks = list_networks(engines, container)
+    for attachment in container.networks:
+        subnets = [subnet for network in networks if network.name == attachment.network for subnet in network.subnets]
+        for address in attachment.addresses:
+            for subnet in subnets:
+                if (":" in subnet.subnet) == (":" in address):
+                    yield address, subnet.subnet
+
+
 def add_engine_state(route: FlowRouteFacts, engines: ContainerEngineFacts, namespace: NamespaceRef) -> FlowRouteFacts:
     """Add what a finding needs to word its advice for the engine."""
     own_container = find_container_in(engines, namespace)
-    networks = [network for network in engines.networks if not network.user]
-    subnets = {
-        address: subnet.subnet
-        for container in engines.containers
-        for attachment in (container.networks if not container.user else ())
-        for network in networks
-        if network.name == attachment.network and network.engine == container.engine
-        for address in attachment.addresses
-        for subnet in network.subnets
-        if (":" in subnet.subnet) == (":" in address)
-    }
+    subnets: dict[str, str] = {}
+    for container in engines.containers:
+        if not container.user:
+            subnets.update(_list_address_subnets(engines, container))
     update = {
         "container": describe_container(own_container) if own_container else FlowContainer(),
         "container_subnets": subnets,

@@ -28,7 +28,7 @@ MAX_SIBLINGS = 3
 async def add_defects(
     inspector: HopInspector, search: OwnerSearch, hops: Sequence[InspectedHop], attempts: Attempts
 ) -> list[InspectedHop]:
-    """Tell each namespace what is wrong with its configuration. One that is not among the hops is appended."""
+    """Add the configuration defects of each namespace to its hop. A namespace off the path gets a new hop."""
     destination = hops[0].step.flow.to
     if not is_address(destination):
         return list(hops)
@@ -37,8 +37,10 @@ async def add_defects(
     namespaces = [*survey.list_namespaces(), *await _list_neighbors(search, suspects)]
     layout = await read_layout(inspector, search, namespaces, destination)
     located_defects = [*find_link_defects(layout, survey), *find_route_defects(layout, survey)]
-    located_defects = located_defects or list(find_tunnel_defects(layout, survey))
-    located_defects = located_defects or await _find_missing_route(inspector, search, layout, survey)
+    if not located_defects:
+        located_defects = list(find_tunnel_defects(layout, survey))
+    if not located_defects:
+        located_defects = await _find_missing_route(inspector, search, layout, survey)
     return await attach_defects(inspector, hops, located_defects, attempts)
 
 
@@ -48,15 +50,17 @@ async def _find_missing_route(
     """The first route that is missing, and who should supply it."""
     node_defect = next(find_node_route_defects(layout, survey), None)
     # The other nodes show who supplies such routes. A daemon may be there for something else, as MetalLB's is.
-    if node_defect and node_defect[1].actual not in DAEMON_PROTOCOLS:
-        return [node_defect]
+    if node_defect:
+        _, defect = node_defect
+        if defect.actual not in DAEMON_PROTOCOLS:
+            return [node_defect]
     missing = [node_defect] if node_defect else list(find_missing_route(layout, survey))
     unrouted = [(namespace, defect.target) for namespace, defect in missing]
     unrouted += [(leg.namespace, leg.target) for leg in survey.legs if _has_no_route(layout, leg)]
-    if unrouted:
-        daemon_defect = await find_daemon_defect(inspector, search, layout, *unrouted[0])
-    else:
-        daemon_defect = None
+    if not unrouted:
+        return missing
+    namespace, target = unrouted[0]
+    daemon_defect = await find_daemon_defect(inspector, search, layout, namespace, target)
     if daemon_defect is None:
         return missing
     return [daemon_defect] if node_defect else [*missing, daemon_defect]
@@ -115,6 +119,7 @@ async def _list_neighbors(search: OwnerSearch, suspects: Sequence[Leg]) -> Seque
     addresses = [leg.route.next_hop for leg in suspects if leg.route.next_hop]
     addresses += [leg.target for leg in suspects] + [host.address for host in hosts if is_address(host.address)]
     rankings = [search.list_nearest(str(parse_address(address))) for address in dict.fromkeys(addresses)]
+    # Interleave the rankings, so that the nearest hosts of every address come first.
     nearest = list({host.name: host for tier in zip(*rankings, strict=True) for host in tier}.values())
     others = [host for host in nearest if host not in hosts][:MAX_NEARBY_HOSTS]
     await search.query_hosts([*{host.name: host for host in hosts}.values(), *others])

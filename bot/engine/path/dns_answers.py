@@ -32,15 +32,20 @@ _FAILURES = {
 
 def pick_answer(dns: FlowDnsFacts) -> DnsAnswer | None:
     """The answer that decides the lookup."""
-    return next((answer for answer in dns.answers if answer.rcode in _FINAL_CODES), next(iter(dns.answers), None))
+    for answer in dns.answers:
+        if answer.rcode in _FINAL_CODES:
+            return answer
+    return dns.answers[0] if dns.answers else None
 
 
 def find_addresses(dns: FlowDnsFacts) -> Sequence[str]:
     """What programs get for the name, if necessary after waiting for a silent server."""
     if dns.addresses or all(answer.outcome != "silent" for answer in (*dns.answers, *dns.upstreams)):
         return dns.addresses
+    if from_hosts_file := list(filter(is_address, dns.hosts_entries)):
+        return from_hosts_file
     answer = pick_answer(dns)
-    return list(filter(is_address, dns.hosts_entries)) or (answer.addresses if answer else ())
+    return answer.addresses if answer else ()
 
 
 def describe_answer(answer: DnsAnswer, name: str) -> str:
@@ -72,7 +77,7 @@ async def compare_resolvers(
     """The line of resolv.conf in which a client differs from all of its peers, if the name resolves for them."""
     result = _describe_result(answer, dns.name)
     peers = await _query_peers(inspector, search, client, dns, only_different=answer.outcome != "answered")
-    working = {peer: facts for peer, facts in peers.items() if (picked := pick_answer(facts)) and picked.addresses}
+    working = {peer: facts for peer, facts in peers.items() if _has_resolved(facts)}
     if not dns.listed_servers and answer.outcome == "refused":
         servers = [server for facts in working.values() for server in facts.listed_servers]
         expected = next(iter(servers), "")
@@ -85,12 +90,8 @@ async def compare_resolvers(
     defect = Defect(kind="nameserver", target=dns.name, witnesses=list_names(working))
     domain = peer_answer.names[0].removeprefix(f"{dns.name.lower()}.")
     if answer.rcode and domain in peer_dns.search and domain not in dns.search:
-        return [
-            (
-                client,
-                defect.model_copy(update={"kind": "search", "expected": domain, "detail": peer_answer.addresses[0]}),
-            )
-        ]
+        update = {"kind": "search", "expected": domain, "detail": peer_answer.addresses[0]}
+        return [(client, defect.model_copy(update=update))]
     client_servers = _list_effective_servers(dns)
     if any(set(client_servers) & set(_list_effective_servers(facts)) for facts in working.values()):
         return []
@@ -102,16 +103,20 @@ async def compare_resolvers(
     return [(client, defect.model_copy(update={"actual": actual, "expected": expected, "detail": result}))]
 
 
+def _has_resolved(dns: FlowDnsFacts) -> bool:
+    answer = pick_answer(dns)
+    return answer is not None and bool(answer.addresses)
+
+
 async def compare_servers(
     inspector: HopInspector, search: OwnerSearch, client: NamespaceRef, server: str
 ) -> Sequence[LocatedDefect]:
     """Like `compare_resolvers` if the failing name is unknown: whether all peers use other servers, which respond."""
     dns = await inspector.look_up_name(client, UNUSED_NAME)
-    if dns:
-        answer = next((answer for answer in dns.answers if answer.server == server), None)
-    else:
-        answer = None
-    if dns is None or answer is None or any(answer.outcome == "answered" for answer in dns.answers):
+    if dns is None:
+        return []
+    answer = next((answer for answer in dns.answers if answer.server == server), None)
+    if answer is None or any(answer.outcome == "answered" for answer in dns.answers):
         return []
     if not dns.listed_servers:
         return [(client, Defect(kind="nameserver"))] if answer.outcome == "refused" else []
@@ -149,9 +154,8 @@ async def _query_peers(
     peers = [NamespaceRef(name) for name in others][:MAX_PEERS]
     if client.pid:
         host_config = await inspector.read_config(NamespaceRef(host.name), dns.name)
-        if (
-            host_config is None or host_config.dns_servers != dns.listed_servers
-        ):  # the container engine chose its servers
+        # If the engine chose the container's DNS servers, only other containers are comparable.
+        if host_config is None or host_config.dns_servers != dns.listed_servers:
             peers = [ref for ref in search.owners.list_on_host(host.name) if ref.pid and ref != client][:MAX_PEERS]
     configs = await asyncio.gather(*(inspector.read_config(peer, dns.name) for peer in peers))
     servers = {peer: config.dns_servers for peer, config in zip(peers, configs, strict=True) if config}
@@ -168,11 +172,10 @@ async def compare_answers(
 ) -> Sequence[LocatedDefect]:
     """Whether another source has a different address for the name, at which the connection works."""
     route = client.facts("flow_route", FlowRouteFacts)
-    if route and route.name:
-        dns = await inspector.look_up_name(client.namespace, route.name)
-    else:
-        dns = None
-    if route is None or dns is None:
+    if route is None or not route.name:
+        return []
+    dns = await inspector.look_up_name(client.namespace, route.name)
+    if dns is None:
         return []
     answer = pick_answer(dns)
     culprit = client.namespace
@@ -185,15 +188,15 @@ async def compare_answers(
         server = find_dns_host(await find_path(inspector.look_up_route_cached, search.find, client.namespace, query))
         source = f"DNS server {answer.server}"
     name = answer.names[0] if answer and route.to in answer.addresses else dns.name
-    async for source_label, addresses, is_peer in _list_other_answers(
-        inspector, search, client.namespace, route, dns=dns, server=server
-    ):
+    other_answers = _list_other_answers(inspector, search, client.namespace, route, dns=dns, server=server)
+    async for source_label, addresses, is_peer in other_answers:
         other_address = next((address for address in addresses if (":" in address) == (":" in route.to)), "")
         if not other_address or route.to in addresses:
             continue
         is_allowed = await search.find(other_address, "", client.namespace) is not None or allow_external()
         if is_allowed and await can_connect(inspector, client.namespace, replace(client.step.flow, to=other_address)):
-            culprit = server.namespace if server and not is_peer else culprit
+            if server and not is_peer:
+                culprit = server.namespace
             defect = Defect(
                 kind="answer", target=name, actual=route.to, expected=other_address, witnesses=[source_label]
             )
@@ -215,13 +218,15 @@ async def _list_other_answers(
     answer = pick_answer(dns)
     if route.to in dns.hosts_entries and answer:
         yield f"DNS server {answer.server} returns", answer.addresses, False
-    if (host := dns.name.partition(".")[0]) in search.hosts:
+    host = dns.name.partition(".")[0]
+    if host in search.hosts:
         yield f"the inventory host {host} has", await _list_own_addresses(search, NamespaceRef(host)), False
     for address in find_addresses(dns):
         is_other_family = (":" in address) != (":" in route.to)
         if is_other_family and (owner := await search.find(address, "", client)):
-            source_label = f"{owner[0].name}, which owns the name's other address {address}, has"
-            yield source_label, await _list_own_addresses(search, owner[0]), False
+            namespace, _ = owner
+            source_label = f"{namespace.name}, which owns the name's other address {address}, has"
+            yield source_label, await _list_own_addresses(search, namespace), False
     upstreams = dns.upstreams
     if server and server.namespace != client and answer:
         server_dns = await inspector.look_up_name(server.namespace, answer.names[0], client=server.source)

@@ -82,7 +82,7 @@ class LookupTracer:
         config, _ = await asyncio.gather(
             self.inspector.read_config(namespace, name), self.search.query_hosts([self.search.hosts[namespace.host]])
         )
-        first_server = next(iter((config and config.dns_servers) or ()), DEFAULT_SERVER)
+        first_server = config.dns_servers[0] if config and config.dns_servers else DEFAULT_SERVER
         # A host runs one program at a time, so the client's route is looked up before its queries start.
         await self.inspector.look_up_route_cached(namespace, _build_query(namespace, first_server))
         async with asyncio.TaskGroup() as tasks:
@@ -104,17 +104,16 @@ class LookupTracer:
         engines = self.search.engines.get(namespace.host, NO_ENGINE)
         container = find_container_in(engines, namespace)
         # If the server is silent, the name may just as well be one that it would know.
-        if container and answer.rcode and (defect := check_container_name(engines, container, name)):
+        defect = check_container_name(engines, container, name) if container and answer.rcode else None
+        if defect:
             hops = [self.inspector.build_hop(client, NOT_REQUESTED)]
             return Lookup(hops=await attach_defects(self.inspector, hops, [(namespace, defect)], NOT_REQUESTED))
         if answer.server != first_server:
             path = await self._find_path(namespace, answer.server)
             upstreams = await self._query_upstreams(path, name)
         upstreams = upstreams or _list_local_upstreams(dns, answer)
-        if (
-            container is None
-            or (host_dns := await self.inspector.look_up_name(NamespaceRef(namespace.host), name)) is None
-        ):
+        host_dns = await self.inspector.look_up_name(NamespaceRef(namespace.host), name) if container else None
+        if container is None or host_dns is None:
             return await self._explain(path, dns, answer, upstreams)
         if forwards_from_host(engines, container, answer.server, dns):
             upstreams = host_dns.upstreams or host_dns.answers
@@ -132,9 +131,10 @@ class LookupTracer:
         forwarder: NamespaceRef | None = None,
         wrong_server: Defect | None = None,
     ) -> Lookup:
-        """`forwarder` asks the upstream servers, if the DNS server's own namespace does not.
+        """Find the cause of a failed lookup.
 
-        `wrong_server` is the cause unless something on the query's path is.
+        `forwarder` is the namespace that queries the upstream servers, if it is not the DNS server's own.
+        `wrong_server` is reported as the cause unless one is found on the query's path.
         """
         upstreams_down = bool(upstreams) and all(upstream.outcome != "answered" for upstream in upstreams)
         if upstreams_down and answer.server == EMBEDDED_DNS:  # it is silent because it waits for its upstream servers
@@ -143,25 +143,23 @@ class LookupTracer:
             path, hops = await self._inspect(path, answer, sample=not upstreams_down and wrong_server is None)
         failure = FailedLookup(dns.name, answer.server)
         server = find_dns_host(path)
-        forwarder = forwarder or (server.namespace if server else None)
-        if (
-            upstreams_down
-            and forwarder
-            and answer.rcode in ("", "SERVFAIL", "REFUSED")
-            and not find_certain_cause(hops)
-        ):
+        if forwarder is None and server:
+            forwarder = server.namespace
+        is_upstream_failure = upstreams_down and answer.rcode in ("", "SERVFAIL", "REFUSED")
+        if is_upstream_failure and forwarder and not find_certain_cause(hops):
             upstream_path = await self._find_path(forwarder, upstreams[0].server)
             path, upstream_hops = await self._inspect(upstream_path, upstreams[0], sample=False)
-            hops = [*(hops if forwarder not in (hop.namespace for hop in hops) else hops[:-1]), *upstream_hops]
+            if any(hop.namespace == forwarder for hop in hops):
+                hops = hops[:-1]  # the upstream path starts at the forwarder
+            hops = [*hops, *upstream_hops]
             failure = replace(failure, upstream=upstreams[0].server)
         attempts = _as_attempts(answer)
         if _may_be_wrong_server(hops, wrong_server.actual if wrong_server else answer.server, answer.outcome):
             client = hops[0].namespace
-            defects = (
-                [(client, wrong_server)]
-                if wrong_server
-                else await compare_resolvers(self.inspector, self.search, client, dns, answer)
-            )
+            if wrong_server:
+                defects = [(client, wrong_server)]
+            else:
+                defects = list(await compare_resolvers(self.inspector, self.search, client, dns, answer))
             hops = await attach_defects(self.inspector, hops, defects, attempts)
         _, cause = find_cause([hop.result for hop in hops])
         if cause and (is_certain(cause) or get_traits(cause).rank is not Rank.FALLBACK):
@@ -170,7 +168,8 @@ class LookupTracer:
         details += [f"its upstream {describe_answer(upstream, dns.name)}" for upstream in upstreams[:1]]
         defect = Defect(kind="unresolved", target=dns.name, detail="; ".join(details))
         culprit = hops[0].namespace
-        if server and answer.rcode and not answer.addresses and not upstreams_down and server.namespace != culprit:
+        has_no_record = answer.rcode and not answer.addresses and not upstreams_down
+        if has_no_record and server and server.namespace != culprit:
             culprit = server.namespace
             defect = defect.model_copy(update={"kind": "no-record"})
         return Lookup(hops=await attach_defects(self.inspector, hops, [(culprit, defect)], attempts), gaps=path.gaps)
@@ -213,9 +212,8 @@ async def check_dns_server(
         return hops
     server = question.destination
     outcome = "refused" if server == DEFAULT_SERVER else "silent"
-    if any(result.outcome in REACHED_OUTCOMES for result in list_results(attempts)) or not _may_be_wrong_server(
-        hops, server, outcome
-    ):
+    was_reached = any(result.outcome in REACHED_OUTCOMES for result in list_results(attempts))
+    if was_reached or not _may_be_wrong_server(hops, server, outcome):
         return hops
     defects = await compare_servers(inspector, search, hops[0].namespace, server)
     return await attach_defects(inspector, hops, defects, attempts)

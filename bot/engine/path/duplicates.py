@@ -63,10 +63,10 @@ async def find_duplicates(
 
     async def check(neighbor_link: NeighborLink) -> LocatedDefect | None:
         # The owner asks first, because replies to the sender could change its neighbor entry.
-        if neighbor_link.owner and (
-            defect := await _probe_from_owner(inspector, search, neighbor_link, neighbor_link.owner)
-        ):
-            return defect
+        if neighbor_link.owner:
+            defect = await _probe_from_owner(inspector, search, neighbor_link, neighbor_link.owner)
+            if defect:
+                return defect
         if is_unexplained:
             return await _probe_from_sender(inspector, search, neighbor_link)
         return None
@@ -75,7 +75,7 @@ async def find_duplicates(
 
 
 def _list_neighbor_links(search: OwnerSearch, hops: Sequence[InspectedHop]) -> Iterator[NeighborLink]:
-    """The places where packets may go astray, as far as the hops' traces of the connection show."""
+    """The links on which packets may be misdelivered, given what each hop has seen of the connection."""
     has_arrived: bool | None = False  # the client sends no replies
     for hop in hops:
         route = hop.facts("flow_route", FlowRouteFacts)
@@ -114,10 +114,9 @@ async def _probe_from_owner(
 ) -> LocatedDefect | None:
     """A machine that answers a host's request for its own address has that address too."""
     replies = await inspector.probe_neighbor(owner.step, neighbor_link.address)
-    if replies:
-        config = await inspector.read_config(owner.namespace, neighbor_link.address)
-    else:
-        config = None
+    if not replies:
+        return None
+    config = await inspector.read_config(owner.namespace, neighbor_link.address)
     if config is None:
         return None
     # Another interface of the owner answers too, if it is on the same link.
@@ -138,7 +137,9 @@ async def _probe_from_owner(
         effect = f"{other_owner.name} is listening on port {owner.step.flow.port}, and this host is not"
     else:
         observation = f"has the address {neighbor_link.address}, for which {machine} is answering too"
-        detail = f"{observation}: a duplicate IP address{'' if other_owner else ', unless that is proxy ARP'}"
+        detail = f"{observation}: a duplicate IP address"
+        if not other_owner:
+            detail += ", unless that is proxy ARP"
         return neighbor_link.build_defect("duplicate-suspected", owner.namespace, detail=detail)
     return neighbor_link.build_defect(
         "duplicate-address", owner.namespace, actual=mac, witnesses=[machine], detail=effect
@@ -163,21 +164,23 @@ async def _serves_instead(inspector: HopInspector, owner: InspectedHop, other_ow
 async def _probe_from_sender(
     inspector: HopInspector, search: OwnerSearch, neighbor_link: NeighborLink
 ) -> LocatedDefect | None:
-    """Only a third party hears both of two machines with one MAC address, or of two that netdiag cannot read."""
+    """Only a third machine gets both replies of two that share a MAC address, or that netdiag cannot read."""
     sender = neighbor_link.sender
     replies = await inspector.probe_neighbor(sender.step, neighbor_link.address)
     if not replies:
         return None
     macs = sorted(set(replies))
-    if neighbor_link.route.mac in macs and (duplicate := await _find_duplicate_mac(inspector, search, neighbor_link)):
-        return duplicate
+    if neighbor_link.route.mac in macs:
+        duplicate = await _find_duplicate_mac(inspector, search, neighbor_link)
+        if duplicate:
+            return duplicate
     request = f"one request for {neighbor_link.address} on {neighbor_link.route.interface}"
     if len(macs) > 1 and neighbor_link.owner is None:
         observation = (
             f"gets replies from {' and '.join(macs)} to {request}, and is using {neighbor_link.route.mac}: "
             "a duplicate IP address, unless they are NICs of one machine"
         )
-    elif len(replies) > len(macs) == 1:
+    elif len(macs) == 1 and len(replies) > 1:
         observation = (
             f"gets {len(replies)} replies from {macs[0]} to {request}: "
             "a clone with a duplicate MAC and IP address, unless the network is duplicating frames"

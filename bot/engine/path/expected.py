@@ -54,7 +54,7 @@ class ExpectedPaths:
     trace_slots: asyncio.Semaphore = field(default_factory=lambda: asyncio.Semaphore(MAX_CONCURRENT_TRACES))
     locks: defaultdict[str, asyncio.Lock] = field(default_factory=lambda: defaultdict(asyncio.Lock))
     reports: dict[str, PathReport | None] = field(default_factory=dict)
-    """By destination, the answer about the first path to it that failed."""
+    """The trace of the first failing path to each destination."""
     follower: FlowFollower | None = None
     traces: FollowedFlows = field(default_factory=dict)
 
@@ -95,9 +95,8 @@ class ExpectedPaths:
             return (ExpectedPathsFacts(paths=[]),)
         probe = with_destinations(PROBE, destinations)
         async with self.test_slots:
-            visit = await replace(self.service.observer, window=SHORT_WINDOW_SECONDS, probes={PROBE.name: probe}).visit(
-                host, [PROBE.name]
-            )
+            observer = replace(self.service.observer, window=SHORT_WINDOW_SECONDS, probes={PROBE.name: probe})
+            visit = await observer.visit(host, [PROBE.name])
         facts = Unknown(visit.reason) if isinstance(visit, HostFailure) else visit.facts(PROBE.name)
         results = {path.to: path for path in facts.paths} if isinstance(facts, ExpectedPathsFacts) else {}
         if not all(to in results for to, *_ in destinations):
@@ -124,7 +123,8 @@ class ExpectedPaths:
 
     async def find_causes(self, host: Host, report: HostReport) -> HostReport:
         """Add the cause to a host's findings about failing connections and expected paths."""
-        report = await self.follower.follow(host, report) if self.follower else report
+        if self.follower:
+            report = await self.follower.follow(host, report)
         questions = {question.target: question for question in self.questions.get(host.name, ())}
         per_finding = [
             questions.get(str(finding.scope.get("to"))) if finding.playbook == PLAYBOOK else None
@@ -137,7 +137,9 @@ class ExpectedPaths:
 
     def link_causes(self, hosts: Sequence[HostReport]) -> Sequence[HostReport]:
         """Once all hosts have been read, make the findings that follow from a proven cause its symptoms."""
-        traces = {**self.traces, **(self.follower.traces_by_finding if self.follower else {})}
+        traces = dict(self.traces)
+        if self.follower:
+            traces.update(self.follower.traces_by_finding)
         addresses = {host.name: host.address for host in self.service.inventory.hosts.values()}
         return link_causes(hosts, traces, self.service.playbooks, addresses)
 
@@ -151,7 +153,7 @@ class ExpectedPaths:
         return explained.model_copy(update={"through": find_other_hosts(question, report, self.service.inventory)})
 
     async def _trace_once(self, question: PathQuestion) -> PathReport | None:
-        """Whether and where the path ends. Paths to the same destination share one answer."""
+        """Trace a path, or reuse the trace to the same destination. None once `MAX_TRACED` is reached."""
         to = question.target
         async with self.locks[to]:
             if to not in self.reports and len(self.reports) < MAX_TRACED:

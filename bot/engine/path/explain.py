@@ -1,4 +1,4 @@
-"""Asks the hosts on a path one question after another, until the answers single out a cause."""
+"""Inspects the hosts on a path step by step, until the evidence points to one cause."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -49,12 +49,12 @@ async def investigate(
     allow_external: Callable[[], bool] = lambda: False,
     sample: bool = True,
 ) -> tuple[NetworkPath, Sequence[InspectedHop]]:
-    """Explain the attempts. Returns the path as NAT changes it, and what each host on it said.
+    """Explain the outcome of the attempts. Returns the path after NAT, and its inspected hops.
 
-    If the attempts succeeded, only both ends are asked, unless `inspect_all` is set. `budget` further connections may
-    be tried for comparison, or to see which firewall rule counts them. If `allow_external` allows, one may go to
-    another address of the name. Without `sample`, the slow steps that cannot prove a cause are left out, such as the
-    other playbooks.
+    If the attempts succeeded, only the client and servers are inspected, unless `inspect_all` is set.
+    `budget` is the number of extra connections allowed for comparisons, or to find the firewall rule that counts them.
+    If `allow_external` returns True, one of them may go to another address of the destination's name.
+    Without `sample`, slow steps that cannot prove a cause are skipped, such as running the other playbooks.
     """
     if attempts is NOT_REQUESTED:
         return await _inspect_without_attempts(inspector, search, path)
@@ -156,7 +156,7 @@ async def _compare_connections(
 
 
 def _may_be_wrong_address(hops: Sequence[InspectedHop]) -> bool:
-    """Whether the destination was given by name, and nothing is known to be wrong but that it does not serve."""
+    """Whether the destination was given by name, and the only known problem is that its address does not respond."""
     route = hops[0].facts("flow_route", FlowRouteFacts)
     if route is None or not route.name:
         return False
@@ -209,14 +209,14 @@ def _has_several_addresses(client: RouteStep) -> bool:
 
 
 def _add_failing_hops(hops: Sequence[InspectedHop], others: Sequence[InspectedHop]) -> list[InspectedHop]:
-    """The hosts on the path, with those beside it that certainly stop the connection."""
+    """The hops of the path, plus the hosts off the path that are proven to block the connection."""
     failing = {hop.namespace: hop for hop in others if find_certain_cause([hop])}
     merged = [failing.pop(hop.namespace, hop) for hop in hops]
     return [*merged, *failing.values()]
 
 
 def _needs_more_evidence(hops: Sequence[InspectedHop]) -> bool:
-    """Whether another question could still find a cause, or a deeper one."""
+    """Whether further inspection could still find a cause, or a deeper one."""
     cause = find_certain_cause(hops)
     return cause is None or get_traits(cause).rank not in (Rank.ROOT, Rank.CAUSE)
 

@@ -27,7 +27,7 @@ from bot.engine.ports.store import StorePort
 
 MAX_PER_HOST = 3
 MAX_PER_RUN = 24
-"""Groups that are followed. Each gets at most one test connection."""
+"""Limits on the flows that are traced. Each gets at most one test connection."""
 MAX_CONCURRENT_TRACES = 6
 
 FlowKey = tuple[str, ...]
@@ -70,11 +70,11 @@ class FlowFollower:
         observations = {finding.fingerprint for finding in report.findings if is_observation(finding)}
         flows: dict[str, PathQuestion] = {}
         routes: dict[str, PathQuestion] = {}
-        for finding in (finding for finding in report.findings if finding.id in TRACED_FINDINGS):
+        for finding in report.findings:
+            if finding.id not in TRACED_FINDINGS or finding.period:
+                continue
             is_suspected = finding.severity is Severity.INFO
-            if finding.period or (
-                is_suspected and (finding.id != CONNECTIONS_FAILING or self.actor.kind == "schedule")
-            ):
+            if is_suspected and (finding.id != CONNECTIONS_FAILING or self.actor.kind == "schedule"):
                 continue
             if finding.explained_by and finding.explained_by not in observations:
                 continue
@@ -100,7 +100,10 @@ class FlowFollower:
             if not shared:
                 await self._trace(flow, question)
         trace = self.traces.get(flow) or next(iter(shared), None)
-        return (question, trace[1]) if trace else None
+        if trace is None:
+            return None
+        _, path_report = trace
+        return question, path_report
 
     async def _trace(self, flow: FlowKey, question: PathQuestion) -> None:
         if flow in self.traces or len(self.traces) >= MAX_PER_RUN:
@@ -132,9 +135,10 @@ class FlowFollower:
             matching = find_same_cause(hop, cause, report.findings, self.service.playbooks)
         else:
             matching = None
-        root = matching and (matching.explained_by or matching.fingerprint)
-        if matching and root != finding.fingerprint and (_is_better_root(matching) or root == finding.explained_by):
-            return explained.model_copy(update={"explained_by": root, "severity": finding.severity})
+        if matching:
+            root = matching.explained_by or matching.fingerprint
+            if root != finding.fingerprint and (_is_better_root(matching) or root == finding.explained_by):
+                return explained.model_copy(update={"explained_by": root, "severity": finding.severity})
         if hop.host == report.host and find_proven_cause(path_report):
             offers = cause.offers
         else:
@@ -145,9 +149,12 @@ class FlowFollower:
         """Whether the route lookup failed in the way that the finding reports, and the trace found out why."""
         first = path_report.hops[0]
         located = find_proven_cause(path_report)
+        if located is None:
+            return False
+        _, cause = located
         playbooks = self.service.playbooks
         repeated = [detail for detail in first.details if find_same_cause(first, detail, [finding], playbooks)]
-        return bool(repeated) and located is not None and located[1] not in repeated
+        return bool(repeated) and cause not in repeated
 
 
 def _flow_key(question: PathQuestion) -> FlowKey:

@@ -138,20 +138,17 @@ def _use_subnets(finding: Finding, subnets: Mapping[str, str]) -> Finding:
     """A container gets another address when it is recreated, so an advised firewall rule names its network's subnet."""
     if not subnets or finding.id not in ("path-filtered", "path-not-masqueraded"):
         return finding
-    steps = (
-        step.model_copy(
-            update={"run": _RULE_ADDRESS.sub(lambda match: match[1] + subnets.get(match[2], match[2]), step.run)}
-        )
-        for step in finding.by_hand
-    )
+
+    def replace_address(match: re.Match[str]) -> str:
+        option, address = match.groups()
+        return option + subnets.get(address, address)
+
+    steps = (step.model_copy(update={"run": _RULE_ADDRESS.sub(replace_address, step.run)}) for step in finding.by_hand)
     return finding.model_copy(update={"by_hand": tuple(steps)})
 
 
 def _target_container(finding: Finding, namespace: NamespaceRef, container: FlowContainer) -> Finding:
-    """The finding with commands and offers for the pod or container in which it was found.
-
-    Those of other playbooks enter it already.
-    """
+    """Retarget a finding's commands and offers at its pod or container. Other playbooks do that themselves."""
     if not namespace.pid or finding.playbook != PLAYBOOK:
         return finding
     if get_traits(finding).fix_in == "host":

@@ -153,7 +153,7 @@ class HopInspector:
     def build_hop(
         self, step: RouteStep, attempts: FlowAttemptsFacts | Unknown, *, evaluate: bool = True
     ) -> InspectedHop:
-        """A host that was only asked for its route. Every hop gets the outcome of the attempts.
+        """Build a hop from its route lookup and the outcome of the attempts.
 
         Without `evaluate`, the hop counts as healthy, because the connection works.
         """
@@ -166,16 +166,15 @@ class HopInspector:
         return InspectedHop(step, visit, summarize_hop(step, visit, HostReport(host="", status=Status.OK)))
 
     async def inspect(self, hops: Sequence[InspectedHop]) -> list[InspectedHop]:
-        """Ask hosts at the same time what they know of the connection."""
+        """Read the connection's route, sockets and firewall rules on all hops concurrently."""
 
         async def inspect(hop: InspectedHop) -> InspectedHop:
             rules = self.firewalls.get((hop.namespace, replace(hop.step.flow, known="")))
             if rules is None or rules.denials or rules.rate_limits:  # their counters have changed since
                 return await self._read_probes(hop, FLOW_PROBES)
             if isinstance(hop.visit, Snapshot):
-                hop = replace(
-                    hop, visit_result=replace(hop.visit, outcomes={**hop.visit.outcomes, "flow_filter": (rules,)})
-                )
+                outcomes = {**hop.visit.outcomes, "flow_filter": (rules,)}
+                hop = replace(hop, visit_result=replace(hop.visit, outcomes=outcomes))
             return await self._read_probes(hop, [name for name in FLOW_PROBES if name != "flow_filter"])
 
         return await asyncio.gather(*map(inspect, hops))
@@ -185,7 +184,8 @@ class HopInspector:
         readable = [step for step in steps if isinstance(step.route, FlowRouteFacts)]
         visits = await asyncio.gather(*(self._visit(step.namespace, step.flow, ["flow_filter"]) for step in readable))
         for step, visit in zip(readable, visits, strict=True):
-            if isinstance(rules := read_facts(visit, "flow_filter"), FlowFilterFacts):
+            rules = read_facts(visit, "flow_filter")
+            if isinstance(rules, FlowFilterFacts):
                 self.firewalls[step.namespace, step.flow] = rules
         return min((limit.count or 1 for rules in self.firewalls.values() for limit in rules.rate_limits), default=None)
 
@@ -201,7 +201,8 @@ class HopInspector:
         """
         rules: dict[NamespaceRef, FlowFilterFacts] = {}
         for namespace, hop in {hop.namespace: hop for hop in hops}.items():
-            if (facts := hop.facts("flow_filter", FlowFilterFacts)) and facts.denials:
+            facts = hop.facts("flow_filter", FlowFilterFacts)
+            if facts and facts.denials:
                 rules[namespace] = facts
         if not rules:
             return list(hops)

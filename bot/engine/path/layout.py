@@ -10,7 +10,7 @@ from bot.probes.flow_config import ConfiguredLink, ConfiguredRoute, ConfiguredRu
 
 _MAIN_RULE = ConfiguredRule(text="", table="main")
 _GUEST_INTERFACE_PREFIXES = ("veth", "cali", "lxc", "eni", "tap", "vnet")
-"""How the names of interfaces begin that lead to a container or virtual machine."""
+"""Name prefixes of the interfaces that lead to a container or virtual machine."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,24 +64,25 @@ class Layout:
         """The owner of an address. Every host can have the same container network, so that of `near` is preferred."""
         candidates = [attachment for attachment in self.attachments if attachment.ip == address]
         local = [candidate for candidate in candidates if candidate.namespace.host == near.host]
-        return next(iter(local), candidates[0] if len(candidates) == 1 else None)
+        if local:
+            return local[0]
+        return candidates[0] if len(candidates) == 1 else None
 
     def is_owned(self, address: str) -> bool:
         return address in self.owners.by_address or any(attachment.ip == address for attachment in self.attachments)
 
     def list_peers(self, attachment: InterfaceAddress) -> Sequence[InterfaceAddress]:
         """The addresses of other namespaces whose subnet includes this one, so that they are probably on its link."""
-        return [
-            other
-            for other in self.attachments
-            if other.namespace != attachment.namespace
-            and other.ip != attachment.ip
-            and other.is_in_subnet(attachment.ip)
-            and (
-                other.namespace.host == attachment.namespace.host
-                or not (other.namespace.pid or attachment.namespace.pid)
-            )
-        ]
+        peers = []
+        for other in self.attachments:
+            if other.namespace == attachment.namespace or other.ip == attachment.ip:
+                continue
+            # Every host can use the same container subnet, so a container has peers only on its own host.
+            is_same_host = other.namespace.host == attachment.namespace.host
+            involves_container = other.namespace.pid or attachment.namespace.pid
+            if other.is_in_subnet(attachment.ip) and (is_same_host or not involves_container):
+                peers.append(other)
+        return peers
 
     def list_gateway_users(self, gateway: str, near: NamespaceRef) -> Sequence[NamespaceRef]:
         """The namespaces that have a route through a gateway, without the containers of other hosts."""
@@ -93,12 +94,13 @@ class Layout:
         ]
 
     def find_address_evidence(self, namespace: NamespaceRef, address: str) -> str:
-        """What shows that a namespace is meant to have an address; "" if nothing does."""
+        """The evidence that a namespace should have an address, or "" if there is none."""
         config = self.configs[namespace]
         if not namespace.pid and self.inventory.get(namespace.host) == address:
             return "the inventory lists for it"
-        if tunnel := next((link for link in config.links if link.tunnel_local == address), None):
-            return f"its tunnel {tunnel.name} uses"
+        for link in config.links:
+            if link.tunnel_local == address:
+                return f"its tunnel {link.name} uses"
         return "its open connections use" if address in config.socket_addresses else ""
 
 
@@ -143,16 +145,15 @@ def prefix_length(network: str) -> int:
 def list_unaddressed_links(config: FlowConfigFacts) -> Sequence[ConfiguredLink]:
     """The interfaces that are in service, but have no address and carry no other interface."""
     parents = {link.parent for link in config.links if not link.tunnel_remote}
-    is_container = not any(link.kind != "veth" and link.name != "lo" for link in config.links)
-    return [
-        link
-        for link in config.links
-        if link.carrier
-        and link.mac
-        and not (link.addresses or link.master or link.name in parents)
-        and link.kind not in ("dummy", "tun")
-        and (is_container or not link.name.startswith(_GUEST_INTERFACE_PREFIXES))
-    ]
+    is_container = all(link.kind == "veth" or link.name == "lo" for link in config.links)
+    links = []
+    for link in config.links:
+        is_in_service = link.carrier and link.mac and link.kind not in ("dummy", "tun")
+        is_configured = link.addresses or link.master or link.name in parents
+        leads_to_guest = not is_container and link.name.startswith(_GUEST_INTERFACE_PREFIXES)
+        if is_in_service and not is_configured and not leads_to_guest:
+            links.append(link)
+    return links
 
 
 def list_uplinks(config: FlowConfigFacts, bridge: str) -> Sequence[ConfiguredLink]:

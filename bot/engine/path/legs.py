@@ -21,7 +21,7 @@ TUNNEL_KINDS = ("vxlan", "geneve", "wireguard", "ipip", "gre", "gretap", "sit", 
 
 @dataclass(frozen=True, slots=True)
 class Arrival:
-    """How packets reach a namespace: on this interface, from this neighbor, which sends them out of that one."""
+    """The link over which packets reach a namespace: its `interface`, and the sender with its own interface."""
 
     interface: str
     sender: NamespaceRef
@@ -65,7 +65,7 @@ class Leg:
 
 @dataclass(slots=True)
 class RoutingSurvey:
-    """What a connection depends on."""
+    """The routing decisions and addresses that a connection depends on."""
 
     legs: list[Leg] = field(default_factory=list)
     reverse_legs: list[Leg] = field(default_factory=list)
@@ -159,8 +159,9 @@ class _Surveyor:
         owner = await self.search.find(dead_end.target, "", dead_end.step.namespace)
         if owner is None or not dead_end.step.source:
             return ()
-        flow = Flow(dead_end.step.source, pid=owner[0].pid)
-        path = await find_path(self.inspector.look_up_route_cached, self.search.find, owner[0], flow)
+        namespace, _ = owner
+        flow = Flow(dead_end.step.source, pid=namespace.pid)
+        path = await find_path(self.inspector.look_up_route_cached, self.search.find, namespace, flow)
         return _list_routed_steps(path.steps)
 
 
@@ -183,7 +184,7 @@ def _list_routed_steps(steps: Sequence[RouteStep], backends: Sequence[str] = ())
 
 
 def _find_dead_end(routed: Sequence[_RoutedStep]) -> int | None:
-    """The index of the last stop that the packets are known to reach, unless that is their destination."""
+    """The index of the last hop that the packets are known to reach, unless that is their destination."""
     for index, node in enumerate(routed):
         if node.facts.forth.outcome == "local":
             return None
@@ -198,6 +199,11 @@ def _list_legs(routed: Sequence[_RoutedStep], reverse: Sequence[_RoutedStep]) ->
     for index, node in enumerate(routed):
         namespace = node.step.namespace
         route = node.facts.forth
+        flow = node.step.flow
+        min_routers = 0
+        if index == 0 and not node.facts.card:
+            uses_gateway = route.next_hop not in ("", node.target)
+            min_routers = max(len(routed) - 2, 1 if uses_gateway else 0)
         yield Leg(
             namespace,
             node.target,
@@ -206,10 +212,8 @@ def _list_legs(routed: Sequence[_RoutedStep], reverse: Sequence[_RoutedStep]) ->
             node.facts.card,
             arrivals.get(namespace),
             is_misrouted=dead_end is not None and index <= dead_end,
-            is_endpoint=not node.step.flow.source and node.step.flow.protocol == "tcp" and bool(node.step.flow.port),
-            min_routers=0
-            if index or node.facts.card
-            else max(len(routed) - 2, int(route.next_hop not in ("", node.target))),
+            is_endpoint=not flow.source and flow.protocol == "tcp" and bool(flow.port),
+            min_routers=min_routers,
         )
 
 

@@ -43,9 +43,11 @@ def check_ingress_link(layout: Layout, namespace: NamespaceRef, address: str) ->
         yield namespace, Defect(kind="link-down", interface=link.name, actual=address)
     elif not namespace.pid and link.kind != "bridge":  # these two only reflect the state of a container's veth
         yield namespace, Defect(kind="no-carrier", interface=link.name, actual=address)
-    elif len(ports := list_uplinks(layout.configs[namespace], link.name)) == 1 and not ports[0].carrier:
-        kind = "no-carrier" if ports[0].up else "link-down"
-        yield namespace, Defect(kind=kind, interface=ports[0].name, actual=address, detail=link.name)
+    else:
+        ports = list_uplinks(layout.configs[namespace], link.name)
+        if len(ports) == 1 and not ports[0].carrier:
+            kind = "no-carrier" if ports[0].up else "link-down"
+            yield namespace, Defect(kind=kind, interface=ports[0].name, actual=address, detail=link.name)
 
 
 def _check_egress_link(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
@@ -58,8 +60,8 @@ def _check_egress_link(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
         is_connected = any(item.link.up and item.is_in_subnet(leg.target) for item in local)
         has_route = leg.route.outcome == "sent" and not leg.uses_default_route
         down = [item for item in down if item.is_in_subnet(leg.target) and not is_connected and not has_route]
-    for item in down[:1]:
-        yield leg.namespace, Defect(kind="link-down", target=leg.target, interface=item.link.name, actual=item.ip)
+    if down:
+        yield leg.namespace, Defect(kind="link-down", target=leg.target, interface=down[0].link.name, actual=down[0].ip)
 
 
 def _check_own_address(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
@@ -69,13 +71,14 @@ def _check_own_address(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
     inventory_address = "" if leg.namespace.pid else layout.inventory.get(leg.namespace.host, "")
     if (":" in inventory_address) != (":" in leg.target):
         return  # the host is not meant to use this address family
-    for link in list_unaddressed_links(config)[:1]:
-        if inventory_address:
-            yield _report_lost_address(
-                layout, leg.namespace, inventory_address, layout.find_address_evidence(leg.namespace, inventory_address)
-            )
-        else:
-            yield leg.namespace, Defect(kind="no-address", target=leg.target, interface=link.name)
+    links = list_unaddressed_links(config)
+    if not links:
+        return
+    if inventory_address:
+        evidence = layout.find_address_evidence(leg.namespace, inventory_address)
+        yield _report_lost_address(layout, leg.namespace, inventory_address, evidence)
+    else:
+        yield leg.namespace, Defect(kind="no-address", target=leg.target, interface=links[0].name)
 
 
 def _check_prefix(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
@@ -193,9 +196,11 @@ def _check_learned_entry(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
             continue
         # A router may answer by proxy ARP, and a container's gateway may be fictitious, as with Calico.
         is_router = config.sysctls.get(f"ipv4/conf/{link.name}/forwarding") == "1" or ":" in route.next_hop
-        learned = f"{leg.namespace.name} expects at its MAC address"
         is_server = route.next_hop == leg.target and (not is_router or not layout.list_attachments(namespace))
-        if reason := layout.find_address_evidence(namespace, route.next_hop) or (learned if is_server else ""):
+        reason = layout.find_address_evidence(namespace, route.next_hop)
+        if not reason and is_server:
+            reason = f"{leg.namespace.name} expects at its MAC address"
+        if reason:
             yield _report_lost_address(layout, namespace, route.next_hop, reason)
 
 
@@ -216,22 +221,21 @@ def _find_former_owner(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
     for namespace in layout.configs:
         # A container with too short a prefix looks on its bridge for an address that another host still has.
         has_address = any(item.ip == address for item in layout.list_attachments(namespace))
-        if (
-            namespace != leg.namespace
-            and not has_address
-            and (evidence := layout.find_address_evidence(namespace, address))
-        ):
+        if namespace == leg.namespace or has_address:
+            continue
+        if evidence := layout.find_address_evidence(namespace, address):
             yield _report_lost_address(layout, namespace, address, evidence)
 
 
 def _find_unaddressed_container(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
     """The only container of this host that has an interface but no address."""
-    unaddressed = [
-        (namespace, links[0])
-        for namespace, config in layout.configs.items()
-        if namespace.pid and namespace.host == leg.namespace.host and not layout.list_attachments(namespace)
-        if (links := list_unaddressed_links(config))
-    ]
+    unaddressed = []
+    for namespace, config in layout.configs.items():
+        is_local_container = namespace.pid and namespace.host == leg.namespace.host
+        if not is_local_container or layout.list_attachments(namespace):
+            continue
+        if links := list_unaddressed_links(config):
+            unaddressed.append((namespace, links[0]))
     if len(unaddressed) == 1 and leg.route.kind in ("bridge", "veth") and not leg.namespace.pid:
         [(namespace, link)] = unaddressed
         yield namespace, Defect(kind="no-address", interface=link.name, expected=leg.target)
@@ -241,23 +245,23 @@ def _find_unaddressed_router(layout: Layout, reverse: Leg, legs: Sequence[Leg]) 
     """The destination's gateway does not exist, and the requests end at or next to a router that lacks an address."""
     gateway = reverse.route.next_hop
     dead_ends = [leg.namespace for leg in legs if leg.is_misrouted and leg.ingress and not leg.namespace.pid]
-    neighbors = [
-        peer.namespace
-        for end in dead_ends
-        for local in layout.list_attachments(end)
-        for peer in layout.list_peers(local)
-    ]
-    routers = [
-        namespace
-        for namespace in dict.fromkeys([*dead_ends, *neighbors])
-        if (config := layout.configs.get(namespace))
-        and any(
-            config.sysctls.get(f"ipv4/conf/{link.name}/forwarding") == "1" for link in list_unaddressed_links(config)
-        )
-        and not any(local.is_in_subnet(gateway) for local in layout.list_attachments(namespace))
-    ]
+    candidates = list(dead_ends)
+    for dead_end in dead_ends:
+        for local in layout.list_attachments(dead_end):
+            candidates += [peer.namespace for peer in layout.list_peers(local)]
+    routers = [namespace for namespace in dict.fromkeys(candidates) if _may_have_lost(layout, namespace, gateway)]
     if len(routers) == 1 and gateway != reverse.target and not reverse.ingress:
         yield _report_lost_gateway(layout, routers[0], gateway)
+
+
+def _may_have_lost(layout: Layout, namespace: NamespaceRef, gateway: str) -> bool:
+    """Whether a namespace forwards on an interface without an address, and has none in the gateway's subnet."""
+    config = layout.configs.get(namespace)
+    if config is None:
+        return False
+    links = list_unaddressed_links(config)
+    is_forwarding = any(config.sysctls.get(f"ipv4/conf/{link.name}/forwarding") == "1" for link in links)
+    return is_forwarding and not any(local.is_in_subnet(gateway) for local in layout.list_attachments(namespace))
 
 
 def _compare_gateway(
@@ -310,13 +314,12 @@ def _find_common_gateway(layout: Layout, leg: Leg) -> str:
     local = layout.find_attachment(leg.namespace, leg.route.interface, leg.route.next_hop)
     if local is None or not leg.uses_default_route:
         return ""
-    gateways = {
-        gateway
-        for peer in layout.list_peers(local)
-        for route in layout.configs[peer.namespace].routes
-        for gateway in route.gateways
-        if route.network.endswith("/0") and local.is_in_subnet(gateway) and gateway != local.ip
-    }
+    gateways: set[str] = set()
+    for peer in layout.list_peers(local):
+        for route in layout.configs[peer.namespace].routes:
+            if route.network.endswith("/0"):
+                gateways.update(filter(local.is_in_subnet, route.gateways))
+    gateways.discard(local.ip)
     return gateways.pop() if len(gateways) == 1 else ""
 
 

@@ -55,24 +55,22 @@ def find_translations(hop: InspectedHop) -> Sequence[NatEndpoint]:
     source = hop.step.source
     if state is None or hop.step.role is Role.DIRECTOR:
         return ()
-    tracked = sorted((flow for flow in state.tracked if flow.source == source), key=lambda flow: flow.answered)
+    tracked = sorted((entry for entry in state.tracked if entry.source == source), key=lambda entry: entry.answered)
     if flow.protocol == "tcp" and rules and rules.verdict == "accept" and not rules.backends:
         # a connection that a deleted DNAT rule once translated says nothing about new ones
-        tracked = [
-            tracked_flow
-            for tracked_flow in tracked
-            if not tracked_flow.answered or (tracked_flow.server, tracked_flow.server_port) == (flow.to, flow.port)
-        ]
+        destination = (flow.to, flow.port)
+        tracked = [entry for entry in tracked if not entry.answered or (entry.server, entry.server_port) == destination]
     if rules and rules.verdict == "accept" and rules.source_nat == "":
         # these were masqueraded while another route or rule applied
-        tracked = [flow for flow in tracked if flow.client == source]
+        tracked = [entry for entry in tracked if entry.client == source]
+    # Reversed, so that an unanswered entry wins over an answered one for the same server.
     endpoints = {
-        (flow.server, flow.server_port): NatEndpoint(flow.client, flow.server, flow.server_port)
-        for flow in reversed(tracked)
+        (entry.server, entry.server_port): NatEndpoint(entry.client, entry.server, entry.server_port)
+        for entry in reversed(tracked)
     }
     for endpoint in list_backends(hop.step, rules):
         endpoints.setdefault((endpoint.server, endpoint.port), endpoint)
-    failing = {(flow.server, flow.server_port) for flow in tracked if not flow.answered}
+    failing = {(entry.server, entry.server_port) for entry in tracked if not entry.answered}
     ordered = [endpoints[key] for key in sorted(endpoints, key=lambda key: key not in failing)]
     untranslated = NatEndpoint(source, flow.to, flow.port)
     if all(endpoint == untranslated for endpoint in ordered):
@@ -118,7 +116,7 @@ async def find_closed_backend(
 
 
 async def _reroute(inspector: HopInspector, hop: InspectedHop, endpoints: Sequence[NatEndpoint]) -> InspectedHop:
-    """Judge a host that translates the destination by its route to the new one, which the packets take."""
+    """Re-evaluate a DNAT hop with its route to the translated destination, which is the one that packets take."""
     flow = hop.step.flow
     route = hop.facts("flow_route", FlowRouteFacts)
     translated = [

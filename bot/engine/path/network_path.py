@@ -107,7 +107,8 @@ async def follow_nat(
             new_steps = [replace(start, role=Role.SERVER)]
         downstream += [step for step in new_steps if not any(_is_same(step, route_step) for route_step in downstream)]
         gaps += path.gaps
-    if (skipped := len(endpoints) - MAX_BACKENDS) > 0:
+    skipped = len(endpoints) - MAX_BACKENDS
+    if skipped > 0:
         gaps.append(f"{skipped} more real servers of {current.flow.to}:{current.flow.port} were not checked")
     if downstream and current.role is Role.SERVER:
         current = replace(current, role=Role.DIRECTOR)
@@ -119,7 +120,7 @@ def _is_local(step: RouteStep) -> bool:
 
 
 def _is_same(step: RouteStep, other: RouteStep) -> bool:
-    """Whether both steps ask the same of one place. One server may have several backends on different ports."""
+    """Whether both steps are the same hop. One server may have several backends on different ports."""
     return step.namespace == other.namespace and (step.role is not Role.SERVER or step.flow.port == other.flow.port)
 
 
@@ -147,27 +148,26 @@ async def _follow(look_up_route: LookUpRoute, find_owner: FindOwner, steps: list
             rest = await _follow_real_servers(look_up_route, find_owner, steps, flow, route)
             return NetworkPath(rest.steps, [*gaps, *rest.gaps], rest.endpoints)
         next_hop = route.forth.next_hop
-        owner = await find_owner(next_hop, route.forth.mac, current)
+        namespace, interface = await find_owner(next_hop, route.forth.mac, current) or (None, "")
         visited = {step.namespace for step in steps}
-        if owner is None or owner[0] in visited:
-            if owner is None:
+        if namespace is None or namespace in visited:
+            if namespace is None:
                 gap = f"{next_hop}, the next hop of {current.host}, is not in the inventory"
             else:
-                gap = f"{current.host} sends it back to {owner[0].host}"
+                gap = f"{current.host} sends it back to {namespace.host}"
             destination = await find_owner(flow.to, "", current) if next_hop != flow.to else None
-            if destination is None or destination[0] in visited:
+            namespace, _ = destination or (None, "")
+            if namespace is None or namespace in visited:
                 gaps.append(gap)
                 break
-            gaps.append(f"{gap}, so the path from there to {destination[0].host} was not checked")
-            # it most likely arrives on the interface that has its destination address
-            owner = destination[0], ""
+            gaps.append(f"{gap}, so the path from there to {namespace.host} was not checked")
+            # The packets most likely arrive on the interface that has their destination address.
+            interface = ""
             next_hop = flow.to
-        namespace, interface = owner
         flow = replace(flow, card=interface, via=next_hop, pid=namespace.pid)
         next_route = await look_up_route(namespace, flow)
-        is_server = (
-            isinstance(next_route, FlowRouteFacts) and next_route.forth.outcome == "local"
-        ) or flow.to == next_hop
+        is_local = isinstance(next_route, FlowRouteFacts) and next_route.forth.outcome == "local"
+        is_server = is_local or flow.to == next_hop
         is_misdelivered = await _is_misdelivered(look_up_route, namespace, flow, next_route)
         steps.append(RouteStep(namespace, flow, Role.SERVER if is_server else Role.ROUTER, next_route, is_misdelivered))
     return NetworkPath(steps, gaps)

@@ -23,7 +23,7 @@ _AGENTS = {
     "kube-bridge": "kube-router",
     "antrea-": "antrea-agent",
 }
-"""The programs that maintain a node's entries, by how the names of their interfaces begin."""
+"""The programs that maintain a node's entries, by the name prefix of their interfaces."""
 
 
 def find_tunnel_defects(layout: Layout, survey: RoutingSurvey) -> Iterator[LocatedDefect]:
@@ -129,13 +129,18 @@ def _check_settings(layout: Layout, leg: Leg, tunnel: _Tunnel) -> Iterator[Locat
     own_settings, peer_settings = map(_describe_settings, endpoints.values())
     if own_settings == peer_settings:
         return
-    settings = {
-        namespace: _describe_settings(link)
-        for namespace, config in layout.configs.items()
-        if namespace not in endpoints and (link := _find_link(config, tunnel.link.name)) and link.vni
-    }
+    settings = {}
+    for namespace, config in layout.configs.items():
+        link = _find_link(config, tunnel.link.name)
+        if namespace not in endpoints and link and link.vni:
+            settings[namespace] = _describe_settings(link)
     votes = Counter(settings.values())
-    culprit, other = reversed(endpoints) if votes[own_settings] > votes[peer_settings] else endpoints
+    if votes[own_settings] > votes[peer_settings]:
+        culprit = tunnel.peer.namespace
+        other = leg.namespace
+    else:
+        culprit = leg.namespace
+        other = tunnel.peer.namespace
     actual = _describe_settings(endpoints[culprit])
     expected = _describe_settings(endpoints[other])
     agreeing = list_names([other, *(namespace for namespace, item in settings.items() if item == expected)])
@@ -189,12 +194,14 @@ def _leads_to(layout: Layout, sender: NamespaceRef, route: ConfiguredRoute, node
 
 def _list_routes_to_node(layout: Layout, leg: Leg, node: NamespaceRef) -> dict[NamespaceRef, ConfiguredRoute]:
     """The routes with which other hosts send the target's packets straight to its node."""
-    return {
-        namespace: route
-        for namespace, config in layout.configs.items()
-        if not namespace.pid and namespace not in (leg.namespace, node)
-        if (route := find_specific_route(config, leg.target)) and _leads_to(layout, namespace, route, node)
-    }
+    routes = {}
+    for namespace, config in layout.configs.items():
+        if namespace.pid or namespace in (leg.namespace, node):
+            continue
+        route = find_specific_route(config, leg.target)
+        if route and _leads_to(layout, namespace, route, node):
+            routes[namespace] = route
+    return routes
 
 
 def _report_missing_route(
@@ -209,15 +216,12 @@ def _report_missing_route(
         for ip, owners in layout.owners.by_address.items()
         if [owner.host for owner in owners if owner.pid] == [leg.namespace.host]
     ]
-    candidates = (find_specific_route(layout.configs[node], address) for address in inner_addresses)
-    reverse = next(
-        (
-            candidate
-            for candidate in candidates
-            if candidate and candidate.protocol != "kernel" and _leads_to(layout, node, candidate, leg.namespace)
-        ),
-        None,
-    )
+    reverse = None
+    for address in inner_addresses:
+        candidate = find_specific_route(layout.configs[node], address)
+        if candidate and candidate.protocol != "kernel" and _leads_to(layout, node, candidate, leg.namespace):
+            reverse = candidate
+            break
     if reverse is None:
         return
     if routes:
@@ -263,10 +267,13 @@ def _find_link(config: FlowConfigFacts, name: str) -> ConfiguredLink | None:
 
 def _name_agent(config: FlowConfigFacts) -> str:
     """The program that should supply a node's entries; empty if nothing shows which it is."""
-    agents = (agent for link in config.links for prefix, agent in _AGENTS.items() if link.name.startswith(prefix))
+    for link in config.links:
+        for prefix, agent in _AGENTS.items():
+            if link.name.startswith(prefix):
+                return agent
     uses_bird = any(route.protocol == "bird" for route in config.routes)
     is_calico = uses_bird and any(link.name.startswith("cali") for link in config.links)
-    return next(agents, "calico-node" if is_calico else "")
+    return "calico-node" if is_calico else ""
 
 
 def _report(

@@ -43,7 +43,8 @@ class AddressOwners:
             for netns, entry in facts.namespaces.items():
                 namespace = NamespaceRef(host, entry.label, netns, entry.pid)
                 all_namespaces.append(namespace)
-                host_namespace = namespace if not entry.pid else host_namespace
+                if not entry.pid:
+                    host_namespace = namespace
                 for address in entry.addresses:
                     namespaces.setdefault(address, []).append(namespace)
             for interface, mac in facts.cards.items():
@@ -56,33 +57,29 @@ class AddressOwners:
         The hardware address decides, because a shared address may have moved. Without it, an address that several hosts
         have is that of `sender`: the gateway of its own containers.
         """
-        if len(owners := self.by_mac.get(mac, ())) == 1:
+        owners = self.by_mac.get(mac, ())
+        if len(owners) == 1:
             return owners[0]
         candidates = self.by_address.get(address, ())
         local = [namespace for namespace in candidates if namespace.host == sender.host and namespace != sender]
-        if local or len(candidates) == 1:
-            return (local or candidates)[0], ""
+        if local:
+            return local[0], ""
+        if len(candidates) == 1:
+            return candidates[0], ""
         return None
 
     def list_on_host(self, host: str) -> Sequence[NamespaceRef]:
         """The namespaces of a host that have addresses."""
-        return tuple(
-            dict.fromkeys(
-                namespace
-                for namespaces in self.by_address.values()
-                for namespace in namespaces
-                if namespace.host == host
-            )
-        )
+        all_owners = dict.fromkeys(namespace for owners in self.by_address.values() for namespace in owners)
+        return tuple(namespace for namespace in all_owners if namespace.host == host)
 
     def find_by_label(self, host: str, name: str) -> NamespaceRef | None:
         """The namespace of a pod, container or service on a host, by its label or a unique part of it."""
-        # one that has lost its address can still be asked about
-        for candidates in (
-            self.list_on_host(host),
-            [namespace for namespace in self.namespaces if namespace.host == host],
-        ):
+        # A namespace that has lost its address must still be found.
+        all_on_host = [namespace for namespace in self.namespaces if namespace.host == host]
+        for candidates in (self.list_on_host(host), all_on_host):
             exact = [namespace for namespace in candidates if namespace.label == name]
-            if matches := exact or [namespace for namespace in candidates if name in namespace.label]:
+            matches = exact or [namespace for namespace in candidates if name in namespace.label]
+            if matches:
                 return matches[0] if len(matches) == 1 else None
         return None

@@ -22,10 +22,9 @@ async def connect_and_prefetch(
     inspector: HopInspector, search: OwnerSearch, steps: Sequence[RouteStep], count: int
 ) -> Attempts:
     """Try connections. Meanwhile, `inspector` caches the routes and firewalls behind NAT, and the counters."""
-    client_host = steps[
-        0
-    ].namespace.host  # a host runs one program at a time, so its lookups cannot wait for the attempts
-    for step in (step for step in steps if step.namespace.host == client_host):
+    # A host runs one program at a time, so the client's lookups must come before the attempts.
+    client_steps = [step for step in steps if step.namespace.host == steps[0].namespace.host]
+    for step in client_steps:
         for endpoint in list_backends(step, inspector.firewalls.get((step.namespace, step.flow)))[:MAX_BACKENDS]:
             await inspector.look_up_route_cached(step.namespace, endpoint.translate(step.flow))
     async with asyncio.TaskGroup() as tasks:
@@ -86,9 +85,8 @@ async def _read_configs(
     if not is_address(destination) or any(rules.decided_by for rules in inspector.firewalls.values()):
         return
     destination_hosts = [NamespaceRef(host.name) for host in search.hosts.values() if host.address == destination]
-    namespaces = {step.namespace for step in others} | {
-        host for host in destination_hosts if host.host != steps[0].namespace.host
-    }
+    namespaces = {step.namespace for step in others}
+    namespaces |= {host for host in destination_hosts if host.host != steps[0].namespace.host}
     await asyncio.gather(*(inspector.read_config(namespace, destination) for namespace in namespaces))
 
 

@@ -35,7 +35,7 @@ def withhold_unproven_offers(finding: Finding) -> Finding:
 
 
 def describe_dead_end(step: RouteStep) -> str:
-    """Why a host that translates nothing does not take the packets, where no finding may say so. "" if it does."""
+    """Why a hop without NAT would not accept the packets, or "". It covers the cases that no finding may report."""
     address = step.flow.to
     if step.may_translate:
         return f"may translate {address} in eBPF, which netdiag cannot read"

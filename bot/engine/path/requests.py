@@ -48,7 +48,10 @@ class UrlClient:
         samples: list[SendQueue] = []
         async with asyncio.TaskGroup() as tasks:
             send_task = tasks.create_task(self.send(count, time_lookup=True))
-            while servers and not (await asyncio.wait([send_task], timeout=SAMPLE_INTERVAL_SECONDS))[0]:
+            while servers:
+                done_tasks, _ = await asyncio.wait([send_task], timeout=SAMPLE_INTERVAL_SECONDS)
+                if done_tasks:
+                    break
                 for facts in await read_counters(self.inspector, servers):
                     if facts:
                         samples += facts.sockets
@@ -65,9 +68,10 @@ class UrlClient:
             if mtu >= stalled.largest:
                 continue
             small = await self._send_twice(mss=mtu - header_bytes, seconds=RETRY_SECONDS)
-            if small and all(
+            all_succeeded = all(
                 request.outcome == "complete" and (request.tls or request.received > mtu) for request in small
-            ):
+            )
+            if small and all_succeeded:
                 seconds = min(RETRY_SECONDS, math.ceil(3 * max(request.total for request in small) / 1000))
                 full = await self._send_twice(mss=0, seconds=max(1, seconds))
                 return mtu if full and all(map(has_stalled, full)) else 0
@@ -89,4 +93,6 @@ def is_server_waiting(samples: Sequence[SendQueue], requests: Sequence[Request])
     """Whether the server mostly had data that the network had not delivered yet. None with too few samples."""
     ports = {request.source_port for request in requests}
     queued = [sample.queued > 0 for sample in samples if sample.peer_port in ports]
-    return 2 * sum(queued) > len(queued) if len(queued) >= MIN_SAMPLES else None
+    if len(queued) < MIN_SAMPLES:
+        return None
+    return sum(queued) > len(queued) / 2

@@ -110,13 +110,14 @@ class _ResponseCheck:
                 return_bytes=sum(request.received + SYN_BYTES for request in facts.requests),
                 has_loss=self._has_lost_handshakes or shows_loss(facts.requests) or any(map(has_stalled, delayed)),
             )
-            if (delayed or self._has_lost_handshakes) and (located := await self._locate(verdict, readings, traffic)):
-                return located
+            if delayed or self._has_lost_handshakes:
+                bottleneck_report = await self._locate(verdict, readings, traffic)
+                if bottleneck_report:
+                    return bottleneck_report
         if verdict.problem is None or _has_cause(self.report):
-            return self.report.model_copy(update={"request": verdict.request and _clear_side(verdict.request)})
-        return _apply_verdict(
-            self._note_missing_tc(after) if verdict.problem.side is Side.NETWORK else self.report, verdict
-        )
+            return self.report.model_copy(update={"request": _with_side(verdict.request, None)})
+        report = self._note_missing_tc(after) if verdict.problem.side is Side.NETWORK else self.report
+        return _apply_verdict(report, verdict)
 
     def _note_missing_tc(self, reading: Reading) -> PathReport:
         pairs = zip(self.hops, reading, strict=True)
@@ -126,17 +127,19 @@ class _ResponseCheck:
 
     async def examine_port(self, *, may_send_more: bool) -> PathReport:
         if _has_certain_cause(self.report):
-            return await self._test_mtu() or self.report if may_send_more else self.report
-        if may_send_more and self._has_lost_handshakes and (located := await self._locate_with_burst()):
-            return located
+            black_hole = await self._test_mtu() if may_send_more else None
+            return black_hole or self.report
+        if may_send_more and self._has_lost_handshakes:
+            bottleneck_report = await self._locate_with_burst()
+            if bottleneck_report:
+                return bottleneck_report
         if self.report.status is not PathStatus.OK:
             return self.report
         if may_send_more and (black_hole := await self._test_mtu()):
             return black_hole
         server = self._build_server_view((), (), None)
-        if may_send_more and any(
-            attempt.outcome == "closed" and not attempt.closed_by for attempt in self.attempts.attempts
-        ):
+        was_reset = any(attempt.outcome == "closed" and not attempt.closed_by for attempt in self.attempts.attempts)
+        if may_send_more and was_reset:
             server = await self._count_resets() or server
         verdict = evaluate_bare_port(self.question, self.attempts, server)
         return _apply_verdict(self.report, verdict) if verdict else self.report
@@ -236,7 +239,7 @@ class _ResponseCheck:
         )
 
     def _report_finding(self, verdict: ResponseVerdict, facts: Mapping[int, Mapping[str, object]]) -> PathReport | None:
-        """Judge hops again with these fields of `flow_attempts`. None unless that yields a cause."""
+        """Re-evaluate hops with these fields of `flow_attempts`. None unless that yields a cause."""
         evaluated = {}
         for index, fields in facts.items():
             hop = self.hops[index]
@@ -246,10 +249,12 @@ class _ResponseCheck:
         culprit, finding = find_cause_despite(Outcome.DEGRADED, list(evaluated.values()))
         if culprit is None or finding is None:
             return None
-        hops = [
-            hop.model_copy(update={"summary": finding.summary}) if evaluated.get(index) is culprit else hop
-            for index, hop in enumerate(evaluated.get(index, hop) for index, hop in enumerate(self.report.hops))
-        ]
+        hops = []
+        for index, original_hop in enumerate(self.report.hops):
+            if evaluated.get(index) is culprit:
+                hops.append(culprit.model_copy(update={"summary": finding.summary}))
+            else:
+                hops.append(evaluated.get(index, original_hop))
         parts = SummaryParts(headline=verdict.headline, detail=f"{format_hop(culprit)} {finding.summary}")
         update = {
             "status": verdict.status,
@@ -258,7 +263,7 @@ class _ResponseCheck:
             "hops": tuple(hops),
             "broken_at": culprit.host,
             "cause": PathCause(id=finding.id, summary=finding.short or finding.summary),
-            "request": verdict.request and verdict.request.model_copy(update={"fault": Side.NETWORK}),
+            "request": _with_side(verdict.request, Side.NETWORK),
             "observations": (),
             "next_step": None,
         }
@@ -279,24 +284,24 @@ def _apply_verdict(report: PathReport, verdict: ResponseVerdict) -> PathReport:
         headline=verdict.headline, detail=problem.text if problem else verdict.detail, after_change=after_change
     )
     culprit = next((hop for hop in reversed(report.hops) if problem and format_hop(hop) == problem.host), None)
-    request = verdict.request and verdict.request.model_copy(update={"fault": problem and problem.side})
+    request = _with_side(verdict.request, problem.side if problem else None)
     hop_update = {"state": HopState.BAD, "summary": "fails here" if verdict.status is PathStatus.BROKEN else "is slow"}
     update = {
         "status": verdict.status,
         "summary": parts.join(),
         "parts": parts,
         "hops": tuple(hop.model_copy(update=hop_update) if hop is culprit else hop for hop in report.hops),
-        "broken_at": culprit and culprit.host,
-        "cause": problem and PathCause(id=problem.id, summary=problem.text),
+        "broken_at": culprit.host if culprit else None,
+        "cause": PathCause(id=problem.id, summary=problem.text) if problem else None,
         "request": request,
         "observations": (),
-        "next_step": problem and problem.step,
+        "next_step": problem.step if problem else None,
     }
     return report.model_copy(update=update)
 
 
-def _clear_side(request: PathRequest) -> PathRequest:
-    return request.model_copy(update={"fault": None})
+def _with_side(request: PathRequest | None, side: Side | None) -> PathRequest | None:
+    return request.model_copy(update={"fault": side}) if request else None
 
 
 def _add_note(report: PathReport, note: str) -> PathReport:
@@ -315,13 +320,13 @@ def _read_headline(report: PathReport) -> str:
 
 
 def _has_cause(report: PathReport) -> bool:
-    located = locate_cause(report)
-    return located is not None and get_traits(located[1]).rank is not Rank.FALLBACK
+    _, cause = locate_cause(report) or (None, None)
+    return cause is not None and get_traits(cause).rank is not Rank.FALLBACK
 
 
 def _has_certain_cause(report: PathReport) -> bool:
-    located = locate_cause(report)
-    return located is not None and is_certain(located[1])
+    _, cause = locate_cause(report) or (None, None)
+    return cause is not None and is_certain(cause)
 
 
 def _has_dnat(hop: InspectedHop) -> bool:

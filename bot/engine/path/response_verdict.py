@@ -62,7 +62,7 @@ class RequestProblem:
 
 @dataclass(frozen=True, slots=True)
 class ResponseVerdict:
-    """`detail` is the summary's second part, unless there is a fault."""
+    """`detail` is the second part of the summary, unless there is a `problem`."""
 
     status: PathStatus
     headline: str
@@ -96,8 +96,10 @@ def evaluate_requests(question: PathQuestion, facts: FlowRequestFacts, server: S
         sample = failed[0]
         status = PathStatus.BROKEN
         problem = _explain_failure(question, failed, server)
-        share = "" if len(failed) == len(requests) else f"{len(failed)} of {len(requests)} "
-        headline = f"{share}requests from {question.source} to {question.target} {'failed' if share else 'are failing'}"
+        if len(failed) == len(requests):
+            headline = f"requests from {question.source} to {question.target} are failing"
+        else:
+            headline = f"{len(failed)} of {len(requests)} requests from {question.source} to {question.target} failed"
     elif 3 * len(slow) >= len(requests):
         sample = _pick_typical(slow)
         status = PathStatus.SLOW
@@ -120,7 +122,7 @@ def evaluate_requests(question: PathQuestion, facts: FlowRequestFacts, server: S
 
 
 def evaluate_bare_port(question: PathQuestion, facts: FlowAttemptsFacts, server: ServerView) -> ResponseVerdict | None:
-    """Judge connections that all completed the handshake. None if nothing is wrong with them."""
+    """Evaluate connections that all completed the handshake. None if nothing is wrong with them."""
     attempts = facts.attempts
     connect_text = f"{question.source} connects to {question.target}"
     if facts.large_data_lost:
@@ -270,13 +272,14 @@ def _explain_close(question: PathQuestion, when: str, resets: int, server: Serve
         text = f"the network works, but {server.name} closes the connection {when}"
         return RequestProblem("path-closed", text, Side.APPLICATION, server.host, step)
     if server.resets == 0:
-        text = f"the connection is reset {when}, but not by the TCP stack of {server.name}: a firewall or another "
+        text = (
+            f"the connection is reset {when}, but not by the TCP stack of {server.name}: "
+            "a firewall or another device on the path is sending the reset"
+        )
         capture = ManualStep(
             say="Capture the headers", run=f"netdiag path {question.source} {question.endpoint} --capture"
         )
-        return RequestProblem(
-            "path-reset-in-transit", f"{text}device on the path is sending the reset", Side.NETWORK, "", capture
-        )
+        return RequestProblem("path-reset-in-transit", text, Side.NETWORK, step=capture)
     # Packets that were in flight draw further resets. Far more than that means that others get resets too.
     if server.resets is not None and resets <= server.resets <= 4 * (resets + question.attempts):
         text = f"the network works, but {server.name} resets the connection {when}"
@@ -334,7 +337,8 @@ def _describe_slow_network(sample: Request, requests: Sequence[Request], phase: 
 def _describe_phase(sample: Request, phase: str, duration: str) -> str:
     timed_out = sample.outcome == "timeout"
     if phase == "transfer":
-        return f"{'only ' if timed_out else ''}{format_count(sample.received, 'byte')} arrived in {duration}"
+        text = f"{format_count(sample.received, 'byte')} arrived in {duration}"
+        return f"only {text}" if timed_out else text
     if phase == "first_byte":
         if timed_out:
             return f"no response arrived in {duration}"

@@ -30,13 +30,13 @@ def find_route_defects(layout: Layout, survey: RoutingSurvey) -> Iterator[Locate
 
 def find_missing_route(layout: Layout, survey: RoutingSurvey) -> Iterator[LocatedDefect]:
     """The namespace that has no route to a target, or only a default route that leads away from it."""
-    # Packets that a later hop has a route for, but refuses, have not lost their way.
-    filtered = {
-        leg.target
-        for leg in survey.legs
-        if leg.is_misrouted and leg.route.outcome == "refused" and leg.namespace in layout.configs
-        if match_route(layout.configs[leg.namespace], leg.target, leg.source)
-    }
+    # Packets that a later hop has a route for, but refuses, are filtered, not misrouted.
+    filtered = set()
+    for leg in survey.legs:
+        config = layout.configs.get(leg.namespace)
+        is_refused = leg.is_misrouted and leg.route.outcome == "refused"
+        if config and is_refused and match_route(config, leg.target, leg.source):
+            filtered.add(leg.target)
     for leg in survey.legs:
         config = layout.configs.get(leg.namespace)
         if config is None or not leg.is_misrouted or leg.target in filtered:
@@ -62,11 +62,10 @@ def _explain_detour(layout: Layout, config: FlowConfigFacts, leg: Leg, legs: Seq
             return defect.model_copy(update={"detail": f", because table {rule.table} has none (rule {rule.text})"})
     own_addresses = {attachment.ip for attachment in layout.list_attachments(leg.namespace)}
     next_hop = layout.find_owner(leg.route.next_hop, leg.namespace)
-    returning = (other for other in legs if next_hop and other.namespace == next_hop.namespace)
-    if any(
-        other.target == leg.target and other.route.next_hop in own_addresses and not other.uses_default_route
-        for other in returning
-    ):
+    if next_hop is None:
+        return None
+    next_legs = [other for other in legs if other.namespace == next_hop.namespace and other.target == leg.target]
+    if any(other.route.next_hop in own_addresses and not other.uses_default_route for other in next_legs):
         return defect.model_copy(update={"detail": ", which sends them back: a routing loop"})
     return None
 
@@ -81,8 +80,10 @@ def _describe_idle_links(config: FlowConfigFacts) -> str:
 def _list_arp_replies(layout: Layout, leg: Leg) -> Iterator[Leg]:
     """With rp_filter, a host replies to ARP only if it has a route to the sender."""
     owner = layout.find_owner(leg.route.next_hop, leg.namespace) if leg.is_silent else None
-    sender = owner and layout.find_attachment(leg.namespace, leg.route.interface, owner.ip)
-    if owner and sender and not _is_usable(match_route(layout.configs[owner.namespace], sender.ip, owner.ip)):
+    if owner is None:
+        return
+    sender = layout.find_attachment(leg.namespace, leg.route.interface, owner.ip)
+    if sender and not _is_usable(match_route(layout.configs[owner.namespace], sender.ip, owner.ip)):
         yield Leg(owner.namespace, sender.ip, REFUSED, owner.ip)
 
 
@@ -99,11 +100,15 @@ def _check_routes(layout: Layout, config: FlowConfigFacts, leg: Leg) -> Iterator
     if leg.route.outcome == "local" or any(address.ip == leg.target for address in own_addresses):
         return
     match = match_route(config, leg.target, leg.source)
+    if is_refused:
+        lacks_route = match is None
+    else:
+        lacks_route = leg.uses_default_route and leg.is_misrouted
     if is_refused and isinstance(match, ConfiguredRule):
         yield Defect(kind="discard", target=leg.target, actual=match.action, detail=f"rule {match.text}")
     elif is_refused and isinstance(match, ConfiguredRoute) and match.kind != "unicast":
         yield Defect(kind="discard", target=leg.target, actual=match.kind, detail=_describe_route(match))
-    elif match is None if is_refused else leg.uses_default_route and leg.is_misrouted:
+    elif lacks_route:
         networks = {route.network for route in config.routes}
         for address in own_addresses:
             if address.link.up and address.is_in_subnet(leg.target) and str(address.address.network) not in networks:
@@ -148,7 +153,8 @@ def _check_sysctls(config: FlowConfigFacts, leg: Leg) -> Iterator[Defect]:
     is_own = any(address.startswith(f"{leg.target}/") for link in config.links for address in link.addresses)
     if leg.route.outcome == "refused" and is_router and not is_own and is_zero(forwarding):
         yield report(forwarding, "1", f"is not forwarding packets that arrive on {leg.ingress}")
-    neighbors = f"ipv{6 if ':' in leg.target else 4}/neigh/{leg.route.interface}"
+    family = "ipv6" if ":" in leg.target else "ipv4"
+    neighbors = f"{family}/neigh/{leg.route.interface}"
     if leg.is_unresolved and is_zero(f"{neighbors}/mcast_solicit") and is_zero(f"{neighbors}/app_solicit"):
         yield report(f"{neighbors}/mcast_solicit", "3", f"never asks for the MAC address of {leg.route.next_hop}")
     ttl = config.sysctls.get(_DEFAULT_TTL_SYSCTL, "")

@@ -1,4 +1,4 @@
-"""Describes a host with its routing daemons, and what can be said against it when a route is missing."""
+"""Models a host with its routing daemons, and builds the defects that explain a missing route."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -81,14 +81,11 @@ class Router:
 
     def find_link(self, other: "Router") -> InterfaceAddress | None:
         """Its address on a subnet that it shares with another router."""
-        return next(
-            (
-                attachment
-                for attachment in self.attachments
-                if any(map(attachment.is_in_subnet, other.addresses - {attachment.ip}))
-            ),
-            None,
-        )
+        for attachment in self.attachments:
+            other_addresses = other.addresses - {attachment.ip}
+            if any(map(attachment.is_in_subnet, other_addresses)):
+                return attachment
+        return None
 
     def is_address_confirmed(self, address: str) -> bool:
         """Whether something besides its interface refers to this address of the router."""

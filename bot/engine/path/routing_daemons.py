@@ -39,9 +39,11 @@ async def find_daemon_defect(
         if defect := next(_explain_missing_route(router, neighbors), None):
             return defect
         connected = [neighbor for neighbor in neighbors if _is_connected(router, neighbor)]
-        read_error = read_error or next((router.read_error for router in (router, *connected) if router.read_error), "")
-        seen = {router.namespace for router in without_route}
-        without_route += [router for router in connected if not router.prefix and router.namespace not in seen]
+        if not read_error:
+            read_error = next((other.read_error for other in (router, *connected) if other.read_error), "")
+        seen = {other.namespace for other in without_route}
+        # Extending the list that is being iterated makes this a breadth-first search.
+        without_route += [other for other in connected if not other.prefix and other.namespace not in seen]
         del without_route[MAX_ROUTERS:]
     if read_error:
         return (namespace, Defect(kind="routing-unread", target=target, detail=read_error))
@@ -76,7 +78,8 @@ class _RouterReader:
         addresses = [session.neighbor for session in router.daemons.sessions if is_address(session.neighbor)]
         owners = [await self.search.find(address, "", router.namespace) for address in addresses[:MAX_NEIGHBORS]]
         peers = [peer.namespace for attachment in router.attachments for peer in router.layout.list_peers(attachment)]
-        namespaces = list(dict.fromkeys([*(owner[0] for owner in owners if owner), *peers]))
+        session_peers = [namespace for namespace, _ in filter(None, owners)]
+        namespaces = list(dict.fromkeys([*session_peers, *peers]))
         neighbors = await asyncio.gather(*map(self.read, namespaces[:MAX_NEIGHBORS]))
         return [neighbor for neighbor in neighbors if neighbor]
 
@@ -114,6 +117,7 @@ def _explain_missing_route(router: Router, neighbors: Sequence[Router]) -> Itera
         # Its default route may be a learned one too. With other learned routes, a static one is as likely to be lost.
         suppliers = [neighbor for neighbor in neighbors if neighbor.any_route and not _routes_through(neighbor, router)]
     compared = [defect for supplier in suppliers for defect in compare_peers(router, supplier)]
+    # A "routing-session" defect blames neither side, so it comes last.
     yield from sorted(compared, key=lambda defect: defect[1].kind == "routing-session")
     # With a session that is up, it is unknown whether the route would have come through one that is down.
     sessions = router.daemons.sessions

@@ -15,11 +15,12 @@ _NO_DEVICE = "bird", "bird is configured without `protocol device`, so it has no
 
 
 def compare_peers(router: Router, supplier: Router) -> Iterator[LocatedDefect]:
-    """Why a router does not get a route that its neighbor has, the best explanation first. None if they do not peer."""
+    """Why a router does not learn a route from its neighbor, best explanation first. Empty if they do not peer."""
     defects = list(_compare_bgp(router, supplier))
     if ":" not in router.target:  # OSPFv3 knows its neighbors by link-local addresses, which are not read
         defects += _compare_ospf(router, supplier)
-    is_up = any((session := router.find_session(supplier, protocol)) and session.up for protocol in ("BGP", "OSPF"))
+    sessions = [router.find_session(supplier, protocol) for protocol in ("BGP", "OSPF")]
+    is_up = any(session.up for session in sessions if session)
     if defects and not is_up:
         dead_links = [*_check_link(router, supplier), *_check_link(supplier, router)]
     else:
@@ -53,11 +54,11 @@ def _report_problems(
     router: Router, supplier: Router, local: DaemonProblem | None, remote: DaemonProblem | None
 ) -> Iterator[LocatedDefect]:
     if local:
-        yield router.report_daemon(local[0], f"has no route to {router.target}: {local[1]}")
+        daemon, problem = local
+        yield router.report_daemon(daemon, f"has no route to {router.target}: {problem}")
     if remote:
-        yield supplier.report_daemon(
-            remote[0], f"is not announcing {_name_prefix(supplier)} to {router.name}: {remote[1]}"
-        )
+        daemon, problem = remote
+        yield supplier.report_daemon(daemon, f"is not announcing {_name_prefix(supplier)} to {router.name}: {problem}")
 
 
 def _find_stopped(router: Router, daemons: tuple[str, ...]) -> DaemonProblem | None:
@@ -119,9 +120,8 @@ def _check_as_number(session: RoutingSession, reverse: RoutingSession, peer: Rou
 def _explain_missing_session(router: Router, peer: Router, daemon: str) -> DaemonProblem | None:
     """The peer has a session with this end, which has none with any address of the peer."""
     sessions = router.list_sessions("BGP")
-    if len(sessions) >= MAX_SESSIONS or not all(
-        _is_comparable(session.neighbor, router.target) for session in sessions
-    ):
+    are_comparable = all(_is_comparable(session.neighbor, router.target) for session in sessions)
+    if len(sessions) >= MAX_SESSIONS or not are_comparable:
         return None
     unmatched = _list_stray_sessions(router, peer)
     if not unmatched:
@@ -160,8 +160,12 @@ def _describe_bgp_side(router: Router, peer: Router) -> str:
     session = router.find_session(peer, "BGP")
     reverse = peer.find_session(router, "BGP")
     if session is None:
-        unmatched = "".join(f", but one with {session.neighbor}" for session in _list_stray_sessions(router, peer)[:1])
-        return router.read_error or f"{router.name} has no session with an address of {peer.name}{unmatched}"
+        if router.read_error:
+            return router.read_error
+        text = f"{router.name} has no session with an address of {peer.name}"
+        if stray_sessions := _list_stray_sessions(router, peer):
+            text += f", but one with {stray_sessions[0].neighbor}"
+        return text
     if reverse and _expects_other_as(session, reverse):
         return f"{router.name} expects AS {session.neighbor_as}, but {peer.name} uses AS {reverse.local_as}"
     return f"{router.name}: {_describe(session)}"
@@ -176,21 +180,23 @@ def _compare_ospf(router: Router, supplier: Router) -> Iterator[LocatedDefect]:
             missing = _name_prefix(supplier)
             observation = f"its OSPF adjacency with {supplier.name} is up, but {missing} is not arriving from there"
             yield router.report_session(session.daemon, supplier.name, observation)
-    elif active := next((interface for interface in (local, remote) if interface and not interface.passive), None):
+    elif any(interface and not interface.passive for interface in (local, remote)):
         problems = _check_ospf_side(router, supplier), _check_ospf_side(supplier, router)
         yield from _report_problems(router, supplier, *problems)
         if local and not local.passive:
             state = f"is stuck in {session.state}" if session else "is down"
             reason = supplier.read_error or _describe_ospf_difference(router, supplier)
             observation = f"the OSPF adjacency between {router.name} and {supplier.name} {state}"
-            yield router.report_session(active.daemon, supplier.name, observation + (reason and f" ({reason})"))
+            if reason:
+                observation += f" ({reason})"
+            yield router.report_session(local.daemon, supplier.name, observation)
 
 
 def _find_ospf_interface(router: Router, peer: Router) -> OspfInterface | None:
     link = router.find_link(peer)
-    return next(
-        (interface for interface in router.daemons.ospf_interfaces if link and interface.name == link.link.name), None
-    )
+    if link is None:
+        return None
+    return next((interface for interface in router.daemons.ospf_interfaces if interface.name == link.link.name), None)
 
 
 def _check_ospf_side(router: Router, peer: Router) -> DaemonProblem | None:
@@ -223,7 +229,7 @@ def _describe_ospf_difference(router: Router, supplier: Router) -> str:
         timers = {"hello interval": f"{interface.hello} s", "dead interval": f"{interface.dead} s"}
         settings.append({"area": interface.area, **timers, "MTU": str(link.link.mtu)})
     local, remote = settings
-    differences = (key for key in local if local[key] != remote[key])
-    return next(
-        (f"the {key} is {local[key]} on {router.name} and {remote[key]} on {supplier.name}" for key in differences), ""
-    )
+    for key in local:
+        if local[key] != remote[key]:
+            return f"the {key} is {local[key]} on {router.name} and {remote[key]} on {supplier.name}"
+    return ""

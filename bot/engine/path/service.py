@@ -144,10 +144,9 @@ class PathService:
         if self.changes and verdict.status is PathStatus.BROKEN:
             hops, change_notes = await compare_with_history(inspector, search, self.changes, hops, attempts)
             verdict = _evaluate(question, path, hops, attempts, lookup)
+        caveats = []
         if count and isinstance(attempts, Unknown):
-            caveats = [f"no connection could be tested: {attempts.reason}"]
-        else:
-            caveats = []
+            caveats.append(f"no connection could be tested: {attempts.reason}")
         if path.gaps or verdict.status is not PathStatus.OK:
             caveats += [*path.gaps, *search.list_caveats(has_gaps=bool(path.gaps))]
         capture = None
@@ -155,7 +154,7 @@ class PathService:
             progress.report(3, f"capturing headers for up to {MAX_CAPTURE_SECONDS} seconds")
             capture = await capture_path(inspector, path, question)
         unexplained = verdict.status is PathStatus.BROKEN and verdict.broken_at is None
-        only_observed = _is_fallback_cause(verdict)
+        hop_notes = list_observations(hops) if unexplained or _is_fallback_cause(verdict) else ()
         report = PathReport(
             run=run,
             started=format_timestamp(started),
@@ -173,11 +172,7 @@ class PathService:
             cause=verdict.cause,
             unknown=tuple(caveats),
             capture=capture,
-            observations=(
-                *lookup.notes,
-                *change_notes,
-                *(list_observations(hops) if unexplained or only_observed else ()),
-            ),
+            observations=(*lookup.notes, *change_notes, *hop_notes),
             next_step=_suggest_capture(hops) if unexplained else None,
             failures={**search.failures, **inspector.failures},
         )
@@ -300,10 +295,11 @@ def _suggest_capture(hops: Sequence[InspectedHop]) -> ManualStep:
     flow = last.step.flow
     pid = last.namespace.pid
     prefix = f"nsenter -t {pid} -n " if pid else ""
+    capture_filter = f"icmp or icmp6 or (host {flow.to} and port {flow.port})"
     return ManualStep(
         say="See whether the packets leave and what comes back. Repeat on the next device to find where they stop",
         on=last.result.host,
-        run=f"{prefix}tcpdump -ni any -c 40 {quote(f'icmp or icmp6 or (host {flow.to} and port {flow.port})')}",
+        run=f"{prefix}tcpdump -ni any -c 40 {quote(capture_filter)}",
     )
 
 
@@ -325,9 +321,13 @@ def _find_pod(host: str, name: str, search: OwnerSearch) -> NamespaceRef:
         raise UnknownNamespace(f"the container {containers[0].label} on {host} is not running")
     # A user must not be able to make a name or a part of one lead to their own container.
     rootless = {container.label for container in engines.containers if container.user and container.label != name}
-    if not containers and (match := owners.find_by_label(host, name)) and match.label not in rootless:
-        return match
-    candidates = [container.label for container in containers] or [label for label in labels if name in label]
+    if containers:
+        candidates = [container.label for container in containers]
+    else:
+        match = owners.find_by_label(host, name)
+        if match and match.label not in rootless:
+            return match
+        candidates = [label for label in labels if name in label]
     if candidates:
         raise UnknownNamespace(f'"{safe_name}" on {host} could be {" or ".join(candidates[:5])}: use the full name')
     hint = suggest_name(name, labels)

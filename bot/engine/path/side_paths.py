@@ -28,7 +28,7 @@ MAX_HYPERVISORS = 8
 async def inspect_side_paths(
     inspector: HopInspector, search: OwnerSearch, hops: Sequence[InspectedHop], attempts: Attempts
 ) -> list[InspectedHop]:
-    """Ask the places that the connection also depends on: the path of its replies, its tunnels and its bridge."""
+    """Inspect the other hops that the connection depends on: its return path, its tunnels and its bridge."""
     steps: list[RouteStep] = []
     if hops[0].step.role is not Role.CLIENT or not _is_symmetric(hops):
         steps += await find_return_path(inspector.look_up_route, search.find, hops[-1].step)
@@ -118,7 +118,8 @@ async def find_inbound_path(
         return path
     client = await search.find(flow.source, route.back.mac, server)
     if client:
-        client_route = await inspector.look_up_route(client[0], Flow(flow.to, pid=client[0].pid))
+        namespace, _ = client
+        client_route = await inspector.look_up_route(namespace, Flow(flow.to, pid=namespace.pid))
     else:
         client_route = None
     inbound_flow = replace(flow, via=flow.to, card=route.back.interface)

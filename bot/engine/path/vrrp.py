@@ -59,12 +59,10 @@ async def _list_backups(
     nearest = search.list_nearest(next(iter(instance.peers), instance.held[0]))
     names = [host.name for host in nearest if host.name != master][:MAX_NEARBY_HOSTS]
     results = await asyncio.gather(*map(inspector.read_vrrp, names))
-    return [
-        (NamespaceRef(name), other)
-        for name, instances in zip(names, results, strict=True)
-        for other in instances
-        if _is_backup(other, instance)
-    ]
+    backups = []
+    for name, instances in zip(names, results, strict=True):
+        backups += [(NamespaceRef(name), other) for other in instances if _is_backup(other, instance)]
+    return backups
 
 
 def _is_genuine(instance: VrrpInstance) -> bool:
@@ -75,8 +73,8 @@ def _is_genuine(instance: VrrpInstance) -> bool:
 def _is_backup(other: VrrpInstance, master: VrrpInstance) -> bool:
     is_same_group = other.vrid == master.vrid and set(other.addresses) == set(master.addresses)
     shares_network = not other.networks or not set(other.networks).isdisjoint(master.networks)
-    is_account_by = _is_genuine(other) and not other.held and not other.passing
-    return is_same_group and shares_network and is_account_by
+    is_standby = _is_genuine(other) and not other.held and not other.passing
+    return is_same_group and shares_network and is_standby
 
 
 async def _describe_backup_advantage(inspector: HopInspector, master: InspectedHop, backup: NamespaceRef) -> str:

@@ -137,13 +137,10 @@ async def _send_heartbeats(context: SweepContext, run: SweepRun, work: "asyncio.
     """Keep the claim on the run alive, and cancel `work` if another process has taken the run over."""
     while True:
         await asyncio.sleep(HEARTBEAT_INTERVAL)
-        with suppress(
-            StoreUnavailable
-        ):  # retried; if the store is down for too long, another process takes the run over
-            now = context.clock.now()
-            if not await context.history.heartbeat(
-                run.sweep, run.due, context.owner, now
-            ) and not await _is_still_owned(context, run):
+        # The next heartbeat retries. If the store is down for too long, another process takes the run over.
+        with suppress(StoreUnavailable):
+            is_renewed = await context.history.heartbeat(run.sweep, run.due, context.owner, context.clock.now())
+            if not is_renewed and not await _is_still_owned(context, run):
                 log.warning("sweep.taken.over", sweep=run.sweep, due=format_timestamp(run.due))
                 work.cancel()
                 return
@@ -173,9 +170,7 @@ async def record_failure(
         return current
     log.error("sweep.failed", sweep=sweep_run.sweep, due=format_timestamp(sweep_run.due), why=reason)
     previous = await context.history.list_runs(sweep_run.sweep, phases=(RunPhase.FAILED, RunPhase.POSTED), limit=1)
-    is_repeat = (
-        bool(previous) and previous[0].phase is RunPhase.FAILED and previous[0].why == reason and previous[0].told
-    )
+    is_repeat = any(run.phase is RunPhase.FAILED and run.why == reason and run.told for run in previous)
     failed = replace(sweep_run, phase=RunPhase.FAILED, why=reason, ended=context.clock.now(), told=is_repeat)
     return failed if await context.history.update_run(failed) else None
 

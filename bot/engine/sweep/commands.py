@@ -29,9 +29,8 @@ class SweepCommands:
         """All sweeps, in the order of sweeps.yaml. Raises StoreUnavailable."""
         config = self.context.sweep_config.get_config()
         scheduler = self.scheduler()
-        error = "\n".join(
-            filter(None, (self.context.sweep_config.error_message, scheduler.last_error if scheduler else ""))
-        )
+        scheduler_error = scheduler.last_error if scheduler else ""
+        error = "\n".join(filter(None, (self.context.sweep_config.error_message, scheduler_error)))
         return SweepList([await self.get_status(sweep) for sweep in config.sweeps.values()], error)
 
     async def get_status(self, sweep: Sweep) -> SweepStatus:
@@ -61,7 +60,9 @@ class SweepCommands:
         if scheduler is None or not scheduler.is_running:
             raise RequestError(f"this process does not run sweeps; use `netdiag sweep {name} --once` in a terminal")
         sweep, run = await self.claim_run(name, account)
-        scheduler.start(replace(sweep, quiet=QuietMode.LINE) if sweep.quiet is QuietMode.SILENT else sweep, run)
+        if sweep.quiet is QuietMode.SILENT:
+            sweep = replace(sweep, quiet=QuietMode.LINE)
+        scheduler.start(sweep, run)
         return run
 
     async def claim_run(self, name: str, account: AccountStatus) -> tuple[Sweep, SweepRun]:

@@ -83,7 +83,9 @@ class RunEvaluator:
                 await sweep_evidence.store_evidence(self.store, sweep_run, report, digest)
             evaluated = replace(sweep_run, phase=RunPhase.EVALUATED, digest=digest)
             results = VisitResults(at, plan.run, report.hosts, changed, sweep.name, settings_compared=compared_at)
-            return (evaluated if await self.fault_history.history.save_evaluation(evaluated, results) else None), report
+            if not await self.fault_history.history.save_evaluation(evaluated, results):
+                return None, report
+            return evaluated, report
 
     async def _update_faults(
         self, sweep: Sweep, plan: PlannedRun, report: Report, at: datetime, silences: Sequence[Silence]
@@ -230,10 +232,8 @@ def _was_suppressed(run: SweepRun) -> bool:
 
 
 def _faults_with_offers(report: Report, snapshots: Mapping[str, Snapshot]) -> frozenset[tuple[str, str]]:
-    return frozenset(
-        (host.host, finding.fingerprint)
-        for host in report.hosts
-        if host.host in snapshots
-        for finding in host.findings
-        if finding.offers
-    )
+    faults: set[tuple[str, str]] = set()
+    for host in report.hosts:
+        if host.host in snapshots:
+            faults.update((host.host, finding.fingerprint) for finding in host.findings if finding.offers)
+    return frozenset(faults)

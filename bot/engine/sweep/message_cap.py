@@ -45,8 +45,8 @@ class MessageCap:
         return await self.has_capacity(sweep, key, now, divisor=2)
 
     async def has_capacity(self, sweep: Sweep, key: str, now: datetime, *, divisor: int = 1) -> bool:
-        """Whether the rate cap allows one more message. Messages that may be empty use `share=2`: half of the cap."""
+        """Whether the rate cap allows one more message. One that may be empty uses `divisor=2`: half of the cap."""
         used = await self.quota.count_recent(sweep.channel, now)
-        return used * divisor < self.sweep_config.get_config().messages_per_hour or await self.quota.is_counted(
-            sweep.channel, key, now
-        )
+        if used * divisor < self.sweep_config.get_config().messages_per_hour:
+            return True
+        return await self.quota.is_counted(sweep.channel, key, now)

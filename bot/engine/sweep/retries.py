@@ -30,6 +30,7 @@ class DigestRetries:
         """Whether it is time to retry a digest. If so, the next attempt is scheduled."""
         key = sweep_run.sweep, sweep_run.due
         next_attempt, retries = self._next_attempts.get(key, (now, 0))
+        # An attempt beyond the longest delay means that the clock was set back.
         if now < next_attempt <= now + MAX_RETRY_DELAY:
             return False
         self._next_attempts[key] = now + timedelta(seconds=_BACKOFF.delay(retries)), retries + 1

@@ -127,12 +127,8 @@ class Scheduler:
         monotonic = asyncio.get_running_loop().time()
         try:
             await self._check_sweeps(config, now, self._reason_for_missed_runs(now, monotonic))
-            if (
-                self._tasks is not None
-                and not self.only_sweep
-                and config.stopped != self._reported_stopped
-                and not self._is_notifying
-            ):
+            has_unreported_stops = not self.only_sweep and config.stopped != self._reported_stopped
+            if has_unreported_stops and self._tasks is not None and not self._is_notifying:
                 self._is_notifying = True
                 self._tasks.create_task(self._report_stopped_sweeps(config))
         except (StoreUnavailable, NetdiagError) as error:
@@ -176,8 +172,10 @@ class Scheduler:
         for sweep in self._selected_sweeps(config):
             if any(run.phase is RunPhase.EVALUATED for run in self._runs_in_progress(sweep)):
                 continue  # post the older digest first, so that the next one does not repeat it
-            active_run = next(iter(self._runs_in_progress(sweep)), None)
-            active_run = active_run or find_active_run([run for run in running if run.sweep == sweep.name], now)
+            if own_runs := self._runs_in_progress(sweep):
+                active_run: SweepRun | None = own_runs[0]
+            else:
+                active_run = find_active_run([run for run in running if run.sweep == sweep.name], now)
             await self._process_due_runs(sweep, now, active_run, pauses.get(sweep.name), missed_reason)
         if not self.only_sweep and (self._pruned_at is None or abs(now - self._pruned_at) > DOWNSAMPLE_INTERVAL):
             if any((await history.prune(now)).values()):
@@ -195,9 +193,11 @@ class Scheduler:
             is_owner = run.owner == self.context.owner and run.phase is RunPhase.EVALUATED
             if (run.sweep, run.due) in self._active_runs or self.only_sweep not in ("", run.sweep):
                 continue
-            if (is_owner and self._retries.claim_retry(run, now)) or (
-                not is_owner and is_abandoned(run, now, LEASE_SECONDS)
-            ):
+            if is_owner:
+                should_resume = self._retries.claim_retry(run, now)
+            else:
+                should_resume = is_abandoned(run, now, LEASE_SECONDS)
+            if should_resume:
                 await self._take_over_run(config.sweeps.get(run.sweep), run, now, is_owner=is_owner)
 
     async def _take_over_run(self, sweep: Sweep | None, run: SweepRun, now: datetime, *, is_owner: bool) -> None:

@@ -32,7 +32,7 @@ async def notify_stopped_sweeps(context: SweepContext, config: SweepConfig) -> b
         return False  # the file is unreadable, so the state of the other sweeps is unknown
     for name in sorted(notified.keys() - {sweep.name for sweep in config.stopped}):
         channel, key = notified[name]
-        title = f"Sweep {name} {'is running again' if name in config.sweeps else 'is no longer configured'}"
+        title = f"Sweep {name} is running again" if name in config.sweeps else f"Sweep {name} is no longer configured"
         if await context.notifier.post_message(channel, key, title, ()) is None:
             has_failed = True
             continue

@@ -119,10 +119,8 @@ class Sweeper:
         if sweep.channel:
             lines = (reason, "Sweeps will resume when it is back, and missed runs will be reported then.")
             key = f"store-down:{format_timestamp(self.clock.now())}"
-            if (
-                await self.notifier.post_message(sweep.channel, key, "Sweeps are suspended: the store is down", lines)
-                is None
-            ):
+            title = "Sweeps are suspended: the store is down"
+            if await self.notifier.post_message(sweep.channel, key, title, lines) is None:
                 self._outage_channels.discard(sweep.channel)  # not posted: try again at the next check
 
     async def _notify_store_recovered(self, sweep: Sweep) -> None:
@@ -192,7 +190,7 @@ class Sweeper:
                 return await self.evaluator.evaluate(sweep, run, plan, hosts, snapshots)
             except StoreUnavailable as error:
                 reason = str(error)
-                failures = failures + 1
+                failures += 1
             log.warning("sweep.not.stored", sweep=sweep.name, due=format_timestamp(run.due), fault=reason)
             if on_progress is not None:
                 on_progress(RunProgress(plan.run, len(hosts), len(hosts), f"waiting for the store: {reason}"))

@@ -1,6 +1,6 @@
 """Stores each sweep's progress, so that no run is lost to a restart, a schedule change or a clock change.
 
-The mark is the last due time whose outcome is stored. It is saved with the schedule it belongs to.
+The watermark is the last due time whose outcome is stored. It is saved with the schedule it belongs to.
 """
 
 from collections.abc import Mapping
@@ -26,7 +26,7 @@ log = structlog.get_logger()
 
 
 async def load_watermark(context: SweepContext, sweep: Sweep, now: datetime) -> datetime:
-    """Load the mark of a sweep. Raises StoreUnavailable.
+    """Load the watermark of a sweep. Raises StoreUnavailable.
 
     A new sweep starts now. If the schedule was changed, the due times of the old schedule are recorded as missed, and
     the new one starts now.
@@ -37,9 +37,10 @@ async def load_watermark(context: SweepContext, sweep: Sweep, now: datetime) -> 
         if stored.get("schedule") == serialize_schedule(sweep):
             return watermark
         old_schedule = restore_schedule(sweep, str(stored.get("schedule")))
-        while old_schedule is not None and (
-            due_times := due_times_between(old_schedule, watermark, now, MAX_DUE_TIMES)
-        ):
+        while old_schedule is not None:
+            due_times = due_times_between(old_schedule, watermark, now, MAX_DUE_TIMES)
+            if not due_times:
+                break
             reason = "the schedule changed while the bot was down"
             await context.history.record_skipped_runs(
                 [SweepRun(sweep.name, due, RunPhase.MISSED, why=reason) for due in due_times]
@@ -50,7 +51,7 @@ async def load_watermark(context: SweepContext, sweep: Sweep, now: datetime) -> 
 
 
 async def save_watermark(context: SweepContext, sweep: Sweep, watermark: datetime) -> None:
-    """Store the mark of a sweep with its current schedule. Raises StoreUnavailable."""
+    """Store the watermark of a sweep with its current schedule. Raises StoreUnavailable."""
     value = {"mark": watermark.astimezone(UTC).isoformat(), "schedule": serialize_schedule(sweep)}
     await context.store.put_value(value_kinds.SWEEP, sweep.name, value)
 

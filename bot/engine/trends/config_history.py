@@ -63,7 +63,7 @@ class ConfigHistory:
             gaps += describe_unread_parts(report.config)
             if report.not_root:
                 gaps.append(f"reading the firewall and containers requires root: {report.not_root}")
-        stored = (await load_changes(self.history, self.store, [host.name], since)).get(host.name, ())
+        stored = await self._load_host_changes(host, since)
         changes = [change for change in stored if change.part != DROPPED]
         gaps += [change.text for change in stored if change.part == DROPPED]
         if first_snapshot is None:
@@ -77,6 +77,10 @@ class ConfigHistory:
                 gaps.append(f"changes are kept for {RETENTION.days} days")
         return ConfigDiff(host.name, since, not isinstance(report, str), changes, gaps)
 
+    async def _load_host_changes(self, host: Host, since: datetime) -> Sequence[ConfigChange]:
+        changes_by_host = await load_changes(self.history, self.store, [host.name], since)
+        return changes_by_host.get(host.name, ())
+
     async def _read(self, host: Host) -> HostReport | str:
         visit = await self.observer.quick_visit(host, ["net_config_full", "listen_queues"])
         if isinstance(visit, HostFailure):
@@ -87,11 +91,14 @@ class ConfigHistory:
     async def read_recent_changes(self, host: Host) -> Sequence[ConfigChange]:
         """Read a host that has an earlier snapshot, and return the changes that were first seen in the last day."""
         try:
-            if not await self.history.settings([host.name]) or isinstance(report := await self._read(host), str):
+            if not await self.history.settings([host.name]):
+                return ()
+            report = await self._read(host)
+            if isinstance(report, str):
                 return ()
             now = self.observer.clock.now()
             await self.history.record_config([report], now)
-            return (await load_changes(self.history, self.store, [host.name], now - REPORT_DURATION)).get(host.name, ())
+            return await self._load_host_changes(host, now - REPORT_DURATION)
         except StoreUnavailable as error:
             log.warning("config.changes.unread", host=host.name, why=str(error))
             return ()
@@ -105,12 +112,11 @@ class ConfigHistory:
         # A visit skips most containers, and a large firewall.
         if not all(f"{labels.get(str(flow['netns']))}\tfirewall iptables" in report.config for flow in flows):
             full = await self._read(host)
-            report = report if isinstance(full, str) else report.model_copy(update={"config": full.config})
+            if not isinstance(full, str):
+                report = report.model_copy(update={"config": full.config})
         try:
             await self.history.record_config([report], self.observer.clock.now())
-            changes = (await load_changes(self.history, self.store, [host.name], now - HISTORY_WINDOW)).get(
-                host.name, ()
-            )
+            changes = await self._load_host_changes(host, now - HISTORY_WINDOW)
         except StoreUnavailable as error:
             log.warning("config.changes.unread", host=host.name, why=str(error))
             return report
