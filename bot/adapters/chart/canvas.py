@@ -99,7 +99,8 @@ def wrap_title(text: str, inches: float, size: float) -> list[str]:
             break
         first = f"{first} {word}"
     rest = label[len(first) :].strip()
-    return [shorten_to_width(line, inches, size, bold=True) for line in ((first, rest) if rest else (first,))]
+    lines = (first, rest) if rest else (first,)
+    return [shorten_to_width(line, inches, size, bold=True) for line in lines]
 
 
 class Canvas:
@@ -178,8 +179,11 @@ def label_value_axis(axes: Axes, unit: str) -> None:
     low, high = axes.dataLim.intervaly
     low = min(0.0, low)
     high = max(high, 0.0)
-    high = high if high > low else 1.0
-    power = 1024.0 ** max(0, floor(log(high, 1024))) if is_bytes(unit) and high > 1 else 1.0
+    if not high > low:
+        high = 1.0
+    power = 1.0
+    if is_bytes(unit) and high > 1:  # ticks should be round in KiB, MiB and so on
+        power = 1024.0 ** max(0, floor(log(high, 1024)))
     ticks = [
         mark * power for mark in MaxNLocator(nbins=3, steps=[1, 2, 2.5, 5, 10]).tick_values(low / power, high / power)
     ]

@@ -23,9 +23,8 @@ EXCLUDED_FAMILIES = ("Last Resort", "Color", "Blank")
 
 
 def make_font(size: float, *, bold: bool = False, text: str = "") -> FontProperties:
-    fallbacks = tuple(
-        dict.fromkeys(family for char in text if (family := find_family(char)) not in (BUNDLED_FAMILY, None))
-    )
+    families = dict.fromkeys(find_family(char) for char in text)
+    fallbacks = [family for family in families if family is not None and family != BUNDLED_FAMILY]
     if fallbacks:
         return FontProperties(family=[BUNDLED_FAMILY, *fallbacks], weight="bold" if bold else "normal", size=size)
     return FontProperties(fname=str(FONTS / ("DejaVuSans-Bold.ttf" if bold else "DejaVuSans.ttf")), size=size)
@@ -51,13 +50,13 @@ def find_family(char: str) -> str | None:
 
 
 def _list_installed() -> Iterator[tuple[str, str, int]]:
-    usable = {
-        (next(n for n, part in enumerate(PREFERRED) if part in font.name), font.name, str(font.fname), font.index)
-        for font in fontManager.ttflist
-        if font.style == "normal"
-        and not any(part in font.name for part in EXCLUDED_FAMILIES)
-        and Path(font.fname).parent != FONTS
-    }
+    usable = set()
+    for font in fontManager.ttflist:
+        is_excluded = any(part in font.name for part in EXCLUDED_FAMILIES)
+        if font.style != "normal" or is_excluded or Path(font.fname).parent == FONTS:
+            continue
+        rank = next(index for index, part in enumerate(PREFERRED) if part in font.name)
+        usable.add((rank, font.name, str(font.fname), font.index))
     yield from ((name, file, face) for _, name, file, face in sorted(usable))
 
 

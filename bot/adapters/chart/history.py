@@ -64,7 +64,9 @@ def draw(history: HostHistory, zone: tzinfo) -> bytes:
 def list_open_periods(fault: Fault, since: datetime, until: datetime) -> Iterator[tuple[datetime, datetime]]:
     """The open periods within the chart. `fault.changes` alternates between openings and resolutions, newest last."""
     opened = fault.stage not in ENDED_STAGES
-    transitions = list(fault.changes) or ([fault.since] if opened else [fault.since, fault.last])
+    transitions = list(fault.changes)
+    if not transitions:
+        transitions = [fault.since] if opened else [fault.since, fault.last]
     if opened:
         transitions.append(until)
     if len(transitions) % 2:

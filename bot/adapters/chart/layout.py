@@ -77,7 +77,8 @@ def _find_causes(digest: Digest) -> Mapping[str, str]:
         for host in open_fault.hosts:
             note(host, open_fault.severity, open_fault.title or open_fault.id)
     titles = {host: title for host, (_, title) in worst.items()}
-    return {host: unknown.reason for unknown in digest.blind if unknown.whole for host in unknown.hosts} | titles
+    failure_by_host = {host: unknown.reason for unknown in digest.blind if unknown.whole for host in unknown.hosts}
+    return failure_by_host | titles
 
 
 ENDED_NEWS = frozenset({"better", "resolved", "left"})

@@ -39,9 +39,8 @@ def draw(digest: Digest, title: str, zone: tzinfo) -> bytes:
     shown = drawn[:MAX_PANELS]
     columns = 1 if len(shown) == 1 else 2
     canvas = Canvas(0.66 + STEP * ceil(len(shown) / columns))
-    more = f"{len(shown)} of {format_count(len(drawn), 'measure')} that changed"
     if len(drawn) > len(shown):
-        summary = more
+        summary = f"{len(shown)} of {format_count(len(drawn), 'measure')} that changed"
     else:
         summary = f"{format_count(len(shown), 'measure')} that changed"
     canvas.draw_heading(f"{title}: {summary}", add_zone_name(f"until {format_time(digest.due, zone)}", zone))
@@ -59,7 +58,8 @@ def _draw_panel(canvas: Canvas, measure: MovedMeasure, at: tuple[float, float, f
     name = f"{measure.host}  {measure.title or measure.key}"
     canvas.write(left, top + 0.06, shorten_to_width(name, width, 8.5, bold=True), 8.5, bold=True)
     near = measure.limit is not None and _find_highest(measure) >= NEAR_LIMIT_RATIO * measure.limit
-    forecast = format_outlook(measure, measure.points[-1][0])
+    latest_at, _ = measure.points[-1]
+    forecast = format_outlook(measure, latest_at)
     if measure.limit is not None and not near:
         limit_text = f"limit {format_quantity(measure.limit, measure.unit)}"
     else:
@@ -68,7 +68,8 @@ def _draw_panel(canvas: Canvas, measure: MovedMeasure, at: tuple[float, float, f
     label = f"{before} → {format_quantity(measure.now, measure.unit)}"
     for part in (forecast, limit_text, scope):
         longer = f"{label}  ·  {part}"
-        label = longer if part and measure_width(make_drawable(longer), 7.5) <= width else label
+        if part and measure_width(make_drawable(longer), 7.5) <= width:
+            label = longer
     canvas.write(left, top + 0.24, shorten_to_width(label, width, 7.5), 7.5, color=FORECAST if forecast else MUTED)
     axes = canvas.axes(left + 0.42, top + 0.42, width - 0.45, PANEL_HEIGHT)
     _draw_values(axes, measure)
@@ -87,7 +88,10 @@ def _draw_values(axes: Axes, measure: MovedMeasure) -> None:
 
 
 def _find_highest(measure: MovedMeasure) -> float:
-    return max([value for _, value in measure.points] + ([measure.outlook.high] if measure.outlook else []))
+    values = [value for _, value in measure.points]
+    if measure.outlook:
+        values.append(measure.outlook.high)
+    return max(values)
 
 
 def _draw_limit(axes: Axes, measure: MovedMeasure, width: float) -> None:

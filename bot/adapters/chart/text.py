@@ -29,7 +29,9 @@ def format_quantity(value: float, unit: str = "") -> str:
             text = text / _BINARY
             power = power + 1
         names = ("B", "KiB", "MiB", "GiB", "TiB", "PiB")
-        return f"{'-' if value < 0 else ''}{_format_digits(text)} {names[power]}{'/s' if unit.endswith('/s') else ''}"
+        sign = "-" if value < 0 else ""
+        rate_suffix = "/s" if unit.endswith("/s") else ""
+        return f"{sign}{_format_digits(text)} {names[power]}{rate_suffix}"
     number = _format_number(value)
     if unit.startswith(("1/", "%")):
         return f"{number}{unit.removeprefix('1')}"
@@ -100,7 +102,8 @@ def choose_ticks(since: datetime, until: datetime, zone: tzinfo, max_ticks: int 
     wall = day
     while (at := wall.replace(tzinfo=zone)).astimezone(UTC) <= until:
         if at.astimezone(UTC) >= since:
-            ticks.append((at, wall.strftime(day_form if (wall.hour, wall.minute) == (0, 0) else "%H:%M")))
+            is_midnight = (wall.hour, wall.minute) == (0, 0)
+            ticks.append((at, wall.strftime(day_form if is_midnight else "%H:%M")))
         wall += step
     return ticks
 
@@ -135,9 +138,8 @@ def describe_movers(measures: Sequence[MovedMeasure]) -> str:
             limit = ""
         forecast = format_outlook(measure, measure.points[-1][0]) if measure.points else ""
         change = f"{format_quantity(measure.before, measure.unit)} to {format_quantity(measure.now, measure.unit)}"
-        sentences.append(
-            f"{measure.host}, {measure.title or measure.key}: {change}{limit}{f', {forecast}' if forecast else ''}."
-        )
+        forecast_suffix = f", {forecast}" if forecast else ""
+        sentences.append(f"{measure.host}, {measure.title or measure.key}: {change}{limit}{forecast_suffix}.")
     more = f" And {len(measures) - 8} more." if len(measures) > 8 else ""  # noqa: PLR2004 - the list above
     head = f"Line charts of {format_count(len(measures), 'measure')} that changed."
     return sanitize_text(f"{head} {' '.join(sentences)}{more}", ALT_MAX)
