@@ -67,9 +67,12 @@ class FileInventory(DirectorySource[Inventory]):
 
     def version(self) -> str:
         """A hash of the parsed hosts, because an inventory can span many files."""
-        if self._hashed[0] is not self._value:
-            self._hashed = self._value, hashlib.sha256(self._value.model_dump_json().encode()).hexdigest()
-        return self._hashed[1]
+        hashed_inventory, digest = self._hashed
+        if hashed_inventory is not self._value:
+            hashed_inventory = self._value
+            digest = hashlib.sha256(hashed_inventory.model_dump_json().encode()).hexdigest()
+            self._hashed = hashed_inventory, digest
+        return digest
 
     def _getter(self, field: str) -> Callable[[], Mapping[str, object]]:
         return lambda: getattr(self.value, field)

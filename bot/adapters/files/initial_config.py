@@ -71,7 +71,8 @@ def parse_people(text: str, login: str) -> list[InitialUser]:
     found: dict[str, list[str]] = {}
     for word in filter(None, re.split(r"[\s,;=]+", text)):
         if found and _SLACK_ID.fullmatch(word):
-            found[next(reversed(found))].append(word)
+            last_name = next(reversed(found))
+            found[last_name].append(word)
             continue
         name = word.removeprefix("@")
         check_person_name(name)
@@ -132,10 +133,10 @@ def write_policy(people: Sequence[InitialUser]) -> str:
     one = write_value({"people": 1, "from": [GROUP], "ttl": "30m"})
     named = []
     for person in people:
-        ids = {"slack": person.slack[0] if len(person.slack) == 1 else list(person.slack), "terminal": person.terminal}
-        named.append(
-            f"  {write_value(person.name)}: {write_value({kind: ident for kind, ident in ids.items() if ident})}"
-        )
+        slack_ids = person.slack[0] if len(person.slack) == 1 else list(person.slack)
+        ids = {"slack": slack_ids, "terminal": person.terminal}
+        identities = {kind: ident for kind, ident in ids.items() if ident}
+        named.append(f"  {write_value(person.name)}: {write_value(identities)}")
     lines = [
         "# Controls who may approve changes. Manage users with `netdiag people`.",
         "# Reference: `netdiag manual policy.yaml`",
@@ -195,9 +196,8 @@ def write_sweeps(owner: str, channel: str) -> str:
 
 def write_settings(values: Mapping[str, Path]) -> str:
     lines = ["# File locations. `netdiag manual settings` lists all settings."]
-    return "\n".join(
-        [*lines, *(f"{key} = {write_value(str(value), quoted=True)}" for key, value in values.items()), ""]
-    )
+    lines += [f"{key} = {write_value(str(value), quoted=True)}" for key, value in values.items()]
+    return "\n".join([*lines, ""])
 
 
 def _comment(text: str, comment: str) -> str:

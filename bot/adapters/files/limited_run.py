@@ -37,7 +37,8 @@ def _collect(process: Any, seconds: float, max_bytes: int) -> tuple[int, bytes, 
             if not ready and out.fd not in pipes and process.poll() is not None:
                 break  # a daemon that the program started, such as an SSH master, keeps stderr open
             for key, _ in ready:
-                key.data.extend(data := os.read(key.fd, 1 << 16))
+                data = os.read(key.fd, 1 << 16)
+                key.data.extend(data)
                 if not data:
                     selector.unregister(key.fd)
             if len(out.data) + len(err.data) > max_bytes:

@@ -31,10 +31,7 @@ class OnRemoval(Enum):
 
 @dataclass(frozen=True, slots=True)
 class _Pattern:
-    """A path at which a file may name a user.
-
-    `trailing_keys` is how many trailing keys to drop to get the full entry.
-    """
+    """A path at which a file may name a user. Without its last `trailing_keys` keys, it is the whole entry."""
 
     path: tuple[str | None, ...]
     on_removal: OnRemoval
@@ -102,20 +99,18 @@ class PeopleFiles:
         return found if isinstance(found, dict) else {}
 
     def find(self, person: str) -> list[UserReference]:
-        return [
-            UserReference(
-                name,
-                path,
-                pattern.on_removal,
-                pattern.description.format(_name_part(document.value, pattern, path)),
-                str(at),
-            )
-            for name, patterns in REFERENCE_PATTERNS.items()
-            if (document := self.documents.get(name)) is not None
-            for pattern in patterns
-            for path in _match(document.value, pattern.path, person)
-            for path, at in [(path[: len(path) - pattern.trailing_keys], document.locate(path))]
-        ]
+        references = []
+        for name, patterns in REFERENCE_PATTERNS.items():
+            document = self.documents.get(name)
+            if document is None:
+                continue
+            for pattern in patterns:
+                for path in _match(document.value, pattern.path, person):
+                    entry_path = path[: len(path) - pattern.trailing_keys]
+                    description = pattern.description.format(_name_part(document.value, pattern, entry_path))
+                    location = str(document.locate(path))
+                    references.append(UserReference(name, entry_path, pattern.on_removal, description, location))
+        return references
 
     def remove(self, person: str, successor: str = "") -> list[FileChange]:
         """Remove a user, replacing them with `successor`. Raises RequestError for an unfilled role, or ConfigError."""
@@ -149,13 +144,10 @@ class PeopleFiles:
             )
         existing = text.document.value.get("groups") or {}
         for group in groups:
-            if not isinstance(existing.get(group), list):
-                problem = (
-                    "is a Slack user group: add the user in Slack" if group in existing else "is not in the policy"
-                )
-                raise RequestError(
-                    f'group "{group}" {problem}{format_valid_names(existing) if group not in existing else ""}'
-                )
+            if group not in existing:
+                raise RequestError(f'group "{group}" is not in the policy{format_valid_names(existing)}')
+            if not isinstance(existing[group], list):
+                raise RequestError(f'group "{group}" is a Slack user group: add the user in Slack')
         if person not in self.people:
             text = text.add(("people",), {kind: _shorten(ids) for kind, ids in identities.items() if ids}, person)
         else:
@@ -232,14 +224,17 @@ def _name_part(value: Any, pattern: _Pattern, path: ValuePath) -> str:
     if ANY not in pattern.path:
         return ""
     at = pattern.path.index(ANY)
-    return str(path[at] if isinstance(path[at], str) else get_at(value, path[: at + 1]).get("name"))
+    if isinstance(path[at], str):
+        return str(path[at])
+    list_item = get_at(value, path[: at + 1])
+    return str(list_item.get("name"))
 
 
 def _is_about(person: str, others: Sequence[str], comment: str) -> bool:
-    begins, *rest = (rf"{re.escape(name)}\b" for name in (person, *others))
-    return bool(re.match(begins, comment, re.IGNORECASE)) and not any(
-        re.search(rf"\b{name}", comment, re.IGNORECASE) for name in rest
-    )
+    """Whether the comment starts with this user's name and mentions no other user."""
+    if not re.match(rf"{re.escape(person)}\b", comment, re.IGNORECASE):
+        return False
+    return not any(re.search(rf"\b{re.escape(name)}\b", comment, re.IGNORECASE) for name in others)
 
 
 def find_comments(changes: Sequence[FileChange], person: str) -> list[str]:
@@ -279,5 +274,8 @@ def _add_identities(text: YamlText, person: str, identities: Mapping[str, Sequen
         both = list(dict.fromkeys([*before, *ids]))
         path = ("people", person, kind)
         if both != before:
-            text = text.replace(path, _shorten(both)) if kind in existing else text.add(path[:-1], _shorten(both), kind)
+            if kind in existing:
+                text = text.replace(path, _shorten(both))
+            else:
+                text = text.add(path[:-1], _shorten(both), kind)
     return text

@@ -117,10 +117,10 @@ class FilePolicy(ConfigFile[Policy]):
     def _read_stable(self) -> tuple[Path, bytes, str]:
         """Read the file, waiting until a new version is stable in case it is still being written."""
         while True:
-            found = self._read_file(", so any local user could become an approver")
-            if self._key is None or found[2] in (self._key, self._previous_version):
-                return found
-            self._previous_version = found[2]
+            file, content, version = self._read_file(", so any local user could become an approver")
+            if self._key is None or version in (self._key, self._previous_version):
+                return file, content, version
+            self._previous_version = version
             time.sleep(SETTLE_SECONDS)
 
 
@@ -159,7 +159,9 @@ def read_policy(content: bytes, file: str, version: str) -> Policy:
 
 def _list_identities(person: _Person) -> Iterator[tuple[str, str]]:
     for kind, ids in (("slack", person.slack), ("terminal", person.terminal)):
-        yield from ((ident, f"{kind}:{ident}") for ident in ([ids] if isinstance(ids, str) else ids))
+        id_list = [ids] if isinstance(ids, str) else ids
+        for ident in id_list:
+            yield ident, f"{kind}:{ident}"
 
 
 def _check_people(document: Document, parsed: _PolicyFile) -> Iterator[str]:

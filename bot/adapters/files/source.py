@@ -20,7 +20,7 @@ NO_FILE = "none"
 
 
 class PartlyValid(ConfigError):
-    """Some entries have errors. `usable` is the version without them, and `consequence` describes the consequence."""
+    """Some entries have errors. `usable` is the version without them, and `consequence` says what is missing."""
 
     def __init__(self, problems: str | ConfigError, usable: Any, consequence: str) -> None:
         super().__init__(*(problems.lines if isinstance(problems, ConfigError) else [problems]))
@@ -98,7 +98,9 @@ class FileSource(ABC, Generic[T]):
         """Read the files without activating them, so that this can run in a thread. `force` forces a parse."""
         try:
             key, parse = self._open()
-            return key, (self._value if key == self._key and not force else parse())
+            if key == self._key and not force:
+                return key, self._value
+            return key, parse()
         except ConfigError as error:
             return error
 
@@ -113,13 +115,14 @@ class FileSource(ABC, Generic[T]):
     def activate(self, result: tuple[Hashable, T] | ConfigError) -> None:
         if isinstance(result, ConfigError):
             if isinstance(result, PartlyValid):
-                self.loaded_at = self.loaded_at if str(result) == str(self.load_error) else datetime.now(UTC)
-                # matches no version on disk
-                self._key = None
+                if str(result) != str(self.load_error):
+                    self.loaded_at = datetime.now(UTC)
+                self._key = None  # matches no version on disk
                 self._value = result.usable
             self.load_error = result
             return
-        if self.load_error is not None or result[0] != self._key:
+        key, _ = result
+        if self.load_error is not None or key != self._key:
             self.loaded_at = datetime.now(UTC)
         self.load_error = None
         self._key, self._value = result
@@ -153,7 +156,8 @@ class ConfigFile(FileSource[V]):
         """The path, content and hash. Raises ConfigError, which includes `risk` if the file is world-writable."""
         file = find_file(self._directory, self._file)
         content, version = read_protected_file(file, risk) or (b"", NO_FILE)
-        if self.watched and not content and version != NO_FILE and self.version() not in (NO_FILE, version):
+        is_empty = not content and version != NO_FILE
+        if self.watched and is_empty and self.version() not in (NO_FILE, version):
             raise ConfigError(f"{file}:1: the file has become empty; delete it if that is intended")
         return file, content, version
 

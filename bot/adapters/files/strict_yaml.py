@@ -66,7 +66,9 @@ class Document:
 
     @property
     def values(self) -> Mapping[ValuePath, NodePosition]:
-        marks = dict(_list_marks(self.value_marks)) | ({(): self.start} if self.start else {})
+        marks = dict(_list_marks(self.value_marks))
+        if self.start:
+            marks[()] = self.start
         return {path: _get_position(mark, self.styles.get(path, "")) for path, mark in marks.items()}
 
     def locate(self, path: ValuePath) -> Location:
@@ -85,7 +87,8 @@ class Document:
         mark = self.value_marks.get(path[:-1], {}).get(path[-1]) if path else self.start
         if mark is None:
             return self.locate(path)
-        return Location(self.file, mark.line + 1 + (line if self.styles.get(path) == "|" else 0))
+        offset = line if self.styles.get(path) == "|" else 0
+        return Location(self.file, mark.line + 1 + offset)
 
 
 def _list_marks(marks: Marks) -> Iterator[tuple[ValuePath, yaml.Mark]]:
@@ -153,7 +156,8 @@ def explain_yaml_error(error: yaml.YAMLError, text: str, file: str) -> ConfigErr
                 f"{file}:{line - back}: invalid YAML: column {column} has {problem_text}; replace it with spaces"
             )
     if marked and (cause := explain_cause(marked, text.split("\n"))):
-        return ConfigError(f"{file}:{cause[0] + 1}: invalid YAML: {cause[1]}")
+        line_index, explanation = cause
+        return ConfigError(f"{file}:{line_index + 1}: invalid YAML: {explanation}")
     message = (marked.problem or marked.context) if marked else str(error).splitlines()[0]
     return ConfigError(f"{file}:{line}: invalid YAML: {message or 'it cannot be parsed'}")
 
@@ -219,7 +223,8 @@ class _Builder:
             self.refuse(event, "a key must be text, not a list or mapping")
         is_mapping = type(event) is yaml.MappingStartEvent
         items: Any = {} if is_mapping else []
-        path = (*(level.path if level else ()), *self._add_value(event, items, level))
+        parent_path = level.path if level else ()
+        path = (*parent_path, *self._add_value(event, items, level))
         key_marks = self.key_marks[path] = {}
         value_marks = self.value_marks[path] = {} if is_mapping else key_marks
         self.open.append(_Level(path, items, key_marks, value_marks))
@@ -236,7 +241,8 @@ class _Builder:
             return
         path = self._add_value(event, self._parse_value(event), level)
         if event.style:
-            self.styles[*(level.path if level else ()), *path] = event.style
+            parent_path = level.path if level else ()
+            self.styles[*parent_path, *path] = event.style
 
     def _refuse_anchor_or_tag(self, event: Event) -> None:
         if event.anchor is not None:
@@ -272,7 +278,9 @@ class _Builder:
 
     def _check_spaces(self, event: Event) -> None:
         """Reject a no-break space around a key or value: it looks like a space, but YAML treats it as a letter."""
-        if not event.style and not event.value.isascii() and (found := _ODD_SPACE_AT_EDGE.search(event.value)):
+        if event.style or event.value.isascii():
+            return
+        if found := _ODD_SPACE_AT_EDGE.search(event.value):
             space = f"U+{ord(found[0].strip(':')[0]):04X}"
             self.refuse(event, f'"{event.value[:40]}" has {space}, which only looks like a space; replace it with one')
 

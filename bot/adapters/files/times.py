@@ -85,13 +85,20 @@ def parse_hours(text: str, reason: str, zone_name: str) -> Iterator[TimeWindow]:
             zone=zone_name,
         )
         return
-    days = _DAYS_TOGETHER.get(match[1] or "", (match[1] or "mon", match[2] or match[1] or "sun"))
-    first, last = (_parse_day(day, text) for day in days)
-    begin, end = (int(match[at]) * 60 + int(match[at + 1]) for at in (3, 5))
+    first_name, last_name, start_hour, start_minute, end_hour, end_minute = match.groups()
+    if not first_name:
+        first_name, last_name = "mon", "sun"
+    elif first_name in _DAYS_TOGETHER:
+        first_name, last_name = _DAYS_TOGETHER[first_name]
+    first = _parse_day(first_name, text)
+    last = _parse_day(last_name or first_name, text)
+    begin = int(start_hour) * 60 + int(start_minute)
+    end = int(end_hour) * 60 + int(end_minute)
     if last < first:  # the range wraps around the end of the week
         last += 7
     for day in range(first, last + 1):
         start = day * 24 * 60 + begin
+        # The window may cross midnight. Equal times mean a whole day.
         stop = start + ((end - begin) % (24 * 60) or 24 * 60)
         yield TimeWindow(reason, weekly=(start % MINUTES_PER_WEEK, stop % MINUTES_PER_WEEK), zone=zone_name)
 
@@ -121,7 +128,9 @@ def _parse_weekly(text: str, extra_hint: str = "") -> tuple[int, int]:
     match = _WEEKLY.fullmatch(_normalize(text))
     if match is None or None in (find_name_index(match[1], LONG_DAYS), find_name_index(match[4], LONG_DAYS)):
         raise ValueError(f'"{text}" is not a weekly window; use "fri 16:00 - mon 07:00"{extra_hint}')
-    first, last = ((_parse_day(match[at], text) * 24 + int(match[at + 1])) * 60 + int(match[at + 2]) for at in (1, 4))
+    start_day, start_hour, start_minute, end_day, end_hour, end_minute = match.groups()
+    first = (_parse_day(start_day, text) * 24 + int(start_hour)) * 60 + int(start_minute)
+    last = (_parse_day(end_day, text) * 24 + int(end_hour)) * 60 + int(end_minute)
     if first == last:
         raise ValueError(f'"{text}" starts and ends at the same time; use "mon 00:00 - sun 23:59" for the whole week')
     return first % MINUTES_PER_WEEK, last % MINUTES_PER_WEEK

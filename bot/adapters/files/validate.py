@@ -85,15 +85,17 @@ def _format_error(model: type[BaseModel], document: Document, path: ValuePath, d
     location = document.locate(path)
     if detail["type"] == "extra_forbidden":
         above = ".".join(str(part) for part in path[:-1])
-        hint = suggest_key(*find_valid_keys(model, path))[1]
+        _, hint = suggest_key(*find_valid_keys(model, path))
         if detail["input"] is None and " " in str(path[-1]):  # {about: one, two}
             hint = ": if it is part of the preceding text, quote the whole value"
-        return f'{location}: unknown key "{path[-1]}"{f" in {above}" if above else ""}{hint}'
+        in_parent = f" in {above}" if above else ""
+        return f'{location}: unknown key "{path[-1]}"{in_parent}{hint}'
+    prefix = f"{location}: {key_path}" if key_path else str(location)
     if detail["type"] == "missing":
         missing = str(detail["loc"][-1])
-        return f'{location}: {key_path + ": " if key_path else ""}"{missing}" is missing'
+        return f'{prefix}: "{missing}" is missing'
     message = describe_validation_error(detail, _find_pattern(model, path), _find_keys(model, path))
-    return f"{location}: {key_path + ': ' if key_path else ''}{message}"
+    return f"{prefix}: {message}"
 
 
 def _strip_location(value: Any, loc: tuple[str | int, ...]) -> ValuePath:

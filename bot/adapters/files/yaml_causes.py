@@ -14,6 +14,7 @@ _QUOTED_WHOLE = "put the whole value in single quotes ('), and double any single
 _ITEM = re.compile(r"(?<![\w.-])([\w.-]+):\s+(?=\S)")
 _NEXT_ITEM = re.compile(r",\s+[\w.-]+:(?:\s|$)")
 _TAG_ALONE = re.compile(r"!!|![\w-]+(?:\s|$)")
+_BRACKET_DEPTHS = {"{": 1, "[": 1, "}": -1, "]": -1}
 _MAX_QUOTED_LENGTH = 80
 _PROBLEMS = (
     ("unexpected end of stream", _UNCLOSED_QUOTE := "the string that starts here has no closing quote"),
@@ -70,6 +71,11 @@ def _indent(line: str) -> int:
     return len(line) - len(line.lstrip(" "))
 
 
+def _key_column(line: str) -> int:
+    """The indentation, including the dashes of list items."""
+    return len(line) - len(re.sub(r"^[ ]*(?:- +)*", "", line))
+
+
 def _explain_line(line: str) -> str:
     match = _KEY.match(line.rstrip())
     if match:
@@ -113,6 +119,7 @@ def _explain_flow(value: str) -> str:
 def _explain_item(value: str) -> str:
     if value[:1] not in {"{", "["}:
         return ""
+    # Mask quoted text, so that its punctuation is not mistaken for syntax.
     bare = ['"'] * len(value)
     for index, char in _bare_characters(value):
         bare[index] = char
@@ -132,13 +139,15 @@ def _find_end_of_item(code: str, begin: int) -> int:
     for index in range(begin, len(code)):
         if depth == 0 and (code[index] in "}]" or _NEXT_ITEM.match(code, index)):
             return index
-        depth += (code[index] in "{[") - (code[index] in "}]")
+        depth += _BRACKET_DEPTHS.get(code[index], 0)
     return len(code)
 
 
 def _explain_colon(value: str) -> str:
-    second = value[:1] not in {"{", "[", '"', "'"} and re.search(r":(\s|$)", re.sub(r"\s#.*", "", value))
-    if second:
+    if value.startswith(("{", "[", '"', "'")):
+        return ""
+    without_comment = re.sub(r"\s#.*", "", value)
+    if re.search(r":(\s|$)", without_comment):
         return f'": " in an unquoted string starts a new key: {_quote(value)}'
     return ""
 
@@ -151,7 +160,7 @@ def _quote(value: str, key: str = "") -> str:
 def _after_flow(value: str) -> str | None:
     depth = 0
     for index, char in _bare_characters(value):
-        depth += (char in "{[") - (char in "}]")
+        depth += _BRACKET_DEPTHS.get(char, 0)
         if depth == 0:
             return re.sub(r"^\s+#.*", "", value[index + 1 :])
     return None
@@ -160,7 +169,8 @@ def _after_flow(value: str) -> str | None:
 def _bare_characters(value: str) -> Iterator[tuple[int, str]]:
     at = 0
     while at < len(value):
-        if value[at] in "\"'" and value[at - 1 : at] in {"", " ", "{", "[", ","} and (match := _QUOTE.match(value, at)):
+        opens_quote = value[at] in "\"'" and value[at - 1 : at] in {"", " ", "{", "[", ","}
+        if opens_quote and (match := _QUOTE.match(value, at)):
             at = match.end()
             continue
         yield at, value[at]
@@ -188,9 +198,14 @@ def _explain_indentation(lines: Sequence[str], at: int) -> str:
         if re.match(r"\w", bare):
             return 'expected "key: value", or "- " before a list item'
         return ""
-    before = [line for line in lines[:at] if line.strip().startswith("- " if item else "") and not _EMPTY.match(line)]
-    indent = re.compile(r"[ ]*" if item else r"[ ]*(?:- +)*")
-    column, other = (len((indent.match(line) or [""])[0]) for line in (lines[at], (before or [lines[at]])[-1]))
+    before = [line for line in lines[:at] if not _EMPTY.match(line)]
+    if item:
+        before = [line for line in before if line.strip().startswith("- ")]
+    if not before:
+        return ""
+    find_column = _indent if item else _key_column
+    column = find_column(lines[at])
+    other = find_column(before[-1])
     if column == other:
         return ""
     kind = "item" if item else "key"

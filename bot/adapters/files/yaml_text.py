@@ -81,7 +81,8 @@ class YamlText:
         part = _find_parts(self.text)[path]
         rendered = write_value(item)
         if isinstance(item, str):
-            quoted = {'"': json.dumps(item, ensure_ascii=False), "'": f"'{item.replace(chr(39), chr(39) * 2)}'"}
+            escaped_item = item.replace("'", "''")
+            quoted = {'"': json.dumps(item, ensure_ascii=False), "'": f"'{escaped_item}'"}
             rendered = quoted.get(self.text[part.start : part.start + 1], rendered)
         rest = self.text[part.end :]
         if gap := _COMMENT_GAP.match(rest):  # keep trailing comments aligned
@@ -241,7 +242,8 @@ def _find_comment(text: str, begin: int, matches_comment: CommentFilter) -> int:
     """The start of the comment above a line, or the line itself. A multi-line comment goes only as a whole."""
     found = begin
     while found:
-        above = _line_start(text, found - (2 if text[found - 2 : found] == "\r\n" else 1))
+        newline_length = 2 if text[found - 2 : found] == "\r\n" else 1
+        above = _line_start(text, found - newline_length)
         line = text[above:found].strip()
         if not line.startswith("#"):
             break
@@ -256,9 +258,10 @@ def _add_lines(text: str, last: _Part, lines: Sequence[str]) -> str:
     found = _BREAK.search(text)
     end = found[0] if found else "\n"
     at = _line_end(text, last.end)
+    new_lines = [indent + line for line in lines]
     if text[:at].endswith(("\n", "\r")):
-        return f"{text[:at]}{''.join(f'{indent}{line}{end}' for line in lines)}{text[at:]}"
-    return f"{text}{''.join(f'{end}{indent}{line}' for line in lines)}"
+        return text[:at] + "".join(line + end for line in new_lines) + text[at:]
+    return text + "".join(end + line for line in new_lines)
 
 
 def write_value(value: Any, *, quoted: bool = False) -> str:
@@ -269,6 +272,7 @@ def write_value(value: Any, *, quoted: bool = False) -> str:
         return f"{{{', '.join(items)}}}"
     if isinstance(value, list | tuple):
         return f"[{', '.join(write_value(item, quoted=quoted) for item in value)}]"
-    if isinstance(value, str) and not quoted and _PLAIN.fullmatch(value) and strict_yaml.parse_scalar(value) == value:
-        return value
+    is_plain = isinstance(value, str) and _PLAIN.fullmatch(value) and strict_yaml.parse_scalar(value) == value
+    if is_plain and not quoted:
+        return str(value)
     return json.dumps(value, ensure_ascii=False)

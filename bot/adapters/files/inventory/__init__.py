@@ -84,7 +84,8 @@ def _combine(drafts: Sequence[InventoryDraft], directory: Path) -> InventoryDraf
                 merged.add_problem(host.location, f'host "{name}" is also defined in {before.location}; keep only one')
             elif before is not None:
                 defaults = {key: setting for key, setting in host.raw.items() if setting.inherited_from == "defaults"}
-                host.raw = {**defaults, **before.raw, **{k: v for k, v in host.raw.items() if k not in defaults}}
+                overrides = {key: setting for key, setting in host.raw.items() if key not in defaults}
+                host.raw = {**defaults, **before.raw, **overrides}
             host.directory = draft.directory
             merged.hosts[name] = host
         for name, group in draft.groups.items():

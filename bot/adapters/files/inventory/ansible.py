@@ -62,10 +62,13 @@ def read_ansible(files: Sequence[SourceFile], directories: Sequence[Path]) -> In
     variable_files = [] if computed else [VariableFiles(location, draft.notes.append) for location in search_dirs]
     scope = AnsibleScope(tree, config, variable_files, RELEVANT)
     _add_hosts(draft, scope, [file.path for file in files if file.kind is not Kind.UNREADABLE])
-    if (expect := scope.get_shared(EXPECT)) and isinstance(expect[0], dict):
-        draft.expect, draft.expect_at = expect
-    elif expect:
-        draft.notes.append(f"{expect[1]}: {EXPECT} {_NO_MAPPING}")
+    if expect := scope.get_shared(EXPECT):
+        section, section_location = expect
+        if isinstance(section, dict):
+            draft.expect = section
+            draft.expect_at = section_location
+        else:
+            draft.notes.append(f"{section_location}: {EXPECT} {_NO_MAPPING}")
     return draft
 
 
@@ -237,7 +240,8 @@ def _resolve_jump_hosts(raw_values: Mapping[str, dict[str, RawValue]]) -> None:
 
 
 def _is_same_login(destination: Destination, settings: Mapping[str, RawValue]) -> bool:
-    user, port = (settings[key].value if key in settings else None for key in ("user", "port"))
+    user = settings["user"].value if "user" in settings else None
+    port = settings["port"].value if "port" in settings else None
     return destination.user in (None, user) and destination.port in (None, port or 22)
 
 
@@ -248,7 +252,8 @@ def _make_names(draft: InventoryDraft, names: Iterable[str], kind: str) -> dict[
     titles: dict[str, Iterator[str]] = {}
     for name in [name for name, title in found.items() if not title]:
         base = _NOT_IN_NAMES.sub("_", name).lstrip(".:-")[:200] or kind
-        found[name] = next(title for title in titles.setdefault(base, _number_names(base)) if title not in taken)
+        candidates = titles.setdefault(base, _number_names(base))
+        found[name] = next(title for title in candidates if title not in taken)
         taken.add(found[name])
         draft.notes.append(f'{kind} "{name}" was renamed to {found[name]}: its name is not valid in a target')
     return found

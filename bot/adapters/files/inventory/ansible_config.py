@@ -83,11 +83,14 @@ def _find_project(inventory: Path) -> Path:
 
 
 def _has_playbooks(directory: Path) -> bool:
-    return (directory / "roles").is_dir() or any(
-        file.read_bytes()[:4096].find(b"hosts:") >= 0 or b"import_playbook:" in file.read_bytes()[:4096]
-        for file in sorted(directory.glob("*.y*ml"))[:50]
-        if file.is_file()
-    )
+    if (directory / "roles").is_dir():
+        return True
+    for file in sorted(directory.glob("*.y*ml"))[:50]:
+        if file.is_file():
+            first_bytes = file.read_bytes()[:4096]
+            if b"hosts:" in first_bytes or b"import_playbook:" in first_bytes:
+                return True
+    return False
 
 
 def _unquote(value: str) -> str:
@@ -107,8 +110,9 @@ def _read_config(file: Path, project: Path) -> AnsibleConfig:
     variables: Variables = {}
     for (section, key), variable in _VARIABLES.items():
         if value := _unquote(parser.get(section, key, fallback="").strip()):
-            is_path = key == "private_key_file"
-            variables[variable] = (str(file.parent / Path(value).expanduser()) if is_path else value, location)
+            if key == "private_key_file":
+                value = str(file.parent / Path(value).expanduser())
+            variables[variable] = (value, location)
     named = [part.strip() for part in parser.get("defaults", "inventory", fallback="").split(",")]
     ignored = [part.strip() for part in parser.get("inventory", "ignore_patterns", fallback="").split(",")]
     ignored += [part.strip() for part in parser.get("defaults", "inventory_ignore_patterns", fallback="").split(",")]

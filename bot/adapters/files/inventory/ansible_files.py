@@ -35,8 +35,12 @@ class VariableFiles:
         if (names := self._names.get(directory)) is None:
             names = self._names[directory] = frozenset(os.listdir(directory) if os.path.isdir(directory) else ())
         found = next((f"{directory}/{name}{suffix}" for suffix in _SUFFIXES if f"{name}{suffix}" in names), None)
-        if found is not None:
-            yield from _walk(found) if os.path.isdir(found) else [found]
+        if found is None:
+            return
+        if os.path.isdir(found):
+            yield from _walk(found)
+        else:
+            yield found
 
     def _read_file(self, file: str) -> Variables:
         try:

@@ -81,7 +81,9 @@ class AnsibleTree:
         bare, port = (pattern, None) if literal else split_port(pattern)
         members = self.group(group, location).hosts
         names = [bare] if literal else expand_ranges(bare)
-        self._entries += len(names) * (1 + len(variables) if len(names) > 1 else 1)
+        self._entries += len(names)
+        if len(names) > 1:  # a range copies its variables to every host
+            self._entries += len(names) * len(variables)
         check_size(location, len(self.hosts), self._entries)
         for name in names:
             members[name] = location
@@ -162,7 +164,8 @@ class AnsibleTree:
         return self._lineages[direct]
 
     def _get_priority(self, name: str) -> int:
-        value = str(self.groups[name].vars.get("ansible_group_priority", (1, self.location))[0])
+        priority, _ = self.groups[name].vars.get("ansible_group_priority", (1, self.location))
+        value = str(priority)
         return int(value) if value.isdigit() else 1
 
 
@@ -170,7 +173,9 @@ def split_port(pattern: str) -> tuple[str, int | None]:
     found = _PORT.fullmatch(pattern)
     host, port = (found["host"], int(found["port"])) if found else (pattern, None)
     address = _ADDRESS_6.fullmatch(host)
-    return (address[1] if address and not _RANGE.fullmatch(host) else host), port
+    if address and not _RANGE.fullmatch(host):
+        return address[1], port
+    return host, port
 
 
 def expand_ranges(pattern: str) -> list[str]:

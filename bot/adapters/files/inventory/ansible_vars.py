@@ -84,7 +84,8 @@ class _Values:
     def get(self, name: str, key: str) -> tuple[Any, Location]:
         """A variable and its location. If it cannot be evaluated, this reports an error and the value is None."""
         value, location = self.variables[name]
-        if isinstance(value, int | float | None) or (isinstance(value, str) and "{" not in value and value[:1] != "$"):
+        is_plain_text = isinstance(value, str) and "{" not in value and not value.startswith("$")
+        if is_plain_text or isinstance(value, int | float | None):
             return value, location  # fast path: an inventory may have 100,000 plain values
         try:
             return self._compute(value), location
@@ -99,7 +100,9 @@ def _convert(key: str, value: Any) -> Any:
     if value is None or key == "labels":
         return value
     if key in ("sudo", "agent", "gate"):
-        return word in _TRUE if word in _TRUE | _FALSE else value
+        if word in _TRUE:
+            return True
+        return False if word in _FALSE else value
     if key == "port":
         word = word.removesuffix(".0")  # JSON exports may write 2222.0
         return int(word) if word.isdecimal() and len(word) < _LONGEST_NUMBER else value
@@ -147,7 +150,9 @@ def _add_arguments(settings: dict[str, RawValue], values: _Values, report_proble
         first = parsed.get(names[0])
         wins = first is not None and first[0].get(option) and f"netdiag_{key}" not in values.variables
         if wins or key not in settings:
-            for value, location in [(value, location) for name, value, location in options if name == option][:1]:
+            matches = [(value, location) for name, value, location in options if name == option]
+            if matches:
+                value, location = matches[0]
                 settings[key] = RawValue(_convert(key, value), location)
     for name, value, location in options:
         files = tuple(file for file in value.split() if file != "/dev/null")
@@ -173,18 +178,20 @@ def _add_arguments(settings: dict[str, RawValue], values: _Values, report_proble
     ]
     config = next((arguments.config for arguments, _ in parsed.values() if arguments.config), None)
     if rest or config:
-        settings.setdefault("ssh_args", RawValue(write_arguments(rest, config) or None, next(iter(parsed.values()))[1]))
+        _, first_location = next(iter(parsed.values()))
+        settings.setdefault("ssh_args", RawValue(write_arguments(rest, config) or None, first_location))
 
 
 def write_arguments(options: Iterable[tuple[str, str]], config: str | None) -> str:
     """Format SSH arguments, omitting the `Control*` options because netdiag pools its own connections."""
     words = ["-F", config] if config else []
     for name, value in options:
-        words += [] if name.startswith("control") else ["-o", f"{name}={value}"]
+        if not name.startswith("control"):
+            words += ["-o", f"{name}={value}"]
     return shlex.join(words)
 
 
 def drop_proxies(ssh_args: RawValue) -> RawValue:
     arguments = parse_ssh_arguments(str(ssh_args.value))
-    rest = [option for option in arguments.options if option[0] not in PROXIES]
+    rest = [(name, value) for name, value in arguments.options if name not in PROXIES]
     return RawValue(write_arguments(rest, arguments.config) or None, ssh_args.location)

@@ -29,5 +29,7 @@ def read_clusters(draft: InventoryDraft, document: Document, section: object) ->
                 document.locate(path), f'two clusters select the same hosts, "{hosts}"; give each its own `hosts`'
             )
         else:
-            file = entry.get("kubeconfig") and draft.directory.absolute() / Path(entry["kubeconfig"]).expanduser()
-            draft.clusters[hosts] = Cluster(kubeconfig=str(file or ""), context=entry.get("context", ""))
+            kubeconfig = ""
+            if entry.get("kubeconfig"):
+                kubeconfig = str(draft.directory.absolute() / Path(entry["kubeconfig"]).expanduser())
+            draft.clusters[hosts] = Cluster(kubeconfig=kubeconfig, context=entry.get("context", ""))

@@ -78,7 +78,8 @@ class InventoryDraft:
     clusters: dict[str, Cluster] = field(default_factory=dict)
 
     def find_expected(self, at: tuple[str | int, ...]) -> Location | Path:
-        return (self.locate_expect(at) if self.locate_expect else self.expect_at) or self.directory
+        location = self.locate_expect(at) if self.locate_expect else self.expect_at
+        return location or self.directory
 
     def add_problem(self, location: Location, message: str) -> None:
         self.problems.append(f"{location}: {message}")
@@ -174,6 +175,7 @@ def _convert_known_hosts(value: Any, directory: Path) -> str | tuple[str, ...]:
         decoded = b64decode(blob.split()[0], validate=True)
     except (IndexError, ValueError):
         decoded = b""
+    # A public key starts with a 4-byte length and the name of its type.
     if kind.encode() not in decoded[: len(kind) + 4]:
         raise ValueError(f"must be a file or a complete public key ({kind} AAAA...), not {text[:60]!r}")
     return text
@@ -327,7 +329,10 @@ def _check_names(draft: InventoryDraft) -> None:
     for kind, name, location in named:
         if name in RESERVED or not NAME.fullmatch(name):
             message = f'"{name}" is not a valid {kind} name; use letters, digits, ".", "_" and "-", but not "all"'
-            draft.add_problem(location, message) if kind == "group" else draft.add_host_problem(name, location, message)
+            if kind == "group":
+                draft.add_problem(location, message)
+            else:
+                draft.add_host_problem(name, location, message)
     for name in draft.hosts.keys() & draft.groups.keys():
         if not draft.hosts[name].from_ansible:  # Ansible allows it, and the name selects both
             draft.add_problem(

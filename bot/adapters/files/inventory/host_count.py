@@ -20,7 +20,8 @@ def check_partial_hosts(file: str, value: Any) -> None:
             seen.add(id(group))
             hosts = group.get("hosts")
             children = group.get("children")
-            names.update(map(str, hosts) if isinstance(hosts, dict | list) else ())
+            if isinstance(hosts, dict | list):
+                names.update(map(str, hosts))
             if isinstance(children, dict):
                 groups += children.values()
     check_size(file, len(names))

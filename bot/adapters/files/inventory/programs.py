@@ -58,7 +58,8 @@ def _read_each_host(file: Path, names: set[str]) -> dict[str, Any]:
     size = 0
     for name in names:
         text = _run([str(file.absolute()), "--host", name], file.parent)
-        if (size := size + len(text)) > MAX_HOST_OUTPUT:
+        size += len(text)
+        if size > MAX_HOST_OUTPUT:
             raise ConfigError(
                 f"{file.name} printed more than {MAX_HOST_OUTPUT // 1_000_000} MB in all its --host calls; "
                 'add "_meta" to its --list output'
@@ -70,7 +71,8 @@ def _read_each_host(file: Path, names: set[str]) -> dict[str, Any]:
 def list_with_ansible(sources: Sequence[Path], directory: Path) -> Any:
     """The groups and hosts of an inventory as `ansible-inventory --list` prints them. Raises ConfigError."""
     text = _run([INVENTORY, *_source_arguments(sources), "--list"], directory)
-    return _parse_object(text[max(text.find("{"), 0) :], sources[0])
+    json_start = max(text.find("{"), 0)
+    return _parse_object(text[json_start:], sources[0])
 
 
 def compute_with_ansible(
@@ -88,7 +90,8 @@ def compute_with_ansible(
     result = dict[str, Mapping[str, Any]]()
     for answer in _ANSWER.finditer(text):
         with suppress(ValueError):
-            message = decoder.raw_decode(text, answer.end())[0].get("msg")
+            task_result, _ = decoder.raw_decode(text, answer.end())
+            message = task_result.get("msg")
             result[answer[1]] = message if isinstance(message, dict) else {"": sanitize_text(str(message), 200)}
     return result
 
@@ -128,11 +131,13 @@ def _run(argv: Sequence[str], directory: Path, accepted: Sequence[int] = (0,)) -
         raise ConfigError(f"{name} timed out after {TIMEOUT_SECONDS:.0f} s") from None
     if status not in accepted:
         message = _extract_error(errors[:100_000].decode(errors="replace"))
-        raise ConfigError(f"{name} failed with status {status}{f': {message}' if message else ''}")
+        detail = f": {message}" if message else ""
+        raise ConfigError(f"{name} failed with status {status}{detail}")
     return output.decode(errors="replace")
 
 
 def _extract_error(text: str) -> str:
     lines = [line.strip() for line in text.splitlines() if line.strip()]
     named = [line for line in lines if "ERROR" in line or "Failed to parse" in line]
-    return sanitize_text("; ".join(dict.fromkeys(named[:2])) or (lines[-1] if lines else ""), 300)
+    relevant_lines = named[:2] or lines[-1:]
+    return sanitize_text("; ".join(dict.fromkeys(relevant_lines)), 300)

@@ -132,10 +132,12 @@ def detect_format(path: Path, *, explicit: bool = True) -> SourceFile:
     if text.startswith(VAULT):
         return SourceFile(path, Kind.VAULT, explicit=explicit)
     is_data = text.lstrip().startswith("{") or path.suffix.lower() in (".json", ".toml")
-    if not is_data and not _looks_like_yaml(text, path):
-        return SourceFile(path, Kind.INI, text, explicit=explicit)
-    if not is_data and (not text.strip() or _is_native({"".join(found) for found in _TOP_KEY.findall(text)})):
-        return SourceFile(path, Kind.NATIVE, text, explicit=explicit)
+    if not is_data:
+        if not _looks_like_yaml(text, path):
+            return SourceFile(path, Kind.INI, text, explicit=explicit)
+        top_keys = {"".join(groups) for groups in _TOP_KEY.findall(text)}
+        if not text.strip() or _is_native(top_keys):
+            return SourceFile(path, Kind.NATIVE, text, explicit=explicit)
     return _detect_data_format(path, text, _parse_data(text, path), explicit=explicit)
 
 
@@ -153,7 +155,8 @@ def _detect_data_format(path: Path, text: str, value: Any, *, explicit: bool) ->
 
 
 def _is_native(keys: Any) -> bool:
-    return not {"all", "ungrouped", META} & set(keys) and bool(set(SECTIONS) & set(keys))
+    has_ansible_key = any(key in keys for key in ("all", "ungrouped", META))
+    return not has_ansible_key and any(section in keys for section in SECTIONS)
 
 
 def _parse_data(text: str, path: Path) -> Any:

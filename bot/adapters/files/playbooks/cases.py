@@ -75,10 +75,11 @@ def _run_directory(directory: Path, playbooks: Mapping[str, Playbook], probes: P
             continue
         files = list_case_files(root / name)
         if not files:
-            hints = [
-                f"; refer to {file.name} in a case: `recording: {file.name}`" for file in list_yaml_files(root / name)
-            ]
-            yield CaseResult(name, root / name, (f"{name} has no case in {root / name}{''.join(hints[:1])}",))
+            problem = f"{name} has no case in {root / name}"
+            if recording_files := list_yaml_files(root / name):
+                file_name = recording_files[0].name
+                problem += f"; refer to {file_name} in a case: `recording: {file_name}`"
+            yield CaseResult(name, root / name, (problem,))
         yield from (_evaluate_case(file, playbooks[name], probes) for file in files)
     for name in named:
         if name not in playbooks:
@@ -156,8 +157,9 @@ def replay_visit(case: PlaybookCase, file: Path, playbook: Playbook, probes: Pro
         )
     recording = _load_recording(case, file)
     program = compose_program(chosen, nonce=_NONCE)
-    if mutation := next(filter(None, (find_host_change(probe.script) for probe in chosen)), ""):
-        raise ConfigError(f"{file}: a probe would change the host: {mutation}")
+    for probe in chosen:
+        if mutation := find_host_change(probe.script):
+            raise ConfigError(f"{file}: a probe would change the host: {mutation}")
     stdout = recordings.replay_recording(recording, program)
     reason = recording.root_reason or "not root"
     outcomes = dict(

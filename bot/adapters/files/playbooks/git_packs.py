@@ -154,7 +154,8 @@ def _explain_failure(command: str, stderr: str) -> str:
 
 def _pack_directory(pack: GitPackSpec, git_cache: Path) -> Path:
     name = re.sub(r"[^\w.-]", "", Path(pack.git.rstrip("/")).name.removesuffix(".git"))
-    return git_cache / f"{name}@{pack.commit}{quote(f'/{pack.folder}', safe='') if pack.folder else ''}"
+    subdirectory = quote(f"/{pack.folder}", safe="") if pack.folder else ""
+    return git_cache / f"{name}@{pack.commit}{subdirectory}"
 
 
 def _list_files(pack: GitPackSpec, read: ReadObject) -> Mapping[str, str]:
@@ -187,6 +188,7 @@ def _list_files(pack: GitPackSpec, read: ReadObject) -> Mapping[str, str]:
 
 
 def _parse_tree(data: bytes, size: int) -> Mapping[str, tuple[str, str]]:
+    """The mode and object ID by name. Git stores each entry as `MODE NAME`, a NUL byte and the binary ID."""
     found = {}
     at = 0
     while at < len(data):

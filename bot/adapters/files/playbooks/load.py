@@ -64,9 +64,10 @@ def load_valid_playbooks(
 def lint_playbooks(directory: Path | PlaybookDirectories, probes: Probes, actions: Actions) -> Sequence[str]:
     """All lint errors as `file:line: message`, including those that `load_playbooks` tolerates for compatibility."""
     try:
-        return _read_playbooks(PlaybookDirectories.of(directory), probes, actions, tuned=True, strict=True)[1]
+        _, problems = _read_playbooks(PlaybookDirectories.of(directory), probes, actions, tuned=True, strict=True)
     except ConfigError as error:
         return error.lines
+    return problems
 
 
 def read_playbook(text: str | bytes, file: str, probes: Probes, actions: Actions, *, linked: bool = True) -> Playbook:
@@ -75,7 +76,9 @@ def read_playbook(text: str | bytes, file: str, probes: Probes, actions: Actions
     document = _parse(data, file)
     spec = validate_document(PlaybookSpec, document)
     playbook, errors = check_playbook(spec, hashlib.sha256(data).hexdigest(), probes, actions)
-    errors = [*errors, *(check_links([spec])[0] if linked else ())]
+    if linked:
+        errors_by_index = check_links([spec])
+        errors = [*errors, *errors_by_index[0]]
     if playbook is None or errors:
         raise ConfigError(*_format_errors(document, errors))
     return playbook
@@ -115,9 +118,8 @@ def _read_playbooks(
     read: list[tuple[ChosenFile, _CheckedPlaybook]] = []
     for source in chosen:
         try:
-            trusted = (
-                not strict and source.file.parent == directories.packaged
-            )  # built-in playbooks are checked by the test suite
+            # Built-in playbooks are checked by the test suite.
+            trusted = not strict and source.file.parent == directories.packaged
             read.append((source, _check_cached(source.data, str(source.file), probes, actions, trusted=trusted)))
         except ConfigError as error:
             broken.add(source.file)
@@ -180,16 +182,17 @@ def _apply_overrides(
 
 
 def _apply_tuning(playbook: Playbook, source: ChosenFile, layers: Layers, *, tuned: bool) -> Playbook:
-    tunes = [layer.tune for layer in layers.items[source.layer :] if layer.tune] if tuned else []
-    playbook = tune_playbook(playbook, tunes) if tunes else playbook
+    tunes = [layer.tune for layer in layers.items[source.layer :] if layer.tune]
+    if tuned and tunes:
+        playbook = tune_playbook(playbook, tunes)
     return replace(playbook, replaces=source.replaces) if source.replaces else playbook
 
 
 def _add_related_location(problem: PlaybookError, files: Sequence[ChosenFile]) -> PlaybookError:
     if problem.related is None:
         return problem
-    other = files[problem.related[0]]
-    path = problem.related[1]
+    file_index, path = problem.related
+    other = files[file_index]
     return replace(problem, message=f"{problem.message} ({_parse(other.data, str(other.file)).locate(path)})")
 
 
@@ -235,7 +238,8 @@ def _format_errors(document: Document, errors: Sequence[PlaybookError]) -> list[
     lines = []
     for location, problem in sorted(located, key=lambda pair: pair[0].line):
         where = ".".join(_format_step(document, problem.path[: size + 1]) for size in range(len(problem.path)))
-        lines.append(f"{location}: {where}: {problem.message}{f' (column {problem.column})' if problem.column else ''}")
+        column = f" (column {problem.column})" if problem.column else ""
+        lines.append(f"{location}: {where}: {problem.message}{column}")
     return list(dict.fromkeys(lines))
 
 
@@ -258,11 +262,10 @@ def list_all_notes(directory: Path | PlaybookDirectories, probes: Probes, action
                 with suppress(ConfigError):  # and an invalid file
                     notes = _check_cached(source.data, str(source.file), probes, actions, trusted=False).notes
                     messages += _format_notes(notes, source.data, str(source.file))
-        messages += [
-            f"{winner}: replaces {name} of playbook {playbook.name}; rename yours to use both"
-            for playbook in load_valid_playbooks(directories, probes, actions)[0].values()
-            for name, winner in playbook.shadowed.items()
-        ]
+        playbooks, _ = load_valid_playbooks(directories, probes, actions)
+        for playbook in playbooks.values():
+            for name, winner in playbook.shadowed.items():
+                messages.append(f"{winner}: replaces {name} of playbook {playbook.name}; rename yours to use both")
     return messages
 
 

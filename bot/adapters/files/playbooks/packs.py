@@ -81,8 +81,12 @@ class Layers:
         files = [file for layer in self.items for file in layer.files.values()]
         if (packaged := self.directories.packaged) and packaged not in self.directories.layers:
             files += _read_directory(packaged, []).files.values()
-        hidden = [(file.stem, data) for file, data in files if file not in used]
-        return frozenset(name for stem, data in hidden for name in (stem, *map(bytes.decode, _ID.findall(data))))
+        names: set[str] = set()
+        for path, data in files:
+            if path not in used:
+                names.add(path.stem)
+                names.update(finding_id.decode() for finding_id in _ID.findall(data))
+        return frozenset(names)
 
     def notes(self) -> Iterator[str]:
         for layer in self.items:
