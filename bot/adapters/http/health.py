@@ -37,7 +37,7 @@ def health_handlers(checks: Mapping[str, ReadinessCheck]) -> tuple[Handler, Hand
                 results.update(await run_checks(checks))
                 last = time.monotonic()
         is_ready = not any(results.values())
-        facts = {name: {"ok": not reason, **({"why": reason} if reason else {})} for name, reason in results.items()}
+        facts = {name: {"ok": False, "why": reason} if reason else {"ok": True} for name, reason in results.items()}
         body = json.dumps({"ready": is_ready, "checks": facts}, indent=2) + "\n"
         return Reply(200 if is_ready else 503, body, "application/json")
 

@@ -18,7 +18,8 @@ async def read_readiness(listen: str) -> Mapping[str, str]:
     """Query `/readyz` and return each component's failure reason, or "". Raises ConfigError on a bad response."""
     host, port = parse_address(listen)
     host = ANY_ADDRESS.get(host, host)
-    url = f"http://{f'[{host}]' if ':' in host else host}:{port}/readyz"
+    url_host = f"[{host}]" if ":" in host else host
+    url = f"http://{url_host}:{port}/readyz"
     try:
         async with (
             aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=TIMEOUT_SECONDS)) as session,

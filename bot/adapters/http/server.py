@@ -85,8 +85,10 @@ def extend_deadline(request: web.BaseRequest, seconds: float) -> None:
 def parse_address(listen: str) -> tuple[str, int]:
     """Parse `127.0.0.1:9180` or `[::1]:9180` into host and port. Raises ConfigError."""
     host, colon, port = listen.rpartition(":")
-    host = host.removeprefix("[").removesuffix("]") if host.startswith("[") else host
-    if not colon or not host or not port.isdecimal() or not 0 <= int(port) <= 65_535:  # noqa: PLR2004 - ports
+    if host.startswith("["):
+        host = host.removeprefix("[").removesuffix("]")
+    is_valid_port = port.isdecimal() and 0 <= int(port) <= 65_535  # noqa: PLR2004 - ports
+    if not colon or not host or not is_valid_port:
         raise ConfigError(f'setting http_listen: "{listen}" is not an address; use 127.0.0.1:9180 or [::1]:9180')
     return host, int(port)
 
@@ -116,7 +118,8 @@ async def serve_http(listen: str, routes: Routes, meter: Meter) -> AsyncIterator
             f"setting http_listen: cannot listen on {listen} ({message}); is another netdiag running?"
         ) from None
     try:
-        yield listener.sockets[0].getsockname()[1]
+        _, bound_port, *_ = listener.sockets[0].getsockname()
+        yield bound_port
     finally:
         listener.close()
         server.pre_shutdown()
