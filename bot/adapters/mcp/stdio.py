@@ -19,6 +19,14 @@ _ID_LAST = re.compile(_ID + rb'(?:\s*,\s*"\w+"\s*:\s*"[^"]*")*\s*\}\s*$')
 _ID_SEARCH_BYTES = 300
 
 
+def _find_request_id(first_bytes: bytes, last_bytes: bytes) -> str | int | None:
+    match = _ID_FIRST.match(first_bytes) or _ID_LAST.search(last_bytes)
+    if match is None:
+        return None
+    raw_id = match[1]
+    return raw_id.strip(b'"').decode() if raw_id.startswith(b'"') else int(raw_id)
+
+
 @asynccontextmanager
 async def limited_stdio() -> AsyncIterator[tuple[Any, Any]]:
     """Like `stdio_server`, but an oversized line is skipped and answered with an error."""
@@ -36,8 +44,7 @@ async def limited_stdio() -> AsyncIterator[tuple[Any, Any]]:
             while not tail.endswith(b"\n") and (more := await asyncio.to_thread(stdin.readline, MAX_LINE)):
                 tail = tail[-_ID_SEARCH_BYTES:] + more
             # Without its id, the client cannot match the error to its request and keeps waiting.
-            found = _ID_FIRST.match(line[:_ID_SEARCH_BYTES]) or _ID_LAST.search(tail[-_ID_SEARCH_BYTES:])
-            ident = found and (found[1].strip(b'"').decode() if found[1].startswith(b'"') else int(found[1]))
+            ident = _find_request_id(line[:_ID_SEARCH_BYTES], tail[-_ID_SEARCH_BYTES:])
             error = types.ErrorData(code=types.INVALID_REQUEST, message=f"the message is larger than {MAX_LINE} bytes")
             await write_stream.send(SessionMessage(types.JSONRPCError(jsonrpc="2.0", id=ident, error=error)))
 
