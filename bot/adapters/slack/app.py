@@ -323,7 +323,8 @@ class SlackFront:
                 await asyncio.sleep(self._tuning.backoff.initial_seconds)
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(self._keep_resuming())
-            for work in (self._cards, self._halts, self._notices, self._anchor if self._anchor.channel else None):
+            anchor = self._anchor if self._anchor.channel else None
+            for work in (self._cards, self._halts, self._notices, anchor):
                 if work is not None:
                     tasks.create_task(work.run())
             for slow, workers in ((True, self._tuning.run_workers), (False, self._tuning.click_workers)):
@@ -388,7 +389,8 @@ def make_authorizer(api: SlackApi) -> Callable[..., Awaitable[Any]]:
 
     async def authorize(team_id: str | None = None, enterprise_id: str | None = None) -> AuthorizeResult | None:
         me = api.me
-        if team_id not in (None, me.team) and not (me.organization and me.organization in (team_id, enterprise_id)):
+        is_same_organization = me.organization and me.organization in (team_id, enterprise_id)
+        if team_id not in (None, me.team) and not is_same_organization:
             log.warning("slack.stranger", team=team_id, organisation=enterprise_id)
             return None
         return AuthorizeResult.from_auth_test_response(auth_test_response=api.me.answer, bot_token=api.client.token)

@@ -79,7 +79,8 @@ def parse_command(
     if not cleaned:
         return Command(CommandWord.FORM)
     spec, arguments = _split_command(cleaned, names)
-    count = len(split_reason(cleaned)[0].split())
+    request, _ = split_reason(cleaned)
+    count = len(request.split())
     too_long = RequestError(f"the command is too long ({count} words, the limit is {MAX_WORDS})")
     if count > MAX_WORDS and not (spec and spec.changes_state):
         raise too_long
@@ -99,12 +100,16 @@ def _is_exact_name(names: TypedNames, word: str) -> bool:
 
 def _split_command(text: str, names: TypedNames) -> tuple[CommandSpec | None, str]:
     """The command that the first word names, and its arguments. A target starts a diagnosis."""
-    first, rest = (*text.split(maxsplit=1), "")[:2]
+    words = text.split(maxsplit=1)
+    first = words[0]
+    rest = words[1] if len(words) > 1 else ""
     spec = BY_NAME.get(clean_word(first).rstrip(":").lower() or first)
     if spec and spec.reserved and first not in names.targets:
         return spec, rest
-    is_label = "=" in first and "." not in first.partition("=")[0] and not names.find_playbook(rest)
-    if names.find_target(first) or names.find_playbook(first) or is_label or (is_url(first) and not rest):
+    label_key, equals, _ = first.partition("=")
+    is_label = bool(equals) and "." not in label_key and not names.find_playbook(rest)
+    is_lone_url = is_url(first) and not rest
+    if names.find_target(first) or names.find_playbook(first) or is_label or is_lone_url:
         return _DIAGNOSE, text
     return spec, rest
 
@@ -124,11 +129,8 @@ def _parse_sentence_instead(text: str, names: TypedNames, spec: CommandSpec, err
     try:
         command = _parse_sentence(text, names)
     except AmbiguousCommand as misread:
-        if (
-            isinstance(error, AmbiguousCommand)
-            and error.suggestions
-            and (spec.changes_state or not misread.suggestions)
-        ):
+        has_suggestions = isinstance(error, AmbiguousCommand) and error.suggestions
+        if has_suggestions and (spec.changes_state or not misread.suggestions):
             raise error from None
         if spec.changes_state:
             raise AmbiguousCommand(f"{error}. {misread}", misread.names, misread.suggestions) from None
@@ -149,7 +151,8 @@ def _parse_sentence(text: str, names: TypedNames) -> Command:
     sentence = read_sentence(request, names, _VERBS, reason)
     if topic := find_help_topic(sentence):
         return Command(CommandWord.HELP, topic)
-    if (definition := _DEFINITION.fullmatch(text)) and not find_target(sentence) and not names.thread.target:
+    definition = _DEFINITION.fullmatch(text)
+    if definition and not find_target(sentence) and not names.thread.target:
         return Command(CommandWord.HELP, rest=definition[1])
     specs = _find_best(sentence, COMMANDS)
     if reason and not any(spec.changes_state for spec in specs):  # only a change has a reason
@@ -173,7 +176,8 @@ def _find_best(sentence: Sentence, specs: Iterable[CommandSpec]) -> list[Command
         score = max(score_pattern(pattern, sentence, imperative=spec.changes_state) for pattern in spec.keywords)
         if score:
             keywords = list_keywords(spec.keywords) - vocabulary.FILLER
-            ranks.append(((score, sum(bool(token.keywords & keywords) for token in sentence.tokens)), spec))
+            keyword_count = sum(1 for token in sentence.tokens if token.keywords & keywords)
+            ranks.append(((score, keyword_count), spec))
     best = max((rank for rank, _ in ranks), default=None)
     return sorted((spec for rank, spec in ranks if rank == best), key=lambda spec: spec.changes_state)
 
@@ -182,17 +186,22 @@ def _check_spelling(sentence: Sentence, spec: CommandSpec) -> None:
     """Raise AmbiguousCommand for a word close to the name of a host or playbook. A host is never guessed."""
     names = sentence.names
     unmatched = [token for token in sentence.find(Kind.HOST, Kind.NAME) if not names.find_target(token.value)]
-    if not find_target(sentence) and len(unknown := sentence.find(Kind.UNKNOWN)) == 1:
+    unknown = sentence.find(Kind.UNKNOWN)
+    if len(unknown) == 1 and not find_target(sentence):
         unmatched += unknown
     for token in unmatched:
         typed = names.find_unknown(token.text)
-        close = names.find_close(typed)[1]
+        _, close = names.find_close(typed)
         if hosts := [name for name in close if name in names.targets]:
             corrected = (sentence.with_host(token.text.replace(typed, host, 1), token) for host in hosts)
             raise unknown_name_error("host", typed, hosts, _list_offers((spec, other) for other in corrected))
         if close and token.kind is Kind.NAME and spec is _DIAGNOSE:
             corrected = (sentence.with_keyword(playbook, token) for playbook in close)
             raise unknown_name_error("playbook", typed, close, _list_offers((spec, other) for other in corrected))
+
+
+def _is_change_verb(token: Token) -> bool:
+    return token.kind is Kind.WORD and token.word in _VERBS and token.imperative
 
 
 def _check_is_diagnosis(sentence: Sentence) -> None:
@@ -203,7 +212,7 @@ def _check_is_diagnosis(sentence: Sentence) -> None:
     if not is_requested and any(token.negated and token.word in _VERBS for token in sentence.tokens):
         raise AmbiguousCommand("No change was requested. Did you mean one of these?", (), [*offers, "approve"])
     first = next((token for token in sentence.tokens if token.leads), None)
-    if first is not None and first.kind is Kind.WORD and first.word in _VERBS and first.imperative and not is_requested:
+    if first is not None and _is_change_verb(first) and not is_requested:
         message = f'I cannot "{first.text}" that. To choose from the changes that I can make, use propose.'
         raise AmbiguousCommand(message, ("propose",), [*offers, f"propose {','.join(hosts)}".strip()])
     if (
@@ -213,14 +222,18 @@ def _check_is_diagnosis(sentence: Sentence) -> None:
     ):
         raise AmbiguousCommand("That is not a command.", (), ())  # "thanks" must not start a diagnosis
     unknown = sentence.find(Kind.UNKNOWN)
+    if not unknown or is_requested:
+        return
     is_about_host = hosts or sentence.find(Kind.ALL) or any(is_topic(token, sentence) for token in sentence.tokens)
-    if not unknown or is_requested or (is_about_host and (sentence.is_question or unknown[0] is not first)):
+    if is_about_host and (sentence.is_question or unknown[0] is not first):
         return
     if len(sentence.tokens) == 1 and not sentence.names.thread.target:
         return  # the engine resolves the target, or lists the hosts
     shown = sanitize_text(unknown[0].text, 60)  # "reboot node-3" must not be answered with a diagnosis
     message = f'"{shown}" is not a command, host or playbook: "help", "hosts" and "playbooks" list them.'
-    raise AmbiguousCommand(message, (shown,), offers or ([] if sentence.names.thread.target else ["help"]))
+    if not offers and not sentence.names.thread.target:
+        offers = ["help"]
+    raise AmbiguousCommand(message, (shown,), offers)
 
 
 def _write_arguments(spec: CommandSpec, sentence: Sentence) -> str:
@@ -234,8 +247,10 @@ def _list_offers(readings: Iterable[tuple[CommandSpec, Sentence]]) -> list[str]:
         arguments = _write_arguments(spec, sentence)
         with suppress(RequestError):
             command = _parse_arguments(spec, arguments, sentence.names)
-            is_run = command.word is CommandWord.RUN
-            offers.append(command.to_text("").strip() if is_run else f"{spec.name} {arguments}".strip() or "diagnose")
+            if command.word is CommandWord.RUN:
+                offers.append(command.to_text("").strip())
+            else:
+                offers.append(f"{spec.name} {arguments}".strip() or "diagnose")
     return list(dict.fromkeys(offers))[:MAX_OFFERS]
 
 
@@ -255,8 +270,10 @@ def _build_command(spec: CommandSpec, sentence: Sentence) -> Command:
     is_named = sentence.tokens[0].word == spec.name
     if command.word is CommandWord.PROPOSE and is_certain and (is_named or not is_complete_change_request(command)):
         return command  # an incomplete request opens its form
-    note = f" Ignored: {sanitize_text(', '.join(ignored), 200)}." if ignored else ""
-    raise AmbiguousCommand(f"Did you mean this? {sanitize_text(typed, 500)}{note and '.'}{note}", (typed,), [typed])
+    message = f"Did you mean this? {sanitize_text(typed, 500)}"
+    if ignored:
+        message += f". Ignored: {sanitize_text(', '.join(ignored), 200)}."
+    raise AmbiguousCommand(message, (typed,), [typed])
 
 
 def _offer_other_targets(spec: CommandSpec, sentence: Sentence) -> list[str]:

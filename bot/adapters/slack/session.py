@@ -131,7 +131,8 @@ class RateLimitedClient(AsyncWebClient):
         """Make the call as soon as the rate limit allows. After `patience` seconds, the last error is raised."""
         payload = arguments.get("json") or arguments.get("params") or {}
         channel = str(payload.get("channel") or "")
-        until = self.queue.now() + (MAX_WAIT_SECONDS.get(api_method, inf) if patience is None else patience)
+        max_wait = MAX_WAIT_SECONDS.get(api_method, inf) if patience is None else patience
+        until = self.queue.now() + max_wait
         attempt = 0
         outage_start = inf
         while True:
@@ -143,11 +144,15 @@ class RateLimitedClient(AsyncWebClient):
                 retry_after = read_retry_after(error)
                 if retry_after is not None:
                     self.queue.block_method(api_method, channel, retry_after)
-                elif not is_outage(error) or api_method not in IDEMPOTENT_METHODS:
+                    delay = retry_after
+                    outage_start = inf
+                elif is_outage(error) and api_method in IDEMPOTENT_METHODS:
+                    delay = find_retry_delay(attempt)
+                    outage_start = min(outage_start, self.queue.now())
+                else:
                     raise
-                delay = find_retry_delay(attempt) if retry_after is None else retry_after
-                outage_start = min(outage_start, self.queue.now()) if retry_after is None else inf
-                if self.queue.now() + delay > min(until, outage_start + OUTAGE_RETRY_SECONDS.get(api_method, inf)):
+                outage_deadline = outage_start + OUTAGE_RETRY_SECONDS.get(api_method, inf)
+                if self.queue.now() + delay > min(until, outage_deadline):
                     raise
             if retry_after is None:
                 await self.queue.pause(delay)
@@ -270,7 +275,9 @@ class SlackSession:
 
     def is_token_refused(self, *, connected: bool) -> bool:
         """Whether Slack last refused the bot token or, while there is no connection, the app-level token."""
-        return bool((self._client and self._client.token_error_code) or (self._app_refused and not connected))
+        if self._client and self._client.token_error_code:
+            return True
+        return bool(self._app_refused) and not connected
 
     async def find_problem(self) -> str:
         """The reason why calls to Slack fail, or "". Checks at most once a minute, unless a call has failed."""
@@ -282,8 +289,9 @@ class SlackSession:
                 if is_outage(error):
                     return f"Slack's Web API is not responding: {error_code(error)}"
             self._checked = self.queue.now()
-        token_error_code = self.client.token_error_code
-        return str(_token_error(BOT_TOKEN, token_error_code) if token_error_code else self._scope_error or "")
+        if self.client.token_error_code:
+            return str(_token_error(BOT_TOKEN, self.client.token_error_code))
+        return str(self._scope_error or "")
 
     async def find_app_problem(self) -> str:
         """The error if Slack is rejecting the app-level token, or "". Checks at most every five minutes."""

@@ -57,7 +57,7 @@ def parse_id(word: CommandWord, text: str, names: TypedNames) -> Command:
     words = _split(text, names)
     if not words or names.find_target(words[0]) or names.is_keyword(words[0]):
         raise UsageError(f'"{word}" needs an id')
-    if words[1:]:
+    if len(words) > 1:
         raise _unexpected(words[1])
     return Command(word, clean_word(words[0]))
 
@@ -76,9 +76,10 @@ class TargetSyntax:
         extra = ""
         # A real server or a glob after the target is a filter, although it could select hosts.
         is_filter = words and (not names.find_target(words[-1]) or re.fullmatch(r"[\d.]+|.*\*.*", words[-1]))
-        if is_filter and (words[1:] or names.thread.target) and self._is_extra(words[-1], names):
+        has_other_target = len(words) > 1 or names.thread.target
+        if is_filter and has_other_target and self._is_extra(words[-1], names):
             extra = clean_word(words.pop())
-        elif words[1:] and not names.find_target(words[0]) and self._is_extra(words[0], names):
+        elif len(words) > 1 and not names.find_target(words[0]) and self._is_extra(words[0], names):
             extra = clean_word(words.pop(0))
         target = self._read_target(words, names)
         if self.single_host and "," in target:
@@ -143,11 +144,14 @@ def _is_unknown_target(words: Sequence[str], names: TypedNames) -> bool:
     """Whether the first word is left to the engine, which resolves it or lists the hosts."""
     if names.is_keyword(words[0]) or names.thread.target or any(map(names.find_target, words)):
         return False
-    return not names.find_close(names.find_unknown(words[0]))[1]
+    _, close_names = names.find_close(names.find_unknown(words[0]))
+    return not close_names
 
 
 def parse_watch_command(word: CommandWord, text: str, names: TypedNames) -> Command:
-    return parse_diagnosis(word, text if _WATCH.fullmatch(text) else f"{text} for {SUGGESTED_WATCH}", names)
+    if not _WATCH.fullmatch(text):
+        text = f"{text} for {SUGGESTED_WATCH}"
+    return parse_diagnosis(word, text, names)
 
 
 def _add_parameter(params: dict[str, str], piece: str) -> None:
@@ -169,12 +173,12 @@ class ChangeSyntax:
 
     def __call__(self, word: CommandWord, text: str, names: TypedNames) -> Command:
         request = parse_typed_change(self.verb, text, names, split_words)
-        filler = [piece for piece in split_reason(text)[0].split() if names.is_filler(piece)]
+        without_reason, _ = split_reason(text)
+        filler = [piece for piece in without_reason.split() if names.is_filler(piece)]
         if filler and not request.params:  # "timeouts on web-1" is a symptom
             raise _unexpected(filler[0])
-        return Command(
-            word, request.target, (request.action,) if request.action else (), dict(request.params), request.reason
-        )
+        actions = (request.action,) if request.action else ()
+        return Command(word, request.target, actions, dict(request.params), request.reason)
 
 
 def parse_silence(word: CommandWord, text: str, names: TypedNames) -> Command:
@@ -200,6 +204,7 @@ def _complete_hosts(rest: str, names: TypedNames) -> str:
     """The text with its leading hosts as the inventory spells them, or with the host of the thread."""
     if names.thread.host and not any(map(names.find_target, rest.split()[:1])):
         rest = f"{names.thread.host} {rest}"
+    # Remove the spaces in "web-1, web-2", so that the list is one word.
     hosts, blank, more = _HOST_LIST.sub(lambda found: "".join(found[0].split()), rest).partition(" ")
     return f"{names.find_target(hosts) or hosts}{blank}{more}"
 
@@ -221,12 +226,10 @@ def _check_sweep_action(name: str, action: str) -> str:
     """Check the action of `sweep NAME ACTION` and return it in its normal form. Raises RequestError."""
     verb, _, rest = action.partition(" ")
     verb = verb.lower()
+    if not verb:
+        raise UsageError(f"no action given for sweep {name}")
     if verb not in ("now", "pause", "resume"):
-        if verb:
-            message = f'unknown sweep action "{verb}"'
-        else:
-            message = f"no action given for sweep {name}"
-        raise UsageError(f"{message}")
+        raise UsageError(f'unknown sweep action "{verb}"')
     if verb != "pause":
         if rest.strip():
             raise UsageError(f'unexpected "{rest.strip()}" after "{verb}"')
@@ -240,14 +243,17 @@ def _check_sweep_action(name: str, action: str) -> str:
 def parse_pause(text: str) -> tuple[int, str]:
     """Parse `2h REASON` or `for 2h because REASON` into seconds and reason. Raises RequestError."""
     words = text.split()
-    words = words[1:] if words[:1] == ["for"] else words
+    if words and words[0] == "for":
+        del words[0]
     for count in range(min(len(words), 4), 0, -1):
         try:
             seconds = int(parse_duration(" ".join(words[:count])))
         except RequestError:
             continue
         reason = words[count:]
-        return seconds, " ".join(reason[1:] if reason[:1] == ["because"] else reason)
+        if reason and reason[0] == "because":
+            del reason[0]
+        return seconds, " ".join(reason)
     raise UsageError("missing or invalid duration")
 
 
@@ -256,10 +262,11 @@ def parse_path(_word: CommandWord, text: str, names: TypedNames) -> Command:
     captures = (
         len(endpoints) > 1 and endpoints[-1].lower().lstrip("-") == CAPTURE and endpoints[-1] not in names.targets
     )
-    if names.thread.host and len(endpoints) == 1 + captures:
+    expected_count = 3 if captures else 2
+    if names.thread.host and len(endpoints) == expected_count - 1:
         endpoints.insert(0, names.thread.host)
     is_prose = any(names.is_keyword(end) and not names.find_target(end) for end in endpoints[:2])
-    if len(endpoints) != 2 + captures or is_prose or re.search(r"\bto \S+ from\b", text):
+    if len(endpoints) != expected_count or is_prose or re.search(r"\bto \S+ from\b", text):
         raise UsageError("a path needs a source and a destination")
     source, end = map(names.parse_endpoint, endpoints[:2])
     return build_path_command(source, f"{end} {CAPTURE}" if captures else end)

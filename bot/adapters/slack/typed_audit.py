@@ -13,6 +13,12 @@ _RELATIVE_TIMES = frozenset({"a", "an", "day", "hour", "last", "night", "the", "
 _TIME_OF_DAY_OR_UNIT = re.compile(r"\d\d?:\d\d|(?:min(?:ute)?|hour|day|week)s?", re.IGNORECASE)
 
 
+def _guess_filter(word: str, *, is_time: bool) -> str:
+    if word.lower() == "csv":
+        return "format"
+    return "since" if is_time else "by"
+
+
 def read_audit_filters(words: Sequence[str], names: TypedNames, usage: str) -> tuple[str, dict[str, str]]:
     """The target, and the filters by name. Raises RequestError.
 
@@ -36,7 +42,7 @@ def read_audit_filters(words: Sequence[str], names: TypedNames, usage: str) -> t
             raise RequestError(f'unexpected "{sanitize_text(word, 60)}": {usage}')
         else:
             is_time = word[0].isdigit() or word.lower() == "today"
-            last = label or ("format" if word.lower() == "csv" else "since" if is_time else "by")
+            last = label or _guess_filter(word, is_time=is_time)
             is_prose = last != "by" and not is_time and word.lower() in _RELATIVE_TIMES
             if last in filters or is_prose or (last == "format" and word.lower() != "csv"):
                 raise RequestError(f'unexpected "{sanitize_text(word, 60)}": {usage}')

@@ -95,8 +95,8 @@ def _take_hosts(words: Sequence[str], names: TypedNames, positional: int) -> tup
     last = first + 1
     remaining = sum("=" not in word for word in words) - 1
     while last < len(words) and remaining > positional and names.find_target(words[last]):
-        last = last + 1
-        remaining = remaining - 1
+        last += 1
+        remaining -= 1
     return [names.find_target(word) for word in words[first:last]], [*words[:first], *words[last:]]
 
 

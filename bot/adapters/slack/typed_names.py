@@ -92,7 +92,8 @@ class TypedNames:
         return ",".join(terms) if all(terms) else ""
 
     def _find_term(self, term: str) -> str:
-        sign, name = ("!", term[1:]) if term.startswith("!") else ("", term)
+        sign = "!" if term.startswith("!") else ""
+        name = term.removeprefix("!")
         if set(name) & set("*?["):
             globs = (glob for glob in (name, name.lower()) if any(fnmatchcase(known, glob) for known in self.targets))
             return sign + next(globs, name)
@@ -110,7 +111,10 @@ class TypedNames:
         return (self.find_name(host) or host) + endpoint[len(host) :]
 
     def is_filler(self, word: str) -> bool:
-        return not self.find_target(word) and (clean_word(word).lower() or "and") in FILLER
+        if self.find_target(word):
+            return False
+        text = clean_word(word).lower()
+        return not text or text in FILLER
 
     def is_keyword(self, word: str) -> bool:
         """Whether a word belongs to a sentence, so that it cannot be a host or person that netdiag does not know."""
@@ -119,7 +123,10 @@ class TypedNames:
 
     def is_plain_word(self, word: str) -> bool:
         typed = clean_word(word)
-        return not looks_like_host(typed) and not self.find_close(typed)[1]
+        if looks_like_host(typed):
+            return False
+        _, close = self.find_close(typed)
+        return not close
 
     def join_numbers(self, words: Sequence[str]) -> list[str]:
         """Join a name that was typed or dictated as two words: "node 3"."""
@@ -129,7 +136,10 @@ class TypedNames:
                 full_name = self.find_name(f"{joined[-1]}-{word}")
             else:
                 full_name = ""
-            joined[len(joined) - bool(full_name) :] = [full_name or word]
+            if full_name:
+                joined[-1] = full_name
+            else:
+                joined.append(word)
         return joined
 
     def find_unknown(self, word: str) -> str:
@@ -155,8 +165,8 @@ class TypedNames:
             hosts = ",".join(filter(None, map(self.find_target, words)))
             message = f'"{shown}" is not a command, host or playbook: "help", "hosts" and "playbooks" list them.'
             return AmbiguousCommand(message, (shown,), [hosts] if hosts else [])
-        around = (words[:number], words[number + 1 :])
-        before, after = ([word for word in part if not self.is_filler(word)] for part in around)
+        before = [word for word in words[:number] if not self.is_filler(word)]
+        after = [word for word in words[number + 1 :] if not self.is_filler(word)]
         typed = clean_word(words[number])
         suggestions = [[*before, typed.replace(unknown, name, 1), *after] for name in close]
         kind = "host" if close[0] in self.targets else "playbook"

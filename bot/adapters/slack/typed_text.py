@@ -28,10 +28,13 @@ def strip_formatting(text: str, is_name: Callable[[str], bool]) -> str:
     plain = re.sub(r"[^\S\r\n]", " ", unescape(plain).translate(_QUOTES))
 
     def unwrap(span: re.Match[str]) -> str:
-        words = re.split(r"[\s,]+", span[2].strip("_~"))
-        is_glob = span[1] == "*" and "=" not in span[2] and not (is_name(words[0]) or is_name(words[-1]))
-        keep = is_glob or is_name(span[0]) or _REASON.search(span.string, 0, span.start())
-        return span[0] if keep else span[2]
+        marker, content = span.groups()
+        words = re.split(r"[\s,]+", content.strip("_~"))
+        is_glob = marker == "*" and "=" not in content and not (is_name(words[0]) or is_name(words[-1]))
+        is_in_reason = _REASON.search(span.string, 0, span.start())
+        if is_glob or is_name(span[0]) or is_in_reason:
+            return span[0]
+        return content
 
     for style in (_CODE, _EMPHASIS, _EMPHASIS):  # twice, for bold italics
         plain = style.sub(unwrap, plain)

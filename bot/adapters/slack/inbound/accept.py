@@ -70,5 +70,8 @@ async def dispatch_stored_job(api: SlackApi, inbox: Inbox, job: Job, stored: boo
             notice = short_answer(f"Ignored: {', '.join(ignored)}.", f"I read that as: {command.to_text('').strip()}")
             await send_answer(api, origin, notice, key=f"ignored:{job.key}")
     elif isinstance(stored, str) and job.kind != "home":
-        origin = from_body(job.body)[0] if "where" in job.body else Click(**job.body).where
+        if "where" in job.body:
+            origin, _ = from_body(job.body)
+        else:
+            origin = Click(**job.body).where
         await send_answer(api, origin, short_answer(stored), key=f"untaken:{job.key}")

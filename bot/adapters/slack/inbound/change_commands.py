@@ -68,11 +68,15 @@ class ChangeCommands:
     async def show_audit_log(self, origin: RequestOrigin, command: Command) -> Message:
         now = self.clock.now()
         person = command.params.get("by", "")
-        since, until = (_parse_time(command.params.get(name, ""), now) for name in ("since", "until"))
+        since = _parse_time(command.params.get("since", ""), now)
+        until = _parse_time(command.params.get("until", ""), now)
         changes, complete = await self._find_changes(command.target, MAX_SEARCHED)
         wanted = (origin.actor.key if person == "me" else person).lower()
-        found = [_build_row(change) for change in changes if not person or wanted in list_participants(change.record)]
-        rows = [row for row in found if (since or _row_time(row)) <= _row_time(row) <= (until or _row_time(row))]
+        rows = [_build_row(change) for change in changes if not person or wanted in list_participants(change.record)]
+        if since:
+            rows = [row for row in rows if _row_time(row) >= since]
+        if until:
+            rows = [row for row in rows if _row_time(row) <= until]
         rows.sort(key=_row_time, reverse=True)
         filters = {"on": command.target, "by": person}
         filters |= {name: format_utc(at, now) for name, at in (("since", since), ("until", until)) if at}
@@ -84,7 +88,8 @@ class ChangeCommands:
         notes = [] if complete else [f"Only the newest {MAX_SEARCHED:,} changes were searched."]
         if len(rows) > MAX_LINES or (rows and "format" in command.params):
             notes.append(await self._send_csv(origin, title, rows))
-        notes += [] if scope else ["To filter: audit web-1 by alice since 2d"]
+        if not scope:
+            notes.append("To filter: audit web-1 by alice since 2d")
         return build_change_list(title, rows[:MAX_LINES], now, note=" ".join(notes))
 
     async def _send_csv(self, origin: RequestOrigin, title: str, rows: Sequence[AuditRow]) -> str:
@@ -100,21 +105,21 @@ class ChangeCommands:
         return f"{shown}I sent you the full list as a CSV file in a direct message."
 
     async def link_pending(self, target: str) -> Message:
-        pending = [
-            status for status in (await self._find_changes(target))[0] if is_waiting(status.record, self.clock.now())
-        ]
+        changes, _ = await self._find_changes(target)
+        pending = [status for status in changes if is_waiting(status.record, self.clock.now())]
         if not pending:
             return short_answer(f"No change is waiting for approval{_target_suffix(target)}.")
-        if pending[MAX_LINES:]:
+        if len(pending) > MAX_LINES:
             more = f"{len(pending) - MAX_LINES} more are in the Home tab."
         else:
             more = ""
         return await self._list("Approve or deny on the card, which shows what will run.", pending[:MAX_LINES], more)
 
     async def _offer_rollback(self, target: str) -> Message:
-        changes = (await self._find_changes(target))[0]
+        changes, _ = await self._find_changes(target)
         now = self.clock.now()
-        if pending := [change for change in changes if change.record.change.reverts and is_waiting(change.record, now)]:
+        pending = [change for change in changes if change.record.change.reverts and is_waiting(change.record, now)]
+        if pending:
             return await self._list("A rollback is already waiting for approval.", pending[:MAX_OFFERS])
         fixes = (change for change in changes if not change.record.change.reverts)
         applied = [fix for fix in fixes if available_buttons(fix.record, now).revert][:MAX_OFFERS]
@@ -142,8 +147,12 @@ class ChangeCommands:
         """
         records = {record.change.id: record for record in await self.store.list(limit=limit)}
         hosts = {ident: record.change.host for ident, record in records.items()}
-        wanted = {*hosts.values()} if not target else {target} & {*hosts, *hosts.values()}
-        wanted = wanted or {host.name for host in select_hosts(self.catalog.inventory, target or "all")}
+        if not target and hosts:
+            wanted = set(hosts.values())
+        elif target in hosts or target in hosts.values():  # the host may have left the inventory
+            wanted = {target}
+        else:
+            wanted = {host.name for host in select_hosts(self.catalog.inventory, target or "all")}
         found = [record for ident, record in records.items() if {ident, hosts[ident]} & wanted]
         now = self.clock.now()
         halted = await self.store.read_halt_reason()

@@ -80,9 +80,8 @@ class ChangeRequestCommands:
             )
             existing_card = await CardReceipt.read(self.store, record.change.id)
             if existing_card is None:
-                await RunThread(requester.channel, requester.thread, requester.user, requester.respond).save(
-                    self.store, record.run
-                )
+                thread = RunThread(requester.channel, requester.thread, requester.user, requester.respond)
+                await thread.save(self.store, record.run)
                 await self.cards.release(record.run)
         except NetdiagError as error:
             await self._refuse(job, requester, command, str(error))

@@ -124,7 +124,9 @@ def describe_approvers(declined: Declined, action: str) -> tuple[str, ...]:
 def explain_refusal(declined: Declined, action: str, context: CardContext, token: str) -> Message:
     record = declined.record
     if declined.kind is Refusal.OWN_CHANGE:
-        names = [approver.name for approver in context.approvers] or [f"another member of {' or '.join(record.groups)}"]
+        names = [approver.name for approver in context.approvers]
+        if not names:
+            names = [f"another member of {' or '.join(record.groups)}"]
         word = "and" if record.people - len(record.votes) >= len(names) else "or"
         others = join_names(names, word)
         machine = MACHINE_ACTORS.get(record.asker.partition(":")[0])
@@ -135,7 +137,7 @@ def explain_refusal(declined: Declined, action: str, context: CardContext, token
         else:
             remind = []
         return replace(message, blocks=(*message.blocks, *remind))
-    title = f"Not {'approved' if action == APPROVE else 'denied'}."
+    title = "Not approved." if action == APPROVE else "Not denied."
     return short_answer(title, declined.reason, *describe_approvers(declined, action))
 
 

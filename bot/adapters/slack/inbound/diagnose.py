@@ -157,7 +157,10 @@ class DiagnosisCommands:
             if active_run.latest and active_run.latest.hops:  # found while the message was being posted
                 active_run.throttle.update(active_run.latest)
             pacing = tasks.create_task(active_run.throttle.run())
-            while not (await asyncio.wait({work}, timeout=max(OVERDUE_SECONDS, 2 * active_run.expected_seconds)))[0]:
+            while True:
+                done, _ = await asyncio.wait({work}, timeout=max(OVERDUE_SECONDS, 2 * active_run.expected_seconds))
+                if done:
+                    break
                 active_run.report_overdue()
             outcome = await work
             await active_run.throttle.end()
@@ -249,9 +252,8 @@ class DiagnosisCommands:
 
     async def _expected_seconds(self, hosts: int) -> float:
         with suppress(StoreUnavailable):  # the estimate is optional
-            return float(
-                (await self._store.get_value(value_kinds.SLACK_RUN_DURATION, str(hosts)) or {}).get("seconds", 0)
-            )
+            last_run = await self._store.get_value(value_kinds.SLACK_RUN_DURATION, str(hosts)) or {}
+            return float(last_run.get("seconds", 0))
         return 0.0
 
     async def _post_result(

@@ -157,7 +157,9 @@ class Inbox:
         def admit(values: Values) -> Values:
             recent = {key: at for key, at in values.get(value_key, {}).items() if now - at < MINUTE}
             times[:] = [at for key, at in recent.items() if key != job.key]  # a redelivered job counts once
-            return {value_key: {job.key: now} | recent} if len(times) < RUNS_PER_MINUTE else {}
+            if len(times) >= RUNS_PER_MINUTE:
+                return {}
+            return {value_key: {job.key: now} | recent}
 
         # Checking and counting share one transaction, so the limit holds across bots.
         if await self._store.update_values([value_key], admit):
@@ -213,9 +215,10 @@ class Inbox:
         def renew(values: Values) -> Values:
             now = self._clock.now()
             open_jobs = OpenJobs.read(values).update(self._bot, now, drop=done).take_over(self._bot, now)
-            return {OPEN_JOBS: open_jobs.model_dump()} | (
-                {LEGACY_OPEN_JOBS: {"keys": []}} if LEGACY_OPEN_JOBS in values else {}
-            )
+            updates = {OPEN_JOBS: open_jobs.model_dump()}
+            if LEGACY_OPEN_JOBS in values:
+                updates[LEGACY_OPEN_JOBS] = {"keys": []}
+            return updates
 
         stored = await self._store.update_values(value_keys, renew)
         self._has_recovered = True
@@ -223,8 +226,11 @@ class Inbox:
             self._owned.pop(key, None)
         keys = OpenJobs.read(stored).bots[self._bot].keys
         orphaned = [key for key in keys if key not in self._owned]
-        # before the next await, because other jobs may finish while these are loaded
-        self._owned |= dict.fromkeys((key for key in keys if self._owned.get(key, checked_at) is not None), checked_at)
+        # Record ownership before the next await, because other jobs may finish while these are loaded.
+        for key in keys:
+            is_done = key in self._owned and self._owned[key] is None
+            if not is_done:
+                self._owned[key] = checked_at
         try:
             found = {key: await self._store.get_value(value_kinds.SLACK_INBOX, key) for key in orphaned}
         except StoreUnavailable:
@@ -282,9 +288,8 @@ class Inbox:
     async def _complete(self, job: Job, *, slow: bool) -> None:
         self._reserved[slow] -= 1
         self.queued.pop(job.key, None)
-        async with (
-            asyncio.TaskGroup() as tasks
-        ):  # a job that fails while being cancelled must not hide the cancellation
+        # A job that fails while being cancelled must not hide the cancellation.
+        async with asyncio.TaskGroup() as tasks:
             tasks.create_task(self._execute(job, interactive=not slow))
         if job.key in self._owned:
             await self.finish(job.key)

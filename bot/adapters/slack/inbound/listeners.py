@@ -204,8 +204,10 @@ class SlackListeners:
 
     async def resume(self, ack: Ack, body: Body) -> None:
         click = clicks.read_click(body)
-        cancel = click.action == halt.CANCEL_CHANGE
-        command = Command(CommandWord.RESUME, click.token if cancel else "", rest="" if cancel else click.token)
+        if click.action == halt.CANCEL_CHANGE:
+            command = Command(CommandWord.RESUME, target=click.token)
+        else:
+            command = Command(CommandWord.RESUME, rest=click.token)
         await self._accept_command(ack, _answer_beside(click), command)
 
     async def cancel(self, ack: Ack, body: Body) -> None:
@@ -240,12 +242,10 @@ class SlackListeners:
         if isinstance(error, AmbiguousCommand):
             names = error.names
             suggestions = error.suggestions
+            explanation = str(error)
         else:
             names = ()
             suggestions = ()
-        if isinstance(error, AmbiguousCommand):
-            explanation = str(error)
-        else:
             explanation = f"{error}. {self.name} help lists the commands."
         if subject and subject.target and not suggestions:
             explanation += f" This thread is about {subject.target}: try why, again, queues, what changed or rollback."
@@ -270,7 +270,8 @@ class SlackListeners:
             return [f"{find_spec(command).label}{origin}…", typed, answers.OPEN_CHANGE_FORM]
         if command.word is CommandWord.FORM:
             return ["Diagnose hosts…", typed, answers.OPEN_FORM]
-        return [f"Diagnose {typed}" if command.word is CommandWord.RUN else typed, typed]
+        label = f"Diagnose {typed}" if command.word is CommandWord.RUN else typed
+        return [label, typed]
 
 
 def _confirm_edit(command: Command) -> None:

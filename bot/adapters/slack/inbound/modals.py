@@ -91,7 +91,8 @@ class FormHandlers:
             await ack(response_action="errors", errors=dict(filled.errors) or {form.TARGET: "Open the form again."})
             return
         if problem := self._find_problem(filled.command):
-            await ack(response_action="errors", errors={form.PARAMS if filled.command.params else form.TARGET: problem})
+            block_id = form.PARAMS if filled.command.params else form.TARGET
+            await ack(response_action="errors", errors={block_id: problem})
             return
         requester = submitting_user(body, origin.channel, origin.thread)
         if not origin.channel:
@@ -130,8 +131,10 @@ class FormHandlers:
         origin = silence_form.DigestOrigin(click.token, click.channel, click.thread or click.ts)
         trigger = str(body.get("trigger_id", ""))
         if not offered or not await self.open_view(trigger, silence_form.build_silence_form(offered, origin)):
-            gone = "This digest's findings are no longer stored, or the store cannot be read."
-            title = "The form could not be opened." if offered else gone
+            if offered:
+                title = "The form could not be opened."
+            else:
+                title = "This digest's findings are no longer stored, or the store cannot be read."
             message = answers.short_answer(title, f"Type it instead: {self.name} {BY_NAME['silence'].usage}")
             await click.reply(self.api, message)
 

@@ -49,10 +49,14 @@ class NoticeClicks:
         """Reply only on failure, since the updated messages show who is on it."""
         account = await self.directory.get_account(click.where.actor.key)
         errors = [await self.service.acknowledge(record, account) for record in records]
-        return ("Not done.", f"{errors[0][:1].upper()}{errors[0][1:]}.") if all(errors) else ()
+        if not all(errors):
+            return ()
+        error = errors[0]
+        return ("Not done.", f"{error[:1].upper()}{error[1:]}.")
 
     async def _remind(self, record: ChangeRecord) -> tuple[str, ...]:
         reminded = await self.service.remind(record)
         if isinstance(reminded, str):
             return ("Nobody was reminded.", f"{reminded[:1].upper()}{reminded[1:]}.")
-        return (f"Reminded {join_names([notice.name for notice in reminded if not notice.quiet], 'and')}.",)
+        names = [notice.name for notice in reminded if not notice.quiet]
+        return (f"Reminded {join_names(names, 'and')}.",)

@@ -128,8 +128,10 @@ class QueryCommands:
         user_runs = await self._find_runs(actor=actor.key)
         manual_faults: Sequence[Fault] = ()
         try:
-            sweep_list, silences = await self.controls.read_sweeps(), await self.controls.read_silences()
-            manual_faults = await self.read_manual_faults() if self.read_manual_faults is not None else ()
+            sweep_list = await self.controls.read_sweeps()
+            silences = await self.controls.read_silences()
+            if self.read_manual_faults is not None:
+                manual_faults = await self.read_manual_faults()
         except StoreUnavailable as error:
             sweep_list = SweepList(error=f"The store cannot be read: {error}")
             silences = ()
@@ -209,19 +211,20 @@ class QueryCommands:
 
     async def _newest_entries(self, count: int) -> list[AuditEntry]:
         checkpoint = await self.checkpoint()
-        first = max(1, (checkpoint.seq if checkpoint is not None else 0) - count + 1)
+        last_seq = checkpoint.seq if checkpoint is not None else 0
+        first = max(1, last_seq - count + 1)
         return [entry async for entry in self.store.entries(first=first)][-count:]
 
 
 def _summarize_run(event: AuditEvent, hosts: dict[str, object]) -> answers.PastRun:
     results = [host for host in hosts.values() if isinstance(host, dict)]
     findings = [str(name) for host in results for name in host.get("findings") or ()]
-    worst = sorted({str(host.get("status", "?")) for host in results}, key=_status_rank)
+    worst = min({str(host.get("status", "?")) for host in results}, key=_status_rank, default="?")
     if event.data.get("only"):
         only = f" in {', '.join(map(str, event.data['only']))} only"
     else:
         only = ""
-    status = f"{worst[0] if worst else '?'}{only}"
+    status = f"{worst}{only}"
     run = str(event.data.get("run", ""))
     finding_ids = tuple(dict.fromkeys(findings))
     return answers.PastRun(run, event.at, event.actor, status, finding_ids, tuple(hosts))

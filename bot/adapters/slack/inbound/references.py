@@ -23,7 +23,7 @@ def remove_mention(text: str, bot_user: str) -> str:
 
 
 def find_references(text: str) -> Sequence[tuple[str, str]]:
-    found = ((match[1], match[2]) for match in _REFERENCE.finditer(text) if match[1] != "!" and not match[3])
+    found = ((kind, ident) for kind, ident, label in _REFERENCE.findall(text) if kind != "!" and not label)
     return tuple(dict.fromkeys(found))
 
 
@@ -56,6 +56,8 @@ async def look_up_names(api: SlackApi, text: str) -> Mapping[str, str]:
 
 async def _look_up_name(api: SlackApi, kind: str, ident: str) -> str:
     if kind == "#":
-        return str(((await api.client.conversations_info(channel=ident)).get("channel") or {}).get("name") or "")
+        channel = (await api.client.conversations_info(channel=ident)).get("channel") or {}
+        return str(channel.get("name") or "")
     person = (await api.client.users_info(user=ident)).get("user") or {}
-    return str((person.get("profile") or {}).get("display_name") or person.get("name") or "")
+    profile = person.get("profile") or {}
+    return str(profile.get("display_name") or person.get("name") or "")

@@ -57,8 +57,10 @@ class Replies:
         if message is None:
             return
         # The answer to a button on an ephemeral message replaces that message.
-        replaces = kind is JobKind.CONTROL and job.body.get("private") and origin.respond
-        if not (replaces and await self.api.respond(origin.respond, message, origin.thread, replace=True)):
+        was_replaced = False
+        if kind is JobKind.CONTROL and job.body.get("private") and origin.respond:
+            was_replaced = await self.api.respond(origin.respond, message, origin.thread, replace=True)
+        if not was_replaced:
             await send_answer(self.api, origin, message, key=f"{kind}:{job.key}")
         if kind is JobKind.CONTROL and not origin.channel:
             await self.publish_home(job)  # the command came from the Home tab
@@ -87,7 +89,8 @@ class Replies:
             message = answers.clarification_message(**clarification)
         else:
             message = answers.short_answer(job.body["title"], *job.body["lines"])
-        await send_answer(self.api, from_body(job.body)[0], message, key=f"say:{job.key}")
+        origin, _ = from_body(job.body)
+        await send_answer(self.api, origin, message, key=f"say:{job.key}")
 
     async def publish_home(self, job: Job) -> None:
         origin, _ = from_body(job.body)

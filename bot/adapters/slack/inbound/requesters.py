@@ -59,9 +59,8 @@ class RequesterCheck:
         if not me.organization:
             return False
         if self._verified_until.get(user, now) <= now:
-            profile = (
-                await self.api.client.api_call("users.info", params={"user": user}, patience=TIMEOUT_SECONDS)
-            ).get("user")
+            response = await self.api.client.api_call("users.info", params={"user": user}, patience=TIMEOUT_SECONDS)
+            profile = response.get("user")
             if not is_in_organization(profile or {}, me.organization):
                 return False
             self._verified_until[user] = now + CACHE_SECONDS
@@ -99,7 +98,8 @@ def normalize_team(body: dict[str, Any], team: str) -> None:
     event = body.get("event")
     user = body.get("user")
     if isinstance(user, dict):
-        user["team_id"], body["team"] = team, {**(body.get("team") or {}), "id": team}
+        user["team_id"] = team
+        body["team"] = {**(body.get("team") or {}), "id": team}
         return
     body["team_id"] = team
     if isinstance(event, dict) and "team" in event:

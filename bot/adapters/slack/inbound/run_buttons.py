@@ -66,7 +66,8 @@ class RunButtons:
             await self.api.client.views_open(trigger_id=str(body.get("trigger_id", "")), view=modal)
         except CALL_ERRORS as error:
             log.warning("slack.evidence.unopened", fault=error_code(error))
-            first = view.host_messages(sort_worst_first(report.hosts)[0], report, self.docs_url)[0]
+            worst_host = sort_worst_first(report.hosts)[0]
+            first = view.host_messages(worst_host, report, self.docs_url)[0]
             await click.reply(self.api, first)
 
     async def share_report(self, ack: Ack, body: Body) -> None:

@@ -117,7 +117,8 @@ class SlackSweepCommands:
         if not result.changed:
             return short_answer("Not done.", result.message)
         if self.on_halt_change is not None:
-            await self.on_halt_change(channel if result.switch is None or command.word is CommandWord.HALT else "")
+            announce_here = result.switch is None or command.word is CommandWord.HALT
+            await self.on_halt_change(channel if announce_here else "")
         if result.switch is None:
             return short_answer("Changes have resumed.", result.message)
         if command.word is CommandWord.RESUME:

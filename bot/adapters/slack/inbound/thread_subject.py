@@ -23,9 +23,10 @@ async def find_subject(store: StorePort, catalog: Catalog, channel: str, thread:
     with suppress(StoreUnavailable):  # the command then has to name its target
         if thread and (first := await store.get_value(value_kinds.SLACK_THREAD_RUN, f"{channel}:{thread}")):
             run_thread = await RunThread.read(store, first["run"]) or RunThread(channel, thread)
-            target = run_thread.target.partition("/")[0] or ",".join(
-                dict.fromkeys(await _list_hosts(store, first["run"]))
-            )
+            target, _, _ = run_thread.target.partition("/")
+            if not target:
+                hosts = await _list_hosts(store, first["run"])
+                target = ",".join(dict.fromkeys(hosts))
             return ThreadSubject(target, run_thread.command or target, target if target in catalog.hosts else "")
     return ThreadSubject()
 

@@ -38,6 +38,8 @@ class TimelineCommand:
             return
         await send_answer(self.api, origin, build_timeline_message(timeline), key=f"ask:{key}")
         file = build_timeline_file(timeline)
-        if file is not None and (reason := await share_file(self.api, self.store, origin, file, f"timeline:{key}")):
+        if file is None:
+            return
+        if reason := await share_file(self.api, self.store, origin, file, f"timeline:{key}"):
             title = "The full timeline cannot be shared here."
             await send_answer(self.api, origin, short_answer(title, reason), key=f"nofile:{key}")

@@ -1,4 +1,4 @@
-"""Tells a requester what a queued or slow command is waiting for."""
+"""Notifies a requester of what a queued or slow command is waiting for."""
 
 import asyncio
 from collections.abc import Awaitable
@@ -31,7 +31,8 @@ async def report_queued_jobs(api: SlackApi, inbox: Inbox) -> None:
         for key in seen - reported:
             if job := inbox.queued.get(key):
                 reported.add(key)
-                await send_answer(api, from_body(job.body)[0], message, key=f"queued:{key}")
+                origin, _ = from_body(job.body)
+                await send_answer(api, origin, message, key=f"queued:{key}")
         seen = {key for key, job in inbox.queued.items() if job.kind in tuple(JobKind)}
         reported.intersection_update(seen)
 

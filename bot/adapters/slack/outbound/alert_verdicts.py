@@ -81,14 +81,12 @@ class AlertVerdicts:
         self.cards.hold(report.run)
         critical = [cause for cause in build_verdict(report).causes if cause.severity is Severity.CRITICAL]
         async with self._locks.setdefault(alert.channel, asyncio.Lock()):
+            target_run = ""
+            posted = None
             if critical:
                 target_run = await self._choose_message(alert, report.run, critical, claim)
-            else:
-                target_run = ""
             if target_run:
                 posted = await self._post_separately(alert.channel, target_run, report)
-            else:
-                posted = None
         if posted is not None and alert.ts:
             await self._link(alert, posted, target_run, report)
         elif alert.ts:
@@ -183,7 +181,8 @@ class AlertVerdicts:
         hosts = [host.host for host in report.hosts]
         address = self.cards.verdicts.permalink(posted)
         link = DiagnosisLink(report.run, target_run, address, hosts, list(diagnosis_outcome(report)))
-        links = [*(link for link in _read_links(alert_text) if link.run != report.run), link]
+        links = [other for other in _read_links(alert_text) if other.run != report.run]
+        links.append(link)
         alert_text = {**alert_text, "links": list(map(asdict, links))}
         await self._save_text(alert, alert_text)
         if "key" in alert_text and not await self._update_footer(alert_text):

@@ -116,7 +116,8 @@ class SlackApi(SlackSession):
         else:
             read = self.client.conversations_history
         arguments: dict[str, Any] = {"channel": channel, "include_all_metadata": True, "limit": 200}
-        arguments |= {"ts": thread} if thread else {}
+        if thread:
+            arguments["ts"] = thread
         for _ in range(10 if thread else 1):  # replies are sorted oldest first, so the newest are on the last page
             response = await read(**arguments)
             for found in response.get("messages") or ():
@@ -158,9 +159,12 @@ class SlackApi(SlackSession):
         arguments: dict[str, Any] = {"filename": file.name, "title": file.title, "channel": channel}
         if file.png:
             arguments |= {"file": file.png, "alt_txt": sanitize_text(file.alt, ALT_MAX)}
+        elif file.data:
+            arguments["file"] = file.data
         else:
-            arguments |= {"file": file.data} if file.data else {"content": file.text}
-        arguments |= {"thread_ts": thread} if thread else {}
+            arguments["content"] = file.text
+        if thread:
+            arguments["thread_ts"] = thread
         if caption is None:
             await self._upload_once(channel, thread, file.name, arguments)
             return
@@ -189,7 +193,9 @@ class SlackApi(SlackSession):
             read = self.client.conversations_replies
         else:
             read = self.client.conversations_history
-        arguments: dict[str, Any] = {"channel": channel, "limit": 200} | ({"ts": thread} if thread else {})
+        arguments: dict[str, Any] = {"channel": channel, "limit": 200}
+        if thread:
+            arguments["ts"] = thread
         try:
             response = await read(**arguments)
         except SlackApiError as error:
@@ -206,7 +212,8 @@ class SlackApi(SlackSession):
         replaces the button's message.
         """
         arguments: dict[str, Any] = {"response_type": "ephemeral", "replace_original": replace}
-        arguments |= {"thread_ts": thread} if thread else {}
+        if thread:
+            arguments["thread_ts"] = thread
 
         async def send(message: Message) -> None:
             await require_ownership()
@@ -227,7 +234,8 @@ class SlackApi(SlackSession):
     async def post_ephemeral(self, channel: str, user: str, thread: str, message: Message) -> None:
         """Send an ephemeral message. Slack does not guarantee delivery, so this is never the only record."""
         arguments: dict[str, Any] = NO_LINKS | {"channel": channel, "user": user}
-        arguments |= {"thread_ts": thread} if thread else {}
+        if thread:
+            arguments["thread_ts"] = thread
         await self._send("chat.postEphemeral", message, arguments)
 
 

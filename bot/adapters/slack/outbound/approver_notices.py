@@ -149,7 +149,8 @@ class ApproverNotices:
                 raise
             except Exception:
                 log.exception("slack.notices.failed", change=change)  # the other changes are still processed
-        if finished := finished - self._redrawn:
+        finished -= self._redrawn
+        if finished:
             self._states = {change: state for change, state in self._states.items() if change not in finished}
             self._pending_similar = {
                 change: remaining for change, remaining in self._pending_similar.items() if change not in finished
@@ -202,7 +203,8 @@ class ApproverNotices:
             if other.step is NoticeStep.INITIAL and other.name == notice.requester_name:
                 continue  # the requester already sees the card
             if _is_group(other):
-                remaining += [] if other.on_card else [other]
+                if not other.on_card:
+                    remaining.append(other)
                 continue
             key = _message_key(change, other)
             message = build_direct_notice(notice, other)
@@ -242,7 +244,8 @@ class ApproverNotices:
         if receipt is None and not await self.store.put_if_absent(value_kinds.SLACK_NOTICE, key, {}):
             return {}
         if receipt is None or "tries" in receipt:
-            receipt = await self._post(key, channel, thread, message, int((receipt or {}).get("tries", 0)) + 1)
+            previous_tries = int(receipt["tries"]) if receipt else 0
+            receipt = await self._post(key, channel, thread, message, previous_tries + 1)
         elif receipt.get("ts") and receipt["shown"] != message_fingerprint(message):
             receipt = await self._edit(key, receipt, message)
         else:
@@ -271,7 +274,7 @@ class ApproverNotices:
 
     async def _edit(self, key: str, receipt: Mapping[str, Any], message: Message) -> Mapping[str, Any]:
         tries = int(receipt.get("edits", 0)) + 1
-        done = {name: receipt[name] for name in ("channel", "ts")} | {"shown": message_fingerprint(message)}
+        done = {"channel": receipt["channel"], "ts": receipt["ts"], "shown": message_fingerprint(message)}
         try:
             await self.api.update(PostedMessage(receipt["channel"], receipt["ts"]), message)
         except CALL_ERRORS as error:
@@ -289,7 +292,8 @@ class ApproverNotices:
 
 
 def _message_key(change: str, notice: Notice, *, thread: bool = False) -> str:
-    return f"{change} {notice.step} {notice.at}{'' if thread else f' {notice.name}'}"
+    key = f"{change} {notice.step} {notice.at}"
+    return key if thread else f"{key} {notice.name}"
 
 
 def _is_group(notice: Notice) -> bool:

@@ -143,6 +143,7 @@ class CallQueue:
 
     def _find_delay(self, method: str, lane: _Lane, ticket: tuple[int, int]) -> float:
         now = self.now()
-        reserved = 0 if ticket[0] == Urgency.ANSWER else lane.limit.reserved
+        urgency, _ = ticket
+        reserved = 0 if urgency == Urgency.ANSWER else lane.limit.reserved
         missing = 1 + lane.waiting.index(ticket) + reserved - lane.refill(now)
         return max(self._blocked_until.get(method, 0) - now, missing / lane.limit.rate, 0)

@@ -258,7 +258,8 @@ class ChangeCards:
     async def _update_card(self, record: ChangeRecord, urgency: Urgency) -> tuple[CardReceipt, CardContext] | None:
         """Post or edit the card. Returns its receipt and context, or None if the change has no card."""
         receipt = await CardReceipt.read(self.store, record.change.id)
-        if first := await self.store.get(record.change.follows) if record.change.follows else None:
+        first = await self.store.get(record.change.follows) if record.change.follows else None
+        if first:
             self.refresh(first.change.id)  # its card covers this step or host, too
             if receipt is None and first.change.host == record.change.host and record.state not in OWN_CARD_STATES:
                 return None
@@ -282,13 +283,14 @@ class ChangeCards:
 
     async def _post_output(self, record: ChangeRecord) -> None:
         """Post a script's output in the thread of its card. A later step of one approval has no card of its own."""
-        if record.output:
-            for change in filter(None, (record.change.id, record.change.follows)):
-                if (card := await CardReceipt.read(self.store, change)) and card.ts:
-                    key = f"output:{record.change.id}"
-                    message = build_output_message(record)
-                    await self._posts.put(card.channel, key, message, thread=card.thread or card.ts)
-                    return
+        if not record.output:
+            return
+        for change in filter(None, (record.change.id, record.change.follows)):
+            card = await CardReceipt.read(self.store, change)
+            if card and card.ts:
+                key = f"output:{record.change.id}"
+                await self._posts.put(card.channel, key, build_output_message(record), thread=card.thread or card.ts)
+                return
 
     async def _notify_others(self, record: ChangeRecord, receipt: CardReceipt, card_context: CardContext) -> None:
         await self._post_final_state(record, receipt, card_context)
@@ -348,13 +350,12 @@ class ChangeCards:
             for posted in {key, *(f"{record.change.id}:{state}" for state in earlier)}:
                 for number, name in enumerate(_note_keys(posted)):
                     if posted == key and number < len(announcements):
-                        recipients = announcements[number][1]
+                        _, recipients = announcements[number]
                     else:
                         recipients = ()
                     lines = text.reply_lines() if posted == key else ()
-                    if not await self._posts.edit_if_posted(
-                        name, final_state_message(record, "", text.head, text.next_step, recipients, lines)
-                    ):
+                    message = final_state_message(record, "", text.head, text.next_step, recipients, lines)
+                    if not await self._posts.edit_if_posted(name, message):
                         break
 
     async def _list_announcements(
@@ -363,8 +364,9 @@ class ChangeCards:
         """The threads to announce an outcome in, each with the users to mention. Later requesters are included."""
         run_thread = await RunThread.read(self.store, record.run)
         recipients = list_recipients(record, wording, self._user_key(run_thread))
-        announcements = [(RunThread(receipt.channel, receipt.thread or receipt.ts), recipients)]
-        announcements = announcements if recipients or record.state is ChangeState.UNKNOWN else []
+        announcements = []
+        if recipients or record.state is ChangeState.UNKNOWN:
+            announcements.append((RunThread(receipt.channel, receipt.thread or receipt.ts), recipients))
         if NotificationAudience.REQUESTER in wording.notifies:
             for run in record.later_runs:
                 thread = await RunThread.read(self.store, run)
@@ -403,13 +405,11 @@ def final_state_message(  # noqa: PLR0917 - the parts of one message
     recipients: Iterable[str] = (),
     lines: Iterable[Element] = (),
 ) -> Message:
-    """The reply that announces an outcome and mentions `recipients`.
-
-    `symbol` is an optional symbol before `heading`.
-    """
+    """The reply that announces an outcome and mentions `recipients`. `symbol`, if any, precedes `heading`."""
     head = f"{symbol} {heading}".strip() or record.change.host
     mentioned = [part for key in recipients for part in (actor_mention(key), text_run(" "))]
     first = text_line(*mentioned, text_run(end_sentence(head), bold=True), text_run(f" {next_step}"))
-    if not (more := list(lines)) and record.effect is Effect.RESOLVED:  # the messages above it have the details
+    more = list(lines)
+    if not more and record.effect is Effect.RESOLVED:  # the messages above it have the details
         first = text_line(*mentioned, text_run(f"the change on {record.change.host} worked."))
     return Message(notification_text(end_sentence(head), next_step), (rich_text_block(first, *more),))

@@ -84,10 +84,12 @@ class HaltMessages:
                 await self._announce_resume(notified, command_channel)
 
     async def _announce_stop(self, status: HaltStatus, notified: NotifiedChannels, command_channel: str) -> None:
-        key = (
-            status.key if notified.over else notified.key
-        )  # a halt file that outlasts the switch continues the same halt
-        channels = await self._find_channels(status) if notified.over else notified.channels
+        if notified.over:
+            key = status.key
+            channels = await self._find_channels(status)
+        else:  # a halt file that outlasts the switch continues the same halt
+            key = notified.key
+            channels = notified.channels
         if (
             command_channel
             and command_channel not in channels
@@ -100,9 +102,8 @@ class HaltMessages:
         message = halt.halted_message(status)
         rejected = [channel for channel in channels if not await self._put(channel, f"{key}:{channel}", message)]
         if rejected:
-            await self._save(
-                updated, replace(updated, channels=tuple(channel for channel in channels if channel not in rejected))
-            )
+            writable_channels = tuple(channel for channel in channels if channel not in rejected)
+            await self._save(updated, replace(updated, channels=writable_channels))
         if status.switch and status.switch.clearing and channels:
             # mention the remaining approvers in one channel only, in a new message so that they are notified
             call = f"{key}:call:{len(status.switch.clearing)}"
@@ -117,10 +118,10 @@ class HaltMessages:
             if not command_channel:
                 await self._put(channel, f"{notified.key}:{channel}", halt.ended_halt_message(ended, notified.why))
             await self._put(channel, f"{notified.key}:{channel}:over", halt.resumed_message(ended, notified.ready))
-        updated = replace(
-            notified, over=True, channels=(*notified.channels, *([command_channel] if command_channel else ()))
-        )
-        await self._save(notified, updated)
+        channels = notified.channels
+        if command_channel:
+            channels = (*channels, command_channel)
+        await self._save(notified, replace(notified, over=True, channels=channels))
 
     async def _save(self, before: NotifiedChannels, updated: NotifiedChannels) -> None:
         if updated != before:
@@ -147,9 +148,8 @@ class HaltMessages:
     async def _find_channels(self, status: HaltStatus) -> tuple[str, ...]:
         found: dict[str, None] = {}
         for record in (*status.approved, *status.pending):
-            location = await CardReceipt.read(self.store, record.change.id) or await RunThread.read(
-                self.store, record.run
-            )
+            card = await CardReceipt.read(self.store, record.change.id)
+            location = card or await RunThread.read(self.store, record.run)
             if location is not None and location.channel:
                 found[location.channel] = None
         return tuple(found)[:MAX_CHANNELS]

@@ -29,11 +29,10 @@ class HistoryPictures:
             return
         try:
             chart = await self.picture(host)
-            file = chart and File(chart.name, chart.title, png=chart.png, alt=chart.alt)
-            if file:
-                reason = await share_file(self.api, self.store, origin, file, f"history:{key}")
-            else:
-                reason = ""
+            if not chart:
+                return
+            file = File(chart.name, chart.title, png=chart.png, alt=chart.alt)
+            reason = await share_file(self.api, self.store, origin, file, f"history:{key}")
         except StoreUnavailable as error:
             log.exception("slack.history.unread", host=host)
             reason = str(error)

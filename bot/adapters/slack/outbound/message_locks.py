@@ -59,8 +59,10 @@ class MessageLocks:
         delay = RETRY_DELAY
         dead = set[str]()
         while holders := await self._claim(key, self.store, dead):
-            if not (dead := holders.difference(await self.list_peers())):
-                await asyncio.sleep(delay := min(2 * delay, MAX_DELAY))
+            dead = holders.difference(await self.list_peers())
+            if not dead:
+                delay = min(2 * delay, MAX_DELAY)
+                await asyncio.sleep(delay)
         return True
 
     async def release_stale(self) -> None:
@@ -88,4 +90,5 @@ class MessageLocks:
         return holders
 
     def _publish(self, locks: Mapping[str, Any]) -> Values:
-        return {LOCKS_KEY: {bot: keys for bot, keys in {**locks, self.bot: sorted(self._held)}.items() if keys}}
+        keys_by_bot = {**locks, self.bot: sorted(self._held)}
+        return {LOCKS_KEY: {bot: keys for bot, keys in keys_by_bot.items() if keys}}

@@ -52,15 +52,17 @@ T = TypeVar("T")
 def _keep_open_faults(report: Report, digest: Digest) -> Report:
     """Mark the faults that the sweep missed but keeps open, so that no earlier message calls them resolved."""
     unseen: dict[str, list[str]] = {}
-    for occurrence in (occurrence for cause in digest.open for occurrence in cause.places if occurrence.last_seen):
-        unseen.setdefault(occurrence.host, []).append(occurrence.fingerprint)
+    for cause in digest.open:
+        for occurrence in cause.places:
+            if occurrence.last_seen:
+                unseen.setdefault(occurrence.host, []).append(occurrence.fingerprint)
     hosts = [host.model_copy(update={"unclear": (*host.unclear, *unseen.get(host.host, ()))}) for host in report.hosts]
     return report.model_copy(update={"hosts": tuple(hosts)})
 
 
 @dataclass
 class _MessageProgress:
-    """A progress message: the time of its last edit, its runs, and whether it is final (`is_final`)."""
+    """A progress message: the time of its last edit, its runs, and whether it is final."""
 
     at: float = 0.0
     is_final: bool = False
@@ -106,7 +108,9 @@ class SlackSweepMessages:
     async def update_progress(self, sweep: Sweep, location: MessageLocation, progress: RunProgress) -> None:
         """Show progress at a limited rate, and never over the digest."""
         edited = self._edited.get(location.ts)
-        if edited is None or edited.is_final or edited.lock.locked() or time.monotonic() - edited.at < EDIT_INTERVAL:
+        if edited is None or edited.is_final:
+            return
+        if edited.lock.locked() or time.monotonic() - edited.at < EDIT_INTERVAL:
             return
         async with edited.lock:
             edited.at = time.monotonic()
@@ -145,9 +149,8 @@ class SlackSweepMessages:
         if report is not None:
             await save_evidence(self.store, report)
         urgent = any(item.severity is Severity.CRITICAL and item.news not in ENDED_OR_BETTER for item in digest.items)
-        is_first_post = (
-            await ParentMessage.read(self.store, digest.run) is None
-        )  # otherwise it already has cards in its thread
+        # A digest that was posted before already has cards in its thread, so it must not be replaced.
+        is_first_post = await ParentMessage.read(self.store, digest.run) is None
         posted = await self._post_final(sweep.channel, key, message, notify=urgent and is_first_post)
         await RunThread(posted.channel, posted.ts).save(self.store, digest.run)
         await self.cards.verdicts.save(digest.run, posted, message, verdict, footer, absent=since.absent)

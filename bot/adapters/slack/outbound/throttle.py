@@ -35,7 +35,9 @@ class EditThrottle:
             await self._updated.wait()
             self._updated.clear()
             async with self._editing:
-                if self._latest is not None and not self._stopped and await self._edit(self._latest) is False:
+                if self._latest is None or self._stopped:
+                    continue
+                if await self._edit(self._latest) is False:
                     self._updated.set()
 
     async def end(self) -> None:

@@ -58,7 +58,8 @@ class UnwritableChannels:
 
     async def check(self, channel: str) -> tuple[str, str]:
         """Check a channel and notify its owners. Returns the problem and advice, or two "". Raises StoreUnavailable."""
-        before = str((await self.store.get_value(value_kinds.SLACK_UNWRITABLE, channel) or {}).get("reason") or "")
+        stored = await self.store.get_value(value_kinds.SLACK_UNWRITABLE, channel) or {}
+        before = str(stored.get("reason") or "")
         if not self.api.is_open:
             return REASONS.get(before, ("", ""))
         try:
@@ -66,7 +67,9 @@ class UnwritableChannels:
         except CALL_ERRORS as error:
             reason = error_code(error) if error_code(error) in REASONS else before  # an outage changes nothing
         else:
-            reason = _evaluate_channel(info) or (before if before == DETECTED_ONLY_ON_POST else "")
+            reason = _evaluate_channel(info)
+            if not reason and before == DETECTED_ONLY_ON_POST:
+                reason = before
         if reason:
             await self._notify_once(channel, reason)
         elif before:
@@ -99,7 +102,8 @@ class UnwritableChannels:
             try:
                 await self.api.post_dm(owner, message)
             except CALL_ERRORS as error:
-                reached = reached and not isinstance(error, aiohttp.ClientConnectorError)
+                if isinstance(error, aiohttp.ClientConnectorError):
+                    reached = False
                 log.error("slack.owner.untold", channel=channel, owner=owner, fault=error_code(error))  # noqa: TRY400 - expected
         if not any(use.owner for use in uses):
             log.error("slack.channel.unowned", channel=channel, reason=reason)

@@ -113,9 +113,8 @@ class SlackDirectory:
             actor = Actor("slack", f"{team}:{user}", sanitize_text(str(person.get("name") or user), 80))
             problem = find_user_problem(person, me.team, user, me.organization)
             if problem:
-                return AccountStatus(
-                    actor, problem, lookup_error=INCOMPLETE if problem == _find_response_problem(person, user) else ""
-                )
+                is_incomplete = problem == _find_response_problem(person, user)
+                return AccountStatus(actor, problem, lookup_error=INCOMPLETE if is_incomplete else "")
             # A token of the whole organisation has to name the workspace of a group.
             if me.team == me.organization:
                 teams = list_workspaces(person, me.organization)

@@ -283,16 +283,25 @@ class VerdictMessages:
         found = {(host.host, finding.fingerprint) for host in report.hosts for finding in host.findings}
         reported = {key for _, key in keys}
         gone = find_absent(keys, report)
-        # once everything was resolved, a recurrence is a new incident
-        absent = gone | (set(parent.absent) - (set() if reported <= set(parent.absent) else found))
-        # a narrower diagnosis says nothing about the rest of this result
-        newer = newer if (reported & found and reported <= gone | found) or not (reported or report.partial) else ""
-        ended = "" if reported & found else parent.ended  # the alert may be resolved while the finding is still there
+        absent = set(parent.absent)
+        if not reported <= absent:  # once everything was resolved, a recurrence is a new incident
+            absent -= found
+        absent |= gone
+        is_still_present = bool(reported & found)
+        # A narrower diagnosis says nothing about the rest of this result.
+        if reported:
+            is_superseded = is_still_present and reported <= gone | found
+        else:
+            is_superseded = not report.partial
+        if not is_superseded:
+            newer = ""
+        ended = "" if is_still_present else parent.ended  # the alert may be resolved while the finding is still there
         absent_at = {**parent.absent_at, **{fingerprint: report.started for _, fingerprint in gone}}
         parent = replace(parent, absent=tuple(sorted(absent)), absent_at=absent_at, newer=newer, ended=ended)
         await parent.save(self.store, run)
         await self._refresh(run)
-        return not newer and not (reported and absent >= reported)
+        is_resolved = bool(reported) and absent >= reported
+        return not newer and not is_resolved
 
     async def _refresh(self, run: str) -> None:
         parent = await ParentMessage.read(self.store, run)
@@ -309,9 +318,8 @@ class VerdictMessages:
             if self.find_approvers and find_phase(record, now) is Phase.PENDING:
                 card = await self._link_card(record.change.id, run)
                 approvers[record.change.id] = replace(await self.find_approvers(record), card=card)
-        message = add_outcomes(
-            parent, records, now, (await read_halt(self.store)).short_reason, approvers, faults=faults
-        )
+        halt = await read_halt(self.store)
+        message = add_outcomes(parent, records, now, halt.short_reason, approvers, faults=faults)
         if message is None:
             return
         message = split_into_messages(message.text, message.blocks)[0]

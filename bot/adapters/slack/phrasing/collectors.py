@@ -182,7 +182,10 @@ def collect_path(sentence: Sentence) -> list[str]:
         end = f"[{end}]:{port}" if ":" in end else f"{end}:{port}"
     if sentence.has("udp") and end.rpartition(":")[2].isdigit():
         end += "/udp"
-    return [*(token.value for token in sources[:1]), end, *([CAPTURE] if sentence.has("capture|tcpdump") else [])]
+    words = [sources[0].value, end] if sources else [end]
+    if sentence.has("capture|tcpdump"):
+        words.append(CAPTURE)
+    return words
 
 
 def _find_port(sentence: Sentence) -> str:
@@ -200,8 +203,11 @@ def collect_audit_filters(sentence: Sentence) -> list[str]:
     if person:
         words += ["by", person]
     times = sentence.find(Kind.DURATION, Kind.TIME)
-    for token in times or [token for token in sentence.tokens if token.previous in ("since", "until")]:
-        words += ["until" if token.previous in ("until", "before", "to") else "since", token.value]
+    if not times:
+        times = [token for token in sentence.tokens if token.previous in ("since", "until")]
+    for token in times:
+        bound = "until" if token.previous in ("until", "before", "to") else "since"
+        words += [bound, token.value]
     return [*words, "csv"] if sentence.has("csv|export|download") else words
 
 
@@ -276,13 +282,10 @@ def _find_change_target(sentence: Sentence) -> str:
 def _write_change(sentence: Sentence, values: Mapping[str, str], action: str = "") -> list[str]:
     """The arguments of a change request. Values that were not found are left for the form."""
     assignments = [f"{name}={value}" for name, value in values.items() if value] + sentence.values(Kind.PARAMETER)
-    reason = _find_reason(sentence)
-    return [
-        _find_change_target(sentence),
-        action,
-        *map(quote_word, assignments),
-        *(["because", reason] if reason else []),
-    ]
+    words = [_find_change_target(sentence), action, *map(quote_word, assignments)]
+    if reason := _find_reason(sentence):
+        words += ["because", reason]
+    return words
 
 
 def collect_setting(sentence: Sentence) -> list[str]:
@@ -305,7 +308,9 @@ def collect_timeouts(sentence: Sentence) -> list[str]:
     if sentence.has("fin|fin-wait|fin_wait"):
         named = ["tcpfin"]
     value = _find_new_value(sentence) or _find_only(sentence, Kind.DURATION).removesuffix("s")
-    return _write_change(sentence, {named[0]: value} if len(named) == 1 and value.isdigit() else {})
+    if len(named) == 1 and value.isdigit():
+        return _write_change(sentence, {named[0]: value})
+    return _write_change(sentence, {})
 
 
 def collect_real_server(sentence: Sentence) -> list[str]:
@@ -316,8 +321,9 @@ def collect_real_server(sentence: Sentence) -> list[str]:
     servers = [address for address in addresses if address not in services]
     if not services and len(servers) > 1 and servers[0].previous not in vocabulary.REAL_SERVER.split("|"):
         services = [servers.pop(0)]  # the order of the exact syntax
-    values = {"service": services[:1], "real_server": servers[:1]}
-    return _write_change(sentence, {name: found[0].value for name, found in values.items() if found})
+    service = services[0].value if services else ""
+    real_server = servers[0].value if servers else ""
+    return _write_change(sentence, {"service": service, "real_server": real_server})
 
 
 def _find_unit(sentence: Sentence) -> str:
@@ -333,7 +339,8 @@ def collect_unit(sentence: Sentence) -> list[str]:
 
 
 def collect_script(sentence: Sentence) -> list[str]:
-    return _write_change(sentence, {"script": "".join(token.text for token in _list_names(sentence)[:1])})
+    names = _list_names(sentence)
+    return _write_change(sentence, {"script": names[0].text if names else ""})
 
 
 def collect_action(sentence: Sentence) -> list[str]:
@@ -353,13 +360,14 @@ def _find_action_values(action: str, sentence: Sentence) -> Mapping[str, str]:
         networks = [value for value in sentence.values(Kind.ADDRESS) if "/" in value]
         if sentence.has("default-route|default"):
             networks.append("0.0.0.0/0")
+        network = networks[0] if networks else ""
         if action == "route.delete":
-            return {"to": "".join(networks[:1])}
+            return {"to": network}
         gateways = [value for value in sentence.values(Kind.ADDRESS) if "/" not in value]
         via = _find_after(sentence, ["via", "gateway", "through"], Kind.ADDRESS)
         if not via and networks and len(gateways) == 1:
             via = gateways[0]
-        return {"to": "".join(networks[:1]), "via": via, "dev": device}
+        return {"to": network, "via": via, "dev": device}
     if action == "link.set" and sentence.has("mtu"):
         return {"dev": device, "attribute": "mtu", "value": _find_new_value(sentence)}
     values = {

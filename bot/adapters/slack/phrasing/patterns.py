@@ -72,7 +72,9 @@ def is_topic(token: Token, sentence: Sentence) -> bool:
 def _matches(token: Token, term: frozenset[str], sentence: Sentence) -> bool:
     if token.negated:
         return False
-    return f"<{token.kind}>" in term or bool(token.keywords & term) or ("<topic>" in term and is_topic(token, sentence))
+    if f"<{token.kind}>" in term or token.keywords & term:
+        return True
+    return "<topic>" in term and is_topic(token, sentence)
 
 
 def _is_imperative(token: Token, term: frozenset[str]) -> bool:
@@ -105,4 +107,6 @@ def score_pattern(pattern: str, sentence: Sentence, *, imperative: bool = False)
     if imperative and used[0].leads and len(used[0].keywords) == 1:  # not a typo with several corrections
         return len(used) + COMMAND_BONUS
     first = next((token for token in sentence.tokens if token.leads), None)
-    return len(used) + (FIRST_WORD_BONUS if any(token is first for token in used) else 0)
+    if any(token is first for token in used):
+        return len(used) + FIRST_WORD_BONUS
+    return len(used)

@@ -148,7 +148,8 @@ def read_sentence(text: str, names: TypedNames, verbs: Collection[str], reason: 
 
 
 def _split_clauses(text: str, names: TypedNames) -> Iterator[list[str]]:
-    text = re.sub(r"\s+=\s+", "=", re.sub(r"\s*(?:->|→|=>)\s*", " to ", text))
+    text = re.sub(r"\s*(?:->|→|=>)\s*", " to ", text)
+    text = re.sub(r"\s+=\s+", "=", text)
     for pattern, span in _SPANS:
         text = pattern.sub(span, text)
     text = _COUNTED_SPAN.sub(lambda span: _write_span(span, names), text)
@@ -171,10 +172,12 @@ def _split_clauses(text: str, names: TypedNames) -> Iterator[list[str]]:
 
 
 def _write_span(span: re.Match[str], names: TypedNames) -> str:
-    before = "".join(span.string[: span.start()].split()[-1:])
-    if names.find_name(f"{before}-{span[1]}"):  # "node 3 hours ago"
+    count, unit = span.groups()
+    earlier_words = span.string[: span.start()].split()
+    previous_word = earlier_words[-1] if earlier_words else ""
+    if names.find_name(f"{previous_word}-{count}"):  # "node 3 hours ago"
         return span[0]
-    return f"{_COUNTS.get(span[1].lower(), span[1])}{span[2][0].lower()}"
+    return f"{_COUNTS.get(count.lower(), count)}{unit[0].lower()}"
 
 
 def _excludes_hosts(before: Sequence[str], names: TypedNames) -> bool:
@@ -212,7 +215,8 @@ def _find_keywords(word: str, names: TypedNames) -> frozenset[str]:
 
 
 def _read_token(typed: str, names: TypedNames) -> Token:
-    if is_url(url := typed.strip("`'\"(.,;!?)")):
+    url = typed.strip("`'\"(.,;!?)")
+    if is_url(url):
         return Token(clean_word(typed), Kind.ENDPOINT, url)
     text = clean_word(typed).removesuffix(":")
     keywords = _find_keywords(text.lower(), names)
@@ -237,7 +241,8 @@ def _is_question(clause: Sequence[Token]) -> bool:
     words = [token.word for token in clause if token.word not in ("hey", "hi", "and", *vocabulary.CONJUNCTIONS)]
     if " ".join(words).startswith(vocabulary.POLITE_QUESTIONS):
         return False
-    opening = words[: next((index for index, word in enumerate(words) if word not in vocabulary.FILLER), 0) + 1]
+    first_content_index = next((index for index, word in enumerate(words) if word not in vocabulary.FILLER), 0)
+    opening = words[: first_content_index + 1]
     return not vocabulary.QUESTION_WORDS.isdisjoint(opening)
 
 

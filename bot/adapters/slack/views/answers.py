@@ -174,12 +174,11 @@ def history_message(
         for event in reversed(events[-MAX_ROWS:])
         if event.period
     ]
-    blocks = [
-        header_block(f"History of {target}"),
-        *([rich_text_block(bold_line("Events"), bullet_list(event_rows))] if event_rows else []),
-        rich_text_block(bold_line("Diagnoses"), _rows_or_text(rows, "None in the audit log.")),
-        rich_text_block(bold_line("Changes"), _rows_or_text(changes, "None have been proposed.")),
-    ]
+    blocks = [header_block(f"History of {target}")]
+    if event_rows:
+        blocks.append(rich_text_block(bold_line("Events"), bullet_list(event_rows)))
+    blocks.append(rich_text_block(bold_line("Diagnoses"), _rows_or_text(rows, "None in the audit log.")))
+    blocks.append(rich_text_block(bold_line("Changes"), _rows_or_text(changes, "None have been proposed.")))
     text = fallback_text(f"History of {target}", format_count(len(runs), "run"), format_count(len(records), "change"))
     return split_into_messages(text, blocks)[0]
 

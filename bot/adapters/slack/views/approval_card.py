@@ -58,11 +58,13 @@ def write_approval_text(record: ChangeRecord, context: CardContext) -> Message:
     else:
         intro = [text_line(text_run(describe_steps(change), bold=True, max_length=TEXT_LIMIT))]
     impact = shorten_heading(f"{change.host}: {change.because}", change.host)
-    text = notification_text(
-        end_sentence(impact) if change.because and not change.reverts else head,
-        "A rollback needs approval." if change.reverts else f"Approve {format_step(change) or 'a fix'}?",
-        f"{overall_risk(change).capitalize()} risk.",
-    )
+    if change.reverts:
+        summary = head
+        question = "A rollback needs approval."
+    else:
+        summary = end_sentence(impact) if change.because else head
+        question = f"Approve {format_step(change) or 'a fix'}?"
+    text = notification_text(summary, question, f"{overall_risk(change).capitalize()} risk.")
     blocks = (
         header_block(head if fits else f"{change.host}: approve this change?"),
         rich_text_block(*intro, *_describe_commands(change), *_consequences(change)),
@@ -76,10 +78,12 @@ def _approver_line(record: ChangeRecord, context: CardContext) -> Iterator[Eleme
     if record.votes:
         yield text_run(f"Approved by {format_voters(record)}. ", bold=True)
     approvers = context.approvers or tuple(Approver(group) for group in record.groups)
-    yield text_run(f"Needs {format_count(missing, 'more approval' if record.votes else 'approval')}")
+    noun = "more approval" if record.votes else "approval"
+    yield text_run(f"Needs {format_count(missing, noun)}")
     mentions = [mention_element(approver.name, approver.slack_id) for approver in approvers]
     if approvers:
-        yield from (text_run(" from "), *join_mentions(mentions, "and" if missing == len(approvers) else "or"))
+        yield text_run(" from ")
+        yield from join_mentions(mentions, "and" if missing == len(approvers) else "or")
     if record.approval_reason and not record.votes:
         yield text_run(f", because {record.approval_reason}", max_length=TEXT_LIMIT)
     yield from (text_run(" · expires "), clock_time(record.change.expires, context.now))
@@ -107,16 +111,17 @@ def mention_requester(record: ChangeRecord) -> Iterator[Element]:
 
 
 def _describe_commands(change: Change) -> Iterator[Element]:
-    for is_code, lines in groupby(
-        (line for step in list_steps(change) for line in _list_commands(step.plan)), itemgetter(1)
-    ):
+    commands = (line for step in list_steps(change) for line in _list_commands(step.plan))
+    for is_code, lines in groupby(commands, itemgetter(1)):
         texts = [text for text, _ in lines]
-        yield (
-            fixed_width_text(texts) if is_code else bullet_list(text_run(text, max_length=TEXT_LIMIT) for text in texts)
-        )
+        if is_code:
+            yield fixed_width_text(texts)
+        else:
+            yield bullet_list(text_run(text, max_length=TEXT_LIMIT) for text in texts)
 
 
 def _list_commands(plan: Plan) -> list[tuple[str, bool]]:
+    """The lines that show a plan, each with whether it is a command and not a sentence."""
     if plan.runs:
         return [(format_command(plan.runs), True)]
     commands = [format_command(argv) for argv in plan.steps]
@@ -129,7 +134,8 @@ def _list_commands(plan: Plan) -> list[tuple[str, bool]]:
     if len(commands) <= MAX_COMMANDS and max(map(len, commands)) <= SHORT_COMMAND:
         return [(command, True) for command in commands]
     effect = end_sentence(plan.does or plan.summary)
-    return [(f"{effect} Details has the {'commands' if commands[1:] else 'command'}.", False)]
+    noun = "commands" if len(commands) > 1 else "command"
+    return [(f"{effect} Details has the {noun}.", False)]
 
 
 def _consequences(change: Change) -> Iterator[Element]:

@@ -96,9 +96,10 @@ def build_thread_notice(context: NoticeContext, notices: Sequence[Notice]) -> Me
         *mentions,
     ]
     head = f"{_name_kind(context.record).capitalize()} needs your approval."
-    return _build_idle_notice(context, "") or _build_message(
-        head, _format_host_impact(context.record), body, [claim_button(context.record.change.host, context.token)]
-    )
+    if idle_notice := _build_idle_notice(context, ""):
+        return idle_notice
+    button = claim_button(context.record.change.host, context.token)
+    return _build_message(head, _format_host_impact(context.record), body, [button])
 
 
 def _build_idle_notice(notice: NoticeContext, reader: str) -> Message | None:
@@ -129,19 +130,26 @@ def describe_end(record: ChangeRecord, reader: str = "", *, more_waiting: bool =
     host = shorten_heading(record.change.host, record.change.host)
     fix = f"{format_step(record.change) or _name_kind(record, 'the')} on {host}"
     if record.state is ChangeState.DENIED:
-        return f"{'You' if record.denied_by == reader else record.denied_by} denied {fix}. {idle}".rstrip()
+        denier = "You" if record.denied_by == reader else record.denied_by
+        return f"{denier} denied {fix}. {idle}".rstrip()
     if record.state is ChangeState.REPLACED:
         older = _name_kind(record, "the") if record.change.reverts else "the one"
         return f"A newer fix replaced {format_step(record.change) or older} on {host}."
     voters = ["You" if vote.person == reader else vote.person for vote in record.votes]
     if len(voters) >= record.people:
-        names = join_names(sorted(voters, key="You".__ne__), "and")
-        return f"{names} approved {fix}. {f'Status: {status}.' if status else idle}".rstrip()
-    return f"{'Not enough people' if voters else 'Nobody'} approved {fix} in time. Nothing was changed."
+        names = join_names(sorted(voters, key=lambda name: name != "You"), "and")
+        status_note = f"Status: {status}." if status else idle
+        return f"{names} approved {fix}. {status_note}".rstrip()
+    subject = "Not enough people" if voters else "Nobody"
+    return f"{subject} approved {fix} in time. Nothing was changed."
 
 
 def join_names(names: Sequence[str], word: str = "or") -> str:
-    return f" {word} ".join(filter(None, (", ".join(names[:-1]), *names[-1:])))
+    """Join names as in "alice, bob or carol"."""
+    if not names:
+        return ""
+    leading_names = ", ".join(names[:-1])
+    return f" {word} ".join(filter(None, (leading_names, names[-1])))
 
 
 def describe_requester(record: ChangeRecord, name: str = "") -> str:
@@ -150,7 +158,9 @@ def describe_requester(record: ChangeRecord, name: str = "") -> str:
     if kind in MACHINE_ACTORS:
         owner = f"{record.change.requester}'s" if kind == "assistant" else "The"
         return f"{owner} {format_machine_actor(record.asker)}"
-    return name or (ident if kind == "terminal" else "Someone")
+    if name:
+        return name
+    return ident if kind == "terminal" else "Someone"
 
 
 def describe_impact(record: ChangeRecord) -> str:
@@ -158,8 +168,9 @@ def describe_impact(record: ChangeRecord) -> str:
     return f"{(record.change.because or label_steps(record.change)).rstrip('.')}."
 
 
-def _name_kind(record: ChangeRecord, article: str = "") -> str:
-    return f"{article or 'a'} {'rollback' if record.change.reverts else 'fix'}"
+def _name_kind(record: ChangeRecord, article: str = "a") -> str:
+    noun = "rollback" if record.change.reverts else "fix"
+    return f"{article} {noun}"
 
 
 def _format_host_impact(record: ChangeRecord) -> str:
@@ -234,7 +245,8 @@ def _describe_risk(record: ChangeRecord) -> list[Element]:
 def _describe_similar(notice: NoticeContext) -> str:
     count = format_count(notice.similar, "similar change")
     if notice.similar:
-        return f"{count} {'is' if notice.similar == 1 else 'are'} pending: see the Home tab."
+        verb = "is" if notice.similar == 1 else "are"
+        return f"{count} {verb} pending: see the Home tab."
     return ""
 
 
@@ -245,7 +257,8 @@ def _describe_deadline(view: NoticeContext, notice: Notice) -> list[Element]:
     others = _list_approver_names(view, notice)
     nobody = f"neither {' nor '.join(others)} approves"
     if _needs_all(view, notice):
-        nobody = f"{join_names(others, 'and')} do not {'both ' if len(others) == 2 else ''}approve"  # noqa: PLR2004 - "both" means two
+        verb = "both approve" if len(others) == 2 else "approve"  # noqa: PLR2004 - "both" means two
+        nobody = f"{join_names(others, 'and')} do not {verb}"
     return [text_run(f" If {nobody} by "), deadline_element(view.record), text_run(", the request expires.")]
 
 
@@ -271,14 +284,15 @@ def claim_button(subject: str, token: str) -> Element:
 
 def _link_button(notice: NoticeContext) -> Element:
     host = notice.record.change.host
-    return build_button(OPEN, "View thread", accessibility_label=f"View the thread of the change on {host}") | {
-        "url": notice.link
-    }
+    button = build_button(OPEN, "View thread", accessibility_label=f"View the thread of the change on {host}")
+    return button | {"url": notice.link}
 
 
 def _build_message(
     head: str, impact: str = "", body: Sequence[Element] = (), buttons: Sequence[Element] = (), brief: str = ""
 ) -> Message:
-    lines = [text_line(text_run(head, bold=bool(impact)))] + ([text_line(text_run(impact), *body)] if impact else [])
+    lines = [text_line(text_run(head, bold=bool(impact)))]
+    if impact:
+        lines.append(text_line(text_run(impact), *body))
     actions = [actions_block(*buttons)] if buttons else []
     return Message(notification_text(f"{brief or head} {impact}".strip()), (rich_text_block(*lines), *actions))

@@ -108,7 +108,9 @@ def text_run(
 ) -> Element:
     style = {name: True for name, on in (("bold", bold), ("code", code), ("italic", italic)) if on}
     element: Element = {"type": "text", "text": sanitize_text(text, max_length) or " "}
-    return element | {"style": style} if style else element
+    if style:
+        element["style"] = style
+    return element
 
 
 def text_link(url: str, text: str) -> Element:
@@ -124,14 +126,16 @@ def actor_mention(key: str) -> Element:
     match = _USER.fullmatch(key)
     if match:
         return {"type": "user", "user_id": match.group(1)}
-    return text_run(
-        format_machine_actor(key) if key.partition(":")[0] in MACHINE_ACTORS else key or "nobody", max_length=120
-    )
+    kind, _, _ = key.partition(":")
+    name = format_machine_actor(key) if kind in MACHINE_ACTORS else key
+    return text_run(name or "nobody", max_length=120)
 
 
 def format_machine_actor(key: str) -> str:
     kind, _, name = key.partition(":")
-    return f"{MACHINE_ACTORS[kind]} {name.partition('/')[2] if kind == 'assistant' else name}"
+    if kind == "assistant":
+        _, _, name = name.partition("/")
+    return f"{MACHINE_ACTORS[kind]} {name}"
 
 
 def local_time(stamp: str, form: str = "{date_short_pretty} {time}") -> Element:
@@ -190,8 +194,15 @@ def _style_names(element: Element) -> list[Element]:
     """Set names in code style. They are recognized by their shape, so no character of the text acts as markup."""
     if element["type"] != "text" or "style" in element:
         return [element]
-    parts = enumerate(_NAME.split(element["text"]))
-    return [element | {"text": part} | ({"style": {"code": True}} if n % 2 else {}) for n, part in parts if part]
+    runs = []
+    for index, part in enumerate(_NAME.split(element["text"])):
+        if not part:
+            continue
+        run = element | {"text": part}
+        if index % 2:  # `split` puts the captured names at the odd indexes
+            run["style"] = {"code": True}
+        runs.append(run)
+    return runs
 
 
 def text_line(*elements: Element | str) -> Element:
@@ -248,12 +259,13 @@ def modal_view(
 ) -> dict[str, Any]:
     """A modal. `origin` is a dataclass that Slack sends back with every event of the modal: see `read_metadata`."""
     view = {"type": "modal", "title": plain_text(title, 24), "close": plain_text(close, 24), "blocks": list(blocks)}
-    optional = {
-        "submit": submit and plain_text(submit, 24),
-        "callback_id": callback,
-        "private_metadata": origin and json.dumps(asdict(origin)),
-    }
-    return view | {key: value for key, value in optional.items() if value}
+    if submit:
+        view["submit"] = plain_text(submit, 24)
+    if callback:
+        view["callback_id"] = callback
+    if origin:
+        view["private_metadata"] = json.dumps(asdict(origin))
+    return view
 
 
 def read_metadata(kind: type[T], private_metadata: str) -> T | None:
@@ -266,8 +278,11 @@ def read_metadata(kind: type[T], private_metadata: str) -> T | None:
 def build_button(action: str, label: str, value: str = "", accessibility_label: str = "") -> Element:
     """A button. `accessibility_label` is what a screen reader says instead of the label."""
     button: Element = {"type": "button", "action_id": action, "text": plain_text(label, 75)}
-    button |= {"value": value} if value else {}
-    return button | ({"accessibility_label": sanitize_text(accessibility_label, 75)} if accessibility_label else {})
+    if value:
+        button["value"] = value
+    if accessibility_label:
+        button["accessibility_label"] = sanitize_text(accessibility_label, 75)
+    return button
 
 
 def build_confirmation(title: str, text: str, yes: str, no: str = "Back") -> Element:

@@ -213,7 +213,10 @@ class PhaseText:
     @property
     def head(self) -> str:
         host = str(self.values["host"])
-        return shorten_heading(next(filter(None, map(self._text, self.wording.headings)), host), host)
+        for template in self.wording.headings:
+            if heading := self._text(template):
+                return shorten_heading(heading, host)
+        return shorten_heading(host, host)
 
     @property
     def next_step(self) -> str:
@@ -241,7 +244,9 @@ class PhaseText:
 def describe_phase(record: ChangeRecord, context: CardContext) -> PhaseText:
     phase = find_card_phase(record, context)
     wording = WORDINGS.get(phase) or Wording((f"{{host}}: {phase}",))
-    measures = record.measures or ((("Now", record.effect_note),) if record.effect_note else ())
+    measures = record.measures
+    if not measures and record.effect_note:
+        measures = (("Now", record.effect_note),)
     return PhaseText(wording, _collect_values(record, context), measures if wording.measured else ())
 
 
@@ -268,7 +273,9 @@ def fill_template(template: str, values: Mapping[str, Value]) -> list[Element]:
     for literal, name, _, _ in Formatter().parse(template):
         if name and not values[name]:
             return []
-        parts += [literal, values[name]] if name else [literal]
+        parts.append(literal)
+        if name:
+            parts.append(values[name])
     elements: list[Element] = []
     for part in parts:
         if isinstance(part, dict):
@@ -296,7 +303,11 @@ def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Val
     status = context.status(record)
     then = status.next_step.change if status.next_step else context.next_step
     undo = context.related.get(record.reverted_by or "")
-    undo_text = change.plan.undo
+    restored_state = "as it was before"
+    if context.partly_applied or status.partly_applied:
+        restored_state = ""
+    elif change.plan.undo and change.plan.undo.does:
+        restored_state = change.plan.undo.does
     pending = record.state is ChangeState.PENDING
     switch = context.switch
     life = parse_timestamp(change.expires) - parse_timestamp(change.created)
@@ -319,9 +330,7 @@ def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Val
         "relief": finding.relief if finding else "",
         "reason": record.reason,
         "note": record.effect_note,
-        "restored": ""
-        if context.partly_applied or status.partly_applied
-        else (undo_text and undo_text.does) or "as it was before",
+        "restored": restored_state,
         "outcome": record.effect_note[:1].upper() + record.effect_note[1:],
         "halted": switch.why if switch else "",
         "stopper": switch.by if switch else "",

@@ -90,13 +90,16 @@ def _build_approval_card(record: ChangeRecord, token: str, context: CardContext)
     decisions = [_approve_button(record, token), deny]
     row = actions_block(*decisions, _details_button(record, token), _build_menu(APPROVE_WITH_REASON, token))
     in_terminal = f"To review and approve this change in a terminal, run: netdiag approve {record.change.id}"
-    return Message(content.text, (*content.blocks[:-1], row, content.blocks[-1]), in_terminal)
+    *body, approvers = content.blocks
+    return Message(content.text, (*body, row, approvers), in_terminal)
 
 
 def _build_progress_card(record: ChangeRecord, token: str, context: CardContext) -> Message:
     phase_text = describe_phase(record, context)
     wording = phase_text.wording
-    lines = [*phase_text.lines(), *([] if wording.brief else list_vote_reasons(record))]
+    lines = list(phase_text.lines())
+    if not wording.brief:
+        lines += list_vote_reasons(record)
     host = sanitize_text(record.change.host, 200)
     if wording.offers_rerun:
         again = [actions_block(build_button(RUN_AGAIN, "Run again", host, f"Diagnose {host} again"))]
@@ -112,29 +115,23 @@ def _build_progress_card(record: ChangeRecord, token: str, context: CardContext)
         rest = [part for line in lines for part in (text_run(" "), *line["elements"])]
         return Message(text, (rich_text_block(head, text_line(text_run(wording.next), *rest)), *again, *footer))
     offered = available_buttons(record, context.now, context.halted)
+    buttons = [_details_button(record, token)]
     if offered.deny:
-        menu = _build_menu(DENY, token)
+        buttons.append(_build_menu(DENY, token))
     elif offered.revert:
-        menu = _undo_button(record.change, token)
-    else:
-        menu = None
-    row = actions_block(_details_button(record, token), *([menu] if menu else []))
+        buttons.append(_undo_button(record.change, token))
+    row = actions_block(*buttons)
     body = [rich_text_block(*lines)] if lines else []
     return Message(text, (header_block(phase_text.head), *body, row, *again, *footer))
 
 
 def _small_print(record: ChangeRecord, *, brief: bool) -> Block:
+    parts = []
     if brief:
-        summary = [text_run(f"Change: {describe_steps(record.change)}. ", max_length=300)]
-    else:
-        summary = []
-    voters = format_voters(record)
-    parts = [
-        *summary,
-        text_run("Requested by "),
-        *mention_requester(record),
-        *([text_run(f" · approved by {voters}", max_length=300)] if voters else []),
-    ]
+        parts.append(text_run(f"Change: {describe_steps(record.change)}. ", max_length=300))
+    parts += [text_run("Requested by "), *mention_requester(record)]
+    if voters := format_voters(record):
+        parts.append(text_run(f" · approved by {voters}", max_length=300))
     if all(part["type"] == "text" for part in parts):
         return context_block("".join(part["text"] for part in parts))
     return rich_text_block(text_line(*parts))  # a plain-text context block cannot show mentions
@@ -218,6 +215,5 @@ def _build_menu(action: str, token: str) -> Element:
 def _undo_button(change: Change, token: str) -> Element:
     """The button comes after *Details*, so that it is never where *Approve* was."""
     text = sanitize_text(f"{change.host}: {describe_undo(change)}. This needs approval.", CONFIRMATION_MAX)
-    return build_button(REVERT, "Roll back…", token) | {
-        "confirm": build_confirmation("Request a rollback?", text, "Request")
-    }
+    confirmation = build_confirmation("Request a rollback?", text, "Request")
+    return build_button(REVERT, "Roll back…", token) | {"confirm": confirmation}

@@ -95,11 +95,10 @@ def build_history_blocks(record: ChangeRecord, *, readback: bool = True) -> Iter
     ]
     if record.state is not ChangeState.PENDING:
         lines += [text_line(text_run(text, max_length=1_000)) for text in (record.reason, record.effect_note) if text]
-    lines += [
-        text_line(text_run(f"{label}: ", max_length=1_000), text_run(output or '""', code=True, max_length=1_000))
-        for label, output in record.readback[:10]
-        if readback
-    ]
+    if readback:
+        for label, output in record.readback[:10]:
+            value = text_run(output or '""', code=True, max_length=1_000)
+            lines.append(text_line(text_run(f"{label}: ", max_length=1_000), value))
     return [rich_text_block(bold_line("History"), bullet_list(lines))] if lines else []
 
 

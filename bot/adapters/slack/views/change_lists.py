@@ -48,7 +48,9 @@ def build_change_list(
         if undoable:
             button = build_button(ROLL_BACK, "Request rollback", row.id, f"Request a rollback on {row.host}")
             blocks.append(actions_block(button))
-    return Message(fallback_text(title), (*blocks, *([context_block(note)] if note else [])))
+    if note:
+        blocks.append(context_block(note))
+    return Message(fallback_text(title), tuple(blocks))
 
 
 def build_checkpoint_message(head: ChainHead, activity: AuditActivity) -> Message:
@@ -71,7 +73,9 @@ def _describe_row(row: AuditRow) -> list[Element]:
     people = {"requested": row.requested_by, "approved": row.approved_by, "denied": row.denied_by}
     who = ", ".join(f"{verb} by {name}" for verb, name in people.items() if name)
     return [
-        *(text_run(" "), text_run(row.host, code=True, max_length=80)),
-        *(text_run(f" {row.change}", max_length=200), text_run(f" · {who} · ", max_length=200)),
+        text_run(" "),
+        text_run(row.host, code=True, max_length=80),
+        text_run(f" {row.change}", max_length=200),
+        text_run(f" · {who} · ", max_length=200),
         text_run(row.outcome, bold=True, max_length=200),
     ]

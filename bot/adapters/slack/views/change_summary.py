@@ -70,9 +70,8 @@ def _list_safeguards(step: Change, whole: Change) -> Iterator[Element]:
     yield from _label(f"{plan.risk.capitalize()} risk", plan.impact)
     if not step.later:  # what an earlier step leaves undone is the purpose of the next
         yield from _label("Does not fix", plan.not_fixed)
-    yield from _label(
-        "Rollback", "this step runs again" if step in list_repeated_steps(whole) else _name_rollback(plan)
-    )
+    rollback = "this step runs again" if step in list_repeated_steps(whole) else _name_rollback(plan)
+    yield from _label("Rollback", rollback)
 
 
 def _describe_commands(commands: Sequence[Argv], descriptions: Sequence[str]) -> Iterator[Element]:
@@ -99,7 +98,9 @@ def _name_checks(checks: Sequence[HostCheck]) -> str:
 def _name_rollback(plan: Plan) -> str:
     if not plan.inverse:
         return "none"
-    return (plan.undo.title or plan.undo.summary) if plan.undo else "see the full program"
+    if not plan.undo:
+        return "see the full program"
+    return plan.undo.title or plan.undo.summary
 
 
 def _label(name: str, text: str) -> Iterator[Element]:

@@ -25,8 +25,11 @@ def counts_message(report: CountsReport) -> Message:
     timeouts = [text_line(line) for line in list_timeouts(report)][:MAX_GAPS]
     blocks: list[Block] = [rich_text_block(bold_line(summary), *timeouts)]
     if rows:
-        numeric = (not "".join(item).strip("0123456789,%? ") for item in zip(*rows, strict=True))
-        blocks.append(table_block((headings, *rows), [{"align": "right" if right else "left"} for right in numeric]))
+        columns = []
+        for cells in zip(*rows, strict=True):
+            is_numeric = not "".join(cells).strip("0123456789,%? ")
+            columns.append({"align": "right" if is_numeric else "left"})
+        blocks.append(table_block((headings, *rows), columns))
     gaps = list(list_gaps(report, max_rows))
     if gaps:
         blocks.append(context_block(*gaps[:MAX_GAPS]))

@@ -89,9 +89,8 @@ def sweep_progress_message(sweep: Sweep, step: RunProgress) -> Message:
 
 def quiet_message(sweep: Sweep, digest: Digest) -> Message:
     """One line for a sweep with no updates. It still mentions what is open, unknown and suppressed."""
-    summary = (
-        f"{format_sweep_heading(sweep.name, digest.hosts.get(Status.OK, 0), sum(digest.hosts.values()))}, nothing new."
-    )
+    heading = format_sweep_heading(sweep.name, digest.hosts.get(Status.OK, 0), sum(digest.hosts.values()))
+    summary = f"{heading}, nothing new."
     count = digest.hosts.get(Status.UNKNOWN, 0)
     if count:
         unknown = [f"{format_count(count, 'host')} {'is' if count == 1 else 'are'} unknown."]
@@ -182,7 +181,8 @@ def build_digest_thread(sweep: Sweep, digest: Digest, report: Report | None, doc
     del docs_url  # the evidence links to them
     messages: Sequence[Message] = ()
     if report is not None:
-        causes = digest_verdict(sweep, digest, report)[0].causes
+        verdict, _ = digest_verdict(sweep, digest, report)
+        causes = verdict.causes
         resolved = {
             occurrence.fingerprint
             for item in digest.items
@@ -195,7 +195,9 @@ def build_digest_thread(sweep: Sweep, digest: Digest, report: Report | None, doc
         messages = tuple(manual_step_messages(report, causes, skipped))
     if not is_digest_shortened(digest):
         return ThreadContent(tuple(messages))
-    text = full_digest_text(sweep, digest) + (f"\n{full_report_text(report)}" if report is not None else "")
+    text = full_digest_text(sweep, digest)
+    if report is not None:
+        text += f"\n{full_report_text(report)}"
     file = File(f"netdiag-{sanitize_text(digest.run, 40)}.txt", f"Full digest of {sweep_title(sweep)}", text)
     summary = "The full digest is in the attached file."
     return ThreadContent((*messages, Message(notification_text(summary), (context_block(summary),))), (file,))
@@ -205,20 +207,24 @@ def silenceable_findings(digest: Digest) -> tuple[tuple[str, str, tuple[str, ...
     found: dict[str, tuple[str, dict[str, None]]] = {}
     for item in digest.items:
         if item.news not in ENDED_OR_BETTER:
-            hosts = found.setdefault(item.id, (item.title or item.id, {}))[1]
+            _, hosts = found.setdefault(item.id, (item.title or item.id, {}))
             hosts.update(dict.fromkeys(occurrence.host for occurrence in item.places))
     for ongoing in digest.open:
-        found.setdefault(ongoing.id, (ongoing.title or ongoing.id, {}))[1].update(dict.fromkeys(ongoing.hosts))
+        _, hosts = found.setdefault(ongoing.id, (ongoing.title or ongoing.id, {}))
+        hosts.update(dict.fromkeys(ongoing.hosts))
     return tuple((ident, title, tuple(hosts)) for ident, (title, hosts) in found.items())
 
 
 def is_digest_shortened(digest: Digest) -> bool:
-    many = [sum(item.news is news for item in digest.items) > MAX_ITEMS for news in UpdateKind]
-    too_many_hosts = [len(item.places) > MAX_HOST_NAMES for item in digest.items] + [
-        len(ongoing.hosts) > MAX_HOST_NAMES for ongoing in digest.open
-    ]
-    unknown = [len(unknown.hosts) > MAX_HOST_NAMES for unknown in digest.blind]
-    return any([*many, *too_many_hosts, *unknown, len(digest.open) > MAX_OPEN, len(digest.blind) > MAX_UNKNOWN])
+    if len(digest.open) > MAX_OPEN or len(digest.blind) > MAX_UNKNOWN:
+        return True
+    kinds = [item.news for item in digest.items]
+    if any(kinds.count(kind) > MAX_ITEMS for kind in UpdateKind):
+        return True
+    host_counts = [len(item.places) for item in digest.items]
+    host_counts += [len(cause.hosts) for cause in digest.open]
+    host_counts += [len(unknown.hosts) for unknown in digest.blind]
+    return any(count > MAX_HOST_NAMES for count in host_counts)
 
 
 def full_digest_text(sweep: Sweep, digest: Digest) -> str:
@@ -248,10 +254,12 @@ def full_digest_text(sweep: Sweep, digest: Digest) -> str:
             ),
         ]
         lines += [f"  {occurrence.host}: {sanitize_text(occurrence.summary, 2_000)}" for occurrence in ongoing.places]
-        lines += [] if ongoing.places else [f"  {', '.join(ongoing.hosts)}"]
+        if not ongoing.places:
+            lines.append(f"  {', '.join(ongoing.hosts)}")
     for unknown in digest.blind:
         lines += ["", f"? {sanitize_text(unknown.reason, 1_000)}", f"  {', '.join(unknown.hosts)}"]
-    lines += [""] + [f"suppressed: {row}" for row in _suppressed_lines(digest)]
+    lines.append("")
+    lines += [f"suppressed: {row}" for row in _suppressed_lines(digest)]
     return "\n".join(lines) + "\n"
 
 
@@ -266,11 +274,10 @@ def _list_followed(digest: Digest) -> list[OpenCause]:
 
 
 def _build_cause(item: DigestItem, digest: Digest) -> VerdictCause:
-    if item.places:
-        age = f" for {format_age(min(occurrence.since for occurrence in item.places), digest.due)}"
-    else:
-        age = ""
-    label = _UPDATE_LABELS.get(item.news, "") + (age if item.news in _AGED else "")
+    label = _UPDATE_LABELS.get(item.news, "")
+    if item.places and item.news in _AGED:
+        first_seen = min(occurrence.since for occurrence in item.places)
+        label += f" for {format_age(first_seen, digest.due)}"
     if item.news in (UpdateKind.NEW, UpdateKind.REOPENED) and any(occurrence.period for occurrence in item.places):
         label = "Keeps recurring"
     is_over = item.news is UpdateKind.RESOLVED
@@ -280,15 +287,20 @@ def _build_cause(item: DigestItem, digest: Digest) -> VerdictCause:
 
 
 def _build_ongoing_cause(cause: OpenCause, digest: Digest) -> VerdictCause:
-    label = f"{STILL_OPEN} for {format_age(cause.oldest, digest.due)}{', flapping' if cause.flapping else ''}"
+    label = f"{STILL_OPEN} for {format_age(cause.oldest, digest.due)}"
+    if cause.flapping:
+        label += ", flapping"
     is_intermittent = cause.flapping or cause.id == CHANGED or any(occurrence.last_seen for occurrence in cause.places)
     return _describe_line(cause, label, digest).model_copy(update={"known": True, "in_progress": not is_intermittent})
 
 
 def _describe_line(line: DigestItem | OpenCause, label: str, digest: Digest) -> VerdictCause:
     first = line.places[0] if line.places else None
-    impact = (first.harm if first else "") or line.title or line.id
-    short = (first.short or first.summary) if first else ""
+    impact = line.title or line.id
+    short = ""
+    if first:
+        impact = first.harm or impact
+        short = first.short or first.summary
     if line.id == CHANGED and short:  # its title does not name the setting
         impact = short
         short = ""

@@ -108,16 +108,17 @@ def host_messages(host: HostReport, report: Report, docs_url: str = "") -> tuple
 
 def is_host_shortened(host: HostReport) -> bool:
     groups = order.group_same_findings(root_causes(host))
-    return (
-        sum(min(len(group), MAX_OCCURRENCES) for group in groups) > MAX_FINDINGS
-        or any(len(group) > MAX_OCCURRENCES for group in groups)
-        or any(
-            len(finding.evidence) > EVIDENCE_LINES
-            or any(len(row) > EVIDENCE_WIDTH for row in evidence_rows(finding.evidence))
-            or len(finding.cause) > LINE_MAX
-            for finding in host.findings
-        )
-    )
+    if sum(min(len(group), MAX_OCCURRENCES) for group in groups) > MAX_FINDINGS:
+        return True
+    if any(len(group) > MAX_OCCURRENCES for group in groups):
+        return True
+    return any(_is_finding_shortened(finding) for finding in host.findings)
+
+
+def _is_finding_shortened(finding: Finding) -> bool:
+    if len(finding.evidence) > EVIDENCE_LINES or len(finding.cause) > LINE_MAX:
+        return True
+    return any(len(row) > EVIDENCE_WIDTH for row in evidence_rows(finding.evidence))
 
 
 def evidence_rows(evidence: Mapping[str, Any]) -> tuple[str, ...]:
@@ -134,8 +135,9 @@ def full_report_text(report: Report) -> str:
     ]
     for host in sort_worst_first(report.hosts):
         lines.append(f"{host.host}: {STATUS_LABELS[host.status]}")
-        for finding in (part for root in root_causes(host) for part in (root, *symptoms_of(host, root))):
-            lines += _finding_rows(finding)
+        for root in root_causes(host):
+            for finding in (root, *symptoms_of(host, root)):
+                lines += _finding_rows(finding)
         for symptom in order.list_remote_symptoms(host):
             lines += [*_finding_rows(symptom), f"    {sanitize_text(order.describe_remote_cause([symptom]))}"]
         lines += [
@@ -233,8 +235,12 @@ def _merge_names(rows: Sequence[tuple[str, str]]) -> Sequence[tuple[str, str]]:
     """Merge labels that have the same name as their value: `Process, service, container: shop`."""
     found: dict[tuple[int, str], list[str]] = {}
     for number, (label, value) in enumerate(rows):
-        same = found.setdefault((0 if value[:1].isalpha() else number, value), [])
-        same.append(label[:1].lower() + label[1:] if same and label[1:2].islower() else label)
+        group = 0 if value[:1].isalpha() else number  # equal numbers stay on separate lines
+        same = found.setdefault((group, value), [])
+        if same and label[1:2].islower():  # an acronym keeps its case
+            same.append(label[:1].lower() + label[1:])
+        else:
+            same.append(label)
     return [(", ".join(labels), value) for (_, value), labels in found.items()]
 
 

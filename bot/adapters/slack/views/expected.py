@@ -52,15 +52,14 @@ def build_expected_lines(verdict: Verdict) -> Iterator[Block]:
         lines.setdefault((host, entry.silence), f"Expected{suffix}: {entry.harm} ({entry.why}).")
     shown = list(lines.values())[:MAX_IN_DIAGNOSIS]
     if len(lines) > len(shown):
-        more = [f"And {len(lines) - len(shown)} more expected."]
-    else:
-        more = []
+        shown.append(f"And {len(lines) - len(shown)} more expected.")
     if shown:
-        yield context_block(" ".join([*shown, *more]))
+        yield context_block(" ".join(shown))
 
 
 def format_expected(entries: Sequence[Silence], name: str, hosts: str = "") -> Message:
-    head = f"Expected findings{f' on {hosts}' if hosts else ''}: {len(entries)}"
+    host_suffix = f" on {hosts}" if hosts else ""
+    head = f"Expected findings{host_suffix}: {len(entries)}"
     if entries:
         blocks = [header_block(head)]
     else:

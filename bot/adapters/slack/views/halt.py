@@ -35,12 +35,14 @@ MAX_LISTED = 8
 def halted_message(status: HaltStatus) -> Message:
     waiting = len(status.approved) + len(status.pending)
     queued = f", {format_count(waiting, 'change')} on hold" if waiting else ""
-    who = f"{status.switch.by} stopped" if status.switch else "A halt file stopped"
     if status.switch:
+        who = f"{status.switch.by} stopped"
         until = f"Resuming needs {format_count(status.quorum, 'approver')}."
+        reason = status.switch.why
     else:
+        who = "A halt file stopped"
         until = "Fixes are on hold."
-    reason = status.switch.why if status.switch else status.reason
+        reason = status.reason
     text = notification_text(f"{who} all changes: {reason}.", until)
     return Message(text, (header_block(f"All changes are stopped{queued}"), *halt_blocks(status)))
 
@@ -50,7 +52,10 @@ def halt_blocks(status: HaltStatus) -> tuple[Block, ...]:
     lines = [_stopped_by_line(status), text_line(rest), bold_line("To resume: ", *_resume_requirement(status))]
     if status.approved:
         lines.append(bold_line("Runs on resume: ", f"{'; '.join(describe_ready(status))}."))
-    return (rich_text_block(*lines), *([actions_block(_agree_button(status))] if status.switch else []))
+    blocks = [rich_text_block(*lines)]
+    if status.switch:
+        blocks.append(actions_block(_agree_button(status)))
+    return tuple(blocks)
 
 
 def resumed_message(ended: KillSwitch | None, ready: Sequence[str] = ()) -> Message:

@@ -132,7 +132,9 @@ def _fix_line(record: ChangeRecord, links: Mapping[str, str]) -> Element:
         votes = f"{len(record.votes)} of {record.people} approved"
     else:
         votes = f"needs {record.people} approvals"
-    risk = f"{overall_risk(change).capitalize()} risk{f', {votes}' if record.people > 1 else ''}"
+    risk = f"{overall_risk(change).capitalize()} risk"
+    if record.people > 1:
+        risk += f", {votes}"
     fix = f" Fix: {label_steps(change)}." if change.because else ""
     summary = text_run(f": {describe_impact(record)}{fix} {risk}. Expires at ")
     return text_line(host, summary, deadline_element(record), text_run("."))

@@ -82,9 +82,8 @@ def _status_of(host: Host, states: Mapping[str, HostState]) -> Status | None:
 
 def _count_states(hosts: Sequence[Host], states: Mapping[str, HostState]) -> str:
     found = [_status_of(host, states) for host in hosts]
-    return (
-        ", ".join(f"{found.count(status)} {words}" for status, words in _STATUS_LABELS.items() if status in found) + "."
-    )
+    counts = [f"{found.count(status)} {label}" for status, label in _STATUS_LABELS.items() if status in found]
+    return ", ".join(counts) + "."
 
 
 def _host_lines(hosts: Sequence[Host], states: Mapping[str, HostState], now: datetime) -> Iterator[Element]:
@@ -92,8 +91,14 @@ def _host_lines(hosts: Sequence[Host], states: Mapping[str, HostState], now: dat
     by_state: dict[tuple[object, ...], list[str]] = {}
     for host in hosts:
         state = states.get(host.name)
-        same = (None, "", "") if state is None else (state.status, state.fault, _format_age(state.at, now))
-        by_state.setdefault((Status.OK,) if same[0] is Status.OK else same, []).append(host.name)
+        group_key: tuple[object, ...]
+        if state is None:
+            group_key = (None,)
+        elif state.status is Status.OK:
+            group_key = (Status.OK,)
+        else:
+            group_key = (state.status, state.fault, _format_age(state.at, now))
+        by_state.setdefault(group_key, []).append(host.name)
     for names in by_state.values():
         state = min((states[name] for name in names if name in states), key=lambda state: state.at, default=None)
         label = _STATUS_LABELS[state.status if state else None]

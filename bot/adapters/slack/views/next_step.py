@@ -53,8 +53,9 @@ class EventsSinceDiagnosis:
         return follow_fixes(self.records, self.now)
 
     def status(self, key: FindingRef) -> FindingStatus:
-        diagnosed_at = self.diagnosed_at.get(key[0], EPOCH)
-        absent = self.absent_at.get(key[1], diagnosed_at) if key in self.absent else None
+        host, fingerprint = key
+        diagnosed_at = self.diagnosed_at.get(host, EPOCH)
+        absent = self.absent_at.get(fingerprint, diagnosed_at) if key in self.absent else None
         return finding_status(
             self.faults.get(key), self._fixes.get(key, ()), reported_at=diagnosed_at, absent_at=absent
         )
@@ -64,17 +65,16 @@ class EventsSinceDiagnosis:
         status = self.status(key)
         if cause.in_progress or status.state is FindingState.FIXED:
             return status
-        unchecked = finding_status(None, self._fixes.get(key, ()), reported_at=self.diagnosed_at.get(key[0], EPOCH))
+        host, _ = key
+        unchecked = finding_status(None, self._fixes.get(key, ()), reported_at=self.diagnosed_at.get(host, EPOCH))
         return status if unchecked.state is FindingState.FIXED else unchecked  # it has recurred since the fix
 
     def count_later_events(self, key: FindingRef) -> int:
-        diagnosed_at = self.diagnosed_at.get(key[0])
-        later = [
-            occurrence
-            for occurrence in list_occurrences(self.faults.get(key))
-            if diagnosed_at and occurrence.start >= diagnosed_at
-        ]
-        return len(later)
+        host, _ = key
+        diagnosed_at = self.diagnosed_at.get(host)
+        if diagnosed_at is None:
+            return 0
+        return sum(occurrence.start >= diagnosed_at for occurrence in list_occurrences(self.faults.get(key)))
 
 
 @dataclass(frozen=True, slots=True)
@@ -161,19 +161,16 @@ def find_next_step(cause: VerdictCause, since: EventsSinceDiagnosis) -> NextStep
     if len(waiting) > 1 or (not steps and len(cause.fixes) > 1):
         count = len(waiting) or len(cause.fixes)
         elsewhere = next((fix.card for fix in cause.fixes if fix.card), "")
-        where = "some of them in another thread." if elsewhere else "(see thread)."
-        brief = f"{count} fixes need approval."
-        separator = ", " if elsewhere else " "
-        return NextStep(f"{count} fixes ", f"need approval{separator}{where}", brief, card=elsewhere)
+        text = "need approval, some of them in another thread." if elsewhere else "need approval (see thread)."
+        return NextStep(f"{count} fixes ", text, f"{count} fixes need approval.", card=elsewhere)
     if active:
         step = min(active, key=lambda progress: _MOST_URGENT.index(progress.stage))
-        undo = since.records.get(step.record.reverted_by or "")
-        waits = step.stage is FixStage.AWAITING_APPROVAL
-        unchecked = FindingState.ROLLED_BACK in states
-        if waits:
+        if step.stage is FixStage.AWAITING_APPROVAL:
             return _ask_for_approval(cause, step, since.approvers)
-        return _describe_stage(step, undo, unchecked=unchecked)
-    if (recurred := FindingState.RECURRED in states) or steps:
+        undo = since.records.get(step.record.reverted_by or "")
+        return _describe_stage(step, undo, unchecked=FindingState.ROLLED_BACK in states)
+    recurred = FindingState.RECURRED in states
+    if recurred or steps:
         if recurred:
             some = "The problem has recurred."
         else:
@@ -222,7 +219,8 @@ def _ask_for_approval(cause: VerdictCause, step: FixProgress, approvers: Mapping
     pending = approvers.get(record.change.id, PendingApprovers())
     approver_text = format_approvers(pending.names, missing) or describe_quorum(record.people, record.groups)
     claimed_by = pending.claimed_by
-    first = (step.earlier_steps or (record,))[0].change.id
+    first_step = step.earlier_steps[0] if step.earlier_steps else record
+    first = first_step.change.id
     card = next((fix.card for fix in cause.fixes if fix.change == first and fix.card), pending.card)
     fix = OfferedFix(change=record.change.id, title=describe_steps(record.change), approval=approver_text, card=card)
     if record.votes:
@@ -283,4 +281,5 @@ def _waits_for(fix: OfferedFix, claimed_by: str) -> str:
         approver_text = f" from {fix.approval}"
     else:
         approver_text = ""
-    return f"needs approval{approver_text}{'' if fix.card else ' (see thread)'}."
+    thread_hint = "" if fix.card else " (see thread)"
+    return f"needs approval{approver_text}{thread_hint}."

@@ -75,7 +75,9 @@ def _add_claim_button(footer: Sequence[Block], tokens: Sequence[str]) -> Sequenc
     row = next((place for place, block in enumerate(footer) if block["type"] == "actions"), None)
     if row is None:
         return (actions_block(button), *footer)
-    return (*footer[:row], footer[row] | {"elements": [*footer[row]["elements"], button]}, *footer[row + 1 :])
+    blocks = list(footer)
+    blocks[row] = footer[row] | {"elements": [*footer[row]["elements"], button]}
+    return tuple(blocks)
 
 
 def reports_impact(
@@ -90,12 +92,9 @@ def reports_impact(
         resolved = {place for place in existing.places if since.status(place).state is not FindingState.OPEN}
         same = set(cause.places) <= set(existing.places) and not verdict.ended
         worse = SEVERITY_RANK[cause.severity] < SEVERITY_RANK[existing.severity]
-        if (
-            worse
-            or resolved.issuperset(existing.places)
-            or not resolved.isdisjoint(cause.places)
-            or not (same or accepts_hosts)
-        ):
+        is_new_incident = resolved.issuperset(existing.places) or not resolved.isdisjoint(cause.places)
+        covers_hosts = same or accepts_hosts
+        if worse or is_new_incident or not covers_hosts:
             return False
     return True
 

@@ -120,9 +120,9 @@ def _write_notification(report: PathReport, head: str, steps: Sequence[ManualSte
         following = " It needs a manual fix."
     else:
         following = ""
-    return escape_markup(
-        f"{summary}.{following}" if len(summary + following) < MAX_NOTIFICATION_LENGTH else f"{summary}."
-    )
+    if len(summary + following) >= MAX_NOTIFICATION_LENGTH:
+        following = ""
+    return escape_markup(f"{summary}.{following}")
 
 
 def _describe_hop(hop: PathHop, report: PathReport) -> Element:

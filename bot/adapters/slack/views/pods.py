@@ -49,10 +49,11 @@ def pods_message(report: PodsReport) -> Message:
     affected.sort(key=lambda pair: min(_RANK[problem.severity] for problem in pair[1].hurts))
     where = report.hosts[0].host if len(report.hosts) == 1 else f"{len(report.hosts)} hosts"
     head = f"{_status_symbol(report)} Pods on {where}".lstrip()
-    parts: list[Element] = [
-        bullet_list(_problem_line(host, row, len(report.hosts) > 1) for host, row in affected[:MAX_PROBLEMS])
-    ]
-    parts = parts if affected else [text_line(_healthy_text(report))]
+    if affected:
+        show_hosts = len(report.hosts) > 1
+        parts = [bullet_list(_problem_line(host, row, show_hosts) for host, row in affected[:MAX_PROBLEMS])]
+    else:
+        parts = [text_line(_healthy_text(report))]
     if len(affected) > MAX_PROBLEMS:
         parts.append(text_line(f"and {len(affected) - MAX_PROBLEMS} more in the thread"))
     if any(problem.severity is Severity.INFO for _, row in affected for problem in row.hurts):
@@ -105,12 +106,12 @@ _RANK = {severity: rank for rank, severity in enumerate(SEVERITY_LABELS)}
 
 
 def _status_symbol(report: PodsReport) -> str:
-    worst = min(
-        (_RANK[problem.severity] for host in report.hosts for row in host.rows for problem in row.hurts), default=9
-    )
-    symbols = [words.split()[0] for words in SEVERITY_LABELS.values()]
-    if worst < len(symbols):
-        return "" if worst == _RANK[Severity.INFO] else symbols[worst]
+    rows = [row for host in report.hosts for row in host.rows]
+    severities = {problem.severity for row in rows for problem in row.hurts}
+    if severities:
+        worst = min(severities, key=lambda severity: _RANK[severity])
+        symbol, _ = SEVERITY_LABELS[worst].split()
+        return "" if worst == Severity.INFO else symbol
     return "✔" if all(host.known for host in report.hosts) and report.hosts else "?"
 
 
@@ -149,10 +150,10 @@ def _host_messages(host: HostPods) -> tuple[Message, ...]:
 
 
 def _table_block(rows: Sequence[PodsRow]) -> Block:
-    body = [
-        HEADINGS,
-        *((f"{problem_symbol(row)} {format_cells(row)[0]}".strip(), *format_cells(row)[1:]) for row in rows),
-    ]
+    body: list[Sequence[str]] = [HEADINGS]
+    for row in rows:
+        label, *values = format_cells(row)
+        body.append((f"{problem_symbol(row)} {label}".strip(), *values))
     columns = [{"align": "right" if number else "left", "is_wrapped": not number} for number in range(len(HEADINGS))]
     return table_block(body, columns)
 

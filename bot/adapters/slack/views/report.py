@@ -120,21 +120,15 @@ def build_run_footer(verdict: Verdict, run: str, rerun_command: str, *, watch: b
         buttons.append(run_button(RUN_AGAIN, f"Diagnose {wider}" if wider else "Run again", wider or rerun_command))
     if verdict.causes:
         buttons.append(expected_button(run))
-    if (
-        watch
-        and not has_problems
-        and verdict.checks
-        and verdict.hosts <= MAX_WATCHED_HOSTS
-        and len(rerun_command) <= MAX_COMMAND_LENGTH
-    ):
+    can_watch = watch and verdict.hosts <= MAX_WATCHED_HOSTS and len(rerun_command) <= MAX_COMMAND_LENGTH
+    if can_watch and verdict.checks and not has_problems:
         buttons.append(run_button(RUN_AGAIN, f"Watch for {SUGGESTED_WATCH}", f"{rerun_command} for {SUGGESTED_WATCH}"))
     if buttons:
         blocks.append(actions_block(*buttons))
-    if verdict.causes:
+    checks = ""
+    if verdict.causes and verdict.hosts == 1 and verdict.checks:
         checks = f"{format_count(verdict.checks, 'other check')} passed"
-    else:
-        checks = ""
-    blocks.append(_requester_line(verdict.asker, checks if verdict.hosts == 1 and verdict.checks else ""))
+    blocks.append(_requester_line(verdict.asker, checks))
     return tuple(blocks)
 
 
@@ -146,7 +140,10 @@ def build_alert_footer(
     more = [f"and {len(rows) - MAX_ALERTS} more"] if len(rows) > MAX_ALERTS else []
     head = [title] if len(rows) != 1 else []
     elements = [text_line(*split_times(row)) for row in (*head, *rows[:MAX_ALERTS], *more)]
-    return (*footer[:-1], *([rich_text_block(*elements)] if elements else []))
+    blocks = list(footer[:-1])
+    if elements:
+        blocks.append(rich_text_block(*elements))
+    return tuple(blocks)
 
 
 def run_button(action: str, label: str, value: str) -> Element:
@@ -165,7 +162,8 @@ def manual_step_messages(
     if len(causes) == 1:
         return
     found = {(host.host, finding.fingerprint): finding for host in report.hosts for finding in host.findings}
-    for cause in [cause for cause in causes if not cause.fixes and cause not in fixed][:MAX_STEPS]:
+    manual_causes = [cause for cause in causes if not cause.fixes and cause not in fixed]
+    for cause in manual_causes[:MAX_STEPS]:
         finding = found.get(cause.places[0])
         if finding is not None and finding.by_hand:
             yield _steps_message(cause, finding)
@@ -181,17 +179,21 @@ def _steps_message(cause: VerdictCause, finding: Finding) -> Message:
 
 
 def _describe_others(verdict: Verdict) -> str:
+    sentences = []
     if verdict.fine == 1:
-        fine = "The other host is healthy. "
-    else:
-        fine = f"The other {verdict.fine} hosts are healthy. "
-    fixes = [fix for cause in verdict.causes[1:] for fix in cause.fixes if not fix.card]
-    below = "Fixes are in the thread." if fixes else ""
-    return f"{fine if verdict.fine else ''}{below}".strip()
+        sentences.append("The other host is healthy.")
+    elif verdict.fine:
+        sentences.append(f"The other {verdict.fine} hosts are healthy.")
+    if any(not fix.card for cause in verdict.causes[1:] for fix in cause.fixes):
+        sentences.append("Fixes are in the thread.")
+    return " ".join(sentences)
 
 
 def _requester_line(requester: str, text: str) -> Block:
-    return rich_text_block(text_line("Requested by ", actor_mention(requester), *([f" · {text}"] if text else [])))
+    parts: list[Element | str] = ["Requested by ", actor_mention(requester)]
+    if text:
+        parts.append(f" · {text}")
+    return rich_text_block(text_line(*parts))
 
 
 def _unknown_hosts(verdict: Verdict) -> list[str]:

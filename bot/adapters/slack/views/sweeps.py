@@ -45,14 +45,12 @@ def format_sweep_table(listing: SweepList, now: datetime, name: str = "/netdiag"
         body = bullet_list(format_sweep_lines(listing, now))
     else:
         body = text_line(NO_SWEEPS)
-    details = [f"{entry.sweep.name}: {_sweep_state(entry, now)}" for entry in listing.sweeps[:6]] or [
-        listing.error or NO_SWEEPS
-    ]
-    blocks = (
-        header_block(head),
-        rich_text_block(body),
-        *([context_block(*overflow, footnote)] if listing.sweeps else []),
-    )
+    blocks = [header_block(head), rich_text_block(body)]
+    if listing.sweeps:
+        details = [f"{entry.sweep.name}: {_sweep_state(entry, now)}" for entry in listing.sweeps[:6]]
+        blocks.append(context_block(*overflow, footnote))
+    else:
+        details = [listing.error or NO_SWEEPS]
     return split_into_messages(fallback_text(head, *details), blocks)[0]
 
 
@@ -171,7 +169,8 @@ def _sweep_state(entry: SweepStatus, now: datetime) -> str:
 
 def _run_outcome(run: SweepRun) -> str:
     if run.digest is None:
-        return f"{run.phase}{': ' + sanitize_text(run.why, 60) if run.why else ''}"
+        reason = f": {sanitize_text(run.why, 60)}" if run.why else ""
+        return f"{run.phase}{reason}"
     updates = sum(item.news not in ENDED_OR_BETTER for item in run.digest.items)
     details = []
     if updates > 0:

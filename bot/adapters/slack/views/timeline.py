@@ -77,7 +77,8 @@ def _name_hosts(timeline: Timeline) -> str:
 def _event_line(event: TimelineEvent, timeline: Timeline) -> Element:
     mark = event_symbol(event)
     content = _text_runs(format_event(replace(event, text=event.brief or event.text)), timeline, bold=bool(mark))
-    return text_line(_local_time(event.at, timeline), f" {mark}{' ' * bool(mark)}", *content)
+    separator = f" {mark} " if mark else " "
+    return text_line(_local_time(event.at, timeline), separator, *content)
 
 
 def _text_runs(text: str, timeline: Timeline, *, bold: bool = False) -> Iterator[Element]:

@@ -91,7 +91,10 @@ def step_lines(steps: Sequence[ManualStep]) -> Iterator[Element]:
             where = ":"
         else:
             where = "."
-        yield numbered_item(text_line(text_run(f"{step.say.rstrip('.')}{'.' if step.on else ''}{where}")), number)
+        instruction = step.say.rstrip(".")
+        if step.on:
+            instruction += "."
+        yield numbered_item(text_line(text_run(f"{instruction}{where}")), number)
         if step.run:
             yield fixed_width_text([sanitize_text(step.run, 1_000)])
 
@@ -125,9 +128,11 @@ def _open_blocks(
     if resolved:
         blocks.append(_cause_list("Fixed", resolved, verdict.hosts > 1))
     more = [f"{format_count(len(others), 'more finding')}."] if others else []
-    if cause.known and (update := _name_first_update(others, resolved) or verdict.heading):
-        known = sum(pair[0].known for pair in active) + verdict.open
-        return head, notification_text(f"{update}.", _count_still_open(known)), blocks
+    if cause.known:
+        update = _name_first_update(others, resolved) or verdict.heading
+        if update:
+            open_count = sum(other.known for other, _ in active) + verdict.open
+            return head, notification_text(f"{update}.", _count_still_open(open_count)), blocks
     return head, notification_text(f"{head}.", step.brief, *more), blocks
 
 
@@ -176,8 +181,11 @@ def _merge_duplicates(pairs: Iterable[_CauseStep]) -> list[_CauseStep]:
 
 def _resolved_blocks(resolved: Sequence[_CauseStep], remaining: int) -> tuple[str, str, list[Block]]:
     (cause, step), *others = resolved
-    fixed = "fixed" if step.lead or not cause.relief else ""
-    head = f"{name_hosts(cause.hosts)}: {'. '.join(filter(None, (fixed, cause.relief)))}"
+    if step.lead and cause.relief:
+        outcome = f"fixed. {cause.relief}"
+    else:
+        outcome = cause.relief or "fixed"
+    head = f"{name_hosts(cause.hosts)}: {outcome}"
     lines = [text_line(text_run(step.text))] if step.text else []
     if not (step.text and cause.relief):
         lines.insert(0, bold_line("Resolved: ", text_run(f"{cause.harm}.")))
@@ -192,9 +200,8 @@ def _resolved_blocks(resolved: Sequence[_CauseStep], remaining: int) -> tuple[st
 
 def _still_open_blocks(remaining: Sequence[OpenFinding], *, show_hosts: bool) -> Iterator[Block]:
     for finding in remaining[:MAX_STILL_OPEN]:
-        sentence = text_run(
-            f": {f'{finding.host}, ' if show_hosts else ''}{finding.harm} ({finding.severity}).", max_length=300
-        )
+        host_prefix = f"{finding.host}, " if show_hosts else ""
+        sentence = text_run(f": {host_prefix}{finding.harm} ({finding.severity}).", max_length=300)
         yield rich_text_block(bold_line("Still open", " from ", local_time(finding.since), sentence))
     if len(remaining) > MAX_STILL_OPEN:
         yield rich_text_block(text_line(f"and {len(remaining) - MAX_STILL_OPEN} more"))
@@ -217,8 +224,7 @@ def _message_without_causes(verdict: Verdict, footer: Sequence[Block], remaining
         first = verdict.unknown[0]
         names = name_hosts(first.hosts)
         head = f"{names}: could not be checked, so the state is unknown"
-        sentence = f"{names}: could not be checked"
-        sentence = sentence if first.remedy else head
+        sentence = f"{names}: could not be checked" if first.remedy else head
         if not first.whole:
             head = sentence = f"{names}: no problems found, but some checks are incomplete"
         if first.remedy:
@@ -233,10 +239,11 @@ def _message_without_causes(verdict: Verdict, footer: Sequence[Block], remaining
         return Message(notification_text(sentence), (rich_text_block(bold_line(sentence)), *footer))
     head, sentence = _describe_health(verdict)
     line = bold_line(f"{head} ", text_run(sentence))
-    more = [f"Still open: {finding.harm}." for finding in remaining[:1]] or [
-        f"Earlier: {event.said}." for event in verdict.earlier[:1]
-    ]
-    return Message(notification_text(head, *(more or [sentence])), (rich_text_block(line), *footer))
+    if remaining:
+        sentence = f"Still open: {remaining[0].harm}."
+    elif verdict.earlier:
+        sentence = f"Earlier: {verdict.earlier[0].said}."
+    return Message(notification_text(head, sentence), (rich_text_block(line), *footer))
 
 
 def _describe_health(verdict: Verdict) -> tuple[str, str]:
@@ -249,13 +256,15 @@ def _describe_health(verdict: Verdict) -> tuple[str, str]:
             fine = f"{names} {'is' if len(verdict.scope) == 1 else 'are'} fine"
         else:
             fine = "nothing new found"
-        return f"{verdict.host or f'{verdict.hosts} hosts'}: {fine}.", f"{clear} {checks} ran."
+        hosts = verdict.host or f"{verdict.hosts} hosts"
+        return f"{hosts}: {fine}.", f"{clear} {checks} ran."
     ran = f"All {checks} ran" if verdict.checks > 1 else "The only check ran"
     if verdict.off:
         ran = f"{checks} ran ({verdict.off} more disabled)"
     notes = ", with only informational findings" if verdict.notes else ""
     who = f"{verdict.host} is" if verdict.host else f"All {verdict.hosts} hosts are"
-    return f"{who} healthy{' now' if verdict.earlier else ''}.", f"{clear} {ran}{notes}."
+    state = "healthy now" if verdict.earlier else "healthy"
+    return f"{who} {state}.", f"{clear} {ran}{notes}."
 
 
 def _cause_lines(cause: VerdictCause, *, past: bool) -> Iterator[Element]:
@@ -294,17 +303,17 @@ def _cause_list(title: str, pairs: Sequence[_CauseStep], show_hosts: bool) -> Bl
     lists: list[Element] = []
     lines = []
     for cause, step in pairs[:MAX_CAUSES]:
-        sentence = cause.relief or cause.harm if step.resolved else cause.harm
-        if cause.is_event and cause.short and len(cause.hosts) == 1 and not step.resolved:
-            sentence = cause.short.rstrip(".")  # only this says when it happened
+        sentence = cause.harm
+        brief = ""
         if step.resolved:
-            brief = ""
-        elif cause.news:
-            brief = f" {_end_sentence(_label(cause).removeprefix(title))}"
+            sentence = cause.relief or cause.harm
         else:
-            brief = ""
-        if step.brief and not step.resolved:
-            brief += f" {step.brief}"
+            if cause.is_event and cause.short and len(cause.hosts) == 1:
+                sentence = cause.short.rstrip(".")  # only this says when it happened
+            if cause.news:
+                brief = f" {_end_sentence(_label(cause).removeprefix(title))}"
+            if step.brief:
+                brief += f" {step.brief}"
         names = shorten_heading(name_hosts(cause.hosts), *cause.hosts) if show_hosts else ""
         card = [text_run(" "), text_link(step.card, "View request")] if step.card else []
         who = [text_run(f"{names}: ", bold=True)] if names else []
@@ -323,11 +332,12 @@ def unknown_block(verdict: Verdict, title: str) -> Block:
     lines = []
     parts = _merge_by_advice(verdict.unknown)
     for part in parts[:MAX_CAUSES]:
-        if part.checks:
+        if not part.reason:
+            what = "Some checks are incomplete. "
+        elif part.checks:
             what = f"{format_count(part.checks, 'check')} incomplete. "
         else:
             what = "Some data is missing. "
-        what = what if part.reason else "Some checks are incomplete. "
         # Without a title, the heading of the message already names the hosts of a single entry.
         if verdict.host or (not title and len(parts) == 1):
             names = ""
@@ -341,11 +351,12 @@ def unknown_block(verdict: Verdict, title: str) -> Block:
             head = f"{names}: {what[:1].lower()}{what[1:]}"
         else:
             head = what
-        lines.append(text_line(*([text_run(head, bold=True)] if head else []), text_run(sentence)))
+        lines.append(bold_line(head, sentence) if head else text_line(sentence))
     remaining = len(parts) - len(lines)
     more = [text_line(f"and {remaining} more under Evidence")] if remaining else []
     heading = [bold_line(title)] if title else []
-    return rich_text_block(*heading, *(lines if len(lines) == 1 else [bullet_list(lines)]), *more)
+    body = lines[0] if len(lines) == 1 else bullet_list(lines)
+    return rich_text_block(*heading, body, *more)
 
 
 def _merge_by_advice(unknown: Sequence[Unknown]) -> Sequence[Unknown]:

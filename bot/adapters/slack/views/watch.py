@@ -35,22 +35,18 @@ def build_watch_summary(report: Report) -> tuple[Block, ...]:
     visits = report.watch.visits
     sightings = list_sightings(report)
     head = bold_line("Watched ", *_describe_period(report.watch.period), f" in {format_count(visits, 'visit')}.")
-    rows = [
-        text_line(
-            text_run(
-                f"{f'{sighting.host}: ' if len(report.hosts) > 1 else ''}{finding.title or finding.id}", max_length=200
-            ),
-            text_run(f" ({finding.severity}): {sighting.visits} of {visits} visits, "),
-            *_describe_period(sighting.period),
-        )
-        for finding, sighting in sightings[:MAX_SIGHTINGS]
-    ]
-    omitted = len(sightings) - len(rows)
-    if omitted:
-        more = [text_line(f"and {omitted} more in the full report, under Evidence")]
-    else:
-        more = []
-    return (rich_text_block(head, *([bullet_list(rows)] if rows else []), *more),)
+    rows = []
+    for finding, sighting in sightings[:MAX_SIGHTINGS]:
+        host_prefix = f"{sighting.host}: " if len(report.hosts) > 1 else ""
+        title = text_run(f"{host_prefix}{finding.title or finding.id}", max_length=200)
+        frequency = text_run(f" ({finding.severity}): {sighting.visits} of {visits} visits, ")
+        rows.append(text_line(title, frequency, *_describe_period(sighting.period)))
+    elements = [head]
+    if rows:
+        elements.append(bullet_list(rows))
+    if omitted_count := len(sightings) - len(rows):
+        elements.append(text_line(f"and {omitted_count} more in the full report, under Evidence"))
+    return (rich_text_block(*elements),)
 
 
 def _describe_period(period: Period) -> tuple[Element, ...]:

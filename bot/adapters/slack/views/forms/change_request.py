@@ -86,8 +86,13 @@ def refusal_message(notice: str, command: Command) -> Message:
 
 def missing_fields_message(command: Command) -> Message:
     """Answer an incomplete request with a button, because a mention cannot open a form."""
-    parts = {"the host": command.target, "the action": command.playbooks, "the values": command.params}
-    missing = [name for name, given in {**parts, "a reason (because …)": command.rest}.items() if not given]
+    parts = {
+        "the host": command.target,
+        "the action": command.playbooks,
+        "the values": command.params,
+        "a reason (because …)": command.rest,
+    }
+    missing = [name for name, value in parts.items() if not value]
     return refusal_message(f"Still missing: {', '.join(missing)}.", command)
 
 
@@ -121,15 +126,8 @@ def _list_fields(action: ActionHelp, filled: Command, targets: Sequence[Target] 
     options = [option for option in listed if len(option["value"]) <= OPTION_VALUE_MAX]
     named = {name for target in targets or () for name in target.params}
     if options and len(options) == len(listed) < OPTIONS_MAX:
-        assignments = {
-            f"{name}={value}{end}" for name, value in filled.params.items() for end in ("", "/tcp", ".service")
-        }
-        wanted = [option["value"] for option in options if set(shlex.split(option["value"])) <= assignments]
-        if not wanted:  # a partial request selects the only option that agrees with it
-            wanted = [option["value"] for option in options if _agrees(option["value"], filled.params)]
-            wanted = wanted if len(wanted) == 1 else []
-        first = max(wanted, key=len, default="")
-        yield build_input(TARGET, "Target and current value", _build_menu(TARGET, options, first))
+        preselected = _find_preselected([option["value"] for option in options], filled.params)
+        yield build_input(TARGET, "Target and current value", _build_menu(TARGET, options, preselected))
     else:
         named = set()
         if targets is not None:
@@ -143,6 +141,16 @@ def _list_fields(action: ActionHelp, filled: Command, targets: Sequence[Target] 
         yield build_input(ARGUMENTS, "Arguments", build_text_input(ARGUMENTS, typed, "name=value"), optional=True)
 
 
+def _find_preselected(options: Sequence[str], params: Mapping[str, str]) -> str:
+    assignments = {f"{name}={value}{suffix}" for name, value in params.items() for suffix in ("", "/tcp", ".service")}
+    exact_matches = [option for option in options if set(shlex.split(option)) <= assignments]
+    if exact_matches:
+        return max(exact_matches, key=len)
+    # A partial request selects the only option that agrees with it.
+    partial_matches = [option for option in options if _agrees(option, params)]
+    return partial_matches[0] if len(partial_matches) == 1 else ""
+
+
 def _agrees(option: str, given: Mapping[str, str]) -> bool:
     """Whether an option has each given value that it names. An address may be given without its port."""
     values = dict(word.split("=", 1) for word in shlex.split(option) if "=" in word)
@@ -151,7 +159,9 @@ def _agrees(option: str, given: Mapping[str, str]) -> bool:
 
 def _parameter_field(parameter: ParameterHelp, value: str) -> Block:
     block = f"{PARAMETER}{parameter.name}"
-    choices = parameter.choices or (("true", "false") if parameter.takes == "true or false" else ())
+    choices = parameter.choices
+    if not choices and parameter.takes == "true or false":
+        choices = ("true", "false")
     if choices:
         element = _build_menu(block, build_options(choices), value)
     else:

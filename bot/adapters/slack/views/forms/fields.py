@@ -25,18 +25,29 @@ def build_options(names: Iterable[str]) -> list[Element]:
 
 def build_menu(action: str, options: Sequence[Element] | None, chosen: str = "", hint: str = "") -> Element:
     """A menu with the value `chosen` selected. If `options` is None, Slack requests them as the user types."""
-    menu: Element = {"action_id": action} | ({"placeholder": plain_text(hint, 150)} if hint else {})
+    menu: Element = {"action_id": action}
+    if hint:
+        menu["placeholder"] = plain_text(hint, 150)
     if options is None:
         menu = menu | {"type": "external_select", "min_query_length": 0}
         options = build_options([chosen])
     else:
         menu |= {"type": "static_select", "options": list(options)[:OPTIONS_MAX]}
-    return menu | next(({"initial_option": option} for option in options if option["value"] == chosen), {})
+    for option in options:
+        if option["value"] == chosen:
+            return menu | {"initial_option": option}
+    return menu
 
 
 def build_text_input(action: str, value: str = "", example: str = "", max_length: int = 0) -> Element:
-    optional = {"initial_value": value, "placeholder": example and plain_text(example, 150), "max_length": max_length}
-    return {"type": "plain_text_input", "action_id": action} | {key: item for key, item in optional.items() if item}
+    element: Element = {"type": "plain_text_input", "action_id": action}
+    if value:
+        element["initial_value"] = value
+    if example:
+        element["placeholder"] = plain_text(example, 150)
+    if max_length:
+        element["max_length"] = max_length
+    return element
 
 
 def build_channel_menu(action: str) -> Element:

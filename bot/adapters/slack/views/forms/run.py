@@ -68,7 +68,8 @@ def build_run_form(
     }
     wanted = (CommandWord.PODS.value,) if current.word is CommandWord.PODS else current.playbooks
     chosen = [option for option in playbooks if option["value"] in wanted]
-    element |= {"initial_options": chosen} if chosen else {}
+    if chosen:
+        element["initial_options"] = chosen
     blocks.append(build_input(PLAYBOOKS, "Playbooks", element, optional=True, dispatch_action=True))
     typed = " ".join(f"{key}={value}" for key, value in current.params.items())
     params = build_text_input(PARAMS, typed, "port=443")
@@ -99,6 +100,7 @@ def read_run_form(state: Mapping[str, Any], catalog: Catalog) -> RunFormResult:
     if not target:
         return RunFormResult(None, {TARGET: "Choose a target."})
     try:
+        # "x" stands in for the target, so that the parameters are parsed as in a typed command.
         typed = parse_diagnosis(
             CommandWord.RUN, f"x {strip_formatting(params, bool)}", TypedNames(("x",), catalog.playbooks)
         )
