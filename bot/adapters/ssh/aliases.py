@@ -10,9 +10,9 @@ _DEPTH = 5
 def list_aliases(config: str | None = None) -> frozenset[str]:
     machine = ThisMachine()
     directory = f"{machine.home}/.ssh"
-    return frozenset(
-        () if config == "none" else _read_names(machine, config or f"{directory}/config", directory, _DEPTH)
-    )
+    if config == "none":
+        return frozenset()
+    return frozenset(_read_names(machine, config or f"{directory}/config", directory, _DEPTH))
 
 
 def _read_names(machine: ThisMachine, file: str, directory: str, depth: int) -> Iterator[str]:

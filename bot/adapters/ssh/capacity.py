@@ -15,7 +15,8 @@ def default_concurrency() -> int:
     with suppress(OSError, ValueError):  # not in a container, or its quota is "max"
         quota, period = CPU_QUOTA.read_text(encoding="ascii").split()
         share = min(1.0, int(quota) / int(period))
-    return max(16, min(round(VISITS_PER_CORE * share), resource.getrlimit(resource.RLIMIT_NOFILE)[1] // 16))
+    _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
+    return max(16, min(round(VISITS_PER_CORE * share), hard_limit // 16))
 
 
 def reserve_connections() -> int:
@@ -23,4 +24,5 @@ def reserve_connections() -> int:
     soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
     with suppress(OSError, ValueError):  # a seccomp filter may forbid it
         resource.setrlimit(resource.RLIMIT_NOFILE, (max(soft, min(hard, 65_536)), hard))
-    return resource.getrlimit(resource.RLIMIT_NOFILE)[0] * 2 // 3
+    effective_limit, _ = resource.getrlimit(resource.RLIMIT_NOFILE)
+    return effective_limit * 2 // 3

@@ -106,7 +106,8 @@ async def _open_gate(connection: asyncssh.SSHClientConnection, host: Host) -> Sh
         return ShellChannel(dialogue, pipe, uid, "")
     pipe.abort()
     refusal = dialogue.confinement or explain_sudo_error(dialogue.stderr_message or "no response")
-    exempt = f"add to sudoers: Defaults:{host.user} {', '.join(f'!{option}' for option in refusal.options)}"
+    disabled_options = ", ".join(f"!{option}" for option in refusal.options)
+    exempt = f"add to sudoers: Defaults:{host.user} {disabled_options}"
     return HostFailure(
         cause=FailureCause.PROTOCOL,
         reason=f"{host.name}: the gate failed to start: {refusal.reason}",

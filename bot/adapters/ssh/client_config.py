@@ -87,16 +87,21 @@ def split_words(text: str) -> tuple[str, ...] | None:
     quote = ""
     escaped = False
     for char, after in zip(text, f"{text[1:]}\0", strict=False):
+        escapable_chars = "'\"\\" if quote else "'\"\\ "
         if escaped:
             word = f"{word}{char}"
             escaped = False
-        elif char == "\\" and after in ("'\"\\" if quote else "'\"\\ "):
+        elif char == "\\" and after in escapable_chars:
             word = word or ""
             escaped = True
         elif quote:
-            word, quote = (word, "") if char == quote else (f"{word}{char}", quote)
+            if char == quote:
+                quote = ""
+            else:
+                word = f"{word}{char}"
         elif char in " \t":
-            words += [] if word is None else [word]
+            if word is not None:
+                words.append(word)
             word = None
         elif char == "#" and word is None:
             break
@@ -105,13 +110,16 @@ def split_words(text: str) -> tuple[str, ...] | None:
             quote = char
         else:
             word = f"{word or ''}{char}"
-    words += [] if word is None else [word]
+    if word is not None:
+        words.append(word)
     return None if quote else tuple(words)
 
 
 @lru_cache(maxsize=4096)
 def _compile_pattern(pattern: str) -> Callable[[str], re.Match[str] | None]:
-    return re.compile("".join({"*": ".*", "?": "."}.get(char, re.escape(char)) for char in pattern), re.S).fullmatch
+    wildcards = {"*": ".*", "?": "."}
+    expression = "".join(wildcards.get(char, re.escape(char)) for char in pattern)
+    return re.compile(expression, re.DOTALL).fullmatch
 
 
 def matches_patterns(text: str, patterns: Sequence[str]) -> bool:
@@ -158,8 +166,11 @@ class ClientOptions:
         """Qualify a short host name with the first of the `CanonicalDomains` in which it resolves."""
         host = self.hostname.lower()
         domains = self.get("canonicaldomains")
+        if domains is None or _ABSOLUTE.fullmatch(host):
+            return
         dots = self.get_text("canonicalizemaxdots")
-        if domains is None or _ABSOLUTE.fullmatch(host) or host.count(".") > (int(dots) if dots.isdecimal() else 1):
+        max_dots = int(dots) if dots.isdecimal() else 1
+        if host.count(".") > max_dots:
             return
         names = [f"{host}.{domain}" for domain in domains.words if domain.lower() != "none"]
         if found := next((name for name in names if self.machine.resolves(f"{name}.")), None):
@@ -190,7 +201,9 @@ class ClientOptions:
 
     def expand_file(self, text: str) -> str:
         path = _VARIABLE.sub(lambda found: self.machine.variable(found[1]) or "", self.expand(text))
-        return self.machine.home + path[1:] if path == "~" or path.startswith("~/") else path
+        if path == "~" or path.startswith("~/"):
+            return self.machine.home + path[1:]
+        return path
 
     def _tokens(self) -> dict[str, str]:
         machine = self.machine
@@ -244,10 +257,11 @@ class ClientOptions:
             self.skipped.append(f"{line.location} has no valid value")
             return
         before = self._values.setdefault(line.keyword, [])
+        is_second_proxy = line.keyword in _EXCLUSIVE and any(map(self._values.get, _EXCLUSIVE))
         if line.keyword in REPEATABLE_OPTIONS:
             if all(value.words != words for value in before):
                 before.append(ConfigValue(words, line.location))
-        elif not before and not (line.keyword in _EXCLUSIVE and any(map(self._values.get, _EXCLUSIVE))):
+        elif not before and not is_second_proxy:
             before.append(ConfigValue(words, line.location))
 
     def _matches(self, line: ConfigLine) -> bool:
@@ -265,6 +279,7 @@ class ClientOptions:
             else:
                 if not equals:
                     pattern = words.pop(0) if words else ""
+                # After a mismatch, `exec` must not run its command.
                 hit = matched and self._matches_condition(name, pattern, line.location)
             matched = matched and hit != negated
         return matched
@@ -282,5 +297,6 @@ class ClientOptions:
         if name not in criteria:
             self.skipped.append(f"{location}: netdiag does not support `Match {name}` and treats it as not matching")
             return False
-        fold = name in ("host", "originalhost")
-        return matches_patterns(criteria[name], (pattern.lower() if fold else pattern).split(","))
+        if name in ("host", "originalhost"):
+            pattern = pattern.lower()
+        return matches_patterns(criteria[name], pattern.split(","))

@@ -78,14 +78,17 @@ class Credentials:
             target = offer if plan.has_explicit_keys or in_agent else last
             target.names.append(f"key {file}")
             if identity.private is not None:
-                target.pairs += [*((identity.private, certificate) for certificate in certificates), identity.private]
+                target.pairs += [(identity.private, certificate) for certificate in certificates]
+                target.pairs.append(identity.private)
             else:
-                target.pairs += [*(_certify(in_agent[0], certificate) for certificate in certificates), *in_agent]
+                target.pairs += [_certify(in_agent[0], certificate) for certificate in certificates]
+                target.pairs += in_agent
             rest = [pair for pair in rest if pair not in in_agent]
         if plan.all_agent_keys and rest:
             for pair in rest:
                 certificates = self._find_certificates(plan.certificates, pair.key_public_data)
-                offer.pairs += [*(_certify(pair, certificate) for certificate in certificates), pair]
+                offer.pairs += [_certify(pair, certificate) for certificate in certificates]
+                offer.pairs.append(pair)
             offer.names.append("the agent's keys")
         offer.pairs += last.pairs
         offer.names += last.names
@@ -147,9 +150,11 @@ class Credentials:
     def _read_cached(self, file: str, parse: Any) -> Any:
         status = os.stat(file)
         version = status.st_mtime_ns, status.st_size
-        if self._parsed.get(file, (None,))[0] != version:
-            self._parsed[file] = version, parse(file)
-        return self._parsed[file][1]
+        cached_version, content = self._parsed.get(file, (None, None))
+        if cached_version != version:
+            content = parse(file)
+            self._parsed[file] = version, content
+        return content
 
 
 def _read_validity(certificate: asyncssh.SSHCertificate) -> tuple[int, int]:

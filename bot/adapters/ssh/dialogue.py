@@ -38,10 +38,7 @@ def _intern(text: str) -> str:
 
 
 class ShellDialogue:
-    """Runs one program at a time.
-
-    The shell is unusable after unexpected output (`has_stray_output`) and at its end (`ended`).
-    """
+    """Runs one program at a time. The shell is unusable after unexpected output, and once it has exited."""
 
     def __init__(self, *, gate: bool = False) -> None:
         self._gate = gate
@@ -105,11 +102,15 @@ class ShellDialogue:
 
     async def handshake(self, write: Callable[[bytes], None]) -> int | None:
         """The user id that the new shell runs as, or None if no working shell answers."""
-        first, program = (b"", format_script_request("hello")) if self._gate else (_SETUP, HELLO)
+        first = b"" if self._gate else _SETUP
+        program = format_script_request("hello") if self._gate else HELLO
         frame = await self.run(
             lambda data: write(first + data), program, max_bytes=4096, banner_bytes=_MAX_BANNER_BYTES
         )
-        word, head, *_ = lines = [*frame.stdout.split(b"\n"), b""]
+        lines = frame.stdout.split(b"\n")
+        word = lines[0]
+        # Only bash, which reads its input byte by byte, prints the path of head(1) here.
+        head = lines[1] if len(lines) > 1 else b""
         self.confinement = explain_confinement(lines)
         self._reads_bytes = bool(head.strip())
         return int(word) if frame.status == 0 and word.isdigit() else None

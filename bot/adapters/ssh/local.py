@@ -27,7 +27,10 @@ class _ProcessOutput(asyncio.SubprocessProtocol):
         self.exited.set()
 
     def pipe_data_received(self, fd: int, data: bytes) -> None:
-        (self._dialogue.feed_stdout if fd == 1 else self._dialogue.feed_stderr)(data)
+        if fd == 1:
+            self._dialogue.feed_stdout(data)
+        else:
+            self._dialogue.feed_stderr(data)
 
     def pipe_connection_lost(self, fd: int, exc: Exception | None) -> None:
         del exc

@@ -194,7 +194,8 @@ async def _find_old_key_types(
         if plan is not None and plan.command:
             scan_options["sock"] = await _start_proxy_command(plan.command)
         async with asyncio.timeout(timeout_seconds):
-            (await asyncssh.connect(host.address, host.port, tunnel=tunnel, config=None, **scan_options)).close()
+            connection = await asyncssh.connect(host.address, host.port, tunnel=tunnel, config=None, **scan_options)
+            connection.close()
     return recorder.read_host_key_types()
 
 
@@ -234,7 +235,8 @@ async def _resolve_address(host: Host, family: int) -> list[str]:
         return [host.address]  # skip the resolver, which needs a thread
     loop = asyncio.get_running_loop()
     found = await loop.getaddrinfo(host.address, host.port, family=family, type=socket.SOCK_STREAM)
-    return list(dict.fromkeys(str(entry[4][0]) for entry in found))[:_MAX_ADDRESSES]
+    addresses = dict.fromkeys(str(sockaddr[0]) for *_, sockaddr in found)
+    return list(addresses)[:_MAX_ADDRESSES]
 
 
 async def _start_proxy_command(command: str) -> socket.socket:
@@ -287,7 +289,10 @@ def _build_chosen_options(plan: LoginPlan) -> dict[str, Any]:
     options = plan.options
     chosen = dict[str, Any]()
     for option, (argument, *_) in _ALGORITHMS.items():
-        if (configured := options.get_text(option)) and (algorithms := _choose_algorithms(option, configured)):
+        configured = options.get_text(option)
+        if not configured:
+            continue
+        if algorithms := _choose_algorithms(option, configured):
             chosen[argument] = algorithms
     if address := options.get_text("bindaddress"):
         chosen["local_addr"] = (address, 0)
@@ -311,9 +316,10 @@ def _choose_algorithms(option: str, configured: str) -> Sequence[str]:
 
 def _accepts_old_keys(options: ClientOptions) -> bool:
     configured = options.get_text("hostkeyalgorithms")
-    return not configured.startswith("-") and any(
-        fnmatchcase(_LEGACY_KEY_TYPES[0], item) for item in configured.lstrip("+^").split(",")
-    )
+    if configured.startswith("-"):
+        return False
+    patterns = configured.lstrip("+^").split(",")
+    return any(fnmatchcase(_LEGACY_KEY_TYPES[0], pattern) for pattern in patterns)
 
 
 _UNITS = {"s": 1, "m": 60, "h": 3600, "d": 86_400, "w": 604_800}

@@ -38,7 +38,9 @@ def compare_with_ssh(
         advice = f"{'; or '.join(suggestions)}. Otherwise {failure.remedy}"
     else:
         advice = failure.remedy
-    notes = [*plan.ignored, *(_find_differences(plan, failure.cause, auth_method) if not suggestions else ())]
+    notes = list(plan.ignored)
+    if not suggestions:
+        notes += _find_differences(plan, failure.cause, auth_method)
     if not suggestions and not notes:
         return failure
     return failure.model_copy(update={"remedy": sanitize_text(". ".join((advice, *notes)), 2000)})

@@ -141,22 +141,24 @@ class LoginPlanner:
             return value.text if value else default
 
         address = options.hostname
-        sources["address"] = value.location if (value := options.get("hostname")) else INVENTORY
+        hostname = options.get("hostname")
+        sources["address"] = hostname.location if hostname else INVENTORY
         user = choose("user", "user", host.user if target_plan is None else self.machine.user)
         port = choose("port", "port", "22")
         if not port.isdecimal() or not 0 < int(port) <= 65535:  # noqa: PLR2004
             options.skipped.append(f"{sources['port']}: {port} is not a valid port")
             port = "22"
         keys, has_explicit_keys = self._choose_keys(options, sources)
-        if target_plan is not None:
-            keys += tuple(key for key in target_plan.keys if target_plan.has_explicit_keys and key not in keys)
+        if target_plan is not None and target_plan.has_explicit_keys:
+            keys += tuple(key for key in target_plan.keys if key not in keys)
         agent, all_agent_keys = self._choose_agent(host, options, sources)
         jump, command = self._choose_proxy(host, options, sources)
         may_run = self._may_run(options.get("proxycommand"), options)
         refused = bool(command) and not may_run
         used = {"address": address, "user": user, "port": int(port), "jump": jump.destination if jump else None}
         for option, alternative in _UNSUPPORTED_OPTIONS.items():
-            if (found := options.get(option.lower())) and found.text.lower() not in ("no", "none"):
+            found = options.get(option.lower())
+            if found and found.text.lower() not in ("no", "none"):
                 options.skipped.append(f"{found.location}: netdiag does not support {option}; {alternative}")
         self.may_block = self.machine.runs_commands
         return LoginPlan(
@@ -254,7 +256,8 @@ class LoginPlanner:
             if not host.agent:
                 return "", False
         socket = self.machine.variable("SSH_AUTH_SOCK") or ""
-        if (value := options.get("identityagent")) is not None and value.text != "SSH_AUTH_SOCK":
+        value = options.get("identityagent")
+        if value is not None and value.text != "SSH_AUTH_SOCK":
             sources["agent"] = value.location
             if value.text.startswith("$") and not value.text.startswith("${"):
                 socket = self.machine.variable(value.text[1:]) or ""
@@ -298,16 +301,22 @@ class LoginPlanner:
             through = None
         if host.jump:
             sources["jump"] = INVENTORY
-            return through if through and through.destination == host.jump else JumpCommand(host.jump, ""), ""
+            if not through or through.destination != host.jump:
+                through = JumpCommand(host.jump, "")
+            return through, ""
         if value is None or not text:
             return None, ""
         sources["jump"] = value.location
-        if through is not None:
-            return (None if _leads_to(through, host) else through), ""
-        return None, options.expand(text)
+        if through is None:
+            return None, options.expand(text)
+        if _leads_to(through, host):
+            return None, ""
+        return through, ""
 
     def _may_run(self, command: ConfigValue | None, options: ClientOptions) -> bool:
-        return self._trusts_inventory or (options.allow_exec and command is not None and command.location != INVENTORY)
+        if self._trusts_inventory:
+            return True
+        return options.allow_exec and command is not None and command.location != INVENTORY
 
     @staticmethod
     def _expand_files(options: ClientOptions, option: str, sources: dict[str, str], name: str) -> list[str]:

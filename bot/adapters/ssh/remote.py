@@ -302,8 +302,10 @@ class RemoteShell:
         else:
             plan = self._planner.plan(host, target_plan=target_plan)
         if refusal := plan.refusal or plan.options.unresolved:
-            advice = "move it to the ~/.ssh/config of netdiag's user, where commands are allowed, or use ProxyJump"
-            advice = advice if plan.refusal else "correct the name, or fix DNS on this machine"
+            if plan.refusal:
+                advice = "move it to the ~/.ssh/config of netdiag's user, where commands are allowed, or use ProxyJump"
+            else:
+                advice = "correct the name, or fix DNS on this machine"
             return HostFailure(cause=FailureCause.UNREACHABLE, reason=f"{host.name}: {refusal}"[:300], remedy=advice)
         trust = self._known_hosts.find_trusted(plan.host, plan.known_hosts, plan.alias, plan.revoked_keys)
         if isinstance(trust, HostFailure):
@@ -335,11 +337,14 @@ class RemoteShell:
 
     def _get_listed_hosts(self) -> Mapping[str, Host]:
         hosts = self.inventory.hosts
-        if self._listed[0] is not hosts:
-            usable = [host for host in hosts.values() if host.transport is Transport.SSH]
-            named = {host.name: host for host in usable}
-            self._listed = hosts, {**{host.address: host for host in reversed(usable)}, **named}
-        return self._listed[1]
+        indexed_hosts, host_index = self._listed
+        if indexed_hosts is not hosts:
+            ssh_hosts = [host for host in hosts.values() if host.transport is Transport.SSH]
+            hosts_by_name = {host.name: host for host in ssh_hosts}
+            hosts_by_address = {host.address: host for host in reversed(ssh_hosts)}  # the first host wins
+            host_index = hosts_by_address | hosts_by_name
+            self._listed = hosts, host_index
+        return host_index
 
     async def _open_tunnel(
         self, plan: LoginPlan, dependents: tuple[LoginPlan, ...]
@@ -356,10 +361,11 @@ class RemoteShell:
             return HostFailure(
                 cause=FailureCause.UNREACHABLE, reason=reason, remedy="correct `jump` in the inventory, or ProxyJump"
             )
-        listed = jump is listed_hosts.get(jump.name)
-        link = self._get_link(
-            self._tunnels, jump, "" if listed else str([getattr(jump, name) for name in _CONNECTION_FIELDS])
-        )
+        if jump is listed_hosts.get(jump.name):
+            link_key = jump.name
+        else:
+            link_key = str([getattr(jump, setting) for setting in _CONNECTION_FIELDS])
+        link = self._get_link(self._tunnels, jump, link_key)
         async with link.lock:
             if link.connection is None or link.dead:
                 connection = await self._open_connection(jump, (plan, *dependents))

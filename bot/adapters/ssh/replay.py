@@ -52,8 +52,9 @@ class ReplayShell:
         path = Path(file)
         status = path.stat()
         version = status.st_mtime_ns, status.st_size
-        cached = self._loaded.get(file)
-        if cached is None or cached[0] != version:
-            with path.open(encoding="utf-8") as opened:
-                cached = self._loaded[file] = version, load_recording(opened.read(MAX_FILE_LENGTH + 1), file)
-        return cached[1]
+        cached_version, recording = self._loaded.get(file, (None, None))
+        if recording is None or cached_version != version:
+            with path.open(encoding="utf-8") as stream:
+                recording = load_recording(stream.read(MAX_FILE_LENGTH + 1), file)
+            self._loaded[file] = version, recording
+        return recording

@@ -42,12 +42,13 @@ class ThisMachine:
         if checked and (status.st_uid not in (0, self.uid) or status.st_mode & _WRITABLE_BY_OTHERS):
             raise PermissionError(0, f"it is writable by other users, which ssh also rejects: chmod go-w {file}")
         version = status.st_mtime_ns, status.st_size, status.st_ino
-        cached = self._parsed.get(file)
-        if cached is None or cached[0] != version:
-            with open(file, encoding="utf-8-sig", errors="replace") as text:
-                cached = self._parsed[file] = version, tuple(parse_lines(text.read(), file))
-            self.runs_commands |= any(map(_may_block, cached[1]))
-        return cached[1]
+        cached_version, lines = self._parsed.get(file, (None, ()))
+        if cached_version != version:
+            with open(file, encoding="utf-8-sig", errors="replace") as stream:
+                lines = tuple(parse_lines(stream.read(), file))
+            self._parsed[file] = version, lines
+            self.runs_commands |= any(map(_may_block, lines))
+        return lines
 
     def find_files(self, pattern: str) -> Sequence[str]:
         """The files that match a glob, in order. The result is cached until their directory changes."""
@@ -58,10 +59,11 @@ class ThisMachine:
             version = os.stat(directory or "/").st_mtime_ns
         except OSError:
             return ()
-        cached = self._glob_cache.get(pattern)
-        if cached is None or cached[0] != version:
-            cached = self._glob_cache[pattern] = version, sorted(glob(pattern))
-        return cached[1]
+        cached_version, files = self._glob_cache.get(pattern, (None, ()))
+        if cached_version != version:
+            files = sorted(glob(pattern))
+            self._glob_cache[pattern] = version, files
+        return files
 
     def resolves(self, name: str) -> bool:
         try:

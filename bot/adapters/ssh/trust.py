@@ -92,7 +92,9 @@ class _KnownHostsFile:
         with open(file, encoding="utf-8", errors="replace") as source:
             for text in source:
                 words = text.split(None, 2 if text.lstrip().startswith("@") else 1)
-                *marks, hosts, key = words if len(words) > 1 else ("#", "", "")
+                if len(words) <= 1:
+                    continue
+                *marks, hosts, key = words
                 lines = self.lines.get(marks[0] if marks else "")
                 if lines is not None and not hosts.startswith("#"):
                     with suppress(ValueError):  # ssh also skips malformed lines
@@ -133,7 +135,8 @@ class KnownHosts:
             except OSError as error:
                 missing.append(f"{source} cannot be read: {error.strerror or error}")
         if not files:
-            return _explain_unknown_key(host, (missing or ["no known_hosts is configured for it"])[0], sources)
+            reason = missing[0] if missing else "no known_hosts is configured for it"
+            return _explain_unknown_key(host, reason, sources)
         key = (*sources, *(file.version for file in files), host.name, host.address, host.port, alias)
         if key not in self._cache:
             self._cache[key] = _match_host(files, host, alias, " or ".join(sources))
@@ -141,7 +144,8 @@ class KnownHosts:
         if trust.keys or trust.authorities:
             return trust
         readable = [source for source in sources if source in self._files]
-        reason = f"{' and '.join(readable)} {'have' if readable[1:] else 'has'} no key for {alias or 'it'}"
+        verb = "have" if len(readable) > 1 else "has"
+        reason = f"{' and '.join(readable)} {verb} no key for {alias or 'it'}"
         return _explain_unknown_key(host, reason, readable, alias)
 
     def find_revoked(
@@ -176,19 +180,22 @@ def _match_host(files: Sequence[_KnownHostsFile], host: Host, alias: str, source
     names = tuple(dict.fromkeys((first, host.name)))
     keys: list[tuple[asyncssh.SSHKey, str]] = []
     for name in names:
-        keys = keys or _find_keys(files, "", name, port)
+        keys = _find_keys(files, "", name, port)
+        if keys:
+            break
     authorities = {name: found for name in names if (found := _find_keys(files, _AUTHORITY, name, port))}
     lookups = [(name, lookup_port) for name in names for lookup_port in dict.fromkeys((port, None))]
     revoked = [line for name, lookup_port in lookups for line in _find_lines(files, _REVOKED, name, lookup_port)]
     identity, *others = authorities or (first,)
-    trusted = [*keys, *(pair for found in authorities.values() for pair in found)]
+    authority_keys = [pair for found in authorities.values() for pair in found]
+    key_files = [file for _, file in keys + authority_keys]
     return TrustedKeys(
-        tuple(key for key, _ in keys),
-        tuple(dict.fromkeys(key for key, _ in trusted[len(keys) :])),
-        tuple(key for key, _ in _parse_keys(revoked)),
-        identity,
-        trusted[0][1] if trusted else source,
-        tuple(others),
+        keys=tuple(key for key, _ in keys),
+        authorities=tuple(dict.fromkeys(key for key, _ in authority_keys)),
+        revoked=tuple(key for key, _ in _parse_keys(revoked)),
+        identity=identity,
+        source=key_files[0] if key_files else source,
+        other_names=tuple(others),
     )
 
 
@@ -251,7 +258,9 @@ def describe_key_check(host: Host, file: str = "", alias: str = "") -> str:
         configured = host.known_hosts
     else:
         configured = next(iter(host.known_hosts or ()), "")
-    file = file or ("" if configured.startswith(_INLINE) else configured) or "known_hosts"
+    if not file:
+        is_file = configured and not configured.startswith(_INLINE)
+        file = configured if is_file else "known_hosts"
     scan = f"ssh-keyscan -t ed25519 -p {host.port} {host.address}"
     renamed = f"{scan} | sed 's/^[^ ]*/{alias}/'" if alias else scan
     return (
