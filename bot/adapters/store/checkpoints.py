@@ -44,8 +44,10 @@ class CheckpointLog:
 
     @property
     def error(self) -> ConfigError | None:
-        if self.keys.error or not self._stored or any(_is_signed_by(head, self.keys.public) for head in self._stored):
+        if self.keys.error:
             return self.keys.error
+        if not self._stored or any(_is_signed_by(head, self.keys.public) for head in self._stored):
+            return None
         advice = "restore audit.key and audit.pub from a backup"
         return ConfigError.with_advice(f"{self._state / KEY}: not the key that signed this log", advice)
 

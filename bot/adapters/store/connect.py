@@ -55,8 +55,10 @@ def immutable_url(path: Path) -> str:
 def find_directory(url: URL) -> Path | None:
     if url.get_backend_name() != "sqlite" or not url.database:
         return None
-    is_uri = url.database.startswith("file:")  # as `immutable_url` writes it
-    return Path(unquote(url.database.removeprefix("file:")) if is_uri else url.database).parent
+    path = url.database
+    if path.startswith("file:"):  # as `immutable_url` writes it
+        path = unquote(path.removeprefix("file:"))
+    return Path(path).parent
 
 
 def connect_database(url: str) -> AsyncEngine:

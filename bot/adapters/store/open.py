@@ -62,11 +62,10 @@ async def open_store(state_dir: StateDir, url: str | None, *, create: bool = Tru
         raise Unavailable(f"{location}: the store cannot be opened ({reason})") from error
     except (SQLAlchemyError, ValueError) as error:
         await engine.dispose()
-        sqlite_advice = "it is corrupt or not a netdiag store; restore a backup, or move it away to start a new store"
         if url:
             advice = "check NETDIAG_STORE and the permissions of its database user"
         else:
-            advice = sqlite_advice
+            advice = "it is corrupt or not a netdiag store; restore a backup, or move it away to start a new store"
         kind = Unavailable if url and isinstance(error, DBAPIError) else ConfigError  # server errors may be temporary
         raise kind(f"{location}: the store cannot be used ({describe_database_error(error)}): {advice}") from error
     except ConfigError:
@@ -89,9 +88,14 @@ async def _open_read_only(database: Path) -> OpenedStore:
         raise ConfigError(f"{database}: the store cannot be opened ({describe_database_error(error)})") from error
 
 
+def _has_content(file: Path) -> bool:
+    return file.exists() and file.stat().st_size > 0
+
+
 def _is_complete_file(database: Path) -> bool:
+    """Whether the file has all the data, with nothing left in a write-ahead log."""
     wal = database.with_name(f"{database.name}-wal")
-    return database.exists() and database.stat().st_size > 0 and not (wal.exists() and wal.stat().st_size > 0)
+    return _has_content(database) and not _has_content(wal)
 
 
 async def _load_or_create(

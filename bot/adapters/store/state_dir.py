@@ -51,7 +51,9 @@ class StateDir:
             return None
         except OSError as error:
             return f"{file} cannot be read ({error.strerror})"
-        return f"{sanitize_text(content.partition(chr(10))[0]) or 'no reason given'} ({file})"
+        first_line, _, _ = content.partition("\n")
+        reason = sanitize_text(first_line) or "no reason given"
+        return f"{reason} ({file})"
 
 
 def prepare_state_dir(state: Path) -> StateDir:
@@ -122,7 +124,8 @@ def create_database_file(state_dir: StateDir) -> None:
 
 
 def _explain(message: str, error: OSError) -> ConfigError:
-    return (Unavailable if error.errno in TRANSIENT_ERRNOS else ConfigError)(f"{message} ({error.strerror})")
+    error_class = Unavailable if error.errno in TRANSIENT_ERRNOS else ConfigError
+    return error_class(f"{message} ({error.strerror})")
 
 
 def share_database_files(state_dir: StateDir) -> tuple[Sequence[str], str]:
@@ -153,7 +156,8 @@ def _share_file(file: Path, group: int, added: int) -> bool:
         info = os.fstat(handle)
         opened = f"/proc/self/fd/{handle}"
         mode = stat.S_IMODE(info.st_mode)
-        if not stat.S_ISREG(info.st_mode) or info.st_uid != os.geteuid() != 0:
+        is_owner_or_root = os.geteuid() in (info.st_uid, 0)
+        if not stat.S_ISREG(info.st_mode) or not is_owner_or_root:
             return False
         if (info.st_gid, mode) == (group, mode | added):
             return False

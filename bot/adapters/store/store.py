@@ -127,11 +127,10 @@ class Store:
     @property
     def reopen_reason(self) -> str:
         """The reason the store must be reopened before it can be written, or ""."""
-        if self._read_only:
-            frozen = f"{self._state_dir.path}: the disk could not be written when the store was opened"
-        else:
-            frozen = ""
-        return self._transactions.unavailable_reason or self._transactions.outdated_reason or frozen
+        reason = self._transactions.unavailable_reason or self._transactions.outdated_reason
+        if not reason and self._read_only:
+            return f"{self._state_dir.path}: the disk could not be written when the store was opened"
+        return reason
 
     @classmethod
     async def open_read_only(cls, state: Path, clock: Clock, *, url: str | None = None) -> Self:
@@ -194,7 +193,8 @@ class Store:
             decision = decide(record)
             if isinstance(decision, Transitioned) and decision.record.state is ChangeState.CLAIMED:
                 other = await transaction.in_flight(record.change.host, exclude=change)
-                decision = decision if other is None else refuse_busy_host(record, other, self._clock.now())
+                if other is not None:
+                    decision = refuse_busy_host(record, other, self._clock.now())
             if isinstance(decision, Transitioned):
                 await transaction.put(decision.record, decision.events)
             elif decision.events:
@@ -209,10 +209,9 @@ class Store:
             row = await rows.fetch_first(connection, exact)
             if row is not None:
                 return rows.parse_record(row)
-            if len(change) >= ID_PREFIX_LENGTH:
-                found = await rows.fetch_all(connection, by_prefix)
-            else:
-                found = []
+            if len(change) < ID_PREFIX_LENGTH:
+                return None
+            found = await rows.fetch_all(connection, by_prefix)
             return rows.parse_record(found[0]) if len(found) == 1 else None
 
     async def list(
@@ -291,7 +290,8 @@ class Store:
             begins = select(entry.change).where(entry.change.startswith(change, autoescape=True)).distinct()
             query = query.where(entry.change.in_(begins))
         async with self._transactions.read() as connection:
-            return [rows.parse_entry(row, self.epoch) for row in await rows.fetch_all(connection, query)][::-1]
+            newest_first = await rows.fetch_all(connection, query)
+            return [rows.parse_entry(row, self.epoch) for row in reversed(newest_first)]
 
     async def entries_of(self, changes: Collection[str]) -> Sequence[AuditEntry]:
         found: list[RowMapping] = []

@@ -83,7 +83,9 @@ async def move_store(state: Path, url: str | None, target: str | None, on_progre
                 _put_in_place(temp_file, state_dir)
     except (SQLAlchemyError, OSError) as error:
         reason = describe_database_error(error)
-        if getattr(getattr(error, "orig", None), "sqlite_errorcode", 0) & 0xFF == sqlite3.SQLITE_BUSY:
+        driver_error = getattr(error, "orig", None)
+        primary_code = getattr(driver_error, "sqlite_errorcode", 0) & 0xFF
+        if primary_code == sqlite3.SQLITE_BUSY:
             raise ConfigError(f"{state_dir.database}: the store is in use; stop netdiag, then move it") from error
         raise ConfigError(f"{location}: the move failed, and the old store is unchanged ({reason})") from error
     finally:
@@ -137,7 +139,8 @@ async def _begin(url: str, options: Mapping[str, Any]) -> AsyncIterator[AsyncCon
         if engine.dialect.name == "postgresql":
             options = {**options, "isolation_level": "REPEATABLE READ"}
             try:  # connect now, while an OSError can only mean the server
-                await (await engine.connect()).close()
+                trial_connection = await engine.connect()
+                await trial_connection.close()
             except OSError as error:
                 raise Unavailable(f"{name_database(engine)}: the database is not responding ({error})") from error
         async with engine.execution_options(**options).begin() as connection:
@@ -189,7 +192,10 @@ async def _copy_rows(
     total = sum(row_counts.values())
     for part in row_counts:
         # Copy times as raw integers, which avoids converting them.
-        plain = table(part.name, *(column(c.name, c.type.impl if isinstance(c.type, Time) else c.type) for c in part.c))
+        raw_columns = [
+            column(field.name, field.type.impl if isinstance(field.type, Time) else field.type) for field in part.c
+        ]
+        plain = table(part.name, *raw_columns)
         found = await source.stream(select(plain), execution_options={"yield_per": BATCH_ROWS})
         async for rows in found.partitions(BATCH_ROWS):
             await _write_rows(copy, plain, [tuple(row) for row in rows])

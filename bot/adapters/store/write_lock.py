@@ -59,23 +59,18 @@ class WriteLock:
 
     def _release(self) -> None:
         order = (True, False) if self._streak < MAX_PRIORITY_STREAK else (False, True)
-        waiting = (
-            (has_priority, item)
-            for has_priority in order
-            for item in _drain(self._waiting[has_priority])
-            if not item.done()
-        )
-        has_priority, following = next(waiting, (False, None))
-        self._streak = self._streak + 1 if has_priority and self._waiting[False] else 0
-        if following is None:
-            self._locked = False
-        else:
-            following.set_result(None)
-
-
-def _drain(waiting: "deque[asyncio.Future[None]]") -> Iterator["asyncio.Future[None]"]:
-    while waiting:
-        yield waiting.popleft()
+        for is_priority in order:
+            queue = self._waiting[is_priority]
+            while queue:
+                waiter = queue.popleft()
+                if waiter.done():  # it was cancelled
+                    continue
+                overtakes_others = is_priority and self._waiting[False]
+                self._streak = self._streak + 1 if overtakes_others else 0
+                waiter.set_result(None)
+                return
+        self._streak = 0
+        self._locked = False
 
 
 @contextmanager
@@ -96,10 +91,7 @@ def _keep_cancellation() -> Iterator[None]:
 
 
 class Transactions:
-    """Transactions on one engine.
-
-    `outdated_reason`, `unavailable_reason` and `read_only` record why writes or reads are refused.
-    """
+    """Transactions on one engine. Its attributes record why writes or reads are refused."""
 
     def __init__(self, engine: AsyncEngine) -> None:
         self.engine = engine
@@ -117,11 +109,9 @@ class Transactions:
 
     def check_writable(self, consequence: str = "") -> None:
         """Raise StoreUnavailable, with `consequence` appended, if the store is not writable."""
-        reason = (
-            self.unavailable_reason
-            or self.outdated_reason
-            or ("the store was opened read-only" if self.read_only else "")
-        )
+        reason = self.unavailable_reason or self.outdated_reason
+        if not reason and self.read_only:
+            reason = "the store was opened read-only"
         if reason:
             raise StoreUnavailable(f"{reason}{consequence}")
 

@@ -40,11 +40,9 @@ OldRows = tuple[str, Table, ColumnElement[bool]]
 
 async def downsample_history(transactions: Transactions, retention: Retention, now: datetime) -> Mapping[str, int]:
     deleted = {"measures": await _downsample_measures(transactions, retention, now)}
-    old = [
-        *_select_old_rows(retention, now),
-        *[part async for part in _select_old_visits(transactions, retention, now)],
-    ]
-    deleted.update(dict.fromkeys((name for name, _table, _which in old), 0))
+    old = list(_select_old_rows(retention, now))
+    old += [part async for part in _select_old_visits(transactions, retention, now)]
+    deleted |= {name: 0 for name, _table, _condition in old}
     deleted.setdefault("visits", 0)
     for name, table, condition in await _keep_existing(transactions, old):
         deleted[name] += await _delete_rows(transactions, retention, table, condition)
@@ -56,7 +54,8 @@ async def _keep_existing(transactions: Transactions, old: Sequence[OldRows]) -> 
     """Keep the kinds that have rows to delete. One read query checks them all, so most calls need no write lock."""
     checks = [select(literal(1)).select_from(table).where(condition).exists() for _name, table, condition in old]
     async with transactions.read_history() as connection:
-        found = (await connection.execute(select(*(check.label(f"l{n}") for n, check in enumerate(checks))))).one()
+        query = select(*(check.label(f"l{index}") for index, check in enumerate(checks)))
+        found = (await connection.execute(query)).one()
     return [part for part, has_rows in zip(old, found, strict=True) if has_rows]
 
 
@@ -95,10 +94,9 @@ async def _select_old_visits(transactions: Transactions, retention: Retention, n
     name = None
     column = tables.visits.c.sweep
     while True:
+        following = select(func.min(column))
         if name is not None:
-            following = select(func.min(column)).where(column > name)
-        else:
-            following = select(func.min(column))
+            following = following.where(column > name)
         async with transactions.read_history() as connection:
             name = (await connection.execute(following)).scalar()
         if name is None:
@@ -112,9 +110,8 @@ async def _select_old_visits(transactions: Transactions, retention: Retention, n
 
 async def _delete_old_digests(transactions: Transactions, retention: Retention, now: datetime) -> int:
     """Delete the digests of old runs; the runs themselves are kept longer."""
-    old = (tables.sweep_runs.c.due < now - timedelta(seconds=retention.visits)) & tables.sweep_runs.c.digest.is_not(
-        None
-    )
+    cutoff = now - timedelta(seconds=retention.visits)
+    old = (tables.sweep_runs.c.due < cutoff) & tables.sweep_runs.c.digest.is_not(None)
     if not await _keep_existing(transactions, [("digests", tables.sweep_runs, old)]):
         return 0
     async with transactions.exclusive() as connection:
@@ -164,7 +161,8 @@ async def _delete_removed_series(transactions: Transactions, retention: Retentio
         async with transactions.read_history() as connection:
             found = await series.read_newest_times(connection, host)
         removed = find_removed_series({key: at for key, (_, at) in found.items()}, retention)
-        for chunk in split_items([found[key][0] for key in removed], SERIES_PER_TRANSACTION):
+        id_by_key = {key: series_id for key, (series_id, _) in found.items()}
+        for chunk in split_items([id_by_key[key] for key in removed], SERIES_PER_TRANSACTION):
             if deleted >= batch:
                 return deleted
             points = delete(tables.points).where(tables.points.c.series.in_(chunk))

@@ -85,7 +85,9 @@ async def _fetch_series(
     for step in STEPS:
         # Each series and step is one range of the primary key, so no table is scanned. No text is selected: two days
         # of a fleet are a million points, and text would cost more than all their numbers.
-        edge = to_microseconds(since) - step * SECOND + (1 if step else 0)
+        edge = to_microseconds(since) - step * SECOND
+        if step:  # a point that ends exactly at `since` does not cover it
+            edge += 1
         joined = tables.series.join(tables.points, tables.points.c.series == tables.series.c.id)
         query = select(*(tables.points.c[name] for name in _COLUMNS)).select_from(joined)
         query = query.where(condition, tables.points.c.step == step, tables.points.c.at >= edge)
@@ -100,7 +102,9 @@ def _group_points(named: Mapping[int, SeriesKey], found: Sequence[Any]) -> Mappi
     moments: dict[int, datetime] = {}
     by_series: dict[int, list[Point]] = defaultdict(list)
     for series, at, step, count, mean, least, greatest, limit in found:
-        when = moments.get(at) or moments.setdefault(at, from_microseconds(at))
+        when = moments.get(at)
+        if when is None:
+            when = moments[at] = from_microseconds(at)
         low = mean if least is None else least
         high = mean if greatest is None else greatest
         point = Point(when, step, count, low, high, mean, limit)
@@ -123,7 +127,8 @@ def format_point_row(series: int, point: Point) -> Mapping[str, Any]:
 
 def parse_point_row(row: RowMapping) -> Point:
     mean = row["mean"]
-    low, high = (mean if row[name] is None else row[name] for name in ("low", "high"))
+    low = mean if row["low"] is None else row["low"]
+    high = mean if row["high"] is None else row["high"]
     return Point(from_microseconds(row["at"]), row["step"], row["count"], low, high, mean, row["limit"])
 
 

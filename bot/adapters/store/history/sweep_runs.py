@@ -103,6 +103,7 @@ def _format_run(run: SweepRun) -> Mapping[str, Any]:
 def format_digest(digest: Digest) -> bytes:
     """A digest as compressed JSON with its long parts last. Each part is serialised separately to save memory."""
     packer = zlib.compressobj()
+    # The slices remove braces, so that the parts join into one JSON object.
     packed = [packer.compress(to_json(digest, exclude=set(EMPTY_LARGE_FIELDS), by_alias=True)[:-1])]
     for name in EMPTY_LARGE_FIELDS:
         part = memoryview(to_json(digest, include={name}, by_alias=True))
@@ -122,13 +123,15 @@ def parse_short_digest(packed: bytes) -> Digest:
 
 
 def _upgrade_digest(digest: Digest) -> Digest:
-    suppressed = (
-        suppressed
-        if suppressed.rate_capped or suppressed.brief
-        else suppressed.model_copy(update=read_suppression(suppressed.why))
-        for suppressed in digest.held
-    )
-    return digest.model_copy(update={"held": tuple(suppressed)}) if digest.held else digest
+    if not digest.held:
+        return digest
+    suppressions = []
+    for suppression in digest.held:
+        if suppression.rate_capped or suppression.brief:
+            suppressions.append(suppression)
+        else:
+            suppressions.append(suppression.model_copy(update=read_suppression(suppression.why)))
+    return digest.model_copy(update={"held": tuple(suppressions)})
 
 
 def _parse_run(row: RowMapping, parse: Callable[[bytes], Digest] = _parse_digest) -> SweepRun:

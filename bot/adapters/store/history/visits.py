@@ -71,12 +71,13 @@ async def list_statuses(
     moments = [(row["at"], row["run"]) for row in await rows.fetch_all(connection, newest)]
     if not moments:
         return found
-    query = select(visits.c.at, visits.c.run, visits.c.host, visits.c.status).where(
-        visits.c.sweep == sweep, visits.c.at >= moments[-1][0]
-    )
+    oldest_at, _ = moments[-1]
+    query = select(visits.c.at, visits.c.run, visits.c.host, visits.c.status)
+    query = query.where(visits.c.sweep == sweep, visits.c.at >= oldest_at)
     interned: dict[tuple[datetime, str], dict[str, tuple[datetime, str]]] = {moment: {} for moment in moments}
     ordered = query.order_by(visits.c.at, visits.c.run)
-    async for batch in (await connection.stream(ordered, execution_options={"yield_per": ROWS_AT_ONCE})).partitions():
+    result = await connection.stream(ordered, execution_options={"yield_per": ROWS_AT_ONCE})
+    async for batch in result.partitions():
         for at, run, host, status in batch:
             if host in found and (at, run) in interned:
                 # Share the tuples: a day has a million statuses, but each run has only a few distinct ones.
@@ -125,11 +126,10 @@ async def put_faults(
             (fault.host, fault.fingerprint): fault
             for fault in await _get_faults_of_hosts(connection, {part.host for part in batch})
         }
-        merged = {
-            key: fault if (before := existing.get(key)) is None else merge(fault, before)
-            for fault in batch
-            if (key := (fault.host, fault.fingerprint))
-        }
+        merged = {}
+        for fault in batch:
+            key = (fault.host, fault.fingerprint)
+            merged[key] = merge(fault, existing[key]) if key in existing else fault
         await upsert_rows(connection, faults, [_format_fault_row(fault) for fault in merged.values()])
 
 
