@@ -29,7 +29,8 @@ class BatchAssignments:
         names = sorted({worker.name for worker in workers})
         shares: dict[str, list[Sequence[str]]] = defaultdict(list)
         for key, group in _group_hosts(hosts, size).items():
-            shares[max(names, key=lambda name: hashlib.sha256(f"{name} {key}".encode()).digest())].append(group)
+            owner = max(names, key=lambda name: hashlib.sha256(f"{name} {key}".encode()).digest())
+            shares[owner].append(group)
         self._waiting = {name: _pack_batches(shares[name], size) for name in names}
         self._assigned: dict[Worker, set[str]] = {}
         self._proven: set[Worker] = set()
@@ -53,7 +54,7 @@ class BatchAssignments:
         return batch
 
     def finish(self, hosts: Set[str], failed: Set[str] = frozenset()) -> None:
-        """Mark hosts as done. Those in `failed` failed."""
+        """Mark hosts as done. `failed` is the subset that has no result."""
         for worker, assigned in self._assigned.items():
             if not assigned.isdisjoint(hosts - failed):
                 self._proven.add(worker)
@@ -75,7 +76,8 @@ def _group_hosts(hosts: Sequence[Host], size: int) -> Mapping[tuple[int, str], S
     found: dict[tuple[int, str], list[str]] = defaultdict(list)
     for host in hosts:
         groups = [(sizes[group], group) for group in host.groups if 1 < sizes[group] <= size]
-        found[min(groups, default=(1, host.name))].append(host.name)
+        smallest_group = min(groups, default=(1, host.name))
+        found[smallest_group].append(host.name)
     return found
 
 

@@ -176,7 +176,8 @@ async def _find_or_create(connection: AsyncConnection[Any], *, create: bool) -> 
     if create:
         await connection.execute("SELECT pg_advisory_xact_lock(%s)", [_LOCK])
     known = await connection.execute("SELECT obj_description(to_regnamespace(%s), 'pg_namespace')", [SCHEMA])
-    found = (await known.fetchone() or (None,))[0]
+    row = await known.fetchone()
+    found = row[0] if row else None
     if found == FORMAT:
         return True
     if found is not None:

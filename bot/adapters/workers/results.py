@@ -32,12 +32,10 @@ def encode_result(snapshot: Snapshot, report: HostReport) -> bytes:
             name: len(outcome) if isinstance(outcome, tuple) else outcome for name, outcome in snapshot.outcomes.items()
         },
     }
-    facts = [
-        facts.model_dump_json()
-        for outcome in snapshot.outcomes.values()
-        if isinstance(outcome, tuple)
-        for facts in outcome
-    ]
+    facts: list[str] = []
+    for outcome in snapshot.outcomes.values():
+        if isinstance(outcome, tuple):
+            facts += [sample.model_dump_json() for sample in outcome]
     lines = (json.dumps(part, default=_to_json_value, separators=(",", ":")) for part in (visit, report))
     return zlib.compress("\n".join((*lines, *facts)).encode(), COMPRESSION_LEVEL)
 
@@ -57,11 +55,10 @@ def decode_result(
     for name, outcome in decoded["outcomes"].items():
         if name not in probes:
             raise ValueError(f"there is no probe {name!r} here")
-        outcomes[name] = (
-            tuple(probes[name].facts.model_validate_json(line) for line in islice(lines, outcome))
-            if isinstance(outcome, int)
-            else Unknown(**outcome)
-        )
+        if isinstance(outcome, int):
+            outcomes[name] = tuple(probes[name].facts.model_validate_json(line) for line in islice(lines, outcome))
+        else:
+            outcomes[name] = Unknown(**outcome)
     taken = datetime.fromisoformat(decoded["taken"])
     login = {"not_root_reason": decoded["not_root"], "login_seconds": decoded.get("login_seconds", 0.0)}
     snapshot = Snapshot(host.name, taken, decoded["seconds"], decoded["host_key"], outcomes, **login)
