@@ -95,14 +95,16 @@ def _check_unique_ids(blocks: Sequence[object], pointer: str) -> Iterator[Violat
     """A block_id must be unique in the message or view, an action_id in its block: Slack identifies clicks by them."""
     yield from _check_unique(blocks, "block_id", pointer, "")
     for index, block in enumerate(blocks):
-        if isinstance(block, Mapping) and isinstance(elements := block.get("elements"), list | tuple):
+        elements = block.get("elements") if isinstance(block, Mapping) else None
+        if isinstance(elements, list | tuple):
             yield from _check_unique(elements, "action_id", f"{pointer}/{index}/elements", " in this block")
 
 
 def _check_unique(items: Sequence[object], key: str, pointer: str, scope: str) -> Iterator[Violation]:
     seen: set[str] = set()
     for index, item in enumerate(items):
-        if isinstance(item, Mapping) and isinstance(name := item.get(key), str):
+        name = item.get(key) if isinstance(item, Mapping) else None
+        if isinstance(name, str):
             if name in seen:
                 message = f"{key} {name!r} already exists{scope}"
                 yield violated_constraint(f"{pointer}/{index}/{key}", "unique", name, message)
@@ -111,7 +113,8 @@ def _check_unique(items: Sequence[object], key: str, pointer: str, scope: str) -
 
 def _check_view(view: Mapping[str, Any]) -> Iterator[Violation]:
     modal = view["type"] == "modal"
-    yield from (MODAL if modal else HOME)(view, "")
+    check_shape = MODAL if modal else HOME
+    yield from check_shape(view, "")
     blocks = view.get("blocks")
     if blocks is not None:
         yield from _check_blocks(blocks, "/blocks", MAX_VIEW_BLOCKS)
@@ -128,7 +131,9 @@ def _check_view(view: Mapping[str, Any]) -> Iterator[Violation]:
 
 
 def _check_message(message: Mapping[str, Any]) -> Iterator[Violation]:
-    text, blocks, attachments = (message.get(key) for key in ("text", "blocks", "attachments"))
+    text = message.get("text")
+    blocks = message.get("blocks")
+    attachments = message.get("attachments")
     if not text and not blocks and not attachments:
         yield Violation("", "a message needs text, blocks or attachments", {"type": "required"}, code="no_text")
     if text is not None and not isinstance(text, str):

@@ -24,7 +24,8 @@ def _render_paragraphs(part: Part, render_leaf: RenderLeaf) -> Iterator[str]:
     elif part["type"] == "rich_text_list":
         for number, item in enumerate(children, part.get("offset", 0) + 1):
             marker = f"{number}." if part["style"] == "ordered" else "•"
-            yield f"{'  ' * part.get('indent', 0)}{marker} {_render_inline(item, render_leaf)}"
+            indent = "  " * part.get("indent", 0)
+            yield f"{indent}{marker} {_render_inline(item, render_leaf)}"
     elif part["type"] == "rich_text_preformatted":
         yield "\n".join(f"    {line}" for line in _render_inline(part, render_leaf).split("\n"))
     elif part["type"] == "actions":
