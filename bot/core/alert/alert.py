@@ -20,6 +20,7 @@ MAX_LABELS = 128
 MAX_NAME_LENGTH = 200
 MAX_LABEL_LENGTH = 1_000
 MAX_ANNOTATION_LENGTH = 600
+_MAX_REPORTED_ERRORS = 3
 
 _TOKEN = re.compile(r'"(?:[^"\\]|\\.|\\\Z)*+(?:"|\Z)|[\[{]|[\]}]|[-+.0-9eE]+', re.DOTALL)
 _FINGERPRINT = re.compile(r"[0-9A-Za-z]{1,64}")
@@ -121,6 +122,7 @@ class Delivery(_Value):
 
 
 def _reject_expensive_json(text: str) -> None:
+    """Reject deep nesting and long numbers before the JSON parser spends time on them."""
     depth = 0
     for match in _TOKEN.finditer(text):
         first = text[match.start()]
@@ -137,14 +139,17 @@ def _reject_expensive_json(text: str) -> None:
 
 
 def _format_position(text: str, offset: int) -> str:
-    return f"line {text.count(chr(10), 0, offset) + 1} column {offset - text.rfind(chr(10), 0, offset)}"
+    line = text.count("\n", 0, offset) + 1
+    column = offset - text.rfind("\n", 0, offset)
+    return f"line {line} column {column}"
 
 
 def _format_errors(error: ValidationError) -> str:
     errors = error.errors(include_url=False, include_input=False)
-    lines = [
-        f"{'.'.join(sanitize_text(str(part), 60) for part in detail['loc']) or 'body'}: {detail['msg']}"
-        for detail in errors[:3]
-    ]
-    more = f"; and {len(errors) - 3} more" if len(errors) > 3 else ""  # noqa: PLR2004 - the three above
-    return sanitize_text("; ".join(lines) + more, 1_000)
+    messages = []
+    for detail in errors[:_MAX_REPORTED_ERRORS]:
+        field_path = ".".join(sanitize_text(str(part), 60) for part in detail["loc"]) or "body"
+        messages.append(f"{field_path}: {detail['msg']}")
+    if len(errors) > _MAX_REPORTED_ERRORS:
+        messages.append(f"and {len(errors) - _MAX_REPORTED_ERRORS} more")
+    return sanitize_text("; ".join(messages), 1_000)

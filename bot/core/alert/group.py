@@ -109,7 +109,8 @@ def alert_group_id(delivery: Delivery, channel: str) -> str:
 
 
 def diagnosis_run_id(group: AlertGroup, diagnosis: AlertDiagnosis) -> str:
-    return f"r{hashlib.sha256(f'{group.key}:{diagnosis.number}'.encode()).hexdigest()[:10]}"
+    digest = hashlib.sha256(f"{group.key}:{diagnosis.number}".encode()).hexdigest()
+    return f"r{digest[:10]}"
 
 
 def alerts_by_channel(delivery: Delivery, routing: AlertRouting) -> Mapping[str, Sequence[tuple[Alert, AlertRoute]]]:
@@ -133,15 +134,16 @@ def apply_delivery(
     resolved: Mapping[str, Sequence[str]] = MappingProxyType({}),
 ) -> AlertGroup | None:
     """Apply a delivery to a group, idempotently. Returns None if the group is unknown and nothing is firing."""
-    existing = existing and end_unlisted_alerts(existing, delivery, now)
-    group = _current_group(
-        existing, delivery, channel, [alert.key for alert, _ in routed_alerts if alert.status == "firing"], now
-    )
+    if existing is not None:
+        existing = end_unlisted_alerts(existing, delivery, now)
+    firing_keys = [alert.key for alert, _ in routed_alerts if alert.status == "firing"]
+    group = _current_group(existing, delivery, channel, firing_keys, now)
     if group is None:
         return None
     alerts = {alert.key: alert for alert in group.alerts}
     new: list[tuple[str, Alert, AlertRoute]] = []
     overflow = 0
+    # Known alerts are updated first, so that those that have resolved can make room for new ones.
     for alert, _ in routed_alerts:
         if alert.key in alerts:
             firing = alert.status == "firing"
@@ -160,9 +162,8 @@ def apply_delivery(
         alert_state = alerts[key]
         if alert_state.hosts and not alert_state.trouble:
             number = diagnoses[-1].number + 1 if diagnoses else 1
-            diagnoses, alerts[key] = _add_to_diagnoses(
-                diagnoses, alert_state, _new_diagnosis(number, alert_state, alert, route, now), routing
-            )
+            candidate = _new_diagnosis(number, alert_state, alert, route, now)
+            diagnoses, alerts[key] = _add_to_diagnoses(diagnoses, alert_state, candidate, routing)
     update = {
         "alerts": tuple(alerts.values()),
         "looks": _drop_old_diagnoses(diagnoses),
@@ -182,7 +183,9 @@ def end_unlisted_alerts(group: AlertGroup, delivery: Delivery | None, now: datet
 
     def end_if_unlisted(existing: AlertState) -> AlertState:
         sent = listed.get(existing.key.partition("@")[0])
-        if not existing.firing or (sent.starts <= existing.starts if sent else delivery and delivery.truncated):
+        is_still_listed = sent is not None and sent.starts <= existing.starts
+        may_be_truncated = sent is None and delivery is not None and delivery.truncated > 0
+        if not existing.firing or is_still_listed or may_be_truncated:
             return existing
         ended_at: datetime | None = now
         if sent is not None:
@@ -196,7 +199,8 @@ def _drop_resolved_alert(alerts: dict[str, AlertState]) -> bool:
     """Drop the resolved alert that ended first. Returns False if all alerts still fire: those are never dropped."""
     resolved = [alert for alert in alerts.values() if not alert.firing]
     if resolved:
-        del alerts[min(resolved, key=lambda alert: alert.ends or alert.starts).key]
+        oldest_alert = min(resolved, key=lambda alert: alert.ends or alert.starts)
+        del alerts[oldest_alert.key]
     return bool(resolved)
 
 
@@ -277,7 +281,8 @@ def _add_to_diagnoses(
     waiting = next(
         (diagnosis for diagnosis in similar if diagnosis.step is DiagnosisStep.PENDING and not diagnosis.attempt), None
     )
-    capacity = max(0, routing.hosts_at_once - (len(waiting.hosts) if waiting else 0))
+    waiting_host_count = len(waiting.hosts) if waiting else 0
+    capacity = max(0, routing.hosts_at_once - waiting_host_count)
     if len(hosts) > capacity:
         problem = f"the limit is {routing.hosts_at_once} hosts per diagnosis; diagnose the others manually"
         alert_state = alert_state.model_copy(update={"trouble": problem})
@@ -291,8 +296,8 @@ def _add_to_diagnoses(
 
 
 def _is_same_kind(diagnosis: AlertDiagnosis, candidate: AlertDiagnosis) -> bool:
-    return (diagnosis.route, diagnosis.playbooks, dict(diagnosis.params)) == (
-        candidate.route,
-        candidate.playbooks,
-        dict(candidate.params),
+    return (
+        diagnosis.route == candidate.route
+        and diagnosis.playbooks == candidate.playbooks
+        and dict(diagnosis.params) == dict(candidate.params)
     )

@@ -7,7 +7,6 @@ from datetime import timedelta
 from functools import lru_cache
 from ipaddress import ip_address
 from types import MappingProxyType
-from typing import Any
 
 from bot.core.alert.alert import Alert
 from bot.core.cel.regex import Pattern
@@ -115,18 +114,18 @@ def hosts_of_alert(
         return _explain_missing_label(route, alert)
     index = _index_hosts(_IdentityKey(pin(inventory.hosts)))
     for reference in references:
-        if matches := index.find(reference) or tuple(
-            inventory.hosts[name] for name in resolved.get(normalize_address(reference.host), ())
-        ):
+        if matches := index.find(reference):
             return matches
+        if host_names := resolved.get(normalize_address(reference.host)):
+            return tuple(inventory.hosts[name] for name in host_names)
     first = references[0]
+    hint = ""
     if first.exact:
         similar = index.short_names.get(first.host.lower().partition(".")[0], ())
+        if len(similar) == 1:
+            hint = f"; if it is {similar[0].name}, set this name as that host's address"
     else:
-        similar = ()
-    hint = "" if first.exact else suggest_name(first.host, inventory.hosts)
-    if len(similar) == 1:
-        hint = f"; if it is {similar[0].name}, set this name as that host's address"
+        hint = suggest_name(first.host, inventory.hosts)
     return f'no host "{sanitize_text(first.host, 80)}" in the inventory{hint}'
 
 
@@ -179,13 +178,17 @@ class _HostIndex:
     def find(self, reference: HostReference) -> tuple[Host, ...]:
         text = reference.host.lower()
         if matches := self.names.get(text) or self.addresses.get(normalize_address(text)):
-            return tuple(host for host in matches if host.name == reference.host) or tuple(matches)
+            same_case_matches = tuple(host for host in matches if host.name == reference.host)
+            return same_case_matches or tuple(matches)
         short = text.partition(".")[0]
         similar = tuple(self.short_names.get(short, ()))
         if len(similar) != 1 or not any(char.isalpha() for char in short):  # the first part of an address is not a name
             return ()
-        full = [name for name in (similar[0].name, similar[0].address) if name.lower().startswith(f"{short}.")]
-        return similar if "." not in text or not (reference.exact or full) else ()
+        if "." not in text:
+            return similar
+        # A qualified name matches a short one only if the inventory gives that host no domain of its own.
+        has_other_domain = any(name.lower().startswith(f"{short}.") for name in (similar[0].name, similar[0].address))
+        return () if reference.exact or has_other_domain else similar
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -203,14 +206,15 @@ class _IdentityKey:
 
 @lru_cache(maxsize=2)
 def _index_hosts(cache_key: _IdentityKey) -> _HostIndex:
-    index = _HostIndex({}, {}, {})
+    hosts_by_name: dict[str, list[Host]] = {}
+    hosts_by_address: dict[str, list[Host]] = {}
+    hosts_by_short_name: dict[str, list[Host]] = {}
     for host in cache_key.hosts.values():
         name = host.name.lower()
-        keys = ((index.names, name), (index.addresses, normalize_address(host.address)), (index.short_names, name))
-        for table, key in keys:
-            matches: Any = table
-            matches.setdefault(key.partition(".")[0] if table is index.short_names else key, []).append(host)
-    return index
+        hosts_by_name.setdefault(name, []).append(host)
+        hosts_by_address.setdefault(normalize_address(host.address), []).append(host)
+        hosts_by_short_name.setdefault(name.partition(".")[0], []).append(host)
+    return _HostIndex(hosts_by_name, hosts_by_address, hosts_by_short_name)
 
 
 def is_ip_address(text: str) -> bool:
@@ -234,12 +238,15 @@ def strip_port(text: str) -> str:
     """Reduce `node-3:9100`, `[2001:db8::1]:9100` or `https://node-3:9100/x` to the host. Keeps a bare IPv6 address."""
     bare = _SCHEME.sub("", text.strip(), count=1)
     if bare != text.strip():
-        bare = re.split(r"[/?#]", bare, maxsplit=1)[0].rpartition("@")[2]
+        authority = re.split(r"[/?#]", bare, maxsplit=1)[0]
+        _credentials, _, bare = authority.rpartition("@")
     bare = _PATH.sub(r"\1", bare)
     if bare.count(":") > 1 and not bare.startswith("["):
         return bare
     match = _PORT.fullmatch(bare)
-    return (match["six"] or match["name"]) if match else bare
+    if match is None:
+        return bare
+    return match["six"] or match["name"]
 
 
 def fill_template(template: str, labels: Mapping[str, str]) -> str | None:

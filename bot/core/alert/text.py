@@ -27,20 +27,21 @@ def format_alert_message(group: AlertGroup) -> tuple[str, Sequence[str]]:
     ended_count = len(alerts) - group.firing
     end_label = _describe_end(group)
     if firing:
-        count = f"▲ {format_count(firing, 'alert')} firing"
+        status = f"▲ {format_count(firing, 'alert')} firing"
+        if ended_count:
+            status += f", {ended_count} {end_label}"
     else:
-        count = f"{'?' if end_label == LAPSED else RESOLVED_MARK} {end_label}"
-    title = (
-        f"{count}{f', {ended_count} {end_label}' if firing and ended_count else ''}: "
-        f"{format_first_names(names, MAX_NAMES)}"
-    )
+        mark = "?" if end_label == LAPSED else RESOLVED_MARK
+        status = f"{mark} {end_label}"
+    title = f"{status}: {format_first_names(names, MAX_NAMES)}"
     lines = [_alert_line(alert) for alert in alerts[:MAX_LINES]]
     omitted = max(0, len(alerts) - MAX_LINES) + group.more
     if omitted:
         lines.append(f"and {omitted} more alerts")
     problems = Counter(alert.trouble for alert in alerts if alert.trouble)
     for problem, occurrences in problems.most_common(MAX_LINES):
-        lines.append(f"not diagnosed: {problem}{f' ({occurrences} alerts)' if occurrences > 1 else ''}")
+        count_suffix = f" ({occurrences} alerts)" if occurrences > 1 else ""
+        lines.append(f"not diagnosed: {problem}{count_suffix}")
     if len(problems) > MAX_LINES:
         lines.append(f"not diagnosed for {len(problems) - MAX_LINES} more reasons")
     return title, (*lines, *_diagnosis_lines(group.looks))
@@ -61,7 +62,7 @@ def _diagnosis_lines(diagnoses: Sequence[AlertDiagnosis]) -> Sequence[str]:
         outcome = _outcome_lines(diagnosis)
         if lines and len(lines) + len(outcome) > MAX_DIAGNOSIS_LINES:
             return (f"{format_count(len(diagnoses) - number, 'earlier result')} in the thread", *lines)
-        lines[:0] = outcome
+        lines = [*outcome, *lines]
     return lines
 
 
@@ -111,8 +112,9 @@ def _alert_line(alert: AlertState) -> str:
         state = LAPSED
     else:
         state = "resolved"
-    name = f"{state}: {alert.name}{f' on {where}' if where else ''}"
-    return f"{name}, {since}{until} UTC{f': {alert.summary}' if alert.summary else ''}"
+    host_suffix = f" on {where}" if where else ""
+    summary_suffix = f": {alert.summary}" if alert.summary else ""
+    return f"{state}: {alert.name}{host_suffix}, {since}{until} UTC{summary_suffix}"
 
 
 def _outcome_lines(diagnosis: AlertDiagnosis) -> Sequence[str]:
