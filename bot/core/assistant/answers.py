@@ -144,23 +144,21 @@ def answer_path(report: PathReport) -> values.PathAnswer:
 def answer_pods(report: PodsReport) -> values.PodsAnswer:
     hosts, omission_note = _truncate_list(report.hosts, MAX_FAULTS, "hosts", "select one of them")
     limit = max(1, 2 * MAX_ROWS // max(1, len(hosts)))
+    if not omission_note and any(len(host.rows) > limit for host in hosts):
+        omission_note = "more rows: select one host"
+    host_answers = []
+    for host in hosts:
+        unknown_reasons = [host.failure.reason] if host.failure else []
+        unknown_reasons += [coverage.reason or coverage.probe for coverage in host.coverage if coverage.state != "ok"]
+        unknown_reasons += host.unread[:MAX_EVIDENCE]
+        host_text = values.PodsText(
+            rows=tuple(map(_pod_text, host.rows[:limit])), unknown=tuple(map(_truncate, unknown_reasons))
+        )
+        host_answers.append(values.HostPodsAnswer(host=host.host, from_host=host_text))
     return values.PodsAnswer(
         columns={column.name: column.description for column in COLUMNS},
-        hosts=tuple(
-            values.HostPodsAnswer(
-                host=host.host,
-                from_host=values.PodsText(
-                    rows=tuple(map(_pod_text, host.rows[:limit])),
-                    unknown=(
-                        *((_truncate(host.failure.reason),) if host.failure else ()),
-                        *(_truncate(part.reason or part.probe) for part in host.coverage if part.state != "ok"),
-                        *map(_truncate, host.unread[:MAX_EVIDENCE]),
-                    ),
-                ),
-            )
-            for host in hosts
-        ),
-        left_out=omission_note or ("more rows: select one host" if any(len(h.rows) > limit for h in hosts) else ""),
+        hosts=tuple(host_answers),
+        left_out=omission_note,
     )
 
 
@@ -292,9 +290,13 @@ def answer_playbooks(playbooks: Iterable[Playbook]) -> values.PlaybooksAnswer:
 
 
 def _format_steps(steps: Sequence[ManualStep]) -> tuple[str, ...]:
-    return tuple(
-        _truncate(f"{order.describe_step(step)}{f': {step.run}' if step.run else ''}") for step in steps[:MAX_EVIDENCE]
-    )
+    lines = []
+    for step in steps[:MAX_EVIDENCE]:
+        line = order.describe_step(step)
+        if step.run:
+            line += f": {step.run}"
+        lines.append(_truncate(line))
+    return tuple(lines)
 
 
 def _format_params(params: Mapping[str, Any]) -> dict[str, Any]:
@@ -321,4 +323,5 @@ def _interleave_by_id(items: Sequence[Item], ids: Sequence[str]) -> Sequence[Ite
 
 def _truncate_list(items: Sequence[Item], limit: int, noun: str, hint: str) -> tuple[Sequence[Item], str]:
     more = len(items) - limit
-    return items[:limit], f"{more} more {noun}: {hint}" if more > 0 else ""
+    omission_note = f"{more} more {noun}: {hint}" if more > 0 else ""
+    return items[:limit], omission_note
