@@ -106,9 +106,9 @@ def _fill_statements(event: AuditEvent) -> list[tuple[str, tuple[str, ...], bool
         lines = fill_template(statement.template, event.data)
         if label is not None and lines is not None:
             statements.append((" ".join(label), lines, statement.brief))
-    return statements or [
-        (_clean_text(name), (_clean_text(value),), _is_short(value)) for name, value in event.data.items()
-    ]
+    if statements:
+        return statements
+    return [(_clean_text(name), (_clean_text(value),), _is_short(value)) for name, value in event.data.items()]
 
 
 _FIELD = re.compile(r"\{([\w.]+)(?::(\w+))?\}")
@@ -147,7 +147,10 @@ def _is_short(value: Any) -> bool:
 def _quote_text(text: Any) -> str:
     """Quote free text so that it cannot close the quotes and pose as the next statement."""
     clean = _clean_text(text)
-    return "“" + clean.replace("”", '"') + "”" if '"' in clean else f'"{clean}"'
+    if '"' not in clean:
+        return f'"{clean}"'
+    escaped_text = clean.replace("”", '"')
+    return f"“{escaped_text}”"
 
 
 def format_command(argv: Any) -> str:
@@ -170,9 +173,8 @@ def _format_step(step: Any) -> str:
 
 def _format_vote(vote: Any) -> str:
     person, actor, at, reason = (_find_value(vote, name) for name in ("person", "actor", "at", "why"))
-    return f"{_clean_text(person)} ({_clean_text(actor)}) at {_clean_text(at)}" + (
-        f": {_quote_text(reason)}" if reason else ""
-    )
+    text = f"{_clean_text(person)} ({_clean_text(actor)}) at {_clean_text(at)}"
+    return f"{text}: {_quote_text(reason)}" if reason else text
 
 
 def _format_reading(pair: Any) -> str:

@@ -45,9 +45,11 @@ def limit_values(
 def limit_reason(reason: str) -> dict[str, Any]:
     """The entry fields for a decision's reason: `why`, plus `cut` if it was truncated. Empty without a reason."""
     sanitized, truncated = limit_values({"why": reason.strip()}, MAX_REASON_LENGTH)
-    if sanitized["why"]:
-        return {**sanitized, **({"cut": truncated} if truncated else {})}
-    return {}
+    if not sanitized["why"]:
+        return {}
+    if truncated:
+        sanitized["cut"] = truncated
+    return sanitized
 
 
 def _is_plain_json(value: Any) -> bool:

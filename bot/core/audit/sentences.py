@@ -119,7 +119,8 @@ def collect_names(events: Iterable[AuditEvent]) -> LogNames:
             changes[event.change] = format_change_name(
                 choose_label(title, str(plan_fields.get("done", ""))), body.get("host")
             )
-            if ":" not in (requester := str(body.get("requester") or ":")):
+            requester = str(body.get("requester") or "")
+            if requester and ":" not in requester:  # with a colon, it is an actor key and not a name
                 persons.setdefault(event.actor, requester)
         elif person := event.data.get("person"):
             persons[event.actor] = str(person)
@@ -132,7 +133,7 @@ def list_changes(event: AuditEvent) -> frozenset[str]:
 
 
 def choose_label(title: str, done_title: str) -> str:
-    """A step in a list, where it may not have run: a setting and both values, or else the instruction."""
+    """Label a step that may not have run: `done_title` if it shows both values of a setting, or else `title`."""
     return done_title if "→" in done_title else title
 
 
@@ -193,7 +194,9 @@ def _describe_health(hosts: Mapping[str, Any], names: LogNames) -> str:
     statuses = [str(host.get("status")) for host in host_results]
     if len(host_results) == 1:
         findings = [_format_finding(str(name), names) for name in host_results[0].get("findings") or ()]
-        return ", ".join([*statuses, *([format_first_names(findings, MAX_FINDINGS)] if findings else [])])
+        if findings:
+            return f"{statuses[0]}, {format_first_names(findings, MAX_FINDINGS)}"
+        return statuses[0]
     return _count_statuses(Counter(statuses))
 
 

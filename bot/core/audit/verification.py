@@ -39,7 +39,9 @@ class Verification:
 
 
 def format_verdict(verification: Verification) -> str:
-    return f"{verification.verdict}{'' if verification.seq is None else f' at entry {verification.seq}'}"
+    if verification.seq is None:
+        return str(verification.verdict)
+    return f"{verification.verdict} at entry {verification.seq}"
 
 
 def is_signed_by(head: ChainHead, public_key: bytes) -> bool:
@@ -76,7 +78,7 @@ class LogVerifier:
                 self._failure = self._tampered_result(problem, self._next_number)
             else:
                 self._last = entry
-                self._count = self._count + 1
+                self._count += 1
         return self._failure is None
 
     def result(self) -> Verification:
@@ -142,8 +144,8 @@ class LogVerifier:
             return "there are no entries: the log was never started, or all of it was deleted"
         if anchored or signed:
             return ""
-        caveat = "a completely rewritten log would look the same"
-        return f"the chain is complete, but {'no checkpoint was signed' if self._key else 'there is no key'}: {caveat}"
+        reason = "no checkpoint was signed" if self._key else "there is no key"
+        return f"the chain is complete, but {reason}: a completely rewritten log would look the same"
 
 
 def verify_log(
