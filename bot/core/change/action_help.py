@@ -68,17 +68,18 @@ def describe_parameters(action: Action[Any]) -> tuple[ParameterHelp, ...]:
     parameters = []
     for name, field_schema in schema.get("properties", {}).items():
         is_netns = name == "netns"
+        is_discovered = guide is not None and name in guide.discovered_params
         parameter = ParameterHelp(
             name=name,
             takes=_describe_values(field_schema),
             about=" ".join(texts.get(name, "").split()),
-            required=name in required_names and not is_netns and not (guide and name in guide.discovered_params),
-            default="host" if is_netns else str(field_schema["default"]).lower() if "default" in field_schema else "",
+            required=name in required_names and not is_netns and not is_discovered,
+            default="host" if is_netns else str(field_schema.get("default", "")).lower(),
             example=guide.example.get(name, "") if guide else "",
             choices=tuple(map(str, field_schema.get("enum", ()))),
             known=dict(guide.known_values.get(name, {})) if guide else {},
-            found=bool(guide and name in guide.discovered_params),
-            sets=bool(guide and name in guide.value_params),
+            found=is_discovered,
+            sets=guide is not None and name in guide.value_params,
         )
         parameters.append(parameter)
     return tuple(sorted(parameters, key=lambda parameter_help: (not parameter_help.required, parameter_help.sets)))

@@ -37,22 +37,36 @@ def build_audit_row(record: ChangeRecord, outcome: str) -> AuditRow:
     title = f"rollback: {label_steps(change)}" if change.reverts else label_steps(change)
     key = record.asker if is_automated(record.asker) else change.requester
     return AuditRow(
-        *(record.intent_at or change.created, change.host, title, format_actor(key), record.voters),
-        *(record.denied_by or "", outcome, change.reason or change.because, change.id),
+        time=record.intent_at or change.created,
+        host=change.host,
+        change=title,
+        requested_by=format_actor(key),
+        approved_by=record.voters,
+        denied_by=record.denied_by or "",
+        outcome=outcome,
+        reason=change.reason or change.because,
+        id=change.id,
     )
 
 
 def list_participants(record: ChangeRecord) -> set[str]:
     """The names and actor keys of everyone who requested, approved or denied a change, in lower case."""
-    voters = (name for vote in record.votes for name in (vote.person, vote.actor))
-    program = record.asker.partition(":")[2].split("/") if is_automated(record.asker) else ()
-    return {name.lower() for name in (record.change.requester, record.asker, record.denied_by or "", *voters, *program)}
+    names = [record.change.requester, record.asker, record.denied_by or ""]
+    for vote in record.votes:
+        names += [vote.person, vote.actor]
+    if is_automated(record.asker):
+        _kind, _, actor_id = record.asker.partition(":")
+        names += actor_id.split("/")
+    return {name.lower() for name in names}
 
 
 def write_csv(rows: Sequence[AuditRow]) -> bytes:
     """The rows for a spreadsheet, which needs the byte order mark to read UTF-8."""
     text = io.StringIO()
-    csv.writer(text, quoting=csv.QUOTE_ALL).writerows([AuditRow._fields, *(map(_escape_formula, row) for row in rows)])
+    writer = csv.writer(text, quoting=csv.QUOTE_ALL)
+    writer.writerow(AuditRow._fields)
+    for row in rows:
+        writer.writerow(map(_escape_formula, row))
     return text.getvalue().encode("utf-8-sig")
 
 

@@ -18,16 +18,16 @@ PLACEHOLDER = re.compile(r"<(?:([a-z-]+):)?([a-z]+(?:\.\.\.)?)>")
 
 @dataclass(frozen=True, slots=True)
 class Command:
-    """The shape of a command, written like a shell command with holes.
+    """The shape of a command, written like a shell command with placeholders.
 
     `<key>` is a word or part of one, `<via:gateway>` is "via GATEWAY" or nothing, and `<units...>` is several words,
-    which its type sees joined by ";". `types` has a POSIX extended regular expression for each hole that is not a
-    number; a value must not match what follows a "!". With `netns`, the command may follow `nsenter -t PID -n`.
+    which are joined by ";" for validation. `types` has a POSIX extended regular expression for each placeholder that is
+    not a number; a value must not match what follows a "!". With `netns`, the command may follow `nsenter -t PID -n`.
 
-    A "change" needs a rule in the host's limits that matches the words of `target` and `values`. There, `<process>`
-    and `<container>` stand for their names. An "undo" needs a rule for its `target`, and its `proof`: a precondition
-    and its output, which show that the host is in the state that the command restores. A "change" with a proof may
-    also be used as an undo.
+    A "change" needs a rule in the host's limits that matches the words of `target` and `values`. There, `<process>` and
+    `<container>` stand for their names. An "undo" needs a rule for its `target`, and its `proof`: a precondition and
+    its output, which show that the host is in the state that the command restores. A "change" with a proof may also be
+    used as an undo.
     """
 
     role: Literal["read", "change", "undo"]
@@ -39,13 +39,15 @@ class Command:
     types: Mapping[str, str] = field(default_factory=dict)
 
     def list_placeholders(self) -> Mapping[str, str]:
-        """The type of each hole, in order."""
-        placeholders = PLACEHOLDER.findall(self.template)
-        types = {name: (self.types.get(name, NUMBER), keyword) for keyword, name in placeholders}
-        return {name: f"({kind})?" if optional else kind for name, (kind, optional) in types.items()}
+        """The pattern of each placeholder by name, in order. A placeholder with a keyword is optional."""
+        patterns = {}
+        for keyword, name in PLACEHOLDER.findall(self.template):
+            pattern = self.types.get(name, NUMBER)
+            patterns[name] = f"({pattern})?" if keyword else pattern
+        return patterns
 
     def match(self, argv: Argv) -> list[str] | None:
-        """The values of the holes, or None if `argv` has another shape. The gate checks them again."""
+        """The values of the placeholders, or None if `argv` has another shape. The gate checks them again."""
         placeholders = list(self.list_placeholders())
         seen: set[str] = set()
 
@@ -56,12 +58,16 @@ class Command:
             kind = ".+" if name.endswith("...") else self.types.get(name, NUMBER).partition("!")[0]
             return f"(?P={group})" if repeated else f"(?P<{group}>{kind})"
 
+        # Each word ends with NUL, the one character that an argument cannot contain.
         pattern = ""
         for word in shlex.split(self.template):
             first, *rest = PLACEHOLDER.split(word)
-            parts = zip(rest[::3], rest[1::3], rest[2::3], strict=True)
-            inner = "".join((f"{key}\0" if key else "") + capture(name) + re.escape(text) for key, name, text in parts)
-            pattern += f"(?:{re.escape(first)}{inner}\0)"
+            word_pattern = re.escape(first)
+            for keyword, name, suffix in zip(rest[::3], rest[1::3], rest[2::3], strict=True):
+                if keyword:
+                    word_pattern += f"{keyword}\0"
+                word_pattern += capture(name) + re.escape(suffix)
+            pattern += f"(?:{word_pattern}\0)"
             if PLACEHOLDER.fullmatch(word):
                 pattern += "?"
         matched = re.fullmatch(pattern, "\0".join((*argv, "")))
@@ -72,7 +78,8 @@ class Command:
 
 def write_script_call(script: str, arguments: str = "") -> str:
     """The template that runs a constant shell script."""
-    return f"sh -c {shlex.quote(script)}" + (arguments and f" sh {arguments}")
+    template = f"sh -c {shlex.quote(script)}"
+    return f"{template} sh {arguments}" if arguments else template
 
 
 START_TIME = r'{ sub(/.*\) /, ""); print $20 }'

@@ -1,23 +1,22 @@
 """Holds the sh functions of the programs that change a host.
 
-They need only POSIX sh (dash, bash, busybox ash) and small tools that every system has.
+They need only POSIX sh (dash, bash, busybox ash) and small tools that every system has. Design notes:
 
-Why some things are done as they are:
-
-- A check needs no file: the undo has to work where no disk can be written. Its output ends with a mark, and not with
-  the end of the pipe, which a process that it leaves behind may hold open.
-- A step writes to a file, and not to a pipe: a daemon that it starts would die of its first line once nobody reads.
-  Where no file can be written in `/run`, the output is lost, and nothing else.
-- A step may start a daemon, which inherits every descriptor. The lock's descriptor is closed for the step, or the host
-  would stay locked as long as the daemon lives. A subshell of the program holds the lock until the step is over, even
-  if the program itself is killed.
-- busybox's `timeout` leaves a watcher behind for up to a second, with every descriptor that it was given.
-- A step runs with the usual umask: files that it writes and daemons that it starts must not become private.
+- A check needs no file, because the rollback must work when no disk is writable. Its output ends with a marker and not
+  with EOF, because a leftover child process may hold the pipe open.
+- A step writes to a file and not to a pipe: a daemon that it starts would get SIGPIPE once the reader has gone. If
+  `/run` is not writable, only the output is lost.
+- A step may start a daemon, which inherits every file descriptor. The lock's descriptor is closed for the step, or the
+  host would stay locked as long as the daemon runs. A subshell of the program holds the lock until the step has
+  finished, even if the program itself is killed.
+- busybox's `timeout` leaves a watcher process running for up to a second, with every descriptor that it inherited.
+- A step runs with the usual umask, so that its files and those of its daemons keep their normal permissions.
 - Signals are caught, not ignored: an ignored signal would stay ignored in a daemon that a step starts.
-- Text from the host is sent only as hex, so it can neither forge nor break the answer. "=" is what the bot expects.
+- Text from the host is sent only as hex, so it can neither forge nor break the response. "=" stands for the expected
+  output.
 - Redirections that may fail are tried with `true` first: in dash, a failed `exec` ends the program.
-- Every process that is started costs time on a small host, and may fail where the process table is nearly full. So
-  functions leave their results in variables, in capitals, and not on a pipe.
+- Each fork is slow on a small host, and may fail if the process table is nearly full. Functions therefore return their
+  results in upper-case variables and not through a pipe.
 """
 
 from collections.abc import Collection
@@ -51,10 +50,10 @@ _OMITTED = "exit 127\n"  # an empty script would report success
 
 def compose_functions(commands: Collection[str]) -> str:
     """The library, with only the scripts that these commands need."""
-    assignments = (
-        f"{variable}={quote(script if needed_by.intersection(commands) else _OMITTED)}\n"
-        for variable, script, needed_by in _COMMAND_SCRIPTS
-    )
+    assignments = []
+    for variable, script, needed_by in _COMMAND_SCRIPTS:
+        value = script if needed_by.intersection(commands) else _OMITTED
+        assignments.append(f"{variable}={quote(value)}\n")
     return "".join(assignments) + _COMMON_FUNCTIONS
 
 

@@ -127,7 +127,8 @@ def list_library_files(layout: HostLayout) -> Mapping[str, str]:
 
 def step_timeout(plan: Plan, layout: HostLayout = DEFAULT_LAYOUT) -> int:
     """Seconds after which the host kills a step."""
-    return step_limit(plan, layout) + (0 if plan.inverse else layout.linger_seconds)
+    linger_seconds = 0 if plan.inverse else layout.linger_seconds
+    return step_limit(plan, layout) + linger_seconds
 
 
 def max_duration(change: Change, layout: HostLayout = DEFAULT_LAYOUT) -> float:
@@ -261,13 +262,16 @@ def _define_check_function(name: str, kind: str, checks: Iterable[HostCheck], *,
         f"{_quote_argv(check.argv)} || ok=1"
         for n, check in enumerate(checks)
     ]
-    return _define_function(
-        name, ["ok=0", *(["kept=$P"] if quiet else []), *lines], "P=$kept" if quiet else "", 'return "$ok"'
-    )
+    if quiet:
+        # Restoring $P keeps the results of these checks out of the response.
+        lines = ["kept=$P", *lines, "P=$kept"]
+    return _define_function(name, ["ok=0", *lines], 'return "$ok"')
 
 
-def _define_function(name: str, lines: Iterable[str], *last: str) -> str:
-    return "\n".join([f"{name}() {{", *(f"  {line}" for line in (*lines, *(last or (":",))) if line), "}"])
+def _define_function(name: str, lines: Iterable[str], last_line: str = ":") -> str:
+    """Define an sh function. The default last line keeps the body from being empty, which is a syntax error."""
+    body = [f"  {line}" for line in (*lines, last_line)]
+    return "\n".join([f"{name}() {{", *body, "}"])
 
 
 def _quote_argv(argv: Argv) -> str:
@@ -277,5 +281,6 @@ def _quote_argv(argv: Argv) -> str:
 
 
 def _require_safe_id(name: str) -> None:
-    if not name or not name.isascii() or not name.replace("-", "").isalnum() or name.startswith("-"):
+    has_safe_characters = name.isascii() and name.replace("-", "").isalnum()
+    if not has_safe_characters or name.startswith("-"):
         raise ValueError(f"{name!r} is not a valid ID: use letters, digits and hyphens only")

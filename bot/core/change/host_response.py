@@ -173,13 +173,17 @@ def parse_response(stdout: bytes, status: int | None, nonce: str, plan: Plan) ->
 def _split_frame(stdout: bytes, nonce: str) -> list[list[str]] | NoResponse:
     nonce_pattern = re.escape(nonce.encode())
     headers = list(re.finditer(rb"^netdiag-answer " + nonce_pattern + rb" ([0-9]{1,7})\n", stdout, re.MULTILINE))
-    if len(headers) != 1:
-        return NoResponse("the host sent no response" if not headers else "the host sent more than one response")
-    start = headers[0].end()
-    size = int(headers[0][1])
-    if stdout[start + size :][: 13 + len(nonce)] != b"netdiag-end " + nonce.encode() + b"\n":
+    if not headers:
+        return NoResponse("the host sent no response")
+    if len(headers) > 1:
+        return NoResponse("the host sent more than one response")
+    (header,) = headers
+    body_start = header.end()
+    body_end = body_start + int(header[1])
+    if not stdout.startswith(f"netdiag-end {nonce}\n".encode(), body_end):
         return NoResponse("the host's response was truncated")
-    return [line.split(" ") for line in stdout[start : start + size].decode("ascii", "replace").splitlines()]
+    body = stdout[body_start:body_end].decode("ascii", "replace")
+    return [line.split(" ") for line in body.splitlines()]
 
 
 def _interpret_lines(lines: list[list[str]], status: int, plan: Plan) -> HostResponse:
@@ -225,11 +229,10 @@ def _check_results(lines: list[list[str]], kind: str, checks: tuple[HostCheck, .
         if line[:2] == ["look", kind]:
             _, _, index, passed, status, out, err = line
             check = checks[int(index)]
-            if out == "=":
-                stdout = sanitize_text(collapse_blanks(check.expect), 500)
-            else:
-                stdout = _decode_hex(out)
-            output = stdout or (f"({_decode_hex(err) or 'nothing'}, exit {int(status)})" if status != "0" else "")
+            output = sanitize_text(collapse_blanks(check.expect), 500) if out == "=" else _decode_hex(out)
+            if not output and status != "0":
+                stderr = _decode_hex(err) or "nothing"
+                output = f"({stderr}, exit {int(status)})"
             results[int(index)] = CheckResult(check.about, output, passed == "1", int(status))
     return tuple(results[index] for index in sorted(results))
 

@@ -48,7 +48,8 @@ def list_needed_tools(plans: Iterable[Plan]) -> tuple[str, ...]:
         checks = (check.argv for check in (*plan.precondition, *plan.verify, *plan.lasts))
         if plan.inverse:
             tools.append(ROLLBACK_TOOL)
-        tools += [tool for argv in (*plan.steps, *plan.lasting, *plan.inverse, *checks) for tool in _find_tools(argv)]
+        for argv in (*plan.steps, *plan.lasting, *plan.inverse, *checks):
+            tools.extend(_find_tools(argv))
     return tuple(dict.fromkeys(tools))
 
 
@@ -72,8 +73,11 @@ def _find_tools(argv: Argv) -> Iterator[str]:
 
 def describe_tools(tools: Sequence[str]) -> str:
     """The tools with their packages: "sysctl (package procps or procps-ng), od, tr (package coreutils)"."""
-    packages = dict.fromkeys(PACKAGES.get(tool, "") for tool in tools)
-    return ", ".join(
-        ", ".join(tool for tool in tools if PACKAGES.get(tool, "") == package) + (package and f" (package {package})")
-        for package in packages
-    )
+    tools_by_package: dict[str, list[str]] = {}
+    for tool in tools:
+        tools_by_package.setdefault(PACKAGES.get(tool, ""), []).append(tool)
+    descriptions = []
+    for package, package_tools in tools_by_package.items():
+        tool_names = ", ".join(package_tools)
+        descriptions.append(f"{tool_names} (package {package})" if package else tool_names)
+    return ", ".join(descriptions)

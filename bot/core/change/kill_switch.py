@@ -136,7 +136,8 @@ def clear_kill_switch(
         remaining = policy.resume_quorum - len(clearing)
         names = [approver.name for approver in _list_missing_approvers(policy, clearing)]
         message = f"{len(clearing)} of {policy.resume_quorum} votes to clear the kill switch; "
-        message += f"{remaining} more needed from {' or '.join(names) or 'another approver, but there is none'}"
+        approvers = " or ".join(names) or "another approver, but there is none"
+        message += f"{remaining} more needed from {approvers}"
         return KillSwitchDecision(current.model_copy(update={"clearing": clearing}), True, message, (event,))
     event = AuditEvent("ChangesResumed", account.actor.key, format_timestamp(now), data=data)
     ended = current.model_copy(update={"clearing": clearing})

@@ -130,18 +130,19 @@ def find_due_step(record: ChangeRecord, state: NoticeState, rules: NoticeRules, 
         return None
     started = parse_timestamp(record.change.created)
     end = parse_timestamp(record.change.expires)
+    # A short-lived change gets no reminder in the first half of its lifetime.
     remind_at = max(end - timedelta(seconds=rules.remind_before), started + (end - started) / 2)
     reminded = any(notice.step is NoticeStep.REMIND for notice in state.notices)
     escalate_after = timedelta(seconds=rules.escalate_after)
-    steps = {
-        NoticeStep.INITIAL: not state.since,
-        NoticeStep.MORE_APPROVALS: len(record.votes) > state.votes,
-        NoticeStep.REMIND: rules.remind_before > 0 and not reminded and now >= remind_at,
-        NoticeStep.ESCALATE: rules.escalate_after > 0
-        and bool(state.since)
-        and now >= parse_timestamp(state.since) + escalate_after,
-    }
-    return next((step for step, due in steps.items() if due), None)
+    if not state.since:
+        return NoticeStep.INITIAL
+    if len(record.votes) > state.votes:
+        return NoticeStep.MORE_APPROVALS
+    if rules.remind_before > 0 and not reminded and now >= remind_at:
+        return NoticeStep.REMIND
+    if rules.escalate_after > 0 and now >= parse_timestamp(state.since) + escalate_after:
+        return NoticeStep.ESCALATE
+    return None
 
 
 def list_notified(
@@ -150,6 +151,7 @@ def list_notified(
     """The latest notice to each person or group that has not approved, limited to `voters` if given."""
     excluded = {vote.person for vote in record.votes}
     newest = {notice.name: notice for notice in state.notices if notice.name not in excluded}
+    # The ID of a Slack user group starts with S. Groups are kept, because `voters` lists only people.
     return tuple(
         notice for notice in newest.values() if voters is None or notice.name in voters or notice.slack.startswith("S")
     )

@@ -130,18 +130,19 @@ NO_POLICY = explain_missing_policy("inventory/policy.yaml")
 
 def unmatched_terms(policy: Policy, inventory: Inventory) -> tuple[str, ...]:
     """Terms that match no host of the inventory. With a misspelt term in a strict rule, a laxer rule would apply."""
-    selectors = [(rule.location, rule.hosts) for rule in policy.rules] + [
-        ("freeze", freeze.hosts) for freeze in policy.freezes
-    ]
+    selectors = [(rule.location, rule.hosts) for rule in policy.rules]
+    selectors += [("freeze", freeze.hosts) for freeze in policy.freezes]
     if policy.assistants:
         selectors.append(("assistants", policy.assistants.hosts))
     hosts = tuple(inventory.hosts.values())
-    return tuple(
-        f"{f'{location}: ' if location else ''}no host matches {term!r}"
-        for location, selector in selectors
-        for term in (part.strip().removeprefix("!").strip() for part in selector.split(","))
-        if term != "all" and not any(term_matches(term, host) for host in hosts)
-    )
+    problems = []
+    for location, selector in selectors:
+        prefix = f"{location}: " if location else ""
+        for raw_term in selector.split(","):
+            term = raw_term.strip().removeprefix("!").strip()
+            if term != "all" and not any(term_matches(term, host) for host in hosts):
+                problems.append(f"{prefix}no host matches {term!r}")
+    return tuple(problems)
 
 
 def effective_risk(risk: Risk, *, reversible: bool) -> Risk:
@@ -156,7 +157,8 @@ def find_requirement(
     if not policy.rules:
         return PolicyDenial(policy.empty_reason or NO_POLICY)
     rule_risk = effective_risk(risk, reversible=reversible)
-    subject = f"{action} ({rule_risk} risk{'' if reversible else ', irreversible'}) on {host.name}"
+    irreversible_note = "" if reversible else ", irreversible"
+    subject = f"{action} ({rule_risk} risk{irreversible_note}) on {host.name}"
     for rule in policy.rules:
         covers_action = not rule.actions or any(fnmatchcase(action, pattern) for pattern in rule.actions)
         if selector_includes(rule.hosts, host) and rule_risk in rule.risks and covers_action:
@@ -184,21 +186,13 @@ def combine_requirements(
     """One requirement that satisfies all of these, or a denial if they need different approvers."""
     strictest = max(requirements, key=lambda requirement: requirement.quorum)
     ttl = min(requirement.ttl for requirement in requirements)
-    narrowest = next(
-        (
-            requirement
-            for requirement in requirements
-            if all(set(requirement.groups) <= set(other.groups) for other in requirements)
-        ),
-        None,
-    )
+    common_groups = set.intersection(*(set(requirement.groups) for requirement in requirements))
+    narrowest = next((requirement for requirement in requirements if set(requirement.groups) == common_groups), None)
     if narrowest is None or (
         narrowest.groups != strictest.groups and _has_too_few_members(policy, narrowest.groups, strictest.quorum)
     ):
-        return PolicyDenial(
-            "its steps need different approvers: "
-            f"{' and '.join(dict.fromkeys(requirement.description for requirement in requirements))}"
-        )
+        descriptions = dict.fromkeys(requirement.description for requirement in requirements)
+        return PolicyDenial(f"its steps need different approvers: {' and '.join(descriptions)}")
     description = _describe_requirement(strictest.quorum, narrowest.groups, ttl)
     return ApprovalRequirement(
         strictest.quorum, narrowest.groups, ttl, description, strictest.location, strictest.reason
@@ -236,7 +230,11 @@ def _requirement_of_rule(policy: Policy, rule: PolicyRule, subject: str) -> Appr
 def find_person(policy: Policy, actor: Actor | str) -> str | None:
     key = actor if isinstance(actor, str) else actor.key
     kind, _, ident = key.partition(":")
-    candidate_keys = {key, f"slack:{ident.rpartition(':')[2]}"} if kind == "slack" else {key}
+    candidate_keys = {key}
+    if kind == "slack":
+        # The policy may list a Slack user without the team.
+        _team_id, _, user_id = ident.rpartition(":")
+        candidate_keys.add(f"slack:{user_id}")
     return next((name for name, identities in policy.people.items() if identities & candidate_keys), None)
 
 
@@ -292,16 +290,15 @@ def explain_request_denial(policy: Policy, account: AccountStatus) -> str:
 
 
 def format_approvers(policy: Policy, groups: Sequence[str], without: Collection[str] = ()) -> str:
-    names = dict.fromkeys(
-        name
-        for group in groups
-        if (definition := policy.groups.get(group)) is not None
-        for name in (
-            *definition.people,
-            *([f"Slack user group {definition.slack_usergroup}"] if definition.slack_usergroup else ()),
-        )
-    )
-    return ", ".join(name for name in names if name not in without) or "nobody"
+    names: list[str] = []
+    for group_name in groups:
+        group = policy.groups.get(group_name)
+        if group is None:
+            continue
+        names += group.people
+        if group.slack_usergroup:
+            names.append(f"Slack user group {group.slack_usergroup}")
+    return ", ".join(name for name in dict.fromkeys(names) if name not in without) or "nobody"
 
 
 def slack_usergroups(policy: Policy) -> frozenset[str]:

@@ -1,4 +1,4 @@
-"""Reads the output of a declared script from a host's answer, and words the script's failure."""
+"""Reads the output of a declared script from a host's response, and describes the script's failure."""
 
 import re
 from collections.abc import Sequence
@@ -18,10 +18,11 @@ _COLORS = re.compile(r"\x1b\[[0-9;]{0,20}m")
 
 def read_script_output(lines: Sequence[Sequence[str]]) -> str:
     """The text of the lines `output run|rollback SIZE HEX`, safe to display. Raises ValueError."""
-    parts = {
-        verb: _decode(int(size), hex_text)
-        for _, verb, size, hex_text in (line for line in lines if line[0] == "output")
-    }
+    parts = {}
+    for line in lines:
+        if line[0] == "output":
+            _, verb, size, hex_text = line
+            parts[verb] = _decode(int(size), hex_text)
     run = parts.get("run", "")
     rollback = parts.get("rollback", "")
     if run and rollback:
@@ -33,11 +34,12 @@ def _decode(size: int, hex_text: str) -> str:
     text = bytes.fromhex(hex_text.removeprefix("-"))[-MAX_SENT_BYTES:].decode("utf-8", "replace")
     if size > MAX_SENT_BYTES:
         text = text.partition("\n")[2] or text  # the first line is incomplete
-    full_text = escape_lines(hide_credentials(_COLORS.sub("", text).replace("\r\n", "\n").replace("\r", "\n"))).strip(
-        "\n"
-    )
-    tail = "\n".join(full_text.split("\n")[-MAX_LINES:])[-MAX_CHARACTERS:]
-    return f"{OMITTED}\n{tail}" if size > MAX_SENT_BYTES or tail != full_text else tail
+    plain_text = _COLORS.sub("", text).replace("\r\n", "\n").replace("\r", "\n")
+    full_text = escape_lines(hide_credentials(plain_text)).strip("\n")
+    last_lines = full_text.split("\n")[-MAX_LINES:]
+    tail = "\n".join(last_lines)[-MAX_CHARACTERS:]
+    is_truncated = size > MAX_SENT_BYTES or tail != full_text
+    return f"{OMITTED}\n{tail}" if is_truncated else tail
 
 
 def describe_failed_script(plan: Plan, *, restored: bool) -> str:

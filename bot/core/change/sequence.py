@@ -1,4 +1,4 @@
-"""Multi-step fixes. The first change's hash covers the later steps, which are each stored on their turn."""
+"""Multi-step fixes. The first change's hash covers the later steps. Each is stored when it is due to run."""
 
 from collections.abc import Iterator
 from typing import Protocol, Self, TypeVar
@@ -28,6 +28,7 @@ def list_steps(first: Change) -> tuple[Change, ...]:
 
 def _make_step(first: Change, number: int) -> Change:
     step = first.later[number]
+    step_number = first.step + number + 1 if first.step else 0
     return first.model_copy(
         update={
             "id": step.change,
@@ -36,7 +37,7 @@ def _make_step(first: Change, number: int) -> Change:
             "plan": step.plan,
             "say": step.say,
             "reverts": step.reverts,
-            "step": first.step and first.step + number + 1,
+            "step": step_number,
             "later": first.later[number + 1 :],
             "follows": first.id,
         }
@@ -60,12 +61,12 @@ def list_commands(change: Change) -> tuple[Argv, ...]:
 
 
 def list_undo_commands(change: Change) -> tuple[Argv, ...]:
-    inverses = (step.plan.shown_inverse for step in reversed(list_steps(change)))
-    return tuple(
-        argv
-        for commands in (*inverses, *(step.plan.steps for step in list_repeated_steps(change)))
-        for argv in commands
-    )
+    commands: list[Argv] = []
+    for step in reversed(list_steps(change)):
+        commands += step.plan.shown_inverse
+    for step in list_repeated_steps(change):
+        commands += step.plan.steps
+    return tuple(commands)
 
 
 def is_reversible(change: Change) -> bool:
@@ -85,7 +86,8 @@ def list_risks(change: Change) -> Iterator[tuple[str, Risk, bool]]:
     for step in before:
         if step.plan.inverse and not change.keeps:
             undo = step.plan.undo
-            yield step.action, (undo and undo.risk) or step.plan.risk, True
+            rollback_risk = undo.risk if undo and undo.risk else step.plan.risk
+            yield step.action, rollback_risk, True
 
 
 def strictest_risk(change: Change) -> Risk:
@@ -104,5 +106,6 @@ def invalidates(before: Plan, plan: Plan) -> bool:
 
 def _contradict(check: HostCheck, other: HostCheck) -> bool:
     same = check.expect.split() == other.expect.split()
-    modes = {check.compare, other.compare}
-    return same if len(modes) > 1 else not same and modes == {CompareMode.EQUALS}
+    if check.compare != other.compare:
+        return same
+    return check.compare == CompareMode.EQUALS and not same

@@ -35,4 +35,4 @@ WATCH_TRAFFIC = LIST_CONNECTIONS + read_script(
     WATCH_SECONDS=WATCH_SECONDS,
     COMPARE=read_script(__name__, "traffic.compare.awk", STALLED_PERCENT=STALLED_PERCENT),
 )
-"""sh: does $1, and keeps its notes in file $2."""
+"""sh: runs the subcommand $1, and keeps its state in file $2."""

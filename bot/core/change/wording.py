@@ -16,11 +16,13 @@ WATCH = "Watch"
 
 
 def describe_fix(proposal: Proposal) -> str:
-    return ", then ".join((proposal.title or proposal.summary or proposal.action, *proposal.following))
+    title = proposal.title or proposal.summary or proposal.action
+    return ", then ".join((title, *proposal.following))
 
 
 def describe_next_step(action: str, note: str) -> str:
-    return f"netdiag may propose {action} next (separate approval)" + (f": {note}" if note else "")
+    text = f"netdiag may propose {action} next (separate approval)"
+    return f"{text}: {note}" if note else text
 
 
 def describe_change_hosts(change: Change) -> str:
@@ -85,7 +87,9 @@ def describe_failure(change: Change) -> str:
     irreversible = ", ".join(
         step.plan.title or step.plan.summary for step in list_irreversible_steps(change) if step in before
     )
-    return "earlier steps are rolled back" + (f", except: {irreversible}" if irreversible else "")
+    if irreversible:
+        return f"earlier steps are rolled back, except: {irreversible}"
+    return "earlier steps are rolled back"
 
 
 def describe_undo(change: Change) -> str:
@@ -109,7 +113,8 @@ def describe_reversibility(change: Change) -> str:
 def format_step(change: Change) -> str:
     """Which step of its fix a change is: "step 1 of 2", "steps 1 to 2 of 3", or "" if it is the whole fix."""
     last = change.step + len(change.later)
-    if change.reverts or change.steps < 2 or (change.step, last) == (1, change.steps):  # noqa: PLR2004
+    is_whole_fix = change.steps <= 1 or (change.step == 1 and last == change.steps)
+    if change.reverts or is_whole_fix:
         return ""
     if change.later:
         return f"steps {change.step} to {last} of {change.steps}"
@@ -157,7 +162,9 @@ def _compare_measures(before: Any, after: Any, unit: EvidenceUnit) -> str:
         return f"still {new_text}" if unit.proves and after else new_text
     if unit.proves and not after:
         return f"{old_text} → 0"
-    return f"{old_text if unit.unit == 'share' else format_measure(before)} → {new_text}"
+    if unit.unit != "share":
+        old_text = format_measure(before)  # the unit is shown once, after the new value
+    return f"{old_text} → {new_text}"
 
 
 def _has_changed(before: Any, after: Any) -> bool:

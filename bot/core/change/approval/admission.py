@@ -61,6 +61,7 @@ def admit_proposal(
     ]
     replacement_reasons = {old.change.id: _explain_replacement(old, new, now) for old in competing}
     still_valid = [old for old in competing if not replacement_reasons[old.change.id]]
+    # Keep the change that is closest to being applied, so that the fewest votes are lost.
     survivor = max(still_valid, key=lambda old: (OPEN_STATES.index(old.state), len(old.votes)), default=new)
     transitions = [
         replace_change(old, survivor, replacement_reasons[old.change.id] or "it was proposed twice", now)
@@ -91,10 +92,10 @@ def replace_change(record: ChangeRecord, replacement: ChangeRecord, reason: str,
 def record_repeated_request(record: ChangeRecord, requester: str, run: str, now: datetime) -> Decision:
     """Record that another run proposed the same fix. The requester does not change."""
     transition = TransitionRequest(record, ChangeTransition.REQUEST_AGAIN, requester, now)
-    if problem := transition.invalid_transition_reason or (
-        "this run is already recorded" if run in {"", record.run, *record.later_runs} else ""
-    ):
+    if problem := transition.invalid_transition_reason:
         return transition.refuse(problem)
+    if run in {"", record.run, *record.later_runs}:
+        return transition.refuse("this run is already recorded")
     runs = (*record.later_runs, run)[-MAX_LATER_RUNS:]
     return transition.move_to(record.state, {"run": run}, reason=record.reason, later_runs=runs)
 
@@ -110,16 +111,17 @@ def _competes(old: Change, new: Change, offered: Collection[Fix]) -> bool:
 
 
 def _explain_replacement(old: ChangeRecord, new: ChangeRecord, now: datetime) -> str:
-    if (old.change.host_key, old.change.with_) != (new.change.host_key, new.change.with_) or not all(
-        has_same_behavior(change.plan, other.plan)
-        for change, other in zip(list_steps(old.change), list_steps(new.change), strict=False)
-    ):
+    has_same_target = old.change.host_key == new.change.host_key and old.change.with_ == new.change.with_
+    step_pairs = zip(list_steps(old.change), list_steps(new.change), strict=False)
+    has_same_plans = all(has_same_behavior(old_step.plan, new_step.plan) for old_step, new_step in step_pairs)
+    if not has_same_target or not has_same_plans:
         return "the host has changed"
     if old.state is not ChangeState.PENDING or old.votes or old.change.follows:  # other changes depend on it
         return ""
     created = parse_timestamp(old.change.created)
     expires = parse_timestamp(old.change.expires)
-    hosts, others = ([other.host for other in record.change.others] for record in (old, new))
+    hosts = [other.host for other in old.change.others]
+    others = [other.host for other in new.change.others]
     reasons = (
         (old.approval != new.approval, "the access policy has changed"),
         (hosts != others, "the set of hosts has changed"),

@@ -88,9 +88,10 @@ def _evaluate_approval(
     requirement = current_requirement(transition, conditions)
     if isinstance(requirement, PolicyDenial):
         return transition.refuse(requirement.reason)
-    votes, void_reasons = (
-        (record.votes, ()) if accounts is None else _recount_votes(record, accounts, conditions, requirement)
-    )
+    votes = record.votes
+    void_reasons: tuple[str, ...] = ()
+    if accounts is not None:
+        votes, void_reasons = _recount_votes(record, accounts, conditions, requirement)
     quorum = max(requirement.quorum, record.people)
     if len(votes) >= quorum:
         return votes
@@ -120,10 +121,10 @@ def has_claim_ended(record: ChangeRecord, now: datetime) -> bool:
 def end_expired_claim(record: ChangeRecord, now: datetime) -> Decision:
     """End a claim after its lease: the owner is dead or late. Before the intent: APPROVED again. After it: UNKNOWN."""
     transition = TransitionRequest(record, ChangeTransition.EXPIRE_CLAIM, "system:clock", now)
-    if transition.invalid_transition_reason or not has_claim_ended(record, now):
-        return transition.refuse(
-            transition.invalid_transition_reason or f"{record.owner} has claimed it until {record.lease}"
-        )
+    if problem := transition.invalid_transition_reason:
+        return transition.refuse(problem)
+    if not has_claim_ended(record, now):
+        return transition.refuse(f"{record.owner} has claimed it until {record.lease}")
     data = {"fence": record.fence, "owner": record.owner}
     if record.state is ChangeState.INTENT:
         reason = "the bot stopped while applying it; the outcome will be read from the host"
@@ -149,12 +150,11 @@ def record_intent(
     transition = TransitionRequest(
         record, ChangeTransition.INTENT, f"system:{record.owner}", conditions.now, {"fence": fence}
     )
-    if (
-        problem := transition.invalid_transition_reason
-        or transition.explain_stale_fence(fence)
-        or (f"the lease expired at {record.lease}" if transition.is_lease_expired else "")
-    ):
+    problem = transition.invalid_transition_reason or transition.explain_stale_fence(fence)
+    if problem:
         return transition.refuse(problem)
+    if transition.is_lease_expired:
+        return transition.refuse(f"the lease expired at {record.lease}")
     votes = _evaluate_approval(transition, accounts, conditions)
     if not isinstance(votes, tuple):
         return votes
@@ -189,9 +189,11 @@ def resolve_unknown(record: ChangeRecord, result: ChangeOutcome, now: datetime) 
     """Settle an UNKNOWN change from the host's answer, after the host's deadline: until then it may still start."""
     transition = TransitionRequest(record, ChangeTransition.RESOLVE, "system:reconcile", now)
     problem = transition.invalid_transition_reason or _explain_unproven(transition, result)
-    if not problem and record.deadline is not None and now <= parse_timestamp(record.deadline):
-        problem = f"the host may still start it until {record.deadline}"
-    return transition.refuse(problem) if problem else _apply_outcome(transition, result)
+    if problem:
+        return transition.refuse(problem)
+    if record.deadline is not None and now <= parse_timestamp(record.deadline):
+        return transition.refuse(f"the host may still start it until {record.deadline}")
+    return _apply_outcome(transition, result)
 
 
 def record_still_unknown(
@@ -222,29 +224,35 @@ def settle_manually(
     left the inventory (`in_inventory` is false), no rule can match, so the proposal's groups apply.
     """
     transition = TransitionRequest(record, ChangeTransition.SETTLE_MANUALLY, account.actor.key, conditions.now)
-    state_problem = (
-        f"its outcome is already known: {record.state}, {record.reason}"
-        if record.settled_at
-        else transition.invalid_transition_reason
-    )
-    name = "" if state_problem else _find_settling_user(record, account, conditions, in_inventory=in_inventory)
-    problem = state_problem or (name.reason if isinstance(name, PolicyDenial) else "")
-    if not problem and outcome not in MANUAL_OUTCOMES:
-        problem = f"the outcome must be one of {', '.join(MANUAL_OUTCOMES)}, not {outcome}"
-    if not problem and not reason.strip():
-        problem = "describe what you found on the host: it is the only evidence of the outcome"
-    idle_at = _latest_finish_time(record)
-    if not problem and conditions.now <= idle_at:
-        problem = f"the host may still be applying it until {format_timestamp(idle_at)}"
-    if not problem and busy_reason:
-        problem = f"the host may still be applying it: {busy_reason}"
-    if problem:
+    if record.settled_at:
+        return transition.refuse(f"its outcome is already known: {record.state}, {record.reason}")
+    if problem := transition.invalid_transition_reason:
         return transition.refuse(problem)
+    name = _find_settling_user(record, account, conditions, in_inventory=in_inventory)
+    if isinstance(name, PolicyDenial):
+        return transition.refuse(name.reason)
+    if refusal := _explain_invalid_settlement(record, outcome, reason, conditions.now, busy_reason):
+        return transition.refuse(refusal)
     data = {"person": name, "said": reason}
     description = f"settled by {name}: {reason}"
     return transition.move_to(
         outcome, data, reason=description, lease=None, settled_at=format_timestamp(conditions.now)
     )
+
+
+def _explain_invalid_settlement(
+    record: ChangeRecord, outcome: ChangeState, reason: str, now: datetime, busy_reason: str
+) -> str | None:
+    if outcome not in MANUAL_OUTCOMES:
+        return f"the outcome must be one of {', '.join(MANUAL_OUTCOMES)}, not {outcome}"
+    if not reason.strip():
+        return "describe what you found on the host: it is the only evidence of the outcome"
+    idle_at = _latest_finish_time(record)
+    if now <= idle_at:
+        return f"the host may still be applying it until {format_timestamp(idle_at)}"
+    if busy_reason:
+        return f"the host may still be applying it: {busy_reason}"
+    return None
 
 
 def _find_settling_user(

@@ -84,7 +84,8 @@ class ChangeRecord(FrozenModel):
 
     @property
     def voters(self) -> str:
-        return ", ".join(vote.person + (" (own change)" if vote.self_approval else "") for vote in self.votes)
+        names = [f"{vote.person} (own change)" if vote.self_approval else vote.person for vote in self.votes]
+        return ", ".join(names)
 
 
 def is_in_progress(record: ChangeRecord) -> bool:

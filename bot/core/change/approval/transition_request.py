@@ -76,9 +76,8 @@ class TransitionRequest:
         """The record in its next state, with the event. A transition that is not in the table is a bug: KeyError."""
         kind = TRANSITIONS[self.record.state, self.kind][to]
         updated = self.record.model_copy(update={"state": to, "reason": reason, **fields})
-        return Transitioned(
-            updated, (self._audit_event(kind, updated, {"from": self.record.state.value, "reason": reason, **data}),)
-        )
+        event = self._audit_event(kind, updated, {"from": self.record.state.value, "reason": reason, **data})
+        return Transitioned(updated, (event,))
 
     def expire(self) -> Transitioned:
         change = self.record.change
@@ -88,8 +87,11 @@ class TransitionRequest:
     def refuse(self, reason: str, data: Mapping[str, Any] | None = None) -> Declined:
         kind = REFUSAL_EVENTS.get(self.kind)
         successor = self.record.replaced_by or self.record.reverted_by  # named in the reason for a late request
-        data = {"reason": reason, **({"other": successor} if successor else {}), **(data or {})}
-        events = (self._audit_event(kind, self.record, data),) if kind else ()
+        event_data = {"reason": reason}
+        if successor:
+            event_data["other"] = successor
+        event_data.update(data or {})
+        events = (self._audit_event(kind, self.record, event_data),) if kind else ()
         return Declined(self.record, reason, events)
 
     def refuse_voter(self, denial: PolicyDenial) -> Declined:

@@ -136,6 +136,7 @@ INVALID_TRANSITION_MESSAGES: Mapping[ChangeState, str] = MappingProxyType(
 def transition_diagram() -> str:
     lines = ["stateDiagram-v2"]
     for (start, transition), targets in TRANSITIONS.items():
-        lines += [f"    {'[*]' if start is None else start} --> {target}: {transition}" for target in targets]
+        source = "[*]" if start is None else start
+        lines += [f"    {source} --> {target}: {transition}" for target in targets]
     lines += [f"    {state} --> [*]" for state in ChangeState if state in FINAL_STATES]
     return "\n".join(lines) + "\n"

@@ -86,7 +86,10 @@ def _describe_finding(finding: Finding) -> dict[str, Any]:
     texts, truncated = limit_values({"summary": finding.summary, "cause": finding.cause})
     evidence, truncated_evidence = limit_values(finding.evidence)
     truncated |= {f"evidence.{name}": original for name, original in truncated_evidence.items()}
-    return {**texts, "evidence": evidence, **({"cut": truncated} if truncated else {})}
+    fields = {**texts, "evidence": evidence}
+    if truncated:
+        fields["cut"] = truncated
+    return fields
 
 
 def approve_change(record: ChangeRecord, account: AccountStatus, conditions: Conditions, reason: str = "") -> Decision:
@@ -127,14 +130,13 @@ def approve_change(record: ChangeRecord, account: AccountStatus, conditions: Con
     }
     if not _is_requester_known(record, conditions.policy):
         data["unknown_requester"] = record.change.requester
-    reason = (
-        f"approved by {', '.join(vote.person for vote in votes)}"
-        if has_quorum
-        else f"{len(votes)} of {quorum} approvals"
-    )
-    return transition.move_to(
-        ChangeState.APPROVED if has_quorum else ChangeState.PENDING, data, reason=reason, votes=votes, people=quorum
-    )
+    if has_quorum:
+        next_state = ChangeState.APPROVED
+        description = f"approved by {', '.join(vote.person for vote in votes)}"
+    else:
+        next_state = ChangeState.PENDING
+        description = f"{len(votes)} of {quorum} approvals"
+    return transition.move_to(next_state, data, reason=description, votes=votes, people=quorum)
 
 
 def deny_change(record: ChangeRecord, account: AccountStatus, reason: str, conditions: Conditions) -> Decision:
@@ -144,9 +146,8 @@ def deny_change(record: ChangeRecord, account: AccountStatus, reason: str, condi
         return transition.refuse(problem)
     voter = policy_rules.find_eligible_voter(conditions.policy, record.groups, account)
     person = policy_rules.find_person(conditions.policy, account.actor) or transition.actor
-    if isinstance(voter, PolicyDenial) and (
-        account.ineligible_reason or person not in names_of_requester(record, conditions.policy)
-    ):
+    may_withdraw = not account.ineligible_reason and person in names_of_requester(record, conditions.policy)
+    if isinstance(voter, PolicyDenial) and not may_withdraw:
         return transition.refuse_voter(voter)
     reason_data = limit_reason(reason)
     denial = reason_data.get("why", "")
@@ -171,22 +172,23 @@ def revoke_vote(record: ChangeRecord, account: AccountStatus, conditions: Condit
 
 def expire_change(record: ChangeRecord, now: datetime) -> Decision:
     transition = TransitionRequest(record, ChangeTransition.EXPIRE, "system:clock", now)
-    if transition.invalid_transition_reason or not transition.is_expired:
-        return transition.refuse(transition.invalid_transition_reason or f"it expires at {record.change.expires}")
+    if problem := transition.invalid_transition_reason:
+        return transition.refuse(problem)
+    if not transition.is_expired:
+        return transition.refuse(f"it expires at {record.change.expires}")
     return transition.expire()
 
 
 def current_requirement(transition: TransitionRequest, conditions: Conditions) -> ApprovalRequirement | PolicyDenial:
     """The approval that the current policy requires, which may be stricter than at the time of the proposal."""
     change = transition.record.change
-    requirement = (
-        PolicyDenial(transition.digest_mismatch)
-        if transition.digest_mismatch
-        else required_approval(change, conditions)
-    )
-    if isinstance(requirement, PolicyDenial) or conditions.now <= parse_timestamp(change.created) + timedelta(
-        seconds=requirement.ttl
-    ):
+    if transition.digest_mismatch:
+        return PolicyDenial(transition.digest_mismatch)
+    requirement = required_approval(change, conditions)
+    if isinstance(requirement, PolicyDenial):
+        return requirement
+    approval_deadline = parse_timestamp(change.created) + timedelta(seconds=requirement.ttl)
+    if conditions.now <= approval_deadline:
         return requirement
     limit = format_exact_duration(requirement.ttl)
     return PolicyDenial(f"the policy now requires approval within {limit}, and it was proposed at {change.created}")
@@ -228,7 +230,8 @@ def may_requester_vote(record: ChangeRecord, policy: Policy) -> bool:
 def names_of_requester(record: ChangeRecord, policy: Policy) -> frozenset[str]:
     """Every name of the requester, under the policy at proposal and under the current one."""
     keys = (record.change.requester, record.asker)
-    return frozenset((*keys, *(name for key in keys if (name := policy_rules.find_person(policy, key)) is not None)))
+    current_names = [policy_rules.find_person(policy, key) for key in keys]
+    return frozenset(name for name in (*keys, *current_names) if name is not None)
 
 
 def _is_requester_known(record: ChangeRecord, policy: Policy) -> bool:
