@@ -69,16 +69,16 @@ def evaluate_across_hosts(
         return outcome
     others = _LazyPeers(check, visit, run)
     result = evaluate_check(check, visit.facts, params, {OTHERS: others})
-    outcome.matches, outcome.inapplicable, outcome.readable_part_healthy = (
-        result.matches,
-        result.inapplicable,
-        result.readable_part_healthy,
-    )
+    outcome.matches = result.matches
+    outcome.inapplicable = result.inapplicable
+    outcome.readable_part_healthy = result.readable_part_healthy
     local_reasons = {value.reason for value in visit.facts.by_probe.values() if isinstance(value, Unknown)}
     for reason in result.unknown:
         # the expression only knows that facts are missing: report why the other hosts have none
-        unread_reasons = others.unread_reasons if reason not in local_reasons else []
-        outcome.add_undecided(format_first_reasons(unread_reasons, MAX_UNREAD_REASONS) if unread_reasons else reason)
+        if others.unread_reasons and reason not in local_reasons:
+            outcome.add_undecided(format_first_reasons(others.unread_reasons, MAX_UNREAD_REASONS))
+        else:
+            outcome.add_undecided(reason)
     if others.timing_reasons and not (result.matches or result.unknown):
         outcome.add_undecided(format_first_reasons(others.timing_reasons, MAX_UNREAD_REASONS))
     is_healthy = not (outcome.matches or outcome.unknown or outcome.inapplicable)
@@ -106,7 +106,8 @@ def _facts_of_other_host(
         if isinstance(outcome, Unknown):
             reasons.append(f"{other.host}: {outcome.reason}")
         elif check.needs_complete_data and partial_probes:
-            reasons.append(f"{other.host}: {other.facts.unread_parts[partial_probes[0]][0]}")
+            unread_reasons = other.facts.unread_parts[partial_probes[0]]
+            reasons.append(f"{other.host}: {unread_reasons[0]}")
         else:
             facts[probe] = outcome[-1]
     return facts, reasons

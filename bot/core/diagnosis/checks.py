@@ -48,13 +48,19 @@ class CheckedItem:
     def render_steps(self) -> tuple[ManualStep, ...]:
         """The manual steps that have a text for this item."""
         variables = self.variables
-        return tuple(
-            ManualStep(
-                say=step.message.render(variables), on=step.on.render(variables), run=step.run.render_command(variables)
+        steps = []
+        for step in self.check.messages.manual:
+            text = step.message.value(variables)
+            if not text or isinstance(text, Unknown):
+                continue
+            steps.append(
+                ManualStep(
+                    say=step.message.render(variables),
+                    on=step.on.render(variables),
+                    run=step.run.render_command(variables),
+                )
             )
-            for step in self.check.messages.manual
-            if (text := step.message.value(variables)) and not isinstance(text, Unknown)
-        )
+        return tuple(steps)
 
     def render_inspect(self) -> tuple[str, ...]:
         """The commands that show this item's evidence. One is omitted if a value or its namespace is unknown."""
@@ -166,7 +172,8 @@ class PlainFacts:
         if isinstance(self.expect, Unknown):
             return variables.bind({EXPECT: self.expect})
         unset = {f"{EXPECT}.{name}": value for name, value in self.expect.items() if isinstance(value, Unknown)}
-        return variables.bind({EXPECT: {k: v for k, v in self.expect.items() if not isinstance(v, Unknown)}, **unset})
+        known_expectations = {name: value for name, value in self.expect.items() if not isinstance(value, Unknown)}
+        return variables.bind({EXPECT: known_expectations, **unset})
 
     def variables(
         self, params: Mapping[str, Any], momentary: frozenset[str] = frozenset(), sample: int = -1
@@ -183,9 +190,8 @@ class PlainFacts:
             sampled = {
                 name: samples[sample] for name in momentary if isinstance(samples := self.by_probe.get(name), tuple)
             }
-            variables = self._variables_cache[momentary, sample] = (
-                self.latest_variables.bind(sampled) if sampled else self.latest_variables
-            )
+            variables = self.latest_variables.bind(sampled) if sampled else self.latest_variables
+            self._variables_cache[momentary, sample] = variables
         variables.values["params"] = params
         return variables
 
@@ -195,7 +201,9 @@ class PlainFacts:
 
     def sample_variables(self, params: Mapping[str, Any], momentary: frozenset[str]) -> Sequence[VariableValues]:
         sizes = [len(outcome) for name in momentary if isinstance(outcome := self.by_probe.get(name), tuple)]
-        return [self.variables(params, momentary, sample) for sample in range(-min(sizes, default=0), 0)]
+        sample_count = min(sizes, default=0)
+        # Negative indexes align the probes at their latest sample.
+        return [self.variables(params, momentary, sample) for sample in range(-sample_count, 0)]
 
     def missing(self, probes: frozenset[str]) -> Sequence[Unknown]:
         outcomes = [self.by_probe.get(name, Unknown(f"{name} was not run")) for name in sorted(probes)]
@@ -203,17 +211,22 @@ class PlainFacts:
 
 
 def collect_unread_parts(snapshot: Snapshot) -> Mapping[str, tuple[str, ...]]:
-    return {
-        probe: tuple(qualify_reason(probe, reason) for reason in outcome[-1].unseen)
-        for probe, outcome in snapshot.outcomes.items()
-        if isinstance(outcome, tuple) and outcome and isinstance(outcome[-1], PartialFacts) and outcome[-1].unseen
-    }
+    reasons_by_probe = {}
+    for probe, outcome in snapshot.outcomes.items():
+        if not isinstance(outcome, tuple) or not outcome:
+            continue
+        latest_facts = outcome[-1]
+        if isinstance(latest_facts, PartialFacts) and latest_facts.unseen:
+            reasons_by_probe[probe] = tuple(qualify_reason(probe, reason) for reason in latest_facts.unseen)
+    return reasons_by_probe
 
 
 def _dump_facts(probe: str, outcome: ProbeOutcome) -> tuple[Any, ...] | Unknown:
     if isinstance(outcome, Unknown):
         return Unknown(qualify_reason(probe, outcome.reason), applies=outcome.applies)
-    return tuple(facts.model_dump(mode="json") for facts in outcome) or Unknown(f"{probe}: no sample was taken")
+    if not outcome:
+        return Unknown(f"{probe}: no sample was taken")
+    return tuple(facts.model_dump(mode="json") for facts in outcome)
 
 
 def evaluate_check(
@@ -221,9 +234,8 @@ def evaluate_check(
 ) -> CheckOutcome:
     """Evaluate a check, with extra values `lets`. Findings from partial facts stand, unless it needs complete ones."""
     partial_outcome = _evaluate_rows(check, facts, params, lets)
-    unread_reasons = [
-        text for probe in sorted(check.masking_probes & facts.unread_parts.keys()) for text in facts.unread_parts[probe]
-    ]
+    partial_probes = sorted(check.masking_probes & facts.unread_parts.keys())
+    unread_reasons = [text for probe in partial_probes for text in facts.unread_parts[probe]]
     if not unread_reasons:
         return partial_outcome
     is_absent = partial_outcome.inapplicable and not partial_outcome.matches and not partial_outcome.unknown
@@ -275,7 +287,9 @@ def _evaluate_rows(
         if not missing:
             _confirm_samples(outcome, check, check.confirm, facts.sample_variables(params, check.momentary_probes))
         return outcome
-    variables = facts.variables(params).bind({}, lets) if lets else facts.variables(params)
+    variables = facts.variables(params)
+    if lets:
+        variables = variables.bind({}, lets)
     for row in evaluate_items(check, variables):
         if isinstance(row, Unknown):
             outcome.add_undecided(row)
@@ -290,7 +304,8 @@ def _add_inventory_line(reason: Unknown, check: FindingCheck, facts: PlainFacts)
     """Point to the inventory line that the item came from, unless a missing probe is the cause."""
     if check.each is None or check.each.path[:1] != (EXPECT,) or reason in facts.by_probe.values():
         return reason
-    location = facts.expect_locations.get("".join(check.each.path[1:2]), "")
+    expect_key = check.each.path[1] if len(check.each.path) > 1 else ""
+    location = facts.expect_locations.get(expect_key, "")
     return replace(reason, reason=f"{reason.reason} ({location})") if location else reason
 
 
@@ -407,4 +422,6 @@ def collect_evidence(check: FindingCheck, variables: VariableValues) -> Mapping[
 
 def find_item(rows: Sequence[CheckedItem | Unknown], fingerprint: str) -> CheckedItem | None:
     matches = [row for row in rows if isinstance(row, CheckedItem) and row.fingerprint == fingerprint]
-    return next((row for row in matches if row.truth is True), matches[0] if matches else None)
+    if not matches:
+        return None
+    return next((row for row in matches if row.truth is True), matches[0])

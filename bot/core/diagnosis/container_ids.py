@@ -18,31 +18,30 @@ def list_named_containers(facts: PlainFacts) -> Sequence[Mapping[str, Any]]:
 
 
 def is_named_container(namespace: Mapping[str, Any]) -> bool:
-    return bool(
-        namespace.get("label") == namespace.get("container") != namespace.get("container_id")
-        and namespace.get("container_id")
-    )
+    name = namespace.get("container")
+    container_id = namespace.get("container_id")
+    return bool(container_id) and name != container_id and namespace.get("label") == name
 
 
 def add_container_ids_to_findings(
     findings: Sequence[Finding], namespaces: Sequence[Mapping[str, Any]]
 ) -> Sequence[Finding]:
     ids = {namespace["id"]: namespace["container_id"] for namespace in namespaces}
-    return [
-        finding.model_copy(update={"container_id": container_id})
-        if (container_id := ids.get(str(finding.scope.get("netns"))))
-        else finding
-        for finding in findings
-    ]
+
+    def add_id(finding: Finding) -> Finding:
+        container_id = ids.get(str(finding.scope.get("netns")))
+        return finding.model_copy(update={"container_id": container_id}) if container_id else finding
+
+    return [add_id(finding) for finding in findings]
 
 
 def add_container_ids_to_measures(
     measures: Sequence[Measure], namespaces: Sequence[Mapping[str, Any]]
 ) -> Sequence[Measure]:
     ids = {namespace["label"]: namespace["container_id"] for namespace in namespaces}
-    return [
-        replace(measure, container_id=container_id)
-        if (container_id := ids.get(str(measure.scope.get("namespace"))))
-        else measure
-        for measure in measures
-    ]
+
+    def add_id(measure: Measure) -> Measure:
+        container_id = ids.get(str(measure.scope.get("namespace")))
+        return replace(measure, container_id=container_id) if container_id else measure
+
+    return [add_id(measure) for measure in measures]

@@ -141,16 +141,17 @@ def add_cross_host_findings(
     host_visit = host_visit.unpack()
     results = _EvaluatedChecks(host_visit.started)
     for playbook in selected:
-        for check in (check for check in playbook.checks if check.across):
+        for check in playbook.checks:
+            if not check.across:
+                continue
             bound_params = bind_parameters(playbook, params)
             visit = host_visit.with_expectations(playbook)
             results.add(playbook, check, evaluate_across_hosts(check, visit, index, bound_params))
             if isinstance(visit.facts, PlainFacts):
                 results.note_missing_subject(check, visit.facts, bound_params)
     current_fingerprints = {finding.fingerprint for finding in results.findings}
-    host_findings = [
-        finding for finding in report.findings if finding.fingerprint not in current_fingerprints
-    ]  # a state replaces its event
+    # A current finding replaces the past event with the same fingerprint.
+    host_findings = [finding for finding in report.findings if finding.fingerprint not in current_fingerprints]
     ordered = sort_findings(_link_root_causes([*host_findings, *results.findings], selected))
     failed = {finding.id for finding in host_findings if finding.severity is not Severity.INFO}
     failed |= {part.id for part in report.undecided}
@@ -228,11 +229,9 @@ class _EvaluatedChecks:
             self.inapplicable[check.id] = sanitize_text(outcome.inapplicable[0], 300)
 
     def note_missing_subject(self, check: FindingCheck, plain_facts: PlainFacts, params: Mapping[str, Any]) -> None:
-        if (
-            check.applies
-            and check.id in self.healthy
-            and (reason := checks.explain_missing_subject(check, plain_facts, params))
-        ):
+        if not check.applies or check.id not in self.healthy:
+            return
+        if reason := checks.explain_missing_subject(check, plain_facts, params):
             self.no_subject[check.id] = reason
 
     def add_events(self, events: Iterable[Finding]) -> None:
@@ -249,11 +248,8 @@ class _EvaluatedChecks:
         """Record what is missing to rule out an event, for checks that have no other result."""
         for gap in gaps:
             check = gap.check
-            if check.id in {
-                *self.inapplicable,
-                *(finding.id for finding in self.findings),
-                *(finding.id for finding in self.undecided),
-            }:
+            reported_ids = {finding.id for finding in self.findings} | {finding.id for finding in self.undecided}
+            if check.id in self.inapplicable or check.id in reported_ids:
                 continue
             reason = f"between checks: {gap.reason.reason}"
             if gap.reason.applies:
@@ -406,8 +402,13 @@ def overall_status(
 
 
 def _info_only_probes(playbooks: Iterable[Playbook]) -> frozenset[str]:
-    used = [playbook.required_probes for playbook in playbooks]
-    return frozenset().union(*(info for info, _ in used)).difference(*(other for _, other in used))
+    info_probes: set[str] = set()
+    essential_probes: set[str] = set()
+    for playbook in playbooks:
+        for_info_checks, for_other_checks = playbook.required_probes
+        info_probes.update(for_info_checks)
+        essential_probes.update(for_other_checks)
+    return frozenset(info_probes - essential_probes)
 
 
 def _link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook]) -> Sequence[Finding]:
@@ -462,8 +463,9 @@ def _link_same_impact(roots: Sequence[Finding]) -> dict[str, str]:
         if finding.scope and finding.offers:
             fixes = repr([(offer.action, offer.params) for offer in finding.offers])
             fault_key = (finding.harm, repr(sorted(finding.scope.items())), fixes, finding.period is None)
-            if first.setdefault(fault_key, finding.fingerprint) != finding.fingerprint:
-                links[finding.fingerprint] = first[fault_key]
+            root_fingerprint = first.setdefault(fault_key, finding.fingerprint)
+            if root_fingerprint != finding.fingerprint:
+                links[finding.fingerprint] = root_fingerprint
     return links
 
 

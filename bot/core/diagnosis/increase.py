@@ -21,13 +21,12 @@ def read_totals(snapshot: Snapshot, key: str) -> VisitTotals | None:
     if "boot_id" not in identity or "uptime" not in identity:
         return None
     netns = _read_fields(snapshot.facts("netns"))
-    owners = {
-        inode: NamespaceOwner(
-            name="" if namespace.host else namespace.pod or namespace.container_id or namespace.container,
-            started=namespace.start_time / _TICKS_PER_SECOND,
-        )
-        for inode, namespace in netns.get("namespaces", {}).items()
-    }
+    owners = {}
+    for inode, namespace in netns.get("namespaces", {}).items():
+        workload_name = ""
+        if not namespace.host:
+            workload_name = namespace.pod or namespace.container_id or namespace.container
+        owners[inode] = NamespaceOwner(name=workload_name, started=namespace.start_time / _TICKS_PER_SECOND)
     probes = {
         probe: _omit_zeros(facts.list_totals()) if facts.fixed_counters else facts.list_totals()
         for probe, facts in _list_counter_facts(snapshot).items()
@@ -58,7 +57,8 @@ def _omit_zeros(totals: Totals) -> Totals:
 
 def rebase_snapshot(snapshot: Snapshot, current: VisitTotals, earlier: VisitTotals | None) -> Snapshot:
     """The probes with counters, restated for the time since the `earlier` visit or, without one, since boot."""
-    seconds = max(current.uptime - (earlier.uptime if earlier else 0), 0.01)
+    earlier_uptime = earlier.uptime if earlier else 0
+    seconds = max(current.uptime - earlier_uptime, 0.01)
     new = _find_new_namespaces(current, earlier) if earlier else frozenset()
     outcomes: dict[str, ProbeOutcome] = {}
     for probe, facts in _list_counter_facts(snapshot).items():
@@ -84,7 +84,8 @@ def _was_replaced(inode: str, current: VisitTotals, earlier: VisitTotals) -> boo
         return inode not in earlier.pinned
     if earlier.owners[inode].name != current.owners[inode].name:
         return True
-    before, after = (totals.probes.get(_NAMESPACE_PROBE, {}).get(inode) for totals in (earlier, current))
+    before = earlier.probes.get(_NAMESPACE_PROBE, {}).get(inode)
+    after = current.probes.get(_NAMESPACE_PROBE, {}).get(inode)
     if before is None or after is None:
         return False
     return any(subtract_counter(after.get(name, 0), value) is None for name, value in before.items())
@@ -98,7 +99,10 @@ def _subtract_totals(facts: CounterFacts, before: Totals, new_namespaces: frozen
         if netns in new_namespaces or (item not in before and netns in read_namespaces):
             increases[item] = counters
         elif item in before:
-            previous = dict.fromkeys(counters, 0) | dict(before[item]) if facts.fixed_counters else before[item]
+            previous = before[item]
+            if facts.fixed_counters:
+                # Zeros were omitted when these totals were stored.
+                previous = dict.fromkeys(counters, 0) | dict(previous)
             increases[item] = _subtract_counters(counters, previous)
     return increases
 

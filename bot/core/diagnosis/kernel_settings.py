@@ -41,7 +41,8 @@ def pack_config(netns: Mapping[str, Any], net_config: Mapping[str, Any], taken: 
     if skipped := net_config.get("skipped"):
         config[SKIPPED_KEY] = json.dumps(skipped)
     for inode, parts in net_config["namespaces"].items():
-        if (label := labels.get(inode)) and label not in duplicate_labels:
+        label = labels.get(inode)
+        if label and label not in duplicate_labels:
             config |= {
                 f"{label}\t{name}": _compress(json.dumps(part)) for name, part in parts.items() if name != "tuning"
             }
@@ -65,7 +66,11 @@ def unpack_part(packed: str) -> dict[str, str]:
 def _has_stable_name(namespace: Mapping[str, Any]) -> bool:
     """Whether the namespace keeps its name after a restart: the host's own, a service's, or that of a named pod."""
     label = namespace["label"]
-    return bool(namespace["host"] or label == namespace["unit"] != "" or (label == namespace["pod"] and "/" in label))
+    if namespace["host"]:
+        return True
+    if label and label == namespace["unit"]:
+        return True
+    return label == namespace["pod"] and "/" in label
 
 
 def is_same_value(key: str, one: str, other: str) -> bool:

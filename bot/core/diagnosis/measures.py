@@ -22,9 +22,9 @@ def compute_measure(
 
 def list_rows(rule: MeasureRule, variables: VariableValues) -> Iterator[Sequence[Any]]:
     for item_variables in bind_items(rule, variables):
-        if isinstance(item_variables, Unknown) or (
-            rule.where is not None and rule.where.evaluate(item_variables) is not True
-        ):
+        if isinstance(item_variables, Unknown):
+            continue
+        if rule.where is not None and rule.where.evaluate(item_variables) is not True:
             continue
         limit = rule.limit.value(item_variables) if rule.limit else None
         yield (
@@ -69,13 +69,18 @@ def _build_scope(rule: MeasureRule, *parts: Any) -> Mapping[str, Any] | None:
 
 
 def _sort_by_utilization(measures: Iterable[Measure]) -> list[Measure]:
-    by_key: dict[str, tuple[float, float, str, Measure]] = {}
+    """Sort the fullest first, and keep only the fullest measure of each key."""
+    by_key: dict[str, Measure] = {}
     for measure in measures:
         key = measure.key
-        rank = (-(measure.filled or 0.0), -measure.value, key, measure)
-        if key not in by_key or rank[:2] < by_key[key][:2]:
-            by_key[key] = rank
-    return [measure for *_, measure in sorted(by_key.values())]
+        if key not in by_key or _rank_utilization(measure) < _rank_utilization(by_key[key]):
+            by_key[key] = measure
+    sorted_keys = sorted(by_key, key=lambda key: (_rank_utilization(by_key[key]), key))
+    return [by_key[key] for key in sorted_keys]
+
+
+def _rank_utilization(measure: Measure) -> tuple[float, float]:
+    return -(measure.filled or 0.0), -measure.value
 
 
 def _finite_number(value: Any) -> float | None:

@@ -87,9 +87,7 @@ class HostPast:
         """The fingerprints of the events that are not new, with their symptoms."""
         events = [finding for finding in findings if is_counter_event(finding)]
         stale = {event.fingerprint for event in events if self._is_stale_event(event)}
-        return tuple(
-            event.fingerprint for event in events if not stale.isdisjoint((event.fingerprint, event.explained_by))
-        )
+        return tuple(event.fingerprint for event in events if event.fingerprint in stale or event.explained_by in stale)
 
     def _is_stale_event(self, event: Finding) -> bool:
         """Whether it may be very old, or is only the end of a problem that the previous visit found in progress.
@@ -117,9 +115,8 @@ def _make_previous_visit(current: VisitTotals, earlier: VisitTotals) -> Previous
     """The earlier visit's time by today's clock. The host's uptime decides if the bot's clock has jumped since."""
     seconds = current.uptime - earlier.uptime
     by_uptime = current.taken - timedelta(seconds=seconds)
-    clocks_agree = (
-        abs((by_uptime - earlier.taken).total_seconds()) <= MAX_CLOCK_DRIFT_SECONDS and earlier.taken < current.taken
-    )
+    drift_seconds = abs((by_uptime - earlier.taken).total_seconds())
+    clocks_agree = drift_seconds <= MAX_CLOCK_DRIFT_SECONDS and earlier.taken < current.taken
     return PreviousVisit(earlier.taken if clocks_agree else by_uptime, seconds)
 
 
@@ -183,15 +180,17 @@ def _evaluate_past(
     check: FindingCheck, rule: PastRule, variables: VariableValues, present: VariableValues, *, since_boot: bool
 ) -> Iterator[CheckedItem | Unknown]:
     """Yield the items whose count is large enough, and the evidence that is missing to decide others."""
-    min_count = rule.min_count * (SINCE_BOOT_FACTOR if since_boot else 1)
+    min_count = rule.min_count * SINCE_BOOT_FACTOR if since_boot else rule.min_count
     has_unknown_count = False
     for item in bind_items(check, variables):
         if isinstance(item, Unknown):
             continue
         count = rule.count.value(item)
         has_unknown_count |= isinstance(count, Unknown)
-        if isinstance(count, int | float) and count >= min_count and (row := _evaluate_count(check, rule, item, count)):
-            yield row
+        if isinstance(count, int | float) and count >= min_count:
+            row = _evaluate_count(check, rule, item, count)
+            if row:
+                yield row
     # An increase is also unknown if only the earlier total is missing, which the next visit has.
     if has_unknown_count:
         yield from _list_missing_counters(check, rule, present)
@@ -202,7 +201,9 @@ def _evaluate_count(
 ) -> CheckedItem | Unknown | None:
     """The item if its count is an event, None if it is not, or the evidence that is missing to decide."""
     traffic = rule.traffic.value(item) if rule.traffic else 0
-    if not isinstance(traffic, Unknown) and (not isinstance(traffic, int | float) or count < rule.min_share * traffic):
+    if not isinstance(traffic, int | float | Unknown):
+        return None
+    if not isinstance(traffic, Unknown) and count < rule.min_share * traffic:
         return None
     variables = item.bind({COUNT: int(count)})
     truths = [condition.evaluate(variables) for condition in (check.where, rule.when) if condition]

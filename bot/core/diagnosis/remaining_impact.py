@@ -38,7 +38,8 @@ def find_remaining_measure(
     playbook: Playbook, finding: str, evidence: Mapping[str, Any]
 ) -> tuple[EvidenceUnit, float] | None:
     for key, unit in units_of(playbook, finding).items():
-        if unit.proves and isinstance(remaining := evidence.get(key), int | float) and remaining > 0:
+        remaining = evidence.get(key)
+        if unit.proves and isinstance(remaining, int | float) and remaining > 0:
             return unit, remaining
     return None
 
@@ -60,5 +61,7 @@ def units_of(playbook: Playbook, finding: str) -> Mapping[str, EvidenceUnit]:
 
 
 def _describe_cause(cause: Finding) -> str:
-    sentences = [cause.harm or cause.summary, cause.short, *(f"Next: {step.say}" for step in cause.by_hand[:1])]
+    sentences = [cause.harm or cause.summary, cause.short]
+    if cause.by_hand:
+        sentences.append(f"Next: {cause.by_hand[0].say}")
     return ". ".join(part.rstrip(".") for part in sentences if part)

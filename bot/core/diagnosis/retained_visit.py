@@ -32,31 +32,32 @@ def _pack_facts(facts: tuple[Any, ...]) -> bytes:
 
 
 def unpack_facts(packed: bytes) -> tuple[Any, ...]:
-    return tuple(from_json(packed if packed.startswith(b"[") else zlib.decompress(packed)))
+    is_plain_json = packed.startswith(b"[")
+    return tuple(from_json(packed if is_plain_json else zlib.decompress(packed)))
 
 
 class _PackedFacts(Mapping[str, tuple[Any, ...] | Unknown]):
     """Facts by probe, compressed to about a tenth of their size and unpacked on access."""
 
-    __slots__ = ("_kept", "_unpack")
+    __slots__ = ("_packed_by_probe", "_unpack")
 
     def __init__(
         self, plain: Mapping[str, tuple[Any, ...] | Unknown], unpack: Callable[[bytes], tuple[Any, ...]]
     ) -> None:
         self._unpack = unpack
-        self._kept = {
+        self._packed_by_probe = {
             probe: facts if isinstance(facts, Unknown) else _pack_facts(facts) for probe, facts in plain.items()
         }
 
     def __getitem__(self, probe: str) -> tuple[Any, ...] | Unknown:
-        packed = self._kept[probe]
+        packed = self._packed_by_probe[probe]
         return self._unpack(packed) if isinstance(packed, bytes) else packed
 
     def __iter__(self) -> Iterator[str]:
-        return iter(self._kept)
+        return iter(self._packed_by_probe)
 
     def __len__(self) -> int:
-        return len(self._kept)
+        return len(self._packed_by_probe)
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,7 +94,9 @@ class RetainedVisit:
         return not self.groups or not self.groups.isdisjoint(other.groups)
 
     def with_expectations(self, playbook: Playbook) -> "RetainedVisit":
-        facts = self.facts if isinstance(self.facts, Unknown) else self.facts.with_expectations(playbook)
+        if isinstance(self.facts, Unknown):
+            return self
+        facts = self.facts.with_expectations(playbook)
         return self if facts is self.facts else replace(self, facts=facts)
 
     def list_values(self, expression: Expression, params: Mapping[str, Any]) -> Sequence[Any] | Unknown:
@@ -130,13 +133,12 @@ def _flatten(value: Any) -> Iterator[Any]:
 
 
 def probes_to_keep(playbooks: Iterable[Playbook]) -> frozenset[str]:
-    return frozenset(
-        name
-        for playbook in playbooks
-        for check in playbook.checks
-        if check.across
-        for name in list_referenced_names(check)
-    )
+    names: set[str] = set()
+    for playbook in playbooks:
+        for check in playbook.checks:
+            if check.across:
+                names.update(list_referenced_names(check))
+    return frozenset(names)
 
 
 def list_referenced_names(check: FindingCheck) -> Iterable[str]:

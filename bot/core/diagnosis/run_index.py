@@ -48,9 +48,11 @@ class _Matches:
         if self.check.match is None:
             match_values = None
         else:
-            match_values = bound_visit.list_values(self.check.match[1], self.params)
+            _, peer_expression = self.check.match
+            match_values = bound_visit.list_values(peer_expression, self.params)
         if isinstance(match_values, Unknown):
-            self.unread |= {host: None} if match_values.applies else {}
+            if match_values.applies:
+                self.unread[host] = None
             return
         self.values[host] = match_values or ()
         self.read_counts.update(groups)
@@ -74,9 +76,11 @@ class RunIndex:
         }
         across = [check for playbook in playbooks for check in playbook.checks if check.across]
         self._names = [(check, frozenset(list_referenced_names(check))) for check in across]
-        self._compared_probes = {
-            name for check in across for name in (*check.across, *(check.each.path[:1] if check.each else ()))
-        }
+        self._compared_probes: set[str] = set()
+        for check in across:
+            self._compared_probes.update(check.across)
+            if check.each and check.each.path:
+                self._compared_probes.add(check.each.path[0])
 
     def add(self, visit: RetainedVisit) -> None:
         if visit.host not in self.visits:
@@ -104,7 +108,8 @@ class RunIndex:
         if check.match is None:
             return [other for other in self.visits.values() if other.host != visit.host and visit.is_comparable(other)]
         matches = self._matches[check.playbook, check.id]
-        values = visit.list_values(check.match[0], matches.params)
+        own_expression, _ = check.match
+        values = visit.list_values(own_expression, matches.params)
         if isinstance(values, Unknown):
             return values
         shared = Counter(
@@ -122,16 +127,13 @@ class RunIndex:
         """Batches of hosts to read again together, because a `same_moment` check needs overlapping visits."""
         sets: list[set[str]] = []
         for matches in self._matches.values():
+            if not matches.check.same_moment:
+                continue
             shared = {tuple(hosts) for hosts in matches.hosts.values() if len(hosts) > 1}
-            if matches.check.same_moment:
-                for hosts in shared:
-                    for names in self._split_by_group(hosts):
-                        if 1 < len(names) <= MAX_REREAD_BATCH:
-                            visits = [self.visits[host] for host in names]
-                        else:
-                            visits = []
-                        if visits and max(visit.started for visit in visits) > min(visit.ended for visit in visits):
-                            _join_sets(sets, names)
+            for hosts in shared:
+                for names in self._split_by_group(hosts):
+                    if 1 < len(names) <= MAX_REREAD_BATCH and not self._were_read_together(names):
+                        _join_sets(sets, names)
         batches: list[set[str]] = []
         for names in sets:
             if batches and len(batches[-1] | names) <= batch_size:
@@ -139,6 +141,10 @@ class RunIndex:
             else:
                 batches.append(names)
         return [frozenset(names) for names in batches]
+
+    def _were_read_together(self, hosts: Iterable[str]) -> bool:
+        visits = [self.visits[host] for host in hosts]
+        return max(visit.started for visit in visits) <= min(visit.ended for visit in visits)
 
     def _split_by_group(self, hosts: Iterable[str]) -> Iterable[set[str]]:
         """Hosts are compared only within a group. An ungrouped host is compared with all."""
@@ -179,7 +185,8 @@ def index_visits(playbooks: Iterable[Playbook], visits: Iterable[RetainedVisit],
 
 def _count_others(sizes: Mapping[str, int], visit: RetainedVisit, *, includes_self: bool) -> int:
     """The size of this host's largest group (or of the run), without the host. `includes_self`: `sizes` includes it."""
-    return max(sizes.get(group, 0) for group in visit.groups or (_ALL_HOSTS,)) - includes_self
+    largest_size = max(sizes.get(group, 0) for group in visit.groups or (_ALL_HOSTS,))
+    return largest_size - 1 if includes_self else largest_size
 
 
 def _join_sets(sets: list[set[str]], names: set[str]) -> None:
