@@ -21,18 +21,12 @@ hosts. Unless stated otherwise, `null` means that the value could not be read.
 
 
 def render_facts_page(catalog: Catalog) -> str:
-    lines = [
-        NOTICE,
-        "",
-        *_INTRODUCTION.splitlines(),
-        "",
-        *format_table(
-            ("Probe", "Question"), ((f"[{p.name}](#{p.name})", format_prose(p.question)) for p in catalog.probes)
-        ),
-        *("", "## Other variables", ""),
-        *format_table(("Name", "Type", "Meaning"), map(_make_row, catalog.given)),
-        *_render_functions(catalog),
-    ]
+    probe_rows = [(f"[{probe.name}](#{probe.name})", format_prose(probe.question)) for probe in catalog.probes]
+    lines = [NOTICE, "", *_INTRODUCTION.splitlines(), ""]
+    lines += format_table(("Probe", "Question"), probe_rows)
+    lines += ["", "## Other variables", ""]
+    lines += format_table(("Name", "Type", "Meaning"), map(_make_row, catalog.given))
+    lines += _render_functions(catalog)
     for probe in catalog.probes:
         lines += ["", *_render_probe(probe)]
     return "\n".join(lines) + "\n"

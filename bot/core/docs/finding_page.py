@@ -83,7 +83,9 @@ def _render_index(sources: PageSources) -> str:
         f"{format_count(len(sources.playbooks), 'playbook')}. Each page "
         "has the fixes, limitations and the exact condition. Names and numbers on the pages are examples."
     )
-    for playbook in (playbook for playbook in sources.playbooks if playbook.findings):
+    for playbook in sources.playbooks:
+        if not playbook.findings:
+            continue
         lines += [
             "",
             f"## {format_prose(playbook.title)}",
@@ -154,46 +156,72 @@ def _render_examples(findings: Sequence[Finding], impact: str) -> Iterator[str]:
     first, *others = _drop_similar(finding.short or finding.summary for finding in findings)
     cause = findings[0].cause.removeprefix(first).strip()
     impact = re.sub(r"(?<= in )[\w/-]+$", r"`\g<0>`", impact)  # a namespace name would read as an ordinary word
-    yield from ("## Example", "", *([f"> **{format_prose(impact)}**", ">"] if impact else []))
-    yield from (f"> {format_prose(first)}", "", *([format_prose(cause), ""] if cause else []))
+    yield from ("## Example", "")
+    if impact:
+        yield from (f"> **{format_prose(impact)}**", ">")
+    yield from (f"> {format_prose(first)}", "")
+    if cause:
+        yield from (format_prose(cause), "")
     if others:
         yield from ("Other messages for this finding:", "")
-        yield from (*(f"- {format_prose(other)}" for other in others), "")
+        for message in others:
+            yield f"- {format_prose(message)}"
+        yield ""
 
 
 def _render_manual_steps(finding: FindingSpec, findings: Sequence[Finding]) -> Iterator[str]:
     """The steps of the first example, then the additional steps of each variant under that variant's message."""
     cases = {other.short or other.summary: other.by_hand for other in reversed(findings) if other.by_hand}
-    groups = [(text, cases.get(text, ())) for text in _drop_similar(other.short or other.summary for other in findings)]
-    templates = [ManualStep(say=template_to_sentence(step.say), run=step.run) for step in finding.by_hand]
+    if cases:
+        messages = _drop_similar(other.short or other.summary for other in findings)
+        groups = [(text, cases.get(text, ())) for text in messages]
+    else:
+        template_steps = tuple(ManualStep(say=template_to_sentence(step.say), run=step.run) for step in finding.by_hand)
+        groups = [("", template_steps)]
     shown: list[str] = []
-    for index, (text, steps) in enumerate(groups if cases else [("", tuple(templates))]):
+    for index, (text, steps) in enumerate(groups):
+        is_variant = index > 0
         new = [
             _find_command(step, findings) for step in steps if not any(_is_similar(step.say, note) for note in shown)
         ]
         if new and not shown:
             yield from ("## Manual steps", "")
-        if new and index:
+        if new and is_variant:
             yield from (f'If netdiag reports "{format_prose(text.rstrip("."))}":', "")
         for number, step in enumerate(new, start=1):
             shown.append(step.say)
-            yield from (f"{'-' if index else f'{number}.'} {format_prose(step.say)}", "")
+            list_marker = "-" if is_variant else f"{number}."
+            yield from (f"{list_marker} {format_prose(step.say)}", "")
             if step.run:
-                yield from (*(f"    {line}" for line in format_code_block([_hide_pids(step.run, finding)])), "")
+                for line in format_code_block([_hide_pids(step.run, finding)]):
+                    yield f"    {line}"
+                yield ""
 
 
 def _find_command(step: ManualStep, findings: Sequence[Finding]) -> ManualStep:
     """A test case may lack a fact that the step's command needs. Another case then supplies the command."""
-    same = (other for finding in findings for other in finding.by_hand if other.say == step.say and other.run)
-    return step if step.run else next(same, step)
+    if step.run:
+        return step
+    for finding in findings:
+        for other_step in finding.by_hand:
+            if other_step.say == step.say and other_step.run:
+                return other_step
+    return step
 
 
 def _hide_pids(command: str, finding: FindingSpec) -> str:
     """Replace the process IDs in an example command with PID. Test cases often leave them at 0."""
-    for parts in (split_template(step.run) for step in finding.by_hand):
-        if match := re.fullmatch("".join("(.*?)" if code else f"({re.escape(text)})" for text, code in parts), command):
-            pairs = zip((code and "pid" in text for text, code in parts), match.groups(), strict=True)
-            return "".join("PID" if is_pid and value.isdecimal() else value for is_pid, value in pairs)
+    for step in finding.by_hand:
+        segments = split_template(step.run)
+        pattern = "".join("(.*?)" if is_code else f"({re.escape(text)})" for text, is_code in segments)
+        match = re.fullmatch(pattern, command)
+        if match is None:
+            continue
+        masked_command = ""
+        for (text, is_code), value in zip(segments, match.groups(), strict=True):
+            is_pid = is_code and "pid" in text and value.isdecimal()
+            masked_command += "PID" if is_pid else value
+        return masked_command
     return command
 
 
@@ -236,7 +264,9 @@ def _render_condition(playbook: PlaybookSpec, finding: FindingSpec) -> Iterator[
         yield from (f"- `{name}`: {playbook.expects[name].about}" for name in expected)
         yield ""
     facts = {"Probes": playbook.probes, "Compared across hosts": finding.across, "Evidence": finding.evidence}
-    yield from (line for label, names in facts.items() if names for line in (f"{label}: {format_code_list(names)}", ""))
+    for label, names in facts.items():
+        if names:
+            yield from (f"{label}: {format_code_list(names)}", "")
 
 
 def _render_past(finding: FindingSpec) -> Iterator[str]:
@@ -253,10 +283,13 @@ def _render_past(finding: FindingSpec) -> Iterator[str]:
         yield f"- that is at least {100 * past.share:g}% of {format_code(past.of)}"
     if past.when:
         yield f"- {format_code(past.when)} is true"
-    if past.warning in {None, "false"}:
-        yield from ("", f"The event is {'`info`' if past.warning else 'a warning'}.", "")
+    if past.warning is None:
+        severity_text = "a warning"
+    elif past.warning == "false":
+        severity_text = "`info`"
     else:
-        yield from ("", f"The event is a warning when {format_code(past.warning or '')}, and otherwise `info`.", "")
+        severity_text = f"a warning when {format_code(past.warning)}, and otherwise `info`"
+    yield from ("", f"The event is {severity_text}.", "")
 
 
 def _condition_lines(finding: FindingSpec) -> Iterator[str]:
@@ -296,7 +329,8 @@ def _render_related(sources: PageSources, finding: FindingSpec) -> Iterator[str]
     causes = [other.id for playbook in sources.playbooks for other in playbook.findings if finding.id in other.explains]
     for title, names in (("Can explain", finding.explains), ("Can be explained by", causes)):
         if unique := dict.fromkeys(names):
-            yield from (f"**{title}:** {', '.join(format_link(name, f'{name}.md') for name in unique)}", "")
+            links = ", ".join(format_link(name, f"{name}.md") for name in unique)
+            yield from (f"**{title}:** {links}", "")
 
 
 def _render_offer(sources: PageSources, examples: dict[str, PlannedExample], offer: OfferSpec) -> Iterator[str]:
@@ -304,7 +338,8 @@ def _render_offer(sources: PageSources, examples: dict[str, PlannedExample], off
     for step in follow_chain(offer):
         example = examples.pop(step.action, None)
         is_plain = not any(code for _, code in split_template(step.say))
-        note = format_prose(step.say if is_plain else example.note if example else "")
+        example_note = example.note if example else ""
+        note = format_prose(step.say if is_plain else example_note)
         if step.together:
             lead = "Then, with the same approval"
         elif step.expected:
@@ -319,12 +354,15 @@ def _render_offer(sources: PageSources, examples: dict[str, PlannedExample], off
         title = f"Set `{key}`" if key.isidentifier() else sources.actions[step.action].title
         yield f"{start}**{title}** (`{step.action}`). {note}".rstrip()
         if example:
-            yield from (f"{'    ' if step is offer else '        '}- {line}" for line in _render_plan(example.plan))
+            indent = "    " if step is offer else "        "
+            for line in _render_plan(example.plan):
+                yield f"{indent}- {line}"
 
 
 def _render_plan(plan: Plan) -> Iterator[str]:
     yield f"Example: {format_prose(plan.title or plan.summary)}"
-    yield f"Risk: {plan.risk}; {'can be rolled back' if plan.inverse else 'cannot be rolled back'}"
+    reversibility = "can be rolled back" if plan.inverse else "cannot be rolled back"
+    yield f"Risk: {plan.risk}; {reversibility}"
     notes = {"Impact": plan.impact, "Does not fix": plan.not_fixed, "Not persistent": plan.keep}
     yield from (f"{label}: {format_prose(text)}" for label, text in notes.items() if text)
 
@@ -340,7 +378,8 @@ def _to_one_line(source: str | None) -> str:
 
 def template_to_sentence(template: str) -> str:
     """Describe a template that has no test case, showing its expressions and alternatives."""
-    return " ".join("".join(_code_to_text(text) if code else text for text, code in split_template(template)).split())
+    segments = [_code_to_text(text) if is_code else text for text, is_code in split_template(template)]
+    return _to_one_line("".join(segments))
 
 
 def template_to_paragraphs(template: str) -> Iterator[str]:
@@ -354,10 +393,9 @@ def template_to_paragraphs(template: str) -> Iterator[str]:
         if line.strip():
             yield from (format_prose(line), "")
         line = ""
-        yield from (
-            f"- {format_prose(value)} ({f'when {format_code(condition)}' if condition else 'else'})"
-            for condition, value in alternatives
-        )
+        for condition, value in alternatives:
+            qualifier = f"when {format_code(condition)}" if condition else "else"
+            yield f"- {format_prose(value)} ({qualifier})"
         yield ""
     if line.strip():
         yield from (format_prose(line), "")
@@ -366,7 +404,8 @@ def template_to_paragraphs(template: str) -> Iterator[str]:
 def _code_to_text(code: str) -> str:
     alternatives = split_alternatives(code)
     if len(alternatives) == 1:
-        return alternatives[0][1]
+        _condition, text = alternatives[0]
+        return text
     values = [value for _, value in alternatives if value]
     return values[0] if len(values) == 1 else f"({' | '.join(values)})"
 
@@ -375,26 +414,37 @@ def split_alternatives(code: str) -> Sequence[tuple[str, str]]:
     """Split `a ? "x" : b ? "y" : "z"` into (condition, text). The last one has no condition."""
     alternatives: list[tuple[str, str]] = []
     rest = _to_one_line(code)
-    while True:
-        condition_split = _split_at(rest, "?")
-        branch_split = _split_at(condition_split[1], ":") if condition_split else None
-        if condition_split is None or branch_split is None:
-            return (*alternatives, ("", _value_to_text(rest)))
-        alternatives.append((condition_split[0].strip(), _value_to_text(branch_split[0])))
-        rest = branch_split[1]
+    while condition_split := _split_at(rest, "?"):
+        condition, branches = condition_split
+        branch_split = _split_at(branches, ":")
+        if branch_split is None:
+            break
+        true_branch, rest = branch_split
+        alternatives.append((condition.strip(), _value_to_text(true_branch)))
+    return (*alternatives, ("", _value_to_text(rest)))
 
 
 def _value_to_text(code: str) -> str:
     parts = []
     rest = code.strip()
     while rest:
-        joined = _split_at(rest, "+")
-        part, rest = (joined[0].strip(), joined[1].strip()) if joined else (rest, "")
-        quoted = len(part) > 1 and part[0] in "\"'" and part[-1] == part[0] and _split_at(part[1:-1], part[0]) is None
-        parts.append(part[1:-1].replace('\\"', '"') if quoted else f"`{part}`")
+        operand, rest = _split_at(rest, "+") or (rest, "")
+        operand = operand.strip()
+        rest = rest.strip()
+        if _is_string_literal(operand):
+            parts.append(operand[1:-1].replace('\\"', '"'))
+        else:
+            parts.append(f"`{operand}`")
     if parts and all(part.startswith("`") for part in parts):
         return f"`{code.strip()}`"  # a sum of numbers is shown as one expression
     return "".join(parts)
+
+
+def _is_string_literal(code: str) -> bool:
+    if len(code) <= 1 or code[0] not in "\"'":
+        return False
+    quote = code[0]
+    return code.endswith(quote) and _split_at(code[1:-1], quote) is None
 
 
 def _split_at(code: str, separator: str) -> tuple[str, str] | None:

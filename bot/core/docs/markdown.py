@@ -40,11 +40,16 @@ def _escape(text: str, *, links: bool) -> str:
     escaped = _MARKUP.sub(
         lambda match: "*" if has_single_asterisk and match[0] == "*" else _escape_markup(match[0]), text
     )
-    return escaped if links else _ADDRESS.sub(lambda match: f"{match[0]}<!-- -->", escaped)
+    if links:
+        return escaped
+    # An empty comment inside an address keeps it from being turned into a link.
+    return _ADDRESS.sub(lambda match: f"{match[0]}<!-- -->", escaped)
 
 
 def _escape_markup(mark: str) -> str:
-    return f"{mark}\\" if mark.isdecimal() else "".join(f"\\{char}" for char in mark)
+    if mark.isdecimal():
+        return f"{mark}\\"  # escapes the "." or ")" after a list number
+    return "".join(f"\\{char}" for char in mark)
 
 
 def format_code(text: str) -> str:
