@@ -16,9 +16,10 @@ _PEERS_ARE_CLIENTS = frozenset({"pmtu-black-hole", "transfer-fills-queue", "tran
 
 
 def list_subject_names(subject: Subject) -> tuple[str, ...]:
-    """The process and destination of a sighting, which can change while the fingerprint stays the same."""
+    """The process and destination of an observation, which can change while the fingerprint stays the same."""
     process = _DIGITS.sub("", subject.get(PROCESS, ""))  # worker-1 and worker-2 are one program
-    return tuple(f"{key} {name}" for key, name in ((PROCESS, process), (TO, subject.get(TO, ""))) if name)
+    names = {PROCESS: process, TO: subject.get(TO, "")}
+    return tuple(f"{key} {name}" for key, name in names.items() if name)
 
 
 def is_same_problem(fault: Fault, other: Fault) -> bool:

@@ -37,11 +37,9 @@ def find_new_occurrence(recorded: Sequence[Occurrence], observed: Occurrence) ->
         return None  # the older ones are no longer counted
     counted = sum(occurrence.count for occurrence in overlapping)
     latest = max(occurrence.end for occurrence in overlapping)
-    if (
-        observed.count <= 2 * counted
-        or observed.end <= latest
-        or any(occurrence.start == occurrence.end for occurrence in overlapping)
-    ):
+    is_mostly_counted = observed.count <= 2 * counted
+    overlaps_log_message = any(occurrence.start == occurrence.end for occurrence in overlapping)
+    if is_mostly_counted or observed.end <= latest or overlaps_log_message:
         return None
     return Occurrence(start=latest, end=observed.end, count=observed.count - counted)
 

@@ -28,21 +28,28 @@ def separate_expected(
 ) -> HostReport:
     """Move the expected findings from `findings` to `expected`, and update the status."""
     permanent = [silence for silence in silences if silence.is_expected]
-    accepted = {
-        finding.fingerprint: (finding, silence)
-        for finding in (report.findings if permanent else ())
-        if (silence := find_silence(permanent, host, finding.id, now, describe_subject(finding, report.findings)))
-    }
+    if not permanent:
+        return report
+    accepted: dict[str, tuple[Finding, Silence]] = {}
+    for finding in report.findings:
+        subject = describe_subject(finding, report.findings)
+        if silence := find_silence(permanent, host, finding.id, now, subject):
+            accepted[finding.fingerprint] = (finding, silence)
     if not accepted:
         return report
     for finding in report.findings:
         if finding.explained_by in accepted and _is_informational(finding):
-            accepted.setdefault(finding.fingerprint, (finding, accepted[finding.explained_by][1]))
-    findings = [
-        _detach_symptom(finding, accepted[finding.explained_by][0]) if finding.explained_by in accepted else finding
-        for finding in report.findings
-        if finding.fingerprint not in accepted
-    ]
+            _, cause_silence = accepted[finding.explained_by]
+            accepted.setdefault(finding.fingerprint, (finding, cause_silence))
+    findings = []
+    for finding in report.findings:
+        if finding.fingerprint in accepted:
+            continue
+        if finding.explained_by in accepted:
+            cause, _ = accepted[finding.explained_by]
+            findings.append(_detach_symptom(finding, cause))
+        else:
+            findings.append(finding)
     expected = [
         AcceptedFinding(
             id=finding.id,
@@ -113,7 +120,7 @@ class Candidate:
 
 
 def list_candidates(hosts: Iterable[HostReport], faults: Iterable[Fault] = ()) -> list[Candidate]:
-    """The problems in these reports, and those among `faults` that come and go, which the reports may have missed."""
+    """The problems in these reports, and the intermittent ones among `faults`, which the reports may have missed."""
     candidates: dict[str, Candidate] = {}
     for host in hosts:
         for cause in root_causes(host):
@@ -121,7 +128,8 @@ def list_candidates(hosts: Iterable[HostReport], faults: Iterable[Fault] = ()) -
             if all(finding.severity is Severity.INFO for finding in (cause, *symptoms)):
                 continue
             selectors: list[FindingSelector] = []
-            for finding in (cause, *(symptom for symptom in symptoms if not _is_informational(symptom))):
+            significant_symptoms = [symptom for symptom in symptoms if not _is_informational(symptom)]
+            for finding in (cause, *significant_symptoms):
                 subject = describe_subject(finding, host.findings)
                 if not any(selector.matches(finding.id, subject) for selector in selectors):
                     selectors.append(_select_exactly(finding.id, subject))
@@ -140,4 +148,5 @@ def _select_exactly(finding: str, subject: Subject) -> FindingSelector:
     identifying = {key: value for key, value in subject.items() if value and key != CONTAINER_ID}
     if identifying.keys() - GENERAL_KEYS:
         identifying.pop(CAUSE, None)
-    return FindingSelector(finding, dict(sorted(identifying.items(), key=lambda item: item[0] != TO)))
+    keys_destination_first = sorted(identifying, key=lambda key: key != TO)
+    return FindingSelector(finding, {key: identifying[key] for key in keys_destination_first})

@@ -96,21 +96,27 @@ def parse_selectors(text: str) -> tuple[FindingSelector, ...]:
 
 
 def _parse_selector(words: Sequence[str]) -> FindingSelector:
-    names_finding = bool(words) and "=" not in words[0]
+    finding_glob = "*"
+    assignments = words
+    if words and "=" not in words[0]:
+        finding_glob = words[0]
+        assignments = words[1:]
     subject: dict[str, str] = {}
-    for word in words[names_finding:]:
+    for word in assignments:
         key, _, value = word.partition("=")
         if not key or not value:
             raise RequestError(f'"{sanitize_text(word, 80)}" is not KEY=VALUE, such as to=192.0.2.9:5432')
         if key in subject:
             raise RequestError(f'"{sanitize_text(key, 80)}" is given twice')
         subject[key] = _unquote_value(value)
-    return FindingSelector(words[0] if names_finding else "*", subject)
+    return FindingSelector(finding_glob, subject)
 
 
 def _unquote_value(value: str) -> str:
+    if value.startswith("'"):
+        return value[1:-1]
     if not value.startswith('"'):
-        return value[1:-1] if value.startswith("'") else value
+        return value
     try:
         return str(json.loads(value))
     except ValueError:

@@ -1,7 +1,7 @@
-"""Decides how long a fault must stay away before it counts as resolved or improved.
+"""Decides how long a fault must be absent before it counts as resolved or improved.
 
-A visit samples a few seconds of traffic. A client that retries once a minute is missing from most samples, so one clean
-sample says little about a fault that rests on a few packets, or that has come back before.
+A visit samples a few seconds of traffic. A client that retries once a minute is missing from most samples, so one
+clean sample says little about a fault that is based on a few packets, or that has recurred before.
 """
 
 from datetime import datetime
@@ -15,7 +15,7 @@ MAX_HOLD_SECONDS = DAY
 MIN_CLEAN_VISITS = 3
 """A held fault also needs this many clean visits, however far apart they are."""
 GAP_FACTOR = 4
-"""A fault that came back must stay away this many times as long as it did then."""
+"""A fault that recurred must be absent for this many times its previous gap."""
 LOW_TRAFFIC_COUNT = 5
 """The most packets or connections that the next sample could easily lack."""
 _SAMPLE_SECONDS = 3
@@ -24,13 +24,14 @@ _TRAFFIC_UNITS = frozenset({"", "packets", "frames", "SYNs", "cookies", "entries
 
 
 def measure_failing_traffic(finding: Finding) -> float | None:
-    """How much failing traffic the sample had. None for a finding that does not rest on traffic."""
+    """How much failing traffic the sample had. None for a finding that is not based on traffic."""
     counts = []
     for key, unit in finding.units.items():
         value = finding.evidence.get(key)
         name = unit.unit.removesuffix("/s")
         if unit.proves and name in _TRAFFIC_UNITS and isinstance(value, int | float):
-            counts.append(value if name == unit.unit else value * _SAMPLE_SECONDS)
+            is_rate = unit.unit.endswith("/s")
+            counts.append(value * _SAMPLE_SECONDS if is_rate else value)
     return max(counts, default=None)
 
 
@@ -46,9 +47,8 @@ def hold_after_observation(fault: Fault | None, severity: Severity, failing_traf
     if fault is None or fault.severity is Severity.INFO:
         return min_hold
     gap = (at - (fault.peak or fault.last)).total_seconds()
-    if fault.stage is FaultStage.RESOLVED and gap > (
-        MAX_HOLD_SECONDS if is_low_traffic(failing_traffic) else MIN_HOLD_SECONDS
-    ):
+    max_gap_seconds = MAX_HOLD_SECONDS if is_low_traffic(failing_traffic) else MIN_HOLD_SECONDS
+    if fault.stage is FaultStage.RESOLVED and gap > max_gap_seconds:
         return min_hold  # a separate incident
     severity_flapped = fault.hold and fault.shifting and severity is fault.severity
     missed = fault.stage in (FaultStage.RESOLVING, FaultStage.RESOLVED) or severity_flapped

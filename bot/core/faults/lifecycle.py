@@ -84,7 +84,7 @@ class ObservedFault:
     short_cause: str = ""
     subject: Mapping[str, str] = field(default_factory=empty_mapping)
     failing_traffic: float | None = None
-    """The amount of failing traffic that the severity rests on, if it rests on any."""
+    """The amount of failing traffic that the severity is based on, if any."""
     occurrence: Occurrence | None = None
     """Set for an event."""
     cause_host: str = ""
@@ -145,6 +145,8 @@ def _observe_findings(report: HostReport, checked_scope: CheckedScope) -> Iterab
         if finding.period and severity is Severity.INFO:
             continue  # such as a total since boot, which says nothing about the time since the last visit
         impacts = [hold.measure_failing_traffic(part) for part in related if part.severity is severity]
+        run_params = checked_scope.playbooks.get(finding.playbook) or checked_scope.fleet.get(finding.playbook)
+        cause_fingerprint = None if is_cause else finding.explained_by
         yield ObservedFault(
             fingerprint=finding.fingerprint,
             id=finding.id,
@@ -155,10 +157,8 @@ def _observe_findings(report: HostReport, checked_scope: CheckedScope) -> Iterab
             impact_text=finding.harm,
             resolved_text=finding.relief,
             short_cause=f"{describe_event(finding)}." if finding.period else finding.short,
-            cause_fingerprint="" if is_cause else finding.explained_by or "",
-            params=checked_scope.playbooks.get(finding.playbook)
-            or checked_scope.fleet.get(finding.playbook)
-            or empty_mapping(),
+            cause_fingerprint=cause_fingerprint or "",
+            params=run_params or empty_mapping(),
             cause_host=finding.cause_host,
             suspect_hosts=finding.through,
             subject=intern_value(describe_subject(finding, report.findings)),
@@ -306,7 +306,8 @@ def _create_fault(host: str, observed: ObservedFault, stage: FaultStage, at: dat
 def _update_from_state(
     fault: Fault | None, host: str, observed: ObservedFault, at: datetime, tuning: FaultTuning
 ) -> Fault:
-    transition = TRANSITIONS[fault.stage if fault else None, True]
+    previous_stage = fault.stage if fault else None
+    transition = TRANSITIONS[previous_stage, True]
     streak = 1 if fault is None or transition.resets_count else fault.streak + 1
     if streak >= _required_observations(observed, tuning):
         stage = transition.confirmed
@@ -324,7 +325,8 @@ def _update_from_state(
         update |= {"shifting": severity_streak, "severity": observed.severity if severity_changed else fault.severity}
     else:
         update |= {"severity": observed.severity, "shifting": 0}
-    fault = fault.model_copy(update={**update, "times": fault.times + opened})
+    update["times"] = fault.times + 1 if opened else fault.times
+    fault = fault.model_copy(update=update)
     return _record_changes(fault, at, tuning, changed=opened, severity_changed=severity_changed)
 
 
@@ -344,6 +346,7 @@ def _update_from_event(  # noqa: PLR0917
     stays_open = is_open_problem(fault) and (bool(fault.hold) or not ends_outage)
     same_episode = not ends_outage and events.continues_episode(fault, occurrence, observed.severity)
     revised = None if stays_open or same_episode else next_revision(fault, at)
+    previous_revision = fault.event.revised if fault.event else None
     event = FaultEvent(
         occurrences=(*recorded, occurrence)[-events.MAX_OCCURRENCES :],
         severity=observed.severity,
@@ -352,7 +355,7 @@ def _update_from_event(  # noqa: PLR0917
         short=observed.short_cause,
         found=at,
         outage=fault.since if ends_outage else None,
-        revised=revised or (fault.event.revised if fault.event else None),
+        revised=revised or previous_revision,
     )
     last = max(fault.last, occurrence.start)  # not its end, because it may predate a fix within its period
     fault = fault.model_copy(update={"event": event, "revised": revised or fault.revised, "last": last})
@@ -371,15 +374,19 @@ def _keep_open_by_event(fault: Fault, host: str, observed: ObservedFault, at: da
     recent = events.list_occurrences(fault)[-events.MIN_RECURRENCES :]
     gaps = [(later.start - earlier.end).total_seconds() for earlier, later in pairwise(recent)]
     longest_gap = max((gap for gap in gaps if gap <= hold.MAX_HOLD_SECONDS), default=0.0)
+    if was_open:
+        previous_hold_seconds = fault.hold
+        severity = min(fault.severity, observed.severity, key=SEVERITY_RANK.__getitem__)
+    else:
+        previous_hold_seconds = 0
+        severity = observed.severity
     update: dict[str, object] = {
         "stage": FaultStage.OPEN,
-        "streak": 0,  # it counts only sightings in progress
+        "streak": 0,  # the streak counts only observations of a fault in progress
         "shifting": 0,
         "peak": at,
-        "hold": hold.extend_hold(fault.hold if was_open else 0, longest_gap),
-        "severity": min(fault.severity, observed.severity, key=SEVERITY_RANK.__getitem__)
-        if was_open
-        else observed.severity,
+        "hold": hold.extend_hold(previous_hold_seconds, longest_gap),
+        "severity": severity,
     }
     if not was_open:
         update |= {"recurring": True, "since": recent[0].start, "times": fault.times + 1}
@@ -423,6 +430,7 @@ def _required_observations(observed: ObservedFault, tuning: FaultTuning) -> int:
 def _check_severity_change(
     fault: Fault, observed: ObservedFault, at: datetime, tuning: FaultTuning
 ) -> tuple[int, bool]:
+    """Return the number of consecutive observations with another severity, and whether the severity changes now."""
     if observed.severity is fault.severity:
         return 0, False
     worse = SEVERITY_RANK[observed.severity] < SEVERITY_RANK[fault.severity]
@@ -431,7 +439,9 @@ def _check_severity_change(
         is_confirmed = severity_streak >= tuning.open_after
     else:
         is_confirmed = severity_streak >= tuning.resolve_after and not hold.is_held(fault, severity_streak, at)
-    return (0 if is_confirmed else severity_streak), is_confirmed
+    if is_confirmed:
+        return 0, True
+    return severity_streak, False
 
 
 def _record_changes(
@@ -440,9 +450,10 @@ def _record_changes(
     """Flapping starts at `flap_changes` changes within the window, and stops below half of that."""
     changes = intern_value((*fault.changes, at)[-MAX_CHANGES:]) if changed else fault.changes
     shifts = (*fault.shifts, at)[-MAX_CHANGES:] if severity_changed else fault.shifts
-    recent = sum(change > at - timedelta(seconds=tuning.flap_window) for change in (*changes, *shifts))
-    threshold = tuning.flap_changes
-    flapping = threshold > 0 and (recent >= threshold or (fault.flapping and 2 * recent >= threshold))
+    window_start = at - timedelta(seconds=tuning.flap_window)
+    recent = sum(change > window_start for change in (*changes, *shifts))
+    threshold = tuning.flap_changes / 2 if fault.flapping else tuning.flap_changes
+    flapping = threshold > 0 and recent >= threshold
     if (changes, shifts, flapping) == (fault.changes, fault.shifts, fault.flapping):
         return fault
     return fault.model_copy(update={"changes": changes, "shifts": shifts, "flapping": flapping})
@@ -477,12 +488,9 @@ def _keep_known_cause(
     existing: Fault | None, observed: ObservedFault, observation: Observation, host_faults: Mapping[str, Fault]
 ) -> ObservedFault:
     """Keep a symptom under its known cause if this observation could not tell whether the cause is still present."""
-    if (
-        existing is None
-        or observed.cause_fingerprint
-        or not existing.under
-        or existing.under in observation.observed_faults
-    ):
+    if existing is None or not existing.under:
+        return observed
+    if observed.cause_fingerprint or existing.under in observation.observed_faults:
         return observed
     cause = host_faults.get(existing.under)
     if cause is None or cause.stage in ENDED_STAGES:

@@ -9,7 +9,7 @@ from bot.core.faults.hold import is_low_traffic
 from bot.core.lean_model import intern_value
 
 CONTINUOUS_AFTER = 2
-"""Consecutive sightings in progress after which a recurring event has become a continuous fault."""
+"""Consecutive observations in progress after which a recurring event counts as a continuous fault."""
 MAX_NAMES = 16
 """A fault with more processes and destinations than this reports no further ones."""
 
@@ -35,7 +35,7 @@ def record_continuity(before: Fault | None, fault: Fault, failing_traffic: float
 
 
 def record_subject_names(fault: Fault, at: datetime, min_observations: int) -> Fault:
-    """Record a process or destination that an open fault did not have, once it has had enough `min_observations`.
+    """Record a new process or destination of an open fault, once it has been observed `min_observations` times.
 
     They need not be consecutive, because a visit names only one of the processes that fail to reach a destination.
     """

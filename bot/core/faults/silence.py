@@ -146,7 +146,9 @@ def add_silence(  # noqa: PLR0917
     until = FOREVER if request.seconds is None else now + timedelta(seconds=request.seconds)
     silence = Silence(silence_id, request.hosts, format_selectors(selectors), account.actor.key, reason, now, until)
     entry = account.actor.key, format_timestamp(now), None, _event_data(silence)
-    return silence, AuditEvent("ExpectedAdded", *entry) if silence.is_expected else AuditEvent("SilenceAdded", *entry)
+    if silence.is_expected:
+        return silence, AuditEvent("ExpectedAdded", *entry)
+    return silence, AuditEvent("SilenceAdded", *entry)
 
 
 def _require_specific(selector: FindingSelector, known_findings: KnownFindings) -> None:
@@ -156,9 +158,11 @@ def _require_specific(selector: FindingSelector, known_findings: KnownFindings) 
         raise RequestError(f"{name} cannot be expected, because it would hide every problem: use a silence")
     if selector.findings not in known_findings:
         raise RequestError("name one finding, such as connections-failing to=192.0.2.9:5432, or use a silence")
-    keys = sorted((known_findings[selector.findings] or frozenset()) - GENERAL_KEYS, key=lambda key: (key != TO, key))
+    subject_keys = known_findings[selector.findings] or frozenset()
+    keys = sorted(subject_keys - GENERAL_KEYS, key=lambda key: (key != TO, key))
     if keys and not selector.subject.keys() - GENERAL_KEYS:
-        raise RequestError(f"say which {name} is expected, with at least one of: {'=, '.join(keys)}=")
+        choices = ", ".join(f"{key}=" for key in keys)
+        raise RequestError(f"say which {name} is expected, with at least one of: {choices}")
 
 
 def end_silence(silence: Silence, account: AccountStatus, policy: Policy, now: datetime) -> tuple[Silence, AuditEvent]:
@@ -166,7 +170,9 @@ def end_silence(silence: Silence, account: AccountStatus, policy: Policy, now: d
     _require_permission(account, policy)
     ended = replace(silence, ended=now)
     entry = account.actor.key, format_timestamp(now), None, _event_data(ended)
-    return ended, AuditEvent("ExpectedRemoved", *entry) if ended.is_expected else AuditEvent("SilenceEnded", *entry)
+    if ended.is_expected:
+        return ended, AuditEvent("ExpectedRemoved", *entry)
+    return ended, AuditEvent("SilenceEnded", *entry)
 
 
 def silence_refused_event(account: AccountStatus, reason: str, now: datetime) -> AuditEvent:
@@ -180,13 +186,11 @@ def _require_permission(account: AccountStatus, policy: Policy) -> None:
 
 
 def _event_data(silence: Silence) -> dict[str, str]:
-    return {
-        "silence": silence.id,
-        "hosts": silence.hosts,
-        "findings": silence.findings,
-        **({} if silence.is_expected else {"until": format_timestamp(silence.until)}),
-        "why": silence.why,
-    }
+    data = {"silence": silence.id, "hosts": silence.hosts, "findings": silence.findings}
+    if not silence.is_expected:
+        data["until"] = format_timestamp(silence.until)
+    data["why"] = silence.why
+    return data
 
 
 def is_active(silence: Silence, now: datetime) -> bool:
