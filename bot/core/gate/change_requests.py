@@ -26,22 +26,23 @@ def format_change_request(
 
 def _list_records(change: Change, action: Action[Any] | None) -> Iterator[Sequence[str]]:
     plan = change.plan
-    invariants = host_program.invariant_checks
-    persistence = host_program.persistence_checks
-    for kind, checks in {
+    checks_by_kind = {
         "pre": plan.precondition,
         "post": plan.verify,
-        "same": invariants(plan),
-        "last": persistence(plan),
-    }.items():
+        "same": host_program.invariant_checks(plan),
+        "last": host_program.persistence_checks(plan),
+    }
+    for kind, checks in checks_by_kind.items():
         for check in checks:
             yield kind, *_encode(check.argv, action), check.compare, host_program.collapse_blanks(check.expect)
-    for kind, commands in {"step": plan.steps, "lasting": plan.lasting, "undo": plan.inverse}.items():
-        yield from ((kind, *_encode(argv, action)) for argv in commands)
+    commands_by_kind = {"step": plan.steps, "lasting": plan.lasting, "undo": plan.inverse}
+    for kind, commands in commands_by_kind.items():
+        for argv in commands:
+            yield kind, *_encode(argv, action)
 
 
 def _encode(argv: Argv, action: Action[Any] | None) -> Sequence[str]:
-    """The ID of the command's shape, the pid whose network namespace it enters (0: none), and its holes."""
+    """The ID of the command's shape, the PID whose network namespace it enters (0: none), and placeholder values."""
     match argv:
         case ("nsenter", "-t", pid, "-n", *rest):
             argv = tuple(rest)
@@ -49,6 +50,7 @@ def _encode(argv: Argv, action: Action[Any] | None) -> Sequence[str]:
             pid = "0"
     if action:
         for command in (*action.commands, *IDENTITY_CHECKS):
-            if action and (values := command.match(argv)) is not None:
+            values = command.match(argv)
+            if values is not None:
                 return command_id(action.name, command), pid, *values
     return "undeclared", pid

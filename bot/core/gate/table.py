@@ -43,12 +43,13 @@ PARAMETERS = {
     "sysctl_namespaces": "([0-9]+( |$))*",
     "unit_names": r"([A-Za-z0-9:_.@][A-Za-z0-9:_.@\\-]*( |$))*",
 }
-"""The parameters that a visit may have. They are typed like the holes of a `Command`."""
+"""The parameters that a visit may have. They are typed like the placeholders of a `Command`."""
 
 
 def command_id(action: str, command: Command) -> str:
     """The ID of a shape. It changes with the shape, so the tables of two releases can be used together."""
-    return _write_row(action, command).split("\t")[1]
+    _row_kind, shape_id, *_ = _write_row(action, command).split("\t")
+    return shape_id
 
 
 def write_table(actions: Iterable[Action[Any]]) -> str:
@@ -58,18 +59,24 @@ def write_table(actions: Iterable[Action[Any]]) -> str:
     rows += dict.fromkeys(_write_row(*command) for command in commands)
     words = {word: _abbreviate(word) for _, command in commands for word in shlex.split(command.template)}
     for word, short in words.items():
-        rows += [f"script\t{short}\t{line}" for line in word.split("\n") if short != word]
+        if short != word:
+            rows += [f"script\t{short}\t{line}" for line in word.split("\n")]
     return "\n".join([*rows, ""])
 
 
 def _write_row(action: str, command: Command) -> str:
     owner = "read" if command.role == "read" and not command.target else action
-    proof, expected = command.proof
-    argv, proof = ("|".join(map(_abbreviate, shlex.split(text))) for text in (command.template, proof))
+    proof_template, expected = command.proof
+    argv = _encode_template(command.template)
+    proof = _encode_template(proof_template)
     placeholders = (f"{name}={kind}" for name, kind in command.list_placeholders().items())
     scope = "anywhere" if command.netns else "host"
     row = "\t".join((owner, command.role, scope, argv, command.target, command.values, proof, expected, *placeholders))
     return f"command\t{owner}-{make_digest(row)}\t{row}"
+
+
+def _encode_template(template: str) -> str:
+    return "|".join(_abbreviate(word) for word in shlex.split(template))
 
 
 def _abbreviate(word: str) -> str:
