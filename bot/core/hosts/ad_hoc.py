@@ -21,11 +21,11 @@ def add_ad_hoc_hosts(
     is no inventory. `user` is the default login.
     """
     added = {}
-    for term in (term.strip().removeprefix("!").strip() for term in target.split(",")):
+    for raw_term in target.split(","):
+        term = raw_term.strip().removeprefix("!").strip()
         if is_selector(term) or selects_any(inventory, term):
-            destination = None
-        else:
-            destination = _parse_destination(term)
+            continue
+        destination = _parse_destination(term)
         if destination is not None and (allow_bare_names or _is_explicit_destination(destination, aliases)):
             added[term] = _make_host(inventory, term, destination, user)
     if added:
@@ -53,8 +53,11 @@ def _is_explicit_destination(destination: Destination, aliases: Collection[str])
 
 def _make_host(inventory: Inventory, term: str, destination: Destination, user: str) -> Host:
     """The host, named as typed. For `root@web1`, the inventory's other settings for `web1` still apply."""
-    explicit: dict[str, Any] = {"user": destination.user, "port": destination.port}
-    overrides = {"name": term, **{key: value for key, value in explicit.items() if value}}
+    overrides: dict[str, Any] = {"name": term}
+    if destination.user:
+        overrides["user"] = destination.user
+    if destination.port:
+        overrides["port"] = destination.port
     inventory_host = inventory.hosts.get(destination.host)
     if inventory_host is not None:
         return inventory_host.model_copy(update=overrides)

@@ -60,8 +60,11 @@ class Destination:
 def parse_destination(text: str) -> Destination:
     """Raises RequestError that says what is wrong."""
     safe_text = sanitize_text(text, 80)
-    matched = next((match for pattern in _PATTERNS if (match := pattern.fullmatch(text.strip()))), None)
-    parts = matched.groupdict() if matched else {"network": ""}
+    parts = {"network": ""}  # rejected below, unless a pattern matches
+    for pattern in _PATTERNS:
+        if match := pattern.fullmatch(text.strip()):
+            parts = match.groupdict()
+            break
     address = parts.get("network")
     digits = parts.get("port")
     try:
@@ -120,9 +123,9 @@ def find_destinations(text: str) -> list[Destination]:
     for match in _IN_TEXT.finditer(text):
         if match["source"] or match["arrow"]:
             continue
-        observed = read_destination(
-            match["bracketed"] or match["bare"] or "", int(match["port"] or match["named_port"] or 0)
-        )
+        address = match["bracketed"] or match["bare"] or ""
+        port = int(match["port"] or match["named_port"] or 0)
+        observed = read_destination(address, port)
         is_time_or_mac = observed.network is None and not match["named_port"]
         if not is_time_or_mac:
             destinations.append(observed)

@@ -8,6 +8,7 @@ from typing import Any
 EXPECTED_SECTIONS = ("ipvs", "reach")
 PROTOCOLS = ("tcp", "udp", "sctp")
 
+_MAX_PORT = 65535
 _ENDPOINT = re.compile(r"(?:\[([0-9A-Fa-f:.]{2,45})\]|([0-9.]{7,15})):([0-9]{1,5})")
 
 
@@ -15,10 +16,10 @@ def merge_expected(base: Any, override: Any) -> Any:
     """Merge two `expect` values recursively. On a conflict, the more specific one (`override`) wins."""
     if not isinstance(base, Mapping) or not isinstance(override, Mapping):
         return override
-    return {
-        **base,
-        **{key: merge_expected(base[key], value) if key in base else value for key, value in override.items()},
-    }
+    merged_values = dict(base)
+    for key, value in override.items():
+        merged_values[key] = merge_expected(base.get(key), value)
+    return merged_values
 
 
 def normalize_endpoint(text: str) -> str:
@@ -26,10 +27,13 @@ def normalize_endpoint(text: str) -> str:
     match = _ENDPOINT.fullmatch(text.strip())
     if match is None:
         raise ValueError(f"must be ADDRESS:PORT, such as 192.0.2.1:80 or [2001:db8::1]:80, not {text!r}"[:200])
-    address = ipaddress.ip_address(match[1] or match[2])
-    if (address.version == 6) != bool(match[1]) or int(match[3]) > 65535:  # noqa: PLR2004 - IPv6, the last port
+    bracketed_address, bare_address, port_text = match.groups()
+    address = ipaddress.ip_address(bracketed_address or bare_address)
+    port = int(port_text)
+    is_ipv6 = isinstance(address, ipaddress.IPv6Address)
+    if is_ipv6 != bool(bracketed_address) or port > _MAX_PORT:
         raise ValueError(f"{text!r} is not an address and port")
-    return f"[{address}]:{int(match[3])}" if match[1] else f"{address}:{int(match[3])}"
+    return f"[{address}]:{port}" if is_ipv6 else f"{address}:{port}"
 
 
 def normalize_service(text: str) -> str:

@@ -15,6 +15,7 @@ from bot.core.hosts.host import Host, Inventory
 from bot.core.text import sanitize_text
 
 ALL_HOSTS = "all"
+_MAX_HINT_NAMES = 12
 _GLOB_CHARACTERS = frozenset("*?[")
 _ADDRESS_6 = re.compile(r"\[[0-9A-Fa-f]*:[0-9A-Fa-f:.]*\]")
 
@@ -39,7 +40,9 @@ def select_hosts(inventory: Inventory, target: str) -> tuple[Host, ...]:
 def selector_includes(selector: str, host: Host) -> bool:
     """Whether a selector includes `host`. Unlike in a target, a term that matches no host is not an error."""
     terms = [term.strip() for term in selector.split(",") if term.strip()]
-    included = [term for term in terms if not term.startswith("!")] or [ALL_HOSTS][: len(terms)]
+    if not terms:
+        return False
+    included = [term for term in terms if not term.startswith("!")] or [ALL_HOSTS]
     excluded = [term[1:].strip() for term in terms if term.startswith("!")]
     return any(term_matches(term, host) for term in included) and not any(term_matches(term, host) for term in excluded)
 
@@ -54,7 +57,10 @@ def term_matches(term: str, host: Host) -> bool:
 
 
 def is_selector(term: str) -> bool:
-    return term in ("", ALL_HOSTS) or "=" in term or bool(_GLOB_CHARACTERS & set(_ADDRESS_6.sub("", term)))
+    if term in ("", ALL_HOSTS) or "=" in term:
+        return True
+    # The brackets around an IPv6 address are not a glob.
+    return not _GLOB_CHARACTERS.isdisjoint(_ADDRESS_6.sub("", term))
 
 
 def selects_any(inventory: Inventory, term: str) -> bool:
@@ -101,4 +107,5 @@ def _explain_no_match(inventory: Inventory, term: str) -> str:
 
 def _known_names_hint(inventory: Inventory) -> str:
     names = (*inventory.groups, *inventory.hosts)
-    return f"; known: {', '.join(names[:12])}{', …' if len(names) > 12 else ''}"  # noqa: PLR2004 - a line's worth
+    hint = f"; known: {', '.join(names[:_MAX_HINT_NAMES])}"
+    return f"{hint}, …" if len(names) > _MAX_HINT_NAMES else hint

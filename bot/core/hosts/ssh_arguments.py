@@ -55,7 +55,10 @@ def parse_ssh_arguments(text: str) -> SshArguments:
         for offset, letter in enumerate(word[1:], start=2):
             value = ""
             if letter in _FLAGS_WITH_VALUE:
-                value = word[offset:] or (words.pop(0) if words else "")
+                # The value is either attached (-p22) or the next word (-p 22).
+                value = word[offset:]
+                if not value and words:
+                    value = words.pop(0)
             if letter == "o":
                 name, _, value = value.strip().replace("=", " ", 1).partition(" ")
                 options.append((name.lower(), value.strip(" =")))
@@ -80,18 +83,24 @@ class Destination:
 
     def __str__(self) -> str:
         host = f"[{self.host}]" if ":" in self.host and self.port else self.host
-        return f"{f'{self.user}@' if self.user else ''}{host}{f':{self.port}' if self.port else ''}"
+        user_prefix = f"{self.user}@" if self.user else ""
+        port_suffix = f":{self.port}" if self.port else ""
+        return f"{user_prefix}{host}{port_suffix}"
 
 
 def parse_destination(text: str, noun: str = "jump host") -> Destination:
     """Parse `[user@]host[:port]`, `[IPv6]:port` or `ssh://…`. Raises ValueError, whose message uses `noun`."""
     user, _, rest = text.strip().removeprefix("ssh://").rstrip("/").rpartition("@")
     host, _, port = rest.rpartition(":")
-    if (rest.startswith("[") and rest.endswith("]")) or not host or (":" in host and not host.startswith("[")):
+    is_bracketed = rest.startswith("[") and rest.endswith("]")
+    is_bare_ipv6 = ":" in host and not host.startswith("[")
+    if not host or is_bracketed or is_bare_ipv6:
         host = rest
         port = ""
     host = host.removeprefix("[").removesuffix("]")
-    if not host or host.startswith("-") or re.search(r"\s", host) or (port and not port.isdecimal()):
+    is_valid_host = bool(host) and not host.startswith("-") and not re.search(r"\s", host)
+    is_valid_port = not port or port.isdecimal()
+    if not is_valid_host or not is_valid_port:
         raise ValueError(f'"{text[:80]}" is not a valid {noun}; use the form user@host:port')
     return Destination(host, user or None, int(port) if port else None)
 
@@ -121,8 +130,9 @@ def parse_jump_command(command: str) -> JumpCommand | None:
     port = arguments.get("port")
     if port is not None and not port.isdecimal():
         return None
+    option_port = int(port) if port else None
     destination = Destination(
-        destination.host, destination.user or arguments.get("user"), destination.port or (int(port) if port else None)
+        destination.host, destination.user or arguments.get("user"), destination.port or option_port
     )
     extra_args = ["-F", arguments.config] if arguments.config else []
     for name, value in arguments.options:

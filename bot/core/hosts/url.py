@@ -27,11 +27,12 @@ class Url:
     query: str = field(default="", repr=False)
 
     def __str__(self) -> str:
-        return f"{self.scheme}://{self.authority}{self.path}{HIDDEN_QUERY if self.query else ''}"
+        query = HIDDEN_QUERY if self.query else ""
+        return f"{self.scheme}://{self.authority}{self.path}{query}"
 
     @property
     def is_root(self) -> bool:
-        """Whether it asks for no more than `/`, which whoever may connect to the port may request."""
+        """Whether only `/` is requested. Anyone who may connect to the port may request that."""
         return self.path == "/" and not self.query
 
 

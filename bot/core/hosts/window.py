@@ -38,8 +38,11 @@ def open_window_reason(windows: Iterable[TimeWindow], now: datetime, host: Host 
 
 def _is_open_at(window: TimeWindow, now: datetime) -> bool:
     if window.weekly is None:
-        return (window.start is None or window.start <= now) and (window.end is None or now < window.end)
+        has_started = window.start is None or window.start <= now
+        return has_started and (window.end is None or now < window.end)
     local = now.astimezone(ZoneInfo(window.zone))
     minute = local.weekday() * MINUTES_PER_DAY + local.hour * 60 + local.minute
     first, last = window.weekly
-    return first <= minute < last if first < last else minute >= first or minute < last
+    if first < last:
+        return first <= minute < last
+    return minute >= first or minute < last  # the window wraps around the end of the week
