@@ -113,7 +113,7 @@ class SummaryParts(_Value):
 
     def join(self, *, after_change: bool = False) -> str:
         """The summary as one sentence."""
-        headline = (after_change and self.after_change) or self.headline
+        headline = self.after_change if after_change and self.after_change else self.headline
         return f"{headline}{self.separator}{self.detail}" if self.detail else headline
 
 
@@ -175,15 +175,22 @@ def format_hop(hop: PathHop) -> str:
 
 def describe_hop(report: PathReport, hop: PathHop) -> str:
     """What a host does with the connection. The summary already gives the cause, so it is not repeated."""
-    located = locate_cause(report)
-    return "fails here" if located and located[0] == hop else hop.summary
+    if located := locate_cause(report):
+        cause_hop, _ = located
+        if cause_hop == hop:
+            return "fails here"
+    return hop.summary
 
 
 def locate_cause(report: PathReport) -> tuple[PathHop, Finding] | None:
     """The finding that is the cause, and its hop. None if no finding explains the failure."""
-    candidates = ((hop, finding) for hop in report.hops for finding in hop.details)
-    cause = report.cause and (report.broken_at, report.cause.id)
-    return next(((hop, finding) for hop, finding in candidates if (hop.host, finding.id) == cause), None)
+    if report.cause is None:
+        return None
+    for hop in report.hops:
+        for finding in hop.details:
+            if hop.host == report.broken_at and finding.id == report.cause.id:
+                return hop, finding
+    return None
 
 
 def list_manual_steps(report: PathReport) -> tuple[ManualStep, ...]:
@@ -191,11 +198,9 @@ def list_manual_steps(report: PathReport) -> tuple[ManualStep, ...]:
     if (located := locate_cause(report)) is None:
         return (report.next_step,) if report.next_step else ()
     hop, cause = located
+    accepted_proposals = [proposal for proposal in report.proposals if proposal.refused is None]
     proposed_commands = {
-        _normalize_sysctl_keys(" ".join(argv))
-        for proposal in report.proposals
-        if proposal.refused is None
-        for argv in proposal.commands
+        _normalize_sysctl_keys(" ".join(argv)) for proposal in accepted_proposals for argv in proposal.commands
     }
     return tuple(
         step.model_copy(update={"on": step.on or format_hop(hop)})
@@ -212,7 +217,8 @@ def _normalize_sysctl_keys(command: str) -> str:
 def split_summary(report: PathReport) -> tuple[str, str]:
     """The answer as a heading without a full stop, and a sentence with the detail."""
     parts = report.parts or SummaryParts(headline=report.summary)
-    return _begin_sentence(parts.headline, report), _begin_sentence(f"{parts.detail}.", report) if parts.detail else ""
+    detail = _begin_sentence(f"{parts.detail}.", report) if parts.detail else ""
+    return _begin_sentence(parts.headline, report), detail
 
 
 def _begin_sentence(text: str, report: PathReport) -> str:

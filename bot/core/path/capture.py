@@ -22,11 +22,11 @@ from bot.core.report.report import Role
 
 MAX_LINES = 8
 MAX_DATA_PACKETS = 50
-"""Packets with data that are followed, the largest first, because those are lost on a path with a small MTU."""
+"""Maximum data packets to trace. The largest come first, because those are lost on a path with a small MTU."""
 MIN_REPORTED_OFFSET = 1_000_000
 """Nanoseconds by which a clock may differ before it is reported."""
 MAX_TRANSIT_TIME = 200_000_000
-"""Nanoseconds within which a packet gets to the next host. What is seen again later was sent again."""
+"""Nanoseconds within which a packet reaches the next host. A later copy is a retransmission."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +45,7 @@ class HostCapture:
     """Nanoseconds that were added to its times, so that no packet arrives before it was sent."""
 
     def shifted(self, shift: int) -> "HostCapture":
-        """The place with all times later by this many nanoseconds."""
+        """A copy of the capture with all times later by this many nanoseconds."""
         return replace(
             self,
             packets=[replace(packet, at=packet.at + shift) for packet in self.packets],
@@ -77,17 +77,19 @@ def align_clocks(captures: Sequence[HostCapture], legs: Collection[Leg]) -> Sequ
     known_times: dict[tuple[object, ...], tuple[int, int]] = {}
     for capture in captures:
         observations = _packet_time_spans(capture, legs)
-        low = [
-            known_times[key][1] - first
-            for key, (first, _) in observations.items()
-            if key in known_times and key[0] is True
-        ]
-        high = [
-            known_times[key][0] - last
-            for key, (_, last) in observations.items()
-            if key in known_times and key[0] is False
-        ]
-        shift = _choose_shift(max(low) if low else None, min(high) if high else None)
+        # A packet to the server gets here after the earlier hops saw it, and a reply before. Each bounds the offset.
+        lower_bounds = []
+        upper_bounds = []
+        for key, (first, last) in observations.items():
+            if key not in known_times:
+                continue
+            upstream_first_at, upstream_last_at = known_times[key]
+            to_server = key[0]
+            if to_server is True:
+                lower_bounds.append(upstream_last_at - first)
+            elif to_server is False:
+                upper_bounds.append(upstream_first_at - last)
+        shift = _choose_shift(max(lower_bounds, default=None), min(upper_bounds, default=None))
         aligned.append(capture.shifted(shift))
         known_times |= {key: (first + shift, last + shift) for key, (first, last) in observations.items()}
     return aligned
@@ -97,7 +99,8 @@ def _packet_time_spans(capture: HostCapture, legs: Collection[Leg]) -> Mapping[t
     """When each packet that gets through unchanged was first and last seen there."""
     times: dict[tuple[object, ...], list[int]] = defaultdict(list)
     for packet in capture.packets:
-        if (kind := read_packet(packet, legs)) and kind.label not in (DATA, ERROR, NEIGHBOR_REQUEST, NEIGHBOR_REPLY):
+        kind = read_packet(packet, legs)
+        if kind and kind.label not in (DATA, ERROR, NEIGHBOR_REQUEST, NEIGHBOR_REPLY):
             times[kind.key].append(packet.at)
     spans = {key: (min(observations), max(observations)) for key, observations in times.items()}
     return {key: (first, last) for key, (first, last) in spans.items() if last - first < MAX_TRANSIT_TIME}
@@ -123,18 +126,14 @@ def describe_packets(captures: Sequence[HostCapture], legs: Collection[Leg]) -> 
     since = max(capture.started for capture in usable)
     until = min(capture.ended for capture in usable) - MAX_TRANSIT_TIME
     filtered_since = min(capture.filtered_since for capture in usable) - MAX_TRANSIT_TIME
-    observations = [
-        _Observation(number, packet, kind)
-        for number, capture in enumerate(captures)
-        for packet in capture.packets
-        if (kind := read_packet(packet, legs))
-    ]
+    observations = list(_list_observations(captures, legs))
     packets = [_sort_observations(copies) for copies in _group_observations(observations)]
-    in_window = [
-        copies
-        for copies in packets
-        if since < copies[0].packet.at < (filtered_since if copies[0].kind.label in (DATA, DATAGRAM) else until)
-    ]
+    in_window = []
+    for copies in packets:
+        original = copies[0]
+        window_end = filtered_since if original.kind.label in (DATA, DATAGRAM) else until
+        if since < original.packet.at < window_end:
+            in_window.append(copies)
     if packets and not in_window:
         return ["The captures did not overlap, because one host was busy. Try again."]
     send_times: dict[tuple[bool, str, str], list[int]] = defaultdict(list)
@@ -157,25 +156,27 @@ def describe_packets(captures: Sequence[HostCapture], legs: Collection[Leg]) -> 
     ]
 
 
+def _list_observations(captures: Sequence[HostCapture], legs: Collection[Leg]) -> Iterator[_Observation]:
+    for hop_index, capture in enumerate(captures):
+        for packet in capture.packets:
+            if kind := read_packet(packet, legs):
+                yield _Observation(hop_index, packet, kind)
+
+
 def _group_observations(observations: Sequence[_Observation]) -> Iterator[Sequence[_Observation]]:
-    """All sightings of each relevant packet."""
+    """All observations of each relevant packet."""
     by_key: dict[tuple[object, ...], list[_Observation]] = defaultdict(list)
     opened = {observed.kind.initial_sequence for observed in observations if observed.kind.label == SYN_PACKET}
     for observed in observations:
-        is_client_reset = (
-            observed.kind.label == RST_PACKET and observed.kind.to_server
-        )  # netdiag ends its own connections so
-        is_stale = (
-            observed.kind.label == SYN_ACK_PACKET and opened and observed.kind.initial_sequence not in opened
-        )  # of an earlier attempt
-        if (
-            observed.kind.label in (SYN_PACKET, SYN_ACK_PACKET, RST_PACKET, DATAGRAM, ERROR)
-            and not is_client_reset
-            and not is_stale
-        ):
-            by_key[observed.kind.key].append(observed)
+        kind = observed.kind
+        if kind.label == RST_PACKET and kind.to_server:
+            continue  # netdiag closes its own connections with a reset
+        if kind.label == SYN_ACK_PACKET and opened and kind.initial_sequence not in opened:
+            continue  # a reply to an earlier attempt
+        if kind.label in (SYN_PACKET, SYN_ACK_PACKET, RST_PACKET, DATAGRAM, ERROR):
+            by_key[kind.key].append(observed)
     yield from by_key.values()
-    # interfaces join and split segments: a packet was seen where one with its first byte was
+    # Offloads merge and split segments, so a packet counts as seen wherever a segment has its first byte.
     data = sorted(
         (observed for observed in observations if observed.kind.label == DATA),
         key=lambda observed: -len(observed.kind.data),
@@ -186,7 +187,7 @@ def _group_observations(observations: Sequence[_Observation]) -> Iterator[Sequen
 
 
 def _sort_observations(copies: Sequence[_Observation]) -> Sequence[_Observation]:
-    """The sightings of a packet from its sender on."""
+    """The observations of a packet in path order, starting at its sender."""
     return sorted(
         copies,
         key=lambda observed: (
@@ -197,7 +198,7 @@ def _sort_observations(copies: Sequence[_Observation]) -> Sequence[_Observation]
 
 
 def _list_send_times(copies: Sequence[_Observation]) -> Sequence[int]:
-    """When it was sent: several times if nothing but the time tells its copies apart."""
+    """The times at which a packet was sent. Identical retransmissions give several."""
     first = copies[0]
     return [
         observed.packet.at
@@ -208,7 +209,7 @@ def _list_send_times(copies: Sequence[_Observation]) -> Sequence[int]:
 
 
 def _describe_packet(captures: Sequence[HostCapture], copies: Sequence[_Observation]) -> tuple[bool, str, str]:
-    """Whether a packet is as it should be, what it is and who sends it, and where it was last seen."""
+    """Whether a packet's fate is normal, what it is and who sent it, and where it was last seen."""
     first = copies[0]
     last = copies[-1]
     first_hop = captures[first.hop_index]
@@ -232,10 +233,12 @@ def _describe_packet(captures: Sequence[HostCapture], copies: Sequence[_Observat
         following = captures[: last.hop_index][::-1]
     if last_hop.role is not Role.DIRECTOR or not kind.to_server:
         following = following[:1]
-    if unread_reason := " and ".join(capture.name for capture in following if capture.unread_reason):
-        return False, description, f"{fate}; there is no capture from {unread_reason}"
+    if unread_hosts := " and ".join(capture.name for capture in following if capture.unread_reason):
+        return False, description, f"{fate}; there is no capture from {unread_hosts}"
     names = " or ".join(capture.name for capture in following)
-    return not names, description, f"{fate}, and is not seen on {names}" if names else fate
+    if names:
+        return False, description, f"{fate}, and is not seen on {names}"
+    return True, description, fate
 
 
 def _format_repeat_count(times: Sequence[int]) -> str:

@@ -85,7 +85,8 @@ def link_causes(
         proof_roots += [(proof, root) for proof in proofs if root.finding.severity is not Severity.INFO]
     for proof, root in proof_roots:
         for symptom in (*proof.superseded, *_list_observations(proof, reports), *_list_rejections(proof, reports)):
-            roots.setdefault(_find_local_root(symptom, reports[symptom.host]).finding.fingerprint, root)
+            local_root = _find_local_root(symptom, reports[symptom.host])
+            roots.setdefault(local_root.finding.fingerprint, root)
     return _apply(hosts, roots)
 
 
@@ -94,8 +95,12 @@ def _list_traces(hosts: Sequence[HostReport], traces: Traces) -> Iterator[_Trace
         for finding in host.findings:
             if trace := traces.get(finding.fingerprint):
                 host_finding = _HostFinding(host.host, finding)
-                proven = find_proven_cause(trace[1])
-                yield _ProvenTrace(host_finding, *trace, *proven) if proven else _Trace(host_finding, *trace)
+                question, path_report = trace
+                if proven := find_proven_cause(path_report):
+                    hop, cause = proven
+                    yield _ProvenTrace(host_finding, question, path_report, hop, cause)
+                else:
+                    yield _Trace(host_finding, question, path_report)
 
 
 def _select_proofs(traces: Iterable[_Trace], addresses: Mapping[str, str]) -> Sequence[_ProvenTrace]:
@@ -123,10 +128,8 @@ def _supersedes(proof: _ProvenTrace, trace: _Trace, addresses: Mapping[str, str]
     if _is_session_of(proof, trace) or _is_session_of(trace, proof) or _has_removed_route(proof, trace):
         return True
     source = _find_source(proof.question, addresses)
-    is_same_flow = (trace.question.endpoint, _find_source(trace.question, addresses)) == (
-        proof.question.endpoint,
-        source,
-    )
+    is_same_source = _find_source(trace.question, addresses) == source
+    is_same_flow = is_same_source and trace.question.endpoint == proof.question.endpoint
     # A container's address exists on many hosts.
     return is_same_flow and bool(source) and any(hop.host == trace.origin.host for hop in proof.answer.hops)
 
@@ -148,8 +151,11 @@ def _is_session_of(session: _Trace, routed: _Trace) -> bool:
 
 
 def _find_source(question: PathQuestion, addresses: Mapping[str, str]) -> str:
-    observed = question.observed.source if question.observed else ""
-    return observed or ("" if question.namespace else addresses.get(question.host, ""))
+    if question.observed and question.observed.source:
+        return question.observed.source
+    if question.namespace:
+        return ""  # the inventory has only the host's own address
+    return addresses.get(question.host, "")
 
 
 def _cause_key(proof: _ProvenTrace, addresses: Collection[str]) -> Hashable:
@@ -213,7 +219,7 @@ def _list_observations(proof: _ProvenTrace, reports: Mapping[str, HostReport]) -
 
 
 def _list_rejections(proof: _ProvenTrace, reports: Mapping[str, HostReport]) -> Iterator[_HostFinding]:
-    """The observations, on any host, of servers that turn away a client whose address is proven to be wrong."""
+    """The observations, on any host, of servers that reject a client whose address is proven to be wrong."""
     if get_traits(proof.cause).layer is not Layer.ADDRESS:
         return
     wrong_address = str(proof.cause.evidence.get("present", "")).partition("/")[0]
@@ -231,10 +237,8 @@ def _follows_from(observation: Finding, hop: PathHop, proof: _ProvenTrace) -> bo
     if observation.period:  # the fault may be newer, so only routing counters of its own namespace are attributed to it
         return hop == proof.hop and get_traits(observation).layer is get_traits(proof.cause).layer is Layer.ROUTE
     attributes = {**observation.evidence, **observation.scope}
-    if (
-        any(key in attributes and attributes[key] == proof.cause.evidence.get(key) for key in _ITEM_KEYS)
-        and hop == proof.hop
-    ):
+    names_same_item = any(key in attributes and attributes[key] == proof.cause.evidence.get(key) for key in _ITEM_KEYS)
+    if names_same_item and hop == proof.hop:
         return True
     layer = get_traits(observation).layer
     # A firewall that denies other traffic is another fault.
@@ -251,8 +255,10 @@ def _apply(hosts: Sequence[HostReport], roots: Mapping[str, _HostFinding]) -> Se
     """A root is as severe as its worst symptom on another host, because notifications depend only on the root."""
     linked = {host.host: [_link(host.host, finding, roots) for finding in host.findings] for host in hosts}
     severities: dict[str | None, list[Severity]] = {}
-    for finding in (finding for findings in linked.values() for finding in findings if finding.cause_host):
-        severities.setdefault(finding.explained_by, []).append(finding.severity)
+    for host_findings in linked.values():
+        for finding in host_findings:
+            if finding.cause_host:
+                severities.setdefault(finding.explained_by, []).append(finding.severity)
     result = []
     for host in hosts:
         findings = [_raise_severity(finding, severities.get(finding.fingerprint, ())) for finding in linked[host.host]]

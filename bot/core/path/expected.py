@@ -19,7 +19,7 @@ MAX_PATHS_PER_HOST = 32
 EXAMPLE = '{from: role=web, to: "db-1:5432"}'
 
 EntryLocation = tuple[str | int, ...]
-"""Where in the section something is: the number of the entry, and its key."""
+"""A position in the section: the index of the entry, and its key."""
 
 
 def read_expected_paths(inventory: Inventory) -> Mapping[str, Sequence[PathQuestion]]:
@@ -53,7 +53,8 @@ def check_expected_paths(raw: Any, inventory: Inventory) -> Iterator[tuple[Entry
     by_source: dict[str, set[PathQuestion]] = {}
     for number, entry in enumerate(raw):
         problems = list(_check_entry(entry, inventory))
-        yield from (((number, *location), message) for location, message in problems)
+        for location, message in problems:
+            yield (number, *location), message
         if not problems:
             for question in _list_questions(entry, inventory):
                 by_source.setdefault(question.host, set()).add(question)
@@ -85,7 +86,8 @@ def _check_entry(entry: Any, inventory: Inventory) -> Iterator[tuple[EntryLocati
             yield (), f'"{key}" is missing; write {EXAMPLE}'
         elif not isinstance(entry[key], str):
             advice = list_advice if isinstance(entry[key], list | tuple) else f"write {EXAMPLE}"
-            yield (key,), f"{key} must be text, not {entry[key]!r}"[:200] + f"; {advice}"
+            message = f"{key} must be text, not {entry[key]!r}"
+            yield (key,), f"{message[:200]}; {advice}"
     if not isinstance(entry.get("udp") or False, bool):
         yield ("udp",), f"udp must be true or false, not {entry['udp']!r}"[:200]
     if isinstance(source := entry.get("from"), str):
@@ -93,7 +95,10 @@ def _check_entry(entry: Any, inventory: Inventory) -> Iterator[tuple[EntryLocati
             select_hosts(inventory, source)
         except RequestError as error:
             yield ("from",), str(error)
-    if isinstance(destination := entry.get("to"), str) and (problem := _check_destination(destination, inventory)):
+    destination = entry.get("to")
+    if not isinstance(destination, str):
+        return
+    if problem := _check_destination(destination, inventory):
         yield ("to",), problem
 
 
@@ -107,6 +112,7 @@ def _check_destination(destination: str, inventory: Inventory) -> str:
     to = question.destination
     if question.port is None:
         return f'"{sanitize_text(destination, 80)}" has no port; add one, as in db-1:5432'
-    if to in inventory.hosts or is_address(to) or ("." in to and "/" not in to):
+    is_qualified_name = "." in to and "/" not in to
+    if to in inventory.hosts or is_address(to) or is_qualified_name:
         return ""
     return f'"{to}" is not in the inventory, and other names must be fully qualified{suggest_name(to, inventory.hosts)}'

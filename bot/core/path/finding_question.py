@@ -8,9 +8,9 @@ from bot.core.path.question import PathQuestion, parse_question
 from bot.core.report.report import Finding, Severity
 
 DESTINATION_KEYS = ("to", "server", "remote", "real_server", "towards")
-"""Keys of the scope or the evidence whose value is where connections go, as ADDRESS:PORT, or a list of those."""
+"""Scope or evidence keys that hold a destination as ADDRESS:PORT, or a list of destinations."""
 SOURCE_KEYS = ("client", "namespace")
-"""Keys whose value is the name of the network namespace where they begin."""
+"""Keys that hold the name of the source's network namespace."""
 UNNAMED_NETNS_PREFIX = "net:["
 
 
@@ -19,9 +19,8 @@ def find_question(host: str, finding: Finding) -> PathQuestion | None:
     attributes = {**finding.evidence, **finding.scope}
     if finding.severity is Severity.INFO:
         return None
-    namespace = next(
-        (str(attributes[key]) for key in SOURCE_KEYS if key in attributes), "" if "netns" in attributes else "host"
-    )
+    default_namespace = "" if "netns" in attributes else "host"
+    namespace = next((str(attributes[key]) for key in SOURCE_KEYS if key in attributes), default_namespace)
     if not namespace or namespace.startswith(UNNAMED_NETNS_PREFIX):
         return None
     source = host if namespace == "host" else f"{host}/{namespace}"
@@ -31,7 +30,8 @@ def find_question(host: str, finding: Finding) -> PathQuestion | None:
 
 def _parse_destinations(source: str, values: list[Any], *, udp: bool) -> Iterator[PathQuestion]:
     for value in values:
-        for destination in value if isinstance(value, list | tuple) else [value]:
+        destinations = value if isinstance(value, list | tuple) else [value]
+        for destination in destinations:
             try:
                 question = parse_question(source, destination if isinstance(destination, str) else "", udp=udp)
             except RequestError:

@@ -1,4 +1,4 @@
-"""Describes one connection as one host on its way sees it, and adds it to the probes that read about it."""
+"""Describes a connection as one host on its path sees it, and passes it to the probes that examine it."""
 
 import re
 from collections.abc import Iterable
@@ -15,19 +15,17 @@ MAX_KNOWN_ADDRESSES = 256
 
 @dataclass(frozen=True, slots=True)
 class Flow:
-    """A connection, seen from a host that begins it, passes it on or answers it.
+    """A connection, seen from its client, a router or its server.
 
-    `source` is the address that it comes from, `card` the interface by which it comes in, and `via` the address of this
-    host that it was sent to on the last stretch. All are empty on the host that begins it. `pid` is a process in the
-    network namespace that is meant, 0 for the host's own.
+    `source` is its source address, `card` the ingress interface, and `via` the address of this host that the previous
+    hop sent it to. All three are empty on the client. `pid` is a process in the relevant network namespace, or 0 for
+    the host's own. `attempts` is the number of test connections, of which `together` run concurrently. If `large` is 1,
+    they also test whether full-size packets arrive.
 
-    `attempts` are connections to try, `together` of them at a time. With `large` 1, it is also tried whether their
-    largest packets arrive.
+    `name` is the name that the user gave for `to`. Once the path is found, `known` has the addresses that netdiag knows
+    for that name, or "-" if there are none.
 
-    `name` is the name by which people asked for `to`. Once the way is found, `known` has the addresses that netdiag
-    knows for it, or "-" if there are none.
-
-    `local` is the source address on the host that begins it, if the connection already has one.
+    `local` is the source address on the client, if the connection already has one.
     """
 
     to: str

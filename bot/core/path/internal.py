@@ -1,4 +1,4 @@
-"""Tells the addresses of private networks from those of the internet."""
+"""Distinguishes private addresses from public ones."""
 
 import ipaddress
 

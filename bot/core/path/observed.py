@@ -1,4 +1,4 @@
-"""Turns a finding about failing traffic into a question about their path, and adds the answer to the finding."""
+"""Turns a finding about failing traffic into a path question, and adds the result to the finding."""
 
 import ipaddress
 from collections.abc import Iterable, Mapping
@@ -36,14 +36,11 @@ def question_for_finding(host: str, finding: Finding, *, may_connect: bool) -> P
             host, str(finding.scope.get(FAILING_QUERIES[finding.id])), may_connect=may_connect
         )
     attributes = {**finding.evidence, **finding.scope}
-    attributes["source"] = attributes.get("source") or attributes.get(
-        "client"
-    )  # a closed port is one problem for all its clients
-    if (
-        finding.id != CONNECTIONS_FAILING
-        or finding.explained_by
-        or not all(is_address(str(attributes.get(key))) for key in ("source", "to"))
-    ):
+    # A closed port is one problem for all its clients.
+    attributes["source"] = attributes.get("source") or attributes.get("client")
+    if finding.id != CONNECTIONS_FAILING or finding.explained_by:
+        return None
+    if not all(is_address(str(attributes.get(key))) for key in ("source", "to")):
         return None
     observed = ObservedFlow(
         attributes["kind"],
@@ -109,15 +106,19 @@ def is_observation(finding: Finding) -> bool:
 def find_proven_cause(report: PathReport) -> tuple[PathHop, Finding] | None:
     """The cause and its hop, unless the trace ended at a guess or an observation."""
     located = locate_cause(report)
-    if located is None or is_observation(located[1]):
+    if located is None:
         return None
-    return located if is_certain(located[1]) or located[1].playbook != PLAYBOOK else None
+    _, cause = located
+    is_guess = cause.playbook == PLAYBOOK and not is_certain(cause)
+    return None if is_guess or is_observation(cause) else located
 
 
 def is_shared_cause(traced: PathQuestion, report: PathReport, other: PathQuestion) -> bool:
     """Whether the cause that one trace has proven also stops another flow."""
     located = find_proven_cause(report)
-    if located is None or traced.observed is None or other.observed is None or other.endpoint != traced.endpoint:
+    if located is None or other.endpoint != traced.endpoint:
+        return False
+    if traced.observed is None or other.observed is None:
         return False
     hop, cause = located
     earlier_hops = [format_hop(hop) for hop in report.hops[: report.hops.index(hop)]]
@@ -206,7 +207,8 @@ def find_same_cause(
     for finding in findings:
         check = next(check for check in playbooks[finding.playbook].checks if check.id == finding.id)
         # Interface names repeat in each namespace, so an interface without one is the host's.
-        namespace = finding.evidence.get("namespace", "host" if "interface" in finding.scope else hop.namespace)
+        default_namespace = "host" if "interface" in finding.scope else hop.namespace
+        namespace = finding.evidence.get("namespace", default_namespace)
         same_namespace = namespace == hop.namespace
         names_cause = cause.id in (finding.id, *check.explains) and scopes_agree(finding.scope, cause.scope)
         if names_cause and same_namespace and finding.severity is not Severity.INFO:

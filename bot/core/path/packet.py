@@ -10,7 +10,12 @@ IPV4 = 0x0800
 IPV6 = 0x86DD
 ARP = 0x0806
 PACKET_OUTGOING = 4
-"""The kernel's type of a packet that its host sends. The others come in."""
+"""The kernel's packet type for outgoing packets. All other types are incoming."""
+
+_ICMP = 1
+_ICMPV6 = 58
+_NEIGHBOR_SOLICITATION = 135
+_NEIGHBOR_ADVERTISEMENT = 136
 
 SYN = 2
 RST = 4
@@ -23,7 +28,7 @@ DATAGRAM = "a datagram"
 ERROR = "an error"
 NEIGHBOR_REQUEST = "asks"
 NEIGHBOR_REPLY = "tells"
-"""What packets are. Others, such as plain acknowledgements, have no name."""
+"""The labels of packets. Others, such as plain acknowledgements, have none."""
 
 ERRORS: Mapping[tuple[int, int], str] = {
     (3, 0): "network unreachable", (3, 1): "host unreachable", (3, 2): "protocol unreachable",
@@ -38,13 +43,13 @@ IPV6_ERRORS: Mapping[tuple[int, int], str] = {
 
 @dataclass(frozen=True, slots=True)
 class CapturedPacket:
-    """The headers of a packet as the kernel of one host gave them, from the IP header on."""
+    """The headers of a packet as one host captured them, starting at the IP header."""
 
     at: int
     """Nanoseconds since 1970, by the clock of that host."""
     interface: str
     kind: int
-    """The kernel's type of packet: 0 for this host, 1 and 2 for many, 3 for others, 4 sent by it."""
+    """The kernel's packet type: 0 for this host, 1 broadcast, 2 multicast, 3 for another host, 4 outgoing."""
     ethertype: int
     hardware: int
     """Type of the interface's hardware address (ARPHRD)."""
@@ -53,13 +58,14 @@ class CapturedPacket:
 
     @property
     def is_outgoing(self) -> bool:
-        """Whether the host sends it by this interface; otherwise it comes in."""
+        """Whether the host sent it on this interface, as opposed to receiving it."""
         return self.kind == PACKET_OUTGOING
 
     @property
     def length(self) -> int:
-        """How long the whole packet was, by its IP header."""
-        match self.headers[0] >> 4 if self.headers else 0:
+        """The length of the whole packet, according to its IP header."""
+        ip_version = self.headers[0] >> 4 if self.headers else 0
+        match ip_version:
             case 4:
                 total = int.from_bytes(self.headers[2:4])
             case 6:
@@ -71,23 +77,20 @@ class CapturedPacket:
 
 @dataclass(frozen=True, slots=True)
 class PacketKind:
-    """What a packet is.
-
-    `to_server` is whether it goes to the server. Equal keys mean the same packet on several hosts.
-    """
+    """A packet's label and direction. Equal keys identify the same packet on several hosts."""
 
     label: str
     to_server: bool
     key: tuple[object, ...]
     data: range = range(0)
-    """Numbers of the bytes of payload that it had."""
+    """The sequence numbers of its payload."""
     detail: str = ""
     initial_sequence: int | None = None
     """The initial sequence number of its connection, for a SYN or SYN-ACK."""
 
 
 def read_packet(packet: CapturedPacket, legs: Collection[Leg]) -> PacketKind | None:
-    """What a packet of this connection is. None if its headers are cut or make no sense."""
+    """Classify a packet of this connection. None if its headers are truncated or invalid."""
     try:
         return _read_arp(packet.headers) if packet.ethertype == ARP else _read_ip(packet, legs)
     except (IndexError, ValueError):
@@ -108,7 +111,7 @@ def _read_arp(headers: bytes) -> PacketKind:
 def _read_ip(packet: CapturedPacket, legs: Collection[Leg]) -> PacketKind | None:
     headers = packet.headers
     source, to, protocol, rest, ip_id = _split_ip(headers)
-    if protocol in (1, 58):
+    if protocol in (_ICMP, _ICMPV6):
         return _read_icmp(protocol, source, rest, legs)
     if protocol not in (TCP, UDP):
         return None
@@ -122,11 +125,17 @@ def _read_ip(packet: CapturedPacket, legs: Collection[Leg]) -> PacketKind | None
         return PacketKind(DATAGRAM, to_server, (to_server, ip_id, length))
     sequence = int.from_bytes(rest[4:8])
     flags = rest[13]
-    payload = packet.length - (len(headers) - len(rest)) - (rest[12] >> 4) * 4
+    ip_header_bytes = len(headers) - len(rest)
+    tcp_header_bytes = (rest[12] >> 4) * 4
+    payload = packet.length - ip_header_bytes - tcp_header_bytes
     label = _classify_segment(flags, payload)
     data = range(sequence, sequence + payload) if label == DATA else range(0)
     ack_number = int.from_bytes(rest[8:12])
-    initial_sequence = {SYN_PACKET: sequence, SYN_ACK_PACKET: (ack_number - 1) % 2**32}.get(label)
+    initial_sequence = None
+    if label == SYN_PACKET:
+        initial_sequence = sequence
+    elif label == SYN_ACK_PACKET:
+        initial_sequence = (ack_number - 1) % 2**32
     return PacketKind(
         label, to_server, (to_server, label, sequence, ack_number, ip_id), data, initial_sequence=initial_sequence
     )
@@ -143,8 +152,8 @@ def _classify_segment(flags: int, payload: int) -> str:
 def _read_icmp(protocol: int, source: str, rest: bytes, legs: Collection[Leg]) -> PacketKind | None:
     kind = rest[0]
     code = rest[1]
-    if protocol == 58 and kind in (135, 136):  # noqa: PLR2004 - a question about a neighbour, and the answer
-        is_request = kind == 135  # noqa: PLR2004
+    if protocol == _ICMPV6 and kind in (_NEIGHBOR_SOLICITATION, _NEIGHBOR_ADVERTISEMENT):
+        is_request = kind == _NEIGHBOR_SOLICITATION
         return PacketKind(
             NEIGHBOR_REQUEST if is_request else NEIGHBOR_REPLY,
             is_request,
@@ -152,16 +161,17 @@ def _read_icmp(protocol: int, source: str, rest: bytes, legs: Collection[Leg]) -
             detail=str(ipaddress.ip_address(rest[8:24])),
         )
     quoted_source, _, _, quoted, ip_id = _split_ip(rest[8:])
-    # an error about a packet to the server goes back
+    # An error about a packet to the server travels toward the client.
     to_server = not any(leg.source == quoted_source and leg.port == int.from_bytes(quoted[2:4]) for leg in legs)
-    description = (IPV6_ERRORS if protocol == 58 else ERRORS).get((kind, code), f"ICMP {kind}/{code}")  # noqa: PLR2004
+    descriptions = IPV6_ERRORS if protocol == _ICMPV6 else ERRORS
+    description = descriptions.get((kind, code), f"ICMP {kind}/{code}")
     return PacketKind(
         ERROR, to_server, (source, kind, code, ip_id, quoted[4:8]), detail=f'{source} sends ICMP "{description}"'
     )
 
 
 def _split_ip(headers: bytes) -> tuple[str, str, int, bytes, int]:
-    """Source, destination, protocol, what follows the header, and the packet's number (IPv4 only)."""
+    """Source, destination, protocol, the bytes after the IP header, and the IP ID (IPv4 only)."""
     if headers[0] >> 4 == 6:  # noqa: PLR2004
         source = headers[8:24]
         to = headers[24:40]

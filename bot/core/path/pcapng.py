@@ -19,11 +19,11 @@ _PROGRAM = 4
 _RESOLUTION = 9
 _LINKTYPE_LINUX_SLL = 113
 _TAGGED = (0x8100, 0x88A8)
-"""Ethertypes of packets with a VLAN tag. The kernel gives them without it."""
+"""Ethertypes of packets with a VLAN tag. The kernel strips the tag itself."""
 
 
 def write_pcapng(captures: Sequence[HostCapture], comment: str) -> bytes:
-    """The packets of all places in one file, in the order of their times."""
+    """The packets of all captures in one file, in time order."""
     interfaces = list(
         dict.fromkeys((capture.name, packet.interface) for capture in captures for packet in capture.packets)
     )

@@ -12,7 +12,7 @@ from bot.core.hosts.url import DEFAULT_PORTS, Url, hide_secrets, is_url, parse_u
 from bot.core.text import sanitize_text
 
 DEFAULT_ATTEMPTS = 6
-"""Six attempts show a dead half of the servers with a probability of 98 %."""
+"""If half of the servers are down, six attempts reveal it with a probability of 98 %."""
 MAX_ATTEMPTS = 30
 MAX_PORT = 65_535
 CAPTURE = "capture"
@@ -79,7 +79,8 @@ class PathQuestion:
         if self.port is None:
             return self.destination
         name = f"[{self.destination}]" if ":" in self.destination else self.destination
-        return f"{name}:{self.port}" + ("/udp" if self.protocol is Protocol.UDP else "")
+        protocol_suffix = "/udp" if self.protocol is Protocol.UDP else ""
+        return f"{name}:{self.port}{protocol_suffix}"
 
     @property
     def target_arguments(self) -> str:
@@ -105,7 +106,8 @@ def parse_question(
     elif word:
         target = f"{target} {word}"
     url = parse_url(target) if is_url(target) else None
-    target = url.authority if url else target
+    if url:
+        target = url.authority
     endpoint, slash, protocol = target.rpartition("/")
     if slash and protocol.lower() in tuple(Protocol):
         target = endpoint
@@ -141,9 +143,12 @@ def _split_port(target: str) -> tuple[str, int | None]:
     elif is_address(target):
         return target, None
     else:
-        name, colon, rest = target.rpartition(":")
-        name, port = (name, rest) if colon else (target, None)
-    if not (is_address(name) or _NAME.fullmatch(name) or (OBJECT_NAME.fullmatch(name) and name[0].isalpha())):
+        name, colon, port = target.rpartition(":")
+        if not colon:
+            name = target
+            port = None
+    is_service_name = OBJECT_NAME.fullmatch(name) is not None and name[0].isalpha()
+    if not (is_address(name) or _NAME.fullmatch(name) or is_service_name):
         raise RequestError(
             f'"{safe_text}" is neither a host nor an address: write db-1:5432, 192.0.2.7:443 or [fd00::5]:443'
         )

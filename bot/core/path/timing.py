@@ -35,10 +35,12 @@ def list_phases(request: PathRequest) -> Sequence[Phase]:
         "first_byte": ("first byte", request.first_byte_ms),
         "transfer": ("transfer", request.transfer_ms),
     }
-    reached = {name: (label, time) for name, (label, time) in phases.items() if time is not None}
-    notable = request.failed_in or max(reached, key=lambda name: reached[name][1])
+    milliseconds_by_phase = {name: time for name, (_, time) in phases.items() if time is not None}
+    notable = request.failed_in or max(milliseconds_by_phase, key=lambda name: milliseconds_by_phase[name])
     result = []
-    for name, (label, time) in reached.items():
+    for name, (label, time) in phases.items():
+        if time is None:
+            continue
         if name == request.failed_in:
             text = f"failed after {format_milliseconds(time)}"
         else:

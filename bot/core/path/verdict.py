@@ -83,7 +83,7 @@ _Evaluation = tuple[PathStatus, SummaryParts, _Explanation]
 def evaluate_path(
     question: PathQuestion, results: Sequence[AttemptResult], hops: Sequence[PathHop], *, reached_destination: bool
 ) -> Verdict:
-    """Judge a path by its attempts, or without a port by the findings of its hops.
+    """Evaluate a path by its attempts, or without a port by the findings of its hops.
 
     `reached_destination` is whether the path was followed to the destination.
     """
@@ -104,7 +104,7 @@ def evaluate_path(
 
 
 def evaluate_lookup(question: PathQuestion, hops: Sequence[PathHop], failure: FailedLookup | None) -> Verdict:
-    """Judge a path whose destination does not resolve, by the hops of the DNS query."""
+    """Evaluate a path whose destination does not resolve, by the hops of the DNS query."""
     explanation = _explain(*find_cause(hops))
     if explanation is None:
         return evaluate_path(question, (), hops, reached_destination=False)
